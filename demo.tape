@@ -35,7 +35,8 @@ Wait+Screen /k  . power off ha-node-1/
 Sleep 1500ms
 Type "k"
 Wait+Screen /● fenced/
-Wait+Screen /web recovered in \d/
+Wait+Screen /the client waited \d/
+Wait+Screen /no write lost/
 Sleep 2s
 Screenshot docs/pictures/stage.png
 Sleep 2s

@@ -4,6 +4,7 @@ mod agents;
 #[doc(hidden)]
 pub mod command;
 mod config;
+mod drill;
 mod from;
 mod history;
 mod monitoring;
@@ -23,6 +24,8 @@ use clap::{Args, ValueEnum};
 
 pub(crate) use agents::AgentsArgs;
 pub(crate) use config::ConfigArgs;
+#[doc(hidden)]
+pub use drill::DrillArgs;
 pub(crate) use from::{GivenFiles, RecordsNeed};
 pub use history::HistoryArgs;
 pub use monitoring::{CheckArgs, MetricsArgs};

@@ -3,14 +3,20 @@
 //! Such a change is a temporary constraint, or the stop during a restart. Its undo step runs after success, failure and
 //! cancellation; quitting and signals wait for it (`app/actions/quit.rs`). After SIGKILL the next session offers it.
 
+use core::time::Duration;
+
 use serde::{Deserialize, Serialize};
 
 use super::command::native;
 use super::expect::{Expect, ExpectResult};
 use super::intent::Intent;
+use super::operands::{ActionTarget, FenceAction, StackTask};
 use super::situation::Situation;
 use crate::model::{NodeName, ResourceId, Text};
-use crate::wire::Argv;
+use crate::wire::{Argv, Stamp};
+
+/// For so long after a fault of a drill, a node that is up can still be fenced for it.
+const FAULT_TIME: Duration = Duration::from_mins(3);
 
 /// A temporary change, to be undone.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -66,7 +72,7 @@ impl TemporaryChange {
 }
 
 /// A line of the journal.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct JournalEntry {
     /// The name of the cluster; empty if it has none.
     pub cluster: String,
@@ -86,20 +92,25 @@ pub struct JournalEntry {
     /// Its own target role before, if it had one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub before: Option<String>,
+    /// The nodes that a fault of a drill can have left off.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub nodes_off: Vec<String>,
+    /// The resource that it has killed.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub killed: Option<String>,
+}
+
+/// What a fault of a drill has left.
+#[derive(Debug)]
+pub(crate) struct FaultRemain {
+    pub(crate) description: String,
+    pub(crate) way_back: Intent,
 }
 
 impl JournalEntry {
     /// The line for a temporary change.
     pub fn new(cluster: (&str, Vec<String>), title: &str, at: u64, leftover: &TemporaryChange) -> Self {
-        let mut entry = Self {
-            cluster: cluster.0.to_owned(),
-            nodes: cluster.1,
-            title: title.to_owned(),
-            at,
-            constraint: None,
-            resource: None,
-            before: None,
-        };
+        let mut entry = Self::blank(cluster, title, at);
         match leftover {
             TemporaryChange::Constraint { id } => entry.constraint = Some(id.to_string()),
             TemporaryChange::TargetRole { resource, before } => {
@@ -108,6 +119,39 @@ impl JournalEntry {
             }
         }
         entry
+    }
+
+    /// A line without a change.
+    pub(crate) fn blank((cluster, nodes): (&str, Vec<String>), title: &str, at: u64) -> Self {
+        Self { cluster: cluster.to_owned(), nodes, title: title.to_owned(), at, ..Self::default() }
+    }
+
+    /// The nodes that its fault has left down, and the failure that it has left in the status.
+    pub(crate) fn remains(&self, situation: Situation<'_>) -> Vec<FaultRemain> {
+        let nodes = self.nodes_off.iter().map(|node| NodeName::new(node));
+        let down = nodes.filter(|node| situation.state(node).is_some_and(|state| !state.is_up()));
+        let of_node = |node: NodeName| FaultRemain {
+            description: format!("{node} is down"),
+            way_back: if situation.is_back_without_stack(&node, Stamp::from_micros(self.at)) {
+                Intent::Stack(StackTask::Start(vec![node]))
+            } else {
+                Intent::Fence(node, FenceAction::On)
+            },
+        };
+        let has_failed =
+            |id: &ResourceId| situation.status().is_some_and(|own| own.failed_resources().any(|own| own == id));
+        let of_resource = self.killed.as_deref().map(ResourceId::new).filter(has_failed).map(|id| FaultRemain {
+            description: format!("{id} has a fail count"),
+            way_back: Intent::Cleanup(vec![ActionTarget::Resource(id)]),
+        });
+        down.map(of_node).chain(of_resource).collect()
+    }
+
+    /// Whether it is of a fault that is over, and has left nothing.
+    pub(crate) fn is_past_fault(&self, situation: Situation<'_>) -> bool {
+        let is_of_fault = !self.nodes_off.is_empty() || self.killed.is_some();
+        let is_over = situation.now.since(Stamp::from_micros(self.at)) >= FAULT_TIME;
+        is_of_fault && is_over && situation.is_fresh() && self.remains(situation).is_empty()
     }
 
     /// Whether the entry belongs to the cluster with this name and these members. If a name is missing, the members decide: the

@@ -36,7 +36,8 @@ mod danger;
 mod dependencies;
 mod draft;
 mod drbd_quorum;
-pub(crate) mod drill;
+#[doc(hidden)]
+pub mod drill;
 #[doc(hidden)]
 pub mod edit;
 mod evidence;
@@ -48,7 +49,8 @@ pub(crate) mod full_stop;
 mod headline;
 #[doc(hidden)]
 pub mod intent;
-mod journal;
+#[doc(hidden)]
+pub mod journal;
 mod lease;
 pub(crate) mod names;
 #[doc(hidden)]
@@ -80,7 +82,7 @@ pub use forecast::preview::Preview;
 pub use forecast::whatif::interrupted;
 pub use forecast::{preview, whatif, why};
 pub(crate) use headline::{Detail, WorstFirst};
-pub use journal::{JournalEntry, TemporaryChange};
+pub use journal::TemporaryChange;
 pub use lease::Lease;
 pub use operands::{ActionTarget, DrbdTask, FenceAction, Switch};
 pub use plan::{ActionStep, Guard, PreviewRequest, StepNode, Wait};

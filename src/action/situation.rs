@@ -208,6 +208,11 @@ impl<'a> Situation<'a> {
         ranked.max_by(|a, b| a.0.cmp(&b.0).then(b.1.cmp(a.1))).map(|(_, key, name)| (key.clone(), name.clone()))
     }
 
+    /// Whether a node has answered again after this time, and runs no Pacemaker.
+    pub(super) fn is_back_without_stack(&self, node: &NodeName, since: Stamp) -> bool {
+        self.cluster.connected_view(node).is_some_and(|view| view.contact.since > since && view.no_status().is_some())
+    }
+
     /// The key of a node, if it is connected.
     pub(crate) fn key_of(&self, node: &NodeName) -> Option<NodeKey> {
         let row = self.cluster.state().node(node)?;

@@ -16,7 +16,7 @@ use super::evidence;
 use super::service_snapshot::{DownService, OutagePhase, ServiceSnapshot, observe};
 use super::situation::Situation;
 use crate::model::outage::downtime::{Downtime, TimeRange};
-use crate::model::{Freshness, NodeState, Text, View};
+use crate::model::{Freshness, NodeState, ResourceId, Text, View};
 use crate::wire::Stamp;
 
 /// The number of outages to keep.
@@ -89,10 +89,20 @@ impl Stopwatch {
 
     /// The longest downtime of a service since a time at which all ran; `None`: none was down.
     pub fn down_since(&self, since: Stamp, now: Stamp) -> Option<Downtime> {
+        self.down_of(|_| true, since, now)
+    }
+
+    /// The same for some primitives.
+    pub(super) fn down_of(
+        &self,
+        is_wanted: impl Fn(&ResourceId) -> bool,
+        since: Stamp,
+        now: Stamp,
+    ) -> Option<Downtime> {
         // An outage can be older: that of a lost node without services stays open for a while.
         let all = self.finished.iter().chain(&self.running);
-        let services = all.flat_map(|outage| outage.down.values().map(|service| (outage.began, service)));
-        let spans = services.filter_map(|(began, service)| {
+        let services = all.flat_map(|outage| outage.down.iter().map(|(id, service)| (outage.began, id, service)));
+        let spans = services.filter(|(_, id, _)| is_wanted(id)).filter_map(|(began, _, service)| {
             let back = service.back.unwrap_or(TimeRange::at(now));
             let span = if began >= since { service.span(now) } else { Downtime::of(service.from, back) };
             (back.latest > since).then_some(span)

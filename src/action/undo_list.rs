@@ -5,7 +5,7 @@ use core::cmp::Reverse;
 use super::catalog;
 use super::edit::prepare::{EditRecord, EditRecords, PatchResult};
 use super::intent::Intent;
-use super::journal::JournalEntry;
+use super::journal::{FaultRemain, JournalEntry};
 use super::plan::{ActionPlan, Undo};
 use super::record::{ActionRecord, ChangeResult, RecordedUndo};
 use super::remark::{Refusal, RemarkKind};
@@ -115,6 +115,7 @@ impl ChangeSources<'_> {
         rows.truncate(MOST_CHANGES);
 
         rows.splice(..0, self.leftovers.iter().filter_map(|entry| self.leftover_row(entry)));
+        rows.splice(..0, self.leftovers.iter().flat_map(|entry| self.fault_rows(entry)));
         rows.sort_by_key(|row| Reverse(row.at));
         rows
     }
@@ -171,6 +172,21 @@ impl ChangeSources<'_> {
         };
         let at = Stamp::from_micros(action.at);
         ListedChange { at, title: Text::new(&action.title), result: action.result, start, undo }
+    }
+
+    /// A row for each thing that a drill has left.
+    fn fault_rows(&self, entry: &JournalEntry) -> Vec<ListedChange> {
+        let row = |FaultRemain { description, way_back: intent }| {
+            let command = to_command(&intent, self.situation).unwrap_or_else(|| intent.title());
+            ListedChange {
+                at: Stamp::from_micros(entry.at),
+                title: format!("{description}, from: {}", entry.title).into(),
+                result: ChangeResult::LeftOver,
+                undo: UndoWay::Command(command.into()),
+                start: Some(UndoStart::Action(intent)),
+            }
+        };
+        entry.remains(self.situation).into_iter().map(row).collect()
     }
 
     fn leftover_row(&self, entry: &JournalEntry) -> Option<ListedChange> {

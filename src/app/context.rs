@@ -50,6 +50,11 @@ impl AppContext {
         members.map(|member| &member.name)
     }
 
+    /// The same, for the journal.
+    pub(super) fn member_names(&self) -> Vec<String> {
+        self.members().map(ToString::to_string).collect()
+    }
+
     /// The version of the CIB.
     pub(super) fn cib(&self) -> Option<CibVersion> {
         // A user who may not ask Corosync sees no partitions.

@@ -6,10 +6,13 @@ use std::sync::Arc;
 use super::command::Command;
 pub use super::history::HistoryPanel;
 use super::{Audit, ClusterSummary, DurationRecord, HistoryState, Pane, ReportFormat};
+use crate::action::drill::client::{ClientTarget, WriterNews};
+use crate::action::drill::requests::ClientRequest;
 use crate::action::edit::prepare::{LocalAnswer, LocalQuestion, StoredChanges};
 use crate::action::forecast::preview::PreviewStep;
+use crate::action::journal::JournalEntry;
+use crate::action::native;
 use crate::action::record::ActionRecord;
-use crate::action::{JournalEntry, native};
 use crate::history::{History, Period};
 use crate::model::{Contact, DrbdName, Feed, NodeName, Text};
 use crate::observe::without_secrets;
@@ -79,6 +82,10 @@ pub enum Event {
     ReadForEdit(LocalQuestion, LocalAnswer),
     /// The stored actions and edits, or why they cannot be read.
     Changes(Result<StoredChanges, String>),
+    /// A request of the client was sent, or has ended.
+    Request(ClientRequest),
+    /// The writer of the client has reported.
+    Writer(WriterNews),
     /// A message for the footer.
     Notice(String),
     /// A part of hatui failed; the rest keeps running.
@@ -311,6 +318,10 @@ pub enum Effect {
     CancelHistory,
     /// Read what an edit needs from this machine.
     ReadForEdit(LocalQuestion),
+    /// Ask this several times a second, until the session ends.
+    StartClient(ClientTarget),
+    /// Write records to a file system on a node, instead of the earlier writer; `None`: only end that.
+    Write(Option<(NodeKey, String)>),
     /// Save a report of the history.
     SaveReport(ReportRequest),
 }

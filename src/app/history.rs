@@ -140,7 +140,7 @@ impl App {
     pub(crate) fn has_command(&self, command: Command) -> bool {
         match command {
             Command::Earlier | Command::Later => self.live().is_recorded(),
-            Command::Faults => self.is_simulated() && !self.live().is_recorded(),
+            Command::Faults => self.has_faults() && !self.live().is_recorded(),
             Command::Clusters
             | Command::Logs
             | Command::Fencing

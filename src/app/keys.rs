@@ -4,7 +4,6 @@ use super::command::{Command, KeyPage};
 use super::event::Effect;
 use super::navigate::delta;
 use super::screen::Overlay;
-use super::stage::CausedFault;
 use super::{App, Key, KeyTarget, LineEdit, Subject};
 use crate::model::NodeState;
 use crate::wire::NodeKey;
@@ -30,6 +29,7 @@ impl App {
             Some(Overlay::Palette { .. }) => return self.press_palette(key),
             Some(Overlay::FilterInput { .. }) => return self.press_filter(key),
             Some(Overlay::Menu(_)) => return self.press_menu(key),
+            Some(Overlay::Faults) if self.is_drill_on_stage() => return self.press_drill(key),
             Some(Overlay::Faults) => return self.press_faults(key),
             Some(Overlay::Action { .. }) => return self.press_action(key),
             Some(Overlay::Choose { .. }) => return self.press_choose(key),
@@ -423,9 +423,9 @@ impl App {
                 if !too_soon {
                     self.context.screen.overlays.pop();
                     self.context.effects.push(Effect::Inject(letter));
-                    let (offer, at) = (self.faults.iter().find(|offer| offer.key == letter), self.context.now);
-                    self.caused_fault =
-                        offer.map(|offer| CausedFault { label: offer.words.to_string(), is_repair: offer.repairs, at });
+                    if let Some(offer) = self.faults.iter().find(|offer| offer.key == letter) {
+                        self.announce_fault(super::units::capitalized(&offer.words), offer.repairs);
+                    }
                 }
             }
             _ if KeyPage::Faults.command(key) == Some(Command::Back) => {

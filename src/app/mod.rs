@@ -24,12 +24,14 @@
 #[doc(hidden)]
 pub mod actions;
 pub mod ascii;
+mod client;
 pub mod clock;
 mod clusters;
 #[doc(hidden)]
 pub mod command;
 mod configure;
 mod context;
+pub(crate) mod drill;
 #[doc(hidden)]
 pub mod event;
 mod feeds;
@@ -67,6 +69,8 @@ pub(crate) mod tabs;
 mod update;
 
 pub use actions::{Actions, Audit, DurationRecord, StatusLine};
+#[doc(hidden)]
+pub use client::WantedClient;
 pub(crate) use configure::{ConfigListing, ConfigView, DETAIL_OPTIONS, RowSelection, shown_by};
 pub use event::{CommandLine, FaultOffer, Key};
 pub(crate) use history::{HistoryState, PanelPlace, PanelView, ReportFormat};
@@ -84,7 +88,9 @@ pub use queries::CheckScope;
 pub use queries::{CopiesQuery, Explanation, LogSubject, Logs, Queries, Query, QueryKind};
 pub use screen::{KeyTarget, MIN_SIZE};
 pub(crate) use shorten::{Shortener, first_fitting};
-pub(crate) use stage::{PlacedService, Presence, Recovery, RecoveryState, StackPart};
+pub(crate) use stage::{
+    ClientPicture, PlacedService, Presence, Recovery, RecoveryState, RequestSign, StackPart, StageFigure,
+};
 pub use subject::{Branch, Pane, ResourcePath, Row, Subject};
 pub(crate) use summary::{ClusterFigures, ClusterSummary, final_headline, is_unreachable};
 
@@ -117,8 +123,11 @@ pub struct App {
     patching: Option<Box<patching::Patching>>,
     /// The name of the machine that hatui runs on.
     own_host: Option<Text>,
-    /// Whether the terminal is gone, and hatui ends with the rolling maintenance.
-    ends_with_patching: bool,
+    /// Whether the terminal is gone, and hatui ends with the rolling maintenance or the drill.
+    ends_with_sequence: bool,
+    client: Box<client::ClientSlot>,
+    drill: Option<Box<drill::DrillSession>>,
+    forecasts: stage::StageForecasts,
     faults: Vec<FaultOffer>,
     caused_fault: Option<stage::CausedFault>,
     covered_filter: Option<screen::CoveredFilter>,
@@ -163,7 +172,10 @@ impl App {
             rolling: None,
             patching: None,
             own_host: None,
-            ends_with_patching: false,
+            ends_with_sequence: false,
+            client: Box::default(),
+            drill: None,
+            forecasts: stage::StageForecasts::default(),
             faults: Vec::new(),
             caused_fault: None,
             covered_filter: None,

@@ -7,12 +7,17 @@ use crate::action::catalog::plan;
 use crate::action::intent::Intent;
 
 impl App {
+    /// Whether there is a menu of faults.
+    pub(super) fn has_faults(&self) -> bool {
+        self.is_simulated() || self.is_drill_on_stage()
+    }
+
     /// What prevents a command, whatever is selected.
     pub(crate) fn obstacle(&self, command: Command) -> Option<&'static str> {
         Some(match command {
             _ if self.is_read_only() && command.changes_cluster() => "read-only: nothing can be changed",
             _ if self.live().is_recorded() && !self.has_command(command) => "this needs a live cluster",
-            Command::Faults if !self.is_simulated() => "only `hatui demo` can break things",
+            Command::Faults if !self.has_faults() => "only `hatui demo` and `hatui drill --stage` can break things",
             Command::Action if self.actions.current_action().is_none() => "no action running",
             Command::Apply if self.collected_edits().is_empty() => {
                 "no collected changes: Ctrl-S in a form collects one"

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, VecDeque};
 use super::context::AppContext;
 use super::event::{Effect, NodeJob};
 use super::{App, Audit, CommandLine};
-use crate::action::JournalEntry;
+use crate::action::journal::JournalEntry;
 use crate::model::{PreviewOutput, Text};
 use crate::observe::{PREVIEW_LIMIT, PreviewReading};
 use crate::wire::{Argv, Exit, NodeKey, RunId, Stamp};

@@ -118,8 +118,16 @@ impl App {
 
     /// The downtime of the last failover of a service. A planned move is no measure of one.
     pub(super) fn last_failover_of(&self, service: &Item) -> Option<Downtime> {
-        let is_wanted =
-            |record: &DurationRecord| record.kind.is_empty() && !record.still_down && is_about(record, service);
+        self.last_outage_of(service, |record| record.kind.is_empty())
+    }
+
+    /// The last downtime of a kind that was measured to its end.
+    pub(super) fn last_outage_of(
+        &self,
+        service: &Item,
+        is_of_kind: impl Fn(&DurationRecord) -> bool,
+    ) -> Option<Downtime> {
+        let is_wanted = |record: &DurationRecord| !record.still_down && is_about(record, service) && is_of_kind(record);
         self.newest_outages(1, is_wanted).pop()?.down
     }
 }

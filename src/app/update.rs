@@ -24,6 +24,13 @@ impl App {
         {
             return Vec::new();
         }
+        // Only the stage shows the client, and nothing waits for a single request.
+        if matches!(event, Event::Request(_) | Event::Writer(_)) {
+            self.changed |= self.context.screen.overlays.contains(&Overlay::Stage);
+            self.take_client_event(event);
+            return Vec::new();
+        }
+        let is_tick = matches!(event, Event::Tick);
         // Bytes change the screen only if they decode to new data; every other event may.
         self.changed |= !matches!(event, Event::FeedBytes { .. } | Event::Logged(_));
         self.awaits_service &= !matches!(event, Event::Key(_) | Event::Mouse(_));
@@ -65,6 +72,7 @@ impl App {
             Event::History(state) => self.set_history(state),
             Event::ReadForEdit(question, answer) => self.answer_edit(&EditNeed::Local(question), answer),
             Event::Changes(stored) => self.take_stored_changes(stored),
+            Event::Request(_) | Event::Writer(_) => {}
             Event::Notice(text) => context.notify(text),
             Event::Failed(message) => {
                 let failure = Overlay::Failure { message: message.to_string() };
@@ -74,11 +82,11 @@ impl App {
                 }
             }
             Event::Terminate => self.actions.terminate(context),
-            Event::HangUp if self.patching.as_ref().is_some_and(|own| own.is_running()) => {
-                self.ends_with_patching = true;
+            Event::HangUp => {
+                self.ends_with_sequence = true;
                 self.stop_patching_after_node();
+                self.cancel_drill();
             }
-            Event::HangUp => self.actions.hang_up(context),
         }
         self.context.screen.follow_filtered_page(page, &mut self.covered_filter);
         if core::mem::take(&mut self.feeds.stale) {
@@ -86,7 +94,11 @@ impl App {
             self.refresh();
         }
         self.poll_patching();
-        if !self.is_patching() && core::mem::take(&mut self.ends_with_patching) {
+        self.poll_client();
+        self.poll_drill();
+        self.poll_forecasts(is_tick);
+        if self.ends_with_sequence && !self.is_patching() && !self.is_drilling() && !self.ends_after_records() {
+            self.ends_with_sequence = false;
             self.actions.hang_up(&mut self.context);
         }
         self.poll_config();
@@ -98,6 +110,7 @@ impl App {
 
     pub(super) fn take_effects(&mut self) -> Vec<Effect> {
         self.actions.lent.clear();
+        self.actions.lent_entries.clear();
         self.queries.start_wanted(&mut self.context);
         core::mem::take(&mut self.context.effects)
     }
@@ -107,6 +120,7 @@ impl App {
         if self.context.finish_run(run, ended) {
             self.actions.on_run_ended(run, ended, &mut self.context);
             self.on_patching_run_ended(run, ended);
+            self.on_drill_run_ended(run, ended);
             self.feeds.stale |= self.queries.on_run_ended(run, ended, &mut self.context) == ModelChange::Changed;
         }
     }

@@ -9,8 +9,8 @@ use clap::{CommandFactory as _, FromArgMatches as _, Parser, Subcommand};
 use super::provision::Provision;
 use super::query::QueryArgs;
 use super::{
-    ActionArgs, AgentsArgs, CheckArgs, ConfigArgs, ConfirmArgs, GateArgs, HistoryArgs, MetricsArgs, Options, PartArgs,
-    RollingArgs, SudoDialect, VERSION, WhatIf, from, scope,
+    ActionArgs, AgentsArgs, CheckArgs, ConfigArgs, ConfirmArgs, DrillArgs, GateArgs, HistoryArgs, MetricsArgs, Options,
+    PartArgs, RollingArgs, SudoDialect, VERSION, WhatIf, from, scope,
 };
 
 /// Monitor and manage Pacemaker, Corosync and DRBD clusters from a terminal.
@@ -38,6 +38,12 @@ pub struct Cli {
     /// A CIB, logs, a report, a folder, or - for standard input. Can be repeated.
     #[arg(long, value_name = "FILE", global = true)]
     pub from: Vec<PathBuf>,
+    /// Ask the service several times a second.
+    ///
+    /// A URL, HOST:PORT, `auto` or `none`. `auto` is the client in clusters.toml, or else the address of the service with its usual
+    /// port. The stage shows the answers.
+    #[arg(long, value_name = "TARGET", global = true)]
+    pub client: Option<String>,
 }
 
 impl Cli {
@@ -269,4 +275,10 @@ pub enum CliCommand {
         #[command(flatten)]
         gate: GateArgs,
     },
+    /// Prove a failover: cause faults, and measure what a client sees.
+    ///
+    /// One preview lists the faults with their forecasts, and the name of the cluster confirms it. With --stage, the monitor opens
+    /// instead, and `!` causes one fault at a time. It needs root on the nodes. Exit code: 0 all as forecast, 1 the same, but a
+    /// fault was left out or the client had no answer, 2 refused, a surprise or cancelled, 3 result unknown, 64 not confirmed.
+    Drill(DrillArgs),
 }

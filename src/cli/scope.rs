@@ -54,10 +54,14 @@ const SCOPES: &[Scope] = &[
     Scope { command: "rolling", unused: SCREEN_BUT_THEME, refused: &[] },
     Scope { command: "wait", unused: SCREEN_BUT_THEME, refused: &[] },
     Scope { command: "may-go", unused: SCREEN_BUT_THEME, refused: &[] },
+    Scope { command: "drill", unused: &[], refused: &[] },
 ];
 
 /// The commands that can read a file in place of a cluster; the first is the monitor.
 const WITH_FILE: &[&str] = &["", "status", "config", "why", "what-if", "plan", "history"];
+
+/// The commands that can have a client.
+const WITH_CLIENT: &[&str] = &["", "demo", "drill"];
 
 fn scope(command: &str) -> Option<&'static Scope> {
     SCOPES.iter().find(|scope| scope.command == command)
@@ -76,6 +80,7 @@ fn hide_below(parent: Command, path: &str, globals: &[Arg]) -> Command {
         let mut hidden =
             scope(path.trim_start()).map(|scope| [scope.unused, scope.refused].concat()).unwrap_or_default();
         hidden.extend((!WITH_FILE.contains(&path.trim_start())).then_some("from"));
+        hidden.extend((!WITH_CLIENT.contains(&path.trim_start())).then_some("client"));
         let copies = globals.iter().map(|option| {
             let id = option.get_id().as_str();
             option.clone().hide(hidden.contains(&id)).hide_short_help(RARE.contains(&id))
@@ -125,6 +130,11 @@ pub(super) fn misuse(matches: &ArgMatches) -> Option<String> {
             "--from cannot be used with `hatui {path}`: only with the monitor{}",
             WITH_FILE.join(", ")
         ));
+    }
+    if is_given(&&"client") && (!WITH_CLIENT.contains(&path.as_str()) || is_given(&&"from")) {
+        return Some(
+            "--client can be used only with the monitor of a live cluster, with demo and with drill".to_owned(),
+        );
     }
     if let Some(option) = scope(&path).and_then(|scope| scope.refused.iter().find(is_given)) {
         return Some(format!("--{option} cannot be used with `hatui {path}`: the cluster file names the cluster"));

@@ -9,10 +9,11 @@ use std::sync::Arc;
 
 use super::from_files::RecordedState;
 use super::ignore;
+use crate::action::drill::client::{ClientChoice, ClientTarget};
 use crate::app::{App, ClusterKind};
 use crate::cli::query::{QueryArgs, WaitOption};
 use crate::cli::{GivenFiles, MonitoringArgs, Options};
-use crate::config::Config;
+use crate::config::file::Config;
 use crate::error::UserError;
 use crate::observe::FeedOptions;
 use crate::runtime::fleet::Fleet;
@@ -21,7 +22,7 @@ use crate::runtime::history::PastCluster;
 use crate::runtime::node_task::MonitoredNode;
 use crate::runtime::provision::ProgressLines;
 use crate::runtime::reader::ReadMode;
-use crate::runtime::select::{HostPaths, Selection, read_config, select};
+use crate::runtime::select::{HostPaths, Selection, read_clusters, select_nodes};
 use crate::runtime::state::StateDir;
 use crate::runtime::{Clock, Environment, appearance_for, clock, home_dir};
 use crate::sim::{Scenario, Sim};
@@ -38,6 +39,8 @@ const DEMO_START: Stamp = Stamp::from_secs(1_767_621_600);
 pub struct Context {
     pub(super) options: Options,
     pub(super) files: GivenFiles,
+    /// The value of `--client`.
+    pub(super) client: Option<String>,
     pub(super) paths: HostPaths,
     pub(super) environment: Environment,
 }
@@ -97,7 +100,7 @@ impl Context {
             locale: ["LC_ALL", "LC_CTYPE", "LANG"].into_iter().find_map(env_var).unwrap_or_default(),
             background: env_var("COLORFGBG").unwrap_or_default(),
         };
-        Self { options, files: GivenFiles::default(), paths, environment }
+        Self { options, files: GivenFiles::default(), client: None, paths, environment }
     }
 
     /// Whether the output must be ASCII.
@@ -119,7 +122,8 @@ impl Context {
     /// A copy of this context that selects a cluster of `clusters.toml`.
     pub(super) fn with_cluster(&self, cluster: &str) -> Self {
         let options = Options { cluster: Some(cluster.to_owned()), node: Vec::new(), ..self.options.clone() };
-        Self { options, files: self.files.clone(), paths: self.paths.clone(), environment: self.environment.clone() }
+        // The client was meant for the first cluster.
+        Self { options, client: None, ..self.clone() }
     }
 
     /// `hatui` with the options that select and reach this cluster. Without them, a printed command could change another one.
@@ -138,7 +142,28 @@ impl Context {
 
     /// The content of `clusters.toml`.
     pub(super) fn config(&self) -> Result<Config, UserError> {
-        read_config(self.options.config.as_deref(), &self.paths)
+        read_clusters(self.options.config.as_deref(), &self.paths)
+    }
+
+    /// What the client of a cluster asks. `cluster`: its name in `clusters.toml`. `command`: what follows `--`.
+    pub(super) fn client_choice(&self, cluster: Option<&str>, command: &[String]) -> Result<ClientChoice, UserError> {
+        const FIX: &str = "write a URL such as http://192.0.2.10/, or HOST:PORT";
+        let of_command = |words: &[String]| {
+            let (program, arguments) = words.split_first()?;
+            Some(ClientChoice::Given(ClientTarget::Command(Argv::new(program).args(arguments))))
+        };
+        let given = self.client.as_deref().map(ClientChoice::parse).transpose();
+        match (given.map_err(|why| UserError::usage(format!("invalid --client: {why}"), FIX))?, of_command(command)) {
+            (Some(_), Some(_)) => {
+                return Err(UserError::usage("two clients: --client, and a command", "leave one out"));
+            }
+            (Some(ClientChoice::Proposed) | None, None) => {}
+            (Some(choice), None) | (None, Some(choice)) => return Ok(choice),
+        }
+        let entry = cluster.and_then(|name| self.config().ok()?.clusters.remove(name)).unwrap_or_default();
+        let configured = entry.client.as_deref().map(ClientChoice::parse).transpose();
+        let configured = configured.map_err(|why| UserError::config("invalid `client` in clusters.toml", why, FIX))?;
+        Ok(configured.or_else(|| of_command(&entry.client_command)).unwrap_or(ClientChoice::Proposed))
     }
 
     /// Progress on standard error.
@@ -157,7 +182,7 @@ impl Context {
     }
 
     async fn cluster_in(&self, config: &Config) -> Result<SelectedCluster, UserError> {
-        let selection = select(&self.options, config, &self.paths).await?;
+        let selection = select_nodes(&self.options, config, &self.paths).await?;
         let entry = selection.title.as_ref().and_then(|name| config.clusters.get_key_value(name));
         let mut selected = SelectedCluster::new(ClusterKind::Real, selection, Clock::start(), None);
         if let Some((name, cluster)) = entry {

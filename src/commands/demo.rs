@@ -9,6 +9,7 @@ use color_eyre::eyre;
 use super::context::{SelectedCluster, named_scenario};
 use super::watch::{session, show};
 use super::{Context, print, provision};
+use crate::app::WantedClient;
 use crate::error::UserError;
 use crate::runtime::Clock;
 use crate::sim::{Scenario, Sim};
@@ -28,6 +29,8 @@ pub(super) async fn run_demo(context: &Context, scenario: &str, seed: u64) -> ey
     if scenario == Scenario::DEFAULT {
         target.app.read_history();
     }
+    let choice = context.client_choice(None, &[])?;
+    target.app.want_client(WantedClient { service: None, choice, writes: true });
     show(session(context, target, None)?).await?;
     Ok(ExitCode::SUCCESS)
 }

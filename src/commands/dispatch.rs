@@ -15,8 +15,8 @@ use super::provision::run_provision;
 use super::sudoers::{Allow, print_edit_rules, print_rules};
 use super::watch::run_monitor;
 use super::{
-    Context, agents, backup, check, config, connect, events, gates, help, history, logs, man, metrics, plan, print,
-    rolling, scenarios, status, test_panic, what_if, why,
+    Context, agents, backup, check, config, connect, drill, events, gates, help, history, logs, man, metrics, plan,
+    print, rolling, scenarios, status, test_panic, what_if, why,
 };
 use crate::cli::command::{Cli, CliCommand};
 use crate::cli::{GivenFiles, RecordsNeed};
@@ -46,7 +46,11 @@ pub fn main_with(arguments: Vec<OsString>, runtime: &mut Builder) -> ExitCode {
     }
 }
 
-fn execute(arguments: &Arguments, Cli { options, command, from }: Cli, runtime: &mut Builder) -> Result<ExitCode> {
+fn execute(
+    arguments: &Arguments,
+    Cli { options, command, from, client }: Cli,
+    runtime: &mut Builder,
+) -> Result<ExitCode> {
     // `hatui resource fly` is a usage error, also where no cluster can be reached.
     if let Some(CliCommand::Run { action, .. }) = &command
         && arguments.is_run_implied
@@ -61,7 +65,7 @@ fn execute(arguments: &Arguments, Cli { options, command, from }: Cli, runtime: 
     }
     test_panic::at_start();
     let files = GivenFiles { paths: from, need: RecordsNeed::of(command.as_ref()) };
-    let context = Context { files, ..Context::new(options) };
+    let context = Context { files, client, ..Context::new(options) };
     let runtime = runtime.enable_all().build().wrap_err("cannot start the event loop")?;
     let outcome = runtime.block_on(dispatch(&context, command));
     // A blocked read of the terminal must not delay the exit.
@@ -93,6 +97,7 @@ async fn dispatch(context: &Context, command: Option<CliCommand>) -> Result<Exit
         }
         Some(CliCommand::Why { resource, query }) => why::why(context, &resource, &query).await?,
         Some(CliCommand::Rolling(args)) => Box::pin(rolling::rolling(context, &args)).await?,
+        Some(CliCommand::Drill(args)) => Box::pin(drill::drill(context, &args)).await?,
         Some(CliCommand::Wait(args)) => Box::pin(gates::wait(context, None, &args)).await?,
         Some(CliCommand::MayGo { name, gate }) => Box::pin(gates::wait(context, Some(&name), &gate)).await?,
         Some(CliCommand::Logs { name, query }) => logs::logs(context, &name, &query).await?,

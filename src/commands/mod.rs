@@ -13,6 +13,7 @@ mod connect;
 mod context;
 mod demo;
 mod dispatch;
+mod drill;
 mod edit_input;
 mod edit_words;
 mod events;

@@ -7,8 +7,8 @@ use color_eyre::eyre::{self, WrapErr as _};
 
 use super::context::SelectedCluster;
 use super::{Context, test_panic};
-use crate::app::CheckScope;
 use crate::app::event::Event;
+use crate::app::{CheckScope, WantedClient};
 use crate::cli::query::WaitOption;
 use crate::error::UserError;
 use crate::model::Text;
@@ -17,18 +17,29 @@ use crate::runtime::state::StateDir;
 use crate::runtime::{Background, MonitorSession, NodePool, run_session, terminal};
 
 /// The longest wait for each cluster of the list.
-const FLEET_WAIT: WaitOption = WaitOption { seconds: 10, is_given: false };
+pub(super) const FLEET_WAIT: WaitOption = WaitOption { seconds: 10, is_given: false };
 
 /// Opens the monitor on the selected cluster, until the user quits.
 pub(super) async fn run_monitor(context: &Context) -> eyre::Result<ExitCode> {
     let mut context = context.clone();
     loop {
-        let (target, fleet) = (context.cluster(None).await?, context.fleet(FLEET_WAIT)?);
+        let (mut target, fleet) = (context.cluster(None).await?, context.fleet(FLEET_WAIT)?);
+        if context.client.is_some() {
+            let choice = context.client_choice(target.selection.title.as_deref(), &[])?;
+            target.app.want_client(WantedClient { service: None, choice, writes: false });
+        }
         match show(session(&context, target, Some(fleet))?).await? {
             Some(next) => context = context.with_cluster(&next),
             None => return Ok(ExitCode::SUCCESS),
         }
     }
+}
+
+pub(super) fn require_terminal() -> Result<(), UserError> {
+    if std::io::stdout().is_terminal() && std::io::stdin().is_terminal() {
+        return Ok(());
+    }
+    Err(UserError::usage("the monitor needs a terminal", "use `hatui status` in pipes and scripts"))
 }
 
 /// Starts to connect, and returns the session for the full screen.
@@ -37,10 +48,7 @@ pub(super) fn session(
     target: SelectedCluster,
     fleet: Option<Fleet>,
 ) -> Result<MonitorSession, UserError> {
-    if !std::io::stdout().is_terminal() || !std::io::stdin().is_terminal() {
-        let hint = "use `hatui status` in pipes and scripts";
-        return Err(UserError::usage("the monitor needs a terminal", hint));
-    }
+    require_terminal()?;
     let config = context.config()?;
     let SelectedCluster { app, selection, clock, demo } = target;
     let (pool, sender, events) = NodePool::connect(selection.nodes, clock);

@@ -9,6 +9,7 @@ pub(crate) mod changes;
 pub(crate) mod check;
 pub(crate) mod config;
 mod current;
+pub(crate) mod drill;
 mod events;
 mod exit;
 mod failover;
@@ -24,6 +25,7 @@ mod line;
 mod lines;
 mod logs;
 mod machines;
+mod markdown;
 #[doc(hidden)]
 pub mod metrics;
 mod overview;

@@ -43,14 +43,16 @@ pub fn carry_out(effect: Effect, pool: &mut NodePool, state: &StateDir) -> Resul
             None
         }
         Effect::Run { run, node, job, deadline, for_action, first } => {
-            let first = first.map(|entry| state.write("the journal", move |state| state.remember(&entry)));
+            let first = first.map(|entry| state.write("the journal", move |state| state.add_to_journal(&entry)));
             let record =
                 if let NodeJob::Change(argv) = &job { state.record_edit(argv, PatchResult::Unknown) } else { None };
             let first = record.or(first);
             pool.run_command(run, &node, pool.command(&node, job, deadline, for_action), first);
             None
         }
-        Effect::Forget(entry) => report_failure(pool, state.write("the journal", move |state| state.forget(&entry))),
+        Effect::Forget(entry) => {
+            report_failure(pool, state.write("the journal", move |state| state.remove_from_journal(&entry)))
+        }
         Effect::Audit(audit) => {
             if let Some(line) =
                 audit.exit.as_ref().and_then(|exit| state.record_edit(&audit.argv, PatchResult::of(exit)))
@@ -63,6 +65,14 @@ pub fn carry_out(effect: Effect, pool: &mut NodePool, state: &StateDir) -> Resul
             report_failure(pool, state.write("the list of times", move |state| state.keep_time(&time)))
         }
         Effect::KeepAction(action) => report_failure(pool, state.record_action(action)),
+        Effect::StartClient(target) => {
+            pool.start_client(target);
+            None
+        }
+        Effect::Write(place) => {
+            pool.replace_writer(place);
+            None
+        }
         Effect::ReadChanges => {
             pool.send_when_ready(state.clone().load_changes());
             None

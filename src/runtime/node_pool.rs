@@ -6,9 +6,10 @@ use std::sync::Arc;
 use core::time::Duration;
 use tokio::sync::mpsc::error::TrySendError;
 use tokio::sync::{Semaphore, mpsc, oneshot, watch};
-use tokio::task::JoinHandle;
+use tokio::task::{JoinHandle, JoinSet};
 use tokio::time::timeout;
 
+use super::client;
 use super::clock::{Clock, instant};
 use super::node_command::NodeCommand;
 use super::node_task::{CONNECTING, MonitoredNode, NodeOrder, TaskSetup, run_node};
@@ -16,6 +17,7 @@ use super::reader::ReadMode;
 use super::runs::RunRequest;
 use super::select::is_local_host;
 use super::state::PendingWrite;
+use crate::action::drill::client::ClientTarget;
 use crate::app::event::{Event, NodeJob};
 use crate::observe::{FeedOptions, errors_without_secrets};
 use crate::transport::{Finished, Lane, SshOptions, SshTarget, Transport};
@@ -37,6 +39,9 @@ pub struct NodePool {
     host: Option<String>,
     /// The connection settings for members found later: those of the first remote node.
     template: Option<Transport>,
+    /// Each has at most one task, which ends with the pool.
+    requests: JoinSet<()>,
+    writer: JoinSet<()>,
 }
 
 #[derive(Debug)]
@@ -70,6 +75,8 @@ impl NodePool {
             setup: TaskSetup { connecting: Arc::new(Semaphore::new(CONNECTING)), clock, read_again },
             host: None,
             template,
+            requests: JoinSet::new(),
+            writer: JoinSet::new(),
         };
         for node in nodes {
             pool.add(node);
@@ -115,6 +122,22 @@ impl NodePool {
     /// Sends an order to the task of a node. If that is not possible, a command ends as not started.
     pub fn order(&self, node: &NodeKey, order: NodeOrder) {
         send_order(self.tasks.get(node).map(|node_task| &node_task.orders), order);
+    }
+
+    pub(super) fn start_client(&mut self, target: ClientTarget) {
+        let demo =
+            if let Some(Transport::Simulated(cluster, _)) = &self.template { Some(cluster.clone()) } else { None };
+        self.requests = JoinSet::new();
+        self.requests.spawn(client::send_requests(target, demo, self.events.clone(), self.setup.clock));
+    }
+
+    /// Ends the writer, and starts one on this node and mount point.
+    pub(super) fn replace_writer(&mut self, place: Option<(NodeKey, String)>) {
+        self.writer = JoinSet::new();
+        let Some((key, mount)) = place else { return };
+        if let Some(node) = self.nodes().into_iter().find(|node| node.key == key) {
+            self.writer.spawn(client::write_records(node, mount, self.events.clone()));
+        }
     }
 
     /// Lets the readers read their nodes again. Watchers need no request.

@@ -265,7 +265,7 @@ impl MonitorSession {
 
     /// Tells the app which faults of the demo are possible now.
     fn update_faults(&mut self) {
-        let offers = self.demo.as_ref().map(fault_menu);
+        let offers = self.demo.as_ref().filter(|_| !self.app.is_drill_on_stage()).map(fault_menu);
         if let Some(offers) = offers.filter(|offers| offers != self.app.faults()) {
             self.send(Event::Faults(offers));
         }

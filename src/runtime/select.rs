@@ -7,7 +7,8 @@ use std::sync::{Arc, Once};
 
 use super::node_task::MonitoredNode;
 use crate::cli::Options;
-use crate::config::{ClusterConfig, Config, NodeAddress};
+use crate::config::NodeAddress;
+use crate::config::file::{ClusterConfig, Config};
 use crate::error::UserError;
 use crate::input::value::expand_home;
 use crate::model::Text;
@@ -85,7 +86,11 @@ pub(crate) struct SelectedNode {
 }
 
 /// Selects the nodes to monitor, and prepares ssh.
-pub async fn select(options: &Options, config: &Config, paths: &HostPaths) -> Result<Selection, UserError> {
+pub(crate) async fn select_nodes(
+    options: &Options,
+    config: &Config,
+    paths: &HostPaths,
+) -> Result<Selection, UserError> {
     let (title, named, settings) = requested_nodes(options, config, paths).await?;
     let ssh = match prepare_ssh(settings.ssh_config.as_deref(), &settings.ssh_options, paths) {
         Ok(ssh) => Some(Arc::new(ssh)),
@@ -341,7 +346,7 @@ fn members(list: &str) -> Vec<String> {
 }
 
 /// Reads `clusters.toml`. A missing file counts as empty, unless the user named it.
-pub fn read_config(given: Option<&Path>, paths: &HostPaths) -> Result<Config, UserError> {
+pub(crate) fn read_clusters(given: Option<&Path>, paths: &HostPaths) -> Result<Config, UserError> {
     let Some(path) = given.or(paths.clusters_file.as_deref()) else { return Ok(Config::default()) };
     match user_file::read_text(&expand_home(path, paths.home.as_deref())) {
         Ok(text) => Ok(Config::parse(&text, path)?.with_home(paths.home.as_deref())),

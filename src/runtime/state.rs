@@ -19,7 +19,7 @@ use tokio::task::JoinHandle;
 use lines::{AUDIT, JOURNAL, LineFile, TIMES};
 pub use writer::PendingWrite;
 
-use crate::action::JournalEntry;
+use crate::action::journal::JournalEntry;
 use crate::app::event::Event;
 use crate::app::{Audit, DurationRecord};
 use crate::format::{Document, NewerFormat, with_deprecated_keys};
@@ -133,14 +133,16 @@ impl StateDir {
     }
 
     /// Records a change that may have to be undone. It is on disk when this returns.
-    pub fn remember(&self, entry: &JournalEntry) -> io::Result<()> {
+    #[doc(hidden)]
+    pub fn add_to_journal(&self, entry: &JournalEntry) -> io::Result<()> {
         let Some(directory) = &self.directory else { return Ok(()) };
         let session = self.session_name(directory)?;
         self.append(JOURNAL, &JournalLine { entry: entry.clone(), session })
     }
 
     /// Removes the entry of a change that was undone.
-    pub fn forget(&self, undone: &JournalEntry) -> io::Result<()> {
+    #[doc(hidden)]
+    pub fn remove_from_journal(&self, undone: &JournalEntry) -> io::Result<()> {
         let Some(directory) = &self.directory else { return Ok(()) };
         let path = directory.join(JOURNAL.name);
         let lock = private_file(&directory.join("lock"))?;
@@ -226,9 +228,9 @@ mod tests {
         let left = |id: &str| TemporaryChange::Constraint { id: Text::new(id) };
         let entry = |cluster: &str, id: &str| JournalEntry::new((cluster, Vec::new()), "move", 1, &left(id));
         for (cluster, id) in [("shop", "hatui-move-a"), ("shop", "hatui-move-b"), ("other", "hatui-move-a")] {
-            state.remember(&entry(cluster, id)).unwrap();
+            state.add_to_journal(&entry(cluster, id)).unwrap();
         }
-        state.forget(&entry("shop", "hatui-move-a")).unwrap();
+        state.remove_from_journal(&entry("shop", "hatui-move-a")).unwrap();
         let Some(Event::Past { left: read, .. }) = next.read_past() else { panic!("no state") };
         assert!(read.is_empty(), "entries of a running session are skipped: {read:?}");
         drop(state);
@@ -249,9 +251,9 @@ mod tests {
             JournalEntry::new(("shop", Vec::new()), "move", 1, &TemporaryChange::Constraint { id: Text::new(id) })
         };
         std::fs::write(folder.join("journal.jsonl"), b"\xff\xfe not ours\n{\"cluster\":\"sh").unwrap();
-        state.remember(&entry("hatui-move-a")).unwrap();
-        state.remember(&entry("hatui-move-b")).unwrap();
-        state.forget(&entry("hatui-move-a")).unwrap();
+        state.add_to_journal(&entry("hatui-move-a")).unwrap();
+        state.add_to_journal(&entry("hatui-move-b")).unwrap();
+        state.remove_from_journal(&entry("hatui-move-a")).unwrap();
         drop(state);
         let next = StateDir::within(&folder, "night", "desk").unwrap();
         let Some(Event::Past { left, .. }) = next.read_past() else { panic!("no state") };

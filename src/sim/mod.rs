@@ -13,6 +13,7 @@ mod built;
 mod checks;
 mod corosync;
 mod drbd;
+mod drill;
 mod faults;
 mod feeds;
 pub mod machines;

@@ -55,6 +55,8 @@ pub(super) enum SimEvent {
     Record(RunId),
     /// The client of a failover test tries to add the record after this one.
     Request(RunId, u64),
+    /// The cut of a drill ends, if the node has not lost its power since.
+    PoliciesExpire(Ix, u64),
     Poll(RunId),
     Keepalive(RunId),
     Output(RunId, Output),
@@ -172,6 +174,8 @@ pub(super) struct World {
     pub(super) partitions: BTreeMap<u64, SimPartition>,
     /// Ports that are unplugged: node, link.
     pub(super) cut: BTreeSet<(Ix, usize)>,
+    /// Links whose Corosync traffic a drill drops: node, link.
+    pub(super) cut_by_policy: BTreeSet<(Ix, usize)>,
     /// The nodes on the far side of a split.
     pub(super) isolated: BTreeSet<Ix>,
     /// The links that knet reports as connected: lower node, higher node, link.
@@ -219,6 +223,7 @@ impl World {
             machines: vec![machine; scenario.node.len()],
             partitions: BTreeMap::new(),
             cut: BTreeSet::new(),
+            cut_by_policy: BTreeSet::new(),
             isolated: BTreeSet::new(),
             links: BTreeSet::new(),
             flaps: BTreeMap::new(),
@@ -315,6 +320,8 @@ impl World {
             SimEvent::Resync(disk) => self.resync_step(disk),
             SimEvent::Record(run) => self.write_record(run, 1),
             SimEvent::Request(run, last) => self.send_request(run, last),
+            SimEvent::PoliciesExpire(node, boot) if self.machines[node].boot == boot => self.remove_policies(node),
+            SimEvent::PoliciesExpire(..) => {}
             SimEvent::Beat(run) => self.beat(run),
             SimEvent::Poll(run) => self.poll(run),
             SimEvent::Keepalive(run) => self.check_keepalive(run),

@@ -39,7 +39,7 @@ fn is_only_in_maintenance(scene: &Scene<'_>) -> bool {
         && troubles.all(|finding| finding.key.rule == Rule::MaintenanceMode.id())
 }
 
-/// Labels for a cluster that is simulated, paused, read-only or in maintenance.
+/// Labels for a cluster that is simulated, paused, read-only, in maintenance or in a drill.
 pub(super) fn banners(scene: &Scene<'_>, short: bool) -> Vec<(ScreenPart, String)> {
     let mut banners = Vec::new();
     if let Some(since) = scene.app.paused_since() {
@@ -54,6 +54,9 @@ pub(super) fn banners(scene: &Scene<'_>, short: bool) -> Vec<(ScreenPart, String
     }
     if is_in_maintenance(scene) && !is_only_in_maintenance(scene) {
         banners.push((ScreenPart::Paused, " MAINTENANCE ".to_owned()));
+    }
+    if scene.app.is_drill_on_stage() {
+        banners.push((ScreenPart::Paused, " DRILL ".to_owned()));
     }
     if scene.app.is_simulated() {
         banners.push((ScreenPart::Banner, " DEMO ".to_owned()));

@@ -8,6 +8,7 @@ mod action_faults;
 mod agreement;
 mod cluster_identity;
 mod delays;
+mod drill;
 mod edits;
 mod failover;
 mod failures;
@@ -145,6 +146,10 @@ fn main() -> ExitCode {
         on_labs("standby_answers_come_true", standby::answers_come_true).with_ignored_flag(true),
         on_labs("standby_is_validated", standby::validation_finds_what_no_parameter_names).with_ignored_flag(true),
         on_labs("hidden_causes_are_named", hidden_causes::all_are_named).with_ignored_flag(true),
+        on_labs("drill_measures_some_faults", drill::some_faults_are_measured),
+        on_labs("drill_measures_all_faults", drill::all_faults_are_measured).with_ignored_flag(true),
+        on_labs("drill_guards_refuse", drill::guards_refuse),
+        on_labs("drill_leaves_nothing_after_a_kill", drill::nothing_stays_after_a_kill).with_ignored_flag(true),
         on_labs("some_fixes_work_as_printed", fixes::some_work),
         on_labs("all_fixes_work_as_printed", fixes::all_work).with_ignored_flag(true),
     ];

@@ -1,4 +1,4 @@
-//! The fencing board: who can fence whom, checks of the devices, and a drill.
+//! The fencing board: who can fence whom, checks of the devices, and a fencing test.
 
 use std::time::Duration;
 
@@ -41,10 +41,10 @@ async fn a_check_finds_a_broken_device_before_the_cluster_does() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn a_drill_is_previewed_timed_and_shown_as_the_last_success() {
+async fn a_fencing_test_is_previewed_timed_and_shown_as_the_last_success() {
     let mut session = Session::start("two-nodes").await;
     session.press(&[Key::Char('B'), Key::Char('F'), Key::Enter]);
-    session.run_until_verdict("the drill").await;
+    session.run_until_verdict("the fencing test").await;
     assert!(page_text(&session.app).contains("fenced"), "{}", page_text(&session.app));
     let interruption = session.app.actions().stopwatch().latest().unwrap();
     let fenced = interruption.marks.iter().find(|mark| mark.phase == OutagePhase::Fenced).unwrap().at;

@@ -375,11 +375,11 @@ fn rolling_maintenance_takes_only_the_marked_nodes() {
 }
 
 #[test]
-fn faults_are_for_the_demo_only() {
+fn faults_are_only_for_the_demo_and_a_drill() {
     let (screen, effects) = press_keys(&mut scene(HEALTHY), "!k");
     assert!(effects.is_empty() && !screen.contains("Break or repair"), "{screen}");
     let (screen, _) = press_keys(&mut scene(HEALTHY), "!");
-    assert!(screen.contains("only `hatui demo` can break things"), "{screen}");
+    assert!(screen.contains("only `hatui demo` and `hatui drill --stage` can break things"), "{screen}");
 }
 
 #[test]

@@ -43,7 +43,7 @@ const ACTION: &[&str] = &[
     "operands", "command", "change", "remark", "record", "edit::apply", "edit::validation", "edit::prepare", "intent", "full_stop", "lease",
     "situation", "dependencies", "stack_state", "expect", "basis", "danger", "headline", "journal", "forecast::settle", "plan", "drbd_quorum",
     "evidence", "forecast::preview", "forecast::why", "forecast::whatif", "forecast::steps", "options", "names", "draft", "edit::plan",
-    "catalog", "verdict", "execution", "service_snapshot", "stopwatch", "syntax edit::syntax", "undo_list", "rolling",
+    "catalog", "verdict", "execution", "service_snapshot", "stopwatch", "syntax edit::syntax", "undo_list", "rolling", "drill",
 ];
 
 /// The place in [`ACTION`] of the module that has a path; `None`: it is none of them.

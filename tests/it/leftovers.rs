@@ -2,8 +2,9 @@
 
 use std::time::Duration;
 
+use hatui::action::TemporaryChange;
 use hatui::action::intent::Intent;
-use hatui::action::{JournalEntry, TemporaryChange};
+use hatui::action::journal::JournalEntry;
 use hatui::app::event::{Effect, Event, NodeJob};
 use hatui::app::screen::Overlay;
 use hatui::app::{App, Key, KeyTarget};
@@ -129,8 +130,8 @@ async fn an_interrupted_restart_gets_its_target_role_back() {
     let entry: JournalEntry = serde_json::from_str(journal.trim()).unwrap();
     let replacement = TemporaryChange::TargetRole { resource: web(), before: Some(Text::new("Started")) };
     let replacement = JournalEntry::new((&entry.cluster, entry.nodes.clone()), &entry.title, entry.at, &replacement);
-    folder.state().forget(&entry).unwrap();
-    folder.state().remember(&replacement).unwrap();
+    folder.state().remove_from_journal(&entry).unwrap();
+    folder.state().add_to_journal(&replacement).unwrap();
     let mut next = session.kill_and_restart(folder.state());
     wait_for_offer(&mut next).await;
     assert!(matches!(&offers(&next.app)[..], [label] if label.contains("web") && label.ends_with("again")));
@@ -150,7 +151,7 @@ async fn the_journal_drops_removed_constraints_and_keeps_those_of_other_clusters
     let running = TemporaryChange::TargetRole { resource: web(), before: None };
     let running = JournalEntry::new(("test", vec!["ha-node-1".to_owned()]), "restart web", 4, &running);
     for entry in [&ours, &same_name, &other, &running] {
-        folder.state().remember(entry).unwrap();
+        folder.state().add_to_journal(entry).unwrap();
     }
     let session = Session::start("two-nodes").await;
     let mut next = session.kill_and_restart(folder.state());

@@ -17,6 +17,7 @@ mod command_syntax;
 mod config_pages;
 mod docs;
 mod drbd_quorum;
+mod drill;
 mod edit_syntax;
 mod executions;
 mod failover;

@@ -46,7 +46,7 @@ async fn checks_addresses_board_and_details_share_one_reading_for_each_epoch() {
     for effect in session.app.check(CheckScope::Fencing) {
         session.perform(effect);
     }
-    for (typed, expected) in [("", "10.10.0.100"), ("B", "A drill"), (":show web\n", "/srv/store")] {
+    for (typed, expected) in [("", "10.10.0.100"), ("B", "A fencing test"), (":show web\n", "/srv/store")] {
         screen(&mut session.app);
         session.press(&keys(typed));
         pass(&mut session, 6).await;

@@ -5,7 +5,8 @@ use std::process::Command as Process;
 
 use crate::support::paint::{painted, screen_text};
 use crate::support::scenes::scene;
-use hatui::action::{JournalEntry, TemporaryChange};
+use hatui::action::TemporaryChange;
+use hatui::action::journal::JournalEntry;
 use hatui::app::command::{Command, HelpGroup, KeyPage};
 use hatui::app::event::{Effect, Event, Hit, Mouse};
 use hatui::app::pages::page;
@@ -30,7 +31,7 @@ fn read_only() -> App {
     let entry = JournalEntry::new((&cluster, Vec::new()), "move web to ha-node-2", 1, &left);
     send(&mut app, Event::Past { left: vec![entry], times: Vec::new() });
     send(&mut app, Event::Tick);
-    assert_eq!(app.leftovers().len(), 1);
+    assert_eq!(app.journal_entries().len(), 1);
     app
 }
 

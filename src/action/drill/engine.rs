@@ -2,7 +2,8 @@
 
 use core::time::Duration;
 
-use crate::action::{Situation, Stopwatch};
+use crate::action::situation::Situation;
+use crate::action::stopwatch::Stopwatch;
 use crate::model::{Freshness, NodeName};
 use crate::wire::Stamp;
 

@@ -1,13 +1,78 @@
 //! Drills: faults on a real cluster, one at a time, each from a whole cluster. No I/O.
 //!
 //! - **One engine** (`engine.rs`) waits, checks the machines and counts their restarts. A script tells it what a whole cluster
-//!   is and which fault is next: that of `hatui drill` (`script.rs`), or that of `hatui provision test`.
-//! - **Each fault is planned when it is due** (`plan.rs`), from a new survey of the nodes and new what-if answers. The preview
-//!   shows the same plans for the present state, and what it leaves out stays out.
+//!   is and which fault is next: that of `hatui drill` (`script.rs`, `decisions.rs`), or that of `hatui provision test`.
+//! - **Each fault is planned when it is due** (`plan.rs`), from a new survey of the nodes and new what-if answers; `guards.rs`
+//!   adds what the scheduler does not know. The preview shows the same plans for the present state, and is their limit.
 //! - **A fault ends by itself.** Links are cut by `IPsec` policies, because the kernel removes these after a time (`cut.rs`).
 //!   A node that can be left off is in the journal before the fault.
 //! - **The client stands outside** (`client.rs`), and knows nothing of Pacemaker. `records.rs` looks for lost writes.
 
+pub mod client;
 pub(crate) mod cut;
+mod decisions;
+mod delays;
+pub(crate) mod downtime;
 pub(crate) mod engine;
+pub(crate) mod guards;
+pub(crate) mod plan;
 pub(crate) mod records;
+pub(crate) mod requests;
+mod result;
+pub(crate) mod script;
+pub(crate) mod survey;
+
+pub(crate) use result::{ClientFigure, FaultResult};
+
+use crate::action::situation::Situation;
+use crate::model::{Item, NodeName, ResourceId, states};
+
+states! {
+    /// A fault of a drill, in the order of a whole one.
+    DrillFault {
+        /// The service is moved to the next node.
+        Move = "move",
+        /// The next node is fenced.
+        FencePassive = "fence-passive",
+        /// The node with the service is fenced.
+        FenceActive = "fence-active",
+        /// Its power is cut, without a word to Pacemaker.
+        Power = "power",
+        /// Its Corosync is killed.
+        Corosync = "corosync",
+        /// The processes of the service's systemd unit are killed.
+        Application = "application",
+        /// One of its Corosync links is cut.
+        Link = "link",
+        /// All its links are cut.
+        Split = "split",
+    }
+}
+
+impl DrillFault {
+    /// What it does, whichever node is active.
+    pub(crate) fn label(self) -> &'static str {
+        match self {
+            Self::Move => "move the service",
+            Self::FencePassive => "fence the passive node",
+            Self::FenceActive => "fence the active node",
+            Self::Power => "cut the power of the active node",
+            Self::Corosync => "kill Corosync on the active node",
+            Self::Application => "kill the application",
+            Self::Link => "cut one link",
+            Self::Split => "split the cluster",
+        }
+    }
+}
+
+/// A top-level resource.
+pub(crate) fn service_item<'a>(situation: Situation<'a>, service: &ResourceId) -> Option<&'a Item> {
+    situation.status()?.resources.iter().find(|item| item.id() == service)
+}
+
+/// The one node on which all parts of a service run; `None`: it is down or moving, or that is unknown.
+pub(crate) fn serving_node<'a>(situation: Situation<'a>, service: &ResourceId) -> Option<&'a NodeName> {
+    let item = service_item(situation, service).filter(|_| situation.is_fresh())?;
+    let is_moving = item.primitives().any(|part| part.role.is_moving());
+    item.only_node().filter(|_| !is_moving && !item.is_down(&situation.cluster.absent_nodes(situation.now)))
+}

@@ -2,6 +2,7 @@
 
 mod answer;
 mod intent;
+mod journal;
 mod old_names;
 mod plan;
 mod remark;
@@ -9,6 +10,7 @@ mod rolling;
 mod why;
 
 pub use intent::{Intent, StackTask, parse};
+pub use journal::JournalEntry;
 pub use plan::{ActionPlan, Undo, plan};
 pub use remark::Refusal;
 

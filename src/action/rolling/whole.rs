@@ -6,6 +6,8 @@ use crate::action::operands::list;
 use crate::action::situation::{Situation, progress_suffix};
 use crate::model::{ConnectionState, DiskState, Failovers, Failure, NodeName, NodeState, ReplicaSet, Takeover, Text};
 
+pub(crate) const UNCHECKED: &str = "the next failover is not checked yet";
+
 /// Whether a node is in standby; `None`: unknown.
 pub(crate) fn standby(situation: Situation<'_>, node: &NodeName) -> Option<bool> {
     let members = situation.status().into_iter().flat_map(|status| &status.members);
@@ -105,7 +107,7 @@ pub(crate) fn gaps(situation: Situation<'_>, nodes: &[NodeName], tolerated: &BTr
         Some(flaws) => {
             flaws.into_iter().filter(|flaw| !tolerated.contains(&flaw.key)).map(|flaw| flaw.description).collect()
         }
-        None => vec!["the next failover is not checked yet".to_owned()],
+        None => vec![UNCHECKED.to_owned()],
     }
 }
 

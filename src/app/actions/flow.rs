@@ -8,8 +8,9 @@ use crate::action::catalog;
 use crate::action::forecast::preview::places::PlaceComparison;
 use crate::action::forecast::settle::ForecastInputs;
 use crate::action::intent::Intent;
+use crate::action::journal::JournalEntry;
 use crate::action::plan::ActionPlan;
-use crate::action::{Danger, Execution, ExecutionOrder, JournalEntry, Outcome, Preview, RemarkLevel, Situation};
+use crate::action::{Danger, Execution, ExecutionOrder, Outcome, Preview, RemarkLevel, Situation};
 use crate::app::context::AppContext;
 use crate::app::event::NodeJob;
 use crate::app::forecast::ForecastRun;
@@ -174,11 +175,13 @@ impl Actions {
                     self.runs.insert(run, tag);
                 }
                 ExecutionOrder::Remember(leftover) => {
-                    let nodes = context.members().map(ToString::to_string).collect();
-                    let entry = JournalEntry::new((&context.name(), nodes), &title, context.now.micros(), &leftover);
-                    self.own_leftovers.push(entry.clone());
-                    // Written together with the next change, which is not run if that fails.
-                    context.runs.pending_entry = Some(entry);
+                    let entry = JournalEntry::new(
+                        (&context.name(), context.member_names()),
+                        &title,
+                        context.now.micros(),
+                        &leftover,
+                    );
+                    self.remember(entry, context);
                 }
                 ExecutionOrder::Forget(leftover) => {
                     context.runs.pending_entry = None;

@@ -2,8 +2,9 @@
 
 use super::{Actions, Offer};
 use crate::action::intent::Intent;
+use crate::action::journal::JournalEntry;
 use crate::action::plan::ActionPlan;
-use crate::action::{JournalEntry, Outcome, TemporaryChange};
+use crate::action::{Outcome, TemporaryChange};
 use crate::app::DurationRecord;
 use crate::app::context::AppContext;
 use crate::app::event::Effect;
@@ -22,8 +23,23 @@ impl Actions {
 
     /// Removes changes from the journal that are undone or gone.
     pub(super) fn forget(&mut self, resolved: &[TemporaryChange], context: &mut AppContext) {
-        let is_resolved = |entry: &&JournalEntry| entry.left().is_some_and(|leftover| resolved.contains(&leftover));
-        let obsolete: Vec<JournalEntry> = self.leftovers(context).into_iter().filter(is_resolved).cloned().collect();
+        self.forget_entries(|entry| entry.left().is_some_and(|leftover| resolved.contains(&leftover)), context);
+    }
+
+    /// Writes an entry together with the next change, which is not run if that fails.
+    pub(in crate::app) fn remember(&mut self, entry: JournalEntry, context: &mut AppContext) {
+        self.own_leftovers.push(entry.clone());
+        context.runs.pending_entry = Some(entry);
+    }
+
+    pub(in crate::app) fn forget_entries(
+        &mut self,
+        is_obsolete: impl Fn(&JournalEntry) -> bool,
+        context: &mut AppContext,
+    ) {
+        let obsolete: Vec<JournalEntry> =
+            self.leftovers(context).into_iter().filter(|entry| is_obsolete(entry)).cloned().collect();
+        context.runs.pending_entry.take_if(|pending| obsolete.contains(pending));
         for list in [&mut self.past_leftovers, &mut self.own_leftovers] {
             list.retain(|entry| !obsolete.contains(entry));
         }
@@ -56,8 +72,14 @@ impl Actions {
     /// Offers to undo what earlier sessions left over, once the cluster is known. Changes that no longer exist are removed from
     /// the journal.
     pub(super) fn offer_left_over(&mut self, context: &mut AppContext) {
+        let is_past = |entry: &&JournalEntry| entry.is_past_fault(context.situation());
+        let past: Vec<JournalEntry> =
+            self.past_leftovers.iter().chain(&self.own_leftovers).filter(is_past).cloned().collect();
+        if !past.is_empty() && !context.read_only {
+            self.forget_entries(|entry| past.contains(entry), context);
+        }
         // The menu does not cover a page, nor text that is being typed.
-        let busy = !context.screen.overlays.is_empty() || self.current.is_some();
+        let busy = context.screen.overlays.iter().any(|overlay| *overlay != Overlay::Stage) || self.current.is_some();
         if self.leftovers_offered || self.past_leftovers.is_empty() || context.read_only || busy {
             return;
         }
@@ -82,12 +104,18 @@ impl Actions {
     pub(in crate::app) fn left_over_offers(&self, context: &AppContext) -> Vec<Offer> {
         let mut offers = Vec::new();
         for entry in self.leftovers(context) {
+            let doc = format!("from: {}", entry.title);
+            for intent in entry.remains(context.situation()).into_iter().map(|remain| remain.way_back) {
+                let label =
+                    if let Intent::Fence(node, _) = &intent { format!("power {node} on") } else { intent.title() };
+                offers.push(Offer { intent, label, doc: doc.clone() });
+            }
             let Some(leftover) = entry.left() else { continue };
             let label = match &leftover {
                 TemporaryChange::Constraint { id } => format!("remove {id}"),
                 TemporaryChange::TargetRole { resource, .. } => format!("start {resource} again"),
             };
-            offers.push(Offer { intent: leftover.undo_intent(), label, doc: format!("from: {}", entry.title) });
+            offers.push(Offer { intent: leftover.undo_intent(), label, doc });
         }
         // Stopped resources come first.
         offers.sort_by_key(|offer| matches!(offer.intent, Intent::Clear(_)));

@@ -14,6 +14,7 @@ mod quit;
 mod stack_offers;
 mod status_line;
 mod target;
+mod unattended;
 mod undo_list;
 
 use std::collections::{BTreeMap, VecDeque};
@@ -22,15 +23,18 @@ use super::event::Effect;
 use super::{App, LineEdit};
 use crate::action::forecast::preview::places::PlaceChange;
 use crate::action::intent::Intent;
+use crate::action::journal::JournalEntry;
 use crate::action::plan::ActionPlan;
 use crate::action::remark::Refusal;
-use crate::action::{ActionVerdict, Execution, JournalEntry, OutageTimeline, Preview, RunTag, Situation, Stopwatch};
+use crate::action::{ActionVerdict, Execution, OutageTimeline, Preview, RunTag, Situation, Stopwatch};
 use crate::model::{Placement, Text};
 use crate::wire::{RunId, Stamp};
 
 pub use audit::{Audit, DurationRecord};
 pub use offers::Offer;
+pub(super) use previewing::PreviewQueries;
 pub use status_line::StatusLine;
+pub(crate) use unattended::UnattendedStep;
 pub(crate) use undo_list::{StoreReading, UndoList};
 
 /// The number of stored durations.
@@ -62,6 +66,7 @@ pub struct Actions {
     pub(super) shows_commands: bool,
     times: VecDeque<DurationRecord>,
     pub(super) lent: super::released::LentAction,
+    pub(super) lent_entries: super::released::LentEntries,
 }
 
 /// The current action.
@@ -220,7 +225,8 @@ impl App {
     }
 
     /// The left-over changes in this cluster, of earlier sessions and of this one.
-    pub fn leftovers(&self) -> Vec<&JournalEntry> {
+    #[doc(hidden)]
+    pub fn journal_entries(&self) -> Vec<&JournalEntry> {
         self.actions.leftovers(&self.context)
     }
 

@@ -21,18 +21,18 @@ const DRY_RUN_TIMEOUT: Duration = Duration::from_secs(10);
 const MOUNT_INTERVAL: Duration = Duration::from_secs(10);
 
 #[derive(Debug, Default)]
-pub(super) struct PreviewQueries {
+pub(in crate::app) struct PreviewQueries {
     dry_run: Option<RunId>,
     running: Option<ForecastRun>,
-    pub(super) preview: Preview,
-    pub(super) forecast: Option<Forecast>,
+    pub(in crate::app) preview: Preview,
+    pub(in crate::app) forecast: Option<Forecast>,
     /// The mounts for which the forecast was made.
     openers: Openers,
     last_reading: OpenerReading,
 }
 
 impl PreviewQueries {
-    pub(super) fn start(plan: &ActionPlan, context: &mut AppContext) -> Self {
+    pub(in crate::app) fn start(plan: &ActionPlan, context: &mut AppContext) -> Self {
         let mut queries = Self::default();
         if let PreviewRequest::DryRun(argv) = &plan.request {
             queries.dry_run = Some(start_dry_run(plan, argv, context));
@@ -44,11 +44,11 @@ impl PreviewQueries {
         queries
     }
 
-    pub(super) fn is_running(&self) -> bool {
+    pub(in crate::app) fn is_running(&self) -> bool {
         self.dry_run.is_some() || self.running.is_some()
     }
 
-    pub(super) fn on_run_ended(
+    pub(in crate::app) fn on_run_ended(
         &mut self,
         plan: &ActionPlan,
         run: RunId,

@@ -3,11 +3,11 @@
 use core::time::Duration;
 
 use super::{Actions, Stage};
-use crate::action::{Execution, JournalEntry};
+use crate::action::Execution;
+use crate::action::journal::JournalEntry;
 use crate::app::App;
 use crate::app::context::AppContext;
 use crate::app::screen::Overlay;
-use crate::model::NodeName;
 use crate::wire::Stamp;
 
 /// The time limit for undoing: a session manager sends SIGKILL not long after this.
@@ -35,18 +35,18 @@ impl QuitState {
 }
 
 impl Actions {
-    /// Quits; while an action runs, or if a node (`standby_node`) stays in standby, only after a second press.
-    pub(super) fn request_quit(&mut self, standby_node: Option<&NodeName>, context: &mut AppContext) {
-        match (self.quit_state, standby_node) {
+    /// Quits; while an action runs, or if something else stays `unfinished`, only after a second press.
+    pub(super) fn request_quit(&mut self, unfinished: Option<String>, context: &mut AppContext) {
+        match (self.quit_state, unfinished) {
             (QuitState::No, _) if self.is_running() => {
                 self.quit_state = QuitState::Asked;
                 context.screen.open(Overlay::Action { scroll: 0 });
                 context.notify("action still running: press again to cancel it and quit");
             }
             (QuitState::Asked, _) if self.is_running() => self.cancel_and_quit(context),
-            (QuitState::No, Some(node)) => {
+            (QuitState::No, Some(unfinished)) => {
                 self.quit_state = QuitState::Asked;
-                context.notify(format!("rolling maintenance: {node} stays in standby; press q again to quit"));
+                context.notify(format!("{unfinished}; press q again to quit"));
             }
             _ => context.quit(),
         }
@@ -94,11 +94,15 @@ impl Actions {
 impl App {
     /// Quits; if an action runs, or rolling maintenance leaves a node in standby, only after a second press.
     pub(in crate::app) fn request_quit(&mut self) {
+        if self.ends_after_records() {
+            return;
+        }
         let situation = self.context.situation();
         let standby_node = self.rolling.as_ref().and_then(|rolling| rolling.in_standby(situation)).cloned();
         let patched = self.patching().filter(|own| own.is_running()).and_then(|own| own.open_node()).cloned();
-        let standby_node = standby_node.or(patched);
-        self.actions.request_quit(standby_node.as_ref(), &mut self.context);
+        let of_rolling = standby_node.or(patched).map(|node| format!("rolling maintenance: {node} stays in standby"));
+        let of_drill = self.is_drilling().then(|| "drill: the cluster is not whole yet".to_owned());
+        self.actions.request_quit(of_rolling.or(of_drill), &mut self.context);
     }
 
     /// Messages for the shell after quitting: the result of the action, and what is left over, with its fix.
@@ -107,6 +111,7 @@ impl App {
             .is_patching()
             .then(|| "rolling maintenance has not ended; fix: hatui cluster rolling --resume".to_owned());
         let mut messages = Vec::from_iter(unfinished);
+        messages.extend(self.drill_exit_messages());
         if !self.actions.quit_state.is_ending() {
             return messages;
         }

@@ -121,7 +121,7 @@ impl App {
     }
 
     fn change_sources(&self) -> ChangeSources<'_> {
-        let mut leftovers = self.leftovers();
+        let mut leftovers = self.journal_entries();
         // A running action still undoes its own temporary changes.
         leftovers.retain(|entry| !self.actions.is_running() || self.actions.past_leftovers.contains(entry));
         let title = self.context.title.as_deref();

@@ -32,7 +32,7 @@ pub const KEYS: &[PageKeys] = &[
         view(&[Char('T')], Times, "times", "show how long failovers and actions took"),
         view(&[Char('W')], Matrix, "matrix", "what if: each node lost, each resource failed"),
         view(&[Char('b')], Reboots, "reboot", "show which nodes are safe to reboot"),
-        view(&[Char('B')], Fencing, "board", "show who can fence whom; start a fencing drill"),
+        view(&[Char('B')], Fencing, "board", "show who can fence whom; start a fencing test"),
         action(&[Char('R')], Rolling, "rolling", "rolling maintenance, one node at a time"),
         action(&[Char('O')], Stack, "on-off", "stop or start the cluster; run on a survivor"),
         action(&[Char('U')], LeftOver, "left-over", "undo changes left by an earlier session"),
@@ -79,7 +79,7 @@ pub const KEYS: &[PageKeys] = &[
         navigate(&[Char(' ')], Mark, "mark", "mark a row, to act on several at once"),
 
         program(&[Char('M')], Menu, "menu", "list everything that you can do here").footer("menu"),
-        program(&[Char('!')], Faults, "break", "break or repair something (demo only)").footer("break"),
+        program(&[Char('!')], Faults, "break", "break or repair something (demo, drill)").footer("break"),
         program(&[Char(':')], Palette, "palette", "type a pcs, crmsh or hatui command").footer("command"),
         program(&[Char('?')], Help, "help", "show the help").footer("help"),
         program(&[Ctrl('l')], Redraw, "redraw", "redraw the screen"),
@@ -158,7 +158,7 @@ pub const KEYS: &[PageKeys] = &[
     ]),
     on(KeyPage::Fencing, &[
         key(&[Char('r')], Refresh, "check the fence devices"),
-        usual(Fence, "start a fencing drill"),
+        usual(Fence, "start a fencing test"),
     ]),
     on(KeyPage::Rolling, &[
         usual(Open, "take the next step"),

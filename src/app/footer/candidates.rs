@@ -134,7 +134,7 @@ impl App {
             state if state.is_gone() && !row.sight.is_fresh() => RowKeys::likely(&[POWER_ON]),
             _ if !cluster.state().has_fresh_status() => RowKeys::default(),
             NodeState::Online => RowKeys {
-                likely: [STANDBY, PROMOTE_HERE].into_iter().chain(self.drill_key()).collect(),
+                likely: [STANDBY, PROMOTE_HERE].into_iter().chain(self.fencing_test_key()).collect(),
                 others: vec![MAINTENANCE, reboots],
             },
             NodeState::Standby => RowKeys::likely(&[ONLINE]).others(&[reboots]),
@@ -166,7 +166,7 @@ impl App {
                     .move_key(root)
                     .into_iter()
                     .chain([UNMOVE, PROMOTE_HERE])
-                    .chain(self.drill_key())
+                    .chain(self.fencing_test_key())
                     .chain([why])
                     .collect(),
                 others: vec![RESTART, STOP, MAINTENANCE],
@@ -179,7 +179,7 @@ impl App {
     }
 
     /// The fencing of a node that is online. It is not suggested while that may be a survivor, or has the only good copy.
-    fn drill_key(&self) -> Option<FooterKey> {
+    fn fencing_test_key(&self) -> Option<FooterKey> {
         let state = self.cluster().state();
         let is_whole = state.nodes.iter().all(|row| row.state == NodeState::Online && !self.is_lost(&row.name));
         (is_whole && state.replicas.iter().all(ReplicaSet::is_in_sync)).then_some(FENCE_NODE)

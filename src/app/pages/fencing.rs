@@ -20,7 +20,7 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
     };
     let mut board = FencingBoard { app, context, setup, status, nodes: app.fencers(), page: PageBuilder::new(width) };
     board.summary();
-    board.page.note("A check only logs in. A drill shows that the right node is fenced.");
+    board.page.note("A check only logs in. A fencing test shows that the right node is fenced.");
     // The nodes that need attention come first.
     let mut targets = board.nodes.clone();
     targets.sort_by_key(|target| (board.is_fenceable(target), status.failed_fencing(target).is_none()));
@@ -31,7 +31,7 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
         title: title.to_owned(),
         lines: board.page.into_lines(),
         fixed: 0,
-        keys: &[("r", "check devices"), ("F", "drill")],
+        keys: &[("r", "check devices"), ("F", "fencing test")],
     }
 }
 

@@ -19,6 +19,7 @@ mod clusters;
 mod commands;
 mod copies;
 pub(crate) mod details;
+pub(crate) mod drill;
 mod events;
 mod fencing;
 mod help;

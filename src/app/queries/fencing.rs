@@ -128,13 +128,13 @@ impl App {
                 self.queries.fencing.poll(&mut self.context);
             }
             (Command::Fence, _) => {
-                let drill = |node: &NodeName| Offer {
+                let test = |node: &NodeName| Offer {
                     intent: Intent::Fence(node.clone(), FenceAction::Reboot),
                     label: format!("reboot {node}"),
                     doc: "a real fencing, after its preview".to_owned(),
                 };
-                let offers = nodes.into_iter().map(drill).collect();
-                self.context.screen.open(Overlay::Choose { title: "fencing drill".to_owned(), offers, chosen: 0 });
+                let offers = nodes.into_iter().map(test).collect();
+                self.context.screen.open(Overlay::Choose { title: "fencing test".to_owned(), offers, chosen: 0 });
             }
             _ => return false,
         }

@@ -8,7 +8,7 @@ use crate::action::{Intent, JournalEntry};
 use crate::app::event::{Effect as WorkingEffect, Event as WorkingEvent};
 use crate::app::{App, Audit, CommandLine, DurationRecord, FaultOffer, Key, LogSubject, Mouse, QueryKind};
 use crate::model::{Contact, Feed, NodeName, ResourceId, Text};
-use crate::wire::released::convert;
+use crate::wire::released::{convert, convert_all};
 use crate::wire::{Exit, NodeKey, RunId, Stamp};
 
 /// An event: a key, a change of the terminal, data from a node, the end of a command.
@@ -138,8 +138,9 @@ impl From<Event> for WorkingEvent {
         convert!(event, Event => Self:
             Key(key), Mouse(mouse), Resize { columns, rows }, Tick, Contact(node, contact),
             FeedStarted { node, feed, nonce }, FeedBytes { node, feed, bytes }, FeedEnded { node, feed, exit },
-            Ran { run, exit, stdout, stderr, nonce }, Past { left, times }, Logged(line), Faults(faults),
-            Failed(message), Terminate)
+            Ran { run, exit, stdout, stderr, nonce }, Logged(line), Faults(faults),
+            Failed(message), Terminate;
+            Event::Past { left, times } => Self::Past { left: convert_all(left), times })
     }
 }
 
@@ -149,9 +150,10 @@ impl Event {
         Some(convert!(event, WorkingEvent => Self:
             Key(key), Resize { columns, rows }, Tick, Contact(node, contact),
             FeedStarted { node, feed, nonce }, FeedBytes { node, feed, bytes }, FeedEnded { node, feed, exit },
-            Ran { run, exit, stdout, stderr, nonce }, Past { left, times }, Logged(line), Faults(faults),
+            Ran { run, exit, stdout, stderr, nonce }, Logged(line), Faults(faults),
             Failed(message), Terminate;
             WorkingEvent::Mouse(mouse) => mouse.into(),
+            WorkingEvent::Past { left, times } => Self::Past { left: convert_all(left), times },
             _ => return None))
     }
 }
@@ -159,8 +161,10 @@ impl Event {
 impl From<Effect> for WorkingEffect {
     fn from(effect: Effect) -> Self {
         convert!(effect, Effect => Self:
-            Quit, Suspend, Redraw, Copy(text), Run { run, node, job, deadline, for_action, first }, Forget(entry),
-            Audit(audit), KeepTime(time), Pace { node, headers_only }, Inject(key), Watch(node), Dismiss(node, name))
+            Quit, Suspend, Redraw, Copy(text), Forget(entry),
+            Audit(audit), KeepTime(time), Pace { node, headers_only }, Inject(key), Watch(node), Dismiss(node, name);
+            Effect::Run { run, node, job, deadline, for_action, first } =>
+                Self::Run { run, node, job: job.into(), deadline, for_action, first: first.map(Into::into) })
     }
 }
 
@@ -168,8 +172,10 @@ impl Effect {
     /// An effect that no release has is returned as the error.
     pub(crate) fn of(effect: WorkingEffect) -> Result<Self, Box<WorkingEffect>> {
         Ok(convert!(effect, WorkingEffect => Self:
-            Quit, Suspend, Redraw, Copy(text), Run { run, node, job, deadline, for_action, first }, Forget(entry),
+            Quit, Suspend, Redraw, Copy(text), Forget(entry),
             Audit(audit), KeepTime(time), Pace { node, headers_only }, Inject(key), Watch(node), Dismiss(node, name);
+            WorkingEffect::Run { run, node, job, deadline, for_action, first } =>
+                Self::Run { run, node, job: job.into(), deadline, for_action, first: first.map(Into::into) },
             newer => return Err(Box::new(newer))))
     }
 }
@@ -182,6 +188,12 @@ impl App {
             other => other.into(),
         };
         self.released_effects(|app| app.handle(event, at))
+    }
+
+    /// The left-over changes in this cluster, of earlier sessions and of this one.
+    pub fn leftovers(&self) -> Vec<&JournalEntry> {
+        let copies = || self.journal_entries().into_iter().map(|entry| entry.clone().into()).collect();
+        self.actions.lent_entries.get_or_init(copies).iter().collect()
     }
 
     /// Plans an action and starts its preview.

@@ -37,5 +37,8 @@ pub use crate::app::StatusLine as Aside;
 /// What `Actions::current` lends. It is emptied whenever the app returns its effects.
 pub(super) type LentAction = crate::wire::released::Lent<CurrentAction>;
 
+/// The entries that `App::leftovers` lends.
+pub(super) type LentEntries = crate::wire::released::Lent<Vec<crate::action::JournalEntry>>;
+
 /// The answer in the released field `Explanation::why`.
 pub(super) type WhyAnswer = crate::action::forecast::why::WhyAnswer;

@@ -5,18 +5,18 @@ use core::time::Duration;
 use super::{Presence, Recovery, RecoveryState};
 use crate::action::OutagePhase;
 use crate::app::{App, Tone, units};
-use crate::model::{FenceStatus, Item, NodeName, ReplicaSet, Role, Verdict};
+use crate::model::{FenceStatus, Item, LinkState, NodeName, ReplicaSet, Role, Verdict};
 use crate::wire::Stamp;
 
 /// A fault that the cluster has not noticed by then is no news any more.
 const ANNOUNCED_FOR: Duration = Duration::from_secs(12);
 
-/// A fault or repair of the demo that a key has caused.
+/// A fault or repair that a key has caused.
 #[derive(Debug, Clone)]
 pub(in crate::app) struct CausedFault {
-    pub(in crate::app) label: String,
-    pub(in crate::app) is_repair: bool,
-    pub(in crate::app) at: Stamp,
+    label: String,
+    pub(super) is_repair: bool,
+    at: Stamp,
 }
 
 /// The sentence above the stage.
@@ -41,12 +41,14 @@ impl App {
     pub(crate) fn caption(&self) -> Option<Caption> {
         let recovery = self.recovery();
         let of_outage = recovery.as_ref().and_then(|recovery| self.outage_caption(recovery));
-        let of_fault = || {
-            let mut text = self.unnoticed_fault()?.label.clone();
-            text.get_mut(..1)?.make_ascii_uppercase();
-            Some(Caption::new(Tone::Warn, text))
-        };
+        let of_fault = || Some(Caption::new(Tone::Warn, &self.unnoticed_fault()?.label));
         of_outage.or_else(of_fault).or_else(|| self.state_caption())
+    }
+
+    /// Acknowledges a fault or a repair until the cluster notices it.
+    pub(in crate::app) fn announce_fault(&mut self, label: String, is_repair: bool) {
+        self.caused_fault = Some(CausedFault { label, is_repair, at: self.context.now });
+        self.changed = true;
     }
 
     /// The last fault, until the stopwatch has seen something of it.
@@ -63,7 +65,9 @@ impl App {
         let is_away =
             self.cluster().state().node(node).is_some_and(|row| !row.state.is_up() && !row.state.is_unclean());
         let mut marks = self.actions().stopwatch().latest().into_iter().flat_map(|outage| &outage.marks);
-        is_away && marks.any(|mark| mark.phase == OutagePhase::Fenced && mark.of.as_str() == node.as_str())
+        is_away
+            && marks
+                .any(|mark| mark.phase == OutagePhase::Fenced && mark.of == node.as_str() && mark.at <= self.shown_at())
     }
 
     fn outage_caption(&self, recovery: &Recovery<'_>) -> Option<Caption> {
@@ -106,6 +110,9 @@ impl App {
         if let Some(lost) = state.nodes.iter().find(|row| self.is_lost(&row.name)) {
             return Some(Caption::new(Tone::Bad, format!("{} does not answer", lost.name)));
         }
+        if self.client().is_some_and(|client| client.requests.running_pause(self.shown_at()).is_some()) {
+            return Some(Caption::new(Tone::Bad, "The client gets no answer"));
+        }
         if let Some(resync) = state.replicas.iter().flat_map(ReplicaSet::resyncs).find(|resync| !resync.verify) {
             return Some(Caption::new(
                 Tone::Accent,
@@ -117,6 +124,9 @@ impl App {
         let runs = format!("{} runs on {}", service.id(), service.only_node()?);
         match state.nodes.iter().find(|row| !row.state.is_up()) {
             Some(away) => Some(Caption::new(Tone::Warn, format!("{runs}, without {}", away.name))),
+            None if state.links.iter().any(|link| link.state() == Some(&LinkState::Disconnected)) => {
+                Some(Caption::new(Tone::Warn, format!("{runs}, although a network link is down")))
+            }
             None => (self.cluster().verdict() == Verdict::Healthy).then(|| Caption::new(Tone::Good, runs)),
         }
     }

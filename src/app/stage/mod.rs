@@ -4,9 +4,14 @@
 //! stopwatch; `ui/stage` draws it.
 
 mod caption;
+mod client;
+mod figure;
 mod recovery;
 
 pub(super) use caption::CausedFault;
+pub(crate) use client::{ClientPicture, RequestSign};
+pub(crate) use figure::StageFigure;
+pub(super) use figure::StageForecasts;
 pub(crate) use recovery::{Recovery, RecoveryState};
 
 use super::command::{Command, KeyLabel, KeyPage};
@@ -100,7 +105,7 @@ impl App {
         }
         let all = [
             (Command::Failover, "failover", can_fail_over),
-            (Command::Faults, "break", self.is_simulated()),
+            (Command::Faults, "break", self.has_faults()),
             (Command::Action, "action and its commands", self.actions().current_action().is_some()),
             (Command::Times, "times", self.recovery().is_some()),
             (Command::Pause, "pause", true),

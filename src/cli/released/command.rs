@@ -40,6 +40,7 @@ impl Cli {
             options: self.options.clone(),
             command: self.command.as_ref().map(CliCommand::working),
             from: Vec::new(),
+            client: None,
         }
     }
 }
@@ -196,6 +197,7 @@ impl CliCommand {
             WorkingCommand::Man => Self::Man,
             WorkingCommand::Config(_)
             | WorkingCommand::Agents(_)
+            | WorkingCommand::Drill(_)
             | WorkingCommand::Rolling(_)
             | WorkingCommand::Wait(_)
             | WorkingCommand::MayGo { .. } => return None,

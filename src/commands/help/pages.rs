@@ -5,8 +5,9 @@ use std::collections::BTreeSet;
 use clap::builder::Styles;
 use clap::{Arg, Command};
 
-use super::table::{self, CommandGroup, TASKS, VERBS, capitalized};
+use super::table::{self, CommandGroup, TASKS, VERBS};
 use crate::action::syntax::help::{VerbHelp, VerbKind};
+use crate::model::units::capitalized;
 use crate::model::units::joined;
 
 const STYLES: Styles = Styles::styled();

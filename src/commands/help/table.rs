@@ -6,6 +6,7 @@ use clap::{Arg, Command};
 
 use crate::action::syntax::help::{VerbHelp, VerbKind, changing_verbs};
 use crate::commands::{backup, reading_verbs, rolling};
+use crate::model::units::capitalized;
 
 /// The commands for one task. Each is a subcommand, a noun or a verb.
 #[derive(Debug)]
@@ -34,10 +35,10 @@ pub const TASKS: &[CommandGroup] = &[
     },
     CommandGroup {
         title: OPERATE,
-        common: &["resource", "node", "cluster", "drbd", "stonith", "plan"],
+        common: &["resource", "node", "cluster", "drbd", "stonith", "plan", "drill"],
         rare: &["run", "failover", "promote", "demote", "fence", "standby", "online", "rolling", "wait", "may-go"],
     },
-    CommandGroup { title: CONFIGURE, common: &["constraint", "property", "edit", "undo"], rare: &["configure"] },
+    CommandGroup { title: CONFIGURE, common: &["constraint", "edit", "undo"], rare: &["property", "configure"] },
     CommandGroup {
         title: "Set up",
         common: &["demo", "provision", "check"],
@@ -66,6 +67,9 @@ const EXAMPLES: &[&str] = &[
     "rolling --reboot if-needed -- /root/upgrade.sh",
     "wait --timeout 10min",
     "may-go ha-node-1",
+    "drill --dry-run",
+    "drill --only move,power --client http://shop.example/ --report drill.md",
+    "drill --stage",
     "demo",
     "demo split-brain",
     "provision",
@@ -109,11 +113,6 @@ fn noun_summary(noun: &str) -> Option<&'static str> {
         "corosync" => "print the votes and the Corosync links, in the syntax of crmsh",
         _ => return None,
     })
-}
-
-pub(super) fn capitalized(text: &str) -> String {
-    let mut characters = text.chars();
-    characters.next().map(|first| first.to_ascii_uppercase()).into_iter().chain(characters).collect()
 }
 
 /// The examples of a subcommand, such as `status` or `provision plan`.

@@ -8,7 +8,7 @@ use std::path::Path;
 
 use super::super::{Context, print};
 use super::{ProvisionContext, known_hosts};
-use crate::config::Config;
+use crate::config::file::Config;
 use crate::error::UserError;
 use crate::provision::Node;
 use crate::provision::spec::Spec;

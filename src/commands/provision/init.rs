@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use super::super::{Context, print};
 use crate::cli::{ClusterFile, UsedDisks};
-use crate::config::Config;
+use crate::config::file::Config;
 use crate::error::UserError;
 use crate::model::Text;
 use crate::provision::spec::Spec;

@@ -8,29 +8,61 @@ use crate::wire::Argv;
 
 const PROGRAM: &str = include_str!("power.sh");
 
-/// These agents cut a node off its disks or network, or wait for it: their status is not its power.
-const WITHOUT_POWER: [&str; 8] = ["scsi", "mpath", "sbd", "kdump", "watchdog", "ifmib", "brocade", "heuristics_ping"];
+/// These agents cut a node off its disks or network, and leave it running.
+const CUTTING_OFF: [&str; 4] = ["scsi", "mpath", "ifmib", "brocade"];
+
+/// These let a node reset itself, or wait for it.
+const WITHOUT_SWITCH: [&str; 4] = ["sbd", "kdump", "watchdog", "heuristics_ping"];
+
+/// What a drill wants from a fence device.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum SwitchOrder {
+    /// Its status, which counts only if it can also switch on.
+    Check,
+    Off,
+}
 
 /// The command with which the node `asking` asks for the others; `None`: no device knows their power.
 pub fn power_command(cib: CibElement<'_>, asking: &str) -> Option<Argv> {
-    let devices: Vec<_> = cib.resources().filter(|resource| knows_power(*resource)).collect();
-    let mut payload = PROGRAM.to_owned();
-    for device in &devices {
-        let mut orders = vec![format!("agent {}", device.agent())];
-        orders.extend(device.usual_settings(SetKind::Instance).into_iter().filter_map(parameter));
-        orders.extend(questions(*device, asking));
-        // A second line in a value would be another order, or another action of the agent.
-        payload.extend(orders.iter().filter(|order| !order.contains(['\n', '\r'])).flat_map(|order| [order, "\n"]));
-        payload.push_str("end\n");
-    }
-    // With the program in its payload it counts as a tool, which gets `sudo` where that is configured.
-    let command = node_program("hatui-power", PROGRAM).with_input("").with_payload(&payload);
-    (!devices.is_empty()).then(|| command.args(devices.iter().map(|device| device.id())))
+    let devices: Vec<_> = cib.resources().filter(|own| own.is_fence_device() && knows_power(own.agent())).collect();
+    let orders: String = devices.iter().map(|device| orders(*device, questions(*device, asking))).collect();
+    (!devices.is_empty()).then(|| command(&orders).args(devices.iter().map(|device| device.id())))
 }
 
-fn knows_power(resource: CibElement<'_>) -> bool {
-    let kind = resource.agent().strip_prefix("fence_");
-    resource.is_fence_device() && kind.is_some_and(|kind| is_plain_name(kind) && !WITHOUT_POWER.contains(&kind))
+/// The command for the plugs of one node; `None`: they are unknown.
+pub(crate) fn switch_command(device: CibElement<'_>, node: &str, order: SwitchOrder) -> Option<Argv> {
+    let for_node = |question: String| match question.split(' ').collect::<Vec<_>>()[..] {
+        ["find", ref nodes @ ..] => nodes.contains(&node).then(|| format!("find {node}")),
+        [_, name, ..] => (name == node).then(|| question.clone()),
+        _ => None,
+    };
+    let plugs: Vec<String> = questions(device, "").into_iter().filter_map(for_node).collect();
+    let option = if order == SwitchOrder::Off { "--off" } else { "--check" };
+    (knows_power(device.agent()) && !plugs.is_empty())
+        .then(|| command(&orders(device, plugs)).args([option, device.id(), node]))
+}
+
+/// With the program in its payload it counts as a tool, which gets `sudo` where that is configured.
+fn command(orders: &str) -> Argv {
+    node_program("hatui-power", PROGRAM).with_input("").with_payload(&format!("{PROGRAM}{orders}"))
+}
+
+fn orders(device: CibElement<'_>, questions: Vec<String>) -> String {
+    let mut orders = vec![format!("agent {}", device.agent())];
+    orders.extend(device.usual_settings(SetKind::Instance).into_iter().filter_map(parameter));
+    orders.extend(questions.into_iter().chain(["end".to_owned()]));
+    // A second line in a value would be another order, or another action of the agent.
+    orders.iter().filter(|order| !order.contains(['\n', '\r'])).flat_map(|order| [order, "\n"]).collect()
+}
+
+/// Whether the status of a fence agent is the power of a node.
+pub(crate) fn knows_power(agent: &str) -> bool {
+    let kind = agent.strip_prefix("fence_").filter(|_| !cuts_off_only(agent));
+    kind.is_some_and(|kind| is_plain_name(kind) && !WITHOUT_SWITCH.contains(&kind))
+}
+
+pub(crate) fn cuts_off_only(agent: &str) -> bool {
+    agent.strip_prefix("fence_").is_some_and(|kind| CUTTING_OFF.contains(&kind))
 }
 
 fn is_plain_name(name: &str) -> bool {

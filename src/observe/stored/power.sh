@@ -1,5 +1,6 @@
-# Asks fence devices for the power of nodes, without Pacemaker: hatui-power DEVICE…. Changes nothing. Needs root.
+# Asks fence devices for the power of nodes, without Pacemaker: hatui-power DEVICE…. That changes nothing. Needs root.
 # It prints `NODE DEVICE CODE` for each plug, with the exit code of the action `status`.
+# For a drill: hatui-power --check DEVICE NODE also needs the action `on`, and hatui-power --off DEVICE NODE cuts the power.
 # The orders are on standard input, so that `ps` shows no password. Each device has these lines, in the order of the arguments:
 #   agent NAME
 #   set NAME=VALUE     a parameter
@@ -11,13 +12,17 @@
 set -f
 exec 2>/dev/null
 secrets=/var/lib/pacemaker/lrm/secrets
+action=status limit=25 option=
+case $1 in --check | --off) option=$1; set -- "$2" ;; esac
+[ "$option" != --off ] || action=off limit=90
 
 ask() { # NODE PLUG
   local plug=$2
   # cibsecret can keep the plug too. With `missing_as_off`, an agent would report its placeholder as off.
   [ "$plug" != lrm:// ] || plug=$(cat "$secrets/$device/plug" || cat "$secrets/$device/port")
+  [ -z "$option" ] || timeout -k 1 10 "$agent" -o metadata </dev/null | grep -q '<action name="on"' || plug=
   [ -n "$plug" ] &&
-    printf '%splug=%s\nport=%s\naction=status\n' "$parameters" "$plug" "$plug" | timeout -k 1 25 "$agent" >/dev/null
+    printf '%splug=%s\nport=%s\naction=%s\n' "$parameters" "$plug" "$plug" "$action" | timeout -k 1 "$limit" "$agent" >/dev/null
   echo "$1 $device $?"
 }
 

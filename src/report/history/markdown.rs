@@ -3,49 +3,9 @@
 use super::{closing_rows, title};
 use crate::app::history_page::{IncidentEffect, ReportRow, cause_summary, gap_rows, incident_rows};
 use crate::history::{History, Incident};
-
-/// Text from a node stays text in a ticket.
-fn escaped(text: &str) -> String {
-    text.chars().flat_map(|c| "\\`*_[]<>|~&#@!$".contains(c).then_some('\\').into_iter().chain([c])).collect()
-}
-
-/// Lines in blocks, with an empty line between two blocks.
-#[derive(Default)]
-struct MarkdownText {
-    lines: Vec<String>,
-    /// The columns of the open table, or none for a list; `None`: no block is open.
-    block: Option<Vec<String>>,
-}
+use crate::report::markdown::{MarkdownText, escaped};
 
 impl MarkdownText {
-    fn heading(&mut self, level: usize, text: &str) {
-        self.lines.extend((!self.lines.is_empty()).then(String::new));
-        self.lines.push(format!("{} {}", "#".repeat(level), escaped(text)));
-        self.block = None;
-    }
-
-    fn enter_block(&mut self, columns: &[&str]) {
-        if self.block.as_ref().is_some_and(|open| open == columns) {
-            return;
-        }
-        self.block = Some(columns.iter().map(ToString::to_string).collect());
-        self.lines.push(String::new());
-        if !columns.is_empty() {
-            self.lines.push(format!("| {} |", columns.join(" | ")));
-            self.lines.push(format!("|{}", "---|".repeat(columns.len())));
-        }
-    }
-
-    fn item(&mut self, markup: &str) {
-        self.enter_block(&[]);
-        self.lines.push(format!("- {markup}"));
-    }
-
-    fn table_row<const N: usize>(&mut self, columns: [&str; N], cells: [&str; N]) {
-        self.enter_block(&columns);
-        self.lines.push(format!("| {} |", cells.map(escaped).join(" | ")));
-    }
-
     fn rows(&mut self, history: &History, level: usize, rows: &[ReportRow<'_>]) {
         for row in rows {
             match row {

@@ -6,11 +6,12 @@
 use std::path::PathBuf;
 
 use crate::cli::Options;
-use crate::config::{ClusterConfig, Config, NodeAddress};
+use crate::config::NodeAddress;
+use crate::config::file::{ClusterConfig, Config};
 use crate::error::UserError;
 use crate::provision::Node;
 use crate::provision::spec::Spec;
-use crate::runtime::select::{ConnectionSettings, HostPaths, read_config};
+use crate::runtime::select::{ConnectionSettings, HostPaths, read_clusters};
 
 /// What a command does with the machines.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -49,7 +50,7 @@ impl Access {
         let named =
             options.config.as_deref().filter(|path| options.cluster.is_some() || path.try_exists().unwrap_or(true));
         let is_needed = purpose == Purpose::Change || options.cluster.is_some();
-        let config = if is_needed { read_config(named, paths)? } else { Config::default() };
+        let config = if is_needed { read_clusters(named, paths)? } else { Config::default() };
         check_named_nodes(spec, options)?;
         let mut settings = ConnectionSettings::new(options);
         if let Some(cluster) = selected(spec, options, &config)? {

@@ -13,8 +13,11 @@ use super::log::Log;
 use super::records::{use_service, write};
 use super::step;
 use super::test_view::TestView;
-use crate::action::{Outcome, RemarkLevel};
-use crate::app::actions::Stage;
+use crate::action::RemarkLevel;
+use crate::action::drill::script::OrderEnd;
+use crate::action::plan::ActionPlan;
+use crate::action::remark::Remark;
+use crate::app::actions::UnattendedStep;
 use crate::app::units::format_seconds;
 use crate::model::Text;
 use crate::observe::tool_path;
@@ -164,30 +167,18 @@ async fn run(connections: &Connections, step: &Step) -> Result<(), String> {
     Err(if message.is_empty() { exit.to_string() } else { format!("{exit}: {message}") })
 }
 
+fn refusal(plan: &ActionPlan) -> Option<&Remark> {
+    plan.remarks.iter().find(|remark| remark.level == RemarkLevel::Refuse || remark.consequence().is_some())
+}
+
 /// Confirms the previewed action. Returns its result once it has ended.
 fn advance(session: &mut HeadlessSession) -> Option<Result<String, String>> {
-    let name = match &session.app.actions().current_action()?.stage {
-        Stage::Ready { plan, .. } if plan.refused() || !plan.consequences().is_empty() => {
-            let refused = plan
-                .remarks
-                .iter()
-                .find(|remark| remark.level == RemarkLevel::Refuse || remark.consequence().is_some());
-            return Some(Err(refused.map_or_else(String::new, |remark| remark.text.clone())));
-        }
-        Stage::Ready { plan, .. } => plan.confirmation.name.clone(),
-        Stage::Refused { refusal, .. } => return Some(Err(refusal.to_string())),
-        Stage::Over { verdict, .. } => {
-            let notes = verdict.notes.join("; ");
-            return Some(match &verdict.outcome {
-                Outcome::Done => Ok(String::new()),
-                Outcome::DoneWithWarnings => Ok(notes),
-                outcome => Err(format!("{}: {notes}", outcome.word())),
-            });
-        }
-        Stage::Previewing { .. } | Stage::Running { .. } => return None,
-    };
-    let effects = session.app.confirm_action(&name, true);
-    session.perform(effects);
+    match session.app.follow_unattended(refusal) {
+        UnattendedStep::Waiting => {}
+        UnattendedStep::Confirmed(effects) => session.perform(effects),
+        UnattendedStep::Ended(OrderEnd::Done(warning)) => return Some(Ok(warning.unwrap_or_default())),
+        UnattendedStep::Ended(OrderEnd::Refused(why) | OrderEnd::Failed(why)) => return Some(Err(why)),
+    }
     None
 }
 

@@ -8,6 +8,7 @@ use crossterm::event::Event as Raw;
 use tokio::sync::{Semaphore, mpsc, watch};
 use tokio::time::timeout_at;
 
+use crate::action::JournalEntry;
 use crate::app::event::Event as WorkingEvent;
 use crate::app::{App, Effect, Event, NodeJob};
 use crate::observe::without_secrets;
@@ -102,6 +103,16 @@ impl NodePool {
 }
 
 impl StateDir {
+    /// Records a change that may have to be undone. It is on disk when this returns.
+    pub fn remember(&self, entry: &JournalEntry) -> io::Result<()> {
+        self.add_to_journal(&entry.clone().into())
+    }
+
+    /// Removes the entry of a change that was undone.
+    pub fn forget(&self, undone: &JournalEntry) -> io::Result<()> {
+        self.remove_from_journal(&undone.clone().into())
+    }
+
     /// Reads the times, and what earlier sessions left behind; `None` if the state is not saved. Entries of running sessions
     /// are skipped.
     pub fn read(&self) -> Option<Event> {

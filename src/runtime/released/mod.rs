@@ -2,6 +2,7 @@
 
 mod events;
 mod old_names;
+mod selection;
 
 pub use events::{Session, run};
 
@@ -27,6 +28,7 @@ pub(super) mod in_runs {
 }
 
 pub(super) mod in_select {
+    pub use super::selection::{read_config, select};
     pub use crate::runtime::select::HostPaths as Places;
 }
 

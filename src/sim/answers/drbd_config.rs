@@ -68,7 +68,7 @@ pub(super) fn xml(disk: &SimDrbd) -> String {
 }
 
 /// `drbdsetup show`, without the defaults that `--show-defaults` adds.
-pub(super) fn in_force(world: &World, node: Ix) -> String {
+pub(in crate::sim) fn in_force(world: &World, node: Ix) -> String {
     let text: String = world.disks.iter().filter_map(|disk| Some(shown(world, disk, disk.end_up(node)?))).collect();
     if text.is_empty() { "# No currently configured DRBD found.\n".to_owned() } else { text }
 }

@@ -16,8 +16,8 @@ impl World {
 
     /// Whether packets currently reach another node over a link.
     fn link_works(&self, a: Ix, b: Ix, link: usize) -> bool {
-        let plugged =
-            [a, b].iter().all(|node| self.machines[*node].runs_corosync() && !self.cut.contains(&(*node, link)));
+        let is_cut = |node: Ix| self.cut.contains(&(node, link)) || self.cut_by_policy.contains(&(node, link));
+        let plugged = [a, b].iter().all(|node| self.machines[*node].runs_corosync() && !is_cut(*node));
         plugged && self.isolated.contains(&a) == self.isolated.contains(&b)
     }
 

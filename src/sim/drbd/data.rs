@@ -75,11 +75,14 @@ impl World {
 
     /// The writer of a failover test: adds `more` records to the first volume, and prints the last one.
     pub(in crate::sim) fn write_record(&mut self, id: RunId, more: u64) {
-        let Some(run) = self.runs.get(&id) else { return };
-        let Some(disk) = self.disks.first_mut() else { return };
+        let Some((run, disk)) = self.runs.get(&id).zip(self.disks.first()) else { return };
         let Some(end) = disk.end_up(run.node).filter(|end| disk.copies[*end].primary) else {
             return self.emit(id, Output::Exit(Exit::Code(74)));
         };
+        if more > 0 && !self.may_write(0, end) {
+            return self.soon(300, SimEvent::Record(id));
+        }
+        let disk = &mut self.disks[0];
         let record = disk.copies[end].record + more;
         for written in disk.reached_by(end).chain([end]).collect::<Vec<_>>() {
             disk.copies[written].record = record;

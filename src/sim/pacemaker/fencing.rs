@@ -198,6 +198,7 @@ impl World {
         *machine = SimNode { boot: machine.boot + 1, calls: machine.calls, ..SimNode::default() };
         if was_on {
             self.drbd_power_lost(node);
+            self.remove_policies(node);
             self.lose_streams(node);
             self.network_changed(true);
         }

@@ -4,7 +4,7 @@ use core::fmt::Write as _;
 
 use super::cib_files::{CIB_FOLDER, CibFile};
 use super::edit::{edit, has, value};
-use super::status::{AgentTask, FenceAttempt, FenceState, FinishedOperation, Instance, Ix, NodeStatus, SimRole};
+use super::status::{AgentTask, FenceAttempt, FenceState, FinishedOperation, Ix, NodeStatus, SimRole};
 use super::xml::Element;
 use crate::sim::answers::{self, ToolOutput, cib, split_command};
 use crate::sim::corosync::votes::VoteCommand;
@@ -35,6 +35,13 @@ impl World {
                 self.soon(300, SimEvent::Request(id, last));
                 return None;
             }
+            "bash" if args.get(2) == Some(&"hatui-drill") => Some(self.drill_call(node, &args[3..])),
+            "bash" if args.get(3..5) == Some(&["hatui-power", "--off"]) => {
+                Some(self.switch_off(args.get(5)?, args.get(6)?))
+            }
+            "pkill" if args.last() == Some(&"corosync") => Some(self.kill_corosync(node)),
+            "systemctl" if args.first() == Some(&"kill") => Some(self.kill_unit(args.last()?)),
+            "rm" if args.last()?.ends_with("/.hatui-proof") => Some(ToolOutput::text("", 5)),
             "systemctl" => return self.systemctl(id, node, &args),
             "mv" if has(&args, &[CIB_FOLDER]) => Some(self.set_cib_aside(node)),
             "cibadmin" if args == ["--patch", "--xml-pipe"] => {
@@ -60,16 +67,12 @@ impl World {
         Some(answer.unwrap_or_else(|| answers::answer(self, node, program, &args)))
     }
 
-    /// The client of a failover test gets an answer while all members of the group run on one node. No record is lost.
+    /// The client of a failover test. No record is lost.
     pub(in crate::sim) fn send_request(&mut self, id: RunId, last: u64) {
         if !self.runs.contains_key(&id) {
             return;
         }
-        let group = self.scenario.configuration.child("resources").and_then(|resources| resources.child("group"));
-        let server = group.and_then(|group| group.children.last()?.get("id")).unwrap_or_default();
-        let is_started =
-            |instance: &Instance| instance.role != SimRole::Stopped && instance.pending != Some(AgentTask::Stop);
-        let is_answered = self.machines.iter().any(|node| node.runs() && node.lrm.get(server).is_some_and(is_started));
+        let is_answered = self.answers_client();
         if is_answered {
             self.emit(id, Output::Stdout(format!("{}\n", last + 1).into_bytes()));
         }

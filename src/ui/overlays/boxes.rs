@@ -5,6 +5,7 @@ use ratatui::layout::{Margin, Rect};
 use ratatui::widgets::{Clear, Widget};
 
 use crate::app::actions::Offer;
+use crate::app::pages::drill::confirmation;
 use crate::app::screen::Overlay;
 use crate::app::{Line, Tone};
 use crate::ui::scene::Scene;
@@ -49,6 +50,11 @@ pub(super) fn small_content(overlay: &Overlay, room: Rect, scene: &Scene<'_>) ->
             let lines = choices(offers, *chosen).into_iter().skip((chosen + 1).saturating_sub(rows));
             (Line::of(Tone::Key, format!(" {title} ")), lines.collect())
         }
+        Overlay::Faults if scene.app.is_drill_on_stage() => {
+            let question =
+                scene.app.unconfirmed_drill().map(|drill| confirmation(scene.app, drill, usize::from(room.width)));
+            (Line::of(Tone::Key, " Drill: break this cluster "), question.unwrap_or_else(|| faults(rows, scene)))
+        }
         Overlay::Faults => (Line::of(Tone::Key, " Break or repair the simulated cluster "), faults(rows, scene)),
         Overlay::Failure { message } => {
             let mut lines: Vec<Line> =
@@ -74,7 +80,7 @@ fn choices(offers: &[Offer], chosen: usize) -> Vec<Line> {
     offers.iter().enumerate().map(line).collect()
 }
 
-/// The menu of faults and repairs in the demo.
+/// The menu of faults and repairs.
 fn faults(rows: usize, scene: &Scene<'_>) -> Vec<Line> {
     let mut lines = Vec::new();
     let kinds = [(false, "break", Tone::Bad, symbols::BAD), (true, "repair", Tone::Good, symbols::GOOD)];

@@ -37,7 +37,7 @@ pub(super) fn draw(buffer: &mut Buffer, regions: &Regions, scene: &Scene<'_>) ->
     let mut keys = None;
     for overlay in scene.app.screen_state().overlays.iter().skip(top_page(scene).unwrap_or(0)) {
         let place = area(overlay, regions, scene);
-        keys = keys_of(overlay);
+        keys = keys_of(overlay, scene);
         cursor = match overlay {
             Overlay::FilterInput { line } => filter::draw(buffer, place, line, scene),
             Overlay::Palette { line, chosen, .. } => palette::draw(buffer, place, line, *chosen, scene),
@@ -120,7 +120,7 @@ pub(super) fn area(overlay: &Overlay, regions: &Regions, scene: &Scene<'_>) -> R
 pub(super) type KeyLabels = Vec<KeyLabel>;
 
 /// The keys of an overlay; `None`: it uses the footer itself, or returns its keys when drawn.
-fn keys_of(overlay: &Overlay) -> Option<KeyLabels> {
+fn keys_of(overlay: &Overlay, scene: &Scene<'_>) -> Option<KeyLabels> {
     use Command::{Back, Complete, Down, Open, Up};
 
     match overlay {
@@ -143,6 +143,10 @@ fn keys_of(overlay: &Overlay) -> Option<KeyLabels> {
             Command::NextPane.label("next section"),
             Back.label("back"),
         ]),
+        Overlay::Faults if scene.app.unconfirmed_drill().is_some() => Some(vec![Back.label("cancel")]),
+        Overlay::Faults if scene.app.is_drill_on_stage() => {
+            Some(vec![("letter", "forecast").into(), Back.label("back")])
+        }
         Overlay::Faults => Some(vec![("letter", "run").into(), Back.label("back")]),
         Overlay::Failure { .. } => Some(vec![KeyPage::Failure.label(&[Back], "close")]),
         _ => None,

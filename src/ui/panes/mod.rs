@@ -12,6 +12,7 @@ mod traffic;
 
 pub(super) use nodes::state as node_label;
 pub(super) use replication::head as replica_line;
+pub(super) use traffic::rates;
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Margin, Rect};

@@ -39,7 +39,12 @@ pub(super) fn draw_rates(buffer: &mut Buffer, area: Rect, replica: &ReplicaSet, 
 }
 
 /// The sums over all volumes on a node, in KiB/s, the newest first.
-fn rates(replica: &ReplicaSet, node: &NodeName, rate: fn(&Traffic) -> u64, scene: &Scene<'_>) -> Vec<u64> {
+pub(in crate::ui) fn rates(
+    replica: &ReplicaSet,
+    node: &NodeName,
+    rate: fn(&Traffic) -> u64,
+    scene: &Scene<'_>,
+) -> Vec<u64> {
     let mut sums: Vec<u64> = Vec::new();
     for volume in &replica.volumes {
         let history = scene.cluster.traffic(node, &replica.name, volume.number);

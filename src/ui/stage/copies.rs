@@ -6,7 +6,7 @@ use ratatui::layout::{Margin, Rect};
 use super::{NodeLane, at_most, put_centred, put_centred_lines};
 use crate::app::{Line, Tone, labels, units};
 use crate::model::{DrbdConnection, NodeName, ReplicaSet, Resync};
-use crate::ui::panes::replica_line;
+use crate::ui::panes::{rates, replica_line};
 use crate::ui::scene::Scene;
 use crate::ui::symbols;
 use crate::ui::widgets::chart::bar;
@@ -110,15 +110,20 @@ fn connection(replica: &ReplicaSet, [left, right]: [&NodeName; 2], room: usize, 
 }
 
 fn is_writing(replica: &ReplicaSet, node: &NodeName, scene: &Scene<'_>) -> bool {
-    let newest = replica.volumes.iter().filter_map(|volume| {
-        scene.cluster.traffic(node, &replica.name, volume.number).iter().next_back().map(|traffic| traffic.written)
-    });
-    newest.sum::<u64>() > 0
+    rates(replica, node, |traffic| traffic.written, scene).first().is_some_and(|newest| *newest > 0)
 }
 
 /// A running resync; else the line of the resource in the overview.
 fn summary(replica: &ReplicaSet, area: Rect, scene: &Scene<'_>) -> Line {
-    let Some(resync) = replica.resyncs().next() else { return replica_line(replica) };
+    let Some(resync) = replica.resyncs().next() else {
+        // The overview warns that the copies may differ. To an audience, that sounds like lost data.
+        let mut lost = scene.state.nodes.iter().filter(|row| scene.app.is_lost(&row.name));
+        let Some(lost) = lost.find(|row| replica.copies_on(&row.name).next().is_some()) else {
+            return replica_line(replica);
+        };
+        return Line::of(Tone::Title, replica.name.as_str())
+            .and(Tone::Warn, format!("  no connection to the copy on {}", lost.name));
+    };
     let start =
         Line::of(Tone::Title, replica.name.as_str()).and(Tone::Plain, format!("  resync to {}  ", resync.target));
     let end = progress(resync, scene);

@@ -1,8 +1,9 @@
 //! The stage: the cluster as a picture for an audience.
 //!
-//! From top to bottom: a caption, the nodes with their services, the Corosync links, the DRBD copies, the last outage. Each part keeps
+//! From top to bottom: a caption, the client, the nodes with their services, the Corosync links, the DRBD copies, the last outage. Each part keeps
 //! its place during a failover. Nodes that do not fit into one row become tiles, and links and copies become lines of text.
 
+mod client;
 mod copies;
 mod digits;
 mod links;
@@ -102,10 +103,12 @@ impl Heights {
         let parts = scene.state.nodes.first().map_or(0, |row| scene.app.stack_on(&row.name).len());
         let wanted =
             BOX_HEIGHT_WITHOUT_SERVICES + at_most(scene.app.services().count().max(parts), WANTED_SERVICES).max(1);
-        let large = if room >= TALL { outage::WITH_BAR } else { outage::LARGE };
+        let large = if room >= TALL - client::FRAMED { outage::WITH_BAR } else { outage::LARGE };
         let with_boxes = Some(with(is_one_row, large)).filter(|heights| heights.nodes >= wanted);
-        let with_counter = Some(with(false, outage::LARGE)).filter(|heights| heights.nodes >= MIN_BOX_HEIGHT);
-        with_boxes.or(with_counter).unwrap_or_else(|| with(false, outage::SMALL))
+        let with_counter =
+            Some(with(false, outage::LARGE)).filter(|heights| heights.nodes >= wanted.max(MIN_BOX_HEIGHT));
+        let tight = Some(with(false, outage::TIGHT)).filter(|heights| heights.nodes >= MIN_BOX_HEIGHT);
+        with_boxes.or(with_counter).or(tight).unwrap_or_else(|| with(false, outage::SMALL))
     }
 }
 
@@ -120,10 +123,19 @@ pub(super) fn draw(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) -> KeyLab
     let [for_caption, picture] =
         Layout::vertical([Constraint::Length(caption_height), Constraint::Fill(1)]).areas(picture);
     draw_caption(buffer, for_caption, scene);
-    let heights = Heights::fitting(picture.height, is_one_row, scene);
-    let parts = [heights.nodes, heights.links, heights.copies, heights.outage].map(Constraint::Length);
-    let [for_nodes, for_links, for_copies, for_outage] = Layout::vertical(parts).flex(Flex::Center).areas(picture);
+    let client_height = match picture.height {
+        _ if scene.app.client().is_none_or(|client| client.target.is_none()) => 0,
+        VERY_TALL.. => client::THICK,
+        TALL.. => client::FRAMED,
+        _ => client::SMALL,
+    };
+    let heights = Heights::fitting(picture.height.saturating_sub(client_height), is_one_row, scene);
+    let parts = [client_height, heights.nodes, heights.links, heights.copies, heights.outage].map(Constraint::Length);
+    let [for_client, for_nodes, for_links, for_copies, for_outage] =
+        Layout::vertical(parts).flex(Flex::Center).areas(picture);
     let row = if is_one_row { lanes(&all, all.len(), picture) } else { Vec::new() };
+    let span = row.iter().map(|lane| lane.within(for_client)).reduce(Rect::union).filter(|_| row.len() > 1);
+    client::draw(buffer, span.unwrap_or(for_client), &row, scene);
     if is_one_row {
         for lane in &row {
             nodes::draw(buffer, lane.within(for_nodes), lane.node, scene);

@@ -1,11 +1,13 @@
 //! The last outage: a large counter with its phases. Before the first one: where each service would go.
 
+use core::time::Duration;
+
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
 use super::{digits, put_centred_lines};
 use crate::app::pages::phases as bar;
-use crate::app::{Line, Recovery, RecoveryState, Tone, first_fitting, units};
+use crate::app::{Line, Recovery, RecoveryState, StageFigure, Tone, first_fitting, units};
 use crate::model::values::phrases::NOT_CHECKED;
 use crate::model::{Item, Takeover};
 use crate::ui::scene::Scene;
@@ -15,6 +17,8 @@ use crate::ui::widgets::line::{after, columns, put, put_lines, width};
 
 /// An empty row, the counter, an empty row, the phases.
 pub(super) const LARGE: u16 = 8;
+/// The same without the first row.
+pub(super) const TIGHT: u16 = LARGE - 1;
 /// Below the counter, the bar of the phases has its legend.
 pub(super) const WITH_BAR: u16 = LARGE + 2;
 /// The result, and the phases.
@@ -27,36 +31,85 @@ const TEXT_WIDTH: usize = 28;
 const GAP: usize = 4;
 
 pub(super) fn draw(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
-    let is_large = area.height >= LARGE;
+    let is_large = area.height >= TIGHT;
     let (whole, area) = (area, Rect { height: area.height.min(LARGE), ..area });
-    let margin = u16::from(is_large);
-    let main = Rect { y: area.y + margin, height: area.height.saturating_sub(2 * margin + 1), ..area };
-    let Some(recovery) = scene.app.recovery() else {
+    let (top, margin) = (u16::from(area.height >= LARGE), u16::from(is_large));
+    let main = Rect { y: area.y + top, height: area.height.saturating_sub(top + margin + 1), ..area };
+    let recovery = scene.app.recovery();
+    let figure = scene.app.stage_figure(recovery.as_ref());
+    if recovery.is_none() && figure.is_none() {
         let lines: Vec<Line> = scene.app.services().filter_map(|service| outlook(service, area.width, scene)).collect();
         let indent = area.width.saturating_sub(lines.iter().map(columns).max().unwrap_or(0)) / 2;
-        let block = Rect { y: main.y + margin, height: area.height - 2 * margin, ..area };
+        let block = Rect { y: main.y + margin, height: area.height - top - margin, ..area };
         return put_lines(buffer, after(block, indent), &lines, scene);
-    };
-    let cause = Line::of(Tone::Plain, format!("{} at {}", recovery.title, scene.event_time(recovery.began)));
-    let services = first_fitting([units::list(&recovery.services)], usize::from(area.width / 4))
-        .unwrap_or_else(|| units::count(recovery.services.len(), "service"));
-    let (tone, result, downtime) = match recovery.state {
-        RecoveryState::Uninterrupted => (Tone::Good, "no service interrupted".to_owned(), None),
-        RecoveryState::Down(downtime) => (Tone::Bad, format!("{services} down {downtime}"), Some(downtime)),
-        RecoveryState::Recovered(downtime) => {
-            (Tone::Good, format!("{services} recovered in {downtime}"), Some(downtime))
-        }
-    };
-    let text = [Line::of(tone, result), Line::default(), cause];
-    match downtime.filter(|_| is_large) {
-        Some(downtime) => draw_counter(buffer, main, (tone, &downtime.to_string()), &text, scene.into(), scene.symbols),
+    }
+
+    let text = text_beside(recovery.as_ref(), figure.as_ref(), area.width, scene);
+    match figure.filter(|_| is_large) {
+        Some(figure) => draw_counter(
+            buffer,
+            main,
+            (tone_of(&figure), &figure.length.to_string()),
+            &text,
+            scene.into(),
+            scene.symbols,
+        ),
         None => put_centred_lines(buffer, main, &text, scene),
     }
+    let Some(recovery) = recovery else { return };
     let below = Rect { y: area.bottom().saturating_sub(1), ..whole }.intersection(whole);
     let has_bar = whole.height >= WITH_BAR && matches!(recovery.state, RecoveryState::Recovered(_));
     let lines = if has_bar { bar::lines(recovery.outage, usize::from(below.width)) } else { vec![phases(&recovery)] };
     let indent = below.width.saturating_sub(lines.iter().map(columns).max().unwrap_or(0)) / 2;
     put_lines(buffer, after(below, indent), &lines, scene);
+}
+
+fn tone_of(figure: &StageFigure) -> Tone {
+    if figure.is_running { Tone::Bad } else { Tone::Good }
+}
+
+/// The result, its forecast, the writes, and the cause.
+fn text_beside(
+    recovery: Option<&Recovery<'_>>,
+    figure: Option<&StageFigure>,
+    room: u16,
+    scene: &Scene<'_>,
+) -> Vec<Line> {
+    let result = match (figure.filter(|figure| figure.is_of_client), recovery) {
+        (Some(figure), _) if figure.is_running => Line::of(Tone::Bad, format!("no answer for {}", figure.length)),
+        (Some(figure), _) => Line::of(Tone::Good, format!("the client waited {}", figure.length)),
+        (None, recovery) => recovery.map(|recovery| cluster_result(recovery, room)).unwrap_or_default(),
+    };
+    let seconds = |length: Duration| (length + Duration::from_millis(500)).as_secs();
+    let comparison = figure.and_then(|figure| {
+        let forecast = format!("forecast {} s", seconds(figure.forecast?).max(1));
+        let measured = match figure {
+            StageFigure { is_running: true, .. } => String::new(),
+            StageFigure { is_of_client: true, length, .. } => format!(", measured {} s", seconds(length.middle())),
+            StageFigure { length, .. } => format!(", measured {length}"),
+        };
+        Some(Line::of(Tone::Title, forecast + &measured))
+    });
+    let writes = figure.and_then(|figure| figure.has_all_writes).map(|has_all| {
+        if has_all { Line::of(Tone::Good, "no write lost") } else { Line::of(Tone::Bad, "WRITES LOST") }
+    });
+    let cause =
+        recovery.map(|recovery| Line::plain(format!("{} at {}", recovery.title, scene.event_time(recovery.began))));
+    let mut lines: Vec<Line> = [Some(result), comparison, writes, cause].into_iter().flatten().collect();
+    if lines.len() == 2 {
+        lines.insert(1, Line::default());
+    }
+    lines
+}
+
+fn cluster_result(recovery: &Recovery<'_>, room: u16) -> Line {
+    let services = first_fitting([units::list(&recovery.services)], usize::from(room / 4))
+        .unwrap_or_else(|| units::count(recovery.services.len(), "service"));
+    match recovery.state {
+        RecoveryState::Uninterrupted => Line::of(Tone::Good, "no service interrupted"),
+        RecoveryState::Down(downtime) => Line::of(Tone::Bad, format!("{services} down {downtime}")),
+        RecoveryState::Recovered(downtime) => Line::of(Tone::Good, format!("{services} recovered in {downtime}")),
+    }
 }
 
 /// Draws a downtime such as `7.2 s` in large digits, with text beside it.
@@ -90,7 +143,7 @@ pub(in crate::ui) fn draw_counter(
         put(buffer, place, &text, theme.tone(tone));
     }
     let beside = from(indent + width_of(&rows) + GAP);
-    put_lines(buffer, Rect { y: beside.y + 1, height: beside.height.saturating_sub(2), ..beside }, text, theme);
+    put_lines(buffer, Rect { y: beside.y + 1, height: beside.height.saturating_sub(1), ..beside }, text, theme);
 }
 
 fn phases(recovery: &Recovery<'_>) -> Line {

@@ -9,7 +9,7 @@ use hatui::action::syntax::help::VerbKind;
 use hatui::app::command::{HelpGroup, KeyLabel, KeyPage};
 use hatui::app::pages::page_keys;
 use hatui::commands::help::VERBS;
-use hatui::config::Config;
+use hatui::config::file::Config;
 use hatui::model::findings::rule_names;
 use regex::Regex;
 
@@ -140,7 +140,7 @@ fn findings_have_the_levels_of_their_test_cases() {
 
 #[test]
 fn every_key_of_the_configuration_has_a_row() {
-    let fields = groups::<1>(r#"FileKey::\w+\(\s*"([a-z-]+)""#, &read("src/config.rs"));
+    let fields = groups::<1>(r#"FileKey::\w+\(\s*"([a-z-]+)""#, &read("src/config/file.rs"));
     // `cluster` is the name of the tables; `version` is read before the fields.
     let keys = fields.into_iter().flatten().filter(|key| key != "cluster");
     assert_rows("docs/reference/clusters-toml.md", keys.chain(["version".to_owned()]));

@@ -5,8 +5,9 @@
 
 use std::time::Duration;
 
+use hatui::action::drill::client::ClientChoice;
 use hatui::app::event::{Effect, Event};
-use hatui::app::{App, CheckScope, ClusterKind, Key};
+use hatui::app::{App, CheckScope, ClusterKind, Key, WantedClient};
 use hatui::runtime::state::StateDir;
 use hatui::runtime::{Clock, fault_offers};
 use hatui::sim::{Scenario, Sim};
@@ -39,6 +40,7 @@ impl Monitor {
         let app = App::new(kind, Some(scenario.cluster()), &demo.nodes(), clock.now());
         let mut monitor = Self(Session::on(demo, clock, StateDir::nowhere()));
         monitor.0.app = app.checking(CheckScope::Failover).on_service();
+        monitor.0.app.want_client(WantedClient { service: None, choice: ClientChoice::Proposed, writes: true });
         monitor.wait_for(&["HEALTHY"]).await;
         monitor
     }

@@ -100,7 +100,7 @@ fn undo_now(plan: &ActionPlan, app: &App) -> Undo {
     }
     let undo = &plan.undo;
     let Undo::By(intent) = undo else { return undo.clone() };
-    match undo_refusal(intent, app.situation(), !app.leftovers().is_empty()) {
+    match undo_refusal(intent, app.situation(), !app.journal_entries().is_empty()) {
         None => undo.clone(),
         Some(refusal) => Undo::No(refusal.reasons.into_iter().next().map(|reason| reason.text).unwrap_or_default()),
     }

@@ -1,0 +1,207 @@
+//! The client of a service: what it asks, and what it has seen.
+
+use core::fmt;
+use core::net::{IpAddr, SocketAddr};
+
+use super::records::VolumeRecords;
+use super::requests::RequestLog;
+use super::{service_item, serving_node};
+use crate::action::situation::Situation;
+use crate::model::{Item, NodeName, Primitive, ResourceId};
+use crate::wire::{Argv, RunId, Stamp};
+
+/// Parts of the names of agents and units, with their usual port.
+const USUAL_PORTS: [(&[&str], u16); 9] = [
+    (&["apache", "httpd", "nginx", "caddy"], 80),
+    (&["postgres", "pgsql"], 5432),
+    (&["mysql", "mariadb", "galera"], 3306),
+    (&["nfs"], 2049),
+    (&["smb", "samba"], 445),
+    (&["iscsitarget"], 3260),
+    (&["redis", "valkey"], 6379),
+    (&["rabbitmq"], 5672),
+    (&["postfix", "exim"], 25),
+];
+
+/// What the client asks.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum ClientTarget {
+    Url(String),
+    /// `HOST:PORT`.
+    Port(String),
+    Command(Argv),
+}
+
+/// What the user wants the client to ask.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum ClientChoice {
+    /// The address of the service, and its usual port.
+    Proposed,
+    Nothing,
+    Given(ClientTarget),
+}
+
+impl ClientChoice {
+    /// `Err`: what is wrong, without the text, which can have a password.
+    pub(crate) fn parse(text: &str) -> Result<Self, &'static str> {
+        let (scheme, rest) = text.split_once("://").unwrap_or(("tcp", text));
+        let host = rest.split(['/', '?', '#']).next().unwrap_or_default();
+        let has_port = |host: &str| {
+            host.rsplit_once(':')
+                .is_some_and(|(name, port)| !name.is_empty() && port.parse().is_ok_and(|port: u16| port > 0))
+        };
+        match (text, scheme.to_ascii_lowercase().as_str()) {
+            ("auto", _) => Ok(Self::Proposed),
+            ("none", _) => Ok(Self::Nothing),
+            _ if host.contains('@') => {
+                Err("other users could read a password in it; use a command with a file for that")
+            }
+            _ if text.contains(char::is_whitespace) || text.contains(char::is_control) => Err("it has a space"),
+            (_, "http" | "https") if !host.is_empty() => Ok(Self::Given(ClientTarget::Url(text.to_owned()))),
+            (_, "tcp") if host == rest && has_port(host) => Ok(Self::Given(ClientTarget::Port(host.to_owned()))),
+            _ => Err("it is no URL of HTTP or HTTPS, and no HOST:PORT"),
+        }
+    }
+}
+
+impl fmt::Display for ClientTarget {
+    /// The query of a URL and the arguments of a command can have secrets.
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Url(url) => match url.split_once('?') {
+                Some((path, _)) => write!(f, "{path}?…"),
+                None => f.write_str(url),
+            },
+            Self::Port(place) => f.write_str(place),
+            Self::Command(argv) => {
+                write!(f, "{}{}", argv.program(), if argv.arguments().is_empty() { "" } else { " …" })
+            }
+        }
+    }
+}
+
+/// What the writer on a node reports.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum WriterNews {
+    Found(u64),
+    Wrote(u64),
+    Ended(String),
+}
+
+#[derive(Debug)]
+pub(crate) struct ServiceClient {
+    pub(crate) service: ResourceId,
+    /// `None`: it sends no requests.
+    pub(crate) target: Option<ClientTarget>,
+    /// Whether its requests have begun.
+    pub(crate) is_started: bool,
+    pub(crate) requests: RequestLog,
+    pub(crate) writing: Option<VolumeWriting>,
+}
+
+/// The records on the file system of the service.
+#[derive(Debug, Default)]
+pub(crate) struct VolumeWriting {
+    pub(crate) mount: String,
+    pub(crate) records: VolumeRecords,
+    /// When a new writer has last found all records.
+    pub(crate) verified: Option<Stamp>,
+    /// The last loss of records, and when it was found.
+    pub(crate) loss: Option<(Stamp, String)>,
+    /// The command that removes the file, until it has ended.
+    pub(crate) removal: Option<RunId>,
+    pub(crate) is_removed: bool,
+    /// Why the records are not flowing; `None`: they are.
+    pub(super) missing: Option<String>,
+}
+
+impl ServiceClient {
+    /// Needs the configuration. `writes`: whether it also writes records, if the service has a file system.
+    pub(crate) fn new(service: &Item, choice: ClientChoice, writes: bool, situation: Situation<'_>) -> Self {
+        let target = match choice {
+            ClientChoice::Proposed => proposal(service, situation),
+            ClientChoice::Nothing => None,
+            ClientChoice::Given(target) => Some(target),
+        };
+        let mut mounts = service.primitives().filter(|part| writes && part.agent.ends_with(":Filesystem"));
+        let mount = mounts.find_map(|part| parameter(situation, part, "directory")).map(str::to_owned);
+        let writing = mount.map(|mount| VolumeWriting { mount, ..VolumeWriting::default() });
+        Self { service: service.id().clone(), target, is_started: false, requests: RequestLog::default(), writing }
+    }
+
+    /// The node on which the writer must be started now, instead of an earlier one.
+    pub(crate) fn writer_due(&mut self, situation: Situation<'_>) -> Option<NodeName> {
+        let (writing, node) = (self.writing.as_mut()?, serving_node(situation, &self.service)?);
+        let needed = writing.records.needs_writer(node, &writing.mount, situation.now);
+        let is_due = needed == Ok(true);
+        writing.missing = if is_due { Some("the first test record".to_owned()) } else { needed.err() };
+        is_due.then(|| node.clone())
+    }
+
+    pub(crate) fn take_writer_news(&mut self, news: WriterNews, at: Stamp) {
+        let Some(writing) = &mut self.writing else { return };
+        match news {
+            WriterNews::Wrote(number) => writing.records.add(number, at),
+            WriterNews::Ended(why) => writing.records.writer_error = why,
+            WriterNews::Found(number) => match writing.records.find(number, at) {
+                Ok(()) => writing.verified = Some(at),
+                Err(why) => writing.loss = Some((at, why)),
+            },
+        }
+    }
+}
+
+fn parameter<'a>(situation: Situation<'a>, part: &Primitive, name: &str) -> Option<&'a str> {
+    situation.cluster.whole_cib()?.configuration().find(part.id.without_instance())?.parameter(name)
+}
+
+/// The address in a service with the usual port of its program. One of the two can be in a promotable clone on the same node.
+fn proposal(service: &Item, situation: Situation<'_>) -> Option<ClientTarget> {
+    let service = service_item(situation, service.id())?;
+    let is_partner =
+        |other: &&Item| other.only_node() == service.only_node() && (other.is_promotable() || service.is_promotable());
+    let partners = situation.status()?.resources.iter().filter(is_partner);
+    let parts: Vec<&Primitive> = [service].into_iter().chain(partners).flat_map(Item::primitives).collect();
+    let mut addresses = parts.iter().filter(|part| part.has_address());
+    let address: IpAddr = addresses.find_map(|part| parameter(situation, part, "ip")?.parse().ok())?;
+    let (part, usual) = parts.iter().find_map(|part| Some((part, usual_port(&part.agent)?)))?;
+    let own = ["port", "pgport"].into_iter().find_map(|name| parameter(situation, part, name)?.parse().ok());
+    let socket = SocketAddr::new(address, own.unwrap_or(usual)).to_string();
+    Some(if usual == 80 {
+        ClientTarget::Url(format!("http://{}/", socket.strip_suffix(":80").unwrap_or(&socket)))
+    } else {
+        ClientTarget::Port(socket)
+    })
+}
+
+fn usual_port(agent: &str) -> Option<u16> {
+    let name = agent.rsplit(':').next()?.to_ascii_lowercase();
+    USUAL_PORTS.iter().find(|(names, _)| names.iter().any(|known| name.contains(known))).map(|(_, port)| *port)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn target_is_a_url_or_a_port_and_shows_no_secret() {
+        let shown = |text| match ClientChoice::parse(text) {
+            Ok(ClientChoice::Given(target)) => Some(target.to_string()),
+            _ => None,
+        };
+        let table = [
+            ("https://shop.example/health?token=1", Some("https://shop.example/health?…")),
+            ("tcp://[fd00::1]:5432", Some("[fd00::1]:5432")),
+            ("db.example:3306", Some("db.example:3306")),
+            ("http://me:secret@shop.example/", None),
+            ("file:///etc/passwd", None),
+            ("db.example", None),
+            ("db.example:0", None),
+            ("pg_isready -h db:1", None),
+        ];
+        for (text, expected) in table {
+            assert_eq!(shown(text).as_deref(), expected, "{text}");
+        }
+        assert_eq!(ClientTarget::Command(Argv::new("mysql").arg("-psecret")).to_string(), "mysql …");
+    }
+}

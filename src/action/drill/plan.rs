@@ -1,0 +1,335 @@
+//! The plan of one fault for the present state, or why it is left out.
+
+use core::time::Duration;
+use std::collections::BTreeSet;
+
+use super::cut::{CutTraffic, corosync_traffic, replication_traffic};
+use super::downtime::{OutageCause, token};
+use super::engine::ExpectedLoss;
+use super::survey::{DrillSurvey, node_call};
+use super::{DrillFault, guards, service_item};
+use crate::action::catalog;
+use crate::action::forecast::preview::Preview;
+use crate::action::forecast::whatif::{Answer, Outlook, Question, ResourceOutcome, Votes};
+use crate::action::intent::Intent;
+use crate::action::operands::{FenceAction, list};
+use crate::action::plan::ActionPlan;
+use crate::action::remark::{Remark, RemarkKind, RemarkLevel};
+use crate::action::situation::Situation;
+use crate::model::{Item, NodeName, Primitive, ResourceId};
+use crate::wire::Argv;
+
+/// The shortest cut of one link.
+const LINK_CUT: Duration = Duration::from_secs(15);
+
+/// The shortest split. It is longer than both sides need to notice it and to fence each other.
+const SPLIT: Duration = Duration::from_mins(2);
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct FaultPlan {
+    pub(crate) fault: DrillFault,
+    /// An imperative phrase: `cut the power of ha-node-1`.
+    pub(crate) description: String,
+    /// The same as news, for an audience: `Power cut on ha-node-1`.
+    pub(crate) caption: String,
+    pub(crate) cause: FaultCause,
+    /// The node that it is aimed at.
+    pub(super) target: NodeName,
+    /// The nodes of which one is restarted.
+    pub(crate) victims: Vec<NodeName>,
+    /// Where the service may run afterwards.
+    pub(super) places: BTreeSet<NodeName>,
+    /// What happens, as clauses.
+    pub(crate) forecast: String,
+    /// `None`: the service keeps running, or the time is unknown.
+    pub(crate) downtime: Option<Duration>,
+    /// The other services that it interrupts.
+    pub(crate) others: Vec<ResourceId>,
+    pub(super) cut: Option<LinkCut>,
+    /// The primitive that is meant to fail.
+    pub(crate) killed: Option<ResourceId>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum FaultCause {
+    Action(Intent),
+    Command { node: NodeName, argv: Argv },
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) struct LinkCut {
+    pub(super) lasts: Duration,
+    /// What ends it early.
+    pub(super) lift: Argv,
+}
+
+impl FaultPlan {
+    pub(super) fn loss(&self) -> ExpectedLoss {
+        match self.victims.as_slice() {
+            [] => ExpectedLoss::None,
+            [node] => ExpectedLoss::Node(node.clone()),
+            _ => ExpectedLoss::AnyNode,
+        }
+    }
+}
+
+/// The unit of a primitive that systemd runs.
+pub(crate) fn unit_of(part: &Primitive) -> Option<&str> {
+    part.agent.strip_prefix("systemd:").or_else(|| part.agent.strip_prefix("service:"))
+}
+
+/// A DRBD resource and a fence device have none.
+pub(super) fn has_clients(situation: Situation<'_>, id: &ResourceId) -> bool {
+    service_item(situation, id)
+        .is_some_and(|item| item.primitives().any(|part| !part.is_drbd() && !part.is_fence_device()))
+}
+
+/// The action of the fault `move`.
+pub(crate) fn move_intent(survey: &DrillSurvey) -> Intent {
+    Intent::Move { resource: survey.service.clone(), to: survey.passive.clone(), keep: false }
+}
+
+/// The other services that a previewed move interrupts. `Err`: what speaks against it.
+pub(crate) fn moved_too(
+    plan: &ActionPlan,
+    preview: &Preview,
+    situation: Situation<'_>,
+) -> Result<Vec<ResourceId>, String> {
+    if let Some(objection) = objection(plan) {
+        return Err(objection.text.clone());
+    }
+    let roots = preview
+        .changes()
+        .iter()
+        .filter_map(|change| situation.find(&ResourceId::new(change.resource.without_instance())));
+    let others = roots.map(|found| found.root.id()).filter(|id| !plan.about.contains(id) && has_clients(situation, id));
+    Ok(others.collect::<BTreeSet<_>>().into_iter().cloned().collect())
+}
+
+/// The remark for which a drill does not run an action.
+pub(crate) fn objection(plan: &ActionPlan) -> Option<&Remark> {
+    let is_harm =
+        |remark: &Remark| matches!(remark.kind, RemarkKind::LostData | RemarkKind::Outage | RemarkKind::Consequence(_));
+    plan.remarks.iter().find(|remark| remark.level >= RemarkLevel::Raise || is_harm(remark))
+}
+
+/// What the plans must know from the scheduler.
+pub(crate) fn questions(situation: Situation<'_>, survey: &DrillSurvey) -> Vec<Question> {
+    let parts = service_item(situation, &survey.service).into_iter().flat_map(Item::primitives);
+    let units = parts.filter(|part| unit_of(part).is_some() && part.on.contains(&survey.active));
+    let failures = units.map(|part| Question::ResourceFails(part.id.clone(), survey.active.clone()));
+    let losses = [&survey.active, &survey.passive].map(|node| Question::NodesDown(vec![node.clone()]));
+    losses.into_iter().chain(failures).collect()
+}
+
+/// `Err`: why the fault is left out.
+pub(crate) fn plan_fault(
+    fault: DrillFault,
+    survey: &DrillSurvey,
+    situation: Situation<'_>,
+) -> Result<FaultPlan, String> {
+    let planner = FaultPlanner { fault, survey, situation };
+    let plan = match fault {
+        DrillFault::Move => planner.moving(),
+        DrillFault::FencePassive => planner.fencing(&survey.passive),
+        DrillFault::FenceActive => planner.fencing(&survey.active),
+        DrillFault::Power => planner.power_cut(),
+        DrillFault::Corosync => planner.killed_corosync(),
+        DrillFault::Application => planner.killed_application(),
+        DrillFault::Link => planner.cut_link(),
+        DrillFault::Split => planner.split(),
+    }?;
+    guards::check(&plan, survey, situation)?;
+    Ok(plan)
+}
+
+#[derive(Clone, Copy)]
+struct FaultPlanner<'a> {
+    fault: DrillFault,
+    survey: &'a DrillSurvey,
+    situation: Situation<'a>,
+}
+
+impl<'a> FaultPlanner<'a> {
+    /// A fault on the active node that interrupts nothing.
+    fn harmless(self, description: String, caption: String, cause: FaultCause) -> FaultPlan {
+        FaultPlan {
+            fault: self.fault,
+            description,
+            caption,
+            cause,
+            target: self.survey.active.clone(),
+            victims: Vec::new(),
+            places: BTreeSet::from([self.survey.active.clone()]),
+            forecast: format!("{} keeps running", self.survey.service),
+            downtime: None,
+            others: Vec::new(),
+            cut: None,
+            killed: None,
+        }
+    }
+
+    fn on_active(self, argv: Argv) -> FaultCause {
+        FaultCause::Command { node: self.survey.active.clone(), argv }
+    }
+
+    /// `Err`: the action is refused.
+    fn action(self, intent: Intent) -> Result<FaultCause, String> {
+        let remarks =
+            catalog::plan(&intent, self.situation).map_or_else(|refusal| refusal.reasons, |plan| plan.remarks);
+        let refusal = remarks.into_iter().find(|remark| remark.level == RemarkLevel::Refuse);
+        refusal.map_or(Ok(FaultCause::Action(intent)), |remark| Err(remark.text))
+    }
+
+    /// `Err`: a service would stay down or lose data, or that is unknown.
+    fn answer(self, question: &Question) -> Result<&'a Answer, String> {
+        let answer = self.survey.answers.iter().find(|answer| answer.question == *question);
+        let answer = answer.ok_or_else(|| format!("no answer to what happens if {}", question.title()))?;
+        if answer.outlook >= Outlook::Unknown {
+            return Err(format!("if {}: {}", question.title(), answer.headline()));
+        }
+        Ok(answer)
+    }
+
+    /// Fills a plan in from the scheduler's answer.
+    fn foreseen(self, plan: FaultPlan, question: &Question, cause: OutageCause) -> Result<FaultPlan, String> {
+        let (answer, service) = (self.answer(question)?, &self.survey.service);
+        let fenced = answer.fences.iter().map(|(node, ..)| node).filter(|node| self.situation.is_member(node));
+        let victims: BTreeSet<&NodeName> = fenced.chain(question.lost()).collect();
+        let mut plan = FaultPlan { victims: victims.into_iter().cloned().collect(), ..plan };
+        for outcome in answer.services.iter().filter(|outcome| !outcome.fence_device) {
+            let (ResourceOutcome::Recovered(nodes) | ResourceOutcome::Promoted(nodes)) = &outcome.fate else {
+                continue;
+            };
+            if outcome.id != *service {
+                plan.others.extend(has_clients(self.situation, &outcome.id).then(|| outcome.id.clone()));
+                continue;
+            }
+            plan.forecast = format!("{service} recovers on {}", list(&nodes.iter().collect::<Vec<_>>()));
+            (plan.places, plan.downtime) = (nodes.clone(), self.survey.downtimes.get(&cause).copied());
+        }
+        if !plan.victims.is_empty() && !matches!(plan.cause, FaultCause::Action(_)) {
+            plan.forecast = format!("{} is fenced; {}", list(&plan.victims), plan.forecast);
+        }
+        Ok(plan)
+    }
+
+    fn loss_of_active(self, plan: FaultPlan) -> Result<FaultPlan, String> {
+        self.foreseen(plan, &Question::NodesDown(vec![self.survey.active.clone()]), OutageCause::Loss)
+    }
+
+    fn moving(self) -> Result<FaultPlan, String> {
+        let DrillSurvey { service, passive, downtimes, .. } = self.survey;
+        let cause = self.action(move_intent(self.survey))?;
+        Ok(FaultPlan {
+            others: self.survey.moved_too.clone()?,
+            places: BTreeSet::from([passive.clone()]),
+            forecast: format!("{service} moves to {passive}"),
+            downtime: downtimes.get(&OutageCause::Move).copied(),
+            ..self.harmless(format!("move {service} to {passive}"), format!("Moving {service} to {passive}"), cause)
+        })
+    }
+
+    fn fencing(self, node: &NodeName) -> Result<FaultPlan, String> {
+        let cause = self.action(Intent::Fence(node.clone(), FenceAction::Reboot))?;
+        let role = if *node == self.survey.active { "active" } else { "passive" };
+        let plan = self.harmless(format!("fence {node} ({role})"), format!("Fencing {node}: switching it off"), cause);
+        let plan = FaultPlan { target: node.clone(), ..plan };
+        self.foreseen(plan, &Question::NodesDown(vec![node.clone()]), OutageCause::Fencing)
+    }
+
+    fn power_cut(self) -> Result<FaultPlan, String> {
+        let (switch, active) = (self.survey.switch.as_ref().map_err(String::clone)?, &self.survey.active);
+        let cause = FaultCause::Command { node: switch.user.clone(), argv: switch.off.clone() };
+        let description = format!("cut the power of {active} with {}", switch.device);
+        self.loss_of_active(self.harmless(description, format!("Power cut on {active}"), cause))
+    }
+
+    fn killed_corosync(self) -> Result<FaultPlan, String> {
+        let active = &self.survey.active;
+        // Not that of a container.
+        let kill = Argv::new("env").args(["pkill", "-KILL", "--ns", "1", "--nslist", "pid", "-x", "corosync"]);
+        let caption = format!("The cluster software crashes on {active}");
+        self.loss_of_active(self.harmless(format!("kill Corosync on {active}"), caption, self.on_active(kill)))
+    }
+
+    fn killed_application(self) -> Result<FaultPlan, String> {
+        let DrillSurvey { service, active, machines, .. } = self.survey;
+        let has_process = |unit: &str| machines.get(active).is_some_and(|own| own.running_units.contains(unit));
+        let parts = service_item(self.situation, service).into_iter().flat_map(Item::primitives);
+        let units = parts.filter_map(|part| Some((&part.id, unit_of(part).filter(|unit| has_process(unit))?)));
+        let (id, unit) = units.last().ok_or_else(|| format!("{service} has no systemd unit with a process"))?;
+        // The cleanup after the fault would delete them too.
+        if self.situation.status().is_some_and(|status| status.failed_resources().any(|failed| failed == id)) {
+            return Err(format!("{id} has earlier failures"));
+        }
+
+        let kill = self.on_active(Argv::new("systemctl").args(["kill", "--signal=KILL", "--", unit]));
+        let plan = self.harmless(format!("kill {unit} on {active}"), format!("{unit} crashes on {active}"), kill);
+        let plan = FaultPlan { killed: Some(id.clone()), ..plan };
+        self.foreseen(plan, &Question::ResourceFails(id.clone(), active.clone()), OutageCause::Failure)
+    }
+
+    /// A cut on the active node that lasts for some token timeouts, or `at_least`.
+    fn cutting(self, traffic: &BTreeSet<CutTraffic>, tokens: u32, at_least: Duration) -> Result<FaultPlan, String> {
+        let active = &self.survey.active;
+        if !self.survey.machines.get(active).is_some_and(|own| own.can_cut) {
+            return Err(format!("`ip xfrm policy` does not work on {active}"));
+        }
+        let lasts = at_least.max(token(self.situation).ok_or("the token timeout is unknown")? * tokens);
+        let selectors = || traffic.iter().flat_map(|traffic| traffic.selectors());
+        let cut = node_call("cut", [lasts.as_secs().to_string()].into_iter().chain(selectors()));
+        let plan = self.harmless(String::new(), String::new(), self.on_active(cut));
+        Ok(FaultPlan { cut: Some(LinkCut { lasts, lift: node_call("lift", selectors()) }), ..plan })
+    }
+
+    fn link_numbers(self) -> BTreeSet<u32> {
+        self.situation.cluster.state().links.iter().map(|link| link.number).collect()
+    }
+
+    /// The drill begins only while all links are connected.
+    fn cut_link(self) -> Result<FaultPlan, String> {
+        let (numbers, active) = (self.link_numbers(), &self.survey.active);
+        let number = *numbers.first().filter(|_| numbers.len() > 1).ok_or("Corosync has no second link")?;
+        let plan = self.cutting(&corosync_traffic(self.survey, number, self.situation)?, 2, LINK_CUT)?;
+        let seconds = plan.cut.as_ref().map_or(0, |cut| cut.lasts.as_secs());
+        Ok(FaultPlan {
+            description: format!("cut link {number} of {active} for {seconds} s"),
+            caption: format!("One network link of {active} is cut"),
+            ..plan
+        })
+    }
+
+    fn split(self) -> Result<FaultPlan, String> {
+        let DrillSurvey { service, active, passive, .. } = self.survey;
+        let mut traffic = BTreeSet::new();
+        for number in self.link_numbers() {
+            traffic.extend(corosync_traffic(self.survey, number, self.situation)?);
+        }
+        if traffic.is_empty() {
+            return Err("the links of Corosync are unknown".to_owned());
+        }
+        let replication = replication_traffic(self.survey, self.situation);
+        let spared = if replication.is_some() { "" } else { ", but not DRBD's" };
+        traffic.extend(replication.into_iter().flatten());
+        let plan = self.loss_of_active(FaultPlan {
+            description: format!("cut all links of {active}{spared}"),
+            caption: format!("{active} is cut off from the others"),
+            ..self.cutting(&traffic, 5, SPLIT)?
+        })?;
+
+        let others: Vec<NodeName> = self.survey.machines.keys().filter(|node| *node != active).cloned().collect();
+        if Votes::without(self.situation, &others).stops_recovery() {
+            return Ok(plan);
+        }
+        guards::check_race(&others, self.survey, self.situation)?;
+        let reverse = self.foreseen(plan.clone(), &Question::NodesDown(vec![passive.clone()]), OutageCause::Loss)?;
+        Ok(FaultPlan {
+            victims: vec![active.clone(), passive.clone()],
+            places: plan.places.iter().chain([active]).cloned().collect(),
+            forecast: format!("one node is fenced; {service} keeps running, or recovers on {passive}"),
+            others: reverse.others,
+            ..plan
+        })
+    }
+}

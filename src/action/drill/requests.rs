@@ -1,0 +1,181 @@
+//! The requests of the client, and the pauses that they show.
+//!
+//! A request waits until it or a later one is answered, as a client that tries again does. So a time without requests is no pause.
+
+use core::time::Duration;
+use std::collections::VecDeque;
+
+use crate::model::Text;
+use crate::wire::Stamp;
+
+/// The time between two requests.
+pub(crate) const REQUEST_INTERVAL: Duration = Duration::from_millis(250);
+
+/// The time after which a request has failed.
+pub(crate) const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
+
+/// Those of half an hour.
+const KEPT_REQUESTS: usize = 7200;
+
+/// An answer is late after this time, and three times that of the fastest one.
+const PATIENCE: Duration = Duration::from_secs(1);
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct ClientRequest {
+    pub(crate) sent: Stamp,
+    pub(crate) end: RequestEnd,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum RequestEnd {
+    Open,
+    Answered(Stamp),
+    Failed(Text),
+}
+
+/// A time in which a service that had answered before did not.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct ClientPause {
+    pub(crate) from: Stamp,
+    /// `None`: it has not ended.
+    pub(crate) until: Option<Stamp>,
+    pub(crate) failed_requests: usize,
+}
+
+impl ClientPause {
+    pub(crate) fn length(self, now: Stamp) -> Duration {
+        self.until.unwrap_or(now).since(self.from)
+    }
+}
+
+#[derive(Debug, Default)]
+pub(crate) struct RequestLog {
+    /// Oldest first.
+    requests: VecDeque<ClientRequest>,
+    fastest: Option<Duration>,
+}
+
+impl RequestLog {
+    /// Takes a request when it is sent, and again when it has ended.
+    pub(crate) fn add(&mut self, request: ClientRequest) {
+        if let RequestEnd::Answered(at) = request.end {
+            self.fastest = self.fastest.into_iter().chain([at.since(request.sent)]).min();
+        }
+        match self.requests.binary_search_by_key(&request.sent, |known| known.sent) {
+            Ok(place) => self.requests[place] = request,
+            Err(place) => self.requests.insert(place, request),
+        }
+        if self.requests.len() > KEPT_REQUESTS {
+            self.requests.pop_front();
+        }
+    }
+
+    /// The requests that were sent until then, newest first.
+    pub(crate) fn newest(&self, now: Stamp) -> impl Iterator<Item = &ClientRequest> {
+        self.requests.iter().rev().skip_while(move |request| request.sent > now)
+    }
+
+    /// Whether the newest request that has ended was answered, or why it has failed; `None`: none has ended.
+    pub(crate) fn last_result(&self, now: Stamp) -> Option<Result<(), &Text>> {
+        self.newest(now).find_map(|request| match &request.end {
+            RequestEnd::Open => None,
+            RequestEnd::Answered(_) => Some(Ok(())),
+            RequestEnd::Failed(why) => Some(Err(why)),
+        })
+    }
+
+    pub(crate) fn is_late(&self, wait: Duration) -> bool {
+        wait > PATIENCE + self.fastest.unwrap_or_default() * 3
+    }
+
+    /// The pauses as they were known then, newest first.
+    fn pauses(&self, now: Stamp) -> Vec<ClientPause> {
+        let (mut pauses, mut open, mut next_answer) = (Vec::new(), None::<ClientPause>, None::<Stamp>);
+        for request in self.newest(now) {
+            let answer =
+                if let RequestEnd::Answered(at) = request.end { Some(at).filter(|at| *at <= now) } else { None };
+            next_answer = next_answer.into_iter().chain(answer).min();
+            let has_failed = matches!(request.end, RequestEnd::Failed(_));
+            if has_failed || self.is_late(next_answer.unwrap_or(now).since(request.sent)) {
+                let pause =
+                    open.get_or_insert(ClientPause { from: request.sent, until: next_answer, failed_requests: 0 });
+                // A late answer ends a pause, although later requests still wait.
+                if let Some(answer) = answer.filter(|answer| *answer < pause.from) {
+                    pauses.push(*pause);
+                    *pause = ClientPause { from: request.sent, until: Some(answer), failed_requests: 0 };
+                }
+                (pause.from, pause.until) = (request.sent, next_answer);
+                pause.failed_requests += usize::from(has_failed);
+            } else if answer.is_some() {
+                pauses.extend(open.take());
+            }
+        }
+        // What is still open had no answer before it.
+        pauses
+    }
+
+    pub(crate) fn has_answer(&self) -> bool {
+        self.fastest.is_some()
+    }
+
+    pub(crate) fn running_pause(&self, now: Stamp) -> Option<ClientPause> {
+        self.pauses(now).into_iter().next().filter(|pause| pause.until.is_none())
+    }
+
+    /// The longest pause that has not ended before `since`.
+    pub(crate) fn longest_pause(&self, since: Stamp, now: Stamp) -> Option<ClientPause> {
+        let pauses = self.pauses(now).into_iter().filter(|pause| pause.until.is_none_or(|until| until > since));
+        pauses.max_by_key(|pause| pause.length(now))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn at(ms: u64) -> Stamp {
+        Stamp::from_micros(ms * 1000)
+    }
+
+    /// One sign for each 250 ms: `.` answered at once, `x` failed, `?` open, a digit: answered in that second, a space: not sent.
+    fn pauses(strip: &str) -> Vec<(u64, Option<u64>, usize)> {
+        let mut log = RequestLog::default();
+        for (sign, sent) in strip.chars().zip((0..).step_by(250)).filter(|(sign, _)| *sign != ' ') {
+            let end = match sign {
+                '.' => RequestEnd::Answered(at(sent + 10)),
+                'x' => RequestEnd::Failed(Text::new("refused")),
+                '?' => RequestEnd::Open,
+                second => RequestEnd::Answered(at(u64::from(second.to_digit(10).unwrap()) * 1000)),
+            };
+            log.add(ClientRequest { sent: at(sent), end: RequestEnd::Open });
+            log.add(ClientRequest { sent: at(sent), end });
+        }
+        let ms = |stamp: Stamp| stamp.micros() / 1000;
+        let all = log.pauses(at(strip.len() as u64 * 250));
+        all.iter().map(|pause| (ms(pause.from), pause.until.map(ms), pause.failed_requests)).collect()
+    }
+
+    #[test]
+    fn pause_lasts_from_the_first_failed_request_to_the_next_answer() {
+        assert_eq!(pauses("..xxxx..x."), [(2000, Some(2260), 1), (500, Some(1510), 4)]);
+        assert_eq!(pauses("..xx??"), [(500, None, 2)]);
+    }
+
+    #[test]
+    fn frozen_service_pauses_without_a_failed_request() {
+        assert_eq!(pauses("..3333333333.."), [(500, Some(3000), 0)]);
+        assert_eq!(pauses("..??????"), [(500, None, 0)]);
+        assert_eq!(pauses("..??"), []);
+    }
+
+    #[test]
+    fn request_that_was_never_sent_is_not_lost() {
+        assert_eq!(pauses("..                    .."), []);
+    }
+
+    #[test]
+    fn service_that_has_never_answered_has_no_pause() {
+        assert_eq!(pauses("xxxxxxxx"), []);
+        assert_eq!(pauses("xxxxxxxx.."), []);
+    }
+}

@@ -1,0 +1,141 @@
+//! What the faults need to know beyond the model. It is read from the nodes before each fault.
+
+use core::net::SocketAddr;
+use core::time::Duration;
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::downtime::OutageCause;
+use crate::action::forecast::whatif::Answer;
+use crate::model::{DrbdName, NodeName, ResourceId, Text};
+use crate::wire::Argv;
+
+/// A call of `node.sh`.
+pub(crate) fn node_call(verb: &str, arguments: impl IntoIterator<Item = String>) -> Argv {
+    let shell = Argv::new("env").args(["bash", "--norc", "-s", "hatui-drill", verb]);
+    shell.args(arguments).with_payload(include_str!("node.sh"))
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct DrillSurvey {
+    pub(crate) service: ResourceId,
+    pub(crate) active: NodeName,
+    /// The node that would take over.
+    pub(crate) passive: NodeName,
+    pub(crate) machines: BTreeMap<NodeName, MachineSurvey>,
+    pub(crate) answers: Vec<Answer>,
+    /// How to cut the power of the active node, or why that is not possible.
+    pub(crate) switch: Result<PowerSwitch, String>,
+    /// The other services that the move interrupts, or what speaks against the move.
+    pub(crate) moved_too: Result<Vec<ResourceId>, String>,
+    /// The host name, the boot id and the machine id of the host on which hatui runs.
+    pub(crate) own_identity: BTreeSet<Text>,
+    pub(crate) downtimes: BTreeMap<OutageCause, Duration>,
+}
+
+/// A fence device that has reported the active node as on, and can switch it on again.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct PowerSwitch {
+    pub(crate) device: ResourceId,
+    /// The node that has asked it.
+    pub(crate) user: NodeName,
+    pub(crate) off: Argv,
+    pub(crate) answer_time: Duration,
+}
+
+/// The answer to `report`.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(crate) struct MachineSurvey {
+    pub(crate) boot_id: String,
+    machine_id: String,
+    pub(super) starts_at_boot: bool,
+    pub(super) can_cut: bool,
+    pub(super) corosync_sockets: BTreeSet<SocketAddr>,
+    pub(super) replications: Vec<ReplicationPath>,
+    /// Whether a DRBD resource acknowledges writes before its peer has them.
+    pub(super) is_asynchronous: bool,
+    /// The units that have a main process.
+    pub(super) running_units: BTreeSet<String>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) struct ReplicationPath {
+    pub(super) resource: DrbdName,
+    pub(super) own: SocketAddr,
+    pub(super) peer: SocketAddr,
+}
+
+impl MachineSurvey {
+    /// `None`: it has no boot id, so it is no report.
+    pub(crate) fn read(output: &[u8]) -> Option<Self> {
+        let text = String::from_utf8_lossy(output);
+        let values = |key: &'static str| text.lines().filter_map(move |line| line.strip_prefix(key)).map(str::trim);
+        let units = values("unit ").filter_map(|line| line.split_once(' '));
+        Some(Self {
+            boot_id: values("boot ").find(|id| !id.is_empty())?.to_owned(),
+            machine_id: values("machine ").next().unwrap_or_default().to_owned(),
+            starts_at_boot: values("starts-at-boot").next().is_some(),
+            can_cut: values("can-cut").next().is_some(),
+            corosync_sockets: values("corosync ").filter_map(|socket| socket.parse().ok()).collect(),
+            replications: replication_paths(values("drbd ")),
+            is_asynchronous: values("drbd ").any(|line| line.split_whitespace().eq(["protocol", "A;"])),
+            running_units: units.filter(|(pid, _)| *pid != "0").map(|(_, unit)| unit.to_owned()).collect(),
+        })
+    }
+}
+
+/// The paths in the output of `drbdsetup show`. DRBD 9 has an address in the line of its host, and 8.4 below it.
+fn replication_paths<'a>(lines: impl Iterator<Item = &'a str>) -> Vec<ReplicationPath> {
+    let mut paths = Vec::new();
+    let (mut resource, mut is_own, mut own, mut peer) = (DrbdName::new(""), false, None, None);
+    for line in lines {
+        let words: Vec<&str> = line.split([' ', '\t', ';', '"']).filter(|word| !word.is_empty()).collect();
+        match words[..] {
+            ["resource", name, ..] => (resource, own, peer) = (DrbdName::new(name), None, None),
+            [host @ ("_this_host" | "_remote_host"), ..] => is_own = host == "_this_host",
+            _ => {}
+        }
+        if let Some(address) = words.last().and_then(|word| word.parse().ok()) {
+            *(if is_own { &mut own } else { &mut peer }) = Some(address);
+        }
+        if let Some(path) = own.zip(peer).map(|(own, peer)| ReplicationPath { resource: resource.clone(), own, peer }) {
+            paths.push(path);
+            (own, peer) = (None, None);
+        }
+    }
+    paths
+}
+
+impl DrillSurvey {
+    /// A container has a name and a machine id of its own, but the boot id of its host.
+    pub(super) fn is_own_host(&self, node: &NodeName) -> bool {
+        let ids = self.machines.get(node).into_iter().flat_map(|own| [own.boot_id.as_str(), own.machine_id.as_str()]);
+        let mut names = ids.chain([node.as_str()]).filter(|id| !id.is_empty());
+        names.any(|id| self.own_identity.iter().any(|own| own.eq_ignore_ascii_case(id)))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn paths(shown: &str) -> Vec<String> {
+        let paths = replication_paths(shown.lines().map(str::trim));
+        paths.iter().map(|path| format!("{} {} {}", path.resource, path.own, path.peer)).collect()
+    }
+
+    #[test]
+    fn paths_of_both_versions_of_drbd_are_read() {
+        let old = "resource r0 {\n_remote_host {\naddress ipv4 192.0.2.2:7790;\n}\n_this_host {\naddress\tipv4 192.0.2.1:7788;";
+        assert_eq!(paths(old), ["r0 192.0.2.1:7788 192.0.2.2:7790"]);
+        let new = "resource \"r1\" {\n_this_host {\nnode-id 0;\n}\npath {\n_this_host ipv6 [fd00::1]:7789;\n_remote_host ipv6 [fd00::2]:7789;
+            }\npath {\n_this_host ipv6 [fd00::1]:7789;\n_remote_host ipv6 [fd00::3]:7789;";
+        assert_eq!(paths(new), ["r1 [fd00::1]:7789 [fd00::2]:7789", "r1 [fd00::1]:7789 [fd00::3]:7789"]);
+    }
+
+    #[test]
+    fn unit_without_a_process_does_not_run() {
+        let survey = MachineSurvey::read(b"boot 1\nunit 0 nfs-server\nunit 731 nginx\nunit  other\n").unwrap();
+        assert_eq!(survey.running_units, BTreeSet::from(["nginx".to_owned()]));
+        assert_eq!(MachineSurvey::read(b"Welcome!\n"), None);
+    }
+}

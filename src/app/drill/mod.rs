@@ -1,0 +1,252 @@
+//! A drill in a session: performs the orders of `action::drill::script`. On the stage, each key of the menu is a drill of one fault.
+
+mod stage;
+mod survey;
+
+use core::time::Duration;
+
+use self::survey::{SurveyRun, has_switch_succeeded};
+use super::actions::UnattendedStep;
+use super::runs::CommandResult;
+use super::screen::Overlay;
+use super::{App, CheckScope};
+use crate::action::drill::engine::DrillOutcome;
+use crate::action::drill::plan::{FaultCause, FaultPlan, objection};
+use crate::action::drill::records::record_file;
+use crate::action::drill::script::{Drill, DrillOrder, OrderEnd};
+use crate::action::drill::{DrillFault, FaultResult};
+use crate::action::intent::Intent;
+use crate::action::journal::JournalEntry;
+use crate::action::to_command;
+use crate::model::Text;
+use crate::wire::{Exit, RunId};
+
+/// A fence agent may need most of it.
+const COMMAND_TIMEOUT: Duration = Duration::from_mins(2);
+
+/// The exit codes with which `node.sh` refuses, and has changed nothing.
+const REFUSALS: [u8; 2] = [73, 77];
+
+#[derive(Debug, Default)]
+pub(super) struct DrillSession {
+    /// `None`: the stage waits for a key.
+    drill: Option<Drill>,
+    is_on_stage: bool,
+    /// Those of earlier keys.
+    earlier: Vec<FaultResult>,
+    own_identity: Vec<Text>,
+    task: Option<DrillTask>,
+    /// That of the running fault.
+    entry: Option<JournalEntry>,
+}
+
+/// The order that is being performed.
+#[derive(Debug)]
+enum DrillTask {
+    Survey(Box<SurveyRun>),
+    Action(Intent),
+    Command { run: RunId, is_switch: bool },
+}
+
+impl App {
+    /// Allows drills. `own_identity`: the boot id and the machine id of the host on which hatui runs.
+    pub(crate) fn allow_drills(&mut self, own_identity: Vec<Text>) {
+        self.context.check_scope = CheckScope::Failover;
+        self.drill = (!self.is_read_only()).then(|| Box::new(DrillSession { own_identity, ..DrillSession::default() }));
+    }
+
+    /// Begins the preview of these faults. The client must run.
+    pub(crate) fn preview_drill(&mut self, faults: &[DrillFault]) {
+        let Some(session) = &mut self.drill else { return };
+        let earlier = session.drill.replace(Drill::new(faults, self.context.situation()));
+        session.earlier.extend(earlier.into_iter().flat_map(|drill| drill.results));
+        session.task = None;
+    }
+
+    pub(crate) fn drill(&self) -> Option<&Drill> {
+        self.drill.as_ref()?.drill.as_ref()
+    }
+
+    fn drill_mut(&mut self) -> Option<&mut Drill> {
+        self.drill.as_mut()?.drill.as_mut()
+    }
+
+    /// Whether a confirmed drill has not ended, or still removes its records.
+    pub(crate) fn is_drilling(&self) -> bool {
+        let writing = self.client().and_then(|client| client.writing.as_ref());
+        self.drill().is_some_and(Drill::is_running) || writing.is_some_and(|writing| writing.removal.is_some())
+    }
+
+    pub(crate) fn confirm_drill(&mut self) {
+        if let Some(drill) = self.drill.as_mut().and_then(|session| session.drill.as_mut()) {
+            drill.confirm(self.context.situation());
+            self.client.may_write |= drill.is_confirmed;
+        }
+    }
+
+    /// Begins no more faults. The running one is completed.
+    pub(crate) fn cancel_drill(&mut self) {
+        self.drill_mut().into_iter().for_each(|drill| drill.course.is_cancelled = true);
+    }
+
+    /// What drills have left behind, each with its fix. `hatui`: how it is called for this cluster.
+    pub(crate) fn drill_leftovers(&self, hatui: &str) -> Vec<String> {
+        let remains = self.journal_entries().into_iter().flat_map(|entry| entry.remains(self.situation()));
+        let of_cluster = remains.map(|remain| {
+            let command = to_command(&remain.way_back, self.situation());
+            format!("{}; fix: {hatui} {}", remain.description, command.as_deref().unwrap_or("undo --list"))
+        });
+        let running = self.drill().and_then(|drill| drill.course.current.as_ref());
+        let running = running
+            .map(|own| format!("{} has not ended; a cut expires by itself; see: {hatui} status", own.description));
+        let writing = self.client().and_then(|client| client.writing.as_ref());
+        let file = writing.filter(|own| own.records.has_writer() && !own.is_removed).map(|own| record_file(&own.mount));
+        let file = file.map(|file| format!("{file}; fix: remove it on the node with the service"));
+        running.into_iter().chain(of_cluster).chain(file).collect()
+    }
+
+    pub(super) fn on_drill_run_ended(&mut self, run: RunId, ended: &CommandResult) {
+        let writing = self.client.running.as_mut().and_then(|client| client.writing.as_mut());
+        if let Some(writing) = writing.filter(|writing| writing.removal == Some(run)) {
+            (writing.removal, writing.is_removed) = (None, ended.exit.success());
+        }
+        let Some(session) = &mut self.drill else { return };
+        let is_switch = match &mut session.task {
+            Some(DrillTask::Survey(survey)) => return survey.on_run_ended(run, ended, &mut self.context),
+            Some(DrillTask::Command { run: own, is_switch }) if *own == run => *is_switch,
+            _ => return,
+        };
+        let end = match &ended.exit {
+            Exit::NotStarted(_) => OrderEnd::Refused(ended.error_message()),
+            Exit::Code(code) if REFUSALS.contains(code) => {
+                OrderEnd::Refused(Text::from_bytes(ended.stderr.trim_ascii()).to_string())
+            }
+            _ if is_switch && !has_switch_succeeded(ended) => {
+                OrderEnd::Failed("the fence device has failed".to_owned())
+            }
+            // The fault can take its own connection down. What the cluster does decides.
+            Exit::Code(0) | Exit::Lost => OrderEnd::Done(None),
+            _ => OrderEnd::Failed(ended.error_message()),
+        };
+        session.end_order(end, self.context.now);
+    }
+
+    pub(super) fn poll_drill(&mut self) {
+        let Some(mut session) = self.drill.take() else { return };
+        let was_open = session.drill.as_ref().is_some_and(|drill| drill.course.outcome.is_none());
+        let was_ready = session.drill.as_ref().is_some_and(Drill::is_ready);
+        self.follow_task(&mut session);
+        let order =
+            session.drill.as_mut().zip(self.client.running.as_mut()).and_then(|(drill, client)| {
+                drill.next_order(client, self.context.situation(), self.actions.stopwatch())
+            });
+        let course = session.drill.as_ref().map(|drill| &drill.course);
+        let outcome = course.and_then(|course| course.outcome.clone());
+        // After a surprise, the entry stays until nothing is left of its fault.
+        let has_failed = matches!(outcome, Some(DrillOutcome::Failed(_) | DrillOutcome::Unknown(_)));
+        let is_over =
+            matches!(order, Some(DrillOrder::Cause(_))) || course.is_none_or(|course| course.current.is_none());
+        if let Some(entry) = session.entry.take_if(|_| is_over).filter(|_| !has_failed) {
+            self.actions.forget_entries(|own| *own == entry, &mut self.context);
+        }
+
+        match order {
+            Some(DrillOrder::Survey) => self.begin_survey(&mut session),
+            Some(DrillOrder::Cause(plan)) => self.cause_fault(&mut session, *plan),
+            Some(DrillOrder::Repair(cause)) => self.begin_task(&mut session, cause, "drill"),
+            None => {}
+        }
+        let is_on_stage = session.is_on_stage;
+        self.drill = Some(session);
+        if is_on_stage {
+            self.show_drill_news(was_ready, outcome.filter(|_| was_open));
+        } else if outcome.is_some() {
+            self.stop_writing();
+        }
+    }
+
+    fn begin_survey(&mut self, session: &mut DrillSession) {
+        let (Some(drill), Some(service)) = (&mut session.drill, self.client().map(|own| own.service.clone())) else {
+            return;
+        };
+        match self.start_survey(&service, &drill.course.nodes, &session.own_identity) {
+            Ok(run) => session.task = Some(DrillTask::Survey(Box::new(run))),
+            Err(missing) => drill.surveyed(Err(missing), self.context.now),
+        }
+    }
+
+    fn cause_fault(&mut self, session: &mut DrillSession, plan: FaultPlan) {
+        let (context, title) = (&mut self.context, format!("drill: {}", plan.description));
+        if !plan.victims.is_empty() || plan.killed.is_some() {
+            let entry = JournalEntry {
+                nodes_off: plan.victims.iter().map(ToString::to_string).collect(),
+                killed: plan.killed.as_ref().map(ToString::to_string),
+                ..JournalEntry::blank((&context.name(), context.member_names()), &title, context.now.micros())
+            };
+            self.actions.remember(entry.clone(), context);
+            session.entry = Some(entry);
+        }
+        self.announce_fault(plan.caption, false);
+        self.begin_task(session, plan.cause, &title);
+        if let Some(DrillTask::Command { is_switch, .. }) = &mut session.task {
+            *is_switch = plan.fault == DrillFault::Power;
+        }
+    }
+
+    fn begin_task(&mut self, session: &mut DrillSession, cause: FaultCause, title: &str) {
+        match cause {
+            FaultCause::Action(_) if self.actions.is_running() => {
+                session.end_order(OrderEnd::Refused("another action is running".to_owned()), self.context.now);
+            }
+            FaultCause::Action(intent) => {
+                self.begin_action(&intent);
+                self.context.screen.close(|overlay| matches!(overlay, Overlay::Action { .. }));
+                session.task = Some(DrillTask::Action(intent));
+            }
+            FaultCause::Command { node, argv } => match self.situation().key_of(&node) {
+                Some(key) => {
+                    let run = self.context.run_change(key, argv, COMMAND_TIMEOUT, (0, title));
+                    session.task = Some(DrillTask::Command { run, is_switch: false });
+                }
+                None => session.end_order(OrderEnd::Refused(format!("{node} is not connected")), self.context.now),
+            },
+        }
+    }
+
+    fn follow_task(&mut self, session: &mut DrillSession) {
+        match &session.task {
+            Some(DrillTask::Survey(run)) => {
+                if let (Some(survey), Some(drill)) = (self.survey_result(run), &mut session.drill) {
+                    drill.surveyed(survey, self.context.now);
+                    session.task = None;
+                }
+            }
+            // The presenter has begun another action. That must not be confirmed here.
+            Some(DrillTask::Action(intent)) if !self.actions.has_intent(intent) => {
+                session.end_order(OrderEnd::Failed("its action was cancelled".to_owned()), self.context.now);
+            }
+            Some(DrillTask::Action(_))
+                if self.is_reading_for_action() || self.situation().is_delayed() && !self.actions.is_running() => {}
+            Some(DrillTask::Action(_)) => match self.follow_unattended(objection) {
+                UnattendedStep::Waiting => {}
+                UnattendedStep::Confirmed(effects) => self.context.effects.extend(effects),
+                UnattendedStep::Ended(end) => {
+                    if !matches!(end, OrderEnd::Failed(_)) {
+                        self.actions.discard(&mut self.context);
+                    }
+                    session.end_order(end, self.context.now);
+                }
+            },
+            Some(DrillTask::Command { .. }) | None => {}
+        }
+    }
+}
+
+impl DrillSession {
+    fn end_order(&mut self, end: OrderEnd, at: crate::wire::Stamp) {
+        self.task = None;
+        if let Some(drill) = &mut self.drill {
+            drill.order_ended(end, at);
+        }
+    }
+}

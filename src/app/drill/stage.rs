@@ -1,0 +1,114 @@
+//! The menu of faults in a monitor that was started for a drill.
+
+use crate::action::drill::DrillFault;
+use crate::action::drill::engine::DrillOutcome;
+use crate::action::drill::script::Drill;
+use crate::app::command::{Command, KeyPage};
+use crate::app::pages::drill::result_summary;
+use crate::app::{App, FaultOffer, Key, KeyTarget, WantedClient};
+use crate::model::Text;
+
+/// The keys are those of the demo, where it has the fault.
+fn key_of(fault: DrillFault) -> char {
+    match fault {
+        DrillFault::Move => 'm',
+        DrillFault::FencePassive => 'f',
+        DrillFault::FenceActive => 'F',
+        DrillFault::Power => 'k',
+        DrillFault::Corosync => 'c',
+        DrillFault::Application => 'a',
+        DrillFault::Link => 'l',
+        DrillFault::Split => 's',
+    }
+}
+
+impl App {
+    /// Starts the client, and puts these faults into the menu.
+    #[doc(hidden)]
+    pub fn drill_on_stage(&mut self, own_identity: Vec<Text>, client: WantedClient, faults: &[DrillFault]) {
+        self.allow_drills(own_identity);
+        self.want_client(client);
+        let Some(session) = &mut self.drill else { return };
+        session.is_on_stage = true;
+        let offer =
+            |fault: &DrillFault| FaultOffer { key: key_of(*fault), words: Text::new(fault.label()), repairs: false };
+        self.faults = faults.iter().map(offer).collect();
+        // The records were in the preview that the name of the cluster has confirmed.
+        self.client.may_write = true;
+    }
+
+    /// Whether the monitor was started for a drill.
+    pub(crate) fn is_drill_on_stage(&self) -> bool {
+        self.drill.as_ref().is_some_and(|session| session.is_on_stage)
+    }
+
+    /// The drill of the key that was pressed, until it is confirmed.
+    pub(crate) fn unconfirmed_drill(&self) -> Option<&Drill> {
+        self.drill().filter(|drill| !drill.is_confirmed && self.is_drill_on_stage())
+    }
+
+    pub(in crate::app) fn press_drill(&mut self, key: Key) {
+        let is_back = KeyPage::Faults.command(key) == Some(Command::Back);
+        let Some(drill) = self.unconfirmed_drill() else { return self.choose_fault(key, is_back) };
+        if is_back {
+            self.drill.iter_mut().for_each(|session| (session.drill, session.task) = (None, None));
+            self.context.screen.overlays.pop();
+        } else if key == Key::Char('y') && drill.is_ready() && !self.context.is_too_soon(KeyTarget::Box) {
+            self.context.screen.overlays.pop();
+            self.confirm_drill();
+            self.announce_fault("Checking the cluster once more".to_owned(), false);
+        }
+    }
+
+    fn choose_fault(&mut self, key: Key, is_back: bool) {
+        let is_offered = |fault: &DrillFault| self.faults.iter().any(|offer| offer.key == key_of(*fault));
+        let fault = DrillFault::ALL.into_iter().filter(is_offered).find(|fault| key == Key::Char(key_of(*fault)));
+        match fault {
+            None if is_back => drop(self.context.screen.overlays.pop()),
+            None => self.context.notify("no such key in this menu"),
+            Some(_) if self.is_drilling() => self.context.notify("one fault at a time: the cluster is not whole yet"),
+            Some(_) if self.client().is_none() => self.context.notify("no service runs on exactly one node"),
+            Some(fault) => self.preview_drill(&[fault]),
+        }
+    }
+
+    /// `ended`: the outcome, if it is new.
+    pub(super) fn show_drill_news(&mut self, was_ready: bool, ended: Option<DrillOutcome>) {
+        let Some(drill) = self.drill() else { return };
+        let omitted = drill.omitted.first().filter(|_| drill.results.is_empty());
+        let news = match (ended.filter(|_| drill.is_confirmed), omitted) {
+            (Some(_), Some(omitted)) => Some(format!("not run: {}", omitted.reason)),
+            (Some(DrillOutcome::Failed(why) | DrillOutcome::Unknown(why)), _) => Some(format!("surprise: {why}")),
+            (Some(_), _) => Some("as forecast; the cluster is whole again".to_owned()),
+            (None, _) => None,
+        };
+        if drill.is_ready() && !was_ready {
+            self.changed = true;
+            self.context.screen.turned.insert(KeyTarget::Box, self.context.now);
+        }
+        if let Some(news) = news {
+            self.changed = true;
+            self.context.notify(news);
+        }
+    }
+
+    /// The results of the stage, and what it leaves behind.
+    pub(in crate::app) fn drill_exit_messages(&self) -> Vec<String> {
+        let Some(session) = self.drill.as_ref().filter(|session| session.is_on_stage) else { return Vec::new() };
+        let results = session.earlier.iter().chain(session.drill.iter().flat_map(|drill| &drill.results));
+        let results = results.map(|result| format!("{}: {}", result.plan.description, result_summary(result)));
+        results
+            .chain(self.drill_leftovers("hatui").into_iter().map(|leftover| format!("left over: {leftover}")))
+            .collect()
+    }
+
+    /// Before the monitor ends, the records of a drill are removed. Returns whether it must wait for that.
+    pub(in crate::app) fn ends_after_records(&mut self) -> bool {
+        if !self.is_drill_on_stage() || self.drill().is_some_and(Drill::is_running) || !self.client.may_write {
+            return false;
+        }
+        self.stop_writing();
+        self.ends_with_sequence |= self.is_drilling();
+        self.is_drilling()
+    }
+}

@@ -1,0 +1,38 @@
+//! The options of `hatui drill`.
+
+use std::path::PathBuf;
+
+use clap::Args;
+
+use super::query::QueryArgs;
+
+const FAULTS: [&str; 8] =
+    ["move", "fence-passive", "fence-active", "power", "corosync", "application", "link", "split"];
+
+/// The options of a drill.
+#[derive(Debug, Clone, Args)]
+pub struct DrillArgs {
+    /// Service to drill; by default the first one with an address.
+    #[arg(value_name = "SERVICE")]
+    pub(crate) service: Option<String>,
+    /// Faults to cause; by default all.
+    #[arg(long, value_name = "FAULT", value_delimiter = ',', value_parser = FAULTS)]
+    pub(crate) only: Vec<String>,
+    /// Also write numbered records to the service's file system, and look for lost ones.
+    #[arg(long)]
+    pub(crate) write: bool,
+    /// Write the record as Markdown to this file.
+    #[arg(long, value_name = "FILE")]
+    pub(crate) report: Option<PathBuf>,
+    /// Only show the preview.
+    #[arg(long, conflicts_with_all = ["confirm", "report"])]
+    pub(crate) dry_run: bool,
+    /// Name of the cluster; begin without a prompt.
+    #[arg(long, value_name = "CLUSTER")]
+    pub(crate) confirm: Option<String>,
+    #[command(flatten)]
+    pub(crate) query: QueryArgs,
+    /// Program that is the client, and its arguments. It runs on this host, and exits with 0 for an answer.
+    #[arg(last = true, value_name = "COMMAND")]
+    pub(crate) command: Vec<String>,
+}

@@ -1,0 +1,261 @@
+//! `hatui drill`: previews the faults, and causes them once the name of the cluster was given.
+#![expect(clippy::disallowed_methods, reason = "this reads the identity of this host, and writes the report")]
+
+use core::time::Duration;
+use std::io::Write as _;
+use std::path::Path;
+use std::process::ExitCode;
+
+use color_eyre::eyre;
+
+use super::output::prose_width;
+use super::watch::{self, FLEET_WAIT};
+use super::{Context, print, print_json_error, require_status};
+use crate::action::drill::DrillFault;
+use crate::action::drill::script::Drill;
+use crate::app::event::Event;
+use crate::app::pages::drill::{put_preview, result_summary};
+use crate::app::units::format_seconds;
+use crate::app::{App, CommandLayout, PageBuilder, WantedClient};
+use crate::cli::DrillArgs;
+use crate::error::UserError;
+use crate::model::{ResourceId, Text};
+use crate::report::drill::{DrillReport, drill_error_json};
+use crate::runtime::console::{Console as _, TerminalConsole};
+use crate::runtime::headless::{HeadlessSession, StepResult};
+use crate::runtime::interrupts::Interrupt;
+
+/// The longest wait for the configuration.
+const START_TIMEOUT: Duration = Duration::from_mins(1);
+
+const CANCELLED: &str = "interrupted: stopping after this fault (interrupt again to leave now)";
+
+pub(super) async fn drill(context: &Context, args: &DrillArgs) -> eyre::Result<ExitCode> {
+    let is_on_stage = context.options.stage && !args.dry_run;
+    if is_on_stage {
+        if args.query.json || args.report.is_some() {
+            return Err(UserError::usage("--stage makes no report", "leave out --json and --report").into());
+        }
+        watch::require_terminal()?;
+    }
+    // Mistakes show before anything is connected or broken.
+    context.client_choice(None, &args.command)?;
+    args.report.as_deref().map(check_report_file).transpose()?;
+    let mut session = context.session(&args.query, true).await?;
+    let mut call = DrillCall { session: &mut session, context, args };
+    let outcome = match call.preview_and_confirm().await {
+        Ok(Some(wanted)) if is_on_stage => {
+            session.stop().await;
+            return Box::pin(open_stage(context, args, wanted)).await;
+        }
+        Ok(Some(_)) => {
+            call.follow().await;
+            call.report()
+        }
+        Ok(None) => call.report(),
+        Err(error) => Err(error),
+    };
+    if let Err(error) = &outcome {
+        print_json_error(&args.query, error, drill_error_json);
+    }
+    session.stop().await;
+    Ok(outcome?)
+}
+
+fn faults(args: &DrillArgs) -> Vec<DrillFault> {
+    let is_wanted = |fault: &DrillFault| args.only.is_empty() || args.only.iter().any(|word| word == fault.word());
+    DrillFault::ALL.into_iter().filter(is_wanted).collect()
+}
+
+fn own_identity() -> Vec<Text> {
+    let files = ["/proc/sys/kernel/random/boot_id", "/etc/machine-id"].into_iter();
+    files.filter_map(|path| Some(Text::new(std::fs::read_to_string(path).ok()?.trim()))).collect()
+}
+
+/// The record of an earlier drill is not replaced.
+fn check_report_file(path: &Path) -> Result<(), UserError> {
+    let probe = std::fs::File::create_new(path).and_then(|_| std::fs::remove_file(path));
+    probe.map_err(|error| cannot_write(path, &error))
+}
+
+fn cannot_write(path: &Path, error: &std::io::Error) -> UserError {
+    UserError::outside(
+        format!("cannot write {}", path.display()),
+        error.to_string(),
+        "choose another file with --report",
+    )
+}
+
+/// Opens the monitor for a drill. On another cluster it is an ordinary one.
+async fn open_stage(context: &Context, args: &DrillArgs, wanted: WantedClient) -> eyre::Result<ExitCode> {
+    let mut target = context.cluster_or_scenario(&args.query).await?;
+    target.app.drill_on_stage(own_identity(), wanted, &faults(args));
+    let fleet = target.demo.is_none().then(|| context.fleet(FLEET_WAIT)).transpose()?;
+    match watch::show(watch::session(context, target, fleet)?).await? {
+        Some(next) => Box::pin(watch::run_monitor(&context.with_cluster(&next))).await,
+        None => Ok(ExitCode::SUCCESS),
+    }
+}
+
+struct DrillCall<'a> {
+    session: &'a mut HeadlessSession,
+    context: &'a Context,
+    args: &'a DrillArgs,
+}
+
+impl DrillCall<'_> {
+    /// Returns the client if the drill is confirmed.
+    async fn preview_and_confirm(&mut self) -> Result<Option<WantedClient>, UserError> {
+        require_status(self.session)?;
+        let name = self.cluster_name();
+        if let Some(given) = self.args.confirm.as_ref().filter(|given| **given != name) {
+            let what = format!("not started: the name to confirm is {name}, not {given}");
+            return Err(UserError::usage(
+                what,
+                format!("check that this is the right cluster, then add --confirm {name}"),
+            ));
+        }
+        let wanted = self.start_client().await?;
+
+        self.session.app.preview_drill(&faults(self.args));
+        let mut progress = self.context.progress_lines();
+        progress.status("checking the cluster…");
+        while self.session.app.drill().is_some_and(|drill| !drill.is_ready() && drill.course.outcome.is_none()) {
+            if self.session.step().await != StepResult::Handled {
+                return Err(UserError::usage("not started: interrupted", ""));
+            }
+        }
+        progress.refresh(&[]);
+        self.show(|app, page| {
+            put_preview(app, page);
+            if let Some(report) = DrillReport::of(app) {
+                report.put_leftovers(&self.hatui(), page);
+            }
+        });
+        if self.args.dry_run || !self.session.app.drill().is_some_and(Drill::is_ready) {
+            return Ok(None);
+        }
+        self.confirm(&name).await.map(|()| Some(wanted))
+    }
+
+    /// A cluster without a name is confirmed by that of its first node.
+    fn cluster_name(&self) -> String {
+        let first_node = || Some(self.session.app.live().state().nodes.first()?.name.to_string());
+        self.session.app.title().map(ToString::to_string).or_else(first_node).unwrap_or_default()
+    }
+
+    async fn start_client(&mut self) -> Result<WantedClient, UserError> {
+        let app = &mut self.session.app;
+        let entry = app.given_title().filter(|_| !app.is_simulated()).map(Text::as_str);
+        let choice = self.context.client_choice(entry, &self.args.command)?;
+        let wanted = WantedClient {
+            service: self.args.service.as_deref().map(ResourceId::new),
+            choice,
+            writes: self.args.write,
+        };
+        app.allow_drills(own_identity());
+        app.want_client(wanted.clone());
+        app.wanted_service().map_err(|why| {
+            UserError::usage(why, "name a group, a primitive or a promotable clone of `hatui status`")
+        })?;
+        self.session.send(Event::Tick);
+        self.session.wait_while(START_TIMEOUT, App::is_client_starting).await;
+
+        let unread = || UserError::unknown("the configuration cannot be read", "no node has answered", "hatui config");
+        let client = self.session.app.client().ok_or_else(unread)?;
+        if wanted.writes && client.writing.is_none() {
+            return Err(UserError::usage(
+                format!("--write: {} has no file system", client.service),
+                "leave out --write",
+            ));
+        }
+        Ok(WantedClient { service: Some(client.service.clone()), ..wanted })
+    }
+
+    async fn confirm(&mut self, name: &str) -> Result<(), UserError> {
+        if self.args.confirm.is_some() {
+            return Ok(());
+        }
+        let not_confirmed =
+            || UserError::usage("not started: not confirmed", format!("type the name, or add --confirm {name}"));
+        let mut console = TerminalConsole::open().filter(|_| !self.args.query.json).ok_or_else(not_confirmed)?;
+        let purpose = if self.context.options.stage { "allow these faults on the stage" } else { "start" };
+        console.ask(&format!("\nType {name} to {purpose}: "));
+        let answer = loop {
+            tokio::select! {
+                biased;
+                step = self.session.step() => if step != StepResult::Handled { break None },
+                answer = console.answer() => break answer,
+            }
+        };
+        answer.filter(|answer| answer == name).map(drop).ok_or_else(not_confirmed)
+    }
+
+    /// Shows the progress until the drill ends. Without a terminal, or after an interrupt, the present fault is the last.
+    async fn follow(&mut self) {
+        self.session.app.confirm_drill();
+        let mut progress = self.context.progress_lines();
+        progress.print("");
+        let (mut is_cancelled, mut shown_results, mut shown_fault) = (false, 0, None);
+        while self.session.app.is_drilling() {
+            match self.session.step().await {
+                StepResult::Handled => {}
+                StepResult::Interrupted(Interrupt::Gone) => self.session.app.cancel_drill(),
+                StepResult::Interrupted(_) if is_cancelled => self.session.send(Event::Terminate),
+                StepResult::Interrupted(_) => {
+                    is_cancelled = true;
+                    progress.print(CANCELLED);
+                    self.session.app.cancel_drill();
+                }
+                StepResult::Ended => break,
+            }
+            let Some(drill) = self.session.app.drill() else { break };
+            for result in drill.results.iter().skip(core::mem::replace(&mut shown_results, drill.results.len())) {
+                progress.print(&format!("  {}", result_summary(result)));
+            }
+            if let Some(running) =
+                drill.course.current.as_ref().filter(|own| shown_fault.replace(own.began) != Some(own.began))
+            {
+                progress.print(&format!("{} …", running.description));
+            }
+            let waited = format_seconds(self.session.app.now().since(drill.course.since).as_secs());
+            progress.status(&if drill.course.missing.is_empty() {
+                String::new()
+            } else {
+                format!("  waiting for {waited}: {}", drill.course.missing)
+            });
+        }
+        progress.print("");
+    }
+
+    fn report(&self) -> Result<ExitCode, UserError> {
+        let Some(report) = DrillReport::of(&self.session.app) else { return Ok(ExitCode::from(3)) };
+        let has_begun = self.session.app.drill().is_some_and(|drill| drill.is_confirmed);
+        // The file comes first: the terminal can be gone.
+        let written = self.args.report.as_deref().filter(|_| has_begun).map(|path| {
+            std::fs::write(path, report.markdown(&self.hatui())).map_err(|error| cannot_write(path, &error))
+        });
+        if self.args.query.json {
+            print(&report.json(&self.hatui()))?;
+        } else if has_begun {
+            self.show(|_, page| report.put_text(&self.hatui(), page));
+        }
+        written.transpose().map(|_| ExitCode::from(report.exit_code()))
+    }
+
+    fn hatui(&self) -> String {
+        self.context.call_on_same_cluster(self.args.query.demo.as_deref()).to_string()
+    }
+
+    /// A terminal that is gone does not end the drill, so errors are ignored.
+    fn show(&self, put: impl FnOnce(&App, &mut PageBuilder)) {
+        let mut page = PageBuilder::with_layout(prose_width(), CommandLayout::Whole);
+        put(&self.session.app, &mut page);
+        let text = self.context.render(page.into_lines());
+        let _ = if self.args.query.json {
+            std::io::stderr().write_all(text.as_bytes())
+        } else {
+            std::io::stdout().write_all(text.as_bytes())
+        };
+    }
+}

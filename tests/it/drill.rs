@@ -1,0 +1,291 @@
+//! Drills on the simulated cluster, by the keys of the stage. The manual's examples run whole ones.
+
+use std::time::Duration;
+
+use hatui::action::drill::DrillFault;
+use hatui::action::drill::client::ClientChoice;
+use hatui::app::event::Event;
+use hatui::app::{App, Key, KeyTarget, WantedClient};
+use hatui::model::Text;
+use hatui::runtime::state::StateDir;
+use hatui::sim::Scenario;
+use hatui::ui::{Appearance, Symbols, Theme};
+use hatui_test_harness::TempFolder;
+
+use crate::support::golden::assert_golden;
+use crate::support::key_session::Session;
+use crate::support::paint::{painted, screen_text};
+
+const DARK: Appearance = Appearance { theme: Theme::Dark, symbols: Symbols::Unicode, clock: 0 };
+const TWO_NODES: &str = include_str!("../../src/sim/scenarios/two-nodes.toml");
+const WHOLE: &str = "as forecast; the cluster is whole again";
+
+fn client() -> WantedClient {
+    WantedClient { service: None, choice: ClientChoice::Proposed, writes: true }
+}
+
+fn text(session: &mut Session) -> String {
+    screen_text(&painted(&mut session.app, DARK, 120, 35))
+}
+
+async fn until_shown(session: &mut Session, wanted: &str) -> String {
+    for round in 0..400 {
+        let screen = text(session);
+        if screen.contains(wanted) {
+            return screen;
+        }
+        session.pass(Duration::from_millis(if round < 80 { 500 } else { 2000 })).await;
+    }
+    panic!("never shown: {wanted}\n{}", text(session));
+}
+
+async fn begin_drill(mut session: Session, own_identity: &[&str]) -> Session {
+    session.app.drill_on_stage(own_identity.iter().map(|id| Text::new(id)).collect(), client(), &DrillFault::ALL);
+    session.press(&[Key::Char('S')]);
+    until_shown(&mut session, " answered ").await;
+    session
+}
+
+/// Two nodes, with one text of their scenario replaced.
+async fn changed(old: &str, new: &str) -> Session {
+    assert!(TWO_NODES.contains(old), "{old}");
+    begin_drill(Session::start_in(&Scenario::from_toml(&TWO_NODES.replace(old, new)).unwrap(), |_| ()).await, &[]).await
+}
+
+async fn two_nodes() -> Session {
+    begin_drill(Session::start("two-nodes").await, &[]).await
+}
+
+/// Returns the screen with the question or the refusal.
+async fn ask(session: &mut Session, key: char) -> String {
+    session.press(&[Key::Char('!'), Key::Char(key)]);
+    for _ in 0..60 {
+        session.pass(Duration::from_millis(500)).await;
+        if !text(session).contains("checking the cluster") {
+            break;
+        }
+    }
+    session
+        .until("a question that stands", Duration::from_secs(5), |app| {
+            app.screen_state().is_stable(KeyTarget::Box, app.now())
+        })
+        .await;
+    text(session)
+}
+
+async fn cause(session: &mut Session, key: char) {
+    let question = ask(session, key).await;
+    assert!(question.contains("y do it"), "{question}");
+    session.press(&[Key::Char('y')]);
+}
+
+async fn assert_refused(session: &mut Session, key: char, reason: &str) {
+    let screen = ask(session, key).await;
+    assert!(screen.contains("refused: ") && screen.contains(reason), "{screen}");
+    session.press(&[Key::Char('y')]);
+    session.pass(Duration::from_secs(2)).await;
+    assert!(!has_changed_cluster(&session.app), "{screen}");
+    session.press(&[Key::Esc]);
+}
+
+fn has_changed_cluster(app: &App) -> bool {
+    let words = ["--off", "hatui-drill cut", "pkill", "systemctl kill", "--reboot"];
+    app.commands().any(|(_, command)| words.iter().any(|word| command.words.contains(word)))
+}
+
+#[tokio::test(start_paused = true)]
+async fn power_cut_is_confirmed_acknowledged_and_measured_on_the_stage() {
+    let mut session = two_nodes().await;
+    let question = ask(&mut session, 'k').await;
+    assert!(
+        question.contains(" DRILL ") && question.contains("ha-node-1 is fenced; web recovers on ha-node-2"),
+        "{question}"
+    );
+    session.press(&[Key::Enter]);
+    assert!(!has_changed_cluster(&session.app));
+
+    session.press(&[Key::Char('y')]);
+    assert!(text(&mut session).contains("Power cut on ha-node-1"), "{}", text(&mut session));
+    let waiting = until_shown(&mut session, "no answer for").await;
+    assert!(waiting.contains("NO ANSWER") && !waiting.contains("UNCLEAN"), "the client sees it first:\n{waiting}");
+    let recovered = until_shown(&mut session, "no write lost").await;
+    assert!(recovered.contains("the client waited") && recovered.contains(" s, measured "), "{recovered}");
+    for (columns, rows) in [(80, 24), (120, 35), (200, 55)] {
+        assert_golden(
+            "stage",
+            format!("drill-{columns}x{rows}"),
+            screen_text(&painted(&mut session.app, DARK, columns, rows)),
+        );
+    }
+
+    session.press(&[Key::Char('!'), Key::Char('k')]);
+    assert!(text(&mut session).contains("one fault at a time"));
+    session.press(&[Key::Esc]);
+    until_shown(&mut session, WHOLE).await;
+    assert!(session.app.journal_entries().is_empty());
+}
+
+#[tokio::test(start_paused = true)]
+async fn killed_application_leaves_no_failure() {
+    let mut session = two_nodes().await;
+    cause(&mut session, 'a').await;
+    until_shown(&mut session, WHOLE).await;
+    assert_eq!(session.app.live().state().status.as_ref().unwrap().failures, []);
+}
+
+#[tokio::test(start_paused = true)]
+async fn no_fault_hits_the_host_of_hatui() {
+    // The machine id of the first node.
+    let mut session = begin_drill(Session::start("two-nodes").await, &[&"0".repeat(32)]).await;
+    for key in "Fkcals".chars() {
+        assert_refused(&mut session, key, "hatui runs on ha-node-1").await;
+    }
+    assert!(ask(&mut session, 'f').await.contains("Fence ha-node-2 (passive)?"));
+
+    let mut session = begin_drill(Session::start("two-nodes").await, &["HA-NODE-2"]).await;
+    assert_refused(&mut session, 's', "hatui runs on ha-node-2").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn fault_is_left_out_where_it_is_not_safe() {
+    let table = [
+        (r#"name="pcmk_delay_base" value="2s""#, r#"name="pcmk_delay_base" value="0""#, 's', "both nodes could die"),
+        (r#"name="pcmk_delay_base" value="2s""#, r#"name="pcmk_delay_max" value="30s""#, 's', "both nodes could die"),
+        ("fence_virsh", "fence_scsi", 'F', "does not restart it"),
+        ("fence_virsh", "fence_scsi", 'k', "no single fence device cuts and restores"),
+        (r#"class="systemd" type="nginx""#, r#"class="ocf" provider="heartbeat" type="nginx""#, 'a', "no systemd unit"),
+    ];
+    for (old, new, key, reason) in table {
+        assert_refused(&mut changed(old, new).await, key, reason).await;
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn nothing_runs_while_a_copy_is_not_in_sync() {
+    let mut session = two_nodes().await;
+    session.demo.inject('d').unwrap();
+    until_shown(&mut session, "StandAlone").await;
+    assert_refused(&mut session, 'k', "store").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn fault_is_not_run_if_the_service_has_moved_since_its_question() {
+    let mut session = two_nodes().await;
+    assert!(ask(&mut session, 'k').await.contains("Cut the power of ha-node-1"));
+    session.demo.inject('k').unwrap();
+    until_shown(&mut session, "web runs on ha-node-2; ha-node-1 can take over").await;
+    session.pass(Duration::from_secs(3)).await;
+    session.press(&[Key::Char('y')]);
+    until_shown(&mut session, "not run: the cluster has changed since the preview").await;
+    assert!(!has_changed_cluster(&session.app));
+}
+
+#[tokio::test(start_paused = true)]
+async fn node_whose_stack_is_not_enabled_is_started_again() {
+    let mut session = changed("two_node = true", "two_node = true\nstarts_at_boot = false").await;
+    cause(&mut session, 'f').await;
+    until_shown(&mut session, WHOLE).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn foreign_failure_is_a_surprise() {
+    let mut session = two_nodes().await;
+    cause(&mut session, 'l').await;
+    session.demo.inject('a').unwrap();
+    until_shown(&mut session, "surprise: cut link 0 of ha-node-1 for 15 s: web-app has failed").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn lost_terminal_ends_hatui_after_the_present_fault() {
+    let mut session = two_nodes().await;
+    cause(&mut session, 's').await;
+    session.handle(Event::HangUp);
+    session.pass(Duration::from_secs(10)).await;
+    assert!(!session.quit);
+    while !session.quit {
+        assert!(session.app.now().since(session.app.live().first_status().unwrap()) < Duration::from_mins(3));
+        session.pass(Duration::from_secs(1)).await;
+    }
+    assert!(session.app.journal_entries().is_empty());
+    assert!(
+        matches!(&session.app.exit_messages()[..], [result] if result.contains("restarted")),
+        "{:?}",
+        session.app.exit_messages()
+    );
+}
+
+#[tokio::test(start_paused = true)]
+async fn node_that_a_killed_drill_has_left_off_is_offered_at_the_next_start() {
+    let folder = TempFolder::new("drill-journal");
+    let state = || StateDir::within(&folder, "night", "desk").unwrap();
+    let mut session = Session::start("two-nodes").await.kill_and_restart(state());
+    session.until_live().await;
+    let mut session = begin_drill(session, &[]).await;
+    cause(&mut session, 'k').await;
+    let demo = session.demo.clone();
+    session
+        .until("the power cut", Duration::from_secs(20), |_| !demo.with_sim(|sim| sim.node_truth(0).is_powered))
+        .await;
+    demo.with_sim(|sim| sim.kill_node(0));
+    until_shown(&mut session, "the client waited").await;
+    demo.with_sim(|sim| sim.repair_node(0));
+
+    let mut session = session.kill_and_restart(state());
+    let offer = until_shown(&mut session, "left over from an earlier session").await;
+    assert!(
+        offer.contains("power ha-node-1 on") && offer.contains("from: drill: cut the power of ha-node-1"),
+        "{offer}"
+    );
+    session
+        .until("an offer that stands", Duration::from_secs(5), |app| {
+            app.screen_state().is_stable(KeyTarget::Box, app.now())
+        })
+        .await;
+    session.press(&[Key::Enter]);
+    session.run_action("the power").await;
+    session.until("an empty journal", Duration::from_mins(6), |app| app.journal_entries().is_empty()).await;
+    assert!(demo.with_sim(|sim| sim.node_truth(0).is_powered));
+    assert_eq!(std::fs::read_to_string(folder.join("journal.jsonl")).unwrap(), "");
+}
+
+#[tokio::test(start_paused = true)]
+async fn fail_count_that_a_killed_drill_has_left_is_offered_at_the_next_start() {
+    let folder = TempFolder::new("drill-fail-count");
+    let state = || StateDir::within(&folder, "night", "desk").unwrap();
+    let mut session = Session::start("two-nodes").await.kill_and_restart(state());
+    session.until_live().await;
+    let mut session = begin_drill(session, &[]).await;
+    cause(&mut session, 'a').await;
+    let has_failed = |app: &App| app.live().state().status.as_ref().is_some_and(|status| !status.failures.is_empty());
+    session.until("the failure", Duration::from_mins(1), has_failed).await;
+    until_shown(&mut session.kill_and_restart(state()), "clean up failures of web-app  from: drill: kill nginx").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn fence_device_that_fails_to_cut_the_power_is_a_surprise() {
+    let mut session = two_nodes().await;
+    assert!(ask(&mut session, 'k').await.contains("y do it"));
+    session.demo.inject('1').unwrap();
+    session.press(&[Key::Char('y')]);
+    until_shown(&mut session, "surprise: cut the power of ha-node-1 with fence-ha-node-1: the fence device has failed")
+        .await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn client_is_on_the_stage_at_every_size() {
+    for scenario in ["two-nodes", "three-nodes"] {
+        let mut session = crate::failover::checked(scenario).await;
+        session.app.want_client(client());
+        session.press(&[Key::Char('S')]);
+        until_shown(&mut session, " answered ").await;
+        session.demo.inject('k').unwrap();
+        until_shown(&mut session, "no answer for").await;
+        for (columns, rows) in [(80, 24), (81, 31), (100, 33), (120, 35), (132, 46), (200, 55), (400, 120)] {
+            let screen = screen_text(&painted(&mut session.app, DARK, columns, rows));
+            let is_whole = ["client", "✗✗", "ha-node-2", "link 0", " GiB ", "no answer for"]
+                .iter()
+                .all(|part| screen.contains(part));
+            assert!(is_whole, "{columns}x{rows}\n{screen}");
+        }
+    }
+}
