@@ -163,6 +163,11 @@ impl DrillCall<'_> {
 
         let unread = || UserError::unknown("the configuration cannot be read", "no node has answered", "hatui config");
         let client = self.session.app.client().ok_or_else(unread)?;
+        if let Some(Err(why)) = self.session.app.live().cib().whole() {
+            let fix = "a drill needs root on the nodes: log in as root, or use --sudo with a rule for all commands";
+            let cause = why.split(": see ").next().unwrap_or_default();
+            return Err(UserError::unknown("the configuration cannot be read", cause, fix));
+        }
         if wanted.writes && client.writing.is_none() {
             return Err(UserError::usage(
                 format!("--write: {} has no file system", client.service),

@@ -102,8 +102,8 @@ pub(super) fn without_focus(sign: &str) -> Option<&'static str> {
 }
 
 /// The signs and the parts of frames; [`ASCII_SIGNS`] has the ASCII replacement of each, at the same place.
-const SIGNS: &str = "●▲✗·↻○◐▾▸◆◈⇒⇔…▓░▁▂▃▄▅▆▇█╭╮╰╯┌┐└┘─│┏┓┗┛━┃╌╎╍╏┬┿▼▒■•";
-const ASCII_SIGNS: &str = "*!X-%o:v>+#>=~#.__..--=^++++++++-|####=#.:::'|V%#*";
+const SIGNS: &str = "●▲✗·↻○◐▾▸◆◈⇒⇔…▓░▁▂▃▄▅▆▇█╭╮╰╯┌┐└┘─│┏┓┗┛━┃╌╎╍╏┬┯┿▼▒■•";
+const ASCII_SIGNS: &str = "*!X-%o:v>+#>=~#.__..--=^++++++++-|####=#.:::''|V%#*";
 
 /// The ASCII replacement of a character. Signs in texts are replaced like the signs themselves, so that the help stays correct.
 fn ascii_sign(c: char) -> char {

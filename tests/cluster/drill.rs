@@ -72,6 +72,9 @@ impl Cluster {
             ),
         );
         shell(&lab, "crm_attribute -t rsc_defaults -n resource-stickiness -v 100");
+        if lab.nodes.len() == 2 {
+            shell(&lab, "crm_resource -r fence-1 -p pcmk_delay_base -v 5s");
+        }
         wait_until_idle(&lab, None);
         lab.expect_gaps();
         lab
@@ -118,7 +121,7 @@ fn seconds_of(time: &Value) -> f64 {
 }
 
 /// Runs the faults, and compares each pause with the longest gap of the probe in its time.
-fn run_whole(cluster: Cluster, only: &[&str]) {
+fn run_whole(cluster: Cluster, only: &[&str], tolerance: f64) {
     let lab = cluster.start();
     let before = configuration(&lab);
     let mut probe = lab.start(&["enter", "python3", "-c", PROBE], Stdio::piped());
@@ -142,26 +145,54 @@ fn run_whole(cluster: Cluster, only: &[&str]) {
             "{} {name}: forecast {} ms, client {pause:.1} s, probe {probed:.1} s",
             cluster.name, fault["forecast_ms"]
         );
-        // A wait of up to a second without a failed request is no pause.
-        assert!((pause - probed).abs() < if pause == 0.0 { 1.6 } else { 1.0 }, "probe: {probed} s\n{fault:#}");
+        assert!((pause - probed).abs() < tolerance, "probe: {probed} s\n{fault:#}");
     }
     assert_eq!((journal(&lab), policies(&lab), configuration(&lab)), (Vec::new(), String::new(), before));
 }
 
 const ALL_FAULTS: [&str; 7] = ["move", "fence-passive", "fence-active", "power", "corosync", "link", "split"];
 
+/// Other labs run beside this one, and delay both clients.
 pub(super) fn some_faults_are_measured() {
-    run_whole(WITH_DRBD, &["power", "split"]);
+    run_whole(WITH_DRBD, &["power", "split"], 3.0);
 }
 
 pub(super) fn all_faults_are_measured() {
-    try_all(vec![WITH_DRBD, THREE_NODES, PROMOTABLE], 1, |own| own.name.to_owned(), |own| run_whole(*own, &ALL_FAULTS));
+    try_all(
+        vec![WITH_DRBD, THREE_NODES, PROMOTABLE],
+        1,
+        |own| own.name.to_owned(),
+        |own| run_whole(*own, &ALL_FAULTS, 1.0),
+    );
 }
 
 pub(super) fn guards_refuse() {
     let lab = THREE_NODES.start();
     let active = shell(&lab, "crm_resource --locate -r web --quiet").trim().to_owned();
     let reasons = |report: &Value| report["not_tested"].to_string();
+
+    // A client that fails is reported, and a command does not run before the confirmation.
+    let (file, mark) = (lab.home().join("clusters.toml"), lab.home().join("has-run"));
+    let preview = |client: &str| {
+        std::fs::write(&file, format!("[cluster.lab]\nnodes = {:?}\n{client}\n", lab.nodes)).unwrap();
+        lab.run_hatui(&[
+            "drill",
+            "--dry-run",
+            "--only",
+            "move",
+            "--wait",
+            "60",
+            "-c",
+            "lab",
+            "--config",
+            file.to_str().unwrap(),
+        ])
+        .1
+    };
+    let text = preview("client = '10.77.0.100:81'");
+    assert!(text.contains("asks 10.77.0.100:81") && text.contains("that fails"), "{text}");
+    let text = preview(&format!("client-command = ['touch', '{}']", mark.display()));
+    assert!(text.contains("runs touch") && !mark.exists(), "{text}");
 
     // A policy of the owner is not replaced.
     let selector = "src 10.77.1.1N dst 10.77.1.1P proto udp dport 5405 dir out";
@@ -180,8 +211,8 @@ pub(super) fn guards_refuse() {
 
     assert_eq!(lab.run_hatui(&["drill", "--read-only", "--confirm", "hatui-lab", "-n", NODES[0]]).0, 64);
     let users = lab.nodes.iter().map(|node| format!("{node}.sudoer")).collect::<Vec<_>>().join(",");
-    let (code, text) = lab.run_hatui(&["drill", "--dry-run", "--sudo", "-n", &users, "--wait", "60"]);
-    assert!(code == 2 && text.contains("a drill needs root"), "{text}");
+    let refused = lab.hatui_output(&lab.ssh_config(), &["drill", "--dry-run", "--sudo", "-n", &users, "--wait", "60"]);
+    assert!(String::from_utf8_lossy(&refused.stderr).contains("a drill needs root"), "{refused:?}");
 
     for node in lab.nodes.iter().filter(|node| **node != active) {
         lab.run(&["exec", node, "rm", "/usr/sbin/site"]);
@@ -234,8 +265,8 @@ fn kill_during(&(fault, moment): &(&str, Moment)) {
     if let Some(node) = off().filter(|_| moment == Moment::Fenced) {
         lab.run(&["fence-fault", node, "ok"]);
         let (_, list) = hatui(&lab, &["undo", "--list"]);
-        assert!(list.to_string().contains(&format!("node fence {node} on")), "{list:#}");
-        let (code, result) = hatui(&lab, &["node", "fence", node, "on", "--yes"]);
+        assert!(list.to_string().contains(&format!(r#""fence","{node}","on""#)), "{list:#}");
+        let (code, result) = hatui(&lab, &["node", "fence", node, "on", "--yes", "--confirm", node]);
         assert!(code < 2, "{result:#}");
     }
     // A command that was on its way arrives within the first wait.

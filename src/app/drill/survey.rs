@@ -16,9 +16,9 @@ use crate::app::event::NodeJob;
 use crate::app::runs::CommandResult;
 use crate::app::{App, QueryKind};
 use crate::model::{NodeName, ResourceId, Takeover, Text};
-use crate::observe::stored::{SwitchOrder, read_power, switch_command};
+use crate::observe::stored::{SwitchOrder, read_answer_time, read_power, switch_command};
 use crate::observe::sudo_refused;
-use crate::wire::{Argv, Exit, RunId, Stamp};
+use crate::wire::{Argv, Exit, RunId};
 
 const REPORT_TIMEOUT: Duration = Duration::from_mins(1);
 
@@ -28,7 +28,6 @@ pub(super) struct SurveyRun {
     reports: BTreeMap<RunId, NodeName>,
     switch_check: Option<RunId>,
     moving: Option<(ActionPlan, PreviewQueries)>,
-    began: Stamp,
     error: Option<String>,
 }
 
@@ -70,7 +69,7 @@ impl SurveyRun {
         if self.switch_check.take_if(|own| *own == run).is_some()
             && let Ok(switch) = &mut self.survey.switch
         {
-            switch.answer_time = context.now.since(self.began);
+            switch.answer_time = read_answer_time(&ended.stdout);
             if !has_switch_succeeded(ended) {
                 let (device, active) = (&switch.device, &self.survey.active);
                 self.survey.switch = Err(format!("{device} does not report {active} as on, or cannot power it on"));
@@ -135,7 +134,7 @@ impl App {
         let reports = runs.zip(nodes.iter().cloned()).collect();
         let switch_check = check.map(|(argv, key)| context.run_check(key, NodeJob::Ask(argv), REPORT_TIMEOUT));
         self.queries.series.start(QueryKind::Check, questions, context);
-        Ok(SurveyRun { survey, reports, switch_check, moving, began: context.now, error: None })
+        Ok(SurveyRun { survey, reports, switch_check, moving, error: None })
     }
 
     /// `None`: it has not ended.

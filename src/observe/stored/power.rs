@@ -1,5 +1,7 @@
 //! The power of the other nodes: what to ask the fence devices of a stored CIB, and their answers.
 
+use core::time::Duration;
+
 use crate::model::cib::{CibElement, CibSetting, SetKind};
 use crate::model::outage::stored::PowerReport;
 use crate::model::{NodeName, ResourceId};
@@ -132,6 +134,14 @@ fn entries_of<'c>(list: Option<&'c str>, separators: &[char]) -> Vec<&'c str> {
 
 pub(crate) fn read_power(output: &[u8]) -> Vec<PowerReport> {
     String::from_utf8_lossy(output).lines().filter_map(report).collect()
+}
+
+/// How long the slowest plug has taken for a check.
+pub(crate) fn read_answer_time(output: &[u8]) -> Duration {
+    let text = String::from_utf8_lossy(output);
+    Duration::from_millis(
+        text.lines().filter_map(|line| line.strip_prefix("took ")?.parse().ok()).max().unwrap_or_default(),
+    )
 }
 
 /// A fence agent exits with 0 for on, and with 2 for off.

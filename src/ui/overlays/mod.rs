@@ -36,6 +36,11 @@ pub(super) fn draw(buffer: &mut Buffer, regions: &Regions, scene: &Scene<'_>) ->
     let mut cursor = None;
     let mut keys = None;
     for overlay in scene.app.screen_state().overlays.iter().skip(top_page(scene).unwrap_or(0)) {
+        if matches!(overlay, Overlay::Action { .. }) && !scene.app.is_action_on_stage() {
+            dialog::recede(buffer, regions.body, scene);
+            (keys, cursor) = (Some(page::draw_dialog(buffer, regions.body, overlay, scene)), None);
+            continue;
+        }
         let place = area(overlay, regions, scene);
         keys = keys_of(overlay, scene);
         cursor = match overlay {
@@ -52,21 +57,12 @@ pub(super) fn draw(buffer: &mut Buffer, regions: &Regions, scene: &Scene<'_>) ->
                 menu::draw(buffer, place, open, scene);
                 None
             }
-            Overlay::Stage => {
-                keys = Some(super::stage::draw(buffer, place, scene));
-                None
-            }
-            Overlay::Action { .. } if scene.app.is_action_on_stage() => {
+            Overlay::Stage | Overlay::Action { .. } => {
                 keys = Some(super::stage::draw(buffer, place, scene));
                 None
             }
             Overlay::History { .. } | Overlay::Incident { .. } => {
                 keys = history::draw(buffer, place, scene).or_else(|| Some(page::draw(buffer, place, overlay, scene)));
-                None
-            }
-            Overlay::Action { .. } => {
-                dialog::recede(buffer, regions.body, scene);
-                keys = Some(page::draw(buffer, place, overlay, scene));
                 None
             }
             other => {

@@ -19,7 +19,10 @@ fn content(overlay: &Overlay, scene: &Scene<'_>) -> Page {
 
 /// The place of a page that is only as large as its text.
 pub(super) fn dialog_area(body: Rect, overlay: &Overlay, scene: &Scene<'_>) -> Rect {
-    let page = content(overlay, scene);
+    area_of(&content(overlay, scene), body, scene)
+}
+
+fn area_of(page: &Page, body: Rect, scene: &Scene<'_>) -> Rect {
     let widest = page.lines.iter().map(Line::columns).fold(MIN_DIALOG_WIDTH.max(width(&page.title) + 1), usize::max);
     if dialog::is_watched(scene) {
         dialog::dock(body, page.lines.len())
@@ -30,13 +33,19 @@ pub(super) fn dialog_area(body: Rect, overlay: &Overlay, scene: &Scene<'_>) -> R
 
 /// Draws a page; returns its keys.
 pub(super) fn draw(buffer: &mut Buffer, area: Rect, overlay: &Overlay, scene: &Scene<'_>) -> KeyLabels {
+    let page = page(scene.app, overlay, usize::from(boxes::inside(area).width)).unwrap_or_default();
+    draw_page(buffer, area, overlay, &page, scene)
+}
+
+/// Draws a page as a dialog in `body`; returns its keys.
+pub(super) fn draw_dialog(buffer: &mut Buffer, body: Rect, overlay: &Overlay, scene: &Scene<'_>) -> KeyLabels {
+    let page = content(overlay, scene);
+    draw_page(buffer, area_of(&page, body, scene), overlay, &page, scene)
+}
+
+fn draw_page(buffer: &mut Buffer, area: Rect, overlay: &Overlay, page: &Page, scene: &Scene<'_>) -> KeyLabels {
     let inside = boxes::inside(area);
     let is_dialog = matches!(overlay, Overlay::Action { .. });
-    let page = if is_dialog {
-        content(overlay, scene)
-    } else {
-        page(scene.app, overlay, usize::from(inside.width)).unwrap_or_default()
-    };
     let height = usize::from(inside.height);
     let fixed = page.fixed.min(page.lines.len()).min(height);
     let (head, rest) = page.lines.split_at(fixed);

@@ -73,6 +73,12 @@ pub(super) fn height(scene: &Scene<'_>) -> u16 {
 
 /// Without lanes, each link is only named with its state.
 pub(super) fn draw(buffer: &mut Buffer, area: Rect, lanes: &[NodeLane<'_>], scene: &Scene<'_>) {
+    // The links leave each node through the lower edge of its box.
+    for lane in lanes.iter().filter(|_| lanes.len() > 1 && !area.is_empty()) {
+        if let Some(cell) = buffer.cell_mut((lane.centre(), area.y.saturating_sub(1))) {
+            cell.set_symbol(if cell.symbol() == symbols::FOCUS.horizontal_bottom { "┯" } else { "┬" });
+        }
+    }
     for (row, number) in area.rows().zip(numbers(scene)) {
         let pairs = || scene.state.links.iter().filter(move |link| link.number == number);
         let at = |lane: &NodeLane<'_>, link: &LinkRow| link.a == lane.node.name || link.b == lane.node.name;

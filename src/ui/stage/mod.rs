@@ -27,7 +27,7 @@ use crate::model::NodeRow;
 
 /// The narrowest box of a node: `Inconsistent` fits into it.
 const MIN_BOX_WIDTH: u16 = 14;
-const MAX_BOX_WIDTH: u16 = 72;
+const MAX_BOX_WIDTH: u16 = 90;
 const MIN_GAP: u16 = 2;
 /// The widest gap between two boxes: it has room for an arrow and its label.
 const MAX_GAP: u16 = 20;
