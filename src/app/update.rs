@@ -129,6 +129,8 @@ impl App {
     pub(super) fn refresh(&mut self) {
         let before = self.marked_or_selected();
         self.context.cluster.refresh(self.context.now);
+        self.context.wanted.is_failover_awaited =
+            self.is_patching() || self.drill().is_some_and(|drill| drill.course.outcome.is_none());
         // The answers follow from the state, and findings from the answers.
         if self.queries.poll(&mut self.context) == ModelChange::Changed {
             self.context.cluster.refresh(self.context.now);

@@ -28,7 +28,7 @@ use crate::wire::{NodeKey, RunId, Stamp};
 /// How long the CIB must be unchanged before a further round.
 const QUIET: Duration = Duration::from_secs(2);
 
-/// The pause after a round, as a multiple of its duration.
+/// The pause after a round, as a multiple of its duration. There is none while the answer is awaited.
 const PAUSE_FACTOR: u32 = 10;
 
 /// When a round is repeated without a change: rules can depend on the time, and devices on what they list.
@@ -220,7 +220,8 @@ impl FailoverCheck {
         let Some((round, ended)) = &self.last else { return true };
         let age = context.now.since(*ended);
         let is_quiet = self.cib.is_none_or(|(_, since)| context.now.since(since) >= QUIET);
-        if !is_quiet || age < ended.since(round.began) * PAUSE_FACTOR {
+        let is_pausing = !context.wanted.is_failover_awaited && age < ended.since(round.began) * PAUSE_FACTOR;
+        if !is_quiet || is_pausing {
             return false;
         }
         let has_failed = round.simulations.values().any(|output| output.failed.is_some());

@@ -108,6 +108,8 @@ impl ModelChange {
 pub(super) struct WantedAnswers {
     cib: bool,
     agents: BTreeSet<AgentQuestion>,
+    /// Whether a rolling run or a drill needs the next failover checked before its next step.
+    pub(super) is_failover_awaited: bool,
 }
 
 impl AppContext {

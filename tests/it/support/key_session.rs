@@ -34,6 +34,8 @@ pub(crate) struct Session {
     pub(crate) own_answer: OwnAnswer,
     /// After this many runs, the preview program fails.
     pub(crate) previews_left: usize,
+    /// While it is `Some`, runs of the preview program wait here, as on an overloaded node.
+    pub(crate) held_previews: Option<Vec<Effect>>,
     /// The whole CIB, in place of that of the simulator.
     pub(crate) own_cib: Option<String>,
     corosync_nonces: std::collections::BTreeMap<NodeKey, String>,
@@ -77,6 +79,7 @@ impl Session {
             quit: false,
             own_answer: Box::new(|_, _| None),
             previews_left: usize::MAX,
+            held_previews: None,
             own_cib: None,
             corosync_nonces: std::collections::BTreeMap::new(),
         };
@@ -138,6 +141,9 @@ impl Session {
             return self.handle(Event::Ran { run: *run, exit: Exit::Code(0), stdout, stderr: Vec::new(), nonce: None });
         }
         if let Effect::Run { run, job: NodeJob::Preview { .. }, .. } = effect {
+            if let Some(held) = &mut self.held_previews {
+                return held.push(effect);
+            }
             let Some(left) = self.previews_left.checked_sub(1) else {
                 return self.handle(Event::Ran {
                     run,
