@@ -7,8 +7,8 @@ use super::event::{Effect, Event};
 use crate::action::drill::client::{ClientChoice, ClientTarget, ServiceClient};
 use crate::action::drill::records::record_file;
 use crate::action::drill::{service_item, serving_node};
+use crate::model::units::joined;
 use crate::model::{Item, Primitive, ResourceId};
-use crate::spelling::no_such;
 use crate::wire::Argv;
 
 const REMOVAL_TIMEOUT: Duration = Duration::from_secs(20);
@@ -54,8 +54,11 @@ impl App {
         let resources = self.live().state().status.iter().flat_map(|status| &status.resources);
         let mut services = resources.filter(|item| super::stage::is_service(item));
         if let Some(id) = self.client.wanted.as_ref().and_then(|wanted| wanted.service.as_ref()) {
-            let names = services.clone().map(|item| item.id().as_str());
-            return services.find(|item| item.id() == id).ok_or_else(|| no_such("service", id, names));
+            let has_name = |item: &&Item| {
+                item.id() == id || item.primitives().any(|part| part.id.without_instance() == id.as_str())
+            };
+            let names = joined(services.clone().map(Item::id), ", ");
+            return services.find(has_name).ok_or_else(|| format!("no such service: {id}; the cluster has {names}"));
         }
         let single = services.filter(|item| item.only_node().is_some());
         let first = single.min_by_key(|item| (!item.primitives().any(Primitive::has_address), !item.is_promotable()));

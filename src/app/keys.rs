@@ -185,6 +185,10 @@ impl App {
             }
             Command::Suspend => self.context.effects.push(Effect::Suspend),
             Command::Quit if screen.overlays.is_empty() => self.quit_unless_collecting(),
+            // The drill was started on the stage.
+            Command::Quit if screen.overlays == [Overlay::Stage] && self.drill.is_some() => {
+                self.quit_unless_collecting();
+            }
             Command::Quit => self.back(),
             Command::Undo => self.open_changes(),
             Command::Config | Command::Edit | Command::Add | Command::Delete | Command::Apply => {

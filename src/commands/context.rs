@@ -77,6 +77,16 @@ pub(super) fn state_folder() -> Option<PathBuf> {
     base_folder("XDG_STATE_HOME", ".local/state").map(|folder| folder.join("hatui"))
 }
 
+/// Who runs hatui, for records.
+pub(super) fn user_name() -> String {
+    // With sudo, USER is root: name the person too.
+    let sudo_prefix = env_var("SUDO_USER").map(|name| format!("{name} as ")).unwrap_or_default();
+    let user = ["USER", "LOGNAME"].into_iter().find_map(env_var).unwrap_or_else(|| {
+        std::fs::metadata("/proc/self").map_or_else(|_| String::new(), |process| format!("uid {}", process.uid()))
+    });
+    sudo_prefix + &user
+}
+
 pub(super) fn named_scenario(name: &str) -> Result<Scenario, UserError> {
     Scenario::named(name).ok_or_else(|| {
         let hint = format!("choose one of: {}", Scenario::names().join(", "));
@@ -312,13 +322,8 @@ impl Context {
     /// simulated cluster are not recorded.
     pub(super) fn state(&self, simulated: bool) -> Result<StateDir, UserError> {
         let Some(folder) = state_folder().filter(|_| !simulated) else { return Ok(StateDir::nowhere()) };
-        // With sudo, USER is root: name the person too.
-        let sudo_prefix = env_var("SUDO_USER").map(|name| format!("{name} as ")).unwrap_or_default();
-        let user = ["USER", "LOGNAME"].into_iter().find_map(env_var).unwrap_or_else(|| {
-            std::fs::metadata("/proc/self").map_or_else(|_| String::new(), |process| format!("uid {}", process.uid()))
-        });
         let host = self.paths.host.as_deref().unwrap_or_default();
-        StateDir::within(&folder, &(sudo_prefix + &user), host).map_err(|error| {
+        StateDir::within(&folder, &user_name(), host).map_err(|error| {
             UserError::outside(
                 format!("cannot create {}", folder.display()),
                 error.to_string(),

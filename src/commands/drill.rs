@@ -8,6 +8,7 @@ use std::process::ExitCode;
 
 use color_eyre::eyre;
 
+use super::context::user_name;
 use super::output::prose_width;
 use super::watch::{self, FLEET_WAIT};
 use super::{Context, print, print_json_error, require_status};
@@ -28,7 +29,7 @@ use crate::runtime::interrupts::Interrupt;
 /// The longest wait for the configuration.
 const START_TIMEOUT: Duration = Duration::from_mins(1);
 
-const CANCELLED: &str = "interrupted: stopping after this fault (interrupt again to leave now)";
+const CANCELLED: &str = "interrupted: starting no further fault (interrupt again to leave now)";
 
 pub(super) async fn drill(context: &Context, args: &DrillArgs) -> eyre::Result<ExitCode> {
     let is_on_stage = context.options.stage && !args.dry_run;
@@ -128,8 +129,8 @@ impl DrillCall<'_> {
         progress.refresh(&[]);
         self.show(|app, page| {
             put_preview(app, page);
-            if let Some(report) = DrillReport::of(app) {
-                report.put_leftovers(&self.hatui(), page);
+            if let Some(report) = self.record(app) {
+                report.put_leftovers(page);
             }
         });
         if self.args.dry_run || !self.session.app.drill().is_some_and(Drill::is_ready) {
@@ -155,9 +156,8 @@ impl DrillCall<'_> {
         };
         app.allow_drills(own_identity());
         app.want_client(wanted.clone());
-        app.wanted_service().map_err(|why| {
-            UserError::usage(why, "name a group, a primitive or a promotable clone of `hatui status`")
-        })?;
+        app.wanted_service()
+            .map_err(|why| UserError::usage(why, "name one of its services; the faults after --only need commas"))?;
         self.session.send(Event::Tick);
         self.session.wait_while(START_TIMEOUT, App::is_client_starting).await;
 
@@ -234,22 +234,30 @@ impl DrillCall<'_> {
     }
 
     fn report(&self) -> Result<ExitCode, UserError> {
-        let Some(report) = DrillReport::of(&self.session.app) else { return Ok(ExitCode::from(3)) };
+        let Some(report) = self.record(&self.session.app) else { return Ok(ExitCode::from(3)) };
         let has_begun = self.session.app.drill().is_some_and(|drill| drill.is_confirmed);
         // The file comes first: the terminal can be gone.
-        let written = self.args.report.as_deref().filter(|_| has_begun).map(|path| {
-            std::fs::write(path, report.markdown(&self.hatui())).map_err(|error| cannot_write(path, &error))
-        });
+        let written = self
+            .args
+            .report
+            .as_deref()
+            .filter(|_| has_begun)
+            .map(|path| std::fs::write(path, report.markdown()).map_err(|error| cannot_write(path, &error)));
+        if let Some(path) = self.args.report.as_deref().filter(|_| !has_begun) {
+            let _ = writeln!(std::io::stderr(), "hatui: {} is not written, because no fault was run", path.display());
+        }
         if self.args.query.json {
-            print(&report.json(&self.hatui()))?;
+            print(&report.json())?;
         } else if has_begun {
-            self.show(|_, page| report.put_text(&self.hatui(), page));
+            self.show(|_, page| report.put_text(page));
         }
         written.transpose().map(|_| ExitCode::from(report.exit_code()))
     }
 
-    fn hatui(&self) -> String {
-        self.context.call_on_same_cluster(self.args.query.demo.as_deref()).to_string()
+    fn record<'a>(&self, app: &'a App) -> Option<DrillReport<'a>> {
+        let host = self.context.paths.host.as_deref().filter(|_| !app.is_simulated());
+        let hatui = self.context.call_on_same_cluster(self.args.query.demo.as_deref()).to_string();
+        DrillReport::of(app, hatui, host.map(|host| format!("{} on {host}", user_name())))
     }
 
     /// A terminal that is gone does not end the drill, so errors are ignored.

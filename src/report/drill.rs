@@ -24,6 +24,10 @@ pub(crate) struct DrillReport<'a> {
     app: &'a App,
     drill: &'a Drill,
     client: &'a ServiceClient,
+    /// How hatui is called for this cluster.
+    hatui: String,
+    /// The user and the host.
+    operator: Option<String>,
 }
 
 /// What was not tested, and why.
@@ -35,8 +39,8 @@ struct Untested {
 }
 
 impl<'a> DrillReport<'a> {
-    pub(crate) fn of(app: &'a App) -> Option<Self> {
-        Some(Self { app, drill: app.drill()?, client: app.client()? })
+    pub(crate) fn of(app: &'a App, hatui: String, operator: Option<String>) -> Option<Self> {
+        Some(Self { app, drill: app.drill()?, client: app.client()?, hatui, operator })
     }
 
     /// 0: all as forecast, or possible. 1: the same, but a fault was left out or the client had no answer. 2: refused, a surprise,
@@ -67,15 +71,17 @@ impl<'a> DrillReport<'a> {
     }
 
     fn began(&self) -> Stamp {
-        self.drill.results.first().map_or_else(|| self.app.now(), |result| result.began)
+        let first = self.drill.results.first().map(|result| result.began);
+        first.or(self.drill.course.current.as_ref().map(|running| running.began)).unwrap_or(self.app.now())
     }
 
     fn headline(&self) -> String {
         let (state, why) = self.state();
         let cluster = self.app.title().map_or("the cluster", Text::as_str);
-        let passed = format!("{} as forecast", count(self.drill.results.len(), "fault"));
+        let simulated = if self.app.is_simulated() { " (SIMULATED)" } else { "" };
+        let passed = format!("{}, no surprise", count(self.drill.results.len(), "fault"));
         let why = why.or_else(|| (state == "passed").then_some(&passed)).map(|why| format!(": {why}"));
-        format!("Drill of {} on {cluster} {state}{}", self.client.service, why.unwrap_or_default())
+        format!("Drill of {} on {cluster}{simulated} {state}{}", self.client.service, why.unwrap_or_default())
     }
 
     fn versions(&self, node: &NodeName) -> &'a [(Text, Text)] {
@@ -83,19 +89,30 @@ impl<'a> DrillReport<'a> {
         view.map_or(&[], |view| &view.versions)
     }
 
+    fn records(&self) -> Option<u64> {
+        self.client.writing.as_ref()?.records.last_number()
+    }
+
     /// The rows about the whole drill.
     fn circumstances(&self) -> Vec<(String, String)> {
         let (began, offset) = (self.began(), self.app.utc_offset_s());
-        let simulated = if self.app.is_simulated() { ", on a simulated cluster" } else { "" };
-        let when = format!("{} {} {}", date(began, offset), time(began, offset), zone(offset));
-        let mut rows =
-            vec![("began".to_owned(), format!("{when}, with hatui {}{simulated}", env!("CARGO_PKG_VERSION")))];
+        let (start, end) = (time(began, offset), time(self.app.now(), offset));
+        let operator = self.operator.as_ref().map(|operator| format!(", run by {operator}")).unwrap_or_default();
+        let mut rows = vec![
+            ("time".to_owned(), format!("{} {start} to {end} {}", date(began, offset), zone(offset))),
+            ("hatui".to_owned(), format!("{}{operator}", env!("CARGO_PKG_VERSION"))),
+        ];
         for node in &self.drill.course.nodes {
             let versions = joined(self.versions(node).iter().map(|(name, version)| format!("{name} {version}")), ", ");
             rows.push((node.to_string(), if versions.is_empty() { "versions unknown".to_owned() } else { versions }));
         }
-        rows.push(("client".to_owned(), texts::client_description(self.client, began).text()));
-        rows.push(("writes".to_owned(), texts::writes_description(self.client)));
+        rows.push(("client".to_owned(), texts::client_description(self.app, self.client, began).text()));
+        let records = self.records().map(|number| format!(", the last is number {number}"));
+        rows.push(("writes".to_owned(), texts::writes_description(self.client) + &records.unwrap_or_default()));
+        if self.drill.course.outcome == Some(DrillOutcome::Proved) {
+            let meaning = "the service ran where forecast, and the cluster was whole again after each fault";
+            rows.push(("passed".to_owned(), meaning.to_owned()));
+        }
         rows
     }
 
@@ -124,8 +141,8 @@ impl<'a> DrillReport<'a> {
         all
     }
 
-    pub(crate) fn put_leftovers(&self, hatui: &str, page: &mut PageBuilder) {
-        for (index, leftover) in self.app.drill_leftovers(hatui).into_iter().enumerate() {
+    pub(crate) fn put_leftovers(&self, page: &mut PageBuilder) {
+        for (index, leftover) in self.app.drill_leftovers(&self.hatui).into_iter().enumerate() {
             if index == 0 {
                 page.heading("Left over:");
             }
@@ -133,7 +150,7 @@ impl<'a> DrillReport<'a> {
         }
     }
 
-    pub(crate) fn put_text(&self, hatui: &str, page: &mut PageBuilder) {
+    pub(crate) fn put_text(&self, page: &mut PageBuilder) {
         let tone = [Tone::Good, Tone::Warn].get(usize::from(self.exit_code())).copied().unwrap_or(Tone::Bad);
         page.put(Line::of(tone, self.headline()));
         for (name, value) in self.circumstances() {
@@ -154,10 +171,10 @@ impl<'a> DrillReport<'a> {
             }
             page.hanging(Line::plain(format!("  {subject}: ")), Line::plain(reason));
         }
-        self.put_leftovers(hatui, page);
+        self.put_leftovers(page);
     }
 
-    pub(crate) fn markdown(&self, hatui: &str) -> String {
+    pub(crate) fn markdown(&self) -> String {
         let mut text = MarkdownText::default();
         let item = |text: &mut MarkdownText, name: &str, value: &str| {
             text.item(&format!("**{}:** {}", escaped(name), escaped(value)));
@@ -179,7 +196,7 @@ impl<'a> DrillReport<'a> {
             }
             item(&mut text, subject, &reason);
         }
-        for (index, leftover) in self.app.drill_leftovers(hatui).iter().enumerate() {
+        for (index, leftover) in self.app.drill_leftovers(&self.hatui).iter().enumerate() {
             if index == 0 {
                 text.heading(2, "Left over");
             }
@@ -188,7 +205,7 @@ impl<'a> DrillReport<'a> {
         text.lines.join("\n") + "\n"
     }
 
-    pub(crate) fn json(&self, hatui: &str) -> String {
+    pub(crate) fn json(&self) -> String {
         let node = |name: &NodeName| {
             let versions = self
                 .versions(name)
@@ -207,16 +224,19 @@ impl<'a> DrillReport<'a> {
             "cluster": self.app.title(),
             "service": self.client.service,
             "began": rfc3339(self.began()),
+            "ended": rfc3339(self.app.now()),
+            "operator": self.operator,
             "state": state,
             "why": why,
             "nodes": self.drill.course.nodes.iter().map(node).collect::<Value>(),
             "client": self.client.target.as_ref().map(ToString::to_string),
             "client_error": self.client.requests.last_result(self.began()).and_then(Result::err),
             "record_file": self.client.writing.as_ref().map(|writing| record_file(&writing.mount)),
+            "records": self.records(),
             "preview": self.drill.preview.iter().flatten().map(plan_json).collect::<Value>(),
             "faults": self.drill.results.iter().map(result_json).collect::<Value>(),
             "not_tested": untested.collect::<Value>(),
-            "left_over": self.app.drill_leftovers(hatui),
+            "left_over": self.app.drill_leftovers(&self.hatui),
             "exit_code": self.exit_code(),
         });
         format!("{json:#}\n")
@@ -231,8 +251,8 @@ fn rows_of(result: &FaultResult) -> Vec<(&'static str, String)> {
     let rows = [
         ("forecast", Some(texts::forecast_text(&result.plan))),
         ("outcome", Some(texts::outcome_text(result))),
-        ("phases", texts::phases_text(result)),
         ("client", texts::client_text(result)),
+        ("phases", texts::phases_text(result)),
         ("SURPRISE", result.surprise.clone()),
     ];
     rows.into_iter().filter_map(|(name, value)| Some((name, value?))).collect()
@@ -270,6 +290,7 @@ fn result_json(result: &FaultResult) -> Value {
         "phases": phases.collect::<Value>(),
         "client_pause_ms": pause_ms,
         "failed_requests": failed_requests,
+        "writes_lost": result.has_lost_writes,
         "write_pause_ms": result.write_pause.map(millis),
     })
 }

@@ -78,7 +78,10 @@ pub fn fault_offers(offers: &[sim::FaultMenuEntry]) -> Vec<FaultOffer> {
 fn fault_menu(demo: &SimulatedCluster) -> Vec<FaultOffer> {
     let mut menu = fault_offers(&demo.faults());
     for entry in demo.outage_faults() {
-        menu.push(FaultOffer { key: entry.key, words: Text::new(&entry.label), repairs: entry.repairs() });
+        // `K` stands behind `k`.
+        let twin = menu.iter().position(|offer| offer.key == entry.key.to_ascii_lowercase());
+        let offer = FaultOffer { key: entry.key, words: Text::new(&entry.label), repairs: entry.repairs() };
+        menu.insert(twin.map_or(menu.len(), |twin| twin + 1), offer);
     }
     menu
 }

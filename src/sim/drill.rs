@@ -49,8 +49,8 @@ impl World {
                     self.isolated.insert(node);
                 }
                 self.network_changed(true);
-                let lasts = Duration::from_secs(seconds.parse().unwrap_or_default());
-                self.after(lasts, SimEvent::PoliciesExpire(node, self.machines[node].boot));
+                let duration = Duration::from_secs(seconds.parse().unwrap_or_default());
+                self.after(duration, SimEvent::PoliciesExpire(node, self.machines[node].boot));
             }
             ["lift", ..] => self.remove_policies(node),
             _ => return ToolOutput::error("", 64, 5),

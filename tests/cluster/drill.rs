@@ -269,7 +269,7 @@ fn kill_during(&(fault, moment): &(&str, Moment)) {
         let (code, result) = hatui(&lab, &["node", "fence", node, "on", "--yes", "--confirm", node]);
         assert!(code < 2, "{result:#}");
     }
-    // A command that was on its way arrives within the first wait.
+    // A command that was already sent arrives within the first wait.
     for _ in 0..2 {
         wait("a whole cluster", 300, || {
             policies(&lab).is_empty() && hatui(&lab, &["cluster", "wait", "--timeout", "5"]).0 == 0
@@ -277,7 +277,10 @@ fn kill_during(&(fault, moment): &(&str, Moment)) {
         lab.run(&["settle"]);
         lab.wait_no_strays(Duration::from_secs(30));
     }
-    assert!(lab.fencings() <= 2, "a power cut and its fencing, or one fencing");
+    assert!(
+        lab.fencings() <= 2 + usize::from(moment == Moment::Fenced),
+        "at most a power cut, a fencing and a power-on"
+    );
     assert_eq!(configuration(&lab), before);
 }
 

@@ -10,6 +10,7 @@ use hatui::model::Text;
 use hatui::runtime::state::StateDir;
 use hatui::sim::Scenario;
 use hatui::ui::{Appearance, Symbols, Theme};
+use hatui::wire::Argv;
 use hatui_test_harness::TempFolder;
 
 use crate::support::golden::assert_golden;
@@ -18,7 +19,7 @@ use crate::support::paint::{painted, screen_text};
 
 const DARK: Appearance = Appearance { theme: Theme::Dark, symbols: Symbols::Unicode, clock: 0 };
 const TWO_NODES: &str = include_str!("../../src/sim/scenarios/two-nodes.toml");
-const WHOLE: &str = "as forecast; the cluster is whole again";
+const WHOLE: &str = "no surprise; the cluster is whole again";
 
 fn client() -> WantedClient {
     WantedClient { service: None, choice: ClientChoice::Proposed, writes: true }
@@ -89,8 +90,29 @@ async fn assert_refused(session: &mut Session, key: char, reason: &str) {
 }
 
 fn has_changed_cluster(app: &App) -> bool {
-    let words = ["--off", "hatui-drill cut", "pkill", "systemctl kill", "--reboot"];
-    app.commands().any(|(_, command)| words.iter().any(|word| command.words.contains(word)))
+    let changes = ["--off", "hatui-drill cut", "pkill", "systemctl kill", "--reboot"];
+    app.commands().any(|(_, command)| changes.iter().any(|change| command.words.contains(change)))
+}
+
+#[tokio::test(start_paused = true)]
+async fn slow_check_of_the_failover_does_not_delay_the_end_of_a_fault() {
+    let mut session = two_nodes().await;
+    session.held_previews = Some(Vec::new());
+    session.run_on_first_node(Argv::new("crm_attribute").args(["-N", "ha-node-2", "-n", "rack", "-v", "2"]));
+    for _ in 0..25 {
+        session.pass(Duration::from_secs(1)).await;
+    }
+    let held = session.held_previews.take().unwrap();
+    assert!(!held.is_empty());
+    for effect in held {
+        session.perform(effect);
+    }
+
+    let began = session.app.now();
+    cause(&mut session, 'm').await;
+    until_shown(&mut session, WHOLE).await;
+    let took = session.app.now().since(began);
+    assert!(took < Duration::from_mins(1), "{took:?}");
 }
 
 #[tokio::test(start_paused = true)]
@@ -123,6 +145,16 @@ async fn power_cut_is_confirmed_acknowledged_and_measured_on_the_stage() {
     session.press(&[Key::Esc]);
     until_shown(&mut session, WHOLE).await;
     assert!(session.app.journal_entries().is_empty());
+
+    cause(&mut session, 'l').await;
+    let harmless = until_shown(&mut session, WHOLE).await;
+    assert!(
+        !harmless.contains("fenced") && !harmless.contains("waited"),
+        "the result of the fault before:\n{harmless}"
+    );
+    session.press(&[Key::Char('q')]);
+    session.pass(Duration::from_secs(1)).await;
+    assert!(session.quit && session.app.exit_messages().len() == 2, "{:?}", session.app.exit_messages());
 }
 
 #[tokio::test(start_paused = true)]
@@ -140,7 +172,7 @@ async fn no_fault_hits_the_host_of_hatui() {
     for key in "Fkcals".chars() {
         assert_refused(&mut session, key, "hatui runs on ha-node-1").await;
     }
-    assert!(ask(&mut session, 'f').await.contains("Fence ha-node-2 (passive)?"));
+    assert!(ask(&mut session, 'P').await.contains("Fence ha-node-2 (passive)?"));
 
     let mut session = begin_drill(Session::start("two-nodes").await, &["HA-NODE-2"]).await;
     assert_refused(&mut session, 's', "hatui runs on ha-node-2").await;
@@ -183,7 +215,7 @@ async fn fault_is_not_run_if_the_service_has_moved_since_its_question() {
 #[tokio::test(start_paused = true)]
 async fn node_whose_stack_is_not_enabled_is_started_again() {
     let mut session = changed("two_node = true", "two_node = true\nstarts_at_boot = false").await;
-    cause(&mut session, 'f').await;
+    cause(&mut session, 'P').await;
     until_shown(&mut session, WHOLE).await;
 }
 

@@ -53,9 +53,9 @@ impl ClientChoice {
         match (text, scheme.to_ascii_lowercase().as_str()) {
             ("auto", _) => Ok(Self::Proposed),
             ("none", _) => Ok(Self::Nothing),
-            _ if host.contains('@') => {
-                Err("other users could read a password in it; use a command with a file for that")
-            }
+            _ if host.contains('@') => Err(
+                "it has a login, which other users of this host could read; for a login, use a command as the client",
+            ),
             _ if text.contains(char::is_whitespace) || text.contains(char::is_control) => Err("it has a space"),
             (_, "http" | "https") if !host.is_empty() => Ok(Self::Given(ClientTarget::Url(text.to_owned()))),
             (_, "tcp") if host == rest && has_port(host) => Ok(Self::Given(ClientTarget::Port(host.to_owned()))),

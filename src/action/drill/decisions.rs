@@ -3,7 +3,7 @@
 use core::time::Duration;
 use std::collections::BTreeSet;
 
-use super::client::{ServiceClient, VolumeWriting};
+use super::client::ServiceClient;
 use super::engine::{DrillCourse, DrillOutcome, DrillScript, EndedFault, POWER_ON_DELAY, RunningFault};
 use super::guards::stays_off;
 use super::plan::{FaultCause, FaultPlan, has_clients, plan_fault};
@@ -220,8 +220,7 @@ impl DrillScript for DrillInProgress<'_> {
                 .filter(|place| !plan.places.contains(*place))
                 .map(|place| format!("{} ran on {place}, against the forecast", self.client.service))
         };
-        let must_keep_running =
-            matches!(plan.fault, DrillFault::FencePassive | DrillFault::Link) && plan.downtime.is_none();
+        let must_keep_running = !plan.interrupts;
         let result = FaultResult::of(ended.running, &ended.restarted, self.client, situation, stopwatch);
         if must_keep_running && result.down.is_some() {
             surprise.get_or_insert_with(|| format!("{} was interrupted, against the forecast", self.client.service));
@@ -229,9 +228,10 @@ impl DrillScript for DrillInProgress<'_> {
         if let Some(surprise) = &surprise {
             self.drill.course.fail(format!("{}: {surprise}", result.plan.description));
         }
-        let is_complete = |writing: &&VolumeWriting| writing.loss.as_ref().is_none_or(|(at, _)| *at < result.began);
-        let write_pause = self.client.writing.as_ref().filter(is_complete).map(|writing| writing.records.pause);
-        self.drill.results.push(FaultResult { surprise, write_pause, ..result });
+        let writing = self.client.writing.as_ref().filter(|_| result.has_lost_writes.is_none());
+        let (has_lost_writes, write_pause) =
+            (result.has_lost_writes.or(writing.map(|_| false)), writing.map(|own| own.records.pause));
+        self.drill.results.push(FaultResult { surprise, has_lost_writes, write_pause, ..result });
     }
 
     fn begin_next(&mut self, situation: Situation<'_>) -> Option<DrillOrder> {

@@ -41,6 +41,8 @@ pub(crate) struct FaultPlan {
     pub(super) places: BTreeSet<NodeName>,
     /// What happens, as clauses.
     pub(crate) forecast: String,
+    /// Whether the service can be interrupted.
+    pub(crate) interrupts: bool,
     /// `None`: the service keeps running, or the time is unknown.
     pub(crate) downtime: Option<Duration>,
     /// The other services that it interrupts.
@@ -58,12 +60,16 @@ pub(crate) enum FaultCause {
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct LinkCut {
-    pub(super) lasts: Duration,
+    pub(super) duration: Duration,
     /// What ends it early.
     pub(super) lift: Argv,
 }
 
 impl FaultPlan {
+    pub(crate) fn has_cut(&self) -> bool {
+        self.cut.is_some()
+    }
+
     pub(super) fn loss(&self) -> ExpectedLoss {
         match self.victims.as_slice() {
             [] => ExpectedLoss::None,
@@ -162,6 +168,7 @@ impl<'a> FaultPlanner<'a> {
             victims: Vec::new(),
             places: BTreeSet::from([self.survey.active.clone()]),
             forecast: format!("{} keeps running", self.survey.service),
+            interrupts: false,
             downtime: None,
             others: Vec::new(),
             cut: None,
@@ -206,6 +213,7 @@ impl<'a> FaultPlanner<'a> {
                 continue;
             }
             plan.forecast = format!("{service} recovers on {}", list(&nodes.iter().collect::<Vec<_>>()));
+            plan.interrupts = true;
             (plan.places, plan.downtime) = (nodes.clone(), self.survey.downtimes.get(&cause).copied());
         }
         if !plan.victims.is_empty() && !matches!(plan.cause, FaultCause::Action(_)) {
@@ -225,6 +233,7 @@ impl<'a> FaultPlanner<'a> {
             others: self.survey.moved_too.clone()?,
             places: BTreeSet::from([passive.clone()]),
             forecast: format!("{service} moves to {passive}"),
+            interrupts: true,
             downtime: downtimes.get(&OutageCause::Move).copied(),
             ..self.harmless(format!("move {service} to {passive}"), format!("Moving {service} to {passive}"), cause)
         })
@@ -261,7 +270,7 @@ impl<'a> FaultPlanner<'a> {
         let (id, unit) = units.last().ok_or_else(|| format!("{service} has no systemd unit with a process"))?;
         // The cleanup after the fault would delete them too.
         if self.situation.status().is_some_and(|status| status.failed_resources().any(|failed| failed == id)) {
-            return Err(format!("{id} has earlier failures"));
+            return Err(format!("{id} has earlier failures; clean them up first"));
         }
 
         let kill = self.on_active(Argv::new("systemctl").args(["kill", "--signal=KILL", "--", unit]));
@@ -276,11 +285,11 @@ impl<'a> FaultPlanner<'a> {
         if !self.survey.machines.get(active).is_some_and(|own| own.can_cut) {
             return Err(format!("`ip xfrm policy` does not work on {active}"));
         }
-        let lasts = at_least.max(token(self.situation).ok_or("the token timeout is unknown")? * tokens);
+        let duration = at_least.max(token(self.situation).ok_or("the token timeout is unknown")? * tokens);
         let selectors = || traffic.iter().flat_map(|traffic| traffic.selectors());
-        let cut = node_call("cut", [lasts.as_secs().to_string()].into_iter().chain(selectors()));
+        let cut = node_call("cut", [duration.as_secs().to_string()].into_iter().chain(selectors()));
         let plan = self.harmless(String::new(), String::new(), self.on_active(cut));
-        Ok(FaultPlan { cut: Some(LinkCut { lasts, lift: node_call("lift", selectors()) }), ..plan })
+        Ok(FaultPlan { cut: Some(LinkCut { duration, lift: node_call("lift", selectors()) }), ..plan })
     }
 
     fn link_numbers(self) -> BTreeSet<u32> {
@@ -292,7 +301,7 @@ impl<'a> FaultPlanner<'a> {
         let (numbers, active) = (self.link_numbers(), &self.survey.active);
         let number = *numbers.first().filter(|_| numbers.len() > 1).ok_or("Corosync has no second link")?;
         let plan = self.cutting(&corosync_traffic(self.survey, number, self.situation)?, 2, LINK_CUT)?;
-        let seconds = plan.cut.as_ref().map_or(0, |cut| cut.lasts.as_secs());
+        let seconds = plan.cut.as_ref().map_or(0, |cut| cut.duration.as_secs());
         Ok(FaultPlan {
             description: format!("cut link {number} of {active} for {seconds} s"),
             caption: format!("One network link of {active} is cut"),

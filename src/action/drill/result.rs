@@ -28,7 +28,9 @@ pub(crate) struct FaultResult {
     pub(crate) down: Option<Downtime>,
     pub(crate) timeline: Option<OutageTimeline>,
     pub(crate) client: ClientFigure,
-    /// The longest time between two records; `None`: none were written, or they could not be verified.
+    /// `None`: no records were written, or they were not verified.
+    pub(crate) has_lost_writes: Option<bool>,
+    /// The longest time between two records on one node.
     pub(crate) write_pause: Option<Duration>,
 }
 
@@ -53,12 +55,15 @@ impl FaultResult {
         let (RunningFault { fault, began, .. }, now, service) = (running, situation.now, &client.service);
         let parts = service_item(situation, service).map(Item::service_parts).unwrap_or_default();
         let is_part = |id: &ResourceId| parts.iter().any(|part| part.id == *id);
-        let down = stopwatch.down_of(is_part, began, now);
         let outages = || stopwatch.over().iter().chain(stopwatch.running()).filter(|outage| outage.last >= began);
         let is_new = |outage: &&OutageTimeline| {
             outage.down.iter().any(|(id, own)| is_part(id) && own.back.is_none_or(|back| back.latest > began))
         };
         let timeline = outages().find(is_new).cloned();
+        // Unlike the stopwatch, the drill knows that the service was up until the fault.
+        let back =
+            outages().flat_map(|outage| outage.down.values()).map(|own| own.back.map_or(now, |back| back.latest)).max();
+        let down = stopwatch.down_of(is_part, began, now).map(|down| down.at_most(back.unwrap_or(now).since(began)));
 
         let mut clauses: Vec<String> =
             (!restarted.is_empty()).then(|| format!("{} restarted", list(restarted))).into_iter().collect();
@@ -85,6 +90,12 @@ impl FaultResult {
             down,
             timeline,
             client: client_figure,
+            has_lost_writes: client
+                .writing
+                .as_ref()
+                .and_then(|own| own.loss.as_ref())
+                .filter(|(at, _)| *at >= began)
+                .map(|_| true),
             write_pause: None,
         }
     }

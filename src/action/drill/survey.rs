@@ -88,13 +88,13 @@ fn replication_paths<'a>(lines: impl Iterator<Item = &'a str>) -> Vec<Replicatio
     let mut paths = Vec::new();
     let (mut resource, mut is_own, mut own, mut peer) = (DrbdName::new(""), false, None, None);
     for line in lines {
-        let words: Vec<&str> = line.split([' ', '\t', ';', '"']).filter(|word| !word.is_empty()).collect();
-        match words[..] {
+        let fields: Vec<&str> = line.split([' ', '\t', ';', '"']).filter(|word| !word.is_empty()).collect();
+        match fields[..] {
             ["resource", name, ..] => (resource, own, peer) = (DrbdName::new(name), None, None),
             [host @ ("_this_host" | "_remote_host"), ..] => is_own = host == "_this_host",
             _ => {}
         }
-        if let Some(address) = words.last().and_then(|word| word.parse().ok()) {
+        if let Some(address) = fields.last().and_then(|word| word.parse().ok()) {
             *(if is_own { &mut own } else { &mut peer }) = Some(address);
         }
         if let Some(path) = own.zip(peer).map(|(own, peer)| ReplicationPath { resource: resource.clone(), own, peer }) {

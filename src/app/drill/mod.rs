@@ -9,7 +9,7 @@ use self::survey::{SurveyRun, has_switch_succeeded};
 use super::actions::UnattendedStep;
 use super::runs::CommandResult;
 use super::screen::Overlay;
-use super::{App, CheckScope};
+use super::{App, CheckScope, KeyTarget};
 use crate::action::drill::engine::DrillOutcome;
 use crate::action::drill::plan::{FaultCause, FaultPlan, objection};
 use crate::action::drill::records::record_file;
@@ -97,8 +97,11 @@ impl App {
             format!("{}; fix: {hatui} {}", remain.description, command.as_deref().unwrap_or("undo --list"))
         });
         let running = self.drill().and_then(|drill| drill.course.current.as_ref());
-        let running = running
-            .map(|own| format!("{} has not ended; a cut expires by itself; see: {hatui} status", own.description));
+        let running = running.map(|own| {
+            let cut = if own.fault.plan.has_cut() { "; the cut expires by itself" } else { "" };
+            let began = super::clock::time(own.began, self.utc_offset_s());
+            format!("{}, begun at {began}, has no result{cut}; see: {hatui} status", own.description)
+        });
         let writing = self.client().and_then(|client| client.writing.as_ref());
         let file = writing.filter(|own| own.records.has_writer() && !own.is_removed).map(|own| record_file(&own.mount));
         let file = file.map(|file| format!("{file}; fix: remove it on the node with the service"));
@@ -133,7 +136,6 @@ impl App {
 
     pub(super) fn poll_drill(&mut self) {
         let Some(mut session) = self.drill.take() else { return };
-        let was_open = session.drill.as_ref().is_some_and(|drill| drill.course.outcome.is_none());
         let was_ready = session.drill.as_ref().is_some_and(Drill::is_ready);
         self.follow_task(&mut session);
         let order =
@@ -158,9 +160,10 @@ impl App {
         }
         let is_on_stage = session.is_on_stage;
         self.drill = Some(session);
-        if is_on_stage {
-            self.show_drill_news(was_ready, outcome.filter(|_| was_open));
-        } else if outcome.is_some() {
+        if !was_ready && self.drill().is_some_and(Drill::is_ready) {
+            self.context.screen.turned.insert(KeyTarget::Box, self.context.now);
+        }
+        if !is_on_stage && outcome.is_some() {
             self.stop_writing();
         }
     }

@@ -1,7 +1,6 @@
 //! The menu of faults in a monitor that was started for a drill.
 
 use crate::action::drill::DrillFault;
-use crate::action::drill::engine::DrillOutcome;
 use crate::action::drill::script::Drill;
 use crate::app::command::{Command, KeyPage};
 use crate::app::pages::drill::result_summary;
@@ -12,7 +11,7 @@ use crate::model::Text;
 fn key_of(fault: DrillFault) -> char {
     match fault {
         DrillFault::Move => 'm',
-        DrillFault::FencePassive => 'f',
+        DrillFault::FencePassive => 'P',
         DrillFault::FenceActive => 'F',
         DrillFault::Power => 'k',
         DrillFault::Corosync => 'c',
@@ -69,26 +68,6 @@ impl App {
             Some(_) if self.is_drilling() => self.context.notify("one fault at a time: the cluster is not whole yet"),
             Some(_) if self.client().is_none() => self.context.notify("no service runs on exactly one node"),
             Some(fault) => self.preview_drill(&[fault]),
-        }
-    }
-
-    /// `ended`: the outcome, if it is new.
-    pub(super) fn show_drill_news(&mut self, was_ready: bool, ended: Option<DrillOutcome>) {
-        let Some(drill) = self.drill() else { return };
-        let omitted = drill.omitted.first().filter(|_| drill.results.is_empty());
-        let news = match (ended.filter(|_| drill.is_confirmed), omitted) {
-            (Some(_), Some(omitted)) => Some(format!("not run: {}", omitted.reason)),
-            (Some(DrillOutcome::Failed(why) | DrillOutcome::Unknown(why)), _) => Some(format!("surprise: {why}")),
-            (Some(_), _) => Some("as forecast; the cluster is whole again".to_owned()),
-            (None, _) => None,
-        };
-        if drill.is_ready() && !was_ready {
-            self.changed = true;
-            self.context.screen.turned.insert(KeyTarget::Box, self.context.now);
-        }
-        if let Some(news) = news {
-            self.changed = true;
-            self.context.notify(news);
         }
     }
 

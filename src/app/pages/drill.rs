@@ -1,6 +1,7 @@
 //! The texts of a drill: its preview, and the result of each fault. The screen, the terminal and the reports share them.
 
 use core::time::Duration;
+use std::collections::BTreeSet;
 
 use super::action::{exact_span, phase};
 use super::{Line, PageBuilder, Tone};
@@ -22,12 +23,17 @@ const SHORT: Duration = Duration::from_secs(2);
 /// `web recovers on ha-node-2, down about 7 s`.
 pub(crate) fn forecast_text(plan: &FaultPlan) -> String {
     let about = plan.downtime.map(|downtime| format!(", down {}", Downtime::from_millis(millis(downtime)).about()));
-    let others = (!plan.others.is_empty()).then(|| format!("; also interrupts {}", joined(&plan.others, ", ")));
+    let start = if plan.interrupts { "; also interrupts" } else { "; but it interrupts" };
+    let others = (!plan.others.is_empty()).then(|| format!("{start} {}", joined(&plan.others, ", ")));
     format!("{}{}{}", plan.forecast, about.unwrap_or_default(), others.unwrap_or_default())
 }
 
+/// Where the client has paused, that is the downtime.
 pub(crate) fn outcome_text(result: &FaultResult) -> String {
-    let down = result.down.map(|down| format!(", down {}", down.with_bounds()));
+    let down = result
+        .down
+        .filter(|_| !matches!(result.client, ClientFigure::Paused(_)))
+        .map(|down| format!(", down {}", down.with_bounds()));
     format!("{}{}", result.outcome, down.unwrap_or_default())
 }
 
@@ -90,10 +96,13 @@ pub(crate) fn result_summary(result: &FaultResult) -> String {
 }
 
 /// What the client asks, and whether that works.
-pub(crate) fn client_description(client: &ServiceClient, now: Stamp) -> Line {
+pub(crate) fn client_description(app: &App, client: &ServiceClient, now: Stamp) -> Line {
     let Some(target) = &client.target else {
         return Line::of(Tone::Warn, "none, so no pause is measured; name one with --client");
     };
+    if app.is_simulated() {
+        return Line::plain(format!("simulated, in place of {target}"));
+    }
     let verb = if matches!(target, ClientTarget::Command(_)) { "runs" } else { "asks" };
     let line = Line::plain(format!("{verb} {target} from this host, 4 times a second"));
     match client.requests.last_result(now) {
@@ -105,7 +114,7 @@ pub(crate) fn client_description(client: &ServiceClient, now: Stamp) -> Line {
 pub(crate) fn writes_description(client: &ServiceClient) -> String {
     match (&client.writing, &client.target) {
         (Some(writing), _) => {
-            format!("numbered records to {}, which is removed at the end", record_file(&writing.mount))
+            format!("numbered records to {}", record_file(&writing.mount))
         }
         (None, Some(ClientTarget::Command(_))) => "only what your command writes".to_owned(),
         (None, _) => "nothing".to_owned(),
@@ -121,10 +130,19 @@ pub(crate) fn refusal(drill: &Drill) -> Option<&str> {
 pub(crate) fn put_preview(app: &App, page: &mut PageBuilder) {
     let (Some(drill), Some(client)) = (app.drill(), app.client()) else { return };
     let plans = drill.preview.as_deref().unwrap_or_default();
+    let own = plans.iter().any(|plan| plan.interrupts).then_some(&client.service);
+    let others: BTreeSet<_> = plans.iter().flat_map(|plan| &plan.others).chain(&drill.endangered).collect();
+    let interrupted = joined(own.into_iter().chain(others), ", ");
     if !plans.is_empty() {
+        let (faults, simulated) = (count(plans.len(), "fault"), if app.is_simulated() { " (SIMULATED)" } else { "" });
+        let harm = if interrupted.is_empty() {
+            "should interrupt no service".to_owned()
+        } else {
+            format!("interrupts {interrupted}")
+        };
         page.put(Line::of(
             Tone::Title,
-            format!("This drill interrupts {}, with {}:", client.service, count(plans.len(), "fault")),
+            format!("This drill of {}{simulated} has {faults}, and {harm}:", client.service),
         ));
     }
     for (number, plan) in (1..).zip(plans) {
@@ -134,18 +152,26 @@ pub(crate) fn put_preview(app: &App, page: &mut PageBuilder) {
     put_omitted(drill, "Left out:", page);
     if let Some(why) = refusal(drill) {
         page.blank();
-        return page.put(Line::of(Tone::Bad, format!("refused: {why}")));
+        page.put(Line::of(Tone::Bad, format!("refused: {why}")));
+        if drill.preview.is_none() {
+            page.item(2, Line::fix("make the cluster whole first; `hatui status` has the cause and its fix"));
+        }
+        return;
     }
 
     page.blank();
-    page.hanging(Line::of(Tone::Title, "Client: "), client_description(client, app.now()));
-    page.hanging(Line::of(Tone::Title, "Writes: "), Line::plain(writes_description(client)));
+    page.hanging(Line::of(Tone::Title, "Client: "), client_description(app, client, app.now()));
+    page.hanging(
+        Line::of(Tone::Title, "Writes: "),
+        Line::plain(writes_description(client)).then(if client.writing.is_some() {
+            ", removed at the end"
+        } else {
+            ""
+        }),
+    );
     if plans.len() > 1 {
         page.blank();
         page.note("The nodes change their roles, so a fault can hit another node than it names here.");
-    }
-    if !drill.endangered.is_empty() {
-        page.item(2, Line::of(Tone::Warn, format!("That can also interrupt {}.", joined(&drill.endangered, ", "))));
     }
     if plans.iter().any(|plan| !plan.victims.is_empty()) {
         page.note("A node that is fenced loses what it has not written to disk, and is powered on again.");
@@ -187,4 +213,19 @@ pub(crate) fn confirmation(app: &App, drill: &Drill, width: usize) -> Vec<Line> 
         (None, None) => page.put(Line::of(Tone::Dim, "checking the cluster…")),
     }
     page.into_lines()
+}
+
+/// The last line of the stage: how far the confirmed fault is.
+pub(crate) fn stage_status(drill: &Drill) -> Option<Line> {
+    let omitted = drill.omitted.first().filter(|_| drill.results.is_empty());
+    Some(match (&drill.course.outcome, omitted) {
+        _ if !drill.is_confirmed => return None,
+        (Some(_), Some(omitted)) => Line::of(Tone::Warn, format!("not run: {}", omitted.reason)),
+        (Some(DrillOutcome::Failed(why) | DrillOutcome::Unknown(why)), _) => {
+            Line::of(Tone::Bad, format!("surprise: {why}"))
+        }
+        (Some(_), _) => Line::of(Tone::Good, "no surprise; the cluster is whole again"),
+        (None, _) if drill.course.missing.is_empty() => return None,
+        (None, _) => Line::of(Tone::Dim, format!("waiting: {}", drill.course.missing)),
+    })
 }

@@ -15,7 +15,7 @@ const ANNOUNCED_FOR: Duration = Duration::from_secs(12);
 #[derive(Debug, Clone)]
 pub(in crate::app) struct CausedFault {
     label: String,
-    pub(super) is_repair: bool,
+    is_repair: bool,
     at: Stamp,
 }
 
@@ -51,8 +51,13 @@ impl App {
         self.changed = true;
     }
 
+    /// When the last fault was caused; `None`: a repair has followed.
+    pub(super) fn last_fault_time(&self) -> Option<Stamp> {
+        self.caused_fault.as_ref().filter(|fault| !fault.is_repair && fault.at <= self.shown_at()).map(|fault| fault.at)
+    }
+
     /// The last fault, until the stopwatch has seen something of it.
-    pub(super) fn unnoticed_fault(&self) -> Option<&CausedFault> {
+    fn unnoticed_fault(&self) -> Option<&CausedFault> {
         let now = self.shown_at();
         let fault =
             self.caused_fault.as_ref().filter(|fault| fault.at <= now && now.since(fault.at) < ANNOUNCED_FOR)?;

@@ -87,8 +87,8 @@ impl App {
         // Nor may it look like the end of a new fault.
         let is_part = |row: &NodeRow| outage.marks.iter().any(|mark| mark.of.as_str() == row.name.as_str());
         let is_new_loss = || self.cluster().state().nodes.iter().any(|row| !is_part(row) && self.is_lost(&row.name));
-        let is_over = !outage.is_down() && !is_open(outage, now);
-        if is_over && (self.unnoticed_fault().is_some_and(|fault| !fault.is_repair) || is_new_loss()) {
+        let has_new_fault = self.last_fault_time().is_some_and(|at| at > outage.last);
+        if !outage.is_down() && (has_new_fault || !is_open(outage, now) && is_new_loss()) {
             return None;
         }
 

@@ -23,6 +23,7 @@ use super::theme::Theme;
 use super::widgets::line::{columns, put_line};
 use crate::app::Line;
 use crate::app::command::Command;
+use crate::app::pages::drill::stage_status;
 use crate::model::NodeRow;
 
 /// The narrowest box of a node: `Inconsistent` fits into it.
@@ -146,7 +147,12 @@ pub(super) fn draw(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) -> KeyLab
     links::draw(buffer, for_links, &row, scene);
     copies::draw(buffer, for_copies, if heights.copies_are_boxes { &row } else { &[] }, scene);
     outage::draw(buffer, for_outage, scene);
-    footer::draw_status(buffer, status, scene);
+    match scene.app.drill().and_then(stage_status) {
+        Some(line) if scene.app.paused_since().is_none() && scene.app.action_status().is_none() => {
+            put_centred(buffer, status, &line, scene);
+        }
+        _ => footer::draw_status(buffer, status, scene),
+    }
     scene.app.stage_keys(scene.app.has_offer(Command::Failover))
 }
 
