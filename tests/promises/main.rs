@@ -22,6 +22,7 @@ use hatui_test_harness::TempFolder;
 
 use serde_json::Value;
 
+const RELEASE_0_5: &str = "2855358";
 const RELEASE_0_4: &str = "e616241";
 const RELEASE_0_3: &str = "a49fdaa";
 const RELEASE_0_2: &str = "dd2e9a8";

@@ -15,7 +15,8 @@ use hatui::wire::{Argv, Exit, NodeKey, Stamp};
 use serde_json::{Value, json};
 
 use crate::{
-    EARLIER_RELEASE, Home, RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4, released, released_path, shape,
+    EARLIER_RELEASE, Home, RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4, RELEASE_0_5, released, released_path,
+    shape,
 };
 
 const NODES: [&str; 2] = ["ha-node-1", "ha-node-2"];
@@ -51,9 +52,13 @@ fn records(release: &str, name: &str) -> Vec<Value> {
 
 #[test]
 fn times_of_the_releases_open_whole() {
-    for (release, replaced) in
-        [(RELEASE_0_1, &[0][..]), (RELEASE_0_2, &[0]), (RELEASE_0_3, &[2]), (RELEASE_0_4, &[8, 5, 0])]
-    {
+    for (release, replaced) in [
+        (RELEASE_0_1, &[0][..]),
+        (RELEASE_0_2, &[0]),
+        (RELEASE_0_3, &[2]),
+        (RELEASE_0_4, &[8, 5, 0]),
+        (RELEASE_0_5, &[4]),
+    ] {
         let (_home, state) = state_of(release, "times");
         let mut expected = records(release, "times.jsonl");
         // The next line replaces each of these.
@@ -94,9 +99,20 @@ fn journals_open_whole_and_their_entries_can_be_removed() {
     }
 }
 
+/// The released `JournalEntry` has no field for the nodes of a drill.
+#[test]
+fn journal_of_a_drill_opens_whole_and_its_entry_can_be_removed() {
+    let (home, state) = state_of(RELEASE_0_5, "journal");
+    let Some(hatui::app::event::Event::Past { left, .. }) = state.read_past() else { panic!("no state") };
+    assert_eq!(json!(left), json!(records(RELEASE_0_5, "journal.jsonl")));
+    assert_eq!(left[0].nodes_off, ["ha-node-2"]);
+    state.remove_from_journal(&left[0]).unwrap();
+    assert_eq!(std::fs::read_to_string(home.0.join("journal.jsonl")).unwrap(), "");
+}
+
 #[test]
 fn audit_logs_stay_whole_and_new_lines_have_all_their_keys() {
-    for release in [EARLIER_RELEASE, RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4] {
+    for release in [EARLIER_RELEASE, RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4, RELEASE_0_5] {
         let (home, state) = state_of(release, "audit");
         let audit = Audit {
             at: Stamp::from_secs(1_800_000_000),
@@ -151,6 +167,16 @@ fn configurations_open_whole() {
     assert_eq!(parse(&format!("version = 1\n{text}")).unwrap(), config);
     let later = parse(&format!("version = 2\nnew-key = true\n{text}")).unwrap_err();
     assert!(later.cause.starts_with("format version 2 is from a later release") && later.exit_code() == 78, "{later}");
+}
+
+/// The released `Config` accepts a client, but has no field for it.
+#[test]
+fn clients_of_release_0_5_are_read() {
+    let (text, path) = (released(RELEASE_0_5, "clusters-handmade.toml"), Path::new("clusters.toml"));
+    let config = hatui::config::file::Config::parse(&text, path).unwrap();
+    assert_eq!(config.clusters["lab"].client.as_deref(), Some("10.77.0.100:22"));
+    assert_eq!(config.clusters["database"].client_command, ["pg_isready", "--host", "db"]);
+    assert_eq!(Config::parse(&text, path).unwrap().cluster("lab").unwrap().nodes, config.clusters["lab"].nodes);
 }
 
 #[test]
