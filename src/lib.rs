@@ -27,6 +27,8 @@ pub mod observe;
 pub mod provision;
 pub mod report;
 pub mod runtime;
+#[doc(hidden)]
+pub mod sequence;
 pub mod sim;
 mod spelling;
 pub mod steps;

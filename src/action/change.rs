@@ -9,11 +9,11 @@ use crate::wire::Argv;
 
 /// A change of the configuration.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) struct ConfigChange {
+pub(crate) struct ConfigChange {
     /// The command for the cluster.
     pub(super) argv: Argv,
     /// Its equivalent for a copy.
-    pub(super) on_copy: PreviewStep,
+    pub(crate) on_copy: PreviewStep,
 }
 
 impl ConfigChange {
@@ -22,7 +22,7 @@ impl ConfigChange {
     }
 
     /// Standby of a node, or its end.
-    pub(super) fn standby(node: &NodeName, on: bool) -> Self {
+    pub(crate) fn standby(node: &NodeName, on: bool) -> Self {
         let argv = if on { native::standby(node) } else { native::online(node) };
         Self::attribute(argv, Owner::Node(node.clone()), "standby", on.then_some("on"))
     }

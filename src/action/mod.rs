@@ -30,14 +30,12 @@
 mod basis;
 #[doc(hidden)]
 pub mod catalog;
-mod change;
+pub(crate) mod change;
 mod command;
 mod danger;
 mod dependencies;
 mod draft;
 mod drbd_quorum;
-#[doc(hidden)]
-pub mod drill;
 #[doc(hidden)]
 pub mod edit;
 mod evidence;
@@ -62,9 +60,8 @@ pub(crate) mod record;
 mod released;
 #[doc(hidden)]
 pub mod remark;
-pub mod rolling;
 mod service_snapshot;
-mod situation;
+pub(crate) mod situation;
 mod stack_state;
 mod stopwatch;
 #[doc(hidden)]

@@ -100,6 +100,6 @@ states! {
 }
 
 /// Names, separated by commas.
-pub(super) fn list<T: ToString>(names: &[T]) -> String {
+pub(crate) fn list<T: ToString>(names: &[T]) -> String {
     names.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ")
 }

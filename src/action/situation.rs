@@ -21,9 +21,9 @@ pub struct Situation<'a> {
 
 /// A resource in the resource tree.
 #[derive(Debug, Clone)]
-pub(super) struct FoundResource<'a> {
+pub(crate) struct FoundResource<'a> {
     /// The top-level resource, which gets constraints and meta attributes.
-    pub(super) root: &'a Item,
+    pub(crate) root: &'a Item,
     /// The primitive, if the resource is one.
     pub(super) member: Option<&'a Primitive>,
     /// The primitives of the resource: of a top-level one all in it, of a cloned one every instance.
@@ -32,7 +32,7 @@ pub(super) struct FoundResource<'a> {
 
 impl<'a> FoundResource<'a> {
     /// All primitives of the top-level resource.
-    pub(super) fn primitives(&self) -> Vec<&'a Primitive> {
+    pub(crate) fn primitives(&self) -> Vec<&'a Primitive> {
         primitives_of(self.root)
     }
 
@@ -86,7 +86,7 @@ pub struct RemainingResource<'a> {
 
 impl<'a> Situation<'a> {
     /// The Pacemaker status of the source node, possibly stale.
-    pub(super) fn status(&self) -> Option<&'a PacemakerStatus> {
+    pub(crate) fn status(&self) -> Option<&'a PacemakerStatus> {
         self.cluster.state().status.as_deref()
     }
 
@@ -101,17 +101,17 @@ impl<'a> Situation<'a> {
     }
 
     /// A node in the Pacemaker status; `None`: no such node.
-    pub(super) fn member(&self, node: &NodeName) -> Option<&'a Member> {
+    pub(crate) fn member(&self, node: &NodeName) -> Option<&'a Member> {
         self.status()?.members.iter().find(|member| member.name == *node)
     }
 
     /// The state of a node; `None`: no such node.
-    pub(super) fn state(&self, node: &NodeName) -> Option<NodeState> {
+    pub(crate) fn state(&self, node: &NodeName) -> Option<NodeState> {
         self.member(node).map(Member::state)
     }
 
     /// All nodes, in order.
-    pub(super) fn nodes(&self) -> Vec<&'a NodeName> {
+    pub(crate) fn nodes(&self) -> Vec<&'a NodeName> {
         self.status().into_iter().flat_map(|status| &status.members).map(|member| &member.name).collect()
     }
 
@@ -123,13 +123,13 @@ impl<'a> Situation<'a> {
     }
 
     /// The UNCLEAN nodes. Their resources are recovered only after fencing.
-    pub(super) fn unclean(&self) -> Vec<&'a NodeName> {
+    pub(crate) fn unclean(&self) -> Vec<&'a NodeName> {
         let members = self.status().into_iter().flat_map(|status| &status.members);
         members.filter(|member| member.state().is_unclean()).map(|member| &member.name).collect()
     }
 
     /// The nodes with pending fencing.
-    pub(super) fn being_fenced(&self) -> Vec<&'a NodeName> {
+    pub(crate) fn being_fenced(&self) -> Vec<&'a NodeName> {
         let events = self.status().and_then(|status| status.fencing.as_ref()).into_iter().flatten();
         events.filter(|event| event.status == FenceStatus::Pending).map(|event| &event.target).collect()
     }
@@ -149,7 +149,7 @@ impl<'a> Situation<'a> {
     }
 
     /// A resource by its id: top-level, a member of a group, or a primitive or group in a clone.
-    pub(super) fn find(&self, id: &ResourceId) -> Option<FoundResource<'a>> {
+    pub(crate) fn find(&self, id: &ResourceId) -> Option<FoundResource<'a>> {
         let roots = &self.status()?.resources;
         if let Some(root) = roots.iter().find(|root| root.id() == id) {
             let member = if let Item::Primitive(primitive) = root { Some(primitive) } else { None };
@@ -209,7 +209,7 @@ impl<'a> Situation<'a> {
     }
 
     /// Whether a node has answered again after this time, and runs no Pacemaker.
-    pub(super) fn is_back_without_stack(&self, node: &NodeName, since: Stamp) -> bool {
+    pub(crate) fn is_back_without_stack(&self, node: &NodeName, since: Stamp) -> bool {
         self.cluster.connected_view(node).is_some_and(|view| view.contact.since > since && view.no_status().is_some())
     }
 
@@ -370,7 +370,7 @@ impl<'a> Situation<'a> {
     }
 
     /// All primitives, each instance once.
-    pub(super) fn primitives(&self) -> impl Iterator<Item = &'a Primitive> + use<'a> {
+    pub(crate) fn primitives(&self) -> impl Iterator<Item = &'a Primitive> + use<'a> {
         self.status().into_iter().flat_map(PacemakerStatus::primitives)
     }
 
@@ -380,7 +380,7 @@ impl<'a> Situation<'a> {
     }
 
     /// A DRBD resource by its name.
-    pub(super) fn replica(&self, name: &DrbdName) -> Option<&'a ReplicaSet> {
+    pub(crate) fn replica(&self, name: &DrbdName) -> Option<&'a ReplicaSet> {
         self.cluster.state().replicas.iter().find(|replica| replica.name == *name)
     }
 
@@ -429,13 +429,13 @@ impl<'a> Situation<'a> {
     }
 
     /// An identifier of the last successful fencing of a node, from the fencing history.
-    pub(super) fn last_fenced(&self, node: &NodeName) -> Option<Text> {
+    pub(crate) fn last_fenced(&self, node: &NodeName) -> Option<Text> {
         let mut events = self.status()?.fencing.as_ref()?.iter();
         events.find(|event| event.target == *node && event.status == FenceStatus::Success).map(fenced_at)
     }
 
     /// Whether a node runs Corosync. Remote and guest nodes do not, and have no vote.
-    pub(super) fn is_member(&self, node: &NodeName) -> bool {
+    pub(crate) fn is_member(&self, node: &NodeName) -> bool {
         let members = self.status().into_iter().flat_map(|status| &status.members);
         members
             .filter(|member| member.name == *node)
@@ -456,11 +456,11 @@ fn primitives_of(item: &Item) -> Vec<&Primitive> {
 }
 
 /// Whether a primitive uses the agent of DRBD.
-pub(super) fn is_drbd(primitive: &Primitive) -> bool {
+pub(crate) fn is_drbd(primitive: &Primitive) -> bool {
     primitive.agent == "ocf:linbit:drbd"
 }
 
 /// The progress of a resync: ` (38 %)`; empty if unknown.
-pub(super) fn progress_suffix(resync: &Resync) -> String {
+pub(crate) fn progress_suffix(resync: &Resync) -> String {
     resync.done.map_or_else(String::new, |done| format!(" ({} %)", done / 100))
 }

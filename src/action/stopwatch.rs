@@ -93,7 +93,7 @@ impl Stopwatch {
     }
 
     /// The same for some primitives.
-    pub(super) fn down_of(
+    pub(crate) fn down_of(
         &self,
         is_wanted: impl Fn(&ResourceId) -> bool,
         since: Stamp,

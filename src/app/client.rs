@@ -4,11 +4,11 @@ use core::time::Duration;
 
 use super::App;
 use super::event::{Effect, Event};
-use crate::action::drill::client::{ClientChoice, ClientTarget, ServiceClient};
-use crate::action::drill::records::record_file;
-use crate::action::drill::{service_item, serving_node};
 use crate::model::units::joined;
 use crate::model::{Item, Primitive, ResourceId};
+use crate::sequence::drill::client::{ClientChoice, ClientTarget, ServiceClient};
+use crate::sequence::drill::records::record_file;
+use crate::sequence::drill::{service_item, serving_node};
 use crate::wire::Argv;
 
 const REMOVAL_TIMEOUT: Duration = Duration::from_secs(20);

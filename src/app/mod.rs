@@ -119,7 +119,7 @@ pub struct App {
     feeds: feeds::Feeds,
     actions: Actions,
     queries: Box<Queries>,
-    rolling: Option<crate::action::rolling::Rolling>,
+    rolling: Option<crate::sequence::rolling::by_hand::Rolling>,
     patching: Option<Box<patching::Patching>>,
     /// The name of the machine that hatui runs on.
     own_host: Option<Text>,

@@ -9,8 +9,8 @@ use super::navigate::delta;
 use super::screen::Overlay;
 use super::{App, LineEdit, Pane, Row, Subject, shown_by};
 use crate::action;
-use crate::action::rolling::order::PatchOrder;
 use crate::model::{NodeConnection, NodeName, ResourceId};
+use crate::sequence::rolling::order::PatchOrder;
 use crate::wire::NodeKey;
 
 /// The largest number of completions.

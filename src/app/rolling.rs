@@ -6,10 +6,10 @@ use super::screen::Overlay;
 use super::{App, KeyTarget, LineEdit, QueryKind, Subject};
 use crate::action::Situation;
 use crate::action::forecast::whatif::Question;
-use crate::action::rolling::order::PatchOrder;
-use crate::action::rolling::request::RollingRequest;
-use crate::action::rolling::{Rolling, RollingPhase};
 use crate::model::NodeName;
+use crate::sequence::rolling::by_hand::{Rolling, RollingPhase};
+use crate::sequence::rolling::order::PatchOrder;
+use crate::sequence::rolling::request::RollingRequest;
 
 impl App {
     /// The running or last rolling maintenance.

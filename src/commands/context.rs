@@ -9,7 +9,6 @@ use std::sync::Arc;
 
 use super::from_files::RecordedState;
 use super::ignore;
-use crate::action::drill::client::{ClientChoice, ClientTarget};
 use crate::app::{App, ClusterKind};
 use crate::cli::query::{QueryArgs, WaitOption};
 use crate::cli::{GivenFiles, MonitoringArgs, Options};
@@ -25,6 +24,7 @@ use crate::runtime::reader::ReadMode;
 use crate::runtime::select::{HostPaths, Selection, read_clusters, select_nodes};
 use crate::runtime::state::StateDir;
 use crate::runtime::{Clock, Environment, appearance_for, clock, home_dir};
+use crate::sequence::drill::client::{ClientChoice, ClientTarget};
 use crate::sim::{Scenario, Sim};
 use crate::spelling::no_such;
 use crate::transport::{SimulatedCluster, Transport};

@@ -12,8 +12,6 @@ use super::context::user_name;
 use super::output::prose_width;
 use super::watch::{self, FLEET_WAIT};
 use super::{Context, print, print_json_error, require_status};
-use crate::action::drill::DrillFault;
-use crate::action::drill::script::Drill;
 use crate::app::event::Event;
 use crate::app::pages::drill::{put_preview, result_summary};
 use crate::app::units::format_seconds;
@@ -25,6 +23,8 @@ use crate::report::drill::{DrillReport, drill_error_json};
 use crate::runtime::console::{Console as _, TerminalConsole};
 use crate::runtime::headless::{HeadlessSession, StepResult};
 use crate::runtime::interrupts::Interrupt;
+use crate::sequence::drill::DrillFault;
+use crate::sequence::drill::script::Drill;
 
 /// The longest wait for the configuration.
 const START_TIMEOUT: Duration = Duration::from_mins(1);

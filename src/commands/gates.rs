@@ -7,7 +7,6 @@ use std::process::ExitCode;
 
 use super::{Context, print};
 use crate::action::forecast::whatif::{Outlook, Question};
-use crate::action::rolling::{in_turn, whole};
 use crate::app::{App, CheckScope, Line, QueryKind, Tone};
 use crate::cli::GateArgs;
 use crate::error::UserError;
@@ -15,6 +14,7 @@ use crate::model::NodeName;
 use crate::model::units::joined;
 use crate::report::rolling::gate_json;
 use crate::runtime::headless::HeadlessSession;
+use crate::sequence::rolling::{in_turn, whole};
 use crate::spelling::no_such;
 
 /// The time between two looks at the cluster, and between two simulations.

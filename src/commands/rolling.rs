@@ -5,7 +5,6 @@ use std::process::ExitCode;
 
 use super::output::prose_width;
 use super::{Context, print, print_json_error, require_status};
-use crate::action::rolling::order::{Continuation, PatchOrder, RebootPolicy};
 use crate::action::syntax::help::{HelpTerm, VerbHelp, VerbKind, term};
 use crate::app::event::Event;
 use crate::app::patching::{PatchPhase, Patching};
@@ -17,6 +16,7 @@ use crate::report::rolling::rolling_json;
 use crate::runtime::console::{Console as _, TerminalConsole};
 use crate::runtime::headless::{HeadlessSession, StepResult};
 use crate::runtime::interrupts::Interrupt;
+use crate::sequence::rolling::order::{Continuation, PatchOrder, RebootPolicy};
 
 const NOT_CONFIRMED: &str = "not started: not confirmed";
 

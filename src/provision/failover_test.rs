@@ -1,4 +1,4 @@
-//! The failover test: a drill of the cluster that a file describes. This is its script for `action::drill::engine`.
+//! The failover test: a drill of the cluster that a file describes. This is its script for `sequence::drill::engine`.
 //!
 //! A test begins only while the cluster is healthy, and its result counts when the cluster is healthy again. Meanwhile records
 //! are written to the replicated volume, and a ready service is used by its own client (`client.rs`).
@@ -25,15 +25,15 @@ use self::client::{Client, ClientEvent, ClientResult};
 use self::order::TestOrder;
 use super::spec::{Spec, Volume};
 use super::{Check, Facts, Level, Section, Step, is_recorded};
-use crate::action::drill::engine::{self, DrillCourse};
-use crate::action::drill::records::VolumeRecords;
 use crate::action::intent::Intent;
 use crate::action::{Downtime, FenceAction, Situation, Stopwatch};
 use crate::model::NodeName;
+use crate::sequence::drill::engine::{self, DrillCourse};
+use crate::sequence::drill::records::VolumeRecords;
 use crate::wire::Stamp;
 use crate::wire::released::Lent;
 
-pub use crate::action::drill::engine::DrillOutcome as TestOutcome;
+pub use crate::sequence::drill::engine::DrillOutcome as TestOutcome;
 pub(crate) use estimate::failover_test_estimate;
 use improvements::improvements;
 use parts::TestCase;

@@ -4,17 +4,17 @@ use serde_json::{Value, json};
 
 use super::JsonError;
 use super::markdown::{MarkdownText, escaped};
-use crate::action::drill::client::ServiceClient;
-use crate::action::drill::engine::DrillOutcome;
-use crate::action::drill::plan::FaultPlan;
-use crate::action::drill::records::record_file;
-use crate::action::drill::script::Drill;
-use crate::action::drill::{ClientFigure, DrillFault, FaultResult};
 use crate::app::clock::{date, rfc3339, time, zone};
 use crate::app::pages::drill as texts;
 use crate::app::units::{count, joined, millis};
 use crate::app::{App, Line, PageBuilder, Tone};
 use crate::model::{NodeName, Text};
+use crate::sequence::drill::client::ServiceClient;
+use crate::sequence::drill::engine::DrillOutcome;
+use crate::sequence::drill::plan::FaultPlan;
+use crate::sequence::drill::records::record_file;
+use crate::sequence::drill::script::Drill;
+use crate::sequence::drill::{ClientFigure, DrillFault, FaultResult};
 use crate::wire::Stamp;
 
 /// The version of the format; it rises when a key is removed or changes its meaning.

@@ -4,11 +4,11 @@ use serde_json::{Value, json};
 
 use super::JsonError;
 use crate::action::Switch;
-use crate::action::rolling::record::CommandState;
 use crate::app::App;
 use crate::app::patching::{PatchPhase, Patching};
 use crate::app::patching_page::headline;
 use crate::model::NodeName;
+use crate::sequence::rolling::record::CommandState;
 
 const VERSION: u32 = 1;
 

@@ -11,13 +11,13 @@ use tokio::time::{MissedTickBehavior, interval, timeout};
 use super::clock::Clock;
 use super::node_task::MonitoredNode;
 use super::numbered::follow;
-use crate::action::drill::client::{ClientTarget, WriterNews};
-use crate::action::drill::records::writer;
-use crate::action::drill::requests::{ClientRequest, REQUEST_INTERVAL, REQUEST_TIMEOUT, RequestEnd};
 use crate::app::event::Event;
 use crate::model::Text;
 use crate::observe::errors_without_secrets;
 use crate::provision::failover_test::client::ClientEvent;
+use crate::sequence::drill::client::{ClientTarget, WriterNews};
+use crate::sequence::drill::records::writer;
+use crate::sequence::drill::requests::{ClientRequest, REQUEST_INTERVAL, REQUEST_TIMEOUT, RequestEnd};
 use crate::transport::{Lane, SimulatedCluster, Transport};
 use crate::wire::{Argv, Exit};
 

@@ -17,9 +17,9 @@ use super::reader::ReadMode;
 use super::runs::RunRequest;
 use super::select::is_local_host;
 use super::state::PendingWrite;
-use crate::action::drill::client::ClientTarget;
 use crate::app::event::{Event, NodeJob};
 use crate::observe::{FeedOptions, errors_without_secrets};
+use crate::sequence::drill::client::ClientTarget;
 use crate::transport::{Finished, Lane, SshOptions, SshTarget, Transport};
 use crate::wire::{Argv, Exit, NodeKey, RunId};
 

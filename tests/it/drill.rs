@@ -2,12 +2,12 @@
 
 use std::time::Duration;
 
-use hatui::action::drill::DrillFault;
-use hatui::action::drill::client::ClientChoice;
 use hatui::app::event::Event;
 use hatui::app::{App, Key, KeyTarget, WantedClient};
 use hatui::model::Text;
 use hatui::runtime::state::StateDir;
+use hatui::sequence::drill::DrillFault;
+use hatui::sequence::drill::client::ClientChoice;
 use hatui::sim::Scenario;
 use hatui::ui::{Appearance, Symbols, Theme};
 use hatui::wire::Argv;

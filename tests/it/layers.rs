@@ -43,7 +43,7 @@ const ACTION: &[&str] = &[
     "operands", "command", "change", "remark", "record", "edit::apply", "edit::validation", "edit::prepare", "intent", "full_stop", "lease",
     "situation", "dependencies", "stack_state", "expect", "basis", "danger", "headline", "journal", "forecast::settle", "plan", "drbd_quorum",
     "evidence", "forecast::preview", "forecast::why", "forecast::whatif", "forecast::steps", "options", "names", "draft", "edit::plan",
-    "catalog", "verdict", "execution", "service_snapshot", "stopwatch", "syntax edit::syntax", "undo_list", "rolling", "drill",
+    "catalog", "verdict", "execution", "service_snapshot", "stopwatch", "syntax edit::syntax", "undo_list",
 ];
 
 /// The place in [`ACTION`] of the module that has a path; `None`: it is none of them.
@@ -127,7 +127,8 @@ fn imports_go_downwards_only() {
         }
         assert!(!found.is_empty(), "there is no layer {}", layer.name);
         files += found.len();
-        for path in found {
+        // A released path stays where it was, so it can name an item that has moved to a higher layer.
+        for path in found.into_iter().filter(|path| !path.ends_with("released/mod.rs")) {
             for violation in violations(layer, &code(&path)) {
                 bad.push(format!("{}: {violation}", path.display()));
             }

@@ -6,7 +6,6 @@ mod journal;
 mod old_names;
 mod plan;
 mod remark;
-mod rolling;
 mod why;
 
 pub use intent::{Intent, StackTask, parse};
@@ -40,12 +39,10 @@ pub(super) mod in_preview {
     pub use crate::action::forecast::preview::PreviewStep as Item;
 }
 
-pub(super) mod in_rolling {
-    pub use super::rolling::RollingRequest;
-    pub use crate::action::rolling::RollingNode as Stop;
-    pub use crate::action::rolling::RollingNodeState as StopState;
-    pub use crate::action::rolling::RollingPhase as Phase;
-    pub use crate::action::rolling::RollingRequest as Next;
+/// Rolling maintenance by hand.
+pub mod rolling {
+    pub use crate::sequence::released::*;
+    pub use crate::sequence::rolling::by_hand::{Rolling, RollingNode, RollingNodeState, RollingPhase};
 }
 
 pub(super) mod in_whatif {

@@ -60,22 +60,6 @@ impl crate::action::forecast::preview::PreviewStep {
     }
 }
 
-impl crate::action::rolling::Rolling {
-    #[deprecated(since = "0.2.0", note = "use `poll`")]
-    pub fn look(
-        &mut self,
-        situation: crate::action::Situation<'_>,
-        acting: bool,
-    ) -> crate::action::rolling::RollingRequest {
-        self.poll(situation, acting)
-    }
-
-    #[deprecated(since = "0.2.0", note = "use `proceed`")]
-    pub fn go_on(&mut self, situation: crate::action::Situation<'_>) -> crate::action::rolling::RollingRequest {
-        self.proceed(situation)
-    }
-}
-
 impl crate::action::forecast::why::Reason {
     #[deprecated(since = "0.2.0", note = "use `description`")]
     pub fn words(&self) -> String {

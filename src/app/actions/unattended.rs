@@ -2,11 +2,11 @@
 
 use super::Stage;
 use crate::action::Outcome;
-use crate::action::drill::script::OrderEnd;
 use crate::action::plan::ActionPlan;
 use crate::action::remark::Remark;
 use crate::app::App;
 use crate::app::event::Effect;
+use crate::sequence::drill::script::OrderEnd;
 
 /// What became of the current action.
 #[derive(Debug)]

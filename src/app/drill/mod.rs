@@ -1,4 +1,4 @@
-//! A drill in a session: performs the orders of `action::drill::script`. On the stage, each key of the menu is a drill of one fault.
+//! A drill in a session: performs the orders of `sequence::drill::script`. On the stage, each key of the menu is a drill of one fault.
 
 mod stage;
 mod survey;
@@ -10,15 +10,15 @@ use super::actions::UnattendedStep;
 use super::runs::CommandResult;
 use super::screen::Overlay;
 use super::{App, CheckScope, KeyTarget};
-use crate::action::drill::engine::DrillOutcome;
-use crate::action::drill::plan::{FaultCause, FaultPlan, objection};
-use crate::action::drill::records::record_file;
-use crate::action::drill::script::{Drill, DrillOrder, OrderEnd};
-use crate::action::drill::{DrillFault, FaultResult};
 use crate::action::intent::Intent;
 use crate::action::journal::JournalEntry;
 use crate::action::to_command;
 use crate::model::Text;
+use crate::sequence::drill::engine::DrillOutcome;
+use crate::sequence::drill::plan::{FaultCause, FaultPlan, objection};
+use crate::sequence::drill::records::record_file;
+use crate::sequence::drill::script::{Drill, DrillOrder, OrderEnd};
+use crate::sequence::drill::{DrillFault, FaultResult};
 use crate::wire::{Exit, RunId};
 
 /// A fence agent may need most of it.

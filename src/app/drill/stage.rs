@@ -1,11 +1,11 @@
 //! The menu of faults in a monitor that was started for a drill.
 
-use crate::action::drill::DrillFault;
-use crate::action::drill::script::Drill;
 use crate::app::command::{Command, KeyPage};
 use crate::app::pages::drill::result_summary;
 use crate::app::{App, FaultOffer, Key, KeyTarget, WantedClient};
 use crate::model::Text;
+use crate::sequence::drill::DrillFault;
+use crate::sequence::drill::script::Drill;
 
 /// The keys are those of the demo, where it has the fault.
 fn key_of(fault: DrillFault) -> char {

@@ -4,10 +4,6 @@ use core::time::Duration;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::action::drill::guards::can_power_on;
-use crate::action::drill::plan::{move_intent, moved_too, questions, unit_of};
-use crate::action::drill::survey::{DrillSurvey, MachineSurvey, PowerSwitch, node_call};
-use crate::action::drill::{service_item, serving_node};
 use crate::action::plan::ActionPlan;
 use crate::action::{Situation, catalog};
 use crate::app::actions::PreviewQueries;
@@ -18,6 +14,10 @@ use crate::app::{App, QueryKind};
 use crate::model::{NodeName, ResourceId, Takeover, Text};
 use crate::observe::stored::{SwitchOrder, read_answer_time, read_power, switch_command};
 use crate::observe::sudo_refused;
+use crate::sequence::drill::guards::can_power_on;
+use crate::sequence::drill::plan::{move_intent, moved_too, questions, unit_of};
+use crate::sequence::drill::survey::{DrillSurvey, MachineSurvey, PowerSwitch, node_call};
+use crate::sequence::drill::{service_item, serving_node};
 use crate::wire::{Argv, Exit, RunId};
 
 const REPORT_TIMEOUT: Duration = Duration::from_mins(1);

@@ -5,16 +5,16 @@ use std::collections::BTreeSet;
 
 use super::action::{exact_span, phase};
 use super::{Line, PageBuilder, Tone};
-use crate::action::drill::client::{ClientTarget, ServiceClient};
-use crate::action::drill::engine::DrillOutcome;
-use crate::action::drill::guards::self_replicating;
-use crate::action::drill::plan::FaultPlan;
-use crate::action::drill::records::record_file;
-use crate::action::drill::script::Drill;
-use crate::action::drill::{ClientFigure, FaultResult};
 use crate::action::{Downtime, OutagePhase};
 use crate::app::App;
 use crate::model::units::{capitalized, count, joined, millis};
+use crate::sequence::drill::client::{ClientTarget, ServiceClient};
+use crate::sequence::drill::engine::DrillOutcome;
+use crate::sequence::drill::guards::self_replicating;
+use crate::sequence::drill::plan::FaultPlan;
+use crate::sequence::drill::records::record_file;
+use crate::sequence::drill::script::Drill;
+use crate::sequence::drill::{ClientFigure, FaultResult};
 use crate::wire::Stamp;
 
 /// A shorter time without a write is normal.

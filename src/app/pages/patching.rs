@@ -1,14 +1,14 @@
 //! Rolling maintenance with a command: its preview, its progress and its result, for the page and for the command line.
 
 use super::{Line, Page, PageBuilder, Tone, columns, padded};
-use crate::action::rolling::itinerary::AnnouncedInterruption;
-use crate::action::rolling::order::{Continuation, PatchOrder, RebootPolicy};
-use crate::action::rolling::record::{CommandState, NodeStage, RollingRecord};
 use crate::action::{RemarkLevel, Switch};
 use crate::app::App;
 use crate::app::patching::{PatchLine, PatchPhase, Patching, Surprise};
 use crate::model::NodeName;
 use crate::model::units::{count, joined};
+use crate::sequence::rolling::itinerary::AnnouncedInterruption;
+use crate::sequence::rolling::order::{Continuation, PatchOrder, RebootPolicy};
+use crate::sequence::rolling::record::{CommandState, NodeStage, RollingRecord};
 
 /// The least number of lines of the log that the page shows.
 const LEAST_LOG: usize = 4;

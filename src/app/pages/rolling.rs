@@ -4,9 +4,9 @@ use super::matrix::{put_reason, reboot_verdict};
 use super::{Line, Page, PageBuilder, Tone, padded};
 use crate::action::Situation;
 use crate::action::forecast::whatif::{Answer, Outlook};
-use crate::action::rolling::{Rolling, RollingNodeState, RollingPhase};
 use crate::app::App;
 use crate::model::NodeState;
+use crate::sequence::rolling::by_hand::{Rolling, RollingNodeState, RollingPhase};
 
 /// Keys of the page, with their labels.
 type RollingKeys = &'static [(&'static str, &'static str)];

@@ -4,11 +4,11 @@ use core::time::Duration;
 use std::collections::BTreeMap;
 
 use super::{Patching, Surprise};
-use crate::action::rolling::record::{CommandState, NodeCall, NodeStage, RollingRecord};
 use crate::app::context::AppContext;
 use crate::app::event::NodeJob;
 use crate::app::runs::CommandResult;
 use crate::model::{NodeName, Text};
+use crate::sequence::rolling::record::{CommandState, NodeCall, NodeStage, RollingRecord};
 use crate::wire::{Exit, RunId, Stamp};
 
 const CALL_LIMIT: Duration = Duration::from_mins(2);

@@ -15,10 +15,10 @@ use super::runs::CommandResult;
 use super::screen::Overlay;
 use super::{App, CheckScope, KeyTarget};
 use crate::action::remark::Remark;
-use crate::action::rolling::order::{Continuation, PatchOrder};
-use crate::action::rolling::record::{CommandState, NodeStage, RollingRecord, StoredOrder};
-use crate::action::rolling::whole::PastTrouble;
 use crate::model::{NodeName, PreviewOutput, Text};
+use crate::sequence::rolling::order::{Continuation, PatchOrder};
+use crate::sequence::rolling::record::{CommandState, NodeStage, RollingRecord, StoredOrder};
+use crate::sequence::rolling::whole::PastTrouble;
 use crate::wire::{RunId, Stamp};
 
 /// The number of lines that the log keeps.

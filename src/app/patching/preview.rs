@@ -6,13 +6,13 @@ use super::{PatchPhase, Patching, Surprise};
 use crate::action::RemarkLevel;
 use crate::action::forecast::whatif::{self, Outlook, Question};
 use crate::action::remark::Remark;
-use crate::action::rolling::order::{Continuation, PatchOrder, RebootPolicy};
-use crate::action::rolling::record::{CommandState, NodeCall, NodeStage};
-use crate::action::rolling::{in_turn, itinerary, whole};
 use crate::app::event::NodeJob;
 use crate::app::{App, QueryKind};
 use crate::model::units::joined;
 use crate::model::{NodeName, fix, own};
+use crate::sequence::rolling::order::{Continuation, PatchOrder, RebootPolicy};
+use crate::sequence::rolling::record::{CommandState, NodeCall, NodeStage};
+use crate::sequence::rolling::{in_turn, itinerary, whole};
 use crate::wire::Stamp;
 
 /// How long a node may be silent before the run.

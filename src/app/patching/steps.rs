@@ -8,15 +8,15 @@ use crate::action::intent::Intent;
 use crate::action::operands::StackTask;
 use crate::action::plan::ActionPlan;
 use crate::action::remark::Remark;
-use crate::action::rolling::order::{Continuation, RebootPolicy};
-use crate::action::rolling::record::{CommandState, NodeCall, NodeStage, OUTPUT_FILE};
-use crate::action::rolling::whole::{self, standby};
 use crate::action::{Outcome, RemarkLevel, Switch};
 use crate::app::actions::Stage;
 use crate::app::screen::Overlay;
 use crate::app::{App, QueryKind};
 use crate::model::units::{joined, span};
 use crate::model::{NodeName, states};
+use crate::sequence::rolling::order::{Continuation, RebootPolicy};
+use crate::sequence::rolling::record::{CommandState, NodeCall, NodeStage, OUTPUT_FILE};
+use crate::sequence::rolling::whole::{self, standby};
 use crate::wire::Stamp;
 
 /// How long a node may be silent, and how long a reboot may take.

@@ -1,8 +1,8 @@
 //! The client as the stage shows it.
 
-use crate::action::drill::requests::{ClientRequest, RequestEnd};
 use crate::app::App;
 use crate::model::{NodeName, Text};
+use crate::sequence::drill::requests::{ClientRequest, RequestEnd};
 use crate::wire::Stamp;
 
 #[derive(Debug)]

@@ -4,13 +4,13 @@ use core::time::Duration;
 use std::collections::BTreeMap;
 
 use super::{Recovery, RecoveryState};
-use crate::action::drill::downtime::{OutageCause, computed_downtime};
-use crate::action::drill::{service_item, serving_node};
 use crate::action::{Downtime, OutagePhase};
 use crate::app::screen::Overlay;
 use crate::app::{App, DurationRecord};
 use crate::model::Item;
 use crate::model::units::millis;
+use crate::sequence::drill::downtime::{OutageCause, computed_downtime};
+use crate::sequence::drill::{service_item, serving_node};
 use crate::wire::Stamp;
 
 type DowntimeForecast = BTreeMap<OutageCause, Duration>;

@@ -1,11 +1,11 @@
 //! Whether the cluster is healthy, and where its service runs.
 
 use crate::action::Situation;
-use crate::action::drill::engine::is_known;
 use crate::model::{HANDLER_PREFIX, Member, NodeName, NodeState, Primitive, ReplicaSet, ResourceId, Severity};
 use crate::observe::read_cib;
 use crate::provision::spec::{Spec, Volume};
 use crate::provision::{Facts, Probe};
+use crate::sequence::drill::engine::is_known;
 
 fn replica<'a>(volume: &str, situation: Situation<'a>) -> Option<&'a ReplicaSet> {
     situation.cluster.state().replicas.iter().find(|replica| replica.name.as_str() == volume)

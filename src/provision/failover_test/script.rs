@@ -6,9 +6,9 @@ use super::client::Client;
 use super::order::TestOrder;
 use super::parts::TestCase;
 use super::{FailoverTest, PassedTest, RunningTest, TestOutcome, health, steps};
-use crate::action::drill::engine::{DrillCourse, DrillScript, EndedFault, ExpectedLoss, POWER_ON_DELAY};
-use crate::action::drill::records::VolumeRecords;
 use crate::action::{Situation, Stopwatch};
+use crate::sequence::drill::engine::{DrillCourse, DrillScript, EndedFault, ExpectedLoss, POWER_ON_DELAY};
+use crate::sequence::drill::records::VolumeRecords;
 use crate::wire::Stamp;
 
 impl FailoverTest {

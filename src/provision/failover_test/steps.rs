@@ -2,14 +2,14 @@
 
 use core::fmt::Write as _;
 
-use crate::action::drill::cut::{CutPort, CutTraffic};
-use crate::action::drill::records::{record_file, writer};
 use crate::provision::Machine;
 use crate::provision::inventory::Inventory;
 use crate::provision::plan::service::card;
 use crate::provision::plan::{fencing, machines};
 use crate::provision::spec::{Spec, Volume};
 use crate::provision::{Facts, Input, Job, MachineId, Step};
+use crate::sequence::drill::cut::{CutPort, CutTraffic};
+use crate::sequence::drill::records::{record_file, writer};
 use crate::wire::Argv;
 
 /// How long the links are cut, in seconds. It is longer than both nodes need to notice it and to fence each other.

@@ -14,7 +14,6 @@ use super::records::{use_service, write};
 use super::step;
 use super::test_view::TestView;
 use crate::action::RemarkLevel;
-use crate::action::drill::script::OrderEnd;
 use crate::action::plan::ActionPlan;
 use crate::action::remark::Remark;
 use crate::app::actions::UnattendedStep;
@@ -25,6 +24,7 @@ use crate::provision::failover_test::order::TestOrder;
 use crate::provision::{FailoverTest, MachineId, Step, TestEvent};
 use crate::runtime::Clock;
 use crate::runtime::headless::{self, HeadlessSession};
+use crate::sequence::drill::script::OrderEnd;
 use crate::steps::Cancel;
 use crate::wire::Stamp;
 

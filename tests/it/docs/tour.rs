@@ -5,11 +5,11 @@
 
 use std::time::Duration;
 
-use hatui::action::drill::client::ClientChoice;
 use hatui::app::event::{Effect, Event};
 use hatui::app::{App, CheckScope, ClusterKind, Key, WantedClient};
 use hatui::runtime::state::StateDir;
 use hatui::runtime::{Clock, fault_offers};
+use hatui::sequence::drill::client::ClientChoice;
 use hatui::sim::{Scenario, Sim};
 use hatui::transport::SimulatedCluster;
 use hatui::ui::{Appearance, Symbols, Theme};

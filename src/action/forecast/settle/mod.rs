@@ -60,7 +60,7 @@ pub(crate) use forecaster::{ForecastNeed, Forecaster, Settled};
 pub(in crate::action) use handover::{scores_without, withheld_scores};
 pub use interrupted::interrupted;
 pub(in crate::action) use interrupted::interrupted_services;
-pub(in crate::action) use placement::apply_changes;
+pub(crate) use placement::apply_changes;
 pub(crate) use rounds::NODE_UP;
 pub(in crate::action) use rounds::{NODE_DOWN, NODE_FAIL, QUORUM};
 pub(in crate::action) use transition::PlacedPrimitive;

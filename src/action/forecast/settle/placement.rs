@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use crate::model::{Change, ChangeKind, NodeName, Placement, Role};
 
 /// The placements of all primitives after these changes.
-pub(in crate::action) fn apply_changes(now: &Placement, changes: &[Change]) -> Placement {
+pub(crate) fn apply_changes(now: &Placement, changes: &[Change]) -> Placement {
     let mut placements = now.clone();
     for change in changes.iter().filter(|change| !change.blocked) {
         let on = placements.entry(change.resource.clone()).or_default();

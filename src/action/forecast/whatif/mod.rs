@@ -22,7 +22,7 @@ pub use answer::{Answer, AnswerReason, Outlook, ResourceOutcome, ServiceOutcome}
 pub(in crate::action) use departure::{loss_steps, shutdown_steps};
 pub use matrix::{Matrix, MatrixRow};
 pub use reboot::interrupted;
-pub(in crate::action) use votes::Votes;
+pub(crate) use votes::Votes;
 
 use super::preview::PreviewStep;
 use crate::action::drbd_quorum::Departure;

@@ -7,7 +7,7 @@ use crate::model::{Fix, FixReader, NodeName, QuorumPolicy};
 
 /// The votes without some nodes.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(in crate::action) struct Votes {
+pub(crate) struct Votes {
     /// The remaining votes; `None`: unknown.
     pub(in crate::action) left: Option<u32>,
     /// The votes needed for quorum; `None`: unknown.
@@ -27,7 +27,7 @@ impl Votes {
     }
 
     /// The votes of the shown partition without these nodes.
-    pub(in crate::action) fn without(situation: Situation<'_>, lost: &[NodeName]) -> Self {
+    pub(crate) fn without(situation: Situation<'_>, lost: &[NodeName]) -> Self {
         let policy = match situation.cluster.quorum_policy() {
             // Without a disk, SBD resets a node that has lost quorum, whatever the policy.
             QuorumPolicy::Ignore | QuorumPolicy::Freeze if situation.cluster.has_watchdog_fencing() => {
@@ -39,7 +39,7 @@ impl Votes {
     }
 
     /// Whether the remaining nodes would certainly recover nothing.
-    pub(in crate::action) fn stops_recovery(&self) -> bool {
+    pub(crate) fn stops_recovery(&self) -> bool {
         self.kept == Some(false) && self.policy != QuorumPolicy::Ignore
     }
 

@@ -10,12 +10,12 @@ use super::plan::{FaultCause, FaultPlan, has_clients, plan_fault};
 use super::script::{Drill, DrillOrder, OmittedFault, WatchedFault, broken_link, failures};
 use super::survey::DrillSurvey;
 use super::{DrillFault, FaultResult, serving_node};
+use crate::action::Situation;
+use crate::action::Stopwatch;
 use crate::action::intent::Intent;
 use crate::action::operands::{ActionTarget, FenceAction, StackTask};
-use crate::action::rolling::whole;
-use crate::action::situation::Situation;
-use crate::action::stopwatch::Stopwatch;
 use crate::model::{Item, NodeState};
+use crate::sequence::rolling::whole;
 use crate::wire::Stamp;
 
 /// How long a cluster may need to become whole before the preview refuses it.

@@ -24,7 +24,7 @@ pub(crate) mod survey;
 
 pub(crate) use result::{ClientFigure, FaultResult};
 
-use crate::action::situation::Situation;
+use crate::action::Situation;
 use crate::model::{Item, NodeName, ResourceId, states};
 
 states! {

@@ -8,6 +8,7 @@ use super::downtime::{OutageCause, token};
 use super::engine::ExpectedLoss;
 use super::survey::{DrillSurvey, node_call};
 use super::{DrillFault, guards, service_item};
+use crate::action::Situation;
 use crate::action::catalog;
 use crate::action::forecast::preview::Preview;
 use crate::action::forecast::whatif::{Answer, Outlook, Question, ResourceOutcome, Votes};
@@ -15,7 +16,6 @@ use crate::action::intent::Intent;
 use crate::action::operands::{FenceAction, list};
 use crate::action::plan::ActionPlan;
 use crate::action::remark::{Remark, RemarkKind, RemarkLevel};
-use crate::action::situation::Situation;
 use crate::model::{Item, NodeName, Primitive, ResourceId};
 use crate::wire::Argv;
 

@@ -3,7 +3,7 @@
 use core::time::Duration;
 
 use super::delays::fence_delay;
-use crate::action::situation::Situation;
+use crate::action::Situation;
 use crate::model::{Item, Primitive, Task};
 use crate::observe::skeleton_of;
 

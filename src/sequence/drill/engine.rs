@@ -2,8 +2,8 @@
 
 use core::time::Duration;
 
-use crate::action::situation::Situation;
-use crate::action::stopwatch::Stopwatch;
+use crate::action::Situation;
+use crate::action::Stopwatch;
 use crate::model::{Freshness, NodeName};
 use crate::wire::Stamp;
 

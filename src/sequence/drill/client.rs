@@ -6,7 +6,7 @@ use core::net::{IpAddr, SocketAddr};
 use super::records::VolumeRecords;
 use super::requests::RequestLog;
 use super::{service_item, serving_node};
-use crate::action::situation::Situation;
+use crate::action::Situation;
 use crate::model::{Item, NodeName, Primitive, ResourceId};
 use crate::wire::{Argv, RunId, Stamp};
 

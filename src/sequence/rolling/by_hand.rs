@@ -2,32 +2,13 @@
 //! is a normal action with plan, preview and confirmation.
 //!
 //! It only selects the next step: it does not matter who ran a standby, or ended it.
-//!
-//! With a command in place of your work, `app/patching` runs the whole sequence after one confirmation. Its parts are here:
-//!
-//! | file | answers |
-//! |---|---|
-//! | `order` | what is to be done on each node? |
-//! | `itinerary` | which service is interrupted when? |
-//! | `record`, `node.sh` | how far is a node, and what has become of the command? |
-//! | `whole` | may the next node go? |
 
-pub(crate) mod itinerary;
-pub(crate) mod order;
-pub(crate) mod record;
-#[doc(hidden)]
-pub mod request;
-pub(crate) mod whole;
-
-use self::request::RollingRequest as Request;
-use self::whole::{missing, standby};
-use super::forecast::whatif::{Answer, Outlook};
-use super::intent::Intent;
-use super::operands::Switch;
-use super::situation::Situation;
+use super::request::RollingRequest as Request;
+use super::whole::{missing, standby};
+use crate::action::forecast::whatif::{Answer, Outlook};
+use crate::action::intent::Intent;
+use crate::action::{Situation, Switch};
 use crate::model::{Item, NodeName, NodeState};
-
-pub use super::released::in_rolling::*;
 
 /// A node of the sequence.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -6,7 +6,7 @@ use super::delays::fence_delay;
 use super::plan::FaultPlan;
 use super::survey::DrillSurvey;
 use super::{DrillFault, service_item};
-use crate::action::situation::Situation;
+use crate::action::Situation;
 use crate::model::{Item, NodeName, Primitive, ResourceId};
 use crate::observe::stored::{cuts_off_only, knows_power};
 

@@ -1,11 +1,15 @@
 //! The requests of rolling maintenance as released.
 
-use super::Intent;
-use crate::action::Situation;
-use crate::action::rolling::Rolling;
-use crate::action::rolling::request::RollingRequest as WorkingRequest;
+use crate::action::{Intent, Situation};
 use crate::model::NodeName;
+use crate::sequence::rolling::by_hand::Rolling;
+use crate::sequence::rolling::request::RollingRequest as WorkingRequest;
 use crate::wire::released::convert;
+
+pub use crate::sequence::rolling::by_hand::RollingNode as Stop;
+pub use crate::sequence::rolling::by_hand::RollingNodeState as StopState;
+pub use crate::sequence::rolling::by_hand::RollingPhase as Phase;
+pub use RollingRequest as Next;
 
 /// A request to the caller.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -45,5 +49,17 @@ impl Rolling {
     /// Cancels the sequence. A node that is still in standby is reported. `acting`: an action is running.
     pub fn abort(&mut self, situation: Situation<'_>, acting: bool) -> RollingRequest {
         self.cancel(situation, acting).into()
+    }
+
+    /// The old name of [`Self::poll`].
+    #[deprecated(since = "0.2.0", note = "use `poll`")]
+    pub fn look(&mut self, situation: Situation<'_>, acting: bool) -> RollingRequest {
+        self.poll(situation, acting)
+    }
+
+    /// The old name of [`Self::proceed`].
+    #[deprecated(since = "0.2.0", note = "use `proceed`")]
+    pub fn go_on(&mut self, situation: Situation<'_>) -> RollingRequest {
+        self.proceed(situation)
     }
 }

@@ -4,7 +4,7 @@ use core::net::IpAddr;
 use std::collections::BTreeSet;
 
 use super::survey::DrillSurvey;
-use crate::action::situation::Situation;
+use crate::action::Situation;
 use crate::model::{NodeName, Text};
 
 /// The packets to or from one port, between a node and a peer.

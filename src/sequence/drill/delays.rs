@@ -2,7 +2,7 @@
 
 use core::time::Duration;
 
-use crate::action::situation::Situation;
+use crate::action::Situation;
 use crate::model::cib::CibElement;
 use crate::model::{NodeName, Role, Text};
 use crate::observe::read_milliseconds;

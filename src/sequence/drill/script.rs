@@ -9,10 +9,10 @@ use super::engine::{self, DrillCourse, DrillOutcome};
 use super::plan::{FaultCause, FaultPlan};
 use super::survey::DrillSurvey;
 use super::{DrillFault, FaultResult, serving_node};
-use crate::action::rolling::in_turn;
-use crate::action::situation::Situation;
-use crate::action::stopwatch::Stopwatch;
+use crate::action::Situation;
+use crate::action::Stopwatch;
 use crate::model::{CibVersion, Failure, LinkState, NodeName, NodeState, ResourceId};
+use crate::sequence::rolling::in_turn;
 use crate::wire::Stamp;
 
 /// For this time, the survey of the preview also serves the first fault.
