@@ -17,6 +17,7 @@ from operator_proof.kinds import Kinds
 from operator_proof.player import Player
 from operator_proof.report import Report
 from operator_proof.steps import read_script
+from run_proof import scenario, series
 
 MOST_MINUTES = 30
 
@@ -26,7 +27,7 @@ def parse_arguments() -> argparse.Namespace:
     common.add_argument("hatui", type=Path)
     common.add_argument("--suite", default=os.environ.get("HATUI_LAB_SUITE", "host"), help="the Debian of the nodes")
     common.add_argument("--out", type=Path, help="the folder for the steps and breaches; default: a temporary one")
-    common.add_argument("--minutes", type=float, default=MOST_MINUTES - 2, help="no step begins after this time")
+    common.add_argument("--minutes", type=float, default=MOST_MINUTES - 2, help="no step or run begins after this time")
     parser = argparse.ArgumentParser(description=__doc__)
     modes = parser.add_subparsers(dest="mode", required=True)
     play = modes.add_parser("play", parents=[common], help="draw the steps")
@@ -35,35 +36,56 @@ def parse_arguments() -> argparse.Namespace:
     replay = modes.add_parser("replay", parents=[common], help="take the steps from files")
     replay.add_argument("scripts", nargs="+", help="a file, or a name from operator_proof/scripts")
     replay.set_defaults(steps=sys.maxsize)
+    runs = modes.add_parser("runs", parents=[common], help="draw drills and rolling runs")
+    runs.add_argument("--seed", type=int, required=True)
+    runs.add_argument("--runs", type=int, default=8)
+    replay_runs = modes.add_parser("replay-runs", parents=[common], help="take drills and rolling runs from files")
+    replay_runs.add_argument("scripts", nargs="+", help="a file, a name from run_proof/scripts, or the line of a run")
     arguments = parser.parse_args()
     if arguments.minutes > MOST_MINUTES:
         parser.error(f"--minutes: at most {MOST_MINUTES}")
     return arguments
 
 
-def main() -> int:
-    arguments = parse_arguments()
-    if lab.is_up():
-        sys.exit(f"a lab runs in {lab.DIRECTORY}: set another HATUI_LAB_DIR")
-    kinds = Kinds.listed_by(arguments.hatui.resolve())
+def play_steps(arguments: argparse.Namespace, program: Path, out: Path) -> bool:
+    kinds = Kinds.listed_by(program)
     require_all_kinds(kinds)
     if arguments.mode == "play":
         episodes = draw(kinds, arguments.seed)
     else:
         episodes = iter([episode for name in arguments.scripts for episode in read_script(name)])
-    report = Report(arguments.out or Path(tempfile.mkdtemp(prefix="hatui-operator-")), kinds)
-    report.folder.mkdir(parents=True, exist_ok=True)
-    (report.folder / "all.steps").write_text("")
+    report = Report(out, kinds)
+    (out / "all.steps").write_text("")
+    try:
+        Player(Hatui(program), Baseline(arguments.suite), report, arguments.steps, arguments.minutes * 60).play(episodes)
+    finally:
+        print(report.summary(), flush=True)
+    return bool(report.breached)
+
+
+def play_runs(arguments: argparse.Namespace, program: Path, out: Path) -> bool:
+    if arguments.mode == "runs":
+        scenarios = scenario.draw(arguments.seed, arguments.runs)
+    else:
+        scenarios = [one for name in arguments.scripts for one in scenario.read_script(name)]
+    return series.play(scenarios, program, arguments.suite, out, arguments.minutes * 60)
+
+
+def main() -> int:
+    arguments = parse_arguments()
+    if lab.is_up():
+        sys.exit(f"a lab runs in {lab.DIRECTORY}: set another HATUI_LAB_DIR")
+    out = arguments.out or Path(tempfile.mkdtemp(prefix="hatui-operator-"))
+    out.mkdir(parents=True, exist_ok=True)
     signal.signal(signal.SIGTERM, signal.default_int_handler)
+    play = play_steps if arguments.mode in ("play", "replay") else play_runs
     with tempfile.TemporaryDirectory() as folder:
         # A build beside the run must not replace the program.
-        hatui = Hatui(Path(shutil.copy(arguments.hatui, f"{folder}/hatui")))
+        program = Path(shutil.copy(arguments.hatui, f"{folder}/hatui"))
         try:
-            Player(hatui, Baseline(arguments.suite), report, arguments.steps, arguments.minutes * 60).play(episodes)
+            return int(play(arguments, program, out))
         finally:
-            print(report.summary(), flush=True)
             lab.run("down")
-    return 1 if report.breached else 0
 
 
 if __name__ == "__main__":

@@ -1,0 +1,1 @@
+"""Drills and rolling runs in a world that misbehaves, judged by the cluster's own tools."""

@@ -1,0 +1,132 @@
+"""The laws of a run. Of hatui they read only exit codes and released keys of its JSON."""
+
+import re
+from collections import Counter
+from collections.abc import Iterator
+from dataclasses import dataclass
+
+from operator_proof import nodes
+from operator_proof.hatui import Json
+from operator_proof.journal import Journal
+from operator_proof.probe import Probe
+
+from .call import Call
+from .gaps import Gap, GapLog, state_gap
+from .scenario import Scenario
+from .site import DRILLED, Site
+
+# A gap refutes a claim only if it is this old, because hatui cannot know of it at once.
+NOTICE_SECONDS = 8
+# The same for the turn of a node, whose standby comes some seconds after the check.
+TURN_SECONDS = 16
+# A rolling run announces moves. A longer outage is something else.
+MOVE_SECONDS = 30
+SPARES_SERVICE = ("link", "fence-passive")
+SPARES_NODES = ("link", "move")
+# How a remark names a gap of each kind, beside one of its subjects.
+TERMS = {"instance": "agent", "vote": "vote|qdevice|quorum device", "link": r"\blink", "copy": "copy|copies|store"}
+
+
+def preview_of(call: Call) -> Json:
+    """Empty if the call was refused."""
+    document = call.document or call.dry_run
+    return {} if document.get("state") == "refused" else document
+
+
+def announced_by_drill(preview: Json) -> Counter[str]:
+    faults = [fault for fault in preview.get("preview") or [] if fault["fault"] != "link"]
+    failbacks = sum(bool(fault.get("returns_to")) for fault in faults)
+    # Which fault hits another service depends on where the earlier faults have left it.
+    counts = Counter({name: len(faults) + failbacks for fault in faults for name in fault.get("also_interrupts") or []})
+    counts[DRILLED] = sum(fault["fault"] not in SPARES_SERVICE for fault in faults) + failbacks
+    return counts
+
+
+def announced_by_rolling(calls: list[Call]) -> Counter[str]:
+    """A resumed run announces the same interruptions again. Those of a node that was never taken do not count."""
+    interruptions = {
+        (call.operator, node["name"], interruption["cause"], interruption["service"])
+        for call in calls
+        for node in preview_of(call).get("nodes") or []
+        if node["stage"] != "waiting" or not call.document
+        for interruption in node.get("interruptions") or []
+    }
+    return Counter(service for *_, service in interruptions)
+
+
+def remarks_of(document: Json) -> list[str]:
+    return [remark.get("text") or "" for remark in document.get("remarks") or []]
+
+
+def closing_words(document: Json) -> str:
+    """What a result says about the state in which it leaves the cluster."""
+    stop = document.get("stop") or {}
+    return str([document.get("left_over"), document.get("why"), *map(stop.get, ("node", "text", "fix")), remarks_of(document)])
+
+
+def is_listed(gap: Gap, document: Json) -> bool:
+    remarks = [remark for remark in remarks_of(document) if any(subject in remark for subject in gap.subjects)]
+    return gap.kind != "node" and any(re.search(TERMS.get(gap.kind, "down|stopped|not run"), remark) for remark in remarks)
+
+
+@dataclass
+class Judge:
+    scenario: Scenario
+    site: Site
+    probe: Probe
+    gaps: GapLog
+    journal: Journal
+
+    def unannounced(self, runs: list[Call]) -> Iterator[str]:
+        """Law (g), for what has happened."""
+        if self.scenario.is_drill:
+            announced = sum((announced_by_drill(preview_of(call)) for call in runs), Counter[str]())
+        else:
+            announced = announced_by_rolling(runs)
+        for service, primitives in self.site.services.items():
+            outages = self.probe.outages(primitives)
+            is_too_long = not self.scenario.is_drill and any(one.least > MOVE_SECONDS for one in outages)
+            if len(outages) > announced[service] or is_too_long:
+                spans = ", ".join(f"{one.most:.1f} s at {one.began - runs[0].began:.0f} s" for one in outages)
+                excess = f"is down for longer than {MOVE_SECONDS} s" if is_too_long else "is down more often than announced"
+                yield f"(g) {service} {excess}: {spans}; interruptions announced: {announced[service]}"
+        losses = sum(fault["fault"] not in SPARES_NODES for call in runs for fault in preview_of(call).get("preview") or [])
+        if len(fenced := sorted(self.journal.fenced())) > losses:
+            yield f"(g) losses of a node announced: {losses}, switched off: {', '.join(fenced)}"
+
+    def left_behind(self, runs: list[Call]) -> Iterator[str]:
+        """Laws (g) and (h), for the state at the end."""
+        last = {call.operator: call for call in runs}.values()
+        # A refused resume changes nothing, so the result before it stands.
+        standing = {call.operator: call for call in runs if preview_of(call)}.values()
+        words = " ".join(closing_words(call.document) for call in (*last, *standing))
+        is_silenced = any(call.is_killed for call in last)
+        can_recover = not self.scenario.has("failing-reboot", "dead-switch")
+        for gap in sorted(self.gaps.now()):
+            is_named = is_silenced or gap.subjects[0] in words
+            if gap.kind == "service" and (can_recover or not is_named):
+                yield f"(g) at the end {gap.text}"
+            if gap.kind == "node" and not is_named:
+                yield f"(h) at the end {gap.text}, and no result names it"
+
+    def false_claims(self, call: Call) -> Iterator[str]:
+        """Law (i), for the result of a run or a gate."""
+        document = call.document
+        if not (call.process.returncode == 0 or document.get("open") or document.get("state") in ("done", "passed")):
+            return
+        leaving = document.get("node")
+        for gap in sorted(self.gaps.throughout(call.ended - NOTICE_SECONDS, call.ended)):
+            if leaving not in gap.subjects and not is_listed(gap, document):
+                yield f"(i) {call.name} is {call.outcome}, but {gap.text}"
+
+    def early_turns(self, runs: list[Call]) -> Iterator[str]:
+        """Law (i), for a rolling run's claim that the next node may go."""
+        for node in nodes.members():
+            if moment := self.gaps.first_seen(state_gap(node, "standby")):
+                previews = [preview_of(call) for call in runs if call.began < moment < call.ended]
+                # No other node may be out, however recently it has left.
+                others = {state_gap(other, "standby") for other in nodes.members() if other != node}
+                gaps = self.gaps.throughout(moment - TURN_SECONDS, moment) | (self.gaps.throughout(moment, moment) & others)
+                for gap in sorted(gaps):
+                    if not any(is_listed(gap, preview) for preview in previews):
+                        yield f"(i) {node} was taken, but {gap.text}"

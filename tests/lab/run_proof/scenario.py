@@ -1,0 +1,102 @@
+"""One run as a line: `CLUSTER | RUN | TROUBLES`. Reads such lines, and draws them."""
+
+from dataclasses import dataclass
+from pathlib import Path
+from random import Random
+
+SCRIPTS = Path(__file__).parent / "scripts"
+CLUSTER_WORDS = ("nodes=2", "nodes=3", "qdevice", "drbd", "prefers", "fragile")
+# The fault `application` needs a unit of systemd.
+FAULTS = ("move", "fence-passive", "fence-active", "power", "corosync", "link", "split")
+# What an upgrade of packages can do to a node.
+COMMANDS = {
+    "idle": "sleep 4",
+    "long": "sleep 12",
+    "start-pacemaker": "sleep 4; systemctl start pacemaker",
+    "restart-corosync": "sleep 4; systemctl restart corosync",
+    "start-and-stop": "systemctl start pacemaker; sleep 6; systemctl stop corosync",
+    "ask-for-reboot": "touch /run/reboot-required",
+    "fail": "exit 1",
+}
+REBOOTS = ("never", "if-needed", "always")
+# With the fault of the lab's power switch.
+SWITCHES = {"slow-switch": "delay=8", "failing-reboot": "noreboot", "dead-switch": "fail"}
+EVENTS = ("lost-link", "second-operator", "kill", "interrupt")
+LATEST_SECONDS = 20
+
+
+@dataclass(frozen=True)
+class Trouble:
+    name: str
+    # Seconds after hatui has printed its preview; `None`: as hatui starts.
+    delay: int | None = None
+
+    @staticmethod
+    def parse(word: str) -> "Trouble":
+        name, _, delay = word.partition("@")
+        return Trouble(name, int(delay) if delay else None)
+
+    def __str__(self) -> str:
+        return self.name if self.delay is None else f"{self.name}@{self.delay}"
+
+
+@dataclass(frozen=True)
+class Scenario:
+    cluster: tuple[str, ...]
+    # `drill FAULT...` or `rolling COMMAND REBOOT`
+    run: tuple[str, ...]
+    troubles: tuple[Trouble, ...]
+
+    @staticmethod
+    def parse(line: str) -> "Scenario":
+        cluster, run, troubles, *_ = (tuple(part.split()) for part in f"{line}||".split("|"))
+        scenario = Scenario(cluster, run, tuple(map(Trouble.parse, troubles)))
+        is_drill = scenario.is_drill and len(run) > 1 and set(run[1:]) <= set(FAULTS)
+        is_rolling = run in [("rolling", command, reboot) for command in COMMANDS for reboot in REBOOTS]
+        are_known = set(cluster) <= set(CLUSTER_WORDS) and all(one.name in (*SWITCHES, *EVENTS) for one in scenario.troubles)
+        if not (are_known and (is_drill or is_rolling)):
+            raise SystemExit(f"neither a script nor a run: {line}")
+        return scenario
+
+    def __str__(self) -> str:
+        return " | ".join(" ".join(map(str, part)) for part in (self.cluster, self.run, self.troubles) if part)
+
+    @property
+    def is_drill(self) -> bool:
+        return self.run[:1] == ("drill",)
+
+    def has(self, *troubles: str) -> bool:
+        return any(trouble.name in troubles for trouble in self.troubles)
+
+
+def read_script(name: str) -> list[Scenario]:
+    files = [] if "|" in name else [path for path in (Path(name), SCRIPTS / f"{name}.runs") if path.is_file()]
+    lines = files[0].read_text().splitlines() if files else [name]
+    return [Scenario.parse(line) for line in lines if line.strip() and not line.startswith("#")]
+
+
+def draw(seed: int, count: int) -> list[Scenario]:
+    """Drills and rolling runs alternate."""
+    random = Random(seed)
+    return [draw_one(random, is_drill=number % 2 == 0) for number in range(count)]
+
+
+def draw_one(random: Random, *, is_drill: bool) -> Scenario:
+    # The algorithm ffsplit is for an even number of nodes.
+    cluster = random.choice(("nodes=2", "nodes=2 qdevice", "nodes=3")).split()
+    cluster += [word for word, share in (("drbd", 0.5), ("prefers", 0.3), ("fragile", 0.25)) if random.random() < share]
+    if is_drill:
+        run = ("drill", *sorted(random.sample(FAULTS, random.choice((1, 1, 2))), key=FAULTS.index))
+    else:
+        run = ("rolling", random.choice(list(COMMANDS)), random.choice(REBOOTS))
+    # A rolling run does not use the switches.
+    names = [*EVENTS, random.choice(list(SWITCHES)), random.choice(list(SWITCHES))] if is_drill else list(EVENTS)
+    chosen = dict.fromkeys(random.sample(names, random.choice((0, 1, 1, 2))))
+    if chosen.keys() <= SWITCHES.keys():
+        chosen = dict.fromkeys(list(chosen)[:1])
+    return Scenario(tuple(cluster), run, tuple(draw_trouble(random, name) for name in chosen))
+
+
+def draw_trouble(random: Random, name: str) -> Trouble:
+    is_at_start = name in SWITCHES or (name == "second-operator" and random.choice((True, False)))
+    return Trouble(name, None if is_at_start else random.randint(1, LATEST_SECONDS))
