@@ -37,7 +37,11 @@ def announced_by_drill(preview: Json) -> Counter[str]:
     faults = [fault for fault in preview.get("preview") or [] if fault["fault"] != "link"]
     failbacks = sum(bool(fault.get("returns_to")) for fault in faults)
     # Which fault hits another service depends on where the earlier faults have left it.
-    counts = Counter({name: len(faults) + failbacks for fault in faults for name in fault.get("also_interrupts") or []})
+    results = preview.get("faults") or []
+    others = {name for fault in faults + results for name in fault.get("also_interrupts") or []}
+    if faults[1:] and len(results) < len(preview["preview"]):
+        others.add("batch")  # A later fault has its forecast only in its result.
+    counts = Counter(dict.fromkeys(others, len(faults) + failbacks))
     counts[DRILLED] = sum(fault["fault"] not in SPARES_SERVICE for fault in faults) + failbacks
     return counts
 
@@ -94,6 +98,10 @@ class Judge:
         if len(fenced := sorted(self.journal.fenced())) > losses:
             yield f"(g) losses of a node announced: {losses}, switched off: {', '.join(fenced)}"
 
+    def serves(self, service: str) -> bool:
+        """A service can still run on a node that the cluster has lost."""
+        return self.probe.samples[-1].serving.issuperset(self.site.services[service])
+
     def left_behind(self, runs: list[Call]) -> Iterator[str]:
         """Laws (g) and (h), for the state at the end."""
         last = {call.operator: call for call in runs}.values()
@@ -104,7 +112,7 @@ class Judge:
         can_recover = not self.scenario.has("failing-reboot", "dead-switch")
         for gap in sorted(self.gaps.now()):
             is_named = is_silenced or gap.subjects[0] in words
-            if gap.kind == "service" and (can_recover or not is_named):
+            if gap.kind == "service" and not self.serves(gap.subjects[0]) and (can_recover or not is_named):
                 yield f"(g) at the end {gap.text}"
             if gap.kind == "node" and not is_named:
                 yield f"(h) at the end {gap.text}, and no result names it"
