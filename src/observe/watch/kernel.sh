@@ -7,6 +7,8 @@ newest_kernel() {
   set -f
   for image; do
     name=${image##*/vmlinuz-} numbers=${name%%.el[0-9]*}
+    # The digits of a flavour, as in -amd64, are no part of the version.
+    numbers=${numbers%%-[a-z]*}
     [ -e "/lib/modules/$name/modules.dep" ] || continue
     printf -v rank '%12s' ${numbers//[!0-9]/ }
     [[ $rank < $highest ]] || kernel=$name highest=$rank

@@ -234,6 +234,17 @@ fn newest_kernel_is_reported_until_it_has_the_loaded_drbd() {
 }
 
 #[test]
+fn digits_of_a_flavour_do_not_make_a_kernel_newer() {
+    let node = &Node::new();
+    for release in ["6.12.115+deb13-amd64", "6.12.115+deb13.1-amd64"] {
+        install_kernel(node, release);
+    }
+    node.put("proc-drbd", "version: 9.2.18 (api:2/proto:118-124)\n");
+    node.put("modinfo.out", "8.4.11\n");
+    assert_eq!(node.watch("corosync").nth("kernel", 1).text(), "6.12.115+deb13.1-amd64 9.2.18 8.4.11");
+}
+
+#[test]
 fn kernel_is_not_reported_without_a_known_mismatch() {
     let nodes = ["not loaded", "no kernel", "no modinfo", "unreadable", "matching"].map(|case| {
         let node = Node::new();
