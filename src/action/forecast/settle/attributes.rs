@@ -81,7 +81,7 @@ impl<'a> AgentContext<'a> {
         )
     }
 
-    /// Whether the promotion score of an UpToDate copy is still that from before its resync. The next monitor raises it.
+    /// Whether the promotion score of an UpToDate copy is still that from before its resync. The next monitor or promotion raises it.
     fn has_low_score(self, id: &ResourceId, node: &NodeName) -> bool {
         let name = format!("master-{id}");
         let low =
@@ -117,6 +117,9 @@ impl Attributes {
                 let is_promoted = transition.promoted.contains(&instance);
                 if (has_start || is_promoted) && (copies.is_new(node) || !copies.is_good(node)) {
                     steps.extend(self.new_score(&copies, node, has_start, context, forecast));
+                } else if is_promoted && context.has_low_score(copies.primitive, node) {
+                    self.standings.insert(instance.clone(), CopyStanding::Complete);
+                    steps.extend(context.set_standing(copies.primitive, node, CopyStanding::Complete));
                 }
 
                 let is_usable = self.standings.get(&instance) != Some(&CopyStanding::Unusable);
