@@ -98,6 +98,17 @@ pub fn status(input: &[u8]) -> Result<Status, ParseError> {
     })
 }
 
+/// The members that have registered no quorum device: `NR` in the column `Qdevice`, which only a node with one prints.
+#[doc(hidden)]
+pub fn members_without_qdevice(input: &[u8]) -> Vec<u32> {
+    let text = String::from_utf8_lossy(input);
+    let id_of = |line: &str| match line.split_whitespace().collect::<Vec<_>>()[..] {
+        [id, _, "NR", _, ..] => id.parse().ok(),
+        _ => None,
+    };
+    text.lines().filter_map(id_of).collect()
+}
+
 /// A row of the table: the columns in its header, then the name.
 fn member<'a>(line: &'a str, header: &str) -> IResult<&'a str, Member> {
     let votes = cond(header.contains("Votes"), preceded(space1, number));

@@ -72,6 +72,24 @@ pub enum Intent {
 }
 
 impl Intent {
+    /// Whether it changes this node, or puts a resource there.
+    pub(super) fn concerns(&self, node: &NodeName) -> bool {
+        let is_node = |target: &ActionTarget| matches!(target, ActionTarget::Node(own) | ActionTarget::ResourceOn(_, own) if own == node);
+        match self {
+            Self::Move { to: own, .. }
+            | Self::Fence(own, _)
+            | Self::Ban { node: own, .. }
+            | Self::Drbd { node: own, .. }
+            | Self::Stack(StackTask::Stop(own)) => own == node,
+            Self::Standby(nodes, _) => nodes.contains(node),
+            Self::Stack(StackTask::Start(nodes)) => nodes.is_empty() || nodes.contains(node),
+            Self::Stack(StackTask::StopAll(_) | StackTask::Survive(_)) | Self::Resolve { .. } => true,
+            Self::Maintenance(targets, _) | Self::Cleanup(targets) => targets.iter().any(is_node),
+            Self::Refresh(target) => is_node(target),
+            _ => false,
+        }
+    }
+
     pub(crate) fn is_edit(&self) -> bool {
         matches!(self, Self::Edit(_))
     }

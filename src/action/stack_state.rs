@@ -10,6 +10,7 @@ use crate::model::{
     ConnectionErrorKind, ConnectionState, Contact, DiskState, DrbdName, DrbdRole, Feed, NodeConnection, NodeName,
     NodeState, Relation, ResourceId, View,
 };
+use crate::wire::NodeKey;
 
 /// The longest wait for the services.
 pub(super) const SERVICES_LIMIT: Duration = Duration::from_mins(20);
@@ -182,12 +183,19 @@ impl StackState {
 }
 
 impl Situation<'_> {
+    /// Whether this is a Remote or guest node, which can tell its name only while the cluster runs.
+    fn is_remote(&self, key: &NodeKey, view: &View) -> bool {
+        let by_address = self.cluster.state().nodes.iter().find(|row| row.key.as_ref() == Some(key));
+        let mut names = by_address.map(|row| &row.name).into_iter().chain(view.host());
+        names.any(|name| self.member(name).is_some() && !self.is_member(name))
+    }
+
     /// What a start must know, and a node that is booting does not report at once.
     pub(crate) fn missing_stack_state(&self) -> Option<String> {
         // A slow node must not be taken for a dead one.
-        let slow = self.cluster.views().iter().find(|(_, view)| match view.contact.value {
+        let slow = self.cluster.views().iter().find(|(key, view)| match view.contact.value {
             Contact::Connecting => true,
-            Contact::Connected => view.name().is_none(),
+            Contact::Connected => view.name().is_none() && !self.is_remote(key, view),
             _ => false,
         });
         if let Some((key, _)) = slow {

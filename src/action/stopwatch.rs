@@ -65,6 +65,13 @@ pub struct Stopwatch {
     updates: Vec<OutageTimeline>,
 }
 
+/// The downtime of a service in the outage that `began` then; `None`: it was back before `since`.
+fn span_since(began: Stamp, service: &ServiceOutage, since: Stamp, now: Stamp) -> Option<Downtime> {
+    let back = service.back.unwrap_or(TimeRange::at(now));
+    let span = if began >= since { service.span(now) } else { Downtime::of(service.from, back) };
+    (back.latest > since).then_some(span)
+}
+
 impl Stopwatch {
     /// The current outage.
     pub fn running(&self) -> Option<&OutageTimeline> {
@@ -89,25 +96,29 @@ impl Stopwatch {
 
     /// The longest downtime of a service since a time at which all ran; `None`: none was down.
     pub fn down_since(&self, since: Stamp, now: Stamp) -> Option<Downtime> {
-        self.down_of(|_| true, since, now)
-    }
-
-    /// The same for some primitives.
-    pub(crate) fn down_of(
-        &self,
-        is_wanted: impl Fn(&ResourceId) -> bool,
-        since: Stamp,
-        now: Stamp,
-    ) -> Option<Downtime> {
         // An outage can be older: that of a lost node without services stays open for a while.
         let all = self.finished.iter().chain(&self.running);
         let services = all.flat_map(|outage| outage.down.iter().map(|(id, service)| (outage.began, id, service)));
-        let spans = services.filter(|(_, id, _)| is_wanted(id)).filter_map(|(began, _, service)| {
-            let back = service.back.unwrap_or(TimeRange::at(now));
-            let span = if began >= since { service.span(now) } else { Downtime::of(service.from, back) };
-            (back.latest > since).then_some(span)
-        });
+        let spans = services.filter_map(|(began, _, service)| span_since(began, service, since, now));
         spans.max_by_key(|down| down.most())
+    }
+
+    /// The sum of all downtimes of one service, which was up at `since`. In each outage, its slowest part counts.
+    pub(crate) fn total_down_of(
+        &self,
+        is_part: impl Fn(&ResourceId) -> bool,
+        since: Stamp,
+        now: Stamp,
+    ) -> Option<Downtime> {
+        let of_outage = |outage: &OutageTimeline| {
+            let parts = outage.down.iter().filter(|(id, _)| is_part(id));
+            let spans = parts.filter_map(|(_, part)| {
+                let back = part.back.map_or(now, |back| back.latest);
+                Some(span_since(outage.began, part, since, now)?.at_most(back.since(since)))
+            });
+            spans.max_by_key(|down| down.most())
+        };
+        self.finished.iter().chain(&self.running).filter_map(of_outage).reduce(|sum, down| sum + down)
     }
 
     /// Starts the outage of an action. All events from now on belong to it.

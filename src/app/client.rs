@@ -31,6 +31,8 @@ pub(super) struct ClientSlot {
     pub(super) running: Option<ServiceClient>,
     /// Whether its writer may run. In a drill, nothing is written before the confirmation.
     pub(super) may_write: bool,
+    /// Whether a drill is only previewed, so that it sends no request.
+    pub(super) is_dry_run: bool,
 }
 
 impl App {
@@ -38,6 +40,10 @@ impl App {
     pub fn want_client(&mut self, wanted: WantedClient) {
         self.client.may_write = self.is_simulated() && self.drill.is_none();
         self.client.wanted = Some(wanted);
+    }
+
+    pub(crate) fn send_no_requests(&mut self) {
+        self.client.is_dry_run = true;
     }
 
     pub(crate) fn client(&self) -> Option<&ServiceClient> {
@@ -72,9 +78,11 @@ impl App {
         }
         let situation = self.context.situation();
         let Some(client) = &mut self.client.running else { return };
-        // A command can write too.
-        let is_held =
-            self.drill.is_some() && !self.client.may_write && matches!(client.target, Some(ClientTarget::Command(_)));
+        // A command can write too, and the preview warns of a port.
+        let is_harmless = !self.client.is_dry_run
+            && !client.may_be_blocked
+            && !matches!(client.target, Some(ClientTarget::Command(_)));
+        let is_held = self.drill.is_some() && !self.client.may_write && !is_harmless;
         if let Some(target) = client.target.clone().filter(|_| !client.is_started && !is_held) {
             client.is_started = true;
             return self.context.effects.push(Effect::StartClient(target));
@@ -96,7 +104,7 @@ impl App {
         let client = ServiceClient::new(service, wanted.choice.clone(), wanted.writes, self.situation());
         if client.target.is_none() && wanted.choice == ClientChoice::Proposed && !self.is_simulated() {
             self.context.notify(format!(
-                "no client: {} has no address or no usual port; name one with --client",
+                "no client: {} has no address, or no port that is known to be harmless; name one with --client",
                 client.service
             ));
         }

@@ -53,7 +53,7 @@ mod openers;
 pub mod pages;
 mod palette;
 mod paste;
-pub(crate) mod patching;
+mod patching;
 mod queries;
 mod released;
 mod rolling;
@@ -114,20 +114,23 @@ pub enum ClusterKind {
 
 /// The state of hatui.
 #[derive(Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "facts that are independent of each other")]
 pub struct App {
     context: AppContext,
     feeds: feeds::Feeds,
     actions: Actions,
     queries: Box<Queries>,
     rolling: Option<crate::sequence::rolling::by_hand::Rolling>,
-    patching: Option<Box<patching::Patching>>,
+    patching: Option<Box<patching::PatchSession>>,
     /// The name of the machine that hatui runs on.
     own_host: Option<Text>,
+    own_user: Option<Text>,
     /// Whether the terminal is gone, and hatui ends with the rolling maintenance or the drill.
     ends_with_sequence: bool,
+    /// Whether the session only waits for a whole cluster.
+    is_gate: bool,
     client: Box<client::ClientSlot>,
     drill: Option<Box<drill::DrillSession>>,
-    forecasts: stage::StageForecasts,
     faults: Vec<FaultOffer>,
     caused_fault: Option<stage::CausedFault>,
     covered_filter: Option<screen::CoveredFilter>,
@@ -172,10 +175,11 @@ impl App {
             rolling: None,
             patching: None,
             own_host: None,
+            own_user: None,
             ends_with_sequence: false,
+            is_gate: false,
             client: Box::default(),
             drill: None,
-            forecasts: stage::StageForecasts::default(),
             faults: Vec::new(),
             caused_fault: None,
             covered_filter: None,

@@ -1,7 +1,6 @@
 //! Rolling maintenance: runs the checks and actions of the sequence, each with its preview.
 
 use super::command::Command;
-use super::patching::{PatchPhase, Patching};
 use super::screen::Overlay;
 use super::{App, KeyTarget, LineEdit, QueryKind, Subject};
 use crate::action::Situation;
@@ -10,6 +9,7 @@ use crate::model::NodeName;
 use crate::sequence::rolling::by_hand::{Rolling, RollingPhase};
 use crate::sequence::rolling::order::PatchOrder;
 use crate::sequence::rolling::request::RollingRequest;
+use crate::sequence::rolling::run::{PatchPhase, Patching};
 
 impl App {
     /// The running or last rolling maintenance.

@@ -30,7 +30,6 @@ impl App {
             self.take_client_event(event);
             return Vec::new();
         }
-        let is_tick = matches!(event, Event::Tick);
         // Bytes change the screen only if they decode to new data; every other event may.
         self.changed |= !matches!(event, Event::FeedBytes { .. } | Event::Logged(_));
         self.awaits_service &= !matches!(event, Event::Key(_) | Event::Mouse(_));
@@ -96,7 +95,6 @@ impl App {
         self.poll_patching();
         self.poll_client();
         self.poll_drill();
-        self.poll_forecasts(is_tick);
         if self.ends_with_sequence && !self.is_patching() && !self.is_drilling() && !self.ends_after_records() {
             self.ends_with_sequence = false;
             self.actions.hang_up(&mut self.context);
@@ -108,7 +106,7 @@ impl App {
         self.take_effects()
     }
 
-    pub(super) fn take_effects(&mut self) -> Vec<Effect> {
+    pub(crate) fn take_effects(&mut self) -> Vec<Effect> {
         self.actions.lent.clear();
         self.actions.lent_entries.clear();
         self.queries.start_wanted(&mut self.context);
@@ -129,8 +127,9 @@ impl App {
     pub(super) fn refresh(&mut self) {
         let before = self.marked_or_selected();
         self.context.cluster.refresh(self.context.now);
-        self.context.wanted.is_failover_awaited =
-            self.is_patching() || self.drill().is_some_and(|drill| drill.course.outcome.is_none());
+        self.context.wanted.is_failover_awaited = self.is_gate
+            || self.patching().is_some_and(|own| own.is_running() || own.is_previewing())
+            || self.drill().is_some_and(|drill| drill.course.outcome.is_none());
         // The answers follow from the state, and findings from the answers.
         if self.queries.poll(&mut self.context) == ModelChange::Changed {
             self.context.cluster.refresh(self.context.now);

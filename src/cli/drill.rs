@@ -5,6 +5,7 @@ use std::path::PathBuf;
 use clap::Args;
 
 use super::query::QueryArgs;
+use super::seconds;
 
 const FAULTS: [&str; 8] =
     ["move", "fence-passive", "fence-active", "power", "corosync", "application", "link", "split"];
@@ -24,6 +25,12 @@ pub struct DrillArgs {
     /// Write the record as Markdown to this file.
     #[arg(long, value_name = "FILE")]
     pub(crate) report: Option<PathBuf>,
+    /// Fail if a service pauses for longer: 30, 2min.
+    #[arg(long, value_name = "SECONDS", value_parser = seconds::within(1..=86_400))]
+    pub(crate) max_pause: Option<u64>,
+    /// End the drill of a hatui that has died, and leave the nodes as they are.
+    #[arg(long, conflicts_with_all = ["service", "only", "write", "report", "max_pause", "dry_run", "command"])]
+    pub(crate) abandon: bool,
     /// Only show the preview.
     #[arg(long, conflicts_with_all = ["confirm", "report"])]
     pub(crate) dry_run: bool,

@@ -1,5 +1,7 @@
 //! The options of `hatui cluster rolling`, and of its two gates.
 
+use std::path::PathBuf;
+
 use clap::Args;
 
 use super::query::QueryArgs;
@@ -27,6 +29,18 @@ pub struct RollingArgs {
     /// Forget that run, and leave the nodes as they are.
     #[arg(long, conflicts_with_all = ["resume", "retry", "skip_command", "reboot", "command"])]
     pub(crate) abandon: bool,
+    /// Go on despite this gap, as a run that has stopped names it.
+    #[arg(long, value_name = "GAP")]
+    pub(crate) allow: Vec<String>,
+    /// Stop if a service is down for longer: 30, 2min.
+    #[arg(long, value_name = "SECONDS", value_parser = seconds::within(1..=86_400))]
+    pub(crate) max_pause: Option<u64>,
+    /// Stop waiting for the command on a node after this time. It is never killed.
+    #[arg(long, value_name = "SECONDS", value_parser = seconds::within(1..=604_800))]
+    pub(crate) command_timeout: Option<u64>,
+    /// Write the record as Markdown to this file.
+    #[arg(long, value_name = "FILE", conflicts_with_all = ["dry_run", "abandon"])]
+    pub(crate) report: Option<PathBuf>,
     /// Only show the preview.
     #[arg(long, conflicts_with = "yes")]
     pub(crate) dry_run: bool,
@@ -46,6 +60,9 @@ pub struct GateArgs {
     /// Longest time to wait, up to a day: 600, 10min.
     #[arg(long, value_name = "SECONDS", default_value = "600", value_parser = seconds::within(1..=86_400))]
     pub(crate) timeout: u64,
+    /// Open despite this gap, as a closed gate names it.
+    #[arg(long, value_name = "GAP")]
+    pub(crate) allow: Vec<String>,
     #[command(flatten)]
     pub(crate) query: QueryArgs,
 }

@@ -10,7 +10,8 @@ use crate::action::syntax::help::{HelpTerm, VerbHelp, VerbKind, term};
 use crate::cli::ConfigArgs;
 use crate::error::UserError;
 use crate::model::Text;
-use crate::model::cib::{CibDocument, CibElement, CibXml};
+use crate::model::cib::{CibDocument, CibElement, CibRevision, CibXml};
+use crate::model::run_mark::RUN_MARK;
 use crate::model::units::count;
 use crate::runtime::backup_file;
 use crate::runtime::headless::HeadlessSession;
@@ -81,6 +82,8 @@ fn secrets_notice(document: &CibDocument) -> Option<String> {
 
 /// The schema requires the status, so that Pacemaker's own tools accept the file too.
 fn text_of(document: &CibDocument) -> Result<String, UserError> {
+    let mark = document.root().in_section("crm_config", "cluster_property_set").filter(|set| set.id() == RUN_MARK);
+    let document = &CibRevision::default().remove(mark).apply(document);
     let cib = CibXml::copy_of(document.root()).map_err(|withheld| {
         let cause = format!("{} has stars in place of a secret", Text::new(&withheld.element));
         UserError::unknown(NOT_SAVED, cause, "set the real value, or save the output of `cibadmin -Q` on a node")

@@ -25,6 +25,7 @@ use crate::runtime::select::{HostPaths, Selection, read_clusters, select_nodes};
 use crate::runtime::state::StateDir;
 use crate::runtime::{Clock, Environment, appearance_for, clock, home_dir};
 use crate::sequence::drill::client::{ClientChoice, ClientTarget};
+use crate::sequence::user_command;
 use crate::sim::{Scenario, Sim};
 use crate::spelling::no_such;
 use crate::transport::{SimulatedCluster, Transport};
@@ -162,6 +163,7 @@ impl Context {
             let (program, arguments) = words.split_first()?;
             Some(ClientChoice::Given(ClientTarget::Command(Argv::new(program).args(arguments))))
         };
+        user_command::check(command).map_err(|why| UserError::usage(why, "hatui drill -h"))?;
         let given = self.client.as_deref().map(ClientChoice::parse).transpose();
         match (given.map_err(|why| UserError::usage(format!("invalid --client: {why}"), FIX))?, of_command(command)) {
             (Some(_), Some(_)) => {
@@ -173,7 +175,20 @@ impl Context {
         let entry = cluster.and_then(|name| self.config().ok()?.clusters.remove(name)).unwrap_or_default();
         let configured = entry.client.as_deref().map(ClientChoice::parse).transpose();
         let configured = configured.map_err(|why| UserError::config("invalid `client` in clusters.toml", why, FIX))?;
+        user_command::check(&entry.client_command).map_err(|why| {
+            UserError::config(
+                "invalid `client-command` in clusters.toml",
+                why,
+                "write the program and each argument as a word of its own",
+            )
+        })?;
         Ok(configured.or_else(|| of_command(&entry.client_command)).unwrap_or(ClientChoice::Proposed))
+    }
+
+    /// Who runs hatui where, for a record.
+    pub(super) fn operator(&self, app: &App) -> Option<String> {
+        let host = self.paths.host.as_deref().filter(|_| !app.is_simulated())?;
+        Some(format!("{} on {host}", user_name()))
     }
 
     /// Progress on standard error.
@@ -343,7 +358,7 @@ impl SelectedCluster {
         let keys: Vec<NodeKey> = selection.nodes.iter().map(|node| node.key.clone()).collect();
         let app = App::new(source, selection.title.as_deref(), &keys, clock.now())
             .read_only(selection.read_only)
-            .on_host(selection.host.as_deref())
+            .on_host(selection.host.as_deref(), &user_name())
             .utc_offset(clock::utc_offset_seconds());
         Self { app, selection, clock, demo }
     }

@@ -1,30 +1,33 @@
 //! `hatui drill`: previews the faults, and causes them once the name of the cluster was given.
-#![expect(clippy::disallowed_methods, reason = "this reads the identity of this host, and writes the report")]
+#![expect(clippy::disallowed_methods, reason = "this reads the identity of this host")]
 
 use core::time::Duration;
 use std::io::Write as _;
-use std::path::Path;
+use std::path::PathBuf;
 use std::process::ExitCode;
 
 use color_eyre::eyre;
 
-use super::context::user_name;
 use super::output::prose_width;
+use super::record_files::{self, RecordFiles, check_report_file};
 use super::watch::{self, FLEET_WAIT};
 use super::{Context, print, print_json_error, require_status};
 use crate::app::event::Event;
 use crate::app::pages::drill::{put_preview, result_summary};
 use crate::app::units::format_seconds;
-use crate::app::{App, CommandLayout, PageBuilder, WantedClient};
+use crate::app::{App, CommandLayout, Line, PageBuilder, Tone, WantedClient};
 use crate::cli::DrillArgs;
 use crate::error::UserError;
+use crate::model::run_mark::RunKind;
 use crate::model::{ResourceId, Text};
-use crate::report::drill::{DrillReport, drill_error_json};
+use crate::report::drill::{DrillReport, abandon_json, drill_error_json, measurements};
+use crate::report::run_record::ClusterDescription;
 use crate::runtime::console::{Console as _, TerminalConsole};
 use crate::runtime::headless::{HeadlessSession, StepResult};
 use crate::runtime::interrupts::Interrupt;
 use crate::sequence::drill::DrillFault;
-use crate::sequence::drill::script::Drill;
+use crate::sequence::drill::script::{Drill, DrillTerms};
+use crate::sequence::mark;
 
 /// The longest wait for the configuration.
 const START_TIMEOUT: Duration = Duration::from_mins(1);
@@ -32,7 +35,7 @@ const START_TIMEOUT: Duration = Duration::from_mins(1);
 const CANCELLED: &str = "interrupted: starting no further fault (interrupt again to leave now)";
 
 pub(super) async fn drill(context: &Context, args: &DrillArgs) -> eyre::Result<ExitCode> {
-    let is_on_stage = context.options.stage && !args.dry_run;
+    let is_on_stage = context.options.stage && !args.dry_run && !args.abandon;
     if is_on_stage {
         if args.query.json || args.report.is_some() {
             return Err(UserError::usage("--stage makes no report", "leave out --json and --report").into());
@@ -43,18 +46,24 @@ pub(super) async fn drill(context: &Context, args: &DrillArgs) -> eyre::Result<E
     context.client_choice(None, &args.command)?;
     args.report.as_deref().map(check_report_file).transpose()?;
     let mut session = context.session(&args.query, true).await?;
-    let mut call = DrillCall { session: &mut session, context, args };
-    let outcome = match call.preview_and_confirm().await {
-        Ok(Some(wanted)) if is_on_stage => {
-            session.stop().await;
-            return Box::pin(open_stage(context, args, wanted)).await;
+    let mut call = DrillCall { session: &mut session, context, args, cluster: ClusterDescription::default() };
+    let outcome = if args.abandon {
+        call.abandon().await
+    } else {
+        match call.preview_and_confirm().await {
+            Ok(Some(wanted)) if is_on_stage => {
+                let terms = session.app.drill().map(|drill| drill.terms.clone()).unwrap_or_default();
+                session.stop().await;
+                return Box::pin(open_stage(context, args, wanted, terms)).await;
+            }
+            Ok(Some(_)) => {
+                let files = RecordFiles::new(RunKind::Drill, args.report.as_deref(), &call.session.app);
+                call.follow(&files).await;
+                call.report(Some(&files))
+            }
+            Ok(None) => call.report(None),
+            Err(error) => Err(error),
         }
-        Ok(Some(_)) => {
-            call.follow().await;
-            call.report()
-        }
-        Ok(None) => call.report(),
-        Err(error) => Err(error),
     };
     if let Err(error) = &outcome {
         print_json_error(&args.query, error, drill_error_json);
@@ -73,24 +82,16 @@ fn own_identity() -> Vec<Text> {
     files.filter_map(|path| Some(Text::new(std::fs::read_to_string(path).ok()?.trim()))).collect()
 }
 
-/// The record of an earlier drill is not replaced.
-fn check_report_file(path: &Path) -> Result<(), UserError> {
-    let probe = std::fs::File::create_new(path).and_then(|_| std::fs::remove_file(path));
-    probe.map_err(|error| cannot_write(path, &error))
-}
-
-fn cannot_write(path: &Path, error: &std::io::Error) -> UserError {
-    UserError::outside(
-        format!("cannot write {}", path.display()),
-        error.to_string(),
-        "choose another file with --report",
-    )
-}
-
 /// Opens the monitor for a drill. On another cluster it is an ordinary one.
-async fn open_stage(context: &Context, args: &DrillArgs, wanted: WantedClient) -> eyre::Result<ExitCode> {
+async fn open_stage(
+    context: &Context,
+    args: &DrillArgs,
+    wanted: WantedClient,
+    terms: DrillTerms,
+) -> eyre::Result<ExitCode> {
     let mut target = context.cluster_or_scenario(&args.query).await?;
     target.app.drill_on_stage(own_identity(), wanted, &faults(args));
+    target.app.set_drill_terms(terms);
     let fleet = target.demo.is_none().then(|| context.fleet(FLEET_WAIT)).transpose()?;
     match watch::show(watch::session(context, target, fleet)?).await? {
         Some(next) => Box::pin(watch::run_monitor(&context.with_cluster(&next))).await,
@@ -102,11 +103,48 @@ struct DrillCall<'a> {
     session: &'a mut HeadlessSession,
     context: &'a Context,
     args: &'a DrillArgs,
+    cluster: ClusterDescription,
 }
 
 impl DrillCall<'_> {
-    /// Returns the client if the drill is confirmed.
-    async fn preview_and_confirm(&mut self) -> Result<Option<WantedClient>, UserError> {
+    /// Removes the mark of a drill. The name must be confirmed, because that drill may still be running.
+    async fn abandon(&mut self) -> Result<ExitCode, UserError> {
+        let name = self.checked_name()?;
+        self.session.wait_while(START_TIMEOUT, |app| !app.live().has_options()).await;
+        let situation = self.session.app.situation();
+        let (is_ended, text) = match situation.cluster.run_mark() {
+            None if situation.cluster.has_options() => (true, "nothing to do: no drill has begun".to_owned()),
+            None => (false, "refused: the cluster options cannot be read".to_owned()),
+            Some(mark) if mark.kind != Some(RunKind::Drill) => {
+                (false, format!("refused: {}", mark::refusal(&mark, situation)))
+            }
+            Some(mark) => {
+                let warning =
+                    format!("{}; the nodes stay as they are", situation.cluster.describe_run(&mark, situation.now));
+                self.show(|_, page| page.put(Line::plain(warning)));
+                self.confirm(&name).await?;
+                self.session.app.abandon_drill(&mark);
+                self.session.send(Event::Tick);
+                self.session.wait_while(2 * START_TIMEOUT, App::is_drilling).await;
+                let is_ended = self.session.app.drill().is_some_and(|drill| !drill.mark.is_held());
+                let text = if is_ended {
+                    "done: the drill has ended; hatui status names what is left"
+                } else {
+                    "failed: its mark stays"
+                };
+                (is_ended, text.to_owned())
+            }
+        };
+        let code = if is_ended { 0 } else { 2 };
+        self.show(|_, page| page.put(Line::of(if is_ended { Tone::Good } else { Tone::Bad }, &text)));
+        if self.args.query.json {
+            print(&abandon_json(&text, code))?;
+        }
+        Ok(ExitCode::from(code))
+    }
+
+    /// The name of the cluster, unless `--confirm` has another one.
+    fn checked_name(&mut self) -> Result<String, UserError> {
         require_status(self.session)?;
         let name = self.cluster_name();
         if let Some(given) = self.args.confirm.as_ref().filter(|given| **given != name) {
@@ -116,9 +154,20 @@ impl DrillCall<'_> {
                 format!("check that this is the right cluster, then add --confirm {name}"),
             ));
         }
+        Ok(name)
+    }
+
+    /// Returns the client if the drill is confirmed.
+    async fn preview_and_confirm(&mut self) -> Result<Option<WantedClient>, UserError> {
+        let name = self.checked_name()?;
         let wanted = self.start_client().await?;
 
-        self.session.app.preview_drill(&faults(self.args));
+        let app = &mut self.session.app;
+        let measured =
+            wanted.service.as_ref().map(|service| measurements(&record_files::last_drills(app), app, service));
+        let max_pause = self.args.max_pause.map(Duration::from_secs);
+        app.set_drill_terms(DrillTerms { max_pause, measured: measured.unwrap_or_default() });
+        app.preview_drill(&faults(self.args));
         let mut progress = self.context.progress_lines();
         progress.status("checking the cluster…");
         while self.session.app.drill().is_some_and(|drill| !drill.is_ready() && drill.course.outcome.is_none()) {
@@ -127,6 +176,7 @@ impl DrillCall<'_> {
             }
         }
         progress.refresh(&[]);
+        self.cluster = ClusterDescription::of(&self.session.app, |item| Some(item.id()) == wanted.service.as_ref());
         self.show(|app, page| {
             put_preview(app, page);
             if let Some(report) = self.record(app) {
@@ -155,6 +205,9 @@ impl DrillCall<'_> {
             writes: self.args.write,
         };
         app.allow_drills(own_identity());
+        if self.args.dry_run {
+            app.send_no_requests();
+        }
         app.want_client(wanted.clone());
         app.wanted_service()
             .map_err(|why| UserError::usage(why, "name one of its services; the faults after --only need commas"))?;
@@ -184,7 +237,11 @@ impl DrillCall<'_> {
         let not_confirmed =
             || UserError::usage("not started: not confirmed", format!("type the name, or add --confirm {name}"));
         let mut console = TerminalConsole::open().filter(|_| !self.args.query.json).ok_or_else(not_confirmed)?;
-        let purpose = if self.context.options.stage { "allow these faults on the stage" } else { "start" };
+        let purpose = match self.context.options.stage {
+            _ if self.args.abandon => "end it",
+            true => "allow these faults on the stage",
+            false => "start",
+        };
         console.ask(&format!("\nType {name} to {purpose}: "));
         let answer = loop {
             tokio::select! {
@@ -197,11 +254,12 @@ impl DrillCall<'_> {
     }
 
     /// Shows the progress until the drill ends. Without a terminal, or after an interrupt, the present fault is the last.
-    async fn follow(&mut self) {
+    async fn follow(&mut self, files: &RecordFiles) {
         self.session.app.confirm_drill();
         let mut progress = self.context.progress_lines();
         progress.print("");
         let (mut is_cancelled, mut shown_results, mut shown_fault) = (false, 0, None);
+        let (mut recorded, mut has_shown_power) = (None, false);
         while self.session.app.is_drilling() {
             match self.session.step().await {
                 StepResult::Handled => {}
@@ -223,6 +281,15 @@ impl DrillCall<'_> {
             {
                 progress.print(&format!("{} …", running.description));
             }
+            let running = drill.course.current.as_ref();
+            let restored = running.filter(|own| own.fault.has_restored_power).map(|own| &own.fault.plan.target);
+            if let Some(node) = restored.filter(|_| !core::mem::replace(&mut has_shown_power, true)) {
+                progress.print(&format!("  hatui has powered {node} on: do not confirm its fencing"));
+            }
+            let step = (drill.results.len(), running.map(|own| own.began));
+            if recorded.replace(step) != Some(step) {
+                let _ = self.keep_record(files);
+            }
             let waited = format_seconds(self.session.app.now().since(drill.course.since).as_secs());
             progress.status(&if drill.course.missing.is_empty() {
                 String::new()
@@ -233,31 +300,36 @@ impl DrillCall<'_> {
         progress.print("");
     }
 
-    fn report(&self) -> Result<ExitCode, UserError> {
+    /// Returns where the record is; `None`: no fault has begun.
+    fn keep_record(&self, files: &RecordFiles) -> Result<Option<PathBuf>, UserError> {
+        let has_begun = |drill: &Drill| drill.course.current.is_some() || !drill.results.is_empty();
+        let report = self.record(&self.session.app).filter(|_| self.session.app.drill().is_some_and(has_begun));
+        report.map_or(Ok(None), |report| files.write(&report.markdown(), &report.json()))
+    }
+
+    /// `files`: `None` if the drill was not confirmed.
+    fn report(&self, files: Option<&RecordFiles>) -> Result<ExitCode, UserError> {
         let Some(report) = self.record(&self.session.app) else { return Ok(ExitCode::from(3)) };
-        let has_begun = self.session.app.drill().is_some_and(|drill| drill.is_confirmed);
-        // The file comes first: the terminal can be gone.
-        let written = self
-            .args
-            .report
-            .as_deref()
-            .filter(|_| has_begun)
-            .map(|path| std::fs::write(path, report.markdown()).map_err(|error| cannot_write(path, &error)));
-        if let Some(path) = self.args.report.as_deref().filter(|_| !has_begun) {
+        // The files come first: the terminal can be gone.
+        let place = files.map_or(Ok(None), |files| self.keep_record(files));
+        if let Some(path) = self.args.report.as_deref().filter(|_| matches!(place, Ok(None))) {
             let _ = writeln!(std::io::stderr(), "hatui: {} is not written, because no fault was run", path.display());
         }
         if self.args.query.json {
             print(&report.json())?;
-        } else if has_begun {
-            self.show(|_, page| report.put_text(page));
+        } else if files.is_some() {
+            self.show(|_, page| {
+                report.record().put_text(page);
+                record_files::put_place(place.as_ref().ok().and_then(Option::as_deref), page);
+                report.put_leftovers(page);
+            });
         }
-        written.transpose().map(|_| ExitCode::from(report.exit_code()))
+        place.map(|_| ExitCode::from(report.exit_code()))
     }
 
-    fn record<'a>(&self, app: &'a App) -> Option<DrillReport<'a>> {
-        let host = self.context.paths.host.as_deref().filter(|_| !app.is_simulated());
+    fn record<'a>(&'a self, app: &'a App) -> Option<DrillReport<'a>> {
         let hatui = self.context.call_on_same_cluster(self.args.query.demo.as_deref()).to_string();
-        DrillReport::of(app, hatui, host.map(|host| format!("{} on {host}", user_name())))
+        DrillReport::of(app, hatui, self.context.operator(app), &self.cluster)
     }
 
     /// A terminal that is gone does not end the drill, so errors are ignored.

@@ -1,102 +1,135 @@
 //! `hatui node may-go` and `hatui cluster wait`: the gates of a rolling maintenance, for tools that do the work themselves.
 
 use core::time::Duration;
-use std::collections::BTreeSet;
 use std::io::Write as _;
 use std::process::ExitCode;
 
 use super::{Context, print};
-use crate::action::forecast::whatif::{Outlook, Question};
-use crate::app::{App, CheckScope, Line, QueryKind, Tone};
+use crate::action::forecast::whatif::Question;
+use crate::app::{CheckScope, Line, QueryKind, Tone};
 use crate::cli::GateArgs;
 use crate::error::UserError;
-use crate::model::NodeName;
 use crate::model::units::joined;
+use crate::model::{NodeName, NodeState};
 use crate::report::rolling::gate_json;
 use crate::runtime::headless::HeadlessSession;
-use crate::sequence::rolling::{in_turn, whole};
+use crate::sequence::departure;
+use crate::sequence::gaps::{self, ClusterGap, ClusterGaps, GapKind, GapTolerance, NotWhole, SlowAnswer, WholeCluster};
+use crate::sequence::rolling::in_turn;
 use crate::spelling::no_such;
 
 /// The time between two looks at the cluster, and between two simulations.
 const PAUSE: Duration = Duration::from_secs(1);
 const SIMULATION_PAUSE: Duration = Duration::from_secs(5);
 
-/// A simulation that has begun may end after the timeout, so that a short one still gives an answer.
-const SIMULATION_LIMIT: Duration = Duration::from_mins(1);
+/// An answer that is only slow may come after the timeout, so that a short one still gives a result.
+const SLOW_LIMIT: Duration = Duration::from_mins(1);
+
+type GateAnswer = Result<WholeCluster, NotWhole>;
+
+/// The gaps that `--allow` names.
+pub(super) fn allowed(names: &[String]) -> Result<GapTolerance, UserError> {
+    let mistake =
+        |why: String| UserError::usage(format!("invalid --allow: {why}"), "`hatui cluster wait` names the gaps");
+    let names = names.iter().map(|name| GapTolerance::check_name(name).map_err(mistake));
+    Ok(GapTolerance::of(names.collect::<Result<Vec<_>, _>>()?))
+}
 
 /// Waits until this node may go, or without one until the cluster is whole.
 pub(super) async fn wait(context: &Context, node: Option<&str>, args: &GateArgs) -> Result<ExitCode, UserError> {
+    let gate = GateQuestion { node: node.map(NodeName::new), allowed: allowed(&args.allow)? };
     let mut session = context.session(&args.query, false).await?;
-    let obstacles = await_gate(&mut session, node.map(NodeName::new).as_ref(), args, context.ellipsis()).await;
+    let answer = gate.await_open(&mut session, Duration::from_secs(args.timeout), context.ellipsis()).await;
     let is_known = session.app.situation().is_fresh();
-    let text = obstacles.map(|obstacles| {
-        let code = if obstacles.is_empty() { 0 } else { 3 - u8::from(is_known) };
-        let json = args.query.json.then(|| gate_json(&session.app, node, &obstacles, code));
-        (code, json.unwrap_or_else(|| context.render(vec![verdict(node, &obstacles)])))
+    let text = answer.map(|answer| {
+        let code = if answer.is_ok() { 0 } else { 3 - u8::from(is_known) };
+        let json = args.query.json.then(|| gate_json(&session.app, node, answer.as_ref().err(), code));
+        (code, json.unwrap_or_else(|| context.render(verdict(node, &answer, &args.allow))))
     });
     session.stop().await;
     let (code, text) = text?;
     print(&text).map(|_| ExitCode::from(code))
 }
 
-fn verdict(node: Option<&str>, obstacles: &[String]) -> Line {
-    match (node, joined(obstacles, "; ")) {
-        (Some(node), why) if why.is_empty() => Line::of(Tone::Good, format!("{node} may go")),
-        (Some(node), why) => Line::of(Tone::Bad, format!("{node} may not go: {why}")),
-        (None, why) if why.is_empty() => Line::of(Tone::Good, "the cluster is whole"),
-        (None, why) => Line::of(Tone::Bad, format!("the cluster is not whole: {why}")),
-    }
+fn verdict(node: Option<&str>, answer: &GateAnswer, allowed: &[String]) -> Vec<Line> {
+    let Err(missing) = answer else {
+        let open = node.map_or_else(|| "the cluster is whole".to_owned(), |node| format!("{node} may go"));
+        let apart = if allowed.is_empty() { String::new() } else { format!(", apart from {}", joined(allowed, ", ")) };
+        return vec![Line::of(Tone::Good, open + &apart)];
+    };
+    let closed = node.map_or_else(|| "the cluster is not whole".to_owned(), |node| format!("{node} may not go"));
+    let names = gaps::lines(missing.gaps()).into_iter().flat_map(|line| line.names);
+    let options = joined(names.map(|name| format!("--allow {name}")), " ");
+    let hint = (!options.is_empty()).then(|| Line::of(Tone::Dim, format!("  to accept that: {options}")));
+    [Line::of(Tone::Bad, format!("{closed}: {missing}"))].into_iter().chain(hint).collect()
 }
 
-/// Returns what keeps the gate closed at the timeout; empty: it is open.
-async fn await_gate(
-    session: &mut HeadlessSession,
-    node: Option<&NodeName>,
-    args: &GateArgs,
-    ellipsis: &str,
-) -> Result<Vec<String>, UserError> {
-    let (end, mut shown) = (session.app.now() + Duration::from_secs(args.timeout), None);
-    session.check(CheckScope::Failover).await;
-    loop {
-        let (obstacles, pause) = match node {
-            Some(node) => (obstacles_of(session, node).await?, SIMULATION_PAUSE),
-            None => (gaps(&session.app), PAUSE),
+struct GateQuestion {
+    /// The node that is to leave.
+    node: Option<NodeName>,
+    allowed: GapTolerance,
+}
+
+impl GateQuestion {
+    async fn await_open(
+        &self,
+        session: &mut HeadlessSession,
+        timeout: Duration,
+        ellipsis: &str,
+    ) -> Result<GateAnswer, UserError> {
+        let (end, mut shown) = (session.app.now() + timeout, None);
+        session.app.await_failover();
+        session.check(CheckScope::Failover).await;
+        loop {
+            let missing = match self.ask(session).await? {
+                Ok(whole) => return Ok(Ok(whole)),
+                Err(missing) => missing,
+            };
+            let now = session.app.now();
+            let end = if missing == NotWhole::Slow(SlowAnswer::Failover) { end + SLOW_LIMIT } else { end };
+            if now >= end {
+                return Ok(Err(missing));
+            }
+            if shown.is_none_or(|at| now.since(at) >= Duration::from_secs(30)) {
+                let _ = writeln!(std::io::stderr(), "waiting: {missing} {ellipsis}");
+                shown = Some(now);
+            }
+            let has_simulated = missing.gaps().iter().any(|gap| gap.kind >= GapKind::Return);
+            session
+                .wait_while(if has_simulated { SIMULATION_PAUSE } else { PAUSE }.min(end.since(now)), |_| true)
+                .await;
+        }
+    }
+
+    /// A node that is to leave may be in standby already, and then no service fails over to it.
+    fn judge(&self, gaps: ClusterGaps, session: &HeadlessSession) -> GateAnswer {
+        let resting = self.node.as_ref().filter(|node| session.app.situation().state(node) == Some(NodeState::Standby));
+        let is_due_to_standby = |gap: &ClusterGap| {
+            resting.is_some_and(|node| {
+                gap.kind == GapKind::Failover || (gap.kind == GapKind::Node && gap.nodes.contains(node))
+            })
         };
-        let now = session.app.now();
-        if obstacles.is_empty() || now >= end {
-            return Ok(obstacles);
+        gaps.judge(|gap| gap.is_past || self.allowed.covers(gap) || is_due_to_standby(gap))
+    }
+
+    async fn ask(&self, session: &mut HeadlessSession) -> Result<GateAnswer, UserError> {
+        let members = in_turn(session.app.situation(), &[]);
+        if let Some(node) = self.node.as_ref().filter(|node| !members.is_empty() && !members.contains(node)) {
+            let what = no_such("cluster node", node, members.iter().map(NodeName::as_str));
+            return Err(UserError::usage(what, "`hatui status` lists the nodes"));
         }
-        if shown.is_none_or(|at| now.since(at) >= Duration::from_secs(30)) {
-            let _ = writeln!(std::io::stderr(), "waiting: {} {ellipsis}", joined(&obstacles, "; "));
-            shown = Some(now);
+        let answer = self.judge(ClusterGaps::of(session.app.situation()), session);
+        let Some(node) = self.node.as_ref().filter(|_| answer.is_ok()) else { return Ok(answer) };
+
+        let effects = session.app.simulate(QueryKind::Check, vec![Question::Reboot(node.clone())]);
+        session.perform(effects);
+        session.wait_while(SLOW_LIMIT, |app| !app.queries().is_over(QueryKind::Check)).await;
+        let (situation, query) = (session.app.situation(), session.app.queries().of(QueryKind::Check));
+        let mut gaps = ClusterGaps::of(situation);
+        match query.and_then(|query| query.matrix.rows().first()?.answer.as_ref()) {
+            Some(answer) => gaps.gaps.extend(departure::gaps(node, answer, situation)),
+            None => gaps.slow = Some(SlowAnswer::Failover),
         }
-        session.wait_while(pause.min(end.since(now)), |_| true).await;
+        Ok(self.judge(gaps, session))
     }
-}
-
-fn gaps(app: &App) -> Vec<String> {
-    whole::gaps(app.situation(), &in_turn(app.situation(), &[]), &BTreeSet::new())
-}
-
-async fn obstacles_of(session: &mut HeadlessSession, node: &NodeName) -> Result<Vec<String>, UserError> {
-    let mut others = in_turn(session.app.situation(), &[]);
-    if others.is_empty() {
-        return Ok(vec!["no current Pacemaker status".to_owned()]);
-    }
-    if !others.contains(node) {
-        let what = no_such("cluster node", node, others.iter().map(NodeName::as_str));
-        return Err(UserError::usage(what, "`hatui status` lists the nodes"));
-    }
-    others.retain(|other| other != node);
-    let missing = whole::missing_on(session.app.situation(), &others);
-    if !missing.is_empty() {
-        return Ok(missing);
-    }
-
-    let effects = session.app.simulate(QueryKind::Check, vec![Question::Reboot(node.clone())]);
-    session.perform(effects);
-    session.wait_while(SIMULATION_LIMIT, |app| !app.queries().is_over(QueryKind::Check)).await;
-    let row = session.app.queries().of(QueryKind::Check).and_then(|query| query.matrix.rows().first());
-    let Some(answer) = row.and_then(|row| row.answer.as_ref()) else { return Ok(vec!["no simulation".to_owned()]) };
-    Ok(answer.reasons.iter().filter(|reason| reason.level > Outlook::Fine).map(|reason| reason.words.clone()).collect())
 }

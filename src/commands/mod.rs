@@ -32,6 +32,7 @@ mod plan;
 mod provision;
 mod question;
 mod reading_verbs;
+mod record_files;
 mod released;
 mod rolling;
 mod status;

@@ -1,50 +1,64 @@
 //! `hatui cluster rolling`: runs a command on one node after the other, as `R` does in the monitor.
 
+use core::time::Duration;
 use std::io::Write as _;
+use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use super::output::prose_width;
-use super::{Context, print, print_json_error, require_status};
+use super::record_files::{RecordFiles, check_report_file};
+use super::{Context, gates, print, print_json_error, require_status};
 use crate::action::syntax::help::{HelpTerm, VerbHelp, VerbKind, term};
 use crate::app::event::Event;
-use crate::app::patching::{PatchPhase, Patching};
 use crate::app::{CommandLayout, PageBuilder, patching_page};
 use crate::cli::RollingArgs;
 use crate::error::UserError;
 use crate::model::NodeName;
-use crate::report::rolling::rolling_json;
+use crate::model::run_mark::RunKind;
+use crate::report::rolling::{RollingContext, rolling_json, rolling_record};
+use crate::report::run_record::ClusterDescription;
 use crate::runtime::console::{Console as _, TerminalConsole};
 use crate::runtime::headless::{HeadlessSession, StepResult};
 use crate::runtime::interrupts::Interrupt;
-use crate::sequence::rolling::order::{Continuation, PatchOrder, RebootPolicy};
+use crate::sequence::rolling::order::{Continuation, PatchLimits, PatchOrder, RebootPolicy};
+use crate::sequence::rolling::run::{PatchPhase, Patching};
 
 const NOT_CONFIRMED: &str = "not started: not confirmed";
 
 pub(super) async fn rolling(context: &Context, args: &RollingArgs) -> Result<ExitCode, UserError> {
-    let order = order_of(args);
+    let order = order_of(args)?;
     order.check().map_err(|mistake| UserError::usage(mistake, "hatui cluster rolling -h"))?;
+    args.report.as_deref().map(check_report_file).transpose()?;
     let mut session = context.session(&args.query, true).await?;
-    let outcome = RollingCall { session: &mut session, context, args, printed: 0 }.run(order).await;
+    let facts = RollingContext { operator: context.operator(&session.app), ..RollingContext::default() };
+    let mut call = RollingCall { session: &mut session, context, args, printed: 0, facts };
+    let outcome = call.run(order).await;
     if let Err(error) = &outcome {
-        print_json_error(&args.query, error, |failed| rolling_json(&session.app, Some(failed)));
+        print_json_error(&args.query, error, |failed| rolling_json(&call.session.app, &call.facts, Some(failed)));
     }
     session.stop().await;
     outcome
 }
 
-fn order_of(args: &RollingArgs) -> PatchOrder {
+fn order_of(args: &RollingArgs) -> Result<PatchOrder, UserError> {
     let given = [
         (args.abandon, Continuation::Abandon),
         (args.retry, Continuation::Retry),
         (args.skip_command, Continuation::SkipCommand),
         (args.resume, Continuation::Resume),
     ];
-    PatchOrder {
+    let limits = PatchLimits {
+        command_time: args.command_timeout.map(Duration::from_secs),
+        pause: args.max_pause.map(Duration::from_secs),
+        allowed: gates::allowed(&args.allow)?,
+    };
+    Ok(PatchOrder {
+        limits,
         nodes: args.names.iter().map(|name| NodeName::new(name)).collect(),
         reboot: args.reboot.as_deref().and_then(RebootPolicy::named),
         command: args.command.clone(),
         continuation: given.into_iter().find_map(|(is_given, way)| is_given.then_some(way)).unwrap_or_default(),
-    }
+    })
 }
 
 struct RollingCall<'a> {
@@ -53,10 +67,11 @@ struct RollingCall<'a> {
     args: &'a RollingArgs,
     /// The number of lines of the log that are shown.
     printed: usize,
+    facts: RollingContext,
 }
 
 impl RollingCall<'_> {
-    async fn run(mut self, order: PatchOrder) -> Result<ExitCode, UserError> {
+    async fn run(&mut self, order: PatchOrder) -> Result<ExitCode, UserError> {
         require_status(self.session)?;
         self.session.catch_up().await;
         self.session.app.preview_patching(order);
@@ -67,19 +82,43 @@ impl RollingCall<'_> {
             }
         }
         self.show(patching_page::put_preview);
+        self.facts.cluster = ClusterDescription::of(&self.session.app, |_| true);
+        let mut written = Ok(());
         if !self.args.dry_run && self.session.app.patching().is_some_and(|own| own.phase == PatchPhase::Ready) {
             self.confirm().await?;
             self.session.app.confirm_patching();
             self.write("\n");
-            self.follow().await;
-            let hatui = format!("{} ", self.context.call_on_same_cluster(self.args.query.demo.as_deref()));
-            self.write("\n");
-            self.show(|patching, page| patching_page::put_result(patching, &hatui, page));
+            let files = RecordFiles::new(RunKind::Rolling, self.args.report.as_deref(), &self.session.app);
+            self.follow(&files).await;
+            // The files come first: the terminal can be gone.
+            let place = self.keep_record(&files);
+            self.show_result(place.as_ref().ok().and_then(Option::as_deref));
+            written = place.map(drop);
         }
-        if self.args.query.json {
-            print(&rolling_json(&self.session.app, None))?;
+        if self.args.query.json && written.is_ok() {
+            print(&rolling_json(&self.session.app, &self.facts, None))?;
         }
-        Ok(ExitCode::from(self.session.app.patching().map_or(3, Patching::exit_code)))
+        written.map(|()| ExitCode::from(self.session.app.patching().map_or(3, Patching::exit_code)))
+    }
+
+    /// Returns where the record is. A run that is abandoned, or that no node has begun, has none.
+    fn keep_record(&self, files: &RecordFiles) -> Result<Option<PathBuf>, UserError> {
+        let (app, facts) = (&self.session.app, &self.facts);
+        let Some(patching) = app.patching().filter(|own| !own.turns.is_empty()) else { return Ok(None) };
+        files.write(&rolling_record(app, patching, facts).markdown(), &rolling_json(app, facts, None))
+    }
+
+    fn show_result(&self, record: Option<&Path>) {
+        let hatui = format!("{} ", self.context.call_on_same_cluster(self.args.query.demo.as_deref()));
+        self.write("\n");
+        self.show(|patching, page| {
+            if patching.turns.is_empty() {
+                return patching_page::put_result(patching, &hatui, page);
+            }
+            rolling_record(&self.session.app, patching, &self.facts).put_text(page);
+            super::record_files::put_place(record, page);
+            patching_page::put_ending(patching, &hatui, page);
+        });
     }
 
     async fn confirm(&mut self) -> Result<(), UserError> {
@@ -101,8 +140,8 @@ impl RollingCall<'_> {
     }
 
     /// Shows the log until the run ends. The first interrupt lets a running action end; the second one cancels that.
-    async fn follow(&mut self) {
-        let mut is_cancelled = false;
+    async fn follow(&mut self, files: &RecordFiles) {
+        let (mut is_cancelled, mut recorded) = (false, None);
         while self.session.app.patching().is_some_and(Patching::is_running) {
             match self.session.step().await {
                 StepResult::Handled => {}
@@ -114,6 +153,10 @@ impl RollingCall<'_> {
                     self.session.app.cancel_patching();
                 }
                 StepResult::Ended => break,
+            }
+            let phase = self.session.app.patching().map(|patching| patching.phase.clone());
+            if core::mem::replace(&mut recorded, phase.clone()) != phase {
+                let _ = self.keep_record(files);
             }
             let Some(log) = self.session.app.patching().map(|patching| &patching.log) else { break };
             let new = log.lines.iter().skip(log.lines.len().saturating_sub(log.total - self.printed));
@@ -152,10 +195,17 @@ pub(super) fn help() -> impl Iterator<Item = VerbHelp> {
         term("--retry", "The same, and repeat the failed command"),
         term("--skip-command", "The same, behind the failed command"),
         term("--abandon", "Forget that run"),
+        term("--allow GAP", "Go on despite a gap that has stopped the run"),
+        term("--max-pause SECONDS", "Stop if a service is down for longer"),
+        term("--command-timeout SECONDS", "Stop waiting for the command; it is never killed"),
+        term("--report FILE", "Write the record as Markdown"),
         term("--dry-run", "Only show the preview"),
         term("--yes", "Begin without a prompt"),
     ];
-    const GATE: &[HelpTerm] = &[term("--timeout SECONDS", "Longest time to wait (default: 600)")];
+    const GATE: &[HelpTerm] = &[
+        term("--timeout SECONDS", "Longest time to wait (default: 600)"),
+        term("--allow GAP", "Open despite a gap that the closed gate has named"),
+    ];
 
     let verb = |name, arguments: &str, description, examples, terms| VerbHelp {
         kind: VerbKind::Sequence,

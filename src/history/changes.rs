@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use super::story::IncidentKind;
 use crate::model::cib::{CibChange, CibElement, changes};
 use crate::model::outage::stored::{FORCED_MARK, STOP_MARK};
+use crate::model::run_mark::RUN_MARK;
 use crate::model::{LeftoverKind, Text};
 
 /// The most differences that a sentence names.
@@ -143,7 +144,7 @@ fn describe_tree(top: CibElement<'_>, values: &mut SettingValues) {
 fn described(element: CibElement<'_>) -> Option<(String, SettingValue)> {
     let text = element.attribute("value").map(str::to_owned);
     if element.name() == "nvpair" {
-        let name = element.attribute("name")?;
+        let name = element.attribute("name").filter(|name| *name != RUN_MARK)?;
         let is_of_node = element.parent().and_then(CibElement::parent).is_some_and(|outer| outer.name() == "node");
         let purpose = match name {
             STOP_MARK => SettingPurpose::ClusterStop,

@@ -192,6 +192,11 @@ impl Cluster {
         self.problems.get(self.findings.iter().position(|finding| finding.key == *key)?)
     }
 
+    /// What stands against the return of a node after a reboot, ignored or not.
+    pub(crate) fn boot_problems<'a>(&'a self, node: &'a NodeName) -> impl Iterator<Item = &'a Problem> {
+        self.problems.iter().filter(move |problem| problem.rule.shows_at_boot() && problem.subject.host() == Some(node))
+    }
+
     pub(crate) fn has_problem(&self, rule: Rule) -> bool {
         self.problems.iter().any(|problem| problem.rule == rule)
     }
@@ -245,6 +250,12 @@ impl Cluster {
         self.since.len() > self.findings.len()
             || self.source().and_then(View::collected_since).is_some()
             || self.state.status.as_ref().is_some_and(|status| status.is_blank())
+    }
+
+    /// Whether a problem of this kind was found that is no finding yet.
+    pub(crate) fn is_about_to_find(&self, rule: Rule) -> bool {
+        let shown = self.problems.iter().filter(|problem| problem.rule == rule).count();
+        self.since.keys().filter(|key| key.rule == rule.id()).count() > shown
     }
 
     /// When the problems that are not shown yet, and the differences between nodes, count as findings.
@@ -503,6 +514,10 @@ impl Cluster {
             return;
         }
         let Some(before) = self.dc.replace(name.clone()).filter(|before| *before != name) else { return };
+        // A drill or a rolling run takes each node away in turn.
+        if self.run_mark().is_some_and(|mark| !mark.has_stopped) {
+            return;
+        }
         // A node that joins can be DC for some seconds of the election. If that repeats, it counts.
         let is_first = self.dc_returned.is_none_or(|at| now.since(at).as_secs() >= 600);
         let is_same_election = self.dc_changes.back().is_some_and(|(at, _)| now.since(*at).as_secs() < 10);

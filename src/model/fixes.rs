@@ -108,6 +108,11 @@ impl Fix {
         })
     }
 
+    /// Whether it names such a way of hatui.
+    pub(crate) fn names(&self, is_wanted: impl Fn(&Remedy) -> bool) -> bool {
+        self.parts.iter().any(|part| matches!(part, FixPart::Own(own) | FixPart::Either { own, .. } if is_wanted(own)))
+    }
+
     pub(crate) fn and(mut self, next: impl Into<Self>) -> Self {
         let next = next.into();
         self.parts.extend(next.parts);

@@ -53,7 +53,9 @@ mod readiness;
 mod released;
 #[doc(hidden)]
 pub mod reports;
+pub(crate) mod run_mark;
 pub(crate) mod values;
+pub(crate) mod votes;
 
 pub use cluster::Cluster;
 pub use cluster_state::*;

@@ -258,7 +258,9 @@ impl FeedDecoder {
                 self.local = Some(NodeId(status.node));
                 self.ids = status.members.iter().map(|member| NodeId(member.node)).collect();
                 self.ids.sort_unstable();
-                vec![Observed::Quorum(corosync::quorum(&status))]
+                let without_qdevice = quorumtool::members_without_qdevice(payload).into_iter().map(NodeId);
+                let without_qdevice = status.qdevice.map(|_| Observed::WithoutQdevice(without_qdevice.collect()));
+                [Observed::Quorum(corosync::quorum(&status))].into_iter().chain(without_qdevice).collect()
             }
             "links" => vec![Observed::Links(corosync::links(&cfgtool::status(payload)?, &self.ids))],
             "reach" => vec![Observed::Reach(corosync::reach(&cfgtool::neighbours(payload)?))],

@@ -14,7 +14,7 @@ use hatui_parsers::frame::{Bounds, Frame, Item, Nonce, WatchFrames};
 
 pub(crate) use cib::{agent_attribute, stop_marks};
 pub use power::power_command;
-pub(crate) use power::{SwitchOrder, cuts_off_only, knows_power, read_answer_time, read_power, switch_command};
+pub(crate) use power::{SwitchOrder, knows_power, read_power, switch_command};
 
 use self::layout::{Layout, SetKey};
 use super::policies::policies;

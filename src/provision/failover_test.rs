@@ -140,7 +140,7 @@ impl FailoverTest {
     pub fn handle(&mut self, event: TestEvent, at: Stamp) {
         match event {
             TestEvent::Ended(ended) => self.on_ended(ended, at),
-            TestEvent::Checked(checked) => self.course.checked(checked),
+            TestEvent::Checked(checked) => self.course.checked(checked.map_err(Into::into)),
             // The writer on the previous volume may still report.
             TestEvent::Wrote(_) if self.volume > 0 && self.records.last_number().is_none() => {}
             TestEvent::Wrote(number) => self.records.add(number, at),

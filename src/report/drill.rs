@@ -1,24 +1,29 @@
 //! The record of a drill, as text, Markdown and JSON (`docs/reference/json/drill.md`).
 
+use core::time::Duration;
+
 use serde_json::{Value, json};
 
 use super::JsonError;
-use super::markdown::{MarkdownText, escaped};
-use crate::app::clock::{date, rfc3339, time, zone};
+use super::run_record::{self, ClusterDescription, RecordRow, RecordSection, RunRecord, SummaryRow, row, section};
+use crate::app::clock::{rfc3339, time};
 use crate::app::pages::drill as texts;
-use crate::app::units::{count, joined, millis};
+use crate::app::units::{count, joined, millis, span};
 use crate::app::{App, Line, PageBuilder, Tone};
-use crate::model::{NodeName, Text};
+use crate::model::{NodeName, ResourceId, Text};
 use crate::sequence::drill::client::ServiceClient;
 use crate::sequence::drill::engine::DrillOutcome;
+use crate::sequence::drill::measured::{MeasuredFault, Measurements, SwitchTime};
 use crate::sequence::drill::plan::FaultPlan;
 use crate::sequence::drill::records::record_file;
 use crate::sequence::drill::script::Drill;
-use crate::sequence::drill::{ClientFigure, DrillFault, FaultResult};
+use crate::sequence::drill::{ClientEvidence, ClientFigure, DrillFault, FaultResult};
 use crate::wire::Stamp;
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
 const VERSION: u32 = 1;
+
+const NOT_ASKED: &str = "not asked for";
 
 pub(crate) struct DrillReport<'a> {
     app: &'a App,
@@ -28,6 +33,7 @@ pub(crate) struct DrillReport<'a> {
     hatui: String,
     /// The user and the host.
     operator: Option<String>,
+    cluster: &'a ClusterDescription,
 }
 
 /// What was not tested, and why.
@@ -35,38 +41,57 @@ struct Untested {
     /// `None`: it is no fault.
     fault: Option<DrillFault>,
     subject: &'static str,
-    reason: String,
+    /// `None`: it was not asked for.
+    reason: Option<String>,
 }
 
 impl<'a> DrillReport<'a> {
-    pub(crate) fn of(app: &'a App, hatui: String, operator: Option<String>) -> Option<Self> {
-        Some(Self { app, drill: app.drill()?, client: app.client()?, hatui, operator })
+    pub(crate) fn of(
+        app: &'a App,
+        hatui: String,
+        operator: Option<String>,
+        cluster: &'a ClusterDescription,
+    ) -> Option<Self> {
+        Some(Self { app, drill: app.drill()?, client: app.client()?, hatui, operator, cluster })
     }
 
-    /// 0: all as forecast, or possible. 1: the same, but a fault was left out or the client had no answer. 2: refused, a surprise,
+    /// 0: all as forecast, or possible. 1: the same, but a fault was left out or the client proves nothing. 2: refused, a surprise,
     /// or cancelled. 3: unknown.
     pub(crate) fn exit_code(&self) -> u8 {
-        let lacks_figure =
-            self.client.target.is_some() && self.drill.results.iter().any(|own| own.client == ClientFigure::Unknown);
         match self.drill.course.outcome {
             None if !self.drill.is_ready() => 3,
-            None | Some(DrillOutcome::Proved) => u8::from(!self.drill.omitted.is_empty() || lacks_figure),
+            None => u8::from(!self.drill.omitted.is_empty()),
+            Some(DrillOutcome::Proved) => u8::from(!self.drill.omitted.is_empty() || self.doubt().is_some()),
             Some(DrillOutcome::Failed(_) | DrillOutcome::Cancelled) => 2,
             Some(DrillOutcome::Unknown(_)) => 3,
         }
     }
 
+    /// Why faults that went as forecast prove nothing about the service.
+    fn doubt(&self) -> Option<String> {
+        let service = &self.client.service;
+        match ClientEvidence::of(self.client, &self.drill.results) {
+            ClientEvidence::NoClient | ClientEvidence::Shown => None,
+            ClientEvidence::Unanswered => Some("the client had no answer before a fault".to_owned()),
+            ClientEvidence::Unaffected(down) => Some(format!(
+                "the client noticed nothing while {service} was down for {down}, so it does not use {service}"
+            )),
+            ClientEvidence::Untied => Some(format!("no fault has shown that the client uses {service}")),
+        }
+    }
+
     /// The word for scripts, and the reason.
-    fn state(&self) -> (&'static str, Option<&str>) {
+    fn state(&self) -> (&'static str, Option<String>) {
         match &self.drill.course.outcome {
             None if self.drill.is_ready() => ("previewed", None),
-            None => ("unknown", Some("hatui was ended during a fault")),
-            Some(DrillOutcome::Proved) => ("passed", None),
+            None => ("unknown", Some("hatui is still at work, or was ended during a fault".to_owned())),
+            Some(DrillOutcome::Proved) => self.doubt().map_or(("passed", None), |why| ("unproved", Some(why))),
             Some(DrillOutcome::Cancelled) => ("cancelled", None),
-            Some(DrillOutcome::Unknown(why)) => ("unknown", Some(why)),
-            Some(DrillOutcome::Failed(why)) => {
-                texts::refusal(self.drill).map_or(("failed", Some(why)), |why| ("refused", Some(why)))
-            }
+            Some(DrillOutcome::Unknown(why)) => ("unknown", Some(why.clone())),
+            Some(DrillOutcome::Failed(why)) => match self.drill.refusal() {
+                Some(refusal) => ("refused", Some(refusal.cause)),
+                None => ("failed", Some(why.clone())),
+            },
         }
     }
 
@@ -79,14 +104,15 @@ impl<'a> DrillReport<'a> {
         let (state, why) = self.state();
         let cluster = self.app.title().map_or("the cluster", Text::as_str);
         let simulated = if self.app.is_simulated() { " (SIMULATED)" } else { "" };
-        let passed = format!("{}, no surprise", count(self.drill.results.len(), "fault"));
-        let why = why.or_else(|| (state == "passed").then_some(&passed)).map(|why| format!(": {why}"));
-        format!("Drill of {} on {cluster}{simulated} {state}{}", self.client.service, why.unwrap_or_default())
-    }
-
-    fn versions(&self, node: &NodeName) -> &'a [(Text, Text)] {
-        let view = self.app.live().views().values().find(|view| view.name() == Some(node));
-        view.map_or(&[], |view| &view.versions)
+        let end = match why {
+            Some(why) => format!(": {why}"),
+            None if self.drill.course.outcome == Some(DrillOutcome::Proved) => {
+                let without = if self.client.target.is_none() { " without a client" } else { "" };
+                format!("{without}: {}, no surprise", count(self.drill.results.len(), "fault"))
+            }
+            None => String::new(),
+        };
+        format!("Drill of {} on {cluster}{simulated} {state}{end}", self.client.service)
     }
 
     fn records(&self) -> Option<u64> {
@@ -94,25 +120,20 @@ impl<'a> DrillReport<'a> {
     }
 
     /// The rows about the whole drill.
-    fn circumstances(&self) -> Vec<(String, String)> {
-        let (began, offset) = (self.began(), self.app.utc_offset_s());
-        let (start, end) = (time(began, offset), time(self.app.now(), offset));
-        let operator = self.operator.as_ref().map(|operator| format!(", run by {operator}")).unwrap_or_default();
-        let mut rows = vec![
-            ("time".to_owned(), format!("{} {start} to {end} {}", date(began, offset), zone(offset))),
-            ("hatui".to_owned(), format!("{}{operator}", env!("CARGO_PKG_VERSION"))),
-        ];
-        for node in &self.drill.course.nodes {
-            let versions = joined(self.versions(node).iter().map(|(name, version)| format!("{name} {version}")), ", ");
-            rows.push((node.to_string(), if versions.is_empty() { "versions unknown".to_owned() } else { versions }));
-        }
-        rows.push(("client".to_owned(), texts::client_description(self.app, self.client, began).text()));
+    fn circumstances(&self) -> Vec<RecordRow> {
+        let mut rows = run_record::circumstances(self.app, self.began(), self.operator.as_deref(), &self.drill.listed);
+        rows.push(row("client", texts::client_description(self.app, self.client, self.began()).text()));
         let records = self.records().map(|number| format!(", the last is number {number}"));
-        rows.push(("writes".to_owned(), texts::writes_description(self.client) + &records.unwrap_or_default()));
-        if self.drill.course.outcome == Some(DrillOutcome::Proved) {
-            let meaning = "the service ran where forecast, and the cluster was whole again after each fault";
-            rows.push(("passed".to_owned(), meaning.to_owned()));
-        }
+        rows.push(row("writes", texts::writes_description(self.client) + &records.unwrap_or_default()));
+        let limit = self.drill.terms.max_pause.map(|limit| format!(", no pause was longer than {}", span(limit, 0)));
+        let meaning =
+            format!("each fault went as expected{}, and the cluster was whole again", limit.unwrap_or_default());
+        rows.push(row("to pass", meaning));
+        rows.push(row(
+            "downtime",
+            "each pause of the client; for other services and without a client, the sum by the cluster's reports",
+        ));
+        rows.push(row("phases", "the time from the start of the fault, until the service first ran again"));
         rows
     }
 
@@ -125,13 +146,14 @@ impl<'a> DrillReport<'a> {
         let of_fault = |fault: DrillFault| {
             let omitted = self.drill.omitted.iter().find(|omitted| omitted.fault == fault);
             let is_open = self.drill.preview.iter().flatten().any(|plan| plan.fault == fault);
-            let other_reason = if is_open { "hatui was ended before its result" } else { "not asked for" };
-            let reason = omitted.map_or(other_reason, |omitted| &omitted.reason).to_owned();
+            let reason =
+                omitted.map(|omitted| omitted.reason.clone()).or(is_open.then(|| "it has no result".to_owned()));
             Untested { fault: Some(fault), subject: fault.label(), reason }
         };
         let mut all: Vec<Untested> =
             DrillFault::ALL.into_iter().filter(|fault| !is_run(*fault)).map(of_fault).collect();
-        let mut add = |subject, reason: &str| all.push(Untested { fault: None, subject, reason: reason.to_owned() });
+        let mut add =
+            |subject, reason: &str| all.push(Untested { fault: None, subject, reason: Some(reason.to_owned()) });
         if self.client.target.is_none() {
             add("the pause of a client", "there was none");
         }
@@ -150,72 +172,50 @@ impl<'a> DrillReport<'a> {
         }
     }
 
-    pub(crate) fn put_text(&self, page: &mut PageBuilder) {
-        let tone = [Tone::Good, Tone::Warn].get(usize::from(self.exit_code())).copied().unwrap_or(Tone::Bad);
-        page.put(Line::of(tone, self.headline()));
-        for (name, value) in self.circumstances() {
-            page.hanging(Line::of(Tone::Dim, format!("  {name}: ")), Line::plain(value));
+    pub(crate) fn record(&self) -> RunRecord {
+        let (service, results) = (&self.client.service, &self.drill.results);
+        let of_fault = |(number, result): (usize, &FaultResult)| {
+            let began = row("began", time(result.began, self.app.utc_offset_s()));
+            section(format!("{number}. {}", result.plan.description), [began].into_iter().chain(rows_of(result)))
+        };
+        let mut sections = vec![self.cluster.section(), section("The drill", self.circumstances())];
+        sections.extend((1..).zip(results).map(of_fault));
+        sections.push(self.untested_section());
+        RunRecord {
+            verdict: self.headline(),
+            exit_code: self.exit_code(),
+            subject: "fault",
+            summary: (1..).zip(results).map(|(number, result)| summary_row(number, result, service)).collect(),
+            sections,
         }
-        for (number, result) in (1..).zip(&self.drill.results) {
-            page.heading(&format!("{number}. {}", result.plan.description));
-            for (name, value) in rows_of(result) {
-                page.hanging(
-                    Line::of(if name == "SURPRISE" { Tone::Bad } else { Tone::Dim }, format!("   {name:10}")),
-                    Line::plain(value),
-                );
-            }
-        }
-        for (index, Untested { subject, reason, .. }) in self.untested().into_iter().enumerate() {
-            if index == 0 {
-                page.heading("Not tested:");
-            }
-            page.hanging(Line::plain(format!("  {subject}: ")), Line::plain(reason));
-        }
-        self.put_leftovers(page);
     }
 
+    /// On a terminal, a command must not be wrapped, so [`Self::put_leftovers`] prints these.
     pub(crate) fn markdown(&self) -> String {
-        let mut text = MarkdownText::default();
-        let item = |text: &mut MarkdownText, name: &str, value: &str| {
-            text.item(&format!("**{}:** {}", escaped(name), escaped(value)));
-        };
-        text.heading(1, &self.headline());
-        for (name, value) in self.circumstances() {
-            item(&mut text, &name, &value);
-        }
-        for (number, result) in (1..).zip(&self.drill.results) {
-            text.heading(2, &format!("{number}. {}", result.plan.description));
-            item(&mut text, "began", &time(result.began, self.app.utc_offset_s()));
-            for (name, value) in rows_of(result) {
-                item(&mut text, name, &value);
-            }
-        }
-        for (index, Untested { subject, reason, .. }) in self.untested().into_iter().enumerate() {
-            if index == 0 {
-                text.heading(2, "Not tested");
-            }
-            item(&mut text, subject, &reason);
-        }
-        for (index, leftover) in self.app.drill_leftovers(&self.hatui).iter().enumerate() {
-            if index == 0 {
-                text.heading(2, "Left over");
-            }
-            text.item(&escaped(leftover));
-        }
-        text.lines.join("\n") + "\n"
+        let mut record = self.record();
+        let leftovers = self.app.drill_leftovers(&self.hatui).into_iter();
+        record.sections.push(section("Left over", leftovers.map(|leftover| row("left", leftover))));
+        record.markdown()
+    }
+
+    fn untested_section(&self) -> RecordSection {
+        let untested = self.untested();
+        let unasked = untested.iter().filter(|own| own.reason.is_none()).filter_map(|own| own.fault);
+        let unasked = Some(joined(unasked.map(DrillFault::word), ", ")).filter(|words| !words.is_empty());
+        let rows = untested.iter().filter_map(|own| Some(row(own.subject, own.reason.clone()?)));
+        section("Not tested", rows.chain(unasked.map(|words| row(NOT_ASKED, words))))
     }
 
     pub(crate) fn json(&self) -> String {
         let node = |name: &NodeName| {
-            let versions = self
-                .versions(name)
+            let versions = run_record::versions_on(self.app.live(), name)
                 .iter()
                 .map(|(component, version)| json!({ "component": component, "version": version }));
             json!({ "name": name, "versions": versions.collect::<Value>() })
         };
         let untested = self.untested().into_iter();
         let untested = untested
-            .map(|own| json!({ "fault": own.fault.map(DrillFault::word), "subject": own.subject, "why": own.reason }));
+            .map(|own| json!({ "fault": own.fault.map(DrillFault::word), "subject": own.subject, "why": own.reason.as_deref().unwrap_or(NOT_ASKED) }));
         let (state, why) = self.state();
         let json = json!({
             "hatui_drill": VERSION,
@@ -237,6 +237,9 @@ impl<'a> DrillReport<'a> {
             "faults": self.drill.results.iter().map(result_json).collect::<Value>(),
             "not_tested": untested.collect::<Value>(),
             "left_over": self.app.drill_leftovers(&self.hatui),
+            "max_pause_ms": self.drill.terms.max_pause.map(millis),
+            "known_gaps": run_record::gaps_json(&self.drill.listed),
+            "description": self.cluster.json(),
             "exit_code": self.exit_code(),
         });
         format!("{json:#}\n")
@@ -247,24 +250,57 @@ pub(crate) fn drill_error_json(error: JsonError<'_>) -> String {
     format!("{:#}\n", json!({ "hatui_drill": VERSION, "error": error }))
 }
 
-fn rows_of(result: &FaultResult) -> Vec<(&'static str, String)> {
+pub(crate) fn abandon_json(text: &str, exit_code: u8) -> String {
+    let state = if exit_code == 0 { "cancelled" } else { "refused" };
+    format!("{:#}\n", json!({ "hatui_drill": VERSION, "state": state, "why": text, "exit_code": exit_code }))
+}
+
+fn summary_row(number: usize, result: &FaultResult, service: &ResourceId) -> SummaryRow {
+    let plan = &result.plan;
+    let places = joined(&plan.places, " or ");
+    let expected = match &plan.returns_to {
+        Some(home) => format!("on {places}, then {home}"),
+        None if plan.interrupts => format!("on {places}"),
+        None => "keeps running".to_owned(),
+    };
+    let own = match result.down {
+        _ if !result.pauses.is_empty() => Some(texts::pauses_text(result)),
+        Some(down) => Some(down.with_bounds()),
+        None => (plan.fault == DrillFault::Move).then(|| "too short to measure".to_owned()),
+    };
+    let target = if plan.fault == DrillFault::Move { service.as_str() } else { plan.target.as_str() };
+    let others = result.other_downtimes.iter().map(run_record::downtime_text);
+    let downtime = joined(own.map(|own| format!("{service} {own}")).into_iter().chain(others), ", ");
+    SummaryRow {
+        subject: format!("{number}. {} {target}", plan.fault.word()),
+        expected,
+        happened: if result.surprise.is_some() { "SURPRISE" } else { "as expected" }.to_owned(),
+        downtime: if downtime.is_empty() { "none".to_owned() } else { downtime },
+        is_as_expected: result.surprise.is_none(),
+    }
+}
+
+fn rows_of(result: &FaultResult) -> Vec<RecordRow> {
     let rows = [
         ("forecast", Some(texts::forecast_text(&result.plan))),
         ("outcome", Some(texts::outcome_text(result))),
         ("client", texts::client_text(result)),
         ("phases", texts::phases_text(result)),
-        ("SURPRISE", result.surprise.clone()),
     ];
-    rows.into_iter().filter_map(|(name, value)| Some((name, value?))).collect()
+    let rows = rows.into_iter().filter_map(|(name, value)| Some(row(name, value?)));
+    rows.chain(result.surprise.iter().map(|why| row("SURPRISE", why).bad())).collect()
 }
 
 fn plan_json(plan: &FaultPlan) -> Value {
+    let times = plan.downtime.as_ref();
     json!({
         "fault": plan.fault.word(),
         "description": plan.description,
         "forecast": plan.forecast,
-    "also_interrupts": plan.others,
-        "forecast_ms": plan.downtime.map(millis),
+        "also_interrupts": plan.others,
+        "returns_to": plan.returns_to,
+        "forecast_ms": times.map(|times| millis((*times.start() + *times.end()) / 2)),
+        "forecast_range": times.map(|times| json!({ "least_ms": millis(*times.start()), "most_ms": millis(*times.end()) })),
     })
 }
 
@@ -274,23 +310,56 @@ fn result_json(result: &FaultResult) -> Value {
         ClientFigure::Uninterrupted => (Some(0), Some(0)),
         ClientFigure::Paused(pause) => (Some(millis(pause.length(result.ended))), Some(pause.failed_requests)),
     };
-    let phases = texts::phase_times(result)
-        .into_iter()
-        .map(|(phase, at)| json!({ "phase": phase.word(), "after_ms": millis(at) }));
-    json!({
-        "fault": result.plan.fault.word(),
-        "description": result.plan.description,
+    let phases = result.phases.iter().map(|(phase, at)| json!({ "phase": phase.word(), "after_ms": millis(*at) }));
+    let pauses = result.pauses.iter().map(|pause| {
+        let (after, length) = (pause.from.since(result.began), pause.length(result.ended));
+        json!({ "after_ms": millis(after), "length_ms": millis(length), "failed_requests": pause.failed_requests })
+    });
+    let measured = json!({
         "began": rfc3339(result.began),
-        "forecast": result.plan.forecast,
-    "also_interrupts": result.plan.others,
-        "forecast_ms": result.plan.downtime.map(millis),
+        "took_ms": millis(result.ended.since(result.began)),
         "outcome": result.outcome,
         "surprise": result.surprise,
-        "down": result.down.map(|down| json!({ "least_ms": millis(down.least()), "most_ms": millis(down.most()) })),
+        "down": result.down.map(run_record::downtime_json),
+        "other_downtimes": run_record::downtimes_json(&result.other_downtimes),
         "phases": phases.collect::<Value>(),
         "client_pause_ms": pause_ms,
         "failed_requests": failed_requests,
+        "client_pauses": pause_ms.map(|_| pauses.collect::<Value>()),
+        "switched": result.switched.as_ref().map(|own| json!({ "node": own.node, "took_ms": millis(own.took) })),
         "writes_lost": result.has_lost_writes,
         "write_pause_ms": result.write_pause.map(millis),
+    });
+    let keys = [plan_json(&result.plan), measured].into_iter().filter_map(|own| own.as_object().cloned());
+    Value::Object(keys.flatten().collect())
+}
+
+/// The times in the JSON of earlier drills of the same service on the same nodes. What cannot be read has none.
+pub(crate) fn measurements(records: &[String], app: &App, service: &ResourceId) -> Measurements {
+    let is_known_node = |node: &Value| {
+        node["name"].as_str().is_some_and(|name| app.live().state().node(&NodeName::new(name)).is_some())
+    };
+    let is_of_service = |record: &Value| {
+        record["hatui_drill"] == VERSION
+            && record["service"] == service.as_str()
+            && record["cluster"].as_str() == app.title().map(Text::as_str)
+            && record["nodes"].as_array().is_some_and(|nodes| nodes.iter().all(is_known_node))
+    };
+    let records = records.iter().filter_map(|text| serde_json::from_str::<Value>(text).ok()).filter(is_of_service);
+    let faults = records.filter_map(|record| record["faults"].as_array().cloned()).flatten();
+    Measurements(faults.filter_map(|fault| measured_fault(&fault)).collect())
+}
+
+fn measured_fault(fault: &Value) -> Option<MeasuredFault> {
+    let time =
+        |value: &Value| value.as_u64().and_then(|ms| u32::try_from(ms).ok()).map(|ms| Duration::from_millis(ms.into()));
+    let pause = time(&fault["client_pause_ms"]).filter(|pause| !pause.is_zero()).map(|pause| pause..=pause);
+    let down = || Some(time(&fault["down"]["least_ms"])?..=time(&fault["down"]["most_ms"])?);
+    let switched = fault["switched"]["node"].as_str().zip(time(&fault["switched"]["took_ms"]));
+    Some(MeasuredFault {
+        fault: DrillFault::named(fault["fault"].as_str().filter(|_| fault["surprise"].is_null())?)?,
+        down: pause.or_else(down),
+        took: time(&fault["took_ms"])?,
+        switched: switched.map(|(node, took)| SwitchTime { node: NodeName::new(node), took }),
     })
 }

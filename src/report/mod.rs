@@ -34,6 +34,7 @@ mod plan;
 pub mod provision;
 mod released;
 pub(crate) mod rolling;
+pub(crate) mod run_record;
 mod section;
 mod status_filter;
 mod text;

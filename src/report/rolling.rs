@@ -1,18 +1,72 @@
-//! A rolling maintenance and its gates as JSON.
+//! The record of a rolling run, as text, Markdown and JSON, and the answer of a gate.
 
 use serde_json::{Value, json};
 
 use super::JsonError;
+use super::run_record::{self, ClusterDescription, RunRecord, SummaryRow, row, section};
 use crate::action::Switch;
-use crate::app::App;
-use crate::app::patching::{PatchPhase, Patching};
-use crate::app::patching_page::headline;
-use crate::model::NodeName;
+use crate::app::clock::{rfc3339, time};
+use crate::app::patching_page::{headline, interruption, node_state, title};
+use crate::app::units::{joined, millis, span};
+use crate::app::{App, Tone};
+use crate::model::{NodeName, Text};
+use crate::sequence::gaps::NotWhole;
 use crate::sequence::rolling::record::CommandState;
+use crate::sequence::rolling::run::{PatchPhase, Patching};
 
 const VERSION: u32 = 1;
 
-pub(crate) fn rolling_json(app: &App, error: Option<JsonError<'_>>) -> String {
+/// What a record has besides the state of the run.
+#[derive(Debug, Default)]
+pub(crate) struct RollingContext {
+    /// The user and the host.
+    pub(crate) operator: Option<String>,
+    pub(crate) cluster: ClusterDescription,
+}
+
+pub(crate) fn rolling_record(app: &App, patching: &Patching, context: &RollingContext) -> RunRecord {
+    let began = patching.confirmed_at.unwrap_or(app.now());
+    let mut facts = vec![row("order", title(patching))];
+    facts.extend(run_record::circumstances(app, began, context.operator.as_deref(), &patching.listed));
+    facts.extend(
+        patching
+            .run
+            .order
+            .limits
+            .pause
+            .map(|limit| row("limit", format!("no service is down for over {}", span(limit, 0)))),
+    );
+    for (node, turn) in patching.run.order.nodes.iter().filter_map(|node| Some((node, patching.turns.get(node)?))) {
+        let [from, to] = [turn.began, turn.ended.unwrap_or(app.now())].map(|at| time(at, app.utc_offset_s()));
+        facts.push(row(node.as_str(), format!("{from} to {to}")));
+    }
+    facts.push(row(
+        "downtime",
+        "the sum of a service's interruptions, by the cluster's reports; no client has measured it",
+    ));
+    let (cluster, simulated) =
+        (app.title().map_or("the cluster", Text::as_str), if app.is_simulated() { " (SIMULATED)" } else { "" });
+    RunRecord {
+        verdict: format!("Rolling run on {cluster}{simulated} {}", headline(patching)),
+        exit_code: patching.exit_code(),
+        subject: "node",
+        summary: patching.run.order.nodes.iter().map(|node| summary_row(patching, node)).collect(),
+        sections: vec![context.cluster.section(), section("The run", facts)],
+    }
+}
+
+fn summary_row(patching: &Patching, node: &NodeName) -> SummaryRow {
+    let or = |text: String, other: &str| if text.is_empty() { other.to_owned() } else { text };
+    let announced = patching.run.interruptions.iter().filter(|one| one.node == *node && !one.is_implied);
+    let (tone, happened) = node_state(patching, node);
+    let (announced, turn) = (joined(announced.map(interruption), "; "), patching.turns.get(node));
+    let downtimes = joined(turn.iter().flat_map(|turn| &turn.downtimes).map(run_record::downtime_text), ", ");
+    let downtime = or(downtimes, if turn.is_some() && announced.is_empty() { "none" } else { "not measured" });
+    let expected = or(announced, "interrupts nothing");
+    SummaryRow { subject: node.to_string(), expected, happened, downtime, is_as_expected: tone == Tone::Good }
+}
+
+pub(crate) fn rolling_json(app: &App, context: &RollingContext, error: Option<JsonError<'_>>) -> String {
     let patching = app.patching();
     let order = patching.map(|patching| &patching.run.order);
     let (state, stop) = match patching.map(|patching| &patching.phase) {
@@ -24,6 +78,7 @@ pub(crate) fn rolling_json(app: &App, error: Option<JsonError<'_>>) -> String {
     };
     let nodes =
         patching.iter().flat_map(|patching| patching.run.order.nodes.iter().map(|node| node_json(patching, node)));
+    let place = patching.and_then(|patching| patching.stopped_at.as_ref());
     let remarks = patching.iter().flat_map(|patching| &patching.remarks);
     let json = json!({
         "hatui_rolling": VERSION,
@@ -38,9 +93,15 @@ pub(crate) fn rolling_json(app: &App, error: Option<JsonError<'_>>) -> String {
         "remarks": remarks
             .map(|remark| json!({ "level": remark.level.word(), "text": remark.text, "fix": remark.fix }))
             .collect::<Value>(),
+        "began": patching.and_then(|patching| patching.confirmed_at).map(rfc3339),
+        "ended": rfc3339(app.now()),
+        "operator": context.operator,
+        "max_pause_ms": order.and_then(|order| order.limits.pause).map(millis),
+        "known_gaps": run_record::gaps_json(patching.map_or(&[], |patching| &patching.listed)),
+        "description": context.cluster.json(),
         "stop": stop.map(|stop| json!({
-            "node": stop.place.as_ref().map(|(node, _)| node),
-            "step": stop.place.as_ref().map(|(_, step)| step.word()),
+            "node": place.map(|(node, _)| node),
+            "step": place.map(|(_, step)| step.word()),
             "text": stop.cause,
             "fix": stop.fix,
         })),
@@ -55,24 +116,29 @@ fn node_json(patching: &Patching, node: &NodeName) -> Value {
             let cause = if one.standby == Switch::On { "standby" } else { "online" };
             json!({ "service": one.service, "cause": cause, "to": one.to })
         });
+    let turn = patching.turns.get(node);
     json!({
         "name": node,
         "stage": patching.stage_of(node).word(),
         "command_exit_code": if let CommandState::Exited(code) = patching.command_on(node) { Some(code) } else { None },
         "rebooted": patching.records.get(node).is_some_and(|record| record.has_rebooted),
         "interruptions": interruptions.collect::<Value>(),
+        "began": turn.map(|turn| rfc3339(turn.began)),
+        "ended": turn.and_then(|turn| turn.ended).map(rfc3339),
+        "downtimes": turn.map(|turn| run_record::downtimes_json(&turn.downtimes)),
     })
 }
 
-/// The answer of a gate. `obstacles`: empty if it is open.
-pub(crate) fn gate_json(app: &App, node: Option<&str>, obstacles: &[String], exit_code: u8) -> String {
+/// The answer of a gate. `missing`: `None` if it is open.
+pub(crate) fn gate_json(app: &App, node: Option<&str>, missing: Option<&NotWhole>, exit_code: u8) -> String {
     let json = json!({
         "hatui_gate": VERSION,
         "simulated": app.is_simulated(),
         "cluster": app.title(),
         "node": node,
-        "open": obstacles.is_empty(),
-        "obstacles": obstacles,
+        "open": missing.is_none(),
+        "obstacles": missing.map(NotWhole::texts).unwrap_or_default(),
+        "gaps": run_record::gaps_json(missing.map_or(&[], NotWhole::gaps)),
         "exit_code": exit_code,
     });
     format!("{json:#}\n")

@@ -1,5 +1,24 @@
-//! Sequences of actions that run with nobody watching: drills, and rolling maintenance. No I/O.
+//! Sequences of actions that run with nobody watching: drills and rolling runs. No I/O: each script returns orders.
+//!
+//! A sequence goes on only on evidence. It needs a [`gaps::WholeCluster`], and only `gaps.rs` can make one.
+//!
+//! | file | answers |
+//! |---|---|
+//! | `gaps` | what keeps the cluster from being whole? Scripts, gates and the failover test of provisioning all ask it |
+//! | `departure` | what speaks against taking one node away? |
+//! | `follower` | how is an action run to its end without an operator? |
+//! | `mark` | how does a run keep a second one out? |
+//! | `downtimes` | how long was each service down? |
+//! | `user_command` | can the user's command run at all? |
+//! | `drill`, `rolling` | which step is next? |
 
+pub(crate) mod departure;
+pub(crate) mod downtimes;
 pub mod drill;
+pub(crate) mod follower;
+pub(crate) mod gaps;
+pub(crate) mod mark;
 pub(crate) mod released;
 pub mod rolling;
+pub(crate) mod surprise;
+pub(crate) mod user_command;

@@ -69,6 +69,7 @@ impl World {
     fn drill_report(&self, node: Ix, units: &[&str]) -> String {
         let machine = &self.machines[node];
         let mut text = format!("boot {node:x}{:031x}\nmachine {node:032x}\ncan-cut\n", machine.boot);
+        text.extend(self.rolling.get(&node).filter(|files| files.has_order()).map(|_| "in-rolling-run\n"));
         text.extend(self.scenario.starts_at_boot.then_some("starts-at-boot\n"));
         for (link, address) in self.scenario.node[node].addresses.iter().enumerate() {
             let _ = writeln!(text, "corosync {address}:{}", COROSYNC_PORT + link);
@@ -105,12 +106,14 @@ impl World {
         ToolOutput::error("", u8::from(!was_running), 10)
     }
 
-    /// `hatui-power --off DEVICE NODE`.
-    pub(super) fn switch_off(&mut self, device: &str, name: &str) -> ToolOutput {
+    /// `hatui-power --off DEVICE NODE`, or `--on`.
+    pub(super) fn switch_directly(&mut self, device: &str, name: &str, on: bool) -> ToolOutput {
         let target = self.find(name).filter(|node| self.device_of(*node).as_deref() == Some(device));
-        let working = target.filter(|node| !self.fence_broken.contains(node));
-        if let Some(node) = working {
-            self.power_off(node);
+        let working = target.filter(|node| !self.fence_broken.contains(node) || self.scenario.only_reboot_breaks);
+        match working {
+            Some(node) if on => self.power_on(node),
+            Some(node) => self.power_off(node),
+            None => {}
         }
         ToolOutput::text(format!("{name} {device} {}\n", u8::from(working.is_none())), 600)
     }

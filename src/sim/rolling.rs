@@ -78,6 +78,10 @@ impl World {
 }
 
 impl RollingFiles {
+    pub(super) fn has_order(&self) -> bool {
+        !self.order.is_empty()
+    }
+
     fn report(&self, host: &str, boot: u64, offset: usize) -> String {
         let state = match self.command {
             None => "none".to_owned(),
@@ -98,6 +102,6 @@ impl RollingFiles {
             text.push_str("needs-reboot=yes\n");
         }
         let size = self.output.len();
-        text + &format!("size={size}\nend={size}\noutput\n") + self.output.get(offset..).unwrap_or_default()
+        text + &format!("end={size}\noutput\n") + self.output.get(offset..).unwrap_or_default()
     }
 }

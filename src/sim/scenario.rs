@@ -22,6 +22,9 @@ pub struct Scenario {
     /// `two_node` of votequorum: one node alone has quorum after it has seen the other.
     #[serde(default)]
     pub(super) two_node: bool,
+    /// Whether a broken fence device still obeys a direct `off` or `on`.
+    #[serde(default)]
+    pub(super) only_reboot_breaks: bool,
     /// A qdevice with one vote.
     #[serde(default)]
     pub(super) qdevice: bool,

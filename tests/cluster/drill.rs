@@ -154,7 +154,7 @@ const ALL_FAULTS: [&str; 7] = ["move", "fence-passive", "fence-active", "power",
 
 /// Other labs run beside this one, and delay both clients.
 pub(super) fn some_faults_are_measured() {
-    run_whole(WITH_DRBD, &["power", "split"], 3.0);
+    run_whole(WITH_DRBD, &["fence-passive", "power", "split"], 3.0);
 }
 
 pub(super) fn all_faults_are_measured() {
@@ -239,6 +239,11 @@ fn is_on(lab: &Lab, node: &str) -> bool {
 fn kill_during(&(fault, moment): &(&str, Moment)) {
     let lab = WITH_DRBD.start();
     let before = configuration(&lab);
+    if fault == "split" {
+        let timing = start_drill(&lab, &[&["--only", "fence-passive"], WITH_DRBD.arguments].concat());
+        assert!(timing.wait_with_output().unwrap().status.success());
+    }
+    let timings = lab.fencings();
     for node in lab.nodes.iter().filter(|_| moment == Moment::Fenced) {
         lab.run(&["fence-fault", node, "noboot"]);
     }
@@ -278,9 +283,12 @@ fn kill_during(&(fault, moment): &(&str, Moment)) {
         lab.wait_no_strays(Duration::from_secs(30));
     }
     assert!(
-        lab.fencings() <= 2 + usize::from(moment == Moment::Fenced),
+        lab.fencings() <= timings + 2 + usize::from(moment == Moment::Fenced),
         "at most a power cut, a fencing and a power-on"
     );
+    let (code, report) = hatui(&lab, &["drill", "--only", "move", "--confirm", "hatui-lab", "--wait", "60"]);
+    assert!(code == 2 && report.to_string().contains("drill --abandon"), "{report:#}");
+    assert_eq!(hatui(&lab, &["drill", "--abandon", "--confirm", "hatui-lab"]).0, 0);
     assert_eq!(configuration(&lab), before);
 }
 

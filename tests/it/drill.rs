@@ -8,7 +8,7 @@ use hatui::model::Text;
 use hatui::runtime::state::StateDir;
 use hatui::sequence::drill::DrillFault;
 use hatui::sequence::drill::client::ClientChoice;
-use hatui::sim::Scenario;
+use hatui::sim::{Fault, FaultTarget, Scenario};
 use hatui::ui::{Appearance, Symbols, Theme};
 use hatui::wire::Argv;
 use hatui_test_harness::TempFolder;
@@ -19,13 +19,17 @@ use crate::support::paint::{painted, screen_text};
 
 const DARK: Appearance = Appearance { theme: Theme::Dark, symbols: Symbols::Unicode, clock: 0 };
 const TWO_NODES: &str = include_str!("../../src/sim/scenarios/two-nodes.toml");
-const WHOLE: &str = "no surprise; the cluster is whole again";
+pub(crate) const WHOLE: &str = "no surprise; the cluster is whole again";
+
+/// The metadata of an agent that fences at the storage.
+const FABRIC: &str = r#"<resource-agent name="fence_scsi"><parameters/>
+    <actions><action name="on" on_target="1" automatic="1"/><action name="off"/></actions></resource-agent>"#;
 
 fn client() -> WantedClient {
     WantedClient { service: None, choice: ClientChoice::Proposed, writes: true }
 }
 
-fn text(session: &mut Session) -> String {
+pub(crate) fn text(session: &mut Session) -> String {
     screen_text(&painted(&mut session.app, DARK, 120, 35))
 }
 
@@ -40,7 +44,7 @@ async fn until_shown(session: &mut Session, wanted: &str) -> String {
     panic!("never shown: {wanted}\n{}", text(session));
 }
 
-async fn begin_drill(mut session: Session, own_identity: &[&str]) -> Session {
+pub(crate) async fn begin_drill(mut session: Session, own_identity: &[&str]) -> Session {
     session.app.drill_on_stage(own_identity.iter().map(|id| Text::new(id)).collect(), client(), &DrillFault::ALL);
     session.press(&[Key::Char('S')]);
     until_shown(&mut session, " answered ").await;
@@ -50,7 +54,10 @@ async fn begin_drill(mut session: Session, own_identity: &[&str]) -> Session {
 /// Two nodes, with one text of their scenario replaced.
 async fn changed(old: &str, new: &str) -> Session {
     assert!(TWO_NODES.contains(old), "{old}");
-    begin_drill(Session::start_in(&Scenario::from_toml(&TWO_NODES.replace(old, new)).unwrap(), |_| ()).await, &[]).await
+    let mut session = Session::start_in(&Scenario::from_toml(&TWO_NODES.replace(old, new)).unwrap(), |_| ()).await;
+    session.own_answer =
+        Box::new(|_, argv| argv.to_string().ends_with("stonith:fence_scsi").then(|| FABRIC.to_owned()));
+    begin_drill(session, &[]).await
 }
 
 async fn two_nodes() -> Session {
@@ -58,7 +65,7 @@ async fn two_nodes() -> Session {
 }
 
 /// Returns the screen with the question or the refusal.
-async fn ask(session: &mut Session, key: char) -> String {
+pub(crate) async fn ask(session: &mut Session, key: char) -> String {
     session.press(&[Key::Char('!'), Key::Char(key)]);
     for _ in 0..60 {
         session.pass(Duration::from_millis(500)).await;
@@ -127,11 +134,11 @@ async fn power_cut_is_confirmed_acknowledged_and_measured_on_the_stage() {
     assert!(!has_changed_cluster(&session.app));
 
     session.press(&[Key::Char('y')]);
-    assert!(text(&mut session).contains("Power cut on ha-node-1"), "{}", text(&mut session));
+    until_shown(&mut session, "Power cut on ha-node-1").await;
     let waiting = until_shown(&mut session, "no answer for").await;
     assert!(waiting.contains("NO ANSWER") && !waiting.contains("UNCLEAN"), "the client sees it first:\n{waiting}");
     let recovered = until_shown(&mut session, "no write lost").await;
-    assert!(recovered.contains("the client waited") && recovered.contains(" s, measured "), "{recovered}");
+    assert!(recovered.contains("the client waited") && !question.contains("about "), "{question}\n{recovered}");
     for (columns, rows) in [(80, 24), (120, 35), (200, 55)] {
         assert_golden(
             "stage",
@@ -169,22 +176,28 @@ async fn killed_application_leaves_no_failure() {
 async fn no_fault_hits_the_host_of_hatui() {
     // The machine id of the first node.
     let mut session = begin_drill(Session::start("two-nodes").await, &[&"0".repeat(32)]).await;
-    for key in "Fkcals".chars() {
+    for key in "Fkcal".chars() {
         assert_refused(&mut session, key, "hatui runs on ha-node-1").await;
     }
     assert!(ask(&mut session, 'P').await.contains("Fence ha-node-2 (passive)?"));
 
     let mut session = begin_drill(Session::start("two-nodes").await, &["HA-NODE-2"]).await;
-    assert_refused(&mut session, 's', "hatui runs on ha-node-2").await;
+    assert_refused(&mut session, 'P', "hatui runs on ha-node-2").await;
 }
 
 #[tokio::test(start_paused = true)]
 async fn fault_is_left_out_where_it_is_not_safe() {
+    const CYCLING: &str = r#"type="fence_ipmilan"><instance_attributes id="m"><nvpair id="c" name="method" value="cycle"/></instance_attributes>"#;
     let table = [
         (r#"name="pcmk_delay_base" value="2s""#, r#"name="pcmk_delay_base" value="0""#, 's', "both nodes could die"),
         (r#"name="pcmk_delay_base" value="2s""#, r#"name="pcmk_delay_max" value="30s""#, 's', "both nodes could die"),
         ("fence_virsh", "fence_scsi", 'F', "does not restart it"),
-        ("fence_virsh", "fence_scsi", 'k', "no single fence device cuts and restores"),
+        ("fence_virsh", "fence_scsi", 'k', "does not switch the power"),
+        ("fence_virsh", "fence_sbd", 'k', "does not switch the power"),
+        ("fence_virsh", "fence_unknown", 'F', "no metadata from fence_unknown"),
+        (r#"type="fence_virsh">"#, CYCLING, 'k', "method=cycle"),
+        ("two_node = true", "qdevice = true", 'k', "could gain quorum alone"),
+        ("two_node = true", "two_node = true", 's', "no drill has timed"),
         (r#"class="systemd" type="nginx""#, r#"class="ocf" provider="heartbeat" type="nginx""#, 'a', "no systemd unit"),
     ];
     for (old, new, key, reason) in table {
@@ -230,7 +243,8 @@ async fn foreign_failure_is_a_surprise() {
 #[tokio::test(start_paused = true)]
 async fn lost_terminal_ends_hatui_after_the_present_fault() {
     let mut session = two_nodes().await;
-    cause(&mut session, 's').await;
+    cause(&mut session, 'k').await;
+    session.until("the power cut", Duration::from_secs(20), has_changed_cluster).await;
     session.handle(Event::HangUp);
     session.pass(Duration::from_secs(10)).await;
     assert!(!session.quit);
@@ -240,7 +254,7 @@ async fn lost_terminal_ends_hatui_after_the_present_fault() {
     }
     assert!(session.app.journal_entries().is_empty());
     assert!(
-        matches!(&session.app.exit_messages()[..], [result] if result.contains("restarted")),
+        matches!(&session.app.exit_messages()[..], [result] if result.contains("cut the power")),
         "{:?}",
         session.app.exit_messages()
     );
@@ -299,8 +313,8 @@ async fn fence_device_that_fails_to_cut_the_power_is_a_surprise() {
     assert!(ask(&mut session, 'k').await.contains("y do it"));
     session.demo.inject('1').unwrap();
     session.press(&[Key::Char('y')]);
-    until_shown(&mut session, "surprise: cut the power of ha-node-1 with fence-ha-node-1: the fence device has failed")
-        .await;
+    let screen = until_shown(&mut session, "surprise: cut the power of ha-node-1 with fence-ha-node-1: ").await;
+    assert!(screen.contains("has failed") && session.demo.with_sim(|sim| sim.node_truth(0).is_powered), "{screen}");
 }
 
 #[tokio::test(start_paused = true)]
@@ -320,4 +334,54 @@ async fn client_is_on_the_stage_at_every_size() {
             assert!(is_whole, "{columns}x{rows}\n{screen}");
         }
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn power_is_restored_although_the_fencing_fails() {
+    let mut session = changed("two_node = true", "two_node = true\nonly_reboot_breaks = true").await;
+    cause(&mut session, 'k').await;
+    let demo = session.demo.clone();
+    let is_powered = || demo.with_sim(|sim| sim.node_truth(0).is_powered);
+    session.until("the power cut", Duration::from_secs(20), |_| !is_powered()).await;
+    demo.with_sim(|sim| sim.inject(&Fault { what: FaultTarget::Fencing(0), repairs: false }));
+    session.until("the power", Duration::from_mins(3), |_| is_powered()).await;
+    until_shown(&mut session, "surprise: cut the power of ha-node-1").await;
+    assert!(session.app.commands().all(|(_, command)| !command.words.contains("--confirm")));
+}
+
+#[tokio::test(start_paused = true)]
+async fn split_needs_a_lead_that_is_longer_than_a_real_fencing() {
+    for (takes, is_offered) in [("takes_ms = 1200", true), ("takes_ms = 8000", false)] {
+        let mut session = changed("takes_ms = 1200", takes).await;
+        cause(&mut session, 'P').await;
+        until_shown(&mut session, WHOLE).await;
+        let question = ask(&mut session, 's').await;
+        assert_eq!(question.contains("y do it"), is_offered, "{question}");
+        assert_eq!(question.contains("and switching ha-node-2"), !is_offered, "{question}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn failback_is_announced_and_counted() {
+    let preference = r#"<constraints><rsc_location id="home" rsc="web" node="ha-node-1" score="2000"/>"#;
+    let mut session = changed("<constraints>", preference).await;
+    let question = ask(&mut session, 'F').await;
+    assert!(question.contains("return"), "{question}");
+    session.press(&[Key::Char('y')]);
+    until_shown(&mut session, WHOLE).await;
+    session.press(&[Key::Char('q')]);
+    session.pass(Duration::from_secs(1)).await;
+    let result = session.app.exit_messages().join("\n");
+    assert!(result.contains(" s + "), "{result}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn fault_has_a_mark_that_refuses_other_runs_until_it_ends() {
+    let mut first = two_nodes().await;
+    let mut second = begin_drill(first.second().await, &[]).await;
+    cause(&mut first, 'l').await;
+    first.until("the cut", Duration::from_secs(20), has_changed_cluster).await;
+    assert_refused(&mut second, 'm', "a drill").await;
+    until_shown(&mut first, WHOLE).await;
+    assert!(!first.demo.with_sim(|sim| sim.is_configured(0, "hatui-run")));
 }

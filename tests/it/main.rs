@@ -50,6 +50,7 @@ mod provision_properties;
 mod queries;
 mod read_only;
 mod report;
+mod run_laws;
 mod screens;
 mod session;
 mod sizes_and_dialogs;

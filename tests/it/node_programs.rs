@@ -98,7 +98,7 @@ stub fence_stub 'case $(cat) in *=list) printf "own,\nother,\nstranger,\n" ;; "p
         <nvpair name="password" value="lrm://"/><nvpair name="pcmk_host_list" value="other"/></instance_attributes></primitive>
         <primitive id="disk" class="stonith" type="fence_scsi"/></resources></configuration>"#;
     let argv = power_command(read_cib(cib).unwrap().root(), "own").unwrap();
-    assert!(argv.to_string().ends_with("hatui-power listed mapped stored"), "{argv}");
+    assert!(argv.to_string().ends_with("hatui-power listed mapped stored disk"), "{argv}");
     let Some(output) = output_after(setup, &argv) else { return };
     let mut lines: Vec<_> = output.lines().collect();
     lines.sort_unstable();

@@ -6,7 +6,7 @@ use hatui::app::event::Event;
 use hatui::app::screen::Overlay;
 use hatui::app::{App, Key};
 use hatui::runtime::state::StateDir;
-use hatui::sim::Scenario;
+use hatui::sim::{Fault, FaultTarget, Scenario};
 use hatui::wire::Argv;
 
 use crate::support::key_session::Session;
@@ -14,22 +14,25 @@ use crate::support::key_session::Session;
 const LIMIT: Duration = Duration::from_mins(15);
 const UPGRADE: &str = "--reboot if-needed -- /root/upgrade.sh";
 
+pub(crate) const ENDS: [&str; 5] = ["stopped at", "stopped: ", "refused:", "done: ", "done, but"];
+const TWO_NODES: &str = include_str!("../../src/sim/scenarios/two-nodes.toml");
+
 /// The page, with single spaces.
-fn page(app: &App) -> String {
+pub(crate) fn page(app: &App) -> String {
     let lines =
         hatui::app::pages::page(app, &Overlay::Rolling { scroll: 0 }, 200).into_iter().flat_map(|page| page.lines);
     lines.map(|line| line.text()).collect::<Vec<_>>().join(" ").split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
 async fn until_shown(session: &mut Session, wanted: &str) -> String {
-    let has_ended = |text: &str| ["stopped at", "stopped: ", "refused:", "done: "].iter().any(|end| text.contains(end));
+    let has_ended = |text: &str| ENDS.iter().any(|end| text.contains(end));
     session.until(wanted, LIMIT, |app| page(app).contains(wanted) || has_ended(&page(app))).await;
     let text = page(&session.app);
     assert!(text.contains(wanted), "{wanted} is not in: {text}");
     text
 }
 
-fn order(session: &mut Session, rest: &str) {
+pub(crate) fn order(session: &mut Session, rest: &str) {
     session.handle(Event::Resize { columns: 200, rows: 80 });
     let keys: Vec<_> = format!(":cluster rolling {rest}").chars().map(Key::Char).chain([Key::Enter]).collect();
     session.press(&keys);
@@ -64,7 +67,7 @@ async fn passive_node_goes_first_and_the_service_moves_once() {
 #[tokio::test(start_paused = true)]
 async fn return_to_a_preferred_node_is_announced() {
     let preference = r#"<constraints><rsc_location id="home" rsc="web" node="ha-node-1" score="2000"/>"#;
-    let text = include_str!("../../src/sim/scenarios/two-nodes.toml").replace("<constraints>", preference);
+    let text = TWO_NODES.replace("<constraints>", preference);
     let mut session = Session::start_in(&Scenario::from_toml(&text).unwrap(), |_| ()).await;
     let preview = begin(&mut session, "-- true").await;
     assert!(preview.contains("web interrupted on its return, then on ha-node-1"), "{preview}");
@@ -108,8 +111,7 @@ async fn run_that_another_hatui_has_resumed_stops() {
     let mut first = Session::start("two-nodes").await;
     begin(&mut first, UPGRADE).await;
     until_shown(&mut first, "ha-node-2 │ (simulated").await;
-    let mut second = Session::on(first.demo.clone(), first.clock, StateDir::nowhere());
-    second.pass(Duration::from_secs(10)).await;
+    let mut second = first.second().await;
     begin(&mut second, "--resume").await;
     until_shown(&mut second, "ha-node-2: reboot").await;
     until_shown(&mut first, "another hatui has taken over").await;
@@ -150,8 +152,9 @@ async fn interruption_that_was_not_announced_stops_the_run() {
 async fn failed_preview_is_tried_again_before_it_stops_the_run() {
     let mut session = Session::start("two-nodes").await;
     begin(&mut session, UPGRADE).await;
+    until_shown(&mut session, "ha-node-2: done").await;
     session.previews_left = 0;
-    let result = until_shown(&mut session, "no simulation from the cluster").await;
+    let result = until_shown(&mut session, "no simulation").await;
     assert!(result.contains("the preview is incomplete: trying again"), "{result}");
 }
 
@@ -162,4 +165,110 @@ async fn cluster_that_is_not_whole_is_refused() {
     session.pass(Duration::from_secs(20)).await;
     order(&mut session, UPGRADE);
     until_shown(&mut session, "refused: the cluster is not whole: ha-node-2 is").await;
+}
+
+async fn with_qdevice() -> Session {
+    Session::start_in(&Scenario::from_toml(&TWO_NODES.replace("two_node = true", "qdevice = true")).unwrap(), |_| ())
+        .await
+}
+
+fn has_mark(session: &Session) -> bool {
+    session.demo.with_sim(|sim| sim.is_configured(0, "hatui-run"))
+}
+
+#[tokio::test(start_paused = true)]
+async fn qdevice_is_started_after_a_command_that_has_started_only_pacemaker() {
+    let mut session = with_qdevice().await;
+    begin(&mut session, "-- apt-get install pacemaker").await;
+    until_shown(&mut session, "ha-node-2 │ (simulated").await;
+    session.run_on(1, Argv::new("systemctl").args(["start", "pacemaker"]));
+    until_shown(&mut session, "ha-node-2: done").await;
+    assert!(session.demo.with_sim(|sim| sim.node_truth(1).votes_as_configured));
+    until_shown(&mut session, "done: the cluster is whole").await;
+    assert!(!has_mark(&session));
+}
+
+#[tokio::test(start_paused = true)]
+async fn node_without_its_qdevice_refuses_a_run() {
+    let mut session = with_qdevice().await;
+    session.run_on(1, Argv::new("systemctl").args(["stop", "corosync-qdevice"]));
+    session.pass(Duration::from_secs(20)).await;
+    session.pass(Duration::from_secs(20)).await;
+    assert!(session.finding("qdevice-no-vote").is_some(), "{:#?}", session.app.live().findings());
+    order(&mut session, UPGRADE);
+    until_shown(&mut session, "refused: the cluster is not whole: ha-node-2 does not run corosync-qdevice").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn of_two_runs_that_are_confirmed_at_once_one_begins() {
+    let mut first = Session::start("three-nodes").await;
+    let mut second = first.second().await;
+    order(&mut first, "ha-node-3 -- true");
+    order(&mut second, "ha-node-2 -- true");
+    for session in [&mut first, &mut second] {
+        until_shown(session, "confirms all of this").await;
+        session.pass(Duration::from_secs(2)).await;
+    }
+    first.press(&[Key::Char('y')]);
+    second.press(&[Key::Char('y')]);
+    for _ in 0..20 {
+        first.pass(Duration::from_millis(250)).await;
+        second.pass(Duration::from_millis(250)).await;
+    }
+    let pages = [page(&first.app), page(&second.app)];
+    assert_eq!(pages.iter().filter(|page| page.contains("stopped: ")).count(), 1, "{pages:#?}");
+    assert!(has_mark(&first), "the loser has removed the mark");
+}
+
+#[tokio::test(start_paused = true)]
+async fn other_operator_sees_the_run_and_gets_no_advice_against_it() {
+    let mut first = Session::start("two-nodes").await;
+    begin(&mut first, UPGRADE).await;
+    until_shown(&mut first, "ha-node-2 │ (simulated").await;
+    let mut second = first.second().await;
+    second.pass(Duration::from_secs(30)).await;
+    let mark = second.finding("run-in-progress").unwrap();
+    assert!(mark.words.contains("rolling run") && mark.words.contains("ha-node-2"), "{mark:#?}");
+    let all = format!("{:?}", second.app.live().findings());
+    assert!(all.contains("cluster rolling --resume") && !all.contains("cluster start"), "{all}");
+    order(&mut second, "ha-node-1 -- true");
+    until_shown(&mut second, "refused: ").await;
+
+    begin(&mut second, "--abandon").await;
+    until_shown(&mut second, "the run is forgotten").await;
+    assert!(!has_mark(&second));
+}
+
+#[tokio::test(start_paused = true)]
+async fn link_that_is_lost_during_a_run_stops_it_before_the_next_node() {
+    let mut session = Session::start("two-nodes").await;
+    begin(&mut session, "-- true").await;
+    until_shown(&mut session, "ha-node-2: run").await;
+    session.demo.with_sim(|sim| sim.inject(&Fault { what: FaultTarget::Link(1, 1), repairs: false }));
+    let result = until_shown(&mut session, "stopped at ha-node-2 (whole again)").await;
+    assert!(
+        result.contains("--allow link:1:ha-node-1:ha-node-2") && result.contains("ha-node-1 not touched"),
+        "{result}"
+    );
+
+    begin(&mut session, "--resume --allow link:1").await;
+    until_shown(&mut session, "done, but as before: link 1").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn run_stops_waiting_for_a_slow_command_and_is_resumed() {
+    let mut session = Session::start("two-nodes").await;
+    begin(&mut session, "--command-timeout 1s -- true").await;
+    until_shown(&mut session, "the command is still running on ha-node-2 after 1 s").await;
+    begin(&mut session, "--resume").await;
+    let result = until_shown(&mut session, "done: the cluster is whole").await;
+    assert!(result.matches("ha-node-2 │ (simulated").count() <= 1, "{result}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn pause_over_the_limit_stops_the_run() {
+    let mut session = Session::start("two-nodes").await;
+    begin(&mut session, "--max-pause 1s -- true").await;
+    let result = until_shown(&mut session, "stopped at ha-node-1").await;
+    assert!(result.contains("web") && result.contains("the limit"), "{result}");
 }

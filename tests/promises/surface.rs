@@ -68,6 +68,9 @@ fn performance_data(output: &str) -> Vec<String> {
         .collect()
 }
 
+/// Keys that could always be `null`, and now are in the recorded calls, because their figure was a guess. `upgrading.md` lists them.
+const NOW_NULL: [&str; 2] = [".faults[].forecast_ms number", ".preview[].forecast_ms number"];
+
 /// Repeats the recorded calls of a release. Each is `$ ARGUMENTS`, its exit code if that is promised, and the shape of its output.
 fn assert_calls(release: &str) {
     let home = Home::new(&format!("calls-{release}"));
@@ -89,7 +92,8 @@ fn assert_calls(release: &str) {
             _ => {}
         }
         present.insert(format!("exit {}", output.status.code().unwrap()));
-        let gone: Vec<&str> = promised.lines().filter(|line| !present.contains(*line)).collect();
+        let gone: Vec<&str> =
+            promised.lines().filter(|line| !present.contains(*line) && !NOW_NULL.contains(line)).collect();
         assert!(gone.is_empty(), "hatui {arguments}: {}: gone: {gone:#?}", output.status);
     };
     // The calls on a simulated cluster wait for it, and do not depend on each other. All at once, they would exceed their timeouts.

@@ -23,10 +23,11 @@ use super::drbd_quorum::{Departure, LeavingCopies, agents};
 use super::expect::Expect;
 use super::forecast::whatif::Votes;
 use super::intent::Intent;
+use super::operands::{FenceAction, StackTask};
 use super::plan::{ActionPlan, ActionStep, Guard, PreviewRequest, StepNode, Undo};
-use super::remark::{Refusal, RemarkLevel};
+use super::remark::{Refusal, Remark, RemarkLevel};
 use super::situation::{FoundResource, Situation};
-use crate::model::{Item as Resource, NodeName, Remedy, ReplicaSet, ResourceId, Score, StartObstacle, Text, fix};
+use crate::model::{Item as Resource, NodeName, Remedy, ReplicaSet, ResourceId, Rule, Score, StartObstacle, Text, fix};
 
 /// The plan for an action, or why it is not possible now.
 ///
@@ -43,7 +44,9 @@ pub fn plan(intent: &Intent, situation: Situation<'_>) -> Result<ActionPlan, Ref
         let fix = situation.cluster.render(&fix!["wait until a node reports, or see ", Remedy::Pane("nodes")]);
         return Err(Refusal::because(title, "cluster state unknown", fix));
     }
-    let draft = PlanDraft::new(intent, situation);
+    let mut draft = PlanDraft::new(intent, situation);
+    warn_of_run(&mut draft);
+    warn_of_no_return(&mut draft);
     match intent {
         Intent::Move { resource, to, keep } => moving::plan(draft, resource, to, *keep),
         Intent::Ban { resource, node, promoted_only } => moving::ban(draft, resource, node, *promoted_only),
@@ -64,6 +67,27 @@ pub fn plan(intent: &Intent, situation: Situation<'_>) -> Result<ActionPlan, Ref
         Intent::Resolve { resource, keep, snapshot } => resolve::plan(draft, resource, keep, *snapshot),
         Intent::Edit(edit) => super::edit::plan::plan(draft, edit),
     }
+}
+
+/// Warns if a drill or a rolling run is working on a node of the action. It never refuses: the action may be the rescue.
+fn warn_of_run(draft: &mut PlanDraft<'_>) {
+    let Situation { cluster, now } = draft.situation;
+    if let Some(mark) = cluster.run_mark().filter(|mark| mark.nodes.iter().any(|node| draft.intent.concerns(node))) {
+        draft.remark(RemarkLevel::Warn, cluster.describe_run(&mark, now), mark.way_on().without_keys());
+    }
+}
+
+/// Warns before a node leaves that the others would not accept again.
+fn warn_of_no_return(draft: &mut PlanDraft<'_>) {
+    let (Intent::Fence(node, FenceAction::Reboot | FenceAction::Off) | Intent::Stack(StackTask::Stop(node))) =
+        &draft.intent
+    else {
+        return;
+    };
+    let cluster = draft.situation.cluster;
+    let barring = cluster.boot_problems(node).filter(|problem| problem.rule == Rule::CannotRejoin);
+    let remarks: Vec<Remark> = barring.map(|problem| Remark::of_problem(problem, cluster)).collect();
+    draft.remarks.extend(remarks);
 }
 
 /// Refuses a node that does not exist, or cannot run a resource. Returns whether it can.

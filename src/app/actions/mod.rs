@@ -34,7 +34,6 @@ pub use audit::{Audit, DurationRecord};
 pub use offers::Offer;
 pub(super) use previewing::PreviewQueries;
 pub use status_line::StatusLine;
-pub(crate) use unattended::UnattendedStep;
 pub(crate) use undo_list::{StoreReading, UndoList};
 
 /// The number of stored durations.

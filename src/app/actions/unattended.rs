@@ -1,44 +1,56 @@
-//! An action of a drill, which nobody confirms by hand.
+//! An action of a sequence: performs the orders of its `ActionFollower`.
 
 use super::Stage;
-use crate::action::Outcome;
+use crate::action::intent::Intent;
 use crate::action::plan::ActionPlan;
-use crate::action::remark::Remark;
 use crate::app::App;
-use crate::app::event::Effect;
-use crate::sequence::drill::script::OrderEnd;
-
-/// What became of the current action.
-#[derive(Debug)]
-pub(crate) enum UnattendedStep {
-    Waiting,
-    /// It was confirmed just now.
-    Confirmed(Vec<Effect>),
-    Ended(OrderEnd),
-}
+use crate::app::screen::Overlay;
+use crate::sequence::follower::{ActionFollower, ActionState, FollowOrder, OrderEnd};
+use crate::sequence::surprise::Surprise;
 
 impl App {
-    /// Confirms the previewed action, unless there is an objection.
-    pub(crate) fn follow_unattended(&mut self, objection: fn(&ActionPlan) -> Option<&Remark>) -> UnattendedStep {
-        let refused = |why: String| UnattendedStep::Ended(OrderEnd::Refused(why));
-        let Some(current) = self.actions.current_action() else { return refused("it was cancelled".to_owned()) };
-        let plan = match &current.stage {
-            Stage::Previewing { .. } | Stage::Running { .. } => return UnattendedStep::Waiting,
-            Stage::Refused { refusal, .. } => return refused(refusal.to_string()),
-            Stage::Ready { plan, .. } => plan,
-            Stage::Over { verdict, .. } => {
-                let notes = verdict.notes.join("; ");
-                return UnattendedStep::Ended(match &verdict.outcome {
-                    Outcome::Done => OrderEnd::Done(None),
-                    Outcome::DoneWithWarnings => OrderEnd::Done(Some(notes)),
-                    outcome => OrderEnd::Failed(format!("{}: {notes}", outcome.word())),
-                });
+    /// Takes an action a step further, with its page closed. Returns its end. The caller takes the effects.
+    pub(crate) fn follow(
+        &mut self,
+        follower: &mut ActionFollower,
+        objection: &dyn Fn(&ActionPlan) -> Option<Surprise>,
+    ) -> Option<OrderEnd> {
+        match follower.next_order(self.action_state(&follower.intent.clone()), self.situation(), objection) {
+            FollowOrder::Wait => {}
+            FollowOrder::Begin => {
+                self.begin_action(&follower.intent);
+                self.context.screen.close(|overlay| matches!(overlay, Overlay::Action { .. }));
             }
-        };
-        if let Some(objection) = objection(plan) {
-            return refused(objection.text.clone());
+            FollowOrder::Confirm(name) => {
+                let effects = self.confirm_action(&name, true);
+                self.context.effects.extend(effects);
+            }
+            FollowOrder::End(end) => {
+                // One that has failed stays, with its timeline.
+                if !matches!(end, OrderEnd::Failed(_))
+                    && follower.has_begun()
+                    && self.actions.has_intent(&follower.intent)
+                {
+                    self.actions.discard(&mut self.context);
+                }
+                return Some(end);
+            }
         }
-        let name = plan.confirmation.name.clone();
-        UnattendedStep::Confirmed(self.confirm_action(&name, true))
+        None
+    }
+
+    fn action_state(&self, intent: &Intent) -> ActionState<'_> {
+        let Some(current) = self.actions.current_action().filter(|_| self.actions.has_intent(intent)) else {
+            let other = ActionState::Other { is_running: self.actions.is_running() };
+            return if self.actions.is_active() { other } else { ActionState::Absent };
+        };
+        match &current.stage {
+            Stage::Previewing { .. } => ActionState::Planning,
+            Stage::Refused { .. } if self.is_reading_for_action() => ActionState::Planning,
+            Stage::Refused { refusal, .. } => ActionState::Refused(refusal),
+            Stage::Ready { plan, .. } => ActionState::Ready(plan),
+            Stage::Running { execution, .. } => ActionState::Running(execution.progress(self.context.now).words),
+            Stage::Over { verdict, .. } => ActionState::Over(verdict),
+        }
     }
 }

@@ -6,22 +6,23 @@ mod survey;
 use core::time::Duration;
 
 use self::survey::{SurveyRun, has_switch_succeeded};
-use super::actions::UnattendedStep;
 use super::runs::CommandResult;
-use super::screen::Overlay;
 use super::{App, CheckScope, KeyTarget};
-use crate::action::intent::Intent;
 use crate::action::journal::JournalEntry;
 use crate::action::to_command;
-use crate::model::Text;
+use crate::model::run_mark::{RunKind, RunMark};
+use crate::model::{NodeName, Text};
 use crate::sequence::drill::engine::DrillOutcome;
 use crate::sequence::drill::plan::{FaultCause, FaultPlan, objection};
 use crate::sequence::drill::records::record_file;
-use crate::sequence::drill::script::{Drill, DrillOrder, OrderEnd};
-use crate::sequence::drill::{DrillFault, FaultResult};
-use crate::wire::{Exit, RunId};
+use crate::sequence::drill::script::{Drill, DrillOrder, DrillTerms};
+use crate::sequence::drill::{DrillFault, FaultResult, devices};
+use crate::sequence::follower::{ActionFollower, OrderEnd};
+use crate::sequence::mark::WRITE_LIMIT;
+use crate::sequence::surprise::Surprise;
+use crate::wire::{Argv, Exit, RunId, Stamp};
 
-/// A fence agent may need most of it.
+/// The timeout of a command, beyond the time that a fence agent may take.
 const COMMAND_TIMEOUT: Duration = Duration::from_mins(2);
 
 /// The exit codes with which `node.sh` refuses, and has changed nothing.
@@ -35,6 +36,9 @@ pub(super) struct DrillSession {
     /// Those of earlier keys.
     earlier: Vec<FaultResult>,
     own_identity: Vec<Text>,
+    /// Those of the first drill. A later one on the stage has what the one before has measured.
+    terms: DrillTerms,
+    mark_write: Option<RunId>,
     task: Option<DrillTask>,
     /// That of the running fault.
     entry: Option<JournalEntry>,
@@ -44,7 +48,7 @@ pub(super) struct DrillSession {
 #[derive(Debug)]
 enum DrillTask {
     Survey(Box<SurveyRun>),
-    Action(Intent),
+    Action(Box<ActionFollower>),
     Command { run: RunId, is_switch: bool },
 }
 
@@ -55,12 +59,33 @@ impl App {
         self.drill = (!self.is_read_only()).then(|| Box::new(DrillSession { own_identity, ..DrillSession::default() }));
     }
 
+    pub(crate) fn set_drill_terms(&mut self, terms: DrillTerms) {
+        if let Some(session) = &mut self.drill {
+            session.terms = terms;
+        }
+    }
+
     /// Begins the preview of these faults. The client must run.
     pub(crate) fn preview_drill(&mut self, faults: &[DrillFault]) {
+        let now = self.context.now;
+        let mark = RunMark::new(RunKind::Drill, &self.context.plan_id(now.micros()), &self.operator(), now);
         let Some(session) = &mut self.drill else { return };
-        let earlier = session.drill.replace(Drill::new(faults, self.context.situation()));
+        if let Some(earlier) = &session.drill {
+            session.terms = earlier.terms.clone();
+        }
+        let earlier = session.drill.replace(Drill::new(faults, session.terms.clone(), mark, self.context.situation()));
         session.earlier.extend(earlier.into_iter().flat_map(|drill| drill.results));
         session.task = None;
+    }
+
+    /// Removes the mark of a drill, as that drill would at its end. Its hatui, if it still runs, begins no further fault.
+    pub(crate) fn abandon_drill(&mut self, mark: &RunMark) {
+        self.allow_drills(Vec::new());
+        self.preview_drill(&[]);
+        if let Some(drill) = self.drill_mut() {
+            drill.mark.take_over(mark);
+            (drill.is_confirmed, drill.course.outcome) = (true, Some(DrillOutcome::Cancelled));
+        }
     }
 
     pub(crate) fn drill(&self) -> Option<&Drill> {
@@ -105,7 +130,9 @@ impl App {
         let writing = self.client().and_then(|client| client.writing.as_ref());
         let file = writing.filter(|own| own.records.has_writer() && !own.is_removed).map(|own| record_file(&own.mount));
         let file = file.map(|file| format!("{file}; fix: remove it on the node with the service"));
-        running.into_iter().chain(of_cluster).chain(file).collect()
+        let mark = self.drill().filter(|drill| drill.mark.is_held());
+        let mark = mark.map(|_| format!("the mark of this drill in the cluster; fix: {hatui} drill --abandon"));
+        running.into_iter().chain(mark).chain(of_cluster).chain(file).collect()
     }
 
     pub(super) fn on_drill_run_ended(&mut self, run: RunId, ended: &CommandResult) {
@@ -114,22 +141,25 @@ impl App {
             (writing.removal, writing.is_removed) = (None, ended.exit.success());
         }
         let Some(session) = &mut self.drill else { return };
+        if let Some(drill) = session.mark_write.take_if(|own| *own == run).and(session.drill.as_mut()) {
+            return drill.mark.ended(&ended.exit, ended.error_message(), self.context.now);
+        }
         let is_switch = match &mut session.task {
             Some(DrillTask::Survey(survey)) => return survey.on_run_ended(run, ended, &mut self.context),
             Some(DrillTask::Command { run: own, is_switch }) if *own == run => *is_switch,
             _ => return,
         };
         let end = match &ended.exit {
-            Exit::NotStarted(_) => OrderEnd::Refused(ended.error_message()),
+            Exit::NotStarted(_) => OrderEnd::Refused(Surprise::new(ended.error_message())),
             Exit::Code(code) if REFUSALS.contains(code) => {
-                OrderEnd::Refused(Text::from_bytes(ended.stderr.trim_ascii()).to_string())
+                OrderEnd::Refused(Surprise::new(Text::from_bytes(ended.stderr.trim_ascii()).as_str()))
             }
             _ if is_switch && !has_switch_succeeded(ended) => {
-                OrderEnd::Failed("the fence device has failed".to_owned())
+                OrderEnd::Failed(Surprise::new("the fence device has failed"))
             }
             // The fault can take its own connection down. What the cluster does decides.
             Exit::Code(0) | Exit::Lost => OrderEnd::Done(None),
-            _ => OrderEnd::Failed(ended.error_message()),
+            _ => OrderEnd::Failed(Surprise::new(ended.error_message())),
         };
         session.end_order(end, self.context.now);
     }
@@ -138,10 +168,17 @@ impl App {
         let Some(mut session) = self.drill.take() else { return };
         let was_ready = session.drill.as_ref().is_some_and(Drill::is_ready);
         self.follow_task(&mut session);
-        let order =
-            session.drill.as_mut().zip(self.client.running.as_mut()).and_then(|(drill, client)| {
-                drill.next_order(client, self.context.situation(), self.actions.stopwatch())
-            });
+        if session.drill.as_ref().is_some_and(|drill| drill.course.outcome.is_none()) {
+            devices::questions(self.context.situation())
+                .into_iter()
+                .for_each(|question| self.context.want_agent(question));
+        }
+        let (situation, stopwatch) = (self.context.situation(), self.actions.stopwatch());
+        let order = match (&mut session.drill, &mut self.client.running) {
+            (Some(drill), Some(client)) => drill.next_order(client, situation, stopwatch),
+            (Some(drill), None) => drill.release_mark(situation),
+            (None, _) => None,
+        };
         let course = session.drill.as_ref().map(|drill| &drill.course);
         let outcome = course.and_then(|course| course.outcome.clone());
         // After a surprise, the entry stays until nothing is left of its fault.
@@ -156,6 +193,9 @@ impl App {
             Some(DrillOrder::Survey) => self.begin_survey(&mut session),
             Some(DrillOrder::Cause(plan)) => self.cause_fault(&mut session, *plan),
             Some(DrillOrder::Repair(cause)) => self.begin_task(&mut session, cause, "drill"),
+            Some(DrillOrder::Mark(order)) => {
+                session.mark_write = Some(self.context.run_change(order.node, order.argv, WRITE_LIMIT, (0, "drill")));
+            }
             None => {}
         }
         let is_on_stage = session.is_on_stage;
@@ -191,62 +231,60 @@ impl App {
         }
         self.announce_fault(plan.caption, false);
         self.begin_task(session, plan.cause, &title);
-        if let Some(DrillTask::Command { is_switch, .. }) = &mut session.task {
-            *is_switch = plan.fault == DrillFault::Power;
-        }
     }
 
     fn begin_task(&mut self, session: &mut DrillSession, cause: FaultCause, title: &str) {
         match cause {
-            FaultCause::Action(_) if self.actions.is_running() => {
-                session.end_order(OrderEnd::Refused("another action is running".to_owned()), self.context.now);
-            }
             FaultCause::Action(intent) => {
-                self.begin_action(&intent);
-                self.context.screen.close(|overlay| matches!(overlay, Overlay::Action { .. }));
-                session.task = Some(DrillTask::Action(intent));
+                session.task =
+                    Some(DrillTask::Action(Box::new(ActionFollower::new(intent, Duration::ZERO, self.context.now))));
+                self.follow_task(session);
             }
-            FaultCause::Command { node, argv } => match self.situation().key_of(&node) {
-                Some(key) => {
-                    let run = self.context.run_change(key, argv, COMMAND_TIMEOUT, (0, title));
-                    session.task = Some(DrillTask::Command { run, is_switch: false });
-                }
-                None => session.end_order(OrderEnd::Refused(format!("{node} is not connected")), self.context.now),
-            },
+            FaultCause::Command { node, argv } => self.begin_command(session, &node, argv, None, title),
+            FaultCause::Switch { switch, on } => {
+                let argv = if on { switch.on } else { switch.off };
+                self.begin_command(session, &switch.user, argv, Some(switch.limit), title);
+            }
         }
     }
 
+    /// `switch_limit`: the time that a fence agent may take; `None`: it is another command.
+    fn begin_command(
+        &mut self,
+        session: &mut DrillSession,
+        node: &NodeName,
+        argv: Argv,
+        switch_limit: Option<Duration>,
+        title: &str,
+    ) {
+        let Some(key) = self.situation().key_of(node) else {
+            return session
+                .end_order(OrderEnd::Refused(Surprise::new(format!("{node} is not connected"))), self.context.now);
+        };
+        let run = self.context.run_change(key, argv, COMMAND_TIMEOUT + switch_limit.unwrap_or_default(), (0, title));
+        session.task = Some(DrillTask::Command { run, is_switch: switch_limit.is_some() });
+    }
+
     fn follow_task(&mut self, session: &mut DrillSession) {
-        match &session.task {
+        match &mut session.task {
             Some(DrillTask::Survey(run)) => {
                 if let (Some(survey), Some(drill)) = (self.survey_result(run), &mut session.drill) {
                     drill.surveyed(survey, self.context.now);
                     session.task = None;
                 }
             }
-            // The presenter has begun another action. That must not be confirmed here.
-            Some(DrillTask::Action(intent)) if !self.actions.has_intent(intent) => {
-                session.end_order(OrderEnd::Failed("its action was cancelled".to_owned()), self.context.now);
-            }
-            Some(DrillTask::Action(_))
-                if self.is_reading_for_action() || self.situation().is_delayed() && !self.actions.is_running() => {}
-            Some(DrillTask::Action(_)) => match self.follow_unattended(objection) {
-                UnattendedStep::Waiting => {}
-                UnattendedStep::Confirmed(effects) => self.context.effects.extend(effects),
-                UnattendedStep::Ended(end) => {
-                    if !matches!(end, OrderEnd::Failed(_)) {
-                        self.actions.discard(&mut self.context);
-                    }
+            Some(DrillTask::Action(follower)) => {
+                if let Some(end) = self.follow(follower, &objection) {
                     session.end_order(end, self.context.now);
                 }
-            },
+            }
             Some(DrillTask::Command { .. }) | None => {}
         }
     }
 }
 
 impl DrillSession {
-    fn end_order(&mut self, end: OrderEnd, at: crate::wire::Stamp) {
+    fn end_order(&mut self, end: OrderEnd, at: Stamp) {
         self.task = None;
         if let Some(drill) = &mut self.drill {
             drill.order_ended(end, at);

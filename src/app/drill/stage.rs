@@ -50,7 +50,10 @@ impl App {
         let is_back = KeyPage::Faults.command(key) == Some(Command::Back);
         let Some(drill) = self.unconfirmed_drill() else { return self.choose_fault(key, is_back) };
         if is_back {
-            self.drill.iter_mut().for_each(|session| (session.drill, session.task) = (None, None));
+            if let Some(session) = &mut self.drill {
+                session.terms = session.drill.take().map(|drill| drill.terms).unwrap_or_default();
+                session.task = None;
+            }
             self.context.screen.overlays.pop();
         } else if key == Key::Char('y') && drill.is_ready() && !self.context.is_too_soon(KeyTarget::Box) {
             self.context.screen.overlays.pop();

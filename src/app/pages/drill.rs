@@ -5,27 +5,38 @@ use std::collections::BTreeSet;
 
 use super::action::{exact_span, phase};
 use super::{Line, PageBuilder, Tone};
-use crate::action::{Downtime, OutagePhase};
 use crate::app::App;
-use crate::model::units::{capitalized, count, joined, millis};
+use crate::model::units::{capitalized, count, format_seconds, joined, span};
 use crate::sequence::drill::client::{ClientTarget, ServiceClient};
-use crate::sequence::drill::engine::DrillOutcome;
+use crate::sequence::drill::engine::{DrillOutcome, HEALTH_TIMEOUT};
 use crate::sequence::drill::guards::self_replicating;
+use crate::sequence::drill::measured::TimeSpan;
 use crate::sequence::drill::plan::FaultPlan;
 use crate::sequence::drill::records::record_file;
 use crate::sequence::drill::script::Drill;
 use crate::sequence::drill::{ClientFigure, FaultResult};
+use crate::sequence::gaps;
 use crate::wire::Stamp;
 
 /// A shorter time without a write is normal.
 const SHORT: Duration = Duration::from_secs(2);
 
-/// `web recovers on ha-node-2, down about 7 s`.
+/// More pauses are only counted.
+const MOST_PAUSES: usize = 3;
+
+/// `11 to 13 s`, `2 to 4 min`.
+pub(crate) fn span_text(times: &TimeSpan) -> String {
+    let (least, most) = (times.start().as_secs(), times.end().as_secs() + 1);
+    if least < 120 { format!("{least} to {most} s") } else { format!("{} to {} min", least / 60, most.div_ceil(60)) }
+}
+
+/// `web recovers on ha-node-2, down 11 to 13 s`.
 pub(crate) fn forecast_text(plan: &FaultPlan) -> String {
-    let about = plan.downtime.map(|downtime| format!(", down {}", Downtime::from_millis(millis(downtime)).about()));
+    let down = plan.downtime.as_ref().map(|times| format!(", down {}", span_text(times))).unwrap_or_default();
+    let back = plan.returns_to.as_ref().map(|node| format!("; then it is interrupted for its return to {node}"));
     let start = if plan.interrupts { "; also interrupts" } else { "; but it interrupts" };
     let others = (!plan.others.is_empty()).then(|| format!("{start} {}", joined(&plan.others, ", ")));
-    format!("{}{}{}", plan.forecast, about.unwrap_or_default(), others.unwrap_or_default())
+    format!("{}{down}{}{}", plan.forecast, back.unwrap_or_default(), others.unwrap_or_default())
 }
 
 /// Where the client has paused, that is the downtime.
@@ -37,6 +48,18 @@ pub(crate) fn outcome_text(result: &FaultResult) -> String {
     format!("{}{}", result.outcome, down.unwrap_or_default())
 }
 
+/// `24.2 s + 11.3 s`; of many pauses, their number and their sum.
+pub(crate) fn pauses_text(result: &FaultResult) -> String {
+    let lengths = || result.pauses.iter().map(|pause| pause.length(result.ended));
+    match result.pauses.len() {
+        ..=MOST_PAUSES => joined(lengths().map(exact_span), " + "),
+        many => {
+            let (sum, longest) = (exact_span(lengths().sum()), exact_span(lengths().max().unwrap_or_default()));
+            format!("{sum} in {many} pauses of up to {longest}")
+        }
+    }
+}
+
 /// What the client and the writer have seen; `None`: neither has a figure.
 pub(crate) fn client_text(result: &FaultResult) -> Option<String> {
     let of_requests = match result.client {
@@ -44,11 +67,8 @@ pub(crate) fn client_text(result: &FaultResult) -> Option<String> {
         ClientFigure::Uninterrupted => Some("no failed or late request".to_owned()),
         ClientFigure::Paused(pause) => {
             let start = if pause.until.is_some() { "paused" } else { "no answer for" };
-            Some(format!(
-                "{start} {}, {} failed",
-                exact_span(pause.length(result.ended)),
-                count(pause.failed_requests, "request")
-            ))
+            let failed = result.pauses.iter().map(|own| own.failed_requests).sum();
+            Some(format!("{start} {}, {} failed", pauses_text(result), count(failed, "request")))
         }
     };
     let of_writes = result.write_pause.map(|pause| match pause {
@@ -59,32 +79,9 @@ pub(crate) fn client_text(result: &FaultResult) -> Option<String> {
     (!parts.is_empty()).then(|| parts.join("; "))
 }
 
-/// The phases of the first outage, counted from the start of the fault.
-pub(crate) fn phase_times(result: &FaultResult) -> Vec<(OutagePhase, Duration)> {
-    let marks = || result.timeline.iter().flat_map(|outage| &outage.marks);
-    let back = result
-        .timeline
-        .iter()
-        .flat_map(|outage| outage.down.values())
-        .filter_map(|own| own.back)
-        .map(|back| back.latest)
-        .max();
-    let time = |phase: OutagePhase| {
-        let mut own = marks().filter(|mark| mark.phase == phase).map(|mark| mark.at);
-        let at =
-            if phase == OutagePhase::Started { own.filter(|at| Some(*at) <= back).max().or(back) } else { own.next() };
-        Some((phase, at?.since(result.began)))
-    };
-    let wanted =
-        OutagePhase::ALL.into_iter().filter(|phase| !matches!(phase, OutagePhase::Command | OutagePhase::Healthy));
-    let mut times: Vec<_> = wanted.filter_map(time).collect();
-    times.sort_by_key(|(_, at)| *at);
-    times
-}
-
 pub(crate) fn phases_text(result: &FaultResult) -> Option<String> {
     let texts: Vec<String> =
-        phase_times(result).iter().map(|(own, at)| format!("{} {}", phase(own.word()), exact_span(*at))).collect();
+        result.phases.iter().map(|(own, at)| format!("{} {}", phase(own.word()), exact_span(*at))).collect();
     (!texts.is_empty()).then(|| texts.join(", "))
 }
 
@@ -98,13 +95,19 @@ pub(crate) fn result_summary(result: &FaultResult) -> String {
 /// What the client asks, and whether that works.
 pub(crate) fn client_description(app: &App, client: &ServiceClient, now: Stamp) -> Line {
     let Some(target) = &client.target else {
-        return Line::of(Tone::Warn, "none, so no pause is measured; name one with --client");
+        return Line::of(Tone::Warn, "none, so no pause is measured; name one with --client, or a command after --");
     };
     if app.is_simulated() {
         return Line::plain(format!("simulated, in place of {target}"));
     }
     let verb = if matches!(target, ClientTarget::Command(_)) { "runs" } else { "asks" };
-    let line = Line::plain(format!("{verb} {target} from this host, 4 times a second"));
+    let mut line = Line::plain(format!("{verb} {target} from this host, 4 times a second"));
+    if client.may_be_blocked {
+        line = line.and(
+            Tone::Warn,
+            "; a server that counts connections without a login, as MariaDB does, will block this host",
+        );
+    }
     match client.requests.last_result(now) {
         Some(Err(why)) => line.and(Tone::Warn, format!("; that fails, and so gives no figure: {why}")),
         Some(Ok(())) | None => line,
@@ -121,10 +124,24 @@ pub(crate) fn writes_description(client: &ServiceClient) -> String {
     }
 }
 
-/// Why a drill has not begun.
-pub(crate) fn refusal(drill: &Drill) -> Option<&str> {
-    let (DrillOutcome::Failed(why) | DrillOutcome::Unknown(why)) = drill.course.outcome.as_ref()? else { return None };
-    drill.results.is_empty().then(|| why.strip_prefix("before the first fault: ").unwrap_or(why))
+/// How long all faults take: as measured before, or else between what the timeouts demand and what hatui waits for.
+fn length_text(app: &App, plans: &[FaultPlan]) -> String {
+    let sum = |all: TimeSpan, one: TimeSpan| *all.start() + *one.start()..=*all.end() + *one.end();
+    let measured: Option<Vec<TimeSpan>> = plans.iter().map(|plan| plan.length.clone()).collect();
+    if let Some(all) = measured.and_then(|all| all.into_iter().reduce(sum)) {
+        return format!("{}, by the times of earlier drills", span_text(&all));
+    }
+    let timeouts: Duration = plans.iter().map(|plan| plan.least_length(app.situation())).sum();
+    let boots = plans.iter().filter(|plan| !plan.victims.is_empty()).count();
+    let recoveries =
+        plans.iter().map(|plan| usize::from(plan.interrupts) + usize::from(plan.returns_to.is_some())).sum();
+    let parts = [
+        (boots > 0).then(|| count(boots, "boot")),
+        (recoveries > 0).then(|| format!("{} of the service", count(recoveries, "start"))),
+        (!timeouts.is_zero()).then(|| format!("{} of timeouts", span(timeouts, 0))),
+    ];
+    let limit = format_seconds(HEALTH_TIMEOUT.as_secs() * plans.len() as u64);
+    format!("not measured yet; allow for {}; at most {limit}", joined(parts.into_iter().flatten(), ", "))
 }
 
 pub(crate) fn put_preview(app: &App, page: &mut PageBuilder) {
@@ -150,16 +167,22 @@ pub(crate) fn put_preview(app: &App, page: &mut PageBuilder) {
         page.item(7, Line::of(Tone::Accent, forecast_text(plan)));
     }
     put_omitted(drill, "Left out:", page);
-    if let Some(why) = refusal(drill) {
+    if let Some(refusal) = drill.refusal() {
         page.blank();
-        page.put(Line::of(Tone::Bad, format!("refused: {why}")));
-        if drill.preview.is_none() {
-            page.item(2, Line::fix("make the cluster whole first; `hatui status` has the cause and its fix"));
-        }
+        page.put(Line::of(Tone::Bad, format!("refused: {}", refusal.cause)));
+        refusal.fix.iter().for_each(|fix| page.item(2, Line::fix(fix)));
         return;
     }
 
+    put_listed_gaps(drill, page);
     page.blank();
+    page.hanging(Line::of(Tone::Title, "Time: "), Line::plain(length_text(app, plans)));
+    if let Some(limit) = drill.terms.max_pause {
+        page.hanging(
+            Line::of(Tone::Title, "Limit: "),
+            Line::plain(format!("a pause of over {} fails the drill", span(limit, 0))),
+        );
+    }
     page.hanging(Line::of(Tone::Title, "Client: "), client_description(app, client, app.now()));
     page.hanging(
         Line::of(Tone::Title, "Writes: "),
@@ -176,7 +199,21 @@ pub(crate) fn put_preview(app: &App, page: &mut PageBuilder) {
     if plans.iter().any(|plan| !plan.victims.is_empty()) {
         page.note("A node that is fenced loses what it has not written to disk, and is powered on again.");
     }
+    if plans.iter().any(|plan| plan.switch.is_some()) {
+        page.note(
+            "If the fencing after the power cut fails, hatui powers that node on itself: do not confirm that fencing.",
+        );
+    }
     put_replication_warning(app, plans, page);
+}
+
+fn put_listed_gaps(drill: &Drill, page: &mut PageBuilder) {
+    for (index, line) in gaps::lines(&drill.listed).into_iter().enumerate() {
+        if index == 0 {
+            page.heading("The drill goes on despite:");
+        }
+        page.item(2, Line::of(Tone::Warn, line.text));
+    }
 }
 
 fn put_replication_warning(app: &App, plans: &[FaultPlan], page: &mut PageBuilder) {
@@ -200,12 +237,13 @@ pub(crate) fn put_omitted(drill: &Drill, heading: &str, page: &mut PageBuilder) 
 /// The question before one fault on the stage.
 pub(crate) fn confirmation(app: &App, drill: &Drill, width: usize) -> Vec<Line> {
     let mut page = PageBuilder::new(width);
-    let reason = drill.omitted.first().filter(|_| drill.preview.is_some()).map(|omitted| omitted.reason.as_str());
-    match (drill.preview.iter().flatten().next(), reason.or_else(|| refusal(drill))) {
+    let reason = drill.omitted.first().filter(|_| drill.preview.is_some()).map(|omitted| omitted.reason.clone());
+    match (drill.preview.iter().flatten().next(), reason.or_else(|| drill.refusal().map(|refusal| refusal.cause))) {
         (_, Some(why)) => page.put(Line::of(Tone::Bad, format!("refused: {why}"))),
         (Some(plan), None) => {
             page.put(Line::of(Tone::Title, format!("{}?", capitalized(&plan.description))));
             page.put(Line::of(Tone::Accent, forecast_text(plan)));
+            put_listed_gaps(drill, &mut page);
             put_replication_warning(app, core::slice::from_ref(plan), &mut page);
             page.blank();
             page.verbatim(Line::of(Tone::Key, "y").then(" do it   ").and(Tone::Key, "Esc").then(" cancel"));
@@ -220,6 +258,7 @@ pub(crate) fn stage_status(drill: &Drill) -> Option<Line> {
     let omitted = drill.omitted.first().filter(|_| drill.results.is_empty());
     Some(match (&drill.course.outcome, omitted) {
         _ if !drill.is_confirmed => return None,
+        (Some(_), _) if drill.is_running() => Line::of(Tone::Dim, "waiting: the end of the drill"),
         (Some(_), Some(omitted)) => Line::of(Tone::Warn, format!("not run: {}", omitted.reason)),
         (Some(DrillOutcome::Failed(why) | DrillOutcome::Unknown(why)), _) => {
             Line::of(Tone::Bad, format!("surprise: {why}"))

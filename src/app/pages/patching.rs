@@ -3,12 +3,14 @@
 use super::{Line, Page, PageBuilder, Tone, columns, padded};
 use crate::action::{RemarkLevel, Switch};
 use crate::app::App;
-use crate::app::patching::{PatchLine, PatchPhase, Patching, Surprise};
 use crate::model::NodeName;
-use crate::model::units::{count, joined};
+use crate::model::units::{count, joined, span};
+use crate::sequence::gaps::NotWhole;
 use crate::sequence::rolling::itinerary::AnnouncedInterruption;
 use crate::sequence::rolling::order::{Continuation, PatchOrder, RebootPolicy};
 use crate::sequence::rolling::record::{CommandState, NodeStage, RollingRecord};
+use crate::sequence::rolling::run::{PatchLine, PatchPhase, Patching};
+use crate::sequence::surprise::Surprise;
 
 /// The least number of lines of the log that the page shows.
 const LEAST_LOG: usize = 4;
@@ -30,7 +32,7 @@ pub(super) fn page(app: &App, patching: &Patching, width: usize) -> Page {
             put_preview(patching, &mut page);
             &[("y", "confirm"), ("x", "cancel")]
         }
-        PatchPhase::Beginning | PatchPhase::Working(..) | PatchPhase::Finishing => {
+        PatchPhase::Beginning | PatchPhase::Working(..) | PatchPhase::Finishing | PatchPhase::Stopping(_) => {
             page.put(Line::of(Tone::Title, title(patching)));
             page.blank();
             put_nodes(patching, &mut page);
@@ -84,8 +86,11 @@ pub(crate) fn put_preview(patching: &Patching, page: &mut PageBuilder) {
         page.blank();
         put_nodes(patching, page);
     }
-    if patching.phase == PatchPhase::Ready && !patching.is_abandoning() {
+    if patching.phase == PatchPhase::Ready && !patching.is_abandoning() && !patching.is_rescue {
         page.blank();
+        if let Some(limit) = patching.run.order.limits.pause {
+            page.put(Line::plain(format!("A service that is down for over {} stops the run.", span(limit, 0))));
+        }
         page.put(Line::of(
             Tone::Dim,
             "Each node: standby, stop the stack, the command, any reboot, start, online. The next one follows when the cluster \
@@ -122,7 +127,7 @@ fn put_nodes(patching: &Patching, page: &mut PageBuilder) {
     }
 }
 
-fn node_state(patching: &Patching, node: &NodeName) -> (Tone, String) {
+pub(crate) fn node_state(patching: &Patching, node: &NodeName) -> (Tone, String) {
     let has_rebooted = patching.records.get(node).is_some_and(|record| record.has_rebooted);
     let moves = patching.run.interruptions.iter().filter(|one| one.node == *node && !one.is_implied);
     let moves = moves.filter(|one| one.standby == Switch::Off || patching.command_on(node) == CommandState::NotStarted);
@@ -160,7 +165,7 @@ fn progress(patching: &Patching, node: &NodeName, stage: NodeStage) -> String {
     }
 }
 
-fn interruption(one: &AnnouncedInterruption) -> String {
+pub(crate) fn interruption(one: &AnnouncedInterruption) -> String {
     let when = if one.standby == Switch::On { "" } else { " on its return" };
     let place = if one.to.is_empty() { "stays down".to_owned() } else { format!("then on {}", joined(&one.to, ", ")) };
     format!("{} interrupted{when}, {place}", one.service)
@@ -169,42 +174,54 @@ fn interruption(one: &AnnouncedInterruption) -> String {
 /// The result, and the ways on. `hatui`: what stands before a command, with its space.
 pub(crate) fn put_result(patching: &Patching, hatui: &str, page: &mut PageBuilder) {
     put_nodes(patching, page);
+    put_ending(patching, hatui, page);
+}
+
+/// The notes, the verdict and the ways on.
+pub(crate) fn put_ending(patching: &Patching, hatui: &str, page: &mut PageBuilder) {
     put_remarks(patching, page);
     page.blank();
     if patching.phase == PatchPhase::Done {
         return page.put(Line::of(Tone::Good, headline(patching)));
     }
     if let Some(node) = patching.open_node() {
-        page.put(Line::of(Tone::Warn, format!("▲ until {node} is back, no service can fail over to it")));
+        page.put(Line::of(
+            Tone::Warn,
+            format!("▲ the work on {node} is not finished, so do not rely on it for a failover"),
+        ));
     }
     page.put(Line::of(Tone::Bad, headline(patching)));
     if let PatchPhase::Stopped(Surprise { fix: Some(fix), .. }) = &patching.phase {
         page.item(2, Line::fix(fix.as_str()));
     }
     for (purpose, option) in ways_on(patching) {
-        page.item(
-            2,
-            Line::of(Tone::Dim, format!("{purpose}: ")).and(Tone::Key, format!("{hatui}{} {option}", PatchOrder::VERB)),
+        page.unwrapped(
+            Line::of(Tone::Dim, format!("  {purpose}: "))
+                .and(Tone::Key, format!("{hatui}{} {option}", PatchOrder::VERB)),
         );
     }
 }
 
 pub(crate) fn headline(patching: &Patching) -> String {
     match &patching.phase {
-        PatchPhase::Stopped(Surprise { place: Some((node, step)), cause, .. }) => {
-            format!("stopped at {node} ({}): {cause}", step.word())
-        }
-        PatchPhase::Stopped(Surprise { cause, .. }) => format!("stopped: {cause}"),
+        PatchPhase::Stopped(Surprise { cause, .. }) => match &patching.stopped_at {
+            Some((node, step)) => format!("stopped at {node} ({}): {cause}", step.word()),
+            None => format!("stopped: {cause}"),
+        },
         PatchPhase::Refused => format!("refused: {}", patching.remarks.first().map_or("", |remark| &remark.text)),
         PatchPhase::Done if patching.is_abandoning() => "done: the run is forgotten".to_owned(),
-        PatchPhase::Done => "done: the cluster is whole".to_owned(),
-        _ if patching.is_running() => "stopped: hatui has ended before the run".to_owned(),
+        PatchPhase::Done if patching.remaining_gaps.is_empty() => "done: the cluster is whole".to_owned(),
+        PatchPhase::Done => format!("done, but as before: {}", NotWhole::Gaps(patching.remaining_gaps.clone())),
+        _ if patching.is_running() => "unfinished: hatui is still at work, or was ended before the run".to_owned(),
         _ => title(patching),
     }
 }
 
 /// The options that continue a run that has stopped, each with its purpose.
 fn ways_on(patching: &Patching) -> Vec<(&'static str, &'static str)> {
+    if !patching.has_records() && !patching.mark.is_held() {
+        return Vec::new();
+    }
     let mut ways = if patching.records.values().any(RollingRecord::has_failed) {
         vec![("to run the command again", "--retry"), ("if you have done its work", "--skip-command")]
     } else {

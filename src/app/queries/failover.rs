@@ -23,6 +23,7 @@ use crate::model::{
     UnusableTool, placements_of,
 };
 use crate::observe::{PreviewReading, is_denied, read_fence_devices};
+use crate::sequence::follower::MOST_FAILED_PREVIEWS;
 use crate::wire::{NodeKey, RunId, Stamp};
 
 /// How long the CIB must be unchanged before a further round.
@@ -75,6 +76,8 @@ pub(super) struct FailoverCheck {
     denied: DeniedQueries,
     /// The inputs of the present answers besides the simulations; `None`: they must be derived again.
     derived_from: Option<LiveInputs>,
+    /// How many rounds in a row had a simulation that failed.
+    failed_rounds: u8,
 }
 
 #[derive(Debug, Default)]
@@ -216,6 +219,11 @@ impl CheckRound {
 }
 
 impl FailoverCheck {
+    /// A sequence or a gate would take a simulation that has timed out for a gap, so it gets its answer a moment later.
+    fn tries_again(&self, context: &AppContext) -> bool {
+        context.wanted.is_failover_awaited && (1..=MOST_FAILED_PREVIEWS).contains(&self.failed_rounds)
+    }
+
     fn is_due(&self, context: &AppContext) -> bool {
         let Some((round, ended)) = &self.last else { return true };
         let age = context.now.since(*ended);
@@ -224,8 +232,10 @@ impl FailoverCheck {
         if !is_quiet || is_pausing {
             return false;
         }
-        let has_failed = round.simulations.values().any(|output| output.failed.is_some());
-        let is_in_doubt = has_failed || round.basis.losses.keys().any(|node| is_unfenceable(context, node));
+        if self.tries_again(context) {
+            return age >= QUIET;
+        }
+        let is_in_doubt = self.failed_rounds > 0 || round.basis.losses.keys().any(|node| is_unfenceable(context, node));
         age >= if is_in_doubt { RETRY } else { REPEAT } || round.basis != RoundBasis::of(context)
     }
 
@@ -271,7 +281,8 @@ impl FailoverCheck {
             return Some(Failovers::Unchecked(Text::new(NOT_PERMITTED)));
         }
         let (situation, status) = (context.situation(), context.cluster.state().status.as_ref());
-        let round = self.last.as_mut().map(|(round, _)| round);
+        let tries_again = self.tries_again(context);
+        let round = self.last.as_mut().map(|(round, _)| round).filter(|_| !tries_again);
         let round = round.filter(|round| situation.is_fresh() && round.basis.has_configuration(context.cib()));
         let Some(round) = round.zip(status).and_then(|(round, status)| round.applies_to(status).then_some(round))
         else {
@@ -320,6 +331,8 @@ impl NodeQuery for FailoverCheck {
         }
         if let Some(round) = self.running.take_if(|round| round.open_queries() == 0) {
             context.cluster.readiness_mut().unusable_tool.clone_from(&round.unusable_tool);
+            let has_failed = round.simulations.values().any(|output| output.failed.is_some());
+            self.failed_rounds = if has_failed { self.failed_rounds.saturating_add(1) } else { 0 };
             (self.last, self.derived_from) = (Some((round, context.now)), None);
         }
         let Some(failovers) = self.new_answers(context) else { return ModelChange::None };
@@ -372,6 +385,11 @@ impl App {
         self.context.check_scope = scope;
         self.refresh();
         self.take_effects()
+    }
+
+    /// Checks the next failover without the usual pauses, for a gate.
+    pub(crate) fn await_failover(&mut self) {
+        (self.context.check_scope, self.is_gate) = (CheckScope::Failover, true);
     }
 
     pub(crate) fn check_with_readers(&mut self) {

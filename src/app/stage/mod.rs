@@ -11,7 +11,6 @@ mod recovery;
 pub(super) use caption::CausedFault;
 pub(crate) use client::{ClientPicture, RequestSign};
 pub(crate) use figure::StageFigure;
-pub(super) use figure::StageForecasts;
 pub(crate) use recovery::{Recovery, RecoveryState};
 
 use super::command::{Command, KeyLabel, KeyPage};

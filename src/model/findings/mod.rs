@@ -53,6 +53,7 @@ mod replication;
 mod resources;
 mod rule;
 mod rules;
+mod runs;
 mod sbd;
 pub(crate) mod setup;
 mod stranded;

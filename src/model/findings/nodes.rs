@@ -7,7 +7,7 @@ use super::fencing::manual_fencing_steps;
 use super::{RuleOutcome, critical, info, raise, raise_after, remote_nodes, unknown, warning};
 use crate::model::{
     ConnectionErrorKind, Feed, Fix, Freshness, Health, Item, Member, NodeConnection, NodeKind, NodeName, NodeState,
-    Primitive, Problem, Remedy, ResourceId, Rule, Topic, argv, fix,
+    Primitive, Problem, Remedy, ResourceId, Rule, Topic, Version, argv, fix,
 };
 use crate::wire::NodeKey;
 
@@ -50,6 +50,11 @@ fn state(context: &RuleContext<'_>, member: &Member) -> Option<RuleOutcome> {
                 None => "stopped, or lost and not fenced".to_owned(),
             };
             match stack_state(context, name) {
+                Some((state, help)) if let Some(older) = older_pacemaker(context, name) => {
+                    warning(Rule::NodeOffline, name, format!("{name} up, {state}"))
+                        .meaning(format!("{word}: {older}, which can refuse it. Its stack then exits"))
+                        .help(fix![format!("upgrade Pacemaker on {name}, then: "), help])
+                }
                 Some((state, help)) => warning(Rule::NodeOffline, name, format!("{name} up, {state}"))
                     .meaning(format!("{word}: {cause}. It runs resources only after it has joined the cluster"))
                     .help(help),
@@ -73,6 +78,17 @@ fn state(context: &RuleContext<'_>, member: &Member) -> Option<RuleOutcome> {
     };
     let delay = context.delay(&finding, delay);
     Some(raise_after(context.with_status_evidence(finding, word), delay))
+}
+
+/// A node that is away has no feature set in the status, so only the versions tell.
+fn older_pacemaker(context: &RuleContext<'_>, node: &NodeName) -> Option<String> {
+    let version_on = |node: &NodeName| {
+        let mut versions = context.cluster.connected_view(node)?.versions.iter();
+        versions.find(|(component, _)| component.as_str() == "pacemaker").map(|(_, version)| version)
+    };
+    context.cluster.connected_view(node)?.no_status().filter(|kind| *kind == ConnectionErrorKind::NotRunning)?;
+    let (own, dc) = (version_on(node)?, version_on(context.status()?.dc.name()?)?);
+    (Version::parse(own)? < Version::parse(dc)?).then(|| format!("its Pacemaker {own} is older than {dc} on the DC"))
 }
 
 pub(super) fn in_standby(name: &NodeName) -> Problem {
@@ -292,6 +308,25 @@ fn shutdown_blocker<'a>(context: &RuleContext<'a>, node: &NodeName) -> Option<&'
 
 fn parts_named<'a>(services: &'a [Item], id: &'a ResourceId) -> impl Iterator<Item = &'a Primitive> {
     services.iter().flat_map(move |item| item.primitives().filter(move |part| item.id() == id || part.id == *id))
+}
+
+/// Nodes whose Pacemaker the others would refuse after a restart.
+pub(super) fn cannot_rejoin(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
+    let of_member = |member: &Member| {
+        let (name, set) = (&member.name, member.feature_set.as_ref().filter(|_| member.state().is_up())?);
+        let why = context.status()?.join_obstacle(name, set)?;
+        let finding = warning(
+            Rule::CannotRejoin,
+            name,
+            format!("{name} cannot rejoin once it has left: its Pacemaker is too old"),
+        )
+        .meaning(format!("The DC would refuse it, because {why}"))
+        .help(format!("upgrade Pacemaker on {name} before its stack starts again"));
+        // A node that has just joined has not reported its feature set yet.
+        let delay = context.delay(&finding, if set.starts_with('<') { 10 } else { 0 });
+        Some(raise_after(context.with_status_evidence(finding, format!("feature_set={set}")), delay))
+    };
+    context.full_members().filter_map(of_member).collect()
 }
 
 /// Components with different versions on the nodes.

@@ -8,9 +8,10 @@ use std::collections::BTreeSet;
 
 use super::context::{RuleContext, count, list};
 use super::{RuleOutcome, critical, raise, raise_after, warning};
+use crate::model::votes::QdeviceFault;
 use crate::model::{
-    Cluster, Dc, Feed, Fix, Freshness, NodeKind, NodeName, Partition, Problem, QuorumStatus, Remedy, RingId, Rule,
-    Stamped, Topic, argv, fix,
+    Dc, Feed, Fix, Freshness, NodeName, Partition, Problem, QuorumStatus, Remedy, RingId, Rule, Stamped, Topic, Voter,
+    argv, fix,
 };
 use crate::wire::NodeKey;
 
@@ -183,8 +184,12 @@ pub(super) fn fragile(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let (Some(true), Some(total), Some(needed)) = (quorum.quorate, quorum.total_votes, quorum.quorum) else {
         return Vec::new();
     };
-    let fatal = quorum.members.iter().filter(|voter| total.saturating_sub(voter.votes.unwrap_or(1)) < needed);
-    let fatal: Vec<&str> = fatal.map(|voter| voter.name.as_str()).collect();
+    let total_without =
+        |lost: &Voter| context.cluster.least_total(quorum.members.iter().filter(|own| own.id != lost.id));
+    let is_fatal =
+        |lost: &&Voter| total_without(lost).unwrap_or(total).saturating_sub(lost.votes.unwrap_or(1)) < needed;
+    let fatal: Vec<&str> = quorum.members.iter().filter(is_fatal).map(|voter| voter.name.as_str()).collect();
+    let total = context.cluster.least_total(&quorum.members).unwrap_or(total);
     let expected = quorum.expected_votes.unwrap_or(total);
     let pair = quorum.has_flag("2Node");
     // With one expected vote, or with two_node, one node is enough.
@@ -219,7 +224,7 @@ pub(super) fn fragile(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
 /// The fix for missing votes, by their cause.
 fn regain_votes(context: &RuleContext<'_>) -> Fix {
     if context.cluster.lacks_only_qdevice() {
-        Fix::repair_qdevice()
+        context.cluster.qdevice_fix()
     } else if context.state.is_partitioned() && context.has_other_corosync_files() {
         COPY_COROSYNC_FILES.into()
     } else if context.cluster.readiness().inspection.corosync_nodes.is_some()
@@ -248,27 +253,22 @@ fn drop_votes(context: &RuleContext<'_>) -> Fix {
     fix![advice, ", then reload it: ", argv!["corosync-cfgtool", "-R"]]
 }
 
-impl Cluster {
-    /// Whether a quorum device is configured, and gives no vote. Corosync may not list one whose daemon has never run.
-    fn lacks_qdevice_vote(&self) -> bool {
-        let Some(quorum) = &self.state().quorum else { return false };
-        quorum.total_votes < quorum.expected_votes
-            && quorum.qdevice_votes.map_or(self.readiness().inspection.has_qdevice, |votes| votes == 0)
-    }
-
-    /// Whether all nodes vote, and the quorum device does not.
-    pub(crate) fn lacks_only_qdevice(&self) -> bool {
-        let members = self.state().status.iter().flat_map(|status| &status.members);
-        let nodes = members.filter(|member| member.kind == NodeKind::Member).count();
-        self.lacks_qdevice_vote() && self.state().quorum.as_ref().is_some_and(|quorum| quorum.members.len() >= nodes)
-    }
-}
-
-/// A quorum device that gives no vote. In a split it rightly gives none to the losing side.
+/// A quorum device that gives no vote, to all nodes or to some. In a split it rightly gives none to the losing side.
 pub(super) fn silent_qdevice(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let is_current = context.cluster.has_current_quorum(context.now) && !context.state.is_partitioned();
-    let is_silent = is_current && context.cluster.lacks_qdevice_vote();
-    is_silent.then(|| raise(without_qdevice_vote(Topic::Cluster))).into_iter().collect()
+    let faults = if is_current { context.cluster.qdevice_faults() } else { Vec::new() };
+    if !faults.is_empty() && context.state.quorum.as_ref().is_some_and(|quorum| quorum.members.len() == faults.len()) {
+        return vec![raise(without_qdevice_vote(Topic::Cluster))];
+    }
+    let of_node = |(node, fault): (&NodeName, QdeviceFault)| {
+        let finding = warning(Rule::QdeviceNoVote, node, fault.description(node))
+            .meaning("Each node counts only the vote of its own corosync-qdevice, so this one can lose the quorum")
+            .help(fault.fix(node));
+        // The qdevice starts after Corosync, and the watcher asks for it every 5 s.
+        let delay = context.delay(&finding, 10);
+        raise_after(finding, delay)
+    };
+    faults.into_iter().map(of_node).collect()
 }
 
 pub(super) fn without_qdevice_vote(subject: Topic) -> Problem {

@@ -31,6 +31,7 @@ rules! {
     WaitsForAll = "waits-for-all",
     NoQuorum = "no-quorum",
     Survived = "survived",
+    RunInProgress = "run-in-progress",
     DrbdSplitBrain = "drbd-split-brain",
     DrbdStandalone = "drbd-standalone",
     DrbdTwoPrimaries = "drbd-two-primaries",
@@ -103,6 +104,7 @@ rules! {
     NodeShutdown = "node-shutdown",
     NoFailover = "no-failover",
     DcRestless = "dc-restless",
+    CannotRejoin = "cannot-rejoin",
     VersionsMixed = "versions-mixed",
     DrbdService = "drbd-service",
     DrbdNextKernel = "drbd-next-kernel",
@@ -237,6 +239,16 @@ impl Rule {
                 | Self::NodeShutdown
                 | Self::NoPacemaker
         )
+    }
+
+    /// Whether its node cannot take its place again after a reboot.
+    pub(crate) fn bars_return(self) -> bool {
+        matches!(self, Self::CannotRejoin | Self::DrbdNextKernel | Self::DrbdFileMissing | Self::CorosyncConfDiffers)
+    }
+
+    /// Whether its fault takes effect when its node boots.
+    pub(crate) fn shows_at_boot(self) -> bool {
+        self.bars_return() || matches!(self, Self::MountInFstab | Self::UnitEnabled | Self::DrbdService)
     }
 
     /// Whether it reports that a service, or a part of it, does not run.

@@ -3,7 +3,7 @@
 use super::context::RuleContext;
 use super::{
     RuleOutcome, config, errors, failover, feeds, fencing, hosts, inspection, links, machines, nodes, operations,
-    quorum, readiness, replication, resources, sbd, survival, tickets, unknown,
+    quorum, readiness, replication, resources, runs, sbd, survival, tickets, unknown,
 };
 use crate::model::{Cluster, DrbdMode, Feed, Rule, Topic};
 use crate::wire::Stamp;
@@ -43,6 +43,7 @@ const RULES: &[(&[Rule], RuleRequirement, RuleCheck)] = &[
     (&[Rule::SplitCluster], QUORUM, quorum::partitioned),
     (&[Rule::WaitsForAll, Rule::NoQuorum], QUORUM, quorum::no_quorum),
     (&[Rule::Survived], STATUS, survival::survived),
+    (&[Rule::RunInProgress], STATUS, runs::marked),
     (&[Rule::DrbdSplitBrain, Rule::DrbdStandalone, Rule::DrbdTwoPrimaries], DRBD, replication::replication),
     (
         &[
@@ -109,6 +110,7 @@ const RULES: &[(&[Rule], RuleRequirement, RuleCheck)] = &[
     (&[Rule::NodeShutdown], STATUS, nodes::shutdown),
     (&[Rule::NoFailover], STATUS, readiness::no_failover),
     (&[Rule::DcRestless], STATUS, quorum::dc_flapping),
+    (&[Rule::CannotRejoin], STATUS, nodes::cannot_rejoin),
     (&[Rule::VersionsMixed], STATUS, nodes::versions),
     (&[Rule::DrbdService], STATUS, hosts::drbd_service),
     (&[Rule::DrbdNextKernel], DRBD, hosts::next_kernel),
@@ -154,6 +156,7 @@ pub(in crate::model) fn run_rules(cluster: &Cluster, now: Stamp) -> Vec<RuleOutc
         results.extend(check(&context));
     }
     super::stranded::correct_fixes(&context, &mut results);
+    runs::correct_fixes(&context, &mut results);
     errors::quote(&context, &mut results);
     for result in &mut results {
         if let RuleOutcome::Found(_, delay) = result {

@@ -23,7 +23,7 @@ pub(crate) struct Audience {
 
 impl Audience {
     /// `at 15:59`; for another day `on 2026-01-05 at 15:59`.
-    fn moment(self, at: Stamp, now: Stamp) -> Option<String> {
+    pub(in crate::model) fn moment(self, at: Stamp, now: Stamp) -> Option<String> {
         let local = self.local_time(at);
         let (day, time) = local.split_once(' ')?;
         let minute = time.get(..5)?;

@@ -7,7 +7,7 @@ use serde::Serialize;
 
 use crate::model::findings::UNFENCE;
 use crate::model::values::state_macros::{named_states, states};
-use crate::model::{Count, Item, Member, NodeName, Primitive, ResourceId, Text};
+use crate::model::{Count, Item, Member, NodeKind, NodeName, Primitive, ResourceId, Text, Version};
 
 /// The status of the cluster, as one node reports it.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -48,6 +48,18 @@ pub struct PacemakerStatus {
 const LONGEST_FENCING_S: u64 = 600;
 
 impl PacemakerStatus {
+    /// Why the other nodes would refuse a node with this feature set. The oldest of them is their DC, and it accepts no older
+    /// minor version. `None`: they accept it, or a feature set is unknown.
+    pub(crate) fn join_obstacle(&self, node: &NodeName, feature_set: &str) -> Option<String> {
+        let level = |set: &str| Version::parse(set).map(|Version(major, minor, _)| (major, minor));
+        let others = self.members.iter().filter(|other| other.name != *node && other.state().is_up());
+        let sets = others.filter(|other| other.kind == NodeKind::Member).map(|other| other.feature_set.as_ref());
+        let oldest = sets.min_by_key(|set| set.and_then(|set| level(set))).flatten()?;
+        // `<3.15.1` stands for a node that reports none.
+        let is_older = level(feature_set.trim_start_matches('<'))? < level(oldest)?;
+        is_older.then(|| format!("its feature set {feature_set} is older than {oldest} on the other nodes"))
+    }
+
     /// The resource of each failed operation and of each fail count.
     pub(crate) fn failed_resources(&self) -> impl Iterator<Item = &ResourceId> {
         let counted = self.fail_counts.iter().map(|count| &count.resource);

@@ -52,6 +52,8 @@ macro_rules! facts {
             RunningOperations(Vec<RunningOperation>),
             /// The resources in the Pacemaker status whose target role has the mark of a temporary stop.
             TemporaryStops(Vec<crate::model::ResourceId>),
+            /// The members that have registered no quorum device, by the last quorum status.
+            WithoutQdevice(Vec<crate::model::NodeId>),
             /// How many resources the Pacemaker status counts, but does not list.
             UnlistedResources(usize),
             /// The CIB on the disk, while Pacemaker does not run; `None`: the node has none that the user may read.
@@ -85,7 +87,7 @@ macro_rules! facts {
                     Self::Contact(_) | Self::Ended(..) | Self::Copies(..) => None,
                     // These come with a status or a failure, which counts as the update.
                     Self::Tickets(_) | Self::RunningOperations(_) | Self::UnlistedResources(_) => None,
-                    Self::LastCib(_) | Self::TemporaryStops(_) => None,
+                    Self::LastCib(_) | Self::TemporaryStops(_) | Self::WithoutQdevice(_) => None,
                     Self::Hello(feed, _)
                     | Self::Beat(feed)
                     | Self::ToolFailed(feed, ..)

@@ -73,6 +73,8 @@ pub struct View {
     pub(in crate::model) tickets: Option<crate::model::TicketStates>,
     pub(in crate::model) running_operations: Vec<crate::model::RunningOperation>,
     pub(in crate::model) temporary_stops: Vec<crate::model::ResourceId>,
+    /// The members that have registered no quorum device. It counts only while this node reports one.
+    pub(in crate::model) without_qdevice: Vec<NodeId>,
     pub(crate) machine: MachineReport,
     /// How many resources its status counts, but does not list.
     pub(in crate::model) unlisted_resources: usize,
@@ -122,6 +124,10 @@ impl View {
             matches!(self.no_status(), Some(ConnectionErrorKind::NotRunning | ConnectionErrorKind::Missing));
         let by_host = || self.host.as_ref().filter(|_| has_no_stack);
         self.identity.as_ref().and_then(|identity| identity.name.as_ref()).or_else(by_corosync).or_else(by_host)
+    }
+
+    pub(crate) fn host(&self) -> Option<&NodeName> {
+        self.host.as_ref()
     }
 
     /// Why there is no Pacemaker status; `None`: there is one, or no answer yet.
@@ -261,6 +267,7 @@ impl View {
             }
             Observed::Tickets(tickets) => self.tickets = Some(Arc::clone(tickets)),
             Observed::RunningOperations(running) => self.running_operations.clone_from(running),
+            Observed::WithoutQdevice(ids) => self.without_qdevice.clone_from(ids),
             Observed::TemporaryStops(ids) => self.temporary_stops.clone_from(ids),
             Observed::UnlistedResources(count) => self.unlisted_resources = *count,
             Observed::Machine(update) => self.machine.add(update),

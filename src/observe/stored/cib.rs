@@ -8,6 +8,7 @@ use crate::model::outage::stored::{
     StopMarks, StoredCib, StoredMember, handler_constraint_id,
 };
 use crate::model::outage::survival::SURVIVAL_OPTION;
+use crate::model::run_mark::RUN_MARK;
 use crate::model::{DrbdName, LeftoverKind, NodeName, ResourceId, Text};
 use crate::observe::dependencies::{Followers, followers};
 use crate::observe::fence_setup::fence_setup;
@@ -70,7 +71,10 @@ pub(crate) fn stop_marks(root: CibElement<'_>) -> StopMarks {
 }
 
 fn add_hashes(entry: CibElement<'_>, hashes: &mut BTreeSet<u64>) {
-    if OWN_OPTIONS.contains(&entry.get("name")) || LeftoverKind::of(entry.id()) == Some(LeftoverKind::DrbdHandler) {
+    if OWN_OPTIONS.contains(&entry.get("name"))
+        || entry.id() == RUN_MARK
+        || LeftoverKind::of(entry.id()) == Some(LeftoverKind::DrbdHandler)
+    {
         return;
     }
     hashes.insert(entry.fingerprint());

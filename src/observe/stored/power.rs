@@ -10,18 +10,15 @@ use crate::wire::Argv;
 
 const PROGRAM: &str = include_str!("power.sh");
 
-/// These agents cut a node off its disks or network, and leave it running.
-const CUTTING_OFF: [&str; 4] = ["scsi", "mpath", "ifmib", "brocade"];
-
 /// These let a node reset itself, or wait for it.
 const WITHOUT_SWITCH: [&str; 4] = ["sbd", "kdump", "watchdog", "heuristics_ping"];
 
 /// What a drill wants from a fence device.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum SwitchOrder {
-    /// Its status, which counts only if it can also switch on.
     Check,
     Off,
+    On,
 }
 
 /// The command with which the node `asking` asks for the others; `None`: no device knows their power.
@@ -31,17 +28,21 @@ pub fn power_command(cib: CibElement<'_>, asking: &str) -> Option<Argv> {
     (!devices.is_empty()).then(|| command(&orders).args(devices.iter().map(|device| device.id())))
 }
 
-/// The command for the plugs of one node; `None`: they are unknown.
-pub(crate) fn switch_command(device: CibElement<'_>, node: &str, order: SwitchOrder) -> Option<Argv> {
+/// The command for the plugs of one node, each of which may take `limit` to switch; `None`: they are unknown.
+pub(crate) fn switch_command(device: CibElement<'_>, node: &str, order: SwitchOrder, limit: Duration) -> Option<Argv> {
     let for_node = |question: String| match question.split(' ').collect::<Vec<_>>()[..] {
         ["find", ref nodes @ ..] => nodes.contains(&node).then(|| format!("find {node}")),
         [_, name, ..] => (name == node).then(|| question.clone()),
         _ => None,
     };
     let plugs: Vec<String> = questions(device, "").into_iter().filter_map(for_node).collect();
-    let option = if order == SwitchOrder::Off { "--off" } else { "--check" };
+    let option = match order {
+        SwitchOrder::Check => "--check",
+        SwitchOrder::Off => "--off",
+        SwitchOrder::On => "--on",
+    };
     (knows_power(device.agent()) && !plugs.is_empty())
-        .then(|| command(&orders(device, plugs)).args([option, device.id(), node]))
+        .then(|| command(&orders(device, plugs)).args([option, device.id(), node, &limit.as_secs().to_string()]))
 }
 
 /// With the program in its payload it counts as a tool, which gets `sudo` where that is configured.
@@ -57,14 +58,9 @@ fn orders(device: CibElement<'_>, questions: Vec<String>) -> String {
     orders.iter().filter(|order| !order.contains(['\n', '\r'])).flat_map(|order| [order, "\n"]).collect()
 }
 
-/// Whether the status of a fence agent is the power of a node.
+/// Whether a fence agent has a switch. Its metadata tells whether that is one for the power.
 pub(crate) fn knows_power(agent: &str) -> bool {
-    let kind = agent.strip_prefix("fence_").filter(|_| !cuts_off_only(agent));
-    kind.is_some_and(|kind| is_plain_name(kind) && !WITHOUT_SWITCH.contains(&kind))
-}
-
-pub(crate) fn cuts_off_only(agent: &str) -> bool {
-    agent.strip_prefix("fence_").is_some_and(|kind| CUTTING_OFF.contains(&kind))
+    agent.strip_prefix("fence_").is_some_and(|kind| is_plain_name(kind) && !WITHOUT_SWITCH.contains(&kind))
 }
 
 fn is_plain_name(name: &str) -> bool {
@@ -134,14 +130,6 @@ fn entries_of<'c>(list: Option<&'c str>, separators: &[char]) -> Vec<&'c str> {
 
 pub(crate) fn read_power(output: &[u8]) -> Vec<PowerReport> {
     String::from_utf8_lossy(output).lines().filter_map(report).collect()
-}
-
-/// How long the slowest plug has taken for a check.
-pub(crate) fn read_answer_time(output: &[u8]) -> Duration {
-    let text = String::from_utf8_lossy(output);
-    Duration::from_millis(
-        text.lines().filter_map(|line| line.strip_prefix("took ")?.parse().ok()).max().unwrap_or_default(),
-    )
 }
 
 /// A fence agent exits with 0 for on, and with 2 for off.

@@ -1,7 +1,7 @@
 # Asks fence devices for the power of nodes, without Pacemaker: hatui-power DEVICE…. That changes nothing. Needs root.
 # It prints `NODE DEVICE CODE` for each plug, with the exit code of the action `status`.
-# For a drill: hatui-power --check DEVICE NODE also needs the action `on`, and prints `took MILLISECONDS` too.
-# hatui-power --off DEVICE NODE cuts the power.
+# A device that switches a port or a disk does not know the power, and gets the exit code 1.
+# For a drill: hatui-power --check|--off|--on DEVICE NODE SECONDS asks for one node, cuts its power, or restores it.
 # The orders are on standard input, so that `ps` shows no password. Each device has these lines, in the order of the arguments:
 #   agent NAME
 #   set NAME=VALUE     a parameter
@@ -13,20 +13,20 @@
 set -f
 exec 2>/dev/null
 secrets=/var/lib/pacemaker/lrm/secrets
-action=status limit=25 option=
-case $1 in --check | --off) option=$1; set -- "$2" ;; esac
-[ "$option" != --off ] || action=off limit=90
+action=status limit=25
+case $1 in
+  --check) set -- "$2" ;;
+  --off | --on) action=${1#--} limit=$4; set -- "$2" ;;
+esac
 
 ask() { # NODE PLUG
-  local plug=$2 began
+  local plug=$2
   # cibsecret can keep the plug too. With `missing_as_off`, an agent would report its placeholder as off.
   [ "$plug" != lrm:// ] || plug=$(cat "$secrets/$device/plug" || cat "$secrets/$device/port")
-  [ -z "$option" ] || timeout -k 1 10 "$agent" -o metadata </dev/null | grep -q '<action name="on"' || plug=
-  began=$(date +%s%N)
+  ! timeout -k 1 10 "$agent" -o metadata </dev/null | grep -q '<action name="on"[^>]* automatic="1"' || plug=
   [ -n "$plug" ] &&
     printf '%splug=%s\nport=%s\naction=%s\n' "$parameters" "$plug" "$plug" "$action" | timeout -k 1 "$limit" "$agent" >/dev/null
   echo "$1 $device $?"
-  [ "$option" != --check ] || echo "took $((($(date +%s%N) - began) / 1000000))"
 }
 
 ask_listed() { # NODES

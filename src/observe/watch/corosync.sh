@@ -90,9 +90,13 @@ votes() {
 }
 quorum() {
   votes
+  quorum_at=$((now + seldom))
+  # Corosync logs nothing when a qdevice starts or stops. While none runs it may list none, but still expects its vote.
+  if [[ $out = *Qdevice* || ($out =~ Expected\ votes:\ +([0-9]+).*Total\ votes:\ +([0-9]+) && ${BASH_REMATCH[1]} != "${BASH_REMATCH[2]}") ]]; then
+    quorum_at=$((now + slow * 50))
+  fi
   run_root reach corosync-cfgtool -n
   give
-  quorum_at=$((now + seldom))
 }
 # Adds to link_keys the statistics that hatui reads of each link to a peer. It finds none in the format of older versions.
 name_link_keys() {

@@ -1,44 +1,52 @@
 //! Whether the cluster is healthy, and where its service runs.
 
 use crate::action::Situation;
-use crate::model::{HANDLER_PREFIX, Member, NodeName, NodeState, Primitive, ReplicaSet, ResourceId, Severity};
+use crate::model::{NodeName, Primitive, ReplicaSet, ResourceId, Severity};
 use crate::observe::read_cib;
 use crate::provision::spec::{Spec, Volume};
 use crate::provision::{Facts, Probe};
-use crate::sequence::drill::engine::is_known;
+use crate::sequence::drill::engine::DrillWait;
+use crate::sequence::gaps::{ClusterGap, ClusterGaps, GapKind, SlowAnswer, WholeCluster};
+use crate::sequence::surprise::Surprise;
 
 fn replica<'a>(volume: &str, situation: Situation<'a>) -> Option<&'a ReplicaSet> {
     situation.cluster.state().replicas.iter().find(|replica| replica.name.as_str() == volume)
 }
 
-/// What is missing for a healthy cluster; `None`: nothing.
-pub(super) fn missing(spec: &Spec, situation: Situation<'_>) -> Option<String> {
-    let Some(status) = situation.cluster.state().status.as_ref().filter(|_| is_known(situation)) else {
-        return Some("no current cluster status".to_owned());
-    };
-    for node in &spec.nodes {
-        let member = status.members.iter().find(|member| member.name.as_str() == node.name);
-        let state = member.map_or(NodeState::Unknown, Member::state);
-        if state != NodeState::Online {
-            return Some(format!("{} is {}", node.name, state.word()));
+/// The cluster is whole, has all that the file describes, and has no critical finding. The test itself shows whether it fails over.
+pub(super) fn whole(spec: &Spec, situation: Situation<'_>) -> Result<WholeCluster, DrillWait> {
+    let is_foreign = |node: &NodeName| spec.nodes.iter().all(|own| own.name != node.as_str());
+    let is_tolerated =
+        |gap: &ClusterGap| matches!(gap.kind, GapKind::Failover | GapKind::Answer) || gap.nodes.iter().any(is_foreign);
+    let mut gaps = ClusterGaps::of(situation);
+    gaps.slow.take_if(|slow| *slow == SlowAnswer::Failover);
+    let whole = gaps.judge(is_tolerated).map_err(|missing| match missing.gaps().first() {
+        Some(gap) if gap.kind == GapKind::Failure => {
+            failure(situation).map_or(DrillWait::Cluster(missing), |text| DrillWait::Refusal(Surprise::new(text)))
+        }
+        Some(gap) if gap.kind == GapKind::Copy => {
+            missing_copies(spec, situation).map_or(DrillWait::Cluster(missing), DrillWait::from)
+        }
+        _ => DrillWait::Cluster(missing),
+    })?;
+    missing_of_file(spec, situation).map_or(Ok(whole), |missing| Err(missing.into()))
+}
+
+fn missing_of_file(spec: &Spec, situation: Situation<'_>) -> Option<String> {
+    for node in spec.nodes.iter().map(|node| NodeName::new(&node.name)) {
+        if situation.state(&node).is_none() {
+            return Some(format!("{node} is unknown"));
+        }
+        // To fence one node, the other one must have reported.
+        if situation.command_node(&[&node]).is_none() {
+            return Some(format!("no current cluster status except from {node}"));
         }
     }
-    // To fence one node, the other one must have reported.
-    for node in &spec.nodes {
-        if situation.command_node(&[&NodeName::new(&node.name)]).is_none() {
-            return Some(format!("no current cluster status except from {}", node.name));
-        }
+    if let Some(missing) = missing_copies(spec, situation) {
+        return Some(missing);
     }
-    let mut volumes = spec.volumes.iter().map(|volume| &volume.name);
-    if let Some(volume) = volumes.find(|name| !replica(name, situation).is_some_and(ReplicaSet::is_in_sync)) {
-        return Some(format!("{volume}: not all copies connected and UpToDate"));
-    }
-    let Some(constraints) = situation.location_ids() else { return Some("constraints unknown".to_owned()) };
-    if let Some(id) = constraints.iter().find(|id| id.starts_with(HANDLER_PREFIX)) {
-        return Some(format!("constraint {id} is not removed yet"));
-    }
-    if let Some(failure) = failure(situation) {
-        return Some(failure);
+    if situation.location_ids().is_none() {
+        return Some("constraints unknown".to_owned());
     }
     let worst = situation.cluster.findings().iter().find(|finding| finding.severity == Severity::Critical);
     if let Some(finding) = worst {
@@ -47,9 +55,15 @@ pub(super) fn missing(spec: &Spec, situation: Situation<'_>) -> Option<String> {
     situation.cluster.is_settling().then(|| "the cluster status is changing".to_owned())
 }
 
+fn missing_copies(spec: &Spec, situation: Situation<'_>) -> Option<String> {
+    let mut volumes = spec.volumes.iter().map(|volume| &volume.name);
+    let volume = volumes.find(|name| !replica(name, situation).is_some_and(ReplicaSet::is_in_sync))?;
+    Some(format!("{volume}: not all copies connected and UpToDate"))
+}
+
 /// A failed operation. It stays until someone cleans it up.
-pub(super) fn failure(situation: Situation<'_>) -> Option<String> {
-    let failure = situation.cluster.state().status.as_ref()?.failures.first()?;
+fn failure(situation: Situation<'_>) -> Option<String> {
+    let failure = situation.status()?.failures.first()?;
     let (task, id) = (failure.task.as_deref().unwrap_or("operation"), &failure.resource);
     Some(format!("{task} of {id} failed on {}; fix: hatui logs {id}, then: crm_resource --cleanup", failure.node))
 }

@@ -7,8 +7,9 @@ use super::order::TestOrder;
 use super::parts::TestCase;
 use super::{FailoverTest, PassedTest, RunningTest, TestOutcome, health, steps};
 use crate::action::{Situation, Stopwatch};
-use crate::sequence::drill::engine::{DrillCourse, DrillScript, EndedFault, ExpectedLoss, POWER_ON_DELAY};
+use crate::sequence::drill::engine::{DrillCourse, DrillScript, DrillWait, EndedFault, ExpectedLoss, POWER_ON_DELAY};
 use crate::sequence::drill::records::VolumeRecords;
+use crate::sequence::gaps::WholeCluster;
 use crate::wire::Stamp;
 
 impl FailoverTest {
@@ -39,13 +40,13 @@ impl DrillScript for FailoverTest {
         &mut self.course
     }
 
-    fn missing(&mut self, situation: Situation<'_>) -> Option<String> {
-        health::missing(&self.spec, situation)
+    fn whole(&mut self, situation: Situation<'_>) -> Result<WholeCluster, DrillWait> {
+        health::whole(&self.spec, situation)
     }
 
     /// Without its network, the address and the fence devices of a node fail. That test cleans them up.
-    fn is_final(&self, missing: &str, situation: Situation<'_>) -> bool {
-        health::failure(situation).as_deref() == Some(missing) && self.card_cut_since().is_none()
+    fn is_final(&self, missing: &DrillWait, _: Situation<'_>) -> bool {
+        matches!(missing, DrillWait::Refusal(_)) && self.card_cut_since().is_none()
     }
 
     fn repair(&mut self, situation: Situation<'_>) -> Option<TestOrder> {
@@ -53,12 +54,12 @@ impl DrillScript for FailoverTest {
         self.power_on.take_if(|_| is_late).map(TestOrder::Run)
     }
 
-    fn ready_clients(&mut self, situation: Situation<'_>) -> Result<Option<TestOrder>, String> {
+    fn ready_clients(&mut self, situation: Situation<'_>) -> Result<Option<TestOrder>, DrillWait> {
         let (active, mount) = (self.active(situation)?, &self.spec.volumes[self.volume].mount);
         if self.records.needs_writer(&self.course.nodes[active], mount, situation.now)? {
             return Ok(Some(TestOrder::Write(active)));
         }
-        self.ensure_clients(situation)
+        Ok(self.ensure_clients(situation)?)
     }
 
     fn awaited(&self, now: Stamp) -> Option<String> {
@@ -86,7 +87,7 @@ impl DrillScript for FailoverTest {
         self.passed.push(PassedTest { words: description.clone(), down, pause, test: *test });
     }
 
-    fn begin_next(&mut self, situation: Situation<'_>) -> Option<TestOrder> {
+    fn begin_next(&mut self, _: WholeCluster, situation: Situation<'_>) -> Option<TestOrder> {
         let active = self.active(situation).ok()?;
         let Some((volume, test)) = self.remaining.pop_front() else {
             if self.passed.is_empty() {

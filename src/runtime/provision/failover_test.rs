@@ -16,7 +16,6 @@ use super::test_view::TestView;
 use crate::action::RemarkLevel;
 use crate::action::plan::ActionPlan;
 use crate::action::remark::Remark;
-use crate::app::actions::UnattendedStep;
 use crate::app::units::format_seconds;
 use crate::model::Text;
 use crate::observe::tool_path;
@@ -24,7 +23,8 @@ use crate::provision::failover_test::order::TestOrder;
 use crate::provision::{FailoverTest, MachineId, Step, TestEvent};
 use crate::runtime::Clock;
 use crate::runtime::headless::{self, HeadlessSession};
-use crate::sequence::drill::script::OrderEnd;
+use crate::sequence::follower::{ActionFollower, OrderEnd};
+use crate::sequence::surprise::Surprise;
 use crate::steps::Cancel;
 use crate::wire::Stamp;
 
@@ -52,7 +52,7 @@ pub(super) async fn test_failover(
     let mut writer: Option<JoinHandle<()>> = None;
     let (client_events, mut client_receiver) = unbounded_channel();
     let mut clients: BTreeMap<usize, JoinHandle<()>> = BTreeMap::new();
-    let mut is_acting = false;
+    let mut follower: Option<ActionFollower> = None;
     let mut shown = [String::new(), String::new()];
     while failover_test.outcome().is_none() {
         match session.step().await {
@@ -71,17 +71,12 @@ pub(super) async fn test_failover(
         while let Ok((volume, event, at)) = client_receiver.try_recv() {
             failover_test.handle_client(volume, event, at);
         }
-        let ended = if is_acting { advance(session) } else { None };
-        if let Some(ended) = ended {
-            is_acting = false;
+        if let Some(ended) = follower.as_mut().and_then(|follower| advance(session, follower)) {
+            follower = None;
             failover_test.handle(TestEvent::Ended(ended), clock.now());
         }
         match failover_test.next_order(session.app.situation(), session.app.actions().stopwatch()) {
-            Some(TestOrder::Act(intent)) => {
-                let effects = session.app.preview_action(&intent);
-                session.perform(effects);
-                is_acting = true;
-            }
+            Some(TestOrder::Act(intent)) => follower = Some(ActionFollower::new(intent, Duration::ZERO, clock.now())),
             Some(TestOrder::Write(at)) => {
                 let task = write(
                     Arc::clone(connections),
@@ -167,19 +162,20 @@ async fn run(connections: &Connections, step: &Step) -> Result<(), String> {
     Err(if message.is_empty() { exit.to_string() } else { format!("{exit}: {message}") })
 }
 
-fn refusal(plan: &ActionPlan) -> Option<&Remark> {
-    plan.remarks.iter().find(|remark| remark.level == RemarkLevel::Refuse || remark.consequence().is_some())
+fn objection(plan: &ActionPlan) -> Option<Surprise> {
+    let is_harm = |remark: &&Remark| remark.level == RemarkLevel::Refuse || remark.consequence().is_some();
+    plan.remarks.iter().find(is_harm).map(|remark| Surprise::new(&remark.text))
 }
 
-/// Confirms the previewed action. Returns its result once it has ended.
-fn advance(session: &mut HeadlessSession) -> Option<Result<String, String>> {
-    match session.app.follow_unattended(refusal) {
-        UnattendedStep::Waiting => {}
-        UnattendedStep::Confirmed(effects) => session.perform(effects),
-        UnattendedStep::Ended(OrderEnd::Done(warning)) => return Some(Ok(warning.unwrap_or_default())),
-        UnattendedStep::Ended(OrderEnd::Refused(why) | OrderEnd::Failed(why)) => return Some(Err(why)),
-    }
-    None
+/// Takes the action a step further. Returns its result once it has ended.
+fn advance(session: &mut HeadlessSession, follower: &mut ActionFollower) -> Option<Result<String, String>> {
+    let end = session.app.follow(follower, &objection);
+    let effects = session.app.take_effects();
+    session.perform(effects);
+    Some(match end? {
+        OrderEnd::Done(warning) => Ok(warning.unwrap_or_default()),
+        OrderEnd::Refused(why) | OrderEnd::Failed(why) => Err(why.to_string()),
+    })
 }
 
 /// The boot ids of the nodes, if the scheduler plans nothing; else what is missing.

@@ -5,22 +5,18 @@ use core::net::{IpAddr, SocketAddr};
 
 use super::records::VolumeRecords;
 use super::requests::RequestLog;
-use super::{service_item, serving_node};
+use super::serving_node;
 use crate::action::Situation;
 use crate::model::{Item, NodeName, Primitive, ResourceId};
 use crate::wire::{Argv, RunId, Stamp};
 
-/// Parts of the names of agents and units, with their usual port.
-const USUAL_PORTS: [(&[&str], u16); 9] = [
+/// The programs that take no harm from four requests a second, by parts of the names of their agents and units, with their usual
+/// port. Others count a connection without a login against its host: MariaDB blocks that host after 100.
+const HARMLESS_PORTS: [(&[&str], u16); 4] = [
     (&["apache", "httpd", "nginx", "caddy"], 80),
     (&["postgres", "pgsql"], 5432),
-    (&["mysql", "mariadb", "galera"], 3306),
     (&["nfs"], 2049),
-    (&["smb", "samba"], 445),
-    (&["iscsitarget"], 3260),
     (&["redis", "valkey"], 6379),
-    (&["rabbitmq"], 5672),
-    (&["postfix", "exim"], 25),
 ];
 
 /// What the client asks.
@@ -35,7 +31,7 @@ pub enum ClientTarget {
 /// What the user wants the client to ask.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ClientChoice {
-    /// The address of the service, and its usual port.
+    /// The address of the service, and its usual port if requests to that are harmless.
     Proposed,
     Nothing,
     Given(ClientTarget),
@@ -61,6 +57,19 @@ impl ClientChoice {
             (_, "tcp") if host == rest && has_port(host) => Ok(Self::Given(ClientTarget::Port(host.to_owned()))),
             _ => Err("it is no URL of HTTP or HTTPS, and no HOST:PORT"),
         }
+    }
+}
+
+impl ClientTarget {
+    /// `None`: it is a command, or has a host name.
+    fn address(&self) -> Option<IpAddr> {
+        let host = match self {
+            Self::Url(url) => url.split_once("://")?.1.split(['/', '?', '#']).next()?,
+            Self::Port(place) => place,
+            Self::Command(_) => return None,
+        };
+        let with_port = host.parse::<SocketAddr>().map(|socket| socket.ip());
+        with_port.or_else(|_| host.trim_matches(['[', ']']).parse()).ok()
     }
 }
 
@@ -93,6 +102,10 @@ pub(crate) struct ServiceClient {
     pub(crate) service: ResourceId,
     /// `None`: it sends no requests.
     pub(crate) target: Option<ClientTarget>,
+    /// Whether it connects to a port of which hatui does not know that this is harmless.
+    pub(crate) may_be_blocked: bool,
+    /// Whether it sends its requests to an address that moves with the service.
+    pub(super) asks_service_address: bool,
     /// Whether its requests have begun.
     pub(crate) is_started: bool,
     pub(crate) requests: RequestLog,
@@ -118,15 +131,20 @@ pub(crate) struct VolumeWriting {
 impl ServiceClient {
     /// Needs the configuration. `writes`: whether it also writes records, if the service has a file system.
     pub(crate) fn new(service: &Item, choice: ClientChoice, writes: bool, situation: Situation<'_>) -> Self {
+        let (parts, is_proposed) = (parts_beside(service, situation), choice == ClientChoice::Proposed);
+        let proposed = proposal(&parts, situation);
         let target = match choice {
-            ClientChoice::Proposed => proposal(service, situation),
-            ClientChoice::Nothing => None,
             ClientChoice::Given(target) => Some(target),
+            _ => proposed.clone().filter(|_| is_proposed),
         };
+        let may_be_blocked = matches!(target, Some(ClientTarget::Port(_))) && target != proposed;
+        let asked = target.as_ref().and_then(ClientTarget::address);
+        let asks_service_address = addresses(&parts, situation).any(|address| Some(address) == asked);
         let mut mounts = service.primitives().filter(|part| writes && part.agent.ends_with(":Filesystem"));
         let mount = mounts.find_map(|part| parameter(situation, part, "directory")).map(str::to_owned);
         let writing = mount.map(|mount| VolumeWriting { mount, ..VolumeWriting::default() });
-        Self { service: service.id().clone(), target, is_started: false, requests: RequestLog::default(), writing }
+        let (service, requests) = (service.id().clone(), RequestLog::default());
+        Self { service, target, may_be_blocked, asks_service_address, is_started: false, requests, writing }
     }
 
     /// The node on which the writer must be started now, instead of an earlier one.
@@ -155,15 +173,24 @@ fn parameter<'a>(situation: Situation<'a>, part: &Primitive, name: &str) -> Opti
     situation.cluster.whole_cib()?.configuration().find(part.id.without_instance())?.parameter(name)
 }
 
-/// The address in a service with the usual port of its program. One of the two can be in a promotable clone on the same node.
-fn proposal(service: &Item, situation: Situation<'_>) -> Option<ClientTarget> {
-    let service = service_item(situation, service.id())?;
+/// The parts of a service, and of a promotable clone on the same node. Either can have the address or the program.
+fn parts_beside<'a>(service: &'a Item, situation: Situation<'a>) -> Vec<&'a Primitive> {
     let is_partner =
         |other: &&Item| other.only_node() == service.only_node() && (other.is_promotable() || service.is_promotable());
-    let partners = situation.status()?.resources.iter().filter(is_partner);
-    let parts: Vec<&Primitive> = [service].into_iter().chain(partners).flat_map(Item::primitives).collect();
-    let mut addresses = parts.iter().filter(|part| part.has_address());
-    let address: IpAddr = addresses.find_map(|part| parameter(situation, part, "ip")?.parse().ok())?;
+    let partners = situation.status().into_iter().flat_map(|status| &status.resources).filter(is_partner);
+    [service].into_iter().chain(partners).flat_map(Item::primitives).collect()
+}
+
+fn addresses(parts: &[&Primitive], situation: Situation<'_>) -> impl Iterator<Item = IpAddr> {
+    parts
+        .iter()
+        .filter(|part| part.has_address())
+        .filter_map(move |part| parameter(situation, part, "ip")?.parse().ok())
+}
+
+/// The first address with the usual port of the program.
+fn proposal(parts: &[&Primitive], situation: Situation<'_>) -> Option<ClientTarget> {
+    let address = addresses(parts, situation).next()?;
     let (part, usual) = parts.iter().find_map(|part| Some((part, usual_port(&part.agent)?)))?;
     let own = ["port", "pgport"].into_iter().find_map(|name| parameter(situation, part, name)?.parse().ok());
     let socket = SocketAddr::new(address, own.unwrap_or(usual)).to_string();
@@ -176,7 +203,7 @@ fn proposal(service: &Item, situation: Situation<'_>) -> Option<ClientTarget> {
 
 fn usual_port(agent: &str) -> Option<u16> {
     let name = agent.rsplit(':').next()?.to_ascii_lowercase();
-    USUAL_PORTS.iter().find(|(names, _)| names.iter().any(|known| name.contains(known))).map(|(_, port)| *port)
+    HARMLESS_PORTS.iter().find(|(names, _)| names.iter().any(|known| name.contains(known))).map(|(_, port)| *port)
 }
 
 #[cfg(test)]

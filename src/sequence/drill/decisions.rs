@@ -1,27 +1,25 @@
 //! What the engine asks `hatui drill`: whether the cluster is whole, what to repair, how a fault has ended, and which is next.
 
 use core::time::Duration;
-use std::collections::BTreeSet;
 
 use super::client::ServiceClient;
-use super::engine::{DrillCourse, DrillOutcome, DrillScript, EndedFault, POWER_ON_DELAY, RunningFault};
-use super::guards::stays_off;
-use super::plan::{FaultCause, FaultPlan, has_clients, plan_fault};
-use super::script::{Drill, DrillOrder, OmittedFault, WatchedFault, broken_link, failures};
+use super::engine::{DrillCourse, DrillOutcome, DrillScript, DrillWait, EndedFault, RunningFault};
+use super::plan::{FaultPlan, has_clients, plan_fault};
+use super::script::{Drill, DrillOrder, OmittedFault, WatchedFault};
 use super::survey::DrillSurvey;
-use super::{DrillFault, FaultResult, serving_node};
-use crate::action::Situation;
-use crate::action::Stopwatch;
-use crate::action::intent::Intent;
-use crate::action::operands::{ActionTarget, FenceAction, StackTask};
-use crate::model::{Item, NodeState};
-use crate::sequence::rolling::whole;
+use super::{DrillFault, FaultResult, repairs, serving_node};
+use crate::action::{Situation, Stopwatch};
+use crate::model::{Item, NodeName, NodeState};
+use crate::sequence::downtimes;
+use crate::sequence::gaps::{ClusterGap, ClusterGaps, GapKind, NotWhole, WholeCluster};
+use crate::sequence::mark::{self, MarkProgress};
+use crate::sequence::surprise::Surprise;
 use crate::wire::Stamp;
 
 /// How long a cluster may need to become whole before the preview refuses it.
 const SETTLING: Duration = Duration::from_secs(8);
 
-/// How long the preview waits for a busy cluster, and a fault for the cluster to notice it.
+/// How long the preview waits for a slow answer, and a fault for the cluster to notice it.
 const PATIENCE: Duration = Duration::from_mins(3);
 
 /// How long the client may be without an answer while the cluster is whole.
@@ -30,7 +28,12 @@ const CLIENT_PATIENCE: Duration = Duration::from_mins(1);
 /// The time before a repair is tried again, and for which a cluster is watched after a surprise.
 const AFTERMATH: Duration = Duration::from_secs(45);
 
+/// How long an announced failback is waited for. An agent raises the promotion score only with its next monitor.
+const FAILBACK_TIME: Duration = Duration::from_secs(90);
+
 const NO_ANSWER: &str = "the client gets no answer";
+
+const CHANGED: &str = "the cluster has changed since the preview";
 
 pub(super) struct DrillInProgress<'a> {
     pub(super) drill: &'a mut Drill,
@@ -38,71 +41,107 @@ pub(super) struct DrillInProgress<'a> {
 }
 
 impl DrillInProgress<'_> {
-    fn gap(&mut self, situation: Situation<'_>) -> Option<String> {
-        let (drill, service) = (&mut *self.drill, &self.client.service);
-        if drill.tolerated.is_none() {
-            let is_foreign = |key: &String| key.split_once(' ').is_some_and(|(_, id)| id != service.as_str());
-            drill.tolerated =
-                whole::flaws(situation).map(|all| all.into_iter().map(|flaw| flaw.key).filter(is_foreign).collect());
+    /// Whether the preview lists a gap, and does not refuse for it.
+    fn may_list(&self, gap: &ClusterGap, situation: Situation<'_>) -> bool {
+        match gap.kind {
+            GapKind::Node => gap.nodes.iter().all(|node| situation.state(node) == Some(NodeState::Standby)),
+            GapKind::Vote | GapKind::Failure | GapKind::Instance => true,
+            GapKind::Service | GapKind::Failover | GapKind::Answer => {
+                gap.resource.as_ref().is_some_and(|id| *id != self.client.service)
+            }
+            GapKind::Stack | GapKind::Copy | GapKind::Link | GapKind::Return | GapKind::Departure => false,
         }
-        let is_resting =
-            |gap: &String| drill.resting.iter().any(|node| *gap == format!("{node} is {}", NodeState::Standby.word()));
-        let of_nodes = whole::missing_on(situation, &drill.course.nodes).into_iter().find(|gap| !is_resting(gap));
-        let of_services =
-            || whole::gaps(situation, &[], drill.tolerated.as_ref().unwrap_or(&BTreeSet::new())).into_iter().next();
-        let killed = drill.course.current.as_ref().and_then(|current| current.fault.plan.killed.as_ref());
-        let of_kill = || {
-            failures(situation)
-                .find(|own| killed.is_some_and(|id| own.is_of(id)))
-                .map(|own| format!("{} has failed", own.resource))
+    }
+
+    fn judge(&self, situation: Situation<'_>) -> Result<WholeCluster, DrillWait> {
+        let (drill, service, gaps) = (&*self.drill, &self.client.service, ClusterGaps::of(situation));
+        // A fault that has begun is completed, whoever has the mark by then.
+        if let Some(other) = drill.mark.foreign(situation).filter(|_| drill.course.current.is_none()) {
+            return Err(DrillWait::Refusal(mark::refusal(&other, situation)));
+        }
+        let is_previewed = drill.preview.is_some();
+        if let Some(failure) = drill.new_failure(&gaps.gaps, situation).filter(|_| is_previewed) {
+            return Err(DrillWait::Refusal(Surprise::new(failure).help("hatui status")));
+        }
+        let is_tolerated =
+            |gap: &ClusterGap| if is_previewed { drill.tolerated.covers(gap) } else { self.may_list(gap, situation) };
+        let whole = gaps.judge(is_tolerated).map_err(DrillWait::Cluster)?;
+        serving_node(situation, service)
+            .map(|_| whole)
+            .ok_or_else(|| format!("{service} does not run on one node").into())
+    }
+
+    /// Causes the fault that is due, once the mark names its nodes and nothing has changed meanwhile.
+    pub(super) fn begin_due(&mut self, situation: Situation<'_>) -> Option<DrillOrder> {
+        let nodes = self.drill.due.as_ref()?.nodes();
+        let marked = match self.drill.mark.claim(&nodes, situation) {
+            Ok(MarkProgress::Waiting) => return None,
+            Ok(MarkProgress::Send(order)) => return Some(DrillOrder::Mark(order)),
+            Ok(MarkProgress::Done) => Ok(()),
+            Err(surprise) => Err(surprise),
         };
-        let of_place =
-            || serving_node(situation, service).is_none().then(|| format!("{service} does not run on one node"));
-        drill
-            .new_failure(situation)
-            .or(of_nodes)
-            .or_else(|| broken_link(situation))
-            .or_else(of_kill)
-            .or_else(of_services)
-            .or_else(of_place)
+        let (plan, course) = (self.drill.due.take()?, &mut self.drill.course);
+        if let Err(surprise) = &marked {
+            course.fail(surprise.cause.clone());
+            course.ended_by = Some(DrillWait::Refusal(surprise.clone()));
+        }
+        let surveyed = self.drill.survey.as_ref().map(|(_, survey)| &survey.active);
+        let active = serving_node(situation, &self.client.service).filter(|node| Some(*node) == surveyed);
+        // The mark is a change of the configuration, so the check of the next failover is running again.
+        let has_gap = ClusterGaps::of(situation).gaps.iter().any(|gap| !self.drill.tolerated.covers(gap));
+        let Some(active) = active.filter(|_| marked.is_ok() && !has_gap && !self.drill.course.is_cancelled) else {
+            self.drill.remaining.push_front(plan.fault);
+            return None;
+        };
+        let watched = WatchedFault {
+            plan: plan.clone(),
+            places: vec![active.clone()],
+            had_answer: self.client.requests.last_result(situation.now) == Some(Ok(())),
+            is_noticed: false,
+            cause_took: None,
+            fenced_at: None,
+            has_restored_power: false,
+            whole_since: None,
+            repairs: Vec::new(),
+            repair_error: None,
+            surprise: None,
+        };
+        self.client.writing.iter_mut().for_each(|writing| writing.records.pause = Duration::ZERO);
+        self.drill.course.begin(watched, plan.description.clone(), plan.loss(), situation.now);
+        Some(DrillOrder::Cause(Box::new(plan)))
     }
 
-    /// What would end the running fault now.
-    fn possible_repairs(&self, situation: Situation<'_>) -> Option<Vec<FaultCause>> {
-        let (current, (_, survey)) = (self.drill.course.current.as_ref()?, self.drill.survey.as_ref()?);
-        let plan = &current.fault.plan;
-        let mut repairs = Vec::new();
-        for node in plan.victims.iter().filter(|_| situation.is_cluster_idle()) {
-            if !matches!(situation.state(node), Some(NodeState::Offline | NodeState::OfflineStandby)) {
-                continue;
-            }
-            if let Some(cut) = plan.cut.as_ref().filter(|_| *node != plan.target) {
-                repairs.push(FaultCause::Command { node: plan.target.clone(), argv: cut.lift.clone() });
-            }
-            let is_late = situation.now.since(current.began) >= POWER_ON_DELAY;
-            let is_left_off = stays_off(situation) && !matches!(plan.cause, FaultCause::Action(_));
-            if !situation.is_back_without_stack(node, current.began) {
-                repairs.extend(
-                    (is_late || is_left_off).then(|| FaultCause::Action(Intent::Fence(node.clone(), FenceAction::On))),
-                );
-            } else if survey.machines.get(node).is_some_and(|machine| !machine.starts_at_boot) {
-                repairs.push(FaultCause::Action(Intent::Stack(StackTask::Start(vec![node.clone()]))));
-            }
+    /// How the result of a fault differs from its plan. `places`: where the service has run after the fault.
+    fn difference(&self, result: &FaultResult, places: &[NodeName]) -> Option<String> {
+        let (plan, service, limit) = (&result.plan, &self.client.service, self.drill.terms.max_pause);
+        let is_foreseen = |(turn, place): &(usize, &NodeName)| {
+            plan.returns_to.as_ref() == Some(place) || (*turn == 0 && plan.places.contains(*place))
+        };
+        if let Some((_, place)) = places.iter().enumerate().find(|visit| !is_foreseen(visit)) {
+            return Some(format!("{service} ran on {place}, against the forecast"));
         }
-        let has_recovered = situation.is_cluster_idle() && serving_node(situation, &self.client.service).is_some();
-        if let Some(killed) = plan.killed.clone().filter(|_| current.fault.is_noticed && has_recovered) {
-            repairs
-                .push(FaultCause::Action(Intent::Cleanup(vec![ActionTarget::ResourceOn(killed, plan.target.clone())])));
+        let own = (!plan.interrupts && result.down.is_some()).then_some(service);
+        let mut others = result.other_downtimes.iter().map(|other| &other.service);
+        if let Some(id) =
+            own.or_else(|| others.find(|id| !plan.others.contains(id) && !self.drill.endangered.contains(id)))
+        {
+            return Some(format!("{id} was interrupted, against the forecast"));
         }
-        Some(repairs)
+        let own = result.longest_pause().map(|pause| (service, *pause.end()));
+        let others = result.other_downtimes.iter().map(|other| (&other.service, other.down.most()));
+        own.into_iter().chain(others).find_map(|(id, pause)| downtimes::excess(id, pause, limit))
     }
 
-    fn make_preview(&mut self, survey: &DrillSurvey, situation: Situation<'_>) {
+    fn make_preview(&mut self, mut survey: DrillSurvey, situation: Situation<'_>) {
         let drill = &mut *self.drill;
         let mut plans = Vec::new();
         for fault in core::mem::take(&mut drill.remaining) {
-            match plan_fault(fault, survey, situation) {
-                Ok(plan) => plans.push(plan),
+            match plan_fault(fault, &survey, situation) {
+                Ok(plan) => {
+                    survey.will_time_devices |=
+                        matches!(fault, DrillFault::FencePassive | DrillFault::FenceActive | DrillFault::Power);
+                    plans.push(plan);
+                }
                 Err(reason) => drill.omitted.push(OmittedFault { fault, reason }),
             }
         }
@@ -119,6 +158,8 @@ impl DrillInProgress<'_> {
         if plans.is_empty() {
             drill.course.fail("no fault is possible".to_owned());
         }
+        drill.listed = ClusterGaps::of(situation).gaps;
+        drill.tolerated.add(&drill.listed);
         (drill.remaining, drill.preview) = (plans.iter().map(|plan| plan.fault).collect(), Some(plans));
     }
 
@@ -132,10 +173,12 @@ impl DrillInProgress<'_> {
         }
         let is_announced = |own: &FaultPlan| {
             let is_same = own.cause == plan.cause && own.victims == plan.victims;
-            is_same || !self.drill.results.is_empty() && own.fault == fault && own.victims.len() >= plan.victims.len()
+            let is_alike =
+                !self.drill.results.is_empty() && own.fault == fault && own.victims.len() >= plan.victims.len();
+            (is_same || is_alike) && (plan.returns_to.is_none() || previewed().any(|own| own.returns_to.is_some()))
         };
         if !previewed().any(is_announced) {
-            return Err("the cluster has changed since the preview".to_owned());
+            return Err(CHANGED.to_owned());
         }
         Ok(plan)
     }
@@ -151,36 +194,38 @@ impl DrillScript for DrillInProgress<'_> {
         &mut self.drill.course
     }
 
-    fn missing(&mut self, situation: Situation<'_>) -> Option<String> {
-        let gap = self.gap(situation);
+    fn whole(&mut self, situation: Situation<'_>) -> Result<WholeCluster, DrillWait> {
+        let whole = self.judge(situation);
         if let Some(RunningFault { fault, .. }) = &mut self.drill.course.current {
-            fault.whole_since = gap.is_none().then(|| fault.whole_since.unwrap_or(situation.now));
+            fault.whole_since = whole.is_ok().then(|| fault.whole_since.unwrap_or(situation.now));
         }
-        gap
+        whole
     }
 
-    fn is_final(&self, missing: &str, situation: Situation<'_>) -> bool {
+    fn is_final(&self, missing: &DrillWait, situation: Situation<'_>) -> bool {
         let course = &self.drill.course;
         let waited = situation.now.since(course.since);
         match &course.current {
-            None if self.drill.new_failure(situation).is_some() => true,
-            None if self.drill.results.is_empty() => {
-                waited >= if missing == whole::UNCHECKED { PATIENCE } else { SETTLING }
-            }
-            None => false,
+            None => match missing {
+                DrillWait::Refusal(_) => true,
+                _ if !self.drill.results.is_empty() => false,
+                DrillWait::Cluster(NotWhole::Gaps(_)) => waited >= SETTLING,
+                _ => waited >= PATIENCE,
+            },
             Some(RunningFault { fault: WatchedFault { surprise: Some((_, at)), plan, .. }, .. }) => {
                 let are_back = plan.victims.iter().all(|node| situation.state(node).is_some_and(NodeState::is_up));
                 situation.now.since(*at) >= AFTERMATH && are_back && situation.is_cluster_idle()
             }
             Some(RunningFault { fault, .. }) => {
-                let limit = if missing.starts_with(NO_ANSWER) { CLIENT_PATIENCE } else { PATIENCE };
+                let limit = if matches!(missing, DrillWait::Client(_)) { CLIENT_PATIENCE } else { PATIENCE };
                 fault.whole_since.is_some_and(|since| situation.now.since(since) >= limit)
             }
         }
     }
 
     fn repair(&mut self, situation: Situation<'_>) -> Option<DrillOrder> {
-        let possible = self.possible_repairs(situation)?;
+        let possible =
+            repairs::possible(self.drill.course.current.as_ref()?, &self.drill.survey.as_ref()?.1, situation);
         let tried = &mut self.drill.course.current.as_mut()?.fault.repairs;
         tried.retain(|(_, at)| situation.now.since(*at) < AFTERMATH);
         let repair = possible.into_iter().find(|repair| tried.iter().all(|(own, _)| own != repair))?;
@@ -188,80 +233,66 @@ impl DrillScript for DrillInProgress<'_> {
         Some(DrillOrder::Repair(repair))
     }
 
-    fn ready_clients(&mut self, situation: Situation<'_>) -> Result<Option<DrillOrder>, String> {
+    fn ready_clients(&mut self, situation: Situation<'_>) -> Result<Option<DrillOrder>, DrillWait> {
         if let Some(missing) = self.client.writing.as_ref().and_then(|writing| writing.missing.clone()) {
-            return Err(missing);
+            return Err(missing.into());
         }
         let (requests, now) = (&self.client.requests, situation.now);
         let had_answer = self.drill.course.current.as_ref().is_some_and(|current| current.fault.had_answer);
         match requests.last_result(now) {
-            None if self.client.is_started => Err("the first answer to the client".to_owned()),
-            Some(Err(why)) if had_answer => Err(format!("{NO_ANSWER}: {why}")),
-            _ if had_answer && requests.running_pause(now).is_some() => Err(NO_ANSWER.to_owned()),
+            None if self.client.is_started => Err("the first answer to the client".to_owned().into()),
+            Some(Err(why)) if had_answer => Err(DrillWait::Client(format!("{NO_ANSWER}: {why}"))),
+            _ if had_answer && requests.running_pause(now).is_some() => Err(DrillWait::Client(NO_ANSWER.to_owned())),
             _ => Ok(None),
         }
     }
 
-    fn awaited(&self, _: Stamp) -> Option<String> {
-        // A node can be back before its loss was shown. Its boot id tells.
+    fn awaited(&self, now: Stamp) -> Option<String> {
         let fault = &self.drill.course.current.as_ref()?.fault;
-        (!fault.is_noticed && fault.plan.victims.is_empty()).then(|| "the cluster has not noticed the fault".to_owned())
+        // A node can be back before its loss was shown. Its boot id tells.
+        if !fault.is_noticed && fault.plan.victims.is_empty() {
+            return Some("the cluster has not noticed the fault".to_owned());
+        }
+        let home = fault.plan.returns_to.as_ref().filter(|home| fault.places.last() != Some(home))?;
+        let is_due = fault.whole_since.is_some_and(|since| now.since(since) < FAILBACK_TIME);
+        is_due.then(|| format!("the return of {} to {home}", self.client.service))
     }
 
     fn conclude(&mut self, ended: EndedFault<WatchedFault>, situation: Situation<'_>, stopwatch: &Stopwatch) {
         let WatchedFault { plan, places, surprise: earlier, .. } = &ended.running.fault;
-        let place = places.get(1).or(places.first());
-        let mut surprise = if let Some((earlier, _)) = earlier {
-            Some(earlier.clone())
-        } else if ended.has_extra_restarts() || ended.restarted.iter().any(|node| !plan.victims.contains(node)) {
-            Some("a node restarted that should not".to_owned())
-        } else {
-            place
-                .filter(|place| !plan.places.contains(*place))
-                .map(|place| format!("{} ran on {place}, against the forecast", self.client.service))
-        };
-        let must_keep_running = !plan.interrupts;
+        let has_stray_restart =
+            ended.has_extra_restarts() || ended.restarted.iter().any(|node| !plan.victims.contains(node));
+        let earlier = earlier.as_ref().map(|(earlier, _)| earlier.clone());
+        let surprise = earlier.or_else(|| has_stray_restart.then(|| "a node restarted that should not".to_owned()));
+        let places = places[usize::from(places.len() > 1)..].to_vec();
         let result = FaultResult::of(ended.running, &ended.restarted, self.client, situation, stopwatch);
-        if must_keep_running && result.down.is_some() {
-            surprise.get_or_insert_with(|| format!("{} was interrupted, against the forecast", self.client.service));
-        }
+        let surprise = surprise.or_else(|| self.difference(&result, &places));
         if let Some(surprise) = &surprise {
             self.drill.course.fail(format!("{}: {surprise}", result.plan.description));
         }
         let writing = self.client.writing.as_ref().filter(|_| result.has_lost_writes.is_none());
         let (has_lost_writes, write_pause) =
             (result.has_lost_writes.or(writing.map(|_| false)), writing.map(|own| own.records.pause));
-        self.drill.results.push(FaultResult { surprise, has_lost_writes, write_pause, ..result });
+        let result = FaultResult { surprise, has_lost_writes, write_pause, ..result };
+        self.drill.terms.measured.0.extend(result.measurement());
+        self.drill.results.push(result);
     }
 
-    fn begin_next(&mut self, situation: Situation<'_>) -> Option<DrillOrder> {
-        let (_, survey) = self.drill.survey.clone()?;
-        let active = serving_node(situation, &self.client.service).filter(|node| **node == survey.active)?;
+    fn begin_next(&mut self, _: WholeCluster, situation: Situation<'_>) -> Option<DrillOrder> {
+        let survey = DrillSurvey { measured: self.drill.terms.measured.clone(), ..self.drill.survey.clone()?.1 };
+        serving_node(situation, &self.client.service).filter(|node| **node == survey.active)?;
         if !self.drill.is_confirmed {
-            self.make_preview(&survey, situation);
+            self.make_preview(survey, situation);
             return None;
         }
         while let Some(fault) = self.drill.remaining.pop_front() {
-            let plan = match self.plan(fault, &survey, situation) {
-                Ok(plan) => plan,
-                Err(reason) => {
-                    self.drill.omitted.push(OmittedFault { fault, reason });
-                    continue;
+            match self.plan(fault, &survey, situation) {
+                Ok(plan) => {
+                    self.drill.due = Some(plan);
+                    return None;
                 }
-            };
-            let watched = WatchedFault {
-                plan: plan.clone(),
-                places: vec![active.clone()],
-                had_answer: self.client.requests.last_result(situation.now) == Some(Ok(())),
-                is_noticed: false,
-                whole_since: None,
-                repairs: Vec::new(),
-                repair_error: None,
-                surprise: None,
-            };
-            self.client.writing.iter_mut().for_each(|writing| writing.records.pause = Duration::ZERO);
-            self.drill.course.begin(watched, plan.description.clone(), plan.loss(), situation.now);
-            return Some(DrillOrder::Cause(Box::new(plan)));
+                Err(reason) => self.drill.omitted.push(OmittedFault { fault, reason }),
+            }
         }
         if self.drill.results.is_empty() {
             self.drill.course.fail("no fault is possible".to_owned());

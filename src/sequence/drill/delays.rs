@@ -20,6 +20,14 @@ impl FenceDelay {
     }
 }
 
+/// The least time for which the devices of a node wait. A fencing on request has no priority delay.
+pub(super) fn device_delay(situation: Situation<'_>, node: &NodeName) -> Option<Duration> {
+    let methods = situation.cluster.readiness().fence_setup()?.fence_methods(node);
+    let cib = situation.cluster.whole_cib()?.configuration();
+    let delays = methods.iter().map(|(_, devices)| Some(of_device(cib.find(&devices.first()?.id)?, node).least));
+    delays.min().flatten()
+}
+
 fn duration(text: Option<&str>) -> Duration {
     text.and_then(read_milliseconds).map(Duration::from_millis).unwrap_or_default()
 }
@@ -75,4 +83,9 @@ fn has_highest_priority(situation: Situation<'_>, cib: CibElement<'_>, node: &No
         priorities.sum()
     };
     situation.nodes().into_iter().filter(|other| *other != node).all(|other| sum(other) < sum(node))
+}
+
+/// The token timeout of Corosync.
+pub(crate) fn token(situation: Situation<'_>) -> Option<Duration> {
+    situation.cluster.views().values().filter_map(|view| Some(view.token.as_ref()?.value)).max()
 }

@@ -1,14 +1,17 @@
 //! The course of a drill: wait for a whole cluster, check the machines, end the running fault, begin the next one.
 
+use core::fmt;
 use core::time::Duration;
 
 use crate::action::Situation;
 use crate::action::Stopwatch;
-use crate::model::{Freshness, NodeName};
+use crate::model::NodeName;
+use crate::sequence::gaps::{NotWhole, WholeCluster};
+use crate::sequence::surprise::Surprise;
 use crate::wire::Stamp;
 
 /// The longest wait for a whole cluster. An emulated machine needs minutes to start.
-const HEALTH_TIMEOUT: Duration = Duration::from_mins(15);
+pub(crate) const HEALTH_TIMEOUT: Duration = Duration::from_mins(15);
 
 /// The pause between two direct checks of the machines.
 const PAUSE: Duration = Duration::from_secs(5);
@@ -27,6 +30,34 @@ pub enum DrillOutcome {
     Unknown(String),
     /// Cancelled between two tests.
     Cancelled,
+}
+
+/// Why a drill does not go on.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum DrillWait {
+    Cluster(NotWhole),
+    /// Waiting does not end it.
+    Refusal(Surprise),
+    /// The client gets no answer.
+    Client(String),
+    /// Anything else that takes time.
+    Other(String),
+}
+
+impl From<String> for DrillWait {
+    fn from(text: String) -> Self {
+        Self::Other(text)
+    }
+}
+
+impl fmt::Display for DrillWait {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Cluster(missing) => missing.fmt(f),
+            Self::Refusal(surprise) => f.write_str(&surprise.cause),
+            Self::Client(text) | Self::Other(text) => f.write_str(text),
+        }
+    }
 }
 
 /// The node that a fault restarts.
@@ -68,7 +99,7 @@ enum CourseStage {
     /// Waiting for the end of an order.
     Busy,
     /// The machines were checked directly: their boot ids, or what is missing.
-    Checked(Result<Vec<String>, String>),
+    Checked(Result<Vec<String>, DrillWait>),
 }
 
 /// How far a drill is. `F`: what its script knows about a fault.
@@ -88,6 +119,8 @@ pub(crate) struct DrillCourse<F> {
     has_ended_one: bool,
     pub(crate) is_cancelled: bool,
     pub(crate) outcome: Option<DrillOutcome>,
+    /// The wait that has ended it.
+    pub(crate) ended_by: Option<DrillWait>,
 }
 
 /// What differs between drills.
@@ -102,17 +135,16 @@ pub(crate) trait DrillScript {
 
     fn course(&mut self) -> &mut DrillCourse<Self::Fault>;
 
-    /// What is missing for a whole cluster; `None`: nothing.
-    fn missing(&mut self, situation: Situation<'_>) -> Option<String>;
+    fn whole(&mut self, situation: Situation<'_>) -> Result<WholeCluster, DrillWait>;
 
     /// Whether it is useless to wait for what is missing.
-    fn is_final(&self, missing: &str, situation: Situation<'_>) -> bool;
+    fn is_final(&self, missing: &DrillWait, situation: Situation<'_>) -> bool;
 
     /// An order that ends the fault, while the cluster is not whole. It ends in [`DrillCourse::order_ended`].
     fn repair(&mut self, situation: Situation<'_>) -> Option<Self::Order>;
 
     /// Starts writers and clients. `Ok(None)`: all are at work. `Err`: what is missing.
-    fn ready_clients(&mut self, situation: Situation<'_>) -> Result<Option<Self::Order>, String>;
+    fn ready_clients(&mut self, situation: Situation<'_>) -> Result<Option<Self::Order>, DrillWait>;
 
     /// What the running fault must still do, besides its restart.
     fn awaited(&self, now: Stamp) -> Option<String>;
@@ -120,7 +152,7 @@ pub(crate) trait DrillScript {
     fn conclude(&mut self, ended: EndedFault<Self::Fault>, situation: Situation<'_>, stopwatch: &Stopwatch);
 
     /// Calls [`DrillCourse::begin`] for the next fault, or sets the outcome.
-    fn begin_next(&mut self, situation: Situation<'_>) -> Option<Self::Order>;
+    fn begin_next(&mut self, whole: WholeCluster, situation: Situation<'_>) -> Option<Self::Order>;
 }
 
 impl<F> DrillCourse<F> {
@@ -136,6 +168,7 @@ impl<F> DrillCourse<F> {
             has_ended_one: false,
             is_cancelled: false,
             outcome: None,
+            ended_by: None,
         }
     }
 
@@ -153,7 +186,7 @@ impl<F> DrillCourse<F> {
         Some(current)
     }
 
-    pub(crate) fn checked(&mut self, boot_ids: Result<Vec<String>, String>) {
+    pub(crate) fn checked(&mut self, boot_ids: Result<Vec<String>, DrillWait>) {
         self.stage = CourseStage::Checked(boot_ids);
     }
 
@@ -177,12 +210,6 @@ impl<F> DrillCourse<F> {
         self.has_ended_one |= self.current.is_some();
         Ok(self.current.take().map(|running| EndedFault { running, restarted }))
     }
-}
-
-/// Whether a node reports the status of the cluster now.
-pub(crate) fn is_known(situation: Situation<'_>) -> bool {
-    let source = situation.cluster.state().source.as_ref();
-    source.is_some_and(|(_, freshness)| *freshness <= Freshness::Late)
 }
 
 /// Returns the next order, if any. Call it after each event, and about once a second.
@@ -214,10 +241,11 @@ pub(crate) fn next_order<S: DrillScript>(
     if is_final || situation.now.since(course.since) >= HEALTH_TIMEOUT {
         let waited = format!("not healthy after {} min: ", HEALTH_TIMEOUT.as_secs() / 60);
         let why = format!("{after}: {}{missing}", if is_final { "" } else { &waited });
-        let outcome = if is_known(situation) { DrillOutcome::Failed(why) } else { DrillOutcome::Unknown(why) };
+        let outcome = if situation.is_fresh() { DrillOutcome::Failed(why) } else { DrillOutcome::Unknown(why) };
         course.outcome.get_or_insert(outcome);
+        course.ended_by = Some(missing.clone());
     }
-    course.missing = missing;
+    course.missing = missing.to_string();
     None
 }
 
@@ -226,14 +254,17 @@ fn settle<S: DrillScript>(
     script: &mut S,
     situation: Situation<'_>,
     stopwatch: &Stopwatch,
-) -> Result<Option<S::Order>, String> {
+) -> Result<Option<S::Order>, DrillWait> {
     let now = situation.now;
     let stage = core::mem::replace(&mut script.course().stage, CourseStage::Settling);
-    if let Some(missing) = script.missing(situation) {
-        let repair = script.repair(situation).ok_or(missing)?;
-        script.course().stage = CourseStage::Busy;
-        return Ok(Some(repair));
-    }
+    let whole = match script.whole(situation) {
+        Ok(whole) => whole,
+        Err(missing) => {
+            let repair = script.repair(situation).ok_or(missing)?;
+            script.course().stage = CourseStage::Busy;
+            return Ok(Some(repair));
+        }
+    };
     if let Some(order) = script.ready_clients(situation)? {
         return Ok(Some(order));
     }
@@ -248,7 +279,7 @@ fn settle<S: DrillScript>(
     };
     let boot_ids = checked?;
     if let Some(awaited) = script.awaited(now) {
-        return Err(awaited);
+        return Err(awaited.into());
     }
     if let Some(ended) = script.course().take_ended(boot_ids)? {
         script.conclude(ended, situation, stopwatch);
@@ -258,5 +289,5 @@ fn settle<S: DrillScript>(
     }
     let course = script.course();
     let is_over = course.outcome.is_some() || course.is_cancelled;
-    Ok(if is_over { None } else { script.begin_next(situation) })
+    Ok(if is_over { None } else { script.begin_next(whole, situation) })
 }

@@ -3,12 +3,13 @@
 use core::time::Duration;
 
 use super::delays::fence_delay;
-use super::plan::FaultPlan;
+use super::devices::first_methods;
+use super::plan::{FaultCause, FaultPlan};
 use super::survey::DrillSurvey;
 use super::{DrillFault, service_item};
 use crate::action::Situation;
+use crate::model::units::span;
 use crate::model::{Item, NodeName, Primitive, ResourceId};
-use crate::observe::stored::{cuts_off_only, knows_power};
 
 /// The least time by which the winner of a split must be ahead.
 const LEAST_LEAD: Duration = Duration::from_secs(2);
@@ -31,9 +32,20 @@ pub(super) fn check(plan: &FaultPlan, survey: &DrillSurvey, situation: Situation
     if let Some(own) = plan.victims.iter().chain(target).find(|node| survey.is_own_host(node)) {
         return Err(format!("hatui runs on {own}"));
     }
-    plan.victims
-        .iter()
-        .try_for_each(|node| check_data(node, survey, situation).and_then(|()| check_return(node, situation)))
+    for node in &plan.victims {
+        check_data(node, survey, situation)?;
+        check_return(node, plan, situation)?;
+    }
+    if plan.switch.is_some()
+        && survey.starts_at_boot(&plan.target)
+        && situation.cluster.may_run_alone(&plan.target) != Some(false)
+    {
+        return Err(format!(
+            "{} could gain quorum alone, so hatui could not power it on after a failed fencing",
+            plan.target
+        ));
+    }
+    Ok(())
 }
 
 /// Whether a resource runs the host of hatui: as a guest node, or as a machine with the name of the host in its id.
@@ -59,53 +71,67 @@ fn check_data(node: &NodeName, survey: &DrillSurvey, situation: Situation<'_>) -
     }
 }
 
-fn check_return(node: &NodeName, situation: Situation<'_>) -> Result<(), String> {
-    let setup = situation.cluster.readiness().fence_setup().ok_or("the configuration of fencing is unknown")?;
-    if !setup.is_enabled {
+/// Whether a node that the fault takes away comes back.
+fn check_return(node: &NodeName, plan: &FaultPlan, situation: Situation<'_>) -> Result<(), String> {
+    if let Some(problem) = situation.cluster.boot_problems(node).find(|problem| problem.rule.bars_return()) {
+        return Err(problem.title.to_string());
+    }
+    if situation.cluster.readiness().fence_setup().is_some_and(|setup| !setup.is_enabled) {
         return Err("fencing is disabled".to_owned());
     }
-    if setup.fence_methods(node).into_iter().flat_map(|(_, devices)| devices).any(|device| cuts_off_only(&device.agent))
-    {
+    let devices: Vec<_> = first_methods(node, situation)?.into_iter().flatten().collect();
+    if devices.iter().any(|device| device.cuts_off_only()) {
         return Err(format!("a fencing only cuts {node} off, and does not restart it"));
     }
-    if stays_off(situation) && !can_power_on(node, situation) {
+    let can_power_on = !devices.is_empty() && devices.iter().all(|device| device.switches_power());
+    if stays_off(node, !matches!(plan.cause, FaultCause::Action(_)), situation) && !can_power_on {
         return Err(format!("a fencing leaves {node} off, and the cluster cannot power it on"));
     }
     Ok(())
 }
 
-/// Whether the devices that Pacemaker would choose are power switches. SBD reports success, and leaves the node off.
-pub(crate) fn can_power_on(node: &NodeName, situation: Situation<'_>) -> bool {
-    let methods =
-        situation.cluster.readiness().fence_setup().map(|setup| setup.fence_methods(node)).unwrap_or_default();
-    let mut working =
-        methods.iter().filter(|(_, devices)| devices.iter().any(|device| device.agent != "fence_kdump")).peekable();
-    let first_level = working.peek().map(|(level, _)| *level);
-    let mut chosen = working.filter(|(level, _)| Some(*level) == first_level).flat_map(|(_, devices)| devices);
-    first_level.is_some() && chosen.all(|device| knows_power(&device.agent))
-}
-
 /// Both sides of a split can fence. `Err`: nothing decides for one of them.
 pub(super) fn check_race(others: &[NodeName], survey: &DrillSurvey, situation: Situation<'_>) -> Result<(), String> {
     let quorum = situation.cluster.state().quorum.as_ref().filter(|_| !situation.cluster.ignores_quorum());
-    // The winner's device must have switched before the loser's begins.
-    let needed = survey.switch.as_ref().map_or(Duration::ZERO, |switch| switch.answer_time).max(LEAST_LEAD);
-    let lead = |other| Some(fence_delay(situation, &survey.active)?.lead(fence_delay(situation, other)?));
     let why = match (others, quorum) {
-        ([_], Some(quorum)) if quorum.qdevice_votes.is_some_and(|votes| votes > 0) => return Ok(()),
-        ([other], _) if lead(other).is_none_or(|lead| lead < needed) => {
-            format!("no fence delay gives one of them a certain lead of {} s", needed.as_millis().div_ceil(1000))
+        ([_], Some(_)) if situation.cluster.has_qdevice() && situation.cluster.qdevice_faults().is_empty() => {
+            return Ok(());
         }
-        ([_], Some(quorum)) if quorum.has_flag("WaitForAll") => return Ok(()),
-        ([_], _) => "without wait_for_all, the loser fences the winner after its boot".to_owned(),
+        ([other], _) => match check_lead(other, survey, situation) {
+            Err(why) => why,
+            Ok(()) if quorum.is_some_and(|quorum| quorum.has_flag("WaitForAll")) => return Ok(()),
+            Ok(()) => "without wait_for_all, the loser fences the winner after its boot".to_owned(),
+        },
         _ => "both sides would fence".to_owned(),
     };
     Err(format!("both nodes could die: {why}"))
 }
 
-/// Whether the cluster leaves a node off that it has fenced.
-pub(super) fn stays_off(situation: Situation<'_>) -> bool {
-    situation.cluster.option("stonith-action").is_some_and(|action| action != "reboot")
+/// The loser of a split must be off before its own fencing of the winner begins.
+fn check_lead(other: &NodeName, survey: &DrillSurvey, situation: Situation<'_>) -> Result<(), String> {
+    let delays = fence_delay(situation, &survey.active).zip(fence_delay(situation, other));
+    let Some((own, others)) = delays.filter(|(own, others)| own.lead(*others) >= LEAST_LEAD) else {
+        return Err(format!("no fence delay gives one of them a certain lead of {}", span(LEAST_LEAD, 0)));
+    };
+    let (lead, loser) = (own.lead(others), if own.least < others.least { &survey.active } else { other });
+    let limits = first_methods(loser, situation)?.into_iter().flatten().map(|device| device.switch_limit());
+    let lead_text = span(lead, 0);
+    match (survey.measured.switch_time(loser), limits.sum::<Option<Duration>>()) {
+        (Some(took), _) if took >= lead => {
+            Err(format!("the lead is {lead_text}, and switching {loser} off has taken {}", span(took, 60)))
+        }
+        (None, limit) if !survey.will_time_devices && limit.is_none_or(|limit| limit.is_zero() || limit > lead) => {
+            Err(format!("the lead is {lead_text}, and no drill has timed a fencing of {loser}; fence both nodes first"))
+        }
+        _ => Ok(()),
+    }
+}
+
+/// Whether a node stays off after its fencing. `is_by_cluster`: nobody has asked for a reboot, so `stonith-action` decides.
+pub(super) fn stays_off(node: &NodeName, is_by_cluster: bool, situation: Situation<'_>) -> bool {
+    let mut devices = first_methods(node, situation).unwrap_or_default().into_iter().flatten();
+    let is_off_wanted = situation.cluster.option("stonith-action").is_some_and(|action| action != "reboot");
+    (is_by_cluster && is_off_wanted) || devices.any(|device| device.leaves_off())
 }
 
 /// The promoted clones on these nodes that replicate without DRBD. hatui cannot see whether they are synchronous.

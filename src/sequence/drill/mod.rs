@@ -5,24 +5,27 @@
 //! - **Each fault is planned when it is due** (`plan.rs`), from a new survey of the nodes and new what-if answers; `guards.rs`
 //!   adds what the scheduler does not know. The preview shows the same plans for the present state, and is their limit.
 //! - **A fault ends by itself.** Links are cut by `IPsec` policies, because the kernel removes these after a time (`cut.rs`).
-//!   A node that can be left off is in the journal before the fault.
+//!   A node that can be left off is in the journal before the fault, and `repairs.rs` brings it back.
+//! - **Only measured times are forecast** (`measured.rs`), and a fence device is known by its metadata (`devices.rs`).
 //! - **The client stands outside** (`client.rs`), and knows nothing of Pacemaker. `records.rs` looks for lost writes.
 
 pub mod client;
 pub(crate) mod cut;
 mod decisions;
-mod delays;
-pub(crate) mod downtime;
+pub(crate) mod delays;
+pub(crate) mod devices;
 pub(crate) mod engine;
 pub(crate) mod guards;
+pub(crate) mod measured;
 pub(crate) mod plan;
 pub(crate) mod records;
+mod repairs;
 pub(crate) mod requests;
 mod result;
 pub(crate) mod script;
 pub(crate) mod survey;
 
-pub(crate) use result::{ClientFigure, FaultResult};
+pub(crate) use result::{ClientEvidence, ClientFigure, FaultResult};
 
 use crate::action::Situation;
 use crate::model::{Item, NodeName, ResourceId, states};

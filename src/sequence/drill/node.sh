@@ -11,6 +11,7 @@ report() {
   echo "boot $(</proc/sys/kernel/random/boot_id)"
   [ ! -r /etc/machine-id ] || echo "machine $(</etc/machine-id)"
   systemctl -q is-enabled pacemaker && echo starts-at-boot
+  [ ! -e /var/lib/hatui-rolling/order ] || echo in-rolling-run
   ip xfrm policy count >/dev/null && echo can-cut
   ss -Hanup | awk '/\(\("corosync",/ { print "corosync", $4 }'
   drbdsetup show | sed 's/^/drbd /'

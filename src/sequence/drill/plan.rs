@@ -4,19 +4,22 @@ use core::time::Duration;
 use std::collections::BTreeSet;
 
 use super::cut::{CutTraffic, corosync_traffic, replication_traffic};
-use super::downtime::{OutageCause, token};
+use super::delays::token;
 use super::engine::ExpectedLoss;
-use super::survey::{DrillSurvey, node_call};
+use super::measured::TimeSpan;
+use super::survey::{DrillSurvey, PowerSwitch, node_call};
 use super::{DrillFault, guards, service_item};
 use crate::action::Situation;
-use crate::action::catalog;
 use crate::action::forecast::preview::Preview;
 use crate::action::forecast::whatif::{Answer, Outlook, Question, ResourceOutcome, Votes};
 use crate::action::intent::Intent;
 use crate::action::operands::{FenceAction, list};
 use crate::action::plan::ActionPlan;
 use crate::action::remark::{Remark, RemarkKind, RemarkLevel};
+use crate::action::{Switch, catalog};
 use crate::model::{Item, NodeName, Primitive, ResourceId};
+use crate::sequence::downtimes;
+use crate::sequence::surprise::Surprise;
 use crate::wire::Argv;
 
 /// The shortest cut of one link.
@@ -34,17 +37,23 @@ pub(crate) struct FaultPlan {
     pub(crate) caption: String,
     pub(crate) cause: FaultCause,
     /// The node that it is aimed at.
-    pub(super) target: NodeName,
+    pub(crate) target: NodeName,
     /// The nodes of which one is restarted.
     pub(crate) victims: Vec<NodeName>,
     /// Where the service may run afterwards.
-    pub(super) places: BTreeSet<NodeName>,
+    pub(crate) places: BTreeSet<NodeName>,
     /// What happens, as clauses.
     pub(crate) forecast: String,
     /// Whether the service can be interrupted.
     pub(crate) interrupts: bool,
-    /// `None`: the service keeps running, or the time is unknown.
-    pub(crate) downtime: Option<Duration>,
+    /// The node to which the service moves when the victim is back.
+    pub(crate) returns_to: Option<NodeName>,
+    /// `None`: the service keeps running, or no such fault was measured.
+    pub(crate) downtime: Option<TimeSpan>,
+    /// How long such faults have taken until the cluster was whole again.
+    pub(crate) length: Option<TimeSpan>,
+    /// The switch with which hatui cuts the power, and restores it.
+    pub(crate) switch: Option<PowerSwitch>,
     /// The other services that it interrupts.
     pub(crate) others: Vec<ResourceId>,
     pub(super) cut: Option<LinkCut>,
@@ -56,6 +65,7 @@ pub(crate) struct FaultPlan {
 pub(crate) enum FaultCause {
     Action(Intent),
     Command { node: NodeName, argv: Argv },
+    Switch { switch: Box<PowerSwitch>, on: bool },
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -68,6 +78,20 @@ pub(super) struct LinkCut {
 impl FaultPlan {
     pub(crate) fn has_cut(&self) -> bool {
         self.cut.is_some()
+    }
+
+    /// The time that passes in any case: that of a cut, or until Corosync has noticed a lost node.
+    pub(crate) fn least_length(&self, situation: Situation<'_>) -> Duration {
+        match (&self.cut, self.fault) {
+            (Some(cut), DrillFault::Link) => cut.duration,
+            (_, DrillFault::Power | DrillFault::Corosync | DrillFault::Split) => token(situation).unwrap_or_default(),
+            _ => Duration::ZERO,
+        }
+    }
+
+    /// The nodes that the mark of the drill names.
+    pub(super) fn nodes(&self) -> Vec<NodeName> {
+        if self.victims.is_empty() { vec![self.target.clone()] } else { self.victims.clone() }
     }
 
     pub(super) fn loss(&self) -> ExpectedLoss {
@@ -84,10 +108,8 @@ pub(crate) fn unit_of(part: &Primitive) -> Option<&str> {
     part.agent.strip_prefix("systemd:").or_else(|| part.agent.strip_prefix("service:"))
 }
 
-/// A DRBD resource and a fence device have none.
 pub(super) fn has_clients(situation: Situation<'_>, id: &ResourceId) -> bool {
-    service_item(situation, id)
-        .is_some_and(|item| item.primitives().any(|part| !part.is_drbd() && !part.is_fence_device()))
+    service_item(situation, id).is_some_and(downtimes::has_clients)
 }
 
 /// The action of the fault `move`.
@@ -102,7 +124,7 @@ pub(crate) fn moved_too(
     situation: Situation<'_>,
 ) -> Result<Vec<ResourceId>, String> {
     if let Some(objection) = objection(plan) {
-        return Err(objection.text.clone());
+        return Err(objection.cause);
     }
     let roots = preview
         .changes()
@@ -113,10 +135,10 @@ pub(crate) fn moved_too(
 }
 
 /// The remark for which a drill does not run an action.
-pub(crate) fn objection(plan: &ActionPlan) -> Option<&Remark> {
+pub(crate) fn objection(plan: &ActionPlan) -> Option<Surprise> {
     let is_harm =
         |remark: &Remark| matches!(remark.kind, RemarkKind::LostData | RemarkKind::Outage | RemarkKind::Consequence(_));
-    plan.remarks.iter().find(|remark| remark.level >= RemarkLevel::Raise || is_harm(remark))
+    plan.remarks.iter().find(|remark| remark.level >= RemarkLevel::Raise || is_harm(remark)).map(Surprise::of_remark)
 }
 
 /// What the plans must know from the scheduler.
@@ -146,7 +168,9 @@ pub(crate) fn plan_fault(
         DrillFault::Split => planner.split(),
     }?;
     guards::check(&plan, survey, situation)?;
-    Ok(plan)
+    let plan = planner.with_returns(plan)?;
+    let downtime = survey.measured.downtime(fault).filter(|_| plan.interrupts);
+    Ok(FaultPlan { downtime, length: survey.measured.length(fault), ..plan })
 }
 
 #[derive(Clone, Copy)]
@@ -169,7 +193,10 @@ impl<'a> FaultPlanner<'a> {
             places: BTreeSet::from([self.survey.active.clone()]),
             forecast: format!("{} keeps running", self.survey.service),
             interrupts: false,
+            returns_to: None,
             downtime: None,
+            length: None,
+            switch: None,
             others: Vec::new(),
             cut: None,
             killed: None,
@@ -199,7 +226,7 @@ impl<'a> FaultPlanner<'a> {
     }
 
     /// Fills a plan in from the scheduler's answer.
-    fn foreseen(self, plan: FaultPlan, question: &Question, cause: OutageCause) -> Result<FaultPlan, String> {
+    fn foreseen(self, plan: FaultPlan, question: &Question) -> Result<FaultPlan, String> {
         let (answer, service) = (self.answer(question)?, &self.survey.service);
         let fenced = answer.fences.iter().map(|(node, ..)| node).filter(|node| self.situation.is_member(node));
         let victims: BTreeSet<&NodeName> = fenced.chain(question.lost()).collect();
@@ -214,7 +241,7 @@ impl<'a> FaultPlanner<'a> {
             }
             plan.forecast = format!("{service} recovers on {}", list(&nodes.iter().collect::<Vec<_>>()));
             plan.interrupts = true;
-            (plan.places, plan.downtime) = (nodes.clone(), self.survey.downtimes.get(&cause).copied());
+            plan.places.clone_from(nodes);
         }
         if !plan.victims.is_empty() && !matches!(plan.cause, FaultCause::Action(_)) {
             plan.forecast = format!("{} is fenced; {}", list(&plan.victims), plan.forecast);
@@ -222,19 +249,34 @@ impl<'a> FaultPlanner<'a> {
         Ok(plan)
     }
 
+    /// Adds what the return of a victim interrupts.
+    fn with_returns(self, mut plan: FaultPlan) -> Result<FaultPlan, String> {
+        for (node, interruptions) in self.survey.returns.iter().filter(|(node, _)| plan.victims.contains(node)) {
+            let interruptions =
+                interruptions.as_ref().map_err(|why| format!("no preview of the return of {node}: {why}"))?;
+            for one in interruptions.iter().filter(|one| one.standby == Switch::Off) {
+                if one.service == self.survey.service {
+                    (plan.interrupts, plan.returns_to) = (true, one.to.first().cloned());
+                } else if has_clients(self.situation, &one.service) && !plan.others.contains(&one.service) {
+                    plan.others.push(one.service.clone());
+                }
+            }
+        }
+        Ok(plan)
+    }
+
     fn loss_of_active(self, plan: FaultPlan) -> Result<FaultPlan, String> {
-        self.foreseen(plan, &Question::NodesDown(vec![self.survey.active.clone()]), OutageCause::Loss)
+        self.foreseen(plan, &Question::NodesDown(vec![self.survey.active.clone()]))
     }
 
     fn moving(self) -> Result<FaultPlan, String> {
-        let DrillSurvey { service, passive, downtimes, .. } = self.survey;
+        let DrillSurvey { service, passive, .. } = self.survey;
         let cause = self.action(move_intent(self.survey))?;
         Ok(FaultPlan {
             others: self.survey.moved_too.clone()?,
             places: BTreeSet::from([passive.clone()]),
             forecast: format!("{service} moves to {passive}"),
             interrupts: true,
-            downtime: downtimes.get(&OutageCause::Move).copied(),
             ..self.harmless(format!("move {service} to {passive}"), format!("Moving {service} to {passive}"), cause)
         })
     }
@@ -244,14 +286,15 @@ impl<'a> FaultPlanner<'a> {
         let role = if *node == self.survey.active { "active" } else { "passive" };
         let plan = self.harmless(format!("fence {node} ({role})"), format!("Fencing {node}: switching it off"), cause);
         let plan = FaultPlan { target: node.clone(), ..plan };
-        self.foreseen(plan, &Question::NodesDown(vec![node.clone()]), OutageCause::Fencing)
+        self.foreseen(plan, &Question::NodesDown(vec![node.clone()]))
     }
 
     fn power_cut(self) -> Result<FaultPlan, String> {
         let (switch, active) = (self.survey.switch.as_ref().map_err(String::clone)?, &self.survey.active);
-        let cause = FaultCause::Command { node: switch.user.clone(), argv: switch.off.clone() };
+        let cause = FaultCause::Switch { switch: Box::new(switch.clone()), on: false };
         let description = format!("cut the power of {active} with {}", switch.device);
-        self.loss_of_active(self.harmless(description, format!("Power cut on {active}"), cause))
+        let plan = self.harmless(description, format!("Power cut on {active}"), cause);
+        self.loss_of_active(FaultPlan { switch: Some(switch.clone()), ..plan })
     }
 
     fn killed_corosync(self) -> Result<FaultPlan, String> {
@@ -276,7 +319,7 @@ impl<'a> FaultPlanner<'a> {
         let kill = self.on_active(Argv::new("systemctl").args(["kill", "--signal=KILL", "--", unit]));
         let plan = self.harmless(format!("kill {unit} on {active}"), format!("{unit} crashes on {active}"), kill);
         let plan = FaultPlan { killed: Some(id.clone()), ..plan };
-        self.foreseen(plan, &Question::ResourceFails(id.clone(), active.clone()), OutageCause::Failure)
+        self.foreseen(plan, &Question::ResourceFails(id.clone(), active.clone()))
     }
 
     /// A cut on the active node that lasts for some token timeouts, or `at_least`.
@@ -332,7 +375,7 @@ impl<'a> FaultPlanner<'a> {
             return Ok(plan);
         }
         guards::check_race(&others, self.survey, self.situation)?;
-        let reverse = self.foreseen(plan.clone(), &Question::NodesDown(vec![passive.clone()]), OutageCause::Loss)?;
+        let reverse = self.foreseen(plan.clone(), &Question::NodesDown(vec![passive.clone()]))?;
         Ok(FaultPlan {
             victims: vec![active.clone(), passive.clone()],
             places: plan.places.iter().chain([active]).cloned().collect(),

@@ -122,10 +122,13 @@ impl RequestLog {
         self.pauses(now).into_iter().next().filter(|pause| pause.until.is_none())
     }
 
-    /// The longest pause that has not ended before `since`.
+    /// The pauses that have not ended before `since`, oldest first.
+    pub(crate) fn pauses_since(&self, since: Stamp, now: Stamp) -> Vec<ClientPause> {
+        self.pauses(now).into_iter().rev().filter(|pause| pause.until.is_none_or(|until| until > since)).collect()
+    }
+
     pub(crate) fn longest_pause(&self, since: Stamp, now: Stamp) -> Option<ClientPause> {
-        let pauses = self.pauses(now).into_iter().filter(|pause| pause.until.is_none_or(|until| until > since));
-        pauses.max_by_key(|pause| pause.length(now))
+        self.pauses_since(since, now).into_iter().max_by_key(|pause| pause.length(now))
     }
 }
 

@@ -3,17 +3,23 @@
 use core::time::Duration;
 
 use super::client::ServiceClient;
+use super::delays::device_delay;
 use super::engine::RunningFault;
-use super::plan::FaultPlan;
+use super::measured::{MeasuredFault, SwitchTime};
+use super::plan::{FaultCause, FaultPlan};
 use super::requests::ClientPause;
 use super::script::WatchedFault;
 use super::{DrillFault, service_item, serving_node};
 use crate::action::Situation;
 use crate::action::operands::list;
-use crate::action::{OutageTimeline, Stopwatch};
+use crate::action::{OutagePhase, PhaseMark, Stopwatch};
 use crate::model::outage::downtime::Downtime;
 use crate::model::{Item, NodeName, ResourceId};
+use crate::sequence::downtimes::{self, RunDowntime};
 use crate::wire::Stamp;
+
+/// A client that notices nothing of a downtime this long is not using the service.
+const NOTICEABLE: Duration = Duration::from_secs(3);
 
 #[derive(Debug, Clone)]
 pub(crate) struct FaultResult {
@@ -26,8 +32,14 @@ pub(crate) struct FaultResult {
     pub(crate) surprise: Option<String>,
     /// As the cluster has reported it; `None`: the service was not down.
     pub(crate) down: Option<Downtime>,
-    pub(crate) timeline: Option<OutageTimeline>,
+    /// The same for the other services.
+    pub(crate) other_downtimes: Vec<RunDowntime>,
+    /// The way to the first recovery of the service, counted from the start of the fault.
+    pub(crate) phases: Vec<(OutagePhase, Duration)>,
     pub(crate) client: ClientFigure,
+    /// All pauses of the client, oldest first.
+    pub(crate) pauses: Vec<ClientPause>,
+    pub(crate) switched: Option<SwitchTime>,
     /// `None`: no records were written, or they were not verified.
     pub(crate) has_lost_writes: Option<bool>,
     /// The longest time between two records on one node.
@@ -40,10 +52,92 @@ pub(crate) enum ClientFigure {
     /// There was no client, or it had no answer before the fault.
     Unknown,
     Uninterrupted,
+    /// With its longest pause.
     Paused(ClientPause),
 }
 
+/// Whether the faults show that the client was using the service.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum ClientEvidence {
+    NoClient,
+    /// It paused while the service was down, or it asks the service's own address.
+    Shown,
+    /// It had no answer before a fault.
+    Unanswered,
+    /// It noticed nothing of this downtime.
+    Unaffected(Downtime),
+    /// Nothing ties it to the service.
+    Untied,
+}
+
+impl ClientEvidence {
+    pub(crate) fn of(client: &ServiceClient, results: &[FaultResult]) -> Self {
+        if client.target.is_none() {
+            return Self::NoClient;
+        }
+        let downtimes = || results.iter().filter_map(|result| Some((result.down?, result)));
+        let longest = downtimes().map(|(down, _)| down).max_by_key(|down| down.least());
+        match longest.filter(|down| down.least() >= NOTICEABLE) {
+            _ if results.iter().any(|result| result.client == ClientFigure::Unknown) => Self::Unanswered,
+            _ if downtimes().any(|(_, result)| !result.pauses.is_empty()) => Self::Shown,
+            Some(down) => Self::Unaffected(down),
+            None if client.asks_service_address => Self::Shown,
+            None => Self::Untied,
+        }
+    }
+}
+
+/// The marks of the nodes, of the service's parts, and of what is promoted for it, until its last part has started.
+fn phases(marks: &[&PhaseMark], service: &Item, began: Stamp) -> Vec<(OutagePhase, Duration)> {
+    let is_own = |mark: &PhaseMark| service.primitives().any(|part| mark.of == part.id.as_str());
+    let times = |phase: OutagePhase, own: bool| {
+        marks.iter().filter(move |mark| mark.phase == phase && (!own || is_own(mark))).map(|mark| mark.at)
+    };
+    let recovery = if service.is_promotable() { OutagePhase::Promoted } else { OutagePhase::Started };
+    let first_start = |id: &ResourceId| marks.iter().find(|mark| mark.phase == recovery && mark.of == id.as_str());
+    let back = service.primitives().filter_map(|part| Some(first_start(&part.id)?.at)).max();
+    let until_back = |at: &Stamp| back.is_none_or(|back| *at <= back);
+    let all = [
+        (OutagePhase::Lost, times(OutagePhase::Lost, false).find(until_back)),
+        (OutagePhase::Failed, times(OutagePhase::Failed, true).find(until_back)),
+        (OutagePhase::Stopped, times(OutagePhase::Stopped, true).find(until_back)),
+        (OutagePhase::Fenced, times(OutagePhase::Fenced, false).find(until_back)),
+        (OutagePhase::Promoted, times(OutagePhase::Promoted, service.is_promotable()).filter(until_back).max()),
+        (OutagePhase::Started, back.filter(|_| !service.is_promotable())),
+    ];
+    let mut phases: Vec<_> = all.into_iter().filter_map(|(phase, at)| Some((phase, at?.since(began)))).collect();
+    phases.sort_by_key(|(_, after)| *after);
+    phases
+}
+
+/// How long the fence device has taken: for the direct call, or from the request of a fencing to its report.
+fn switch_time(fault: &WatchedFault, marks: &[&PhaseMark], situation: Situation<'_>) -> Option<SwitchTime> {
+    let (plan, node) = (&fault.plan, fault.plan.target.clone());
+    let took = match plan.cause {
+        FaultCause::Switch { .. } => fault.cause_took?,
+        FaultCause::Action(_) if !plan.victims.is_empty() => {
+            let asked = marks.iter().find(|mark| mark.phase == OutagePhase::Command)?.at;
+            fault.fenced_at.filter(|at| *at > asked)?.since(asked).saturating_sub(device_delay(situation, &node)?)
+        }
+        _ => return None,
+    };
+    Some(SwitchTime { node, took })
+}
+
 impl FaultResult {
+    /// The client's longest pause where it has paused, and else the cluster's downtime.
+    pub(super) fn longest_pause(&self) -> Option<super::measured::TimeSpan> {
+        match self.client {
+            ClientFigure::Paused(pause) => Some(pause.length(self.ended)..=pause.length(self.ended)),
+            ClientFigure::Unknown | ClientFigure::Uninterrupted => self.down.map(|down| down.least()..=down.most()),
+        }
+    }
+
+    pub(crate) fn measurement(&self) -> Option<MeasuredFault> {
+        let (fault, took, switched) = (self.plan.fault, self.ended.since(self.began), self.switched.clone());
+        self.surprise.is_none().then(|| MeasuredFault { fault, down: self.longest_pause(), took, switched })
+    }
+
     /// The result of a fault so far. `restarted`: the nodes with a new boot id.
     pub(super) fn of(
         running: RunningFault<WatchedFault>,
@@ -53,20 +147,20 @@ impl FaultResult {
         stopwatch: &Stopwatch,
     ) -> Self {
         let (RunningFault { fault, began, .. }, now, service) = (running, situation.now, &client.service);
-        let parts = service_item(situation, service).map(Item::service_parts).unwrap_or_default();
-        let is_part = |id: &ResourceId| parts.iter().any(|part| part.id == *id);
-        let outages = || stopwatch.over().iter().chain(stopwatch.running()).filter(|outage| outage.last >= began);
-        let is_new = |outage: &&OutageTimeline| {
-            outage.down.iter().any(|(id, own)| is_part(id) && own.back.is_none_or(|back| back.latest > began))
-        };
-        let timeline = outages().find(is_new).cloned();
+        let item = service_item(situation, service);
+        let parts = item.map(Item::service_parts).unwrap_or_default();
         // Unlike the stopwatch, the drill knows that the service was up until the fault.
-        let back =
-            outages().flat_map(|outage| outage.down.values()).map(|own| own.back.map_or(now, |back| back.latest)).max();
-        let down = stopwatch.down_of(is_part, began, now).map(|down| down.at_most(back.unwrap_or(now).since(began)));
+        let down = stopwatch.total_down_of(|id| parts.iter().any(|part| part.id == *id), began, now);
+        let mut other_downtimes = downtimes::since(began, situation, stopwatch);
+        other_downtimes.retain(|other| other.service != *service);
+        let outages = stopwatch.over().iter().chain(stopwatch.running());
+        let marks: Vec<&PhaseMark> = outages.flat_map(|outage| &outage.marks).filter(|mark| mark.at >= began).collect();
+        let phases = item.filter(|_| down.is_some()).map(|item| phases(&marks, item, began)).unwrap_or_default();
+        let switched = switch_time(&fault, &marks, situation);
 
         let mut clauses: Vec<String> =
             (!restarted.is_empty()).then(|| format!("{} restarted", list(restarted))).into_iter().collect();
+        clauses.extend(fault.has_restored_power.then(|| format!("hatui powered {} on", fault.plan.target)));
         let arrived = if fault.plan.fault == DrillFault::Move { "moved to" } else { "recovered on" };
         clauses.push(match (fault.places.as_slice(), down) {
             _ if serving_node(situation, service).is_none() => format!("{service} does not run"),
@@ -79,6 +173,7 @@ impl FaultResult {
             None => ClientFigure::Uninterrupted,
             Some(pause) => ClientFigure::Paused(pause),
         };
+        let pauses = if fault.had_answer { client.requests.pauses_since(began, now) } else { Vec::new() };
         let outcome = clauses.join("; ");
         let plan = fault.plan;
         Self {
@@ -88,8 +183,11 @@ impl FaultResult {
             outcome,
             surprise: None,
             down,
-            timeline,
+            other_downtimes,
+            phases,
             client: client_figure,
+            pauses,
+            switched,
             has_lost_writes: client
                 .writing
                 .as_ref()

@@ -1,18 +1,24 @@
 //! The script of `hatui drill`: a preview, a confirmation, and then its faults until the first surprise.
 
 use core::time::Duration;
-use std::collections::{BTreeSet, VecDeque};
+use std::collections::VecDeque;
 
 use super::client::ServiceClient;
 use super::decisions::DrillInProgress;
-use super::engine::{self, DrillCourse, DrillOutcome};
+use super::engine::{self, DrillCourse, DrillOutcome, DrillWait};
+use super::measured::Measurements;
 use super::plan::{FaultCause, FaultPlan};
+use super::repairs::{has_been_fenced, has_fencing_failed};
 use super::survey::DrillSurvey;
 use super::{DrillFault, FaultResult, serving_node};
-use crate::action::Situation;
-use crate::action::Stopwatch;
-use crate::model::{CibVersion, Failure, LinkState, NodeName, NodeState, ResourceId};
+use crate::action::{Situation, Stopwatch};
+use crate::model::run_mark::RunMark;
+use crate::model::{CibVersion, NodeName, NodeState, ResourceId};
+use crate::sequence::follower::{MOST_FAILED_PREVIEWS, OrderEnd};
+use crate::sequence::gaps::{ClusterGap, ClusterGaps, GapKind, GapTolerance, NotWhole};
+use crate::sequence::mark::{MarkKeeper, MarkOrder, MarkProgress};
 use crate::sequence::rolling::in_turn;
+use crate::sequence::surprise::Surprise;
 use crate::wire::Stamp;
 
 /// For this time, the survey of the preview also serves the first fault.
@@ -26,16 +32,15 @@ pub(crate) enum DrillOrder {
     Cause(Box<FaultPlan>),
     /// End what a fault has left, and call [`Drill::order_ended`].
     Repair(FaultCause),
+    Mark(MarkOrder),
 }
 
-/// How an order has ended.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum OrderEnd {
-    /// With what was not as expected.
-    Done(Option<String>),
-    /// Nothing was changed.
-    Refused(String),
-    Failed(String),
+/// What a drill is given besides its faults.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct DrillTerms {
+    /// A longer pause of any service is a surprise.
+    pub(crate) max_pause: Option<Duration>,
+    pub(crate) measured: Measurements,
 }
 
 /// A fault that is left out.
@@ -54,6 +59,11 @@ pub(crate) struct WatchedFault {
     /// Whether the client had an answer before the fault.
     pub(super) had_answer: bool,
     pub(super) is_noticed: bool,
+    /// How long the order that caused it has taken.
+    pub(super) cause_took: Option<Duration>,
+    /// When the fence history first showed the fencing of its target. The node is shown as fenced only after Corosync's timeouts.
+    pub(super) fenced_at: Option<Stamp>,
+    pub(crate) has_restored_power: bool,
     /// Since when the cluster is whole again.
     pub(super) whole_since: Option<Stamp>,
     /// With the time of each attempt.
@@ -80,32 +90,55 @@ pub(crate) struct Drill {
     pub(crate) endangered: Vec<ResourceId>,
     pub(crate) is_confirmed: bool,
     pub(super) survey: Option<(Stamp, DrillSurvey)>,
-    /// What was wrong before the drill, and does not concern its service; `None`: not checked yet.
-    pub(super) tolerated: Option<BTreeSet<String>>,
-    /// The nodes that were in standby before the drill.
-    pub(super) resting: Vec<NodeName>,
-    earlier_failures: Vec<Failure>,
+    incomplete_surveys: u8,
+    pub(crate) terms: DrillTerms,
+    /// The gaps that the preview has listed.
+    pub(crate) listed: Vec<ClusterGap>,
+    pub(super) tolerated: GapTolerance,
+    pub(crate) mark: MarkKeeper,
+    /// The fault that begins once the mark names its nodes.
+    pub(super) due: Option<FaultPlan>,
+    /// Whether the removal of the mark is over, well or not.
+    has_released: bool,
     pub(crate) results: Vec<FaultResult>,
     pub(crate) omitted: Vec<OmittedFault>,
 }
 
 impl Drill {
-    pub(crate) fn new(faults: &[DrillFault], situation: Situation<'_>) -> Self {
+    pub(crate) fn new(faults: &[DrillFault], terms: DrillTerms, mark: RunMark, situation: Situation<'_>) -> Self {
         let mut nodes = in_turn(situation, &[]);
         nodes.sort();
         Self {
-            resting: nodes.iter().filter(|node| situation.state(node) == Some(NodeState::Standby)).cloned().collect(),
             course: DrillCourse::new(nodes, situation.now),
             remaining: faults.iter().copied().collect(),
             preview: None,
             endangered: Vec::new(),
             is_confirmed: false,
             survey: None,
-            tolerated: None,
-            earlier_failures: situation.status().map(|status| status.failures.clone()).unwrap_or_default(),
+            incomplete_surveys: 0,
+            terms,
+            listed: Vec::new(),
+            tolerated: GapTolerance::default(),
+            mark: MarkKeeper::new(mark),
+            due: None,
+            has_released: false,
             results: Vec::new(),
             omitted: Vec::new(),
         }
+    }
+
+    /// Why it has not begun.
+    pub(crate) fn refusal(&self) -> Option<Surprise> {
+        let (DrillOutcome::Failed(why) | DrillOutcome::Unknown(why)) = self.course.outcome.as_ref()? else {
+            return None;
+        };
+        self.results.is_empty().then(|| match &self.course.ended_by {
+            Some(DrillWait::Refusal(surprise)) => surprise.clone(),
+            Some(DrillWait::Cluster(missing @ NotWhole::Gaps(_))) => Surprise::new(missing.to_string())
+                .help("make the cluster whole first; `hatui status` has the cause and its fix"),
+            Some(missing) => Surprise::new(missing.to_string()),
+            None => Surprise::new(why),
+        })
     }
 
     /// Whether the preview waits for its confirmation.
@@ -114,14 +147,14 @@ impl Drill {
     }
 
     pub(crate) fn is_running(&self) -> bool {
-        self.is_confirmed && self.course.outcome.is_none()
+        self.is_confirmed && (self.course.outcome.is_none() || !self.has_released)
     }
 
     pub(crate) fn confirm(&mut self, situation: Situation<'_>) {
         if !self.is_ready() {
             return;
         }
-        (self.is_confirmed, self.course.since) = (true, situation.now);
+        (self.is_confirmed, self.course.since, self.course.missing) = (true, situation.now, String::new());
         if let Some((at, survey)) = self.survey.take().filter(|(at, _)| situation.now.since(*at) < SURVEY_LIFE) {
             let epochs = |version: CibVersion| (version.admin_epoch, version.epoch);
             let present = situation.cluster.whole_cib().and_then(|cib| cib.version()).map(epochs);
@@ -131,24 +164,47 @@ impl Drill {
         }
     }
 
-    pub(crate) fn surveyed(&mut self, survey: Result<DrillSurvey, String>, at: Stamp) {
-        let boot_ids = |survey: &DrillSurvey| survey.machines.values().map(|own| own.boot_id.clone()).collect();
-        self.course.checked(survey.as_ref().map(boot_ids).map_err(String::clone));
+    pub(crate) fn surveyed(&mut self, survey: Result<DrillSurvey, DrillWait>, at: Stamp) {
+        let boot_ids = survey.as_ref().map_err(DrillWait::clone).and_then(|survey| self.accept(survey));
+        self.course.checked(boot_ids);
         // The repairs of a fault need the last one.
         self.survey = survey.ok().map(|survey| (at, survey)).or(self.survey.take());
+    }
+
+    /// The boot ids in a survey on which a plan can be built.
+    fn accept(&mut self, survey: &DrillSurvey) -> Result<Vec<String>, DrillWait> {
+        if let Some((node, _)) = survey.machines.iter().find(|(_, own)| own.is_in_rolling_run) {
+            let refusal = Surprise::new(format!("a rolling run has not ended on {node}"));
+            return Err(DrillWait::Refusal(refusal.help("hatui cluster rolling --resume, or --abandon")));
+        }
+        if survey.is_incomplete() && self.incomplete_surveys < MOST_FAILED_PREVIEWS {
+            self.incomplete_surveys += 1;
+            return Err("the preview is incomplete: trying again".to_owned().into());
+        }
+        self.incomplete_surveys = 0;
+        Ok(survey.machines.values().map(|own| own.boot_id.clone()).collect())
     }
 
     pub(crate) fn order_ended(&mut self, end: OrderEnd, at: Stamp) {
         let is_cause = self.course.order_ended(at).is_some();
         let Some(current) = &mut self.course.current else { return };
+        let fault = &mut current.fault;
+        if is_cause {
+            fault.cause_took = Some(at.since(current.began));
+        }
         match end {
-            OrderEnd::Done(Some(why)) | OrderEnd::Failed(why) if is_cause => current.fault.note_surprise(why, at),
-            OrderEnd::Refused(reason) if is_cause => {
-                self.omitted.push(OmittedFault { fault: current.fault.plan.fault, reason });
+            OrderEnd::Done(Some(cause)) | OrderEnd::Failed(Surprise { cause, .. }) if is_cause => {
+                fault.note_surprise(cause, at)
+            }
+            OrderEnd::Refused(why) if is_cause => {
+                self.omitted.push(OmittedFault { fault: fault.plan.fault, reason: why.to_string() });
                 self.course.current = None;
             }
-            OrderEnd::Refused(why) | OrderEnd::Failed(why) => current.fault.repair_error = Some(why),
-            OrderEnd::Done(_) => current.fault.repair_error = None,
+            OrderEnd::Refused(why) | OrderEnd::Failed(why) => fault.repair_error = Some(why.to_string()),
+            OrderEnd::Done(_) => {
+                fault.repair_error = None;
+                fault.has_restored_power |= matches!(fault.repairs.last(), Some((FaultCause::Switch { .. }, _)));
+            }
         }
     }
 
@@ -163,66 +219,101 @@ impl Drill {
             return None;
         }
         self.watch(client, situation);
-        let order = engine::next_order(&mut DrillInProgress { drill: self, client }, situation, stopwatch);
+        let mut progress = DrillInProgress { drill: self, client };
+        if progress.drill.due.is_none() {
+            let order = engine::next_order(&mut progress, situation, stopwatch);
+            if order.is_some() {
+                return order;
+            }
+        }
+        if let Some(order) = progress.begin_due(situation) {
+            return Some(order);
+        }
+        self.course.outcome.as_ref()?;
+        self.close_results(client, situation, stopwatch);
+        self.release_mark(situation)
+    }
 
-        let Some(outcome) = &mut self.course.outcome else { return order };
-        if let (DrillOutcome::Failed(why) | DrillOutcome::Unknown(why), Some(running)) =
-            (outcome, self.course.current.take())
+    /// Removes the mark, once the drill has its outcome.
+    pub(crate) fn release_mark(&mut self, situation: Situation<'_>) -> Option<DrillOrder> {
+        if self.course.outcome.is_none() || self.has_released {
+            return None;
+        }
+        match self.mark.release(situation) {
+            Ok(MarkProgress::Send(order)) => return Some(DrillOrder::Mark(order)),
+            Ok(MarkProgress::Waiting) => {}
+            Ok(MarkProgress::Done) | Err(_) => self.has_released = true,
+        }
+        None
+    }
+
+    /// Gives the fault that was running at the end its result, and the others their reason.
+    fn close_results(&mut self, client: &ServiceClient, situation: Situation<'_>, stopwatch: &Stopwatch) {
+        if let Some(DrillOutcome::Failed(why) | DrillOutcome::Unknown(why)) = &mut self.course.outcome
+            && let Some(running) = self.course.current.take()
         {
-            let start = format!("{}: ", running.description);
-            let first = running.fault.surprise.as_ref().map(|(first, _)| first.as_str());
+            let first = running.fault.surprise.as_ref().map(|(first, _)| first.clone());
+            let first = first.or_else(|| self.course.ended_by.as_ref().map(ToString::to_string)).unwrap_or_default();
             let repair = running.fault.repair_error.as_ref().map(|error| format!("; a repair has failed: {error}"));
-            let surprise = format!("{}{}", first.unwrap_or(why.trim_start_matches(&start)), repair.unwrap_or_default());
-            *why = format!("{start}{surprise}");
+            let surprise = format!("{first}{}", repair.unwrap_or_default());
+            *why = format!("{}: {surprise}", running.description);
             let result = FaultResult::of(running, &[], client, situation, stopwatch);
             self.results.push(FaultResult { surprise: Some(surprise), ..result });
         }
         let reason = if self.is_confirmed { "the drill stopped before it" } else { "the drill did not begin" };
         self.omitted.extend(self.remaining.drain(..).map(|fault| OmittedFault { fault, reason: reason.to_owned() }));
-        None
     }
 
     /// Follows the running fault, also while an order runs.
     fn watch(&mut self, client: &ServiceClient, situation: Situation<'_>) {
-        let failure = self.course.current.as_ref().and_then(|_| self.new_failure(situation));
+        if self.course.current.is_none() {
+            return;
+        }
+        let gaps = ClusterGaps::of(situation).gaps;
+        let failure = self.new_failure(&gaps, situation);
         let Some(current) = &mut self.course.current else { return };
-        let fault = &mut current.fault;
+        let (fault, began) = (&mut current.fault, current.began);
         if let Some(node) = serving_node(situation, &client.service).filter(|node| fault.places.last() != Some(node)) {
             fault.places.push(node.clone());
         }
+        let mut open = gaps.iter().filter(|gap| !self.tolerated.covers(gap));
         fault.is_noticed |= match (&fault.plan.killed, fault.plan.fault) {
-            (Some(killed), _) => failures(situation).any(|failure| failure.is_of(killed)),
-            (None, DrillFault::Link) => broken_link(situation).is_some(),
+            (Some(killed), _) => open.any(|gap| is_failure_of(gap, killed)),
+            (None, DrillFault::Link) => open.any(|gap| gap.kind == GapKind::Link),
             (None, DrillFault::Move) => fault.places.len() > 1,
             (None, _) => fault.plan.victims.iter().any(|node| situation.state(node) != Some(NodeState::Online)),
         };
-        let loss =
-            client.writing.as_ref().and_then(|writing| writing.loss.clone()).filter(|(at, _)| *at >= current.began);
-        if let Some(why) = loss.map(|(_, why)| why).or(failure) {
+        if has_been_fenced(&fault.plan.target, began, situation) {
+            fault.fenced_at.get_or_insert(situation.now);
+        }
+        let loss = client.writing.as_ref().and_then(|writing| writing.loss.clone()).filter(|(at, _)| *at >= began);
+        let unfenced = fault.plan.victims.iter().find(|node| has_fencing_failed(node, began, situation));
+        let unfenced = unfenced.map(|node| format!("the fencing of {node} has failed"));
+        if let Some(why) = loss.map(|(_, why)| why).or(unfenced).or(failure) {
             fault.note_surprise(why, situation.now);
         }
     }
 
-    /// A failure that the running fault does not explain. The fencing of a node deletes its failures.
-    pub(super) fn new_failure(&self, situation: Situation<'_>) -> Option<String> {
-        let plan = self.course.current.as_ref().map(|current| &current.fault.plan);
-        let is_explained = |failure: &Failure| {
-            let is_killed = |plan: &FaultPlan| plan.killed.as_ref().is_some_and(|id| failure.is_of(id));
-            let is_monitor = failure.task.as_deref().is_none_or(|task| task == "monitor");
-            self.earlier_failures.iter().any(|known| known == failure || known.key() == failure.key())
-                || plan.is_some_and(|plan| plan.victims.contains(&failure.node) || is_killed(plan) && is_monitor)
+    /// The failures that the preview has not listed, and that the running fault does not explain. A victim may fail until it is
+    /// fenced, which deletes its failures. Those after its return count.
+    pub(super) fn new_failure(&self, gaps: &[ClusterGap], situation: Situation<'_>) -> Option<String> {
+        let fault = self.course.current.as_ref().map(|current| &current.fault);
+        let is_explained = |gap: &ClusterGap, fault: &WatchedFault| {
+            let is_dying = !fault.is_noticed || !situation.is_cluster_idle();
+            let is_killed = fault
+                .plan
+                .killed
+                .as_ref()
+                .is_some_and(|id| is_failure_of(gap, id) && gap.nodes.contains(&fault.plan.target));
+            is_killed || (is_dying && gap.nodes.iter().any(|node| fault.plan.victims.contains(node)))
         };
-        let new = failures(situation).find(|failure| !is_explained(failure))?;
-        Some(format!("{} has failed on {} ({})", new.resource, new.node, new.description()))
+        let failures = gaps.iter().filter(|gap| gap.kind == GapKind::Failure && !self.tolerated.covers(gap));
+        let new: Vec<ClusterGap> =
+            failures.filter(|gap| !fault.is_some_and(|fault| is_explained(gap, fault))).cloned().collect();
+        (!new.is_empty()).then(|| NotWhole::Gaps(new).to_string())
     }
 }
 
-pub(super) fn failures(situation: Situation<'_>) -> impl Iterator<Item = &Failure> {
-    situation.status().into_iter().flat_map(|status| &status.failures)
-}
-
-pub(super) fn broken_link(situation: Situation<'_>) -> Option<String> {
-    let mut links = situation.cluster.state().links.iter();
-    let link = links.find(|link| link.state().is_some_and(|state| *state != LinkState::Connected))?;
-    Some(format!("link {} between {} and {} is down", link.number, link.a, link.b))
+fn is_failure_of(gap: &ClusterGap, id: &ResourceId) -> bool {
+    gap.kind == GapKind::Failure && gap.resource.as_ref().is_some_and(|own| own.as_str() == id.without_instance())
 }

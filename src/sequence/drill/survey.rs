@@ -4,9 +4,10 @@ use core::net::SocketAddr;
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::downtime::OutageCause;
-use crate::action::forecast::whatif::Answer;
+use super::measured::Measurements;
+use crate::action::forecast::whatif::{Answer, Outlook};
 use crate::model::{DrbdName, NodeName, ResourceId, Text};
+use crate::sequence::rolling::itinerary::AnnouncedInterruption;
 use crate::wire::Argv;
 
 /// A call of `node.sh`.
@@ -29,7 +30,11 @@ pub(crate) struct DrillSurvey {
     pub(crate) moved_too: Result<Vec<ResourceId>, String>,
     /// The host name, the boot id and the machine id of the host on which hatui runs.
     pub(crate) own_identity: BTreeSet<Text>,
-    pub(crate) downtimes: BTreeMap<OutageCause, Duration>,
+    /// What the return of the active and of the passive node would interrupt, or why that is unknown.
+    pub(crate) returns: BTreeMap<NodeName, Result<Vec<AnnouncedInterruption>, String>>,
+    pub(crate) measured: Measurements,
+    /// Whether an earlier fault of the drill will show how long the fence devices take.
+    pub(crate) will_time_devices: bool,
 }
 
 /// A fence device that has reported the active node as on, and can switch it on again.
@@ -38,16 +43,22 @@ pub(crate) struct PowerSwitch {
     pub(crate) device: ResourceId,
     /// The node that has asked it.
     pub(crate) user: NodeName,
+    pub(crate) check: Argv,
     pub(crate) off: Argv,
-    pub(crate) answer_time: Duration,
+    pub(crate) on: Argv,
+    /// How long one switching may take.
+    pub(crate) limit: Duration,
 }
 
 /// The answer to `report`.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[expect(clippy::struct_excessive_bools, reason = "facts that are independent of each other")]
 pub(crate) struct MachineSurvey {
     pub(crate) boot_id: String,
     machine_id: String,
-    pub(super) starts_at_boot: bool,
+    starts_at_boot: bool,
+    /// Whether it has the record of a rolling run. Release 0.5.0 sets no mark for one.
+    pub(super) is_in_rolling_run: bool,
     pub(super) can_cut: bool,
     pub(super) corosync_sockets: BTreeSet<SocketAddr>,
     pub(super) replications: Vec<ReplicationPath>,
@@ -74,6 +85,7 @@ impl MachineSurvey {
             boot_id: values("boot ").find(|id| !id.is_empty())?.to_owned(),
             machine_id: values("machine ").next().unwrap_or_default().to_owned(),
             starts_at_boot: values("starts-at-boot").next().is_some(),
+            is_in_rolling_run: values("in-rolling-run").next().is_some(),
             can_cut: values("can-cut").next().is_some(),
             corosync_sockets: values("corosync ").filter_map(|socket| socket.parse().ok()).collect(),
             replications: replication_paths(values("drbd ")),
@@ -106,6 +118,17 @@ fn replication_paths<'a>(lines: impl Iterator<Item = &'a str>) -> Vec<Replicatio
 }
 
 impl DrillSurvey {
+    /// Whether the cluster stack of a node is enabled. One that has not reported counts as enabled.
+    pub(super) fn starts_at_boot(&self, node: &NodeName) -> bool {
+        self.machines.get(node).is_none_or(|machine| machine.starts_at_boot)
+    }
+
+    /// Whether a simulation has failed, as on a node that is busy.
+    pub(super) fn is_incomplete(&self) -> bool {
+        self.answers.iter().any(|answer| answer.outlook == Outlook::Unknown)
+            || self.returns.values().any(Result::is_err)
+    }
+
     /// A container has a name and a machine id of its own, but the boot id of its host.
     pub(super) fn is_own_host(&self, node: &NodeName) -> bool {
         let ids = self.machines.get(node).into_iter().flat_map(|own| [own.boot_id.as_str(), own.machine_id.as_str()]);

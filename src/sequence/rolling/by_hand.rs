@@ -4,11 +4,12 @@
 //! It only selects the next step: it does not matter who ran a standby, or ended it.
 
 use super::request::RollingRequest as Request;
-use super::whole::{missing, standby};
+use super::standby;
 use crate::action::forecast::whatif::{Answer, Outlook};
 use crate::action::intent::Intent;
 use crate::action::{Situation, Switch};
 use crate::model::{Item, NodeName, NodeState};
+use crate::sequence::gaps::{ClusterGaps, SlowAnswer};
 
 /// A node of the sequence.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -260,6 +261,13 @@ impl Rolling {
         self.phase = RollingPhase::Aborted(left);
         Request::Nothing
     }
+}
+
+/// What is missing until a node has taken its place again. The operator judges the rest of the cluster.
+fn missing(situation: Situation<'_>, node: &NodeName) -> Vec<String> {
+    let mut gaps = ClusterGaps::of(situation);
+    gaps.slow.take_if(|slow| *slow == SlowAnswer::Failover);
+    gaps.judge(|gap| !gap.keeps_out(node)).err().map(|missing| missing.texts()).unwrap_or_default()
 }
 
 /// The marked full members, or all of them. Passive nodes go first, so that a service moves only once, and to a node that is done.

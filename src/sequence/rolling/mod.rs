@@ -1,10 +1,30 @@
 //! Rolling maintenance: one node after the other leaves the cluster, and returns.
+//!
+//! | file | answers |
+//! |---|---|
+//! | `by_hand` | which step is next, if the operator does the work and confirms each action? |
+//! | `run` | how far is a run with a command? |
+//! | `order` | what is to be done on each node? |
+//! | `preview`, `itinerary` | may the run begin, and which service is interrupted when? |
+//! | `steps` | is the present step over? |
+//! | `calls`, `record`, `node.sh` | how far is a node, and what has become of the command? |
 
 pub mod by_hand;
+mod calls;
 pub(crate) mod itinerary;
 pub(crate) mod order;
+mod preview;
 pub(crate) mod record;
 pub mod request;
-pub(crate) mod whole;
+pub(crate) mod run;
+pub(crate) mod steps;
 
 pub(crate) use by_hand::in_turn;
+
+use crate::action::Situation;
+use crate::model::NodeName;
+
+/// Whether a node is in standby; `None`: unknown.
+fn standby(situation: Situation<'_>, node: &NodeName) -> Option<bool> {
+    situation.member(node)?.standby
+}

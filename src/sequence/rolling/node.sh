@@ -67,14 +67,15 @@ finish() {
   rm -rf "$folder"
 }
 
-# Whether a reboot is due, and the DRBD module of the next boot.
+# Whether a reboot is due, the feature set of the installed Pacemaker, and the DRBD module of the next boot.
 inspect() {
   local loaded='' module
   newest_kernel
-  if [ -e /run/reboot-required ] || [ "${kernel:-$(uname -r)}" != "$(uname -r)" ] ||
+  if [ -e /run/reboot-required ] || [ -e /run/reboot-needed ] || [ "${kernel:-$(uname -r)}" != "$(uname -r)" ] ||
     [[ $(timeout 60 dnf --cacheonly needs-restarting -r 2>/dev/null) = *'Reboot is required'* ]]
   then echo needs-reboot=yes
   fi
+  [[ ! $(pacemakerd --features 2>/dev/null) =~ Supporting\ v([0-9.]+) ]] || echo "features=${BASH_REMATCH[1]}"
   [ ! -e /proc/drbd ] || read -r _ loaded _ </proc/drbd
   [ -n "$loaded" ] && [ -n "$kernel" ] || return 0
   module=$(modinfo -k "$kernel" -F version drbd 2>/dev/null) || module=none
@@ -94,9 +95,9 @@ report() { # OFFSET
   [ ! -e "$folder/boot" ] || echo "began=$(<"$folder/boot")"
   [ "$command" != 0 ] || inspect
   [ ! -e "$folder/output" ] || size=$(stat -c %s "$folder/output")
-  local end=$((size < $1 + 60000 ? size : $1 + 60000))
-  printf '%s\n' "size=$size" "end=$end" output
-  [ "$end" -le "$1" ] || head -c "$end" "$folder/output" | tail -c "+$(($1 + 1))"
+  local new=$((size - $1 > 60000 ? 60000 : size - $1))
+  printf '%s\n' "end=$size" output
+  [ "$new" -le 0 ] || head -c "$size" "$folder/output" | tail -c "$new"
 }
 
 # In braces: this program comes from standard input, which nothing that it runs may read.

@@ -1,7 +1,12 @@
 //! What the operator wants done on each node.
 
+use core::time::Duration;
+
 use crate::action::syntax::split_command;
 use crate::model::{NodeName, states};
+use crate::observe::read_milliseconds;
+use crate::sequence::gaps::GapTolerance;
+use crate::sequence::user_command;
 use crate::wire::Argv;
 
 states! {
@@ -41,6 +46,23 @@ pub(crate) struct PatchOrder {
     /// Empty: as in the earlier run, or else none.
     pub(crate) command: Vec<String>,
     pub(crate) continuation: Continuation,
+    pub(crate) limits: PatchLimits,
+}
+
+/// What holds for one call of hatui, and is not stored with the run.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub(crate) struct PatchLimits {
+    /// How long the run waits for the command on one node.
+    pub(crate) command_time: Option<Duration>,
+    /// The longest downtime of a service in the turn of one node.
+    pub(crate) pause: Option<Duration>,
+    /// The gaps that the operator has named.
+    pub(crate) allowed: GapTolerance,
+}
+
+fn time_after(option: &str, word: Option<String>) -> Result<Duration, String> {
+    let milliseconds = word.and_then(|word| read_milliseconds(&word)).filter(|time| *time > 0);
+    milliseconds.map(Duration::from_millis).ok_or_else(|| format!("{option} needs a time, such as 30s or 2min"))
 }
 
 impl PatchOrder {
@@ -58,6 +80,7 @@ impl PatchOrder {
 
     fn of_arguments(arguments: Vec<String>) -> Result<Self, String> {
         let (mut order, mut arguments) = (Self::default(), arguments.into_iter());
+        let mut allowed = Vec::new();
         while let Some(word) = arguments.next() {
             match word.as_str() {
                 "--" => order.command = arguments.by_ref().collect(),
@@ -65,6 +88,9 @@ impl PatchOrder {
                     let policy = arguments.next().and_then(|policy| RebootPolicy::named(&policy));
                     order.reboot = Some(policy.ok_or("--reboot needs never, if-needed or always")?);
                 }
+                "--allow" => allowed.push(GapTolerance::check_name(&arguments.next().unwrap_or_default())?),
+                "--max-pause" => order.limits.pause = Some(time_after(&word, arguments.next())?),
+                "--command-timeout" => order.limits.command_time = Some(time_after(&word, arguments.next())?),
                 "--resume" => order.continuation = Continuation::Resume,
                 "--retry" => order.continuation = Continuation::Retry,
                 "--skip-command" => order.continuation = Continuation::SkipCommand,
@@ -73,17 +99,13 @@ impl PatchOrder {
                 node => order.nodes.push(NodeName::new(node)),
             }
         }
+        order.limits.allowed = GapTolerance::of(allowed);
         order.check().map(|()| order)
     }
 
     /// Fails if the parts of the order do not fit together.
     pub(crate) fn check(&self) -> Result<(), String> {
-        let program = self.command.first().map_or("", String::as_str);
-        if program.contains('=') || (program.contains(' ') && !program.starts_with('/')) {
-            return Err(format!(
-                "`{program}` is no program, and no shell reads the command: begin it with `sh -c` or `env`"
-            ));
-        }
+        user_command::check(&self.command)?;
         let verb = self.command.iter().filter_map(|word| word.rsplit('/').next()).find(|word| *word != "systemctl");
         if matches!(verb, Some("reboot" | "shutdown" | "poweroff")) {
             return Err("such a command leaves no exit code: use --reboot always in its place".to_owned());

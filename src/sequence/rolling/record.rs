@@ -2,11 +2,10 @@
 //!
 //! The nodes keep the record, so that any workstation can resume a run.
 
-use std::collections::BTreeSet;
-
 use super::itinerary::AnnouncedInterruption;
 use super::order::{PatchOrder, RebootPolicy};
 use crate::model::{NodeName, Text, states};
+use crate::sequence::gaps::GapTolerance;
 use crate::wire::Argv;
 
 const PROGRAM: &str = concat!(include_str!("../../observe/watch/kernel.sh"), include_str!("node.sh"));
@@ -31,6 +30,13 @@ states! {
     }
 }
 
+impl NodeStage {
+    /// Whether the node has left, and is not whole again.
+    pub(crate) fn is_open(self) -> bool {
+        matches!(self, Self::Taken | Self::Worked)
+    }
+}
+
 /// What has become of the user's command on a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum CommandState {
@@ -46,8 +52,8 @@ pub(crate) enum CommandState {
 pub(crate) struct StoredOrder {
     pub(crate) id: String,
     pub(crate) order: PatchOrder,
-    /// The flaws that its first preview has announced.
-    pub(crate) tolerated: BTreeSet<String>,
+    /// The gaps that its previews have listed.
+    pub(crate) tolerated: GapTolerance,
     pub(crate) interruptions: Vec<AnnouncedInterruption>,
 }
 
@@ -56,7 +62,7 @@ impl StoredOrder {
     fn fields(&self) -> Vec<String> {
         let head = [VERSION, &self.id, self.order.reboot_policy().word()].map(str::to_owned).into_iter();
         let nodes = self.order.nodes.iter().map(ToString::to_string).chain([String::new()]);
-        let tolerated = self.tolerated.iter().cloned().chain([String::new()]);
+        let tolerated = self.tolerated.names().cloned().chain([String::new()]);
         let interruptions = self.interruptions.iter().map(AnnouncedInterruption::field).chain([String::new()]);
         head.chain(nodes).chain(tolerated).chain(interruptions).chain(self.order.command.iter().cloned()).collect()
     }
@@ -67,7 +73,7 @@ impl StoredOrder {
         let mut fields = text.split_terminator('\0');
         let (id, reboot) = (fields.next().filter(|version| *version == VERSION).and(fields.next())?, fields.next()?);
         let nodes = fields.by_ref().take_while(|field| !field.is_empty()).map(NodeName::new).collect();
-        let tolerated = fields.by_ref().take_while(|field| !field.is_empty()).map(str::to_owned).collect();
+        let tolerated = GapTolerance::of(fields.by_ref().take_while(|field| !field.is_empty()));
         let interruptions = fields.by_ref().take_while(|field| !field.is_empty());
         let interruptions = interruptions.map(AnnouncedInterruption::of_field).collect::<Option<_>>()?;
         let (reboot, command) = (Some(RebootPolicy::named(reboot)?), fields.map(str::to_owned).collect());
@@ -93,15 +99,16 @@ pub(crate) struct RollingRecord {
     pub(crate) command: CommandState,
     /// Whether it has booted since the command began.
     pub(crate) has_rebooted: bool,
-    /// This and the next one are known once the command has succeeded.
+    /// This and the next two are known once the command has succeeded.
     pub(crate) needs_reboot: bool,
     /// Why the next boot would lack the DRBD that is loaded.
     pub(crate) kernel_fault: Option<String>,
-    /// The part of the output from the offset of the call on.
+    /// The feature set of the Pacemaker that is installed.
+    pub(crate) feature_set: Option<Text>,
+    /// The output from the offset of the call on; of a long one, only its end.
     pub(crate) output: Vec<u8>,
     /// The offset for the next call.
     pub(crate) output_end: u64,
-    pub(crate) output_size: u64,
 }
 
 impl RollingRecord {
@@ -130,9 +137,9 @@ impl RollingRecord {
             has_rebooted: value("began").is_some_and(|began| began != boot),
             needs_reboot: value("needs-reboot").is_some(),
             kernel_fault: value("mismatch").map(|line| kernel_fault(&Text::new(line))),
+            feature_set: value("features").map(Text::new),
             output: report[split + SEPARATOR.len()..].to_vec(),
             output_end: number("end")?,
-            output_size: number("size")?,
         })
     }
 
@@ -231,7 +238,7 @@ mod tests {
     fn begun(id: &str) -> StoredOrder {
         let order = PatchOrder::parse("cluster rolling a b --reboot always -- x '' '$y z'").unwrap().unwrap();
         let interruptions = Vec::from_iter(AnnouncedInterruption::of_field("a standby web own b"));
-        StoredOrder { id: id.to_owned(), order, tolerated: ["web".to_owned()].into(), interruptions }
+        StoredOrder { id: id.to_owned(), order, tolerated: GapTolerance::of(["service:web"]), interruptions }
     }
 
     fn shell(script: &str) -> NodeCall {
@@ -250,6 +257,32 @@ mod tests {
         assert_eq!(call(&folder, &NodeCall::Mark(NodeStage::Taken)), Err(Some(75)));
         assert_eq!(call(&folder, &NodeCall::Finish).unwrap().order, None);
         assert_eq!(call(&folder, &NodeCall::Resume(begun("one"))), Err(Some(75)));
+    }
+
+    #[test]
+    fn run_that_release_0_5_has_stopped_is_read_whole() {
+        let report = include_bytes!("../../../tests/promises/released/2855358/rolling/ha-node-1.report");
+        let record = RollingRecord::parse(report).unwrap();
+        assert_eq!((record.stage, record.command), (NodeStage::Taken, CommandState::Exited(100)));
+        let run = record.order.unwrap();
+        assert_eq!(
+            (run.order.nodes.len(), run.order.reboot, run.order.command.len()),
+            (2, Some(RebootPolicy::IfNeeded), 4)
+        );
+        assert_eq!(run.interruptions.len(), 2);
+        let sentence = "ha-node-4 is standby: redundancy already reduced";
+        assert_eq!(Vec::from_iter(run.tolerated.names()), ["answer:slow", "failover:slow", sentence, "service:batch"]);
+    }
+
+    #[test]
+    fn long_output_is_reported_by_its_end_in_one_call() {
+        let folder = TempFolder::new("rolling-output");
+        call(&folder, &NodeCall::Begin(begun("one"))).unwrap();
+        call(&folder, &shell("seq 500000")).unwrap();
+        let record = ended(&folder);
+        assert!(
+            record.output.ends_with(b"\n500000\n") && record.output.len() == 60_000 && record.output_end > 3_000_000
+        );
     }
 
     #[test]

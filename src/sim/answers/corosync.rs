@@ -65,8 +65,8 @@ pub(super) fn quorum(world: &World, node: Ix) -> ToolOutput {
     let votes = partition.map_or(world.configured_votes(), |ring| ring.votes);
     let RingVotes { expected, needed, device_votes, has_device_vote, .. } = votes;
     let nodes = members.len();
-    let total = world.member_votes(members) + votes.cast_by_device();
     let has_device = world.machines[node].qdevice;
+    let total = world.member_votes(members) + if has_device { votes.cast_by_device() } else { 0 };
     let device_flag = if has_device { "Qdevice " } else { "" };
     let device_column = if has_device { "   Qdevice " } else { "" };
     let (now, own, first) = (ctime(world.now), node + 1, members.first().map_or(0, |node| node + 1));

@@ -47,6 +47,10 @@ pub(in crate::sim) fn edit(cib: &mut Element, program: &str, args: &[&str]) -> O
     let edited = match program {
         "cibadmin" if has(args, &["--create", "-C"]) => create(cib, value(args, &["--xml-text", "-X"])?),
         "cibadmin" if has(args, &["--replace", "-R"]) => replace(cib, value(args, &["--xml-text", "-X"])?),
+        "cibadmin" if args.starts_with(&["--delete", "--xpath"]) => delete_set_of(cib, args.get(2)?)?,
+        "cibadmin" if args.starts_with(&["--modify", "--scope", "crm_config"]) => {
+            modify_option(cib, value(args, &["--xml-text"])?)?
+        }
         "cibadmin" if has(args, &["--delete", "-D"]) => delete(cib, value(args, &["--xml-text", "-X"])?),
         "cibadmin" if has(args, &["--modify", "-M"]) => set_admin_epoch(cib, value(args, &["--xml-text", "-X"])?)?,
         "cibadmin" if has(args, &["--patch", "-P"]) => patch::apply(cib, value(args, &["--xml-text", "-X"])?),
@@ -124,11 +128,33 @@ fn create(cib: &mut Element, text: &str) -> EditResult {
         let out = Element::new("failed", &[]).with(failed.with(element)).to_string();
         return EditResult { out, err: "Call failed: File exists\n".to_owned(), code: 108, changed: false };
     }
+    if element.name == "cluster_property_set" {
+        configuration(cib, "crm_config").children.push(element);
+        return EditResult::changed(String::new());
+    }
     if element.name != "rsc_location" || !rsc_exists {
         return EditResult::refused("Call failed: Update does not conform to the configured schema\n", 78);
     }
     configuration(cib, "constraints").children.push(element);
     EditResult::changed(String::new())
+}
+
+/// Sets the value of a cluster option by the id of its pair.
+fn modify_option(cib: &mut Element, text: &str) -> Option<EditResult> {
+    let new = Element::parse(text).ok()?;
+    let mut pairs = configuration(cib, "crm_config").children.iter_mut().flat_map(|set| &mut set.children);
+    let Some(pair) = pairs.find(|pair| pair.id() == new.id()) else {
+        return Some(EditResult::refused("Call cib_modify failed (-6): No such device or address\n", 105));
+    };
+    pair.set("value", new.get("value")?);
+    Some(EditResult::changed(String::new()))
+}
+
+/// Deletes the set of cluster options that has a pair. No match is not an error.
+fn delete_set_of(cib: &mut Element, xpath: &str) -> Option<EditResult> {
+    let id = xpath.strip_prefix("//cluster_property_set[nvpair/@id='")?.strip_suffix("']")?;
+    configuration(cib, "crm_config").children.retain(|set| set.children.iter().all(|pair| pair.id() != id));
+    Some(EditResult::changed(String::new()))
 }
 
 /// Replaces a constraint by its id.

@@ -36,8 +36,8 @@ impl World {
                 return None;
             }
             "bash" if args.get(2) == Some(&"hatui-drill") => Some(self.drill_call(node, &args[3..])),
-            "bash" if args.get(3..5) == Some(&["hatui-power", "--off"]) => {
-                Some(self.switch_off(args.get(5)?, args.get(6)?))
+            "bash" if matches!(args.get(3..5), Some(["hatui-power", "--off" | "--on"])) => {
+                Some(self.switch_directly(args.get(5)?, args.get(6)?, args[4] == "--on"))
             }
             "pkill" if args.last() == Some(&"corosync") => Some(self.kill_corosync(node)),
             "systemctl" if args.first() == Some(&"kill") => Some(self.kill_unit(args.last()?)),

@@ -6,6 +6,7 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
 use super::{digits, put_centred_lines};
+use crate::app::pages::drill::span_text;
 use crate::app::pages::phases as bar;
 use crate::app::{Line, Recovery, RecoveryState, StageFigure, Tone, first_fitting, units};
 use crate::model::values::phrases::NOT_CHECKED;
@@ -82,7 +83,7 @@ fn text_beside(
     };
     let seconds = |length: Duration| (length + Duration::from_millis(500)).as_secs();
     let comparison = figure.and_then(|figure| {
-        let forecast = format!("forecast {} s", seconds(figure.forecast?).max(1));
+        let forecast = format!("forecast {}", span_text(figure.forecast.as_ref()?));
         let measured = match figure {
             StageFigure { is_running: true, .. } => String::new(),
             StageFigure { is_of_client: true, length, .. } => format!(", measured {} s", seconds(length.middle())),

@@ -89,6 +89,17 @@ impl Session {
         session
     }
 
+    /// Another operator's session on the same cluster, once it has data.
+    pub(crate) async fn second(&self) -> Self {
+        let mut second = Self::on(self.demo.clone(), self.clock, StateDir::nowhere());
+        second.pass(Duration::from_secs(10)).await;
+        second
+    }
+
+    pub(crate) fn finding(&self, id: &str) -> Option<&hatui::model::Finding> {
+        self.app.live().findings().iter().find(|finding| finding.key.rule == id)
+    }
+
     /// A new session on the same cluster; this one ends as by SIGKILL.
     pub(crate) fn kill_and_restart(self, state: StateDir) -> Self {
         let Self { demo, clock, pool, state: own, .. } = self;
@@ -127,7 +138,7 @@ impl Session {
 
     fn own_output(&self, node: &NodeKey, job: &NodeJob) -> Option<String> {
         match job {
-            NodeJob::Ask(argv) => (self.own_answer)(node, argv),
+            NodeJob::Ask(argv) | NodeJob::Agents(argv) => (self.own_answer)(node, argv),
             NodeJob::WholeCib => self.own_cib.clone(),
             _ => None,
         }
@@ -168,7 +179,11 @@ impl Session {
 
     /// Starts a command that hatui knows nothing of.
     pub(crate) fn run_on_first_node(&mut self, argv: Argv) {
-        let (run, node, job) = (RunId(u64::MAX), self.demo.nodes().remove(0), NodeJob::Ask(argv));
+        self.run_on(0, argv);
+    }
+
+    pub(crate) fn run_on(&mut self, node: usize, argv: Argv) {
+        let (run, node, job) = (RunId(u64::MAX), self.demo.nodes().remove(node), NodeJob::Ask(argv));
         self.perform(Effect::Run { run, node, job, deadline: Duration::from_secs(10), for_action: false, first: None });
     }
 

@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 
 use super::winner::{self, CibOwner};
 use super::{ConnectedMember, Daemon, Expect, Members, PlanDraft, RemarkLevel, StackState, names, primaries};
+use crate::action::expect::ExpectResult;
 use crate::action::full_stop;
 use crate::action::situation::Situation;
 use crate::model::outage::stored::StoredCib;
@@ -134,6 +135,11 @@ impl<'a> Lineup<'a> {
             }
         }
         let membership = self.membership();
+        // A wait needs a step before it, also if Corosync has just started by itself.
+        let is_forming = draft.steps.is_empty() && membership.holds(draft.situation) != ExpectResult::Yes;
+        if let Some((node, member)) = nodes.iter().find(|(_, member)| is_forming && !member.runs_pacemaker()) {
+            draft.switch(Daemon::Corosync, node, *member, true);
+        }
         draft.wait_for(&format!("until {}", membership.description()), [membership.clone()]);
         for (node, member) in nodes {
             if restarted.contains(&node) || !member.runs_pacemaker() {

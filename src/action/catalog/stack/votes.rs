@@ -55,12 +55,14 @@ pub(super) fn restore_qdevice(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>) {
     let has_survived = lineup.nodes.values().flat_map(|member| &member.stored.cib).any(|cib| cib.survival.is_some());
     // A `cluster survive` that was interrupted before its record has left Corosync running without the qdevice.
     let is_due = has_survived || (lineup.outset == Outset::Cold && !draft.steps.is_empty());
-    if !is_due || lineup.quorum_of(lineup.nodes.len()) != OwnQuorum::Yes {
+    if lineup.quorum_of(lineup.nodes.len()) != OwnQuorum::Yes {
         return;
     }
     let first = draft.steps.len();
     for (node, member) in lineup.nodes.iter().filter(|(_, member)| member.runs(Daemon::Corosync) == Some(true)) {
-        if let Some(votes) = member.stored.votes.qdevice {
+        // A start of Pacemaker or a restart of Corosync leaves the qdevice stopped.
+        let is_stopped = member.view.quorum.as_ref().is_some_and(|report| !report.value.has_flag("Qdevice"));
+        if let Some(votes) = member.stored.votes.qdevice.filter(|_| is_due || is_stopped) {
             if has_survived {
                 draft.run_on(node, format!("count the qdevice again on {node}"), set_qdevice_votes(votes));
             }

@@ -12,14 +12,16 @@ use crate::model::cib::{CibDocument, CibElement, CibRevision, parse_bool};
 use crate::model::outage::stored::{STOP_MARK, STOP_OPTION};
 use crate::model::outage::survival::SURVIVAL_OPTION;
 use crate::model::pacemaker::agents::Agents;
+use crate::model::run_mark::RUN_MARK;
 
 /// The cluster options that Pacemaker and hatui set for themselves.
-const OWN_OPTIONS: [&str; 8] = [
+const OWN_OPTIONS: [&str; 9] = [
     "cluster-infrastructure",
     "cluster-name",
     "dc-version",
     "have-watchdog",
     "last-lrm-refresh",
+    RUN_MARK,
     STOP_MARK,
     STOP_OPTION,
     SURVIVAL_OPTION,

@@ -5,17 +5,7 @@ use super::{Answer, AnswerReason, Outlook, Question};
 use crate::action::operands::list;
 use crate::action::remark::Remark;
 use crate::action::situation::{Situation, progress_suffix};
-use crate::model::{NodeName, NodeState, ResourceId, Rule};
-
-/// The findings whose fault takes effect when their node boots.
-const BOOT_RULES: [Rule; 6] = [
-    Rule::MountInFstab,
-    Rule::UnitEnabled,
-    Rule::DrbdService,
-    Rule::DrbdNextKernel,
-    Rule::DrbdFileMissing,
-    Rule::CorosyncConfDiffers,
-];
+use crate::model::{NodeName, NodeState, ResourceId};
 
 /// More changes are only counted.
 const MOST_CHANGES: usize = 3;
@@ -143,9 +133,7 @@ fn check_replication(node: &NodeName, situation: Situation<'_>, reasons: &mut Ve
 }
 
 fn check_next_boot(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<AnswerReason>) {
-    let problems = situation.cluster.problems().iter();
-    for problem in problems.filter(|problem| BOOT_RULES.contains(&problem.rule) && problem.subject.host() == Some(node))
-    {
+    for problem in situation.cluster.boot_problems(node) {
         let remark = Remark::of_problem(problem, situation.cluster);
         reasons.push(AnswerReason { level: Outlook::Degraded, words: remark.text, helps: remark.fix });
     }

@@ -3,7 +3,7 @@
 use super::{AnswerReason, Outlook};
 use crate::action::operands::list;
 use crate::action::situation::Situation;
-use crate::model::{Fix, FixReader, NodeName, QuorumPolicy};
+use crate::model::{FixReader, NodeName, QuorumPolicy};
 
 /// The votes without some nodes.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -17,13 +17,13 @@ pub(crate) struct Votes {
     /// Why it is unknown, or what decides besides the count; empty: only the count.
     pub(in crate::action) why: String,
     pub(in crate::action) policy: QuorumPolicy,
-    /// Whether all nodes vote, and the quorum device does not.
-    lacks_qdevice: bool,
+    /// The fix, if all nodes vote, and one lacks the vote of the quorum device.
+    qdevice_fix: Option<String>,
 }
 
 impl Votes {
     fn unknown(why: impl Into<String>) -> Self {
-        Self { left: None, needed: None, kept: None, why: why.into(), policy: QuorumPolicy::Stop, lacks_qdevice: false }
+        Self { left: None, needed: None, kept: None, why: why.into(), policy: QuorumPolicy::Stop, qdevice_fix: None }
     }
 
     /// The votes of the shown partition without these nodes.
@@ -35,7 +35,9 @@ impl Votes {
             }
             policy => policy,
         };
-        Self { policy, lacks_qdevice: situation.cluster.lacks_only_qdevice(), ..Self::count(situation, lost) }
+        let cluster = situation.cluster;
+        let qdevice_fix = cluster.lacks_only_qdevice().then(|| cluster.qdevice_fix().render(FixReader::Shell));
+        Self { policy, qdevice_fix, ..Self::count(situation, lost) }
     }
 
     /// Whether the remaining nodes would certainly recover nothing.
@@ -73,11 +75,11 @@ impl Votes {
                 None => {}
             }
         }
-        let left = total.saturating_sub(lost_votes);
         let present = quorum.members.iter().filter(|voter| {
             let row = state.nodes.iter().find(|row| row.id == Some(voter.id));
             !lost.contains(&voter.name) && row.is_none_or(|row| !lost.contains(&row.name))
         });
+        let left = situation.cluster.least_total(present.clone()).unwrap_or(total).saturating_sub(lost_votes);
         if present.count() == 0 {
             return Self { left: Some(left), needed: Some(needed), kept: Some(false), ..Self::unknown("no node left") };
         }
@@ -85,7 +87,11 @@ impl Votes {
             Self { left: Some(left), needed: Some(needed), kept: Some(left >= needed), ..Self::unknown("") };
         if quorum.has_flag("2Node") {
             "1 of 2 nodes is enough (two_node)".clone_into(&mut votes.why);
-        } else if left >= needed && quorum.qdevice_votes.is_some_and(|device| left.saturating_sub(device) < needed) {
+        } else if left >= needed
+            && quorum.members.iter().filter_map(|voter| voter.votes).fold(0, u32::saturating_add)
+                < needed.saturating_add(lost_votes)
+            && situation.cluster.has_qdevice()
+        {
             "only if the quorum device gives its votes to the remaining nodes".clone_into(&mut votes.why);
         } else if left < needed && quorum.has_flag("AutoTieBreaker") && left.saturating_mul(2) >= total {
             votes.kept = None;
@@ -136,9 +142,9 @@ impl Votes {
             Some(false) if self.policy == QuorumPolicy::Ignore => {
                 AnswerReason::new(Outlook::Fine, format!("quorum lost{count}, but no-quorum-policy is ignore"))
             }
-            Some(false) if self.lacks_qdevice && self.why.is_empty() => {
+            Some(false) if self.qdevice_fix.is_some() && self.why.is_empty() => {
                 AnswerReason::new(Outlook::Down, format!("quorum lost{count}: no vote from the quorum device"))
-                    .help(Fix::repair_qdevice().render(FixReader::Shell))
+                    .help(self.qdevice_fix.clone().unwrap_or_default())
             }
             Some(false) => AnswerReason::new(Outlook::Down, format!("quorum lost{count}{besides}"))
                 .help("bring more nodes online first"),

@@ -3,15 +3,13 @@
 use core::time::Duration;
 use std::collections::BTreeMap;
 
-use super::{Patching, Surprise};
-use crate::app::context::AppContext;
-use crate::app::event::NodeJob;
-use crate::app::runs::CommandResult;
+use super::record::{CommandState, NodeCall, NodeStage, OUTPUT_FILE, RollingRecord};
+use super::run::{Patching, RollingOrder};
+use crate::action::Situation;
+use crate::model::units::size;
 use crate::model::{NodeName, Text};
-use crate::sequence::rolling::record::{CommandState, NodeCall, NodeStage, RollingRecord};
-use crate::wire::{Exit, RunId, Stamp};
-
-const CALL_LIMIT: Duration = Duration::from_mins(2);
+use crate::sequence::surprise::Surprise;
+use crate::wire::{Exit, Stamp};
 
 /// The least time between two equal calls.
 const PAUSE: Duration = Duration::from_secs(1);
@@ -29,7 +27,7 @@ pub(super) struct Calls {
 
 #[derive(Debug, Default)]
 struct NodeCalls {
-    running: Option<RunId>,
+    is_running: bool,
     /// The running or the last call.
     call: Option<NodeCall>,
     result: Option<Result<(), CallError>>,
@@ -53,10 +51,10 @@ impl Patching {
         node: &NodeName,
         call: &NodeCall,
         patience: Duration,
-        context: &mut AppContext,
+        situation: Situation<'_>,
     ) -> Result<bool, Surprise> {
-        let (own, now) = (self.calls.by_node.entry(node.clone()).or_default(), context.now);
-        if own.running.is_some() {
+        let (own, now) = (self.calls.by_node.entry(node.clone()).or_default(), situation.now);
+        if own.is_running {
             return Ok(false);
         }
         let is_same = own.call.as_ref() == Some(call);
@@ -70,7 +68,7 @@ impl Patching {
             }
             None => {}
         }
-        let key = context.situation().key_of(node);
+        let key = situation.key_of(node);
         if key.is_none() {
             own.silence.get_or_insert_with(|| (now, "not connected".to_owned()));
         }
@@ -81,27 +79,29 @@ impl Patching {
         if let Some(key) = key.filter(|_| is_due) {
             let argv = call.argv(own.offset, &self.driver);
             own.call = Some(call.clone());
-            own.running = Some(if *call == NodeCall::Read {
-                context.run_check(key, NodeJob::Ask(argv), CALL_LIMIT)
-            } else {
-                context.run_change(key, argv, CALL_LIMIT, (0, "rolling maintenance"))
+            own.is_running = true;
+            let node = node.clone();
+            self.orders.push(match call {
+                NodeCall::Read => RollingOrder::Read { node, key, argv },
+                _ => RollingOrder::Change { node, key, argv },
             });
         }
         Ok(false)
     }
 
-    pub(super) fn on_call_ended(&mut self, run: RunId, ended: &CommandResult, now: Stamp) {
-        let Some((node, own)) = self.calls.by_node.iter_mut().find(|(_, own)| own.running == Some(run)) else { return };
-        (own.running, own.ended) = (None, Some(now));
-        let record = match &ended.exit {
+    /// `error`: the exit status and the error output.
+    pub(crate) fn call_ended(&mut self, node: &NodeName, exit: &Exit, output: &[u8], error: String, now: Stamp) {
+        let Some(own) = self.calls.by_node.get_mut(node) else { return };
+        (own.is_running, own.ended) = (false, Some(now));
+        let record = match exit {
             Exit::Code(0) => {
-                RollingRecord::parse(&ended.stdout).map_err(|why| CallError { message: why.to_owned(), is_final: true })
+                RollingRecord::parse(output).map_err(|why| CallError { message: why.to_owned(), is_final: true })
             }
             // A node that has never answered may refuse sudo. Later, any code can come from a shutdown.
             Exit::Code(code) if REFUSALS.contains(code) || !self.records.contains_key(node) => {
-                Err(CallError { message: ended.error_message(), is_final: true })
+                Err(CallError { message: error, is_final: true })
             }
-            _ => Err(CallError { message: ended.error_message(), is_final: false }),
+            _ => Err(CallError { message: error, is_final: false }),
         };
         own.result = Some(record.map(|mut record| {
             own.silence = None;
@@ -111,10 +111,18 @@ impl Patching {
             }
             // What an earlier run has shown of a node that is done is not shown again.
             if record.stage < NodeStage::Worked {
+                let skipped = record.output_end.saturating_sub(own.offset + record.output.len() as u64);
+                if skipped > 0 {
+                    own.unfinished_line.clear();
+                    self.log.add(
+                        node,
+                        format!("{} of output is only in {OUTPUT_FILE}", size(skipped.div_ceil(1024))),
+                        false,
+                    );
+                }
                 own.offset = record.output_end;
                 own.unfinished_line.append(&mut record.output);
-                let is_over = record.command != CommandState::Running;
-                for line in take_lines(&mut own.unfinished_line, is_over && record.output_end == record.output_size) {
+                for line in take_lines(&mut own.unfinished_line, record.command != CommandState::Running) {
                     self.log.add(node, line, true);
                 }
             }

@@ -1,0 +1,84 @@
+//! The files with the record of a drill or a rolling run. They are written after each step, so that a killed run leaves one.
+#![expect(clippy::disallowed_methods, reason = "this reads and writes the records")]
+
+use std::os::unix::fs::DirBuilderExt as _;
+use std::path::{Path, PathBuf};
+
+use super::context::state_folder;
+use crate::app::clock::rfc3339;
+use crate::app::{App, Line, PageBuilder, Tone};
+use crate::error::UserError;
+use crate::model::run_mark::RunKind;
+use crate::runtime::user_file;
+
+/// How many of the last records are read for their times.
+const RECORDS_READ: usize = 50;
+
+#[derive(Debug)]
+pub(super) struct RecordFiles {
+    /// The file of `--report`.
+    report: Option<PathBuf>,
+    /// The two files in the state directory, without their endings.
+    stem: Option<PathBuf>,
+}
+
+fn folder() -> Option<PathBuf> {
+    Some(state_folder()?.join("records"))
+}
+
+fn cannot_write(path: &Path, error: &std::io::Error) -> UserError {
+    UserError::outside(
+        format!("cannot write {}", path.display()),
+        error.to_string(),
+        "choose another file with --report",
+    )
+}
+
+/// The record of an earlier run is not replaced.
+pub(super) fn check_report_file(path: &Path) -> Result<(), UserError> {
+    let probe = std::fs::File::create_new(path).and_then(|_| std::fs::remove_file(path));
+    probe.map_err(|error| cannot_write(path, &error))
+}
+
+/// The JSON of the last drills from this machine, oldest first.
+pub(super) fn last_drills(app: &App) -> Vec<String> {
+    let entries = folder().filter(|_| !app.is_simulated()).and_then(|folder| std::fs::read_dir(folder).ok());
+    let mut paths: Vec<PathBuf> = entries.into_iter().flatten().filter_map(|entry| Some(entry.ok()?.path())).collect();
+    paths.retain(|path| path.to_string_lossy().ends_with("-drill.json"));
+    paths.sort();
+    let last = paths.iter().skip(paths.len().saturating_sub(RECORDS_READ));
+    last.filter_map(|path| user_file::read_text(path).ok()).collect()
+}
+
+impl RecordFiles {
+    /// A simulated run is kept only in the file of `--report`.
+    pub(super) fn new(kind: RunKind, report: Option<&Path>, app: &App) -> Self {
+        let name = format!("{}-{}", rfc3339(app.now()).replace([':', '.'], ""), kind.word());
+        let is_made = |folder: &PathBuf| std::fs::DirBuilder::new().recursive(true).mode(0o700).create(folder).is_ok();
+        let stem = folder().filter(|_| !app.is_simulated()).filter(is_made).map(|folder| folder.join(name));
+        Self { report: report.map(Path::to_owned), stem }
+    }
+
+    /// Returns where the record is. A run does not stop for its record, so only the last write needs to be checked.
+    pub(super) fn write(&self, markdown: &str, json: &str) -> Result<Option<PathBuf>, UserError> {
+        let write_own = |stem: &PathBuf| {
+            let path = stem.with_added_extension("md");
+            user_file::replace(&stem.with_added_extension("json"), json)
+                .and_then(|()| user_file::replace(&path, markdown))
+                .ok()?;
+            Some(path)
+        };
+        let own = self.stem.as_ref().and_then(write_own);
+        let Some(report) = &self.report else { return Ok(own) };
+        user_file::replace(report, markdown)
+            .map(|()| Some(report.clone()))
+            .map_err(|error| cannot_write(report, &error))
+    }
+}
+
+pub(super) fn put_place(record: Option<&Path>, page: &mut PageBuilder) {
+    if let Some(path) = record {
+        page.blank();
+        page.unwrapped(Line::of(Tone::Dim, format!("This record is in {}", path.display())));
+    }
+}

@@ -1,0 +1,26 @@
+//! What speaks against taking one node away: the cluster needs it, or it could not return.
+
+use super::gaps::{ClusterGap, ClusterGaps, GapKind};
+use crate::action::Situation;
+use crate::action::forecast::whatif::{Answer, Outlook};
+use crate::model::units::joined;
+use crate::model::{NodeName, Problem};
+
+/// The gaps in the answer to "is this node safe to reboot?". What only repeats a gap of the cluster is left out.
+pub(crate) fn gaps(node: &NodeName, answer: &Answer, situation: Situation<'_>) -> Vec<ClusterGap> {
+    let of_problem = |problem: &Problem| {
+        ClusterGap::new(GapKind::Return, &[problem.rule.id(), node], problem.title.as_str()).on(node)
+    };
+    let mut gaps: Vec<ClusterGap> = situation.cluster.boot_problems(node).map(of_problem).collect();
+    let is_of_other =
+        |gap: &ClusterGap| gap.kind == GapKind::Copy || (gap.kind == GapKind::Node && !gap.nodes.contains(node));
+    let is_explained = !gaps.is_empty() || ClusterGaps::of(situation).gaps.iter().any(is_of_other);
+    let is_reduced = answer.outlook == Outlook::Degraded && (!is_explained || answer.quorum == Some(false));
+    if answer.outlook > Outlook::Degraded || is_reduced {
+        let worst = answer.reasons.iter().filter(|reason| reason.level == answer.outlook);
+        gaps.push(
+            ClusterGap::new(GapKind::Departure, &[node], joined(worst.map(|reason| &reason.words), "; ")).on(node),
+        );
+    }
+    gaps
+}

@@ -1,0 +1,37 @@
+//! How long each service was down in one part of a run.
+
+use core::time::Duration;
+
+use crate::action::{Downtime, Situation, Stopwatch};
+use crate::model::units::span;
+use crate::model::{Item, ResourceId};
+use crate::wire::Stamp;
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct RunDowntime {
+    pub(crate) service: ResourceId,
+    /// The sum of its interruptions, as the cluster has reported them.
+    pub(crate) down: Downtime,
+}
+
+/// A DRBD resource and a fence device have none.
+pub(crate) fn has_clients(item: &Item) -> bool {
+    item.primitives().any(|part| !part.is_drbd() && !part.is_fence_device())
+}
+
+/// The services with clients that were down after a moment at which all of them were up.
+pub(crate) fn since(began: Stamp, situation: Situation<'_>, stopwatch: &Stopwatch) -> Vec<RunDowntime> {
+    let of_service = |item: &Item| {
+        let parts = item.service_parts();
+        let down = stopwatch.total_down_of(|id| parts.iter().any(|part| part.id == *id), began, situation.now)?;
+        Some(RunDowntime { service: item.id().clone(), down })
+    };
+    let services = situation.status().into_iter().flat_map(|status| &status.resources);
+    services.filter(|item| has_clients(item)).filter_map(of_service).collect()
+}
+
+/// Why a pause fails `--max-pause`; `None`: it does not.
+pub(crate) fn excess(service: &ResourceId, pause: Duration, limit: Option<Duration>) -> Option<String> {
+    let limit = limit.filter(|limit| pause > *limit)?;
+    Some(format!("{service} paused for up to {:.1} s, and the limit is {}", pause.as_secs_f32(), span(limit, 0)))
+}

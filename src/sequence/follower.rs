@@ -1,0 +1,157 @@
+//! Runs one action to its end, with nobody to confirm it.
+
+use core::time::Duration;
+
+use super::surprise::Surprise;
+use crate::action::intent::Intent;
+use crate::action::plan::ActionPlan;
+use crate::action::remark::{Refusal, Remark};
+use crate::action::{ActionVerdict, Outcome, Situation};
+use crate::wire::Stamp;
+
+/// A node that has just booted can be too busy for the scheduler.
+pub(crate) const MOST_FAILED_PREVIEWS: u8 = 2;
+
+/// How long the plan of an action may keep changing.
+const PLANNING_LIMIT: Duration = Duration::from_mins(10);
+
+/// How an order has ended.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum OrderEnd {
+    /// With what was not as expected.
+    Done(Option<String>),
+    /// Nothing was changed.
+    Refused(Surprise),
+    Failed(Surprise),
+}
+
+/// What the session does with the action.
+#[derive(Debug)]
+pub(crate) enum ActionState<'a> {
+    /// It has none.
+    Absent,
+    /// It has another one.
+    Other {
+        is_running: bool,
+    },
+    Planning,
+    Refused(&'a Refusal),
+    Ready(&'a ActionPlan),
+    /// With its progress.
+    Running(String),
+    Over(&'a ActionVerdict),
+}
+
+#[derive(Debug)]
+pub(crate) enum FollowOrder {
+    Wait,
+    /// Plan the action, in place of any other.
+    Begin,
+    /// Confirm it with this name.
+    Confirm(String),
+    End(OrderEnd),
+}
+
+#[derive(Debug)]
+pub(crate) struct ActionFollower {
+    pub(crate) intent: Intent,
+    /// How long the action may be refused, as while a DC is elected. It waits five times as long for an idle cluster.
+    patience: Duration,
+    since: Stamp,
+    has_begun: bool,
+    failed_previews: u8,
+    /// Whether it ends unless the action runs already.
+    pub(crate) is_cancelled: bool,
+    /// What it waits for.
+    pub(crate) progress: String,
+}
+
+impl Surprise {
+    pub(crate) fn of_remark(remark: &Remark) -> Self {
+        Self { fix: remark.fix.clone(), ..Self::new(&remark.text) }
+    }
+}
+
+impl ActionFollower {
+    pub(crate) fn new(intent: Intent, patience: Duration, now: Stamp) -> Self {
+        let progress = String::new();
+        Self { intent, patience, since: now, has_begun: false, failed_previews: 0, is_cancelled: false, progress }
+    }
+
+    pub(crate) fn has_begun(&self) -> bool {
+        self.has_begun
+    }
+
+    /// `objection`: what speaks against a previewed plan. After one that is unknown, the plan is previewed again.
+    pub(crate) fn next_order(
+        &mut self,
+        state: ActionState<'_>,
+        situation: Situation<'_>,
+        objection: &dyn Fn(&ActionPlan) -> Option<Surprise>,
+    ) -> FollowOrder {
+        let refused = |surprise: Surprise| FollowOrder::End(OrderEnd::Refused(surprise));
+        let waited = situation.now.since(self.since);
+        match state {
+            ActionState::Running(progress) if self.has_begun => self.wait(progress),
+            ActionState::Over(verdict) if self.has_begun => FollowOrder::End(end_of(verdict)),
+            _ if self.is_cancelled => refused(Surprise::new("on your request")),
+            state if !self.has_begun => self.begin(&state, situation),
+            ActionState::Refused(refusal) if refusal.is_needless() => FollowOrder::End(OrderEnd::Done(None)),
+            // No command goes to a node whose status is a moment late.
+            ActionState::Refused(_) if waited < self.patience || situation.is_delayed() => FollowOrder::Wait,
+            ActionState::Refused(refusal) => {
+                let first = refusal.reasons.first().map_or_else(|| Surprise::new("refused"), Surprise::of_remark);
+                refused(first.of(format_args!("cannot {}", refusal.title)))
+            }
+            ActionState::Planning => FollowOrder::Wait,
+            ActionState::Ready(_) if situation.is_delayed() && waited < PLANNING_LIMIT => FollowOrder::Wait,
+            ActionState::Ready(plan) => match objection(plan) {
+                Some(surprise) if surprise.is_unknown && self.failed_previews < MOST_FAILED_PREVIEWS => {
+                    self.failed_previews += 1;
+                    "the preview is incomplete: trying again".clone_into(&mut self.progress);
+                    FollowOrder::Begin
+                }
+                Some(surprise) => refused(surprise),
+                None if waited >= PLANNING_LIMIT => {
+                    refused(Surprise::new("the cluster keeps changing").of(&plan.title))
+                }
+                None => FollowOrder::Confirm(plan.confirmation.name.clone()),
+            },
+            _ => FollowOrder::End(OrderEnd::Failed(Surprise::new("the action was cancelled"))),
+        }
+    }
+
+    fn begin(&mut self, state: &ActionState<'_>, situation: Situation<'_>) -> FollowOrder {
+        let may_wait = situation.now.since(self.since) < self.patience * 5;
+        let is_running = matches!(state, ActionState::Other { is_running: true } | ActionState::Running(_));
+        if may_wait && !matches!(state, ActionState::Absent | ActionState::Over(_)) {
+            return self.wait("waiting for the end of another action".to_owned());
+        }
+        if is_running {
+            return FollowOrder::End(OrderEnd::Refused(Surprise::new("another action is running")));
+        }
+        // While a node joins, the status lacks what has not been probed yet.
+        if may_wait && !situation.is_cluster_idle() && situation.has_quorum() != Some(false) {
+            return self.wait("waiting until the cluster is idle".to_owned());
+        }
+        (self.has_begun, self.since) = (true, situation.now);
+        FollowOrder::Begin
+    }
+
+    fn wait(&mut self, progress: String) -> FollowOrder {
+        self.progress = progress;
+        FollowOrder::Wait
+    }
+}
+
+fn end_of(verdict: &ActionVerdict) -> OrderEnd {
+    let notes = verdict.notes.join("; ");
+    match &verdict.outcome {
+        Outcome::Done => OrderEnd::Done(None),
+        Outcome::DoneWithWarnings => OrderEnd::Done(Some(notes)),
+        outcome => {
+            let surprise = Surprise::new(notes).of(outcome.word());
+            OrderEnd::Failed(Surprise { is_unknown: *outcome == Outcome::Unknown, ..surprise })
+        }
+    }
+}

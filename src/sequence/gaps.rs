@@ -1,0 +1,423 @@
+//! What keeps a cluster from being whole. An ignored finding changes nothing here.
+
+use core::fmt;
+use std::collections::BTreeSet;
+
+use crate::action::Situation;
+use crate::action::situation::progress_suffix;
+use crate::model::units::joined;
+use crate::model::votes::QdeviceFault;
+use crate::model::{
+    ConnectionState, DiskState, Failovers, Failure, HANDLER_PREFIX, LinkState, NodeName, NodeState, PacemakerStatus,
+    ReplicaSet, ResourceId, Rule, Takeover, Text, states,
+};
+
+states! {
+    /// What is missing. Causes come before their consequences.
+    GapKind {
+        /// A full member is not online.
+        Node = "node",
+        /// A daemon of its stack does not run.
+        Stack = "stack",
+        /// A DRBD copy is not connected and UpToDate.
+        Copy = "copy",
+        /// A node lacks the vote of the quorum device.
+        Vote = "vote",
+        /// A link of Corosync is down.
+        Link = "link",
+        /// An operation has failed, and was not cleaned up.
+        Failure = "failure",
+        /// A clone lacks an instance.
+        Instance = "instance",
+        /// A service is down.
+        Service = "service",
+        /// A service would not fail over.
+        Failover = "failover",
+        /// Its failover cannot be checked.
+        Answer = "answer",
+        /// A node would not come back as it is.
+        Return = "return",
+        /// The cluster needs a node.
+        Departure = "departure",
+    }
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct ClusterGap {
+    pub(crate) kind: GapKind,
+    /// The parts of its name after the kind, the most general first. They stay the same when a service moves.
+    subject: Vec<Text>,
+    /// What tells it from a later gap with the same name.
+    occasion: Option<u64>,
+    pub(crate) nodes: Vec<NodeName>,
+    pub(crate) resource: Option<ResourceId>,
+    /// Whether it is a failure that is over, on which neither redundancy nor a failover depends.
+    pub(crate) is_past: bool,
+    cause: String,
+}
+
+impl ClusterGap {
+    pub(super) fn new(kind: GapKind, subject: &[&str], cause: impl Into<String>) -> Self {
+        let subject = subject.iter().map(|part| Text::new(part)).collect();
+        Self { kind, subject, occasion: None, nodes: Vec::new(), resource: None, is_past: false, cause: cause.into() }
+    }
+
+    pub(super) fn on(mut self, node: &NodeName) -> Self {
+        self.nodes.push(node.clone());
+        self
+    }
+
+    fn of_node(kind: GapKind, node: &NodeName, cause: String) -> Self {
+        Self::new(kind, &[node], cause).on(node)
+    }
+
+    fn of_resource(kind: GapKind, id: &ResourceId, cause: String) -> Self {
+        Self { resource: Some(id.clone()), ..Self::new(kind, &[id], cause) }
+    }
+
+    /// `link:0:ha-node-1:ha-node-2`.
+    pub(crate) fn name(&self) -> String {
+        joined([self.kind.word()].into_iter().chain(self.subject.iter().map(Text::as_str)), ":")
+    }
+
+    fn identity(&self) -> String {
+        joined([self.name()].into_iter().chain(self.occasion.map(|occasion| occasion.to_string())), ":")
+    }
+
+    /// Whether it shows that this node has not fully taken its place.
+    pub(crate) fn keeps_out(&self, node: &NodeName) -> bool {
+        self.kind <= GapKind::Copy && self.nodes.contains(node)
+    }
+}
+
+/// One cause, with the names of the gaps that have it.
+#[derive(Debug)]
+pub(crate) struct GapLine {
+    pub(crate) text: String,
+    pub(crate) names: Vec<String>,
+}
+
+/// The gaps for people: each cause once.
+pub(crate) fn lines(gaps: &[ClusterGap]) -> Vec<GapLine> {
+    let mut groups: Vec<Vec<&ClusterGap>> = Vec::new();
+    for gap in gaps {
+        match groups.iter_mut().find(|group| (group[0].kind, &group[0].cause) == (gap.kind, &gap.cause)) {
+            Some(group) => group.push(gap),
+            None => groups.push(vec![gap]),
+        }
+    }
+    groups.iter().map(|group| line(group)).collect()
+}
+
+fn line(group: &[&ClusterGap]) -> GapLine {
+    let services: BTreeSet<&ResourceId> = group.iter().filter_map(|gap| gap.resource.as_ref()).collect();
+    let (services, cause) = (joined(services, ", "), &group[0].cause);
+    let text = match group[0].kind {
+        GapKind::Failover => format!("no failover for {services}: {cause}"),
+        GapKind::Answer if services.is_empty() => format!("next failover not checked: {cause}"),
+        GapKind::Answer => format!("failover of {services} not checked: {cause}"),
+        _ => cause.clone(),
+    };
+    let names: BTreeSet<String> = group.iter().map(|gap| gap.name()).collect();
+    GapLine { text, names: names.into_iter().collect() }
+}
+
+/// The gaps that a confirmed preview has listed, or that the operator has named. The start of a name covers all that follows.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub(crate) struct GapTolerance(BTreeSet<String>);
+
+impl GapTolerance {
+    /// Checks a name from the command line.
+    pub(crate) fn check_name(name: &str) -> Result<String, String> {
+        let kinds = || joined(GapKind::ALL.map(GapKind::word), ", ");
+        let kind = name.split(':').next().and_then(GapKind::named);
+        kind.map(|_| name.to_owned()).ok_or_else(|| format!("the name of a gap begins with one of: {}", kinds()))
+    }
+
+    /// Also reads the keys that release 0.5.0 has stored. Its sentences are kept, and cover nothing.
+    pub(crate) fn of(names: impl IntoIterator<Item = impl AsRef<str>>) -> Self {
+        let migrated = |name: &str| match name.split(' ').collect::<Vec<_>>()[..] {
+            ["down", id] => vec![format!("service:{id}")],
+            ["failover", id] => vec![format!("failover:{id}"), format!("answer:{id}")],
+            ["unchecked"] => vec!["answer".to_owned()],
+            _ => vec![name.to_owned()],
+        };
+        Self(names.into_iter().flat_map(|name| migrated(name.as_ref())).collect())
+    }
+
+    pub(crate) fn names(&self) -> impl Iterator<Item = &String> {
+        self.0.iter()
+    }
+
+    pub(crate) fn add(&mut self, gaps: &[ClusterGap]) {
+        self.0.extend(gaps.iter().map(ClusterGap::identity));
+    }
+
+    pub(crate) fn covers(&self, gap: &ClusterGap) -> bool {
+        let identity = gap.identity();
+        let mut rests = self.0.iter().filter_map(|name| identity.strip_prefix(name.as_str()));
+        rests.any(|rest| rest.is_empty() || rest.starts_with(':'))
+    }
+}
+
+/// An answer that is still to come. It is waited for, and is no gap.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum SlowAnswer {
+    Status,
+    Transition(Vec<ResourceId>),
+    Failover,
+}
+
+/// The evidence that no gap is open.
+#[derive(Debug)]
+pub(crate) struct WholeCluster(());
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum NotWhole {
+    Slow(SlowAnswer),
+    Gaps(Vec<ClusterGap>),
+}
+
+impl NotWhole {
+    pub(crate) fn gaps(&self) -> &[ClusterGap] {
+        if let Self::Gaps(gaps) = self { gaps } else { &[] }
+    }
+
+    pub(crate) fn texts(&self) -> Vec<String> {
+        let text = match self {
+            Self::Gaps(gaps) => return lines(gaps).into_iter().map(|line| line.text).collect(),
+            Self::Slow(SlowAnswer::Status) => "no current Pacemaker status".to_owned(),
+            Self::Slow(SlowAnswer::Transition(ids)) if ids.is_empty() => "the cluster status is changing".to_owned(),
+            Self::Slow(SlowAnswer::Transition(ids)) => format!("resources in transition: {}", joined(ids, ", ")),
+            Self::Slow(SlowAnswer::Failover) => "the next failover is not checked yet".to_owned(),
+        };
+        vec![text]
+    }
+}
+
+impl fmt::Display for NotWhole {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.texts().join("; "))
+    }
+}
+
+#[derive(Debug)]
+pub(crate) struct ClusterGaps {
+    pub(crate) gaps: Vec<ClusterGap>,
+    /// While there is one, the gaps are not complete.
+    pub(crate) slow: Option<SlowAnswer>,
+}
+
+impl ClusterGaps {
+    pub(crate) fn of(situation: Situation<'_>) -> Self {
+        let Some(status) = situation.status().filter(|_| situation.is_fresh()) else {
+            return Self { gaps: Vec::new(), slow: Some(SlowAnswer::Status) };
+        };
+        let mut gaps = node_gaps(situation);
+        gaps.extend(situation.cluster.state().replicas.iter().flat_map(|replica| copy_gaps(situation, replica)));
+        gaps.extend(handler_gaps(situation, &gaps));
+        gaps.extend(vote_gaps(situation));
+        gaps.extend(link_gaps(situation));
+        gaps.extend(failure_gaps(situation, status));
+
+        let moving = status.primitives().filter(|part| part.role.is_moving());
+        let moving: Vec<ResourceId> = moving.map(|part| part.id.clone()).collect();
+        let slow = if !situation.is_cluster_idle() || situation.cluster.is_about_to_find(Rule::ResourceStopped) {
+            Some(SlowAnswer::Transition(moving))
+        } else {
+            gaps.extend(service_gaps(situation));
+            gaps.extend(failover_gaps(situation));
+            matches!(situation.cluster.readiness().failovers, Failovers::Pending).then_some(SlowAnswer::Failover)
+        };
+        gaps.sort_by_key(|gap| gap.kind);
+        Self { gaps, slow }
+    }
+
+    /// The cluster is whole if each gap is tolerated, and no answer is still to come.
+    pub(crate) fn judge(self, is_tolerated: impl Fn(&ClusterGap) -> bool) -> Result<WholeCluster, NotWhole> {
+        let mut open: Vec<ClusterGap> = self.gaps.into_iter().filter(|gap| !is_tolerated(gap)).collect();
+        if open.iter().any(|gap| gap.kind < GapKind::Service) {
+            open.retain(|gap| !matches!(gap.kind, GapKind::Failover | GapKind::Answer));
+        }
+        match self.slow {
+            _ if !open.is_empty() => Err(NotWhole::Gaps(open)),
+            Some(slow) => Err(NotWhole::Slow(slow)),
+            None => Ok(WholeCluster(())),
+        }
+    }
+}
+
+/// What a node lacks because it is away is no gap of its own.
+fn is_up(situation: Situation<'_>, node: &NodeName) -> bool {
+    situation.state(node).is_some_and(NodeState::is_up)
+}
+
+fn node_gaps(situation: Situation<'_>) -> Vec<ClusterGap> {
+    let state = situation.cluster.state();
+    let is_outside = |node: &NodeName| {
+        let id = state.node(node).and_then(|row| row.id);
+        let quorum = state.quorum.as_ref();
+        quorum.is_some_and(|own| own.members.iter().all(|voter| voter.name != *node && Some(voter.id) != id))
+    };
+    let gap_of = |node: &NodeName| {
+        let (kind, cause) = match situation.state(node)? {
+            NodeState::Online if !is_outside(node) => return None,
+            NodeState::Online => (GapKind::Stack, format!("{node} is not in the Corosync membership")),
+            other => (GapKind::Node, format!("{node} is {}", other.word())),
+        };
+        Some(ClusterGap::of_node(kind, node, cause))
+    };
+    situation.nodes().into_iter().filter(|node| situation.is_member(node)).filter_map(gap_of).collect()
+}
+
+/// A node in standby runs no DRBD.
+fn copy_gaps(situation: Situation<'_>, replica: &ReplicaSet) -> Vec<ClusterGap> {
+    let runs_copies =
+        |node: &NodeName| matches!(situation.state(node), Some(NodeState::Online | NodeState::Maintenance));
+    let (name, mut gaps) = (&replica.name, Vec::<ClusterGap>::new());
+    let nodes = || situation.nodes().into_iter().filter(|node| runs_copies(node));
+    // A copy may show UpToDate before it is connected, although it is outdated.
+    for node in nodes() {
+        for end in replica.ends(node).filter(|end| !end.tie.is_connected() && runs_copies(end.peer)) {
+            if !gaps.iter().any(|gap| gap.nodes.contains(node) && gap.nodes.contains(end.peer)) {
+                let word = end.tie.state().map_or("unknown", ConnectionState::word);
+                let cause = format!("{name}: connection from {node} to {} {word}", end.peer);
+                let [first, second] = if node < end.peer { [node, end.peer] } else { [end.peer, node] };
+                gaps.push(ClusterGap::new(GapKind::Copy, &[name, first, second], cause).on(node).on(end.peer));
+            }
+        }
+    }
+    for node in nodes() {
+        let bad = replica
+            .volumes
+            .iter()
+            .find_map(|volume| Some((volume, volume.copy(node).filter(|copy| !copy.client && !copy.is_good())?)));
+        if let Some((volume, copy)) = bad.filter(|_| gaps.iter().all(|gap| !gap.nodes.contains(node))) {
+            let resync = volume.resyncs().find(|resync| resync.target == *node);
+            let (word, progress) = (copy.disk.as_ref().map_or("unknown", DiskState::word), resync.map(progress_suffix));
+            let cause = format!("{name}: disk {word}{} on {node}", progress.unwrap_or_default());
+            gaps.push(ClusterGap::new(GapKind::Copy, &[name, node, "disk"], cause).on(node));
+        }
+    }
+    gaps
+}
+
+/// DRBD's handler removes its constraint a moment after the resync.
+fn handler_gaps(situation: Situation<'_>, known: &[ClusterGap]) -> Vec<ClusterGap> {
+    let ids = situation.location_ids().into_iter().flatten().filter(|id| id.starts_with(HANDLER_PREFIX));
+    let gap_of = |id: Text| ClusterGap::new(GapKind::Copy, &[&id], format!("constraint {id} is not removed yet"));
+    ids.filter(|_| known.is_empty()).map(gap_of).collect()
+}
+
+fn vote_gaps(situation: Situation<'_>) -> Vec<ClusterGap> {
+    let gap_of = |(node, fault): (&NodeName, QdeviceFault)| match fault {
+        QdeviceFault::NotRunning => ClusterGap::of_node(GapKind::Stack, node, fault.description(node)),
+        QdeviceFault::NoVote => ClusterGap::of_node(GapKind::Vote, node, "no vote from the quorum device".to_owned()),
+    };
+    situation.cluster.qdevice_faults().into_iter().filter(|(node, _)| is_up(situation, node)).map(gap_of).collect()
+}
+
+fn link_gaps(situation: Situation<'_>) -> Vec<ClusterGap> {
+    let mut gaps = Vec::new();
+    for link in &situation.cluster.state().links {
+        let (number, a, b) = (link.number.to_string(), &link.a, &link.b);
+        if link.state().is_some_and(|state| *state != LinkState::Connected)
+            && is_up(situation, a)
+            && is_up(situation, b)
+        {
+            let cause = format!("link {number} between {a} and {b} is down");
+            gaps.push(ClusterGap::new(GapKind::Link, &[&number, a, b], cause).on(a).on(b));
+        }
+    }
+    gaps
+}
+
+fn failure_gaps(situation: Situation<'_>, status: &PacemakerStatus) -> Vec<ClusterGap> {
+    let plain = |id: &ResourceId| ResourceId::new(id.without_instance());
+    let gap_of = |id: ResourceId, node: &NodeName, cause: String| {
+        let gap = ClusterGap::new(GapKind::Failure, &[&id, node], cause).on(node);
+        ClusterGap { resource: Some(id), ..gap }
+    };
+    let barring = || status.fail_counts.iter().filter(|count| count.is_reached());
+    let of_failure = |failure: &Failure| {
+        let (id, node) = (plain(&failure.resource), &failure.node);
+        let is_barred = barring().any(|count| plain(&count.resource) == id && count.node == *node);
+        let is_broken = status.primitives().any(|part| plain(&part.id) == id && part.has_failed());
+        let cause = format!("{id} has failed on {node} ({})", failure.description());
+        ClusterGap { occasion: failure.epoch(), is_past: !is_barred && !is_broken, ..gap_of(id, node, cause) }
+    };
+    let mut gaps: Vec<ClusterGap> = status.failures.iter().map(of_failure).collect();
+    for count in barring() {
+        let (id, node) = (plain(&count.resource), &count.node);
+        let gap = gap_of(id.clone(), node, format!("the fail count of {id} bars it from {node}"));
+        if gaps.iter().all(|known| known.subject != gap.subject) {
+            gaps.push(gap);
+        }
+    }
+    gaps.retain(|gap| gap.nodes.iter().all(|node| is_up(situation, node)));
+    gaps
+}
+
+fn service_gaps(situation: Situation<'_>) -> Vec<ClusterGap> {
+    let down = situation.services_down().unwrap_or_default();
+    let stopped = situation.cluster.problems().iter().filter(|problem| problem.rule == Rule::ResourceStopped);
+    let of_instances = stopped.filter_map(|problem| {
+        let id = problem.subject.resource().filter(|id| !down.contains(id))?;
+        Some(ClusterGap::of_resource(GapKind::Instance, id, problem.title.to_string()))
+    });
+    let of_services = down.iter().map(|id| ClusterGap::of_resource(GapKind::Service, id, format!("{id} is down")));
+    of_instances.chain(of_services).collect()
+}
+
+fn failover_gaps(situation: Situation<'_>) -> Vec<ClusterGap> {
+    let failovers = &situation.cluster.readiness().failovers;
+    match failovers {
+        Failovers::NotWanted => return vec![ClusterGap::new(GapKind::Answer, &["all"], "it was not asked for")],
+        Failovers::Unchecked(why) => return vec![ClusterGap::new(GapKind::Answer, &["all"], why.as_str())],
+        Failovers::Pending | Failovers::Checked(_) => {}
+    }
+    let gap_of = |(node, id, takeover): (&NodeName, &ResourceId, &Takeover)| match takeover {
+        Takeover::On(_) | Takeover::Confined => None,
+        Takeover::Impossible(obstacle) => {
+            Some(ClusterGap::of_resource(GapKind::Failover, id, obstacle.after_loss_of(node)))
+        }
+        Takeover::NotChecked(why) => Some(ClusterGap::of_resource(GapKind::Answer, id, why.to_string())),
+    };
+    failovers.answers().filter_map(gap_of).collect()
+}
+
+/// Whether a resync is making progress, so that waiting has an end.
+pub(crate) fn is_resyncing(situation: Situation<'_>) -> bool {
+    let mut resyncs = situation.cluster.state().replicas.iter().flat_map(ReplicaSet::resyncs);
+    resyncs.any(|resync| resync.stalls_at().is_some_and(|at| situation.now < at))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn failure(at: u64) -> ClusterGap {
+        ClusterGap { occasion: Some(at), ..ClusterGap::new(GapKind::Failure, &["web", "a"], "") }
+    }
+
+    #[test]
+    fn listed_failure_does_not_cover_the_next_one() {
+        let mut listed = GapTolerance::default();
+        listed.add(&[failure(10)]);
+        assert!(listed.covers(&failure(10)) && !listed.covers(&failure(100)));
+    }
+
+    #[test]
+    fn name_covers_whole_parts_only() {
+        let covers = |name: &str| GapTolerance::of([name]).covers(&failure(10));
+        assert!(covers("failure") && covers("failure:web") && covers("failure:web:a"));
+        assert!(!covers("failure:we") && !covers("failure:web:b") && !covers("failover:web") && !covers(""));
+    }
+
+    #[test]
+    fn one_cause_of_several_services_is_one_line() {
+        let gaps =
+            ["db", "web"].map(|id| ClusterGap::of_resource(GapKind::Failover, &ResourceId::new(id), "why".to_owned()));
+        assert_eq!(NotWhole::Gaps(gaps.into()).texts(), ["no failover for db, web: why"]);
+    }
+}

@@ -1,0 +1,207 @@
+//! Sets, changes and removes the mark of a run (`model/run_mark.rs`).
+//!
+//! Pacemaker guards each write. It creates the set of the mark only once, so of two runs one is refused. The pair in the set has
+//! the id of its writer, so a hatui whose run was taken over or ended elsewhere finds nothing to change or to delete.
+
+use core::time::Duration;
+
+use super::surprise::Surprise;
+use crate::action::Situation;
+use crate::model::cib::CibXml;
+use crate::model::run_mark::{RUN_MARK, RunMark};
+use crate::model::{NodeName, Text};
+use crate::wire::{Argv, Exit, NodeKey, Stamp};
+
+/// The timeout of one write, and the time after which no further one is tried.
+pub(crate) const WRITE_LIMIT: Duration = Duration::from_secs(45);
+
+/// The pause after a write that has failed.
+const PAUSE: Duration = Duration::from_secs(1);
+
+/// How long the nodes may take to report a write.
+const REPORT_TIME: Duration = Duration::from_secs(5);
+
+/// The exit codes of `cibadmin`.
+const NO_SUCH_ELEMENT: u8 = 105;
+const EXISTS: u8 = 108;
+
+/// A command for a node. Its end goes to [`MarkKeeper::ended`].
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct MarkOrder {
+    pub(crate) node: NodeKey,
+    pub(crate) argv: Argv,
+}
+
+#[derive(Debug)]
+pub(crate) enum MarkProgress {
+    Done,
+    Waiting,
+    Send(MarkOrder),
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+enum MarkWrite {
+    Create(RunMark),
+    Modify(RunMark),
+    Delete(Text),
+}
+
+/// What the cluster has of this keeper's mark.
+#[derive(Debug, Clone, PartialEq, Eq)]
+enum OwnMark {
+    Absent,
+    /// The result of a write is unknown. `exists`: Pacemaker has reported a mark, which can be this one.
+    Possible {
+        exists: bool,
+    },
+    Set(RunMark),
+}
+
+#[derive(Debug)]
+pub(crate) struct MarkKeeper {
+    template: RunMark,
+    /// The id of a mark that is taken over or ended, until it is deleted.
+    replaces: Option<Text>,
+    own: OwnMark,
+    running: Option<MarkWrite>,
+    last_end: Stamp,
+    /// Since when writes fail or find no node, and why.
+    trouble: Option<(Stamp, String)>,
+    conflict: Option<Surprise>,
+}
+
+/// The refusal of a run beside another one.
+pub(crate) fn refusal(mark: &RunMark, situation: Situation<'_>) -> Surprise {
+    let fix = situation.cluster.render(&mark.way_on().without_keys());
+    Surprise::new(situation.cluster.describe_run(mark, situation.now)).help(fix)
+}
+
+impl MarkWrite {
+    fn argv(&self) -> Argv {
+        let pair = |mark: &RunMark| {
+            let pair = CibXml::with_id("nvpair", &format!("{RUN_MARK}-{}", mark.id));
+            pair.attribute("name", RUN_MARK).attribute("value", &mark.to_string())
+        };
+        let write = |verb: &str, xml: CibXml| {
+            Argv::new("cibadmin").args([verb, "--scope", "crm_config", "--xml-text", &xml.into_line()])
+        };
+        match self {
+            Self::Create(mark) => {
+                write("--create", CibXml::with_id("cluster_property_set", RUN_MARK).child(pair(mark)))
+            }
+            Self::Modify(mark) => write("--modify", pair(mark)),
+            Self::Delete(id) => Argv::new("cibadmin").args([
+                "--delete",
+                "--xpath",
+                &format!("//cluster_property_set[nvpair/@id='{RUN_MARK}-{id}']"),
+            ]),
+        }
+    }
+}
+
+impl MarkKeeper {
+    pub(crate) fn new(template: RunMark) -> Self {
+        let last_end = Stamp::default();
+        Self { template, replaces: None, own: OwnMark::Absent, running: None, last_end, trouble: None, conflict: None }
+    }
+
+    /// Lets the first write delete the mark of an earlier hatui. The run keeps its start.
+    pub(crate) fn take_over(&mut self, earlier: &RunMark) {
+        (self.replaces, self.template.since) = (Some(earlier.id.clone()), earlier.since);
+    }
+
+    /// The mark of another run.
+    pub(crate) fn foreign(&self, situation: Situation<'_>) -> Option<RunMark> {
+        situation.cluster.run_mark().filter(|mark| mark.id != self.template.id)
+    }
+
+    /// Whether the cluster may have a mark that this keeper is to remove.
+    pub(crate) fn is_held(&self) -> bool {
+        self.own != OwnMark::Absent || self.running.is_some() || self.replaces.is_some()
+    }
+
+    /// Gets the mark to name these nodes.
+    pub(crate) fn claim(&mut self, nodes: &[NodeName], situation: Situation<'_>) -> Result<MarkProgress, Surprise> {
+        self.keep(Some(RunMark { nodes: nodes.to_vec(), ..self.template.clone() }), situation)
+    }
+
+    /// Gets a mark that this keeper has set to say that the run has stopped at these nodes.
+    pub(crate) fn stop(&mut self, nodes: &[NodeName], situation: Situation<'_>) -> Result<MarkProgress, Surprise> {
+        if self.own == OwnMark::Absent && self.running.is_none() {
+            return Ok(MarkProgress::Done);
+        }
+        self.keep(Some(RunMark { nodes: nodes.to_vec(), has_stopped: true, ..self.template.clone() }), situation)
+    }
+
+    pub(crate) fn release(&mut self, situation: Situation<'_>) -> Result<MarkProgress, Surprise> {
+        self.keep(None, situation)
+    }
+
+    fn keep(&mut self, wanted: Option<RunMark>, situation: Situation<'_>) -> Result<MarkProgress, Surprise> {
+        let now = situation.now;
+        if let Some(conflict) = self.conflict.take() {
+            return Err(conflict);
+        }
+        if self.running.is_some() {
+            return Ok(MarkProgress::Waiting);
+        }
+        let Some(write) = self.next_write(wanted.as_ref()) else {
+            let is_reported = situation.cluster.run_mark() == wanted || now.since(self.last_end) >= REPORT_TIME;
+            return Ok(if is_reported { MarkProgress::Done } else { MarkProgress::Waiting });
+        };
+        if let Some((_, why)) = self.trouble.take_if(|(since, _)| now.since(*since) >= WRITE_LIMIT) {
+            return Err(Surprise::unknown(format!("the mark of the run cannot be written: {why}")));
+        }
+        let Some((node, _)) = situation.command_node(&[]) else {
+            self.trouble.get_or_insert_with(|| (now, "no current Pacemaker status".to_owned()));
+            return Ok(MarkProgress::Waiting);
+        };
+        if self.trouble.is_some() && now.since(self.last_end) < PAUSE {
+            return Ok(MarkProgress::Waiting);
+        }
+        let argv = self.running.insert(write).argv();
+        Ok(MarkProgress::Send(MarkOrder { node, argv }))
+    }
+
+    fn next_write(&self, wanted: Option<&RunMark>) -> Option<MarkWrite> {
+        if let Some(id) = &self.replaces {
+            return Some(MarkWrite::Delete(id.clone()));
+        }
+        match (&self.own, wanted) {
+            (OwnMark::Absent, None) => None,
+            (OwnMark::Absent, Some(mark)) => Some(MarkWrite::Create(mark.clone())),
+            (OwnMark::Set(own), Some(mark)) if own == mark => None,
+            (_, Some(mark)) => Some(MarkWrite::Modify(mark.clone())),
+            (_, None) => Some(MarkWrite::Delete(self.template.id.clone())),
+        }
+    }
+
+    /// `error`: the exit status and the error output.
+    pub(crate) fn ended(&mut self, exit: &Exit, error: String, now: Stamp) {
+        let Some(write) = self.running.take() else { return };
+        self.last_end = now;
+        let trouble = self.trouble.take();
+        match (write, exit) {
+            (MarkWrite::Create(mark) | MarkWrite::Modify(mark), Exit::Code(0)) => self.own = OwnMark::Set(mark),
+            (MarkWrite::Delete(_), Exit::Code(0 | NO_SUCH_ELEMENT)) => {
+                (self.replaces, self.own) = (None, OwnMark::Absent);
+            }
+            (MarkWrite::Modify(_), Exit::Code(NO_SUCH_ELEMENT)) => {
+                self.conflict = match core::mem::replace(&mut self.own, OwnMark::Absent) {
+                    OwnMark::Set(_) => Some(Surprise::new("another hatui has taken over this run, or ended it")),
+                    OwnMark::Possible { exists: true } => {
+                        Some(Surprise::new("another drill or rolling run has begun").help("hatui status names it"))
+                    }
+                    OwnMark::Possible { exists: false } | OwnMark::Absent => None,
+                };
+                self.trouble = trouble.filter(|_| self.conflict.is_none());
+            }
+            (write, exit) => {
+                if matches!(write, MarkWrite::Create(_)) {
+                    self.own = OwnMark::Possible { exists: *exit == Exit::Code(EXISTS) };
+                }
+                self.trouble = Some((trouble.map_or(now, |(since, _)| since), error));
+            }
+        }
+    }
+}

@@ -1,0 +1,313 @@
+//! The one preview of a run: its order, its interruptions, and what speaks against it.
+
+use core::time::Duration;
+
+use super::order::{Continuation, PatchOrder, RebootPolicy};
+use super::record::{CommandState, NodeCall, NodeStage};
+use super::run::{PatchInput, PatchPhase, Patching, RollingOrder};
+use super::{in_turn, itinerary};
+use crate::action::forecast::whatif::{self, Answer, Outlook, Question};
+use crate::action::remark::Remark;
+use crate::action::{RemarkLevel, Situation};
+use crate::model::run_mark::RunKind;
+use crate::model::units::joined;
+use crate::model::{NodeName, Rule, fix, own};
+use crate::sequence::gaps::{self, ClusterGap, ClusterGaps, GapKind, NotWhole};
+use crate::sequence::surprise::Surprise;
+use crate::sequence::{departure, mark};
+use crate::wire::Stamp;
+
+/// How long a node may be silent before the run.
+const PATIENCE: Duration = Duration::from_secs(30);
+
+/// How long the preview waits for a cluster that is busy, or for the check of its failovers.
+const PREVIEW_LIMIT: Duration = Duration::from_mins(3);
+
+/// How long a cluster may need to become whole before it is refused.
+const SETTLING: Duration = Duration::from_secs(5);
+
+impl Patching {
+    pub(super) fn refuse(&mut self, surprise: Surprise, now: Stamp) {
+        self.remarks.insert(0, Remark { fix: surprise.fix, ..Remark::new(RemarkLevel::Refuse, surprise.cause) });
+        self.enter(PatchPhase::Refused, now);
+    }
+
+    /// Takes the order and the mark of the run that has begun, if it is to be continued.
+    fn take_earlier_run(&mut self, situation: Situation<'_>) -> Result<(), Surprise> {
+        let wanted = self.run.order.clone();
+        let mark = self.mark.foreign(situation);
+        match &mark {
+            Some(mark) if mark.kind == Some(RunKind::Rolling) && wanted.continuation != Continuation::New => {
+                self.mark.take_over(mark);
+            }
+            Some(mark) if mark.kind != Some(RunKind::Rolling) || !mark.has_stopped || self.way_on().is_none() => {
+                return Err(mark::refusal(mark, situation));
+            }
+            // The records say more.
+            _ => {}
+        }
+        let begun = self.records.values().filter(|record| record.order.is_some());
+        let earlier = begun.max_by_key(|record| (record.stage != NodeStage::Done, record.stage));
+        match (earlier.and_then(|record| record.order.clone()), wanted.continuation) {
+            (None, Continuation::New) => Ok(()),
+            // Its hatui has died before the first record, or after the last one.
+            (None, _) if mark.is_some() => {
+                self.run.order.continuation = Continuation::Abandon;
+                Ok(())
+            }
+            (None, _) => Err(Surprise::new("no rolling maintenance has begun on these nodes")),
+            (Some(earlier), Continuation::New) => {
+                let work = earlier.order.command_line().unwrap_or_else(|| "reboot".to_owned());
+                let (verb, way) = (PatchOrder::VERB, self.way_on().unwrap_or_default());
+                let fix = format!("{verb} {way}, if need be with another command after --; or {verb} --abandon");
+                Err(Surprise::new(format!("the earlier run of `{work}` has not ended")).help(fix))
+            }
+            (Some(earlier), continuation) => {
+                self.run = earlier;
+                let order = &mut self.run.order;
+                (order.continuation, order.reboot) = (continuation, wanted.reboot.or(order.reboot));
+                order.limits = wanted.limits;
+                if !wanted.command.is_empty() {
+                    order.command = wanted.command;
+                }
+                Ok(())
+            }
+        }
+    }
+
+    /// The records are deleted in order, once all nodes are done. Any other node without one has lost it, and is due.
+    fn recall_finished_nodes(&mut self) {
+        let has_record = |node: &&NodeName| self.records.get(*node).is_some_and(|record| record.order.is_some());
+        let first = self.run.order.nodes.iter().position(|node| has_record(&node)).unwrap_or_default();
+        let (finished, rest) = self.run.order.nodes.split_at(first);
+        if rest.iter().all(|node| self.stage_of(node) == NodeStage::Done) {
+            for node in finished {
+                self.records.entry(node.clone()).and_modify(|record| record.stage = NodeStage::Done);
+            }
+        }
+    }
+
+    /// Refuses to go on behind a command that has failed, unless the operator has decided about it.
+    fn check_failed_command(&self) -> Result<(), Surprise> {
+        let failed = self.records.iter().find(|(_, record)| record.has_failed());
+        match (failed, self.run.order.continuation) {
+            (Some((node, record)), Continuation::Resume) => {
+                let verb = PatchOrder::VERB;
+                let fix = format!("to run it again: {verb} --retry; if you have done its work: {verb} --skip-command");
+                Err(super::steps::failed_command(node, record.command).help(fix))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// Whether hatui runs on this node.
+    pub(super) fn is_own_host(&self, node: &NodeName, input: &PatchInput<'_>) -> bool {
+        self.records.get(node).is_some_and(|record| input.own_host == Some(&record.host))
+    }
+
+    /// Reads the records that are missing; `true`: there are none. Any node can have that of another run.
+    pub(super) fn read_missing_records(&mut self, situation: Situation<'_>) -> Result<bool, Surprise> {
+        let mut asked = in_turn(situation, &[]);
+        // One that is not connected matters only if it takes part.
+        asked.retain(|node| situation.key_of(node).is_some() && !self.records.contains_key(node));
+        for node in &asked {
+            let fix = "it needs root on each node: log in as root, or use --sudo with a rule for all commands";
+            self.call(node, &NodeCall::Read, PATIENCE, situation).map_err(|surprise| surprise.help(fix))?;
+        }
+        Ok(asked.is_empty())
+    }
+
+    pub(super) fn read_records(&mut self, situation: Situation<'_>) -> Result<(), Surprise> {
+        let (members, named) = (in_turn(situation, &[]), self.run.order.nodes.clone());
+        if let Some(node) = named.iter().find(|node| !members.contains(node)) {
+            let known = members.iter().map(NodeName::as_str);
+            let fix = format!("name some of {}; the command follows --", joined(&members, ", "));
+            return Err(Surprise::new(crate::spelling::no_such("cluster node", node, known)).help(fix));
+        }
+        let awaits_mark = !situation.cluster.has_options() && situation.now.since(self.since) < PATIENCE;
+        if !self.read_missing_records(situation)? || awaits_mark {
+            return Ok(());
+        }
+
+        self.take_earlier_run(situation)?;
+        if self.is_abandoning() {
+            self.enter(PatchPhase::Previewing, situation.now);
+            return Ok(());
+        }
+        if self.run.order.continuation == Continuation::New {
+            self.run.order.nodes = in_turn(situation, &named);
+        }
+        if let Some(node) = self.run.order.nodes.iter().find(|node| !self.records.contains_key(*node)) {
+            let fix = "wait until it has booted; hatui status shows why it cannot be reached";
+            return Err(Surprise::new(format!("{node} is not connected")).help(fix));
+        }
+        if self.run.order.nodes.is_empty() {
+            return Err(Surprise::new("no current Pacemaker status").help("hatui status"));
+        }
+        self.recall_finished_nodes();
+        self.check_failed_command()?;
+        self.enter(PatchPhase::Previewing, situation.now);
+        Ok(())
+    }
+
+    pub(super) fn judge_order(&mut self, input: &PatchInput<'_>) -> Result<(), Surprise> {
+        let situation = input.situation;
+        let is_judged = if self.is_abandoning() {
+            self.judge_abandoning(situation).map(|()| true)?
+        } else {
+            self.judge_cluster(input)?
+        };
+        if is_judged {
+            self.warn_of_own_host(input);
+            self.enter(PatchPhase::Ready, situation.now);
+        } else if situation.now.since(self.since) >= PREVIEW_LIMIT {
+            return Err(Surprise::unknown("the cluster is busy, or its scheduler gives no answer").help("hatui status"));
+        }
+        Ok(())
+    }
+
+    /// `false`: an answer is still to come.
+    fn judge_cluster(&mut self, input: &PatchInput<'_>) -> Result<bool, Surprise> {
+        let situation = input.situation;
+        let ClusterGaps { gaps, slow } = ClusterGaps::of(situation);
+        let keeps_out = |gap: &&ClusterGap| self.run.order.nodes.iter().any(|node| gap.keeps_out(node));
+        let refusing: Vec<ClusterGap> =
+            gaps.iter().filter(keeps_out).filter(|gap| !self.tolerates(gap)).cloned().collect();
+        // The scheduler cannot plan with a node that is away, so what was announced still holds.
+        if self.remaining_nodes().is_empty() || (self.open_node().is_some() && !refusing.is_empty()) {
+            self.judge_open_node(gaps, situation);
+            return Ok(true);
+        }
+        if !refusing.is_empty() {
+            let fix = "hatui status names the cause; to wait for a resync: hatui cluster wait";
+            let refusal = Surprise::new(format!("the cluster is not whole: {}", NotWhole::Gaps(refusing))).help(fix);
+            return if situation.now.since(self.since) < SETTLING { Ok(false) } else { Err(refusal) };
+        }
+        if !self.has_asked {
+            self.ask_scheduler(situation);
+            return Ok(false);
+        }
+        let (None, Some(answers), Some(output)) = (slow, &input.answers, &self.itinerary) else { return Ok(false) };
+        let interruptions = itinerary::interruptions(&self.remaining_nodes(), output, situation);
+        let is_incomplete = interruptions.is_err() || answers.iter().any(|answer| answer.outlook == Outlook::Unknown);
+        if is_incomplete && self.tries_preview_again() {
+            return Ok(false);
+        }
+
+        self.run.interruptions =
+            interruptions.map_err(|why| Surprise::unknown(format!("no preview from the scheduler: {why}")))?;
+        self.judge_open_node(gaps, situation);
+        for answer in answers {
+            self.read_answer(answer, situation)?;
+        }
+        if let Some(lost) = self.run.interruptions.iter().find(|one| one.to.is_empty() && !one.is_implied) {
+            let fix = fix!["let it run elsewhere, or stop it first: ", own!["resource", "stop", lost.service]];
+            let refusal = Surprise::new(format!("{} would stay down without {}", lost.service, lost.node));
+            return Err(refusal.help(situation.cluster.render(&fix)));
+        }
+        Ok(true)
+    }
+
+    /// Lists the gaps, but for those that the work on the open node may have caused: the run waits for their repair.
+    fn judge_open_node(&mut self, mut gaps: Vec<ClusterGap>, situation: Situation<'_>) {
+        gaps.retain(|gap| !self.tolerates(gap));
+        let Some(node) = self.open_node().cloned() else { return self.list(gaps) };
+        self.is_rescue = situation.has_quorum() == Some(false) && !situation.cluster.ignores_quorum();
+        if self.is_rescue {
+            let nodes = joined(self.nodes_away(), ", ");
+            let warning = format!("the cluster has no quorum, so this only brings {nodes} back");
+            return self.remarks.push(Remark::new(RemarkLevel::Warn, warning));
+        }
+        let (own, others): (Vec<ClusterGap>, Vec<ClusterGap>) =
+            gaps.into_iter().partition(|gap| gap.nodes.is_empty() || gap.nodes.contains(&node));
+        self.list(others);
+        let is_away = own.iter().any(|gap| gap.kind == GapKind::Node);
+        let own: Vec<ClusterGap> = own.into_iter().filter(|gap| gap.kind > GapKind::Stack && !is_away).collect();
+        for line in gaps::lines(&own) {
+            let warning = Remark::new(RemarkLevel::Warn, format!("{node} is not whole: {}", line.text));
+            self.remarks.push(warning.help(super::steps::allowing(&line.names)));
+        }
+    }
+
+    /// Shows gaps in the preview. Once that is confirmed, they stop nothing.
+    fn list(&mut self, gaps: Vec<ClusterGap>) {
+        self.remarks.extend(gaps::lines(&gaps).into_iter().map(|line| Remark::new(RemarkLevel::Warn, line.text)));
+        self.run.tolerated.add(&gaps);
+        self.listed.extend(gaps);
+    }
+
+    /// The nodes that this run or another one has taken away.
+    pub(super) fn nodes_away(&self) -> Vec<NodeName> {
+        let away =
+            self.records.iter().filter(|(_, record)| record.stage.is_open() && record.command != CommandState::Running);
+        let mut nodes: Vec<NodeName> = away.map(|(node, _)| node).chain(self.open_node()).cloned().collect();
+        nodes.sort();
+        nodes.dedup();
+        nodes
+    }
+
+    /// The nodes that are still to leave.
+    fn remaining_nodes(&self) -> Vec<NodeName> {
+        self.run.order.nodes.iter().filter(|node| self.stage_of(node) < NodeStage::Worked).cloned().collect()
+    }
+
+    fn ask_scheduler(&mut self, situation: Situation<'_>) {
+        let Some((key, _)) = whatif::command_node(situation) else { return };
+        let nodes = self.remaining_nodes();
+        let count = u32::try_from(nodes.len()).unwrap_or(1);
+        self.orders.push(RollingOrder::Itinerary { key, steps: itinerary::steps(&nodes), nodes: count });
+        self.orders.push(RollingOrder::Check(nodes.into_iter().map(Question::Reboot).collect()));
+        (self.has_asked, self.itinerary) = (true, None);
+    }
+
+    /// Lists what reduces the redundancy without a node, and refuses for anything worse.
+    fn read_answer(&mut self, answer: &Answer, situation: Situation<'_>) -> Result<(), Surprise> {
+        let Question::Reboot(node) = &answer.question else { return Ok(()) };
+        if let Some(reason) = answer.reasons.iter().find(|reason| reason.level > Outlook::Degraded) {
+            let fix = reason.helps.clone().unwrap_or_else(|| format!("hatui what-if reboot {node}"));
+            return Err(Surprise::new(format!("{node} is not safe to reboot: {}", reason.words)).help(fix));
+        }
+        let too_old = situation.cluster.boot_problems(node).find(|problem| problem.rule == Rule::CannotRejoin);
+        if let Some(problem) = too_old.filter(|_| self.run.order.command.is_empty()) {
+            return Err(Surprise::new(problem.title.as_str()).help("upgrade it with a command after --"));
+        }
+        self.list(departure::gaps(node, answer, situation));
+        Ok(())
+    }
+
+    fn warn_of_own_host(&mut self, input: &PatchInput<'_>) {
+        let may_reboot = self.run.order.reboot_policy() != RebootPolicy::Never && !self.is_abandoning();
+        let is_due = |node: &&NodeName| self.records.get(*node).is_some_and(|record| !record.has_rebooted);
+        let nodes = self.remaining_nodes();
+        if let Some(node) = nodes.iter().filter(is_due).find(|node| may_reboot && self.is_own_host(node, input)) {
+            let warning = format!("hatui runs on {node}, and cannot reboot it: the run stops before that reboot");
+            let fix = "run hatui on another machine, or reboot that node yourself and resume";
+            self.remarks.push(Remark::new(RemarkLevel::Warn, warning).help(fix));
+        }
+    }
+
+    /// Release 0.5.0 could begin two runs at once, so the records of any run are deleted.
+    fn judge_abandoning(&mut self, situation: Situation<'_>) -> Result<(), Surprise> {
+        let others =
+            self.records.iter().filter(|(node, own)| own.order.is_some() && !self.run.order.nodes.contains(node));
+        let others: Vec<NodeName> = others.map(|(node, _)| node.clone()).collect();
+        self.run.order.nodes.extend(others);
+        for node in &self.run.order.nodes {
+            let Some(record) = self.records.get(node) else {
+                let warning = Remark::new(RemarkLevel::Warn, format!("{node} is not connected, and keeps its record"));
+                self.remarks.push(warning.help("abandon the run again when it is back"));
+                continue;
+            };
+            if record.command == CommandState::Running {
+                return Err(Surprise::new(format!("the command is still running on {node}")));
+            }
+            if record.stage.is_open() {
+                let fix =
+                    fix!["to bring it back: ", own!["cluster", "start", node], ", then ", own!["node", "online", node]];
+                let warning = Remark::new(RemarkLevel::Warn, format!("{node} stays as it is now"));
+                self.remarks.push(warning.help(situation.cluster.render(&fix)));
+            }
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,328 @@
+//! Rolling maintenance with a command: one preview and one confirmation, then each node in turn.
+//!
+//! Standby, stop, start and online are ordinary actions. Each is confirmed only if its own preview stays within the first one.
+//! Each step reads from the node's record and from the cluster whether it is due, so a resumed run simply begins again.
+
+use std::collections::{BTreeMap, VecDeque};
+
+use super::calls::Calls;
+use super::order::{Continuation, PatchOrder};
+use super::record::{CommandState, NodeStage, RollingRecord, StoredOrder};
+use super::steps::PatchStep;
+use crate::action::forecast::preview::PreviewStep;
+use crate::action::forecast::whatif::{Answer, Question};
+use crate::action::remark::Remark;
+use crate::action::{Situation, Stopwatch};
+use crate::model::run_mark::{RunKind, RunMark};
+use crate::model::{NodeName, PreviewOutput, Text};
+use crate::sequence::downtimes::{self, RunDowntime};
+use crate::sequence::follower::{ActionFollower, MOST_FAILED_PREVIEWS, OrderEnd};
+use crate::sequence::gaps::ClusterGap;
+use crate::sequence::mark::{MarkKeeper, MarkOrder, MarkProgress};
+use crate::sequence::surprise::Surprise;
+use crate::wire::{Argv, NodeKey, Stamp};
+
+/// The number of lines that the log keeps.
+const LOG_LENGTH: usize = 2000;
+
+/// What the session must do.
+#[derive(Debug)]
+pub(crate) enum RollingOrder {
+    /// Run this query, and pass its end to [`Patching::call_ended`].
+    Read {
+        node: NodeName,
+        key: NodeKey,
+        argv: Argv,
+    },
+    /// The same for a change.
+    Change {
+        node: NodeName,
+        key: NodeKey,
+        argv: Argv,
+    },
+    Mark(MarkOrder),
+    /// Run the preview program for this many nodes, and set [`Patching::itinerary`].
+    Itinerary {
+        key: NodeKey,
+        steps: Vec<PreviewStep>,
+        nodes: u32,
+    },
+    /// Ask these questions, for [`PatchInput::answers`].
+    Check(Vec<Question>),
+    /// Follow this action with [`Patching::objection`], and set [`Patching::action_end`].
+    Act(Box<ActionFollower>),
+}
+
+pub(crate) struct PatchInput<'a> {
+    pub(crate) situation: Situation<'a>,
+    pub(crate) stopwatch: &'a Stopwatch,
+    /// The name of the machine that hatui runs on.
+    pub(crate) own_host: Option<&'a Text>,
+    /// The answers to the last questions; `None`: they are being asked.
+    pub(crate) answers: Option<Vec<&'a Answer>>,
+}
+
+#[derive(Debug)]
+pub(crate) struct Patching {
+    /// Its nodes are in the order of their turns.
+    pub(crate) run: StoredOrder,
+    /// The name under which this preview changes the records and the mark.
+    pub(super) driver: String,
+    pub(crate) phase: PatchPhase,
+    /// When the phase or its step began.
+    pub(super) since: Stamp,
+    pub(crate) confirmed_at: Option<Stamp>,
+    pub(crate) records: BTreeMap<NodeName, RollingRecord>,
+    pub(crate) turns: BTreeMap<NodeName, NodeTurn>,
+    pub(super) calls: Calls,
+    pub(crate) mark: MarkKeeper,
+    pub(super) orders: Vec<RollingOrder>,
+    pub(crate) itinerary: Option<PreviewOutput>,
+    pub(crate) action_end: Option<OrderEnd>,
+    /// The refusals and warnings of the preview, and the notes of the run.
+    pub(crate) remarks: Vec<Remark>,
+    /// The gaps that this preview has listed.
+    pub(crate) listed: Vec<ClusterGap>,
+    /// Those that were left after the last node, and on which redundancy depends.
+    pub(crate) remaining_gaps: Vec<ClusterGap>,
+    /// The last fencing of each node before the confirmation.
+    pub(super) fencings: BTreeMap<NodeName, Option<Text>>,
+    /// Whether the cluster has no quorum, so that this resume only brings nodes back.
+    pub(crate) is_rescue: bool,
+    /// Whether the present step has sent its request.
+    pub(super) has_asked: bool,
+    /// How many previews of the present step were incomplete.
+    failed_previews: u8,
+    /// What the present step waits for.
+    pub(crate) awaited: String,
+    pub(crate) wish: StopWish,
+    /// The node and the step at which the run has stopped; `None`: it was between two nodes.
+    pub(crate) stopped_at: Option<(NodeName, PatchStep)>,
+    pub(crate) log: PatchLog,
+}
+
+/// What this hatui has seen of the work on one node.
+#[derive(Debug)]
+pub(crate) struct NodeTurn {
+    pub(crate) began: Stamp,
+    pub(crate) ended: Option<Stamp>,
+    pub(crate) downtimes: Vec<RunDowntime>,
+    /// Whether its stack was started a second time, for a part that had stopped meanwhile.
+    pub(super) has_started_again: bool,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum PatchPhase {
+    /// The nodes are asked for their records.
+    Reading,
+    Previewing,
+    Refused,
+    Ready,
+    /// The cluster gets the mark, and the nodes get the order.
+    Beginning,
+    Working(NodeName, PatchStep),
+    /// The records and the mark are deleted.
+    Finishing,
+    /// The mark is changed to say that the run has stopped.
+    Stopping(Surprise),
+    Done,
+    Stopped(Surprise),
+}
+
+/// When the operator wants the run to end.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum StopWish {
+    No,
+    /// The terminal is gone.
+    AfterNode,
+    AfterAction,
+}
+
+#[derive(Debug, Default)]
+pub(crate) struct PatchLog {
+    pub(crate) lines: VecDeque<PatchLine>,
+    /// With those that were dropped.
+    pub(crate) total: usize,
+}
+
+#[derive(Debug)]
+pub(crate) struct PatchLine {
+    pub(crate) node: NodeName,
+    pub(crate) text: Text,
+    /// Whether the user's command has printed it.
+    pub(crate) is_output: bool,
+}
+
+impl PatchLog {
+    pub(super) fn add(&mut self, node: &NodeName, text: impl Into<Text>, is_output: bool) {
+        if self.lines.len() == LOG_LENGTH {
+            self.lines.pop_front();
+        }
+        self.lines.push_back(PatchLine { node: node.clone(), text: text.into(), is_output });
+        self.total += 1;
+    }
+}
+
+impl Patching {
+    /// `id`: unique among all sessions. `operator`: `USER@HOST`.
+    pub(crate) fn new(id: String, order: PatchOrder, operator: &str, now: Stamp) -> Self {
+        Self {
+            driver: id.clone(),
+            mark: MarkKeeper::new(RunMark::new(RunKind::Rolling, &id, operator, now)),
+            run: StoredOrder { id, order, ..StoredOrder::default() },
+            phase: PatchPhase::Reading,
+            since: now,
+            confirmed_at: None,
+            records: BTreeMap::new(),
+            turns: BTreeMap::new(),
+            calls: Calls::default(),
+            orders: Vec::new(),
+            itinerary: None,
+            action_end: None,
+            remarks: Vec::new(),
+            listed: Vec::new(),
+            remaining_gaps: Vec::new(),
+            fencings: BTreeMap::new(),
+            is_rescue: false,
+            has_asked: false,
+            failed_previews: 0,
+            awaited: String::new(),
+            wish: StopWish::No,
+            stopped_at: None,
+            log: PatchLog::default(),
+        }
+    }
+
+    pub(crate) fn is_running(&self) -> bool {
+        use PatchPhase::{Beginning, Finishing, Stopping, Working};
+        matches!(self.phase, Beginning | Working(..) | Finishing | Stopping(_))
+    }
+
+    pub(crate) fn is_previewing(&self) -> bool {
+        matches!(self.phase, PatchPhase::Reading | PatchPhase::Previewing)
+    }
+
+    pub(crate) fn is_over(&self) -> bool {
+        matches!(self.phase, PatchPhase::Refused | PatchPhase::Done)
+    }
+
+    pub(crate) fn is_abandoning(&self) -> bool {
+        self.run.order.continuation == Continuation::Abandon
+    }
+
+    pub(crate) fn stage_of(&self, node: &NodeName) -> NodeStage {
+        self.records.get(node).map_or(NodeStage::Waiting, |record| record.stage)
+    }
+
+    pub(crate) fn command_on(&self, node: &NodeName) -> CommandState {
+        self.records.get(node).map_or(CommandState::NotStarted, |record| record.command)
+    }
+
+    /// The node that has left and is not whole again.
+    pub(crate) fn open_node(&self) -> Option<&NodeName> {
+        self.run.order.nodes.iter().find(|node| self.stage_of(node).is_open())
+    }
+
+    /// The option that continues the run which the nodes have; `None`: they have none.
+    pub(crate) fn way_on(&self) -> Option<&'static str> {
+        let has_run = self.records.values().any(|record| record.order.is_some());
+        has_run.then(|| if self.records.values().any(RollingRecord::has_failed) { "--retry" } else { "--resume" })
+    }
+
+    /// 0: done or possible. 2: refused or stopped. 3: unknown.
+    pub(crate) fn exit_code(&self) -> u8 {
+        match &self.phase {
+            PatchPhase::Done | PatchPhase::Ready => 0,
+            PatchPhase::Refused | PatchPhase::Stopped(Surprise { is_unknown: false, .. }) => 2,
+            _ => 3,
+        }
+    }
+
+    pub(crate) fn confirm(&mut self, situation: Situation<'_>) {
+        if self.phase != PatchPhase::Ready {
+            return;
+        }
+        self.fencings = situation.nodes().into_iter().map(|node| (node.clone(), situation.last_fenced(node))).collect();
+        self.confirmed_at = Some(situation.now);
+        self.remarks.clear();
+        if self.is_abandoning() {
+            return self.enter(PatchPhase::Finishing, situation.now);
+        }
+        // They are read again, once the mark is set.
+        if self.run.order.continuation == Continuation::New {
+            self.records.retain(|node, _| self.run.order.nodes.contains(node));
+        }
+        self.enter(PatchPhase::Beginning, situation.now);
+    }
+
+    /// Takes one step as far as it goes. Call it after each event, and again when the phase has changed.
+    pub(crate) fn next_orders(&mut self, input: &PatchInput<'_>) -> Vec<RollingOrder> {
+        let situation = input.situation;
+        for turn in self.turns.values_mut().filter(|turn| turn.ended.is_none()) {
+            turn.downtimes = downtimes::since(turn.began, situation, input.stopwatch);
+        }
+        let result = match self.phase.clone() {
+            PatchPhase::Reading => self.read_records(situation),
+            PatchPhase::Previewing => self.judge_order(input),
+            PatchPhase::Beginning => self.begin_run(situation),
+            PatchPhase::Working(node, step) => self.take_step(&node, step, input),
+            PatchPhase::Finishing => self.finish_run(situation),
+            PatchPhase::Stopping(surprise) => {
+                self.leave_mark(surprise, situation);
+                Ok(())
+            }
+            PatchPhase::Refused | PatchPhase::Ready | PatchPhase::Done | PatchPhase::Stopped(_) => Ok(()),
+        };
+        match result {
+            Err(surprise) if self.is_previewing() => self.refuse(surprise, situation.now),
+            Err(surprise) => self.stop(surprise, situation.now),
+            Ok(()) => {}
+        }
+        core::mem::take(&mut self.orders)
+    }
+
+    pub(super) fn enter(&mut self, phase: PatchPhase, now: Stamp) {
+        (self.phase, self.since, self.has_asked, self.failed_previews) = (phase, now, false, 0);
+        self.awaited.clear();
+    }
+
+    /// Lets the step ask again after an incomplete preview. `false`: it has tried often enough.
+    pub(super) fn tries_preview_again(&mut self) -> bool {
+        if self.failed_previews == MOST_FAILED_PREVIEWS {
+            return false;
+        }
+        (self.failed_previews, self.has_asked) = (self.failed_previews + 1, false);
+        true
+    }
+
+    /// Whether the mark is as wanted.
+    pub(super) fn is_marked(&mut self, progress: MarkProgress) -> bool {
+        let is_done = matches!(progress, MarkProgress::Done);
+        if let MarkProgress::Send(order) = progress {
+            self.orders.push(RollingOrder::Mark(order));
+        }
+        is_done
+    }
+
+    fn stop(&mut self, surprise: Surprise, now: Stamp) {
+        if let PatchPhase::Working(node, step) = &self.phase {
+            self.stopped_at = Some((node.clone(), *step));
+        }
+        self.turns.values_mut().for_each(|turn| _ = turn.ended.get_or_insert(now));
+        self.enter(PatchPhase::Stopping(surprise), now);
+    }
+
+    /// A run that no node has recorded leaves no mark. A failure to write it adds nothing to the surprise.
+    fn leave_mark(&mut self, surprise: Surprise, situation: Situation<'_>) {
+        let open = Vec::from_iter(self.open_node().cloned());
+        let progress = if self.has_records() { self.mark.stop(&open, situation) } else { self.mark.release(situation) };
+        if progress.map_or(true, |progress| self.is_marked(progress)) {
+            self.enter(PatchPhase::Stopped(surprise), situation.now);
+        }
+    }
+
+    /// Whether a node has the order of this run.
+    pub(crate) fn has_records(&self) -> bool {
+        self.records.values().any(|record| record.order.as_ref().is_some_and(|order| order.id == self.run.id))
+    }
+}

@@ -1,0 +1,484 @@
+//! The steps for one node.
+
+use core::time::Duration;
+
+use super::order::{Continuation, PatchLimits, RebootPolicy};
+use super::record::{CommandState, NodeCall, NodeStage, OUTPUT_FILE};
+use super::run::{NodeTurn, PatchInput, PatchPhase, Patching, RollingOrder, StopWish};
+use super::standby;
+use crate::action::forecast::whatif::{Outlook, Question};
+use crate::action::intent::Intent;
+use crate::action::operands::StackTask;
+use crate::action::plan::ActionPlan;
+use crate::action::remark::Remark;
+use crate::action::{RemarkLevel, Situation, Switch};
+use crate::model::units::{joined, span};
+use crate::model::{NodeName, NodeState, Rule, Text, states};
+use crate::sequence::follower::{ActionFollower, OrderEnd};
+use crate::sequence::gaps::{self, ClusterGap, ClusterGaps, GapKind, GapTolerance, NotWhole, WholeCluster};
+use crate::sequence::surprise::Surprise;
+use crate::sequence::{departure, downtimes};
+use crate::wire::Stamp;
+
+/// How long a node may be silent, and how long a reboot may take.
+const PATIENCE: Duration = Duration::from_mins(20);
+
+/// How long the cluster may stay incomplete while no resync makes progress.
+const WHOLE_LIMIT: Duration = Duration::from_mins(10);
+
+/// How long an action may be refused, as while a DC is elected.
+const REFUSAL_LIMIT: Duration = Duration::from_mins(2);
+
+states! {
+    /// A step of the work on a node.
+    PatchStep {
+        /// The cluster is whole before the node is touched.
+        Gate = "cluster whole",
+        /// The what-if of its reboot.
+        Check = "safe to reboot",
+        /// Its record says that it is taken.
+        Take = "take the node",
+        /// Its standby.
+        Standby = "standby",
+        /// The stop of Pacemaker and Corosync.
+        Stop = "stop the stack",
+        /// The user's command.
+        Command = "command",
+        /// The stop of a stack that a package has started.
+        StopAgain = "stop the stack again",
+        /// The check of the next kernel, and the reboot.
+        Reboot = "reboot",
+        /// The start of Corosync and Pacemaker.
+        Start = "start the stack",
+        /// The end of its standby.
+        Online = "online",
+        /// The resync, and a sound next failover.
+        Whole = "whole again",
+    }
+}
+
+impl PatchStep {
+    fn is_action(self) -> bool {
+        matches!(self, Self::Standby | Self::Stop | Self::StopAgain | Self::Start | Self::Online)
+    }
+}
+
+/// Whether a step is over.
+type StepResult = Result<bool, Surprise>;
+
+pub(super) fn failed_command(node: &NodeName, state: CommandState) -> Surprise {
+    let surprise = match state {
+        CommandState::Exited(code) => Surprise::new(format!("the command has failed on {node}: exit code {code}")),
+        _ => Surprise::unknown(format!("the result of the command on {node} is unknown: it has left no exit code")),
+    };
+    surprise.help(format!("find the cause on {node}; the output is in {OUTPUT_FILE}"))
+}
+
+/// The fix for gaps with these names.
+pub(super) fn allowing(names: &[String]) -> String {
+    let options = joined(names.iter().map(|name| format!("--allow {name}")), " ");
+    format!("repair it, as hatui status says; or accept it with {options}")
+}
+
+fn stopped_by(missing: &NotWhole, cause: String) -> Surprise {
+    let names: Vec<String> = gaps::lines(missing.gaps()).into_iter().flat_map(|line| line.names).collect();
+    Surprise::new(cause).help(if names.is_empty() { "hatui status".to_owned() } else { allowing(&names) })
+}
+
+impl Patching {
+    fn next_node(&mut self, now: Stamp) {
+        let waiting = self.run.order.nodes.iter().find(|node| self.stage_of(node) != NodeStage::Done);
+        let next = self.open_node().or(waiting).cloned();
+        self.enter(next.map_or(PatchPhase::Finishing, |node| PatchPhase::Working(node, PatchStep::Gate)), now);
+    }
+
+    fn is_reboot_due(&self, node: &NodeName) -> bool {
+        let policy = self.run.order.reboot_policy();
+        let record = self.records.get(node).filter(|record| !record.has_rebooted);
+        record.is_some_and(|record| {
+            policy == RebootPolicy::Always || (policy == RebootPolicy::IfNeeded && record.needs_reboot)
+        })
+    }
+
+    /// Logs what a step waits for, unless only its figures have changed.
+    fn wait_for(&mut self, node: &NodeName, awaited: String) {
+        let start = |text: &str| text.split(|c: char| c.is_ascii_digit()).next().unwrap_or_default().to_owned();
+        let without_names = |text: &str| start(&text.replace(node.as_str(), ""));
+        if without_names(&awaited) != without_names(&self.awaited) {
+            self.log.add(node, awaited.as_str(), false);
+        }
+        self.awaited = awaited;
+    }
+
+    pub(crate) fn action_progress(&mut self, progress: &str) {
+        if let PatchPhase::Working(node, _) = self.phase.clone()
+            && !progress.is_empty()
+        {
+            self.wait_for(&node, progress.to_owned());
+        }
+    }
+
+    /// What a plan does beyond the first preview.
+    pub(crate) fn objection(&self, plan: &ActionPlan) -> Option<Surprise> {
+        if let Some(remark) = plan.remarks.iter().find(|remark| remark.level >= RemarkLevel::Raise) {
+            return Some(Surprise::of_remark(remark).of(&plan.title));
+        }
+        let announced = self.run.interruptions.iter();
+        let announced = announced.filter(|one| plan.intent == Intent::Standby(vec![one.node.clone()], one.standby));
+        let announced: Vec<_> = announced.map(|one| &one.service).collect();
+        let interrupted = match &plan.forecast {
+            Some(forecast) if forecast.unsettled.is_none() => forecast.interrupted.iter().collect(),
+            None if plan.intent.is_of_stack() => Vec::new(),
+            forecast => {
+                let why = forecast.as_ref().and_then(|forecast| forecast.unsettled.as_deref());
+                let why = why.unwrap_or("no simulation");
+                return Some(Surprise::unknown(format!("{}: no complete preview ({why})", plan.title)));
+            }
+        };
+        let service = interrupted.into_iter().find(|service| !announced.contains(service))?;
+        let surprise = Surprise::new(format!("{} would interrupt {service}, which was not announced", plan.title));
+        Some(surprise.help("if that is wanted, do this step yourself"))
+    }
+
+    /// An upgrade leaves the remaining nodes too old to return, and is their cure. Each is checked after its command.
+    pub(super) fn tolerates(&self, gap: &ClusterGap) -> bool {
+        let PatchLimits { allowed, .. } = &self.run.order.limits;
+        let is_upgraded =
+            || GapTolerance::of([format!("{}:{}", GapKind::Return.word(), Rule::CannotRejoin)]).covers(gap);
+        self.run.tolerated.covers(gap) || allowed.covers(gap) || (!self.run.order.command.is_empty() && is_upgraded())
+    }
+
+    /// Sets the mark, gives each node the order, and then acts on the operator's decision about a failed command.
+    pub(super) fn begin_run(&mut self, situation: Situation<'_>) -> Result<(), Surprise> {
+        if !self.claim(self.open_node().cloned(), situation)? || !self.read_missing_records(situation)? {
+            return Ok(());
+        }
+        // Release 0.5.0 sets no mark.
+        let mut orders = self.records.values().filter_map(|record| record.order.as_ref());
+        if self.run.order.continuation == Continuation::New && orders.any(|order| order.id != self.run.id) {
+            return Err(Surprise::new("another rolling maintenance has begun"));
+        }
+        // In one order for all operators, so that the second one fails at the first node.
+        let mut nodes = self.run.order.nodes.clone();
+        nodes.sort();
+        let mut stored = self.run.clone();
+        stored.order.continuation = Continuation::New;
+        stored.order.reboot = Some(stored.order.reboot_policy());
+        for node in &nodes {
+            let Some(record) = self.records.get(node) else { continue };
+            let call = match self.run.order.continuation {
+                _ if record.order.is_none() && record.stage == NodeStage::Done => continue,
+                _ if record.order.is_none() => NodeCall::Begin(stored),
+                // The answer also replaces a record that is older than the confirmation.
+                _ if record.driver != self.driver => NodeCall::Resume(stored),
+                Continuation::Retry if record.has_failed() => NodeCall::Reset,
+                Continuation::SkipCommand if record.has_failed() => NodeCall::Skip,
+                _ => continue,
+            };
+            if self.wish == StopWish::AfterAction {
+                return Err(Surprise::new("on your request"));
+            }
+            // An answer that has the wanted effect does not lead here again.
+            let is_answered = self.call(node, &call, PATIENCE, situation)?;
+            return if is_answered {
+                Err(Surprise::unknown(format!("{node} does not keep its record")))
+            } else {
+                Ok(())
+            };
+        }
+        self.next_node(situation.now);
+        Ok(())
+    }
+
+    /// Gets the mark to name a node. A partition without quorum gets no new configuration.
+    fn claim(&mut self, node: Option<NodeName>, situation: Situation<'_>) -> StepResult {
+        if self.is_rescue {
+            return Ok(true);
+        }
+        let progress = self.mark.claim(node.as_slice(), situation)?;
+        Ok(self.is_marked(progress))
+    }
+
+    /// Deletes the records, and then the mark.
+    pub(super) fn finish_run(&mut self, situation: Situation<'_>) -> Result<(), Surprise> {
+        for node in self.run.order.nodes.clone() {
+            let has_record = self.records.get(&node).is_some_and(|record| record.order.is_some());
+            if has_record && !self.call(&node, &NodeCall::Finish, PATIENCE, situation)? {
+                return Ok(());
+            }
+            self.records.entry(node).and_modify(|record| record.order = None);
+        }
+        let progress = self.mark.release(situation)?;
+        if self.is_marked(progress) {
+            self.enter(PatchPhase::Done, situation.now);
+        }
+        Ok(())
+    }
+
+    pub(super) fn take_step(
+        &mut self,
+        node: &NodeName,
+        step: PatchStep,
+        input: &PatchInput<'_>,
+    ) -> Result<(), Surprise> {
+        let (situation, now) = (input.situation, input.situation.now);
+        let (stage, command) = (self.stage_of(node), self.command_on(node));
+        match self.wish {
+            StopWish::AfterAction if !(step.is_action() && self.has_asked) => {
+                return Err(Surprise::new("on your request"));
+            }
+            StopWish::AfterNode if stage == NodeStage::Waiting && step < PatchStep::Take => {
+                return Err(Surprise::new("the terminal was lost"));
+            }
+            _ => {}
+        }
+        if step >= PatchStep::Take {
+            let turn = NodeTurn { began: now, ended: None, downtimes: Vec::new(), has_started_again: false };
+            self.turns.entry(node.clone()).or_insert(turn);
+        }
+
+        let has_left = stage != NodeStage::Waiting && standby(situation, node) == Some(true);
+        let leaves = |on| Intent::Standby(vec![node.clone()], on);
+        let is_over = match step {
+            PatchStep::Command if self.is_rescue && command == CommandState::Running => {
+                self.run_command(node, situation)?
+            }
+            _ if step < PatchStep::Start && (stage >= NodeStage::Worked || self.is_rescue) => true,
+            PatchStep::Gate | PatchStep::Check if has_left => true,
+            PatchStep::Gate => self.await_whole(node, situation)?.is_some(),
+            PatchStep::Check => self.check_reboot(node, input)?,
+            PatchStep::Take => {
+                self.claim(Some(node.clone()), situation)? && self.mark_stage(node, NodeStage::Taken, situation)?
+            }
+            PatchStep::Standby => self.act(leaves(Switch::On), now)?,
+            // A package may have started the stack again, and its scripts may still be at work.
+            PatchStep::Stop if command != CommandState::NotStarted => true,
+            // Its plan refuses if the others need the vote of this node by now.
+            PatchStep::StopAgain if !self.has_asked && !self.would_reboot_stack(node, situation) => true,
+            PatchStep::Stop | PatchStep::StopAgain => self.act(Intent::Stack(StackTask::Stop(node.clone())), now)?,
+            PatchStep::Command => self.run_command(node, situation)?,
+            PatchStep::Reboot => self.reboot(node, input)? && self.mark_stage(node, NodeStage::Worked, situation)?,
+            PatchStep::Start if self.is_rescue => self.act(Intent::Stack(StackTask::Start(self.nodes_away())), now)?,
+            // It has started at boot.
+            PatchStep::Start if !self.has_asked && has_whole_stack(node, situation) => true,
+            PatchStep::Start => self.act(Intent::Stack(StackTask::Start(vec![node.clone()])), now)?,
+            // Without the node, the preview would lack what returns to it.
+            PatchStep::Online if !self.has_asked && !is_up(node, situation) => self.await_join(node, now)?,
+            PatchStep::Online => self.act(leaves(Switch::Off), now)?,
+            PatchStep::Whole => return self.end_turn(node, situation),
+        };
+        if let Some(next) = PatchStep::ALL.into_iter().find(|next| is_over && *next > step) {
+            self.enter(PatchPhase::Working(node.clone(), next), now);
+        }
+        Ok(())
+    }
+
+    fn await_join(&mut self, node: &NodeName, now: Stamp) -> StepResult {
+        if now.since(self.since) >= WHOLE_LIMIT {
+            return Err(
+                Surprise::new(format!("{node} has not joined after {}", span(WHOLE_LIMIT, 0))).help("hatui status")
+            );
+        }
+        self.wait_for(node, format!("wait until {node} has joined"));
+        Ok(false)
+    }
+
+    fn end_turn(&mut self, node: &NodeName, situation: Situation<'_>) -> Result<(), Surprise> {
+        let now = situation.now;
+        if self.is_rescue {
+            let nodes = joined(self.nodes_away(), ", ");
+            return Err(Surprise::new(format!("the cluster had no quorum, so this has only brought {nodes} back")));
+        }
+        if self.stage_of(node) < NodeStage::Done {
+            let lacks_part = is_up(node, situation) && situation.is_fresh() && !has_whole_stack(node, situation);
+            if let Some(turn) = self.turns.get_mut(node).filter(|turn| lacks_part && !turn.has_started_again) {
+                turn.has_started_again = true;
+                self.enter(PatchPhase::Working(node.clone(), PatchStep::Start), now);
+                return Ok(());
+            }
+            if self.await_whole(node, situation)?.is_none() || !self.mark_stage(node, NodeStage::Done, situation)? {
+                return Ok(());
+            }
+        }
+        self.log.add(node, "done", false);
+        if let Some(turn) = self.turns.get_mut(node) {
+            turn.ended = Some(now);
+            let limit = self.run.order.limits.pause;
+            if let Some(excess) =
+                turn.downtimes.iter().find_map(|own| downtimes::excess(&own.service, own.down.most(), limit))
+            {
+                return Err(Surprise::new(excess));
+            }
+        }
+        self.next_node(now);
+        Ok(())
+    }
+
+    fn mark_stage(&mut self, node: &NodeName, stage: NodeStage, situation: Situation<'_>) -> StepResult {
+        Ok(self.stage_of(node) >= stage || self.call(node, &NodeCall::Mark(stage), PATIENCE, situation)?)
+    }
+
+    /// `None`: it is waited for. Waiting does not end a failure.
+    fn await_whole(&mut self, node: &NodeName, situation: Situation<'_>) -> Result<Option<WholeCluster>, Surprise> {
+        let is_fenced = |(node, before): &(&NodeName, &Option<Text>)| situation.last_fenced(node) > **before;
+        if let Some((fenced, _)) = self.fencings.iter().find(is_fenced) {
+            return Err(Surprise::new(format!("{fenced} was fenced")).help("hatui status"));
+        }
+        let missing = match ClusterGaps::of(situation).judge(|gap| self.tolerates(gap)) {
+            Ok(whole) => {
+                self.remaining_gaps = ClusterGaps::of(situation).gaps.into_iter().filter(|gap| !gap.is_past).collect();
+                return Ok(Some(whole));
+            }
+            Err(missing) => missing,
+        };
+        let failures: Vec<ClusterGap> =
+            missing.gaps().iter().filter(|gap| gap.kind == GapKind::Failure).cloned().collect();
+        if !failures.is_empty() {
+            let failures = NotWhole::Gaps(failures);
+            return Err(stopped_by(&failures, failures.to_string()));
+        }
+        if gaps::is_resyncing(situation) {
+            self.since = situation.now;
+        }
+        if situation.now.since(self.since) >= WHOLE_LIMIT {
+            return Err(stopped_by(
+                &missing,
+                format!("the cluster is not whole after {}: {missing}", span(WHOLE_LIMIT, 0)),
+            ));
+        }
+        self.wait_for(node, format!("waiting: {missing}"));
+        Ok(None)
+    }
+
+    fn check_reboot(&mut self, node: &NodeName, input: &PatchInput<'_>) -> StepResult {
+        let question = Question::Reboot(node.clone());
+        if !core::mem::replace(&mut self.has_asked, true) {
+            self.orders.push(RollingOrder::Check(vec![question]));
+            return Ok(false);
+        }
+        let Some(answers) = &input.answers else { return Ok(false) };
+        let answer = answers.iter().find(|answer| answer.question == question);
+        if answer.is_none_or(|answer| answer.outlook == Outlook::Unknown) && self.tries_preview_again() {
+            self.log.add(node, "the preview is incomplete: trying again", false);
+            return Ok(false);
+        }
+        let answer = answer.ok_or_else(|| Surprise::unknown("no simulation"))?;
+        if let Some(reason) = answer.reasons.iter().find(|reason| reason.level > Outlook::Degraded) {
+            return Err(Surprise {
+                fix: reason.helps.clone(),
+                ..Surprise::new(&reason.words).of("not safe to reboot")
+            });
+        }
+        let mut open = departure::gaps(node, answer, input.situation);
+        open.retain(|gap| !self.tolerates(gap));
+        if !open.is_empty() {
+            let missing = NotWhole::Gaps(open);
+            return Err(stopped_by(&missing, format!("not safe to reboot: {missing}")));
+        }
+        self.log.add(node, "safe to reboot", false);
+        Ok(true)
+    }
+
+    /// Runs an action to its verdict.
+    fn act(&mut self, intent: Intent, now: Stamp) -> StepResult {
+        if !core::mem::replace(&mut self.has_asked, true) {
+            self.orders.push(RollingOrder::Act(Box::new(ActionFollower::new(intent, REFUSAL_LIMIT, now))));
+            return Ok(false);
+        }
+        match self.action_end.take() {
+            None => Ok(false),
+            Some(OrderEnd::Done(None)) => Ok(true),
+            // A start warns of each service that is down. The last step judges those.
+            Some(OrderEnd::Done(Some(_))) if intent.starts_stack() => Ok(true),
+            Some(OrderEnd::Done(Some(warnings))) => Err(Surprise::new(warnings).of(intent.title())),
+            Some(OrderEnd::Failed(surprise)) => Err(surprise.of(intent.title())),
+            Some(OrderEnd::Refused(surprise)) => Err(surprise),
+        }
+    }
+
+    fn would_reboot_stack(&self, node: &NodeName, situation: Situation<'_>) -> bool {
+        let mut voters = situation.cluster.state().quorum.iter().flat_map(|quorum| &quorum.members);
+        self.is_reboot_due(node) && (is_up(node, situation) || voters.any(|voter| voter.name == *node))
+    }
+
+    fn run_command(&mut self, node: &NodeName, situation: Situation<'_>) -> StepResult {
+        let Some(record) = self.records.get(node) else { return Ok(false) };
+        let is_late = |limit: &Duration| situation.now.since(self.since) >= *limit;
+        let call = match (record.command, self.run.order.limits.command_time.filter(is_late)) {
+            (CommandState::NotStarted, _) => {
+                require_standby(node, situation)?;
+                NodeCall::Start(self.run.order.command.clone())
+            }
+            (CommandState::Running, None) => NodeCall::Read,
+            (CommandState::Running, Some(limit)) => {
+                let surprise =
+                    Surprise::unknown(format!("the command is still running on {node} after {}", span(limit, 0)));
+                return Err(surprise.help(format!("hatui never kills it; its output is in {OUTPUT_FILE}")));
+            }
+            (CommandState::Exited(0), _) => return Ok(true),
+            (state, _) => return Err(failed_command(node, state)),
+        };
+        if let Some(line) = self.run.order.command_line() {
+            self.wait_for(node, format!("run {line}"));
+        }
+        self.call(node, &call, PATIENCE, situation).map(|_| false)
+    }
+
+    /// Checks that the node can return with what is installed now, and reboots it if that is due.
+    fn reboot(&mut self, node: &NodeName, input: &PatchInput<'_>) -> StepResult {
+        let situation = input.situation;
+        let Some(record) = self.records.get(node) else { return Ok(true) };
+        let installed = record.feature_set.as_ref().filter(|_| !self.has_asked && !is_up(node, situation));
+        if let Some(why) = installed.and_then(|set| situation.status()?.join_obstacle(node, set)) {
+            return Err(
+                Surprise::new(format!("{node} cannot rejoin: {why}")).help(format!("upgrade Pacemaker on {node}"))
+            );
+        }
+        if record.has_rebooted {
+            return Ok(true);
+        }
+        if let Some(fault) = &record.kernel_fault {
+            let fix = format!("on {node}: install the module for that kernel; hatui status names the package");
+            return Err(Surprise::new(format!("{node} would boot without its DRBD: {fault}")).help(fix));
+        }
+        if !self.is_reboot_due(node) {
+            if record.needs_reboot && !core::mem::replace(&mut self.has_asked, true) {
+                let note = Remark::new(RemarkLevel::Note, format!("{node} needs a reboot"));
+                self.remarks.push(note.help("cluster rolling --reboot always"));
+            }
+            return Ok(true);
+        }
+        if self.is_own_host(node, input) {
+            let fix = format!("on {node}: systemctl reboot");
+            return Err(Surprise::new(format!("{node} needs a reboot, but hatui runs there")).help(fix));
+        }
+        if situation.now.since(self.since) >= PATIENCE {
+            let surprise = Surprise::unknown(format!("{node} has no new boot id after {}", span(PATIENCE, 0)));
+            return Err(surprise.help("look at its console"));
+        }
+
+        let call = if self.has_asked { NodeCall::Read } else { NodeCall::Restart(record.boot.clone()) };
+        if !self.has_asked {
+            require_standby(node, situation)?;
+        }
+        self.wait_for(node, "reboot, and wait for a new boot id".to_owned());
+        self.has_asked |= self.call(node, &call, PATIENCE, situation)?;
+        Ok(false)
+    }
+}
+
+fn is_up(node: &NodeName, situation: Situation<'_>) -> bool {
+    situation.state(node).is_some_and(NodeState::is_up)
+}
+
+/// Whether Pacemaker, Corosync and any qdevice run on a node.
+fn has_whole_stack(node: &NodeName, situation: Situation<'_>) -> bool {
+    let mut gaps = ClusterGaps::of(situation).gaps.into_iter();
+    is_up(node, situation) && !gaps.any(|gap| gap.kind == GapKind::Stack && gap.nodes.contains(node))
+}
+
+/// Nothing is done to a node that someone has brought back meanwhile.
+fn require_standby(node: &NodeName, situation: Situation<'_>) -> Result<(), Surprise> {
+    let is_back = situation.is_fresh() && standby(situation, node) == Some(false);
+    if is_back { Err(Surprise::new(format!("{node} is not in standby any more"))) } else { Ok(()) }
+}
