@@ -36,7 +36,7 @@ pub struct RollingArgs {
     #[arg(long, value_name = "SECONDS", value_parser = seconds::within(1..=86_400))]
     pub(crate) max_pause: Option<u64>,
     /// Stop waiting for the command on a node after this time. It is never killed.
-    #[arg(long, value_name = "SECONDS", value_parser = seconds::within(1..=604_800))]
+    #[arg(long, value_name = "SECONDS", hide_short_help = true, value_parser = seconds::within(1..=604_800))]
     pub(crate) command_timeout: Option<u64>,
     /// Write the record as Markdown to this file.
     #[arg(long, value_name = "FILE", conflicts_with_all = ["dry_run", "abandon"])]

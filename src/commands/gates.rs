@@ -126,6 +126,7 @@ impl GateQuestion {
         session.wait_while(SLOW_LIMIT, |app| !app.queries().is_over(QueryKind::Check)).await;
         let (situation, query) = (session.app.situation(), session.app.queries().of(QueryKind::Check));
         let mut gaps = ClusterGaps::of(situation);
+        gaps.gaps.extend(departure::of_run(situation));
         match query.and_then(|query| query.matrix.rows().first()?.answer.as_ref()) {
             Some(answer) => gaps.gaps.extend(departure::gaps(node, answer, situation)),
             None => gaps.slow = Some(SlowAnswer::Failover),

@@ -197,7 +197,7 @@ pub(super) fn help() -> impl Iterator<Item = VerbHelp> {
         term("--abandon", "Forget that run"),
         term("--allow GAP", "Go on despite a gap that has stopped the run"),
         term("--max-pause SECONDS", "Stop if a service is down for longer"),
-        term("--command-timeout SECONDS", "Stop waiting for the command; it is never killed"),
+        term("--command-timeout SECONDS", "Stop waiting for the command; never kill it"),
         term("--report FILE", "Write the record as Markdown"),
         term("--dry-run", "Only show the preview"),
         term("--yes", "Begin without a prompt"),

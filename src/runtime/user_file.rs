@@ -47,7 +47,7 @@ pub(crate) fn read_text(path: &Path) -> Result<String, FileError> {
 /// Replaces the text of a file, or creates it. Its permissions and a link to it stay. A crash leaves the old file or the new one.
 pub(crate) fn replace(path: &Path, text: &str) -> std::io::Result<()> {
     let path = path.canonicalize().unwrap_or_else(|_| path.to_owned());
-    let new = path.with_added_extension("new");
+    let new = path.with_added_extension(format!("{}.new", std::process::id()));
     if path.exists() {
         std::fs::copy(&path, &new)?;
     }

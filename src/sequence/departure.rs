@@ -3,6 +3,7 @@
 use super::gaps::{ClusterGap, ClusterGaps, GapKind};
 use crate::action::Situation;
 use crate::action::forecast::whatif::{Answer, Outlook};
+use crate::model::run_mark::RUN_MARK;
 use crate::model::units::joined;
 use crate::model::{NodeName, Problem};
 
@@ -23,4 +24,10 @@ pub(crate) fn gaps(node: &NodeName, answer: &Answer, situation: Situation<'_>) -
         );
     }
     gaps
+}
+
+/// A run may take another node at any moment.
+pub(crate) fn of_run(situation: Situation<'_>) -> Option<ClusterGap> {
+    let cause = situation.cluster.describe_run(&situation.cluster.run_mark()?, situation.now);
+    Some(ClusterGap::new(GapKind::Departure, &[RUN_MARK], cause))
 }

@@ -8,8 +8,8 @@ use crate::action::situation::progress_suffix;
 use crate::model::units::joined;
 use crate::model::votes::QdeviceFault;
 use crate::model::{
-    ConnectionState, DiskState, Failovers, Failure, HANDLER_PREFIX, LinkState, NodeName, NodeState, PacemakerStatus,
-    ReplicaSet, ResourceId, Rule, Takeover, Text, states,
+    ConnectionState, DiskState, Failovers, Failure, Feed, HANDLER_PREFIX, LinkState, NodeConnection, NodeName,
+    NodeState, PacemakerStatus, ReplicaSet, ResourceId, Rule, Takeover, Text, states,
 };
 
 states! {
@@ -48,7 +48,7 @@ pub(crate) struct ClusterGap {
     /// The parts of its name after the kind, the most general first. They stay the same when a service moves.
     subject: Vec<Text>,
     /// What tells it from a later gap with the same name.
-    occasion: Option<u64>,
+    occasion: Option<String>,
     pub(crate) nodes: Vec<NodeName>,
     pub(crate) resource: Option<ResourceId>,
     /// Whether it is a failure that is over, on which neither redundancy nor a failover depends.
@@ -67,6 +67,10 @@ impl ClusterGap {
         self
     }
 
+    fn at(self, occasion: impl fmt::Debug) -> Self {
+        Self { occasion: Some(format!("{occasion:?}").to_lowercase()), ..self }
+    }
+
     fn of_node(kind: GapKind, node: &NodeName, cause: String) -> Self {
         Self::new(kind, &[node], cause).on(node)
     }
@@ -81,7 +85,7 @@ impl ClusterGap {
     }
 
     fn identity(&self) -> String {
-        joined([self.name()].into_iter().chain(self.occasion.map(|occasion| occasion.to_string())), ":")
+        joined([self.name()].into_iter().chain(self.occasion.clone()), ":")
     }
 
     /// Whether it shows that this node has not fully taken its place.
@@ -164,6 +168,7 @@ impl GapTolerance {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum SlowAnswer {
     Status,
+    NodeData,
     Transition(Vec<ResourceId>),
     Failover,
 }
@@ -189,6 +194,7 @@ impl NotWhole {
             Self::Slow(SlowAnswer::Status) => "no current Pacemaker status".to_owned(),
             Self::Slow(SlowAnswer::Transition(ids)) if ids.is_empty() => "the cluster status is changing".to_owned(),
             Self::Slow(SlowAnswer::Transition(ids)) => format!("resources in transition: {}", joined(ids, ", ")),
+            Self::Slow(SlowAnswer::NodeData) => "no current data of Corosync or DRBD from a node".to_owned(),
             Self::Slow(SlowAnswer::Failover) => "the next failover is not checked yet".to_owned(),
         };
         vec![text]
@@ -218,11 +224,14 @@ impl ClusterGaps {
         gaps.extend(handler_gaps(situation, &gaps));
         gaps.extend(vote_gaps(situation));
         gaps.extend(link_gaps(situation));
+        gaps.extend(unreached_gaps(situation));
         gaps.extend(failure_gaps(situation, status));
 
         let moving = status.primitives().filter(|part| part.role.is_moving());
         let moving: Vec<ResourceId> = moving.map(|part| part.id.clone()).collect();
-        let slow = if !situation.is_cluster_idle() || situation.cluster.is_about_to_find(Rule::ResourceStopped) {
+        let slow = if lacks_data(situation) {
+            Some(SlowAnswer::NodeData)
+        } else if !situation.is_cluster_idle() || situation.cluster.is_about_to_find(Rule::ResourceStopped) {
             Some(SlowAnswer::Transition(moving))
         } else {
             gaps.extend(service_gaps(situation));
@@ -252,6 +261,24 @@ fn is_up(situation: Situation<'_>, node: &NodeName) -> bool {
     situation.state(node).is_some_and(NodeState::is_up)
 }
 
+/// Whether a connected node has not reported its links, votes or copies yet. What is not reported shows no gap.
+fn lacks_data(situation: Situation<'_>) -> bool {
+    let is_late = |node: &NodeName| {
+        let has_copy = situation.primitives().any(|part| part.is_drbd() && part.on.contains(node));
+        let mut feeds = [Feed::Corosync].into_iter().chain(has_copy.then_some(Feed::Drbd));
+        situation.cluster.connected_view(node).is_some_and(|view| feeds.any(|feed| !view.is_fresh(feed, situation.now)))
+    };
+    situation.nodes().into_iter().any(|node| is_up(situation, node) && is_late(node))
+}
+
+/// A node that hatui was not asked to monitor is judged by what the others report of it.
+fn unreached_gaps(situation: Situation<'_>) -> Vec<ClusterGap> {
+    let rows = situation.cluster.state().nodes.iter();
+    let lost = rows.filter(|row| matches!(row.sight, NodeConnection::Lost { .. } | NodeConnection::Refused(_)));
+    let names = lost.map(|row| &row.name).filter(|node| is_up(situation, node));
+    names.map(|node| ClusterGap::of_node(GapKind::Answer, node, format!("{node} is not connected"))).collect()
+}
+
 fn node_gaps(situation: Situation<'_>) -> Vec<ClusterGap> {
     let state = situation.cluster.state();
     let is_outside = |node: &NodeName| {
@@ -260,12 +287,13 @@ fn node_gaps(situation: Situation<'_>) -> Vec<ClusterGap> {
         quorum.is_some_and(|own| own.members.iter().all(|voter| voter.name != *node && Some(voter.id) != id))
     };
     let gap_of = |node: &NodeName| {
-        let (kind, cause) = match situation.state(node)? {
+        let state = situation.state(node)?;
+        let (kind, cause) = match state {
             NodeState::Online if !is_outside(node) => return None,
             NodeState::Online => (GapKind::Stack, format!("{node} is not in the Corosync membership")),
             other => (GapKind::Node, format!("{node} is {}", other.word())),
         };
-        Some(ClusterGap::of_node(kind, node, cause))
+        Some(ClusterGap::of_node(kind, node, cause).at(state))
     };
     situation.nodes().into_iter().filter(|node| situation.is_member(node)).filter_map(gap_of).collect()
 }
@@ -344,7 +372,11 @@ fn failure_gaps(situation: Situation<'_>, status: &PacemakerStatus) -> Vec<Clust
         let is_barred = barring().any(|count| plain(&count.resource) == id && count.node == *node);
         let is_broken = status.primitives().any(|part| plain(&part.id) == id && part.has_failed());
         let cause = format!("{id} has failed on {node} ({})", failure.description());
-        ClusterGap { occasion: failure.epoch(), is_past: !is_barred && !is_broken, ..gap_of(id, node, cause) }
+        ClusterGap {
+            occasion: failure.epoch().map(|at| at.to_string()),
+            is_past: !is_barred && !is_broken,
+            ..gap_of(id, node, cause)
+        }
     };
     let mut gaps: Vec<ClusterGap> = status.failures.iter().map(of_failure).collect();
     for count in barring() {
@@ -363,7 +395,9 @@ fn service_gaps(situation: Situation<'_>) -> Vec<ClusterGap> {
     let stopped = situation.cluster.problems().iter().filter(|problem| problem.rule == Rule::ResourceStopped);
     let of_instances = stopped.filter_map(|problem| {
         let id = problem.subject.resource().filter(|id| !down.contains(id))?;
-        Some(ClusterGap::of_resource(GapKind::Instance, id, problem.title.to_string()))
+        let parts = situation.find(id)?.root.primitives();
+        let stopped = parts.filter(|part| part.on.is_empty()).count();
+        Some(ClusterGap::of_resource(GapKind::Instance, id, problem.title.to_string()).at(stopped))
     });
     let of_services = down.iter().map(|id| ClusterGap::of_resource(GapKind::Service, id, format!("{id} is down")));
     of_instances.chain(of_services).collect()
@@ -379,7 +413,7 @@ fn failover_gaps(situation: Situation<'_>) -> Vec<ClusterGap> {
     let gap_of = |(node, id, takeover): (&NodeName, &ResourceId, &Takeover)| match takeover {
         Takeover::On(_) | Takeover::Confined => None,
         Takeover::Impossible(obstacle) => {
-            Some(ClusterGap::of_resource(GapKind::Failover, id, obstacle.after_loss_of(node)))
+            Some(ClusterGap::of_resource(GapKind::Failover, id, obstacle.after_loss_of(node)).at(obstacle.kind))
         }
         Takeover::NotChecked(why) => Some(ClusterGap::of_resource(GapKind::Answer, id, why.to_string())),
     };
@@ -397,7 +431,7 @@ mod tests {
     use super::*;
 
     fn failure(at: u64) -> ClusterGap {
-        ClusterGap { occasion: Some(at), ..ClusterGap::new(GapKind::Failure, &["web", "a"], "") }
+        ClusterGap { occasion: Some(at.to_string()), ..ClusterGap::new(GapKind::Failure, &["web", "a"], "") }
     }
 
     #[test]

@@ -63,6 +63,8 @@ pub(crate) struct MarkKeeper {
     /// The id of a mark that is taken over or ended, until it is deleted.
     replaces: Option<Text>,
     own: OwnMark,
+    /// Whether the next claim writes even an unchanged mark.
+    is_in_doubt: bool,
     running: Option<MarkWrite>,
     last_end: Stamp,
     /// Since when writes fail or find no node, and why.
@@ -102,12 +104,26 @@ impl MarkWrite {
 impl MarkKeeper {
     pub(crate) fn new(template: RunMark) -> Self {
         let last_end = Stamp::default();
-        Self { template, replaces: None, own: OwnMark::Absent, running: None, last_end, trouble: None, conflict: None }
+        Self {
+            template,
+            replaces: None,
+            own: OwnMark::Absent,
+            is_in_doubt: false,
+            running: None,
+            last_end,
+            trouble: None,
+            conflict: None,
+        }
     }
 
     /// Lets the first write delete the mark of an earlier hatui. The run keeps its start.
     pub(crate) fn take_over(&mut self, earlier: &RunMark) {
         (self.replaces, self.template.since) = (Some(earlier.id.clone()), earlier.since);
+    }
+
+    /// Lets Pacemaker confirm, by the next claim, that nobody has ended this run.
+    pub(crate) fn doubt(&mut self) {
+        self.is_in_doubt = true;
     }
 
     /// The mark of another run.
@@ -170,7 +186,7 @@ impl MarkKeeper {
         match (&self.own, wanted) {
             (OwnMark::Absent, None) => None,
             (OwnMark::Absent, Some(mark)) => Some(MarkWrite::Create(mark.clone())),
-            (OwnMark::Set(own), Some(mark)) if own == mark => None,
+            (OwnMark::Set(own), Some(mark)) if own == mark && !self.is_in_doubt => None,
             (_, Some(mark)) => Some(MarkWrite::Modify(mark.clone())),
             (_, None) => Some(MarkWrite::Delete(self.template.id.clone())),
         }
@@ -182,7 +198,9 @@ impl MarkKeeper {
         self.last_end = now;
         let trouble = self.trouble.take();
         match (write, exit) {
-            (MarkWrite::Create(mark) | MarkWrite::Modify(mark), Exit::Code(0)) => self.own = OwnMark::Set(mark),
+            (MarkWrite::Create(mark) | MarkWrite::Modify(mark), Exit::Code(0)) => {
+                (self.own, self.is_in_doubt) = (OwnMark::Set(mark), false)
+            }
             (MarkWrite::Delete(_), Exit::Code(0 | NO_SUCH_ELEMENT)) => {
                 (self.replaces, self.own) = (None, OwnMark::Absent);
             }

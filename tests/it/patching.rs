@@ -272,3 +272,42 @@ async fn pause_over_the_limit_stops_the_run() {
     let result = until_shown(&mut session, "stopped at ha-node-1").await;
     assert!(result.contains("web") && result.contains("the limit"), "{result}");
 }
+
+#[tokio::test(start_paused = true)]
+async fn downtime_that_the_command_has_caused_stops_the_run() {
+    let mut session = Session::start("two-nodes").await;
+    begin(&mut session, "-- true").await;
+    until_shown(&mut session, "ha-node-2 │ (simulated").await;
+    for role in ["Stopped", "Started"] {
+        let words = ["--resource", "web", "--meta", "--set-parameter", "target-role", "--parameter-value", role];
+        session.run_on_first_node(Argv::new("crm_resource").args(words));
+        session.pass(Duration::from_secs(3)).await;
+    }
+    let result = until_shown(&mut session, "which was not announced").await;
+    assert!(result.contains("web was down") && result.contains("ha-node-1 not touched"), "{result}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn resume_without_a_node_left_checks_the_cluster() {
+    let mut session = Session::start("two-nodes").await;
+    begin(&mut session, "--max-pause 1s -- true").await;
+    until_shown(&mut session, "stopped at ha-node-1").await;
+    session.demo.with_sim(|sim| sim.inject(&Fault { what: FaultTarget::Link(1, 1), repairs: false }));
+    session.pass(Duration::from_secs(10)).await;
+    begin(&mut session, "--resume").await;
+    until_shown(&mut session, "done, but as before: link 1").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn resume_without_quorum_brings_an_unfinished_node_back_in_standby() {
+    let mut session = with_qdevice().await;
+    begin(&mut session, "-- false").await;
+    until_shown(&mut session, "stopped at ha-node-2 (command)").await;
+    session.demo.with_sim(|sim| sim.set_qnetd(false));
+    session.pass(Duration::from_secs(30)).await;
+    let preview = begin(&mut session, "--resume").await;
+    assert!(preview.contains("no quorum, so this only brings ha-node-2 back"), "{preview}");
+    let result = until_shown(&mut session, "has only brought ha-node-2 back").await;
+    let [first, second] = session.demo.with_sim(|sim| [0, 1].map(|node| sim.node_truth(node)));
+    assert!(first.has_quorum && second.serves.is_empty() && result.contains("--retry"), "{result}");
+}

@@ -194,11 +194,14 @@ impl Play {
         let is_serving = nodes.iter().any(|node| node.serves.iter().any(|id| id == "web-app"));
         self.outages += usize::from(self.was_serving && !is_serving);
         self.was_serving = is_serving;
-        let announced = match self.case.run {
-            Run::Rolling(_) => self.announced.matches("web interrupted").count(),
-            Run::Drill('l') => 0,
-            Run::Drill(key) => usize::from(key != 'P') + usize::from(self.announced.contains("for its return")),
-        };
+        // Pacemaker can begin a return, give it up when DRBD's scores change, and begin it again.
+        let repeats = usize::from(self.announced.contains("its return"));
+        let announced = repeats
+            + match self.case.run {
+                Run::Rolling(_) => self.announced.matches("web interrupted").count(),
+                Run::Drill('l') => 0,
+                Run::Drill(key) => usize::from(key != 'P') + usize::from(self.announced.contains("for its return")),
+            };
         self.require(
             self.outages <= announced,
             &format!("{} outages, of which {announced} were announced", self.outages),

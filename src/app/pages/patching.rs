@@ -151,6 +151,7 @@ pub(crate) fn node_state(patching: &Patching, node: &NodeName) -> (Tone, String)
 /// How far a node is that has left.
 fn progress(patching: &Patching, node: &NodeName, stage: NodeStage) -> String {
     let decision = match patching.run.order.continuation {
+        _ if patching.is_rescue => "",
         Continuation::Retry if patching.phase == PatchPhase::Ready => ", and runs again",
         Continuation::SkipCommand if patching.phase == PatchPhase::Ready => ", and counts as done",
         _ => "",

@@ -2,11 +2,11 @@
 
 use super::context::RuleContext;
 use super::failures::with_failed_probe;
-use super::resources::{down_delay, has_failure, is_down, should_run};
+use super::resources::{down_delay, is_down, should_run};
 use super::{RuleOutcome, Severity, critical, raise_after, warning};
 use crate::model::{
-    Bundle, CloneSet, Colocation, Fix, Item, Member, NodeKind, NodeName, NodeState, PacemakerStatus, Primitive,
-    Problem, ResourceId, Role, Rule, Score,
+    Bundle, CloneSet, Colocation, Failure, Fix, Item, Member, NodeKind, NodeName, NodeState, PacemakerStatus,
+    Primitive, Problem, ResourceId, Role, Rule, Score,
 };
 
 /// A clone, with what decides about its nodes.
@@ -57,7 +57,14 @@ pub(super) fn clone_stopped(context: &RuleContext<'_>, item: &Item, clone: &Clon
     let id = &clone.id;
     let wanted = scope.wanted(instances.len());
     let all = wanted.with_all_nodes.max(running);
-    let has_finding = item.primitives().any(|part| has_failure(context, part) || part.is_fence_device());
+    // A failure on a node whose instance runs again does not explain a missing one.
+    let is_over =
+        |failure: &Failure| item.primitives().any(|part| failure.is_of(&part.id) && part.on.contains(&failure.node));
+    let is_open = |part: &Primitive| {
+        [part.failed, part.blocked].contains(&Some(true))
+            || context.failures().iter().any(|failure| failure.is_of(&part.id) && !is_over(failure))
+    };
+    let has_finding = item.primitives().any(|part| is_open(part) || part.is_fence_device());
     let finding = if running == 0 && !has_finding {
         critical(Rule::ResourceStopped, id, format!("{id}: 0 of {all} instances running"))
     } else if lacks_promoted && running > 0 {

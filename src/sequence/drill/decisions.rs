@@ -288,6 +288,7 @@ impl DrillScript for DrillInProgress<'_> {
         while let Some(fault) = self.drill.remaining.pop_front() {
             match self.plan(fault, &survey, situation) {
                 Ok(plan) => {
+                    self.drill.mark.doubt();
                     self.drill.due = Some(plan);
                     return None;
                 }

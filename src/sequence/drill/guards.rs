@@ -36,10 +36,7 @@ pub(super) fn check(plan: &FaultPlan, survey: &DrillSurvey, situation: Situation
         check_data(node, survey, situation)?;
         check_return(node, plan, situation)?;
     }
-    if plan.switch.is_some()
-        && survey.starts_at_boot(&plan.target)
-        && situation.cluster.may_run_alone(&plan.target) != Some(false)
-    {
+    if plan.switch.is_some() && situation.cluster.may_run_alone(&plan.target) != Some(false) {
         return Err(format!(
             "{} could gain quorum alone, so hatui could not power it on after a failed fencing",
             plan.target

@@ -21,6 +21,9 @@ use crate::wire::Stamp;
 /// A client that notices nothing of a downtime this long is not using the service.
 const NOTICEABLE: Duration = Duration::from_secs(3);
 
+/// How far the first answer may be from the reported start of the service.
+const WARM_UP: Duration = Duration::from_secs(15);
+
 #[derive(Debug, Clone)]
 pub(crate) struct FaultResult {
     pub(crate) plan: FaultPlan,
@@ -60,7 +63,7 @@ pub(crate) enum ClientFigure {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum ClientEvidence {
     NoClient,
-    /// It paused while the service was down, or it asks the service's own address.
+    /// It paused until the service was back, or it asks the service's own address.
     Shown,
     /// It had no answer before a fault.
     Unanswered,
@@ -75,16 +78,23 @@ impl ClientEvidence {
         if client.target.is_none() {
             return Self::NoClient;
         }
-        let downtimes = || results.iter().filter_map(|result| Some((result.down?, result)));
-        let longest = downtimes().map(|(down, _)| down).max_by_key(|down| down.least());
-        match longest.filter(|down| down.least() >= NOTICEABLE) {
-            _ if results.iter().any(|result| result.client == ClientFigure::Unknown) => Self::Unanswered,
-            _ if downtimes().any(|(_, result)| !result.pauses.is_empty()) => Self::Shown,
+        if results.iter().any(|result| result.client == ClientFigure::Unknown) {
+            return Self::Unanswered;
+        }
+        let mut missed = results.iter().filter(|result| result.pauses.is_empty()).filter_map(|result| result.down);
+        match missed.find(|down| down.least() >= NOTICEABLE) {
             Some(down) => Self::Unaffected(down),
-            None if client.asks_service_address => Self::Shown,
+            None if client.asks_service_address || results.iter().any(resumes_with_service) => Self::Shown,
             None => Self::Untied,
         }
     }
+}
+
+/// A client of the lost node itself pauses too, but until that node has booted.
+fn resumes_with_service(result: &FaultResult) -> bool {
+    let Some((_, recovery)) = result.phases.last() else { return false };
+    let mut ends = result.pauses.iter().filter_map(|pause| Some(pause.until?.since(result.began)));
+    ends.any(|end| end.abs_diff(*recovery) <= WARM_UP)
 }
 
 /// The marks of the nodes, of the service's parts, and of what is promoted for it, until its last part has started.

@@ -26,6 +26,10 @@ const PREVIEW_LIMIT: Duration = Duration::from_mins(3);
 /// How long a cluster may need to become whole before it is refused.
 const SETTLING: Duration = Duration::from_secs(5);
 
+fn lacks_quorum(situation: Situation<'_>) -> bool {
+    situation.has_quorum() == Some(false) && !situation.cluster.ignores_quorum()
+}
+
 impl Patching {
     pub(super) fn refuse(&mut self, surprise: Surprise, now: Stamp) {
         self.remarks.insert(0, Remark { fix: surprise.fix, ..Remark::new(RemarkLevel::Refuse, surprise.cause) });
@@ -145,7 +149,9 @@ impl Patching {
             return Err(Surprise::new("no current Pacemaker status").help("hatui status"));
         }
         self.recall_finished_nodes();
-        self.check_failed_command()?;
+        if !lacks_quorum(situation) {
+            self.check_failed_command()?;
+        }
         self.enter(PatchPhase::Previewing, situation.now);
         Ok(())
     }
@@ -212,7 +218,7 @@ impl Patching {
     fn judge_open_node(&mut self, mut gaps: Vec<ClusterGap>, situation: Situation<'_>) {
         gaps.retain(|gap| !self.tolerates(gap));
         let Some(node) = self.open_node().cloned() else { return self.list(gaps) };
-        self.is_rescue = situation.has_quorum() == Some(false) && !situation.cluster.ignores_quorum();
+        self.is_rescue = lacks_quorum(situation);
         if self.is_rescue {
             let nodes = joined(self.nodes_away(), ", ");
             let warning = format!("the cluster has no quorum, so this only brings {nodes} back");

@@ -13,7 +13,8 @@ use crate::action::plan::ActionPlan;
 use crate::action::remark::Remark;
 use crate::action::{RemarkLevel, Situation, Switch};
 use crate::model::units::{joined, span};
-use crate::model::{NodeName, NodeState, Rule, Text, states};
+use crate::model::{NodeName, NodeState, ResourceId, Rule, Text, states};
+use crate::sequence::downtimes::RunDowntime;
 use crate::sequence::follower::{ActionFollower, OrderEnd};
 use crate::sequence::gaps::{self, ClusterGap, ClusterGaps, GapKind, GapTolerance, NotWhole, WholeCluster};
 use crate::sequence::surprise::Surprise;
@@ -171,6 +172,7 @@ impl Patching {
                 _ if record.order.is_none() => NodeCall::Begin(stored),
                 // The answer also replaces a record that is older than the confirmation.
                 _ if record.driver != self.driver => NodeCall::Resume(stored),
+                _ if self.is_rescue => continue,
                 Continuation::Retry if record.has_failed() => NodeCall::Reset,
                 Continuation::SkipCommand if record.has_failed() => NodeCall::Skip,
                 _ => continue,
@@ -201,6 +203,14 @@ impl Patching {
 
     /// Deletes the records, and then the mark.
     pub(super) fn finish_run(&mut self, situation: Situation<'_>) -> Result<(), Surprise> {
+        // A resume can have no node left, and its result needs the same evidence.
+        let last = self.run.order.nodes.last().filter(|_| !self.is_abandoning() && self.turns.is_empty()).cloned();
+        if let Some(node) = last.filter(|_| !self.has_asked) {
+            self.has_asked = self.await_whole(&node, situation)?.is_some();
+            if !self.has_asked {
+                return Ok(());
+            }
+        }
         for node in self.run.order.nodes.clone() {
             let has_record = self.records.get(&node).is_some_and(|record| record.order.is_some());
             if has_record && !self.call(&node, &NodeCall::Finish, PATIENCE, situation)? {
@@ -262,6 +272,8 @@ impl Patching {
             // It has started at boot.
             PatchStep::Start if !self.has_asked && has_whole_stack(node, situation) => true,
             PatchStep::Start => self.act(Intent::Stack(StackTask::Start(vec![node.clone()])), now)?,
+            // Its work is not finished, so it only votes.
+            PatchStep::Online if self.is_rescue && stage < NodeStage::Worked => true,
             // Without the node, the preview would lack what returns to it.
             PatchStep::Online if !self.has_asked && !is_up(node, situation) => self.await_join(node, now)?,
             PatchStep::Online => self.act(leaves(Switch::Off), now)?,
@@ -301,17 +313,27 @@ impl Patching {
             }
         }
         self.log.add(node, "done", false);
-        if let Some(turn) = self.turns.get_mut(node) {
-            turn.ended = Some(now);
-            let limit = self.run.order.limits.pause;
-            if let Some(excess) =
-                turn.downtimes.iter().find_map(|own| downtimes::excess(&own.service, own.down.most(), limit))
-            {
-                return Err(Surprise::new(excess));
-            }
+        self.turns.entry(node.clone()).and_modify(|turn| turn.ended = Some(now));
+        if let Some(surprise) = self.turns.get(node).and_then(|turn| self.bad_downtime(node, turn)) {
+            return Err(Surprise::new(surprise));
         }
         self.next_node(now);
         Ok(())
+    }
+
+    /// A downtime in a node's turn that the preview has not announced, or that is over the limit.
+    fn bad_downtime(&self, node: &NodeName, turn: &NodeTurn) -> Option<String> {
+        let is_announced = |service: &ResourceId| {
+            self.run.interruptions.iter().any(|one| one.node == *node && one.service == *service)
+                || self.tolerates(&ClusterGap::new(GapKind::Service, &[service], ""))
+        };
+        turn.downtimes.iter().find_map(|RunDowntime { service, down }| {
+            if is_announced(service) {
+                downtimes::excess(service, down.most(), self.run.order.limits.pause)
+            } else {
+                Some(format!("{service} was down for {down}, which was not announced"))
+            }
+        })
     }
 
     fn mark_stage(&mut self, node: &NodeName, stage: NodeStage, situation: Situation<'_>) -> StepResult {

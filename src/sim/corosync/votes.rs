@@ -84,7 +84,8 @@ impl World {
     fn gets_device_vote(&self, members: &BTreeSet<Ix>) -> bool {
         let nodes = self.machines.len();
         let mut others = (0..nodes).filter(|node| !members.contains(node)).map(|node| &self.machines[node]);
-        let wins_tie = members.contains(&0) || !others.all(|other| other.runs_corosync() && other.qdevice);
+        let wins_tie = members.contains(&0)
+            || !others.all(|other| other.runs_corosync() && other.qdevice && other.partition.is_some());
         let is_asked = self.is_qnetd_up && members.iter().any(|node| self.machines[*node].qdevice);
         is_asked && (2 * members.len() > nodes || (2 * members.len() == nodes && wins_tie))
     }
