@@ -204,7 +204,7 @@ pub(super) fn help() -> impl Iterator<Item = VerbHelp> {
     ];
     const GATE: &[HelpTerm] = &[
         term("--timeout SECONDS", "Longest time to wait (default: 600)"),
-        term("--allow GAP", "Open despite a gap that the closed gate has named"),
+        term("--allow GAP", "Open despite a gap that it has named"),
     ];
 
     let verb = |name, arguments: &str, description, examples, terms| VerbHelp {
