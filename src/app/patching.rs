@@ -96,7 +96,7 @@ impl App {
         let (script, now) = (&mut session.script, self.context.now);
         match session.running.remove(&run) {
             Some(PatchJob::Call(node)) => {
-                script.call_ended(&node, &ended.exit, &ended.stdout, ended.error_message(), now)
+                script.call_ended(&node, &ended.exit, &ended.stdout, ended.error_message(), now);
             }
             Some(PatchJob::Itinerary) => script.itinerary = Some(ended.preview_output()),
             Some(PatchJob::Mark) => script.mark.ended(&ended.exit, ended.error_message(), now),

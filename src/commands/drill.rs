@@ -26,6 +26,7 @@ use crate::runtime::console::{Console as _, TerminalConsole};
 use crate::runtime::headless::{HeadlessSession, StepResult};
 use crate::runtime::interrupts::Interrupt;
 use crate::sequence::drill::DrillFault;
+use crate::sequence::drill::client::{ClientChoice, ClientTarget};
 use crate::sequence::drill::script::{Drill, DrillTerms};
 use crate::sequence::mark;
 
@@ -128,7 +129,7 @@ impl DrillCall<'_> {
                 self.session.wait_while(2 * START_TIMEOUT, App::is_drilling).await;
                 let is_ended = self.session.app.drill().is_some_and(|drill| !drill.mark.is_held());
                 let text = if is_ended {
-                    "done: the drill has ended; hatui status names what is left"
+                    "done: the drill has ended; hatui undo --list on its workstation names what is left"
                 } else {
                     "failed: its mark stays"
                 };
@@ -199,6 +200,13 @@ impl DrillCall<'_> {
         let app = &mut self.session.app;
         let entry = app.given_title().filter(|_| !app.is_simulated()).map(Text::as_str);
         let choice = self.context.client_choice(entry, &self.args.command)?;
+        if let ClientChoice::Given(ClientTarget::Command(argv)) = &choice
+            && !app.is_simulated()
+            && !is_installed(argv.program())
+        {
+            let what = format!("the client {} is not installed on this host", argv.program());
+            return Err(UserError::usage(what, "it runs here, and not on a node: install it, or name another one"));
+        }
         let wanted = WantedClient {
             service: self.args.service.as_deref().map(ResourceId::new),
             choice,
@@ -343,4 +351,13 @@ impl DrillCall<'_> {
             std::io::stdout().write_all(text.as_bytes())
         };
     }
+}
+
+#[expect(clippy::disallowed_methods, reason = "this looks for a program")]
+fn is_installed(program: &str) -> bool {
+    if program.contains('/') {
+        return std::path::Path::new(program).is_file();
+    }
+    let folders = std::env::var_os("PATH").unwrap_or_default();
+    std::env::split_paths(&folders).any(|folder| folder.join(program).is_file())
 }

@@ -54,7 +54,8 @@ pub(super) async fn wait(context: &Context, node: Option<&str>, args: &GateArgs)
 fn verdict(node: Option<&str>, answer: &GateAnswer, allowed: &[String]) -> Vec<Line> {
     let Err(missing) = answer else {
         let open = node.map_or_else(|| "the cluster is whole".to_owned(), |node| format!("{node} may go"));
-        let apart = if allowed.is_empty() { String::new() } else { format!(", apart from {}", joined(allowed, ", ")) };
+        let apart =
+            if allowed.is_empty() { String::new() } else { format!(" (not checked: {})", joined(allowed, ", ")) };
         return vec![Line::of(Tone::Good, open + &apart)];
     };
     let closed = node.map_or_else(|| "the cluster is not whole".to_owned(), |node| format!("{node} may not go"));

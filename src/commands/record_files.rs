@@ -1,5 +1,4 @@
 //! The files with the record of a drill or a rolling run. They are written after each step, so that a killed run leaves one.
-#![expect(clippy::disallowed_methods, reason = "this reads and writes the records")]
 
 use std::os::unix::fs::DirBuilderExt as _;
 use std::path::{Path, PathBuf};

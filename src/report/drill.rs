@@ -108,7 +108,12 @@ impl<'a> DrillReport<'a> {
             Some(why) => format!(": {why}"),
             None if self.drill.course.outcome == Some(DrillOutcome::Proved) => {
                 let without = if self.client.target.is_none() { " without a client" } else { "" };
-                format!("{without}: {}, no surprise", count(self.drill.results.len(), "fault"))
+                let limit = self.drill.terms.max_pause.map(|limit| format!(", no pause over {}", span(limit, 0)));
+                format!(
+                    "{without}: {}, no surprise{}",
+                    count(self.drill.results.len(), "fault"),
+                    limit.unwrap_or_default()
+                )
             }
             None => String::new(),
         };
@@ -201,7 +206,7 @@ impl<'a> DrillReport<'a> {
     fn untested_section(&self) -> RecordSection {
         let untested = self.untested();
         let unasked = untested.iter().filter(|own| own.reason.is_none()).filter_map(|own| own.fault);
-        let unasked = Some(joined(unasked.map(DrillFault::word), ", ")).filter(|words| !words.is_empty());
+        let unasked = Some(joined(unasked.map(DrillFault::label), "; ")).filter(|words| !words.is_empty());
         let rows = untested.iter().filter_map(|own| Some(row(own.subject, own.reason.clone()?)));
         section("Not tested", rows.chain(unasked.map(|words| row(NOT_ASKED, words))))
     }

@@ -14,6 +14,9 @@ use crate::sequence::drill::delays::token;
 use crate::sequence::gaps::{self, ClusterGap};
 use crate::wire::Stamp;
 
+/// What the first three columns of the summary may take together, so that the downtimes fit on a line of 80.
+const TABLE_WIDTH: usize = 58;
+
 /// A name with its value.
 #[derive(Debug, Clone)]
 pub(super) struct RecordRow {
@@ -77,13 +80,27 @@ impl RunRecord {
         page.put(Line::of(tone, &self.verdict));
         if !self.summary.is_empty() {
             page.blank();
-            let head = self.columns().map(|name| (Tone::Dim, name.to_owned())).to_vec();
-            page.table(2, [head].into_iter().chain(self.summary.iter().map(SummaryRow::toned_cells)).collect());
+            self.put_summary(page);
         }
         for section in self.sections() {
             page.heading(&section.title);
             for RecordRow { name, value, tone } in &section.rows {
                 page.hanging(Line::of(Tone::Dim, format!("  {name}: ")), Line::of(*tone, value));
+            }
+        }
+    }
+
+    /// A table, or a block for each row if that would be too wide.
+    fn put_summary(&self, page: &mut PageBuilder) {
+        let widest = |column: usize| self.summary.iter().map(|row| row.cells()[column].len()).max().unwrap_or(0);
+        if (0..3).map(widest).sum::<usize>() <= TABLE_WIDTH {
+            let head = self.columns().map(|name| (Tone::Dim, name.to_owned())).to_vec();
+            return page.table(2, [head].into_iter().chain(self.summary.iter().map(SummaryRow::toned_cells)).collect());
+        }
+        for row in &self.summary {
+            page.item(2, Line::of(Tone::Title, &row.subject));
+            for (name, (tone, text)) in self.columns().into_iter().zip(row.toned_cells()).skip(1) {
+                page.hanging(Line::of(Tone::Dim, format!("    {name}: ")), Line::of(tone, text));
             }
         }
     }
@@ -99,6 +116,10 @@ impl RunRecord {
             for RecordRow { name, value, .. } in &section.rows {
                 text.item(&format!("**{}:** {}", escaped(name), escaped(value)));
             }
+        }
+        text.heading(2, "Accepted");
+        for field in ["Name", "Date", "Signature"] {
+            text.item(&format!("**{field}:**"));
         }
         text.lines.iter().flat_map(|line| [Text::new(line).to_string(), "\n".to_owned()]).collect()
     }
@@ -172,7 +193,7 @@ impl ClusterDescription {
             ));
         }
         let token = token(app.situation()).map_or_else(|| "unknown".to_owned(), |token| span(token, 60));
-        let fencing = cluster.option("stonith-timeout").map_or("Pacemaker's default", Text::as_str);
+        let fencing = cluster.option("stonith-timeout").map_or("60s, Pacemaker's default", Text::as_str);
         rows.push(row("timeouts", format!("Corosync's token {token}; fencing {fencing}")));
 
         let services = cluster.state().status.iter().flat_map(|status| &status.resources);

@@ -138,7 +138,7 @@ impl MarkKeeper {
 
     /// Gets the mark to name these nodes.
     pub(crate) fn claim(&mut self, nodes: &[NodeName], situation: Situation<'_>) -> Result<MarkProgress, Surprise> {
-        self.keep(Some(RunMark { nodes: nodes.to_vec(), ..self.template.clone() }), situation)
+        self.keep(Some(&RunMark { nodes: nodes.to_vec(), ..self.template.clone() }), situation)
     }
 
     /// Gets a mark that this keeper has set to say that the run has stopped at these nodes.
@@ -146,14 +146,14 @@ impl MarkKeeper {
         if self.own == OwnMark::Absent && self.running.is_none() {
             return Ok(MarkProgress::Done);
         }
-        self.keep(Some(RunMark { nodes: nodes.to_vec(), has_stopped: true, ..self.template.clone() }), situation)
+        self.keep(Some(&RunMark { nodes: nodes.to_vec(), has_stopped: true, ..self.template.clone() }), situation)
     }
 
     pub(crate) fn release(&mut self, situation: Situation<'_>) -> Result<MarkProgress, Surprise> {
         self.keep(None, situation)
     }
 
-    fn keep(&mut self, wanted: Option<RunMark>, situation: Situation<'_>) -> Result<MarkProgress, Surprise> {
+    fn keep(&mut self, wanted: Option<&RunMark>, situation: Situation<'_>) -> Result<MarkProgress, Surprise> {
         let now = situation.now;
         if let Some(conflict) = self.conflict.take() {
             return Err(conflict);
@@ -161,8 +161,9 @@ impl MarkKeeper {
         if self.running.is_some() {
             return Ok(MarkProgress::Waiting);
         }
-        let Some(write) = self.next_write(wanted.as_ref()) else {
-            let is_reported = situation.cluster.run_mark() == wanted || now.since(self.last_end) >= REPORT_TIME;
+        let Some(write) = self.next_write(wanted) else {
+            let is_reported =
+                situation.cluster.run_mark().as_ref() == wanted || now.since(self.last_end) >= REPORT_TIME;
             return Ok(if is_reported { MarkProgress::Done } else { MarkProgress::Waiting });
         };
         if let Some((_, why)) = self.trouble.take_if(|(since, _)| now.since(*since) >= WRITE_LIMIT) {
@@ -199,7 +200,7 @@ impl MarkKeeper {
         let trouble = self.trouble.take();
         match (write, exit) {
             (MarkWrite::Create(mark) | MarkWrite::Modify(mark), Exit::Code(0)) => {
-                (self.own, self.is_in_doubt) = (OwnMark::Set(mark), false)
+                (self.own, self.is_in_doubt) = (OwnMark::Set(mark), false);
             }
             (MarkWrite::Delete(_), Exit::Code(0 | NO_SUCH_ELEMENT)) => {
                 (self.replaces, self.own) = (None, OwnMark::Absent);

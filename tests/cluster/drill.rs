@@ -171,7 +171,7 @@ pub(super) fn guards_refuse() {
     let active = shell(&lab, "crm_resource --locate -r web --quiet").trim().to_owned();
     let reasons = |report: &Value| report["not_tested"].to_string();
 
-    // A client that fails is reported, and a command does not run before the confirmation.
+    // A dry run sends no request, and a command does not run before the confirmation.
     let (file, mark) = (lab.home().join("clusters.toml"), lab.home().join("has-run"));
     let preview = |client: &str| {
         std::fs::write(&file, format!("[cluster.lab]\nnodes = {:?}\n{client}\n", lab.nodes)).unwrap();
@@ -190,9 +190,11 @@ pub(super) fn guards_refuse() {
         .1
     };
     let text = preview("client = '10.77.0.100:81'");
-    assert!(text.contains("asks 10.77.0.100:81") && text.contains("that fails"), "{text}");
+    assert!(text.contains("asks 10.77.0.100:81") && text.contains("MariaDB") && !text.contains("that fails"), "{text}");
     let text = preview(&format!("client-command = ['touch', '{}']", mark.display()));
     assert!(text.contains("runs touch") && !mark.exists(), "{text}");
+
+    assert_eq!(lab.run_hatui(&["drill", "--dry-run", "-n", NODES[0], "--", "no-such-client"]).0, 64);
 
     // A policy of the owner is not replaced.
     let selector = "src 10.77.1.1N dst 10.77.1.1P proto udp dport 5405 dir out";

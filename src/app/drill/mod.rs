@@ -169,9 +169,9 @@ impl App {
         let was_ready = session.drill.as_ref().is_some_and(Drill::is_ready);
         self.follow_task(&mut session);
         if session.drill.as_ref().is_some_and(|drill| drill.course.outcome.is_none()) {
-            devices::questions(self.context.situation())
-                .into_iter()
-                .for_each(|question| self.context.want_agent(question));
+            for question in devices::questions(self.context.situation()) {
+                self.context.want_agent(question);
+            }
         }
         let (situation, stopwatch) = (self.context.situation(), self.actions.stopwatch());
         let order = match (&mut session.drill, &mut self.client.running) {

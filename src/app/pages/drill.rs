@@ -32,7 +32,11 @@ pub(crate) fn span_text(times: &TimeSpan) -> String {
 
 /// `web recovers on ha-node-2, down 11 to 13 s`.
 pub(crate) fn forecast_text(plan: &FaultPlan) -> String {
-    let down = plan.downtime.as_ref().map(|times| format!(", down {}", span_text(times))).unwrap_or_default();
+    let down = plan
+        .downtime
+        .as_ref()
+        .map(|times| format!(", down {} in earlier drills", span_text(times)))
+        .unwrap_or_default();
     let back = plan.returns_to.as_ref().map(|node| format!("; then it is interrupted for its return to {node}"));
     let start = if plan.interrupts { "; also interrupts" } else { "; but it interrupts" };
     let others = (!plan.others.is_empty()).then(|| format!("{start} {}", joined(&plan.others, ", ")));
@@ -129,7 +133,7 @@ fn length_text(app: &App, plans: &[FaultPlan]) -> String {
     let sum = |all: TimeSpan, one: TimeSpan| *all.start() + *one.start()..=*all.end() + *one.end();
     let measured: Option<Vec<TimeSpan>> = plans.iter().map(|plan| plan.length.clone()).collect();
     if let Some(all) = measured.and_then(|all| all.into_iter().reduce(sum)) {
-        return format!("{}, by the times of earlier drills", span_text(&all));
+        return format!("about {}, by the times of earlier drills", span_text(&all));
     }
     let timeouts: Duration = plans.iter().map(|plan| plan.least_length(app.situation())).sum();
     let boots = plans.iter().filter(|plan| !plan.victims.is_empty()).count();

@@ -3,7 +3,7 @@
 use core::time::Duration;
 
 use super::delays::fence_delay;
-use super::devices::first_methods;
+use super::devices::{DescribedDevice, first_methods};
 use super::plan::{FaultCause, FaultPlan};
 use super::survey::DrillSurvey;
 use super::{DrillFault, service_item};
@@ -111,11 +111,11 @@ fn check_lead(other: &NodeName, survey: &DrillSurvey, situation: Situation<'_>) 
         return Err(format!("no fence delay gives one of them a certain lead of {}", span(LEAST_LEAD, 0)));
     };
     let (lead, loser) = (own.lead(others), if own.least < others.least { &survey.active } else { other });
-    let limits = first_methods(loser, situation)?.into_iter().flatten().map(|device| device.switch_limit());
+    let limits = first_methods(loser, situation)?.into_iter().flatten().map(DescribedDevice::switch_limit);
     let lead_text = span(lead, 0);
     match (survey.measured.switch_time(loser), limits.sum::<Option<Duration>>()) {
         (Some(took), _) if took >= lead => {
-            Err(format!("the lead is {lead_text}, and switching {loser} off has taken {}", span(took, 60)))
+            Err(format!("the lead is {lead_text}, and switching {loser} off has taken up to {}", span(took, 60)))
         }
         (None, limit) if !survey.will_time_devices && limit.is_none_or(|limit| limit.is_zero() || limit > lead) => {
             Err(format!("the lead is {lead_text}, and no drill has timed a fencing of {loser}; fence both nodes first"))
@@ -128,7 +128,7 @@ fn check_lead(other: &NodeName, survey: &DrillSurvey, situation: Situation<'_>) 
 pub(super) fn stays_off(node: &NodeName, is_by_cluster: bool, situation: Situation<'_>) -> bool {
     let mut devices = first_methods(node, situation).unwrap_or_default().into_iter().flatten();
     let is_off_wanted = situation.cluster.option("stonith-action").is_some_and(|action| action != "reboot");
-    (is_by_cluster && is_off_wanted) || devices.any(|device| device.leaves_off())
+    (is_by_cluster && is_off_wanted) || devices.any(DescribedDevice::leaves_off)
 }
 
 /// The promoted clones on these nodes that replicate without DRBD. hatui cannot see whether they are synchronous.

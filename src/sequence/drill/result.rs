@@ -120,14 +120,17 @@ fn phases(marks: &[&PhaseMark], service: &Item, began: Stamp) -> Vec<(OutagePhas
     phases
 }
 
-/// How long the fence device has taken: for the direct call, or from the request of a fencing to its report.
+/// How long the fence device has taken at most: for the direct call, or from the request of a fencing to the first sign that the node is
+/// off. Pacemaker itself can report a fencing only after Corosync's timeouts.
 fn switch_time(fault: &WatchedFault, marks: &[&PhaseMark], situation: Situation<'_>) -> Option<SwitchTime> {
     let (plan, node) = (&fault.plan, fault.plan.target.clone());
     let took = match plan.cause {
         FaultCause::Switch { .. } => fault.cause_took?,
         FaultCause::Action(_) if !plan.victims.is_empty() => {
             let asked = marks.iter().find(|mark| mark.phase == OutagePhase::Command)?.at;
-            fault.fenced_at.filter(|at| *at > asked)?.since(asked).saturating_sub(device_delay(situation, &node)?)
+            let lost = marks.iter().find(|mark| mark.phase == OutagePhase::Lost && mark.of == node.as_str());
+            let signs = lost.map(|mark| mark.at).into_iter().chain(fault.fenced_at);
+            signs.filter(|at| *at > asked).min()?.since(asked).saturating_sub(device_delay(situation, &node)?)
         }
         _ => return None,
     };

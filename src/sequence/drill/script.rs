@@ -61,7 +61,7 @@ pub(crate) struct WatchedFault {
     pub(super) is_noticed: bool,
     /// How long the order that caused it has taken.
     pub(super) cause_took: Option<Duration>,
-    /// When the fence history first showed the fencing of its target. The node is shown as fenced only after Corosync's timeouts.
+    /// When the fence history first showed the fencing of its target.
     pub(super) fenced_at: Option<Stamp>,
     pub(crate) has_restored_power: bool,
     /// Since when the cluster is whole again.
@@ -194,7 +194,7 @@ impl Drill {
         }
         match end {
             OrderEnd::Done(Some(cause)) | OrderEnd::Failed(Surprise { cause, .. }) if is_cause => {
-                fault.note_surprise(cause, at)
+                fault.note_surprise(cause, at);
             }
             OrderEnd::Refused(why) if is_cause => {
                 self.omitted.push(OmittedFault { fault: fault.plan.fault, reason: why.to_string() });

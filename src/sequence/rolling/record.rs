@@ -271,7 +271,10 @@ mod tests {
         );
         assert_eq!(run.interruptions.len(), 2);
         let sentence = "ha-node-4 is standby: redundancy already reduced";
-        assert_eq!(Vec::from_iter(run.tolerated.names()), ["answer:slow", "failover:slow", sentence, "service:batch"]);
+        assert_eq!(
+            run.tolerated.names().collect::<Vec<_>>(),
+            ["answer:slow", "failover:slow", sentence, "service:batch"]
+        );
     }
 
     #[test]

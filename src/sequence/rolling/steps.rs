@@ -151,7 +151,7 @@ impl Patching {
 
     /// Sets the mark, gives each node the order, and then acts on the operator's decision about a failed command.
     pub(super) fn begin_run(&mut self, situation: Situation<'_>) -> Result<(), Surprise> {
-        if !self.claim(self.open_node().cloned(), situation)? || !self.read_missing_records(situation)? {
+        if !self.claim(self.open_node().cloned().as_slice(), situation)? || !self.read_missing_records(situation)? {
             return Ok(());
         }
         // Release 0.5.0 sets no mark.
@@ -193,11 +193,11 @@ impl Patching {
     }
 
     /// Gets the mark to name a node. A partition without quorum gets no new configuration.
-    fn claim(&mut self, node: Option<NodeName>, situation: Situation<'_>) -> StepResult {
+    fn claim(&mut self, nodes: &[NodeName], situation: Situation<'_>) -> StepResult {
         if self.is_rescue {
             return Ok(true);
         }
-        let progress = self.mark.claim(node.as_slice(), situation)?;
+        let progress = self.mark.claim(nodes, situation)?;
         Ok(self.is_marked(progress))
     }
 
@@ -258,7 +258,8 @@ impl Patching {
             PatchStep::Gate => self.await_whole(node, situation)?.is_some(),
             PatchStep::Check => self.check_reboot(node, input)?,
             PatchStep::Take => {
-                self.claim(Some(node.clone()), situation)? && self.mark_stage(node, NodeStage::Taken, situation)?
+                self.claim(core::slice::from_ref(node), situation)?
+                    && self.mark_stage(node, NodeStage::Taken, situation)?
             }
             PatchStep::Standby => self.act(leaves(Switch::On), now)?,
             // A package may have started the stack again, and its scripts may still be at work.
