@@ -7,6 +7,9 @@ use crate::model::units::span;
 use crate::model::{Item, ResourceId};
 use crate::wire::Stamp;
 
+/// How long an announced failback is waited for. An agent raises the promotion score only with its next monitor.
+pub(crate) const FAILBACK_TIME: Duration = Duration::from_secs(90);
+
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct RunDowntime {
     pub(crate) service: ResourceId,

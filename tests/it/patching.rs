@@ -279,8 +279,8 @@ async fn downtime_that_the_command_has_caused_stops_the_run() {
     begin(&mut session, "-- true").await;
     until_shown(&mut session, "ha-node-2 │ (simulated").await;
     for role in ["Stopped", "Started"] {
-        let words = ["--resource", "web", "--meta", "--set-parameter", "target-role", "--parameter-value", role];
-        session.run_on_first_node(Argv::new("crm_resource").args(words));
+        let arguments = ["--resource", "web", "--meta", "--set-parameter", "target-role", "--parameter-value", role];
+        session.run_on_first_node(Argv::new("crm_resource").args(arguments));
         session.pass(Duration::from_secs(3)).await;
     }
     let result = until_shown(&mut session, "which was not announced").await;
@@ -310,4 +310,14 @@ async fn resume_without_quorum_brings_an_unfinished_node_back_in_standby() {
     let result = until_shown(&mut session, "has only brought ha-node-2 back").await;
     let [first, second] = session.demo.with_sim(|sim| [0, 1].map(|node| sim.node_truth(node)));
     assert!(first.has_quorum && second.serves.is_empty() && result.contains("--retry"), "{result}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn run_is_done_only_after_the_announced_return() {
+    let preference = r#"<constraints><rsc_location id="home" rsc="web" node="ha-node-1" score="2000"/>"#;
+    let scenario = Scenario::from_toml(&TWO_NODES.replace("<constraints>", preference)).unwrap();
+    let mut session = Session::start_in(&scenario, |_| ()).await;
+    begin(&mut session, "--reboot always").await;
+    until_shown(&mut session, "done: the cluster is whole").await;
+    assert!(session.demo.with_sim(|sim| sim.node_truth(0).serves.contains(&"web-app".to_owned())));
 }

@@ -245,7 +245,7 @@ async fn play(case: Case) -> bool {
         return false;
     }
     let began = play.session.clock.now();
-    let ends = if let Run::Rolling(_) = run { &patching::ENDS[..] } else { &["surprise", "not run: "] };
+    let ends = if let Run::Rolling(_) = run { &patching::ENDS[..] } else { &["surprise", "not run: ", ": failed: "] };
     loop {
         let passed = play.session.clock.now().since(began);
         play.pass((passed / 100).max(Duration::from_millis(500))).await;

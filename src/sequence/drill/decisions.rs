@@ -10,7 +10,7 @@ use super::survey::DrillSurvey;
 use super::{DrillFault, FaultResult, repairs, serving_node};
 use crate::action::{Situation, Stopwatch};
 use crate::model::{Item, NodeName, NodeState};
-use crate::sequence::downtimes;
+use crate::sequence::downtimes::{self, FAILBACK_TIME};
 use crate::sequence::gaps::{ClusterGap, ClusterGaps, GapKind, NotWhole, WholeCluster};
 use crate::sequence::mark::{self, MarkProgress};
 use crate::sequence::surprise::Surprise;
@@ -27,9 +27,6 @@ const CLIENT_PATIENCE: Duration = Duration::from_mins(1);
 
 /// The time before a repair is tried again, and for which a cluster is watched after a surprise.
 const AFTERMATH: Duration = Duration::from_secs(45);
-
-/// How long an announced failback is waited for. An agent raises the promotion score only with its next monitor.
-const FAILBACK_TIME: Duration = Duration::from_secs(90);
 
 const NO_ANSWER: &str = "the client gets no answer";
 

@@ -2,6 +2,7 @@
 
 use core::time::Duration;
 
+use super::itinerary::AnnouncedInterruption;
 use super::order::{Continuation, PatchLimits, RebootPolicy};
 use super::record::{CommandState, NodeCall, NodeStage, OUTPUT_FILE};
 use super::run::{NodeTurn, PatchInput, PatchPhase, Patching, RollingOrder, StopWish};
@@ -14,7 +15,7 @@ use crate::action::remark::Remark;
 use crate::action::{RemarkLevel, Situation, Switch};
 use crate::model::units::{joined, span};
 use crate::model::{NodeName, NodeState, ResourceId, Rule, Text, states};
-use crate::sequence::downtimes::RunDowntime;
+use crate::sequence::downtimes::{FAILBACK_TIME, RunDowntime};
 use crate::sequence::follower::{ActionFollower, OrderEnd};
 use crate::sequence::gaps::{self, ClusterGap, ClusterGaps, GapKind, GapTolerance, NotWhole, WholeCluster};
 use crate::sequence::surprise::Surprise;
@@ -309,7 +310,10 @@ impl Patching {
                 self.enter(PatchPhase::Working(node.clone(), PatchStep::Start), now);
                 return Ok(());
             }
-            if self.await_whole(node, situation)?.is_none() || !self.mark_stage(node, NodeStage::Done, situation)? {
+            if self.await_whole(node, situation)?.is_none()
+                || self.awaits_failback(node, situation)
+                || !self.mark_stage(node, NodeStage::Done, situation)?
+            {
                 return Ok(());
             }
         }
@@ -320,6 +324,19 @@ impl Patching {
         }
         self.next_node(now);
         Ok(())
+    }
+
+    /// Whether a service has still to return to a node as announced. Its pause belongs to that node's turn.
+    fn awaits_failback(&mut self, node: &NodeName, situation: Situation<'_>) -> bool {
+        let is_due = |one: &&AnnouncedInterruption| {
+            let place = situation.find(&one.service).and_then(|found| found.root.only_node());
+            one.node == *node && one.standby == Switch::Off && place.is_some_and(|place| !one.to.contains(place))
+        };
+        let due =
+            self.run.interruptions.iter().find(is_due).filter(|_| situation.now.since(self.since) < FAILBACK_TIME);
+        let Some(service) = due.map(|one| one.service.clone()) else { return false };
+        self.wait_for(node, format!("waiting: the return of {service}"));
+        true
     }
 
     /// A downtime in a node's turn that the preview has not announced, or that is over the limit.

@@ -128,8 +128,8 @@ class Judge:
                 yield f"(i) {call.name} is {call.outcome}, but {gap.text}"
 
     def early_turns(self, runs: list[Call]) -> Iterator[str]:
-        """Law (i), for a rolling run's claim that the next node may go."""
-        for node in nodes.members():
+        """Law (i), for a rolling run's claim that the next node may go. A node that is joining shows as standby too, so no drill counts."""
+        for node in nodes.members() if any("rolling" in call.arguments for call in runs) else []:
             if moment := self.gaps.first_seen(state_gap(node, "standby")):
                 previews = [preview_of(call) for call in runs if call.began < moment < call.ended]
                 # No other node may be out, however recently it has left.

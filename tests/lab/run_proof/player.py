@@ -59,7 +59,7 @@ class Player:
         self.follow_with_troubles(first)
         self.ask_gates()
         if self.scenario.is_drill and first.is_killed:
-            self.wait(self.start(FIRST, "abandon", ["drill", "--abandon"]))
+            self.wait(self.start(FIRST, "abandon", ["drill", "--abandon", "--confirm", "hatui-lab"]))
         elif not self.scenario.is_drill and any(call.document.get("state") not in ("done", "refused") for call in self.runs):
             self.resume()
             self.ask_gates()
