@@ -14,9 +14,6 @@ use crate::sequence::drill::delays::token;
 use crate::sequence::gaps::{self, ClusterGap};
 use crate::wire::Stamp;
 
-/// What the first three columns of the summary may take together, so that the downtimes fit on a line of 80.
-const TABLE_WIDTH: usize = 58;
-
 /// A name with its value.
 #[derive(Debug, Clone)]
 pub(super) struct RecordRow {
@@ -92,10 +89,10 @@ impl RunRecord {
 
     /// A table, or a block for each row if that would be too wide.
     fn put_summary(&self, page: &mut PageBuilder) {
-        let widest = |column: usize| self.summary.iter().map(|row| row.cells()[column].len()).max().unwrap_or(0);
-        if (0..3).map(widest).sum::<usize>() <= TABLE_WIDTH {
-            let head = self.columns().map(|name| (Tone::Dim, name.to_owned())).to_vec();
-            return page.table(2, [head].into_iter().chain(self.summary.iter().map(SummaryRow::toned_cells)).collect());
+        let head = self.columns().map(|name| (Tone::Dim, name.to_owned())).to_vec();
+        let rows: Vec<_> = [head].into_iter().chain(self.summary.iter().map(SummaryRow::toned_cells)).collect();
+        if page.has_room_for_table(2, &rows) {
+            return page.table(2, rows);
         }
         for row in &self.summary {
             page.item(2, Line::of(Tone::Title, &row.subject));

@@ -280,6 +280,10 @@ impl PageBuilder {
         (before + last.min(16) <= self.width && before <= self.width * 2 / 3).then_some(widths)
     }
 
+    pub(crate) fn has_room_for_table(&self, indent: usize, rows: &[Vec<(Tone, String)>]) -> bool {
+        self.column_widths(indent, rows, usize::MAX).is_some()
+    }
+
     /// Puts rows with aligned columns. If they do not fit, each long name gets a line of its own, or else they are running text.
     pub(crate) fn table(&mut self, indent: usize, rows: Vec<Vec<(Tone, String)>>) {
         const LONG_NAME: usize = 30;
