@@ -1,6 +1,6 @@
 //! Sequences of actions that run with nobody watching: drills and rolling runs. No I/O: each script returns orders.
 //!
-//! A sequence goes on only on evidence. It needs a [`gaps::WholeCluster`], and only `gaps.rs` can make one.
+//! A sequence goes on only on evidence. It needs a `WholeCluster`, and only `gaps.rs` can make one.
 //!
 //! | file | answers |
 //! |---|---|
