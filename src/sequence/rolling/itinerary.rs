@@ -1,11 +1,11 @@
 //! Where the services go while one node after the other leaves and returns.
 //!
-//! The scheduler plans the whole sequence on one copy of the CIB. The promotion scores stay as they are, as after each resync.
+//! The scheduler plans the whole sequence on one copy of the CIB. The promotion scores are those after each resync.
 
 use std::collections::BTreeSet;
 
 use crate::action::change::{ConfigChange, PreviewStep};
-use crate::action::forecast::settle::apply_changes;
+use crate::action::forecast::settle::{apply_changes, full_scores};
 use crate::action::operands::Switch;
 use crate::action::situation::{Situation, is_drbd};
 use crate::model::units::joined;
@@ -48,13 +48,13 @@ impl AnnouncedInterruption {
 }
 
 /// The steps of the preview program for these nodes.
-pub(crate) fn steps(nodes: &[NodeName]) -> Vec<PreviewStep> {
+pub(crate) fn steps(nodes: &[NodeName], situation: Situation<'_>) -> Vec<PreviewStep> {
     let of_node = |node: &NodeName| {
         let [leave, come_back] = [true, false].map(|on| ConfigChange::standby(node, on).on_copy);
         let plan = || PreviewStep::Plan(Vec::new());
         [leave, plan(), come_back, plan(), plan()]
     };
-    nodes.iter().flat_map(of_node).collect()
+    full_scores(situation).into_iter().chain(nodes.iter().flat_map(of_node)).collect()
 }
 
 /// All interruptions in their order, from the output of these steps. `Err`: why they are unknown.

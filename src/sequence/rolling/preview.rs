@@ -261,7 +261,7 @@ impl Patching {
         let Some((key, _)) = whatif::command_node(situation) else { return };
         let nodes = self.remaining_nodes();
         let count = u32::try_from(nodes.len()).unwrap_or(1);
-        self.orders.push(RollingOrder::Itinerary { key, steps: itinerary::steps(&nodes), nodes: count });
+        self.orders.push(RollingOrder::Itinerary { key, steps: itinerary::steps(&nodes, situation), nodes: count });
         self.orders.push(RollingOrder::Check(nodes.into_iter().map(Question::Reboot).collect()));
         (self.has_asked, self.itinerary) = (true, None);
     }

@@ -232,3 +232,19 @@ pub(in crate::action) fn score_after_resync(
     let inputs = ForecastInputs { cib: situation.cluster.whole_cib().cloned(), ..ForecastInputs::default() };
     AgentContext { volumes: &[], inputs: &inputs, situation }.set_standing(agent, node, CopyStanding::Complete)
 }
+
+/// Gives each running DRBD copy its full promotion score. One that has just returned has a lower one until its next monitor.
+pub(crate) fn full_scores(situation: Situation<'_>) -> Vec<PreviewStep> {
+    let inputs = ForecastInputs { cib: situation.cluster.whole_cib().cloned(), ..ForecastInputs::default() };
+    let context = AgentContext { volumes: &[], inputs: &inputs, situation };
+    let mut steps = Vec::new();
+    for (node, name, value) in situation.status().into_iter().flat_map(|status| &status.attributes) {
+        let mut agents = situation.primitives().filter(|part| part.is_drbd() && part.on.contains(node));
+        let Some(agent) = agents.find(|part| name.strip_prefix("master-") == Some(part.id.as_str())) else { continue };
+        let adjusted = context.configured(&agent.id).and_then(|own| own.parameter("adjust_master_score"));
+        if *value != *CopyStanding::Complete.score(adjusted) {
+            steps.extend(context.set_standing(&agent.id, node, CopyStanding::Complete));
+        }
+    }
+    steps
+}

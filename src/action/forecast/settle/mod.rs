@@ -55,6 +55,7 @@ use crate::model::{
     Change, ChangeKind, DrbdName, Fix, NodeName, Placement, Problem, ResourceId, Rule, Simulation, Text,
 };
 
+pub(crate) use attributes::full_scores;
 pub(in crate::action) use attributes::score_after_resync;
 pub(crate) use forecaster::{ForecastNeed, Forecaster, Settled};
 pub(in crate::action) use handover::{scores_without, withheld_scores};
