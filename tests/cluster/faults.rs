@@ -34,9 +34,10 @@ pub(super) fn resource_dies(lab: &Lab) {
     lab.run(&["kill-resource", "batch", node]);
     terminal.wait("the failure of batch", Duration::from_secs(40), failed);
     wait_for_agreement(lab, &terminal, NODES[0], "batch FAILED");
-    lab.run(&["exec", NODES[0], "crm_attribute", "-t", "op_defaults", "-n", "on-fail", "-D"]);
+    // In the other order the cleanup can meet the stop of the recovery, which then counts as failed, and gets the node fenced.
     lab.run(&["exec", NODES[0], "crm_resource", "--cleanup", "-r", "batch"]);
     wait_for_agreement(lab, &terminal, NODES[0], "batch Started");
+    lab.run(&["exec", NODES[0], "crm_attribute", "-t", "op_defaults", "-n", "on-fail", "-D"]);
 }
 
 pub(super) fn link_cut(lab: &Lab) {
