@@ -43,9 +43,10 @@ pub(super) fn try_all<Case: Send>(cases: Vec<Case>, labs: usize, name: fn(&Case)
         for _ in 0..labs {
             scope.spawn(|| {
                 while let Some(case) = next() {
-                    let has_passed = catch_unwind(AssertUnwindSafe(|| try_one(&case))).is_ok();
-                    eprintln!("case: {} … {}", name(&case), if has_passed { "ok" } else { "FAILED" });
-                    failed.lock().unwrap().extend((!has_passed).then(|| name(&case)));
+                    let panic = catch_unwind(AssertUnwindSafe(|| try_one(&case))).err();
+                    eprintln!("case: {} … {}", name(&case), if panic.is_none() { "ok" } else { "FAILED" });
+                    let message = panic.map(|panic| panic.downcast::<String>().unwrap_or_default());
+                    failed.lock().unwrap().extend(message.map(|message| format!("{}: {message}", name(&case))));
                 }
             });
         }
