@@ -57,6 +57,8 @@ pub(crate) enum RemarkKind {
     },
     /// The status shows the temporary constraint of a move.
     PendingMove,
+    /// The copy that is promoted may not follow.
+    UncheckedCopy,
     /// Data is or can be lost. Unlike a consequence, this needs no confirmation of its own.
     LostData,
     /// Services stay down.
@@ -71,6 +73,10 @@ pub(crate) enum Consequence {
     /// With the volume or the service.
     DataLoss(Text),
     Fencing(NodeName),
+    /// An instance is promoted on this node, although its agent gives it a negative score.
+    Veto(NodeName),
+    /// A database is started on this node, although it must be repaired first.
+    OldPrimary(NodeName),
     /// A node loses its address, or a unit that it needs.
     NodeLoss,
     ClusterExit,
@@ -95,6 +101,8 @@ impl fmt::Display for Consequence {
         match self {
             Self::DataLoss(name) => write!(f, "data-loss:{name}"),
             Self::Fencing(node) => write!(f, "fence:{node}"),
+            Self::Veto(node) => write!(f, "veto:{node}"),
+            Self::OldPrimary(node) => write!(f, "old-primary:{node}"),
             Self::NodeLoss => f.write_str("node-loss"),
             Self::ClusterExit => f.write_str("cluster-exit"),
             Self::OtherCluster(name) => write!(f, "other-cluster:{name}"),
@@ -144,6 +152,12 @@ impl Remark {
 
     pub(super) fn of_consequence(consequence: Consequence, text: String) -> Self {
         Self::new(RemarkLevel::Raise, RemarkMessage { kind: RemarkKind::Consequence(consequence), text })
+    }
+
+    /// The promotion of a copy that lacks writes, of a volume or of a database.
+    pub(super) fn lost_writes(name: &str, is_certain: bool, cause: &str) -> Self {
+        let loss = if is_certain { "data would be lost" } else { "data may be lost" };
+        Self::of_consequence(Consequence::DataLoss(name.into()), format!("{loss}: {cause}"))
     }
 
     pub(crate) fn consequence(&self) -> Option<&Consequence> {

@@ -1,6 +1,6 @@
 //! The text of a row that the filter searches: all that the row can show.
 
-use super::{Branch, Subject};
+use super::{Branch, Subject, copy_lines};
 use crate::model::{
     Cluster, ConnectionState, DiskState, DrbdName, DrbdRole, Item, LinkState, NodeConnection, NodeName, Primitive, Role,
 };
@@ -13,6 +13,9 @@ fn names<'a>(nodes: impl IntoIterator<Item = &'a NodeName>) -> String {
 pub(super) fn search_text(cluster: &Cluster, subject: &Subject) -> Option<String> {
     let state = cluster.state();
     let replica = |name: &DrbdName| state.replicas.iter().find(|replica| replica.name == *name);
+    if let (Some(set), Subject::Copy(.., node)) = (subject.database(cluster), subject) {
+        return Some(format!("{} {}", set.name, copy_lines::cells(set.copy(node)?).map(|(_, text)| text).join(" ")));
+    }
     Some(match subject {
         Subject::Node(name) => {
             let row = state.node(name)?;

@@ -31,6 +31,7 @@ mod clusters;
 pub mod command;
 mod configure;
 mod context;
+pub(crate) mod copy_lines;
 pub(crate) mod drill;
 #[doc(hidden)]
 pub mod event;

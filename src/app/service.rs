@@ -5,6 +5,7 @@ use super::stage::is_service;
 use super::{App, DurationRecord, Pane, Subject};
 use crate::action::Downtime;
 use crate::model::chain::VolumeChain;
+use crate::model::copies::CopyLoss;
 use crate::model::headline::{Caveat, caveats};
 use crate::model::units::joined;
 use crate::model::{Failovers, Item, Role, Takeover, Verdict};
@@ -62,8 +63,13 @@ impl App {
         let Some(service) = self.services().next().filter(|_| self.services().nth(FEW_SERVICES).is_none()) else {
             return Vec::new();
         };
-        // These headlines say themselves that the check is pending.
-        let has_caveat = caveats(cluster).iter().any(|caveat| *caveat != Caveat::CheckPending);
+        // These headlines say themselves that the check is pending, or that the copy of their service is not checked.
+        let names_copy = matches!(failovers.of_service(service), Some(Takeover::On(_, Some(CopyLoss::NotChecked))));
+        let is_said = |caveat: &Caveat| match caveat {
+            Caveat::CopiesNotChecked(_) => names_copy,
+            other => *other == Caveat::CheckPending,
+        };
+        let has_caveat = !caveats(cluster).iter().all(is_said);
         if has_caveat || cluster.state().longest_unequal().is_some() || cluster.verdict() != Verdict::Healthy {
             return Vec::new();
         }
@@ -81,9 +87,12 @@ impl App {
             };
         }
         match (service.only_node(), failovers.of_service(service)) {
-            (Some(node), Some(Takeover::On(spares))) => {
-                let spares = joined(spares, ", ");
-                vec![format!("{id} runs on {node}; {spares} can take over"), format!("{id} on {node}, spare: {spares}")]
+            (Some(node), Some(takeover @ Takeover::On(spares, _))) => {
+                let (spares, loss) = (joined(spares, ", "), takeover.loss_clause());
+                vec![
+                    format!("{id} runs on {node}; {spares} can take over{loss}"),
+                    format!("{id} on {node}, spare: {spares}{loss}"),
+                ]
             }
             (Some(node), None) if *failovers == Failovers::Pending => {
                 vec![

@@ -1,6 +1,7 @@
 //! Subjects that can be selected, and the rows of each pane.
 
 use super::folding::Folding;
+use crate::model::copies::CopySet;
 use crate::model::{
     Attention, Cluster, ClusterState, DrbdName, FindingKey, Item, LinkRow, NodeName, Primitive, ReplicaSet,
     ReplicaVolume, ResourceId,
@@ -81,6 +82,12 @@ impl Subject {
             Self::Replica(name) | Self::Copy(name, ..) | Self::Sync(name, ..) | Self::Tie(name, ..) => Some(name),
             _ => None,
         }
+    }
+
+    /// The database that it is, or is a copy of.
+    pub(crate) fn database<'a>(&self, cluster: &'a Cluster) -> Option<&'a CopySet> {
+        let name = self.replica()?;
+        cluster.databases.sets.iter().find(|set| set.service.as_str() == name.as_str())
     }
 }
 
@@ -194,7 +201,7 @@ pub(super) fn rows(cluster: &Cluster, pane: Pane, folding: Folding<'_>) -> Vec<R
             cluster.nodes_by_attention().iter().map(|row| Row::flat(Subject::Node(row.name.clone()))).collect()
         }
         Pane::Resources => resource_rows(cluster, folding),
-        Pane::Replication => replication_rows(state),
+        Pane::Replication => replication_rows(state).into_iter().chain(database_rows(cluster)).collect(),
         Pane::Quorum => quorum_rows(state),
         Pane::Events => cluster.log().numbers().rev().map(|at| Row::flat(Subject::Happening(at))).collect(),
         Pane::Findings => finding_rows(cluster, folding),
@@ -281,6 +288,18 @@ fn replication_rows(state: &ClusterState) -> Vec<Row> {
         for connection in &replica.ties {
             push_child(Subject::Tie(name(), connection.a.clone(), connection.b.clone()));
         }
+    }
+    rows
+}
+
+/// A database has the name of its clone here, which a DRBD resource is not given.
+fn database_rows(cluster: &Cluster) -> Vec<Row> {
+    let mut rows = Vec::new();
+    for set in &cluster.databases.sets {
+        let name = || DrbdName::new(&set.service);
+        rows.push(Row { open: Some(true), ..Row::flat(Subject::Replica(name())) });
+        let copies = set.copies.iter().map(|copy| Subject::Copy(name(), 0, copy.node.clone()));
+        rows.extend(copies.map(|subject| Row { depth: 1, ..Row::flat(subject) }));
     }
     rows
 }

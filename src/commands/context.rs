@@ -211,6 +211,9 @@ impl Context {
         let entry = selection.title.as_ref().and_then(|name| config.clusters.get_key_value(name));
         let mut selected = SelectedCluster::new(ClusterKind::Real, selection, Clock::start(), None);
         if let Some((name, cluster)) = entry {
+            if cluster.ask_databases == Some(false) {
+                selected.app.stop_asking_databases();
+            }
             selected.app.ignore(ignore::patterns(&cluster.ignore).map_err(|error| {
                 UserError::config(
                     format!("invalid `ignore` of the cluster `{name}` in clusters.toml"),

@@ -110,7 +110,7 @@ impl GateQuestion {
                 gap.kind == GapKind::Failover || (gap.kind == GapKind::Node && gap.nodes.contains(node))
             })
         };
-        gaps.judge(|gap| gap.is_past || self.allowed.covers(gap) || is_due_to_standby(gap))
+        gaps.judge(|gap| gap.is_minor || self.allowed.covers(gap) || is_due_to_standby(gap))
     }
 
     async fn ask(&self, session: &mut HeadlessSession) -> Result<GateAnswer, UserError> {

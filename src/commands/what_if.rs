@@ -90,6 +90,7 @@ pub(super) async fn query(
     questions: Vec<Question>,
     ellipsis: &str,
 ) -> Outlook {
+    session.app.ask_databases();
     session.check(CheckScope::Fencing).await;
     let effects = session.app.simulate(kind, questions);
     session.perform(effects);

@@ -37,6 +37,7 @@ async fn print_explanation(
         return Err(error);
     }
     session.settle().await;
+    session.app.ask_databases();
     session.check(CheckScope::Fencing).await;
     session.catch_up().await;
     let effects = session.app.explain(resource);

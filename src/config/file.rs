@@ -69,6 +69,9 @@ pub struct ClusterConfig {
     /// The program that it runs instead, with its arguments.
     #[serde(default)]
     pub client_command: Vec<String>,
+    /// Whether the monitor and the checks ask PostgreSQL and Redis about their replication; default yes.
+    #[serde(default)]
+    pub ask_databases: Option<bool>,
 }
 
 impl ClusterConfig {
@@ -130,6 +133,7 @@ const CLUSTER: FileValue = FileValue::table(&[
     FileKey::optional("ignore", FileValue::List),
     FileKey::optional("client", FileValue::Text),
     FileKey::optional("client-command", FileValue::List),
+    FileKey::optional("ask-databases", FileValue::Switch),
 ]);
 
 const FIELDS: &[FileKey] = &[

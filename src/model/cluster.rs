@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use super::cib::CibStore;
 use super::cluster_state::host_names;
+use super::copies::Databases;
 use super::drbd::agents::VolumeAgents;
 use super::drbd::replication_history::ReplicationHistory;
 use super::drbd::traffic::Meters;
@@ -95,6 +96,7 @@ pub struct Cluster {
     pub(crate) forecasts: Forecasts,
     pub(crate) cib_store: CibStore,
     pub(crate) agents: Agents,
+    pub(crate) databases: Databases,
     pub(crate) failure_details: FailureDetails,
 }
 
@@ -399,6 +401,7 @@ impl Cluster {
         let has_new_facts = self.collect_facts();
         self.state = ClusterState::of(&self.views, self.state.source.as_ref().map(|(key, _)| key), now);
         self.volume_agents = self.find_volume_agents();
+        self.databases.sets = self.find_databases(now);
         self.planned_stop = PlannedStop::of(self, now);
         self.progress.update(&mut self.state.replicas, now);
         self.meters.read(&self.views, now);

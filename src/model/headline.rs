@@ -46,6 +46,8 @@ pub(crate) enum Caveat {
     Recorded,
     CheckPending,
     NotChecked,
+    /// With the databases.
+    CopiesNotChecked(String),
 }
 
 impl fmt::Display for Caveat {
@@ -57,6 +59,7 @@ impl fmt::Display for Caveat {
             Self::Recorded => f.write_str("DRBD and Corosync not recorded"),
             Self::CheckPending => write!(f, "{NOT_CHECKED} yet"),
             Self::NotChecked => f.write_str(NOT_CHECKED),
+            Self::CopiesNotChecked(names) => write!(f, "copies of {names} not checked"),
         }
     }
 }
@@ -76,7 +79,14 @@ pub(crate) fn caveats(cluster: &Cluster) -> Vec<Caveat> {
     let ignored = cluster.ignored_findings().count();
     let is_cut_short = cluster.unlisted_resources() > 0 && cluster.verdict() != Verdict::Unknown;
     let of_findings = (ignored > 0).then_some(Caveat::IgnoredFindings(ignored));
-    [of_findings, is_cut_short.then_some(Caveat::UnlistedResources), of_check].into_iter().flatten().collect()
+    let unchecked = cluster.databases.sets.iter().filter(|set| set.unchecked().is_some() && !set.is_pending);
+    let names: Vec<&ResourceId> = unchecked.map(|set| &set.name).collect();
+    let of_copies =
+        (cluster.verdict() == Verdict::Healthy && !names.is_empty()).then(|| Caveat::CopiesNotChecked(list(&names)));
+    [of_findings, is_cut_short.then_some(Caveat::UnlistedResources), of_copies, of_check]
+        .into_iter()
+        .flatten()
+        .collect()
 }
 
 fn summary(cluster: &Cluster, now: Stamp) -> Text {

@@ -23,6 +23,7 @@
 //! | what do the location constraints give a resource on a node? | `pacemaker/locations.rs` |
 //! | where are `target-role`, `is-managed` and `maintenance` set? | `pacemaker/restrictions.rs` |
 //! | can a node be fenced? | `fencing/fenceability.rs` |
+//! | which copies has a service, and what is lost if one takes over? | `copies` |
 //! | which DRBD copies are good; is it a split brain? | `cluster_state/copies.rs` |
 //! | is the newest copy on a node that is gone? | `drbd/stranded.rs` |
 //! | what does each choice after a split brain lose? | `drbd/split.rs`, `drbd/generations.rs` |
@@ -36,6 +37,7 @@ pub(crate) mod chain;
 pub mod cib;
 mod cluster;
 mod cluster_state;
+pub(crate) mod copies;
 pub(crate) mod drbd;
 pub(crate) mod equipment;
 mod event_log;

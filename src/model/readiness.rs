@@ -4,11 +4,10 @@ use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use serde::Serialize;
-
+use super::copies::CopyLoss;
 use super::equipment::Inspection;
 use super::values::phrases::NOT_CHECKED;
-use super::{FenceSetup, Item, NodeName, PlacementRules, ResourceId, Text};
+use super::{FenceSetup, Item, NodeName, PlacementRules, ResourceId, Text, states};
 
 /// The results of the queries about the next failover.
 #[derive(Debug, Clone, Default)]
@@ -99,8 +98,8 @@ pub(crate) enum Failovers {
 /// The answer for one service and one lost node.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Takeover {
-    /// It is recovered on these nodes.
-    On(BTreeSet<NodeName>),
+    /// It is recovered on these nodes, with this loss if a database keeps its data.
+    On(BTreeSet<NodeName>, Option<CopyLoss>),
     /// It stays down, because the configuration allows it no other node.
     Confined,
     Impossible(FailoverObstacle),
@@ -120,30 +119,28 @@ pub(crate) struct FailoverObstacle {
     pub(crate) failing: Option<ResourceId>,
 }
 
-/// The part of the cluster that prevents a failover.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
-#[serde(rename_all = "snake_case")]
-pub(crate) enum ObstacleKind {
-    /// The lost node cannot be fenced.
-    Fencing,
-    /// The remaining nodes have no quorum.
-    Quorum,
-    /// No DRBD copy can be promoted.
-    Copies,
-    /// The service recovers, but on a copy that lacks writes.
-    #[serde(rename = "copies")]
-    OldCopy,
-    /// The service recovers, but its data is on a disk of the lost node.
-    #[serde(rename = "copies")]
-    LocalData,
-    /// The fence-peer handler of DRBD hangs.
-    Handler,
-    /// No other node is online.
-    Nodes,
-    /// The scheduler allows no other node.
-    Placement,
-    /// The next node lacks something that the service needs.
-    Equipment,
+states! {
+    /// The part of the cluster that prevents a failover.
+    ObstacleKind {
+        /// The lost node cannot be fenced.
+        Fencing = "fencing",
+        /// The remaining nodes have no quorum.
+        Quorum = "quorum",
+        /// No DRBD copy can be promoted.
+        Copies = "copies",
+        /// The service recovers, but on a copy that lacks writes.
+        OldCopy = "old-copy",
+        /// The service recovers, but its data is on a disk of the lost node.
+        LocalData = "local-data",
+        /// The fence-peer handler of DRBD hangs.
+        Handler = "handler",
+        /// No other node is online.
+        Nodes = "nodes",
+        /// The scheduler allows no other node.
+        Placement = "placement",
+        /// The next node lacks something that the service needs.
+        Equipment = "equipment",
+    }
 }
 
 impl FailoverObstacle {
@@ -151,6 +148,11 @@ impl FailoverObstacle {
     pub(crate) fn after_loss_of(&self, node: &NodeName) -> String {
         let condition = if self.kind == ObstacleKind::Quorum { format!("without {node}, ") } else { String::new() };
         format!("{condition}{}", self.description)
+    }
+
+    /// The value in JSON, which has one word for all obstacles in the data.
+    pub(crate) fn word(&self) -> &'static str {
+        if self.loses_data() { ObstacleKind::Copies } else { self.kind }.word()
     }
 
     pub(crate) fn loses_data(&self) -> bool {
@@ -162,11 +164,16 @@ impl Takeover {
     /// The value in JSON.
     pub(crate) fn word(&self) -> &'static str {
         match self {
-            Self::On(_) => "yes",
+            Self::On(..) => "yes",
             Self::Confined => "confined",
             Self::Impossible(_) => "no",
             Self::NotChecked(_) => "not-checked",
         }
+    }
+
+    /// What follows "can take over": `; loses the last commits`.
+    pub(crate) fn loss_clause(&self) -> String {
+        if let Self::On(_, Some(loss)) = self { format!("; {loss}") } else { String::new() }
     }
 
     pub(crate) fn obstacle(&self) -> Option<&FailoverObstacle> {

@@ -16,6 +16,7 @@ mod cib;
 mod configuration;
 mod copies;
 mod corosync;
+pub(crate) mod database;
 #[doc(hidden)]
 pub mod decode;
 mod dependencies;

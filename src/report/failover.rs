@@ -6,8 +6,9 @@ use serde_json::{Value, json};
 
 use super::folded::MANY_ROWS;
 use crate::app::{Line, PageBuilder, Tone};
+use crate::model::copies::CopyLoss;
 use crate::model::units::{count, joined, list};
-use crate::model::{Cluster, Failovers, Item, NodeName, ResourceId, Takeover};
+use crate::model::{Cluster, FailoverObstacle, Failovers, Item, NodeName, ResourceId, Takeover};
 
 /// Adds the section of `hatui status`.
 pub(super) fn text(cluster: &Cluster, page: &mut PageBuilder) {
@@ -75,7 +76,7 @@ fn folded(failovers: &Failovers, page: &mut PageBuilder) {
     let mut recovering = BTreeSet::new();
     let mut others: BTreeMap<String, SharedAnswer<'_>> = BTreeMap::new();
     for (node, service, takeover) in failovers.answers() {
-        if let Takeover::On(_) = takeover {
+        if let Takeover::On(_, None) = takeover {
             recovering.insert(service);
             continue;
         }
@@ -96,7 +97,7 @@ fn folded(failovers: &Failovers, page: &mut PageBuilder) {
 
 fn description(takeover: &Takeover) -> String {
     match takeover {
-        Takeover::On(nodes) => format!("recovers on {}", joined(nodes, ", ")),
+        Takeover::On(nodes, _) => format!("recovers on {}{}", joined(nodes, ", "), takeover.loss_clause()),
         Takeover::Confined => "stays down: allowed on no other node".to_owned(),
         Takeover::Impossible(obstacle) if obstacle.loses_data() => format!("recovers, but {}", obstacle.description),
         Takeover::Impossible(obstacle) => format!("STAYS DOWN: {}", obstacle.description),
@@ -110,16 +111,18 @@ pub(super) fn json(cluster: &Cluster) -> Value {
     let answers = failovers.answers().map(|(node, service, takeover)| {
         let obstacle = takeover.obstacle();
         let (to, cause) = match takeover {
-            Takeover::On(nodes) => (Some(nodes), None),
+            Takeover::On(nodes, _) => (Some(nodes), None),
             Takeover::NotChecked(why) => (None, Some(why)),
             Takeover::Confined | Takeover::Impossible(_) => (None, obstacle.map(|obstacle| &obstacle.description)),
         };
+        let loss = if let Takeover::On(_, loss) = takeover { *loss } else { None };
         json!({
             "node": node,
             "service": service,
             "answer": takeover.word(),
             "to": to,
-            "obstacle": obstacle.map(|obstacle| obstacle.kind),
+            "loss": loss.map(CopyLoss::word),
+            "obstacle": obstacle.map(FailoverObstacle::word),
             "cause": cause,
             "fix": obstacle.and_then(|obstacle| obstacle.fix.as_ref()),
         })

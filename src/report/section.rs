@@ -96,7 +96,7 @@ fn failures(context: &PageContext<'_>, filter: &StatusFilter, page: &mut PageBui
 }
 
 fn replication(context: &PageContext<'_>, filter: &StatusFilter, page: &mut PageBuilder) {
-    if context.cluster.state().replicas.is_empty() && current::replication(context.cluster, context.now) {
+    if context.cluster.copy_sets().is_empty() && current::replication(context.cluster, context.now) {
         return without_rows("REPLICATION (DRBD)", NONE, page);
     }
     text::replication(context, filter, page);

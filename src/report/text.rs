@@ -5,11 +5,12 @@ use std::collections::BTreeMap;
 use super::status_filter::StatusFilter;
 use super::{current, failover, findings, folded, lines};
 use crate::app::clock::{date, span, time, zone};
+use crate::app::copy_lines;
 use crate::app::{Branch, CommandLayout, Line, PageBuilder, PageContext, Tone, labels, units};
 use crate::model::values::phrases::FIX;
 use crate::model::{
-    Attention, Cluster, ClusterState, ConnectionError, ConnectionErrorKind, ConnectionState, Feed, Freshness, NodeName,
-    NodeState, ReplicaSet, ReplicaVolume, Resync, headline,
+    Attention, Cluster, ClusterState, ConnectionError, ConnectionErrorKind, ConnectionState, DrbdName, Feed, Freshness,
+    NodeName, NodeState, Primitive, ReplicaSet, ReplicaVolume, Resync, headline,
 };
 use crate::wire::Stamp;
 use core::time::Duration;
@@ -193,9 +194,15 @@ pub(super) fn branch(
 }
 
 pub(super) fn replication(context: &PageContext<'_>, filter: &StatusFilter, page: &mut PageBuilder) {
+    for set in context.cluster.databases.sets.iter().filter(|set| filter.has_replica(&DrbdName::new(&set.name))) {
+        page.heading(&format!("REPLICATION ({})", set.profile.program));
+        copy_lines::write(set, 2, page);
+    }
     let replicas = &context.cluster.state().replicas;
     let is_current = current::replication(context.cluster, context.now);
-    if replicas.is_empty() && is_current {
+    let mut parts = context.cluster.state().status.iter().flat_map(|status| status.primitives());
+    let has_only_databases = !context.cluster.databases.sets.is_empty() && !parts.any(Primitive::is_drbd);
+    if replicas.is_empty() && (is_current || has_only_databases) {
         return;
     }
     page.heading("REPLICATION (DRBD)");

@@ -59,7 +59,7 @@ pub(crate) fn overwrite(path: &Path, text: &str) -> std::io::Result<()> {
     if path.symlink_metadata().is_ok_and(|found| !found.is_file()) {
         return Err(Error::new(ErrorKind::InvalidInput, "it is a link, a directory or a device"));
     }
-    let new = path.with_added_extension(format!("{}.new", std::process::id()));
+    let new = super::user_file::temporary_name(path);
     create(&new, text)?;
     std::fs::rename(&new, path).inspect_err(|_| drop(std::fs::remove_file(&new)))
 }

@@ -44,10 +44,15 @@ pub(crate) fn read_text(path: &Path) -> Result<String, FileError> {
     })
 }
 
+/// The name under which a file is written before it replaces the old one.
+pub(super) fn temporary_name(path: &Path) -> std::path::PathBuf {
+    path.with_added_extension(format!("{}.new", std::process::id()))
+}
+
 /// Replaces the text of a file, or creates it. Its permissions and a link to it stay. A crash leaves the old file or the new one.
 pub(crate) fn replace(path: &Path, text: &str) -> std::io::Result<()> {
     let path = path.canonicalize().unwrap_or_else(|_| path.to_owned());
-    let new = path.with_added_extension(format!("{}.new", std::process::id()));
+    let new = temporary_name(&path);
     if path.exists() {
         std::fs::copy(&path, &new)?;
     }
@@ -61,7 +66,7 @@ pub(crate) fn replace(path: &Path, text: &str) -> std::io::Result<()> {
 
 /// Replaces a file that other users read at any moment. Others may write to its directory, so no link is followed.
 pub(crate) fn publish(path: &Path, text: &str) -> std::io::Result<()> {
-    let new = path.with_added_extension(format!("{}.new", std::process::id()));
+    let new = temporary_name(path);
     let _ = std::fs::remove_file(&new);
     let mut file = std::fs::File::create_new(&new)?;
     file.write_all(text.as_bytes())

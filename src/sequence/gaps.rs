@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use crate::action::Situation;
 use crate::action::situation::progress_suffix;
+use crate::model::copies::CopySet;
 use crate::model::units::joined;
 use crate::model::votes::QdeviceFault;
 use crate::model::{
@@ -19,7 +20,7 @@ states! {
         Node = "node",
         /// A daemon of its stack does not run.
         Stack = "stack",
-        /// A DRBD copy is not connected and UpToDate.
+        /// A copy does not follow; of DRBD, it is not connected and UpToDate.
         Copy = "copy",
         /// A node lacks the vote of the quorum device.
         Vote = "vote",
@@ -35,6 +36,8 @@ states! {
         Failover = "failover",
         /// Its failover cannot be checked.
         Answer = "answer",
+        /// The copies of a database cannot be checked.
+        Data = "data",
         /// A node would not come back as it is.
         Return = "return",
         /// The cluster needs a node.
@@ -51,15 +54,15 @@ pub(crate) struct ClusterGap {
     occasion: Option<String>,
     pub(crate) nodes: Vec<NodeName>,
     pub(crate) resource: Option<ResourceId>,
-    /// Whether it is a failure that is over, on which neither redundancy nor a failover depends.
-    pub(crate) is_past: bool,
+    /// Whether it changes no exit code: a failure that is over, or a copy that cannot be checked.
+    pub(crate) is_minor: bool,
     cause: String,
 }
 
 impl ClusterGap {
     pub(super) fn new(kind: GapKind, subject: &[&str], cause: impl Into<String>) -> Self {
         let subject = subject.iter().map(|part| Text::new(part)).collect();
-        Self { kind, subject, occasion: None, nodes: Vec::new(), resource: None, is_past: false, cause: cause.into() }
+        Self { kind, subject, occasion: None, nodes: Vec::new(), resource: None, is_minor: false, cause: cause.into() }
     }
 
     pub(super) fn on(mut self, node: &NodeName) -> Self {
@@ -67,8 +70,8 @@ impl ClusterGap {
         self
     }
 
-    fn at(self, occasion: impl fmt::Debug) -> Self {
-        Self { occasion: Some(format!("{occasion:?}").to_lowercase()), ..self }
+    fn at(self, occasion: impl fmt::Display) -> Self {
+        Self { occasion: Some(occasion.to_string().to_lowercase().replace(' ', "-")), ..self }
     }
 
     fn of_node(kind: GapKind, node: &NodeName, cause: String) -> Self {
@@ -170,6 +173,7 @@ pub(crate) enum SlowAnswer {
     Status,
     NodeData,
     Transition(Vec<ResourceId>),
+    Copies,
     Failover,
 }
 
@@ -195,6 +199,7 @@ impl NotWhole {
             Self::Slow(SlowAnswer::Transition(ids)) if ids.is_empty() => "the cluster status is changing".to_owned(),
             Self::Slow(SlowAnswer::Transition(ids)) => format!("resources in transition: {}", joined(ids, ", ")),
             Self::Slow(SlowAnswer::NodeData) => "no current data of Corosync or DRBD from a node".to_owned(),
+            Self::Slow(SlowAnswer::Copies) => "the copies of a database are not checked yet".to_owned(),
             Self::Slow(SlowAnswer::Failover) => "the next failover is not checked yet".to_owned(),
         };
         vec![text]
@@ -233,7 +238,10 @@ impl ClusterGaps {
             Some(SlowAnswer::NodeData)
         } else if !situation.is_cluster_idle() || situation.cluster.is_about_to_find(Rule::ResourceStopped) {
             Some(SlowAnswer::Transition(moving))
+        } else if situation.cluster.databases.sets.iter().any(|set| set.is_pending) {
+            Some(SlowAnswer::Copies)
         } else {
+            gaps.extend(situation.cluster.databases.sets.iter().flat_map(database_gaps));
             gaps.extend(service_gaps(situation));
             gaps.extend(failover_gaps(situation));
             matches!(situation.cluster.readiness().failovers, Failovers::Pending).then_some(SlowAnswer::Failover)
@@ -293,7 +301,7 @@ fn node_gaps(situation: Situation<'_>) -> Vec<ClusterGap> {
             NodeState::Online => (GapKind::Stack, format!("{node} is not in the Corosync membership")),
             other => (GapKind::Node, format!("{node} is {}", other.word())),
         };
-        Some(ClusterGap::of_node(kind, node, cause).at(state))
+        Some(ClusterGap::of_node(kind, node, cause).at(state.word()))
     };
     situation.nodes().into_iter().filter(|node| situation.is_member(node)).filter_map(gap_of).collect()
 }
@@ -328,6 +336,20 @@ fn copy_gaps(situation: Situation<'_>, replica: &ReplicaSet) -> Vec<ClusterGap> 
         }
     }
     gaps
+}
+
+/// One gap stands for all copies that are not checked, because each becomes a standby in turn.
+fn database_gaps(set: &CopySet) -> Vec<ClusterGap> {
+    let name = &set.name;
+    let bad = set.bad_copies().map(|copy| {
+        let cause = format!("{name} on {} does not follow: {}", copy.node, copy.trouble());
+        ClusterGap::new(GapKind::Copy, &[name, &copy.node], cause).on(&copy.node)
+    });
+    let unchecked = set.unchecked().map(|copy| {
+        let cause = format!("the copies of {name} are not checked: {}", copy.trouble());
+        ClusterGap { is_minor: true, ..ClusterGap::new(GapKind::Data, &[name], cause) }
+    });
+    bad.chain(unchecked).collect()
 }
 
 /// DRBD's handler removes its constraint a moment after the resync.
@@ -374,7 +396,7 @@ fn failure_gaps(situation: Situation<'_>, status: &PacemakerStatus) -> Vec<Clust
         let cause = format!("{id} has failed on {node} ({})", failure.description());
         ClusterGap {
             occasion: failure.epoch().map(|at| at.to_string()),
-            is_past: !is_barred && !is_broken,
+            is_minor: !is_barred && !is_broken,
             ..gap_of(id, node, cause)
         }
     };
@@ -411,9 +433,9 @@ fn failover_gaps(situation: Situation<'_>) -> Vec<ClusterGap> {
         Failovers::Pending | Failovers::Checked(_) => {}
     }
     let gap_of = |(node, id, takeover): (&NodeName, &ResourceId, &Takeover)| match takeover {
-        Takeover::On(_) | Takeover::Confined => None,
+        Takeover::On(_, _) | Takeover::Confined => None,
         Takeover::Impossible(obstacle) => {
-            Some(ClusterGap::of_resource(GapKind::Failover, id, obstacle.after_loss_of(node)).at(obstacle.kind))
+            Some(ClusterGap::of_resource(GapKind::Failover, id, obstacle.after_loss_of(node)).at(obstacle.kind.word()))
         }
         Takeover::NotChecked(why) => Some(ClusterGap::of_resource(GapKind::Answer, id, why.to_string())),
     };

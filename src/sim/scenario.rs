@@ -11,6 +11,7 @@ use super::pacemaker::xml::Element;
 
 const TWO_NODES: &str = include_str!("scenarios/two-nodes.toml");
 const OUTAGE: &str = include_str!("scenarios/outage.toml");
+const POSTGRESQL: &str = include_str!("scenarios/postgresql.toml");
 const THREE_NODES: &str = include_str!("scenarios/three-nodes.toml");
 
 /// A scenario; made by [`Scenario::from_toml`] or [`Scenario::named`], which check it.
@@ -50,6 +51,7 @@ pub struct Scenario {
     pub(super) node: Vec<NodeSpec>,
     pub(super) fence: Vec<FenceSpec>,
     pub(super) drbd: Vec<DrbdSpec>,
+    pub(super) postgresql: Option<PostgresqlSpec>,
     /// `events2` is that of DRBD 8.4: state changes only, peers without names. The progress of a resync is not reported.
     #[serde(default)]
     pub(super) drbd_84: bool,
@@ -134,6 +136,15 @@ pub(super) struct DrbdSpec {
     pub(super) activity_log_kib: u64,
 }
 
+/// A PostgreSQL with streaming replication.
+#[derive(Debug, Clone, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub(super) struct PostgresqlSpec {
+    pub(super) resource: String,
+    /// How far each node is behind while it is a standby.
+    pub(super) lag_kib: BTreeMap<String, u64>,
+}
+
 /// The fencing policy of DRBD.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "kebab-case")]
@@ -183,7 +194,7 @@ impl Scenario {
 
     /// The names of the scenarios that come with hatui.
     pub const fn names() -> &'static [&'static str] {
-        &["two-nodes", "three-nodes", "split-brain", "last-night", "outage", "not-ready", Self::DEFAULT]
+        &["two-nodes", "three-nodes", "split-brain", "last-night", "outage", "not-ready", "postgresql", Self::DEFAULT]
     }
 
     /// A scenario that comes with hatui; `None`: unknown name.
@@ -192,6 +203,7 @@ impl Scenario {
             "two-nodes" => TWO_NODES,
             "three-nodes" => THREE_NODES,
             "outage" => OUTAGE,
+            "postgresql" => POSTGRESQL,
             "split-brain" => {
                 let about = "The two nodes after a split brain: both copies have changed, Pacemaker shows no problem"
                     .to_owned();

@@ -7,6 +7,7 @@
 mod action_faults;
 mod agreement;
 mod cluster_identity;
+mod databases;
 mod delays;
 mod drill;
 mod edits;
@@ -131,6 +132,8 @@ fn main() -> ExitCode {
             .with_ignored_flag(true),
         on_labs("some_outages_end_well", outages::some_end_well),
         on_labs("all_outages_end_well", outages::all_end_well).with_ignored_flag(true),
+        on_labs("some_databases_keep_their_rows", databases::some_keep_their_rows),
+        on_labs("more_databases_keep_their_rows", databases::more_keep_their_rows).with_ignored_flag(true),
         test("more_watching", MORE_WATCHING, |_| (), Lab::heal).with_ignored_flag(true),
         test("more_acting", MORE_ACTING, leftovers::assert_no_leftovers, leftovers::heal).with_ignored_flag(true),
         test("stopping_a_real_cluster", STOPPING, leftovers::assert_no_leftovers, leftovers::heal),

@@ -94,9 +94,17 @@ fn every_rule_fires_in_some_case() {
         .chain(crate::chains::shown_rules())
         .chain(crate::machines::RULES.map(str::to_owned))
         .collect();
-    // These need other data than the cases have: see `causes`, `hidden_causes`, `failover` and `ordinary_states`.
-    let elsewhere =
-        ["ticket-missing", "unfenceable", "node-stray", "no-failover", "without-pacemaker", "link-on-loopback"];
+    // These need other data than the cases have: see `causes`, `databases`, `hidden_causes`, `failover` and `ordinary_states`.
+    let elsewhere = [
+        "ticket-missing",
+        "unfenceable",
+        "node-stray",
+        "no-failover",
+        "without-pacemaker",
+        "link-on-loopback",
+        "copy-behind",
+        "old-primary",
+    ];
     let rules = hatui::model::findings::rule_names().filter(|rule| !elsewhere.contains(rule));
     let silent: Vec<&str> = rules.filter(|rule| !fired.contains(*rule)).collect();
     assert!(silent.is_empty(), "no case shows: {silent:?}");

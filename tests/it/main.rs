@@ -15,6 +15,7 @@ mod cib_model;
 mod command_help;
 mod command_syntax;
 mod config_pages;
+mod databases;
 mod docs;
 mod drbd_quorum;
 mod drill;

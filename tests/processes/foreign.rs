@@ -3,6 +3,7 @@
 //! `random` compares hatui with `crm_mon` and `crm_simulate`; `HATUI_SEEDS` sets the number of CIBs. `kinds` has a small CIB for each kind
 //! of element. In both, the scheduler itself writes the status.
 
+mod databases;
 mod generator;
 mod kinds;
 mod random;
@@ -28,6 +29,8 @@ struct Sections {
     constraints: String,
     /// Whole sections, such as `tags`.
     others: String,
+    /// Further permanent attributes of a, b and c.
+    attributes: [String; 3],
 }
 
 /// A CIB in a file.
@@ -71,12 +74,14 @@ fn location(resource: &str, node: &str, score: &str) -> String {
 impl Sections {
     /// The resources `db` and `box` can be promoted on each node, best on a.
     fn cib(&self) -> String {
-        let Self { options, resources, constraints, others } = self;
+        let Self { options, resources, constraints, others, attributes } = self;
         let options = pairs("option", options);
         let mut nodes = Vec::new();
         let mut states = Vec::new();
         for (id, name, permanent) in [(1, "a", "site=west size=9"), (2, "b", "site=East size=10.5"), (3, "c", "")] {
-            let permanent = pairs(name, &format!("{permanent} master-in-db={0} master-in-box={0}", 40 - 10 * id));
+            let further = &attributes[nodes.len()];
+            let permanent =
+                pairs(name, &format!("{permanent} {further} master-in-db={0} master-in-box={0}", 40 - 10 * id));
             let transient = pairs(name, &format!("ping={}", 100 * id - 200));
             nodes.push(format!(
                 r#"<node id="{id}" uname="{name}"><instance_attributes id="nodes-{id}">{permanent}</instance_attributes></node>"#

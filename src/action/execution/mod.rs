@@ -16,17 +16,18 @@ mod verifier;
 use core::time::Duration;
 use std::collections::BTreeSet;
 
+use super::basis::BasisChange;
 use super::catalog::{closing_notes, shortfalls};
 use super::command::native;
 use super::draft::QUICK;
 use super::edit::prepare::{EditRecord, PatchResult};
-use super::forecast::preview::Preview;
+use super::forecast::preview::{Preview, databases};
 use super::headline::WorstFirst;
 use super::intent::Intent;
 use super::journal::TemporaryChange;
 use super::operands::{DrbdTask, list};
 use super::plan::{ActionPlan, ActionStep, StepNode};
-use super::remark::Consequence;
+use super::remark::{Consequence, Remark, RemarkKind, RemarkLevel};
 use super::situation::Situation;
 use super::verdict::{ActionVerdict, NoteLevel};
 use crate::action::headline::Detail;
@@ -96,6 +97,8 @@ pub struct Execution {
     /// What the forecast has, and the action has not waited for.
     still_to_come: Vec<Detail<NoteLevel>>,
     idle: IdleWait,
+    /// Whether the first command waits for new answers of the databases.
+    awaits_copies: bool,
     pub(super) lent_plan: super::released::LentPlan,
 }
 
@@ -123,6 +126,10 @@ impl Execution {
             undoes: if step.releases { temporary.next() } else { None },
         });
         let run = Run::new(steps.collect());
+        let promotes = plan.forecast.as_ref().is_some_and(|forecast| !forecast.promoted.is_empty());
+        let awaits_copies = (promotes || plan.intent.starts_stack())
+            && !matches!(plan.intent, Intent::Fence(..))
+            && situation.cluster.databases.await_answers(situation.now);
         let verifier = Verifier::new(plan, preview, edit, situation);
         let mut execution = Self {
             verifier,
@@ -132,10 +139,38 @@ impl Execution {
             lost_on: None,
             still_to_come: Vec::new(),
             idle: IdleWait::default(),
+            awaits_copies,
             lent_plan: Lent::default(),
         };
-        let orders = execution.advance(situation, |run, checks| run.poll(checks));
+        let orders = execution.run_steps(situation);
         (execution, orders)
+    }
+
+    pub(crate) fn awaits_copies(&self) -> bool {
+        self.awaits_copies
+    }
+
+    /// Continues the steps. None begins if the new answers of the databases show a harm that was not confirmed.
+    fn run_steps(&mut self, situation: Situation<'_>) -> Vec<ExecutionOrder> {
+        if self.awaits_copies {
+            if situation.cluster.databases.await_answers(self.began) {
+                return Vec::new();
+            }
+            self.awaits_copies = false;
+            let plan = self.action_plan();
+            let is_new = |remark: &Remark| {
+                let is_harm = remark.level >= RemarkLevel::Raise || remark.kind == RemarkKind::UncheckedCopy;
+                is_harm && plan.remarks.iter().all(|own| own.kind != remark.kind)
+            };
+            if let Some(harm) = databases::remarks(plan, situation).into_iter().find(is_new) {
+                let change =
+                    BasisChange { what: "copies".into(), before: "as previewed".into(), after: harm.text.into() };
+                self.stage =
+                    ExecutionStage::Ended(ActionVerdict::not_started(vec![change], situation.now.since(self.began)));
+                return Vec::new();
+            }
+        }
+        self.advance(situation, |run, checks| run.poll(checks))
     }
 
     /// The plan.
@@ -240,7 +275,7 @@ impl Execution {
         self.record_reached(situation);
         self.verifier.before.drop_resolved(situation);
         match &self.stage {
-            ExecutionStage::Steps => orders = self.advance(situation, |run, checks| run.poll(checks)),
+            ExecutionStage::Steps => orders = self.run_steps(situation),
             ExecutionStage::Settling { .. } => self.settle(situation, &mut orders),
             ExecutionStage::Diagnosing { since, .. } if situation.now.since(*since) >= QUICK + GRACE => {
                 self.finish(situation);

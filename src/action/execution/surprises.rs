@@ -9,7 +9,7 @@ use super::super::forecast::preview::Preview;
 use super::super::forecast::settle::PlacedPrimitive;
 use super::super::intent::Intent;
 use super::super::operands::list;
-use super::super::plan::ActionPlan;
+use super::super::plan::{ActionPlan, StepNode};
 use super::super::situation::Situation;
 use super::verifier::describe_failure;
 use crate::model::findings::UNFENCE;
@@ -42,7 +42,9 @@ pub(super) struct Surprises {
 
 impl Surprises {
     pub(super) fn new(plan: &ActionPlan, preview: &Preview, situation: Situation<'_>) -> Self {
-        let Some((forecast, status)) = plan.forecast.as_ref().zip(situation.status()) else { return Self::default() };
+        let Some((forecast, status)) = plan.forecast.as_ref().zip(situation.status()) else {
+            return Self { spared_nodes: started_nodes(plan, situation), ..Self::default() };
+        };
         let followers = followers_of_probes(&plan.intent, situation).into_iter().flat_map(Item::primitives);
         let mut may_restart: BTreeSet<_> = followers.map(|part| part.id.clone()).collect();
         let changes = preview.changes().iter().chain(preview.later_changes()).chain(forecast.deferred_changes());
@@ -121,13 +123,16 @@ impl Surprises {
     }
 
     fn fencing(&self, situation: Situation<'_>) -> Option<String> {
-        let (node, _) = self.spared_nodes.iter().find(|(node, before)| {
-            is_being_fenced(node, situation)
-                || (situation.last_fenced(node) > **before && !situation.state(node).is_some_and(NodeState::is_up))
-        })?;
+        let was_fenced = |node: &NodeName, before: &Option<Text>| {
+            situation.last_fenced(node) > *before && !situation.state(node).is_some_and(NodeState::is_up)
+        };
+        let mut spared = self.spared_nodes.iter();
+        let (node, before) =
+            spared.find(|(node, before)| is_being_fenced(node, situation) || was_fenced(node, before))?;
+        let state = if was_fenced(node, before) { "was fenced" } else { "is to be fenced" };
         let cause = self.failures.iter().rfind(|failure| failure.node == *node);
         let cause = cause.map_or_else(String::new, |failure| format!(": {}", describe_failure(failure)));
-        Some(format!("unexpected: {node} is fenced{cause}; {FIX} hatui history"))
+        Some(format!("unexpected: {node} {state}{cause}; {FIX} hatui history"))
     }
 
     fn failure(&self, plan: &ActionPlan, situation: Situation<'_>) -> Option<String> {
@@ -167,6 +172,13 @@ impl Surprises {
         })?;
         Some(format!("unexpected: {} of {resource} on {node}; {}", task.word(), why(resource, situation)))
     }
+}
+
+/// The nodes that join a running cluster, each with its last fencing. In a cold start, that history is still unknown.
+fn started_nodes(plan: &ActionPlan, situation: Situation<'_>) -> BTreeMap<NodeName, Option<Text>> {
+    let steps = plan.steps.iter().filter(|_| plan.intent.starts_stack() && situation.is_cluster_idle());
+    let nodes = steps.filter_map(|step| if let StepNode::Node(node) = &step.at { Some(node) } else { None });
+    nodes.map(|node| (node.clone(), situation.last_fenced(node))).collect()
 }
 
 fn is_being_fenced(node: &NodeName, situation: Situation<'_>) -> bool {

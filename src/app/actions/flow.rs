@@ -50,10 +50,10 @@ impl Actions {
             Err(refusal) => Stage::Refused { intent: Box::new(intent.clone()), refusal },
             Ok(plan) => {
                 *self.queries = PreviewQueries::start(&plan, context);
-                if self.queries.is_running() {
-                    Stage::Previewing { plan: Box::new(plan), since: context.now }
-                } else {
+                if self.queries.is_complete(context) {
                     ready_stage(plan, Preview::default(), context.situation())
+                } else {
+                    Stage::Previewing { plan: Box::new(plan), since: context.now }
                 }
             }
         };
@@ -92,20 +92,7 @@ impl Actions {
             self.queries.on_run_ended(plan, run, ended, context);
         }
         match (self.runs.remove(&run), &current.stage) {
-            (_, Stage::Previewing { plan, .. }) if !self.queries.is_running() => {
-                let preview = core::mem::take(&mut self.queries.preview);
-                if self.edits.is_outdated_by(&preview) {
-                    return self.replan(&plan.intent.clone(), current.refreshed.clone(), LineEdit::default(), context);
-                }
-                let is_edit = plan.intent.is_edit();
-                let plan = ActionPlan { forecast: self.queries.forecast.take().map(Arc::new), ..(**plan).clone() };
-                let stage = ready_stage(plan, preview, context.situation());
-                self.set_stage(stage, context);
-                // Its checks on the nodes may have ended meanwhile.
-                if is_edit {
-                    self.poll(context);
-                }
-            }
+            (_, Stage::Previewing { .. }) => self.finish_preview(context),
             (Some(tag), Stage::Running { .. }) => self.advance(context, |execution, situation| {
                 execution.ran(tag, &ended.exit, &ended.stdout, &ended.stderr, situation)
             }),
@@ -115,6 +102,28 @@ impl Actions {
                 }
             }
             _ => {}
+        }
+    }
+
+    /// Shows the preview, if all its answers are there.
+    fn finish_preview(&mut self, context: &mut AppContext) {
+        let Some(CurrentAction { stage: Stage::Previewing { plan, .. }, refreshed, .. }) = &self.current else {
+            return;
+        };
+        if !self.queries.is_complete(context) {
+            return;
+        }
+        let preview = core::mem::take(&mut self.queries.preview);
+        if self.edits.is_outdated_by(&preview) {
+            return self.replan(&plan.intent.clone(), refreshed.clone(), LineEdit::default(), context);
+        }
+        let is_edit = plan.intent.is_edit();
+        let plan = ActionPlan { forecast: self.queries.forecast.take().map(Arc::new), ..(**plan).clone() };
+        let stage = ready_stage(plan, preview, context.situation());
+        self.set_stage(stage, context);
+        // Its checks on the nodes may have ended meanwhile.
+        if is_edit {
+            self.poll(context);
         }
     }
 
@@ -235,6 +244,9 @@ impl Actions {
         self.stopwatch.begin(&plan.title, context.now);
         self.shows_commands = true;
         let (execution, orders) = Execution::begin((**plan).clone(), preview, context.situation());
+        if execution.awaits_copies() {
+            context.want_copies();
+        }
         let stage = Stage::Running { execution: Box::new(execution), preview: preview.clone() };
         self.set_stage(stage, context);
         // The marks were for this action.
@@ -257,7 +269,8 @@ impl Actions {
         let Some(current) = &mut self.current else { return };
         let (intent, why) = match &mut current.stage {
             Stage::Running { .. } => return self.advance(context, Execution::poll),
-            Stage::Previewing { .. } | Stage::Over { .. } => return,
+            Stage::Previewing { .. } => return self.finish_preview(context),
+            Stage::Over { .. } => return,
             Stage::Refused { intent, refusal } => {
                 if let Err(fresh) = catalog::plan(&self.edits.refreshed(intent), situation) {
                     *refusal = fresh;

@@ -132,7 +132,9 @@ impl App {
         match subject {
             Subject::Resource(_) => self.resource_of(subject).map(|(root, _)| root),
             Subject::Replica(name) | Subject::Copy(name, ..) | Subject::Sync(name, ..) | Subject::Tie(name, ..) => {
-                self.clone_of(name)
+                let mut roots = self.cluster().state().status.iter().flat_map(|status| &status.resources);
+                let database = subject.database(self.cluster());
+                self.clone_of(name).or_else(|| roots.find(|root| database.is_some_and(|set| set.service == *root.id())))
             }
             _ => None,
         }
@@ -177,6 +179,7 @@ impl App {
         }
         if let (true, Subject::Copy(name, _, node)) = (offers.is_empty(), subject)
             && !self.is_managed(name)
+            && subject.database(self.cluster()).is_none()
         {
             let intent = Intent::Drbd { resource: name.clone(), node: node.clone(), task: DrbdTask::Primary };
             let doc = "DRBD only: not managed by Pacemaker";

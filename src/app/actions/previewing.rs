@@ -3,6 +3,7 @@
 use core::time::Duration;
 
 use crate::action::forecast::settle::Forecast;
+use crate::action::intent::Intent;
 use crate::action::plan::ActionPlan;
 use crate::action::{Preview, PreviewRequest, StepNode, native};
 use crate::app::context::AppContext;
@@ -12,7 +13,7 @@ use crate::app::openers::OpenerReading;
 use crate::app::runs::CommandResult;
 use crate::model::Text;
 use crate::model::drbd::openers::Openers;
-use crate::wire::{Argv, RunId};
+use crate::wire::{Argv, RunId, Stamp};
 
 /// The time limit of a dry run.
 const DRY_RUN_TIMEOUT: Duration = Duration::from_secs(10);
@@ -20,10 +21,16 @@ const DRY_RUN_TIMEOUT: Duration = Duration::from_secs(10);
 /// How often the mounts are read again while a preview is shown. A mount leaves no trace in the cluster.
 const MOUNT_INTERVAL: Duration = Duration::from_secs(10);
 
+/// How long the preview of a fencing waits for the databases. The node to be fenced may hang.
+const FENCING_PATIENCE: Duration = Duration::from_secs(3);
+
 #[derive(Debug, Default)]
 pub(in crate::app) struct PreviewQueries {
     dry_run: Option<RunId>,
     running: Option<ForecastRun>,
+    began: Stamp,
+    /// Whether it is that of a fencing.
+    is_urgent: bool,
     pub(in crate::app) preview: Preview,
     pub(in crate::app) forecast: Option<Forecast>,
     /// The mounts for which the forecast was made.
@@ -37,6 +44,9 @@ impl PreviewQueries {
         if let PreviewRequest::DryRun(argv) = &plan.request {
             queries.dry_run = Some(start_dry_run(plan, argv, context));
         }
+        context.want_copies();
+        queries.began = context.now;
+        queries.is_urgent = matches!(plan.intent, Intent::Fence(..));
         if let Some(steps) = plan.forecast_steps(context.situation()) {
             let inputs = plan.forecast_inputs(context.situation());
             queries.running = Some(ForecastRun::start(plan.asked.0.clone(), steps, inputs, context));
@@ -46,6 +56,12 @@ impl PreviewQueries {
 
     pub(in crate::app) fn is_running(&self) -> bool {
         self.dry_run.is_some() || self.running.is_some()
+    }
+
+    /// Whether its own commands have ended, and the databases have answered.
+    pub(super) fn is_complete(&self, context: &AppContext) -> bool {
+        let has_waited = self.is_urgent && context.now.since(self.began) >= FENCING_PATIENCE;
+        !self.is_running() && (has_waited || !context.cluster.databases.await_answers(self.began))
     }
 
     pub(in crate::app) fn on_run_ended(

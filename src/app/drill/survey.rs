@@ -104,7 +104,7 @@ impl App {
                 "{service} runs on {active}, which is no full member, so it cannot be drilled"
             )));
         }
-        let Some(Takeover::On(successors)) = self.live().readiness().failovers.of_service(item) else {
+        let Some(Takeover::On(successors, _)) = self.live().readiness().failovers.of_service(item) else {
             return Err(refusal(format!("{service} has no node to fail over to")));
         };
         let passive = successors

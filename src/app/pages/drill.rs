@@ -6,10 +6,11 @@ use std::collections::BTreeSet;
 use super::action::{exact_span, phase};
 use super::{Line, PageBuilder, Tone};
 use crate::app::App;
+use crate::model::copies::{CopyLoss, CopyRole, DataCopy};
 use crate::model::units::{capitalized, count, format_seconds, joined, span};
 use crate::sequence::drill::client::{ClientTarget, ServiceClient};
 use crate::sequence::drill::engine::{DrillOutcome, HEALTH_TIMEOUT};
-use crate::sequence::drill::guards::self_replicating;
+use crate::sequence::drill::guards::promoted_on;
 use crate::sequence::drill::measured::TimeSpan;
 use crate::sequence::drill::plan::FaultPlan;
 use crate::sequence::drill::records::record_file;
@@ -222,8 +223,17 @@ fn put_listed_gaps(drill: &Drill, page: &mut PageBuilder) {
 
 fn put_replication_warning(app: &App, plans: &[FaultPlan], page: &mut PageBuilder) {
     let victims: Vec<_> = plans.iter().flat_map(|plan| plan.victims.clone()).collect();
-    for id in self_replicating(&victims, app.situation()) {
-        page.item(2, Line::of(Tone::Warn, format!("If {id} replicates asynchronously, it loses its last commits.")));
+    for set in promoted_on(&victims, app.situation()) {
+        let standbys = set.copies.iter().filter(|copy| copy.role == CopyRole::Standby);
+        let name = &set.name;
+        let warning = match standbys.map(DataCopy::loss).max() {
+            Some(CopyLoss::Nothing) => continue,
+            Some(CopyLoss::NotChecked) | None => {
+                format!("If {name} replicates asynchronously, it loses its last commits.")
+            }
+            Some(_) => format!("{name} replicates asynchronously: the loss of its primary loses the last commits."),
+        };
+        page.item(2, Line::of(Tone::Warn, warning));
     }
 }
 

@@ -60,7 +60,9 @@ fn place(context: &PageContext<'_>, service: &Item) -> Line {
 
 pub(super) fn takeover_line(node: &NodeName, takeover: &Takeover) -> Line {
     match takeover {
-        Takeover::On(nodes) => Line::of(Tone::Good, format!("● {} can take over", joined(nodes, ", "))),
+        Takeover::On(nodes, _) => {
+            Line::of(Tone::Good, format!("● {} can take over", joined(nodes, ", "))).then(takeover.loss_clause())
+        }
         Takeover::Confined => Line::of(Tone::Dim, "· no other node may run it"),
         Takeover::Impossible(obstacle) => {
             let state = if obstacle.loses_data() { format!("if {node} fails") } else { "no failover".to_owned() };

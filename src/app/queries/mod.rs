@@ -4,6 +4,7 @@ mod addresses;
 mod agents;
 mod cib;
 mod copies;
+mod databases;
 mod drbd;
 mod equipment;
 mod failover;
@@ -23,7 +24,7 @@ use super::App;
 use super::context::AppContext;
 use super::runs::CommandResult;
 use crate::model::pacemaker::agents::AgentQuestion;
-use crate::wire::RunId;
+use crate::wire::{RunId, Stamp};
 
 pub use copies::CopiesQuery;
 pub use failover::CheckScope;
@@ -59,6 +60,7 @@ queries! {
     cib: cib::CibQuery,
     agents: agents::AgentQuery,
     equipment: equipment::EquipmentQuery,
+    databases: databases::DatabaseQuery,
     failover: failover::FailoverCheck,
     failures: failures::FailureQuery,
     removal: Option<removal_preview::RemovalPreview>,
@@ -110,12 +112,19 @@ pub(super) struct WantedAnswers {
     agents: BTreeSet<AgentQuestion>,
     /// Whether a rolling run or a drill needs the next failover checked before its next step.
     pub(super) is_failover_awaited: bool,
+    /// An action needs answers of the databases that are no older than this.
+    copies_since: Option<Stamp>,
 }
 
 impl AppContext {
     /// Asks for the configuration of the present epoch. Asking again costs nothing.
     pub(super) fn want_cib(&mut self) {
         self.wanted.cib = true;
+    }
+
+    /// Asks the instances of the databases again.
+    pub(super) fn want_copies(&mut self) {
+        self.wanted.copies_since = Some(self.now);
     }
 
     /// Asks about the agents of the nodes. Asking again costs nothing.
@@ -135,6 +144,9 @@ impl Queries {
 
     /// Starts what was asked for since the last poll, so that it does not wait for a tick.
     pub(super) fn start_wanted(&mut self, context: &mut AppContext) {
+        if context.wanted.copies_since == Some(context.now) {
+            self.databases.poll(context);
+        }
         if context.wanted.cib {
             self.cib.poll(context);
         }

@@ -177,7 +177,7 @@ impl App {
         let is_known = self.is_known(node);
         let is_next = |service: &Item| {
             let takeover = cluster.readiness().failovers.of_service(service);
-            is_known && matches!(takeover, Some(Takeover::On(nodes)) if nodes.contains(node))
+            is_known && matches!(takeover, Some(Takeover::On(nodes, _)) if nodes.contains(node))
         };
         let placed = self.services().filter_map(|service| {
             let presence = match presence(service, node) {

@@ -262,7 +262,7 @@ impl StandbyComparison {
     /// Whether the scheduler would choose this standby. Another node may never be meant to run the service.
     pub(crate) fn is_next(&self, cluster: &Cluster) -> bool {
         match cluster.readiness().failovers.after_loss(&self.active, &self.service) {
-            Some(Takeover::On(nodes)) => nodes.contains(&self.standby),
+            Some(Takeover::On(nodes, _)) => nodes.contains(&self.standby),
             Some(Takeover::Impossible(obstacle)) => self.obstacle(cluster).as_ref() == Some(obstacle),
             Some(Takeover::Confined | Takeover::NotChecked(_)) | None => false,
         }

@@ -28,6 +28,7 @@ mod causes;
 mod config;
 mod context;
 mod copies;
+pub(crate) mod databases;
 pub(crate) mod delays;
 mod errors;
 mod failover;

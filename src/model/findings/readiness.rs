@@ -51,7 +51,9 @@ fn has_own_finding(context: &RuleContext<'_>, obstacle: &FailoverObstacle) -> bo
         }
         ObstacleKind::Quorum => matches!(problem.rule, Rule::QuorumFragile | Rule::NoQuorum),
         ObstacleKind::Handler => problem.rule == Rule::FailoverHangs,
-        ObstacleKind::Copies | ObstacleKind::OldCopy => problem.subject.drbd().is_some(),
+        ObstacleKind::Copies | ObstacleKind::OldCopy => {
+            problem.subject.drbd().is_some() || problem.rule == Rule::CopyBehind
+        }
         ObstacleKind::LocalData => problem.rule == Rule::DataOutsideVolume,
         ObstacleKind::Nodes => problem.rule.is_node_unavailable(),
         ObstacleKind::Equipment => problem.rule == Rule::UnitMissing && lacks_only_units(context, obstacle),

@@ -2,8 +2,8 @@
 
 use super::context::RuleContext;
 use super::{
-    RuleOutcome, config, errors, failover, feeds, fencing, hosts, inspection, links, machines, nodes, operations,
-    quorum, readiness, replication, resources, runs, sbd, survival, tickets, unknown,
+    RuleOutcome, config, databases, errors, failover, feeds, fencing, hosts, inspection, links, machines, nodes,
+    operations, quorum, readiness, replication, resources, runs, sbd, survival, tickets, unknown,
 };
 use crate::model::{Cluster, DrbdMode, Feed, Rule, Topic};
 use crate::wire::Stamp;
@@ -45,6 +45,7 @@ const RULES: &[(&[Rule], RuleRequirement, RuleCheck)] = &[
     (&[Rule::Survived], STATUS, survival::survived),
     (&[Rule::RunInProgress], STATUS, runs::marked),
     (&[Rule::DrbdSplitBrain, Rule::DrbdStandalone, Rule::DrbdTwoPrimaries], DRBD, replication::replication),
+    (&[Rule::OldPrimary], STATUS, databases::copies),
     (
         &[
             Rule::NodeUnreachable,
@@ -93,6 +94,8 @@ const RULES: &[(&[Rule], RuleRequirement, RuleCheck)] = &[
         // Checked together with the connections above.
         |_| Vec::new(),
     ),
+    // Checked together with the old primaries above.
+    (&[Rule::CopyBehind], STATUS, |_| Vec::new()),
     (&[Rule::LinksDown, Rule::LinkDown], LINKS, links::down),
     (&[Rule::LinkDisputed], LINKS, links::disputed),
     (&[Rule::LinkSlow], LINKS, links::slow),
@@ -157,6 +160,7 @@ pub(in crate::model) fn run_rules(cluster: &Cluster, now: Stamp) -> Vec<RuleOutc
     }
     super::stranded::correct_fixes(&context, &mut results);
     runs::correct_fixes(&context, &mut results);
+    databases::correct_fixes(&context, &mut results);
     errors::quote(&context, &mut results);
     for result in &mut results {
         if let RuleOutcome::Found(_, delay) = result {

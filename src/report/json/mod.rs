@@ -50,6 +50,7 @@ pub fn json(cluster: &Cluster, title: Option<&str>, simulated: bool, now: Stamp)
         "partitions": membership::partitions(cluster),
         "links": current::links(cluster, now).then(|| membership::links(cluster)),
         "replication": current::replication(cluster, now).then(|| replication::replication(cluster)),
+        "copies": replication::copies(cluster),
     });
     format!("{:#}\n", with_deprecated_keys(Document::Status, all))
 }

@@ -1,14 +1,39 @@
-//! DRBD replication, with the states of both ends.
+//! The copies of any kind, and DRBD's replication with the states of both ends.
 
 use serde_json::{Value, json};
 
 use crate::app::clock::rfc3339;
+use crate::model::copies::{CommitWait, CopySet, DataCopy};
 use crate::model::{
     Cluster, ConnectionState, DiskState, DrbdConnection, ReplicaSet, ReplicaVolume, Resync, VolumeCopy,
 };
 
 pub(super) fn replication(cluster: &Cluster) -> Value {
     cluster.state().replicas.iter().map(replica).collect()
+}
+
+pub(super) fn copies(cluster: &Cluster) -> Value {
+    let of_set = |set: &CopySet| {
+        json!({
+            "name": set.name,
+            "program": set.profile.program,
+            "asked_at": set.asked_at.map(rfc3339),
+            "copies": set.copies.iter().map(data_copy).collect::<Value>(),
+        })
+    };
+    cluster.copy_sets().iter().map(of_set).collect()
+}
+
+fn data_copy(copy: &DataCopy) -> Value {
+    json!({
+        "node": copy.node,
+        "role": copy.role.word(),
+        "state": copy.state.word().replace(' ', "-"),
+        "cause": copy.cause,
+        "lag_bytes": copy.lag,
+        "mode": copy.commit_wait.map(CommitWait::word),
+        "veto": copy.veto.map(|score| score.to_string()),
+    })
 }
 
 fn replica(replica: &ReplicaSet) -> Value {

@@ -45,6 +45,14 @@ families! {
         "Whether the Corosync link to the peer is connected";
     LATENCY = "hatui_link_latency_seconds" [node peer number]
         "Average latency of the link";
+    COPY_FOLLOWS = "hatui_copy_follows" [resource node]
+        "Whether a copy of DRBD or of a database takes or follows the writes; absent if not checked";
+    COPY_PRIMARY = "hatui_copy_primary" [resource node]
+        "Whether the copy takes the writes";
+    COPY_LAG = "hatui_copy_lag_bytes" [resource node]
+        "What the copy lacks";
+    COPY_SYNCHRONOUS = "hatui_copy_synchronous" [resource node]
+        "Whether each commit of the database waits for the copy";
     IN_SYNC = "hatui_drbd_in_sync" [resource]
         "Whether all copies are connected and UpToDate";
     UP_TO_DATE = "hatui_drbd_up_to_date_copies" [resource volume]

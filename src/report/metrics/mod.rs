@@ -16,6 +16,7 @@ pub use families::table;
 use super::current;
 use super::json::node_name;
 use crate::app::App;
+use crate::model::copies::{CommitWait, CopyRole, CopySet, CopyState, DataCopy};
 use crate::model::{Failovers, Feed, Primitive, Severity, Takeover, Verdict};
 use crate::wire::Stamp;
 
@@ -28,6 +29,7 @@ pub fn text(app: &App, name: &str) -> String {
     add_downtimes(&mut metrics, app);
     if let Some(status) = cluster.state().status.as_ref().filter(|_| cluster.state().has_fresh_status()) {
         add_services(&mut metrics, app);
+        cluster.copy_sets().iter().for_each(|set| add_copies(&mut metrics, set));
         pacemaker::add(&mut metrics, cluster, status);
     }
     for (key, view) in cluster.views() {
@@ -108,11 +110,29 @@ fn add_services(metrics: &mut Exposition<'_>, app: &App) {
     );
     for (node, service, takeover) in failovers.answers() {
         match takeover {
-            Takeover::On(_) => metrics.add(&families::CAN_FAIL_OVER, [service, node], true),
+            Takeover::On(_, _) => metrics.add(&families::CAN_FAIL_OVER, [service, node], true),
             Takeover::Impossible(_) => metrics.add(&families::CAN_FAIL_OVER, [service, node], false),
             Takeover::Confined => metrics.add(&families::CONFINED, [service, node], 1),
             Takeover::NotChecked(_) => {}
         }
+    }
+}
+
+fn add_copies(metrics: &mut Exposition<'_>, set: &CopySet) {
+    for DataCopy { node, role, state, lag, commit_wait, .. } in &set.copies {
+        let follows = matches!(state, CopyState::Current | CopyState::Follows);
+        metrics.add_known(
+            &families::COPY_FOLLOWS,
+            [&set.name, node],
+            (*state != CopyState::NotChecked).then_some(follows),
+        );
+        metrics.add(&families::COPY_PRIMARY, [&set.name, node], *role == CopyRole::Primary);
+        metrics.add_known(&families::COPY_LAG, [&set.name, node], lag.map(|bytes| bytes as f64));
+        metrics.add_known(
+            &families::COPY_SYNCHRONOUS,
+            [&set.name, node],
+            commit_wait.map(|wait| wait == CommitWait::Yes),
+        );
     }
 }
 

@@ -42,7 +42,7 @@ impl DrillInProgress<'_> {
     fn may_list(&self, gap: &ClusterGap, situation: Situation<'_>) -> bool {
         match gap.kind {
             GapKind::Node => gap.nodes.iter().all(|node| situation.state(node) == Some(NodeState::Standby)),
-            GapKind::Vote | GapKind::Failure | GapKind::Instance => true,
+            GapKind::Vote | GapKind::Failure | GapKind::Instance | GapKind::Data => true,
             GapKind::Service | GapKind::Failover | GapKind::Answer => {
                 gap.resource.as_ref().is_some_and(|id| *id != self.client.service)
             }

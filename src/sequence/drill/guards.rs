@@ -8,8 +8,10 @@ use super::plan::{FaultCause, FaultPlan};
 use super::survey::DrillSurvey;
 use super::{DrillFault, service_item};
 use crate::action::Situation;
+use crate::model::copies::CopySet;
+use crate::model::copies::profiles::Election;
 use crate::model::units::span;
-use crate::model::{Item, NodeName, Primitive, ResourceId};
+use crate::model::{NodeName, Primitive};
 
 /// The least time by which the winner of a split must be ahead.
 const LEAST_LEAD: Duration = Duration::from_secs(2);
@@ -56,6 +58,11 @@ fn is_own_guest(part: &Primitive, survey: &DrillSurvey, situation: Situation<'_>
 }
 
 fn check_data(node: &NodeName, survey: &DrillSurvey, situation: Situation<'_>) -> Result<(), String> {
+    for set in promoted_on(core::slice::from_ref(node), situation) {
+        if let Some(need) = situation.cluster.published(set, node).need_after_loss() {
+            return Err(format!("afterwards, {} would have to be {need} on {node}", set.name));
+        }
+    }
     if !situation.cluster.state().replicas.iter().any(|replica| replica.is_primary(node)) {
         return Ok(());
     }
@@ -131,10 +138,8 @@ pub(super) fn stays_off(node: &NodeName, is_by_cluster: bool, situation: Situati
     (is_by_cluster && is_off_wanted) || devices.any(DescribedDevice::leaves_off)
 }
 
-/// The promoted clones on these nodes that replicate without DRBD. hatui cannot see whether they are synchronous.
-pub(crate) fn self_replicating<'a>(nodes: &[NodeName], situation: Situation<'a>) -> Vec<&'a ResourceId> {
-    let clones =
-        situation.status().into_iter().flat_map(|status| &status.resources).filter(|item| item.is_promotable());
-    let lost = clones.filter(|item| item.only_node().is_some_and(|node| nodes.contains(node)));
-    lost.filter(|item| !item.primitives().any(Primitive::is_drbd)).map(Item::id).collect()
+/// The databases whose only primary is on one of these nodes.
+pub(crate) fn promoted_on<'a>(nodes: &[NodeName], situation: Situation<'a>) -> Vec<&'a CopySet> {
+    let sets = situation.cluster.databases.sets.iter().filter(|set| set.profile.election != Election::All);
+    sets.filter(|set| set.primary().is_some_and(|copy| nodes.contains(&copy.node))).collect()
 }

@@ -59,6 +59,8 @@ pub(crate) struct FaultPlan {
     pub(super) cut: Option<LinkCut>,
     /// The primitive that is meant to fail.
     pub(crate) killed: Option<ResourceId>,
+    /// The databases whose agent reports the crash of a victim as a failure, and recovers from it.
+    pub(super) crashed: Vec<ResourceId>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -168,7 +170,7 @@ pub(crate) fn plan_fault(
         DrillFault::Split => planner.split(),
     }?;
     guards::check(&plan, survey, situation)?;
-    let plan = planner.with_returns(plan)?;
+    let plan = planner.with_crashes(planner.with_returns(plan)?)?;
     let downtime = survey.measured.downtime(fault).filter(|_| plan.interrupts);
     Ok(FaultPlan { downtime, length: survey.measured.length(fault), ..plan })
 }
@@ -200,6 +202,7 @@ impl<'a> FaultPlanner<'a> {
             others: Vec::new(),
             cut: None,
             killed: None,
+            crashed: Vec::new(),
         }
     }
 
@@ -265,6 +268,22 @@ impl<'a> FaultPlanner<'a> {
         Ok(plan)
     }
 
+    fn with_crashes(self, mut plan: FaultPlan) -> Result<FaultPlan, String> {
+        let sets = self.situation.cluster.databases.sets.iter().filter(|set| set.profile.fails_after_crash);
+        for set in sets.filter(|set| plan.victims.iter().any(|node| set.copy(node).is_some())) {
+            self.require_no_failures(&set.name)?;
+            plan.forecast = format!("{}; {} fails once at its return, and is cleaned up", plan.forecast, set.name);
+            plan.crashed.push(set.name.clone());
+        }
+        Ok(plan)
+    }
+
+    /// The cleanup after a fault would delete them too.
+    fn require_no_failures(self, id: &ResourceId) -> Result<(), String> {
+        let has_failed = self.situation.status().is_some_and(|status| status.failed_resources().any(|own| own == id));
+        if has_failed { Err(format!("{id} has earlier failures; clean them up first")) } else { Ok(()) }
+    }
+
     fn loss_of_active(self, plan: FaultPlan) -> Result<FaultPlan, String> {
         self.foreseen(plan, &Question::NodesDown(vec![self.survey.active.clone()]))
     }
@@ -311,10 +330,7 @@ impl<'a> FaultPlanner<'a> {
         let parts = service_item(self.situation, service).into_iter().flat_map(Item::primitives);
         let units = parts.filter_map(|part| Some((&part.id, unit_of(part).filter(|unit| has_process(unit))?)));
         let (id, unit) = units.last().ok_or_else(|| format!("{service} has no systemd unit with a process"))?;
-        // The cleanup after the fault would delete them too.
-        if self.situation.status().is_some_and(|status| status.failed_resources().any(|failed| failed == id)) {
-            return Err(format!("{id} has earlier failures; clean them up first"));
-        }
+        self.require_no_failures(id)?;
 
         let kill = self.on_active(Argv::new("systemctl").args(["kill", "--signal=KILL", "--", unit]));
         let plan = self.harmless(format!("kill {unit} on {active}"), format!("{unit} crashes on {active}"), kill);

@@ -12,8 +12,9 @@ use crate::action::Situation;
 use crate::action::full_stop::Daemon;
 use crate::action::intent::Intent;
 use crate::action::operands::{ActionTarget, FenceAction, StackTask};
+use crate::model::copies::CopyRole;
 use crate::model::votes::QdeviceFault;
-use crate::model::{NodeName, NodeState};
+use crate::model::{FenceEvent, NodeName, NodeState, ResourceId};
 use crate::wire::Stamp;
 
 /// The fence history has whole seconds.
@@ -22,14 +23,18 @@ const HISTORY_SLACK: Duration = Duration::from_secs(1);
 /// Whether the last fencing of a node has failed after this time.
 pub(super) fn has_fencing_failed(node: &NodeName, since: Stamp, situation: Situation<'_>) -> bool {
     let failed = situation.status().and_then(|status| status.failed_fencing(node));
-    failed.and_then(|event| situation.cluster.time_of_fencing(event)).is_some_and(|at| at + HISTORY_SLACK >= since)
+    failed.is_some_and(|event| has_ended_since(event, since, situation))
 }
 
 /// Whether a fencing of a node has succeeded after this time.
 pub(super) fn has_been_fenced(node: &NodeName, since: Stamp, situation: Situation<'_>) -> bool {
     let events = situation.status().into_iter().flat_map(|status| status.fencing.iter().flatten());
     let mut done = events.filter(|event| event.target == *node && event.has_fenced());
-    done.any(|event| situation.cluster.time_of_fencing(event).is_some_and(|at| at + HISTORY_SLACK >= since))
+    done.any(|event| has_ended_since(event, since, situation))
+}
+
+fn has_ended_since(event: &FenceEvent, since: Stamp, situation: Situation<'_>) -> bool {
+    situation.cluster.time_of_fencing(event).is_some_and(|at| at + HISTORY_SLACK >= since)
 }
 
 /// The repairs that are possible now, the most urgent first.
@@ -49,6 +54,9 @@ pub(super) fn possible(
         if state.is_up() && situation.cluster.qdevice_faults().contains(&(node, QdeviceFault::NotRunning)) {
             repairs.push(start());
         }
+        for id in plan.crashed.iter().filter(|id| has_recovered(id, node, situation)) {
+            repairs.push(FaultCause::Action(Intent::Cleanup(vec![ActionTarget::ResourceOn(id.clone(), node.clone())])));
+        }
         if !matches!(state, NodeState::Offline | NodeState::OfflineStandby) {
             continue;
         }
@@ -67,6 +75,15 @@ pub(super) fn possible(
         repairs.push(FaultCause::Action(Intent::Cleanup(vec![ActionTarget::ResourceOn(killed, plan.target.clone())])));
     }
     repairs
+}
+
+/// Whether a copy has a failure on record, and runs again with nothing against it.
+fn has_recovered(id: &ResourceId, node: &NodeName, situation: Situation<'_>) -> bool {
+    let mut failures = situation.status().into_iter().flat_map(|status| &status.failures);
+    let set = situation.cluster.databases.of(id).filter(|set| !set.is_pending && situation.is_cluster_idle());
+    let copy = set.and_then(|set| set.copy(node));
+    failures.any(|failure| failure.node == *node && failure.is_of(id))
+        && copy.is_some_and(|copy| copy.role == CopyRole::Standby && !copy.state.is_bad())
 }
 
 fn is_left_off(current: &RunningFault<WatchedFault>, node: &NodeName, situation: Situation<'_>) -> bool {

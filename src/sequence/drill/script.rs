@@ -305,7 +305,8 @@ impl Drill {
                 .killed
                 .as_ref()
                 .is_some_and(|id| is_failure_of(gap, id) && gap.nodes.contains(&fault.plan.target));
-            is_killed || (is_dying && gap.nodes.iter().any(|node| fault.plan.victims.contains(node)))
+            let has_crashed = fault.plan.crashed.iter().any(|id| is_failure_of(gap, id));
+            is_killed || ((is_dying || has_crashed) && gap.nodes.iter().any(|node| fault.plan.victims.contains(node)))
         };
         let failures = gaps.iter().filter(|gap| gap.kind == GapKind::Failure && !self.tolerated.covers(gap));
         let new: Vec<ClusterGap> =

@@ -364,9 +364,11 @@ impl Patching {
         if let Some((fenced, _)) = self.fencings.iter().find(is_fenced) {
             return Err(Surprise::new(format!("{fenced} was fenced")).help("hatui status"));
         }
-        let missing = match ClusterGaps::of(situation).judge(|gap| self.tolerates(gap)) {
+        let found = ClusterGaps::of(situation);
+        let remaining: Vec<ClusterGap> = found.gaps.iter().filter(|gap| !gap.is_minor).cloned().collect();
+        let missing = match found.judge(|gap| self.tolerates(gap)) {
             Ok(whole) => {
-                self.remaining_gaps = ClusterGaps::of(situation).gaps.into_iter().filter(|gap| !gap.is_past).collect();
+                self.remaining_gaps = remaining;
                 return Ok(Some(whole));
             }
             Err(missing) => missing,

@@ -5,6 +5,7 @@ pub(super) mod cib;
 mod copies;
 mod corosync;
 mod crm_mon;
+mod database;
 pub(super) mod drbd;
 pub(super) mod drbd_config;
 mod equipment;
@@ -112,6 +113,7 @@ pub(super) fn answer(world: &World, node: Ix, program: &str, args: &[&str]) -> T
         }
         ("bash", ["--norc", "-c", _, "hatui-power", devices @ ..]) => stored::power(world, node, devices),
         ("bash", [.., "hatui-agents", "metadata", name]) => agents::metadata(world, node, name),
+        ("bash", [_, _, "hatui-database", question @ ..]) => database::answer(world, node, question),
         ("bash", [.., "hatui-openers"]) => copies::openers(world, node),
         ("bash", [.., "hatui-agents", "installed"]) => agents::installed(world, node),
         ("bash", [.., "hatui-agents", "options"]) => agents::options(),

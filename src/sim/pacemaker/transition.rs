@@ -254,6 +254,8 @@ impl World {
                     None
                 }
                 (_, Some(name)) => self.drbd_score(node, name),
+                (SimRole::Promoted, None) if member.get("type") == Some("pgsqlms") => Some("1001"),
+                (_, None) if member.get("type") == Some("pgsqlms") => Some("1000"),
                 (SimRole::Promoted, None) => Some("10"),
                 (_, None) => Some("5"),
             };

@@ -58,7 +58,7 @@ fn has_any(pane: Pane, scene: &Scene<'_>) -> bool {
     match pane {
         Pane::Nodes => !state.nodes.is_empty(),
         Pane::Resources => state.status.as_ref().is_some_and(|status| !status.resources.is_empty()),
-        Pane::Replication => !state.replicas.is_empty(),
+        Pane::Replication => !state.replicas.is_empty() || !scene.cluster.databases.sets.is_empty(),
         Pane::Quorum => state.quorum.is_some() || !state.links.is_empty(),
         Pane::Events => !scene.cluster.log().is_empty(),
         Pane::Findings => !scene.cluster.findings().is_empty(),

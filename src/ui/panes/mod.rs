@@ -14,6 +14,8 @@ pub(super) use nodes::state as node_label;
 pub(super) use replication::head as replica_line;
 pub(super) use traffic::rates;
 
+use std::collections::BTreeSet;
+
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Margin, Rect};
 use ratatui::style::Style;
@@ -25,6 +27,7 @@ use super::theme::ScreenPart;
 use super::widgets::frame::frame;
 use super::widgets::line::{after, put, put_line, put_lines, width};
 use crate::app::{App, Line, Pane, Row, Subject, Tone};
+use crate::model::units::joined;
 use crate::model::{Feed, Verdict};
 use crate::ui::symbols;
 
@@ -70,10 +73,12 @@ pub(super) fn has_chart(app: &App, pane: Pane) -> bool {
     }
 }
 
-/// The columns in which the rows of the replication are whole; `None`: it or the links show a problem, and need the whole width.
+/// The columns in which the rows of the replication are whole; `None`: it has a database, or it or the links show a problem, and need the whole width.
 pub(super) fn calm_replication_width(app: &App) -> Option<u16> {
     let scene = Scene::new(app, Appearance::default());
-    if [Pane::Replication, Pane::Quorum].iter().any(|pane| summary::summarize(*pane, 0, &scene).0 != Tone::Good) {
+    if !scene.cluster.databases.sets.is_empty()
+        || [Pane::Replication, Pane::Quorum].iter().any(|pane| summary::summarize(*pane, 0, &scene).0 != Tone::Good)
+    {
         return None;
     }
     let heads = scene.state.replicas.iter().map(|replica| replication::head(replica).columns());
@@ -180,6 +185,10 @@ fn title(pane: &PaneArea, focused: bool, scene: &Scene<'_>) -> Line {
     let tone = if focused { Tone::Key } else { Tone::Title };
     let cursor = if focused { symbols::CURSOR } else { " " };
     let mut line = Line::of(tone, format!("{cursor}{} {} ", pane.pane.number(), pane.pane.title()));
+    if pane.pane == Pane::Replication && !scene.cluster.databases.sets.is_empty() {
+        let programs: BTreeSet<&str> = scene.cluster.copy_sets().iter().map(|set| set.profile.program).collect();
+        line = line.and(tone, format!("({}) ", joined(programs, ", ")));
+    }
     let count = pane.rows.len();
     let (from, to) = pane.shown;
     if to - from < count {

@@ -1,7 +1,8 @@
-//! Replication: DRBD copies, resyncs and connections.
+//! Replication: the copies of DRBD and of databases, resyncs and connections.
 
 use super::{folded, widest};
-use crate::app::{Line, Subject, Tone, labels, units};
+use crate::app::{Line, Subject, Tone, copy_lines, labels, units};
+use crate::model::copies::{CopyState, DataCopy};
 use crate::model::{
     ConnectionState, DiskState, DrbdConnection, DrbdName, DrbdRole, NodeName, ReplicaSet, ReplicaVolume, Resync,
     VolumeCopy,
@@ -21,16 +22,34 @@ pub(super) struct ReplicationColumns {
     node: usize,
     role: usize,
     bar: usize,
+    /// Those of a database.
+    cells: [usize; 5],
 }
 
 impl ReplicationColumns {
     pub(super) fn of(scene: &Scene<'_>, room: usize) -> Self {
         let copies = scene.state.replicas.iter().flat_map(|replica| &replica.volumes).flat_map(|row| &row.copies);
+        let of_databases = scene.cluster.databases.sets.iter().flat_map(|set| &set.copies);
         let node = widest(copies.map(|copy| copy.node.as_str()), room / 3);
-        Self { node, role: 9, bar: room.saturating_sub(2 * node + 15).clamp(8, 30) }
+        let mut cells = copy_lines::HEADS.map(str::len);
+        for row in of_databases.map(copy_lines::cells) {
+            cells.iter_mut().zip(row).for_each(|(most, (_, text))| *most = width(&text).min(room / 3).max(*most));
+        }
+        Self { node, role: 9, bar: room.saturating_sub(2 * node + 15).clamp(8, 30), cells }
+    }
+
+    fn database_line(&self, start: Line, cells: [(Tone, String); 5]) -> Line {
+        cells
+            .into_iter()
+            .zip(self.cells)
+            .fold(start, |line, ((tone, text), width)| line.cell(width, tone, &text).space(1))
     }
 
     pub(super) fn heads(&self, scene: &Scene<'_>) -> Line {
+        if scene.state.replicas.is_empty() {
+            return self
+                .database_line(Line::default().space(3), copy_lines::HEADS.map(|head| (Tone::Dim, head.to_owned())));
+        }
         // The numbers of the volumes shift the columns.
         if self.node < 4 || scene.state.replicas.iter().any(|replica| replica.volumes.len() > 1) {
             return Line::default();
@@ -42,6 +61,14 @@ impl ReplicationColumns {
 
 /// The lines of a row.
 pub(super) fn lines(subject: &Subject, columns: &ReplicationColumns, room: usize, scene: &Scene<'_>) -> Vec<Line> {
+    if let Some(set) = subject.database(scene.cluster) {
+        let line = match subject {
+            Subject::Copy(.., node) => set.copy(node).map(|copy| database_copy(copy, columns, room)),
+            _ => Some(copy_lines::head(set)),
+        };
+        let aged = |line: Line| if scene.status_is_fresh() { line } else { Line::of(Tone::Dim, line.text()) };
+        return line.map(aged).into_iter().collect();
+    }
     let replica = |name: &DrbdName| scene.state.replicas.iter().find(|replica| replica.name == *name);
     let volume = |name: &DrbdName, number: u32| {
         let replica = replica(name)?;
@@ -66,6 +93,18 @@ pub(super) fn lines(subject: &Subject, columns: &ReplicationColumns, room: usize
         _ => None,
     }
     .unwrap_or_default()
+}
+
+fn database_copy(copy: &DataCopy, columns: &ReplicationColumns, room: usize) -> Line {
+    let sign = match (copy_lines::tone(copy), copy.state) {
+        (Tone::Good, _) => symbols::GOOD,
+        (_, CopyState::Stopped) => symbols::INACTIVE,
+        (_, CopyState::NotChecked) => symbols::UNKNOWN,
+        _ => symbols::WARN,
+    };
+    let start = Line::default().space(1).and(copy_lines::tone(copy), format!("{sign} "));
+    let (line, note) = (columns.database_line(start, copy_lines::cells(copy)), copy_lines::note(copy));
+    if line.columns() + width(&note) <= room { line.and(Tone::Dim, note) } else { line }
 }
 
 fn with_fill_level(line: Line, name: &DrbdName, room: usize, scene: &Scene<'_>) -> Line {

@@ -64,7 +64,7 @@ pub(super) fn line(path: &ResourcePath, row: &Row, columns: &ResourceColumns, ro
         _ => None,
     };
     let (tone, notes) = match takeover {
-        Some(Takeover::On(nodes)) => {
+        Some(Takeover::On(nodes, _)) => {
             let note = format!("spare: {}", joined(nodes, " "));
             let short = scene.shortener().with_short_names(&note);
             (Tone::Dim, vec![note, short])

@@ -1,7 +1,7 @@
 //! The summary of a hidden pane.
 
 use super::empty;
-use crate::app::{Pane, Tone, first_fitting};
+use crate::app::{Pane, Tone, copy_lines, first_fitting};
 use crate::model::{DrbdMode, Feed, LinkState, ReplicaSet, ReplicaVolume};
 use crate::ui::scene::Scene;
 use crate::ui::symbols;
@@ -30,6 +30,7 @@ pub(in crate::ui) fn summarize(pane: Pane, room: usize, scene: &Scene<'_>) -> (T
                 .map_or(Tone::Dim, |finding| symbols::severity(finding.severity).0);
             (tone, if findings.is_empty() { "none".to_owned() } else { findings.len().to_string() })
         }
+        Pane::Replication if let Some(summary) = of_databases(scene) => summary,
         Pane::Replication => {
             let volumes = || scene.state.replicas.iter().flat_map(|replica| &replica.volumes);
             let all: usize = volumes().map(ReplicaVolume::wanted).sum();
@@ -86,4 +87,15 @@ fn unknown(feed: Feed, scene: &Scene<'_>) -> (Tone, String) {
         return (Tone::Warn, "not permitted".to_owned());
     }
     (Tone::Dim, "unknown".to_owned())
+}
+
+/// The first database with a problem, unless DRBD has one. Without DRBD, else the first one.
+fn of_databases(scene: &Scene<'_>) -> Option<(Tone, String)> {
+    let mut all = scene.cluster.databases.sets.iter().map(copy_lines::summary);
+    let troubled = all.clone().find(|(tone, _)| *tone == Tone::Warn);
+    let replicas = &scene.state.replicas;
+    troubled
+        .filter(|_| replicas.iter().all(ReplicaSet::is_in_sync))
+        .or_else(|| all.next().filter(|_| replicas.is_empty()))
+        .map(|summary| if scene.status_is_fresh() { summary } else { unknown(Feed::Pacemaker, scene) })
 }

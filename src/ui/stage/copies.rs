@@ -1,10 +1,11 @@
-//! The DRBD resources: a box for each copy, arrows in the direction of the data, and a line with the state of the replication.
+//! The DRBD resources and databases: a box for each copy, arrows in the direction of the data, and a line with the state of the replication.
 
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Margin, Rect};
 
 use super::{NodeLane, at_most, put_centred, put_centred_lines};
-use crate::app::{Line, Tone, labels, units};
+use crate::app::{Line, Tone, copy_lines, labels, units};
+use crate::model::copies::CopyRole;
 use crate::model::{DrbdConnection, NodeName, ReplicaSet, Resync};
 use crate::ui::panes::{rates, replica_line};
 use crate::ui::scene::Scene;
@@ -20,7 +21,7 @@ const BAR_WIDTH: usize = 20;
 const DOT_DISTANCE: usize = 4;
 
 pub(super) fn height(as_boxes: bool, scene: &Scene<'_>) -> u16 {
-    let resources = scene.state.replicas.len();
+    let resources = scene.state.replicas.len() + scene.cluster.databases.sets.len();
     if as_boxes { at_most(resources, u16::from(u8::MAX)) * (BOX_HEIGHT + 1) } else { at_most(resources, MAX_LINES) }
 }
 
@@ -29,10 +30,13 @@ pub(super) fn draw(buffer: &mut Buffer, area: Rect, lanes: &[NodeLane<'_>], scen
     let mut replicas: Vec<&ReplicaSet> = scene.state.replicas.iter().collect();
     if lanes.is_empty() {
         replicas.sort_by_key(|replica| replica.is_in_sync());
-        let lines: Vec<Line> = replicas.iter().map(|replica| summary(replica, area, scene)).collect();
+        let of_databases = scene.cluster.databases.sets.iter().map(copy_lines::head);
+        let lines: Vec<Line> =
+            replicas.iter().map(|replica| summary(replica, area, scene)).chain(of_databases).collect();
         return put_centred_lines(buffer, area, &lines, scene);
     }
-    for (replica, y) in replicas.into_iter().zip((area.y..).step_by(usize::from(BOX_HEIGHT + 1))) {
+    let mut tops = (area.y..).step_by(usize::from(BOX_HEIGHT + 1));
+    for (replica, y) in replicas.into_iter().zip(tops.by_ref()) {
         let boxes = Rect { y, height: BOX_HEIGHT, ..area }.intersection(area);
         let holders: Vec<&NodeLane<'_>> =
             lanes.iter().filter(|lane| replica.copies_on(&lane.node.name).next().is_some()).collect();
@@ -48,6 +52,19 @@ pub(super) fn draw(buffer: &mut Buffer, area: Rect, lanes: &[NodeLane<'_>], scen
         let below = Rect { y: y + BOX_HEIGHT, height: 1, ..area }.intersection(area);
         put_centred(buffer, below, &summary(replica, area, scene), scene);
     }
+    for (set, y) in scene.cluster.databases.sets.iter().zip(tops) {
+        let boxes = Rect { y, height: BOX_HEIGHT, ..area }.intersection(area);
+        for (lane, copy) in lanes.iter().filter_map(|lane| Some((lane, set.copy(&lane.node.name)?))) {
+            let is_current = !scene.app.is_lost(&copy.node);
+            let [_, role, (tone, state), (_, lag), _] = copy_lines::cells(copy);
+            let state = if copy.state.is_bad() && !lag.is_empty() { format!("{lag} behind") } else { state };
+            let texts =
+                if is_current { [role, (tone, state)] } else { [0; 2].map(|_| (Tone::Dim, "unknown".to_owned())) };
+            draw_box(buffer, lane.within(boxes), &set.name, is_current && copy.role == CopyRole::Primary, texts, scene);
+        }
+        let below = Rect { y: y + BOX_HEIGHT, height: 1, ..area }.intersection(area);
+        put_centred(buffer, below, &copy_lines::head(set), scene);
+    }
 }
 
 fn draw_copy(buffer: &mut Buffer, area: Rect, replica: &ReplicaSet, node: &NodeName, scene: &Scene<'_>) {
@@ -61,15 +78,22 @@ fn draw_copy(buffer: &mut Buffer, area: Rect, replica: &ReplicaSet, node: &NodeN
     let role = replica.roles.get(node).filter(|_| is_current);
     let (role_tone, role) = labels::state(role, labels::drbd_role_tone, |role| role.word());
     let is_primary = is_current && replica.is_primary(node);
+    draw_box(buffer, area, &replica.name, is_primary, [(role_tone, role), (disk_tone, disk)], scene);
+}
+
+/// A copy with its role and its state.
+fn draw_box(
+    buffer: &mut Buffer,
+    area: Rect,
+    name: &str,
+    is_primary: bool,
+    texts: [(Tone, String); 2],
+    scene: &Scene<'_>,
+) {
+    let [(role_tone, role), (disk_tone, disk)] = texts;
     let border =
         if is_primary { (symbols::FOCUS, scene.tone(Tone::Accent)) } else { (symbols::FRAME, scene.tone(Tone::Dim)) };
-    frame(
-        buffer,
-        (area, true),
-        border,
-        (&Line::of(Tone::Title, format!(" {} ", replica.name)), &Line::default()),
-        scene,
-    );
+    frame(buffer, (area, true), border, (&Line::of(Tone::Title, format!(" {name} ")), &Line::default()), scene);
     let lines = if role.eq_ignore_ascii_case(&disk) {
         vec![Line::of(disk_tone, disk)]
     } else {

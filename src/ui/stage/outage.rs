@@ -172,7 +172,9 @@ fn outlook(service: &Item, room: u16, scene: &Scene<'_>) -> Option<Line> {
     let node = service.only_node()?;
     let start = Line::of(Tone::Plain, format!("if {node} is lost: "));
     Some(match scene.cluster.readiness().failovers.of_service(service) {
-        Some(Takeover::On(nodes)) => start.and(Tone::Good, format!("{id} recovers on {}", units::joined(nodes, ", "))),
+        Some(Takeover::On(nodes, _)) => {
+            start.and(Tone::Good, format!("{id} recovers on {}", units::joined(nodes, ", ")))
+        }
         Some(Takeover::Confined) => start.and(Tone::Plain, format!("{id} stays down, as configured")),
         Some(Takeover::Impossible(obstacle)) => {
             let room = usize::from(room).saturating_sub(start.columns());

@@ -48,6 +48,9 @@ pub const RECORDS_PAIR: Kind = Kind { up: &["up", "--nodes", "2", "--set", "reco
 pub const RECORDS_TRIO: Kind = Kind { up: &["up", "--nodes", "3", "--set", "records"], nodes: &NODES, ..RECORDS_PAIR };
 pub const RECORDS_PAIR_WITH_QDEVICE: Kind =
     Kind { up: &["up", "--nodes", "2", "--qdevice", "--set", "records"], ..RECORDS_PAIR };
+/// Real databases that replicate themselves.
+pub const PAF_TRIO: Kind = Kind { up: &["up", "--nodes", "3", "--set", "paf"], ..EMPTY_TRIO };
+pub const REDIS_PAIR: Kind = Kind { up: &["up", "--nodes", "2", "--set", "redis"], ..EMPTY_PAIR };
 pub const MACHINES: Kind =
     Kind { check: &["check", "--machines"], up: &["up", "--machines"], nodes: NODES.first_chunk::<2>().unwrap() };
 

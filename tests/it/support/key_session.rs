@@ -112,9 +112,10 @@ impl Session {
             let state = app.live().state();
             let is_live =
                 |connection: &NodeConnection| matches!(connection, NodeConnection::Connected(Freshness::Live, _));
+            let has_no_drbd = |view: &hatui::model::View| view.drbd_mode == Some(hatui::model::DrbdMode::Absent);
             state.status.is_some()
                 && state.quorum.is_some()
-                && !state.replicas.is_empty()
+                && (!state.replicas.is_empty() || app.live().views().values().all(has_no_drbd))
                 && state.nodes.iter().all(|row| is_live(&row.sight))
         };
         self.until("all nodes live", Duration::from_secs(20), live).await;

@@ -148,7 +148,7 @@ paf_break() {
 paf_drop_sender() { [ "$(paf_ask "select count(pg_terminate_backend(pid)) from pg_stat_replication where application_name = '$1'")" = 0 ]; }
 signal_receiver() { ask_node "$2" pkill "-$1" -u postgres -f '^postgres: walreceiver'; }
 paf_stall() { signal_receiver STOP "$1" || die "$1 has no WAL receiver"; }
-paf_mend() {
+paf_repair() {
   rm -f "$RUN/$1.broken"
   reload_pg_hba
   signal_receiver CONT "$1" || true
@@ -198,7 +198,7 @@ redis_break() {
   node_redis "$1" config set masteruser nobody masterauth wrong >/dev/null
   node_redis "$1" client kill type master >/dev/null
 }
-redis_mend() { node_redis "$1" config set masteruser '' masterauth '' >/dev/null 2>&1 || true; }
+redis_repair() { node_redis "$1" config set masteruser '' masterauth '' >/dev/null 2>&1 || true; }
 
 redis_ask() { in_switch_net timeout 2 redis-cli -e -h "$DB_ADDRESS" "$@"; }
 redis_put() { redis_ask sadd "rows-$1" "$2"; }
@@ -235,12 +235,12 @@ copy_trouble() { # copy_trouble NODE TROUBLE
       "${kind}_is_standby" "$1" || die "no standby runs on $1"
       "${kind}_$2" "$1"
       ;;
-    *,mend)
-      "${kind}_mend" "$1"
+    *,repair)
+      "${kind}_repair" "$1"
       if "${kind}_is_standby" "$1" && "${kind}_serves" 2>/dev/null; then wait_for 30 "$1 to replicate" "${kind}_streams" "$1"; fi
       ;;
     paf,rebuild) paf_rebuild "$1" ;;
-    *) die "copy NODE break|mend, and with the set paf also stall|rebuild" ;;
+    *) die "copy NODE break|repair, and with the set paf also stall|rebuild" ;;
   esac
 }
 

@@ -172,7 +172,13 @@ impl Generator {
             constraints += self.pick(&["", &constraint]);
         }
         let options = "enable-acl=true".to_owned();
-        Sections { options, resources: self.resources(), constraints, others: tags(&ids) + ACLS }
+        Sections {
+            attributes: Default::default(),
+            options,
+            resources: self.resources(),
+            constraints,
+            others: tags(&ids) + ACLS,
+        }
     }
 }
 

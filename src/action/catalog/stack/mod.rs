@@ -69,7 +69,8 @@ pub(super) fn plan(mut draft: PlanDraft<'_>, task: &StackTask) -> Result<ActionP
         let message = RemarkMessage { kind: RemarkKind::AwaitsScheduler(Box::new(question)), text };
         return Err(Refusal::because(title, message, "wait for it"));
     }
-    match draft.finish(undo(task)) {
+    let undo = undo(task, &members);
+    match draft.finish(undo) {
         Ok(plan) => Ok(ActionPlan { title, ..plan }),
         Err(refusal) => Err(Refusal { title, ..refusal }),
     }
@@ -87,14 +88,23 @@ fn fill<'a>(draft: &mut PlanDraft<'a>, members: &Members<'a>, task: &StackTask) 
     Ok(())
 }
 
-fn undo(task: &StackTask) -> Undo {
+fn undo(task: &StackTask, members: &Members<'_>) -> Undo {
     Undo::By(Intent::Stack(match task {
         StackTask::StopAll(_) => StackTask::Start(Vec::new()),
         StackTask::Stop(node) => StackTask::Start(vec![node.clone()]),
-        StackTask::Start(nodes) => match nodes.as_slice() {
-            [node] => StackTask::Stop(node.clone()),
-            _ => StackTask::StopAll(ResyncAtStop::Await),
-        },
+        StackTask::Start(named) => {
+            let is_meant = |node: &NodeName| named.is_empty() || named.contains(node);
+            let idle = members.connected.iter().filter(|(_, member)| !member.runs_pacemaker());
+            let started: Vec<&NodeName> = idle.map(|(node, _)| *node).filter(|node| is_meant(node)).collect();
+            match started[..] {
+                [] => return Undo::Words("nothing to restore: it starts Pacemaker on no node".to_owned()),
+                [node] => StackTask::Stop(node.clone()),
+                _ if members.connected.values().all(|member| !member.runs_pacemaker()) => {
+                    StackTask::StopAll(ResyncAtStop::Await)
+                }
+                _ => return Undo::Words(format!("cluster stop NODE, for each of {}", names(started))),
+            }
+        }
         StackTask::Survive(_) => return Undo::No("the services write to this copy".to_owned()),
     }))
 }

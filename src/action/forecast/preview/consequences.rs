@@ -107,7 +107,11 @@ pub(super) fn complete(forecast: &mut Forecast, plan: &ActionPlan) {
                 forecast.down = forecast.placements.keys().cloned().collect();
             }
             Consequence::NodeLoss => forecast.unsettled = Some("a node can be lost".into()),
-            Consequence::DataLoss(_) | Consequence::Fencing(_) | Consequence::OtherCluster(_) => {}
+            Consequence::DataLoss(_)
+            | Consequence::Fencing(_)
+            | Consequence::Veto(_)
+            | Consequence::OldPrimary(_)
+            | Consequence::OtherCluster(_) => {}
         }
     }
 }
@@ -137,8 +141,7 @@ pub(super) fn fencing(node: &NodeName, forecast: &Forecast, situation: Situation
 }
 
 pub(in crate::action) fn lost_writes(old: &OldCopy, situation: Situation<'_>) -> Remark {
-    let loss = if old.is_certain { "data would be lost" } else { "data may be lost" };
-    Remark::of_consequence(Consequence::DataLoss(old.name.as_str().into()), format!("{loss}: {old}"))
+    Remark::lost_writes(&old.name, old.is_certain, &old.to_string())
         .help(way_to_newer_copy(&old.name, &old.newer, situation))
 }
 

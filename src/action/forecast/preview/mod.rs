@@ -9,6 +9,7 @@
 mod budget;
 mod consequences;
 mod copies;
+pub(in crate::action) mod databases;
 mod edit_effect;
 mod equipment;
 mod fence_action;
@@ -380,6 +381,16 @@ fn no_move_refusal(plan: &ActionPlan, situation: Situation<'_>) -> Remark {
         return Remark { level: RemarkLevel::Refuse, text: format!("not possible yet: {}", copy.text), ..copy };
     }
     if let Intent::Move { resource, to, .. } = &plan.intent
+        && let Some(found) = situation.find(resource)
+        && let Some(part) = found
+            .root
+            .primitives()
+            .find(|part| !part.is_drbd() && situation.cluster.veto(&part.id, to) == Some(Score::MinusInfinity))
+    {
+        let message = format!("the agent of {} forbids a promotion on {to}: its score there is -INFINITY", part.id);
+        return Remark::new(RemarkLevel::Refuse, message).help(why_fix(plan, situation));
+    }
+    if let Intent::Move { resource, to, .. } = &plan.intent
         && let Some(pins) = move_back::preferences([resource], to, Score::Infinity, situation)
     {
         let message = format!("the cluster would not move it: {pins}");
@@ -487,7 +498,8 @@ impl ActionPlan {
         };
         let foreseen: Vec<_> =
             plan.forecast.iter().flat_map(|forecast| consequences::remarks(&plan, forecast, situation)).collect();
-        let mut plan = foreseen.into_iter().chain(remarks).fold(plan, ActionPlan::with);
+        let of_databases = databases::remarks(&plan, situation);
+        let mut plan = of_databases.into_iter().chain(foreseen).chain(remarks).fold(plan, ActionPlan::with);
         plan.require_consequences();
         // Keeping the constraint helps only if nothing else refuses the move.
         if plan.remarks.iter().filter(|remark| remark.level == RemarkLevel::Refuse).count() > 1 {

@@ -11,6 +11,7 @@ use crate::action::command::native;
 use crate::action::situation::Situation;
 use crate::model::chain::VolumeChain;
 use crate::model::cib::CibElement;
+use crate::model::copies::profiles::Election;
 use crate::model::{NodeName, Placement, ResourceId, Role};
 
 /// Stands for the promotion score of an unknown agent. It is so low that only a constraint moves the promoted role there.
@@ -24,6 +25,8 @@ pub(super) struct Attributes {
     started: BTreeSet<PlacedPrimitive>,
     /// Those of them that have joined a promoted instance, and may need time before they can take over.
     joined: BTreeSet<PlacedPrimitive>,
+    /// All instances that have started, also those that run now.
+    restarted: BTreeSet<PlacedPrimitive>,
     /// The old copies that the last round has offered for promotion.
     pub(super) offered: Vec<OldCopy>,
 }
@@ -81,13 +84,15 @@ impl<'a> AgentContext<'a> {
         )
     }
 
+    /// Whether a copy has the promotion score of a standing.
+    fn has_score(self, id: &ResourceId, node: &NodeName, standing: CopyStanding) -> bool {
+        let score = standing.score(self.configured(id).and_then(|own| own.parameter("adjust_master_score")));
+        self.situation.cluster.promotion_score(id, node) == Some(score)
+    }
+
     /// Whether the promotion score of an UpToDate copy is still that from before its resync. The next monitor or promotion raises it.
     fn has_low_score(self, id: &ResourceId, node: &NodeName) -> bool {
-        let name = format!("master-{id}");
-        let low =
-            CopyStanding::CatchingUp.score(self.configured(id).and_then(|own| own.parameter("adjust_master_score")));
-        let mut attributes = self.situation.status().into_iter().flat_map(|status| &status.attributes);
-        attributes.any(|(owner, own, value)| owner == node && *own == *name && *value == *low)
+        self.has_score(id, node, CopyStanding::CatchingUp)
     }
 }
 
@@ -135,7 +140,24 @@ impl Attributes {
         for instance in &transition.started {
             steps.extend(self.of_other_agent(instance, transition, context));
         }
+        self.note_promotions(transition, context, forecast);
         steps
+    }
+
+    /// Where a start sets new scores, any instance can win the promotion that follows it.
+    fn note_promotions(&mut self, transition: &Transition, context: AgentContext<'_>, forecast: &mut Forecast) {
+        self.restarted.extend(transition.started.iter().cloned());
+        let is_volume = |id: &ResourceId| context.volumes.iter().any(|volume| volume.primitive == *id);
+        for instance in transition.promoted.iter().filter(|instance| !is_volume(&instance.resource)) {
+            let id = ResourceId::new(instance.resource.without_instance());
+            forecast.promoted.insert(PlacedPrimitive::new(&id, &instance.node), true);
+            let set = context.situation.cluster.databases.of(&id);
+            if set.is_some_and(|set| set.profile.election == Election::ByStart) && self.restarted.contains(instance) {
+                for node in running_on(&transition.after, &instance.resource) {
+                    forecast.promoted.entry(PlacedPrimitive::new(&id, node)).or_insert(false);
+                }
+            }
+        }
     }
 
     /// Without a start, a running copy has its score already, unless it loses its peer.
@@ -237,14 +259,10 @@ pub(in crate::action) fn score_after_resync(
 pub(crate) fn full_scores(situation: Situation<'_>) -> Vec<PreviewStep> {
     let inputs = ForecastInputs { cib: situation.cluster.whole_cib().cloned(), ..ForecastInputs::default() };
     let context = AgentContext { volumes: &[], inputs: &inputs, situation };
-    let mut steps = Vec::new();
-    for (node, name, value) in situation.status().into_iter().flat_map(|status| &status.attributes) {
-        let mut agents = situation.primitives().filter(|part| part.is_drbd() && part.on.contains(node));
-        let Some(agent) = agents.find(|part| name.strip_prefix("master-") == Some(part.id.as_str())) else { continue };
-        let adjusted = context.configured(&agent.id).and_then(|own| own.parameter("adjust_master_score"));
-        if *value != *CopyStanding::Complete.score(adjusted) {
-            steps.extend(context.set_standing(&agent.id, node, CopyStanding::Complete));
-        }
-    }
-    steps
+    let agents = situation.primitives().filter(|part| part.is_drbd());
+    let copies = agents.flat_map(|part| part.on.iter().map(|node| (&part.id, node)));
+    let low = copies.filter(|(id, node)| {
+        situation.cluster.promotion_score(id, node).is_some() && !context.has_score(id, node, CopyStanding::Complete)
+    });
+    low.filter_map(|(id, node)| context.set_standing(id, node, CopyStanding::Complete)).collect()
 }

@@ -10,9 +10,11 @@ use super::rounds::{Round, delete_attribute, set_score};
 use super::transition::{PlacedPrimitive, Transition, nodes_of, running_on};
 use crate::action::change::PreviewStep;
 use crate::action::situation::{Situation, is_drbd};
+use crate::model::copies::profiles::Election;
+use crate::model::copies::{CopyRole, CopySet};
 use crate::model::{NodeName, ResourceId, Role, VolumeCopy};
 
-/// A DRBD copy that could be promoted, and gets its score only when its peer is no longer Primary.
+/// A copy that could be promoted, and gets its score only when the primary is gone.
 pub(in crate::action) struct WithheldScore<'a> {
     pub(in crate::action) agent: &'a ResourceId,
     pub(in crate::action) node: &'a NodeName,
@@ -24,14 +26,27 @@ pub(in crate::action) struct WithheldScore<'a> {
 pub(in crate::action) fn withheld_scores(situation: Situation<'_>) -> Vec<WithheldScore<'_>> {
     let unpromoted = situation.primitives().filter(|part| part.is_drbd() && part.role == Role::Unpromoted);
     let withheld = unpromoted.filter_map(|part| {
-        let node = part.on.first().filter(|node| score(situation, &part.id, node).is_none())?;
+        let node = part.on.first().filter(|node| situation.cluster.promotion_score(&part.id, node).is_none())?;
         let replica = situation.replica_of(part)?;
         let primary = replica.primaries().find(|primary| replica.are_connected(primary, node))?;
         let is_good = replica.copies_on(node).all(VolumeCopy::is_good) && !part.has_failed();
-        let score = score(situation, &part.id, primary).filter(|_| is_good && part.managed != Some(false))?;
+        let score =
+            situation.cluster.promotion_score(&part.id, primary).filter(|_| is_good && part.managed != Some(false))?;
         Some(WithheldScore { agent: &part.id, node, primary, score })
     });
-    withheld.collect()
+    withheld.chain(situation.cluster.databases.sets.iter().flat_map(|set| unelected(set, situation))).collect()
+}
+
+/// The standbys of a database whose agent scores only the winner of an election.
+fn unelected<'a>(set: &'a CopySet, situation: Situation<'a>) -> impl Iterator<Item = WithheldScore<'a>> {
+    let primary = set.primary().filter(|_| set.profile.election == Election::NewestWithoutScores);
+    let score_on = move |node: &NodeName| situation.cluster.promotion_score(&set.name, node);
+    let standbys =
+        set.copies.iter().filter(move |copy| copy.role == CopyRole::Standby && score_on(&copy.node).is_none());
+    standbys.filter_map(move |copy| {
+        let primary = &primary?.node;
+        Some(WithheldScore { agent: &set.name, node: &copy.node, primary, score: score_on(primary)? })
+    })
 }
 
 /// The scores that the agents set as soon as these nodes are gone.
@@ -64,14 +79,15 @@ pub(super) fn scores_after(
         else {
             continue;
         };
-        let Some((high, low)) = score(situation, resource, old).zip(score(situation, resource, new)) else { continue };
+        let score_on = |node: &NodeName| situation.cluster.promotion_score(resource, node);
+        let Some((high, low)) = score_on(old).zip(score_on(new)) else { continue };
         if rank(high) <= rank(low) {
             continue;
         }
 
         steps.extend(set_score(situation, resource, new, high));
         steps.extend(set_score(situation, resource, old, low));
-        if !part.agent.ends_with(":Stateful") {
+        if !part.agent.ends_with(":Stateful") && rank(low) >= 0 {
             forecast
                 .assumptions
                 .insert(format!("{resource} stays promoted on {new} if its agent raises the score there"));
@@ -106,12 +122,6 @@ pub(super) fn follow_repromotions(
             reaction.inject(instance, "demote_0", 0);
         }
     }
-}
-
-fn score<'a>(situation: Situation<'a>, id: &ResourceId, node: &NodeName) -> Option<&'a str> {
-    let mut attributes = situation.status()?.attributes.iter();
-    let own = attributes.find(|(owner, name, _)| owner == node && name.strip_prefix("master-") == Some(id.as_str()));
-    own.map(|(.., value)| value.as_str())
 }
 
 fn rank(score: &str) -> i64 {

@@ -102,6 +102,8 @@ pub(crate) struct Forecast {
     /// the same time, and what has run on a fenced Remote node.
     pub(crate) rivals: BTreeMap<ResourceId, BTreeSet<NodeName>>,
     pub(crate) old_copies: Vec<OldCopy>,
+    /// The instances of other agents than DRBD's that are promoted, each with whether that is certain.
+    pub(in crate::action) promoted: BTreeMap<PlacedPrimitive, bool>,
     pub(crate) waiting_copies: Vec<WaitingCopy>,
     /// The mounts by hand that an agent ends, each as a sentence.
     pub(crate) ended_mounts: BTreeSet<String>,

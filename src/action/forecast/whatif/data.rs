@@ -1,17 +1,62 @@
-//! The DRBD copies that remain when nodes are lost. The scheduler does not consider them.
+//! The copies that remain when nodes are lost. The scheduler does not consider them.
 
+use super::super::preview::databases::{against_switchover, stall_remark};
 use super::{AnswerReason, Outlook};
 use crate::action::drbd_quorum::{Departure, LeavingCopies};
 use crate::action::operands::list;
+use crate::action::remark::Remark;
 use crate::action::situation::{Situation, is_drbd, progress_suffix};
+use crate::model::copies::profiles::Election;
+use crate::model::copies::{CopyLoss, CopyRole, CopySet, DataCopy};
 use crate::model::{DiskState, NodeName, ReplicaSet, ReplicaVolume};
 
-/// The reasons from DRBD if these nodes are lost.
+/// The reasons from the copies if these nodes are lost.
 pub(in crate::action) fn reasons_without(
     situation: Situation<'_>,
     lost: &[NodeName],
     departure: Departure,
 ) -> Vec<AnswerReason> {
+    let databases = situation.cluster.databases.sets.iter();
+    let of_databases = databases.flat_map(|set| database_reasons(set, lost, departure, situation));
+    drbd_reasons(situation, lost, departure).into_iter().chain(of_databases).collect()
+}
+
+fn database_reasons(
+    set: &CopySet,
+    lost: &[NodeName],
+    departure: Departure,
+    situation: Situation<'_>,
+) -> Vec<AnswerReason> {
+    let Some(primary) = set.primary().filter(|_| set.profile.election != Election::All) else { return Vec::new() };
+    let (name, is_hit) = (&set.name, lost.contains(&primary.node));
+    let mut harms: Vec<Remark> = Vec::new();
+    harms.extend(set.stalls_with(|node| !lost.contains(node)).then(|| stall_remark(set)));
+    harms.extend(against_switchover(set, situation).filter(|_| is_hit && departure == Departure::Stop));
+    let mut reasons: Vec<AnswerReason> = harms
+        .into_iter()
+        .map(|harm| AnswerReason { level: Outlook::Down, words: harm.text, helps: harm.fix })
+        .collect();
+
+    let (gone, left): (Vec<&DataCopy>, Vec<&DataCopy>) =
+        set.copies.iter().filter(|copy| copy.role == CopyRole::Standby).partition(|copy| lost.contains(&copy.node));
+    let follows = |copy: &&DataCopy| !copy.state.is_bad();
+    if !is_hit && gone.iter().any(follows) && !left.is_empty() && !left.iter().any(follows) {
+        reasons.push(AnswerReason::new(Outlook::Degraded, format!("no standby of {name} that follows would be left")));
+    }
+    // Only an agent that compares the copies hands the last commits over.
+    let is_handover = departure == Departure::Stop && set.profile.election == Election::Newest;
+    for copy in left.into_iter().filter(|copy| is_hit && copy.veto.is_none()) {
+        let loss = if is_handover && copy.loss() == CopyLoss::LastCommits { CopyLoss::Nothing } else { copy.loss() };
+        reasons.push(AnswerReason::new(Outlook::Fine, format!("if {name} is promoted on {}: {loss}", copy.node)));
+    }
+    let need = situation.cluster.published(set, &primary.node).need_after_loss();
+    if let Some(need) = need.filter(|_| is_hit && departure == Departure::Loss) {
+        reasons.push(AnswerReason::new(Outlook::Fine, format!("{name} must then be {need} on {}", primary.node)));
+    }
+    reasons
+}
+
+fn drbd_reasons(situation: Situation<'_>, lost: &[NodeName], departure: Departure) -> Vec<AnswerReason> {
     let replicas = &situation.cluster.state().replicas;
     if replicas.is_empty() && situation.primitives().any(is_drbd) {
         let message = "state of the DRBD copies unknown";

@@ -7,8 +7,9 @@
 
 use std::collections::BTreeMap;
 
+use super::super::preview::databases::loss_remark;
 use super::super::preview::{lost_writes, promotions};
-use super::super::settle::{FailingTask, Forecast, ForeseenFailure};
+use super::super::settle::{FailingTask, Forecast, ForeseenFailure, PlacedPrimitive};
 use super::super::why::Exclusions;
 use super::super::why::cause::{Cause, Reason};
 use super::outcome::is_being_stopped;
@@ -16,6 +17,8 @@ use super::{AnswerReason, Outlook, Question, ResourceOutcome, ServiceOutcome, Vo
 use crate::action::drbd_quorum::LeavingCopies;
 use crate::action::remark::RemarkLevel;
 use crate::action::situation::Situation;
+use crate::model::copies::profiles::Election;
+use crate::model::copies::{CopySet, DataCopy};
 use crate::model::equipment::LocalData;
 use crate::model::{
     Change, FailoverObstacle, FenceObstacle, Fenceability, Fix, Item, NodeKind, NodeName, ObstacleKind, PreviewOutput,
@@ -30,6 +33,12 @@ pub(super) struct SimulatedLoss<'a> {
     pub(super) changes: &'a [Change],
     pub(super) votes: &'a Votes,
     pub(super) forecast: &'a Forecast,
+}
+
+#[derive(Clone, Copy)]
+struct Successor<'a> {
+    set: &'a CopySet,
+    copy: &'a DataCopy,
 }
 
 /// Obstacles by top-level resource.
@@ -61,7 +70,7 @@ pub(super) fn reasons(takeovers: &Takeovers) -> Vec<AnswerReason> {
             Takeover::Impossible(obstacle) if !matches!(obstacle.kind, ObstacleKind::Quorum | ObstacleKind::Copies) => {
                 as_reason(obstacle, Outlook::Down)
             }
-            Takeover::On(_) | Takeover::Impossible(_) | Takeover::NotChecked(_) => continue,
+            Takeover::On(_, _) | Takeover::Impossible(_) | Takeover::NotChecked(_) => continue,
         };
         if !reasons.contains(&reason) {
             reasons.push(reason);
@@ -104,6 +113,12 @@ impl SimulatedLoss<'_> {
             let Some(obstacle) = self.storage_obstacle(root) else { continue };
             if obstacle.loses_data() { &mut on_old_data } else { &mut blocked }.insert(root.id().clone(), obstacle);
         }
+        let mut successors = self.successors();
+        for (service, Successor { set, copy }) in successors.iter().filter(|(_, own)| own.copy.loss().is_harm()) {
+            let remark = loss_remark(set, copy, true, self.situation);
+            on_old_data.insert(service.clone(), obstacle(ObstacleKind::OldCopy, remark.text, remark.fix));
+        }
+        self.situation.add_dependents(&mut successors);
         self.situation.add_dependents(&mut on_old_data);
         for (service, obstacle) in self.data_on_lost_nodes() {
             on_old_data.entry(service).or_insert(obstacle);
@@ -117,6 +132,17 @@ impl SimulatedLoss<'_> {
         let mut takeovers = Takeovers::new();
         for service in services.iter_mut().filter(|service| !service.fence_device) {
             let obstacle = blocked.remove(&service.id);
+            let successor = successors.get(&service.id);
+            if let (Some(successor), ResourceOutcome::Recovered(nodes) | ResourceOutcome::Promoted(nodes)) =
+                (successor, &mut service.fate)
+                && successor
+                    .set
+                    .copies
+                    .iter()
+                    .any(|copy| self.is_chosen(successor.set, &copy.node) && nodes.remove(&copy.node))
+            {
+                nodes.insert(successor.copy.node.clone());
+            }
             // DRBD can also stop a service that stays on its node.
             let lacks_copies = obstacle.as_ref().is_some_and(|obstacle| obstacle.kind == ObstacleKind::Copies);
             let takeover = match (&service.fate, obstacle) {
@@ -145,13 +171,30 @@ impl SimulatedLoss<'_> {
                     Takeover::Impossible(loss)
                 }
                 (ResourceOutcome::Recovered(nodes) | ResourceOutcome::Promoted(nodes), None) if missing.is_none() => {
-                    Takeover::On(nodes.clone())
+                    Takeover::On(nodes.clone(), successor.map(|own| own.copy.loss()))
                 }
                 _ => Takeover::NotChecked(Text::new(missing.unwrap_or("no simulation"))),
             };
             takeovers.insert(service.id.clone(), takeover);
         }
         takeovers
+    }
+
+    /// The copy that each database goes on with, by its clone. A reboot loses no commit, and so needs no election.
+    fn successors(&self) -> BTreeMap<ResourceId, Successor<'_>> {
+        let sets = self.situation.cluster.databases.sets.iter().filter(|set| set.profile.election != Election::All);
+        let successors = sets.filter_map(|set| {
+            let chosen = set.copies.iter().find(|copy| self.is_chosen(set, &copy.node))?;
+            let is_loss = matches!(self.question, Question::NodesDown(_));
+            let copy = if is_loss { set.successor(&chosen.node, self.question.lost())? } else { chosen };
+            Some((set.service.clone(), Successor { set, copy }))
+        });
+        successors.collect()
+    }
+
+    /// Whether the scheduler promotes the copy on a node.
+    fn is_chosen(&self, set: &CopySet, node: &NodeName) -> bool {
+        self.forecast.promoted.get(&PlacedPrimitive::new(&set.name, node)) == Some(&true)
     }
 
     /// The services that keep data on a lost node, unless the operator has accepted that.

@@ -135,6 +135,12 @@ pub(crate) enum Cause {
     NotToPromote,
     /// The agent gives the instance no promotion score.
     NoPromotionScore,
+    /// The agent gives the instance a negative promotion score.
+    Veto {
+        score: Score,
+        /// What is known about its copy.
+        trouble: Option<Text>,
+    },
     /// Another instance is promoted.
     PromotedOn {
         /// The other node.
@@ -406,7 +412,11 @@ impl Cause {
             Self::Unrunnable { .. } | Self::AwaitsFencing(_) | Self::AwaitsUnfencing(_) => 12,
             Self::AwaitsResult { .. } => 13,
             Self::AwaitsOperation { .. } => 14,
-            Self::Instances { .. } | Self::Capacity { .. } | Self::NoPromotionScore | Self::PromotedOn { .. } => 11,
+            Self::Instances { .. }
+            | Self::Capacity { .. }
+            | Self::NoPromotionScore
+            | Self::Veto { .. }
+            | Self::PromotedOn { .. } => 11,
             Self::CannotChange { .. } | Self::Named { .. } | Self::Better { .. } | Self::Unexplained(_) => 12,
         }
     }

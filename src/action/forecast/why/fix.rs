@@ -116,6 +116,7 @@ impl Reason {
             | Cause::After { first: other, .. }
             | Cause::NoConnection(other) => Fix::ask_why(other),
             Cause::TooFewInstances { first, .. } => Fix::from(format!("bring more instances of {first} up")),
+            Cause::Veto { .. } => fix!["repair its replication; what its agent logs: ", Remedy::Logs(id.clone())],
             Cause::NoPromotionScore => {
                 fix![
                     "check that its Unpromoted role has a monitor, and what its agent waits for: ",

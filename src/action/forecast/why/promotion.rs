@@ -5,7 +5,8 @@ use std::collections::BTreeSet;
 use super::cause::{Cause, Reason, reason};
 use super::context::WhyContext;
 use super::guests::is_bundled;
-use crate::model::{Item, NodeName, ResourceId, Restriction, Role, Score};
+use crate::model::copies::profiles::Election;
+use crate::model::{Item, NodeName, Primitive, ResourceId, Restriction, Role, Score};
 
 impl WhyContext<'_> {
     /// Of a bundle, only the service has roles.
@@ -42,7 +43,14 @@ impl WhyContext<'_> {
         let needs = self.promotion_dependencies(root, &host);
         found.extend(needs.into_iter().map(|need| reason(&need.resource, Cause::Promotion(Box::new(need.cause)))));
         let here = self.promotion_score(id, node);
-        if self.has_scores() && here.is_none_or(|score| score < Score::Of(0)) && found.is_empty() {
+        found.extend(self.veto(root, id, node).filter(|_| found.is_empty()));
+        let awaits_election = self
+            .situation
+            .cluster
+            .databases
+            .of(id)
+            .is_some_and(|set| set.profile.election == Election::NewestWithoutScores && promoted.is_some());
+        if self.has_scores() && here.is_none_or(|score| score < Score::Of(0)) && found.is_empty() && !awaits_election {
             found.push(
                 self.followers_of_promoted(root, id, &host).unwrap_or_else(|| reason(id, Cause::NoPromotionScore)),
             );
@@ -58,14 +66,17 @@ impl WhyContext<'_> {
         found
     }
 
+    /// DRBD's copies have causes of their own.
+    fn veto(&self, root: &Item, id: &ResourceId, node: &NodeName) -> Option<Reason> {
+        let cluster = self.situation.cluster;
+        let score = cluster.veto(id, node).filter(|_| !root.primitives().any(Primitive::is_drbd))?;
+        let copy = cluster.databases.of(id).and_then(|set| set.copy(node)).filter(|copy| copy.state.is_bad());
+        Some(reason(id, Cause::Veto { score, trouble: copy.map(|copy| copy.trouble().into()) }))
+    }
+
     /// Whether the agent gives the instance on a node a score that allows its promotion.
     fn is_offered(&self, id: &ResourceId, node: &NodeName) -> bool {
-        let mut attributes = self.situation.status().into_iter().flat_map(|status| &status.attributes);
-        attributes.any(|(own, name, value)| {
-            own == node
-                && name.strip_prefix("master-") == Some(id.as_str())
-                && Score::parse(value) >= Some(Score::Of(0))
-        })
+        self.situation.cluster.promotion_score(id, node).and_then(Score::parse) >= Some(Score::Of(0))
     }
 
     /// The tickets, colocations and orders of the promoted role that do not hold.

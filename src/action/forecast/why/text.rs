@@ -61,6 +61,10 @@ impl Reason {
             Cause::NoPromotionScore => {
                 format!("{id} has no promotion score here, because its agent will not promote this instance")
             }
+            Cause::Veto { score, trouble } => {
+                let trouble = trouble.as_ref().map(|text| format!(": {text}")).unwrap_or_default();
+                format!("the agent of {id} vetoes a promotion here, with the score {score}{trouble}")
+            }
             Cause::PromotedOn { node, score, here } => {
                 let show = |score: Option<Score>| score.map_or_else(|| "none".to_owned(), |score| score.to_string());
                 format!("{id} is promoted on {node}: promotion score {} there, {} here", show(*score), show(*here))
@@ -262,7 +266,9 @@ impl Cause {
             Self::Instances { .. } | Self::ZeroLimit(_) => "clone-max",
             Self::CannotChange { .. } | Self::Unrunnable { .. } => "blocked-action",
             Self::NotToPromote => "target-role",
-            Self::NoPromotionScore | Self::PromotedOn { .. } | Self::BadCopy { .. } => "promotion-score",
+            Self::NoPromotionScore | Self::Veto { .. } | Self::PromotedOn { .. } | Self::BadCopy { .. } => {
+                "promotion-score"
+            }
             Self::Named { .. } | Self::Circle => "constraint",
             Self::Better { .. } => "score",
             Self::NoFenceDevice | Self::AwaitsFencing(_) | Self::AwaitsUnfencing(_) => "fencing",

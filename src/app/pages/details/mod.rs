@@ -39,6 +39,10 @@ pub(super) fn page(
     width: usize,
 ) -> Page {
     let mut page = PageBuilder::new(width);
+    if let Some(set) = subject.database(context.cluster) {
+        replication::write_database(context, set, &mut page);
+        return Page { title: format!("replication {}", set.name), lines: page.into_lines(), fixed: 0, keys: &[] };
+    }
     match subject {
         Subject::Node(name) => node::write(context, name, &mut page),
         Subject::Resource(path) => resource::write(context, path, cib, &mut page),

@@ -4,8 +4,10 @@
 use core::time::Duration;
 
 use super::{Line, PageBuilder, PageContext, Tone, finding_line, reported_by_nodes};
+use crate::app::copy_lines;
 use crate::app::pages::builder::{columns, padded};
 use crate::app::{Subject, labels, units};
+use crate::model::copies::CopySet;
 use crate::model::{ConnectionState, DrbdName, DrbdSettings, FactKey, Finding, ReplicaSet, ReplicaVolume};
 
 mod configuration;
@@ -58,6 +60,18 @@ pub(super) fn write(
         configuration::write(replica, settings, page);
     }
     disagreements(context, replica, page);
+}
+
+pub(super) fn write_database(context: &PageContext<'_>, set: &CopySet, page: &mut PageBuilder) {
+    copy_lines::write(set, 0, page);
+    let asked = set.asked_at.map(|at| format!(", and its instances {} ago", units::span(context.now.since(at), 0)));
+    page.note(&format!("{}; from the CIB{}", set.profile.program, asked.unwrap_or_default()));
+    let findings = context.cluster.findings_about(|subject| subject.resource() == Some(&set.name));
+    page.blank();
+    for finding in &findings {
+        page.item(0, finding_line(context, finding));
+    }
+    fixes(&findings, page);
 }
 
 /// The selected part, with an explanation of its state.

@@ -44,7 +44,7 @@ impl Validations {
         self.all.clear();
         let index = ResourceIndex::of(cluster);
         for (active, service, takeover) in cluster.readiness().failovers.answers() {
-            let Takeover::On(nodes) = takeover else { continue };
+            let Takeover::On(nodes, _) = takeover else { continue };
             let Some(standby) = nodes.first() else { continue };
             let is_by_root = matches!(reports.get(standby), Some(Ok(report)) if report.is_by_root);
             let is_conclusive = is_by_root && !has_volume(cluster, active);

@@ -74,6 +74,7 @@ fn primitive(id: &str, line: &str) -> Primitive {
     let agent = match id {
         _ if id.starts_with("fence-") => "stonith:fence_virsh",
         _ if id.starts_with("drbd-") => "ocf:linbit:drbd",
+        "db" | "store" => "ocf:pacemaker:Stateful",
         "disk" => "ocf:heartbeat:Filesystem",
         _ => "ocf:heartbeat:Dummy",
     };

@@ -1,0 +1,161 @@
+//! What the CIB tells about one copy, and the texts of its profile with that copy's values.
+
+use super::profiles::{ProfileStep, Sign, SignSource, SignTest, Switchover};
+use super::{CopyRole, CopySet, DataCopy};
+use crate::model::{Cluster, Failure, Fix, NodeName, ResourceId, Score, Text, fix};
+use crate::wire::Argv;
+
+/// The copy of a database on one node, as the CIB has it.
+#[derive(Clone, Copy)]
+pub(crate) struct PublishedCopy<'a> {
+    cluster: &'a Cluster,
+    set: &'a CopySet,
+    node: &'a NodeName,
+}
+
+impl Cluster {
+    pub(crate) fn published<'a>(&'a self, set: &'a CopySet, node: &'a NodeName) -> PublishedCopy<'a> {
+        PublishedCopy { cluster: self, set, node }
+    }
+
+    /// The attribute of a node, or of the host of its bundle. The status lacks those of a node that is away.
+    fn node_attribute(&self, node: &NodeName, name: &str) -> Option<&str> {
+        let status = self.state().status.as_deref()?;
+        let is_owner =
+            |owner: &str| owner == node.as_str() || status.host_of(node).is_some_and(|host| host.as_str() == owner);
+        let shown = status.attributes.iter().find(|(owner, own, _)| is_owner(owner) && own == name);
+        shown.map(|(.., value)| value.as_str()).or_else(|| {
+            let mut entries = self.whole_cib()?.root().in_section("nodes", "node");
+            entries.find(|entry| is_owner(entry.get("uname")))?.parameter(name)
+        })
+    }
+
+    /// The promotion score that an agent has set on a node.
+    pub(crate) fn promotion_score(&self, id: &ResourceId, node: &NodeName) -> Option<&str> {
+        self.node_attribute(node, &format!("master-{}", id.without_instance()))
+    }
+
+    /// That score if it is negative: the agent's veto against a promotion.
+    pub(crate) fn veto(&self, id: &ResourceId, node: &NodeName) -> Option<Score> {
+        Score::parse(self.promotion_score(id, node)?).filter(|score| *score < Score::Of(0))
+    }
+}
+
+impl<'a> PublishedCopy<'a> {
+    /// The copy with the state of the first sign that is there.
+    pub(super) fn read(self, copy: DataCopy) -> DataCopy {
+        let profile = self.set.profile;
+        let signs = if copy.role == CopyRole::Stopped { profile.stopped_signs } else { profile.signs };
+        let Some(sign) = signs.iter().find(|sign| self.shows(sign)) else { return copy };
+        let cause = (!sign.cause.is_empty()).then(|| Text::new(sign.cause));
+        let exception = profile.asynchronous.as_ref().filter(|own| sign.commit_wait.is_some() && self.shows(own));
+        DataCopy { state: sign.state, cause, commit_wait: exception.unwrap_or(sign).commit_wait, ..copy }
+    }
+
+    /// Whether an agent has left something on this node.
+    pub(super) fn has_trace(self) -> bool {
+        let sources = self.set.profile.stopped_signs.iter().map(|sign| sign.source);
+        sources.chain([SignSource::Score]).any(|source| self.value(source).is_some()) || self.failure().is_some()
+    }
+
+    fn failure(self) -> Option<&'a Failure> {
+        let mut failures = self.cluster.state().status.iter().flat_map(|status| &status.failures);
+        failures.find(|failure| failure.node == *self.node && failure.is_of(&self.set.name))
+    }
+
+    fn shows(self, sign: &Sign) -> bool {
+        let value = self.value(sign.source);
+        let score = || Score::parse(value?);
+        match sign.test {
+            SignTest::Is(word) => value == Some(word),
+            SignTest::Contains(word) => value.is_some_and(|value| value.contains(word)),
+            SignTest::Negative => score().is_some_and(|score| score < Score::Of(0)),
+            SignTest::Positive => score() > Some(Score::Of(0)),
+            SignTest::Missing => value.is_none(),
+        }
+    }
+
+    fn value(self, source: SignSource) -> Option<&'a str> {
+        let Self { cluster, set, node } = self;
+        match source {
+            SignSource::ScoreWhileAway if cluster.state().node(node)?.state.is_up() => None,
+            SignSource::Score | SignSource::ScoreWhileAway => cluster.promotion_score(&set.name, node),
+            SignSource::Attribute(name) => cluster.node_attribute(node, &self.filled(name)),
+            SignSource::Property(name) => {
+                let name = self.filled(name);
+                let shown = || cluster.option(&name).map(Text::as_str);
+                cluster.whole_cib().and_then(|cib| cib.root().option(&name)).or_else(shown)
+            }
+            SignSource::Parameter(name) => self.parameter(name),
+            SignSource::ExitReason => self.failure()?.reason.as_deref(),
+            SignSource::CheckLevel => {
+                let operations = cluster.configured_resource(&set.name)?.operations().into_iter();
+                operations.filter_map(|own| own.parameter("OCF_CHECK_LEVEL")).find(|level| *level != "0")
+            }
+        }
+    }
+
+    fn parameter(self, name: &str) -> Option<&'a str> {
+        self.cluster.configured_resource(&self.set.name)?.parameter(name).filter(|value| !value.is_empty())
+    }
+
+    /// A text of the profile with its values. Values are not searched for further names.
+    fn filled(self, text: &str) -> String {
+        let pieces = text.split(['{', '}']).enumerate();
+        pieces.map(|(at, piece)| if at % 2 == 0 { piece.to_owned() } else { self.named(piece) }).collect()
+    }
+
+    fn named(self, name: &str) -> String {
+        let default = || self.set.profile.defaults.iter().find(|(own, _)| *own == name);
+        let value = match name {
+            "id" => Some(self.set.name.to_string()),
+            "service" => Some(self.set.service.to_string()),
+            "node" => Some(self.node.to_string()),
+            "primary" => Some(self.set.primary().map_or("the primary", |copy| &copy.node).to_owned()),
+            "sid" => self.parameter("SID").or_else(|| self.published_sid()).map(str::to_lowercase),
+            "site" => self.value(SignSource::Attribute("hana_{sid}_site")).map(str::to_owned),
+            _ => self.parameter(name).map(str::to_owned).or_else(|| Some(self.filled(default()?.1))),
+        };
+        value.unwrap_or_default()
+    }
+
+    /// For a user who may not read the resources.
+    fn published_sid(self) -> Option<&'a str> {
+        let mut attributes = self.cluster.state().status.iter().flat_map(|status| &status.attributes);
+        attributes.find_map(|(_, name, _)| name.strip_prefix("hana_")?.strip_suffix("_clone_state"))
+    }
+
+    /// The arguments with which its instance is asked; empty: it cannot be.
+    pub(crate) fn question(self, role: CopyRole) -> Vec<String> {
+        let profile = self.set.profile;
+        let question = if role == CopyRole::Stopped { profile.stopped_question } else { profile.question };
+        question.iter().map(|text| self.filled(text)).collect()
+    }
+
+    fn steps(self, steps: &[ProfileStep]) -> Vec<Fix> {
+        let step = |(text, command): &ProfileStep| match command.split_first() {
+            Some((program, rest)) => {
+                fix![self.filled(text), Argv::new(*program).args(rest.iter().map(|word| self.filled(word)))]
+            }
+            None => self.filled(text).into(),
+        };
+        steps.iter().map(step).collect()
+    }
+
+    /// The work that makes an old primary a standby.
+    pub(crate) fn repair_steps(self) -> Vec<Fix> {
+        self.steps(self.set.profile.repair.map(|repair| repair.steps).unwrap_or_default())
+    }
+
+    /// The maker's procedure for a takeover, where a move is none.
+    pub(crate) fn procedure(self) -> Option<Vec<Fix>> {
+        if let Switchover::Procedure(steps) = self.set.profile.switchover { Some(self.steps(steps)) } else { None }
+    }
+
+    /// What this copy must be after it was lost as the primary: `rewound or rebuilt`. `None`: it follows by itself.
+    pub(crate) fn need_after_loss(self) -> Option<&'static str> {
+        let repair = self.set.profile.repair?;
+        let switch = repair.switch.and_then(|name| self.parameter(name));
+        (!crate::model::cib::is_true(switch)).then_some(repair.need)
+    }
+}

@@ -1,0 +1,117 @@
+//! The question to an instance of a database, and its output → the model's types.
+
+use std::collections::BTreeMap;
+
+use super::is_denied;
+use crate::model::Text;
+use crate::model::copies::CommitWait;
+use crate::model::copies::answers::{InstanceAnswer, RunningInstance};
+use crate::wire::{Argv, Exit};
+
+/// The exit code for missing rights and for a refused login.
+const REFUSED: u8 = 77;
+
+/// The exit codes of `timeout`.
+const TIMED_OUT: [u8; 2] = [124, 137];
+
+/// How Redis begins the refusal of a login or of a command. Its client exits with 0 all the same.
+const REDIS_REFUSALS: [&str; 4] = ["NOAUTH", "WRONGPASS", "NOPERM", "AUTH failed"];
+
+/// Parts of the messages of PostgreSQL for a failed connection that is no refused login.
+const PASSING: [&str; 5] =
+    ["too many clients", "connection slots", "database system is", "closed the connection", "terminating connection"];
+
+/// `wanted`: the position of the primary, which a standby gets a moment to reach.
+pub(crate) fn argv(question: Vec<String>, wanted: u64) -> Argv {
+    let shell = Argv::new("env").args(["bash", "--norc", "-s", "hatui-database"]);
+    shell.arg(wanted.to_string()).args(question).with_payload(concat!("shift\n", include_str!("database.sh")))
+}
+
+pub(crate) fn read(exit: &Exit, stdout: &[u8], stderr: &[u8]) -> InstanceAnswer {
+    let (output, errors) = (String::from_utf8_lossy(stdout), String::from_utf8_lossy(stderr));
+    let mut lines = errors.lines().chain(output.lines()).map(str::trim).filter(|line| !line.is_empty());
+    let first = lines.clone().next().unwrap_or("no output");
+    // psql names the socket before the cause.
+    let message = Text::new(first.rsplit("failed: ").next().unwrap_or(first).trim_start_matches("FATAL:").trim());
+    let answer = exit.success().then(|| instance(&output)).flatten();
+    match exit {
+        _ if lines.any(|line| REDIS_REFUSALS.iter().any(|start| line.starts_with(start))) => {
+            InstanceAnswer::Refused(message)
+        }
+        Exit::Code(REFUSED) if PASSING.iter().any(|part| errors.contains(part)) => InstanceAnswer::Failed(message),
+        Exit::Code(REFUSED) => InstanceAnswer::Refused(message),
+        Exit::Code(code) if TIMED_OUT.contains(code) => InstanceAnswer::Failed("no answer in time".into()),
+        Exit::Code(1) if errors.starts_with("sudo") && is_denied(stderr) => {
+            InstanceAnswer::Refused("that needs root".into())
+        }
+        Exit::Code(_) => answer.unwrap_or(InstanceAnswer::Failed(message)),
+        _ => InstanceAnswer::Failed(exit.to_string().into()),
+    }
+}
+
+fn instance(output: &str) -> Option<InstanceAnswer> {
+    let values = |key: &'static str| output.lines().filter_map(move |line| line.strip_prefix(key)?.strip_prefix(':'));
+    let value = |key: &'static str| values(key).next().map(str::trim);
+    if let Some(state) = value("Database cluster state") {
+        let has_crashed = matches!(state, "in production" | "in crash recovery" | "shutting down");
+        // Somebody may have started it by hand after its crash.
+        let unknown = (state == "shut down").then(|| InstanceAnswer::Failed("it was shut down as a primary".into()));
+        return Some(unknown.unwrap_or(InstanceAnswer::Stopped { has_crashed }));
+    }
+    Some(InstanceAnswer::Running(RunningInstance {
+        is_primary: value("role")? == "master",
+        position: value("position").or_else(|| value("master_repl_offset"))?.parse().ok()?,
+        is_linked: value("receiver") == Some("streaming") || value("master_link_status") == Some("up"),
+        history: value("master_replid").map(Text::new),
+        standbys: value("synchronous_commit").map(|mode| standbys(values("sender"), !matches!(mode, "off" | "local"))),
+    }))
+}
+
+/// The rows of `pg_stat_replication`: state, sync_state and name. A base backup is no standby.
+fn standbys<'a>(rows: impl Iterator<Item = &'a str>, do_commits_wait: bool) -> BTreeMap<String, CommitWait> {
+    let fields = rows.filter_map(|row| <[&str; 3]>::try_from(row.splitn(3, ' ').collect::<Vec<_>>()).ok());
+    let senders: Vec<[&str; 3]> = fields.filter(|[state, ..]| matches!(*state, "streaming" | "catchup")).collect();
+    let voters = senders.iter().filter(|[_, mode, _]| *mode == "quorum").count();
+    let wait_of = |mode: &str| match mode {
+        _ if !do_commits_wait => CommitWait::No,
+        "sync" => CommitWait::Yes,
+        "quorum" if voters == 1 => CommitWait::Yes,
+        "quorum" | "potential" => CommitWait::Perhaps,
+        _ => CommitWait::No,
+    };
+    senders.iter().map(|[_, mode, name]| (name.to_lowercase(), wait_of(mode))).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn answer(code: u8, stdout: &str, stderr: &str) -> InstanceAnswer {
+        read(&Exit::Code(code), stdout.as_bytes(), stderr.as_bytes())
+    }
+
+    fn waits(commit: &str, senders: &str) -> Vec<CommitWait> {
+        let answer = answer(0, &format!("role:master\nposition:7\nsynchronous_commit:{commit}\n{senders}"), "");
+        answer.as_primary().unwrap().standbys.clone().unwrap().into_values().collect()
+    }
+
+    #[test]
+    fn commits_wait_only_for_a_copy_that_no_other_can_replace() {
+        use CommitWait::{No, Perhaps, Yes};
+        assert_eq!(waits("on", "sender:streaming sync a\nsender:streaming potential b\n"), [Yes, Perhaps]);
+        assert_eq!(waits("on", "sender:streaming quorum a\nsender:streaming quorum b\n"), [Perhaps, Perhaps]);
+        assert_eq!(waits("on", "sender:streaming quorum a\nsender:backup async b\n"), [Yes]);
+        assert_eq!(waits("local", "sender:streaming sync a\n"), [No]);
+    }
+
+    #[test]
+    fn refused_login_is_told_from_a_failure() {
+        let is_refused = |answer| matches!(answer, InstanceAnswer::Refused(_));
+        assert!(is_refused(answer(0, "NOAUTH Authentication required.\n", "")));
+        assert!(is_refused(answer(1, "", "sudo: a password is required\n")));
+        let peer = "psql: error: connection to server on socket \"/tmp/.s\" failed: FATAL:  Peer authentication failed";
+        assert_eq!(answer(77, "", peer), InstanceAnswer::Refused("Peer authentication failed".into()));
+        assert!(!is_refused(answer(1, "", "Could not connect to Redis at /run/r.sock: Connection refused\n")));
+        assert_eq!(answer(0, "role:slave\n", ""), InstanceAnswer::Failed("role:slave".into()));
+    }
+}

@@ -1,0 +1,63 @@
+# shellcheck shell=bash
+# Asks one instance of a database about its replication, as the database's user, over its local socket. It only reads.
+# Arguments: WANTED KIND USER PROGRAM, and those of the kind. A standby gets two seconds to reach the position WANTED.
+# Prints lines KEY:VALUE. Exit code 77: the rights are missing, or the login was refused.
+wanted=$1 kind=$2 user=$3 program=$4
+shift 4
+cd / || exit 1
+refuse() { echo "$1" >&2; exit 77; }
+
+as_user=(timeout -k 1 4)
+if [[ $(id -un) != "$user" ]]; then
+  ((EUID == 0)) || refuse "that needs root"
+  IFS=: read -r _ _ uid gid _ HOME _ < <(getent passwd -- "$user") || refuse "there is no user $user"
+  as_user+=(setpriv --reuid "$uid" --regid "$gid" --init-groups --)
+fi
+
+postgresql() { # SOCKET_FOLDER PORT
+  local status
+  export PGPORT=$2 PGUSER=$user PGDATABASE=postgres PGAPPNAME=hatui PGCONNECT_TIMEOUT=3
+  export PGOPTIONS='-c default_transaction_read_only=on -c statement_timeout=3000'
+  unset PGHOST PGHOSTADDR PGSERVICE
+  [[ $1 != /* ]] || export PGHOST=$1
+  "${as_user[@]}" "$program" -XAtqw -c "
+    select unnest(case when pg_is_in_recovery()
+      then array['role:slave', 'position:' || (greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) - '0/0'),
+        'receiver:' || (select status from pg_stat_wal_receiver)]
+      else array['role:master', 'position:' || (pg_current_wal_flush_lsn() - '0/0'),
+        'synchronous_commit:' || current_setting('synchronous_commit')] end)
+    union all select 'sender:' || state || ' ' || sync_state || ' ' || application_name from pg_stat_replication"
+  status=$?
+  # 2 is any failed connection. If the server accepts connections, it has refused this one.
+  ((status != 2)) || ! "${as_user[@]}" "${program%psql}pg_isready" -q || return 77
+  return $status
+}
+
+controldata() { # DATA_FOLDER
+  # A base backup has the control file of its primary.
+  if [[ -f $1/backup_label ]]; then echo "Database cluster state: backup"; else "${as_user[@]}" "$program" -D "$1"; fi
+}
+
+redis() { # SOCKET CONFIGURATION
+  local file=$2 password
+  [[ -n $file ]] || for file in /etc/redis.conf /etc/redis/redis.conf; do [[ ! -f $file ]] || break; done
+  password=$(sed -En 's/^\s*requirepass\s+(["'\'']?)(.*\S)\1\s*$/\2/p' -- "$file" 2>/dev/null | tail -n 1)
+  password=${password#[\"\']} password=${password%[\"\']}
+  [[ -z $password ]] || export REDISCLI_AUTH=$password
+  "${as_user[@]}" "$program" -s "$1" info replication
+}
+
+ask() {
+  case $kind in
+    postgresql) postgresql "$@" ;;
+    controldata) controldata "$@" ;;
+    redis) redis "$@" ;;
+  esac </dev/null
+}
+
+for pause in 0.2 0.6 1.2 ''; do
+  answer=$(ask "$@") || exit
+  [[ -n $pause && $answer =~ (position|master_repl_offset):([0-9]{1,18}) && ${BASH_REMATCH[2]} -lt $wanted ]] || break
+  sleep "$pause"
+done
+printf '%s\n' "$answer"

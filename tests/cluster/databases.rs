@@ -1,0 +1,98 @@
+//! PostgreSQL under PAF and Redis, with a client that counts its acknowledged rows.
+
+use hatui_test_harness::lab::{Kind, Lab, NODES, PAF_TRIO, REDIS_PAIR};
+use hatui_test_harness::wait_until;
+
+use crate::own_lab::try_all;
+
+struct DatabaseScene {
+    name: &'static str,
+    lab: Kind,
+    play: fn(&Lab),
+}
+
+/// Part of each CI run.
+const USUAL: &[DatabaseScene] = &[
+    DatabaseScene { name: "paf: a move, and one to a broken copy", lab: PAF_TRIO, play: |lab| moves(lab, "pgsqld") },
+    DatabaseScene { name: "redis: a move, and one to a broken copy", lab: REDIS_PAIR, play: |lab| moves(lab, "redis") },
+];
+
+const FURTHER: &[DatabaseScene] = &[
+    DatabaseScene { name: "paf: runs", lab: PAF_TRIO, play: runs },
+    DatabaseScene { name: "redis: runs", lab: REDIS_PAIR, play: runs },
+    DatabaseScene { name: "paf: a crashed primary", lab: PAF_TRIO, play: crashed_primary },
+];
+
+pub(super) fn some_keep_their_rows() {
+    play(USUAL);
+}
+
+pub(super) fn more_keep_their_rows() {
+    play(FURTHER);
+}
+
+fn play(scenes: &[DatabaseScene]) {
+    let play_one = |scene: &&DatabaseScene| {
+        let lab = Lab::up(scene.lab, env!("CARGO_BIN_EXE_hatui"));
+        // An agent's own output can have these words.
+        lab.expect_gaps();
+        lab.run(&["client", "start"]);
+        (scene.play)(&lab);
+    };
+    try_all(scenes.iter().collect(), 1, |scene| scene.name.to_owned(), play_one);
+}
+
+/// Asserts the exit code of a command and a part of its output, whose lines are joined.
+#[track_caller]
+fn expect(lab: &Lab, command: &str, code: i32, phrase: &str) {
+    let nodes = lab.nodes.join(",");
+    let arguments: Vec<&str> = ["-n", &nodes].into_iter().chain(command.split(' ')).collect();
+    let output = lab.hatui_output(&lab.ssh_config(), &arguments);
+    let text = String::from_utf8([output.stderr, output.stdout].concat()).unwrap();
+    let joined = text.split_whitespace().collect::<Vec<_>>().join(" ");
+    assert!(output.status.code() == Some(code) && joined.contains(phrase), "{command}: {}\n{text}", output.status);
+}
+
+fn assert_no_lost_row(lab: &Lab) {
+    let tally = lab.run(&["client", "stop"]);
+    assert!(tally.contains(" lost=0 "), "{tally}");
+}
+
+fn moves(lab: &Lab, name: &str) {
+    expect(lab, "cluster wait", 0, "");
+    expect(lab, "status --wait 60", 0, "; loses the last commits");
+    expect(lab, &format!("resource move {name}-clone ha-node-2 --yes --wait 60"), 0, "done in");
+    expect(lab, "cluster wait", 0, "");
+
+    lab.run(&["copy", NODES[0], "break"]);
+    expect(lab, "status --wait 60", 1, &format!("{name} on ha-node-1 does not follow: not connected"));
+    expect(lab, &format!("resource move {name}-clone ha-node-1 --yes --wait 60"), 2, &format!("data-loss:{name}"));
+    assert_no_lost_row(lab);
+}
+
+fn runs(lab: &Lab) {
+    expect(lab, "cluster rolling --yes -- true", 0, "the cluster is whole");
+    expect(lab, "drill --only move,link --confirm hatui-lab", 0, "moved to");
+    let standby =
+        if lab.run(&["exec", NODES[0], "ip", "address"]).contains("10.77.0.100") { NODES[1] } else { NODES[0] };
+    lab.run(&["copy", standby, "break"]);
+    expect(lab, "cluster rolling --yes -- true", 2, "does not follow");
+    expect(lab, "drill --confirm hatui-lab", 2, "does not follow");
+    assert_no_lost_row(lab);
+}
+
+fn crashed_primary(lab: &Lab) {
+    expect(lab, "drill --only fence-active --dry-run", 2, "would have to be rewound or rebuilt");
+    lab.run(&["exec", NODES[0], "systemctl", "disable", "corosync", "pacemaker"]);
+    lab.run(&["exec", NODES[1], "stonith_admin", "--reboot", NODES[0]]);
+    let is_up = || lab.output(&["exec", NODES[0], "true"]).status.success();
+    wait_until("the boot", is_up);
+    lab.run(&["settle"]);
+    expect(lab, "status --wait 60", 1, "pgsqld on ha-node-1: old primary");
+    expect(lab, "cluster start --yes --wait 60", 2, "--confirm old-primary:ha-node-1");
+
+    lab.run(&["copy", NODES[0], "rebuild"]);
+    expect(lab, "cluster start --yes --wait 60", 0, "cluster stop ha-node-1");
+    expect(lab, "cluster wait", 0, "");
+    assert_eq!(lab.fencings(), 1);
+}

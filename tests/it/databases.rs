@@ -1,0 +1,144 @@
+//! A PostgreSQL that replicates itself, on the simulator. Its standby on ha-node-3 lags.
+
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+use std::time::Duration;
+
+use hatui::action::intent::Intent;
+use hatui::action::plan::ActionPlan;
+use hatui::app::actions::Stage;
+use hatui::app::event::Event;
+use hatui::app::{App, CheckScope, Key};
+use hatui::model::Verdict;
+use hatui::sim::Scenario;
+use hatui::ui::{Appearance, Symbols, Theme};
+use hatui::wire::Argv;
+
+use crate::failover::{checked, status, with_check};
+use crate::support::key_session::{Session, stage};
+use crate::support::paint;
+
+const SCENARIO: &str = include_str!("../../src/sim/scenarios/postgresql.toml");
+const MINUTE: Duration = Duration::from_mins(1);
+
+fn is_question(argv: &Argv) -> bool {
+    argv.arguments().iter().any(|word| word == "hatui-database")
+}
+
+async fn changed(old: &str, new: &str) -> Session {
+    assert!(SCENARIO.contains(old));
+    Session::start_in(&Scenario::from_toml(&SCENARIO.replace(old, new)).unwrap(), |_| ()).await
+}
+
+async fn previewed(session: &mut Session, action: &str) -> ActionPlan {
+    let intent: Intent = hatui::action::syntax::parse(action, session.app.situation()).unwrap();
+    for effect in session.app.preview_action(&intent) {
+        session.perform(effect);
+    }
+    session.until(action, MINUTE, |app| matches!(stage(app), Some(Stage::Ready { .. }))).await;
+    ready_plan(&session.app)
+}
+
+fn ready_plan(app: &App) -> ActionPlan {
+    let Some(Stage::Ready { plan, .. }) = stage(app) else { panic!("{:#?}", stage(app)) };
+    (**plan).clone()
+}
+
+fn remarks(plan: &ActionPlan) -> String {
+    plan.remarks.iter().map(|remark| remark.text.as_str()).collect::<Vec<_>>().join("\n")
+}
+
+fn screen(session: &mut Session, columns: u16, rows: u16) -> String {
+    let appearance = Appearance { theme: Theme::NoColor, symbols: Symbols::Unicode, clock: 0 };
+    paint::screen_text(&paint::painted(&mut session.app, appearance, columns, rows))
+}
+
+/// Counts the questions to ha-node-2, which gives this answer while there is one.
+fn answer_on_second(session: &mut Session) -> (Rc<Cell<u32>>, Rc<RefCell<Option<&'static str>>>) {
+    let (count, answer) = (Rc::new(Cell::new(0)), Rc::new(RefCell::new(None::<&str>)));
+    let shared = (count.clone(), answer.clone());
+    session.own_answer = Box::new(move |node, argv| {
+        (node.as_str() == "ha-node-2" && is_question(argv)).then(|| count.set(count.get() + 1))?;
+        answer.borrow().map(str::to_owned)
+    });
+    shared
+}
+
+#[tokio::test(start_paused = true)]
+async fn lagging_standby_is_named_in_each_view() {
+    let mut session = checked("postgresql").await;
+    let finding = session.finding("copy-behind").unwrap();
+    assert_eq!(finding.words.as_str(), "db on ha-node-3 does not follow: 31.0 MiB behind");
+    let status = status(&session.app);
+    assert_eq!(status["copies"][0]["copies"][2]["lag_bytes"], 31 << 20);
+    assert_eq!(status["failover"][0]["loss"], "last-commits");
+    let overview = screen(&mut session, 140, 40);
+    assert!(overview.contains("Replication (PostgreSQL)") && overview.contains("do not wait"), "{overview}");
+    session.press(&[Key::Char('S')]);
+    let stage = screen(&mut session, 140, 40);
+    assert!(stage.contains("31.0 MiB behind") && stage.contains("follows"), "{stage}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn asynchronous_standbys_that_keep_up_are_no_warning() {
+    let session = with_check(changed("ha-node-3 = 31_744", "").await).await;
+    assert_eq!(session.app.live().verdict(), Verdict::Healthy);
+}
+
+#[tokio::test(start_paused = true)]
+async fn failover_to_the_only_standby_names_what_it_lacks() {
+    let session = with_check(changed("ha-node-3 = 31_744", "ha-node-2 = 2048, ha-node-3 = 31_744").await).await;
+    let answer = &status(&session.app)["failover"][0];
+    assert!(answer["answer"] == "no" && answer["cause"].to_string().contains("2.0 MiB behind"), "{answer}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn promotion_of_a_lagging_copy_is_confirmed_by_its_name_unless_it_is_a_fencing() {
+    let mut session = changed("ha-node-3 = 31_744", "ha-node-2 = 2048, ha-node-3 = 31_744").await;
+    for action in ["resource move db-clone ha-node-3", "node standby ha-node-1", "resource move db-ip ha-node-2"] {
+        let plan = previewed(&mut session, action).await;
+        assert!(plan.confirmation.name == "data-loss:db" && !plan.refused(), "{action}: {}", remarks(&plan));
+    }
+    let fencing = previewed(&mut session, "stonith fence ha-node-1").await;
+    assert_eq!(fencing.confirmation.name, "ha-node-1");
+    assert!(remarks(&fencing).contains("data would be lost") && remarks(&fencing).contains("rewound or rebuilt"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn link_that_breaks_after_the_preview_stops_the_move_before_its_first_command() {
+    let mut session = Session::start("postgresql").await;
+    let (_, answer) = answer_on_second(&mut session);
+    assert_eq!(remarks(&previewed(&mut session, "resource move db-clone ha-node-2").await).matches("lost").count(), 0);
+    session.pass(Duration::from_secs(3)).await;
+    answer.replace(Some("role:slave\nposition:5\n"));
+    session.press(&[Key::Tab, Key::Enter]);
+    let is_new =
+        |app: &App| matches!(stage(app), Some(Stage::Ready { plan, .. }) if plan.confirmation.name == "data-loss:db");
+    session.until("a new preview", MINUTE, is_new).await;
+    assert_eq!(status(&session.app)["constraints"].to_string().matches("hatui-move").count(), 0);
+}
+
+#[tokio::test(start_paused = true)]
+async fn monitor_asks_once_a_minute_and_repeats_no_refused_login() {
+    let mut session = changed("ha-node-3 = 31_744", "").await;
+    let (questions, answer) = answer_on_second(&mut session);
+    for effect in session.app.check(CheckScope::Failover) {
+        session.perform(effect);
+    }
+    let pass = async |session: &mut Session, seconds: u32| {
+        for _ in 0..seconds {
+            session.pass(Duration::from_secs(1)).await;
+        }
+        session.handle(Event::Tick);
+    };
+    pass(&mut session, 150).await;
+    assert_eq!(questions.get(), 3);
+
+    answer.replace(Some("NOAUTH Authentication required.\n"));
+    pass(&mut session, 240).await;
+    assert_eq!((questions.get(), session.app.live().verdict()), (4, Verdict::Healthy));
+    assert_eq!(status(&session.app)["copies"][0]["copies"][1]["state"], "not-checked");
+    let plan = previewed(&mut session, "resource move db-clone ha-node-2").await;
+    assert!(remarks(&plan).contains("the copy of db on ha-node-2 is not checked: NOAUTH"), "{}", remarks(&plan));
+    assert_eq!(questions.get(), 4);
+}
