@@ -58,16 +58,21 @@ fn instance(output: &str) -> Option<InstanceAnswer> {
         let unknown = (state == "shut down").then(|| InstanceAnswer::Failed("it was shut down as a primary".into()));
         return Some(unknown.unwrap_or(InstanceAnswer::Stopped { has_crashed }));
     }
+    let mode = value("synchronous_commit").map(|mode| !matches!(mode, "off" | "local"));
+    let standbys = mode.map(|do_commits_wait| standbys(values("sender"), do_commits_wait));
+    let is_awaited = mode == Some(true) && value("awaited").is_some_and(|names| !names.is_empty());
     Some(InstanceAnswer::Running(RunningInstance {
+        is_stalled: is_awaited && standbys.iter().flatten().all(|(_, wait)| *wait == CommitWait::No),
         is_primary: value("role")? == "master",
         position: value("position").or_else(|| value("master_repl_offset"))?.parse().ok()?,
         is_linked: value("receiver") == Some("streaming") || value("master_link_status") == Some("up"),
         history: value("master_replid").map(Text::new),
-        standbys: value("synchronous_commit").map(|mode| standbys(values("sender"), !matches!(mode, "off" | "local"))),
+        // Redis names no replica, but counts them.
+        standbys: standbys.or_else(|| (value("connected_slaves") == Some("0")).then(BTreeMap::new)),
     }))
 }
 
-/// The rows of `pg_stat_replication`: state, sync_state and name. A base backup is no standby.
+/// The rows of `pg_stat_replication`: state, `sync_state` and name. A base backup is no standby.
 fn standbys<'a>(rows: impl Iterator<Item = &'a str>, do_commits_wait: bool) -> BTreeMap<String, CommitWait> {
     let fields = rows.filter_map(|row| <[&str; 3]>::try_from(row.splitn(3, ' ').collect::<Vec<_>>()).ok());
     let senders: Vec<[&str; 3]> = fields.filter(|[state, ..]| matches!(*state, "streaming" | "catchup")).collect();

@@ -25,7 +25,8 @@ postgresql() { # SOCKET_FOLDER PORT
       then array['role:slave', 'position:' || (greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) - '0/0'),
         'receiver:' || (select status from pg_stat_wal_receiver)]
       else array['role:master', 'position:' || (pg_current_wal_flush_lsn() - '0/0'),
-        'synchronous_commit:' || current_setting('synchronous_commit')] end)
+        'synchronous_commit:' || current_setting('synchronous_commit'),
+        'awaited:' || current_setting('synchronous_standby_names')] end)
     union all select 'sender:' || state || ' ' || sync_state || ' ' || application_name from pg_stat_replication"
   status=$?
   # 2 is any failed connection. If the server accepts connections, it has refused this one.

@@ -13,8 +13,9 @@ use hatui::model::Verdict;
 use hatui::sim::Scenario;
 use hatui::ui::{Appearance, Symbols, Theme};
 use hatui::wire::Argv;
+use serde_json::Value;
 
-use crate::failover::{checked, status, with_check};
+use crate::failover::status;
 use crate::support::key_session::{Session, stage};
 use crate::support::paint;
 
@@ -28,6 +29,14 @@ fn is_question(argv: &Argv) -> bool {
 async fn changed(old: &str, new: &str) -> Session {
     assert!(SCENARIO.contains(old));
     Session::start_in(&Scenario::from_toml(&SCENARIO.replace(old, new)).unwrap(), |_| ()).await
+}
+
+async fn ask(session: &mut Session) {
+    for effect in session.app.check(CheckScope::Failover) {
+        session.perform(effect);
+    }
+    let is_answered = |status: Value| status["copies"][0]["asked_at"].is_string() && status["failover"].is_array();
+    session.until("the answers", MINUTE, |app| is_answered(status(app))).await;
 }
 
 async fn previewed(session: &mut Session, action: &str) -> ActionPlan {
@@ -66,7 +75,8 @@ fn answer_on_second(session: &mut Session) -> (Rc<Cell<u32>>, Rc<RefCell<Option<
 
 #[tokio::test(start_paused = true)]
 async fn lagging_standby_is_named_in_each_view() {
-    let mut session = checked("postgresql").await;
+    let mut session = Session::start("postgresql").await;
+    ask(&mut session).await;
     let finding = session.finding("copy-behind").unwrap();
     assert_eq!(finding.words.as_str(), "db on ha-node-3 does not follow: 31.0 MiB behind");
     let status = status(&session.app);
@@ -81,13 +91,15 @@ async fn lagging_standby_is_named_in_each_view() {
 
 #[tokio::test(start_paused = true)]
 async fn asynchronous_standbys_that_keep_up_are_no_warning() {
-    let session = with_check(changed("ha-node-3 = 31_744", "").await).await;
+    let mut session = changed("ha-node-3 = 31_744", "").await;
+    ask(&mut session).await;
     assert_eq!(session.app.live().verdict(), Verdict::Healthy);
 }
 
 #[tokio::test(start_paused = true)]
 async fn failover_to_the_only_standby_names_what_it_lacks() {
-    let session = with_check(changed("ha-node-3 = 31_744", "ha-node-2 = 2048, ha-node-3 = 31_744").await).await;
+    let mut session = changed("ha-node-3 = 31_744", "ha-node-2 = 2048, ha-node-3 = 31_744").await;
+    ask(&mut session).await;
     let answer = &status(&session.app)["failover"][0];
     assert!(answer["answer"] == "no" && answer["cause"].to_string().contains("2.0 MiB behind"), "{answer}");
 }
@@ -141,4 +153,15 @@ async fn monitor_asks_once_a_minute_and_repeats_no_refused_login() {
     let plan = previewed(&mut session, "resource move db-clone ha-node-2").await;
     assert!(remarks(&plan).contains("the copy of db on ha-node-2 is not checked: NOAUTH"), "{}", remarks(&plan));
     assert_eq!(questions.get(), 4);
+}
+
+#[tokio::test(start_paused = true)]
+async fn primary_without_its_synchronous_standby_is_critical() {
+    let mut session = Session::start("postgresql").await;
+    session.own_answer = Box::new(|node, argv| {
+        let answer = "role:master\nposition:5\nsynchronous_commit:on\nawaited:*\n";
+        (node.as_str() == "ha-node-1" && is_question(argv)).then(|| answer.to_owned())
+    });
+    ask(&mut session).await;
+    assert!(session.finding("commits-hang").is_some() && session.app.live().verdict() == Verdict::Critical);
 }

@@ -102,6 +102,7 @@ fn every_rule_fires_in_some_case() {
         "no-failover",
         "without-pacemaker",
         "link-on-loopback",
+        "commits-hang",
         "copy-behind",
         "old-primary",
     ];

@@ -53,7 +53,8 @@ impl Surprises {
         may_restart.retain(|id| !changed.contains(id));
 
         let up = status.members.iter().filter(|member| member.state().is_up()).map(|member| &member.name);
-        let spared_nodes = up.filter(|node| {
+        let started = started_nodes(plan, situation);
+        let spared_nodes = up.chain(started.keys()).filter(|node| {
             !forecast.fenced.contains(*node) && plan.intent.victim() != Some(node) && !is_being_fenced(node, situation)
         });
         // The recovery of a resource that keeps failing stops others too.

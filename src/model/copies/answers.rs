@@ -29,6 +29,8 @@ pub(crate) struct RunningInstance {
     pub(crate) position: u64,
     /// Whether a standby receives a log.
     pub(crate) is_linked: bool,
+    /// Whether commits wait for a standby, and none is there.
+    pub(crate) is_stalled: bool,
     /// The name of that log, where the database has one.
     pub(crate) history: Option<Text>,
     /// The standbys of a primary, by their names in lower case; `None`: the database does not name them, and never waits.
@@ -68,11 +70,8 @@ impl DatabaseAnswers {
     pub(super) fn complete_standby(&self, published: DataCopy, primary: &NodeName) -> DataCopy {
         let Some(own) = self.by_node.get(&published.node) else { return published };
         let asked = standby(published.clone(), own, self.by_node.get(primary));
-        match asked.state {
-            CopyState::NotChecked if published.state != CopyState::NotChecked => published,
-            CopyState::Follows if published.state.is_bad() => DataCopy { lag: asked.lag, ..published },
-            _ => asked,
-        }
+        // An agent corrects its score only at its next monitor. Its veto stays all the same.
+        if asked.state == CopyState::NotChecked && published.state != CopyState::NotChecked { published } else { asked }
     }
 }
 

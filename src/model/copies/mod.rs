@@ -7,7 +7,7 @@
 //! | `answers` | what do the instances themselves tell? |
 //! | `sets` | which services have copies, and what is known of each? |
 //!
-//! A copy is bad if the CIB or its instance says so, and follows only if one of them shows that.
+//! The answer of an instance counts more than the CIB. A copy follows only if one of them shows that.
 
 pub(crate) mod answers;
 pub(crate) mod profiles;
@@ -80,6 +80,8 @@ pub(crate) struct CopySet {
     pub(crate) asked_at: Option<Stamp>,
     /// Whether the answer of an instance is still to come.
     pub(crate) is_pending: bool,
+    /// Whether its primary has told that commits wait for a standby, and none is there.
+    pub(crate) is_stalled: bool,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -100,6 +102,8 @@ pub(crate) struct DataCopy {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum CopyLoss {
     Nothing,
+    /// Nothing, but no standby is left for which the commits of the new primary can wait.
+    Stall,
     LastCommits,
     NotChecked,
     Bytes(u64),
@@ -160,7 +164,7 @@ impl CopyLoss {
     /// The value in JSON.
     pub(crate) fn word(self) -> &'static str {
         match self {
-            Self::Nothing => "nothing",
+            Self::Nothing | Self::Stall => "nothing",
             Self::LastCommits => "last-commits",
             Self::NotChecked => "not-checked",
             Self::Bytes(_) | Self::MissedWrites => "writes",
@@ -173,6 +177,7 @@ impl fmt::Display for CopyLoss {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Nothing => f.write_str("loses nothing"),
+            Self::Stall => f.write_str("loses nothing, but commits hang until a standby is back"),
             Self::LastCommits => f.write_str("loses the last commits"),
             Self::NotChecked => f.write_str("its copy is not checked"),
             Self::Bytes(bytes) => write!(f, "loses {}", amount(*bytes)),
@@ -209,6 +214,12 @@ impl CopySet {
         let standbys = self.copies.iter().filter(|copy| copy.role == CopyRole::Standby && !lost.contains(&copy.node));
         let newest = standbys.filter(|_| is_elected).min_by_key(|copy| (copy.loss(), copy.node != *chosen));
         newest.or_else(|| self.copy(chosen))
+    }
+
+    /// What is lost if a copy takes over while these nodes are gone.
+    pub(crate) fn loss_without(&self, copy: &DataCopy, lost: &[NodeName]) -> CopyLoss {
+        let stalls = self.stalls_with(|node| !lost.contains(node));
+        copy.loss().max(if stalls { CopyLoss::Stall } else { CopyLoss::Nothing })
     }
 
     /// Whether commits would wait without end, if only the copies on some nodes kept running.

@@ -25,8 +25,9 @@ impl Cluster {
             |owner: &str| owner == node.as_str() || status.host_of(node).is_some_and(|host| host.as_str() == owner);
         let shown = status.attributes.iter().find(|(owner, own, _)| is_owner(owner) && own == name);
         shown.map(|(.., value)| value.as_str()).or_else(|| {
-            let mut entries = self.whole_cib()?.root().in_section("nodes", "node");
-            entries.find(|entry| is_owner(entry.get("uname")))?.parameter(name)
+            let source = self.views().get(&self.state().source.as_ref()?.0)?;
+            let mut permanent = source.node_attributes.as_ref()?.value.iter();
+            permanent.find(|(owner, own, _)| is_owner(owner) && own == name).map(|(.., value)| value.as_str())
         })
     }
 
@@ -135,7 +136,7 @@ impl<'a> PublishedCopy<'a> {
     fn steps(self, steps: &[ProfileStep]) -> Vec<Fix> {
         let step = |(text, command): &ProfileStep| match command.split_first() {
             Some((program, rest)) => {
-                fix![self.filled(text), Argv::new(*program).args(rest.iter().map(|word| self.filled(word)))]
+                fix![self.filled(text), Argv::new(program).args(rest.iter().map(|word| self.filled(word)))]
             }
             None => self.filled(text).into(),
         };

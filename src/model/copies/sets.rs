@@ -64,7 +64,15 @@ impl Cluster {
         let copies = instances.flat_map(|part| part.on.iter().map(|node| running_copy(part, node))).collect();
         let answers = self.databases.answers.get(&name).filter(|own| now.since(own.at) < ANSWER_LIFE);
         let asked_at = answers.map(|own| own.at);
-        let mut set = CopySet { name, service: root.id().clone(), profile, copies, asked_at, is_pending: false };
+        let mut set = CopySet {
+            name,
+            service: root.id().clone(),
+            profile,
+            copies,
+            asked_at,
+            is_pending: false,
+            is_stalled: false,
+        };
         set.copies.extend(self.stopped_copies(&set, root, now));
         set.copies.sort_by(|one, other| one.node.cmp(&other.node));
 
@@ -72,7 +80,10 @@ impl Cluster {
         let lacks_answer = set.copies.iter().any(|copy| copy.role == CopyRole::Standby && is_open(copy));
         let is_pending = self.databases.are_asked && profile.can_be_asked() && lacks_answer;
         let copies = set.copies.iter().map(|copy| self.completed(&set, copy.clone(), answers)).collect();
-        Some(CopySet { copies, is_pending, ..set })
+        let of_primary = set.primary().and_then(|primary| answers?.by_node.get(&primary.node)?.as_primary());
+        // A standby that has just started is newer than that answer.
+        let is_stalled = of_primary.is_some_and(|own| own.is_stalled) && !is_pending;
+        Some(CopySet { copies, is_pending, is_stalled, ..set })
     }
 
     /// A copy that does not run is known by what its agent has left on its node.
@@ -158,5 +169,13 @@ fn of_drbd(replica: &ReplicaSet) -> CopySet {
     let holders = replica.holders().into_iter().filter(|node| replica.copies_on(node).any(|copy| !copy.client));
     let name = ResourceId::new(&replica.name);
     let copies = holders.map(copy_on).collect();
-    CopySet { service: name.clone(), name, profile: &profiles::DRBD, copies, asked_at: None, is_pending: false }
+    CopySet {
+        service: name.clone(),
+        name,
+        profile: &profiles::DRBD,
+        copies,
+        asked_at: None,
+        is_pending: false,
+        is_stalled: false,
+    }
 }

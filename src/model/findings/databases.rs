@@ -1,7 +1,7 @@
 //! The copies of databases that replicate themselves.
 
 use super::context::RuleContext;
-use super::{RuleOutcome, raise, unknown, warning};
+use super::{RuleOutcome, critical, raise, unknown, warning};
 use crate::model::copies::{CopyRole, CopySet, CopyState, DataCopy};
 use crate::model::{Cluster, Fix, Problem, Remedy, Rule, Topic, fix};
 
@@ -11,15 +11,23 @@ pub(super) fn copies(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
         for copy in set.bad_copies() {
             let finding = problem(context.cluster, set, copy);
             let view = context.state.node(&copy.node).and_then(|row| row.key.as_ref()).filter(|_| copy.lag.is_some());
+            let evidence = format!("{}: {}", copy.state, copy.trouble());
             results.push(raise(match view.zip(set.asked_at) {
-                Some((key, at)) => finding.evidence(key, at, copy.trouble()),
-                None => context.with_status_evidence(finding, copy.trouble()),
+                Some((key, at)) => finding.evidence(key, at, evidence),
+                None => context.with_status_evidence(finding, evidence),
             }));
         }
+        results.extend(set.is_stalled.then(|| raise(hanging_commits(set))));
         let why = set.unchecked().map(|copy| format!("copies of {}: {}", set.name, copy.trouble()));
         results.extend(why.map(|why| unknown(Rule::CopyBehind, &set.name, &why)));
     }
     results
+}
+
+fn hanging_commits(set: &CopySet) -> Problem {
+    critical(Rule::CommitsHang, &set.name, format!("commits of {} hang: no synchronous standby", set.name))
+        .meaning("Clients can read, but each write waits until such a standby is connected")
+        .help("bring a standby back, or empty synchronous_standby_names on all nodes for that time")
 }
 
 /// The finding about a copy that does not follow. Previews take their fix from it.

@@ -35,6 +35,7 @@ rules! {
     DrbdSplitBrain = "drbd-split-brain",
     DrbdStandalone = "drbd-standalone",
     DrbdTwoPrimaries = "drbd-two-primaries",
+    CommitsHang = "commits-hang",
     OldPrimary = "old-primary",
     NodeUnreachable = "node-unreachable",
     NodeUnclean = "node-unclean",

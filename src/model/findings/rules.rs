@@ -45,7 +45,7 @@ const RULES: &[(&[Rule], RuleRequirement, RuleCheck)] = &[
     (&[Rule::Survived], STATUS, survival::survived),
     (&[Rule::RunInProgress], STATUS, runs::marked),
     (&[Rule::DrbdSplitBrain, Rule::DrbdStandalone, Rule::DrbdTwoPrimaries], DRBD, replication::replication),
-    (&[Rule::OldPrimary], STATUS, databases::copies),
+    (&[Rule::CommitsHang, Rule::OldPrimary], STATUS, databases::copies),
     (
         &[
             Rule::NodeUnreachable,
@@ -160,8 +160,8 @@ pub(in crate::model) fn run_rules(cluster: &Cluster, now: Stamp) -> Vec<RuleOutc
     }
     super::stranded::correct_fixes(&context, &mut results);
     runs::correct_fixes(&context, &mut results);
-    databases::correct_fixes(&context, &mut results);
     errors::quote(&context, &mut results);
+    databases::correct_fixes(&context, &mut results);
     for result in &mut results {
         if let RuleOutcome::Found(_, delay) = result {
             *delay = super::delays::in_force(*delay, cluster);

@@ -88,16 +88,12 @@ fn veto(PlacedPrimitive { resource, node }: &PlacedPrimitive, situation: Situati
 }
 
 fn starts(plan: &ActionPlan, set: &CopySet, node: &NodeName, situation: Situation<'_>) -> bool {
-    match &plan.intent {
-        Intent::Stack(StackTask::Start(named)) => {
-            (named.is_empty() || named.contains(node)) && !situation.state(node).is_some_and(NodeState::is_up)
-        }
-        _ => {
-            let instance = PlacedPrimitive::new(&set.name, node);
-            let runs_now = instance.role_in(&situation.placements()).is_some();
-            !runs_now && plan.forecast.as_ref().is_some_and(|forecast| instance.role_in(&forecast.placements).is_some())
-        }
+    if let Intent::Stack(StackTask::Start(named)) = &plan.intent {
+        return (named.is_empty() || named.contains(node)) && !situation.state(node).is_some_and(NodeState::is_up);
     }
+    let instance = PlacedPrimitive::new(&set.name, node);
+    let runs_now = instance.role_in(&situation.placements()).is_some();
+    !runs_now && plan.forecast.as_ref().is_some_and(|forecast| instance.role_in(&forecast.placements).is_some())
 }
 
 fn old_primary(set: &CopySet, copy: &DataCopy, situation: Situation<'_>) -> Option<Remark> {
