@@ -49,11 +49,16 @@ UsePAM no
 UseDNS no
 PrintMotd no
 AcceptEnv LANG LC_*
+Match User typist
+  PubkeyAuthentication no
+  PasswordAuthentication yes
+  PermitRootLogin yes
 END
 }
 
 # Three users beside root: in haclient, in no group, and in no group but with some rights to sudo.
 # Their password is "*", which no password matches: accounts locked with "!" are refused by sshd without PAM.
+# The user `typist` is root by another name, and logs in only with the password `lab-password`.
 accounts() {
   local etc=$1 system=$2 user uid=4101 gid
   gid=$(getent group users | cut -d: -f3)
@@ -65,6 +70,8 @@ accounts() {
     printf '%s:*:19000:0:99999:7:::\n' "$user" >>"$etc/shadow"
     uid=$((uid + 1))
   done
+  printf 'typist:x:0:0:lab user:/root:/bin/bash\n' >>"$etc/passwd"
+  printf 'typist:%s:19000:0:99999:7:::\n' "$(perl -e 'print crypt("lab-password", q($5$hatuilab))')" >>"$etc/shadow"
   sed -i -E '/^haclient:/ { s/:[^:]*$/:operator/ }' "$etc/group"
   chmod 644 "$etc/passwd" "$etc/group"
   chmod 640 "$etc/shadow"
@@ -128,12 +135,14 @@ ssh_files() {
     number=$(number_of "$name")
     ssh-keygen -q -t ed25519 -N '' -C "$name" -f "$ssh/host_$name"
     printf '%s,10.77.0.1%d %s\n' "$name" "$number" "$(cut -d' ' -f1,2 "$ssh/host_$name.pub")" >>"$ssh/known_hosts"
-    for user in root operator plain sudoer; do
+    for user in root operator plain sudoer typist; do
       printf 'Host %s\n  User %s\n  HostName 10.77.0.1%d\n  HostKeyAlias %s\n' \
         "$name$([ $user = root ] || printf '.%s' $user)" "$user" "$number" "$name"
     done >>"$ssh/config"
   done
   cat >>"$ssh/config" <<END
+Host ha-node-*.typist
+  BatchMode no
 Host ha-node-*
   IdentityFile $ssh/id
   IdentitiesOnly yes
