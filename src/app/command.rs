@@ -83,6 +83,7 @@ pub enum Command {
     Overview,
     NextTab,
     PreviousTab,
+    LogIn,
 
     // The following commands exist only on pages.
     QuitAtOnce,
@@ -250,7 +251,7 @@ impl KeyPage {
         KeyLabel { keys: keys.join(" "), label }
     }
 
-    fn key_name(self, command: Command) -> Option<String> {
+    pub(crate) fn key_name(self, command: Command) -> Option<String> {
         self.keys(command).first().map(|key| key.label())
     }
 

@@ -36,6 +36,8 @@ pub enum Event {
     Tick,
     /// The connection to a node changed.
     Contact(NodeKey, Contact),
+    /// The login to a node has needed a password or a code.
+    PromptedLogin(NodeKey),
     /// A feed was started; its frames carry this nonce.
     FeedStarted {
         node: NodeKey,
@@ -199,6 +201,8 @@ pub enum NodeJob {
         args: Vec<String>,
         /// The patches that they name.
         patches: Patches,
+        /// Whether a fencing waits for it. It then runs at the normal priority.
+        is_urgent: bool,
     },
     /// The program that prints the last log lines of the node.
     Logs,
@@ -235,12 +239,12 @@ impl NodeJob {
 
     pub(super) fn preview(steps: &[PreviewStep]) -> Self {
         let args = steps.iter().flat_map(PreviewStep::args).collect();
-        Self::Preview { args, patches: Patches(steps.iter().map(PreviewStep::payload).collect()) }
+        Self::Preview { args, patches: Patches(steps.iter().map(PreviewStep::payload).collect()), is_urgent: false }
     }
 
     /// A preview without patches.
     pub(super) fn preview_of(args: Vec<String>) -> Self {
-        Self::Preview { args, patches: Patches::default() }
+        Self::Preview { args, patches: Patches::default(), is_urgent: false }
     }
 }
 
@@ -273,6 +277,8 @@ pub enum Effect {
     Quit,
     /// Suspend hatui; redraw when it resumes.
     Suspend,
+    /// Leave the screen, so that ssh can ask for the logins that were refused.
+    LogIn,
     /// Clear the terminal and redraw.
     Redraw,
     /// Put this into the terminal's clipboard.

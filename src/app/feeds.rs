@@ -6,7 +6,7 @@ use super::context::AppContext;
 use super::event::Effect;
 use crate::model::reports::observation::{Observation, Observed};
 use crate::model::{
-    ConnectionError, ConnectionErrorKind, Contact, Feed, Freshness, Item, Text, View, cluster_mismatch,
+    ConnectionError, ConnectionErrorKind, Contact, Feed, Freshness, Item, PacemakerStatus, Text, View, cluster_mismatch,
 };
 use crate::observe::decode::Decoded;
 use crate::observe::{FeedDecoder, RawOutput};
@@ -20,6 +20,19 @@ impl AppContext {
         let resources = self.cluster.state().status.iter().flat_map(|status| &status.resources);
         resources.flat_map(Item::primitives).count() >= LARGE_CLUSTER
     }
+}
+
+/// Whether a Remote node must run Pacemaker's tools: no member has a status, or the cluster knows it by another name than its host's.
+fn must_answer(remote: &View, context: &AppContext) -> bool {
+    let members = || context.cluster.views().values().filter(|view| !view.is_remote);
+    if members().any(|view| view.status().is_some() && view.is_fresh(Feed::Pacemaker, context.now)) {
+        let has_told_name = remote.identity.as_ref().is_some_and(|identity| identity.name.is_some());
+        let is_listed = |status: &PacemakerStatus| status.members.iter().any(|own| Some(&own.name) == remote.name());
+        return !has_told_name && context.cluster.state().status.as_deref().is_some_and(|status| !is_listed(status));
+    }
+    let mut silent = members().filter(|view| view.pacemaker.is_none());
+    let may_answer = silent.any(|view| matches!(view.contact.value, Contact::Connecting | Contact::Connected));
+    !may_answer || context.now.since(remote.contact.since) >= Freshness::LATE
 }
 
 /// The feeds of all nodes.
@@ -97,6 +110,10 @@ impl Feeds {
                     let view = context.cluster.views().get(&observation.node);
                     self.stale = self.stale || !view.is_some_and(|view| view.is_only_measurement(&observation.seen));
                     context.cluster.observe(&observation);
+                    if observation.seen == Observed::Remote {
+                        // Its watcher has changed its pace by itself.
+                        self.headers_only.remove(&observation.node);
+                    }
                     if let Observed::Pacemaker(_) | Observed::Options(_) | Observed::Quorum(_) = observation.seen {
                         self.dismiss_foreign_nodes(&observation.node, context);
                         if self.dismissed.contains(&observation.node) {
@@ -145,11 +162,12 @@ impl Feeds {
     }
 
     /// In a large cluster, one node per partition sends documents, the others send headers. Without any status, all send
-    /// documents.
+    /// documents. A Remote node sends nothing, unless only it can answer.
     pub(super) fn throttle(&mut self, context: &mut AppContext) {
         let state = context.cluster.state();
         let large = context.is_large_cluster();
-        if !large && self.headers_only.values().all(|headers| !headers) {
+        let views = context.cluster.views();
+        if !large && self.headers_only.values().all(|headers| !headers) && !views.values().any(|view| view.is_remote) {
             return;
         }
         let has_status = |key: &&NodeKey| {
@@ -167,6 +185,8 @@ impl Feeds {
                 wanted.insert(key.clone(), large && sender.is_some_and(|sender| sender != key));
             }
         }
+        let remotes = views.iter().filter(|(_, view)| view.is_remote);
+        wanted.extend(remotes.map(|(key, view)| (key.clone(), !must_answer(view, context))));
         for (node, headers_only) in wanted {
             if self.headers_only.insert(node.clone(), headers_only) != Some(headers_only) {
                 context.cluster.set_headers_only(&node, headers_only);

@@ -23,7 +23,7 @@ pub(super) fn search_text(cluster: &Cluster, subject: &Subject) -> Option<String
                 NodeConnection::NotMonitored => "not monitored",
                 NodeConnection::ModelOnly => "remote guest",
                 NodeConnection::Connecting(_) => "connecting",
-                NodeConnection::Refused(error) | NodeConnection::Lost { trouble: error, .. } => error.kind.word(),
+                NodeConnection::Refused(error) | NodeConnection::Lost { trouble: error, .. } => error.word(),
                 NodeConnection::Connected(freshness, _) => freshness.word(),
             };
             format!("{name} {} {} {contact}", row.state.word(), if row.is_dc { "DC" } else { "" })

@@ -148,6 +148,7 @@ impl App {
             | Command::Stage
             | Command::Times
             | Command::Undo
+            | Command::LogIn
             | Command::Pause => !self.live().is_recorded(),
             _ => true,
         }

@@ -178,6 +178,7 @@ impl App {
             Command::Reboots => self.open_reboots(),
             Command::Rolling => self.open_rolling(),
             Command::LeftOver => self.actions.show_left_over(&mut self.context),
+            Command::LogIn => self.context.effects.push(Effect::LogIn),
             Command::Redraw => self.context.effects.push(Effect::Redraw),
             // Nothing would undo the temporary changes of the action.
             Command::Suspend if self.actions.current_action().is_some_and(|current| current.stage.is_running()) => {
@@ -317,7 +318,7 @@ impl App {
         }
         match Command::of_key(key) {
             Some(Command::Cleanup) => self.clean_up_instead(),
-            Some(Command::Help) => self.run(Command::Help),
+            Some(command @ (Command::Help | Command::LogIn)) => self.run(command),
             Some(command) => self.step(command),
             None => {}
         }

@@ -257,7 +257,7 @@ pub(crate) fn node_connection(
             (freshness_tone(*fresh), age(*fresh, *last_update, now), fix)
         }
         NodeConnection::Refused(error) => {
-            let text = format!("{}: {}", error.kind.word(), error.cause);
+            let text = format!("{}: {}", error.word(), error.cause);
             (Tone::Bad, text, (!error.hint.is_empty()).then(|| error.hint.to_string()))
         }
         NodeConnection::Lost { trouble: error, last_update, retry_at } => {

@@ -5,6 +5,11 @@ use super::command::Command;
 use crate::action::RemarkLevel;
 use crate::action::catalog::plan;
 use crate::action::intent::Intent;
+use crate::model::{ConnectionErrorKind, Contact, View};
+
+fn is_refused(view: &View) -> bool {
+    matches!(&view.contact.value, Contact::Refused(error) if error.kind == ConnectionErrorKind::Login)
+}
 
 impl App {
     /// Whether there is a menu of faults.
@@ -25,6 +30,7 @@ impl App {
             Command::LeftOver if self.actions.left_over_offers(&self.context).is_empty() => "nothing left over",
             Command::Rolling if self.live().state().status.is_none() => "no cluster status yet",
             Command::Clusters if self.is_simulated() => "the demo has one cluster",
+            Command::LogIn if !self.live().views().values().any(is_refused) => "no node needs a login",
             Command::Raw if self.feeds.raw.is_empty() => "no output yet",
             _ => return None,
         })

@@ -83,6 +83,11 @@ impl App {
         self.context.cluster.is_out_of_time = is_out_of_time;
     }
 
+    /// Tells that ssh can ask the user for a password.
+    pub(crate) fn set_terminal(&mut self) {
+        self.context.cluster.has_terminal = true;
+    }
+
     pub(crate) fn query_limit(&self) -> Option<Duration> {
         self.context.runs.query_limit
     }

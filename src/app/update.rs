@@ -1,12 +1,13 @@
 //! The one way into the app: an event in, effects out.
 
 use super::command::remedy_key;
-use super::event::{Effect, Event};
+use super::event::{Effect, Event, NodeJob};
 use super::queries::ModelChange;
 use super::runs::CommandResult;
 use super::screen::Overlay;
 use super::{App, KeyTarget, Subject};
 use crate::action::edit::prepare::EditNeed;
+use crate::action::intent::Intent;
 use crate::model::reports::observation::Observed;
 use crate::model::{Feed, FixReader};
 use crate::wire::{RunId, Stamp};
@@ -51,6 +52,7 @@ impl App {
             }
             Event::Tick => feeds.tick(context),
             Event::Contact(node, contact) => feeds.observe(node, Observed::Contact(contact), context),
+            Event::PromptedLogin(node) => feeds.observe(node, Observed::PromptedLogin, context),
             Event::FeedStarted { node, feed, nonce } => feeds.start(node, feed, &nonce, context),
             Event::FeedBytes { feed: Feed::Drbd | Feed::Corosync, .. } if context.cluster.is_recorded() => {}
             Event::FeedBytes { node, feed, bytes } => feeds.bytes(&(node, feed), &bytes, context),
@@ -110,7 +112,18 @@ impl App {
         self.actions.lent.clear();
         self.actions.lent_entries.clear();
         self.queries.start_wanted(&mut self.context);
+        self.hurry_fencing();
         core::mem::take(&mut self.context.effects)
+    }
+
+    fn hurry_fencing(&mut self) {
+        let plan = self.actions.current_action().and_then(|current| current.stage.plan());
+        let is_fencing = plan.is_some_and(|plan| matches!(plan.intent, Intent::Fence(..)));
+        for effect in &mut self.context.effects {
+            if let Effect::Run { job: NodeJob::Preview { is_urgent, .. }, for_action: true, .. } = effect {
+                *is_urgent = is_fencing;
+            }
+        }
     }
 
     /// Handles the end of a command that hatui ran.

@@ -209,13 +209,19 @@ pub enum CliCommand {
         #[command(subcommand)]
         task: Option<Provision>,
     },
-    /// Connect once with plain ssh, to accept host keys.
+    /// Accept host keys, or keep logins open for later commands.
     ///
-    /// Plain ssh can ask for host keys and passphrases; the other commands cannot.
+    /// Without an option, it connects once with plain ssh, which can ask whether a host key is right; the other commands cannot.
     Connect {
         /// Nodes, with the ssh settings of their cluster in clusters.toml; by default those that the monitor would connect to.
         #[arg(value_name = "[USER@]HOST[:PORT]", value_delimiter = ',')]
         nodes: Vec<String>,
+        /// Log in, and leave the connections open for this time, such as 8h.
+        #[arg(long, value_name = "TIME", value_parser = super::seconds::within(1..=604_800))]
+        keep: Option<u64>,
+        /// Close the kept connections; without nodes and --cluster, all.
+        #[arg(long, conflicts_with = "keep")]
+        close: bool,
     },
     /// Print the sudo rules for a user who is not root.
     Sudoers {

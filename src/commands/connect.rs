@@ -1,27 +1,26 @@
-//! `hatui connect`: plain ssh on the terminal, which can ask for host keys and passphrases.
+//! `hatui connect`: plain ssh on the terminal, which can ask for host keys; and the connections that are kept.
 #![expect(clippy::disallowed_methods, reason = "ssh needs the terminal itself, not a transport")]
 
+use core::time::Duration;
 use std::io::Write as _;
 use std::process::ExitCode;
+use std::sync::Arc;
 
 use super::Context;
 use crate::error::UserError;
-use crate::runtime::select::{SelectedNode, requested_nodes, single_node};
+use crate::model::units::{count, format_seconds};
+use crate::observe::connection_error;
+use crate::runtime::logins::{has_terminal, show};
+use crate::runtime::select::{ConnectionSettings, SelectedNode, prepare_ssh, requested_nodes, single_node};
+use crate::transport::{LoginFailure, SshTarget, close_all_kept, runtime_directory};
+
+/// The exit code if a node was not reached.
+const UNAVAILABLE: u8 = 69;
 
 /// Connects once to each of `nodes`, by default to those that the monitor would connect to, and prints the results. Each gets
 /// the settings of its cluster in `clusters.toml`.
 pub async fn connect(context: &Context, nodes: &[String]) -> Result<ExitCode, UserError> {
-    let (options, config, paths) = (&context.options, context.config()?, &context.paths);
-    let selected = if nodes.is_empty() {
-        let (_, named, settings) = requested_nodes(options, &config, paths).await?;
-        vec![(named, settings)]
-    } else {
-        nodes
-            .iter()
-            .chain(&options.node)
-            .map(|node| single_node(node, options, &config, paths))
-            .collect::<Result<_, _>>()?
-    };
+    let selected = selected(context, nodes).await?;
     let mut out = std::io::stderr();
     let mut failed = 0_u8;
     for (SelectedNode { address, local }, settings) in
@@ -56,5 +55,84 @@ pub async fn connect(context: &Context, nodes: &[String]) -> Result<ExitCode, Us
             let _ = writeln!(out, "{}: connection failed; see the ssh error above", address.host);
         }
     }
-    Ok(if failed == 0 { ExitCode::SUCCESS } else { ExitCode::from(69) })
+    Ok(if failed == 0 { ExitCode::SUCCESS } else { ExitCode::from(UNAVAILABLE) })
+}
+
+/// The nodes with the settings of their clusters.
+async fn selected(
+    context: &Context,
+    nodes: &[String],
+) -> Result<Vec<(Vec<SelectedNode>, ConnectionSettings)>, UserError> {
+    let (options, config, paths) = (&context.options, context.config()?, &context.paths);
+    Ok(if nodes.is_empty() {
+        let (_, named, settings) = requested_nodes(options, &config, paths).await?;
+        vec![(named, settings)]
+    } else {
+        nodes
+            .iter()
+            .chain(&options.node)
+            .map(|node| single_node(node, options, &config, paths))
+            .collect::<Result<_, _>>()?
+    })
+}
+
+async fn targets(context: &Context, nodes: &[String]) -> Result<Vec<SshTarget>, UserError> {
+    let mut targets = Vec::new();
+    for (named, settings) in selected(context, nodes).await? {
+        let options = Arc::new(prepare_ssh(settings.ssh_config.as_deref(), &settings.ssh_options, &context.paths)?);
+        for SelectedNode { address, .. } in named.into_iter().filter(|node| !node.local) {
+            let options = Arc::clone(&options);
+            targets.push(SshTarget { host: address.host, user: address.user, port: address.port, options });
+        }
+    }
+    Ok(targets)
+}
+
+/// Logs in to each node, and leaves its connection open until `limit` has passed.
+pub(super) async fn keep(context: &Context, nodes: &[String], limit: Duration) -> Result<ExitCode, UserError> {
+    let mut code = ExitCode::SUCCESS;
+    for target in targets(context, nodes).await? {
+        let host = &target.host;
+        if target.is_kept().await {
+            show(&format!("{host}: kept already, and not for longer; `hatui connect --close` ends it"));
+            continue;
+        }
+        if has_terminal() {
+            target.options.allow_prompts();
+        }
+        show(&format!("{host}: connecting {}", context.ellipsis()));
+        let mut shown = String::new();
+        let login = target.keep(limit, |line| {
+            show(line);
+            line.clone_into(&mut shown);
+        });
+        let Err(failure) = login.await else {
+            show(&format!("{host}: kept for {}", format_seconds(limit.as_secs())));
+            continue;
+        };
+        code = ExitCode::from(UNAVAILABLE);
+        if let LoginFailure::Failed(message) = &failure {
+            message.lines().filter(|_| shown.is_empty()).for_each(show);
+            let error = connection_error(&target.address(), message);
+            show(&format!("{host}: {}; {}", error.word(), error.hint));
+        }
+        if failure.ends_asking() {
+            break;
+        }
+    }
+    Ok(code)
+}
+
+/// Ends the kept connections to these nodes, or else all.
+pub(super) async fn close(context: &Context, nodes: &[String]) -> Result<ExitCode, UserError> {
+    let mut closed = 0;
+    if !nodes.is_empty() || !context.options.node.is_empty() || context.options.cluster.is_some() {
+        for target in targets(context, nodes).await? {
+            closed += usize::from(target.close_kept().await);
+        }
+    } else if let Ok(runtime) = runtime_directory(context.paths.xdg_runtime.as_deref()) {
+        closed = close_all_kept(&runtime).await;
+    }
+    show(&format!("{} closed", count(closed, "connection")));
+    Ok(ExitCode::SUCCESS)
 }

@@ -9,6 +9,7 @@ use std::sync::Arc;
 
 use super::from_files::RecordedState;
 use super::ignore;
+use crate::app::event::Event;
 use crate::app::{App, ClusterKind};
 use crate::cli::query::{QueryArgs, WaitOption};
 use crate::cli::{GivenFiles, MonitoringArgs, Options};
@@ -18,6 +19,7 @@ use crate::observe::FeedOptions;
 use crate::runtime::fleet::Fleet;
 use crate::runtime::headless::HeadlessSession;
 use crate::runtime::history::PastCluster;
+use crate::runtime::logins;
 use crate::runtime::node_task::MonitoredNode;
 use crate::runtime::provision::ProgressLines;
 use crate::runtime::reader::ReadMode;
@@ -28,7 +30,7 @@ use crate::sequence::drill::client::{ClientChoice, ClientTarget};
 use crate::sequence::user_command;
 use crate::sim::{Scenario, Sim};
 use crate::spelling::no_such;
-use crate::transport::{SimulatedCluster, Transport};
+use crate::transport::{Borrowing, LoginFailure, SimulatedCluster, Transport};
 use crate::ui::Appearance;
 use crate::wire::{Argv, NodeKey, Stamp};
 
@@ -42,6 +44,8 @@ pub struct Context {
     pub(super) files: GivenFiles,
     /// The value of `--client`.
     pub(super) client: Option<String>,
+    /// When it uses the shared connections of the user.
+    pub(super) borrowing: Borrowing,
     pub(super) paths: HostPaths,
     pub(super) environment: Environment,
 }
@@ -111,7 +115,14 @@ impl Context {
             locale: ["LC_ALL", "LC_CTYPE", "LANG"].into_iter().find_map(env_var).unwrap_or_default(),
             background: env_var("COLORFGBG").unwrap_or_default(),
         };
-        Self { options, files: GivenFiles::default(), client: None, paths, environment }
+        Self {
+            options,
+            files: GivenFiles::default(),
+            client: None,
+            borrowing: Borrowing::IfRefused,
+            paths,
+            environment,
+        }
     }
 
     /// Whether the output must be ASCII.
@@ -208,6 +219,7 @@ impl Context {
 
     async fn cluster_in(&self, config: &Config) -> Result<SelectedCluster, UserError> {
         let selection = select_nodes(&self.options, config, &self.paths).await?;
+        selection.ssh.iter().for_each(|ssh| ssh.set_borrowing(self.borrowing));
         let entry = selection.title.as_ref().and_then(|name| config.clusters.get_key_value(name));
         let mut selected = SelectedCluster::new(ClusterKind::Real, selection, Clock::start(), None);
         if let Some((name, cluster)) = entry {
@@ -229,7 +241,8 @@ impl Context {
     pub(super) async fn cluster_or_scenario(&self, query: &QueryArgs) -> Result<SelectedCluster, UserError> {
         match &query.demo {
             Some(scenario) => self.scenario(scenario, 1, DEMO_START),
-            None => self.cluster(query.wait.given()).await,
+            None if query.json => self.cluster(query.wait.given()).await,
+            None => Box::pin(async { self.cluster(query.wait.given()).await?.logged_in().await }).await,
         }
     }
 
@@ -352,6 +365,21 @@ impl Context {
 }
 
 impl SelectedCluster {
+    /// On a terminal, lets ssh ask for the logins that need it.
+    pub(super) async fn logged_in(mut self) -> Result<Self, UserError> {
+        let Some(ssh) = self.selection.ssh.as_ref().filter(|_| logins::has_terminal()) else { return Ok(self) };
+        ssh.allow_prompts();
+        self.app.set_terminal();
+        let Err(failed) = logins::log_in(&self.selection.nodes).await else { return Ok(self) };
+        if failed.failure == LoginFailure::Cancelled {
+            return Err(UserError::usage(format!("login to {} cancelled", failed.host), ""));
+        }
+        if let Some(message) = failed.message() {
+            self.app.handle(Event::Failed(message), self.clock.now());
+        }
+        Ok(self)
+    }
+
     /// Starts a session without a screen that can change nothing.
     fn read(self, state: StateDir, mode: ReadMode) -> HeadlessSession {
         HeadlessSession::start_with(self.app.read_only(true), self.selection.nodes, self.clock, state, mode)

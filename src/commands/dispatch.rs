@@ -22,6 +22,7 @@ use crate::cli::command::{Cli, CliCommand};
 use crate::cli::{GivenFiles, RecordsNeed};
 use crate::error::UserError;
 use crate::runtime::{crash, log_file};
+use crate::transport::Borrowing;
 
 /// Runs hatui with the command line of this process. It is public only for the binary.
 #[doc(hidden)]
@@ -65,12 +66,24 @@ fn execute(
     }
     test_panic::at_start();
     let files = GivenFiles { paths: from, need: RecordsNeed::of(command.as_ref()) };
-    let context = Context { files, client, ..Context::new(options) };
+    let context = Context { files, client, borrowing: borrowing(command.as_ref()), ..Context::new(options) };
     let runtime = runtime.enable_all().build().wrap_err("cannot start the event loop")?;
     let outcome = runtime.block_on(dispatch(&context, command));
     // A blocked read of the terminal must not delay the exit.
     runtime.shutdown_timeout(Duration::from_millis(200));
     outcome
+}
+
+/// What stays connected or changes the cluster must not depend on a connection that the user can close.
+fn borrowing(command: Option<&CliCommand>) -> Borrowing {
+    use CliCommand::{Drill, Events, MayGo, Metrics, Rolling, Run, Wait};
+    match command {
+        None | Some(Run { .. } | Rolling(_) | Drill(_) | Wait(_) | MayGo { .. } | Events { follow: true, .. }) => {
+            Borrowing::IfRefused
+        }
+        Some(Metrics(args)) if args.file.is_some() => Borrowing::IfRefused,
+        Some(_) => Borrowing::First,
+    }
 }
 
 async fn dispatch(context: &Context, command: Option<CliCommand>) -> Result<ExitCode> {
@@ -103,7 +116,11 @@ async fn dispatch(context: &Context, command: Option<CliCommand>) -> Result<Exit
         Some(CliCommand::Logs { name, query }) => logs::logs(context, &name, &query).await?,
         Some(CliCommand::History(args)) => history::history(context, &args).await?,
         Some(CliCommand::Provision { task }) => Box::pin(run_provision(context, task.as_ref())).await?,
-        Some(CliCommand::Connect { nodes }) => connect(context, &nodes).await?,
+        Some(CliCommand::Connect { nodes, close: true, .. }) => connect::close(context, &nodes).await?,
+        Some(CliCommand::Connect { nodes, keep: Some(seconds), .. }) => {
+            connect::keep(context, &nodes, Duration::from_secs(seconds)).await?
+        }
+        Some(CliCommand::Connect { nodes, .. }) => connect(context, &nodes).await?,
         Some(CliCommand::Sudoers { user, edit: true, dialect, .. }) => print_edit_rules(&user, dialect)?,
         Some(CliCommand::Sudoers { user, act: true, dialect, .. }) => print_rules(&user, Allow::Act, dialect)?,
         Some(CliCommand::Sudoers { user, preview: true, dialect, .. }) => print_rules(&user, Allow::Preview, dialect)?,

@@ -8,7 +8,7 @@ use crate::error::UserError;
 
 /// Opens the monitor on the selected cluster, until the user quits.
 pub async fn watch(context: &Context) -> Result<ExitCode, UserError> {
-    super::watch::run_monitor(context).await.map_err(|report| UserError::from_report(&report))
+    Box::pin(super::watch::run_monitor(context)).await.map_err(|report| UserError::from_report(&report))
 }
 
 /// Opens the monitor on a simulated cluster, until the user quits. The wizard builds the cluster first.

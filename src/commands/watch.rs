@@ -28,7 +28,8 @@ pub(super) async fn run_monitor(context: &Context) -> eyre::Result<ExitCode> {
             let choice = context.client_choice(target.selection.title.as_deref(), &[])?;
             target.app.want_client(WantedClient { service: None, choice, writes: false });
         }
-        match show(session(&context, target, Some(fleet))?).await? {
+        require_terminal()?;
+        match show(session(&context, Box::pin(target.logged_in()).await?, Some(fleet))?).await? {
             Some(next) => context = context.with_cluster(&next),
             None => return Ok(ExitCode::SUCCESS),
         }

@@ -14,7 +14,7 @@ use crate::runtime::headless::{HeadlessSession, StepResult};
 
 /// Prints why a resource runs on its node, and why not on the others.
 pub(super) async fn why(context: &Context, resource: &str, args: &QueryArgs) -> Result<ExitCode, UserError> {
-    let mut session = context.session(args, false).await?;
+    let mut session = context.single_reading(args).await?;
     let outcome = print_explanation(&mut session, context, &ResourceId::new(resource), args).await;
     session.stop().await;
     outcome

@@ -12,6 +12,7 @@
 nonce=$1 since=$2 until=$3 phrases=$4 programs=$5 secrets=$6 within=$7
 exec </dev/null
 renice 10 $$ >/dev/null 2>&1
+[ -z "${SSH_CONNECTION-}" ] || [ "$(cut -d ' ' -f 6 /proc/$$/stat)" != $$ ] || echo 10 2>/dev/null >/proc/self/autogroup
 
 zone=$(tail -n 1 /etc/localtime 2>/dev/null)
 say "hello $(date +%s.%N) ${zone:-UTC0}"

@@ -96,6 +96,8 @@ pub struct Cluster {
     pub(crate) forecasts: Forecasts,
     pub(crate) cib_store: CibStore,
     pub(crate) agents: Agents,
+    /// Whether ssh can ask the user for a password.
+    pub(crate) has_terminal: bool,
     pub(crate) databases: Databases,
     pub(crate) failure_details: FailureDetails,
 }

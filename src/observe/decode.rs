@@ -164,6 +164,7 @@ impl FeedDecoder {
                 };
                 emit(self.observation(Observed::Hello(self.feed, identity), at));
             }
+            "remote" => emit(self.observation(Observed::Remote, at)),
             "beat" => emit(self.observation(Observed::Beat(self.feed), at)),
             "fail" => {
                 let tool = text("tool", "a tool");

@@ -1,6 +1,7 @@
 //! The cause of an error and the next step, from exit codes and messages of the tools and of ssh.
 
 use crate::model::{ConnectionError, ConnectionErrorKind, OUTPUT_CUT, PERMIT, Text};
+use crate::wire::{LOGIN_NEEDED, NO_FREE_SESSION};
 
 /// The exit code that a watcher reports for a tool whose output it cut: that of SIGXFSZ.
 const OUTPUT_CUT_CODE: i64 = 153;
@@ -100,6 +101,10 @@ pub fn connection_error(host: &str, stderr: &str) -> ConnectionError {
         (ConnectionErrorKind::Failed, bad_option_hint(&lowercase))
     } else if any(&["host key", "remote host identification"]) {
         (ConnectionErrorKind::HostKey, log_in)
+    } else if stderr == NO_FREE_SESSION {
+        (ConnectionErrorKind::Login, format!("close some of your sessions, or {}", keep_login(host)))
+    } else if stderr == LOGIN_NEEDED || any(&["permission denied ("]) {
+        (ConnectionErrorKind::Login, format!("load the key into ssh-agent, or {}", keep_login(host)))
     } else if any(&["closed by unknown port 65535", "proxy", "jump", "stdio forwarding"]) {
         (ConnectionErrorKind::Jump, format!("check the jump host, or {log_in}"))
     } else if any(&["permission denied", "too many authentication", "authentication", "passphrase"]) {
@@ -116,6 +121,10 @@ pub fn connection_error(host: &str, stderr: &str) -> ConnectionError {
         (ConnectionErrorKind::Failed, log_in)
     };
     ConnectionError { kind, cause: Text::new(stderr.trim()), hint: Text::from(hint) }
+}
+
+fn keep_login(address: &str) -> String {
+    format!("log in on a terminal with `hatui connect {address} --keep 8h`")
 }
 
 /// The fix for an option that ssh refuses. ssh names hatui's temporary file, which the user cannot edit.

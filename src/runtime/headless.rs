@@ -5,22 +5,22 @@ use std::io::Write as _;
 
 use tokio::sync::mpsc;
 use tokio::task::{JoinHandle, spawn_blocking};
-use tokio::time::{Interval, MissedTickBehavior, interval, sleep_until, timeout, timeout_at};
+use tokio::time::{Instant, Interval, MissedTickBehavior, interval, sleep_until, timeout, timeout_at};
 
 use super::clock::{Clock, instant};
 use super::effects::carry_out;
 use super::interrupts::{Interrupt, Interrupts};
 use super::node_pool::NodePool;
 use super::node_task::MonitoredNode;
-use super::once;
 use super::reader::ReadMode;
 use super::state::StateDir;
+use super::{logins, once};
 use crate::action::edit::prepare::{LocalAnswer, LocalQuestion};
 use crate::app::event::{Effect, Event};
 use crate::app::{App, CheckScope};
 use crate::error::UserError;
 use crate::model::findings::delays::{LONGEST_DELAY, SHORT_WAIT};
-use crate::transport::Transport;
+use crate::transport::{LoginFailure, SshTarget, Transport};
 
 /// The timeout for reading the journal and the times from disk.
 const STATE_READ_TIMEOUT: Duration = Duration::from_secs(2);
@@ -40,6 +40,9 @@ const DELAY_TIMEOUT: Duration = Duration::from_secs(5);
 /// The part of a time limit that is kept for closing the connections.
 const CLOSING: Duration = Duration::from_millis(500);
 
+/// The pause after a prompt, for a node that was not reachable behind it.
+const PROMPT_PAUSE: Duration = Duration::from_secs(10);
+
 /// A session without a screen.
 #[derive(Debug)]
 pub(crate) struct HeadlessSession {
@@ -54,6 +57,8 @@ pub(crate) struct HeadlessSession {
     tick: Interval,
     /// Whether the app has ended the session.
     quit: bool,
+    /// When ssh may next ask for the login to a node that is back; `None`: never.
+    asks_at: Option<Instant>,
 }
 
 /// The reason why [`HeadlessSession::step`] returned.
@@ -89,7 +94,7 @@ impl HeadlessSession {
         let (pool, _, events) = NodePool::start_with(nodes, clock, mode);
         let mut tick = interval(Duration::from_millis(500));
         tick.set_missed_tick_behavior(MissedTickBehavior::Skip);
-        Self { app, pool, events, clock, state, interrupts: None, tick, quit: false }
+        Self { app, pool, events, clock, state, interrupts: None, tick, quit: false, asks_at: None }
     }
 
     /// Processes events until the data is complete or `wait` is over.
@@ -178,12 +183,55 @@ impl HeadlessSession {
         self.interrupts = self.interrupts.take().or_else(|| Interrupts::listen().ok());
     }
 
+    /// From now on, ssh asks for the login to a node that has rebooted, until one is refused. hatui itself must not read the terminal then.
+    pub(crate) fn ask_for_logins(&mut self) {
+        self.asks_at = self.app.live().has_terminal.then(instant);
+    }
+
+    /// Lets ssh ask while the session goes on; `None`: no node needs that. Ctrl-C at the prompt counts as an interrupt.
+    async fn log_in(&mut self) -> Option<StepResult> {
+        let targets = logins::ssh_targets(&self.pool.nodes());
+        let is_needed = || targets.iter().any(SshTarget::awaits_login);
+        is_needed().then_some(())?;
+        let (mut asking, mut signal) = (core::pin::pin!(logins::ask_each(&targets, SshTarget::awaits_login)), None);
+        let asked = loop {
+            tokio::select! {
+                asked = &mut asking => break asked,
+                interrupt = next_interrupt(&mut self.interrupts) => signal = Some(interrupt),
+                Some(event) = self.events.recv() => self.send(event),
+                _ = self.tick.tick() => self.send(Event::Tick),
+            }
+            // The user can have logged in on another terminal.
+            if signal.is_some() || !is_needed() {
+                logins::end_prompt();
+            }
+        };
+        self.asks_at = Some(instant() + PROMPT_PAUSE);
+        match asked.err().filter(|_| is_needed()) {
+            Some(failed) if failed.failure == LoginFailure::Cancelled => signal = signal.or(Some(Interrupt::Key)),
+            Some(failed) => {
+                self.asks_at = None;
+                logins::show(&format!(
+                    "{}: to try again, run `hatui connect --keep 1h` on another terminal",
+                    failed.host
+                ));
+            }
+            None => {}
+        }
+        Some(signal.map_or(StepResult::Handled, StepResult::Interrupted))
+    }
+
     /// Waits for the next event and passes it to the app.
     pub(crate) async fn step(&mut self) -> StepResult {
         if self.quit {
             return StepResult::Ended;
         }
         self.listen();
+        if self.asks_at.is_some_and(|at| instant() >= at)
+            && let Some(result) = self.log_in().await
+        {
+            return result;
+        }
         let event = tokio::select! {
             interrupt = next_interrupt(&mut self.interrupts) => return StepResult::Interrupted(interrupt),
             event = self.events.recv() => event,

@@ -30,6 +30,7 @@ mod home;
 pub mod input;
 pub mod interrupts;
 pub mod log_file;
+pub(crate) mod logins;
 mod node_command;
 mod node_pool;
 pub mod node_task;

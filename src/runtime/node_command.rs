@@ -24,12 +24,12 @@ impl NodeCommand {
     pub(super) fn of(job: NodeJob, limit: Duration, query_lane: Lane, sudo: bool) -> Self {
         let clean = job.cleaner();
         let lane = if matches!(job, NodeJob::Change(_)) { Lane::Action } else { query_lane };
-        let mark = nonce();
+        let (mark, niceness) = (nonce(), niceness(&job, lane));
         let (argv, nonce) = match job {
             NodeJob::Ask(program) if !program.input().is_empty() => (program, None),
             NodeJob::Agents(program) => (program, None),
             NodeJob::WholeCib => (tool_argv(&native::whole_cib(), sudo), None),
-            NodeJob::Preview { args, patches } => {
+            NodeJob::Preview { args, patches, .. } => {
                 (preview_argv_within(limit, PROGRAM, &mark, sudo, &args).with_payload(&patches.0), Some(mark))
             }
             NodeJob::Ask(argv) | NodeJob::Change(argv) => (tool_argv(&argv, sudo), None),
@@ -38,6 +38,16 @@ impl NodeCommand {
             NodeJob::Stored { with_peers } => (stored::argv(&mark, sudo, with_peers), Some(mark)),
             NodeJob::Files(volumes) => (files_argv(&mark, &volumes), Some(mark)),
         };
-        Self { argv, lane, limit, nonce, clean }
+        Self { argv: argv.with_niceness(niceness), lane, limit, nonce, clean }
+    }
+}
+
+/// How far a job gives way to the work of the cluster. What can hold a lock of DRBD or LVM does not, nor does a step of an action.
+fn niceness(job: &NodeJob, lane: Lane) -> u8 {
+    match job {
+        NodeJob::Change(_) | NodeJob::Copies(_) | NodeJob::Files(_) | NodeJob::Stored { .. } => 0,
+        _ if lane == Lane::Command => 10,
+        NodeJob::Preview { is_urgent: false, .. } => 5,
+        _ => 0,
     }
 }

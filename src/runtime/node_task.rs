@@ -3,7 +3,7 @@
 //! Node tasks share only the channel to the app, so that one node cannot delay another.
 //!
 //! A connection is closed after 15 s without data. Refused logins and unknown host keys are retried only every five
-//! minutes.
+//! minutes, and a login that needs a prompt not at all.
 
 use core::future::poll_fn;
 use core::task::Poll;
@@ -20,10 +20,11 @@ use super::clock::{Clock, instant};
 use super::reader::NodeReader;
 use super::runs::RunRequest;
 use crate::app::CommandLine;
+use crate::app::command::{Command, KeyPage};
 use crate::app::event::Event;
 use crate::model::{ConnectionError, ConnectionErrorKind, Contact, Feed, Text};
 use crate::observe::{FeedOptions, STREAM_DEADLINE, connection_error, keepalive, watch_argv};
-use crate::transport::{Connection, Lane, Process, Transport};
+use crate::transport::{Connection, Lane, Process, SshTarget, Transport};
 use crate::wire::{Exit, NodeKey, Output};
 
 pub use super::released::in_node_task::*;
@@ -33,6 +34,9 @@ const CONNECT_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// The timeout for opening the channel of a watcher.
 pub(super) const START_TIMEOUT: Duration = Duration::from_secs(10);
+
+/// The pause before a login that only the user can make.
+const NEVER: Duration = Duration::from_hours(24 * 365);
 
 /// The most connections that are opened at the same time: sshd and jump hosts refuse more.
 pub const CONNECTING: usize = 5;
@@ -67,6 +71,20 @@ impl NodeOrder {
 }
 
 impl MonitoredNode {
+    pub(super) fn ssh(&self) -> Option<&SshTarget> {
+        if let Transport::Ssh(target) = &self.transport { Some(target) } else { None }
+    }
+
+    /// A failed login, with the way out. A kept login is that of one user, so its fix names the whole address.
+    fn login_error(&self, message: &str) -> ConnectionError {
+        let error = connection_error(self.key.as_str(), message);
+        let Some(target) = self.ssh().filter(|_| error.kind == ConnectionErrorKind::Login) else { return error };
+        let hint = connection_error(&target.address(), message).hint;
+        let key = KeyPage::Any.key_name(Command::LogIn).filter(|_| target.options.may_ask() && error.needs_login());
+        let with_key = key.map(|key| Text::from(format!("in the monitor, press {key}; or {hint}")));
+        ConnectionError { hint: with_key.unwrap_or(hint), ..error }
+    }
+
     /// A number from 0 to 1: random, so that nodes are not retried at the same time. In the demo it is reproducible.
     fn jitter(&self, failures: u32) -> f64 {
         let bits = if matches!(self.transport, Transport::Simulated(..)) {
@@ -110,12 +128,21 @@ pub(super) async fn run_node(
             Disconnect::Failed(error) => {
                 let is_refused = matches!(error.kind, ConnectionErrorKind::HostKey | ConnectionErrorKind::Login);
                 failures += 1;
-                let wait = if is_refused { REFUSED_PAUSE } else { pause(failures, watched.jitter(failures)) };
+                let wait = if error.needs_login() {
+                    NEVER
+                } else if is_refused {
+                    REFUSED_PAUSE
+                } else {
+                    pause(failures, watched.jitter(failures))
+                };
                 let retry_at = clock.now() + wait;
                 (if is_refused { Contact::Refused(error) } else { Contact::Lost { trouble: error, retry_at } }, wait)
             }
         };
         log::info!("{}: {contact:?}", watched.key);
+        let refusing = watched
+            .ssh()
+            .filter(|_| matches!(&contact, Contact::Refused(error) if error.kind == ConnectionErrorKind::Login));
         if events.send(Event::Contact(watched.key.clone(), contact)).await.is_err() {
             return;
         }
@@ -123,6 +150,7 @@ pub(super) async fn run_node(
             biased;
             _ = stop.wait_for(|stop| *stop) => return,
             () = sleep(clock.real(wait)) => {}
+            Some(()) = async { refusing?.until_shared().await; Some(()) } => {}
             () = refuse_all(&mut orders) => {}
         }
     }
@@ -162,7 +190,7 @@ async fn attempt(
     let key = &watched.key;
     let connect = async {
         let _turn = setup.connecting.acquire().await;
-        watched.transport.connect(CONNECT_TIMEOUT).await
+        watched.transport.connect_for_actions(CONNECT_TIMEOUT).await
     };
     let connected = tokio::select! {
         biased;
@@ -172,8 +200,11 @@ async fn attempt(
     };
     let connection = match connected {
         Ok(connection) => Arc::new(connection),
-        Err(error) => return Disconnect::Failed(connection_error(key.as_str(), &error.0)),
+        Err(error) => return Disconnect::Failed(watched.login_error(&error.0)),
     };
+    if watched.ssh().is_some_and(SshTarget::needs_prompt) {
+        let _ = events.send(Event::PromptedLogin(key.clone())).await;
+    }
     log::info!("{key}: connected");
     let mut feeds = Watchers {
         watched,

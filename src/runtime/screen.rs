@@ -22,12 +22,12 @@ use super::node_pool::NodePool;
 use super::state::StateDir;
 use super::terminal::TerminalGuard;
 use super::unmarked_paste::AfterEnter;
-use super::{fault_menu, input, unmarked_paste};
+use super::{fault_menu, input, logins, unmarked_paste};
 use crate::app::event::{Effect, Event};
 use crate::app::{App, CheckScope, Key};
 use crate::history::History;
 use crate::model::Text;
-use crate::transport::SimulatedCluster;
+use crate::transport::{SimulatedCluster, SshTarget};
 use crate::ui::{self, Appearance};
 
 /// The shortest time between two frames. Only differences are sent to the terminal, so that a slow line can keep up.
@@ -170,14 +170,20 @@ async fn event_loop(session: &mut MonitorSession, console: &mut SharedTerminal<'
     let mut changed = session.handle(first, guard);
     let mut last_frame: Option<Instant> = None;
     let mut outcome = Ok(None);
+    // A signal that has ended a prompt.
+    let mut pending = None;
     while !changed.quit {
+        if core::mem::take(&mut changed.logs_in) {
+            changed.draw = true;
+            pending = session.log_in(keys, guard, interrupts).await;
+        }
         let due = last_frame.map_or_else(instant, |last| last + FRAME);
         if changed.draw && !*is_gone && instant() >= due {
             if session.app.has_unseen_preview()
                 && let Poll::Ready(Some(Ok(raw))) =
                     poll_fn(|context| Poll::Ready(Pin::new(&mut *keys).poll_next(context))).await
             {
-                changed.quit = session.handle_input(raw, keys, guard).await.quit;
+                changed = LoopAction { draw: true, ..session.handle_input(raw, keys, guard).await };
                 continue;
             }
             let failed = guard.terminal.draw(|frame| ui::draw(frame, &session.app, &session.appearance)).err();
@@ -193,7 +199,7 @@ async fn event_loop(session: &mut MonitorSession, console: &mut SharedTerminal<'
         }
         let more = tokio::select! {
             biased;
-            interrupt = interrupts.next() => if interrupt == Interrupt::Gone {
+            interrupt = async { if let Some(own) = pending.take() { own } else { interrupts.next().await } } => if interrupt == Interrupt::Gone {
                 // The signal explains a frame that has failed.
                 (*is_gone, outcome) = (true, Ok(None));
                 session.handle(Event::HangUp, guard)
@@ -212,7 +218,7 @@ async fn event_loop(session: &mut MonitorSession, console: &mut SharedTerminal<'
             Some(event) = session.background.results.recv() => session.handle(event, guard),
             event = session.events.recv() => match event {
                 Some(event) => session.handle(event, guard),
-                None => LoopAction { quit: true, draw: false },
+                None => LoopAction { quit: true, ..LoopAction::default() },
             },
             _ = tick.tick() => {
                 session.update_faults();
@@ -222,7 +228,7 @@ async fn event_loop(session: &mut MonitorSession, console: &mut SharedTerminal<'
         if let Some(wanted) = session.app.take_wanted_state().filter(|_| !*is_ending && !*is_gone) {
             return Ok(Some(wanted));
         }
-        changed = LoopAction { quit: more.quit, draw: changed.draw || more.draw };
+        changed = LoopAction { draw: changed.draw || more.draw, ..more };
     }
     outcome
 }
@@ -235,10 +241,38 @@ const SIGCONT: i32 = 18;
 struct LoopAction {
     quit: bool,
     draw: bool,
+    logs_in: bool,
 }
 
 impl MonitorSession {
-    /// Follows the cluster while another session has the screen.
+    /// Leaves the screen while ssh asks for the logins. An action or a run goes on. Returns a signal that came meanwhile.
+    async fn log_in(
+        &mut self,
+        keys: &mut EventStream,
+        guard: &mut TerminalGuard,
+        interrupts: &mut Interrupts,
+    ) -> Option<Interrupt> {
+        // A stream reads the terminal only once it is polled.
+        *keys = EventStream::new();
+        super::terminal::restore();
+        let targets = logins::ssh_targets(&self.pool.nodes());
+        let (mut asking, mut signal) = (core::pin::pin!(logins::ask_each(&targets, SshTarget::is_refused)), None);
+        let asked = loop {
+            tokio::select! {
+                asked = &mut asking => break asked,
+                interrupt = interrupts.next() => signal = Some(interrupt),
+                () = self.keep_watching() => {}
+            }
+            logins::end_prompt();
+        };
+        let _ = guard.take_again();
+        if let Some(message) = asked.err().and_then(|failed| failed.message()) {
+            self.send(Event::Failed(message));
+        }
+        signal
+    }
+
+    /// Follows the cluster while another session or ssh has the screen.
     async fn keep_watching(&mut self) {
         let mut tick = interval(Duration::from_secs(1));
         tick.set_missed_tick_behavior(MissedTickBehavior::Skip);
@@ -293,7 +327,7 @@ impl MonitorSession {
             let event = input::event_of(&raw, &self.app, &self.appearance);
             if let Some(event) = event.filter(|_| !action.quit) {
                 let next = self.handle(event, guard);
-                action = LoopAction { quit: next.quit, draw: action.draw || next.draw };
+                action = LoopAction { draw: action.draw || next.draw, ..next };
             }
         }
         action
@@ -311,6 +345,10 @@ impl MonitorSession {
                 _ => {}
             }
         }
-        LoopAction { quit: effects.contains(&Effect::Quit), draw: self.app.take_changed() || !effects.is_empty() }
+        LoopAction {
+            quit: effects.contains(&Effect::Quit),
+            draw: self.app.take_changed() || !effects.is_empty(),
+            logs_in: effects.contains(&Effect::LogIn),
+        }
     }
 }

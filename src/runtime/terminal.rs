@@ -50,6 +50,11 @@ impl TerminalGuard {
     pub fn suspend(&mut self) -> io::Result<()> {
         restore();
         rustix::process::kill_process(rustix::process::getpid(), rustix::process::Signal::TSTP)?;
+        self.take_again()
+    }
+
+    /// Sets the terminal up again after [`restore`].
+    pub(super) fn take_again(&mut self) -> io::Result<()> {
         enter(self.mouse)?;
         if self.marks_pastes {
             execute!(io::stdout(), EnableBracketedPaste)?;

@@ -17,6 +17,7 @@ pub(crate) mod downtimes;
 pub mod drill;
 pub(crate) mod follower;
 pub(crate) mod gaps;
+pub(crate) mod logins;
 pub(crate) mod mark;
 pub(crate) mod released;
 pub mod rolling;

@@ -1,5 +1,5 @@
 //! Limits the number of programs per connection: sshd allows ten channels by default. Watchers, queries, checks and changes
-//! have separate limits, nine in total, so that one kind never waits for another. A permit is in use until its program has
+//! have separate limits, nine in total or seven on a shared connection, so that one kind never waits for another. A permit is in use until its program has
 //! ended on the node, even if hatui no longer waits for it, because its channel stays open.
 //!
 //! A command that waits 8 s for a permit is refused.
@@ -26,22 +26,31 @@ pub enum Lane {
     Action,
 }
 
-#[derive(Debug)]
+/// How many queries and checks run at once.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct LaneSizes {
+    commands: usize,
+    checks: usize,
+}
+
+#[derive(Debug, Clone)]
 pub(super) struct Lanes {
+    sizes: LaneSizes,
     streams: Arc<Semaphore>,
     commands: Arc<Semaphore>,
     checks: Arc<Semaphore>,
     actions: Arc<Semaphore>,
 }
 
-impl Default for Lanes {
-    fn default() -> Self {
-        Self {
-            streams: Arc::new(Semaphore::new(3)),
-            commands: Arc::new(Semaphore::new(3)),
-            checks: Arc::new(Semaphore::new(2)),
-            actions: Arc::new(Semaphore::new(1)),
-        }
+impl LaneSizes {
+    pub(super) const OWN: Self = Self { commands: 3, checks: 2 };
+    /// It leaves three sessions to the user.
+    pub(super) const SHARED: Self = Self { commands: 2, checks: 1 };
+
+    pub(super) fn open(self) -> Lanes {
+        let [streams, commands, checks, actions] =
+            [3, self.commands, self.checks, 1].map(|size| Arc::new(Semaphore::new(size)));
+        Lanes { sizes: self, streams, commands, checks, actions }
     }
 }
 
@@ -59,6 +68,8 @@ impl Lanes {
     ) -> Result<LanePermit, Exit> {
         let (semaphore, full) = match lane {
             Lane::Stream => (&self.streams, "three watchers already running there"),
+            Lane::Command if self.sizes.commands == 2 => (&self.commands, "two commands already running there"),
+            Lane::Check if self.sizes.checks == 1 => (&self.checks, "another check already running there"),
             Lane::Command => (&self.commands, "three commands already running there"),
             Lane::Check => (&self.checks, "two checks already running there"),
             Lane::Action => (&self.actions, "another change already running there"),

@@ -1,13 +1,9 @@
 //! Ends a query, with all that it has started, as soon as hatui no longer waits for it.
 //!
 //! ssh passes on no signal, and a killed hatui sends none. But in each case the standard input of the query closes. So hatui keeps
-//! it open, and a subshell beside the query waits for its end.
+//! it open, and a subshell beside the query waits for its end. `lifeline.sh` also lowers its priority.
 
 use crate::wire::Argv;
-
-/// The query replaces this shell, which leads a process group: sshd and the local transport create one. Anywhere else no group has
-/// this number, and nothing is killed. SIGTERM lets a program remove its files, and sudo passes it on.
-const SCRIPT: &str = r#"exec "${@:2}" < <(exec 2>&-; [ "$1" = 0 ] || head -c "$1"; exec >&-; read -r; kill -- -$$)"#;
 
 /// What becomes of a program that hatui has abandoned.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -22,6 +18,31 @@ pub(super) enum IfAbandoned {
 pub(super) fn with_lifeline(argv: &Argv) -> Argv {
     let length = argv.input().len() + argv.payload().len();
     // With `-p`, bash does not run the file in BASH_ENV.
-    let shell = Argv::new("bash").args(["--norc", "-p", "-c", SCRIPT, "hatui-query", &length.to_string()]);
+    let shell = Argv::new("bash").args(["--norc", "-p", "-c", &without_comments(include_str!("lifeline.sh"))]);
+    let shell = shell.args(["hatui-query", &length.to_string(), &argv.niceness().to_string()]);
     shell.args(argv.as_slice()).with_input(argv.input()).with_payload(argv.payload())
+}
+
+/// A script as short as it can be in `ps`.
+pub(super) fn without_comments(script: &str) -> String {
+    script.lines().map(str::trim_start).filter(|line| !line.starts_with('#')).collect::<Vec<_>>().join("\n")
+}
+
+#[cfg(test)]
+mod tests {
+    use core::time::Duration;
+
+    use super::*;
+    use crate::transport::{Lane, Transport};
+
+    #[tokio::test]
+    async fn query_runs_with_its_niceness() {
+        let limit = Duration::from_mins(1);
+        let connection = Transport::Local.connect(limit).await.unwrap();
+        let niceness = async |wanted: u8| {
+            let output = connection.run_attended(&Argv::new("nice").with_niceness(wanted), Lane::Command, limit).await;
+            String::from_utf8(output.stdout).unwrap().trim().parse::<i8>().unwrap()
+        };
+        assert_eq!(niceness(10).await, (niceness(0).await + 10).min(19));
+    }
 }

@@ -7,10 +7,14 @@ use std::process::Stdio;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicU64, Ordering};
 
-use super::{ConnectError, SshOptions, SshTarget};
+use super::ssh::SocketFolder;
+use super::{ConnectError, SshTarget};
 
 /// How long a master without programs keeps running, in seconds, in case hatui cannot stop it.
 const PERSIST: u8 = 10;
+
+/// All that ssh says of a proxy that has ended.
+const CLOSED_BY_PROXY: &str = "closed by UNKNOWN port 65535";
 
 /// The number of the next master. Each has its own folder.
 static NEXT: AtomicU64 = AtomicU64::new(1);
@@ -20,33 +24,23 @@ static NEXT: AtomicU64 = AtomicU64::new(1);
 pub(super) struct Master {
     folder: PathBuf,
     /// Keeps the parent folder locked as long as there is a master.
-    _options: Arc<SshOptions>,
+    _parent: Arc<SocketFolder>,
     ended: AtomicBool,
 }
 
 impl Master {
     /// Logs in. If this is dropped before the login is complete, ssh is killed.
     pub(super) async fn start(target: &SshTarget) -> Result<Self, ConnectError> {
-        // ssh would take a host with a leading dash for an option.
-        if target.host.starts_with('-') {
-            return Err(ConnectError(format!("invalid host name: {}", target.host)));
-        }
-        let folder = target.options.folder.path.join(NEXT.fetch_add(1, Ordering::Relaxed).to_string());
+        let folder = target.options.folder.0.path.join(NEXT.fetch_add(1, Ordering::Relaxed).to_string());
         std::fs::DirBuilder::new().mode(0o700).create(&folder).map_err(|error| {
             ConnectError(format!("cannot create the folder {} for ssh's control socket: {error}", folder.display()))
         })?;
-        let master = Self { folder, _options: Arc::clone(&target.options), ended: AtomicBool::new(false) };
+        let master = Self { folder, _parent: Arc::clone(&target.options.folder), ended: AtomicBool::new(false) };
         let log = master.folder.join("log");
         let mut command = tokio::process::Command::new("ssh");
         command.args(["-M", "-f", "-N", "-S"]).arg(master.socket()).arg("-E").arg(&log);
         command.arg("-F").arg(target.options.config_file()).arg("-o").arg(format!("ControlPersist={PERSIST}s"));
-        if let Some(user) = &target.user {
-            command.arg("-l").arg(user);
-        }
-        if let Some(port) = target.port {
-            command.arg("-p").arg(port.to_string());
-        }
-        command.arg("--").arg(&target.host);
+        command.args(target.destination());
         command.stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null()).kill_on_drop(true);
         let status = command.status().await.map_err(|error| ConnectError(format!("cannot start ssh: {error}")))?;
         if status.success() {
@@ -55,7 +49,10 @@ impl Master {
         let log_bytes = tokio::fs::read(&log).await.unwrap_or_default();
         master.ended.store(true, Ordering::Relaxed);
         let _ = std::fs::remove_dir_all(&master.folder);
-        let message = error_message(&String::from_utf8_lossy(&log_bytes));
+        let mut message = error_message(&String::from_utf8_lossy(&log_bytes));
+        if message.contains(CLOSED_BY_PROXY) {
+            message = refusal_of_proxy(target).await.unwrap_or(message);
+        }
         Err(ConnectError(if message.is_empty() { format!("ssh failed: {status}") } else { message }))
     }
 
@@ -67,8 +64,7 @@ impl Master {
     /// Stops the master, with all programs that still run over it.
     pub(super) async fn end(&self) {
         self.ended.store(true, Ordering::Relaxed);
-        let mut command = tokio::process::Command::from(exit(&self.socket()));
-        let _ = command.kill_on_drop(true).status().await;
+        end_master(&self.socket()).await;
         let _ = std::fs::remove_dir_all(&self.folder);
     }
 }
@@ -86,6 +82,22 @@ impl Drop for Master {
             let _ = std::fs::remove_dir_all(&self.folder);
         }
     }
+}
+
+/// A master with `ControlPersist` discards what its proxy prints. Without that, a jump host that refuses the login would be tried
+/// again every few seconds.
+async fn refusal_of_proxy(target: &SshTarget) -> Option<String> {
+    let mut command = tokio::process::Command::new("ssh");
+    command.args(["-S", "none", "-o", "ControlPersist=no", "-F"]).arg(target.options.config_file());
+    command.args(target.destination()).arg("true").stdin(Stdio::null()).kill_on_drop(true);
+    let message = error_message(&String::from_utf8_lossy(&command.output().await.ok()?.stderr));
+    message.contains("Permission denied (").then_some(message)
+}
+
+/// Stops a master; `false`: none runs at this socket.
+pub(super) async fn end_master(socket: &Path) -> bool {
+    let status = tokio::process::Command::from(exit(socket)).kill_on_drop(true).status().await;
+    status.is_ok_and(|status| status.success())
 }
 
 /// The command that stops a master.
@@ -111,6 +123,7 @@ mod tests {
     use core::time::Duration;
 
     use super::*;
+    use crate::transport::SshOptions;
 
     /// Logins that hang, for example in a name lookup, are retried all night.
     #[tokio::test]
@@ -122,7 +135,7 @@ mod tests {
         let target = SshTarget { host: "127.0.0.1".to_owned(), user: None, port, options };
         let login = tokio::time::timeout(Duration::from_millis(500), Master::start(&target)).await;
         assert!(!matches!(login, Ok(Ok(_))), "{login:?}");
-        let left = std::fs::read_dir(&target.options.folder.path).unwrap().flatten();
+        let left = std::fs::read_dir(&target.options.folder.0.path).unwrap().flatten();
         let folders = left.filter(|entry| entry.path().is_dir()).count();
         assert_eq!(folders, 0);
         drop(target);

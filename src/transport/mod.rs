@@ -6,13 +6,16 @@
 
 mod folder;
 mod lanes;
+mod lasting;
 mod lifeline;
 mod local;
 mod login_text;
+mod logins;
 mod machines;
 mod master;
 mod recorded;
 mod released;
+mod reserve;
 mod simulated;
 mod ssh;
 mod ssh_config;
@@ -28,6 +31,8 @@ use tokio::time::timeout;
 pub(crate) use folder::OwnFolder;
 pub use folder::{private_file, runtime_directory};
 pub use lanes::Lane;
+pub(crate) use lasting::{LoginFailure, close_all_kept};
+pub(crate) use logins::Borrowing;
 pub use machines::SharedMachines;
 #[doc(hidden)]
 pub use recorded::RecordedCib;
@@ -37,10 +42,11 @@ pub(crate) use ssh_config::is_overridden;
 pub use ssh_config::ssh_config;
 
 use crate::wire::{Argv, Exit, Output};
-use lanes::{LanePermit, Lanes};
+use lanes::{LanePermit, LaneSizes, Lanes};
 use lifeline::{IfAbandoned, with_lifeline};
 use local::LocalConnection;
 use machines::MachineConnection;
+use reserve::ReservedSession;
 use simulated::SimulatedConnection;
 use ssh::SshConnection;
 use streams::ClosedSignal;
@@ -79,6 +85,8 @@ pub enum Transport {
 pub struct Connection {
     kind: ConnectionKind,
     lanes: Lanes,
+    /// Only a shared connection has one.
+    reserved: Option<ReservedSession>,
     closed: watch::Sender<bool>,
     close_signal: ClosedSignal,
 }
@@ -90,6 +98,12 @@ enum ConnectionKind {
     Simulated(SimulatedConnection),
     Machine(MachineConnection),
     Recorded(RecordedCib),
+}
+
+/// How a command gets its session.
+enum Admission {
+    Permit(LanePermit),
+    Started(streams::Streams),
 }
 
 /// A program on a node.
@@ -112,7 +126,7 @@ impl Transport {
         let limit = if let Self::Ssh(target) = self { target.options.connect_limit(limit) } else { limit };
         let kind = async {
             match self {
-                Self::Ssh(target) => SshConnection::open(target).await.map(ConnectionKind::Ssh),
+                Self::Ssh(target) => target.open().await.map(ConnectionKind::Ssh),
                 Self::Recorded(cib) => Ok(ConnectionKind::Recorded(cib.clone())),
                 Self::Local => Ok(ConnectionKind::Local(LocalConnection)),
                 Self::Simulated(cluster, node) => {
@@ -127,7 +141,24 @@ impl Transport {
             .await
             .map_err(|_| ConnectError(format!("timed out after {} s", limit.as_secs())))??;
         let (closed, close_signal) = ClosedSignal::channel();
-        Ok(Connection { kind, lanes: Lanes::default(), closed, close_signal })
+        let is_shared = matches!(&kind, ConnectionKind::Ssh(connection) if connection.is_shared());
+        let lanes = if is_shared { LaneSizes::SHARED } else { LaneSizes::OWN }.open();
+        Ok(Connection { kind, lanes, reserved: None, closed, close_signal })
+    }
+
+    /// Connects for a session that watches a node, and can change it.
+    pub(crate) async fn connect_for_actions(&self, limit: Duration) -> Result<Connection, ConnectError> {
+        let mut connection = self.connect(limit).await?;
+        if let (Self::Ssh(target), ConnectionKind::Ssh(ssh)) = (self, &connection.kind)
+            && ssh.is_shared()
+            && target.options.borrowing() == Borrowing::IfRefused
+        {
+            let reserved =
+                ReservedSession::open(ssh.session.clone(), connection.lanes.clone(), connection.close_signal.clone());
+            let timed_out = |_| ConnectError(format!("timed out after {} s", limit.as_secs()));
+            connection.reserved = Some(timeout(limit, reserved).await.map_err(timed_out)?);
+        }
+        Ok(connection)
     }
 }
 
@@ -157,7 +188,7 @@ impl Connection {
         let argv = guarded.as_ref().unwrap_or(argv);
         let (output, input) = match &self.kind {
             ConnectionKind::Recorded(_) => LocalConnection.start(argv, lane, abandoned, permit, close_signal)?,
-            ConnectionKind::Ssh(connection) => connection.start(argv, permit, close_signal).await?,
+            ConnectionKind::Ssh(connection) => connection.session.start(argv, permit, close_signal).await?,
             ConnectionKind::Local(connection) => connection.start(argv, lane, abandoned, permit, close_signal)?,
             ConnectionKind::Simulated(connection) => connection.start(argv, permit, close_signal),
             ConnectionKind::Machine(connection) => connection.start(argv, permit, close_signal),
@@ -186,12 +217,18 @@ impl Connection {
 
     async fn collect(&self, argv: &Argv, lane: Lane, limit: Duration, abandoned: IfAbandoned) -> Finished {
         let mut finished = Finished { exit: Exit::TimedOut, stdout: Vec::new(), stderr: Vec::new() };
-        let permit = match self.lanes.enter(lane, limit.min(LANE_TIMEOUT), self.close_signal.clone()).await {
-            Ok(permit) => permit,
-            Err(exit) => return Finished { exit, ..finished },
+        let wait = limit.min(LANE_TIMEOUT);
+        let admission = match self.reserved.as_ref().filter(|_| lane == Lane::Action) {
+            Some(reserved) => reserved.start(argv, wait).await.map(Admission::Started),
+            None => self.lanes.enter(lane, wait, self.close_signal.clone()).await.map(Admission::Permit),
         };
         let work = async {
-            let mut process = match self.start_with_permit(argv, lane, permit, abandoned).await {
+            let started = match admission {
+                Ok(Admission::Started((output, input))) => Ok(Process { output, input: Some(input) }),
+                Ok(Admission::Permit(permit)) => self.start_with_permit(argv, lane, permit, abandoned).await,
+                Err(exit) => Err(exit),
+            };
+            let mut process = match started {
                 Ok(process) => process,
                 Err(exit) => return exit,
             };

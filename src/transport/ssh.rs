@@ -3,7 +3,7 @@
 use core::time::Duration;
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
+use std::sync::{Arc, Mutex};
 
 use openssh::{Session, Stdio};
 use tokio::sync::oneshot;
@@ -12,13 +12,17 @@ use super::ConnectError;
 use super::folder::{OwnFolder, private_file};
 use super::lanes::LanePermit;
 use super::login_text::{LoginText, with_marker};
+use super::logins::Logins;
 use super::master::Master;
 use super::ssh_config::connect_timeout;
 use super::streams::{ClosedSignal, Streams, exit_of, relay, streams};
-use crate::wire::{Argv, Exit};
+use crate::wire::{Argv, Exit, NO_FREE_SESSION};
 
 /// The time for the login, after the `ConnectTimeout` of ssh.
 const LOGIN_TIME: Duration = Duration::from_secs(10);
+
+/// How long a shared connection may take to open a session. That needs one round trip, and no program of the node.
+const SILENCE: Duration = Duration::from_secs(3);
 
 /// The host to connect to.
 #[derive(Debug, Clone)]
@@ -36,11 +40,37 @@ pub struct SshTarget {
 /// The options for all hosts of a cluster. Its folder is removed when this is dropped.
 #[derive(Debug)]
 pub struct SshOptions {
-    /// The folder of the configuration and the control sockets. Its path is short, because the length of a socket path is
-    /// limited.
-    pub(super) folder: OwnFolder,
+    pub(super) folder: Arc<SocketFolder>,
+    /// The folder of all sessions of this user.
+    pub(super) runtime: PathBuf,
+    pub(super) logins: Mutex<Logins>,
+    /// `false`: `ssh-options` has a proxy, behind which an address is another machine than for the user's `ControlPath`.
+    pub(super) may_borrow: bool,
     /// The `ConnectTimeout` of `ssh-options`.
     connect_timeout: Option<Duration>,
+}
+
+/// The folder of the configuration and the control sockets. Its path is short, because the length of a socket path is limited.
+#[derive(Debug)]
+pub(super) struct SocketFolder(pub(super) OwnFolder);
+
+impl SshTarget {
+    /// The node as on hatui's command line.
+    pub(crate) fn address(&self) -> String {
+        let (host, user) = (&self.host, self.user.as_ref().map(|user| format!("{user}@")).unwrap_or_default());
+        match self.port {
+            Some(port) if host.contains(':') => format!("{user}[{host}]:{port}"),
+            Some(port) => format!("{user}{host}:{port}"),
+            None => format!("{user}{host}"),
+        }
+    }
+
+    /// The last arguments of ssh.
+    pub(super) fn destination(&self) -> Vec<String> {
+        let user = self.user.iter().flat_map(|user| ["-l".to_owned(), user.clone()]);
+        let port = self.port.iter().flat_map(|port| ["-p".to_owned(), port.to_string()]);
+        user.chain(port).chain(["--".to_owned(), self.host.clone()]).collect()
+    }
 }
 
 impl SshOptions {
@@ -51,7 +81,14 @@ impl SshOptions {
         user_config: Option<&Path>,
         options: &[(String, String)],
     ) -> std::io::Result<Self> {
-        let prepared = Self { folder: OwnFolder::create(directory)?, connect_timeout: connect_timeout(options) };
+        let has = |wanted: &str| options.iter().any(|(name, _)| name.eq_ignore_ascii_case(wanted));
+        let prepared = Self {
+            may_borrow: has("ControlPath") || !(has("ProxyJump") || has("ProxyCommand")),
+            folder: Arc::new(SocketFolder(OwnFolder::create(directory)?)),
+            runtime: directory.to_owned(),
+            logins: Mutex::default(),
+            connect_timeout: connect_timeout(options),
+        };
         let text = super::ssh_config(user_config, options);
         private_file(&prepared.config_file())?.write_all(text.as_bytes())?;
         Ok(prepared)
@@ -64,27 +101,73 @@ impl SshOptions {
 
     /// The file for `ssh -F`; see [`super::ssh_config()`].
     pub(super) fn config_file(&self) -> PathBuf {
-        self.folder.path.join("config")
+        self.folder.0.path.join("config")
     }
 }
 
-impl Drop for SshOptions {
+impl Drop for SocketFolder {
     fn drop(&mut self) {
-        let _ = std::fs::remove_dir_all(&self.folder.path);
+        let _ = std::fs::remove_dir_all(&self.0.path);
     }
 }
 
 #[derive(Debug)]
 pub(super) struct SshConnection {
-    master: Master,
-    session: Arc<Session>,
+    /// `None`: the master is not that of this connection, and is never stopped.
+    master: Option<Master>,
+    pub(super) session: SharedSession,
 }
 
+/// Why a master of somebody else cannot be used. The more telling reason is the greater one.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum NotShared {
+    /// It does not run, or does not answer.
+    Closed,
+    Full,
+}
+
+/// The way to a master. Dropping it stops nothing.
+#[derive(Debug, Clone)]
+pub(super) struct SharedSession(Arc<Session>);
+
 impl SshConnection {
-    pub(super) async fn open(target: &SshTarget) -> Result<Self, ConnectError> {
+    pub(super) async fn log_in(target: &SshTarget) -> Result<Self, ConnectError> {
         let master = Master::start(target).await?;
-        let session = Session::resume_mux(master.socket().into_boxed_path(), None);
-        Ok(Self { master, session: Arc::new(session) })
+        Ok(Self { session: SharedSession::at(&master.socket()), master: Some(master) })
+    }
+
+    /// Uses a master that runs, if its node answers.
+    pub(super) async fn share(socket: &Path) -> Result<Self, NotShared> {
+        let session = SharedSession::at(socket);
+        let mut probe = Arc::clone(&session.0).arc_command("true");
+        let probe = probe.stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null()).spawn();
+        match tokio::time::timeout(SILENCE, probe).await {
+            Ok(Ok(_)) => Ok(Self { master: None, session }),
+            Ok(Err(error)) if is_full(&error) => Err(NotShared::Full),
+            _ => Err(NotShared::Closed),
+        }
+    }
+
+    pub(super) fn is_shared(&self) -> bool {
+        self.master.is_none()
+    }
+
+    /// Whether the master still runs. It removes its socket when it ends.
+    pub(super) fn is_open(&self) -> bool {
+        self.session.0.control_socket().exists()
+    }
+
+    /// Stops its own master, and all programs that still run over it.
+    pub(super) async fn close(&self) {
+        if let Some(master) = &self.master {
+            master.end().await;
+        }
+    }
+}
+
+impl SharedSession {
+    fn at(socket: &Path) -> Self {
+        Self(Arc::new(Session::resume_mux(socket.into(), None)))
     }
 
     /// Starts a program. Its channel stays in use until the program has ended on the node, even if it is abandoned.
@@ -95,7 +178,7 @@ impl SshConnection {
         mut closed: ClosedSignal,
     ) -> Result<Streams, Exit> {
         let argv = with_marker(argv);
-        let mut command = Arc::clone(&self.session).arc_command(argv.program().to_owned());
+        let mut command = Arc::clone(&self.0).arc_command(argv.program().to_owned());
         command.args(argv.arguments()).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
         let (started, receiver) = oneshot::channel();
         // A separate task from the start: if the caller stops waiting, the program may still be started.
@@ -120,29 +203,22 @@ impl SshConnection {
         });
         receiver.await.unwrap_or(Err(Exit::Lost))
     }
+}
 
-    /// Whether the master still runs. It removes its socket when it ends.
-    pub(super) fn is_open(&self) -> bool {
-        self.master.socket().exists()
-    }
-
-    /// Stops the master and all programs that still run over it.
-    pub(super) async fn close(&self) {
-        self.master.end().await;
-    }
+fn is_full(error: &openssh::Error) -> bool {
+    matches!(error, openssh::Error::SshMux(openssh_mux_client_error::Error::RequestFailure(_)))
 }
 
 /// The exit for a failed start. [`Exit::NotStarted`] only if the program certainly did not start: the error came before the
 /// request to the master, or the master refused it. Such a program may be started on another node.
 fn not_started(error: &openssh::Error) -> Exit {
     use openssh::Error::{ChildIo, CommandHasCwd, CommandHasEnv, InvalidCommand, SshMux};
-    use openssh_mux_client_error::Error::{PermissionDenied, RequestFailure};
+    use openssh_mux_client_error::Error::PermissionDenied;
     match error {
-        InvalidCommand
-        | CommandHasEnv
-        | CommandHasCwd
-        | ChildIo(_)
-        | SshMux(RequestFailure(_) | PermissionDenied(_)) => Exit::NotStarted(error_message(error)),
+        _ if is_full(error) => Exit::NotStarted(format!("{NO_FREE_SESSION}: {}", error_message(error))),
+        InvalidCommand | CommandHasEnv | CommandHasCwd | ChildIo(_) | SshMux(PermissionDenied(_)) => {
+            Exit::NotStarted(error_message(error))
+        }
         _ => Exit::Lost,
     }
 }

@@ -17,8 +17,8 @@ const REQUIRED: [(&str, &str); 8] = [
     ("RequestTTY", "no"),
 ];
 
-/// The options that the command line of the master sets.
-const OF_MASTER: [&str; 3] = ["ControlMaster", "ControlPath", "ControlPersist"];
+/// The options that the command line of the master sets. A `ControlPath` still names a connection to borrow.
+const OF_MASTER: [&str; 2] = ["ControlMaster", "ControlPersist"];
 
 /// The detection of dead connections. Only `ssh-options` overrides it.
 const TIMEOUTS: [(&str, &str); 3] =
@@ -51,6 +51,11 @@ pub fn ssh_config(user: Option<&Path>, options: &[(String, String)]) -> String {
         }
     }
     text
+}
+
+/// That configuration for a login that asks once for each secret. The user's own `BatchMode` counts then.
+pub(super) fn with_prompts(config: &str) -> String {
+    config.replacen("BatchMode yes\n", "NumberOfPasswordPrompts 1\n", 1)
 }
 
 /// Whether hatui overrides this entry of `ssh-options` with another value.

@@ -17,6 +17,7 @@ pub struct Argv {
 struct Attachment {
     payload: String,
     undo_record: Option<String>,
+    niceness: u8,
 }
 
 impl fmt::Debug for Attachment {
@@ -51,6 +52,16 @@ impl Argv {
             data.clone_into(&mut Arc::make_mut(self.attachment.get_or_insert_default()).payload);
         }
         self
+    }
+
+    /// The command as a query that gives way to the other work of its node.
+    pub(crate) fn with_niceness(mut self, niceness: u8) -> Self {
+        Arc::make_mut(self.attachment.get_or_insert_default()).niceness = niceness;
+        self
+    }
+
+    pub(crate) fn niceness(&self) -> u8 {
+        self.attachment.as_ref().map_or(0, |own| own.niceness)
     }
 
     /// The data for its standard input, which can contain secrets; empty for most commands.

@@ -13,6 +13,12 @@ pub use argv::Argv;
 pub(crate) use argv::shell_word;
 pub use stamp::{Stamp, civil};
 
+/// The cause of a refusal that only the user can end. The released kinds of errors have none for it.
+pub(crate) const LOGIN_NEEDED: &str = "ssh asks for a password or a code";
+
+/// The cause of a failure on a shared connection that is full.
+pub(crate) const NO_FREE_SESSION: &str = "too few free sessions on the ssh connection (MaxSessions of sshd)";
+
 /// The address of a node: the host as given by the user, `clusters.toml` or the cluster's node list.
 ///
 /// Not the cluster's own name of the node, which `crm_node -n` prints and the model's `NodeName` holds.

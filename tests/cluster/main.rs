@@ -28,7 +28,9 @@ mod outages;
 mod own_lab;
 mod placement;
 mod program;
+mod prompts;
 mod quit;
+mod remote_node;
 mod stack;
 mod standby;
 mod versions;
@@ -134,6 +136,8 @@ fn main() -> ExitCode {
         on_labs("all_outages_end_well", outages::all_end_well).with_ignored_flag(true),
         on_labs("some_databases_keep_their_rows", databases::some_keep_their_rows),
         on_labs("more_databases_keep_their_rows", databases::more_keep_their_rows).with_ignored_flag(true),
+        on_labs("logins_with_a_password_work", prompts::all_work),
+        on_labs("remote_node_is_left_alone", remote_node::is_left_alone),
         test("more_watching", MORE_WATCHING, |_| (), Lab::heal).with_ignored_flag(true),
         test("more_acting", MORE_ACTING, leftovers::assert_no_leftovers, leftovers::heal).with_ignored_flag(true),
         test("stopping_a_real_cluster", STOPPING, leftovers::assert_no_leftovers, leftovers::heal),

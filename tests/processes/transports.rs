@@ -305,7 +305,7 @@ async fn refused_login_is_reported_and_not_retried_soon() {
         panic!("no refusal")
     };
     assert_eq!(error.kind, ConnectionErrorKind::Login);
-    assert!(error.hint.contains("hatui connect ha-node-2"), "{}", error.hint);
+    assert!(error.hint.contains(&format!("hatui connect 127.0.0.1:{} --keep", sshd.port)), "{}", error.hint);
     assert!(timeout(Duration::from_secs(3), events.recv()).await.is_err(), "it asks again");
     pool.close(events).await;
 }

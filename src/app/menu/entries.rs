@@ -29,7 +29,8 @@ const OF_SELECTION: [Command; 17] = [
     Command::Mark,
 ];
 
-const OF_CLUSTER: [Command; 8] = [
+const OF_CLUSTER: [Command; 9] = [
+    Command::LogIn,
     Command::Undo,
     Command::Add,
     Command::Rolling,

@@ -16,7 +16,7 @@ use crate::sequence::drill::plan::FaultPlan;
 use crate::sequence::drill::records::record_file;
 use crate::sequence::drill::script::Drill;
 use crate::sequence::drill::{ClientFigure, FaultResult};
-use crate::sequence::gaps;
+use crate::sequence::{gaps, logins};
 use crate::wire::Stamp;
 
 /// A shorter time without a write is normal.
@@ -210,6 +210,9 @@ pub(crate) fn put_preview(app: &App, page: &mut PageBuilder) {
         );
     }
     put_replication_warning(app, plans, page);
+    if let Ok(Some(text)) = logins::of_faults(plans, app.situation()) {
+        page.hanging(Line::of(Tone::Warn, "▲ "), Line::plain(text));
+    }
 }
 
 fn put_listed_gaps(drill: &Drill, page: &mut PageBuilder) {

@@ -46,7 +46,7 @@ impl From<NodeJob> for WorkingJob {
         convert!(job, NodeJob => Self: Change(argv), Logs, Copies(name), Files(volumes), Stored { with_peers };
             NodeJob::Preview(args) => Self::preview_of(args),
             NodeJob::Ask(argv) if argv.program() == PREVIEW => {
-                Self::Preview { args: argv.arguments().to_vec(), patches: Patches(argv.payload().to_owned()) }
+                Self::Preview { args: argv.arguments().to_vec(), patches: Patches(argv.payload().to_owned()), is_urgent: false }
             }
             NodeJob::Ask(argv) if argv == native::whole_cib() => Self::WholeCib,
             NodeJob::Ask(argv) if argv.input() == agents::PROGRAM => Self::Agents(argv),
@@ -58,8 +58,8 @@ impl From<NodeJob> for WorkingJob {
 impl From<WorkingJob> for NodeJob {
     fn from(job: WorkingJob) -> Self {
         convert!(job, WorkingJob => Self: Ask(argv), Change(argv), Logs, Copies(name), Files(volumes), Stored { with_peers };
-            WorkingJob::Preview { args, patches } if patches.0.is_empty() => Self::Preview(args),
-            WorkingJob::Preview { args, patches } => Self::Ask(Argv::new(PREVIEW).args(args).with_payload(&patches.0)),
+            WorkingJob::Preview { args, patches, .. } if patches.0.is_empty() => Self::Preview(args),
+            WorkingJob::Preview { args, patches, .. } => Self::Ask(Argv::new(PREVIEW).args(args).with_payload(&patches.0)),
             WorkingJob::WholeCib => Self::Ask(native::whole_cib()),
             WorkingJob::Agents(argv) => Self::Ask(argv),
         )

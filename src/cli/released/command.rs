@@ -191,7 +191,7 @@ impl CliCommand {
             WorkingCommand::Logs { name, query } => Self::Logs { name, how: QueryArgs::of(query) },
             WorkingCommand::History(args) => Self::History(args),
             WorkingCommand::Provision { task } => Self::Provision { task: task.map(Provision::of) },
-            WorkingCommand::Connect { nodes } => Self::Connect { nodes },
+            WorkingCommand::Connect { nodes, .. } => Self::Connect { nodes },
             WorkingCommand::Sudoers { user, preview, act, .. } => Self::Sudoers { user, preview, act },
             WorkingCommand::Completions { shell } => Self::Completions { shell },
             WorkingCommand::Man => Self::Man,
@@ -224,7 +224,7 @@ impl CliCommand {
             Self::Logs { name, how } => WorkingCommand::Logs { name, query: how.working() },
             Self::History(args) => WorkingCommand::History(args),
             Self::Provision { task } => WorkingCommand::Provision { task: task.as_ref().map(Provision::working) },
-            Self::Connect { nodes } => WorkingCommand::Connect { nodes },
+            Self::Connect { nodes } => WorkingCommand::Connect { nodes, keep: None, close: false },
             Self::Sudoers { user, preview, act } => {
                 WorkingCommand::Sudoers { user, preview, act, edit: false, dialect: SudoDialect::default() }
             }

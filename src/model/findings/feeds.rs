@@ -157,7 +157,7 @@ fn without_pacemaker(context: &RuleContext<'_>) -> Option<RuleOutcome> {
 fn why_no_status(context: &RuleContext<'_>, key: &NodeKey, view: &View) -> Option<String> {
     let name = context.name_of(key);
     if let Contact::Refused(error) | Contact::Lost { trouble: error, .. } = &view.contact.value {
-        return Some(format!("{name}: {}", error.kind.word()));
+        return Some(format!("{name}: {}", error.word()));
     }
     if view.pacemaker.is_none() && view.unreadable.contains_key(&Feed::Pacemaker) {
         return Some(format!("{} on {name}", unreadable_output(view, Feed::Pacemaker)));
@@ -190,7 +190,7 @@ fn node_finding(context: &RuleContext<'_>, key: &NodeKey, view: &View, no_data_a
             return Some(raise(finding.help("start hatui with the nodes of one cluster only")));
         }
         Contact::Refused(failure) => {
-            let title = format!("no connection to {name}: {}", failure.kind.word());
+            let title = format!("no connection to {name}: {}", failure.word());
             let finding = warning(Rule::NodeRefused, Topic::of_node(name), title)
                 .meaning(format!("Last error: {}", failure.cause));
             let help = if failure.hint.is_empty() {

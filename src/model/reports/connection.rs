@@ -55,6 +55,20 @@ pub struct ConnectionError {
 }
 
 impl ConnectionError {
+    /// Whether only the user can log in.
+    pub(crate) fn needs_login(&self) -> bool {
+        self.cause.as_str() == crate::wire::LOGIN_NEEDED
+    }
+
+    /// The problem in a few words.
+    pub(crate) fn word(&self) -> &'static str {
+        match self.cause.as_str() {
+            crate::wire::LOGIN_NEEDED => "login needed",
+            crate::wire::NO_FREE_SESSION => "no free ssh session",
+            _ => self.kind.word(),
+        }
+    }
+
     /// The problem as that of a tool: `crm_mon timed out`.
     pub(crate) fn of_tool(&self, tool: &str) -> String {
         match self.kind {

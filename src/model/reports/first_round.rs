@@ -44,7 +44,7 @@ impl View {
                 status.value.is_err() || self.node_attributes.is_some() || self.has_trouble(Feed::Pacemaker)
             }
             // Another node of its partition sends the status.
-            None if self.headers_only => self.cib.is_some() || self.has_trouble(Feed::Pacemaker),
+            None if self.headers_only => self.is_remote || self.cib.is_some() || self.has_trouble(Feed::Pacemaker),
             // `cibadmin` fails before `crm_mon` says why.
             None => self.is_broken(Feed::Pacemaker),
         };

@@ -60,6 +60,10 @@ macro_rules! facts {
             LastCib(Option<LastCib>),
             /// Events of DRBD were lost: its status is unknown until the next one.
             DrbdLost,
+            /// It is a Remote node. Its watcher runs no tool of Pacemaker until it is asked for documents.
+            Remote,
+            /// Its login has needed a password or a code.
+            PromptedLogin,
             /// How this node is queried for DRBD.
             DrbdMode(DrbdMode),
             /// How far the clock of the node is ahead of hatui's, in milliseconds. A delay of the connection makes it
@@ -84,7 +88,7 @@ macro_rules! facts {
             pub(in crate::model) fn feed(&self) -> Option<Feed> {
                 match self {
                     $( Self::$fact(_) => Some(Feed::$feed), )+
-                    Self::Contact(_) | Self::Ended(..) | Self::Copies(..) => None,
+                    Self::Contact(_) | Self::PromptedLogin | Self::Ended(..) | Self::Copies(..) => None,
                     // These come with a status or a failure, which counts as the update.
                     Self::Tickets(_) | Self::RunningOperations(_) | Self::UnlistedResources(_) => None,
                     Self::LastCib(_) | Self::TemporaryStops(_) | Self::WithoutQdevice(_) => None,
@@ -93,7 +97,7 @@ macro_rules! facts {
                     | Self::ToolFailed(feed, ..)
                     | Self::ToolWorks(feed, ..)
                     | Self::Unreadable(feed, _) => Some(*feed),
-                    Self::Pacemaker(_) | Self::NoPacemaker(_) | Self::Took(_) => Some(Feed::Pacemaker),
+                    Self::Pacemaker(_) | Self::NoPacemaker(_) | Self::Took(_) | Self::Remote => Some(Feed::Pacemaker),
                     Self::Clock(_) | Self::Versions(_) | Self::Machine(_) => Some(Feed::Corosync),
                     Self::DrbdLost | Self::DrbdMode(_) => Some(Feed::Drbd),
                 }

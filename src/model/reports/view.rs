@@ -57,6 +57,10 @@ pub struct View {
     pub pacemaker: Option<Stamped<Result<Arc<PacemakerStatus>, ConnectionError>>>,
     /// Whether it sends only the CIB header, because another node of its partition sends the status.
     pub headers_only: bool,
+    /// Whether it runs Pacemaker Remote. It then sends no header either.
+    pub(crate) is_remote: bool,
+    /// When it was last reached by a login that has needed a password or a code.
+    pub(crate) prompted_login: Option<Stamp>,
     /// When the query for the current Pacemaker status began, by hatui's clock.
     pub looked: Option<Stamp>,
     /// The duration of the query for the next Pacemaker status.
@@ -122,7 +126,7 @@ impl View {
         };
         let has_no_stack =
             matches!(self.no_status(), Some(ConnectionErrorKind::NotRunning | ConnectionErrorKind::Missing));
-        let by_host = || self.host.as_ref().filter(|_| has_no_stack);
+        let by_host = || self.host.as_ref().filter(|_| has_no_stack || self.is_remote);
         self.identity.as_ref().and_then(|identity| identity.name.as_ref()).or_else(by_corosync).or_else(by_host)
     }
 
@@ -192,6 +196,10 @@ impl View {
         self.headers_only = headers_only;
         if headers_only {
             (self.pacemaker, self.held_status) = (None, None);
+            if self.is_remote {
+                self.latest.cib = None;
+                self.clear_failures(Feed::Pacemaker, |_, _| true);
+            }
         }
     }
 
@@ -272,6 +280,8 @@ impl View {
             Observed::UnlistedResources(count) => self.unlisted_resources = *count,
             Observed::Machine(update) => self.machine.add(update),
             Observed::LastCib(cib) => self.last_cib = *cib,
+            Observed::Remote => self.is_remote = true,
+            Observed::PromptedLogin => self.prompted_login = Some(at),
             Observed::DrbdLost => self.latest.drbd = None,
             Observed::DrbdMode(mode) => {
                 self.drbd_mode = Some(*mode);

@@ -12,7 +12,7 @@ case $sudo in -|sudo) ;; *) refuse sudo ;; esac
 case $pace in document|header) ;; *) refuse pace ;; esac
 [[ $figures =~ ^([0-9]+),([0-9]+),([0-9]+)$ ]] || refuse intervals
 keep=${BASH_REMATCH[1]} limit=${BASH_REMATCH[2]} slow=${BASH_REMATCH[3]}
-nl=$'\n'
+nl=$'\n' remote=
 read -r _ _ _ _ group _ </proc/$$/stat || refuse 'no /proc'
 [ "$group" = $$ ] || refuse 'no process group of its own'
 declare -A last failed was_cut
@@ -169,17 +169,36 @@ make_folder() {
     ! mkdir -m 700 "$folder" 2>/dev/null || break
   done
 }
+# On a Remote node, Pacemaker's tools go through the controller of a member, which can crash if one runs while the connection stops.
+# A member has Corosync, and can see the pacemaker-remoted of a bundle.
+find_remote() {
+  [[ -x /usr/sbin/pacemaker-remoted || -x /usr/sbin/pacemaker_remoted ]] && [ ! -e /run/corosync.pid ] || return 0
+  set +f
+  set -- /proc/[1-9]*/comm
+  set -f
+  ! grep -qs '^pacemaker[-_]remot' "$@" || remote=new pace=header
+}
+tell_remote() { [ "$remote" != new ] || { remote=nameless; say remote; }; }
+# Whether no tool of Pacemaker may run. Once documents are wanted, the node tells its name first.
+is_left_alone() {
+  [ -n "$remote" ] || return
+  [ "$pace" = document ] || return 0
+  [ "$remote" != nameless ] || { remote=named; greet; beat_at=$now; }
+  return 1
+}
 greet() {
+  [ $feed != pacemaker ] || [ -n "$remote" ] || find_remote
   wake= fresh= key= root= most=$limit limit=3
   clock; beat_at=$((now + 1000))
   # One watcher of a node is enough to ask for its name.
   out= rc=0 cut= kind=hello tool=crm_node
-  [ $feed != pacemaker ] || run_root hello crm_node -n
+  [ $feed != pacemaker ] || [ "$remote" = new ] || run_root hello crm_node -n
   limit=$most node=${out%%"$nl"*}
   case $node in *[!A-Za-z0-9._-]*) node= ;; esac
   [ $rc = 0 ] || node=
   read -r host </proc/sys/kernel/hostname
   say "hello v=1 feed=$feed uid=$UID host=$host node=$node pid=$$"
+  tell_remote
   report_cut
 }
 # The main loop. `step` does what is due. It is called again at $due, which it can set to an earlier time.

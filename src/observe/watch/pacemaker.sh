@@ -9,7 +9,7 @@ start() {
   waker_at=$((now + 150)) first=1
   config_at=0 epoch= config_epoch= well= busy= streams=1 waker= taken= lead=0 brought= brought_at=0 bustle=
   live_header= live_cib=
-  header
+  [ -n "$remote" ] || header
 }
 # cost: CPU time of the tools since the last call, in hundredths of a second.
 usage() {
@@ -216,6 +216,8 @@ waken() {
   waker=$!
 }
 step() {
+  if [ -z "$remote$well" ] && [ "$now" -ge "${remote_at:-0}" ]; then remote_at=$((now + 200)); find_remote; tell_remote; fi
+  ! is_left_alone || { dismiss; return; }
   # No permission: the next attempt is in a minute.
   [ "$now" -ge $resting ] || return 0
   [ -z "$brought" ] || take

@@ -18,6 +18,7 @@ flush() {
 beat() { [ "$now" -lt "$beat_at" ] || { say beat; flush; }; }
 
 round_pacemaker() {
+  ! is_left_alone || return 0
   if [ "$pace" = document ]; then
     ask_status
     give "ms=${took}0"

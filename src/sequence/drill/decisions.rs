@@ -12,6 +12,7 @@ use crate::action::{Situation, Stopwatch};
 use crate::model::{Item, NodeName, NodeState};
 use crate::sequence::downtimes::{self, FAILBACK_TIME};
 use crate::sequence::gaps::{ClusterGap, ClusterGaps, GapKind, NotWhole, WholeCluster};
+use crate::sequence::logins;
 use crate::sequence::mark::{self, MarkProgress};
 use crate::sequence::surprise::Surprise;
 use crate::wire::Stamp;
@@ -154,6 +155,10 @@ impl DrillInProgress<'_> {
         }
         if plans.is_empty() {
             drill.course.fail("no fault is possible".to_owned());
+        }
+        if let Err(refusal) = logins::of_faults(&plans, situation) {
+            drill.course.fail(refusal.cause.clone());
+            drill.course.ended_by = Some(DrillWait::Refusal(refusal));
         }
         drill.listed = ClusterGaps::of(situation).gaps;
         drill.tolerated.add(&drill.listed);

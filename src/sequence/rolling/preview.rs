@@ -14,7 +14,7 @@ use crate::model::units::joined;
 use crate::model::{NodeName, Rule, fix, own};
 use crate::sequence::gaps::{self, ClusterGap, ClusterGaps, GapKind, NotWhole};
 use crate::sequence::surprise::Surprise;
-use crate::sequence::{departure, mark};
+use crate::sequence::{departure, logins, mark};
 use crate::wire::Stamp;
 
 /// How long a node may be silent before the run.
@@ -164,6 +164,11 @@ impl Patching {
             self.judge_cluster(input)?
         };
         if is_judged {
+            if self.run.order.reboot_policy() != RebootPolicy::Never && !self.is_abandoning() {
+                let due = self.run.order.nodes.iter().filter(|node| self.stage_of(node) != NodeStage::Done);
+                let announced = logins::announcement(situation, &due.cloned().collect::<Vec<_>>())?;
+                self.remarks.extend(announced.map(|text| Remark::new(RemarkLevel::Warn, text)));
+            }
             self.warn_of_own_host(input);
             self.enter(PatchPhase::Ready, situation.now);
         } else if situation.now.since(self.since) >= PREVIEW_LIMIT {

@@ -122,7 +122,7 @@ fn no_data(feed: Feed, scene: &Scene<'_>) -> Option<Vec<TonedText>> {
         Contact::Refused(error) | Contact::Lost { trouble: error, .. } => Some((node_name(key, view), error)),
         Contact::NotMonitored | Contact::Connecting | Contact::Connected => None,
     }) {
-        let mut lines = vec![(Tone::Warn, format!("no data: {name}: {}", error.kind.word()))];
+        let mut lines = vec![(Tone::Warn, format!("no data: {name}: {}", error.word()))];
         lines.extend(fix(&error.hint));
         return Some(lines);
     }

@@ -171,7 +171,7 @@ fn connection(row: &NodeRow, shows_retry: bool, scene: &Scene<'_>) -> (Tone, Str
             let span = units::format_seconds(scene.now.since(*since).as_secs());
             (Tone::Warn, format!("{} connecting for {span}", symbols::MOVING))
         }
-        NodeConnection::Refused(error) => (Tone::Bad, format!("{} {}", symbols::BAD, error.kind.word())),
+        NodeConnection::Refused(error) => (Tone::Bad, format!("{} {}", symbols::BAD, error.word())),
         NodeConnection::Lost { trouble: error, retry_at, .. } => {
             let left = retry_at.since(scene.now).as_secs();
             let word = error.kind.word();

@@ -166,8 +166,13 @@ impl Lab {
 
     /// Starts hatui on a node, without arguments and without files of this host.
     pub fn hatui_on(&self, node: &str, program: &str) -> Terminal {
+        self.terminal(&["exec", node, program, "--log", "/root/hatui.log"])
+    }
+
+    /// Starts a command of the lab on a terminal.
+    pub fn terminal(&self, args: &[&str]) -> Terminal {
         let script = lab_script();
-        let args = [script.to_str().unwrap(), "exec", node, program, "--log", "/root/hatui.log"];
+        let args = [&[script.to_str().unwrap()], args].concat();
         Terminal::start(&args, 160, 60, &[("HATUI_LAB_DIR", self.directory.to_str().unwrap())])
     }
 

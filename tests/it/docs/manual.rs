@@ -107,6 +107,7 @@ ssh\-options = { ProxyJump = "bastion" }
 ignore = ["link\-slow"]    # findings that do not count for the verdict
 slow\-interval = 30        # polling interval of data that rarely changes, in seconds
 tool\-limit = 15           # timeout of each tool on a node, in seconds
+ask\-databases = false     # the monitor does not ask PostgreSQL and Redis
 .fi
 .PP
 \fBssh\-options\fR can change ConnectTimeout (default 10 s), ServerAliveInterval (3 s) and ServerAliveCountMax (3); those of
@@ -114,7 +115,7 @@ tool\-limit = 15           # timeout of each tool on a node, in seconds
 \fB\-\-wait\fR still limits a command, and the monitor still reconnects after 15 s without data.
 .PP
 hatui itself sets BatchMode, StrictHostKeyChecking, UpdateHostKeys, ForwardAgent, ForwardX11, ClearAllForwardings, PermitLocalCommand,
-RequestTTY, ControlMaster, ControlPath and ControlPersist. Another value in \fBssh\-options\fR causes a warning, and applies only to
+RequestTTY, ControlMaster and ControlPersist. Another value in \fBssh\-options\fR causes a warning, and applies only to
 \fBhatui connect\fR.
 .SH EXIT STATUS
 \fBhatui status\fR: 0 healthy, 1 degraded, 2 critical, 3 unknown.

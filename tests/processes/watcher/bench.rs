@@ -35,8 +35,10 @@ const STUBS: [&str; 14] = [
     "sbd",
 ];
 /// The programs that the watcher needs besides the cluster tools.
-const REAL: [&str; 14] =
-    ["awk", "bash", "cat", "date", "env", "grep", "head", "id", "mkdir", "rm", "setsid", "sleep", "stdbuf", "tail"];
+const REAL: [&str; 15] = [
+    "awk", "bash", "cat", "date", "env", "grep", "head", "id", "mkdir", "nice", "rm", "setsid", "sleep", "stdbuf",
+    "tail",
+];
 
 const TOOL: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/processes/watcher/bin/tool");
 const START: &str = include_str!("../../../src/observe/watch/start.sh");

@@ -1,0 +1,90 @@
+//! Lets ssh ask for passwords and codes on the terminal, for one node after the other. hatui sees no answer.
+
+use core::time::Duration;
+use std::io::{IsTerminal as _, Write as _};
+use std::sync::Arc;
+
+use tokio::sync::Semaphore;
+use tokio::task::JoinSet;
+use tokio::time::timeout;
+
+use super::node_task::{CONNECTING, MonitoredNode};
+use crate::model::Text;
+use crate::transport::{LoginFailure, SshTarget};
+
+/// How long the start waits for the first node, to learn whether its login asks.
+const FIRST_ANSWER: Duration = Duration::from_secs(5);
+
+/// How long it waits for each further one. A node that is down must not keep the screen closed.
+const NEXT_ANSWER: Duration = Duration::from_secs(1);
+
+/// A login that has ended the asking.
+#[derive(Debug)]
+pub(crate) struct FailedLogin {
+    pub(crate) host: String,
+    pub(crate) failure: LoginFailure,
+}
+
+impl FailedLogin {
+    /// The message for the screen. It also catches the keys of a user who types the password again.
+    pub(crate) fn message(&self) -> Option<Text> {
+        let text = format!("login to {} refused; hatui does not try again by itself", self.host);
+        self.failure.is_wrong_answer().then(|| text.into())
+    }
+}
+
+/// Whether hatui runs in the foreground of a terminal.
+pub(crate) fn has_terminal() -> bool {
+    let is_foreground = rustix::termios::tcgetpgrp(std::io::stdin()).ok() == Some(rustix::process::getpgrp());
+    is_foreground && std::io::stderr().is_terminal()
+}
+
+pub(crate) fn ssh_targets(nodes: &[MonitoredNode]) -> Vec<SshTarget> {
+    nodes.iter().filter_map(MonitoredNode::ssh).cloned().collect()
+}
+
+/// Connects to the nodes, and asks for those that refuse.
+pub(crate) async fn log_in(nodes: &[MonitoredNode]) -> Result<(), FailedLogin> {
+    let (targets, turns) = (ssh_targets(nodes), Arc::new(Semaphore::new(CONNECTING)));
+    let mut attempts = JoinSet::new();
+    for target in targets.clone() {
+        let turn = Arc::clone(&turns).acquire_owned();
+        attempts.spawn(async move {
+            let _turn = turn.await;
+            target.prepare().await;
+        });
+    }
+    let mut limit = FIRST_ANSWER;
+    while let Ok(Some(_)) = timeout(limit, attempts.join_next()).await {
+        limit = NEXT_ANSWER;
+    }
+    // The slow ones go on while the user types.
+    ask_each(&targets, SshTarget::is_refused).await
+}
+
+/// Asks for each node that needs it when its turn comes.
+pub(crate) async fn ask_each(targets: &[SshTarget], needs: fn(&SshTarget) -> bool) -> Result<(), FailedLogin> {
+    for target in targets.iter().filter(|target| needs(target) && has_terminal()) {
+        show(&format!("{}: logging in", target.host));
+        let result = target.ask(show).await;
+        // What was typed for ssh is no key of hatui.
+        let _ = rustix::termios::tcflush(std::io::stdin(), rustix::termios::QueueSelector::IFlush);
+        if let Some(failure) = result.err().filter(LoginFailure::ends_asking) {
+            return Err(FailedLogin { host: target.host.clone(), failure });
+        }
+    }
+    Ok(())
+}
+
+/// Prints a line of ssh, which can come from a node.
+pub(crate) fn show(line: &str) {
+    let _ = writeln!(std::io::stderr(), "{}", Text::new(line));
+}
+
+/// Ends a prompt as Ctrl-C does. ssh then has the terminal, in a process group of its own.
+pub(crate) fn end_prompt() {
+    let foreground = rustix::termios::tcgetpgrp(std::io::stdin()).ok();
+    if let Some(group) = foreground.filter(|group| *group != rustix::process::getpgrp()) {
+        let _ = rustix::process::kill_process_group(group, rustix::process::Signal::INT);
+    }
+}

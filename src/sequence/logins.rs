@@ -1,0 +1,30 @@
+//! The logins that a run needs after it has rebooted a node.
+
+use super::drill::plan::FaultPlan;
+use super::surprise::Surprise;
+use crate::action::Situation;
+use crate::action::forecast::whatif;
+use crate::model::NodeName;
+use crate::model::units::joined;
+
+/// What a preview says of the nodes whose login needs a prompt. Without a terminal, the run is refused.
+pub(crate) fn announcement(situation: Situation<'_>, may_reboot: &[NodeName]) -> Result<Option<String>, Surprise> {
+    let cluster = situation.cluster;
+    let asks = |node: &&NodeName| cluster.connected_view(node).is_some_and(|view| view.prompted_login.is_some());
+    let nodes = joined(may_reboot.iter().filter(asks), ", ");
+    if nodes.is_empty() {
+        return Ok(None);
+    }
+    let text = format!("after a reboot, the login to {nodes} will need a password or a code");
+    if cluster.has_terminal {
+        return Ok(Some(format!("{text}: stay at the terminal")));
+    }
+    let fix = "run it on a terminal and without --json, or log in with a key";
+    Err(Surprise::new(format!("{text}, and ssh cannot ask here")).help(fix))
+}
+
+/// The same for a drill. Its nodes change their roles, so each can be fenced.
+pub(crate) fn of_faults(plans: &[FaultPlan], situation: Situation<'_>) -> Result<Option<String>, Surprise> {
+    let fences = plans.iter().any(|plan| !plan.victims.is_empty());
+    announcement(situation, &if fences { whatif::members(situation) } else { Vec::new() })
+}

@@ -1,0 +1,254 @@
+//! Which login a connection uses: one of its own, a lasting one, or the shared connection of the user.
+//!
+//! A node whose login needs a prompt is not tried again after a refusal, because failed logins lock accounts.
+
+use core::time::Duration;
+use std::collections::BTreeMap;
+use std::sync::{Mutex, PoisonError};
+
+use super::ConnectError;
+use super::lasting::{ControlSockets, LastingLogin, LoginFailure, folder};
+use super::master::end_master;
+use super::ssh::{NotShared, SshConnection, SshOptions, SshTarget};
+use crate::wire::{LOGIN_NEEDED, NO_FREE_SESSION};
+
+/// How often a refused node is checked for a connection that somebody has opened.
+const SHARED_INTERVAL: Duration = Duration::from_secs(1);
+
+/// When a session uses the shared connection of the user.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub(crate) enum Borrowing {
+    /// Never, and no kept one either.
+    #[default]
+    Never,
+    /// If its own login is refused.
+    IfRefused,
+    /// Whenever it is open. The session changes nothing.
+    First,
+}
+
+/// What a session knows of its logins.
+#[derive(Debug, Default)]
+pub(super) struct Logins {
+    borrowing: Borrowing,
+    may_ask: bool,
+    nodes: BTreeMap<String, NodeLogin>,
+}
+
+#[derive(Debug, Default)]
+struct NodeLogin {
+    kind: LoginKind,
+    /// Why its last login was refused.
+    refusal: Option<LoginRefusal>,
+    sockets: Option<ControlSockets>,
+    /// A connection for the next one who needs it.
+    prepared: Option<SshConnection>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+enum LoginKind {
+    #[default]
+    Unknown,
+    Key,
+    Prompt,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum LoginRefusal {
+    /// The server takes only keys. One of them may have a passphrase.
+    OfKeys,
+    /// It would take a password or a code.
+    WithPrompt,
+}
+
+impl LoginRefusal {
+    /// Reads `user@host: Permission denied (publickey,password).`
+    fn of(message: &str) -> Option<Self> {
+        let methods = message.lines().find_map(|line| line.split_once("Permission denied (")).map(|(_, rest)| rest)?;
+        let asks = ["password", "keyboard-interactive"].iter().any(|method| methods.contains(method));
+        Some(if asks { Self::WithPrompt } else { Self::OfKeys })
+    }
+}
+
+impl LoginFailure {
+    /// Whether a password or a code was wrong.
+    pub(crate) fn is_wrong_answer(&self) -> bool {
+        matches!(self, Self::Failed(message) if LoginRefusal::of(message) == Some(LoginRefusal::WithPrompt))
+    }
+
+    /// Whether no further node is asked for. One that cannot be reached, or takes only keys, has cost no password.
+    pub(crate) fn ends_asking(&self) -> bool {
+        match self {
+            Self::Cancelled => true,
+            Self::Failed(message) => self.is_wrong_answer() || message.contains("authentication failures"),
+        }
+    }
+}
+
+fn locked(logins: &Mutex<Logins>) -> std::sync::MutexGuard<'_, Logins> {
+    logins.lock().unwrap_or_else(PoisonError::into_inner)
+}
+
+impl SshOptions {
+    pub(crate) fn set_borrowing(&self, borrowing: Borrowing) {
+        locked(&self.logins).borrowing = borrowing;
+    }
+
+    /// Tells that somebody at a terminal can answer the prompts of ssh.
+    pub(crate) fn allow_prompts(&self) {
+        locked(&self.logins).may_ask = true;
+    }
+
+    pub(crate) fn may_ask(&self) -> bool {
+        locked(&self.logins).may_ask
+    }
+
+    pub(super) fn borrowing(&self) -> Borrowing {
+        locked(&self.logins).borrowing
+    }
+}
+
+impl SshTarget {
+    fn with_login<T>(&self, work: impl FnOnce(&mut NodeLogin) -> T) -> T {
+        work(locked(&self.options.logins).nodes.entry(self.address()).or_default())
+    }
+
+    /// Whether a login to this node has needed a prompt.
+    pub(crate) fn needs_prompt(&self) -> bool {
+        self.with_login(|login| login.kind == LoginKind::Prompt)
+    }
+
+    pub(crate) fn is_refused(&self) -> bool {
+        self.with_login(|login| login.refusal.is_some())
+    }
+
+    /// Whether only the user can log in again. Where a key has worked or nobody can answer, a refusal may pass by itself.
+    pub(crate) fn awaits_login(&self) -> bool {
+        let may_ask = self.options.may_ask();
+        self.with_login(|login| match login.kind {
+            LoginKind::Prompt => login.refusal.is_some(),
+            LoginKind::Unknown => may_ask && login.refusal == Some(LoginRefusal::WithPrompt),
+            LoginKind::Key => false,
+        })
+    }
+
+    pub(super) async fn open(&self) -> Result<SshConnection, ConnectError> {
+        // ssh would take a host with a leading dash for an option.
+        if self.host.starts_with('-') {
+            return Err(ConnectError(format!("invalid host name: {}", self.host)));
+        }
+        let borrowing = self.options.borrowing();
+        if borrowing == Borrowing::Never {
+            return SshConnection::log_in(self).await;
+        }
+        if let Some(prepared) = self.with_login(|login| login.prepared.take()).filter(SshConnection::is_open) {
+            return Ok(prepared);
+        }
+
+        let borrows = borrowing == Borrowing::First || self.is_refused();
+        let mut shared = self.open_shared(borrows).await;
+        let mut error = ConnectError(LOGIN_NEEDED.to_owned());
+        if shared.is_err() && !self.awaits_login() {
+            match self.open_own().await {
+                Err(refusal) if self.is_refused() => error = if self.awaits_login() { error } else { refusal },
+                own => return own,
+            }
+            if !borrows {
+                shared = self.open_shared(true).await;
+            }
+        }
+        shared.map_err(|why| if why == NotShared::Full { ConnectError(NO_FREE_SESSION.to_owned()) } else { error })
+    }
+
+    async fn open_own(&self) -> Result<SshConnection, ConnectError> {
+        let own = SshConnection::log_in(self).await;
+        self.with_login(|login| {
+            login.refusal = own.as_ref().err().and_then(|error| LoginRefusal::of(&error.0));
+            if own.is_ok() {
+                login.kind = LoginKind::Key;
+            }
+        });
+        own
+    }
+
+    async fn sockets(&self) -> ControlSockets {
+        if let Some(known) = self.with_login(|login| login.sockets.clone()) {
+            return known;
+        }
+        let sockets = ControlSockets::of(self).await;
+        self.with_login(|login| login.sockets.insert(sockets).clone())
+    }
+
+    async fn open_shared(&self, borrows: bool) -> Result<SshConnection, NotShared> {
+        let mut why = NotShared::Closed;
+        if !borrows && !folder(&self.options.runtime).exists() {
+            return Err(why);
+        }
+        let sockets = self.sockets().await;
+        let borrowed = sockets.borrowed.iter().filter(|_| borrows);
+        for socket in [&sockets.asked, &sockets.kept].into_iter().chain(borrowed) {
+            match SshConnection::share(socket).await {
+                Ok(connection) => {
+                    let was_asked = *socket == sockets.kept && sockets.prompt_mark().exists();
+                    self.with_login(|login| {
+                        if login.refusal.take().is_some() || was_asked {
+                            login.kind = LoginKind::Prompt;
+                        }
+                    });
+                    return Ok(connection);
+                }
+                Err(other) => why = why.max(other),
+            }
+        }
+        Err(why)
+    }
+
+    /// Connects, for the next [`Transport::connect`](super::Transport::connect).
+    pub(crate) async fn prepare(&self) {
+        let connection = self.open().await.ok();
+        self.with_login(|login| login.prepared = connection);
+    }
+
+    /// Waits until the user has opened a connection to this node. It tries no login.
+    pub(crate) async fn until_shared(&self) {
+        loop {
+            tokio::time::sleep(SHARED_INTERVAL).await;
+            if self.options.borrowing() != Borrowing::Never
+                && let Ok(connection) = self.open_shared(true).await
+            {
+                return self.with_login(|login| login.prepared = Some(connection));
+            }
+        }
+    }
+
+    /// Lets ssh ask on the terminal, once. The login lasts until this process ends.
+    pub(crate) async fn ask(&self, show: impl FnMut(&str)) -> Result<(), LoginFailure> {
+        let socket = self.sockets().await.asked;
+        LastingLogin { target: self, socket: &socket, limit: None, asks: true }.run(show).await?;
+        self.with_login(|login| (login.kind, login.refusal) = (LoginKind::Prompt, None));
+        Ok(())
+    }
+
+    pub(crate) async fn is_kept(&self) -> bool {
+        !matches!(SshConnection::share(&self.sockets().await.kept).await, Err(NotShared::Closed))
+    }
+
+    /// Logs in for later commands. ssh asks only if it must, and may.
+    pub(crate) async fn keep(&self, limit: Duration, show: impl FnMut(&str)) -> Result<(), LoginFailure> {
+        let sockets = self.sockets().await;
+        let _ = std::fs::remove_file(sockets.prompt_mark());
+        let login = LastingLogin { target: self, socket: &sockets.kept, limit: Some(limit), asks: false };
+        match login.run(|_| ()).await {
+            Err(LoginFailure::Failed(message)) if self.options.may_ask() && LoginRefusal::of(&message).is_some() => {
+                let _ = super::private_file(&sockets.prompt_mark());
+                LastingLogin { asks: true, ..login }.run(show).await
+            }
+            result => result,
+        }
+    }
+
+    /// Ends the kept connection; `false`: there was none.
+    pub(crate) async fn close_kept(&self) -> bool {
+        end_master(&self.sockets().await.kept).await
+    }
+}
