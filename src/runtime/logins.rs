@@ -4,6 +4,7 @@ use core::time::Duration;
 use std::io::{IsTerminal as _, Write as _};
 use std::sync::Arc;
 
+use rustix::process::{Pid, Signal, kill_process_group};
 use tokio::sync::Semaphore;
 use tokio::task::JoinSet;
 use tokio::time::timeout;
@@ -33,10 +34,27 @@ impl FailedLogin {
     }
 }
 
+/// The process group of hatui, and the one that has its terminal.
+struct ProcessGroups {
+    own: Pid,
+    foreground: Pid,
+}
+
+impl ProcessGroups {
+    /// `None`: there is no terminal, or a group is in another namespace, as after `nsenter`. `getpgrp` would panic then.
+    #[expect(clippy::disallowed_methods, reason = "the runtime reads files")]
+    fn read() -> Option<Self> {
+        let status = std::fs::read_to_string("/proc/self/stat").ok()?;
+        let fields = status.rsplit_once(") ")?.1.split(' ');
+        let group = |at: usize| Pid::from_raw(fields.clone().nth(at)?.parse::<i32>().ok()?.max(0));
+        Some(Self { own: group(2)?, foreground: group(5)? })
+    }
+}
+
 /// Whether hatui runs in the foreground of a terminal.
 pub(crate) fn has_terminal() -> bool {
-    let is_foreground = rustix::termios::tcgetpgrp(std::io::stdin()).ok() == Some(rustix::process::getpgrp());
-    is_foreground && std::io::stderr().is_terminal()
+    let is_foreground = ProcessGroups::read().is_some_and(|groups| groups.own == groups.foreground);
+    is_foreground && std::io::stdin().is_terminal() && std::io::stderr().is_terminal()
 }
 
 pub(crate) fn ssh_targets(nodes: &[MonitoredNode]) -> Vec<SshTarget> {
@@ -83,8 +101,7 @@ pub(crate) fn show(line: &str) {
 
 /// Ends a prompt as Ctrl-C does. ssh then has the terminal, in a process group of its own.
 pub(crate) fn end_prompt() {
-    let foreground = rustix::termios::tcgetpgrp(std::io::stdin()).ok();
-    if let Some(group) = foreground.filter(|group| *group != rustix::process::getpgrp()) {
-        let _ = rustix::process::kill_process_group(group, rustix::process::Signal::INT);
+    if let Some(groups) = ProcessGroups::read().filter(|groups| groups.own != groups.foreground) {
+        let _ = kill_process_group(groups.foreground, Signal::INT);
     }
 }
