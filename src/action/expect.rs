@@ -371,8 +371,7 @@ fn fenced(situation: Situation<'_>, node: &NodeName, before: Option<&Text>) -> E
             ExpectResult::Unknown(format!("fencing of {node} unknown: no fencing history"))
         };
     };
-    let last = situation.last_fenced(node);
-    if last.is_some() && last.as_ref() != before {
+    if situation.is_fenced_since(node, before) {
         return ExpectResult::Yes;
     }
     match history.iter().find(|event| event.target == *node).map(|event| &event.status) {

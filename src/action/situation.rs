@@ -428,10 +428,23 @@ impl<'a> Situation<'a> {
         self.status().map(|status| placements_of(&status.resources)).unwrap_or_default()
     }
 
-    /// An identifier of the last successful fencing of a node, from the fencing history.
+    /// The last fencing that has cut a node off, by the latest time that any node gives it. Each fencer records the end by its own
+    /// clock, so the times of one fencing differ, and the source alone would show a new one whenever it changes.
+    fn last_fencing(&self, node: &NodeName) -> Option<&'a FenceEvent> {
+        let statuses = self.cluster.views().values().filter_map(View::status);
+        let events = statuses.flat_map(|status| status.fencing.iter().flatten());
+        let fencings = events.filter(|event| event.target == *node && event.has_fenced());
+        fencings.max_by_key(|event| (event.completed_epoch, &event.completed))
+    }
+
+    /// An identifier of the last fencing of a node, for [`Self::is_fenced_since`].
     pub(crate) fn last_fenced(&self, node: &NodeName) -> Option<Text> {
-        let mut events = self.status()?.fencing.as_ref()?.iter();
-        events.find(|event| event.target == *node && event.status == FenceStatus::Success).map(fenced_at)
+        self.last_fencing(node).map(fenced_at)
+    }
+
+    /// Whether a node has been fenced since [`Self::last_fenced`] gave `before`.
+    pub(crate) fn is_fenced_since(&self, node: &NodeName, before: Option<&Text>) -> bool {
+        self.last_fenced(node).as_ref() > before
     }
 
     /// Whether a node runs Corosync. Remote and guest nodes do not, and have no vote.

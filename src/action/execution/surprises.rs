@@ -125,7 +125,7 @@ impl Surprises {
 
     fn fencing(&self, situation: Situation<'_>) -> Option<String> {
         let was_fenced = |node: &NodeName, before: &Option<Text>| {
-            situation.last_fenced(node) > *before && !situation.state(node).is_some_and(NodeState::is_up)
+            situation.is_fenced_since(node, before.as_ref()) && !situation.state(node).is_some_and(NodeState::is_up)
         };
         let mut spared = self.spared_nodes.iter();
         let (node, before) =

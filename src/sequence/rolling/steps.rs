@@ -360,7 +360,7 @@ impl Patching {
 
     /// `None`: it is waited for. Waiting does not end a failure.
     fn await_whole(&mut self, node: &NodeName, situation: Situation<'_>) -> Result<Option<WholeCluster>, Surprise> {
-        let is_fenced = |(node, before): &(&NodeName, &Option<Text>)| situation.last_fenced(node) > **before;
+        let is_fenced = |(node, before): &(&NodeName, &Option<Text>)| situation.is_fenced_since(node, before.as_ref());
         if let Some((fenced, _)) = self.fencings.iter().find(is_fenced) {
             return Err(Surprise::new(format!("{fenced} was fenced")).help("hatui status"));
         }

@@ -2,7 +2,7 @@
 
 use hatui::action::catalog::plan;
 use hatui::action::syntax::parse;
-use hatui::action::{ActionVerdict, Execution, ExecutionOrder, OutagePhase, Outcome, Preview, Stopwatch};
+use hatui::action::{ActionVerdict, Execution, ExecutionOrder, ExpectResult, OutagePhase, Outcome, Preview, Stopwatch};
 use hatui::wire::Exit;
 
 use crate::drbd_quorum::{REDUNDANCY, two_copies};
@@ -79,4 +79,22 @@ fn an_attempted_promotion_is_not_in_the_timeline() {
         let outage = stopwatch.latest().unwrap();
         assert!(outage.is_down() && outage.phase(OutagePhase::Promoted).is_none(), "{outage:#?}");
     }
+}
+
+/// Each fencer records the end of a fencing by its own clock.
+#[test]
+fn an_old_fencing_is_not_new_when_the_source_changes() {
+    let history =
+        |by: &str, at: u64| format!("by = ['{by}']\nfencing = ['reboot ha-node-1 success by ha-node-2 at {at}']");
+    let mut world = World::named("three nodes, healthy");
+    world.apply("dc = 'ha-node-2'");
+    world.apply(&history("ha-node-2", 1_700_000_000));
+    world.apply(&history("ha-node-3", 1_700_000_001));
+    let plan = plan(&parse("fence ha-node-1", world.situation()).unwrap(), world.situation()).unwrap();
+    let is_done = |world: &World| plan.steps[0].effect[0].holds(world.situation()) == ExpectResult::Yes;
+
+    world.apply("dc = 'ha-node-3'");
+    assert!(!is_done(&world));
+    world.apply(&history("ha-node-2", 1_700_000_060));
+    assert!(is_done(&world));
 }
