@@ -214,6 +214,21 @@ impl Readiness {
         self.configuration.as_deref().map(|configuration| &configuration.fencing)
     }
 
+    /// Whether a fencer would only repeat another one: the configuration gives both the same devices for the target, and both have
+    /// so far listed what it says.
+    pub(crate) fn is_list_known(&self, pair: &FencePair) -> bool {
+        let configured = |pair: &FencePair| self.fence_setup()?.devices_for(&pair.user, &pair.target);
+        let answers = |is_related: &dyn Fn(&FencePair) -> bool| -> Vec<(&FencePair, &BTreeSet<ResourceId>)> {
+            self.listed.iter().filter(|(asked, _)| is_related(asked)).collect()
+        };
+        let (of_user, of_target) =
+            (answers(&|asked| asked.user == pair.user), answers(&|asked| asked.target == pair.target));
+        let expected = configured(pair);
+        !of_user.is_empty()
+            && of_target.iter().any(|(_, devices)| Some(*devices) == expected.as_ref())
+            && of_user.iter().chain(&of_target).all(|(asked, devices)| Some(*devices) == configured(asked).as_ref())
+    }
+
     pub(in crate::model) fn timeouts(&self) -> Option<&ConfiguredTimes> {
         self.configuration.as_deref().map(|configuration| &configuration.timeouts)
     }

@@ -10,11 +10,12 @@ use tokio::time::{Instant, Interval, MissedTickBehavior, interval, sleep_until, 
 use super::clock::{Clock, instant};
 use super::effects::carry_out;
 use super::interrupts::{Interrupt, Interrupts};
+use super::logins::{self, Asked};
 use super::node_pool::NodePool;
 use super::node_task::MonitoredNode;
+use super::once;
 use super::reader::ReadMode;
 use super::state::StateDir;
-use super::{logins, once};
 use crate::action::edit::prepare::{LocalAnswer, LocalQuestion};
 use crate::app::event::{Effect, Event};
 use crate::app::{App, CheckScope};
@@ -108,6 +109,20 @@ impl HeadlessSession {
         self.wait_for_data(wait).await;
     }
 
+    /// Like [`Self::gather`], for a command that checks afterwards. Where each node's status shows an idle cluster, the configuration and
+    /// the equipment are read while the other feeds still arrive.
+    pub(crate) async fn gather_and_read_ahead(&mut self, wait: Duration) {
+        let end = instant() + wait;
+        self.app.require_complete_data();
+        let lacks_status = |app: &App| app.live().views().values().any(|view| view.cib.is_none());
+        self.wait_while(wait.min(REREAD_WAITING), |app| lacks_status(app) && !once::is_complete(app)).await;
+        if !lacks_status(&self.app) && self.app.situation().is_cluster_idle() {
+            let effects = self.app.check(CheckScope::Equipment);
+            self.perform(effects);
+        }
+        self.gather(end - instant()).await;
+    }
+
     async fn wait_for_data(&mut self, wait: Duration) {
         let Self { app, pool, events, clock, state, .. } = self;
         let end = instant() + wait;
@@ -190,24 +205,19 @@ impl HeadlessSession {
 
     /// Lets ssh ask while the session goes on; `None`: no node needs that. Ctrl-C at the prompt counts as an interrupt.
     async fn log_in(&mut self) -> Option<StepResult> {
-        let targets = logins::ssh_targets(&self.pool.nodes());
-        let is_needed = || targets.iter().any(SshTarget::awaits_login);
-        is_needed().then_some(())?;
-        let (mut asking, mut signal) = (core::pin::pin!(logins::ask_each(&targets, SshTarget::awaits_login)), None);
-        let asked = loop {
+        let targets = self.pool.ssh_targets();
+        targets.iter().any(SshTarget::awaits_login).then_some(())?;
+        let watch = async || {
             tokio::select! {
-                asked = &mut asking => break asked,
-                interrupt = next_interrupt(&mut self.interrupts) => signal = Some(interrupt),
+                interrupt = next_interrupt(&mut self.interrupts) => return Some(interrupt),
                 Some(event) = self.events.recv() => self.send(event),
                 _ = self.tick.tick() => self.send(Event::Tick),
             }
-            // The user can have logged in on another terminal.
-            if signal.is_some() || !is_needed() {
-                logins::end_prompt();
-            }
+            None
         };
+        let Asked { failed, mut signal } = logins::ask_while_watching(&targets, SshTarget::awaits_login, watch).await;
         self.asks_at = Some(instant() + PROMPT_PAUSE);
-        match asked.err().filter(|_| is_needed()) {
+        match failed {
             Some(failed) if failed.failure == LoginFailure::Cancelled => signal = signal.or(Some(Interrupt::Key)),
             Some(failed) => {
                 self.asks_at = None;
@@ -324,16 +334,25 @@ async fn next_interrupt(interrupts: &mut Option<Interrupts>) -> Interrupt {
 mod tests {
     use super::*;
     use crate::app::ClusterKind;
+    use crate::model::{FencePair, NodeName};
     use crate::observe::FeedOptions;
     use crate::sim::{Scenario, Sim};
     use crate::transport::SimulatedCluster;
     use crate::wire::{NodeKey, Stamp};
 
     async fn gathered(limit: Option<Duration>) -> HeadlessSession {
+        gathered_from("two-nodes", ["ha-node-1", "ha-node-2"], limit).await
+    }
+
+    async fn gathered_from<const N: usize>(
+        scenario: &str,
+        nodes: [&str; N],
+        limit: Option<Duration>,
+    ) -> HeadlessSession {
         let clock = Clock::starting_at(Stamp::from_secs(1_800_000_000));
-        let scenario = Scenario::named("two-nodes").unwrap();
+        let scenario = Scenario::named(scenario).unwrap();
         let demo = SimulatedCluster::new(Sim::new(&scenario, 7, clock.now()), move || clock.now());
-        let keys = ["ha-node-1", "ha-node-2"].map(NodeKey::new);
+        let keys = nodes.map(NodeKey::new);
         let mut app = App::new(ClusterKind::Real, None, &keys, clock.now());
         app.limit_queries(limit);
         let nodes = keys.map(|key| MonitoredNode {
@@ -344,6 +363,24 @@ mod tests {
         let mut session = HeadlessSession::start(app, nodes.into(), clock, StateDir::nowhere());
         session.gather(Duration::from_secs(10)).await;
         session
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn one_answer_asks_each_fencer_once_unless_it_contradicts_the_configuration() {
+        let nodes = ["ha-node-1", "ha-node-2", "ha-node-3"];
+        let mut session = gathered_from("three-nodes", nodes, None).await;
+        session.app.check_with_readers();
+        session.check(CheckScope::Equipment).await;
+        session.check(CheckScope::Fencing).await;
+        let mut readiness = session.app.live().readiness().clone();
+        assert!(readiness.listed.keys().map(|pair| pair.user.as_str()).eq(nodes));
+
+        let further = FencePair { user: NodeName::new("ha-node-3"), target: NodeName::new("ha-node-1") };
+        assert!(readiness.is_list_known(&further));
+        for (_, devices) in readiness.listed.iter_mut().filter(|(pair, _)| pair.user == further.user) {
+            devices.clear();
+        }
+        assert!(!readiness.is_list_known(&further));
     }
 
     /// A session whose check has begun while the heartbeats of all nodes are late.

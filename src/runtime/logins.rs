@@ -9,15 +9,16 @@ use tokio::sync::Semaphore;
 use tokio::task::JoinSet;
 use tokio::time::timeout;
 
+use super::interrupts::Interrupt;
 use super::node_task::{CONNECTING, MonitoredNode};
 use crate::model::Text;
 use crate::transport::{LoginFailure, SshTarget};
 
-/// How long the start waits for the first node, to learn whether its login asks.
-const FIRST_ANSWER: Duration = Duration::from_secs(5);
-
-/// How long it waits for each further one. A node that is down must not keep the screen closed.
+/// How long the start waits for each node, to learn whether its login asks. A node that is down must not keep the screen closed.
 const NEXT_ANSWER: Duration = Duration::from_secs(1);
+
+/// How much longer it waits for the first one.
+const FIRST_ANSWER: Duration = Duration::from_secs(4);
 
 /// A login that has ended the asking.
 #[derive(Debug)]
@@ -57,13 +58,10 @@ pub(crate) fn has_terminal() -> bool {
     is_foreground && std::io::stdin().is_terminal() && std::io::stderr().is_terminal()
 }
 
-pub(crate) fn ssh_targets(nodes: &[MonitoredNode]) -> Vec<SshTarget> {
-    nodes.iter().filter_map(MonitoredNode::ssh).cloned().collect()
-}
-
 /// Connects to the nodes, and asks for those that refuse.
 pub(crate) async fn log_in(nodes: &[MonitoredNode]) -> Result<(), FailedLogin> {
-    let (targets, turns) = (ssh_targets(nodes), Arc::new(Semaphore::new(CONNECTING)));
+    let targets: Vec<SshTarget> = nodes.iter().filter_map(MonitoredNode::ssh).cloned().collect();
+    let turns = Arc::new(Semaphore::new(CONNECTING));
     let mut attempts = JoinSet::new();
     for target in targets.clone() {
         let turn = Arc::clone(&turns).acquire_owned();
@@ -72,16 +70,47 @@ pub(crate) async fn log_in(nodes: &[MonitoredNode]) -> Result<(), FailedLogin> {
             target.prepare().await;
         });
     }
-    let mut limit = FIRST_ANSWER;
-    while let Ok(Some(_)) = timeout(limit, attempts.join_next()).await {
-        limit = NEXT_ANSWER;
+    let mut has_answer = timeout(NEXT_ANSWER, attempts.join_next()).await.is_ok();
+    if !has_answer {
+        show("connecting to the nodes");
+        has_answer = timeout(FIRST_ANSWER, attempts.join_next()).await.is_ok();
+    }
+    while has_answer {
+        has_answer = matches!(timeout(NEXT_ANSWER, attempts.join_next()).await, Ok(Some(_)));
     }
     // The slow ones go on while the user types.
     ask_each(&targets, SshTarget::is_refused).await
 }
 
+/// How the prompts of a running session have ended.
+pub(crate) struct Asked {
+    pub(crate) failed: Option<FailedLogin>,
+    /// A signal that came meanwhile.
+    pub(crate) signal: Option<Interrupt>,
+}
+
+/// Asks for each node that needs it, while `watch` passes one event after the other to the session.
+pub(crate) async fn ask_while_watching(
+    targets: &[SshTarget],
+    needs: fn(&SshTarget) -> bool,
+    mut watch: impl AsyncFnMut() -> Option<Interrupt>,
+) -> Asked {
+    let (mut asking, mut signal) = (core::pin::pin!(ask_each(targets, needs)), None);
+    let result = loop {
+        tokio::select! {
+            result = &mut asking => break result,
+            interrupt = watch() => signal = interrupt.or(signal),
+        }
+        // The user can have logged in on another terminal.
+        if signal.is_some() || !targets.iter().any(needs) {
+            end_prompt();
+        }
+    };
+    Asked { failed: result.err().filter(|_| targets.iter().any(needs)), signal }
+}
+
 /// Asks for each node that needs it when its turn comes.
-pub(crate) async fn ask_each(targets: &[SshTarget], needs: fn(&SshTarget) -> bool) -> Result<(), FailedLogin> {
+async fn ask_each(targets: &[SshTarget], needs: fn(&SshTarget) -> bool) -> Result<(), FailedLogin> {
     for target in targets.iter().filter(|target| needs(target) && has_terminal()) {
         show(&format!("{}: logging in", target.host));
         let result = target.ask(show).await;
@@ -100,7 +129,7 @@ pub(crate) fn show(line: &str) {
 }
 
 /// Ends a prompt as Ctrl-C does. ssh then has the terminal, in a process group of its own.
-pub(crate) fn end_prompt() {
+fn end_prompt() {
     if let Some(groups) = ProcessGroups::read().filter(|groups| groups.own != groups.foreground) {
         let _ = kill_process_group(groups.foreground, Signal::INT);
     }

@@ -198,6 +198,12 @@ impl NodePool {
         result
     }
 
+    /// The logins of the nodes that are not dismissed.
+    pub(super) fn ssh_targets(&self) -> Vec<SshTarget> {
+        let running = self.tasks.values().filter(|task| !*task.stop.borrow());
+        running.filter_map(|task| task.transport.ssh()).cloned().collect()
+    }
+
     /// The nodes that are not dismissed.
     pub(super) fn nodes(&self) -> Vec<MonitoredNode> {
         let running = self.tasks.iter().filter(|(_, task)| !*task.stop.borrow());

@@ -72,7 +72,7 @@ impl NodeOrder {
 
 impl MonitoredNode {
     pub(super) fn ssh(&self) -> Option<&SshTarget> {
-        if let Transport::Ssh(target) = &self.transport { Some(target) } else { None }
+        self.transport.ssh()
     }
 
     /// A failed login, with the way out. A kept login is that of one user, so its fix names the whole address.

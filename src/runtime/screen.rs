@@ -11,18 +11,19 @@ use crossterm::event::{Event as Raw, EventStream};
 use futures_util::Stream;
 use tokio::signal::unix::{SignalKind, signal};
 use tokio::sync::mpsc;
-use tokio::time::{Instant, MissedTickBehavior, interval, sleep_until};
+use tokio::time::{Instant, Interval, MissedTickBehavior, interval, sleep_until};
 
 use super::background::Background;
 use super::clock::{Clock, instant};
 use super::effects::{carry_out, dispatch};
 use super::history::PastCluster;
 use super::interrupts::{Interrupt, Interrupts};
+use super::logins::{self, Asked};
 use super::node_pool::NodePool;
 use super::state::StateDir;
 use super::terminal::TerminalGuard;
 use super::unmarked_paste::AfterEnter;
-use super::{fault_menu, input, logins, unmarked_paste};
+use super::{fault_menu, input, unmarked_paste};
 use crate::app::event::{Effect, Event};
 use crate::app::{App, CheckScope, Key};
 use crate::history::History;
@@ -244,6 +245,13 @@ struct LoopAction {
     logs_in: bool,
 }
 
+/// The ticks of a monitor that has no screen at the moment.
+fn watch_tick() -> Interval {
+    let mut tick = interval(Duration::from_secs(1));
+    tick.set_missed_tick_behavior(MissedTickBehavior::Skip);
+    tick
+}
+
 impl MonitorSession {
     /// Leaves the screen while ssh asks for the logins. An action or a run goes on. Returns a signal that came meanwhile.
     async fn log_in(
@@ -255,18 +263,17 @@ impl MonitorSession {
         // A stream reads the terminal only once it is polled.
         *keys = EventStream::new();
         super::terminal::restore();
-        let targets = logins::ssh_targets(&self.pool.nodes());
-        let (mut asking, mut signal) = (core::pin::pin!(logins::ask_each(&targets, SshTarget::is_refused)), None);
-        let asked = loop {
+        let targets = self.pool.ssh_targets();
+        let mut tick = watch_tick();
+        let watch = async || {
             tokio::select! {
-                asked = &mut asking => break asked,
-                interrupt = interrupts.next() => signal = Some(interrupt),
-                () = self.keep_watching() => {}
+                interrupt = interrupts.next() => Some(interrupt),
+                () = self.watch_once(&mut tick) => None,
             }
-            logins::end_prompt();
         };
+        let Asked { failed, signal } = logins::ask_while_watching(&targets, SshTarget::is_refused, watch).await;
         let _ = guard.take_again();
-        if let Some(message) = asked.err().and_then(|failed| failed.message()) {
+        if let Some(message) = failed.and_then(|failed| failed.message()) {
             self.send(Event::Failed(message));
         }
         signal
@@ -274,15 +281,18 @@ impl MonitorSession {
 
     /// Follows the cluster while another session or ssh has the screen.
     async fn keep_watching(&mut self) {
-        let mut tick = interval(Duration::from_secs(1));
-        tick.set_missed_tick_behavior(MissedTickBehavior::Skip);
+        let mut tick = watch_tick();
         loop {
-            let event = tokio::select! {
-                Some(event) = self.events.recv() => event,
-                _ = tick.tick() => Event::Tick,
-            };
-            self.send(event);
+            self.watch_once(&mut tick).await;
         }
+    }
+
+    async fn watch_once(&mut self, tick: &mut Interval) {
+        let event = tokio::select! {
+            Some(event) = self.events.recv() => event,
+            _ = tick.tick() => Event::Tick,
+        };
+        self.send(event);
     }
 
     /// Passes an event to the app, and performs the effects. Returns those on the terminal and the simulator.

@@ -29,8 +29,15 @@ pub enum Lane {
 /// How many queries and checks run at once.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct LaneSizes {
-    commands: usize,
-    checks: usize,
+    commands: LaneSize,
+    checks: LaneSize,
+}
+
+#[derive(Debug, Clone, Copy)]
+struct LaneSize {
+    permits: usize,
+    /// What runs when all are in use.
+    when_full: &'static str,
 }
 
 #[derive(Debug, Clone)]
@@ -43,13 +50,19 @@ pub(super) struct Lanes {
 }
 
 impl LaneSizes {
-    pub(super) const OWN: Self = Self { commands: 3, checks: 2 };
+    pub(super) const OWN: Self = Self {
+        commands: LaneSize { permits: 3, when_full: "three commands" },
+        checks: LaneSize { permits: 2, when_full: "two checks" },
+    };
     /// It leaves three sessions to the user.
-    pub(super) const SHARED: Self = Self { commands: 2, checks: 1 };
+    pub(super) const SHARED: Self = Self {
+        commands: LaneSize { permits: 2, when_full: "two commands" },
+        checks: LaneSize { permits: 1, when_full: "another check" },
+    };
 
     pub(super) fn open(self) -> Lanes {
         let [streams, commands, checks, actions] =
-            [3, self.commands, self.checks, 1].map(|size| Arc::new(Semaphore::new(size)));
+            [3, self.commands.permits, self.checks.permits, 1].map(|size| Arc::new(Semaphore::new(size)));
         Lanes { sizes: self, streams, commands, checks, actions }
     }
 }
@@ -67,12 +80,10 @@ impl Lanes {
         mut closed: ClosedSignal,
     ) -> Result<LanePermit, Exit> {
         let (semaphore, full) = match lane {
-            Lane::Stream => (&self.streams, "three watchers already running there"),
-            Lane::Command if self.sizes.commands == 2 => (&self.commands, "two commands already running there"),
-            Lane::Check if self.sizes.checks == 1 => (&self.checks, "another check already running there"),
-            Lane::Command => (&self.commands, "three commands already running there"),
-            Lane::Check => (&self.checks, "two checks already running there"),
-            Lane::Action => (&self.actions, "another change already running there"),
+            Lane::Stream => (&self.streams, "three watchers"),
+            Lane::Command => (&self.commands, self.sizes.commands.when_full),
+            Lane::Check => (&self.checks, self.sizes.checks.when_full),
+            Lane::Action => (&self.actions, "another change"),
         };
         let permit = tokio::select! {
             biased;
@@ -82,9 +93,10 @@ impl Lanes {
         match permit {
             Ok(Ok(permit)) => Ok(LanePermit(permit)),
             // A lane is never closed.
-            Ok(Err(_)) | Err(_) => {
-                Err(Exit::NotStarted(format!("{full}, none ended within {} s", limit.as_secs_f32())))
-            }
+            Ok(Err(_)) | Err(_) => Err(Exit::NotStarted(format!(
+                "{full} already running there, none ended within {} s",
+                limit.as_secs_f32()
+            ))),
         }
     }
 }

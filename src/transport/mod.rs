@@ -121,6 +121,10 @@ pub struct Process {
 pub struct ConnectError(pub String);
 
 impl Transport {
+    pub(crate) fn ssh(&self) -> Option<&SshTarget> {
+        if let Self::Ssh(target) = self { Some(target) } else { None }
+    }
+
     /// Connects, within `limit`. A longer `ConnectTimeout` in the options of ssh extends it.
     pub async fn connect(&self, limit: Duration) -> Result<Connection, ConnectError> {
         let limit = if let Self::Ssh(target) = self { target.options.connect_limit(limit) } else { limit };

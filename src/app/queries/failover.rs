@@ -64,8 +64,8 @@ pub enum CheckScope {
 /// The state of the check.
 #[derive(Debug, Default)]
 pub(super) struct FailoverCheck {
-    /// Whether the session gives one answer. A node then gets all its lists at once, because its reader queues them, and the
-    /// scheduler only plans, which takes half the time.
+    /// Whether the session gives one answer. A node then gets all its lists at once, because its reader queues them, lists that are
+    /// the same on all nodes are asked once, and the scheduler only plans, which takes half the time.
     has_readers: bool,
     running: Option<CheckRound>,
     /// The last complete round, and when it ended.
@@ -113,6 +113,8 @@ struct CheckRound {
     status: Arc<PacemakerStatus>,
     waiting_lists: Vec<FencePair>,
     running_lists: BTreeMap<RunId, FencePair>,
+    /// The lists that are asked only if the first ones leave a doubt.
+    further_lists: Vec<FencePair>,
     waiting_losses: Vec<NodeName>,
     running_losses: BTreeMap<RunId, RunningLoss>,
     simulations: BTreeMap<NodeName, PreviewOutput>,
@@ -152,6 +154,11 @@ impl RoundBasis {
 
 impl CheckRound {
     fn start_queries(&mut self, denied: &DeniedQueries, context: &mut AppContext) {
+        if self.waiting_lists.is_empty() && self.running_lists.is_empty() {
+            self.waiting_lists = core::mem::take(&mut self.further_lists);
+            let readiness = context.cluster.readiness();
+            self.waiting_lists.retain(|pair| !denied.lists && !readiness.is_list_known(pair));
+        }
         for pair in core::mem::take(&mut self.waiting_lists) {
             if !self.has_readers && self.running_lists.values().any(|running| running.user == pair.user) {
                 self.waiting_lists.push(pair);
@@ -190,7 +197,8 @@ impl CheckRound {
     }
 
     fn open_queries(&self) -> usize {
-        self.waiting_lists.len() + self.running_lists.len() + self.waiting_losses.len() + self.running_losses.len()
+        let lists = self.waiting_lists.len() + self.running_lists.len() + self.further_lists.len();
+        lists + self.waiting_losses.len() + self.running_losses.len()
     }
 
     fn time_out(&mut self, limit: Duration) {
@@ -201,6 +209,7 @@ impl CheckRound {
         }
         self.waiting_lists.clear();
         self.running_lists.clear();
+        self.further_lists.clear();
     }
 
     /// Whether nodes and resources are still as they were simulated.
@@ -257,13 +266,18 @@ impl FailoverCheck {
                 .map(|user| FencePair { user: user.clone(), target: target.clone() })
         });
         let simulates = context.check_scope == CheckScope::Failover && !self.denied.simulations;
-        let (waiting_lists, waiting_losses) = (pairs.collect(), nodes().rev().filter(|_| simulates).cloned().collect());
+        // Each node asks about the one before it, so that each fencer answers once.
+        let next_user = |target: &NodeName| users.iter().filter(|user| *user > target).min().or(users.iter().min());
+        let is_first = |pair: &FencePair| next_user(&pair.target) == Some(&pair.user);
+        let (waiting_lists, further_lists) = pairs.partition(|pair| !self.has_readers || is_first(pair));
+        let waiting_losses = nodes().rev().filter(|_| simulates).cloned().collect();
         Some(CheckRound {
             began: context.now,
             has_readers: self.has_readers,
             status: context.cluster.state().status.clone()?,
             waiting_lists,
             running_lists: BTreeMap::new(),
+            further_lists,
             waiting_losses,
             running_losses: BTreeMap::new(),
             simulations: BTreeMap::new(),
@@ -383,6 +397,11 @@ impl App {
     #[doc(hidden)]
     pub fn check(&mut self, scope: CheckScope) -> Vec<Effect> {
         self.context.check_scope = scope;
+        let cluster = &self.context.cluster;
+        // An earlier check has read a configuration that has changed since.
+        if scope != CheckScope::Nothing && cluster.whole_cib().is_some() && cluster.current_cib().is_none() {
+            self.context.want_cib();
+        }
         self.refresh();
         self.take_effects()
     }

@@ -1,5 +1,7 @@
 //! How fencing is configured: which devices can fence a node, in which order, and who wins a race.
 
+use std::collections::BTreeSet;
+
 use crate::model::{Fix, FixReader, NodeName, ResourceId, Text, argv};
 
 /// Whether a number or a time in Pacemaker's configuration is not zero.
@@ -75,6 +77,15 @@ impl FenceDevice {
 }
 
 impl FenceSetup {
+    /// The devices that the fencer of `user` lists for `target`; `None`: it asks a device.
+    pub(in crate::model) fn devices_for(&self, user: &NodeName, target: &NodeName) -> Option<BTreeSet<ResourceId>> {
+        let mut listed = BTreeSet::new();
+        for device in self.devices.iter().filter(|device| device.serves(user)) {
+            listed.extend(device.lists(target)?.then(|| device.id.clone()));
+        }
+        Some(listed)
+    }
+
     /// The ways to fence a node: its levels, or each device alone without a number. A level with a missing device is none.
     pub fn fence_methods(&self, target: &NodeName) -> Vec<(Option<u8>, Vec<&FenceDevice>)> {
         let capable = || self.devices.iter().filter(|device| device.lists(target) != Some(false));
