@@ -9,7 +9,7 @@ pace() {
   local cpus=-1 name running pauses
   while read -r name _ && [[ $name = cpu* ]]; do ((cpus++)); done </proc/stat
   exec 3<> <(:)
-  while read -r -t 0.05 -u 3; kill -0 $$; do
+  while kill -0 $$; do
     for ((pauses = 0; pauses < low; pauses++)); do
       read -r _ _ _ running _ </proc/loadavg
       ((${running%/*} - (pauses ? 0 : 1) > cpus)) || break
@@ -17,6 +17,7 @@ pace() {
       read -r -t 0.05 -u 3
     done
     ((pauses == 0)) || kill -CONT -- -$$
+    read -r -t 0.05 -u 3
   done
 }
 if ((low)); then

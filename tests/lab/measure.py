@@ -622,7 +622,7 @@ def measure_load(count):
         "daemons restarted or unresponsive": log_moments(r"Respawning|unresponsive|process .* (terminated|exited)|is unresponsive to ipc", began),
         "nodes lost": log_moments(r"state is now lost", began),
     }
-    starts = log_moments(r"Result of start operation for load-\d+ on \S+: ok", began)
+    starts = log_moments(r"Result of start operation for load-\d+ on \S+: (ok|OK)", began)
     print(f"{count} resources at once, looked on by {looking}: " + (f"settled after {done - began:.0f} s" if done else "NOT settled within 600 s")
           + f"; last start after {starts[-1] - began:.1f} s; {len(starts)} starts" if starts else "; no starts")
     for what, moments in problems.items():
