@@ -8,7 +8,7 @@ use super::{
     ActionPlan, ActionStep, Departure, Expect, Guard, NodeName, PlanDraft, PreviewRequest, QUICK, Refusal, RemarkLevel,
     StepNode, Undo, check_drbd_quorum,
 };
-use crate::action::forecast::preview::lost_writes;
+use crate::action::forecast::preview::losses::lost_writes;
 use crate::action::forecast::settle::OldCopy;
 use crate::action::remark::RemarkMessage;
 use crate::model::{
@@ -260,7 +260,11 @@ fn primary(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) -> 
             format!("drbd secondary {} {other}", replica.name),
         );
     }
-    draft.remarks.extend(super::super::forecast::preview::chosen_copy_remark(draft.situation, replica, node));
+    draft.remarks.extend(super::super::forecast::preview::drbd_risks::chosen_copy_remark(
+        draft.situation,
+        replica,
+        node,
+    ));
     let stranded = draft.situation.cluster.stranded_volumes(draft.situation.now);
     if let Some(newer) =
         stranded.iter().find(|volume| volume.name == replica.name).and_then(|volume| volume.absent.first())

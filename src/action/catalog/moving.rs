@@ -2,7 +2,7 @@
 
 use super::super::command::native;
 use super::super::expect::{is_disabled, is_promotion_disabled};
-use super::super::forecast::preview::{chosen_copy_remark, copies_in_use};
+use super::super::forecast::preview::drbd_risks::{chosen_copy_remark, copies_in_use};
 use super::super::forecast::settle::withheld_scores;
 use super::super::journal::TemporaryChange;
 use super::super::lease::Lease;

@@ -2,8 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use super::drbd_risks::ways_of_stranded;
+use super::losses::{fencing, is_healthy, lost_writes, way_to_newer_copy};
 use crate::action::command::native;
-use crate::action::forecast::settle::{Forecast, OldCopy, PlacedPrimitive, WaitingCopy};
+use crate::action::forecast::settle::{Forecast, PlacedPrimitive, WaitingCopy};
 use crate::action::intent::Intent;
 use crate::action::operands::{ActionTarget, list};
 use crate::action::plan::{ActionPlan, PreviewRequest};
@@ -12,7 +14,7 @@ use crate::action::situation::Situation;
 use crate::model::chain::Chains;
 use crate::model::equipment::LocalData;
 use crate::model::units::joined;
-use crate::model::{DrbdName, Location, NodeName, NodeState, QuorumPolicy, Rule, fix, own};
+use crate::model::{DrbdName, Location, Rule, fix, own};
 
 pub(super) fn remarks(plan: &ActionPlan, forecast: &Forecast, situation: Situation<'_>) -> Vec<Remark> {
     // The copy to keep after a split brain was chosen.
@@ -122,35 +124,12 @@ pub(super) fn unsettled(plan: &ActionPlan) -> Option<Remark> {
     Some(Remark::new(RemarkLevel::Warn, format!("further changes unknown: {why}")))
 }
 
-/// Whether a fencing of this node is neither due anyway, nor the restart of a guest.
-pub(super) fn is_healthy(node: &NodeName, situation: Situation<'_>) -> bool {
-    let is_guest = situation.status().is_some_and(|status| status.host_of(node).is_some());
-    situation.state(node).is_some_and(NodeState::is_up) && !is_guest
-}
-
-pub(super) fn fencing(node: &NodeName, forecast: &Forecast, situation: Situation<'_>) -> Remark {
-    let (text, fix) = match forecast.cause_of_fencing(node) {
-        Some(failure) => (failure.fencing(), situation.cluster.render(&failure.fix)),
-        None if forecast.ends_quorum && situation.cluster.quorum_policy() == QuorumPolicy::Fence => (
-            format!("{node} would be fenced by no-quorum-policy, because quorum is lost"),
-            "bring more nodes online first".to_owned(),
-        ),
-        None => (format!("{node} would be fenced"), format!("first repair and clean up what has failed on {node}")),
-    };
-    Remark::of_consequence(Consequence::Fencing(node.clone()), text).help(fix)
-}
-
-pub(in crate::action) fn lost_writes(old: &OldCopy, situation: Situation<'_>) -> Remark {
-    Remark::lost_writes(&old.name, old.is_certain, &old.to_string())
-        .help(way_to_newer_copy(&old.name, &old.newer, situation))
-}
-
 /// The removal of DRBD's fence constraint has the consequence that it protects from, at once or at the next failover.
 /// `None`: it is another constraint, or all copies are UpToDate again.
 pub(in crate::action) fn lost_protection(location: &Location, situation: Situation<'_>) -> Option<Remark> {
     let name = location.fenced_drbd().filter(|_| !situation.cluster.state().is_in_sync_for(location))?;
     let text = format!("data may be lost: only {} keeps an old copy of {name} from being promoted", location.id);
-    let fix = super::copies::ways_of_stranded(&DrbdName::new(name), situation)
+    let fix = ways_of_stranded(&DrbdName::new(name), situation)
         .unwrap_or_else(|| "connect the copies, and wait for the resync: DRBD's handler then removes it".to_owned());
     Some(Remark::of_consequence(Consequence::DataLoss(name.into()), text).help(fix))
 }
@@ -167,20 +146,7 @@ fn lost_protections(chains: &Chains, situation: Situation<'_>) -> Vec<Remark> {
 fn waiting(WaitingCopy { name, node, awaited }: &WaitingCopy, situation: Situation<'_>) -> Remark {
     let mut remark =
         Remark::new(RemarkLevel::Warn, format!("DRBD does not promote {name} on {node} without {}", list(awaited)));
-    remark.fix = super::copies::ways_of_stranded(name, situation)
+    remark.fix = ways_of_stranded(name, situation)
         .or_else(|| awaited.first().map(|other| way_to_newer_copy(name, other, situation)));
     remark
-}
-
-fn way_to_newer_copy(name: &DrbdName, newer: &NodeName, situation: Situation<'_>) -> String {
-    let replica = situation.replica(name);
-    let fix = match situation.state(newer) {
-        Some(NodeState::Standby) => fix!["first: ", own!["node", "online", newer]],
-        Some(state) if !state.is_up() => fix![format!("first repair {newer}, then: "), own!["cluster", "start", newer]],
-        _ => match replica.zip(replica.and_then(|replica| replica.split())) {
-            Some((replica, connection)) => replica.way_out_of_split_brain(connection),
-            None => format!("first connect {name} to {newer}, and wait for the resync").into(),
-        },
-    };
-    situation.cluster.render(&fix)
 }

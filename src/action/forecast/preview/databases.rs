@@ -2,17 +2,17 @@
 //!
 //! These remarks are derived from the present copies and not stored in the forecast, so that a later answer of an instance counts.
 
+use super::losses::{against_switchover, loss_remark, rendered, stall_remark};
 use crate::action::forecast::settle::{Forecast, PlacedPrimitive};
 use crate::action::intent::Intent;
 use crate::action::operands::StackTask;
 use crate::action::plan::ActionPlan;
-use crate::action::remark::{Consequence, Remark, RemarkKind, RemarkLevel, RemarkMessage};
+use crate::action::remark::{Consequence, Remark, RemarkKind, RemarkLevel};
 use crate::action::situation::Situation;
 use crate::model::copies::profiles::{Election, Switchover};
 use crate::model::copies::{CopyLoss, CopySet, CopyState, DataCopy};
 use crate::model::findings::databases::problem;
-use crate::model::units::joined;
-use crate::model::{Fix, NodeName, NodeState, Role};
+use crate::model::{NodeName, NodeState, Role};
 
 pub(in crate::action) fn remarks(plan: &ActionPlan, situation: Situation<'_>) -> Vec<Remark> {
     let mut remarks = Vec::new();
@@ -59,19 +59,6 @@ fn lost_writes(
             Some(Remark { kind: RemarkKind::UncheckedCopy, ..Remark::new(RemarkLevel::Warn, text) })
         }
     }
-}
-
-/// The consequence of promoting a copy that does not follow.
-pub(in crate::action) fn loss_remark(
-    set: &CopySet,
-    copy: &DataCopy,
-    is_certain: bool,
-    situation: Situation<'_>,
-) -> Remark {
-    let (name, node, verb) = (&set.name, &copy.node, if is_certain { "is" } else { "can be" });
-    let cause = format!("{name} {verb} promoted on {node}, whose copy does not follow: {}", copy.trouble());
-    Remark::lost_writes(name, is_certain, &cause)
-        .help(rendered(&problem(situation.cluster, set, copy).steps, situation))
 }
 
 /// Only a constraint promotes an instance with a negative score.
@@ -126,19 +113,6 @@ fn change_of_primary(
     Some(Remark::new(RemarkLevel::Warn, format!("afterwards, {name} must be {need} on {old} before it starts there")))
 }
 
-/// Why a move or a standby of the primary is not the whole takeover.
-pub(in crate::action) fn against_switchover(set: &CopySet, situation: Situation<'_>) -> Option<Remark> {
-    let (name, old) = (&set.name, &set.primary()?.node);
-    let published = situation.cluster.published(set, old);
-    if let Some(steps) = published.procedure() {
-        let text = format!("for {}, a move or a standby of the primary is no takeover", set.profile.program);
-        return Some(Remark::new(RemarkLevel::Raise, text).help(rendered(&steps, situation)));
-    }
-    let need = published.need_after_loss().filter(|_| set.profile.switchover == Switchover::LeavesOldPrimary)?;
-    let text = format!("afterwards, {name} must be {need} on {old}: its agent starts no old primary");
-    Some(Remark::new(RemarkLevel::Raise, text).help("hatui status then shows the steps"))
-}
-
 /// Without a primary nothing shows which copy is old, and the next start can promote it.
 fn forgotten_state(forecast: &Forecast, set: &CopySet) -> Option<Remark> {
     let (name, bad) = (&set.name, set.bad_copies().next().filter(|_| set.profile.election == Election::ByStart)?);
@@ -153,14 +127,4 @@ fn forgotten_state(forecast: &Forecast, set: &CopySet) -> Option<Remark> {
 fn stalled_commits(forecast: &Forecast, set: &CopySet) -> Option<Remark> {
     let keeps_running = |node: &NodeName| PlacedPrimitive::new(&set.name, node).role_in(&forecast.placements).is_some();
     set.stalls_with(keeps_running).then(|| stall_remark(set))
-}
-
-pub(in crate::action) fn stall_remark(set: &CopySet) -> Remark {
-    let text = format!("the commits of {} would hang: they wait for a synchronous copy, and none is left", set.name);
-    Remark::new(RemarkLevel::Raise, RemarkMessage::outage(text))
-        .help("add a standby, or empty synchronous_standby_names on all nodes for that time")
-}
-
-fn rendered(steps: &[Fix], situation: Situation<'_>) -> String {
-    joined(steps.iter().map(|step| situation.cluster.render(step)), "; ")
 }

@@ -1,7 +1,7 @@
 //! The forecast for a change without an intent, such as a provisioning plan.
 
-use super::consequences::{fencing, is_healthy, lost_writes};
-use super::request::change;
+use super::change;
+use super::losses::{fencing, is_healthy, lost_writes};
 use crate::action::change::{ConfigChange, PreviewStep};
 use crate::action::forecast::settle::{Forecast, ForecastInputs};
 use crate::action::remark::{Remark, RemarkLevel};

@@ -1,11 +1,12 @@
 //! What a plan asks of the forecast.
 
+use super::change;
 use crate::action::forecast::settle::ForecastInputs;
 use crate::action::intent::Intent;
 use crate::action::operands::{DrbdTask, FenceAction, StackTask, Switch};
 use crate::action::plan::ActionPlan;
 use crate::action::situation::Situation;
-use crate::model::{Change, ChangeKind, Item, NodeName, Primitive, ReplicaSet, Role};
+use crate::model::{Change, ChangeKind, Item, NodeName, ReplicaSet, Role};
 
 impl ActionPlan {
     /// What the plan adds to the inputs of its forecast.
@@ -92,9 +93,4 @@ impl ActionPlan {
             _ => Vec::new(),
         }
     }
-}
-
-pub(super) fn change(kind: ChangeKind, primitive: &Primitive, node: &NodeName) -> Change {
-    let resource = primitive.id.clone();
-    Change { kind, resource, from: Some(node.clone()), to: None, roles: None, reason: None, blocked: false }
 }

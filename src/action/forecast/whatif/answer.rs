@@ -3,7 +3,8 @@
 use core::time::Duration;
 use std::collections::BTreeSet;
 
-use super::super::preview::{Preview, promotions};
+use super::super::preview::Preview;
+use super::super::preview::drbd_risks::promotions;
 use super::super::settle::{Forecast, ForecastInputs};
 use super::guests::{on_hosts, with_guests};
 use super::outcome::{outcome, placements_after, serving};

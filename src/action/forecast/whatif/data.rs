@@ -1,6 +1,6 @@
 //! The copies that remain when nodes are lost. The scheduler does not consider them.
 
-use super::super::preview::databases::{against_switchover, stall_remark};
+use super::super::preview::losses::{against_switchover, stall_remark};
 use super::{AnswerReason, Outlook};
 use crate::action::drbd_quorum::{Departure, LeavingCopies};
 use crate::action::operands::list;

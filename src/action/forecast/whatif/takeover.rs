@@ -7,8 +7,8 @@
 
 use std::collections::BTreeMap;
 
-use super::super::preview::databases::loss_remark;
-use super::super::preview::{lost_writes, promotions};
+use super::super::preview::drbd_risks::promotions;
+use super::super::preview::losses::{loss_remark, lost_writes};
 use super::super::settle::{FailingTask, Forecast, ForeseenFailure, PlacedPrimitive};
 use super::super::why::Exclusions;
 use super::super::why::cause::{Cause, Reason};
