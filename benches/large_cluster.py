@@ -17,7 +17,7 @@ from pathlib import Path
 from large_cib import large_cib
 
 SOURCES = Path(__file__).parent.parent / "src"
-PARTS = ("observe/prelude.sh", "action/forecast/preview/scheduler.sh", "action/forecast/preview/preview.sh")
+PARTS = ("observe/prelude.sh", "forecast/preview/scheduler.sh", "forecast/preview/preview.sh")
 PREVIEW = "".join((SOURCES / part).read_text() for part in PARTS)
 
 

@@ -18,7 +18,11 @@ pub mod app;
 pub mod cli;
 pub mod commands;
 pub mod config;
+#[doc(hidden)]
+pub mod edit;
 pub mod error;
+#[doc(hidden)]
+pub mod forecast;
 mod format;
 mod history;
 mod input;
@@ -30,8 +34,12 @@ pub mod runtime;
 #[doc(hidden)]
 pub mod sequence;
 pub mod sim;
+#[doc(hidden)]
+pub mod situation;
 mod spelling;
 pub mod steps;
+#[doc(hidden)]
+pub mod syntax;
 pub mod transport;
 pub mod ui;
 pub mod wire;

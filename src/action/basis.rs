@@ -5,8 +5,8 @@
 
 use std::collections::BTreeMap;
 
-use super::situation::Situation;
 use crate::model::{CibVersion, Fact, FactKey, Text};
+use crate::situation::Situation;
 
 /// The version of the configuration, and the facts that the plan relies on.
 ///

@@ -3,15 +3,15 @@
 use core::time::Duration;
 
 use super::basis::Basis;
-use super::change::{ConfigChange, PreviewStep};
 use super::danger::{Confirmation, Danger, Statement};
 use super::expect::Expect;
-use super::forecast::whatif::Votes;
 use super::intent::Intent;
 use super::plan::{ActionPlan, ActionStep, Guard, PreviewRequest, StepNode, Undo, Wait};
-use super::remark::{Refusal, Remark, RemarkLevel, RemarkMessage};
-use super::situation::{FoundResource, Situation};
+use crate::forecast::whatif::Votes;
 use crate::model::{Dc, FactKey, Fix, NodeName, Remedy, ResourceId, Restriction, Rule, StartObstacle, Topic, fix};
+use crate::situation::change::{ConfigChange, PreviewStep};
+use crate::situation::remark::{Refusal, Remark, RemarkLevel, RemarkMessage};
+use crate::situation::{FoundResource, Situation};
 use crate::wire::Argv;
 
 /// The timeout of a command that only changes the CIB.
@@ -292,12 +292,18 @@ impl<'a> PlanDraft<'a> {
             let message = if excluded.is_empty() {
                 "no connected node has a current Pacemaker status".to_owned()
             } else {
-                format!("no connected node except {} has a current Pacemaker status", super::operands::list(&excluded))
+                format!(
+                    "no connected node except {} has a current Pacemaker status",
+                    crate::situation::operands::list(&excluded)
+                )
             };
             let members = self.situation.status().into_iter().flat_map(|status| &status.members);
             let mut running = members.filter(|member| member.state().is_up()).map(|member| &member.name).peekable();
             if !excluded.is_empty() && running.peek().is_some() && running.all(|node| excluded.contains(&node)) {
-                let message = format!("no other node is up: {} cannot act on itself", super::operands::list(&excluded));
+                let message = format!(
+                    "no other node is up: {} cannot act on itself",
+                    crate::situation::operands::list(&excluded)
+                );
                 self.refuse(message, "start another node first");
             } else {
                 self.refuse(message, fix!["connect one: ", Remedy::Watch("NODE".into())]);
@@ -339,6 +345,6 @@ pub(super) fn drbd_node<'i>(intent: &'i Intent, situation: Situation<'_>) -> Opt
 
 /// The refusal of a node that does not exist, with the existing ones.
 pub(super) fn no_such_node(situation: Situation<'_>, node: &NodeName) -> (RemarkMessage, String) {
-    let nodes = super::operands::list(&situation.nodes());
+    let nodes = crate::situation::operands::list(&situation.nodes());
     (RemarkMessage::unknown_name(situation.no_such_node(node)), format!("choose one of: {nodes}"))
 }

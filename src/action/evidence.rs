@@ -6,9 +6,9 @@
 use core::time::Duration;
 use std::collections::BTreeSet;
 
-use super::situation::Situation;
 use crate::model::outage::downtime::TimeRange;
 use crate::model::{CompletedOperation, DrbdRole, Failure, Freshness, NodeName, Primitive, ResourceId, Task};
+use crate::situation::Situation;
 use crate::wire::Stamp;
 
 /// The longest interval between two reports of a node: that of the heartbeats.

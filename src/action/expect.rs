@@ -3,13 +3,13 @@
 use std::collections::BTreeSet;
 
 use super::lease::Lease;
-use super::operands::ActionTarget;
-use super::situation::{FoundResource, Situation};
 use super::stack_state::{StackState, Unmet};
 use crate::model::{
     ConnectionState, DiskState, DrbdName, DrbdRole, FenceStatus, Item, Member, NodeName, NodeState, ResourceId, Role,
     Text, VolumeCopy,
 };
+use crate::situation::operands::ActionTarget;
+use crate::situation::{FoundResource, Situation};
 
 /// An expected state.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -426,7 +426,7 @@ fn target_role(
 }
 
 /// Whether the target role of a promotable clone is Unpromoted, set on the clone or on the resource in it.
-pub(super) fn is_promotion_disabled(found: &FoundResource<'_>) -> bool {
+pub(crate) fn is_promotion_disabled(found: &FoundResource<'_>) -> bool {
     let root = matches!(found.root, Item::Clone(set) if set.target == Some(Role::Unpromoted));
     let parts = found.parts();
     let all = !parts.is_empty() && parts.iter().all(|primitive| primitive.target == Some(Role::Unpromoted));

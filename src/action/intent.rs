@@ -1,8 +1,8 @@
 //! What the operator wants to do.
 
-use super::edit::prepare::{EditIntent, PreparedEdit};
-use super::operands::{ActionTarget, DrbdTask, FenceAction, ResyncAtStop, StackTask, Switch, list};
+use crate::edit::prepare::{EditIntent, PreparedEdit};
 use crate::model::{DrbdName, NodeName, ResourceId, Text};
+use crate::situation::operands::{ActionTarget, DrbdTask, FenceAction, ResyncAtStop, StackTask, Switch, list};
 
 /// What the operator wants to do.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -7,12 +7,12 @@ use core::time::Duration;
 
 use serde::{Deserialize, Serialize};
 
-use super::command::native;
 use super::expect::{Expect, ExpectResult};
 use super::intent::Intent;
-use super::operands::{ActionTarget, FenceAction, StackTask};
-use super::situation::Situation;
 use crate::model::{NodeName, ResourceId, Text};
+use crate::situation::Situation;
+use crate::situation::command::native;
+use crate::situation::operands::{ActionTarget, FenceAction, StackTask};
 use crate::wire::{Argv, Stamp};
 
 /// For so long after a fault of a drill, a node that is up can still be fenced for it.

@@ -3,9 +3,9 @@
 //! `crm_resource --move` deletes other `cli-prefer` constraints of the resource, and `--clear` deletes all. This one touches
 //! no other constraint.
 
-use super::command::native;
 use crate::model::cib::CibXml;
 use crate::model::{LEASE_LIFETIME, LEASE_PREFIX, Location, NodeName, ResourceId, Text};
+use crate::situation::command::native;
 use crate::wire::{Argv, Stamp};
 
 /// A location constraint that pins a resource to a node, usually for a limited time.

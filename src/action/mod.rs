@@ -5,14 +5,11 @@
 //!
 //! | part | makes |
 //! |---|---|
-//! | `syntax` | an `Intent` from a typed command |
-//! | `edit` | the intent of a change of the configuration, and its plan when `catalog` asks |
+//! | `intent` | what the operator wants |
 //! | `catalog` | the plan of each intent; `draft.rs` has the unfinished plan and the checks that many share |
-//! | `forecast` | previews, what-if and why |
+//! | `review` | the remarks that a plan gets from its preview, and the summary of both |
 //! | `execution` | the verdict |
 //! | `stopwatch`, `service_snapshot` | the downtimes |
-//! | `record`, `undo_list` | what is stored of an ended action; the list of all changes, each with its undo |
-//! | `drbd_quorum` | whether a running DRBD volume keeps its quorum without some copies |
 //! | `full_stop` | the stop of all services and daemons, also for provisioning |
 //!
 //! The imports among them have no cycle; `tests/it/layers.rs` has their order.
@@ -30,72 +27,37 @@
 mod basis;
 #[doc(hidden)]
 pub mod catalog;
-pub(crate) mod change;
-mod command;
 mod danger;
-mod dependencies;
 mod draft;
-mod drbd_quorum;
-#[doc(hidden)]
-pub mod edit;
 mod evidence;
 mod execution;
-mod expect;
-#[doc(hidden)]
-pub mod forecast;
+pub(crate) mod expect;
 pub(crate) mod full_stop;
-mod headline;
 #[doc(hidden)]
 pub mod intent;
 #[doc(hidden)]
 pub mod journal;
 mod lease;
-pub(crate) mod names;
-#[doc(hidden)]
-pub mod operands;
-mod options;
 #[doc(hidden)]
 pub mod plan;
-pub(crate) mod record;
 mod released;
-#[doc(hidden)]
-pub mod remark;
+pub(crate) mod review;
 mod service_snapshot;
-pub(crate) mod situation;
 mod stack_state;
 mod stopwatch;
-#[doc(hidden)]
-pub mod syntax;
-pub(crate) mod undo_list;
 mod verdict;
 
 pub use crate::model::outage::downtime::{Downtime, TimeRange};
 pub use basis::{Basis, BasisChange};
-pub use command::native;
 pub use danger::{Confirmation, Danger, Statement};
 pub use execution::{Execution, ExecutionOrder, ExecutionProgress};
 pub use expect::{Expect, ExpectResult};
-pub use forecast::preview::Preview;
-pub use forecast::whatif::interrupted;
-pub use forecast::{preview, whatif, why};
-pub(crate) use headline::{Detail, WorstFirst};
 pub use journal::TemporaryChange;
 pub use lease::Lease;
-pub use operands::{ActionTarget, DrbdTask, FenceAction, Switch};
 pub use plan::{ActionStep, Guard, PreviewRequest, StepNode, Wait};
-pub use remark::RemarkLevel;
 pub use service_snapshot::OutagePhase;
-pub use situation::{RemainingResource, Situation};
 pub use stack_state::StackState;
 pub use stopwatch::{OutageTimeline, PhaseMark, ServiceOutage, Stopwatch};
-pub(crate) use syntax::parse_request;
-pub(crate) use syntax::{
-    LiteralSecrets, completion_question, edit_completions, is_edit, join_command, names_action, parse_edit,
-    refused_edit, usage_with, without_prompt, without_tool,
-};
-pub use syntax::{SyntaxError, completions, nearest};
-#[doc(hidden)]
-pub use syntax::{parse_edit_file, to_command};
 pub use verdict::{ActionVerdict, Outcome};
 
 pub use crate::steps::RunTag;

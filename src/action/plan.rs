@@ -5,16 +5,16 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use super::basis::Basis;
-use super::change::PreviewStep;
-use super::command::native::{self, TARGET_ROLE};
 use super::danger::Confirmation;
 use super::expect::{Expect, concerns};
-use super::forecast::settle::Forecast;
 use super::intent::Intent;
 use super::journal::TemporaryChange;
-use super::remark::Remark;
-use super::situation::Situation;
+use crate::forecast::settle::Forecast;
 use crate::model::{FactKey, NodeName, ResourceId, Skeleton};
+use crate::situation::Situation;
+use crate::situation::change::PreviewStep;
+use crate::situation::command::native::{self, TARGET_ROLE};
+use crate::situation::remark::Remark;
 use crate::wire::{Argv, NodeKey};
 
 /// The plan of an action.

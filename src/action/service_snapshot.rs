@@ -4,9 +4,9 @@ use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::evidence;
-use super::situation::Situation;
 use crate::model::outage::downtime::TimeRange;
 use crate::model::{Item, NodeName, ResourceId, Role, ServicePart, ServiceShape, Text, states};
+use crate::situation::Situation;
 use crate::wire::Stamp;
 
 states! {

@@ -3,13 +3,13 @@
 use core::time::Duration;
 use std::collections::BTreeMap;
 
-use super::operands::list;
-use super::situation::Situation;
 use crate::model::outage::stored::{STOP_MARK, StoredCopy, StoredState};
 use crate::model::{
     ConnectionErrorKind, ConnectionState, Contact, DiskState, DrbdName, DrbdRole, Feed, NodeConnection, NodeName,
     NodeState, Relation, ResourceId, View,
 };
+use crate::situation::Situation;
+use crate::situation::operands::list;
 use crate::wire::NodeKey;
 
 /// The longest wait for the services.

@@ -14,9 +14,9 @@ pub use timeline::{OutageTimeline, PhaseMark, ServiceOutage};
 
 use super::evidence;
 use super::service_snapshot::{DownService, OutagePhase, ServiceSnapshot, observe};
-use super::situation::Situation;
 use crate::model::outage::downtime::{Downtime, TimeRange};
 use crate::model::{Freshness, NodeState, ResourceId, Text, View};
+use crate::situation::Situation;
 use crate::wire::Stamp;
 
 /// The number of outages to keep.

@@ -3,7 +3,7 @@
 use core::time::Duration;
 
 use super::basis::BasisChange;
-use super::headline::{Headline, WorstFirst};
+use crate::situation::headline::{Headline, WorstFirst};
 
 /// How an action ended.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -7,8 +7,8 @@ use super::event::Effect;
 use super::queries::{CheckScope, WantedAnswers};
 use super::released::StoredScreen;
 use super::runs::Runs;
-use crate::action::Situation;
 use crate::model::{CibVersion, Cluster, NodeName, Text};
+use crate::situation::Situation;
 use crate::wire::Stamp;
 
 /// The state shared by all parts of the app. Each part owns the rest of its state.

@@ -6,16 +6,16 @@ use std::sync::Arc;
 use super::command::Command;
 pub use super::history::HistoryPanel;
 use super::{Audit, ClusterSummary, DurationRecord, HistoryState, Pane, ReportFormat};
-use crate::action::edit::prepare::{LocalAnswer, LocalQuestion, StoredChanges};
-use crate::action::forecast::preview::PreviewStep;
 use crate::action::journal::JournalEntry;
-use crate::action::native;
-use crate::action::record::ActionRecord;
+use crate::edit::action_record::ActionRecord;
+use crate::edit::prepare::{LocalAnswer, LocalQuestion, StoredChanges};
+use crate::forecast::preview::PreviewStep;
 use crate::history::{History, Period};
 use crate::model::{Contact, DrbdName, Feed, NodeName, Text};
 use crate::observe::without_secrets;
 use crate::sequence::drill::client::{ClientTarget, WriterNews};
 use crate::sequence::drill::requests::ClientRequest;
+use crate::situation::native;
 use crate::wire::{Argv, Exit, NodeKey, RunId};
 
 /// An event: a key, a change of the terminal, data from a node, the end of a command.

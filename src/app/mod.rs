@@ -67,6 +67,7 @@ mod stage;
 mod subject;
 mod summary;
 pub(crate) mod tabs;
+pub(crate) mod undo_list;
 mod update;
 
 pub use actions::{Actions, Audit, DurationRecord, StatusLine};

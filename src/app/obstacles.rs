@@ -2,10 +2,10 @@
 
 use super::App;
 use super::command::Command;
-use crate::action::RemarkLevel;
 use crate::action::catalog::plan;
 use crate::action::intent::Intent;
 use crate::model::{ConnectionErrorKind, Contact, View};
+use crate::situation::RemarkLevel;
 
 fn is_refused(view: &View) -> bool {
     matches!(&view.contact.value, Contact::Refused(error) if error.kind == ConnectionErrorKind::Login)

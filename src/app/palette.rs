@@ -7,10 +7,11 @@ use super::command::{Command, HelpGroup, KeyPage};
 use super::event::Effect;
 use super::navigate::delta;
 use super::screen::Overlay;
+use super::undo_list;
 use super::{App, LineEdit, Pane, Row, Subject, shown_by};
-use crate::action;
 use crate::model::{NodeConnection, NodeName, ResourceId};
 use crate::sequence::rolling::order::PatchOrder;
+use crate::syntax;
 use crate::wire::NodeKey;
 
 /// The largest number of completions.
@@ -96,8 +97,8 @@ fn candidates(app: &App, typed: &str) -> Vec<Completion> {
     let aliases = ALIASES.iter().filter_map(|alias| Some(offer(alias.words.to_owned(), alias.command.entry()?.doc)));
     offers.extend(aliases);
     if !app.is_read_only() {
-        let mut actions = action::completions(&typed.to_lowercase(), app.situation());
-        actions.extend(action::edit_completions(
+        let mut actions = syntax::completions(&typed.to_lowercase(), app.situation());
+        actions.extend(syntax::edit_completions(
             typed,
             app.document_with_collected().as_deref(),
             &app.context.cluster.agents,
@@ -186,9 +187,9 @@ impl App {
         if !matches!(self.context.screen.overlays.last(), Some(Overlay::Palette { .. })) {
             self.held_lines.clear();
         }
-        if !self.is_read_only() && action::is_edit(line.text()) {
+        if !self.is_read_only() && syntax::is_edit(line.text()) {
             self.context.want_cib();
-            if let Some(question) = action::completion_question(line.text(), self.document_with_collected().as_deref())
+            if let Some(question) = syntax::completion_question(line.text(), self.document_with_collected().as_deref())
             {
                 self.context.want_agent(question);
             }
@@ -213,7 +214,7 @@ impl App {
             Some(Command::Undo) if self.drop_last_collected() => return,
             // Typed, it means the same as on the command line.
             Some(Command::Undo) => {}
-            _ if action::undo_list::asks_for_list(input) => return self.open_changes(),
+            _ if undo_list::asks_for_list(input) => return self.open_changes(),
             Some(command) if let Some(filter) = alias_of(input).and_then(|alias| alias.filter) => {
                 self.run(command);
                 self.covered_filter = self.context.screen.filter_for_page(filter);
@@ -231,9 +232,9 @@ impl App {
         if self.run_edit_input(input) {
             return;
         }
-        match action::syntax::parse(input, self.situation()) {
+        match syntax::parse(input, self.situation()) {
             Ok(intent) => return self.begin_action(&intent),
-            Err(action::SyntaxError::NoAction) => {}
+            Err(syntax::SyntaxError::NoAction) => {}
             Err(error) => return self.context.notify(error.to_string()),
         }
         match input.split_once(' ').map(|(verb, name)| (verb, name.trim())) {
@@ -249,7 +250,7 @@ impl App {
         if let Some(notice) = super::configure::only_in_shell(&input.split_whitespace().collect::<Vec<_>>()) {
             return self.context.notify(notice);
         }
-        if let Some(refusal) = action::refused_edit(input) {
+        if let Some(refusal) = syntax::refused_edit(input) {
             return self.context.notify(refusal);
         }
         let near = ranked(self, input, distance);
@@ -266,10 +267,10 @@ impl App {
         if command_of(input).is_some_and(|command| !command.is_in(HelpGroup::Configure)) {
             return false;
         }
-        if let Some(request) = action::parse_request(input, self.situation()) {
+        if let Some(request) = syntax::parse_request(input, self.situation()) {
             return request.is_err() || input.ends_with('=');
         }
-        matches!(action::syntax::parse(input, self.situation()), Err(action::SyntaxError::Wrong { .. }))
+        matches!(syntax::parse(input, self.situation()), Err(syntax::SyntaxError::Wrong { .. }))
     }
 
     /// The members that are not monitored.

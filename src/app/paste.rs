@@ -2,7 +2,7 @@
 
 use super::screen::Overlay;
 use super::{App, Key, LineEdit};
-use crate::action::without_prompt;
+use crate::syntax::without_prompt;
 
 impl App {
     /// Whether a letter is text now, and no command.

@@ -7,7 +7,7 @@ use super::event::NodeJob;
 use super::runs::CommandResult;
 use super::screen::Overlay;
 use super::{App, CheckScope, KeyTarget, QueryKind};
-use crate::action::forecast::whatif::Answer;
+use crate::forecast::whatif::Answer;
 use crate::model::{NodeName, Text};
 use crate::sequence::follower::ActionFollower;
 use crate::sequence::mark::WRITE_LIMIT;

@@ -3,13 +3,13 @@
 use super::command::Command;
 use super::screen::Overlay;
 use super::{App, KeyTarget, LineEdit, QueryKind, Subject};
-use crate::action::Situation;
-use crate::action::forecast::whatif::Question;
+use crate::forecast::whatif::Question;
 use crate::model::NodeName;
 use crate::sequence::rolling::by_hand::{Rolling, RollingPhase};
 use crate::sequence::rolling::order::PatchOrder;
 use crate::sequence::rolling::request::RollingRequest;
 use crate::sequence::rolling::run::{PatchPhase, Patching};
+use crate::situation::Situation;
 
 impl App {
     /// The running or last rolling maintenance.

@@ -4,14 +4,14 @@ use std::process::ExitCode;
 
 use super::output::prose_width;
 use super::{Context, print, print_json_error, require_status};
-use crate::action::edit::apply::{EditError, described_agent};
-use crate::action::remark::Refusal;
 use crate::cli::AgentsArgs;
+use crate::edit::apply::{EditError, described_agent};
 use crate::error::UserError;
 use crate::model::Text;
 use crate::model::pacemaker::agents::{AgentFailure, AgentQuestion, Agents};
 use crate::report::agents::{agents_json, description_json, description_lines, error_json};
 use crate::runtime::headless::HeadlessSession;
+use crate::situation::remark::Refusal;
 
 const UNKNOWN: &str = "agents unknown";
 

@@ -8,12 +8,12 @@ use clap::error::{ContextKind, ContextValue, ErrorKind};
 
 use super::help::{self, HelpRequest, begins_verb};
 use super::{edit_words, reading_verbs, rolling};
-use crate::action::{nearest, usage_with};
 use crate::app::{DETAIL_OPTIONS, shown_by};
 use crate::cli::command::Cli;
 use crate::cli::options_with_value;
 use crate::model::units::joined;
 use crate::spelling::closest;
+use crate::syntax::{nearest, usage_with};
 
 /// What other tools call `plan`.
 const DRY_RUN: &str = "--dry-run";

@@ -6,7 +6,6 @@ use std::process::ExitCode;
 
 use super::config::read_configuration;
 use super::{Context, print};
-use crate::action::syntax::help::{HelpTerm, VerbHelp, VerbKind, term};
 use crate::cli::ConfigArgs;
 use crate::error::UserError;
 use crate::model::Text;
@@ -15,6 +14,7 @@ use crate::model::run_mark::RUN_MARK;
 use crate::model::units::count;
 use crate::runtime::backup_file;
 use crate::runtime::headless::HeadlessSession;
+use crate::syntax::help::{HelpTerm, VerbHelp, VerbKind, term};
 
 const NOT_SAVED: &str = "no backup written";
 
@@ -113,12 +113,12 @@ mod tests {
     use hatui_test_harness::TempFolder;
 
     use super::*;
-    use crate::action::parse_request;
     use crate::cli::Options;
     use crate::cli::query::{QueryArgs, WaitOption};
     use crate::commands::edit_input::complete_preview;
     use crate::report::plan_text;
     use crate::runtime::state::StateDir;
+    use crate::syntax::parse_request;
     use crate::wire::Stamp;
 
     async fn run(session: &mut HeadlessSession, line: &str) {

@@ -3,10 +3,10 @@
 use core::time::Duration;
 use std::pin::pin;
 
-use crate::action::edit::prepare::{EditNeed, LocalAnswer};
 use crate::app::App;
 use crate::app::actions::Stage;
 use crate::app::event::Event;
+use crate::edit::prepare::{EditNeed, LocalAnswer};
 use crate::error::UserError;
 use crate::runtime::console::SecretPrompt;
 use crate::runtime::headless::{HeadlessSession, StepResult};
@@ -84,13 +84,13 @@ mod tests {
     use std::path::Path;
 
     use super::*;
-    use crate::action::parse_request;
     use crate::app::ClusterKind;
     use crate::cli::Options;
     use crate::commands::Context;
     use crate::commands::context::SelectedCluster;
     use crate::report::plan_text;
     use crate::runtime::state::StateDir;
+    use crate::syntax::parse_request;
     use crate::wire::Stamp;
 
     /// A new session that stores its changes, with the preview of a line.

@@ -5,10 +5,10 @@ use std::io::Write as _;
 use std::process::ExitCode;
 
 use super::{Context, print};
-use crate::action::forecast::whatif::Question;
 use crate::app::{CheckScope, Line, QueryKind, Tone};
 use crate::cli::GateArgs;
 use crate::error::UserError;
+use crate::forecast::whatif::Question;
 use crate::model::units::joined;
 use crate::model::{NodeName, NodeState};
 use crate::report::rolling::gate_json;

@@ -2,10 +2,10 @@
 
 use std::io::{IsTerminal as _, Write as _, stderr};
 
-use crate::action::Situation;
 use crate::error::UserError;
 use crate::input::quoted;
 use crate::model::findings::{FindingPattern, PatternError, rule_names};
+use crate::situation::Situation;
 use crate::spelling::closest;
 
 pub(super) fn patterns(texts: &[String]) -> Result<Vec<FindingPattern>, UserError> {

@@ -9,15 +9,13 @@ use super::edit_words::quoted_line;
 use super::output::prose_width;
 use super::question::{Dialogue, Unconfirmed};
 use super::{Context, help, print, print_json_error, reading_verbs, require_status};
+use crate::action::Outcome;
 use crate::action::intent::Intent;
 use crate::action::plan::ActionPlan;
-use crate::action::remark::Refusal;
-use crate::action::syntax::parse;
-use crate::action::undo_list::asks_for_list;
-use crate::action::{Outcome, SyntaxError, names_action, nearest, parse_request};
 use crate::app::actions::Stage;
 use crate::app::event::Event;
 use crate::app::pages::short_preview_lines;
+use crate::app::undo_list::asks_for_list;
 use crate::app::{App, CheckScope, CopiesQuery, Key, Line, Tone, result_lines};
 use crate::cli::ConfirmArgs;
 use crate::cli::query::QueryArgs;
@@ -27,7 +25,9 @@ use crate::report;
 use crate::runtime::console::{Console, TerminalConsole};
 use crate::runtime::headless::{HeadlessSession, StepResult};
 use crate::runtime::interrupts::Interrupt;
+use crate::situation::remark::Refusal;
 use crate::steps::Cancel;
+use crate::syntax::{SyntaxError, names_action, nearest, parse, parse_request};
 
 const NOT_CONFIRMED: &str = "not started: not confirmed";
 
@@ -316,7 +316,7 @@ pub(super) fn require_action(action: &str) -> Result<(), UserError> {
 
 /// The error for arguments that are not an action, with the usage of the command or of the closest one.
 fn invalid_action_error(error: SyntaxError, command: &str, action: &str) -> UserError {
-    if let (SyntaxError::NoAction, Some(refusal)) = (&error, crate::action::refused_edit(action)) {
+    if let (SyntaxError::NoAction, Some(refusal)) = (&error, crate::syntax::refused_edit(action)) {
         return UserError::usage(refusal, "run this command with pcs or crm on a node");
     }
     // Operands can be secrets.

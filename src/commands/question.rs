@@ -2,12 +2,13 @@
 
 use core::time::Duration;
 
+use crate::action::Danger;
 use crate::action::plan::ActionPlan;
-use crate::action::{Danger, RemarkLevel};
 use crate::app::App;
 use crate::app::actions::Stage;
 use crate::runtime::console::Console;
 use crate::runtime::headless::{HeadlessSession, StepResult};
+use crate::situation::RemarkLevel;
 
 /// The time to see that a preview was replaced. An earlier answer may be meant for the old one.
 const TIME_TO_NOTICE: Duration = Duration::from_secs(1);

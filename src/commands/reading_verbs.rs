@@ -1,7 +1,7 @@
 //! The verbs of pcs, crmsh and drbdadm that only print. Each stands for `hatui status`, `hatui config` or `hatui agents`.
 
-use crate::action::syntax::help::{VerbHelp, VerbKind};
-use crate::action::{refused_edit, without_tool};
+use crate::syntax::help::{VerbHelp, VerbKind};
+use crate::syntax::{refused_edit, without_tool};
 
 struct ReadingVerb {
     names: &'static [&'static str],

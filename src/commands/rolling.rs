@@ -8,7 +8,6 @@ use std::process::ExitCode;
 use super::output::prose_width;
 use super::record_files::{RecordFiles, check_report_file};
 use super::{Context, gates, print, print_json_error, require_status};
-use crate::action::syntax::help::{HelpTerm, VerbHelp, VerbKind, term};
 use crate::app::event::Event;
 use crate::app::{CommandLayout, PageBuilder, patching_page};
 use crate::cli::RollingArgs;
@@ -22,6 +21,7 @@ use crate::runtime::headless::{HeadlessSession, StepResult};
 use crate::runtime::interrupts::Interrupt;
 use crate::sequence::rolling::order::{Continuation, PatchLimits, PatchOrder, RebootPolicy};
 use crate::sequence::rolling::run::{PatchPhase, Patching};
+use crate::syntax::help::{HelpTerm, VerbHelp, VerbKind, term};
 
 const NOT_CONFIRMED: &str = "not started: not confirmed";
 

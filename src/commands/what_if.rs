@@ -5,11 +5,11 @@ use std::process::ExitCode;
 
 use super::output::terminal_width;
 use super::{Context, print, print_json_error, require_status};
-use crate::action::forecast::whatif::{self, Outlook, Question};
 use crate::app::{App, CheckScope, CommandLayout, QueryKind};
 use crate::cli::WhatIf;
 use crate::cli::query::QueryArgs;
 use crate::error::UserError;
+use crate::forecast::whatif::{self, Outlook, Question};
 use crate::model::{NodeName, ResourceId};
 use crate::report;
 use crate::runtime::headless::{HeadlessSession, StepResult};

@@ -4,10 +4,10 @@ use std::process::ExitCode;
 
 use super::output::prose_width;
 use super::{Context, print, print_json_error, require_status};
-use crate::action::forecast::why::answer::can_explain;
 use crate::app::{CheckScope, CommandLayout};
 use crate::cli::query::QueryArgs;
 use crate::error::UserError;
+use crate::forecast::why::answer::can_explain;
 use crate::model::ResourceId;
 use crate::report;
 use crate::runtime::headless::{HeadlessSession, StepResult};

@@ -26,10 +26,11 @@ use self::order::TestOrder;
 use super::spec::{Spec, Volume};
 use super::{Check, Facts, Level, Section, Step, is_recorded};
 use crate::action::intent::Intent;
-use crate::action::{Downtime, FenceAction, Situation, Stopwatch};
+use crate::action::{Downtime, Stopwatch};
 use crate::model::NodeName;
 use crate::sequence::drill::engine::{self, DrillCourse};
 use crate::sequence::drill::records::VolumeRecords;
+use crate::situation::{FenceAction, Situation};
 use crate::wire::Stamp;
 use crate::wire::released::Lent;
 

@@ -3,9 +3,9 @@
 use serde_json::{Value, json};
 
 use super::JsonError;
-use crate::action::undo_list::{ListedChange, UndoWay};
 use crate::app::clock::{date, rfc3339, time};
 use crate::app::pages::changes::{closing_note, result_suffix, undo_line};
+use crate::app::undo_list::{ListedChange, UndoWay};
 use crate::app::{App, Line, Tone};
 use crate::wire::Argv;
 

@@ -1,11 +1,11 @@
 //! The cluster status in one line, for a ticket, a chat or a status bar.
 
 use super::TextOptions;
-use crate::action::Situation;
 use crate::app::ascii::to_ascii;
 use crate::app::clock::{date, time, zone};
 use crate::app::{labels, units};
 use crate::model::{ResourceId, Text, headline};
+use crate::situation::Situation;
 
 /// The longest line, in characters.
 const LONGEST: usize = 200;

@@ -6,18 +6,20 @@ use serde_json::{Value, json};
 
 use super::JsonError;
 use super::lines::plain;
-use crate::action::forecast::preview::{SummaryLevel, phrase};
-use crate::action::forecast::settle::{Forecast, ForeseenFailure};
 use crate::action::plan::{ActionPlan, Undo};
-use crate::action::remark::Remark;
-use crate::action::{ActionStep, ActionVerdict, Danger, OutageTimeline, Preview, RemarkLevel, StepNode};
+use crate::action::review::SummaryLevel;
+use crate::action::{ActionStep, ActionVerdict, Danger, OutageTimeline, StepNode};
 use crate::app::actions::Stage;
 use crate::app::units::millis;
 use crate::app::{App, Line, Tone, action_to_copy};
+use crate::forecast::preview::{Preview, phrase};
+use crate::forecast::settle::{Forecast, ForeseenFailure};
 use crate::format::{Document, with_deprecated_keys};
 use crate::model::listing::ConfigDifference;
 use crate::model::values::phrases::DATA_LOSS;
 use crate::model::{Change, Simulation};
+use crate::situation::RemarkLevel;
+use crate::situation::remark::Remark;
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
 const VERSION: u32 = 2;

@@ -4,7 +4,6 @@ use serde_json::{Value, json};
 
 use super::JsonError;
 use super::run_record::{self, ClusterDescription, RunRecord, SummaryRow, row, section};
-use crate::action::Switch;
 use crate::app::clock::{rfc3339, time};
 use crate::app::patching_page::{headline, interruption, node_state, title};
 use crate::app::units::{joined, millis, span};
@@ -13,6 +12,7 @@ use crate::model::{NodeName, Text};
 use crate::sequence::gaps::NotWhole;
 use crate::sequence::rolling::record::CommandState;
 use crate::sequence::rolling::run::{PatchPhase, Patching};
+use crate::situation::Switch;
 
 const VERSION: u32 = 1;
 

@@ -2,10 +2,10 @@
 
 use super::status_filter::StatusFilter;
 use super::{TextOptions, current, text};
-use crate::action::names::OperandKind;
 use crate::app::pages::details;
 use crate::app::{App, Branch, CommandLayout, Line, PageBuilder, PageContext, Tone};
 use crate::model::{Item, Primitive, Text};
+use crate::situation::names::OperandKind;
 
 const NONE: &str = "none";
 const UNKNOWN: &str = "unknown: no data";

@@ -1,10 +1,10 @@
 //! The resources and nodes that a part of the status is narrowed to.
 
 use super::current;
-use crate::action::Situation;
-use crate::action::names::OperandKind;
 use crate::app::Branch;
 use crate::model::{DrbdName, NodeName, ResourceId, ResourceIndex};
+use crate::situation::Situation;
+use crate::situation::names::OperandKind;
 
 /// An empty list selects all of its kind.
 #[derive(Debug, Default, PartialEq, Eq)]

@@ -9,11 +9,12 @@ use serde_json::{Value, json};
 use super::JsonError;
 use super::lines::plain;
 use super::plan::changes_to_json;
-use crate::action::forecast::whatif::{Answer, Matrix, MatrixRow, Outlook, Question, ResourceOutcome, ServiceOutcome};
-use crate::action::interrupted;
 use crate::app::screen::Overlay;
 use crate::app::units::millis;
 use crate::app::{App, CommandLayout, Line, QueryKind, page_with_layout};
+use crate::forecast::whatif::{
+    Answer, Matrix, MatrixRow, Outlook, Question, ResourceOutcome, ServiceOutcome, interrupted,
+};
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
 pub const WHAT_IF_VERSION: u32 = 1;

@@ -4,11 +4,11 @@ use serde_json::{Value, json};
 
 use super::JsonError;
 use super::lines::plain;
-use crate::action::forecast::why::answer::{NodeAnswer, PlacementStatus};
-use crate::action::forecast::why::cause::{ChainLink, Reason};
 use crate::app::pages::why::{errors_about, lack_of, split_brains};
 use crate::app::screen::Overlay;
 use crate::app::{App, CommandLayout, Line, page_with_layout};
+use crate::forecast::why::answer::{NodeAnswer, PlacementStatus};
+use crate::forecast::why::cause::{ChainLink, Reason};
 use crate::model::{Cluster, Finding, NodeName, ResourceId};
 
 /// The version of the format; it rises when a key is removed or changes its meaning.

@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use super::edit_input::commands_in;
 use super::user_file::read_bytes;
-use crate::action::edit::prepare::LocalAnswer;
+use crate::edit::prepare::LocalAnswer;
 use crate::input;
 use crate::observe::read_cib;
 

@@ -5,10 +5,10 @@ use std::path::Path;
 use super::provision::read_secret;
 use super::state::StateDir;
 use super::user_file::read_text;
-use crate::action::edit::prepare::{LocalAnswer, LocalQuestion};
-use crate::action::parse_edit_file;
+use crate::edit::prepare::{LocalAnswer, LocalQuestion};
 use crate::format::NewerFormat;
 use crate::provision::Secret;
+use crate::syntax::parse_edit_file;
 
 /// This blocks, so it must run outside the event loop.
 pub(super) fn answer(question: &LocalQuestion, state: &StateDir) -> LocalAnswer {

@@ -6,9 +6,9 @@ use super::clock::Clock;
 use super::node_pool::NodePool;
 use super::node_task::NodeOrder;
 use super::state::{PendingWrite, StateDir};
-use crate::action::edit::prepare::PatchResult;
 use crate::app::App;
 use crate::app::event::{Effect, Event, NodeJob};
+use crate::edit::prepare::PatchResult;
 use crate::model::Text;
 
 pub use super::released::in_effects::*;

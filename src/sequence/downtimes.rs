@@ -2,9 +2,10 @@
 
 use core::time::Duration;
 
-use crate::action::{Downtime, Situation, Stopwatch};
+use crate::action::{Downtime, Stopwatch};
 use crate::model::units::span;
 use crate::model::{Item, ResourceId};
+use crate::situation::Situation;
 use crate::wire::Stamp;
 
 /// How long an announced failback is waited for. An agent raises the promotion score only with its next monitor.

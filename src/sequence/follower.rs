@@ -5,8 +5,9 @@ use core::time::Duration;
 use super::surprise::Surprise;
 use crate::action::intent::Intent;
 use crate::action::plan::ActionPlan;
-use crate::action::remark::{Refusal, Remark};
-use crate::action::{ActionVerdict, Outcome, Situation};
+use crate::action::{ActionVerdict, Outcome};
+use crate::situation::Situation;
+use crate::situation::remark::{Refusal, Remark};
 use crate::wire::Stamp;
 
 /// A node that has just booted can be too busy for the scheduler.

@@ -3,8 +3,6 @@
 use core::fmt;
 use std::collections::BTreeSet;
 
-use crate::action::Situation;
-use crate::action::situation::progress_suffix;
 use crate::model::copies::CopySet;
 use crate::model::units::joined;
 use crate::model::votes::QdeviceFault;
@@ -12,6 +10,7 @@ use crate::model::{
     ConnectionState, DiskState, Failovers, Failure, Feed, HANDLER_PREFIX, LinkState, NodeConnection, NodeName,
     NodeState, PacemakerStatus, ReplicaSet, ResourceId, Rule, Takeover, Text, states,
 };
+use crate::situation::{Situation, progress_suffix};
 
 states! {
     /// What is missing. Causes come before their consequences.

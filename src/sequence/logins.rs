@@ -2,10 +2,10 @@
 
 use super::drill::plan::FaultPlan;
 use super::surprise::Surprise;
-use crate::action::Situation;
-use crate::action::forecast::whatif;
+use crate::forecast::whatif;
 use crate::model::NodeName;
 use crate::model::units::joined;
+use crate::situation::Situation;
 
 /// What a preview says of the nodes whose login needs a prompt. Without a terminal, the run is refused.
 pub(crate) fn announcement(situation: Situation<'_>, may_reboot: &[NodeName]) -> Result<Option<String>, Surprise> {

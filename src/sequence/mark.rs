@@ -6,10 +6,10 @@
 use core::time::Duration;
 
 use super::surprise::Surprise;
-use crate::action::Situation;
 use crate::model::cib::CibXml;
 use crate::model::run_mark::{RUN_MARK, RunMark};
 use crate::model::{NodeName, Text};
+use crate::situation::Situation;
 use crate::wire::{Argv, Exit, NodeKey, Stamp};
 
 /// The timeout of one write, and the time after which no further one is tried.

@@ -1,9 +1,10 @@
 //! The requests of rolling maintenance as released.
 
-use crate::action::{Intent, Situation};
+use crate::action::Intent;
 use crate::model::NodeName;
 use crate::sequence::rolling::by_hand::Rolling;
 use crate::sequence::rolling::request::RollingRequest as WorkingRequest;
+use crate::situation::Situation;
 use crate::wire::released::convert;
 
 pub use crate::sequence::rolling::by_hand::RollingNode as Stop;

@@ -3,12 +3,11 @@
 use std::collections::BTreeSet;
 
 use clap::CommandFactory as _;
-use hatui::action::parse_edit_file;
-use hatui::action::syntax::help::VerbKind;
-use hatui::action::syntax::parse;
 use hatui::cli::command::{Cli, CliCommand};
 use hatui::commands::help::{CommandGroup, TASKS, VERBS, examples, summary};
 use hatui::commands::parse_command_line;
+use hatui::syntax::help::VerbKind;
+use hatui::syntax::{parse, parse_edit_file};
 
 use crate::support::world::World;
 

@@ -5,10 +5,10 @@ use std::sync::OnceLock;
 use crate::support::world::World;
 use hatui::action::catalog::plan;
 use hatui::action::intent::Intent;
-use hatui::action::operands::{ResyncAtStop, StackTask};
-use hatui::action::syntax::parse;
-use hatui::action::{ActionTarget, DrbdTask, FenceAction, Switch, SyntaxError, completions};
 use hatui::model::{DrbdName, NodeName, ResourceId, Text};
+use hatui::situation::operands::{ResyncAtStop, StackTask};
+use hatui::situation::{ActionTarget, DrbdTask, FenceAction, Switch};
+use hatui::syntax::{SyntaxError, completions, parse};
 use proptest::prelude::*;
 
 fn id(id: &str) -> ResourceId {
@@ -139,10 +139,10 @@ fn every_command_has_its_intent() {
 fn every_intent_has_a_command_to_paste() {
     let world = World::named("two nodes with DRBD 9, healthy");
     for (_, intent) in table() {
-        let command = hatui::action::to_command(&intent, world.situation()).unwrap_or_default();
+        let command = hatui::syntax::to_command(&intent, world.situation()).unwrap_or_default();
         assert_eq!(parse(&command, world.situation()), Ok(intent));
     }
-    assert_eq!(hatui::action::to_command(&move_to("web", "on"), world.situation()), None);
+    assert_eq!(hatui::syntax::to_command(&move_to("web", "on"), world.situation()), None);
 }
 
 #[test]
@@ -181,7 +181,7 @@ fn errors_include_the_usage() {
     let error = |command: &str| parse(command, world.situation()).expect_err(command).to_string();
     assert_eq!(error("make coffee"), "unknown command");
     assert_eq!(error(""), "unknown command");
-    let usage = hatui::action::nearest("constraint colocation web with store").unwrap();
+    let usage = hatui::syntax::nearest("constraint colocation web with store").unwrap();
     assert!(usage.starts_with("constraint colocation add "), "{usage}");
     assert_eq!(error("resource move"), "missing argument: RESOURCE; usage: resource move RESOURCE [NODE]");
     assert_eq!(

@@ -40,7 +40,7 @@ async fn ask(session: &mut Session) {
 }
 
 async fn previewed(session: &mut Session, action: &str) -> ActionPlan {
-    let intent: Intent = hatui::action::syntax::parse(action, session.app.situation()).unwrap();
+    let intent: Intent = hatui::syntax::parse(action, session.app.situation()).unwrap();
     for effect in session.app.preview_action(&intent) {
         session.perform(effect);
     }

@@ -3,13 +3,14 @@
 use std::time::Duration;
 
 use hatui::action::catalog::plan;
-use hatui::action::forecast::whatif::{Answer, Outlook, Question, ResourceOutcome};
-use hatui::action::remark::Remark;
-use hatui::action::syntax::parse;
-use hatui::action::{Preview, RemarkLevel};
 use hatui::app::QueryKind;
+use hatui::forecast::preview::Preview;
+use hatui::forecast::whatif::{Answer, Outlook, Question, ResourceOutcome};
 use hatui::model::NodeName;
 use hatui::report::plan_text;
+use hatui::situation::RemarkLevel;
+use hatui::situation::remark::Remark;
+use hatui::syntax::parse;
 
 use crate::previews::short_simulations::preview_output;
 use crate::support::key_session::Session;

@@ -15,8 +15,9 @@ use actions::{ACTIONS, ActionCase, Effect};
 use driver::{Report, drive, version};
 use faults::{FAULTS, Fault};
 use hatui::action::catalog::plan;
-use hatui::action::syntax::parse;
-use hatui::action::{Execution, ExecutionOrder, Preview};
+use hatui::action::{Execution, ExecutionOrder};
+use hatui::forecast::preview::Preview;
+use hatui::syntax::parse;
 use hatui::wire::Exit;
 
 /// The report as text.

@@ -4,8 +4,8 @@ use std::time::Duration;
 
 use crate::support::key_session::Session;
 use crate::support::paint;
-use hatui::action::forecast::whatif::Outlook;
 use hatui::app::{App, CheckScope, Key, QueryKind};
+use hatui::forecast::whatif::Outlook;
 use hatui::model::Verdict;
 use hatui::ui::{Appearance, Symbols, Theme};
 use hatui::wire::Argv;

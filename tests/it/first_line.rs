@@ -1,13 +1,13 @@
 //! The first line is the worst line: of each preview and each answer, in each situation, as text and as JSON.
 
-use hatui::action::RemarkLevel;
-use hatui::action::forecast::whatif::{self, Outlook, Question, ResourceOutcome};
-use hatui::action::syntax::parse;
 use hatui::app::actions::Stage;
 use hatui::app::pages::page;
 use hatui::app::screen::Overlay;
 use hatui::app::{App, QueryKind};
+use hatui::forecast::whatif::{self, Outlook, Question, ResourceOutcome};
 use hatui::report::{plan_json, plan_text, what_if_json, what_if_text};
+use hatui::situation::RemarkLevel;
+use hatui::syntax::parse;
 use serde_json::Value;
 
 use crate::drbd_quorum::{REDUNDANCY, two_copies};

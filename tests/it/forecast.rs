@@ -8,9 +8,9 @@ mod volumes;
 
 use std::time::Duration;
 
-use hatui::action::forecast::whatif::Question;
 use hatui::app::actions::Stage;
 use hatui::app::{CheckScope, Key, QueryKind};
+use hatui::forecast::whatif::Question;
 use hatui::report::{plan_json, plan_text, what_if_text};
 use hatui::runtime::Clock;
 use hatui::runtime::state::StateDir;

@@ -36,20 +36,17 @@ static CRATES: LazyLock<BTreeSet<String>> = LazyLock::new(|| {
     names.filter(|name| *name != "log").map(|name| name.replace('-', "_")).collect()
 });
 
-/// The modules of `action`, from the bottom up: each imports only those listed before it. The two grammars share their errors and
-/// their suggestions, and `released` converts for all.
+/// The modules of `action`, from the bottom up: each imports only those listed before it. `released` converts for all.
 #[rustfmt::skip]
 const ACTION: &[&str] = &[
-    "operands", "command", "change", "remark", "record", "edit::apply", "edit::validation", "edit::prepare", "intent", "full_stop", "lease",
-    "situation", "dependencies", "stack_state", "expect", "basis", "danger", "headline", "journal", "forecast::settle", "plan", "drbd_quorum",
-    "evidence", "forecast::preview", "forecast::why", "forecast::whatif", "forecast::steps", "options", "names", "draft", "edit::plan",
-    "catalog", "verdict", "execution", "service_snapshot", "stopwatch", "syntax edit::syntax", "undo_list",
+    "intent", "full_stop", "lease", "stack_state", "expect", "basis", "danger", "journal", "plan", "evidence", "review", "draft", "catalog",
+    "verdict", "execution", "service_snapshot", "stopwatch",
 ];
 
 /// The place in [`ACTION`] of the module that has a path; `None`: it is none of them.
 fn height_in_action(path: &str) -> Option<usize> {
     let inner = format!("{}::", path.strip_prefix("crate::action::")?);
-    ACTION.iter().position(|names| names.split(' ').any(|name| inner.starts_with(&format!("{name}::"))))
+    ACTION.iter().position(|name| inner.starts_with(&format!("{name}::")))
 }
 
 fn sources(folder: &Path, found: &mut Vec<PathBuf>) {
@@ -128,7 +125,7 @@ fn imports_go_downwards_only() {
         assert!(!found.is_empty(), "there is no layer {}", layer.name);
         files += found.len();
         // A released path stays where it was, so it can name an item that has moved to a higher layer.
-        for path in found.into_iter().filter(|path| !path.ends_with("released/mod.rs")) {
+        for path in found.into_iter().filter(|path| !path.iter().any(|part| part == "released")) {
             for violation in violations(layer, &code(&path)) {
                 bad.push(format!("{}: {violation}", path.display()));
             }
@@ -168,10 +165,9 @@ fn every_command_of_the_command_line_has_a_file() {
 #[test]
 fn action_modules_have_no_import_cycle() {
     let modules = Module::all(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src"));
-    let folders = ["crate::action::edit", "crate::action::forecast"];
     let inner = modules.iter().filter(|module| module.path.starts_with("crate::action::"));
     let mut bad = Vec::new();
-    for module in inner.filter(|module| module.released_layer().is_none() && !folders.contains(&module.path.as_str())) {
+    for module in inner.filter(|module| module.released_layer().is_none()) {
         let own = height_in_action(&module.path).unwrap_or_else(|| panic!("{} has no place in the order", module.path));
         let paths = module.paths().into_iter().filter(|path| path.starts_with("crate::action::"));
         let upward = paths

@@ -8,16 +8,17 @@ use std::time::Duration;
 use crate::support::golden::assert_golden;
 use crate::support::world::{NodeData, World};
 use hatui::action::catalog::plan;
-use hatui::action::forecast::preview::PreviewStep;
 use hatui::action::plan::{ActionPlan, Undo};
-use hatui::action::remark::Refusal;
-use hatui::action::syntax::parse;
-use hatui::action::{ActionStep, Danger, Guard, PreviewRequest, RemarkLevel, StepNode, TemporaryChange};
+use hatui::action::{ActionStep, Danger, Guard, PreviewRequest, StepNode, TemporaryChange};
 use hatui::app::actions::Stage;
 use hatui::app::event::{Effect, Event};
 use hatui::app::{App, ClusterKind, Key};
+use hatui::forecast::preview::PreviewStep;
 use hatui::model::reports::observation::Observed;
 use hatui::model::{Cluster, Contact, Dc, Feed, RingId};
+use hatui::situation::RemarkLevel;
+use hatui::situation::remark::Refusal;
+use hatui::syntax::parse;
 use hatui::wire::{Exit, NodeKey};
 
 fn level(level: RemarkLevel) -> &'static str {
@@ -29,7 +30,7 @@ fn level(level: RemarkLevel) -> &'static str {
     }
 }
 
-fn write_remark(text: &mut String, remark: &hatui::action::remark::Remark) {
+fn write_remark(text: &mut String, remark: &hatui::situation::remark::Remark) {
     let fix = remark.fix.as_ref().map_or_else(String::new, |fix| format!(" ({fix})"));
     let _ = writeln!(text, "    {}: {}{fix}", level(remark.level), remark.text);
 }

@@ -14,12 +14,13 @@ use std::fmt::Write as _;
 
 use crate::support::golden::assert_golden;
 use crate::support::world::World;
+use hatui::action::Danger;
 use hatui::action::catalog::plan;
-use hatui::action::forecast::preview::phrase;
 use hatui::action::plan::ActionPlan;
-use hatui::action::syntax::parse;
-use hatui::action::{Danger, Preview, RemarkLevel, Situation};
+use hatui::forecast::preview::{Preview, phrase};
 use hatui::model::{Item, Role};
+use hatui::situation::{RemarkLevel, Situation};
+use hatui::syntax::parse;
 
 /// The plan after its preview, as text.
 fn preview_text(plan: &ActionPlan, preview: &Preview, situation: Situation<'_>) -> String {

@@ -3,11 +3,11 @@
 use std::time::Duration;
 
 use hatui::action::Outcome;
-use hatui::action::syntax::parse;
 use hatui::app::App;
 use hatui::app::actions::Stage;
 use hatui::report::plan_text;
 use hatui::runtime::state::StateDir;
+use hatui::syntax::parse;
 
 use crate::support::key_session::{Session, stage};
 

@@ -5,9 +5,8 @@
 use std::path::{Path, PathBuf};
 
 use clap::Parser as _;
-use hatui::action::parse_edit_file;
-use hatui::action::syntax::{SyntaxError, parse};
 use hatui::cli::command::Cli;
+use hatui::syntax::{SyntaxError, parse, parse_edit_file};
 use regex::Regex;
 
 /// Terms, in lower case, and what to write instead.

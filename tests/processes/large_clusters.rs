@@ -3,7 +3,7 @@
 use std::process::Command;
 use std::time::Duration;
 
-use hatui::action::forecast::preview::{PROGRAM, phrase};
+use hatui::forecast::preview::{PROGRAM, phrase};
 use hatui::model::{PreviewOutput, ResourceId};
 use hatui::observe::{preview_argv, read_preview};
 use hatui::transport::{Lane, Transport};

@@ -3,16 +3,16 @@
 use core::time::Duration;
 use std::collections::BTreeSet;
 
-use super::super::change::PreviewStep;
-use super::super::command::native;
-use super::super::dependencies::contained_ids;
 use super::super::expect::{ExpectResult, is_failure_of};
-use super::super::operands::{ActionTarget, list};
 use super::{
     ActionPlan, ActionStep, Expect, Guard, Intent, NodeName, PlanDraft, PreviewRequest, QUICK, Refusal, RemarkLevel,
     ResourceId, Situation, Undo,
 };
 use crate::model::{Item, Primitive};
+use crate::situation::change::PreviewStep;
+use crate::situation::command::native;
+use crate::situation::dependencies::contained_ids;
+use crate::situation::operands::{ActionTarget, list};
 
 /// The time in which the DC notices a deleted history. `crm_resource` can end before that.
 const DELETION_TIME: Duration = Duration::from_secs(1);

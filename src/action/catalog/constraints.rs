@@ -1,9 +1,9 @@
 //! Removal of left-over constraints, each by its exact id.
 
-use super::super::command::native;
-use super::super::forecast::preview::lost_protection;
+use super::super::review::lost_protection;
 use super::{ActionPlan, ConfigChange, Expect, NodeName, PlanDraft, Refusal, RemarkLevel, ResourceId, Text, Undo};
 use crate::model::{LeftoverKind, Location, Remedy, Score, fix};
+use crate::situation::command::native;
 
 /// Removes constraints.
 pub(super) fn clear(mut draft: PlanDraft<'_>, ids: &[Text]) -> Result<ActionPlan, Refusal> {
@@ -35,7 +35,7 @@ pub(super) fn clear(mut draft: PlanDraft<'_>, ids: &[Text]) -> Result<ActionPlan
         }
         let Some(location) = locations.iter().find(|location| location.id == *id) else {
             let known = locations.iter().map(|location| location.id.as_str());
-            let message = crate::action::remark::no_such("location constraint", id, known);
+            let message = crate::situation::remark::no_such("location constraint", id, known);
             draft.refuse(message, fix!["see ", Remedy::Pane("findings"), " for left-over constraints"]);
             continue;
         };

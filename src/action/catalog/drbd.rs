@@ -1,20 +1,20 @@
 //! Tasks of `drbdadm`, checked by hatui's own rules: the cluster cannot simulate them.
 
-use super::super::command::native;
 use super::super::danger::Danger;
 use super::super::expect::ExpectResult;
-use super::super::operands::{DrbdTask, list};
 use super::{
     ActionPlan, ActionStep, Departure, Expect, Guard, NodeName, PlanDraft, PreviewRequest, QUICK, Refusal, RemarkLevel,
     StepNode, Undo, check_drbd_quorum,
 };
-use crate::action::forecast::preview::losses::lost_writes;
-use crate::action::forecast::settle::OldCopy;
-use crate::action::remark::RemarkMessage;
+use crate::forecast::preview::losses::lost_writes;
+use crate::forecast::settle::OldCopy;
 use crate::model::{
     ConnectionState, DiskState, DrbdName, DrbdRole, FactKey, Fix, NodeState, Remedy, ReplicaSet, ReplicaVolume, Rule,
     VolumeCopy, argv, fix, own,
 };
+use crate::situation::command::native;
+use crate::situation::operands::{DrbdTask, list};
+use crate::situation::remark::RemarkMessage;
 use crate::steps::NEWS;
 use crate::wire::Argv;
 
@@ -26,8 +26,11 @@ pub(super) fn find_replica<'a>(draft: &mut PlanDraft<'a>, name: &DrbdName) -> Op
     }
     let replica = draft.situation.replica(name);
     if replica.is_none() {
-        let message =
-            crate::action::remark::no_such("DRBD resource on the connected nodes", name, draft.situation.drbd_names());
+        let message = crate::situation::remark::no_such(
+            "DRBD resource on the connected nodes",
+            name,
+            draft.situation.drbd_names(),
+        );
         draft.refuse(message, "connect to its nodes");
     }
     replica
@@ -260,11 +263,7 @@ fn primary(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) -> 
             format!("drbd secondary {} {other}", replica.name),
         );
     }
-    draft.remarks.extend(super::super::forecast::preview::drbd_risks::chosen_copy_remark(
-        draft.situation,
-        replica,
-        node,
-    ));
+    draft.remarks.extend(crate::forecast::preview::drbd_risks::chosen_copy_remark(draft.situation, replica, node));
     let stranded = draft.situation.cluster.stranded_volumes(draft.situation.now);
     if let Some(newer) =
         stranded.iter().find(|volume| volume.name == replica.name).and_then(|volume| volume.absent.first())

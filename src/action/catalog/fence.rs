@@ -2,17 +2,17 @@
 
 use core::time::Duration;
 
-use super::super::change::PreviewStep;
-use super::super::command::native;
 use super::super::danger::{Danger, Statement};
-use super::super::forecast::whatif::{self, Outlook};
-use super::super::operands::FenceAction;
 use super::{
     ActionPlan, ActionStep, Departure, Expect, Guard, NodeName, PlanDraft, PreviewRequest, Refusal, RemarkLevel, Undo,
     Votes, warn_of_copies,
 };
-use crate::action::remark::RemarkMessage;
+use crate::forecast::whatif::{self, Outlook};
 use crate::model::{FactKey, Feed, FenceStatus, Fenceability, Fix, Freshness, NodeState, Remedy, fix, own};
+use crate::situation::change::PreviewStep;
+use crate::situation::command::native;
+use crate::situation::operands::FenceAction;
+use crate::situation::remark::RemarkMessage;
 
 /// Fences a node.
 pub(super) fn plan(mut draft: PlanDraft<'_>, node: &NodeName, action: FenceAction) -> Result<ActionPlan, Refusal> {
@@ -219,7 +219,10 @@ fn confirm(mut draft: PlanDraft<'_>, node: &NodeName, state: NodeState) -> Resul
                 fix!["wait until a node reports it; see ", Remedy::Pane("nodes")],
             ),
             Some(reporters) if !reporters.is_empty() => draft.refuse(
-                format!("{node} is still in the Corosync membership of {}", super::super::operands::list(&reporters)),
+                format!(
+                    "{node} is still in the Corosync membership of {}",
+                    crate::situation::operands::list(&reporters)
+                ),
                 format!("fence {node}, or power it off and wait until it has left"),
             ),
             Some(_) => {}

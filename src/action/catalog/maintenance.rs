@@ -1,11 +1,11 @@
 //! Maintenance of nodes, resources and the whole cluster; managed and unmanaged resources.
 
-use super::super::operands::{ActionTarget, Switch};
 use super::{
     ActionPlan, ConfigChange, Expect, FoundResource, Intent, NodeName, PlanDraft, Refusal, RemarkLevel, ResourceId,
     Undo, root_id,
 };
 use crate::model::{Fix, Item, NodeState, Restriction, RestrictionOrigin, fix, own};
+use crate::situation::operands::{ActionTarget, Switch};
 
 /// Starts or ends maintenance.
 pub(super) fn plan(mut draft: PlanDraft<'_>, targets: &[ActionTarget], on: Switch) -> Result<ActionPlan, Refusal> {

@@ -3,6 +3,7 @@
 mod cleanup;
 mod constraints;
 mod drbd;
+mod edit;
 mod fence;
 mod maintenance;
 mod moving;
@@ -16,18 +17,18 @@ use std::collections::BTreeMap;
 pub(super) use cleanup::followers_of_probes;
 pub(super) use stack::{AFTERWARDS, SPLIT_BRAIN, cancel_result, closing_notes, shortfalls};
 
-use super::change::{ConfigChange, PreviewStep};
 use super::danger::{Danger, Statement};
 use super::draft::{PlanDraft, QUICK, drbd_node};
-use super::drbd_quorum::{Departure, LeavingCopies, agents};
 use super::expect::Expect;
-use super::forecast::whatif::Votes;
 use super::intent::Intent;
-use super::operands::{FenceAction, StackTask};
 use super::plan::{ActionPlan, ActionStep, Guard, PreviewRequest, StepNode, Undo};
-use super::remark::{Refusal, Remark, RemarkLevel};
-use super::situation::{FoundResource, Situation};
+use crate::forecast::whatif::Votes;
 use crate::model::{Item as Resource, NodeName, Remedy, ReplicaSet, ResourceId, Rule, Score, StartObstacle, Text, fix};
+use crate::situation::change::{ConfigChange, PreviewStep};
+use crate::situation::drbd_quorum::{Departure, LeavingCopies, agents};
+use crate::situation::operands::{FenceAction, StackTask};
+use crate::situation::remark::{Refusal, Remark, RemarkLevel};
+use crate::situation::{FoundResource, Situation};
 
 /// The plan for an action, or why it is not possible now.
 ///
@@ -65,7 +66,7 @@ pub fn plan(intent: &Intent, situation: Situation<'_>) -> Result<ActionPlan, Ref
         Intent::Clear(ids) => constraints::clear(draft, ids),
         Intent::Drbd { resource, node, task } => drbd::plan(draft, resource, node, *task),
         Intent::Resolve { resource, keep, snapshot } => resolve::plan(draft, resource, keep, *snapshot),
-        Intent::Edit(edit) => super::edit::plan::plan(draft, edit),
+        Intent::Edit(edit) => super::catalog::edit::plan(draft, edit),
     }
 }
 

@@ -1,18 +1,18 @@
 //! Moves and promotions by Pacemaker, and bans.
 
-use super::super::command::native;
 use super::super::expect::{is_disabled, is_promotion_disabled};
-use super::super::forecast::preview::drbd_risks::{chosen_copy_remark, copies_in_use};
-use super::super::forecast::settle::withheld_scores;
 use super::super::journal::TemporaryChange;
 use super::super::lease::Lease;
-use super::super::remark::{RemarkKind, RemarkMessage};
 use super::{
     ActionPlan, ActionStep, ConfigChange, Departure, Expect, FoundResource, Guard, Intent, NodeName, PlanDraft,
     PreviewRequest, PreviewStep, Refusal, RemarkLevel, ResourceId, Situation, Text, Undo, check_drbd_quorum, could_run,
     existing_constraints, kind, require_usable, root_id,
 };
+use crate::forecast::preview::drbd_risks::{chosen_copy_remark, copies_in_use};
+use crate::forecast::settle::withheld_scores;
 use crate::model::{Location, NodeState, Restriction, Role, StartObstacle, fix, own};
+use crate::situation::command::native;
+use crate::situation::remark::{RemarkKind, RemarkMessage};
 
 /// Moves a resource or group to `to`; of a promotable clone, the promoted role.
 pub(super) fn plan(
@@ -211,7 +211,7 @@ fn check_copies(draft: &mut PlanDraft<'_>, found: &FoundResource<'_>, to: &NodeN
     }
     let mut checked: Vec<&ResourceId> = Vec::new();
     for primitive in found.primitives() {
-        if checked.contains(&&primitive.id) || !super::super::situation::is_drbd(primitive) {
+        if checked.contains(&&primitive.id) || !crate::situation::is_drbd(primitive) {
             continue;
         }
         checked.push(&primitive.id);
@@ -269,7 +269,7 @@ pub(super) fn ban(
     if on.contains(node) {
         draft.require_managed(&found, &root);
     }
-    if found.is_promotable() && found.primitives().iter().any(|primitive| super::super::situation::is_drbd(primitive)) {
+    if found.is_promotable() && found.primitives().iter().any(|primitive| crate::situation::is_drbd(primitive)) {
         for (name, why, fix) in situation.dependent_replicas(node) {
             draft.remark(RemarkLevel::Raise, format!("{name} on {node}: {why}; no other copy can be promoted"), fix);
         }

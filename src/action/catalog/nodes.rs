@@ -1,12 +1,12 @@
 //! Standby of nodes.
 
-use super::super::operands::Switch;
 use super::{
     ActionPlan, ConfigChange, Expect, Intent, NodeName, PlanDraft, Refusal, RemarkLevel, ResourceId, Undo,
     warn_of_copies,
 };
-use crate::action::remark::RemarkMessage;
 use crate::model::{Fix, NodeState};
+use crate::situation::operands::Switch;
+use crate::situation::remark::RemarkMessage;
 
 /// Puts nodes in standby, or ends that.
 pub(super) fn standby(mut draft: PlanDraft<'_>, nodes: &[NodeName], on: Switch) -> Result<ActionPlan, Refusal> {
@@ -89,7 +89,7 @@ pub(super) fn standby(mut draft: PlanDraft<'_>, nodes: &[NodeName], on: Switch) 
         let message = if enable { format!("put {node} in standby") } else { format!("end standby of {node}") };
         draft.change(message, ConfigChange::standby(node, enable), vec![standby]);
     }
-    let all = super::super::operands::list(nodes);
+    let all = crate::situation::operands::list(nodes);
     let (are, stay) = if nodes.len() == 1 { ("is", "stays") } else { ("are", "stay") };
     let leaves = if enable { format!("{all} {stay} in standby") } else { format!("{all} {stay} online") };
     draft.wait(
@@ -136,14 +136,14 @@ fn warn_of_staying_resources(draft: &mut PlanDraft<'_>, node: &NodeName) {
     let (blocked, unmanaged) = (ids(|part| part.blocked == Some(true)), ids(|part| part.managed == Some(false)));
     let cluster_maintenance = draft.situation.status().and_then(|status| status.options.maintenance_mode) == Some(true);
     if let Some(first) = blocked.first() {
-        let message = format!("blocked, and would stay on {node}: {}", super::super::operands::list(&blocked));
+        let message = format!("blocked, and would stay on {node}: {}", crate::situation::operands::list(&blocked));
         draft.remark(RemarkLevel::Warn, message, Fix::cleanup(first).after_repair());
     }
     if let Some(first) = unmanaged.first()
         && !cluster_maintenance
         && draft.situation.state(node) != Some(NodeState::Maintenance)
     {
-        let message = format!("unmanaged, and would stay on {node}: {}", super::super::operands::list(&unmanaged));
+        let message = format!("unmanaged, and would stay on {node}: {}", crate::situation::operands::list(&unmanaged));
         draft.remark(RemarkLevel::Warn, message, format!("resource manage {first}"));
     }
 }

@@ -9,22 +9,22 @@
 use core::time::Duration;
 use std::collections::BTreeMap;
 
-use super::super::command::native;
 use super::super::danger::Danger;
-use super::super::forecast::settle::score_after_resync;
-use super::super::operands::{DrbdTask, list};
 use super::drbd::{find_replica, require_connection, step};
 use super::{
     ActionPlan, ActionStep, ConfigChange, Expect, FoundResource, Guard, NodeName, PlanDraft, PreviewRequest,
     PreviewStep, Refusal, RemarkLevel, ResourceId, Situation, Text, Undo, require_usable, root_id,
 };
-use crate::action::remark::RemarkMessage;
+use crate::forecast::settle::score_after_resync;
 use crate::model::drbd::generations::Relation;
 use crate::model::fixes::quoted;
-use crate::model::units;
 use crate::model::{
     DiskState, DrbdName, DrbdRole, FactKey, LeftoverKind, Location, Loss, Remedy, ReplicaSet, argv, fix, own, proposal,
+    units,
 };
+use crate::situation::command::native;
+use crate::situation::operands::{DrbdTask, list};
+use crate::situation::remark::RemarkMessage;
 
 /// How long a report about the copies is valid.
 const REPORT_VALIDITY: Duration = Duration::from_mins(10);

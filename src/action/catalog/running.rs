@@ -1,15 +1,15 @@
 //! Start, stop, restart and demotion of a resource.
 
-use super::super::change::PreviewStep;
-use super::super::command::native::{self, TARGET_ROLE};
 use super::super::expect::{ExpectResult, is_disabled, is_promotion_disabled, is_stopped_temporarily};
 use super::super::journal::TemporaryChange;
 use super::{
     ActionPlan, ActionStep, ConfigChange, Expect, FoundResource, Guard, Intent, PlanDraft, PreviewRequest, Refusal,
     RemarkLevel, ResourceId, Text, Undo, root_id,
 };
-use crate::action::remark::RemarkMessage;
 use crate::model::{Fix, Item as Resource, Restriction, Role, TEMPORARY_STOP, fix, own};
+use crate::situation::change::PreviewStep;
+use crate::situation::command::native::{self, TARGET_ROLE};
+use crate::situation::remark::RemarkMessage;
 
 /// The resource that gets the target role: the whole group or clone, or a single member of a group.
 fn target(found: &FoundResource<'_>, resource: &ResourceId) -> ResourceId {
@@ -71,7 +71,7 @@ pub(super) fn start(mut draft: PlanDraft<'_>, resource: &ResourceId) -> Result<A
         draft.refuse(format!("{root} is disabled (target-role=Stopped)"), own!["resource", "start", root]);
     } else if !stopped && let Some(first) = disabled.first() {
         draft.refuse(
-            format!("{id} is enabled, but not {}", super::super::operands::list(&disabled)),
+            format!("{id} is enabled, but not {}", crate::situation::operands::list(&disabled)),
             own!["resource", "start", first],
         );
     } else if !stopped {

@@ -4,14 +4,14 @@ use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::super::expect::{Expect, ExpectResult};
-use super::super::forecast::preview::Preview;
-use super::super::forecast::settle::PlacedPrimitive;
-use super::super::operands::list;
 use super::super::plan::ActionPlan;
-use super::super::situation::Situation;
-use crate::action::headline::Detail;
 use crate::action::verdict::NoteLevel;
+use crate::forecast::preview::Preview;
+use crate::forecast::settle::PlacedPrimitive;
 use crate::model::{ChangeKind, CompletedOperation, NodeName, Placement, ResourceId, Simulation, Skeleton, Task, Text};
+use crate::situation::Situation;
+use crate::situation::headline::Detail;
+use crate::situation::operands::list;
 use crate::wire::Stamp;
 
 /// The longest wait for first monitors. They follow their start at once, unless they have a `start-delay`.

@@ -1,23 +1,23 @@
 //! The checks that the runner needs for the steps of a plan, from the state of the cluster.
 
 use super::super::basis::BasisChange;
-use super::super::command::native;
 use super::super::draft::QUICK;
-use super::super::edit::prepare::PatchResult;
 use super::super::expect::{Expect, ExpectResult};
 use super::super::intent::Intent;
 use super::super::journal::TemporaryChange;
-use super::super::operands::list;
 use super::super::plan::{ActionStep, Guard, StepNode};
-use super::super::situation::Situation;
 use super::super::stack_state::StackState;
 use super::edit::RunningEdit;
 use super::exited::exited_daemon;
 use super::release::Release;
 use super::verifier::{Verifier, VersionClaim, unreached};
+use crate::edit::prepare::PatchResult;
 use crate::model::Text;
 use crate::model::values::phrases::FIX;
 use crate::observe::read_revision;
+use crate::situation::Situation;
+use crate::situation::command::native;
+use crate::situation::operands::list;
 use crate::steps::{Checks, Gate, JobResult, WaitState};
 use crate::wire::{Argv, Exit, NodeKey, Stamp};
 

@@ -4,9 +4,9 @@ use core::time::Duration;
 use std::collections::BTreeSet;
 
 use super::super::expect::{Expect, ExpectResult};
-use super::super::forecast::settle::Forecast;
-use super::super::situation::Situation;
+use crate::forecast::settle::Forecast;
 use crate::model::{ReplicaSet, Resync};
+use crate::situation::Situation;
 use crate::wire::Stamp;
 
 /// A resync that takes longer than this is not waited for.

@@ -1,7 +1,7 @@
 //! What only a change of the configuration has to verify: its patch.
 
-use super::super::edit::prepare::{EditRecord, PatchResult};
-use super::super::situation::Situation;
+use crate::edit::prepare::{EditRecord, PatchResult};
+use crate::situation::Situation;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct RunningEdit {

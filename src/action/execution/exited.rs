@@ -6,9 +6,9 @@ use std::collections::BTreeMap;
 
 use super::super::expect::{Expect, ExpectResult};
 use super::super::plan::ActionStep;
-use super::super::situation::Situation;
 use super::super::stack_state::StackState;
 use crate::model::{NodeName, Text};
+use crate::situation::Situation;
 use crate::wire::{Argv, Stamp};
 
 /// How long a slow node may take to report a daemon that has just started.

@@ -5,11 +5,11 @@
 
 use core::time::Duration;
 
-use super::super::command::native;
 use super::super::intent::Intent;
-use super::super::situation::Situation;
 use crate::model::{CompletedOperation, PacemakerStatus, Placement, placements_of};
 use crate::observe::{read_is_idle, read_status};
+use crate::situation::Situation;
+use crate::situation::command::native;
 use crate::steps::{NEWS, RunTag};
 use crate::wire::{Argv, Stamp};
 

@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 use super::super::expect::{Expect, ExpectResult, is_stopped_temporarily};
 use super::super::journal::TemporaryChange;
 use super::super::plan::ActionPlan;
-use super::super::situation::Situation;
 use super::verifier::missing;
 use crate::model::ResourceId;
+use crate::situation::Situation;
 use crate::steps::NEWS;
 use crate::wire::Stamp;
 

@@ -2,13 +2,13 @@
 
 use core::time::Duration;
 
-use super::super::change::PreviewStep;
-use super::super::forecast::preview::{Preview, phrase};
-use super::super::forecast::settle::Settled;
-use super::super::situation::Situation;
 use super::verifier::Verifier;
 use super::{Execution, ExecutionOrder};
+use crate::forecast::preview::{Preview, phrase};
+use crate::forecast::settle::Settled;
 use crate::model::Change;
+use crate::situation::Situation;
+use crate::situation::change::PreviewStep;
 use crate::steps::WaitState;
 use crate::wire::Stamp;
 

@@ -3,12 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::super::evidence::is_promotion_doubtful;
-use super::super::forecast::preview::Preview;
-use super::super::operands::list;
 use super::super::plan::ActionPlan;
-use super::super::situation::Situation;
+use crate::forecast::preview::Preview;
 use crate::model::values::phrases::FIX;
 use crate::model::{Fix, NodeName, Primitive, Remedy, ResourceId, Role, ServiceShape};
+use crate::situation::Situation;
+use crate::situation::operands::list;
 
 /// The instances of each primitive, and the nodes on which none of them serves.
 struct Instances<'a> {

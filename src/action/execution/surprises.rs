@@ -5,16 +5,16 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::super::catalog::followers_of_probes;
-use super::super::forecast::preview::Preview;
-use super::super::forecast::settle::PlacedPrimitive;
 use super::super::intent::Intent;
-use super::super::operands::list;
 use super::super::plan::{ActionPlan, StepNode};
-use super::super::situation::Situation;
 use super::verifier::describe_failure;
+use crate::forecast::preview::Preview;
+use crate::forecast::settle::PlacedPrimitive;
 use crate::model::findings::UNFENCE;
 use crate::model::values::phrases::FIX;
 use crate::model::{CompletedOperation, Failure, FenceStatus, Fix, Item, NodeName, NodeState, ResourceId, Task, Text};
+use crate::situation::Situation;
+use crate::situation::operands::list;
 
 /// How often what had failed before must fail again to count as a loop. The action may be what ends that loop.
 const LOOP_LENGTH: usize = 3;

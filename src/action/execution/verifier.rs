@@ -5,14 +5,9 @@ use std::collections::BTreeSet;
 
 use super::super::basis::BasisChange;
 use super::super::expect::{Expect, ExpectResult, is_failure_of};
-use super::super::forecast::preview::Preview;
-use super::super::forecast::whatif;
-use super::super::headline::Detail;
 use super::super::intent::Intent;
 use super::super::lease::Lease;
-use super::super::operands::{DrbdTask, list};
 use super::super::plan::ActionPlan;
-use super::super::situation::Situation;
 use super::super::stack_state::{SERVICES_LIMIT, StackState};
 use super::super::verdict::NoteLevel;
 use super::SETTLE_TIMEOUT;
@@ -23,12 +18,16 @@ use super::overwritten::OverwrittenSettings;
 use super::release::Release;
 use super::services::PreviewedServices;
 use super::surprises::Surprises;
-use crate::model::units;
+use crate::forecast::preview::Preview;
+use crate::forecast::whatif;
 use crate::model::values::phrases::FIX;
 use crate::model::{
     CibVersion, ConnectionState, Failure, Fix, NodeName, NodeState, Placement, ReplicaSet, ResourceId, Resync,
-    Skeleton, Text,
+    Skeleton, Text, units,
 };
+use crate::situation::Situation;
+use crate::situation::headline::Detail;
+use crate::situation::operands::{DrbdTask, list};
 use crate::steps::{NEWS, WaitState};
 use crate::wire::{NodeKey, Stamp};
 

@@ -1,9 +1,11 @@
 //! `Intent` as released: without edits, and with a stop that always waits for a resync.
 
 use crate::action::intent::Intent as WorkingIntent;
-use crate::action::operands::{ResyncAtStop, StackTask as WorkingTask};
-use crate::action::{ActionTarget, DrbdTask, FenceAction, Situation, Switch, SyntaxError, syntax};
 use crate::model::{DrbdName, NodeName, ResourceId, Text};
+use crate::situation::operands::{ResyncAtStop, StackTask as WorkingTask};
+use crate::situation::{ActionTarget, DrbdTask, FenceAction, Situation, Switch};
+use crate::syntax;
+use crate::syntax::SyntaxError;
 use crate::wire::released::convert;
 
 /// What the operator wants to do.

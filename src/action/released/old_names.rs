@@ -6,7 +6,7 @@ impl crate::action::Basis {
     pub fn moved(
         &self,
         relies_on: &[crate::model::FactKey],
-        situation: crate::action::Situation<'_>,
+        situation: crate::situation::Situation<'_>,
     ) -> Vec<crate::action::BasisChange> {
         self.changed_facts(relies_on, situation)
     }
@@ -14,7 +14,7 @@ impl crate::action::Basis {
 
 impl crate::action::Execution {
     #[deprecated(since = "0.2.0", note = "use `poll`")]
-    pub fn look(&mut self, situation: crate::action::Situation<'_>) -> Vec<crate::action::ExecutionOrder> {
+    pub fn look(&mut self, situation: crate::situation::Situation<'_>) -> Vec<crate::action::ExecutionOrder> {
         self.poll(situation)
     }
 }
@@ -41,7 +41,7 @@ impl crate::action::ActionPlan {
     }
 }
 
-impl crate::action::Preview {
+impl crate::forecast::preview::Preview {
     #[deprecated(since = "0.2.0", note = "use `placements`")]
     pub fn places(&self) -> Option<crate::model::Placement> {
         self.placements()
@@ -53,14 +53,14 @@ impl crate::action::Preview {
     }
 }
 
-impl crate::action::forecast::preview::PreviewStep {
+impl crate::forecast::preview::PreviewStep {
     #[deprecated(since = "0.2.0", note = "use `args`")]
     pub fn words(&self) -> Vec<String> {
         self.args()
     }
 }
 
-impl crate::action::forecast::why::Reason {
+impl crate::forecast::why::Reason {
     #[deprecated(since = "0.2.0", note = "use `description`")]
     pub fn words(&self) -> String {
         self.description()

@@ -1,14 +1,13 @@
 //! Plans as released, and the released functions that take or return them.
 
 use super::{Intent, Refusal, Remark};
-use crate::action::edit::prepare::{EditIntent, EditNeed, Unprepared};
 use crate::action::intent::Intent as WorkingIntent;
 use crate::action::plan::{ActionPlan as WorkingPlan, Undo as WorkingUndo};
-use crate::action::{
-    ActionStep, Basis, Confirmation, Execution, ExecutionOrder, Expect, Preview, PreviewRequest, RemarkLevel,
-    Situation, catalog,
-};
+use crate::action::{ActionStep, Basis, Confirmation, Execution, ExecutionOrder, Expect, PreviewRequest, catalog};
+use crate::edit::prepare::{EditIntent, EditNeed, Unprepared};
+use crate::forecast::preview::Preview;
 use crate::model::{NodeName, ResourceId, Skeleton};
+use crate::situation::{RemarkLevel, Situation};
 use crate::wire::released::{convert, convert_all};
 use crate::wire::{Argv, NodeKey};
 

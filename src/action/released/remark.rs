@@ -3,9 +3,9 @@
 use core::fmt;
 
 use super::Remark;
-use crate::action::RemarkLevel;
 use crate::action::catalog::{AFTERWARDS, SPLIT_BRAIN};
-use crate::action::remark::{NOTHING_TO_DO, Refusal as WorkingRefusal, Remark as WorkingRemark, RemarkKind};
+use crate::situation::RemarkLevel;
+use crate::situation::remark::{NOTHING_TO_DO, Refusal as WorkingRefusal, Remark as WorkingRemark, RemarkKind};
 use crate::spelling::NO_SUCH;
 use crate::wire::released::convert_all;
 

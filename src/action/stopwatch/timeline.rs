@@ -5,9 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::action::evidence;
 use crate::action::service_snapshot::{OutagePhase, ServiceSnapshot};
-use crate::action::situation::Situation;
 use crate::model::outage::downtime::{Downtime, TimeRange};
 use crate::model::{Freshness, NodeName, ResourceId, Text};
+use crate::situation::Situation;
 use crate::wire::Stamp;
 
 /// The number of events to keep per outage.

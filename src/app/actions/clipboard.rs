@@ -2,13 +2,13 @@
 
 use super::Stage;
 use crate::action::Danger;
-use crate::action::edit::prepare::EditNeed;
 use crate::action::plan::ActionPlan;
 use crate::app::command::Command;
 use crate::app::event::Effect;
 use crate::app::pages::page;
 use crate::app::screen::Overlay;
 use crate::app::{App, Key};
+use crate::edit::prepare::EditNeed;
 use crate::model::Text;
 
 /// The largest copy, in bytes: the limit that all terminals with OSC 52 accept.

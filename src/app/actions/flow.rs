@@ -4,20 +4,21 @@ use std::sync::Arc;
 
 use super::previewing::PreviewQueries;
 use super::{Actions, CurrentAction, Stage};
-use crate::action::catalog;
-use crate::action::forecast::preview::places::PlaceComparison;
-use crate::action::forecast::settle::ForecastInputs;
 use crate::action::intent::Intent;
 use crate::action::journal::JournalEntry;
 use crate::action::plan::ActionPlan;
-use crate::action::{Danger, Execution, ExecutionOrder, Outcome, Preview, RemarkLevel, Situation};
+use crate::action::review::places::PlaceComparison;
+use crate::action::{Danger, Execution, ExecutionOrder, Outcome, catalog};
 use crate::app::context::AppContext;
 use crate::app::event::NodeJob;
 use crate::app::forecast::ForecastRun;
 use crate::app::runs::CommandResult;
 use crate::app::screen::Overlay;
 use crate::app::{KeyTarget, LineEdit};
+use crate::forecast::preview::Preview;
+use crate::forecast::settle::ForecastInputs;
 use crate::model::{Placement, Text};
+use crate::situation::{RemarkLevel, Situation};
 use crate::wire::RunId;
 
 impl Actions {

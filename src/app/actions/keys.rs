@@ -4,14 +4,15 @@ use core::time::Duration;
 
 use super::quit::QuitState;
 use super::{Actions, CurrentAction, Stage};
-use crate::action::forecast::preview::SummaryLevel;
 use crate::action::intent::Intent;
 use crate::action::plan::{ActionPlan, Undo};
-use crate::action::{Danger, Execution, Preview};
+use crate::action::review::SummaryLevel;
+use crate::action::{Danger, Execution};
 use crate::app::command::{Command, KeyPage};
 use crate::app::context::AppContext;
 use crate::app::screen::Overlay;
 use crate::app::{Key, KeyTarget, LineEdit};
+use crate::forecast::preview::Preview;
 
 /// The keys that the page has at a stage.
 fn key_page(stage: &Stage) -> KeyPage {

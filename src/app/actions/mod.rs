@@ -21,13 +21,15 @@ use std::collections::{BTreeMap, VecDeque};
 
 use super::event::Effect;
 use super::{App, LineEdit};
-use crate::action::forecast::preview::places::PlaceChange;
 use crate::action::intent::Intent;
 use crate::action::journal::JournalEntry;
 use crate::action::plan::ActionPlan;
-use crate::action::remark::Refusal;
-use crate::action::{ActionVerdict, Execution, OutageTimeline, Preview, RunTag, Situation, Stopwatch};
+use crate::action::review::places::PlaceChange;
+use crate::action::{ActionVerdict, Execution, OutageTimeline, RunTag, Stopwatch};
+use crate::forecast::preview::Preview;
 use crate::model::{Placement, Text};
+use crate::situation::Situation;
+use crate::situation::remark::Refusal;
 use crate::wire::{RunId, Stamp};
 
 pub use audit::{Audit, DurationRecord};

@@ -3,13 +3,14 @@
 use std::collections::BTreeSet;
 
 use crate::action::intent::Intent;
-use crate::action::{ActionTarget, DrbdTask, Expect, ExpectResult, FenceAction, Situation, Switch};
+use crate::action::{Expect, ExpectResult};
 use crate::app::command::Command;
 use crate::app::{App, Pane, Subject};
 use crate::model::{
     DiskState, DrbdConnection, DrbdName, Item, Location, NodeName, NodeState, PacemakerStatus, ReplicaVolume,
     ResourceId, Role,
 };
+use crate::situation::{ActionTarget, DrbdTask, FenceAction, Situation, Switch};
 
 /// A longer list is of no use: in such a cluster one selects the target first.
 const MAX_ASKED_TARGETS: usize = 32;

@@ -2,17 +2,19 @@
 
 use core::time::Duration;
 
-use crate::action::forecast::settle::Forecast;
 use crate::action::intent::Intent;
 use crate::action::plan::ActionPlan;
-use crate::action::{Preview, PreviewRequest, StepNode, native};
+use crate::action::{PreviewRequest, StepNode};
 use crate::app::context::AppContext;
 use crate::app::event::NodeJob;
 use crate::app::forecast::ForecastRun;
 use crate::app::openers::OpenerReading;
 use crate::app::runs::CommandResult;
+use crate::forecast::preview::Preview;
+use crate::forecast::settle::Forecast;
 use crate::model::Text;
 use crate::model::drbd::openers::Openers;
+use crate::situation::native;
 use crate::wire::{Argv, RunId, Stamp};
 
 /// The time limit of a dry run.

@@ -2,10 +2,10 @@
 
 use super::Offer;
 use crate::action::intent::Intent;
-use crate::action::operands::{ResyncAtStop, StackTask};
 use crate::app::App;
 use crate::model::outage::stored::STOP_MARK;
 use crate::model::outage::survival::SURVIVAL_OPTION;
+use crate::situation::operands::{ResyncAtStop, StackTask};
 
 impl App {
     /// What starts something comes first.

@@ -4,10 +4,7 @@ use core::time::Duration;
 
 use super::Actions;
 use crate::action::Outcome;
-use crate::action::edit::prepare::{EditRequest, StoredChanges};
 use crate::action::plan::ActionPlan;
-use crate::action::record::{ActionRecord, ChangeResult, RecordedCluster, RecordedUndo};
-use crate::action::undo_list::{ChangeSources, ListedChange, UndoStart, UndoWay};
 use crate::app::App;
 use crate::app::command::Command;
 use crate::app::context::AppContext;
@@ -15,6 +12,9 @@ use crate::app::event::Effect;
 use crate::app::navigate::delta;
 use crate::app::pages::changes::ROW_HEIGHT;
 use crate::app::screen::Overlay;
+use crate::app::undo_list::{ChangeSources, ListedChange, UndoStart, UndoWay};
+use crate::edit::action_record::{ActionRecord, ChangeResult, RecordedCluster, RecordedUndo};
+use crate::edit::prepare::{EditRequest, StoredChanges};
 use crate::wire::Stamp;
 
 /// How long the rows are shown before each undo is checked again. That is too slow for each frame.

@@ -3,14 +3,14 @@
 use super::forms::{FormSubject, level_deletion, setting_verb, unsupported};
 use super::rows::RowTarget;
 use super::{ConfigListing, ConfigPage, FormPage, MenuPage};
-use crate::action::edit::apply::EditCommand;
-use crate::action::{LiteralSecrets, parse_edit};
 use crate::app::command::Command;
 use crate::app::screen::Overlay;
 use crate::app::{App, KeyTarget, Subject};
+use crate::edit::apply::EditCommand;
 use crate::model::Text;
 use crate::model::listing::{ConfigKind, ConfigValue, EntryKey, ValueKind};
 use crate::model::units::count;
+use crate::syntax::{LiteralSecrets, parse_edit};
 
 impl App {
     /// Runs a command of the group "Configuration", which `App::run` has allowed.

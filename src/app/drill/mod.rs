@@ -9,7 +9,6 @@ use self::survey::{SurveyRun, has_switch_succeeded};
 use super::runs::CommandResult;
 use super::{App, CheckScope, KeyTarget};
 use crate::action::journal::JournalEntry;
-use crate::action::to_command;
 use crate::model::run_mark::{RunKind, RunMark};
 use crate::model::{NodeName, Text};
 use crate::sequence::drill::engine::DrillOutcome;
@@ -20,6 +19,7 @@ use crate::sequence::drill::{DrillFault, FaultResult, devices};
 use crate::sequence::follower::{ActionFollower, OrderEnd};
 use crate::sequence::mark::WRITE_LIMIT;
 use crate::sequence::surprise::Surprise;
+use crate::syntax::to_command;
 use crate::wire::{Argv, Exit, RunId, Stamp};
 
 /// The timeout of a command, beyond the time that a fence agent may take.

@@ -2,10 +2,10 @@
 
 use super::FooterKey;
 use crate::action::intent::Intent;
-use crate::action::{ActionTarget, FenceAction, Switch};
 use crate::app::command::Command;
 use crate::app::{App, Pane, ResourcePath, Subject};
 use crate::model::{DrbdConnection, Item, NodeName, NodeState, Primitive, Problem, ReplicaSet, Role, Rule, Takeover};
+use crate::situation::{ActionTarget, FenceAction, Switch};
 
 const FAILOVER: FooterKey = FooterKey::action(Command::Failover, "failover", |_| true);
 const PROMOTE: FooterKey = FooterKey::action(Command::Promote, "promote", |_| true);

@@ -14,11 +14,11 @@ use self::sections::remark;
 use super::action_edit::{put_differences, put_need};
 use super::{CommandLayout, Line, Page, PageBuilder, Tone};
 use crate::action::Execution;
-use crate::action::remark::Refusal;
 use crate::app::App;
 use crate::app::actions::Stage;
 use crate::app::clock::span;
 use crate::app::units::{format_seconds, percent};
+use crate::situation::remark::Refusal;
 
 pub(super) use operations::{clear_preview, moves};
 pub(crate) use preview::short_preview_lines;

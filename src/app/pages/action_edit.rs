@@ -1,8 +1,8 @@
 //! The parts of the page of an action that only a change of the configuration has.
 
 use super::{Line, PageBuilder, Tone};
-use crate::action::edit::prepare::EditNeed;
 use crate::app::App;
+use crate::edit::prepare::EditNeed;
 use crate::model::listing::DifferenceKind;
 
 /// What the plan waits for; returns the keys.

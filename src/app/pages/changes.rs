@@ -2,11 +2,11 @@
 
 use super::list::pointer;
 use super::{Line, Page, PageBuilder, Tone, columns, cut, padded};
-use crate::action::record::ChangeResult;
-use crate::action::undo_list::{ListedChange, MOST_CHANGES, UndoStart, UndoWay};
 use crate::app::App;
 use crate::app::actions::StoreReading;
 use crate::app::clock::moment;
+use crate::app::undo_list::{ListedChange, MOST_CHANGES, UndoStart, UndoWay};
+use crate::edit::action_record::ChangeResult;
 
 /// The lines of a change: what was done, and its undo.
 pub(in crate::app) const ROW_HEIGHT: usize = 2;

@@ -7,12 +7,12 @@ use std::collections::BTreeSet;
 
 use super::action::moves;
 use super::{CommandLayout, Line, Page, PageBuilder, PageContext, Tone};
-use crate::action::forecast::whatif::{Answer, AnswerReason, Outlook, Question, ResourceOutcome};
-use crate::action::{Downtime, interrupted};
+use crate::action::Downtime;
 use crate::app::clock::span;
 use crate::app::command::Command;
 use crate::app::units::count;
 use crate::app::{App, Query, QueryKind, Shortener, units};
+use crate::forecast::whatif::{Answer, AnswerReason, Outlook, Question, ResourceOutcome, interrupted};
 use crate::model::NodeName;
 
 /// From this many unused rows on, they show the selected case.
@@ -152,7 +152,7 @@ fn put_answer(answer: &Answer, page: &mut PageBuilder) {
         let nodes = |nodes: &BTreeSet<NodeName>| {
             if nodes.is_empty() { "nowhere".to_owned() } else { units::joined(nodes, ", ") }
         };
-        let row = |service: &crate::action::forecast::whatif::ServiceOutcome| {
+        let row = |service: &crate::forecast::whatif::ServiceOutcome| {
             let (tone, then) = match &service.fate {
                 ResourceOutcome::Unchanged => (Tone::Dim, "unchanged".to_owned()),
                 ResourceOutcome::Recovered(on) => (Tone::Good, format!("recovers on {}", nodes(on))),

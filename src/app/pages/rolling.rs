@@ -2,11 +2,11 @@
 
 use super::matrix::{put_reason, reboot_verdict};
 use super::{Line, Page, PageBuilder, Tone, padded};
-use crate::action::Situation;
-use crate::action::forecast::whatif::{Answer, Outlook};
 use crate::app::App;
+use crate::forecast::whatif::{Answer, Outlook};
 use crate::model::NodeState;
 use crate::sequence::rolling::by_hand::{Rolling, RollingNodeState, RollingPhase};
+use crate::situation::Situation;
 
 /// Keys of the page, with their labels.
 type RollingKeys = &'static [(&'static str, &'static str)];

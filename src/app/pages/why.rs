@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 
 use super::{CommandLayout, Line, Page, PageBuilder, PageContext, Tone, padded};
-use crate::action::forecast::why::answer::{NodeAnswer, PlacementStatus, WhyAnswer};
-use crate::action::forecast::why::cause::{Cause, Reason};
 use crate::app::clock::{moment, span};
 use crate::app::{App, labels};
+use crate::forecast::why::answer::{NodeAnswer, PlacementStatus, WhyAnswer};
+use crate::forecast::why::cause::{Cause, Reason};
 use crate::model::findings::manual_fencing_steps;
 use crate::model::reports::errors::NodeError;
 use crate::model::reports::logs::mentions;

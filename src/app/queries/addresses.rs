@@ -3,14 +3,14 @@
 
 use super::cib::{CibRequest, TIMEOUT};
 use super::{CheckScope, ModelChange, NodeQuery};
-use crate::action::forecast::whatif;
-use crate::action::native;
 use crate::app::App;
 use crate::app::context::AppContext;
 use crate::app::event::NodeJob;
 use crate::app::runs::CommandResult;
+use crate::forecast::whatif;
 use crate::model::{CibVersion, Parameters, Primitive, ResourceId, Text};
 use crate::observe::{parameters_of, read_parameters};
+use crate::situation::native;
 use crate::wire::RunId;
 
 #[derive(Debug, Default)]

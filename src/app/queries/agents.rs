@@ -5,11 +5,11 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::{ModelChange, NodeQuery};
-use crate::action::forecast::whatif;
 use crate::app::App;
 use crate::app::context::AppContext;
 use crate::app::event::{Effect, NodeJob};
 use crate::app::runs::CommandResult;
+use crate::forecast::whatif;
 use crate::model::Text;
 use crate::model::pacemaker::agents::{AgentFailure, AgentQuestion, Agents};
 use crate::observe::{agents, read_agent_metadata};

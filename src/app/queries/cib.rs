@@ -7,12 +7,12 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::{CheckScope, ModelChange, NodeQuery};
-use crate::action::forecast::whatif;
 use crate::app::context::AppContext;
 use crate::app::event::{Effect, NodeJob};
 use crate::app::runs::CommandResult;
 use crate::app::screen::Overlay;
 use crate::app::{App, Subject};
+use crate::forecast::whatif;
 use crate::model::cib::{CibReading, CibStore};
 use crate::model::pacemaker::agents::AgentQuestion;
 use crate::model::{CibVersion, Text};

@@ -6,7 +6,6 @@ use core::time::Duration;
 use std::collections::BTreeMap;
 
 use super::{ModelChange, NodeQuery};
-use crate::action::native;
 use crate::app::App;
 use crate::app::context::AppContext;
 use crate::app::event::NodeJob;
@@ -14,6 +13,7 @@ use crate::app::runs::CommandResult;
 use crate::app::screen::Overlay;
 use crate::model::{DrbdName, DrbdOption, DrbdSetting, DrbdSettings, Feed, NodeName, Text};
 use crate::observe::{read_drbd_options, read_permission_hint};
+use crate::situation::native;
 use crate::wire::{Argv, NodeKey, RunId, Stamp};
 
 /// The timeout of a query.

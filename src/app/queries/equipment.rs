@@ -10,12 +10,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::{CheckScope, ModelChange, NodeQuery};
-use crate::action::edit::apply::mistakes;
-use crate::action::forecast::whatif;
 use crate::app::App;
 use crate::app::context::AppContext;
 use crate::app::event::{Effect, NodeJob};
 use crate::app::runs::CommandResult;
+use crate::edit::apply::mistakes;
+use crate::forecast::whatif;
 use crate::model::chain::DataLayout;
 use crate::model::cib::CibDocument;
 use crate::model::equipment::{Asset, AssetKind, DataCheck, Equipments, ServiceNeeds, compare, have_same_accounts};

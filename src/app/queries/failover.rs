@@ -11,12 +11,11 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::{ModelChange, NodeQuery};
-use crate::action::forecast::whatif::{self, AnswerReason};
-use crate::action::{Situation, native};
 use crate::app::App;
 use crate::app::context::AppContext;
 use crate::app::event::{Effect, NodeJob};
 use crate::app::runs::CommandResult;
+use crate::forecast::whatif::{self, AnswerReason};
 use crate::model::equipment::Inspection;
 use crate::model::{
     CibVersion, Configuration, Failovers, FencePair, NodeName, NodeState, PacemakerStatus, PreviewOutput, Text,
@@ -24,6 +23,7 @@ use crate::model::{
 };
 use crate::observe::{PreviewReading, is_denied, read_fence_devices};
 use crate::sequence::follower::MOST_FAILED_PREVIEWS;
+use crate::situation::{Situation, native};
 use crate::wire::{NodeKey, RunId, Stamp};
 
 /// How long the CIB must be unchanged before a further round.

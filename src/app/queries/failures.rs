@@ -5,10 +5,10 @@ use std::collections::BTreeMap;
 
 use super::cib::TIMEOUT;
 use super::{CheckScope, ModelChange, NodeQuery};
-use crate::action::forecast::whatif;
 use crate::app::context::AppContext;
 use crate::app::event::NodeJob;
 use crate::app::runs::CommandResult;
+use crate::forecast::whatif;
 use crate::model::equipment::{Asset, AssetKind};
 use crate::model::pacemaker::failure_details::{FailureKey, UnitJournal};
 use crate::model::{Cluster, Failure, NodeName, PacemakerStatus};

@@ -5,7 +5,6 @@ use std::collections::BTreeMap;
 
 use super::{ModelChange, NodeQuery};
 use crate::action::intent::Intent;
-use crate::action::{FenceAction, native};
 use crate::app::App;
 use crate::app::actions::Offer;
 use crate::app::command::Command;
@@ -15,6 +14,7 @@ use crate::app::runs::CommandResult;
 use crate::app::screen::Overlay;
 use crate::model::{CibVersion, Feed, FenceSetup, NodeKind, NodeName, ResourceId, Text};
 use crate::observe::sudo_refused;
+use crate::situation::{FenceAction, native};
 use crate::wire::{RunId, Stamp};
 
 /// The timeout of a check.

@@ -1,13 +1,13 @@
 //! The forecast for the steps of a provisioning plan.
 
 use super::{ModelChange, NO_NODE, NodeQuery};
-use crate::action::forecast::preview::PreviewStep;
-use crate::action::forecast::preview::impact::{self, Impact};
 use crate::app::App;
 use crate::app::context::AppContext;
 use crate::app::event::Effect;
 use crate::app::forecast::ForecastRun;
 use crate::app::runs::CommandResult;
+use crate::forecast::impact::{self, Impact};
+use crate::forecast::preview::PreviewStep;
 use crate::wire::RunId;
 
 #[derive(Debug, Default)]

@@ -1,14 +1,14 @@
 //! The preview of removing a left-over constraint, for its details page.
 
 use super::{ModelChange, NodeQuery};
+use crate::action::PreviewRequest;
 use crate::action::catalog::plan;
-use crate::action::forecast::preview::PreviewStep;
 use crate::action::intent::Intent;
-use crate::action::{Preview, PreviewRequest};
 use crate::app::context::AppContext;
 use crate::app::runs::CommandResult;
 use crate::app::screen::Overlay;
 use crate::app::{App, Subject};
+use crate::forecast::preview::{Preview, PreviewStep};
 use crate::model::{CibVersion, Problem, Simulation, Text};
 use crate::wire::RunId;
 

@@ -4,8 +4,6 @@ use core::time::Duration;
 use std::collections::BTreeMap;
 
 use super::{ModelChange, NO_NODE, NodeQuery, Queries};
-use crate::action::forecast::preview::PreviewStep;
-use crate::action::forecast::whatif::{self, Matrix, Question};
 use crate::app::App;
 use crate::app::command::Command;
 use crate::app::context::AppContext;
@@ -13,6 +11,8 @@ use crate::app::event::Effect;
 use crate::app::openers::OpenerReading;
 use crate::app::runs::CommandResult;
 use crate::app::screen::Overlay;
+use crate::forecast::preview::PreviewStep;
+use crate::forecast::whatif::{self, Matrix, Question};
 use crate::model::{FindingKey, NodeName, Text};
 use crate::wire::{RunId, Stamp};
 

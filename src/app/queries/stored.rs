@@ -6,8 +6,6 @@ use std::collections::BTreeMap;
 
 use super::{ModelChange, NodeQuery};
 use crate::action::intent::Intent;
-use crate::action::operands::StackTask;
-use crate::action::remark::Refusal;
 use crate::app::App;
 use crate::app::actions::Stage;
 use crate::app::context::AppContext;
@@ -17,6 +15,8 @@ use crate::model::outage::stored::{ForecastQuestion, Forecasts, StoredBasis, Sto
 use crate::model::{NodeName, Text};
 use crate::observe::stored;
 use crate::observe::stored::StoredOutput;
+use crate::situation::operands::StackTask;
+use crate::situation::remark::Refusal;
 use crate::wire::RunId;
 
 /// When a valid report is read again: the power of other nodes changes without a sign.

@@ -2,10 +2,10 @@
 
 use super::cib::{CibRequest, TIMEOUT};
 use super::{CheckScope, ModelChange, NodeQuery};
-use crate::action::forecast::whatif;
 use crate::app::context::AppContext;
 use crate::app::event::NodeJob;
 use crate::app::runs::CommandResult;
+use crate::forecast::whatif;
 use crate::observe::{is_denied, read_verify_errors};
 use crate::wire::{Argv, RunId};
 

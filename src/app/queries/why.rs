@@ -3,18 +3,17 @@
 use core::time::Duration;
 
 use super::{ModelChange, NO_NODE, NodeQuery};
-use crate::action::forecast::whatif;
-use crate::action::forecast::why;
-use crate::action::forecast::why::answer::{self, FurtherEvidence};
-use crate::action::native;
 use crate::app::command::Command;
 use crate::app::context::AppContext;
 use crate::app::event::{Effect, NodeJob};
 use crate::app::runs::CommandResult;
 use crate::app::screen::Overlay;
 use crate::app::{App, Subject};
+use crate::forecast::why::answer::{self, FurtherEvidence};
+use crate::forecast::{whatif, why};
 use crate::model::{NodeName, PreviewOutput, ResourceId, Text};
 use crate::observe::{read_fail_counts, read_graph, read_why};
+use crate::situation::native;
 use crate::wire::{RunId, Stamp};
 
 /// The time limit of `crm_resource --why` and of `cibadmin`.

@@ -3,10 +3,10 @@
 use core::time::Duration;
 
 use super::NodeJob;
-use crate::action::forecast::whatif::Question;
 use crate::action::{Intent, JournalEntry};
 use crate::app::event::{Effect as WorkingEffect, Event as WorkingEvent};
 use crate::app::{App, Audit, CommandLine, DurationRecord, FaultOffer, Key, LogSubject, Mouse, QueryKind};
+use crate::forecast::whatif::Question;
 use crate::model::{Contact, Feed, NodeName, ResourceId, Text};
 use crate::wire::released::{convert, convert_all};
 use crate::wire::{Exit, NodeKey, RunId, Stamp};

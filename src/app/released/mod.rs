@@ -41,4 +41,4 @@ pub(super) type LentAction = crate::wire::released::Lent<CurrentAction>;
 pub(super) type LentEntries = crate::wire::released::Lent<Vec<crate::action::JournalEntry>>;
 
 /// The answer in the released field `Explanation::why`.
-pub(super) type WhyAnswer = crate::action::forecast::why::WhyAnswer;
+pub(super) type WhyAnswer = crate::forecast::why::WhyAnswer;

@@ -2,10 +2,10 @@
 
 use core::fmt;
 
-use crate::action::native;
 use crate::app::event::{NodeJob as WorkingJob, Patches};
 use crate::model::DrbdName;
 use crate::observe::agents;
+use crate::situation::native;
 use crate::wire::Argv;
 use crate::wire::released::convert;
 

@@ -56,7 +56,7 @@ impl crate::app::App {
     pub fn inquire(
         &mut self,
         asked: crate::app::QueryKind,
-        questions: Vec<crate::action::forecast::whatif::Question>,
+        questions: Vec<crate::forecast::whatif::Question>,
     ) -> Vec<crate::app::Effect> {
         self.query(asked, questions)
     }

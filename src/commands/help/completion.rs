@@ -4,8 +4,8 @@ use clap::{Arg, ArgAction, Command, CommandFactory as _};
 use clap_complete::Shell;
 
 use super::table::{self, VERBS};
-use crate::action::syntax::help::HelpTerm;
 use crate::cli::command::Cli;
+use crate::syntax::help::HelpTerm;
 
 pub(in crate::commands) fn completion_script(shell: Shell) -> String {
     let root = Cli::command();

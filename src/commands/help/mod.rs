@@ -17,8 +17,8 @@ pub(super) use completion::completion_script;
 pub(super) use pages::with_examples;
 pub use table::{CommandGroup, TASKS, VERBS, examples, summary};
 
-use crate::action::without_tool;
 use crate::cli::command::Cli;
+use crate::syntax::without_tool;
 
 /// A page of the help.
 pub(super) enum HelpRequest {

@@ -6,9 +6,8 @@ use clap::builder::Styles;
 use clap::{Arg, Command};
 
 use super::table::{self, CommandGroup, TASKS, VERBS};
-use crate::action::syntax::help::{VerbHelp, VerbKind};
-use crate::model::units::capitalized;
-use crate::model::units::joined;
+use crate::model::units::{capitalized, joined};
+use crate::syntax::help::{VerbHelp, VerbKind};
 
 const STYLES: Styles = Styles::styled();
 const USAGE: &str = "hatui [OPTIONS] [COMMAND]    (no command: the full-screen monitor)";

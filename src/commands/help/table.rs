@@ -4,9 +4,9 @@ use std::sync::LazyLock;
 
 use clap::{Arg, Command};
 
-use crate::action::syntax::help::{VerbHelp, VerbKind, changing_verbs};
 use crate::commands::{backup, reading_verbs, rolling};
 use crate::model::units::capitalized;
+use crate::syntax::help::{VerbHelp, VerbKind, changing_verbs};
 
 /// The commands for one task. Each is a subcommand, a noun or a verb.
 #[derive(Debug)]

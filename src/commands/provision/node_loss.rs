@@ -2,8 +2,8 @@
 
 use super::super::what_if::query;
 use super::ProvisionContext;
-use crate::action::forecast::whatif::{self, Outlook, Question};
 use crate::app::QueryKind;
+use crate::forecast::whatif::{self, Outlook, Question};
 use crate::provision::{Check, Level, Section};
 use crate::runtime::state::StateDir;
 

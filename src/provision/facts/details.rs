@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::firewalld::Zones;
 use super::{Account, Directory};
-use crate::action::forecast::preview::impact::Impact;
+use crate::forecast::impact::Impact;
 
 /// More facts of a machine. What could not be read is in [`super::Machine::unread`].
 #[derive(Debug, Clone, PartialEq, Eq, Default)]

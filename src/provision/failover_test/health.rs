@@ -1,6 +1,5 @@
 //! Whether the cluster is healthy, and where its service runs.
 
-use crate::action::Situation;
 use crate::model::{NodeName, Primitive, ReplicaSet, ResourceId, Severity};
 use crate::observe::read_cib;
 use crate::provision::spec::{Spec, Volume};
@@ -8,6 +7,7 @@ use crate::provision::{Facts, Probe};
 use crate::sequence::drill::engine::DrillWait;
 use crate::sequence::gaps::{ClusterGap, ClusterGaps, GapKind, SlowAnswer, WholeCluster};
 use crate::sequence::surprise::Surprise;
+use crate::situation::Situation;
 
 fn replica<'a>(volume: &str, situation: Situation<'a>) -> Option<&'a ReplicaSet> {
     situation.cluster.state().replicas.iter().find(|replica| replica.name.as_str() == volume)

@@ -6,10 +6,11 @@ use super::client::Client;
 use super::order::TestOrder;
 use super::parts::TestCase;
 use super::{FailoverTest, PassedTest, RunningTest, TestOutcome, health, steps};
-use crate::action::{Situation, Stopwatch};
+use crate::action::Stopwatch;
 use crate::sequence::drill::engine::{DrillCourse, DrillScript, DrillWait, EndedFault, ExpectedLoss, POWER_ON_DELAY};
 use crate::sequence::drill::records::VolumeRecords;
 use crate::sequence::gaps::WholeCluster;
+use crate::situation::Situation;
 use crate::wire::Stamp;
 
 impl FailoverTest {

@@ -4,10 +4,10 @@
 //! The other parts name the downtimes that they cause on purpose. Only the forecast can say that there is none.
 
 use super::{Level, Plan, PlanState, Planner, Section, Step};
-use crate::action::forecast::preview::impact::{Impact, full_stop};
-use crate::action::forecast::preview::{Owner, PreviewStep};
-use crate::action::forecast::settle::NODE_UP;
 use crate::action::full_stop::{Daemon, StopStep};
+use crate::forecast::impact::{Impact, full_stop};
+use crate::forecast::preview::{Owner, PreviewStep};
+use crate::forecast::settle::NODE_UP;
 use crate::model::values::phrases::NOT_FORECAST;
 use crate::model::{NodeName, ResourceId};
 use crate::provision::inventory::Inventory;

@@ -24,7 +24,7 @@ impl crate::provision::FailoverTest {
     #[deprecated(since = "0.2.0", note = "use `poll`")]
     pub fn look(
         &mut self,
-        situation: crate::action::Situation<'_>,
+        situation: crate::situation::Situation<'_>,
         stopwatch: &crate::action::Stopwatch,
     ) -> Option<crate::provision::TestOrder> {
         self.poll(situation, stopwatch)

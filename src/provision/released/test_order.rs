@@ -1,9 +1,10 @@
 //! The orders of the failover test as released.
 
-use crate::action::{Intent, Situation, Stopwatch};
+use crate::action::{Intent, Stopwatch};
 use crate::provision::failover_test::client::ClientEvent;
 use crate::provision::failover_test::order::TestOrder as WorkingOrder;
 use crate::provision::{FailoverTest, Step};
+use crate::situation::Situation;
 
 /// An order of [`FailoverTest`].
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -13,9 +13,7 @@ use super::log::Log;
 use super::records::{use_service, write};
 use super::step;
 use super::test_view::TestView;
-use crate::action::RemarkLevel;
 use crate::action::plan::ActionPlan;
-use crate::action::remark::Remark;
 use crate::app::units::format_seconds;
 use crate::model::Text;
 use crate::observe::tool_path;
@@ -25,6 +23,8 @@ use crate::runtime::Clock;
 use crate::runtime::headless::{self, HeadlessSession};
 use crate::sequence::follower::{ActionFollower, OrderEnd};
 use crate::sequence::surprise::Surprise;
+use crate::situation::RemarkLevel;
+use crate::situation::remark::Remark;
 use crate::steps::Cancel;
 use crate::wire::Stamp;
 

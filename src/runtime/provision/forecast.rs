@@ -3,7 +3,7 @@
 use core::time::Duration;
 
 use super::Connections;
-use crate::action::forecast::preview::impact::Impact;
+use crate::forecast::impact::Impact;
 use crate::provision::plan::forecast_steps;
 use crate::provision::{Facts, Plan};
 use crate::runtime::state::StateDir;

@@ -6,7 +6,7 @@ use std::path::Path;
 use serde::Deserialize;
 
 use super::lines::AUDIT;
-use crate::action::record::{ActionRecord, ChangeResult, RecordedCluster, RecordedUndo};
+use crate::edit::action_record::{ActionRecord, ChangeResult, RecordedCluster, RecordedUndo};
 use crate::wire::Exit;
 
 #[derive(Deserialize)]

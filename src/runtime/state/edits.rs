@@ -9,9 +9,9 @@ use serde::{Deserialize, Serialize};
 use super::audited::audited_actions;
 use super::lines::EDITS;
 use super::{PendingWrite, StateDir};
-use crate::action::edit::prepare::{EditRecord, PatchResult, StoredChanges};
-use crate::action::record::ActionRecord;
 use crate::app::event::Event;
+use crate::edit::action_record::ActionRecord;
+use crate::edit::prepare::{EditRecord, PatchResult, StoredChanges};
 use crate::wire::Argv;
 
 #[derive(Serialize, Deserialize)]

@@ -6,8 +6,8 @@ use core::net::{IpAddr, SocketAddr};
 use super::records::VolumeRecords;
 use super::requests::RequestLog;
 use super::serving_node;
-use crate::action::Situation;
 use crate::model::{Item, NodeName, Primitive, ResourceId};
+use crate::situation::Situation;
 use crate::wire::{Argv, RunId, Stamp};
 
 /// The programs that take no harm from four requests a second, by parts of the names of their agents and units, with their usual

@@ -4,8 +4,8 @@ use core::net::IpAddr;
 use std::collections::BTreeSet;
 
 use super::survey::DrillSurvey;
-use crate::action::Situation;
 use crate::model::{NodeName, Text};
+use crate::situation::Situation;
 
 /// The packets to or from one port, between a node and a peer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

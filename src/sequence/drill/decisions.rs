@@ -8,13 +8,14 @@ use super::plan::{FaultPlan, has_clients, plan_fault};
 use super::script::{Drill, DrillOrder, OmittedFault, WatchedFault};
 use super::survey::DrillSurvey;
 use super::{DrillFault, FaultResult, repairs, serving_node};
-use crate::action::{Situation, Stopwatch};
+use crate::action::Stopwatch;
 use crate::model::{Item, NodeName, NodeState};
 use crate::sequence::downtimes::{self, FAILBACK_TIME};
 use crate::sequence::gaps::{ClusterGap, ClusterGaps, GapKind, NotWhole, WholeCluster};
 use crate::sequence::logins;
 use crate::sequence::mark::{self, MarkProgress};
 use crate::sequence::surprise::Surprise;
+use crate::situation::Situation;
 use crate::wire::Stamp;
 
 /// How long a cluster may need to become whole before the preview refuses it.

@@ -2,10 +2,10 @@
 
 use core::time::Duration;
 
-use crate::action::Situation;
 use crate::model::cib::CibElement;
 use crate::model::{NodeName, Role, Text};
 use crate::observe::read_milliseconds;
+use crate::situation::Situation;
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(super) struct FenceDelay {

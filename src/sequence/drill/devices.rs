@@ -4,12 +4,12 @@ use core::time::Duration;
 use std::collections::BTreeSet;
 
 use super::survey::PowerSwitch;
-use crate::action::Situation;
 use crate::model::cib::CibElement;
 use crate::model::pacemaker::agents::{AgentMetadata, AgentQuestion};
 use crate::model::{FenceDevice, NodeName};
 use crate::observe::read_milliseconds;
 use crate::observe::stored::{SwitchOrder, knows_power, switch_command};
+use crate::situation::Situation;
 
 /// What a direct call gets beyond the timeout of the agent, for its login and its start.
 const CALL_MARGIN: Duration = Duration::from_secs(70);

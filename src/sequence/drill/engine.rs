@@ -3,11 +3,11 @@
 use core::fmt;
 use core::time::Duration;
 
-use crate::action::Situation;
 use crate::action::Stopwatch;
 use crate::model::NodeName;
 use crate::sequence::gaps::{NotWhole, WholeCluster};
 use crate::sequence::surprise::Surprise;
+use crate::situation::Situation;
 use crate::wire::Stamp;
 
 /// The longest wait for a whole cluster. An emulated machine needs minutes to start.

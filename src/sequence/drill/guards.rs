@@ -7,11 +7,11 @@ use super::devices::{DescribedDevice, first_methods};
 use super::plan::{FaultCause, FaultPlan};
 use super::survey::DrillSurvey;
 use super::{DrillFault, service_item};
-use crate::action::Situation;
 use crate::model::copies::CopySet;
 use crate::model::copies::profiles::Election;
 use crate::model::units::span;
 use crate::model::{NodeName, Primitive};
+use crate::situation::Situation;
 
 /// The least time by which the winner of a split must be ahead.
 const LEAST_LEAD: Duration = Duration::from_secs(2);

@@ -27,8 +27,8 @@ pub(crate) mod survey;
 
 pub(crate) use result::{ClientEvidence, ClientFigure, FaultResult};
 
-use crate::action::Situation;
 use crate::model::{Item, NodeName, ResourceId, states};
+use crate::situation::Situation;
 
 states! {
     /// A fault of a drill, in the order of a whole one.

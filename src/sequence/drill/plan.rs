@@ -9,17 +9,17 @@ use super::engine::ExpectedLoss;
 use super::measured::TimeSpan;
 use super::survey::{DrillSurvey, PowerSwitch, node_call};
 use super::{DrillFault, guards, service_item};
-use crate::action::Situation;
-use crate::action::forecast::preview::Preview;
-use crate::action::forecast::whatif::{Answer, Outlook, Question, ResourceOutcome, Votes};
+use crate::action::catalog;
 use crate::action::intent::Intent;
-use crate::action::operands::{FenceAction, list};
 use crate::action::plan::ActionPlan;
-use crate::action::remark::{Remark, RemarkKind, RemarkLevel};
-use crate::action::{Switch, catalog};
+use crate::forecast::preview::Preview;
+use crate::forecast::whatif::{Answer, Outlook, Question, ResourceOutcome, Votes};
 use crate::model::{Item, NodeName, Primitive, ResourceId};
 use crate::sequence::downtimes;
 use crate::sequence::surprise::Surprise;
+use crate::situation::operands::{FenceAction, list};
+use crate::situation::remark::{Remark, RemarkKind, RemarkLevel};
+use crate::situation::{Situation, Switch};
 use crate::wire::Argv;
 
 /// The shortest cut of one link.

@@ -8,13 +8,13 @@ use super::plan::FaultCause;
 use super::script::WatchedFault;
 use super::serving_node;
 use super::survey::DrillSurvey;
-use crate::action::Situation;
 use crate::action::full_stop::Daemon;
 use crate::action::intent::Intent;
-use crate::action::operands::{ActionTarget, FenceAction, StackTask};
 use crate::model::copies::CopyRole;
 use crate::model::votes::QdeviceFault;
 use crate::model::{FenceEvent, NodeName, NodeState, ResourceId};
+use crate::situation::Situation;
+use crate::situation::operands::{ActionTarget, FenceAction, StackTask};
 use crate::wire::Stamp;
 
 /// The fence history has whole seconds.

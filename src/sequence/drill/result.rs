@@ -10,12 +10,12 @@ use super::plan::{FaultCause, FaultPlan};
 use super::requests::ClientPause;
 use super::script::WatchedFault;
 use super::{DrillFault, service_item, serving_node};
-use crate::action::Situation;
-use crate::action::operands::list;
 use crate::action::{OutagePhase, PhaseMark, Stopwatch};
 use crate::model::outage::downtime::Downtime;
 use crate::model::{Item, NodeName, ResourceId};
 use crate::sequence::downtimes::{self, RunDowntime};
+use crate::situation::Situation;
+use crate::situation::operands::list;
 use crate::wire::Stamp;
 
 /// A client that notices nothing of a downtime this long is not using the service.

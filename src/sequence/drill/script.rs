@@ -11,7 +11,7 @@ use super::plan::{FaultCause, FaultPlan};
 use super::repairs::{has_been_fenced, has_fencing_failed};
 use super::survey::DrillSurvey;
 use super::{DrillFault, FaultResult, serving_node};
-use crate::action::{Situation, Stopwatch};
+use crate::action::Stopwatch;
 use crate::model::run_mark::RunMark;
 use crate::model::{CibVersion, NodeName, NodeState, ResourceId};
 use crate::sequence::follower::{MOST_FAILED_PREVIEWS, OrderEnd};
@@ -19,6 +19,7 @@ use crate::sequence::gaps::{ClusterGap, ClusterGaps, GapKind, GapTolerance, NotW
 use crate::sequence::mark::{MarkKeeper, MarkOrder, MarkProgress};
 use crate::sequence::rolling::in_turn;
 use crate::sequence::surprise::Surprise;
+use crate::situation::Situation;
 use crate::wire::Stamp;
 
 /// For this time, the survey of the preview also serves the first fault.

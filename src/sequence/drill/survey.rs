@@ -5,7 +5,7 @@ use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::measured::Measurements;
-use crate::action::forecast::whatif::{Answer, Outlook};
+use crate::forecast::whatif::{Answer, Outlook};
 use crate::model::{DrbdName, NodeName, ResourceId, Text};
 use crate::sequence::rolling::itinerary::AnnouncedInterruption;
 use crate::wire::Argv;

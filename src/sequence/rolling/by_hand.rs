@@ -5,11 +5,11 @@
 
 use super::request::RollingRequest as Request;
 use super::standby;
-use crate::action::forecast::whatif::{Answer, Outlook};
 use crate::action::intent::Intent;
-use crate::action::{Situation, Switch};
+use crate::forecast::whatif::{Answer, Outlook};
 use crate::model::{Item, NodeName, NodeState};
 use crate::sequence::gaps::{ClusterGaps, SlowAnswer};
+use crate::situation::{Situation, Switch};
 
 /// A node of the sequence.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -5,10 +5,10 @@ use std::collections::BTreeMap;
 
 use super::record::{CommandState, NodeCall, NodeStage, OUTPUT_FILE, RollingRecord};
 use super::run::{Patching, RollingOrder};
-use crate::action::Situation;
 use crate::model::units::size;
 use crate::model::{NodeName, Text};
 use crate::sequence::surprise::Surprise;
+use crate::situation::Situation;
 use crate::wire::{Exit, Stamp};
 
 /// The least time between two equal calls.

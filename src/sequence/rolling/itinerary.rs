@@ -4,12 +4,12 @@
 
 use std::collections::BTreeSet;
 
-use crate::action::change::{ConfigChange, PreviewStep};
-use crate::action::forecast::settle::{apply_changes, full_scores};
-use crate::action::operands::Switch;
-use crate::action::situation::{Situation, is_drbd};
+use crate::forecast::settle::{apply_changes, full_scores};
 use crate::model::units::joined;
 use crate::model::{Change, Item, NodeName, Placement, PreviewOutput, ResourceId, ServicePart};
+use crate::situation::change::{ConfigChange, PreviewStep};
+use crate::situation::operands::Switch;
+use crate::situation::{Situation, is_drbd};
 
 /// The plans of the scheduler for one node. After its return, a promotion can take a second one.
 const PLANS: [Switch; 3] = [Switch::On, Switch::Off, Switch::Off];

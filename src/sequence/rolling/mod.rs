@@ -21,8 +21,8 @@ pub(crate) mod steps;
 
 pub(crate) use by_hand::in_turn;
 
-use crate::action::Situation;
 use crate::model::NodeName;
+use crate::situation::Situation;
 
 /// Whether a node is in standby; `None`: unknown.
 fn standby(situation: Situation<'_>, node: &NodeName) -> Option<bool> {

@@ -2,11 +2,11 @@
 
 use core::time::Duration;
 
-use crate::action::syntax::split_command;
 use crate::model::{NodeName, states};
 use crate::observe::read_milliseconds;
 use crate::sequence::gaps::GapTolerance;
 use crate::sequence::user_command;
+use crate::syntax::split_command;
 use crate::wire::Argv;
 
 states! {

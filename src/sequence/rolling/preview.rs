@@ -6,15 +6,15 @@ use super::order::{Continuation, PatchOrder, RebootPolicy};
 use super::record::{CommandState, NodeCall, NodeStage};
 use super::run::{PatchInput, PatchPhase, Patching, RollingOrder};
 use super::{in_turn, itinerary};
-use crate::action::forecast::whatif::{self, Answer, Outlook, Question};
-use crate::action::remark::Remark;
-use crate::action::{RemarkLevel, Situation};
+use crate::forecast::whatif::{self, Answer, Outlook, Question};
 use crate::model::run_mark::RunKind;
 use crate::model::units::joined;
 use crate::model::{NodeName, Rule, fix, own};
 use crate::sequence::gaps::{self, ClusterGap, ClusterGaps, GapKind, NotWhole};
 use crate::sequence::surprise::Surprise;
 use crate::sequence::{departure, logins, mark};
+use crate::situation::remark::Remark;
+use crate::situation::{RemarkLevel, Situation};
 use crate::wire::Stamp;
 
 /// How long a node may be silent before the run.

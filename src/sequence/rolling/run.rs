@@ -9,10 +9,9 @@ use super::calls::Calls;
 use super::order::{Continuation, PatchOrder};
 use super::record::{CommandState, NodeStage, RollingRecord, StoredOrder};
 use super::steps::PatchStep;
-use crate::action::forecast::preview::PreviewStep;
-use crate::action::forecast::whatif::{Answer, Question};
-use crate::action::remark::Remark;
-use crate::action::{Situation, Stopwatch};
+use crate::action::Stopwatch;
+use crate::forecast::preview::PreviewStep;
+use crate::forecast::whatif::{Answer, Question};
 use crate::model::run_mark::{RunKind, RunMark};
 use crate::model::{NodeName, PreviewOutput, Text};
 use crate::sequence::downtimes::{self, RunDowntime};
@@ -20,6 +19,8 @@ use crate::sequence::follower::{ActionFollower, MOST_FAILED_PREVIEWS, OrderEnd};
 use crate::sequence::gaps::ClusterGap;
 use crate::sequence::mark::{MarkKeeper, MarkOrder, MarkProgress};
 use crate::sequence::surprise::Surprise;
+use crate::situation::Situation;
+use crate::situation::remark::Remark;
 use crate::wire::{Argv, NodeKey, Stamp};
 
 /// The number of lines that the log keeps.

@@ -7,12 +7,9 @@ use super::order::{Continuation, PatchLimits, RebootPolicy};
 use super::record::{CommandState, NodeCall, NodeStage, OUTPUT_FILE};
 use super::run::{NodeTurn, PatchInput, PatchPhase, Patching, RollingOrder, StopWish};
 use super::standby;
-use crate::action::forecast::whatif::{Outlook, Question};
 use crate::action::intent::Intent;
-use crate::action::operands::StackTask;
 use crate::action::plan::ActionPlan;
-use crate::action::remark::Remark;
-use crate::action::{RemarkLevel, Situation, Switch};
+use crate::forecast::whatif::{Outlook, Question};
 use crate::model::units::{joined, span};
 use crate::model::{NodeName, NodeState, ResourceId, Rule, Text, states};
 use crate::sequence::downtimes::{FAILBACK_TIME, RunDowntime};
@@ -20,6 +17,9 @@ use crate::sequence::follower::{ActionFollower, OrderEnd};
 use crate::sequence::gaps::{self, ClusterGap, ClusterGaps, GapKind, GapTolerance, NotWhole, WholeCluster};
 use crate::sequence::surprise::Surprise;
 use crate::sequence::{departure, downtimes};
+use crate::situation::operands::StackTask;
+use crate::situation::remark::Remark;
+use crate::situation::{RemarkLevel, Situation, Switch};
 use crate::wire::Stamp;
 
 /// How long a node may be silent, and how long a reboot may take.

@@ -3,10 +3,10 @@
 use std::fmt::Write as _;
 
 use clap::CommandFactory as _;
-use hatui::action::syntax::help::VerbHelp;
 use hatui::app::command::KeyPage;
 use hatui::cli::command::Cli;
 use hatui::commands::help::{CommandGroup, TASKS, VERBS, examples, summary};
+use hatui::syntax::help::VerbHelp;
 
 /// The page in roff.
 pub(crate) fn page() -> std::io::Result<String> {

@@ -5,12 +5,12 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use hatui::action::syntax::help::VerbKind;
 use hatui::app::command::{HelpGroup, KeyLabel, KeyPage};
 use hatui::app::pages::page_keys;
 use hatui::commands::help::VERBS;
 use hatui::config::file::Config;
 use hatui::model::findings::rule_names;
+use hatui::syntax::help::VerbKind;
 use regex::Regex;
 
 use super::{files, read, root};
@@ -115,7 +115,7 @@ fn signs_and_terms_are_those_of_the_help() {
 fn actions_are_those_of_the_parser() {
     let mut effects: Vec<(&str, Vec<String>)> = Vec::new();
     for verb in VERBS.iter().filter(|verb| verb.kind == VerbKind::Action) {
-        let usages = verb.names.iter().map(|name| hatui::action::nearest(name).unwrap().replace('|', "\\|"));
+        let usages = verb.names.iter().map(|name| hatui::syntax::nearest(name).unwrap().replace('|', "\\|"));
         effects.push((verb.description, usages.map(|usage| format!("`{usage}`")).collect()));
     }
     let rows = effects.iter().map(|(effect, usages)| format!("{effect} | {}", usages.join(", ")));

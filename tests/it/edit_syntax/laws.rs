@@ -3,12 +3,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, LazyLock};
 
-use hatui::action::edit::apply::{EditCommand, EditedCib, apply_with_agents};
-use hatui::action::parse_edit_file;
-use hatui::action::remark::Remark;
+use hatui::edit::apply::{EditCommand, EditedCib, apply_with_agents};
 use hatui::model::agents::AgentMetadata;
 use hatui::model::cib::{CibDocument, CibXml};
 use hatui::observe::{read_agent_metadata, read_cib};
+use hatui::situation::remark::Remark;
+use hatui::syntax::parse_edit_file;
 
 pub(super) const CIB: &str = include_str!("hand-made-cib.xml");
 

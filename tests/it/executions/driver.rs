@@ -2,9 +2,10 @@
 
 use hatui::action::catalog::plan;
 use hatui::action::plan::ActionPlan;
-use hatui::action::syntax::parse;
-use hatui::action::{ActionVerdict, Execution, ExecutionOrder, Preview, RunTag, TemporaryChange};
+use hatui::action::{ActionVerdict, Execution, ExecutionOrder, RunTag, TemporaryChange};
+use hatui::forecast::preview::Preview;
 use hatui::model::{Change, ChangeKind, CibVersion, Placement, SimulatedStatus, Simulation, placements_of};
+use hatui::syntax::parse;
 use hatui::wire::{Argv, Exit, NodeKey};
 
 use super::actions::ActionCase;

@@ -1,8 +1,9 @@
 //! The verdict and the timeline if a service does not come back.
 
 use hatui::action::catalog::plan;
-use hatui::action::syntax::parse;
-use hatui::action::{ActionVerdict, Execution, ExecutionOrder, ExpectResult, OutagePhase, Outcome, Preview, Stopwatch};
+use hatui::action::{ActionVerdict, Execution, ExecutionOrder, ExpectResult, OutagePhase, Outcome, Stopwatch};
+use hatui::forecast::preview::Preview;
+use hatui::syntax::parse;
 use hatui::wire::Exit;
 
 use crate::drbd_quorum::{REDUNDANCY, two_copies};

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use hatui::action::forecast::whatif::Question;
+use hatui::forecast::whatif::Question;
 use hatui::sim::{Fault, FaultTarget};
 use serde_json::json;
 

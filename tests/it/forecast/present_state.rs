@@ -1,6 +1,6 @@
 //! The forecast begins with what is: DRBD's real roles, the programs on a mount, and what protects the data.
 
-use hatui::action::forecast::whatif::Question;
+use hatui::forecast::whatif::Question;
 use hatui::report::plan_text;
 use serde_json::json;
 

@@ -3,9 +3,10 @@
 use std::time::Duration;
 
 use hatui::action::plan::ActionPlan;
-use hatui::action::remark::Remark;
-use hatui::action::{Expect, Outcome, RemarkLevel, StackState};
+use hatui::action::{Expect, Outcome, StackState};
 use hatui::app::actions::Stage;
+use hatui::situation::RemarkLevel;
+use hatui::situation::remark::Remark;
 
 use super::history::{Cause, Interruption};
 use super::shape::{Protection, nodes_in, numbered};

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use hatui::action::RemarkLevel;
-use hatui::action::remark::Remark;
 use hatui::sim::CopyTruth;
+use hatui::situation::RemarkLevel;
+use hatui::situation::remark::Remark;
 
 use super::action::Action;
 use super::shape::{nodes_in, numbered};

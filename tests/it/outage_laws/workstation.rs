@@ -3,15 +3,15 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use hatui::action::RemarkLevel;
 use hatui::action::plan::ActionPlan;
-use hatui::action::remark::Remark;
-use hatui::action::syntax::parse;
 use hatui::app::actions::Stage;
 use hatui::app::event::{Effect, Event, NodeJob};
 use hatui::app::{App, ClusterKind};
 use hatui::model::{Contact, Feed};
 use hatui::observe::{connection_error, copies_argv, files_argv, keepalive, logs_argv, preview_argv, tool_argv};
+use hatui::situation::RemarkLevel;
+use hatui::situation::remark::Remark;
+use hatui::syntax::parse;
 use hatui::wire::{Argv, Exit, NodeKey, Output, RunId, Stamp};
 
 use super::site::Site;
@@ -214,7 +214,7 @@ impl Watcher {
 fn argv_of(job: NodeJob) -> Argv {
     match job {
         NodeJob::Ask(argv) | NodeJob::Agents(argv) | NodeJob::Change(argv) => tool_argv(&argv, false),
-        NodeJob::WholeCib => tool_argv(&hatui::action::native::whole_cib(), false),
+        NodeJob::WholeCib => tool_argv(&hatui::situation::native::whole_cib(), false),
         NodeJob::Preview { args, .. } => preview_argv("", NONCE, false, &args),
         NodeJob::Logs => logs_argv(NONCE),
         NodeJob::Copies(name) => copies_argv(NONCE, false, &name),

@@ -2,10 +2,10 @@
 
 use hatui::action::Danger;
 use hatui::action::intent::Intent;
-use hatui::action::syntax::parse;
 use hatui::app::actions::Stage;
 use hatui::app::event::{Effect, Event};
 use hatui::app::{App, Key};
+use hatui::syntax::parse;
 
 use super::real::{answer_preview, app};
 

@@ -4,10 +4,11 @@ use std::os::unix::process::CommandExt;
 use std::path::Path;
 use std::process::{Command, Output};
 
+use hatui::action::PreviewRequest;
 use hatui::action::catalog::plan;
-use hatui::action::forecast::preview::{PROGRAM, PreviewStep};
-use hatui::action::syntax::parse;
-use hatui::action::{PreviewRequest, Situation};
+use hatui::forecast::preview::{PROGRAM, PreviewStep};
+use hatui::situation::Situation;
+use hatui::syntax::parse;
 use hatui_test_harness::{TempFolder, require_command, write_executable};
 
 use super::real::{app, tool_path};

@@ -4,15 +4,14 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-use hatui::action::Preview;
-use hatui::action::forecast::preview::PROGRAM;
-use hatui::action::syntax::parse;
 use hatui::app::actions::Stage;
 use hatui::app::event::{Effect, Event, NodeJob};
 use hatui::app::{App, ClusterKind};
+use hatui::forecast::preview::{PROGRAM, Preview};
 use hatui::model::Feed;
 use hatui::observe::read_preview;
 use hatui::report::plan_text;
+use hatui::syntax::parse;
 use hatui::wire::{Exit, NodeKey, RunId, Stamp};
 use hatui_test_harness::{TempFolder, require_command, write_executable};
 

@@ -1,6 +1,6 @@
 //! The answers of Pacemaker versions that no Debian has, as `tests/lab/record-previews` has recorded them.
 
-use hatui::action::forecast::preview::phrase;
+use hatui::forecast::preview::phrase;
 use hatui::model::{ResourceId, Simulation};
 use hatui::observe::read_preview;
 

@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use hatui::action::forecast::preview::PreviewStep;
 use hatui::app::Key;
+use hatui::forecast::preview::PreviewStep;
 use hatui::provision::plan::{forecast_steps, plan};
 use hatui::report::overview_text;
 use hatui::sim::Scenario;

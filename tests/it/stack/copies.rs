@@ -1,12 +1,13 @@
 //! Copies whose data a start or a survival could lose.
 
+use hatui::action::Outcome;
 use hatui::action::catalog::plan;
-use hatui::action::syntax::parse;
-use hatui::action::{Outcome, RemarkLevel, Situation};
 use hatui::app::actions::Stage;
 use hatui::app::command::Command;
 use hatui::model::reports::observation::{Observation, Observed};
 use hatui::model::{DrbdName, DrbdPolicies, Text};
+use hatui::situation::{RemarkLevel, Situation};
+use hatui::syntax::parse;
 use hatui::wire::Argv;
 
 use super::outage::{assert_in_order, faults};

@@ -1,6 +1,6 @@
 //! Questions and their answers.
 
-use hatui::action::forecast::whatif::{self, Answer, Outlook, Question, ResourceOutcome};
+use hatui::forecast::whatif::{self, Answer, Outlook, Question, ResourceOutcome};
 use std::time::Duration;
 
 use hatui::app::event::Event;

@@ -3,10 +3,10 @@
 use std::path::Path;
 use std::process::Command;
 
-use hatui::action::forecast::preview::PROGRAM;
-use hatui::action::forecast::whatif::{self, Outlook, Question, ResourceOutcome};
 use hatui::app::event::Event;
 use hatui::app::{App, ClusterKind, QueryKind};
+use hatui::forecast::preview::PROGRAM;
+use hatui::forecast::whatif::{self, Outlook, Question, ResourceOutcome};
 use hatui::model::{Feed, NodeName};
 use hatui::wire::{NodeKey, Stamp};
 use hatui_test_harness::{TempFolder, require_command, write_executable};

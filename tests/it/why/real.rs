@@ -5,9 +5,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::process::{Command, Output};
 
-use hatui::action::forecast::why::{NodeAnswer, WhyAnswer, explain};
 use hatui::app::event::Event;
 use hatui::app::{App, ClusterKind};
+use hatui::forecast::why::{NodeAnswer, WhyAnswer, explain};
 use hatui::model::{Feed, ResourceId};
 use hatui::observe::read_preview;
 use hatui::wire::{NodeKey, Stamp};

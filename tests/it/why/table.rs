@@ -5,14 +5,14 @@
 
 use std::sync::Arc;
 
-use hatui::action::Situation;
-use hatui::action::forecast::why::{Reason, explain};
+use hatui::forecast::why::{Reason, explain};
 use hatui::model::reports::observation::Observed;
 use hatui::model::{
     Ban, CloneSet, Colocation, Count, FailCount, Group, Item, Location, NodeName, NodeScore, PacemakerStatus,
     PreviewOutput, Primitive, Relations, ResourceConfig, ResourceId, Role, Score, SimulatedStatus, Simulation,
     StartOrder, Text,
 };
+use hatui::situation::Situation;
 
 use crate::support::situations::named;
 

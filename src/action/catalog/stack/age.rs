@@ -6,10 +6,10 @@ use super::lineup::Lineup;
 use super::volume::StartingVolume;
 use super::votes::OwnQuorum;
 use super::{PlanDraft, RemarkLevel, list};
-use crate::action::remark::RemarkMessage;
 use crate::model::outage::stored::StoredCopy;
 use crate::model::outage::survival::CopyAge;
 use crate::model::{DiskState, DrbdRole, NodeName, fix, own};
+use crate::situation::remark::RemarkMessage;
 
 /// What is known about the newest copy at hand.
 pub(super) struct AgeVerdict<'a> {

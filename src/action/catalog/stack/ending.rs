@@ -3,8 +3,8 @@
 use super::{
     ActionPlan, Expect, Intent, ResyncAtStop, Situation, StackState, StackTask, joined, list, resync, survive,
 };
-use crate::action::remark::RemarkKind;
 use crate::model::values::phrases::FIX;
+use crate::situation::remark::RemarkKind;
 
 /// What is still wrong after a start. That is no plain success, even if the preview has said so.
 pub(in crate::action) fn shortfalls(plan: &ActionPlan, situation: Situation<'_>) -> Vec<String> {

@@ -8,10 +8,10 @@ use super::winner::{self, CibOwner};
 use super::{ConnectedMember, Daemon, Expect, Members, PlanDraft, RemarkLevel, StackState, names, primaries};
 use crate::action::expect::ExpectResult;
 use crate::action::full_stop;
-use crate::action::situation::Situation;
 use crate::model::outage::stored::StoredCib;
 use crate::model::outage::survival::{SURVIVAL_OPTION, Survival};
 use crate::model::{DrbdName, NodeName, Remedy, fix, own};
+use crate::situation::Situation;
 
 /// What the plan begins with.
 #[derive(Clone, Copy, PartialEq, Eq)]

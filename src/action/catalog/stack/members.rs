@@ -76,7 +76,7 @@ impl<'a> Members<'a> {
             );
         } else if !self.names.contains(node) {
             draft.refuse(
-                crate::action::remark::no_such("node", node, self.names.iter().map(|name| name.as_str())),
+                crate::situation::remark::no_such("node", node, self.names.iter().map(|name| name.as_str())),
                 format!("choose one of: {}", list(&Vec::from_iter(&self.names))),
             );
         } else if !self.connected.contains_key(node) {

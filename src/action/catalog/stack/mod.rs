@@ -30,15 +30,15 @@ use members::{ConnectedMember, Members};
 pub(in crate::action) use volume::{AFTERWARDS, SPLIT_BRAIN};
 
 use super::{ActionPlan, Expect, Intent, PlanDraft, PreviewRequest, Refusal, RemarkLevel, Undo};
-use crate::action::command::native;
 use crate::action::full_stop::Daemon;
-use crate::action::operands::{ResyncAtStop, StackTask, list};
-use crate::action::remark::{RemarkKind, RemarkMessage};
-use crate::action::situation::Situation;
 use crate::action::stack_state::StackState;
 use crate::model::outage::stored::ForecastQuestion;
 use crate::model::units::joined;
 use crate::model::{Fix, NodeName};
+use crate::situation::Situation;
+use crate::situation::command::native;
+use crate::situation::operands::{ResyncAtStop, StackTask, list};
+use crate::situation::remark::{RemarkKind, RemarkMessage};
 
 /// A result that may have to wait for an answer of the scheduler.
 type Answered<T> = Result<T, ForecastQuestion>;

@@ -2,16 +2,16 @@
 
 use std::collections::BTreeMap;
 
-use super::AFTERWARDS;
 use super::forecast::Prospect;
 use super::lineup::{Lineup, Outset, QdeviceStart};
 use super::volume::{Decision, StartingVolume};
 use super::votes::{self, OwnQuorum};
 use super::{
-    Answered, ConnectedMember, Members, PlanDraft, RemarkLevel, StackState, joined, list, primaries, reunion, winner,
+    AFTERWARDS, Answered, ConnectedMember, Members, PlanDraft, RemarkLevel, StackState, joined, list, primaries,
+    reunion, winner,
 };
-use crate::action::remark::{RemarkKind, RemarkMessage};
 use crate::model::{NodeName, Remedy, fix, own};
+use crate::situation::remark::{RemarkKind, RemarkMessage};
 
 pub(super) fn plan<'a>(draft: &mut PlanDraft<'a>, members: &Members<'a>, named: &[NodeName]) -> Answered<()> {
     let nodes = nodes_to_start(draft, members, named);

@@ -8,12 +8,12 @@ use super::{
     ConnectedMember, Daemon, Expect, Members, PlanDraft, PreviewRequest, RemarkLevel, ResyncAtStop, StackState, joined,
     list, names, primaries, resync,
 };
-use crate::action::forecast::whatif::shutdown_steps;
 use crate::action::full_stop::{self, StopStep};
-use crate::action::remark::RemarkMessage;
+use crate::forecast::whatif::shutdown_steps;
 use crate::model::fixes::quoted;
 use crate::model::outage::stored::{STOP_OPTION, StoredCib};
 use crate::model::{NodeName, NodeState, QuorumPolicy, fix, own};
+use crate::situation::remark::RemarkMessage;
 
 pub(super) fn all(draft: &mut PlanDraft<'_>, members: &Members<'_>, at_stop: ResyncAtStop) {
     draft.danger = Danger::Name;

@@ -14,12 +14,12 @@ use super::votes::{self, OwnQuorum};
 use super::{
     Answered, Expect, Hindrance, Members, PlanDraft, RemarkLevel, Situation, StackState, joined, list, native, winner,
 };
-use crate::action::operands::{DrbdTask, FenceAction};
-use crate::action::remark::RemarkMessage;
 use crate::action::stack_state::sign_of_life;
 use crate::model::fixes::quoted;
 use crate::model::outage::survival::{CopyAge, SURVIVAL_OPTION, Survival};
 use crate::model::{DrbdName, DrbdRole, NodeName, NodeState, Remedy, fix, own};
+use crate::situation::operands::{DrbdTask, FenceAction};
+use crate::situation::remark::RemarkMessage;
 use crate::wire::Argv;
 
 /// A monitor follows each start at once. If it met the forced copy as Primary, it would count that as a failure.

@@ -10,9 +10,9 @@ use super::{
     ConnectedMember, Expect, Hindrance, Members, PlanDraft, RemarkLevel, Situation, StackState, list, names, native,
     primaries,
 };
-use crate::action::operands::DrbdTask;
 use crate::model::outage::stored::{DrbdFile, HELD, ManagedDrbd, StoredCopy, handler_constraint_id};
 use crate::model::{DiskState, DrbdName, DrbdRole, Fix, NodeName, ResourceId, argv, fix, own};
+use crate::situation::operands::DrbdTask;
 use crate::wire::Argv;
 
 pub(super) type NodeSet<'a> = BTreeSet<&'a NodeName>;

@@ -3,17 +3,17 @@
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-use crate::action::RemarkLevel;
-use crate::action::edit::prepare::{PreparedEdit, cluster_file};
-use crate::action::edit::validation::ValidationResult;
-use crate::action::remark::Remark;
 use crate::app::context::AppContext;
 use crate::app::event::NodeJob;
 use crate::app::runs::CommandResult;
+use crate::edit::prepare::{PreparedEdit, cluster_file};
+use crate::edit::validation::ValidationResult;
 use crate::model::equipment::{DataCheck, Equipment, Equipments};
 use crate::model::units::joined;
 use crate::model::{Cluster, NodeName, ResourceId, Text};
 use crate::observe::{equipment_argv, read_equipment};
+use crate::situation::RemarkLevel;
+use crate::situation::remark::Remark;
 use crate::wire::{Argv, NodeKey, RunId};
 
 const TIMEOUT: Duration = Duration::from_secs(20);

@@ -3,11 +3,11 @@
 use std::sync::Arc;
 
 use super::current::want_agents;
-use crate::action::edit::apply;
-use crate::action::edit::apply::{EditCommand, EditError};
-use crate::action::edit::prepare::EditRequest;
 use crate::app::App;
 use crate::app::context::AppContext;
+use crate::edit::apply;
+use crate::edit::apply::{EditCommand, EditError};
+use crate::edit::prepare::EditRequest;
 use crate::model::cib::CibDocument;
 
 #[derive(Debug, Default)]

@@ -3,14 +3,14 @@
 use std::sync::Arc;
 
 use super::checks::NodeChecks;
-use crate::action::edit::apply::EditCommand;
-use crate::action::edit::prepare::{
-    EditIntent, EditNeed, EditRecord, EditRecords, EditRequest, LocalAnswer, PreparedEdit, Unprepared,
-};
 use crate::action::intent::Intent;
 use crate::app::LineEdit;
 use crate::app::context::AppContext;
 use crate::app::event::Effect;
+use crate::edit::apply::EditCommand;
+use crate::edit::prepare::{
+    EditIntent, EditNeed, EditRecord, EditRecords, EditRequest, LocalAnswer, PreparedEdit, Unprepared,
+};
 use crate::model::CibVersion;
 use crate::model::pacemaker::agents::AgentQuestion;
 

@@ -1,7 +1,7 @@
 //! The settings of Pacemaker that the forms offer. Pacemaker 2.1 has no command that describes them.
 
 use super::sheet::FormQuestion;
-use crate::action::edit::apply::known::{FENCING, KnownNames, META, OPERATION};
+use crate::edit::apply::known::{FENCING, KnownNames, META, OPERATION};
 
 pub(super) struct OfferedSettings {
     known: KnownNames,

@@ -2,8 +2,8 @@
 
 use super::explanations::{OF_OPERATIONS, OF_RESOURCES, known_question, with_default};
 use super::sheet::{FormQuestion, FormSheet};
-use crate::action::edit::apply::known::PROPERTIES;
 use crate::app::form::FieldInput;
+use crate::edit::apply::known::PROPERTIES;
 use crate::model::Text;
 use crate::model::listing::{ConfigKind, ConfigValue, EntryKey, ValueForce, ValueKind};
 use crate::model::pacemaker::agents::{AgentMetadata, AgentParameter, AgentQuestion, ParameterKind};

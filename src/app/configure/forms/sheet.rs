@@ -2,14 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use crate::action::edit::apply::{EditCommand, SecretSource};
-use crate::action::{LiteralSecrets, SyntaxError, parse_edit};
 use crate::app::configure::ConfigListing;
 use crate::app::form::{FieldChoice, FieldInput, FormField};
+use crate::edit::apply::{EditCommand, SecretSource};
 use crate::model::cib::CibElement;
 use crate::model::listing::ConfigEntry;
 use crate::model::pacemaker::agents::{AgentFailure, AgentMetadata, AgentQuestion};
 use crate::model::{Cluster, Text};
+use crate::syntax::{LiteralSecrets, SyntaxError, parse_edit};
 
 /// Identifies a field while others come and go.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]

@@ -1,10 +1,10 @@
 //! The commands of hatui, and the operations of the cluster.
 
 use crate::action::StepNode;
-use crate::action::forecast::preview::{in_order, phrase};
 use crate::action::plan::ActionPlan;
 use crate::app::App;
 use crate::app::pages::{CommandLayout, Line, PageBuilder, Tone};
+use crate::forecast::preview::{in_order, phrase};
 use crate::model::{Change, ChangeKind, FindingKey, NodeName, Problem, Simulation, Text};
 
 /// The changes of a simulation under a heading.

@@ -2,15 +2,17 @@
 
 use super::operations::{put_commands, put_operations};
 use super::sections::{put_places, put_undo, undo_on};
-use crate::action::forecast::preview::SummaryLevel;
 use crate::action::plan::ActionPlan;
-use crate::action::{Detail, Preview, PreviewRequest, TemporaryChange, WorstFirst};
+use crate::action::review::SummaryLevel;
+use crate::action::{PreviewRequest, TemporaryChange};
 use crate::app::App;
 use crate::app::actions::{CurrentAction, Stage};
 use crate::app::clock::span;
 use crate::app::pages::action_edit::put_differences;
 use crate::app::pages::{CommandLayout, Line, PageBuilder, Tone};
+use crate::forecast::preview::Preview;
 use crate::model::values::phrases::DATA_LOSS;
+use crate::situation::{Detail, WorstFirst};
 
 #[derive(Clone, Copy)]
 pub(super) struct PreviewPage<'a> {

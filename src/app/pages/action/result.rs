@@ -4,14 +4,15 @@ use super::operations::put_commands;
 use super::sections::{put_places, put_undo, remark, undo_on};
 use super::{ActionKeys, COMMANDS, COPY};
 use crate::action::plan::{ActionPlan, Undo};
-use crate::action::undo_list::undo_refusal;
-use crate::action::{self, ActionVerdict, OutagePhase, OutageTimeline, Outcome};
+use crate::action::{ActionVerdict, OutagePhase, OutageTimeline, Outcome};
 use crate::app::actions::{CurrentAction, Stage};
 use crate::app::clock::{span, time};
 use crate::app::pages::{CommandLayout, Line, PageBuilder, Tone, padded, phases};
 use crate::app::screen::Overlay;
+use crate::app::undo_list::undo_refusal;
 use crate::app::{App, DurationRecord};
 use crate::model::values::phrases::DATA_LOSS;
+use crate::syntax::to_command;
 use crate::wire::{Argv, Stamp};
 
 const PLACES: &str = "Before → after:";
@@ -70,7 +71,7 @@ pub(crate) fn result_lines(app: &App, width: usize, hatui: &Argv) -> Option<Vec<
 
     let undo = undo_now(plan, app);
     let command = match &undo {
-        Undo::By(intent) => action::to_command(intent, app.situation()),
+        Undo::By(intent) => to_command(intent, app.situation()),
         _ => app.can_undo_ended_edit().then(|| "undo".to_owned()),
     };
     if let Some(command) = command {

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::action::forecast::preview::places::{PlaceChange, PlacedPart};
 use crate::action::plan::{ActionPlan, Undo};
+use crate::action::review::places::{PlaceChange, PlacedPart};
 use crate::app::pages::{CommandLayout, Line, PageBuilder, Tone};
 use crate::model::NodeName;
 use crate::model::units::joined;

@@ -1,10 +1,10 @@
 //! The table of the matrix: a column for each service, or else a summary of each case.
 
 use super::sign;
-use crate::action::forecast::whatif::{Answer, MatrixRow, Outlook, Question, ResourceOutcome};
 use crate::app::pages::builder::{columns, cut_middle};
 use crate::app::units::{count, joined};
 use crate::app::{Line, Shortener, Tone, first_fitting, padded};
+use crate::forecast::whatif::{Answer, MatrixRow, Outlook, Question, ResourceOutcome};
 use crate::model::ResourceId;
 
 /// The width of the result: a sign and the longest word.

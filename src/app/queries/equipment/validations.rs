@@ -5,10 +5,10 @@
 use core::time::Duration;
 use std::collections::BTreeSet;
 
-use crate::action::edit::validation::{Validation, ValidationResult};
 use crate::app::context::AppContext;
 use crate::app::event::NodeJob;
 use crate::app::runs::CommandResult;
+use crate::edit::validation::{Validation, ValidationResult};
 use crate::model::equipment::{Lack, StandbyComparison};
 use crate::model::{Cluster, NodeName, Primitive, ResourceId, ResourceIndex, Takeover};
 use crate::observe::setup::EquipmentReports;

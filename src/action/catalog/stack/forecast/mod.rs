@@ -8,11 +8,11 @@ pub(super) use causes::grant_fix;
 use super::lineup::{Lineup, Outset};
 use super::volume::StartingVolume;
 use super::{Answered, Expect, PlanDraft, PreviewRequest, RemarkLevel, Situation, StackState, names};
-use crate::action::change::PreviewStep;
-use crate::action::forecast::settle::NODE_UP;
-use crate::action::remark::Remark;
+use crate::forecast::settle::NODE_UP;
 use crate::model::outage::stored::StartedCluster;
 use crate::model::{Item, NodeName, Primitive, Text};
+use crate::situation::change::PreviewStep;
+use crate::situation::remark::Remark;
 
 /// The scheduler's answer, or why there is none.
 #[derive(Clone, Copy)]

@@ -2,11 +2,11 @@
 
 use super::super::lineup::Lineup;
 use super::super::volume::{Decision, StartingVolume};
-use crate::action::change::{Owner, PreviewStep};
-use crate::action::situation::Situation;
 use crate::model::cib::CibXml;
 use crate::model::outage::stored::{ForecastQuestion, STOP_OPTION};
 use crate::model::{NodeName, NodeState};
+use crate::situation::Situation;
+use crate::situation::change::{Owner, PreviewStep};
 
 const ONLINE: [[&str; 2]; 4] = [["in_ccm", "true"], ["crmd", "online"], ["join", "member"], ["expected", "member"]];
 const OFFLINE: [[&str; 2]; 4] = [["in_ccm", "false"], ["crmd", "offline"], ["join", "down"], ["expected", "down"]];

@@ -1,0 +1,152 @@
+//! The remarks that follow from the forecast: fencings, lost writes and operations that must fail.
+
+use std::collections::BTreeSet;
+
+use crate::action::intent::Intent;
+use crate::action::plan::{ActionPlan, PreviewRequest};
+use crate::forecast::preview::drbd_risks::ways_of_stranded;
+use crate::forecast::preview::losses::{fencing, is_healthy, lost_writes, way_to_newer_copy};
+use crate::forecast::settle::{Forecast, PlacedPrimitive, WaitingCopy};
+use crate::model::chain::Chains;
+use crate::model::equipment::LocalData;
+use crate::model::units::joined;
+use crate::model::{DrbdName, Location, Rule, fix, own};
+use crate::situation::Situation;
+use crate::situation::command::native;
+use crate::situation::operands::{ActionTarget, list};
+use crate::situation::remark::{Consequence, Remark, RemarkLevel, RemarkMessage};
+
+pub(super) fn remarks(plan: &ActionPlan, forecast: &Forecast, situation: Situation<'_>) -> Vec<Remark> {
+    // The copy to keep after a split brain was chosen.
+    let old_copies = forecast.old_copies.iter();
+    let unchosen =
+        old_copies.filter(|old| !matches!(&plan.intent, Intent::Resolve { resource, .. } if *resource == old.name));
+    let mut remarks: Vec<_> = unchosen.map(|old| lost_writes(old, situation)).collect();
+
+    let unasked =
+        forecast.fenced.iter().filter(|node| plan.intent.victim() != Some(node) && is_healthy(node, situation));
+    remarks.extend(unasked.map(|node| fencing(node, forecast, situation)));
+    if let Intent::Fence(victim, _) = &plan.intent {
+        // A node that hangs must be fenced, whatever follows. One that is online is not worth a second one.
+        let is_optional = is_healthy(victim, situation);
+        let reduced = remarks.iter_mut().filter(|remark| remark.loses_data() || !is_optional);
+        reduced.for_each(Remark::reduce_to_warning);
+    }
+
+    remarks.extend(plan.intent.prepared_edit().into_iter().flat_map(|edit| lost_protections(&edit.chains, situation)));
+
+    let mut reported = BTreeSet::new();
+    for failure in &forecast.failures {
+        let is_reported =
+            forecast.fenced.contains(&failure.node) && forecast.cause_of_fencing(&failure.node) == Some(failure);
+        let remark = Remark::new(RemarkLevel::Warn, failure.to_string()).help(situation.cluster.render(&failure.fix));
+        if !is_reported && !has_objection(plan, &remark) && reported.insert((&failure.resource, &failure.reason)) {
+            remarks.push(remark);
+        }
+    }
+
+    for (id, problem) in &forecast.endangered {
+        let remark = Remark::new(RemarkLevel::Warn, Forecast::risk(id, problem));
+        remarks.extend(Some(remark.citing(problem, situation.cluster)).filter(|remark| !has_objection(plan, remark)));
+    }
+    remarks.extend(forecast.left_data(situation).into_iter().map(left_data));
+    let unchecked = situation.cluster.readiness().inspection.data.unchecked.iter();
+    let moving = unchecked.filter(|(id, _)| forecast.moves(id, situation));
+    remarks.extend(moving.map(|(_, text)| Remark::new(RemarkLevel::Note, text.as_str())));
+    for (id, nodes) in &forecast.rivals {
+        if nodes.iter().any(|node| PlacedPrimitive::new(id, node).is_promoted_in(&forecast.placements)) {
+            let text = format!("the services on {id} will run on {}: the faster copy can win", joined(nodes, " or "));
+            remarks.push(Remark::new(RemarkLevel::Note, text));
+        } else if let Some(remote) = nodes.iter().find(|node| forecast.fenced.contains(*node)) {
+            let text = format!("{id} will run on {remote} or another node: it moves only if reconnecting fails");
+            remarks.push(Remark::new(RemarkLevel::Note, text));
+        }
+    }
+    remarks.extend(forecast.waiting_copies.iter().map(|copy| waiting(copy, situation)));
+    remarks.extend(forecast.ended_mounts.iter().map(|text| Remark::new(RemarkLevel::Warn, text.as_str())));
+    let killed = forecast.killed_programs.iter().map(|text| Remark::new(RemarkLevel::Warn, text.as_str()));
+    remarks.extend(killed.map(|remark| remark.help(Forecast::SPARE_PROGRAMS)));
+    remarks.extend(forecast.deprived.iter().map(|(instance, text)| deprived(instance, text, plan, situation)));
+    remarks.extend(forecast.assumptions.iter().map(|text| Remark::new(RemarkLevel::Note, text.as_str())));
+    let level = if situation.cluster.is_recorded() { RemarkLevel::Note } else { RemarkLevel::Warn };
+    remarks.extend(forecast.unchecked.iter().map(|text| Remark::new(level, text.as_str())));
+    remarks
+}
+
+/// Pacemaker notices the loss only at the next monitor, unless the resource is probed.
+fn deprived(
+    PlacedPrimitive { resource, node }: &PlacedPrimitive,
+    text: &str,
+    plan: &ActionPlan,
+    situation: Situation<'_>,
+) -> Remark {
+    let probe = native::refresh(&ActionTarget::ResourceOn(resource.clone(), node.clone()));
+    if plan.steps.iter().any(|step| step.argv == probe) {
+        return Remark::new(RemarkLevel::Warn, RemarkMessage::outage(format!("{resource} interrupted: {text}")));
+    }
+    let message = RemarkMessage::outage(format!("{resource} down until its next monitor: {text}"));
+    let fix = fix!["afterwards: ", own!["resource", "refresh", resource, node]];
+    Remark::new(RemarkLevel::Warn, message).help(situation.cluster.render(&fix))
+}
+
+/// Nothing is destroyed, and a move can be the way back to the data, so this needs no confirmation of its own.
+fn left_data(data: &LocalData) -> Remark {
+    let text = format!("{} [{}]", data.loss(), Rule::DataOutsideVolume);
+    Remark::new(RemarkLevel::Warn, RemarkMessage::lost_data(text)).help(LocalData::FIX)
+}
+
+/// Whether an edit has named the same mistake already.
+fn has_objection(plan: &ActionPlan, remark: &Remark) -> bool {
+    remark.fix.is_some() && plan.remarks.iter().any(|own| own.fix == remark.fix)
+}
+
+/// Adds the consequences of an edit that the scheduler cannot know.
+pub(super) fn complete(forecast: &mut Forecast, plan: &ActionPlan) {
+    for consequence in plan.remarks.iter().filter_map(Remark::consequence) {
+        match consequence {
+            Consequence::ClusterExit => {
+                forecast.placements.values_mut().for_each(BTreeSet::clear);
+                forecast.down = forecast.placements.keys().cloned().collect();
+            }
+            Consequence::NodeLoss => forecast.unsettled = Some("a node can be lost".into()),
+            Consequence::DataLoss(_)
+            | Consequence::Fencing(_)
+            | Consequence::Veto(_)
+            | Consequence::OldPrimary(_)
+            | Consequence::OtherCluster(_) => {}
+        }
+    }
+}
+
+/// The warning that the cluster may do more than the preview shows.
+pub(super) fn unsettled(plan: &ActionPlan) -> Option<Remark> {
+    let why = plan.forecast.as_ref()?.unsettled.as_ref().filter(|_| matches!(plan.request, PreviewRequest::Copy(_)))?;
+    Some(Remark::new(RemarkLevel::Warn, format!("further changes unknown: {why}")))
+}
+
+/// The removal of DRBD's fence constraint has the consequence that it protects from, at once or at the next failover.
+/// `None`: it is another constraint, or all copies are UpToDate again.
+pub(in crate::action) fn lost_protection(location: &Location, situation: Situation<'_>) -> Option<Remark> {
+    let name = location.fenced_drbd().filter(|_| !situation.cluster.state().is_in_sync_for(location))?;
+    let text = format!("data may be lost: only {} keeps an old copy of {name} from being promoted", location.id);
+    let fix = ways_of_stranded(&DrbdName::new(name), situation)
+        .unwrap_or_else(|| "connect the copies, and wait for the resync: DRBD's handler then removes it".to_owned());
+    Some(Remark::of_consequence(Consequence::DataLoss(name.into()), text).help(fix))
+}
+
+/// The protections that an edit removes from a volume that it keeps.
+fn lost_protections(chains: &Chains, situation: Situation<'_>) -> Vec<Remark> {
+    let removed = situation.locations().into_iter().flatten().filter(|location| {
+        chains.volumes.iter().any(|volume| Some(&volume.clone) == location.resource.as_ref())
+            && !chains.fence_constraints.contains(&location.id)
+    });
+    removed.filter_map(|location| lost_protection(location, situation)).collect()
+}
+
+fn waiting(WaitingCopy { name, node, awaited }: &WaitingCopy, situation: Situation<'_>) -> Remark {
+    let mut remark =
+        Remark::new(RemarkLevel::Warn, format!("DRBD does not promote {name} on {node} without {}", list(awaited)));
+    remark.fix = ways_of_stranded(name, situation)
+        .or_else(|| awaited.first().map(|other| way_to_newer_copy(name, other, situation)));
+    remark
+}

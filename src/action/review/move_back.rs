@@ -1,0 +1,63 @@
+//! A move without lasting effect: the resource would move back as soon as the temporary constraint is removed.
+
+use std::collections::BTreeSet;
+
+use crate::action::intent::Intent;
+use crate::action::plan::ActionPlan;
+use crate::forecast::preview::{Preview, phrase};
+use crate::model::{Change, ChangeKind, NodeName, ResourceId, Score};
+use crate::situation::Situation;
+use crate::situation::remark::{Remark, RemarkLevel};
+
+impl Preview {
+    /// Whether a move is refused only because its resource would return: with a lasting constraint it can run.
+    pub(crate) fn needs_lasting_constraint(&self, plan: &ActionPlan, situation: Situation<'_>) -> bool {
+        self.move_back_refusal(plan, situation).is_some_and(|refusal| plan.remarks.contains(&refusal))
+    }
+
+    /// The refusal of a move whose resource would be interrupted a second time; `None`: it stays, or this is unknown.
+    #[doc(hidden)]
+    pub fn move_back_refusal(&self, plan: &ActionPlan, situation: Situation<'_>) -> Option<Remark> {
+        let Intent::Move { resource, to, keep: false } = &plan.intent else { return None };
+        let interrupts = |change: &&Change| {
+            let harmless = matches!(
+                change.kind,
+                ChangeKind::Start | ChangeKind::Promote | ChangeKind::Reload | ChangeKind::Other(_)
+            );
+            !harmless
+                && !change.blocked
+                && change.from.as_ref() == Some(to)
+                && plan.is_about(&change.resource, situation)
+        };
+        let changes = self.cleared.as_ref()?.changes.iter().flatten();
+        let back: Vec<String> = changes.clone().filter(interrupts).map(phrase).collect();
+        (!back.is_empty()).then(|| {
+            let causes = preferences(changes.map(|change| &change.resource), to, Score::Of(1), situation);
+            let message = match causes {
+                Some(causes) => format!("{resource} would not stay on {to}: {causes}"),
+                None => format!("after the temporary constraint is removed, the cluster would {}", back.join(", ")),
+            };
+            let fix = format!("keep the constraint: resource move-with-constraint {resource} {to}");
+            Remark::new(RemarkLevel::Refuse, message).help(fix)
+        })
+    }
+}
+
+/// The constraints with at least this score that prefer another available node than `target` for the services of these
+/// resources; `None`: none is known.
+pub(super) fn preferences<'a>(
+    resources: impl IntoIterator<Item = &'a ResourceId>,
+    target: &NodeName,
+    least: Score,
+    situation: Situation<'_>,
+) -> Option<String> {
+    let roots: BTreeSet<_> = resources.into_iter().filter_map(|id| Some(situation.find(id)?.root.id())).collect();
+    let available = situation.available_nodes();
+    let texts = situation.locations()?.iter().filter_map(|location| {
+        let node = location.node.as_ref().filter(|node| *node != target && available.contains(node))?;
+        let root = situation.find(location.resource.as_ref()?)?.root.id();
+        (location.score? >= least && roots.contains(root) && !location.is_over(situation.now_on_nodes()))
+            .then(|| format!("constraint {} prefers {node}", location.id))
+    });
+    Some(texts.collect::<Vec<_>>().join(", ")).filter(|text| !text.is_empty())
+}

@@ -1,0 +1,162 @@
+//! The lines at the top of a preview: its remarks and its effect on the services, in one order.
+
+use crate::action::intent::Intent;
+use crate::action::plan::ActionPlan;
+use crate::forecast::preview::Preview;
+use crate::forecast::settle::interrupted_services;
+use crate::model::outage::downtime::Downtime;
+use crate::model::{Change, ChangeKind, Item, NodeState, ResourceId, ServiceShape};
+use crate::situation::Situation;
+use crate::situation::headline::{Detail, Headline, WorstFirst};
+use crate::situation::operands::list;
+use crate::situation::remark::{Remark, RemarkKind, RemarkLevel};
+
+/// The kind of a line of the summary, from harmless to bad.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum SummaryLevel {
+    Note,
+    NoInterruption,
+    Warning,
+    Interruption,
+    Danger,
+    /// Services stay down, and that was not asked for.
+    Outage,
+    /// A danger that must be confirmed by its name.
+    Consequence,
+    LostData,
+    Refusal,
+}
+
+fn summary_line(remark: &Remark) -> Detail<SummaryLevel> {
+    let level = match remark.level {
+        RemarkLevel::Refuse => SummaryLevel::Refusal,
+        _ if remark.loses_data() => SummaryLevel::LostData,
+        RemarkLevel::Raise if remark.kind == RemarkKind::Outage => SummaryLevel::Outage,
+        _ if remark.kind == RemarkKind::Outage => SummaryLevel::Interruption,
+        RemarkLevel::Note => SummaryLevel::Note,
+        RemarkLevel::Warn => SummaryLevel::Warning,
+        RemarkLevel::Raise if remark.consequence().is_some() => SummaryLevel::Consequence,
+        RemarkLevel::Raise => SummaryLevel::Danger,
+    };
+    Detail { level, words: remark.text.clone(), helps: remark.fix.clone() }
+}
+
+/// The services that stop when a copy has caught up.
+fn deferred_interruption(plan: &ActionPlan, situation: Situation<'_>) -> Option<Detail<SummaryLevel>> {
+    let forecast = plan.forecast.as_ref()?;
+    let effect = forecast.deferred_effect(situation)?;
+    let interrupts = forecast.deferred_changes().iter().any(|change| change.kind.interrupts() && !change.blocked);
+    Some(Detail::new(if interrupts { SummaryLevel::Interruption } else { SummaryLevel::Note }, effect))
+}
+
+/// Each fact and each fix once. Of several outages the first is enough: it is that of all services, with its cause.
+fn without_repeats(lines: WorstFirst<SummaryLevel>) -> WorstFirst<SummaryLevel> {
+    let mut kept: Vec<Detail<SummaryLevel>> = Vec::new();
+    for mut line in lines.into_lines() {
+        line.helps.take_if(|fix| fix.is_empty() || kept.iter().any(|earlier| earlier.helps.as_ref() == Some(&*fix)));
+        let is_repeated = kept
+            .iter()
+            .any(|earlier| earlier.words == line.words || [earlier.level, line.level] == [SummaryLevel::Outage; 2]);
+        if !is_repeated {
+            kept.push(line);
+        }
+    }
+    WorstFirst::new(kept)
+}
+
+impl Preview {
+    /// The summary of a previewed plan. `last_downtime` gives the downtime of primitives at their last move.
+    pub(crate) fn summary(
+        &self,
+        plan: &ActionPlan,
+        situation: Situation<'_>,
+        last_downtime: impl Fn(&[ResourceId]) -> Option<Downtime>,
+    ) -> WorstFirst<SummaryLevel> {
+        let mut lines: Vec<_> = plan.remarks.iter().map(summary_line).collect();
+        lines.extend(deferred_interruption(plan, situation));
+        match Headline::of(&lines).map(Headline::level) {
+            // Warnings do not matter while the action is refused.
+            Some(SummaryLevel::Refusal) => lines.retain(|line| line.level == SummaryLevel::Refusal),
+            _ if self.missing.is_some() || self.simulation.is_none() => {}
+            _ if plan.intent.is_edit() => lines.push(self.edit_effect(plan)),
+            // The scheduler may not know the danger, so neither a short downtime nor an undisturbed service is promised.
+            Some(level) if level >= SummaryLevel::Danger => {
+                lines.extend(self.interruption(plan, situation, |_| None));
+            }
+            _ => {
+                lines.extend(self.interruption(plan, situation, last_downtime));
+                lines.extend(self.no_interruption(plan, situation));
+            }
+        }
+
+        let is_harmful = plan.forecast.as_ref().is_some_and(|forecast| !forecast.interrupted.is_empty());
+        if is_harmful
+            || lines.iter().any(|line| line.level == SummaryLevel::Interruption)
+            || !plan.consequences().is_empty()
+        {
+            lines.retain(|line| line.level != SummaryLevel::NoInterruption);
+        }
+        without_repeats(WorstFirst::new(lines))
+    }
+
+    /// The services that stop and start again.
+    fn interruption(
+        &self,
+        plan: &ActionPlan,
+        situation: Situation<'_>,
+        last_downtime: impl Fn(&[ResourceId]) -> Option<Downtime>,
+    ) -> Option<Detail<SummaryLevel>> {
+        let down =
+            [self.stays_down(situation), self.stays_demoted(situation), plan.stopped_by_drbd(situation)].concat();
+        let moves = matches!(plan.intent, Intent::Move { .. } | Intent::Standby(..));
+        let mut services = self.interrupted_services(plan, situation);
+        services.retain(|root| !root.primitives().any(|part| down.contains(&part.id)));
+        let text = |root: &&Item| {
+            let parts: Vec<_> = root.service_parts().into_iter().map(|part| part.id).collect();
+            match last_downtime(&parts).filter(|_| moves) {
+                Some(downtime) => format!("{} down {}", root.id(), downtime.about()),
+                None if root.shape() == ServiceShape::Clone => {
+                    format!("{} will be interrupted on all nodes", root.id())
+                }
+                None => format!("{} will be interrupted", root.id()),
+            }
+        };
+        let texts: Vec<String> = services.iter().map(text).collect();
+        let fix = services.iter().find_map(|root| self.interleave_advice(root, situation));
+        (!texts.is_empty()).then(|| Detail { helps: fix, ..Detail::new(SummaryLevel::Interruption, list(&texts)) })
+    }
+
+    fn interrupted_services<'a>(&self, plan: &ActionPlan, situation: Situation<'a>) -> Vec<&'a Item> {
+        let fenced = plan.forecast.as_ref().map(|forecast| forecast.fenced.clone()).unwrap_or_default();
+        interrupted_services(self.changes(), &fenced, situation)
+    }
+
+    /// For a clone that restarts because another clone changes, whose instances it does not pair with its own.
+    fn interleave_advice(&self, root: &Item, situation: Situation<'_>) -> Option<String> {
+        let is_own = |change: &&Change| root.primitives().any(|part| part.id == change.resource);
+        let restart = self.changes().iter().filter(is_own).find(|change| change.kind == ChangeKind::Restart)?;
+        // `required base-clone running`.
+        let first = restart.reason.as_ref()?.strip_prefix("required ")?.split(' ').next()?;
+        let first = situation.find(&ResourceId::new(first))?.root;
+        let id = root.id();
+        let is_paired = self.skeleton.own_meta(id, "interleave").is_some_and(|value| *value == "true");
+        (matches!((root, first), (Item::Clone(_), Item::Clone(_))) && first.id() != id && !is_paired)
+            .then(|| format!("if each instance needs {} only on its own node, set interleave=true on {id}", first.id()))
+    }
+
+    /// The line for an action that interrupts no service.
+    fn no_interruption(&self, plan: &ActionPlan, situation: Situation<'_>) -> Option<Detail<SummaryLevel>> {
+        // No forecast knows what the probes will find.
+        if matches!(plan.intent, Intent::Refresh(_)) {
+            return None;
+        }
+        if plan.intent.emptied().is_empty() {
+            let is_settled = plan.forecast.as_ref().is_some_and(|forecast| forecast.unsettled.is_none());
+            return Some(self.edit_effect(plan))
+                .filter(|line| is_settled && line.level == SummaryLevel::NoInterruption);
+        }
+        let empties = plan.intent.emptied().iter().any(|node| situation.state(node).is_some_and(NodeState::is_up));
+        (empties && self.interrupted_services(plan, situation).is_empty())
+            .then(|| Detail::new(SummaryLevel::NoInterruption, "no service interrupted"))
+    }
+}

@@ -1,0 +1,177 @@
+//! All about a change that follows from the configuration alone. It is computed once for each epoch, and planned at each update.
+
+use core::iter::successors;
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::cluster_file::OverwrittenElement;
+use super::record::{EditRecord, RecordedEpoch};
+use super::request::Unprepared;
+use crate::edit::apply;
+use crate::edit::apply::{Assignment, ConfigEdit, EditCommand, SettingTarget};
+use crate::edit::validation::Validation;
+use crate::model::chain::{Chains, DataLayout};
+use crate::model::cib::{CibChange, CibDocument, CibEdit, CibElement, SetKind, changes};
+use crate::model::equipment::{Asset, AssetKind};
+use crate::model::listing::{ConfigDifference, differences};
+use crate::model::{CibVersion, Cluster, Problem, ResourceId, TEMPORARY_STOP, Text};
+use crate::observe::{chains, data_layout, new_problems};
+use crate::situation::change::ConfigChange;
+use crate::situation::command::native::TARGET_ROLE;
+use crate::situation::remark::Remark;
+
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct PreparedEdit {
+    /// The version of the configuration that it was made for.
+    pub(crate) version: CibVersion,
+    pub(crate) record: EditRecord,
+    pub(crate) differences: Vec<ConfigDifference>,
+    /// The primitives with new parameters that their agents can check.
+    pub(crate) validations: BTreeMap<ResourceId, Validation>,
+    pub(crate) overwritten: Vec<OverwrittenElement>,
+    /// Those of the configuration after it.
+    pub(crate) chains: Chains,
+    /// The units that it creates, or puts into another group.
+    pub(crate) new_units: BTreeMap<ResourceId, Asset>,
+    /// With only the applications that it gives a volume, or another place for their data.
+    pub(crate) new_data: DataLayout,
+    /// The stops before a deletion. Each raises the epoch by one, and the next patch is bound to that.
+    pub(crate) stops: Vec<DeletionStop>,
+    pub(crate) patch: ConfigChange,
+    /// The primitives and bundles that it deletes.
+    pub(crate) deleted: Vec<ResourceId>,
+    /// The resources that it creates or changes.
+    pub(crate) changed: Vec<ResourceId>,
+    /// The primitives with other parameters. Pacemaker clears their failures by itself.
+    pub(crate) reconfigured: Vec<ResourceId>,
+    /// The findings that it would bring.
+    pub(crate) problems: Vec<Problem>,
+    pub(crate) notes: Vec<Remark>,
+}
+
+/// The stop of a resource that is to be deleted. Pacemaker would stop a deleted one without its timeouts and its order.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct DeletionStop {
+    pub(crate) resource: ResourceId,
+    /// Its own target role before.
+    pub(crate) before: Option<Text>,
+    pub(crate) patch: ConfigChange,
+}
+
+impl PreparedEdit {
+    pub(super) fn new(
+        mut record: EditRecord,
+        old: &CibDocument,
+        new: &CibDocument,
+        cluster: &Cluster,
+    ) -> Result<Self, Unprepared> {
+        if record.edit.is_empty() {
+            return Err(Unprepared::Refused(vec![Remark::needless("the configuration has this already")]));
+        }
+        let version = old
+            .version()
+            .ok_or_else(|| Unprepared::because("the CIB has no epoch", "use the whole output of `cibadmin -Q`"))?;
+        let deleted = deleted_resources(old, new);
+        let mut stops = Vec::new();
+        let mut stopped = None;
+        let mut next = version;
+        for resource in deleted.iter().rev().filter(|resource| !is_disabled(**resource)) {
+            let present = stopped.as_ref().unwrap_or(old);
+            let edited = apply::apply(&[stop_command(resource.id())], present, &cluster.agents)?.document;
+            let patch = patch_between(present, &edited, next)?;
+            stops.push(DeletionStop { resource: ResourceId::new(resource.id()), before: own_role(*resource), patch });
+            stopped = Some(edited);
+            next.epoch = next.epoch.saturating_add(1);
+        }
+        record.epoch = Some(RecordedEpoch::of(CibVersion { epoch: next.epoch.saturating_add(1), ..next }));
+        let changes = changes(old.configuration(), new.configuration());
+        Ok(Self {
+            version,
+            record,
+            differences: differences(old.configuration(), new.configuration()),
+            validations: BTreeMap::new(),
+            overwritten: changes.iter().filter_map(|change| OverwrittenElement::of(*change)).collect(),
+            chains: chains(new.configuration(), cluster),
+            new_units: new_units(old, new),
+            new_data: new_data(old, new, cluster),
+            stops,
+            patch: patch_between(stopped.as_ref().unwrap_or(old), new, next)?,
+            deleted: deleted.iter().map(|resource| ResourceId::new(resource.id())).collect(),
+            reconfigured: changes.iter().filter_map(|change| owner_of_parameter(change.element())).collect(),
+            changed: changed_resources(&changes, new),
+            problems: new_problems(old, new, cluster),
+            notes: super::watchdog::check(old, new).into_iter().chain(super::members::notes(old, new)).collect(),
+        })
+    }
+
+    pub(crate) fn title(&self) -> &str {
+        &self.record.title
+    }
+}
+
+fn patch_between(old: &CibDocument, new: &CibDocument, version: CibVersion) -> Result<ConfigChange, Unprepared> {
+    match CibEdit::between(old, new).patch(version) {
+        Ok(xml) if would_be_garbled(&xml, old) => Err(Unprepared::because(
+            "a value has &, < or \" after a character that is not ASCII, which Pacemaker 2 can write as broken XML",
+            "use only ASCII in that value",
+        )),
+        Ok(xml) => Ok(ConfigChange::patch(&xml)),
+        Err(withheld) => {
+            let message = format!("{} has stars in place of a secret, which the change would write", withheld.element);
+            Err(Unprepared::because(message, "set that secret in the same change"))
+        }
+    }
+}
+
+/// `crm_xml_escape` of Pacemaker 2.1.5 stops at the first character that is not ASCII. 3.0 escapes all of a value.
+fn would_be_garbled(patch: &str, cib: &CibDocument) -> bool {
+    cib.root().option("dc-version").is_some_and(|version| version.starts_with("2."))
+        && patch.split('"').any(|value| value.trim_start_matches(|c: char| c.is_ascii()).contains('&'))
+}
+
+fn deleted_resources<'c>(old: &'c CibDocument, new: &CibDocument) -> Vec<CibElement<'c>> {
+    let kept: BTreeSet<_> = new.root().resources().map(CibElement::id).collect();
+    let deleted = old.root().resources().filter(|resource| !kept.contains(resource.id()));
+    deleted.filter(|resource| matches!(resource.name(), "primitive" | "bundle")).collect()
+}
+
+fn new_units(old: &CibDocument, new: &CibDocument) -> BTreeMap<ResourceId, Asset> {
+    let known: BTreeSet<_> = old.root().resources().map(|one| [one.id(), one.top_resource().id()]).collect();
+    let mut primitives = new.configuration().all("primitive");
+    primitives.retain(|one| !known.contains(&[one.id(), one.top_resource().id()]));
+    let agents = primitives.iter().filter_map(|one| Some((one.id().into(), Asset::of_agent(&one.agent_name())?)));
+    agents.filter(|(_, agent)| agent.kind == AssetKind::Unit).collect()
+}
+
+fn new_data(old: &CibDocument, new: &CibDocument, cluster: &Cluster) -> DataLayout {
+    let [before, mut after] = [old, new].map(|document| data_layout(document.configuration(), cluster));
+    after.users.retain(|user| !before.users.contains(user));
+    after
+}
+
+fn changed_resources(changes: &[CibChange<'_>], new: &CibDocument) -> Vec<ResourceId> {
+    let owners = changes
+        .iter()
+        .filter_map(|change| successors(Some(change.element()), |inner| inner.parent()).find(|one| one.is_resource()));
+    let ids: BTreeSet<_> = owners.map(CibElement::id).collect();
+    new.root().resources().map(CibElement::id).filter(|id| ids.contains(id)).map(ResourceId::new).collect()
+}
+
+fn owner_of_parameter(element: CibElement<'_>) -> Option<ResourceId> {
+    let set = successors(Some(element), |inner| inner.parent()).find(|one| one.name() == "instance_attributes")?;
+    set.parent().filter(|owner| owner.name() == "primitive").map(|owner| ResourceId::new(owner.id()))
+}
+
+fn is_disabled(resource: CibElement<'_>) -> bool {
+    resource.meta(TARGET_ROLE).is_some_and(|role| role.eq_ignore_ascii_case("stopped"))
+}
+
+fn own_role(resource: CibElement<'_>) -> Option<Text> {
+    let setting = resource.resolve(SetKind::Meta, TARGET_ROLE).unconditional?;
+    setting.text().filter(|_| setting.owner.id() == resource.id()).map(Text::new)
+}
+
+fn stop_command(id: &str) -> EditCommand {
+    let values = vec![Assignment::plain(TARGET_ROLE, TEMPORARY_STOP)];
+    let edits = vec![ConfigEdit::Set { target: SettingTarget::Meta(id.to_owned()), values }];
+    EditCommand { text: format!("resource stop {id}"), line: None, forced: false, edits }
+}

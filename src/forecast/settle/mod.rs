@@ -1,0 +1,272 @@
+//! The forecast: the cluster after it has settled, and the way there.
+//!
+//! The scheduler plans one transition, and assumes that each agent succeeds. A cluster then goes on:
+//!
+//! ```text
+//! present state + the change ─► scheduler ─► what agents and DRBD do with that plan ─┐
+//!                                   ▲                                                │ until nothing changes
+//!                                   └──── new scores, known failures, fencings ◄─────┘
+//! ```
+//!
+//! | file | answers |
+//! |---|---|
+//! | `forecaster` | which round comes next? A state machine without I/O; `app/forecast.rs` runs what it asks for |
+//! | `rounds` | how is a reaction written into the copy of the CIB, and how do rounds become one simulation? |
+//! | `transition` | what does one round start, promote and stop, and where? |
+//! | `failures` | which of these operations must fail? |
+//! | `roles` | which monitors find DRBD in another role than Pacemaker has recorded? |
+//! | `programs` | which programs does an unmount kill, and which make it fail? |
+//! | `attributes` | which promotion scores do the agents set? |
+//! | `handover` | which scores change when the promoted role moves? |
+//! | `measures` | which attributes do `ping` and `ethmonitor` set and delete? |
+//! | `copies` | what state does a DRBD copy reach, and does an old copy serve? |
+//!
+//! - **Nothing stays on a node between two runs**, so each run repeats the rounds before. To keep their number low, a run also
+//!   has the rounds that are known to follow.
+//! - **The checks of the data need no scheduler.** Without its answer, they judge the changes that the caller assumes.
+//! - **A what-if ends at its first failure**, because that is its answer: see [`Forecast::of_first_round`].
+
+mod attributes;
+mod copies;
+mod failures;
+mod forecaster;
+mod handover;
+mod interrupted;
+mod measures;
+mod placement;
+mod programs;
+mod roles;
+mod rounds;
+mod transition;
+
+use core::fmt;
+use core::time::Duration;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use crate::model::chain::Chains;
+use crate::model::cib::CibDocument;
+use crate::model::drbd::openers::Openers;
+use crate::model::equipment::LocalData;
+use crate::model::outage::stored::StoredState;
+use crate::model::units::joined;
+use crate::model::{
+    Change, ChangeKind, DrbdName, Fix, NodeName, Placement, Problem, ResourceId, Rule, Simulation, Text,
+};
+use crate::situation::Situation;
+
+pub(crate) use attributes::full_scores;
+pub(crate) use attributes::score_after_resync;
+pub(crate) use forecaster::{ForecastNeed, Forecaster, Settled};
+pub(super) use handover::scores_without;
+pub(crate) use handover::withheld_scores;
+pub use interrupted::interrupted;
+pub(crate) use interrupted::interrupted_services;
+pub(crate) use placement::apply_changes;
+pub(super) use rounds::{NODE_DOWN, NODE_FAIL};
+pub(crate) use rounds::{NODE_UP, QUORUM};
+pub(crate) use transition::PlacedPrimitive;
+
+/// What a forecast needs beside the state of the cluster.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct ForecastInputs {
+    /// `None`: it cannot be read.
+    pub(crate) cib: Option<Arc<CibDocument>>,
+    /// The chains after a change of the configuration; `None`: they stay as they are.
+    pub(crate) new_chains: Option<Chains>,
+    pub(crate) openers: Openers,
+    /// The disks of the nodes that could be read; `None`: not asked yet.
+    pub(crate) disks: Option<BTreeMap<NodeName, StoredState>>,
+    /// The DRBD resource whose copies the action connects.
+    pub(crate) connected: Option<DrbdName>,
+    /// The nodes that the action fences. They may hang, so nothing is read there.
+    pub(crate) victims: Vec<NodeName>,
+    /// What the action probably does, in case the scheduler gives no answer.
+    pub(crate) assumed: Vec<Change>,
+}
+
+/// What happens beyond the plan of the scheduler.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub(crate) struct Forecast {
+    /// Why the cluster was not followed to its end.
+    pub(crate) unsettled: Option<Text>,
+    /// The changes of the rounds after the first one, without the deferred ones.
+    pub(crate) later: Vec<Change>,
+    pub(crate) deferred: Option<Deferred>,
+    pub(crate) failures: Vec<ForeseenFailure>,
+    /// The primitives that may fail, each with the finding that says why.
+    pub(crate) endangered: BTreeMap<ResourceId, Problem>,
+    pub(crate) fenced: BTreeSet<NodeName>,
+    /// Whether the nodes that are left have no quorum.
+    pub(crate) ends_quorum: bool,
+    /// The primitives whose node is decided by timing, each with its candidates: instances that get their promotion scores at
+    /// the same time, and what has run on a fenced Remote node.
+    pub(crate) rivals: BTreeMap<ResourceId, BTreeSet<NodeName>>,
+    pub(crate) old_copies: Vec<OldCopy>,
+    /// The instances of other agents than DRBD's that are promoted, each with whether that is certain.
+    pub(crate) promoted: BTreeMap<PlacedPrimitive, bool>,
+    pub(crate) waiting_copies: Vec<WaitingCopy>,
+    /// The mounts by hand that an agent ends, each as a sentence.
+    pub(crate) ended_mounts: BTreeSet<String>,
+    /// The programs that an unmount kills, each as a sentence.
+    pub(crate) killed_programs: BTreeSet<String>,
+    /// The running primitives that lose what they hold to the stop of another one, each with a sentence.
+    pub(crate) deprived: BTreeMap<PlacedPrimitive, String>,
+    /// The checks that lack their data, each as a sentence.
+    pub(crate) unchecked: BTreeSet<String>,
+    /// What is taken for granted, because it cannot be read. Each is a sentence.
+    pub(crate) assumptions: BTreeSet<String>,
+    /// The time until the attributes of the started agents reach the scheduler.
+    pub(crate) attribute_delay: Duration,
+    /// The top-level resources that stop on the way.
+    pub(crate) interrupted: BTreeSet<ResourceId>,
+    /// The primitives that run now or should run, and do not in the end.
+    pub(crate) down: Vec<ResourceId>,
+    /// The end, after the deferred changes.
+    pub(crate) placements: Placement,
+}
+
+/// The changes that come only when a copy has caught up.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Deferred {
+    /// `after the resync of store`.
+    pub(crate) condition: String,
+    /// Whether hatui knows the agents that decide about it.
+    pub(crate) is_certain: bool,
+    pub(crate) simulation: Simulation,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct ForeseenFailure {
+    pub(crate) resource: ResourceId,
+    pub(crate) task: FailingTask,
+    pub(crate) node: NodeName,
+    pub(crate) reason: Text,
+    pub(crate) fix: Fix,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum FailingTask {
+    Start,
+    Promote,
+    Monitor,
+    Stop,
+}
+
+impl FailingTask {
+    pub(crate) fn word(self) -> &'static str {
+        match self {
+            Self::Start => "start",
+            Self::Promote => "promote",
+            Self::Monitor => "monitor",
+            Self::Stop => "stop",
+        }
+    }
+}
+
+/// A DRBD copy that is promoted without writes that another copy has, or may have.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct OldCopy {
+    pub(crate) name: DrbdName,
+    pub(crate) node: NodeName,
+    pub(crate) newer: NodeName,
+    pub(crate) is_certain: bool,
+}
+
+/// A DRBD copy that runs, and that DRBD does not promote without these nodes.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct WaitingCopy {
+    pub(crate) name: DrbdName,
+    pub(crate) node: NodeName,
+    pub(crate) awaited: Vec<NodeName>,
+}
+
+impl Forecast {
+    pub(crate) const SPARE_PROGRAMS: &str = "end that work first, or wait for its end";
+
+    /// The applications that end on another node than their data.
+    pub(crate) fn left_data<'a>(&self, situation: Situation<'a>) -> Vec<&'a LocalData> {
+        let local = situation.cluster.readiness().inspection.data.local.iter();
+        let ends_elsewhere = |data: &&LocalData| {
+            self.placements.get(&data.user.resource).into_iter().flatten().any(|(node, _)| *node != data.node)
+        };
+        local.filter(ends_elsewhere).collect()
+    }
+
+    /// Whether a primitive ends on a node where it does not run now.
+    pub(crate) fn moves(&self, id: &ResourceId, situation: Situation<'_>) -> bool {
+        let mut nodes = self.placements.get(id).into_iter().flatten();
+        nodes.any(|(node, _)| !situation.primitives().any(|part| part.id == *id && part.on.contains(node)))
+    }
+
+    pub(crate) fn deferred_changes(&self) -> &[Change] {
+        self.deferred.as_ref().and_then(|deferred| deferred.simulation.changes.as_deref()).unwrap_or_default()
+    }
+
+    /// The deferred changes in one line: `web interrupted after the resync of store: moves to ha-node-1`.
+    pub(crate) fn deferred_effect(&self, situation: Situation<'_>) -> Option<String> {
+        let condition = &self.deferred.as_ref()?.condition;
+        let mut changes: Vec<_> = self.deferred_changes().iter().filter(|change| !change.blocked).collect();
+        if changes.iter().any(|change| change.kind == ChangeKind::Move) {
+            changes.retain(|change| change.kind == ChangeKind::Move);
+        }
+
+        let roots = changes
+            .iter()
+            .map(|change| situation.find(&change.resource).map_or(&change.resource, |found| found.root.id()));
+        let services = joined(roots.collect::<BTreeSet<_>>(), ", ");
+        let arrivals = changes.iter().filter(|change| !matches!(change.kind, ChangeKind::Stop | ChangeKind::Demote));
+        let nodes = joined(
+            arrivals.filter_map(|change| change.to.as_ref().or(change.from.as_ref())).collect::<BTreeSet<_>>(),
+            ", ",
+        );
+        Some(if changes.iter().any(|change| change.kind.interrupts()) {
+            format!("{services} interrupted {condition}: moves to {nodes}")
+        } else {
+            format!("{services} started on {nodes} {condition}")
+        })
+    }
+
+    /// Whether an operation of this primitive must or may fail.
+    pub(crate) fn fails(&self, resource: &ResourceId) -> bool {
+        let mut all = self.failures.iter().map(|failure| &failure.resource).chain(self.endangered.keys());
+        // The connection to a Remote node has the name of that node.
+        self.fenced.iter().any(|node| node.as_str() == resource.as_str())
+            || self.deprived.keys().any(|instance| instance.resource == *resource)
+            || all.any(|id| id.as_str() == resource.without_instance())
+    }
+
+    /// What may become of an endangered primitive.
+    pub(crate) fn risk(id: &ResourceId, problem: &Problem) -> String {
+        if problem.rule == Rule::NoOrder {
+            format!("{id} may fail to stop, which gets its node fenced: it does not wait for the unmount")
+        } else {
+            format!("{id} may fail: {}", problem.title)
+        }
+    }
+
+    /// The failed stop for which a node is fenced.
+    pub(crate) fn cause_of_fencing(&self, node: &NodeName) -> Option<&ForeseenFailure> {
+        self.failures.iter().find(|failure| failure.task == FailingTask::Stop && failure.node == *node)
+    }
+}
+
+impl ForeseenFailure {
+    /// The fencing that follows a failed stop, with its cause.
+    pub(crate) fn fencing(&self) -> String {
+        format!("{} would be fenced, because {} cannot stop: {}", self.node, self.resource, self.reason)
+    }
+}
+
+impl fmt::Display for ForeseenFailure {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} of {} fails on {}: {}", self.task.word(), self.resource, self.node, self.reason)
+    }
+}
+
+impl fmt::Display for OldCopy {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let lacks = if self.is_certain { "lacks" } else { "may lack" };
+        write!(f, "{} is promoted on {}, whose copy {lacks} the last writes of {}", self.name, self.node, self.newer)
+    }
+}

@@ -1,0 +1,215 @@
+//! A list of what-if questions, asked one at a time: a state machine without I/O.
+
+use super::super::preview::PreviewStep;
+use super::reasons::pending_changes;
+use super::{Answer, AnswerMethod, Outlook, Question};
+use crate::model::drbd::openers::Openers;
+use crate::model::{CibVersion, PreviewOutput, Skeleton, Text};
+use crate::observe::skeleton_of;
+use crate::situation::Situation;
+
+/// A question and its answer.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct MatrixRow {
+    /// The question.
+    pub question: Question,
+    /// The answer; `None`: not asked yet.
+    pub answer: Option<Answer>,
+}
+
+/// The pending question.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum PendingQuestion {
+    /// The initial query: the changes that the cluster is about to make anyway, and the configuration.
+    Baseline,
+    /// The question of a row.
+    Row(usize),
+}
+
+/// Questions and answers. At most one question is pending at a time, to keep the load on the cluster low.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Matrix {
+    rows: Vec<MatrixRow>,
+    pending: Option<PendingQuestion>,
+    skeleton: Option<Skeleton>,
+    /// The changes that the cluster is about to make anyway.
+    busy: Vec<String>,
+    revision: Option<CibVersion>,
+    /// Whether the configuration changed between questions.
+    config_changed: bool,
+    cancelled: bool,
+    /// What keeps the DRBD devices open.
+    pub(crate) openers: Openers,
+}
+
+impl Matrix {
+    /// A list with these questions.
+    pub fn new(questions: Vec<Question>) -> Self {
+        Self {
+            rows: questions.into_iter().map(|question| MatrixRow { question, answer: None }).collect(),
+            pending: None,
+            skeleton: None,
+            busy: Vec::new(),
+            revision: None,
+            config_changed: false,
+            cancelled: false,
+            openers: Openers::new(),
+        }
+    }
+
+    /// The next input for the preview program; `None`: a question is pending, or all are answered.
+    ///
+    /// Questions that need no simulation are answered here.
+    pub fn next(&mut self, situation: Situation<'_>) -> Option<Vec<PreviewStep>> {
+        if self.pending.is_some() || self.cancelled {
+            return None;
+        }
+        let needs_baseline = self.rows.iter().any(|row| !matches!(row.question, Question::LinkDown(_)));
+        let skeleton = match &self.skeleton {
+            Some(skeleton) => skeleton,
+            None if needs_baseline => {
+                self.pending = Some(PendingQuestion::Baseline);
+                return Some(vec![PreviewStep::Plan(Vec::new())]);
+            }
+            None => &Skeleton::default(),
+        };
+        for (at, row) in self.rows.iter_mut().enumerate().filter(|(_, row)| row.answer.is_none()) {
+            match row.question.method(situation, skeleton) {
+                AnswerMethod::Known(answer) => row.answer = Some(*answer),
+                AnswerMethod::Simulated(items) => {
+                    self.pending = Some(PendingQuestion::Row(at));
+                    return Some(items);
+                }
+            }
+        }
+        None
+    }
+
+    /// Takes the answer of the preview program to the pending question.
+    pub fn answered(&mut self, previewed: PreviewOutput, situation: Situation<'_>) {
+        let Some(pending) = self.pending.take() else { return };
+        if let (Some(before), Some(now)) = (self.revision, previewed.revision) {
+            self.config_changed |= (before.admin_epoch, before.epoch) != (now.admin_epoch, now.epoch);
+        }
+        self.revision = self.revision.or(previewed.revision);
+        match pending {
+            PendingQuestion::Baseline => {
+                if let (Some(why), None) = (&previewed.failed, previewed.simulations.first()) {
+                    self.give_up(&why.clone(), situation);
+                    return;
+                }
+                self.busy = previewed.simulations.first().map(pending_changes).unwrap_or_default();
+                self.skeleton = Some(previewed.skeleton);
+            }
+            PendingQuestion::Row(at) => {
+                // The first question can be answered before the initial query.
+                let skeleton = self.skeleton.as_ref().unwrap_or(&previewed.skeleton);
+                if let Some(row) = self.rows.get_mut(at) {
+                    row.answer =
+                        Some(super::build_answer(&row.question, &previewed, skeleton, &self.openers, situation));
+                }
+            }
+        }
+    }
+
+    /// The input for the first question while the initial query is pending, by the configuration that the session has read.
+    pub(crate) fn first_input(&self, situation: Situation<'_>) -> Option<Vec<PreviewStep>> {
+        let first = self.rows.first().filter(|_| self.pending == Some(PendingQuestion::Baseline))?;
+        let document = situation.cluster.current_cib().and_then(Result::ok);
+        let skeleton = document.map(|document| skeleton_of(document.configuration())).unwrap_or_default();
+        match first.question.method(situation, &skeleton) {
+            AnswerMethod::Simulated(steps) => Some(steps),
+            AnswerMethod::Known(_) => None,
+        }
+    }
+
+    /// Takes the answer to [`Self::first_input`]. If the simulated configuration needs another input, the question stays open.
+    pub(crate) fn first_answered(
+        &mut self,
+        input: Vec<PreviewStep>,
+        previewed: PreviewOutput,
+        situation: Situation<'_>,
+    ) {
+        let needed = self.rows.first().map(|row| row.question.method(situation, &previewed.skeleton));
+        if previewed.failed.is_none() && needed != Some(AnswerMethod::Simulated(input)) {
+            return;
+        }
+        let pending = self.pending.replace(PendingQuestion::Row(0));
+        self.answered(previewed, situation);
+        self.pending = pending;
+    }
+
+    /// Whether an open question needs a node.
+    pub fn needs_a_node(&self) -> bool {
+        let mut open = self.rows.iter().filter(|row| row.answer.is_none());
+        open.any(|row| !matches!(row.question, Question::LinkDown(_)))
+    }
+
+    /// Answers all open questions with unknown, for this reason.
+    pub fn give_up(&mut self, why: &Text, situation: Situation<'_>) {
+        self.pending = None;
+        self.skeleton.get_or_insert_default();
+        for row in self.rows.iter_mut().filter(|row| row.answer.is_none()) {
+            row.answer = Some(match &row.question {
+                // Needs no node.
+                Question::LinkDown(number) => super::links::answer(*number, situation),
+                question => Answer::unknown(question.clone(), situation, why),
+            });
+        }
+    }
+
+    /// Asks no further questions. The pending one is still answered.
+    pub fn cancel(&mut self) {
+        self.cancelled = !self.rows.iter().all(|row| row.answer.is_some());
+    }
+
+    /// Whether it was cancelled before all questions were answered.
+    pub fn is_cancelled(&self) -> bool {
+        self.cancelled
+    }
+
+    /// Whether no question is pending, and none will follow.
+    pub fn is_over(&self) -> bool {
+        self.pending.is_none() && (self.cancelled || self.rows.iter().all(|row| row.answer.is_some()))
+    }
+
+    /// The number of answers, and of questions.
+    pub fn progress(&self) -> (usize, usize) {
+        (self.rows.iter().filter(|row| row.answer.is_some()).count(), self.rows.len())
+    }
+
+    /// The pending question; `None`: none, or the initial query.
+    pub fn asking(&self) -> Option<&Question> {
+        match self.pending? {
+            PendingQuestion::Baseline => None,
+            PendingQuestion::Row(at) => self.rows.get(at).map(|row| &row.question),
+        }
+    }
+
+    /// The questions and answers, in order.
+    pub fn rows(&self) -> &[MatrixRow] {
+        &self.rows
+    }
+
+    /// The changes that the cluster is about to make anyway: the answers may be outdated soon. Empty: the cluster is idle.
+    pub fn busy(&self) -> &[String] {
+        &self.busy
+    }
+
+    /// The version of the CIB at the first question; `None`: unknown.
+    pub fn revision(&self) -> Option<CibVersion> {
+        self.revision
+    }
+
+    /// Whether the configuration changed between questions: the answers then belong to different configurations.
+    pub fn has_moved(&self) -> bool {
+        self.config_changed
+    }
+
+    /// The worst of the answers. An open question counts as unknown.
+    pub fn outlook(&self) -> Outlook {
+        let outlooks =
+            self.rows.iter().map(|row| row.answer.as_ref().map_or(Outlook::Unknown, |answer| answer.outlook));
+        outlooks.max().unwrap_or(Outlook::Unknown)
+    }
+}

@@ -1,0 +1,199 @@
+//! The reasons that follow from a simulation.
+
+use std::collections::BTreeSet;
+
+use super::super::preview::phrase;
+use super::guests::with_guests;
+use super::outcome::active;
+use super::{AnswerReason, Outlook, Question, ResourceOutcome, ServiceOutcome, Votes, data, takeover};
+use crate::model::{
+    Change, Fenceability, Fix, Item, NodeName, Placement, Primitive, Remedy, ResourceId, Simulation, Skeleton,
+};
+use crate::situation::Situation;
+use crate::situation::operands::list;
+
+/// Reasons about fencing: which nodes would be fenced, and whether it works.
+pub(super) fn fencing(
+    question: &Question,
+    simulation: &Simulation,
+    votes: &Votes,
+    situation: Situation<'_>,
+) -> Vec<AnswerReason> {
+    let mut reasons = Vec::new();
+    let lost: &[NodeName] = if let Question::NodesDown(nodes) = question { nodes } else { &[] };
+    let expected = with_guests(situation, lost);
+    for (node, task, why) in &simulation.nodes {
+        if !expected.contains(node) {
+            let why = why.as_ref().map_or_else(String::new, |why| format!(": {why}"));
+            reasons.push(AnswerReason::new(Outlook::Degraded, format!("side effect on {node}: {task}{why}")));
+        }
+    }
+    if lost.is_empty() {
+        return reasons;
+    }
+    let enabled = situation.status().and_then(|status| status.options.fencing_enabled);
+    if enabled == Some(false) {
+        let message = "fencing disabled: if a lost node still runs, services run twice";
+        reasons.push(AnswerReason::new(Outlook::Degraded, message).help("configure fencing"));
+    } else if !votes.stops_recovery() {
+        // The simulation has a Remote node in standby.
+        let members = lost.iter().filter(|node| situation.is_member(node));
+        let spared: Vec<&NodeName> =
+            members.filter(|node| !simulation.nodes.iter().any(|(fenced, ..)| fenced == *node)).collect();
+        if !spared.is_empty() {
+            let message = format!("{} would not be fenced", list(&spared));
+            reasons.push(AnswerReason::new(Outlook::Degraded, message));
+        }
+    }
+    reasons
+}
+
+/// The reasons for the loss of nodes that need no simulation: votes, DRBD copies, and fence devices.
+pub(super) fn without_scheduler(question: &Question, votes: &Votes, situation: Situation<'_>) -> Vec<AnswerReason> {
+    if question.lost().is_empty() {
+        return Vec::new();
+    }
+    let mut of_votes = votes.reason();
+    // The services have moved before the vote is gone.
+    if matches!(question, Question::Reboot(_)) && votes.stops_recovery() && !votes.stops_services() {
+        of_votes.level = Outlook::Degraded;
+        of_votes.words.push_str(": services keep running, but are not recovered");
+    }
+    let mut reasons = vec![of_votes];
+    reasons.extend(data::reasons_without(situation, question.lost(), question.departure()));
+    if let Some(obstacle) = takeover::fence_obstacle(question, situation) {
+        reasons.push(takeover::as_reason(&obstacle, Outlook::Degraded));
+    } else if let Some(what) = unchecked_fencing(question, situation).filter(|_| !votes.stops_recovery()) {
+        let devices =
+            situation.primitives().filter(|primitive| primitive.is_fence_device() && is_broken(primitive, situation));
+        let broken: Vec<_> = devices.map(|device| &device.id).collect::<BTreeSet<_>>().into_iter().collect();
+        if !broken.is_empty() {
+            let message = format!("{} not working: if fencing fails, nothing is recovered", list(&broken));
+            reasons.push(AnswerReason::new(Outlook::Degraded, message).help("repair it first"));
+        } else if situation.cluster.readiness().configuration.is_some() {
+            reasons.push(AnswerReason::new(Outlook::Fine, what));
+        }
+    }
+    reasons
+}
+
+/// What is unknown about the fencing of the lost nodes.
+pub(super) fn unchecked_fencing(question: &Question, situation: Situation<'_>) -> Option<String> {
+    let Question::NodesDown(lost) = question else { return None };
+    let node = lost.iter().find(|node| situation.cluster.fenceability(node, lost) == Fenceability::Unknown)?;
+    Some(format!("fence devices of {node} unknown"))
+}
+
+/// A lost Remote node whose loss the cluster may not notice.
+pub(super) fn unmonitored_remote(question: &Question, skeleton: &Skeleton, situation: Situation<'_>) -> Option<String> {
+    let has_monitor =
+        |node: &NodeName| skeleton.resources.get(&ResourceId::new(node)).is_some_and(|own| !own.monitors.is_empty());
+    let node = question.lost().iter().find(|node| !situation.is_member(node) && !has_monitor(node))?;
+    Some(format!("the connection to {node} has no monitor: its loss may not be detected"))
+}
+
+/// Of a cloned device, one running instance is enough.
+fn is_broken(device: &Primitive, situation: Situation<'_>) -> bool {
+    let mut instances = situation.primitives().filter(|part| part.id == device.id);
+    device.failed == Some(true) || (device.is_enabled() && instances.all(|instance| instance.on.is_empty()))
+}
+
+/// The reason about services that are down with or without the loss.
+pub(super) fn already_down(
+    question: &Question,
+    services: &[ServiceOutcome],
+    situation: Situation<'_>,
+) -> Option<AnswerReason> {
+    let roots = situation.status().into_iter().flat_map(|status| &status.resources);
+    let is_down_now = |(root, service): &(&Item, &ServiceOutcome)| {
+        let should_run = !service.fence_device && !root.is_disabled() && root.primitives().any(Primitive::is_enabled);
+        should_run && service.now.is_empty() && service.fate == ResourceOutcome::Unchanged
+    };
+    let already: Vec<_> = roots.zip(services).filter(is_down_now).map(|(_, service)| &service.id).collect();
+    let first = already.first().filter(|_| matches!(question, Question::NodesDown(_)))?;
+    let message = format!("down now, and afterwards too: {}", list(&already));
+    Some(
+        AnswerReason::new(Outlook::Degraded, message)
+            .help(situation.cluster.render(&Fix::from(Remedy::Why((*first).clone())).without_keys())),
+    )
+}
+
+/// The reason about fence devices that stay down.
+pub(super) fn devices_down(
+    question: &Question,
+    services: &[ServiceOutcome],
+    situation: Situation<'_>,
+) -> Option<AnswerReason> {
+    let down = services.iter().filter(|service| service.fate == ResourceOutcome::Down && service.fence_device);
+    let devices: Vec<&ResourceId> = down.map(|service| &service.id).collect();
+    // With one node left, there is no node to fence.
+    let left = super::members(situation).into_iter().filter(|node| !question.lost().contains(node)).count();
+    (!devices.is_empty() && left > 1)
+        .then(|| AnswerReason::new(Outlook::Degraded, format!("fence devices stay down: {}", list(&devices))))
+}
+
+/// Reasons about clones with fewer instances. Instances on lost nodes do not count.
+pub(super) fn fewer_instances(
+    services: &[ServiceOutcome],
+    now: &Placement,
+    after: &Placement,
+    question: &Question,
+    situation: Situation<'_>,
+) -> Vec<AnswerReason> {
+    let mut reasons = Vec::new();
+    let roots = situation.status().into_iter().flat_map(|status| &status.resources);
+    for (root, service) in roots.zip(services) {
+        if !matches!(root, Item::Clone(_) | Item::Bundle(_)) || service.fate == ResourceOutcome::Down {
+            continue;
+        }
+        let gone: Vec<NodeName> = active(root, now).difference(&active(root, after)).cloned().collect();
+        let beyond: Vec<&NodeName> = gone.iter().filter(|node| !question.lost().contains(node)).collect();
+        if !beyond.is_empty() {
+            let message = format!("{} loses its instance on {}", service.id, list(&beyond));
+            reasons.push(AnswerReason::new(Outlook::Degraded, message));
+        }
+    }
+    reasons
+}
+
+/// Reasons about blocked changes.
+pub(super) fn blocked(changes: &[Change], lost: &[NodeName]) -> Vec<AnswerReason> {
+    let stuck = changes.iter().filter(|change| {
+        let at_lost = change.from.as_ref().is_some_and(|node| lost.contains(node));
+        change.blocked && !at_lost
+    });
+    stuck.map(|change| AnswerReason::new(Outlook::Degraded, format!("blocked: {}", phrase(change)))).collect()
+}
+
+/// The reason if the cluster would not react to the failure of a primitive.
+pub(super) fn unhandled_failure(id: &ResourceId, node: &NodeName, simulation: &Simulation) -> Option<AnswerReason> {
+    let touched = simulation.changes.iter().flatten().any(|change| change.resource.as_str() == id.without_instance());
+    let fenced = simulation.nodes.iter().any(|(fenced, ..)| fenced == node);
+    if touched || fenced {
+        return None;
+    }
+    let mut left = None;
+    for root in simulation.after.iter().flat_map(|after| &after.resources) {
+        root.each_primitive(&mut |primitive| {
+            if primitive.id == *id && primitive.on.contains(node) {
+                left = Some(primitive.failed == Some(true) || primitive.blocked == Some(true));
+            }
+        });
+    }
+    Some(match left {
+        Some(true) => {
+            let message = format!("the cluster would not recover {id}");
+            AnswerReason::new(Outlook::Down, message).help("check its on-fail, maintenance and is-managed")
+        }
+        _ => AnswerReason::new(
+            Outlook::Unknown,
+            format!("no reaction of the cluster: unknown whether it counts {id} as failed"),
+        ),
+    })
+}
+
+/// The changes that the cluster is about to make anyway.
+pub(super) fn pending_changes(simulation: &Simulation) -> Vec<String> {
+    let nodes = simulation.nodes.iter().map(|(node, task, _)| format!("{node}: {task}"));
+    nodes.chain(simulation.changes.iter().flatten().map(phrase)).collect()
+}

@@ -1,0 +1,140 @@
+//! Whether a node is safe to reboot: the simulated standby of the node, plus the state of the other nodes, votes and DRBD.
+
+use super::super::preview::{self, phrase};
+use super::{Answer, AnswerReason, Outlook, Question};
+use crate::model::{NodeName, NodeState, ResourceId};
+use crate::situation::operands::list;
+use crate::situation::remark::Remark;
+use crate::situation::{Situation, progress_suffix};
+
+/// More changes are only counted.
+const MOST_CHANGES: usize = 3;
+
+/// The services that are interrupted by the standby before a reboot, each with its primitives; those that stay down are left out.
+pub fn interrupted(answer: &Answer, situation: Situation<'_>) -> Vec<(ResourceId, Vec<ResourceId>)> {
+    if !matches!(answer.question, Question::Reboot(_)) {
+        return Vec::new();
+    }
+    let mut services = preview::interrupted(&answer.changes, situation);
+    let down = answer.services_down();
+    services.retain(|(id, _)| !down.contains(&id));
+    services
+}
+
+/// The answer with all further reasons against a reboot.
+pub(super) fn add_reasons(answer: Answer, node: &NodeName, situation: Situation<'_>) -> Answer {
+    let mut reasons = Vec::new();
+    check_node(node, situation, &mut reasons);
+    check_other_nodes(node, situation, &mut reasons);
+    check_unmanaged(node, situation, &mut reasons);
+    check_replication(node, situation, &mut reasons);
+    check_next_boot(node, situation, &mut reasons);
+    let answer = answer.with(reasons);
+    // The scheduler ignores DRBD's state: what it would promote may fail. Its changes are shown only if the reboot is safe.
+    if answer.outlook >= Outlook::Unknown {
+        return answer;
+    }
+    let moved: Vec<String> = answer.changes.iter().map(phrase).collect();
+    let services: Vec<_> = preview::interrupted(&answer.changes, situation).into_iter().map(|(id, _)| id).collect();
+    let message = match moved.len() {
+        0 => "nothing moves".to_owned(),
+        1..=MOST_CHANGES => format!("the cluster would {}", moved.join(", ")),
+        steps if services.is_empty() => format!("the cluster would take {steps} steps, and interrupt no service"),
+        steps => format!("the cluster would move {} away, in {steps} steps", list(&services)),
+    };
+    answer.with(vec![AnswerReason::new(Outlook::Fine, message)])
+}
+
+fn check_node(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<AnswerReason>) {
+    if !situation.is_fresh() {
+        let message = "no current Pacemaker status";
+        reasons.push(AnswerReason::new(Outlook::Unknown, message).help("wait until a node reports"));
+    }
+    match situation.state(node) {
+        None | Some(NodeState::Unknown) => {
+            reasons.push(AnswerReason::new(Outlook::Unknown, format!("state of {node} unknown")));
+        }
+        Some(state) if state.is_unclean() => {
+            let message = format!("{node} is {}: the cluster waits for its fencing", state.word());
+            reasons.push(AnswerReason::new(Outlook::Down, message));
+        }
+        Some(state) if !state.is_up() => {
+            reasons.push(
+                AnswerReason::new(Outlook::Down, format!("{node} is already {}", state.word()))
+                    .help("bring it online first"),
+            );
+        }
+        Some(_) => {}
+    }
+}
+
+fn check_other_nodes(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<AnswerReason>) {
+    for other in situation.nodes().into_iter().filter(|other| *other != node) {
+        match situation.state(other) {
+            Some(state) if state.is_unclean() => {
+                let message = format!("{other} is {}: it must be fenced first", state.word());
+                reasons.push(AnswerReason::new(Outlook::Down, message).help("wait for the fencing"));
+            }
+            Some(NodeState::Online) => {}
+            Some(state) => {
+                let message = format!("{other} is {}: redundancy already reduced", state.word());
+                reasons.push(AnswerReason::new(Outlook::Degraded, message).help("bring it online first"));
+            }
+            None => {}
+        }
+    }
+    let pending = situation.being_fenced();
+    if !pending.is_empty() {
+        reasons.push(AnswerReason::new(Outlook::Down, format!("fencing of {} pending", list(&pending))));
+    }
+}
+
+/// Reasons about resources that the cluster would not move away.
+fn check_unmanaged(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<AnswerReason>) {
+    let here: Vec<_> = situation.primitives().filter(|primitive| primitive.on.contains(node)).collect();
+    let cluster_maintenance = situation.status().and_then(|status| status.options.maintenance_mode) == Some(true);
+    let node_maintenance = situation.state(node) == Some(NodeState::Maintenance);
+    if here.is_empty() {
+        return;
+    }
+    if cluster_maintenance || node_maintenance {
+        let what = if cluster_maintenance { "the cluster".to_owned() } else { node.to_string() };
+        let message = format!("{what} is in maintenance: resources on {node} go down and are not recovered");
+        reasons.push(AnswerReason::new(Outlook::Down, message).help("end the maintenance first"));
+        return;
+    }
+    let mut unmanaged: Vec<_> =
+        here.iter().filter(|primitive| primitive.managed == Some(false)).map(|primitive| &primitive.id).collect();
+    unmanaged.dedup();
+    if !unmanaged.is_empty() {
+        let message = format!("unmanaged, and not moved away: {}", list(&unmanaged));
+        reasons.push(AnswerReason::new(Outlook::Down, message).help("manage it again, or stop it by hand"));
+    }
+}
+
+/// Reasons about split brain and other resyncs.
+fn check_replication(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<AnswerReason>) {
+    for replica in &situation.cluster.state().replicas {
+        if replica.split().is_some() {
+            let message = format!("{}: copies differ (split brain)", replica.name);
+            reasons.push(AnswerReason::new(Outlook::Down, message).help("resolve the split brain first"));
+        }
+        if let Some(resync) = replica.resyncs().find(|resync| !resync.is_of(node)) {
+            let message = format!(
+                "resync of {} running from {} to {}{}",
+                replica.name,
+                resync.source,
+                resync.target,
+                progress_suffix(resync)
+            );
+            reasons.push(AnswerReason::new(Outlook::Degraded, message).help("wait for the resync"));
+        }
+    }
+}
+
+fn check_next_boot(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<AnswerReason>) {
+    for problem in situation.cluster.boot_problems(node) {
+        let remark = Remark::of_problem(problem, situation.cluster);
+        reasons.push(AnswerReason { level: Outlook::Degraded, words: remark.text, helps: remark.fix });
+    }
+}

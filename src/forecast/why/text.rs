@@ -1,0 +1,328 @@
+//! Reasons as text.
+
+use core::time::Duration;
+
+use super::cause::{Cause, ChainLink, Reason, reason};
+use super::requirements::FATAL_CODE;
+use crate::model::{Failure, LeftoverKind, Role, Score, Text, exit_code_label};
+use crate::situation::operands::list;
+
+impl Reason {
+    /// The reason as text: `web must run with db (Promoted), which is on ha-node-1`.
+    #[expect(clippy::too_many_lines, reason = "one arm for each cause")]
+    pub(crate) fn description(&self) -> String {
+        let id = &self.resource;
+        match &self.cause {
+            Cause::StopAll => "stop-all-resources is set".to_owned(),
+            Cause::Stopped => format!("{id} is disabled: target-role is Stopped"),
+            Cause::Unmanaged => format!("{id} is unmanaged: the cluster neither starts nor stops it"),
+            Cause::Blocked => format!("{id} is blocked until a cleanup"),
+            Cause::With { with, role, on, .. } => {
+                let role = role.as_ref().filter(|role| **role != Role::Started);
+                let with = role.map_or_else(|| with.to_string(), |role| format!("{with} ({role})"));
+                if on.is_empty() {
+                    format!("{id} must run with {with}, which runs nowhere")
+                } else {
+                    format!("{id} must run with {with}, which is on {}", list(on))
+                }
+            }
+            Cause::Apart { with, .. } => format!("{id} must not run with {with}, which is there"),
+            Cause::Follower { because, .. } => {
+                format!("{} must run with {id}, and {}", because.resource, because.description())
+            }
+            Cause::After { first, promoted, .. } => {
+                let state = if *promoted { "is not promoted" } else { "does not run" };
+                format!("{id} starts after {first}, which {state}")
+            }
+            Cause::Ban { score, promoted, .. } => {
+                let role = if *promoted { " (Promoted)" } else { "" };
+                match score {
+                    Score::MinusInfinity => format!("{id}{role} is banned there"),
+                    score => format!("{id}{role} avoids the node: score {score}"),
+                }
+            }
+            Cause::Prefers { node, score, .. } => format!("{id} prefers {node}: score {score}"),
+            Cause::Sticks { node, stickiness } => {
+                format!("{id} stays on {node}: resource-stickiness {stickiness}")
+            }
+            Cause::Failures { count, threshold } => {
+                let limit = threshold.map_or_else(String::new, |limit| format!(", migration-threshold {limit}"));
+                format!("{id} failed there: fail count {count}{limit}")
+            }
+            Cause::Node(state) => format!("node {}", state.word()),
+            Cause::ShuttingDown => "node shutting down".to_owned(),
+            Cause::NoQuorum => "no quorum".to_owned(),
+            Cause::Instances { limit } => format!("{id} has no more instances: clone-max {limit}"),
+            Cause::CannotChange { kind, reason } => {
+                let why = reason.as_ref().map_or_else(String::new, |why| format!(": {why}"));
+                format!("{} of {id} is blocked{why}", kind.word())
+            }
+            Cause::NotToPromote => format!("{id}: target-role is Unpromoted"),
+            Cause::NoPromotionScore => {
+                format!("{id} has no promotion score here, because its agent will not promote this instance")
+            }
+            Cause::Veto { score, trouble } => {
+                let trouble = trouble.as_ref().map(|text| format!(": {text}")).unwrap_or_default();
+                format!("the agent of {id} vetoes a promotion here, with the score {score}{trouble}")
+            }
+            Cause::PromotedOn { node, score, here } => {
+                let show = |score: Option<Score>| score.map_or_else(|| "none".to_owned(), |score| score.to_string());
+                format!("{id} is promoted on {node}: promotion score {} there, {} here", show(*score), show(*here))
+            }
+            Cause::Named { .. } => format!("a constraint with a resource set or ticket names {id}"),
+            Cause::Better { node, is_tie: true, .. } => {
+                format!("{node} has the same score, and the scheduler chose it")
+            }
+            Cause::Better { node, score, .. } => {
+                let score = score.map_or_else(String::new, |score| format!(": score {score}"));
+                format!("{node} is preferred{score}")
+            }
+            Cause::NoFenceDevice => "no fence device: with fencing enabled, nothing starts".to_owned(),
+            Cause::HardFailure(failure) if failure.code == Some(FATAL_CODE) => {
+                format!("{id} cannot run on any node: {}", failure.summary_with_reason())
+            }
+            Cause::HardFailure(failure) => format!("{} of {id} {}", task(failure), result(failure)),
+            Cause::Failed(failure) => format!("{} of {id} on {} {}", task(failure), failure.node, result(failure)),
+            Cause::OnFail { failure, policy } => {
+                format!("{id} failed, and on-fail is {policy}: {}", failure.summary_with_reason())
+            }
+            Cause::ActiveTwice(nodes) => format!("{id} is active on {}, and multiple-active is block", list(nodes)),
+            Cause::Maintenance => format!("{id} is in maintenance: the cluster neither starts nor stops it"),
+            Cause::MaintenanceMode => "maintenance-mode is set: the cluster starts and stops nothing".to_owned(),
+            Cause::Default { name, value } => format!("{id} has {name} {value} from rsc_defaults"),
+            Cause::Override { name, value } | Cause::Contested { name, value, .. } => {
+                format!("{id} has {name} {value}")
+            }
+            Cause::Rule { condition, .. } => format!("{id} is banned there by a rule: {condition}"),
+            Cause::Exclusive { .. } => format!("{id} runs only on other nodes: resource-discovery is exclusive"),
+            Cause::SameAttribute { with, name, .. } => {
+                format!("{id} must run on a node with the same {name} as {with}")
+            }
+            Cause::TooFewInstances { first, running, needed, .. } => {
+                format!("{id} starts after {first}, which runs on {running}: clone-min {needed}")
+            }
+            Cause::ZeroLimit(name) => format!("{id} has {name} 0"),
+            Cause::Promotion(cause) => {
+                let text = reason(id, (**cause).clone()).description();
+                let rest = text.strip_prefix(id.as_str()).unwrap_or(&text);
+                rest.strip_prefix(" starts")
+                    .map_or_else(|| format!("{id} (Promoted){rest}"), |rest| format!("{id} is promoted{rest}"))
+            }
+            Cause::NodeHealthYellow => "node health yellow: only green nodes run resources".to_owned(),
+            Cause::NotOnRemote => format!("{id} cannot run on a Remote node"),
+            Cause::NoConnection(resource) => format!("node OFFLINE: its resource {resource} does not run"),
+            Cause::Attribute { name, value, .. } => {
+                format!("{id} is banned there by a rule: {name} is {}", value.as_deref().unwrap_or("not set"))
+            }
+            Cause::NodeHealth => "node health red".to_owned(),
+            Cause::NotEnabled => format!("no constraint allows {id} there: symmetric-cluster is false"),
+            Cause::Ticket { ticket, .. } => format!("{id} needs the ticket {ticket}: not granted"),
+            Cause::TicketInStandby { ticket, .. } => format!("{id} needs the ticket {ticket}: in standby"),
+            Cause::LosesConnection(resource) => format!("node leaves: its resource {resource} would stop"),
+            Cause::NotConnectedYet => "node OFFLINE: not connected yet".to_owned(),
+            Cause::ReconnectWait { failure, interval } => {
+                format!("{id} failed, and waits for reconnect_interval={interval}: {}", failure.summary_with_reason())
+            }
+            Cause::InnerFailures { inner, count } => {
+                format!("{inner} failed there, which counts for {id}: fail count {count}")
+            }
+            Cause::NotOnGuest => format!("{id} provides a guest node, and cannot run on one"),
+            Cause::BundleNode => "node of a bundle: runs only the service of that bundle".to_owned(),
+            Cause::InsideBundle(bundle) => format!("{id} runs only in the containers of {bundle}"),
+            Cause::Container { container, on: None } => {
+                format!("{id} needs its container {container}, which runs nowhere")
+            }
+            Cause::Container { container, on: Some(on) } => {
+                format!("{id} follows its container {container}, which is on {on}")
+            }
+            Cause::ReplicasPerHost(limit) => format!("{id} has another replica there: replicas-per-host {limit}"),
+            Cause::Interleaved { first, .. } => {
+                format!("{id} starts after {first} on the same node, which has no instance")
+            }
+            Cause::HeldByMaintenance(node) => format!("{id} is active on {node}, which is in maintenance"),
+            Cause::BadCopy { name, disk, absent } => {
+                format!("the copy of {name} is {}: no resync without {}", disk.word(), list(absent))
+            }
+            Cause::Orphaned => format!("{id} is no longer configured"),
+            Cause::Misconfigured { title, .. } => title.to_string(),
+            Cause::Circle => format!("{id} depends on itself: its constraints form a circle"),
+            Cause::Unrunnable { task, resource, node } => {
+                let task = noun(task);
+                format!("{id} waits for the {task} of {resource} on {node}, which cannot run")
+            }
+            Cause::AwaitsFencing(node) => format!("waits for the fencing of {node}"),
+            Cause::AwaitsUnfencing(unfencing) => {
+                let failure = unfencing.failure().map_or_else(String::new, |failure| format!(", which {failure}"));
+                format!("waits for the {}{failure}", unfencing.subject())
+            }
+            Cause::AwaitsResult { resource, role, node } => format!("waits for {resource}, which is {role} on {node}"),
+            Cause::AwaitsOperation { task, resource, node } => {
+                format!("waits for the {} of {resource} on {node}", noun(task))
+            }
+            Cause::Capacity { name, needed, free, .. } => format!("{id} needs {needed} of {name}, {free} left there"),
+            Cause::Locked(node) => format!("{id} waits for {node}, which was shut down: shutdown-lock"),
+            Cause::Unexplained(Some(score)) => format!("the scheduler gives no reason: score {score}"),
+            Cause::Unexplained(None) => "the scheduler gives no reason".to_owned(),
+        }
+    }
+
+    /// The failed operation that its description names.
+    pub(crate) fn failure(&self) -> Option<&Failure> {
+        match &self.innermost().cause {
+            Cause::HardFailure(failure) | Cause::Failed(failure) | Cause::OnFail { failure, .. } => Some(failure),
+            _ => None,
+        }
+    }
+
+    /// The kind of reason in JSON.
+    pub(crate) fn kind(&self) -> &'static str {
+        self.cause.kind()
+    }
+
+    /// The constraint that causes the reason.
+    pub(crate) fn constraint(&self) -> Option<&Text> {
+        self.cause.constraint()
+    }
+
+    /// The origin of a left-over constraint; `None`: set by an administrator, or there is none.
+    pub(crate) fn origin(&self) -> Option<LeftoverKind> {
+        match &self.cause {
+            Cause::Ban { origin, .. } | Cause::Prefers { origin, .. } => *origin,
+            _ => None,
+        }
+    }
+
+    /// The minimum age of its constraint; `None`: unknown.
+    pub(crate) fn age(&self) -> Option<Duration> {
+        if let Cause::Ban { age, .. } = &self.cause { *age } else { None }
+    }
+}
+
+impl ChainLink {
+    /// The reason as text, behind its node if it holds only there.
+    pub(crate) fn description(&self) -> String {
+        let text = self.reason.description();
+        if self.reason.cause.is_local() { format!("{}: {text}", self.node) } else { text }
+    }
+}
+
+impl Cause {
+    fn is_local(&self) -> bool {
+        let kinds =
+            ["ban", "location", "node", "node-health", "opt-in", "utilization", "promotion-score", "unexplained"];
+        kinds.contains(&self.kind())
+            || matches!(
+                self,
+                Self::Apart { .. }
+                    | Self::Follower { .. }
+                    | Self::Failures { .. }
+                    | Self::InnerFailures { .. }
+                    | Self::ReplicasPerHost(_)
+            )
+            || matches!(self, Self::HardFailure(failure) if failure.code != Some(FATAL_CODE))
+    }
+
+    fn kind(&self) -> &'static str {
+        match self {
+            Self::Promotion(cause) => cause.kind(),
+            Self::StopAll => "stop-all-resources",
+            Self::Stopped | Self::Orphaned => "disabled",
+            Self::Unmanaged | Self::Maintenance | Self::MaintenanceMode | Self::HeldByMaintenance(_) => "unmanaged",
+            Self::Default { name, value } | Self::Override { name, value } | Self::Contested { name, value, .. } => {
+                match name.as_str() {
+                    "target-role" if value.eq_ignore_ascii_case("Stopped") => "disabled",
+                    "target-role" => "target-role",
+                    _ => "unmanaged",
+                }
+            }
+            Self::Blocked | Self::ActiveTwice(_) => "blocked",
+            Self::With { .. }
+            | Self::Apart { .. }
+            | Self::Follower { .. }
+            | Self::SameAttribute { .. }
+            | Self::Container { .. } => "colocation",
+            Self::After { .. } | Self::TooFewInstances { .. } | Self::Interleaved { .. } => "order",
+            Self::Ban { score: Score::MinusInfinity, .. } | Self::Attribute { .. } | Self::Rule { .. } => "ban",
+            Self::Ban { .. } | Self::Prefers { .. } | Self::Exclusive { .. } => "location",
+            Self::Sticks { .. } => "stickiness",
+            Self::Failures { .. }
+            | Self::HardFailure(_)
+            | Self::Failed(_)
+            | Self::OnFail { .. }
+            | Self::ReconnectWait { .. }
+            | Self::Misconfigured { .. }
+            | Self::InnerFailures { .. } => "failures",
+            Self::Node(_)
+            | Self::ShuttingDown
+            | Self::NotOnRemote
+            | Self::NoConnection(_)
+            | Self::LosesConnection(_)
+            | Self::NotConnectedYet
+            | Self::NotOnGuest
+            | Self::BundleNode => "node",
+            Self::InsideBundle(_) | Self::ReplicasPerHost(_) => "bundle",
+            Self::AwaitsResult { .. } | Self::AwaitsOperation { .. } => "operation",
+            Self::NoQuorum => "quorum",
+            Self::Instances { .. } | Self::ZeroLimit(_) => "clone-max",
+            Self::CannotChange { .. } | Self::Unrunnable { .. } => "blocked-action",
+            Self::NotToPromote => "target-role",
+            Self::NoPromotionScore | Self::Veto { .. } | Self::PromotedOn { .. } | Self::BadCopy { .. } => {
+                "promotion-score"
+            }
+            Self::Named { .. } | Self::Circle => "constraint",
+            Self::Better { .. } => "score",
+            Self::NoFenceDevice | Self::AwaitsFencing(_) | Self::AwaitsUnfencing(_) => "fencing",
+            Self::NodeHealth | Self::NodeHealthYellow => "node-health",
+            Self::NotEnabled => "opt-in",
+            Self::Ticket { .. } | Self::TicketInStandby { .. } => "ticket",
+            Self::Capacity { .. } => "utilization",
+            Self::Locked(_) => "shutdown-lock",
+            Self::Unexplained(_) => "unexplained",
+        }
+    }
+
+    fn constraint(&self) -> Option<&Text> {
+        match self {
+            Self::Promotion(cause) => cause.constraint(),
+            Self::With { constraint, .. }
+            | Self::Apart { constraint, .. }
+            | Self::Follower { constraint, .. }
+            | Self::SameAttribute { constraint, .. }
+            | Self::After { constraint, .. }
+            | Self::TooFewInstances { constraint, .. }
+            | Self::Ban { constraint, .. }
+            | Self::Rule { constraint, .. }
+            | Self::Prefers { constraint, .. }
+            | Self::Attribute { constraint, .. }
+            | Self::Ticket { constraint, .. }
+            | Self::TicketInStandby { constraint, .. }
+            | Self::Interleaved { constraint, .. }
+            | Self::Exclusive { constraint }
+            | Self::Named { constraint } => Some(constraint),
+            _ => None,
+        }
+    }
+}
+
+/// The only monitor that a start waits for is a probe.
+fn noun(task: &str) -> &str {
+    match task {
+        "monitor" => "probe",
+        "promote" => "promotion",
+        "demote" => "demotion",
+        other => other,
+    }
+}
+
+fn task(failure: &Failure) -> &str {
+    failure.task.as_deref().unwrap_or("an operation")
+}
+
+/// How an operation ended, with the agent's own words: `returned rc 5 (not installed): no psql`.
+fn result(failure: &Failure) -> String {
+    let is_timeout = failure.status.as_ref().is_some_and(|status| status.eq_ignore_ascii_case("timed out"));
+    let code = failure.code.map_or_else(|| "failed".to_owned(), |code| format!("returned {}", exit_code_label(code)));
+    let end = if is_timeout { "timed out" } else { &code };
+    let words = failure.reason.as_ref().filter(|words| !words.is_empty());
+    words.map_or_else(|| end.to_owned(), |words| format!("{end}: {words}"))
+}

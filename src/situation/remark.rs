@@ -1,0 +1,259 @@
+//! hatui's own remarks on a plan: refusals, dangers, warnings and notes.
+
+use core::fmt;
+
+use crate::model::outage::stored::ForecastQuestion;
+use crate::model::{Cluster, NodeName, Problem, Rule, Severity, Text, states};
+
+states! {
+    /// The level of a remark.
+    RemarkLevel {
+        /// For information.
+        Note = "note",
+        /// A warning.
+        Warn = "warning",
+        /// A danger: it requires a stronger confirmation.
+        Raise = "danger",
+        /// The action is refused.
+        Refuse = "refusal",
+    }
+}
+
+impl RemarkLevel {
+    fn of(severity: Severity) -> Self {
+        match severity {
+            Severity::Info => Self::Note,
+            Severity::Warning => Self::Warn,
+            Severity::Critical => Self::Raise,
+        }
+    }
+}
+
+/// A remark to read before an action is confirmed.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Remark {
+    /// The level.
+    pub level: RemarkLevel,
+    pub(crate) kind: RemarkKind,
+    /// The fact, without a full stop. It is for people: logic reads the kind.
+    pub text: String,
+    /// The next step: a command or an instruction.
+    pub fix: Option<String>,
+}
+
+/// What a remark means for exit codes, queries and verdicts.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum RemarkKind {
+    /// Only its level counts.
+    General,
+    /// The target state is already reached.
+    Needless,
+    UnknownName,
+    /// The plan follows once the scheduler has answered this.
+    AwaitsScheduler(Box<ForecastQuestion>),
+    /// The copies of a volume have diverged, and this ends it after the action.
+    SplitBrain {
+        fix: String,
+    },
+    /// The status shows the temporary constraint of a move.
+    PendingMove,
+    /// The copy that is promoted may not follow.
+    UncheckedCopy,
+    /// Data is or can be lost. Unlike a consequence, this needs no confirmation of its own.
+    LostData,
+    /// Services stay down.
+    Outage,
+    /// The action is refused, unless the operator confirms this by its name.
+    Consequence(Consequence),
+}
+
+/// Harm that an action does without being asked for.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum Consequence {
+    /// With the volume or the service.
+    DataLoss(Text),
+    Fencing(NodeName),
+    /// An instance is promoted on this node, although its agent gives it a negative score.
+    Veto(NodeName),
+    /// A database is started on this node, although it must be repaired first.
+    OldPrimary(NodeName),
+    /// A node loses its address, or a unit that it needs.
+    NodeLoss,
+    ClusterExit,
+    /// The configuration of the cluster with this name is written.
+    OtherCluster(Text),
+}
+
+impl Consequence {
+    fn of(problem: &Problem) -> Option<Self> {
+        let resource = problem.subject.resource().filter(|_| problem.severity == Severity::Critical)?;
+        match problem.rule {
+            Rule::DataNotReplicated | Rule::MountCloned => Some(Self::DataLoss(resource.as_str().into())),
+            Rule::AddressOfNode | Rule::UnitOfNode => Some(Self::NodeLoss),
+            _ => None,
+        }
+    }
+}
+
+impl fmt::Display for Consequence {
+    /// The name to confirm.
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::DataLoss(name) => write!(f, "data-loss:{name}"),
+            Self::Fencing(node) => write!(f, "fence:{node}"),
+            Self::Veto(node) => write!(f, "veto:{node}"),
+            Self::OldPrimary(node) => write!(f, "old-primary:{node}"),
+            Self::NodeLoss => f.write_str("node-loss"),
+            Self::ClusterExit => f.write_str("cluster-exit"),
+            Self::OtherCluster(name) => write!(f, "other-cluster:{name}"),
+        }
+    }
+}
+
+/// What a remark says. A plain text has the general kind.
+pub struct RemarkMessage {
+    pub(crate) kind: RemarkKind,
+    pub(crate) text: String,
+}
+
+impl RemarkMessage {
+    pub(crate) fn lost_data(text: String) -> Self {
+        Self { kind: RemarkKind::LostData, text }
+    }
+
+    pub(crate) fn outage(text: impl Into<String>) -> Self {
+        Self { kind: RemarkKind::Outage, text: text.into() }
+    }
+
+    pub(crate) fn unknown_name(text: String) -> Self {
+        Self { kind: RemarkKind::UnknownName, text }
+    }
+}
+
+impl<T: Into<String>> From<T> for RemarkMessage {
+    fn from(text: T) -> Self {
+        Self { kind: RemarkKind::General, text: text.into() }
+    }
+}
+
+/// The message for an unknown name, with the one that was probably meant.
+pub(crate) fn no_such<'a>(what: &str, typed: &str, known: impl IntoIterator<Item = &'a str>) -> RemarkMessage {
+    RemarkMessage::unknown_name(crate::spelling::no_such(what, typed, known))
+}
+
+pub(crate) const NOTHING_TO_DO: &str = "nothing to do: ";
+
+impl Remark {
+    /// A remark without a next step.
+    pub fn new(level: RemarkLevel, message: impl Into<RemarkMessage>) -> Self {
+        let RemarkMessage { kind, text } = message.into();
+        Self { level, kind, text, fix: None }
+    }
+
+    pub(crate) fn of_consequence(consequence: Consequence, text: String) -> Self {
+        Self::new(RemarkLevel::Raise, RemarkMessage { kind: RemarkKind::Consequence(consequence), text })
+    }
+
+    /// The promotion of a copy that lacks writes, of a volume or of a database.
+    pub(crate) fn lost_writes(name: &str, is_certain: bool, cause: &str) -> Self {
+        let loss = if is_certain { "data would be lost" } else { "data may be lost" };
+        Self::of_consequence(Consequence::DataLoss(name.into()), format!("{loss}: {cause}"))
+    }
+
+    pub(crate) fn consequence(&self) -> Option<&Consequence> {
+        if let RemarkKind::Consequence(consequence) = &self.kind { Some(consequence) } else { None }
+    }
+
+    pub(crate) fn loses_data(&self) -> bool {
+        matches!(self.kind, RemarkKind::LostData | RemarkKind::Consequence(Consequence::DataLoss(_)))
+    }
+
+    /// A consequence does not, because it has a confirmation of its own.
+    pub(crate) fn raises_danger(&self) -> bool {
+        self.level == RemarkLevel::Raise && self.consequence().is_none()
+    }
+
+    /// Makes it a remark that needs no confirmation.
+    pub(crate) fn reduce_to_warning(&mut self) {
+        self.level = RemarkLevel::Warn;
+        self.kind = if self.loses_data() { RemarkKind::LostData } else { RemarkKind::General };
+    }
+
+    /// Adds the next step.
+    pub(crate) fn help(self, fix: impl Into<String>) -> Self {
+        Self { fix: Some(fix.into()), ..self }
+    }
+
+    /// A finding that an action would bring.
+    pub(crate) fn of_problem(problem: &Problem, cluster: &Cluster) -> Self {
+        let remark = match Consequence::of(problem) {
+            Some(consequence) => Self::of_consequence(consequence, problem.title.to_string()),
+            None => Self::new(RemarkLevel::of(problem.severity), problem.title.as_str()),
+        };
+        remark.citing(problem, cluster)
+    }
+
+    /// Adds the id and the fix of the finding about the same fault. The level says what the fault means for this action, so a
+    /// finding that is worse than that is named with its severity.
+    pub(crate) fn citing(self, problem: &Problem, cluster: &Cluster) -> Self {
+        let is_worse = RemarkLevel::of(problem.severity) > self.level;
+        let severity = if is_worse { format!(" ({})", problem.severity.word()) } else { String::new() };
+        let fix = problem.steps.first().map(|step| cluster.render(&step.clone().without_keys()));
+        Self { text: format!("{}{severity} [{}]", self.text, problem.rule), fix: fix.or(self.fix), ..self }
+    }
+
+    /// The refusal of an action without effect: its target state is already reached.
+    pub(crate) fn needless(message: &str) -> Self {
+        Self::new(
+            RemarkLevel::Refuse,
+            RemarkMessage { kind: RemarkKind::Needless, text: format!("{NOTHING_TO_DO}{message}") },
+        )
+    }
+}
+
+/// Why an action is not possible now: all reasons, each with the next step.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Refusal {
+    /// The title of the action.
+    pub title: String,
+    /// The reasons; at least one.
+    pub reasons: Vec<Remark>,
+}
+
+impl Refusal {
+    /// A refusal with one reason.
+    pub(crate) fn because(title: impl Into<String>, message: impl Into<RemarkMessage>, fix: impl Into<String>) -> Self {
+        Self { title: title.into(), reasons: vec![Remark::new(RemarkLevel::Refuse, message).help(fix)] }
+    }
+
+    /// Whether the target state is already reached, and nothing is wrong.
+    pub fn is_needless(&self) -> bool {
+        self.reasons.iter().all(|reason| reason.kind == RemarkKind::Needless)
+    }
+
+    /// The refusal of a name that does not exist, with the existing ones; `None`: all names exist.
+    pub fn no_such_name(&self) -> Option<&Remark> {
+        self.reasons.iter().find(|reason| reason.kind == RemarkKind::UnknownName)
+    }
+
+    /// What the scheduler must answer before the action can be planned.
+    pub(crate) fn open_question(&self) -> Option<&ForecastQuestion> {
+        self.reasons.iter().find_map(|reason| match &reason.kind {
+            RemarkKind::AwaitsScheduler(question) => Some(&**question),
+            _ => None,
+        })
+    }
+}
+
+impl fmt::Display for Refusal {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "cannot {}", self.title)?;
+        for reason in &self.reasons {
+            write!(f, ": {}", reason.text)?;
+            if let Some(fix) = &reason.fix {
+                write!(f, " ({fix})")?;
+            }
+        }
+        Ok(())
+    }
+}
