@@ -217,7 +217,7 @@ pub enum CliCommand {
         #[arg(value_name = "[USER@]HOST[:PORT]", value_delimiter = ',')]
         nodes: Vec<String>,
         /// Log in, and leave the connections open for this time, such as 8h.
-        #[arg(long, value_name = "TIME", value_parser = super::seconds::within(1..=604_800))]
+        #[arg(long, value_name = "TIME", value_parser = super::seconds::up_to_a_week)]
         keep: Option<u64>,
         /// Close the kept connections; without nodes and --cluster, all.
         #[arg(long, conflicts_with = "keep")]

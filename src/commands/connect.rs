@@ -94,7 +94,9 @@ pub(super) async fn keep(context: &Context, nodes: &[String], limit: Duration) -
     for target in targets(context, nodes).await? {
         let host = &target.host;
         if target.is_kept().await {
-            show(&format!("{host}: kept already, and not for longer; `hatui connect --close` ends it"));
+            show(&format!(
+                "{host}: already kept, and its end stays; for a new time, first run `hatui connect --close`"
+            ));
             continue;
         }
         if has_terminal() {

@@ -264,7 +264,7 @@ impl DrillCall<'_> {
     /// Shows the progress until the drill ends. Without a terminal, or after an interrupt, the present fault is the last.
     async fn follow(&mut self, files: &RecordFiles) {
         self.session.app.confirm_drill();
-        self.session.ask_for_logins();
+        self.session.ask_for_logins(self.context.call_on_same_cluster(None));
         let mut progress = self.context.progress_lines();
         progress.print("");
         let (mut is_cancelled, mut shown_results, mut shown_fault) = (false, 0, None);

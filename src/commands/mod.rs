@@ -56,6 +56,7 @@ pub use released::*;
 
 use crate::cli::query::QueryArgs;
 use crate::error::UserError;
+use crate::model::Contact;
 use crate::report::JsonError;
 use crate::runtime::headless::HeadlessSession;
 
@@ -74,6 +75,15 @@ pub fn print(text: &str) -> Result<bool, UserError> {
 fn require_status(session: &HeadlessSession) -> Result<(), UserError> {
     if session.app.live().state().status.is_some() {
         return Ok(());
+    }
+    let mut views = session.app.live().views().iter();
+    let refusal = views.find_map(|(node, view)| match &view.contact.value {
+        Contact::Refused(error) => Some((node, error)),
+        _ => None,
+    });
+    if let Some((node, error)) = refusal {
+        let cause = format!("no node reported the Pacemaker status; {node}: {}: {}", error.word(), error.cause);
+        return Err(UserError::unknown("cluster status unknown", cause, error.hint.as_str()));
     }
     let hint = "run `hatui status` to see the error of each node; for slow nodes, add --wait 60";
     Err(UserError::unknown("cluster status unknown", "no node reported the Pacemaker status", hint))

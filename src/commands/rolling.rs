@@ -87,7 +87,7 @@ impl RollingCall<'_> {
         if !self.args.dry_run && self.session.app.patching().is_some_and(|own| own.phase == PatchPhase::Ready) {
             self.confirm().await?;
             self.session.app.confirm_patching();
-            self.session.ask_for_logins();
+            self.session.ask_for_logins(self.context.call_on_same_cluster(None));
             self.write("\n");
             let files = RecordFiles::new(RunKind::Rolling, self.args.report.as_deref(), &self.session.app);
             self.follow(&files).await;

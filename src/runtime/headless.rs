@@ -10,7 +10,7 @@ use tokio::time::{Instant, Interval, MissedTickBehavior, interval, sleep_until, 
 use super::clock::{Clock, instant};
 use super::effects::carry_out;
 use super::interrupts::{Interrupt, Interrupts};
-use super::logins::{self, Asked};
+use super::logins::{self, Asked, FailedLogin};
 use super::node_pool::NodePool;
 use super::node_task::MonitoredNode;
 use super::once;
@@ -22,6 +22,7 @@ use crate::edit::prepare::{LocalAnswer, LocalQuestion};
 use crate::error::UserError;
 use crate::model::findings::delays::{LONGEST_DELAY, SHORT_WAIT};
 use crate::transport::{LoginFailure, SshTarget, Transport};
+use crate::wire::Argv;
 
 /// The timeout for reading the journal and the times from disk.
 const STATE_READ_TIMEOUT: Duration = Duration::from_secs(2);
@@ -58,8 +59,16 @@ pub(crate) struct HeadlessSession {
     tick: Interval,
     /// Whether the app has ended the session.
     quit: bool,
-    /// When ssh may next ask for the login to a node that is back; `None`: never.
-    asks_at: Option<Instant>,
+    /// `None`: ssh asks for no login.
+    prompts: Option<Prompts>,
+}
+
+/// The prompts for the login to a node that is back.
+#[derive(Debug)]
+struct Prompts {
+    next_at: Instant,
+    /// `hatui` with the options for this cluster, for the advice after a prompt that has failed.
+    hatui: Argv,
 }
 
 /// The reason why [`HeadlessSession::step`] returned.
@@ -95,7 +104,7 @@ impl HeadlessSession {
         let (pool, _, events) = NodePool::start_with(nodes, clock, mode);
         let mut tick = interval(Duration::from_millis(500));
         tick.set_missed_tick_behavior(MissedTickBehavior::Skip);
-        Self { app, pool, events, clock, state, interrupts: None, tick, quit: false, asks_at: None }
+        Self { app, pool, events, clock, state, interrupts: None, tick, quit: false, prompts: None }
     }
 
     /// Processes events until the data is complete or `wait` is over.
@@ -198,9 +207,10 @@ impl HeadlessSession {
         self.interrupts = self.interrupts.take().or_else(|| Interrupts::listen().ok());
     }
 
-    /// From now on, ssh asks for the login to a node that has rebooted, until one is refused. hatui itself must not read the terminal then.
-    pub(crate) fn ask_for_logins(&mut self) {
-        self.asks_at = self.app.live().has_terminal.then(instant);
+    /// From now on, ssh asks for the login to a node that has rebooted, until one is refused or cancelled. hatui itself must not read the
+    /// terminal then.
+    pub(crate) fn ask_for_logins(&mut self, hatui: Argv) {
+        self.prompts = self.app.live().has_terminal.then(|| Prompts { next_at: instant(), hatui });
     }
 
     /// Lets ssh ask while the session goes on; `None`: no node needs that. Ctrl-C at the prompt counts as an interrupt.
@@ -216,17 +226,14 @@ impl HeadlessSession {
             None
         };
         let Asked { failed, mut signal } = logins::ask_while_watching(&targets, SshTarget::awaits_login, watch).await;
-        self.asks_at = Some(instant() + PROMPT_PAUSE);
+        let Prompts { hatui, .. } = self.prompts.take()?;
         match failed {
-            Some(failed) if failed.failure == LoginFailure::Cancelled => signal = signal.or(Some(Interrupt::Key)),
-            Some(failed) => {
-                self.asks_at = None;
-                logins::show(&format!(
-                    "{}: to try again, run `hatui connect --keep 1h` on another terminal",
-                    failed.host
-                ));
+            // What the user types next is not meant as a password.
+            Some(FailedLogin { host, failure }) => {
+                signal = signal.or((failure == LoginFailure::Cancelled).then_some(Interrupt::Key));
+                logins::show(&format!("{host}: to log in again, run on another terminal: {hatui} connect --keep 1h"));
             }
-            None => {}
+            None => self.prompts = Some(Prompts { next_at: instant() + PROMPT_PAUSE, hatui }),
         }
         Some(signal.map_or(StepResult::Handled, StepResult::Interrupted))
     }
@@ -237,7 +244,7 @@ impl HeadlessSession {
             return StepResult::Ended;
         }
         self.listen();
-        if self.asks_at.is_some_and(|at| instant() >= at)
+        if self.prompts.as_ref().is_some_and(|prompts| instant() >= prompts.next_at)
             && let Some(result) = self.log_in().await
         {
             return result;

@@ -157,7 +157,12 @@ impl SshTarget {
                 shared = self.open_shared(true).await;
             }
         }
-        shared.map_err(|why| if why == NotShared::Full { ConnectError(NO_FREE_SESSION.to_owned()) } else { error })
+        shared.map_err(|why| match why {
+            NotShared::Closed => error,
+            NotShared::Silent if self.awaits_login() => error,
+            NotShared::Silent => ConnectError(format!("the shared connection does not answer; {error}")),
+            NotShared::Full => ConnectError(NO_FREE_SESSION.to_owned()),
+        })
     }
 
     async fn open_own(&self) -> Result<SshConnection, ConnectError> {
@@ -230,7 +235,7 @@ impl SshTarget {
     }
 
     pub(crate) async fn is_kept(&self) -> bool {
-        !matches!(SshConnection::share(&self.sockets().await.kept).await, Err(NotShared::Closed))
+        !matches!(SshConnection::share(&self.sockets().await.kept).await, Err(NotShared::Closed | NotShared::Silent))
     }
 
     /// Logs in for later commands. ssh asks only if it must, and may.

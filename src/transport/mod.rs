@@ -41,7 +41,7 @@ pub use ssh::{SshOptions, SshTarget};
 pub(crate) use ssh_config::is_overridden;
 pub use ssh_config::ssh_config;
 
-use crate::wire::{Argv, Exit, Output};
+use crate::wire::{Argv, Exit, NO_FREE_SESSION, Output};
 use lanes::{LanePermit, LaneSizes, Lanes};
 use lifeline::{IfAbandoned, with_lifeline};
 use local::LocalConnection;
@@ -229,7 +229,10 @@ impl Connection {
         let work = async {
             let started = match admission {
                 Ok(Admission::Started((output, input))) => Ok(Process { output, input: Some(input) }),
-                Ok(Admission::Permit(permit)) => self.start_with_permit(argv, lane, permit, abandoned).await,
+                Ok(Admission::Permit(permit)) => match self.start_with_permit(argv, lane, permit, abandoned).await {
+                    Err(exit) if lane == Lane::Check => self.start_in_reserve(argv, abandoned, exit).await,
+                    started => started,
+                },
                 Err(exit) => Err(exit),
             };
             let mut process = match started {
@@ -251,6 +254,15 @@ impl Connection {
             finished.exit = exit;
         }
         finished
+    }
+
+    /// An action needs its preview and its checks, so they too get its session when no other is free.
+    async fn start_in_reserve(&self, argv: &Argv, abandoned: IfAbandoned, refusal: Exit) -> Result<Process, Exit> {
+        let is_full = matches!(&refusal, Exit::NotStarted(why) if why.starts_with(NO_FREE_SESSION));
+        let reserved = self.reserved.as_ref().filter(|_| is_full).ok_or(refusal)?;
+        let guarded = (abandoned == IfAbandoned::Kill).then(|| with_lifeline(argv));
+        let (output, input) = reserved.start(guarded.as_ref().unwrap_or(argv), LANE_TIMEOUT).await?;
+        Ok(Process { output, input: Some(input) })
     }
 
     /// Closes the connection and stops its programs, within 2 s.

@@ -121,8 +121,8 @@ pub(super) struct SshConnection {
 /// Why a master of somebody else cannot be used. The more telling reason is the greater one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum NotShared {
-    /// It does not run, or does not answer.
     Closed,
+    Silent,
     Full,
 }
 
@@ -144,7 +144,8 @@ impl SshConnection {
         match tokio::time::timeout(SILENCE, probe).await {
             Ok(Ok(_)) => Ok(Self { master: None, session }),
             Ok(Err(error)) if is_full(&error) => Err(NotShared::Full),
-            _ => Err(NotShared::Closed),
+            Ok(Err(_)) => Err(NotShared::Closed),
+            Err(_) => Err(NotShared::Silent),
         }
     }
 

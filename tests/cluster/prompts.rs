@@ -4,6 +4,7 @@ use std::process::Stdio;
 use std::time::Duration;
 
 use hatui_test_harness::lab::{EMPTY_PAIR, Lab, NODES};
+use hatui_test_harness::operator::Operator;
 use hatui_test_harness::screen::row_contains;
 use hatui_test_harness::terminal::Terminal;
 use hatui_test_harness::wait_until;
@@ -163,6 +164,11 @@ fn shared_connection(lab: &Lab) {
     assert!(lab.run(&["exec", NODES[0], "ps", "-eo", "args"]).contains("hatui-action"));
     let (code, text) = lab.run_hatui_with_config(&config, &["status", "-n", node]);
     assert!(code == 3 && text.contains("too few free sessions"), "exit {code}\n{text}");
+    let mut operator = Operator { terminal, state: lab.home().into() };
+    operator.terminal.keys(":node standby ha-node-2\r");
+    operator.confirm();
+    let mut terminal = operator.terminal;
+    terminal.wait_for(": done", 60);
     for mut session in sessions {
         let _ = session.kill();
         session.wait().unwrap();
@@ -171,8 +177,8 @@ fn shared_connection(lab: &Lab) {
     terminal.keys("\x03");
     terminal.wait_for_exit(30);
 
-    let standby = ["node", "standby", NODES[1], "-n", node, "--yes", "--wait", "60"];
-    let (code, text) = lab.run_hatui_with_config(&config, &standby);
+    let online = ["node", "online", NODES[1], "-n", node, "--yes", "--wait", "60"];
+    let (code, text) = lab.run_hatui_with_config(&config, &online);
     assert_eq!(code, 0, "{text}");
     assert!(lab.output(&[&ssh[..], &["-O", "check", node]].concat()).status.success(), "hatui has closed it");
     assert_eq!(in_sshd_log(lab, NODES[0], "Accepted password"), 1);
