@@ -40,6 +40,8 @@ mod spelling;
 pub mod steps;
 #[doc(hidden)]
 pub mod syntax;
+#[doc(hidden)]
+pub mod text;
 pub mod transport;
 pub mod ui;
 pub mod wire;

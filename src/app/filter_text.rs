@@ -1,9 +1,10 @@
 //! The text of a row that the filter searches: all that the row can show.
 
-use super::{Branch, Subject, copy_lines};
+use super::{Branch, Subject};
 use crate::model::{
     Cluster, ConnectionState, DiskState, DrbdName, DrbdRole, Item, LinkState, NodeConnection, NodeName, Primitive, Role,
 };
+use crate::text::copy_lines;
 
 fn names<'a>(nodes: impl IntoIterator<Item = &'a NodeName>) -> String {
     nodes.into_iter().map(NodeName::as_str).collect::<Vec<_>>().join(" ")

@@ -429,7 +429,7 @@ impl App {
                     self.context.screen.overlays.pop();
                     self.context.effects.push(Effect::Inject(letter));
                     if let Some(offer) = self.faults.iter().find(|offer| offer.key == letter) {
-                        self.announce_fault(super::units::capitalized(&offer.words), offer.repairs);
+                        self.announce_fault(crate::model::units::capitalized(&offer.words), offer.repairs);
                     }
                 }
             }

@@ -14,8 +14,6 @@
 //!   The story is a list of rows (`pages/history.rs`) that the screen, text and Markdown share.
 //! - **The footer asks the planner** (`footer`), so it has no rules of its own about what is refused. It does so while
 //!   it is drawn, for the keys that fit: an update costs nothing.
-//! - **A text that does not fit is shortened** by `shorten.rs`, which drops whole clauses from the end. So write the
-//!   state first.
 //! - **The app needs no layout of the overview.** The pure `ui::hits::hit` converts a mouse position to a pane and row.
 //!   ASCII is a translation of the finished screen.
 //! - **Pasted text is no keys** (`paste.rs`). In a field, `runtime/unmarked_paste.rs` recognises lines on a terminal
@@ -23,15 +21,12 @@
 
 #[doc(hidden)]
 pub mod actions;
-pub mod ascii;
 mod client;
-pub mod clock;
 mod clusters;
 #[doc(hidden)]
 pub mod command;
 mod configure;
 mod context;
-pub(crate) mod copy_lines;
 pub(crate) mod drill;
 #[doc(hidden)]
 pub mod event;
@@ -43,7 +38,6 @@ mod forecast;
 pub(crate) mod form;
 mod history;
 mod keys;
-pub(crate) mod labels;
 mod line;
 pub(crate) mod menu;
 mod mouse;
@@ -62,7 +56,6 @@ mod runs;
 #[doc(hidden)]
 pub mod screen;
 mod service;
-mod shorten;
 mod stage;
 mod subject;
 mod summary;
@@ -77,19 +70,15 @@ pub(crate) use configure::{ConfigListing, ConfigView, DETAIL_OPTIONS, RowSelecti
 pub use event::{CommandLine, FaultOffer, Key};
 pub(crate) use history::{HistoryState, PanelPlace, PanelView, ReportFormat};
 pub use line::LineEdit;
+pub use pages::action_to_copy;
 pub(crate) use pages::history as history_page;
 pub(crate) use pages::patching as patching_page;
-pub(crate) use pages::{
-    CommandLayout, PageBuilder, PageContext, cut, cut_middle, list_lines, padded, page_with_layout, result_lines,
-    source_note,
-};
-pub use pages::{Line, Page, Tone, action_to_copy};
+pub(crate) use pages::{page_with_layout, result_lines, source_note};
 pub use palette::{Completion, MAX_COMPLETIONS, completions};
 #[doc(hidden)]
 pub use queries::CheckScope;
 pub use queries::{CopiesQuery, Explanation, LogSubject, Logs, Queries, Query, QueryKind};
 pub use screen::{KeyTarget, MIN_SIZE};
-pub(crate) use shorten::{Shortener, first_fitting};
 pub(crate) use stage::{
     ClientPicture, PlacedService, Presence, Recovery, RecoveryState, RequestSign, StackPart, StageFigure,
 };
@@ -97,7 +86,6 @@ pub use subject::{Branch, Pane, ResourcePath, Row, Subject};
 pub(crate) use summary::{ClusterFigures, ClusterSummary, final_headline, is_unreachable};
 
 use crate::model::findings::FindingPattern;
-pub use crate::model::units;
 use crate::model::{Cluster, Text};
 use crate::observe::RawOutput;
 use crate::wire::{NodeKey, Stamp};

@@ -2,8 +2,9 @@
 
 use core::cmp::Ordering;
 
-use super::{App, Tone, labels};
+use super::App;
 use crate::model::{Cluster, ConnectionErrorKind, Contact, Failovers, Takeover, Text, Verdict, headline};
+use crate::text::{Tone, labels};
 use crate::wire::Stamp;
 
 /// A cluster at one moment.

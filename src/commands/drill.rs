@@ -14,11 +14,11 @@ use super::watch::{self, FLEET_WAIT};
 use super::{Context, print, print_json_error, require_status};
 use crate::app::event::Event;
 use crate::app::pages::drill::{put_preview, result_summary};
-use crate::app::units::format_seconds;
-use crate::app::{App, CommandLayout, Line, PageBuilder, Tone, WantedClient};
+use crate::app::{App, WantedClient};
 use crate::cli::DrillArgs;
 use crate::error::UserError;
 use crate::model::run_mark::RunKind;
+use crate::model::units::format_seconds;
 use crate::model::{ResourceId, Text};
 use crate::report::drill::{DrillReport, abandon_json, drill_error_json, measurements};
 use crate::report::run_record::ClusterDescription;
@@ -29,6 +29,7 @@ use crate::sequence::drill::DrillFault;
 use crate::sequence::drill::client::{ClientChoice, ClientTarget};
 use crate::sequence::drill::script::{Drill, DrillTerms};
 use crate::sequence::mark;
+use crate::text::{CommandLayout, Line, PageBuilder, Tone};
 
 /// The longest wait for the configuration.
 const START_TIMEOUT: Duration = Duration::from_mins(1);

@@ -5,7 +5,7 @@ use std::io::Write as _;
 use std::process::ExitCode;
 
 use super::{Context, print};
-use crate::app::{CheckScope, Line, QueryKind, Tone};
+use crate::app::{CheckScope, QueryKind};
 use crate::cli::GateArgs;
 use crate::error::UserError;
 use crate::forecast::whatif::Question;
@@ -17,6 +17,7 @@ use crate::sequence::departure;
 use crate::sequence::gaps::{self, ClusterGap, ClusterGaps, GapKind, GapTolerance, NotWhole, SlowAnswer, WholeCluster};
 use crate::sequence::rolling::in_turn;
 use crate::spelling::no_such;
+use crate::text::{Line, Tone};
 
 /// The time between two looks at the cluster, and between two simulations.
 const PAUSE: Duration = Duration::from_secs(1);

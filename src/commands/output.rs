@@ -3,10 +3,11 @@
 use std::io::{IsTerminal, stdout};
 
 use super::Context;
-use crate::app::ascii::to_ascii;
-use crate::app::{Line, MIN_SIZE};
+use crate::app::MIN_SIZE;
 use crate::cli::ThemeChoice;
 use crate::report;
+use crate::text::Line;
+use crate::text::ascii::to_ascii;
 use crate::ui::{Theme, coloured_text};
 
 impl Context {

@@ -16,7 +16,7 @@ use crate::app::actions::Stage;
 use crate::app::event::Event;
 use crate::app::pages::short_preview_lines;
 use crate::app::undo_list::asks_for_list;
-use crate::app::{App, CheckScope, CopiesQuery, Key, Line, Tone, result_lines};
+use crate::app::{App, CheckScope, CopiesQuery, Key, result_lines};
 use crate::cli::ConfirmArgs;
 use crate::cli::query::QueryArgs;
 use crate::error::UserError;
@@ -28,6 +28,7 @@ use crate::runtime::interrupts::Interrupt;
 use crate::situation::remark::Refusal;
 use crate::steps::Cancel;
 use crate::syntax::{SyntaxError, names_action, nearest, parse, parse_request};
+use crate::text::{Line, Tone};
 
 const NOT_CONFIRMED: &str = "not started: not confirmed";
 

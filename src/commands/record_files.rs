@@ -4,11 +4,12 @@ use std::os::unix::fs::DirBuilderExt as _;
 use std::path::{Path, PathBuf};
 
 use super::context::state_folder;
-use crate::app::clock::rfc3339;
-use crate::app::{App, Line, PageBuilder, Tone};
+use crate::app::App;
 use crate::error::UserError;
 use crate::model::run_mark::RunKind;
 use crate::runtime::user_file;
+use crate::text::clock::rfc3339;
+use crate::text::{Line, PageBuilder, Tone};
 
 /// How many of the last records are read for their times.
 const RECORDS_READ: usize = 50;

@@ -9,7 +9,7 @@ use super::output::prose_width;
 use super::record_files::{RecordFiles, check_report_file};
 use super::{Context, gates, print, print_json_error, require_status};
 use crate::app::event::Event;
-use crate::app::{CommandLayout, PageBuilder, patching_page};
+use crate::app::patching_page;
 use crate::cli::RollingArgs;
 use crate::error::UserError;
 use crate::model::NodeName;
@@ -22,6 +22,7 @@ use crate::runtime::interrupts::Interrupt;
 use crate::sequence::rolling::order::{Continuation, PatchLimits, PatchOrder, RebootPolicy};
 use crate::sequence::rolling::run::{PatchPhase, Patching};
 use crate::syntax::help::{HelpTerm, VerbHelp, VerbKind, term};
+use crate::text::{CommandLayout, PageBuilder};
 
 const NOT_CONFIRMED: &str = "not started: not confirmed";
 

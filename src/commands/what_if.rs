@@ -5,7 +5,7 @@ use std::process::ExitCode;
 
 use super::output::terminal_width;
 use super::{Context, print, print_json_error, require_status};
-use crate::app::{App, CheckScope, CommandLayout, QueryKind};
+use crate::app::{App, CheckScope, QueryKind};
 use crate::cli::WhatIf;
 use crate::cli::query::QueryArgs;
 use crate::error::UserError;
@@ -15,6 +15,7 @@ use crate::report;
 use crate::runtime::headless::{HeadlessSession, StepResult};
 use crate::runtime::interrupts::Interrupt;
 use crate::steps::Cancel;
+use crate::text::CommandLayout;
 
 /// Prints the answers. The worst outlook determines the exit code.
 pub(super) async fn what_if(

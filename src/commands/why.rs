@@ -4,13 +4,14 @@ use std::process::ExitCode;
 
 use super::output::prose_width;
 use super::{Context, print, print_json_error, require_status};
-use crate::app::{CheckScope, CommandLayout};
+use crate::app::CheckScope;
 use crate::cli::query::QueryArgs;
 use crate::error::UserError;
 use crate::forecast::why::answer::can_explain;
 use crate::model::ResourceId;
 use crate::report;
 use crate::runtime::headless::{HeadlessSession, StepResult};
+use crate::text::CommandLayout;
 
 /// Prints why a resource runs on its node, and why not on the others.
 pub(super) async fn why(context: &Context, resource: &str, args: &QueryArgs) -> Result<ExitCode, UserError> {

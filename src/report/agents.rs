@@ -3,10 +3,11 @@
 use serde_json::{Value, json};
 
 use super::JsonError;
-use crate::app::{App, Line, PageBuilder, Tone};
+use crate::app::App;
 use crate::model::Text;
 use crate::model::pacemaker::agents::{AdvisedAction, AgentMetadata, AgentParameter, ParameterKind};
 use crate::model::units::joined;
+use crate::text::{Line, PageBuilder, Tone};
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
 const AGENTS_VERSION: u32 = 1;

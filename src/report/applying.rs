@@ -4,11 +4,11 @@ use core::time::Duration;
 use std::fmt::Write as _;
 
 use super::provision::short_description;
-use crate::app::cut;
-use crate::app::units::format_seconds;
 use crate::model::Text;
+use crate::model::units::format_seconds;
 use crate::provision::Apply;
 use crate::provision::spec::Spec;
+use crate::text::cut;
 use crate::wire::Stamp;
 
 /// One line per machine: its current step, the elapsed and the usual time, and the last line of its output. Lines are cut at

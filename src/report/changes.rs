@@ -3,10 +3,11 @@
 use serde_json::{Value, json};
 
 use super::JsonError;
-use crate::app::clock::{date, rfc3339, time};
+use crate::app::App;
 use crate::app::pages::changes::{closing_note, result_suffix, undo_line};
 use crate::app::undo_list::{ListedChange, UndoWay};
-use crate::app::{App, Line, Tone};
+use crate::text::clock::{date, rfc3339, time};
+use crate::text::{Line, Tone};
 use crate::wire::Argv;
 
 /// The version of the format; it rises when a key is removed or changes its meaning.

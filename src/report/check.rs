@@ -3,8 +3,9 @@
 use core::time::Duration;
 
 use super::lines;
-use crate::app::{App, ClusterFigures, Line, cut, final_headline, is_unreachable};
+use crate::app::{App, ClusterFigures, final_headline, is_unreachable};
 use crate::model::{Finding, Severity, Text, Verdict};
+use crate::text::{Line, cut};
 
 /// The longest text of the first line, in columns. A notification has only this line.
 const FIRST_LINE: usize = 110;

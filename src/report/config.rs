@@ -5,9 +5,10 @@ use std::collections::BTreeSet;
 use serde_json::{Value, json};
 
 use super::JsonError;
-use crate::app::{App, ConfigListing, Line, RowSelection};
+use crate::app::{App, ConfigListing, RowSelection};
 use crate::model::Text;
 use crate::model::listing::{ConfigEntry, ConfigValue, NeedDirection, ValueForce};
+use crate::text::Line;
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
 const CONFIG_VERSION: u32 = 1;

@@ -6,10 +6,9 @@ use serde_json::{Value, json};
 
 use super::JsonError;
 use super::run_record::{self, ClusterDescription, RecordRow, RecordSection, RunRecord, SummaryRow, row, section};
-use crate::app::clock::{rfc3339, time};
+use crate::app::App;
 use crate::app::pages::drill as texts;
-use crate::app::units::{count, joined, millis, span};
-use crate::app::{App, Line, PageBuilder, Tone};
+use crate::model::units::{count, joined, millis, span};
 use crate::model::{NodeName, ResourceId, Text};
 use crate::sequence::drill::client::ServiceClient;
 use crate::sequence::drill::engine::DrillOutcome;
@@ -18,6 +17,8 @@ use crate::sequence::drill::plan::FaultPlan;
 use crate::sequence::drill::records::record_file;
 use crate::sequence::drill::script::Drill;
 use crate::sequence::drill::{ClientEvidence, ClientFigure, DrillFault, FaultResult};
+use crate::text::clock::{rfc3339, time};
+use crate::text::{Line, PageBuilder, Tone};
 use crate::wire::Stamp;
 
 /// The version of the format; it rises when a key is removed or changes its meaning.

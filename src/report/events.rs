@@ -3,9 +3,10 @@
 use serde::Serialize;
 
 use super::lines::plain;
-use crate::app::clock::{date, rfc3339, time, zone};
-use crate::app::{App, Line, PageContext, Tone, labels, source_note};
+use crate::app::{App, source_note};
 use crate::model::{LogEvent, Severity, Text};
+use crate::text::clock::{date, rfc3339, time, zone};
+use crate::text::{Line, PageContext, Tone, labels};
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
 const VERSION: u32 = 1;

@@ -5,10 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::{Value, json};
 
 use super::folded::MANY_ROWS;
-use crate::app::{Line, PageBuilder, Tone};
 use crate::model::copies::CopyLoss;
 use crate::model::units::{count, joined, list};
 use crate::model::{Cluster, FailoverObstacle, Failovers, Item, NodeName, ResourceId, Takeover};
+use crate::text::{Line, PageBuilder, Tone};
 
 /// Adds the section of `hatui status`.
 pub(super) fn text(cluster: &Cluster, page: &mut PageBuilder) {

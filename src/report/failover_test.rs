@@ -6,11 +6,11 @@ use std::fmt::Write as _;
 use serde_json::{Value, json};
 
 use super::provision::{checks_json, checks_text, clean, level};
-use crate::app::clock::{date, span};
-use crate::app::units::{count, millis};
+use crate::model::units::{count, millis};
 use crate::provision::failover_test::client::ClientResult;
 use crate::provision::spec::Spec;
 use crate::provision::{FailoverTest, PassedTest, TestOutcome, TestPart};
+use crate::text::clock::{date, span};
 use crate::wire::Stamp;
 
 /// The version of the format; it rises when a key is removed or changes its meaning.

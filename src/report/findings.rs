@@ -1,9 +1,9 @@
 //! The findings of `hatui status`: each first cause in full, and in short what stands under it.
 
-use crate::app::clock::moment;
-use crate::app::{Line, PageBuilder, PageContext, Tone, labels, units};
 use crate::model::findings::FAILURES;
-use crate::model::{Failure, Finding, FindingGroup, GroupRelation, Rule, Severity};
+use crate::model::{Failure, Finding, FindingGroup, GroupRelation, Rule, Severity, units};
+use crate::text::clock::moment;
+use crate::text::{Line, PageBuilder, PageContext, Tone, labels};
 use crate::wire::Stamp;
 
 /// The most findings under another one that get a line. Of the others, only the subjects are named.

@@ -3,9 +3,10 @@
 use serde_json::{Value, json};
 
 use super::exit_code;
-use crate::app::clock::rfc3339;
-use crate::app::{ClusterSummary, Line, list_lines};
+use crate::app::ClusterSummary;
 use crate::model::Verdict;
+use crate::text::clock::rfc3339;
+use crate::text::{Line, list_lines};
 
 pub(crate) fn worst(summaries: &[ClusterSummary]) -> Verdict {
     summaries.first().map_or(Verdict::Unknown, |summary| summary.verdict)

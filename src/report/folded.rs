@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::app::{Line, PageBuilder, PageContext, Tone, units};
-use crate::model::{Item, NodeName, Primitive, ResourceId};
+use crate::model::{Item, NodeName, Primitive, ResourceId, units};
+use crate::text::{Line, PageBuilder, PageContext, Tone};
 
 /// A table with more rows is folded.
 pub(super) const MANY_ROWS: usize = 20;

@@ -4,10 +4,11 @@ mod json;
 mod markdown;
 
 use super::lines::plain;
+use crate::app::ReportFormat;
 use crate::app::history_page::{self, ReportRow, put_rows};
-use crate::app::{Line, PageBuilder, ReportFormat, list_lines};
 use crate::history::{History, Incident};
 use crate::model::units::count;
+use crate::text::{Line, PageBuilder, list_lines};
 
 const WIDTH: usize = 100;
 

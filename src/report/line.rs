@@ -1,11 +1,11 @@
 //! The cluster status in one line, for a ticket, a chat or a status bar.
 
 use super::TextOptions;
-use crate::app::ascii::to_ascii;
-use crate::app::clock::{date, time, zone};
-use crate::app::{labels, units};
-use crate::model::{ResourceId, Text, headline};
+use crate::model::{ResourceId, Text, headline, units};
 use crate::situation::Situation;
+use crate::text::ascii::to_ascii;
+use crate::text::clock::{date, time, zone};
+use crate::text::labels;
 
 /// The longest line, in characters.
 const LONGEST: usize = 200;

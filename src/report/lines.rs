@@ -1,7 +1,7 @@
 //! Page lines as plain text.
 
-use crate::app::Line;
-use crate::app::ascii::to_ascii;
+use crate::text::Line;
+use crate::text::ascii::to_ascii;
 
 /// The text of the lines, without trailing spaces.
 pub(crate) fn plain(lines: impl IntoIterator<Item = Line>, ascii: bool) -> String {

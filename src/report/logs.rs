@@ -3,9 +3,10 @@
 use serde_json::json;
 
 use super::lines::plain;
-use crate::app::clock::{date, rfc3339, time};
-use crate::app::{App, Line, Logs, Tone, labels};
+use crate::app::{App, Logs};
 use crate::model::{LogLine, NodeName};
+use crate::text::clock::{date, rfc3339, time};
+use crate::text::{Line, Tone, labels};
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
 const VERSION: u32 = 1;

@@ -1,7 +1,8 @@
 //! The machines below the nodes and the errors in their logs, in the text of `hatui status`.
 
 use crate::app::pages::details::put_errors;
-use crate::app::{Line, PageBuilder, PageContext, Tone, units};
+use crate::model::units;
+use crate::text::{Line, PageBuilder, PageContext, Tone};
 
 const MOST_ERRORS: usize = 6;
 

@@ -3,13 +3,13 @@
 use std::collections::BTreeSet;
 
 use super::provision::{check_lines, disk_text, headline, text};
-use crate::app::units::count;
-use crate::app::{Line, Tone};
 use crate::model::Text;
+use crate::model::units::count;
 use crate::model::values::phrases::NOT_FORECAST;
 use crate::provision::plan::is_new_machine;
 use crate::provision::spec::{Spec, Volume};
 use crate::provision::{Facts, Job, Level, Medium, Phase, Plan, Step, StepEffect, failover_test_estimate};
+use crate::text::{Line, Tone};
 
 /// The width of the labels.
 const LABEL: usize = 13;

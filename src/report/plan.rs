@@ -10,16 +10,17 @@ use crate::action::plan::{ActionPlan, Undo};
 use crate::action::review::SummaryLevel;
 use crate::action::{ActionStep, ActionVerdict, Danger, OutageTimeline, StepNode};
 use crate::app::actions::Stage;
-use crate::app::units::millis;
-use crate::app::{App, Line, Tone, action_to_copy};
+use crate::app::{App, action_to_copy};
 use crate::forecast::preview::{Preview, phrase};
 use crate::forecast::settle::{Forecast, ForeseenFailure};
 use crate::format::{Document, with_deprecated_keys};
 use crate::model::listing::ConfigDifference;
+use crate::model::units::millis;
 use crate::model::values::phrases::DATA_LOSS;
 use crate::model::{Change, Simulation};
 use crate::situation::RemarkLevel;
 use crate::situation::remark::Remark;
+use crate::text::{Line, Tone};
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
 const VERSION: u32 = 2;

@@ -6,14 +6,14 @@ use serde_json::{Value, json};
 use similar::TextDiff;
 
 use super::JsonError;
-use crate::app::units::{count, format_seconds, millis, size};
-use crate::app::{Line, Tone};
 use crate::model::Text;
+use crate::model::units::{count, format_seconds, millis, size};
 use crate::provision::spec::Spec;
 use crate::provision::{
     Check, ExpectedDisk, Facts, Input, Job, Level, MachineId, Phase, Plan, PlanState, Step, StepEffect,
     failover_test_estimate, install_hint, signature, without_plain_secrets,
 };
+use crate::text::{Line, Tone};
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
 const VERSION: u32 = 1;

@@ -4,15 +4,16 @@ use serde_json::{Value, json};
 
 use super::JsonError;
 use super::run_record::{self, ClusterDescription, RunRecord, SummaryRow, row, section};
-use crate::app::clock::{rfc3339, time};
+use crate::app::App;
 use crate::app::patching_page::{headline, interruption, node_state, title};
-use crate::app::units::{joined, millis, span};
-use crate::app::{App, Tone};
+use crate::model::units::{joined, millis, span};
 use crate::model::{NodeName, Text};
 use crate::sequence::gaps::NotWhole;
 use crate::sequence::rolling::record::CommandState;
 use crate::sequence::rolling::run::{PatchPhase, Patching};
 use crate::situation::Switch;
+use crate::text::Tone;
+use crate::text::clock::{rfc3339, time};
 
 const VERSION: u32 = 1;
 

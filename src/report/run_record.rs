@@ -4,14 +4,15 @@ use serde_json::{Value, json};
 
 use super::markdown::{MarkdownText, escaped};
 use crate::action::Downtime;
-use crate::app::clock::{date, time, zone};
-use crate::app::units::{joined, millis, span};
-use crate::app::{App, Line, PageBuilder, Tone};
+use crate::app::App;
 use crate::model::cib::CibElement;
+use crate::model::units::{joined, millis, span};
 use crate::model::{Cluster, Item, NodeName, Text};
 use crate::sequence::downtimes::{RunDowntime, has_clients};
 use crate::sequence::drill::delays::token;
 use crate::sequence::gaps::{self, ClusterGap};
+use crate::text::clock::{date, time, zone};
+use crate::text::{Line, PageBuilder, Tone};
 use crate::wire::Stamp;
 
 /// A name with its value.

@@ -3,9 +3,10 @@
 use super::status_filter::StatusFilter;
 use super::{TextOptions, current, text};
 use crate::app::pages::details;
-use crate::app::{App, Branch, CommandLayout, Line, PageBuilder, PageContext, Tone};
+use crate::app::{App, Branch};
 use crate::model::{Item, Primitive, Text};
 use crate::situation::names::OperandKind;
+use crate::text::{CommandLayout, Line, PageBuilder, PageContext, Tone};
 
 const NONE: &str = "none";
 const UNKNOWN: &str = "unknown: no data";

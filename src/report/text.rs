@@ -4,14 +4,14 @@ use std::collections::BTreeMap;
 
 use super::status_filter::StatusFilter;
 use super::{current, failover, findings, folded, lines};
-use crate::app::clock::{date, span, time, zone};
-use crate::app::copy_lines;
-use crate::app::{Branch, CommandLayout, Line, PageBuilder, PageContext, Tone, labels, units};
+use crate::app::Branch;
 use crate::model::values::phrases::FIX;
 use crate::model::{
     Attention, Cluster, ClusterState, ConnectionError, ConnectionErrorKind, ConnectionState, DrbdName, Feed, Freshness,
-    NodeName, NodeState, Primitive, ReplicaSet, ReplicaVolume, Resync, headline,
+    NodeName, NodeState, Primitive, ReplicaSet, ReplicaVolume, Resync, headline, units,
 };
+use crate::text::clock::{date, span, time, zone};
+use crate::text::{CommandLayout, Line, PageBuilder, PageContext, Tone, copy_lines, labels};
 use crate::wire::Stamp;
 use core::time::Duration;
 

@@ -10,11 +10,12 @@ use super::JsonError;
 use super::lines::plain;
 use super::plan::changes_to_json;
 use crate::app::screen::Overlay;
-use crate::app::units::millis;
-use crate::app::{App, CommandLayout, Line, QueryKind, page_with_layout};
+use crate::app::{App, QueryKind, page_with_layout};
 use crate::forecast::whatif::{
     Answer, Matrix, MatrixRow, Outlook, Question, ResourceOutcome, ServiceOutcome, interrupted,
 };
+use crate::model::units::millis;
+use crate::text::{CommandLayout, Line};
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
 pub const WHAT_IF_VERSION: u32 = 1;

@@ -6,10 +6,11 @@ use super::JsonError;
 use super::lines::plain;
 use crate::app::pages::why::{errors_about, lack_of, split_brains};
 use crate::app::screen::Overlay;
-use crate::app::{App, CommandLayout, Line, page_with_layout};
+use crate::app::{App, page_with_layout};
 use crate::forecast::why::answer::{NodeAnswer, PlacementStatus};
 use crate::forecast::why::cause::{ChainLink, Reason};
 use crate::model::{Cluster, Finding, NodeName, ResourceId};
+use crate::text::{CommandLayout, Line};
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
 pub const WHY_VERSION: u32 = 1;

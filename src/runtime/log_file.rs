@@ -7,8 +7,8 @@ use std::path::Path;
 use log::{LevelFilter, Log, Metadata, Record};
 
 use super::clock::Clock;
-use crate::app::clock::rfc3339;
 use crate::error::UserError;
+use crate::text::clock::rfc3339;
 use crate::transport::private_file;
 
 /// A log file with one line per record.

@@ -180,7 +180,7 @@ impl StateDir {
     /// Writes a command that changed something to the audit log.
     pub fn audit(&self, audit: &Audit) -> io::Result<()> {
         let line = AuditLine {
-            time: crate::app::clock::rfc3339(audit.at),
+            time: crate::text::clock::rfc3339(audit.at),
             user: &self.user,
             host: &self.host,
             cluster: &audit.cluster,

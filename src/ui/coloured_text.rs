@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use ratatui::style::{Color, Modifier, Style};
 
 use super::Theme;
-use crate::app::Line;
+use crate::text::Line;
 
 /// The lines with escape sequences. Each piece ends its own style, so that none reaches the prompt.
 pub(crate) fn coloured_text(lines: &[Line], theme: Theme) -> String {

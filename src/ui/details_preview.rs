@@ -9,7 +9,7 @@ use super::widgets::frame::frame;
 use super::widgets::line::put_lines;
 use crate::app::pages::{page, service};
 use crate::app::screen::Overlay;
-use crate::app::{Line, Tone};
+use crate::text::{Line, Tone};
 
 /// Draws the details.
 pub(super) fn draw(buffer: &mut Buffer, details: DetailsArea, scene: &Scene<'_>) {

@@ -4,15 +4,16 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 
 use super::layout::Regions;
-use super::overlays;
 use super::panes::summary;
 use super::scene::Scene;
-use super::symbols;
 use super::theme::ScreenPart;
 use super::widgets::line::{after, columns, cut, put, put_line, width};
+use super::{overlays, symbols};
 use crate::app::command::Command;
 use crate::app::screen::Overlay;
-use crate::app::{Line, Pane, StatusLine, Tone, clock, first_fitting, units};
+use crate::app::{Pane, StatusLine};
+use crate::model::units;
+use crate::text::{Line, Tone, clock, first_fitting};
 
 /// The largest width of the target's name.
 const MAX_TARGET_WIDTH: usize = 24;

@@ -7,10 +7,11 @@ use super::scene::Scene;
 use super::theme::ScreenPart;
 use super::widgets::line::{after, columns, cut, put, put_line, width};
 use super::{symbols, tabs};
-use crate::app::{Branch, ClusterKind, Line, RecoveryState, Tone, clock, first_fitting, labels};
+use crate::app::{Branch, ClusterKind, RecoveryState};
 use crate::model::{
     Dc, Equality, FenceStatus, Freshness, NodeConnection, Primitive, Rule, Severity, Verdict, verdict_word,
 };
+use crate::text::{Line, Tone, clock, first_fitting, labels};
 
 /// The widest name of a DRBD resource.
 const MAX_NAME_WIDTH: usize = 20;

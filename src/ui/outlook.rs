@@ -9,7 +9,8 @@ use super::scene::Scene;
 use super::widgets::frame::frame;
 use super::widgets::line::put_lines;
 use crate::app::pages::next_failovers;
-use crate::app::{App, Line, Pane, PanelPlace, Tone};
+use crate::app::{App, Pane, PanelPlace};
+use crate::text::{Line, Tone};
 
 /// The most rows of either part, inside its frame and below its head.
 const MAX_ROWS: usize = 7;

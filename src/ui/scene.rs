@@ -2,9 +2,10 @@
 
 use super::theme::{ScreenPart, Theme};
 use super::{Appearance, Symbols, symbols};
-use crate::app::clock::moment;
-use crate::app::{App, Shortener, Tone, units};
-use crate::model::{Cluster, ClusterState, Feed, Freshness, NodeConnection, NodeName, NodeRow, NodeState};
+use crate::app::App;
+use crate::model::{Cluster, ClusterState, Feed, Freshness, NodeConnection, NodeName, NodeRow, NodeState, units};
+use crate::text::clock::moment;
+use crate::text::{Shortener, Tone};
 use crate::wire::Stamp;
 use ratatui::style::Style;
 use ratatui::symbols::border;

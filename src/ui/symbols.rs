@@ -6,9 +6,9 @@
 use ratatui::buffer::Buffer;
 use ratatui::symbols::border;
 
-use crate::app::Tone;
-use crate::app::ascii::to_ascii;
 use crate::model::{Severity, Verdict};
+use crate::text::Tone;
+use crate::text::ascii::to_ascii;
 
 /// The signs that a terminal can show.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
@@ -135,7 +135,7 @@ pub(super) fn verdict(verdict: Verdict) -> (Tone, &'static str) {
         Verdict::Critical => BAD,
         Verdict::Unknown => UNKNOWN,
     };
-    (crate::app::labels::verdict_tone(verdict), sign)
+    (crate::text::labels::verdict_tone(verdict), sign)
 }
 
 #[cfg(test)]
@@ -143,8 +143,8 @@ mod tests {
     use super::*;
     use crate::app::pages::page;
     use crate::app::screen::Overlay;
-    use crate::app::units::STEPS;
     use crate::app::{App, ClusterKind};
+    use crate::model::units::STEPS;
     use crate::wire::Stamp;
     use unicode_width::UnicodeWidthStr;
 

@@ -8,7 +8,7 @@ use super::theme::ScreenPart;
 use super::widgets::line::{after, columns, put_line};
 use crate::app::command::{Command, KeyPage};
 use crate::app::tabs::{TABS, TabLabel};
-use crate::app::{Line, Tone};
+use crate::text::{Line, Tone};
 
 /// Below this width, only the current tab has margins.
 const MIN_WIDTH_WITH_MARGINS: u16 = 64;

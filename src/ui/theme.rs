@@ -2,7 +2,7 @@
 
 use ratatui::style::{Color, Modifier, Style};
 
-use crate::app::Tone;
+use crate::text::Tone;
 
 /// A colour theme.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]

@@ -6,7 +6,7 @@ use super::Wizard;
 use super::answers::{EXISTING_SERVERS, NEW_MACHINES, OWN_UNITS};
 use super::fields::Field;
 use crate::app::form::{ChoiceRisk, FieldChoice};
-use crate::app::units::{joined, size};
+use crate::model::units::{joined, size};
 use crate::provision::spec::ServiceKind;
 use crate::provision::survey::{HostNetwork, PoolMedium, is_iso};
 use crate::provision::{Disk, DrbdDraft, DrbdWay, Machine, MachineId, Medium, Net};

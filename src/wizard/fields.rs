@@ -3,7 +3,7 @@
 use super::answers::{LOGIN, has_copy};
 use super::{Wizard, WizardPage};
 use crate::app::form::{ChoiceRisk, FieldInput, FormField};
-use crate::app::units::count;
+use crate::model::units::count;
 use crate::provision::SpecError;
 use crate::provision::draft::Draft;
 use crate::provision::spec::ServiceKind;

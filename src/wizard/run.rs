@@ -2,12 +2,12 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use crate::app::{Line, Tone};
 use crate::model::Text;
 use crate::observe::without_secrets;
 use crate::provision::spec::Spec;
 use crate::provision::{ApplyOrder, Facts};
 use crate::steps::RunTag;
+use crate::text::{Line, Tone};
 use crate::wire::Exit;
 
 /// The number of output lines that are kept.

@@ -2,7 +2,8 @@
 
 use super::Stage;
 use crate::action::Outcome;
-use crate::app::{App, Tone};
+use crate::app::App;
+use crate::text::Tone;
 use crate::wire::Stamp;
 
 /// An action in one line.

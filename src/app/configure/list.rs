@@ -3,8 +3,9 @@
 use super::rows::{ConfigRow, RowSelection, RowTarget};
 use super::view::ViewDetails;
 use super::{ConfigListing, ConfigView, PageSize, ViewInput};
-use crate::app::{Key, Line, LineEdit, Tone};
+use crate::app::{Key, LineEdit};
 use crate::model::listing::EntryKey;
+use crate::text::{Line, Tone};
 
 /// The column of the cursor.
 const GUTTER: usize = 1;

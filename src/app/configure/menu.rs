@@ -3,11 +3,12 @@
 use super::forms::FormSubject;
 use super::rows::RowTarget;
 use super::{ConfigView, PageSize};
+use crate::app::Key;
 use crate::app::form::{FieldChoice, FieldInput, Form, FormAction, FormField};
-use crate::app::{Key, Tone};
 use crate::model::Text;
 use crate::model::listing::{ConfigKind, EntryKey, ValueKind};
 use crate::model::pacemaker::agents::{AgentFailure, AgentQuestion, Agents};
+use crate::text::Tone;
 
 /// The agents that are listed first, with their purpose. To describe all others, each would have to be run.
 const USUAL_AGENTS: [[&str; 2]; 12] = [

@@ -8,12 +8,12 @@
 //! ```
 
 use super::ConfigListing;
-use crate::app::{Line, PageBuilder, Tone};
 use crate::model::Text;
 use crate::model::listing::{
     ConfigEntry, ConfigHeading, ConfigKind, ConfigValue, EntryKey, NeedDirection, NeedRow, ValueForce, ValueKind,
 };
 use crate::model::units::{count, joined};
+use crate::text::{Line, PageBuilder, Tone};
 
 /// The deepest level of a tree that is drawn further to the right. Deeper rows give their level as a number.
 const DEEPEST_BRANCH: usize = 10;

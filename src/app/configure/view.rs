@@ -6,10 +6,11 @@ use super::changes::deletion;
 use super::{ConfigPage, ListPage};
 use crate::app::command::{Command, KeyLabel, KeyPage};
 use crate::app::form::{Form, FormField, FormView};
-use crate::app::{App, Line, LineEdit, Page, PageBuilder, Tone, cut};
+use crate::app::{App, LineEdit};
 use crate::model::cib::CibReading;
 use crate::model::listing::{ConfigHeading, ConfigKind};
 use crate::model::units::count;
+use crate::text::{Line, Page, PageBuilder, Tone, cut};
 
 /// The room inside the frame.
 #[derive(Clone, Copy)]

@@ -124,7 +124,7 @@ impl App {
         let running = self.drill().and_then(|drill| drill.course.current.as_ref());
         let running = running.map(|own| {
             let cut = if own.fault.plan.has_cut() { "; the cut expires by itself" } else { "" };
-            let began = super::clock::time(own.began, self.utc_offset_s());
+            let began = crate::text::clock::time(own.began, self.utc_offset_s());
             format!("{}, begun at {began}, has no result{cut}; see: {hatui} status", own.description)
         });
         let writing = self.client().and_then(|client| client.writing.as_ref());

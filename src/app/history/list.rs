@@ -3,9 +3,8 @@
 use super::HistoryEntry;
 use super::layout::PanelPlace;
 use super::view::{ClickTargets, HistoryView, PanelView};
-use crate::app::pages::columns;
 use crate::app::pages::history::{IncidentEffect, cause_summary, period_summary};
-use crate::app::{Line, PageBuilder, Tone, cut, first_fitting};
+use crate::text::{Line, PageBuilder, Tone, columns, cut, first_fitting};
 
 /// The lines of an entry: the time with the effect, and the cause.
 pub(super) const ENTRY_HEIGHT: usize = 2;

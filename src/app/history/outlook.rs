@@ -5,7 +5,8 @@ use core::time::Duration;
 use super::HistoryState;
 use super::layout::{HistoryPanel, PanelPlace};
 use super::view::{HistoryView, PanelView, listed};
-use crate::app::{App, Line, Tone};
+use crate::app::App;
+use crate::text::{Line, Tone};
 
 /// The columns and rows from which the overview has room for it.
 const MIN_SIZE: (u16, u16) = (160, 48);

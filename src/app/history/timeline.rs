@@ -8,9 +8,8 @@ use super::axis::TimeAxis;
 use super::lanes::{LaneKind, LaneMark, TimeLane};
 use super::layout::{AROUND_LANES, HistoryPanel, PanelPlace};
 use super::view::{ClickTargets, HistoryView, PanelView, position_note};
-use crate::app::pages::columns;
-use crate::app::{Line, Tone, cut_middle, padded};
 use crate::history::Incident;
+use crate::text::{Line, Tone, columns, cut_middle, padded};
 use crate::wire::Stamp;
 
 /// The columns of the availability beside a lane.

@@ -12,13 +12,13 @@ use self::operations::put_commands;
 use self::preview::PreviewPage;
 use self::sections::remark;
 use super::action_edit::{put_differences, put_need};
-use super::{CommandLayout, Line, Page, PageBuilder, Tone};
 use crate::action::Execution;
 use crate::app::App;
 use crate::app::actions::Stage;
-use crate::app::clock::span;
-use crate::app::units::{format_seconds, percent};
+use crate::model::units::{format_seconds, percent};
 use crate::situation::remark::Refusal;
+use crate::text::clock::span;
+use crate::text::{CommandLayout, Line, Page, PageBuilder, Tone};
 
 pub(super) use operations::{clear_preview, moves};
 pub(crate) use preview::short_preview_lines;

@@ -1,9 +1,9 @@
 //! The parts of the page of an action that only a change of the configuration has.
 
-use super::{Line, PageBuilder, Tone};
 use crate::app::App;
 use crate::edit::prepare::EditNeed;
 use crate::model::listing::DifferenceKind;
+use crate::text::{Line, PageBuilder, Tone};
 
 /// What the plan waits for; returns the keys.
 pub(super) fn put_need(page: &mut PageBuilder, app: &App) -> &'static [(&'static str, &'static str)] {

@@ -1,12 +1,12 @@
 //! One's own changes, newest first, each with its undo.
 
-use super::list::pointer;
-use super::{Line, Page, PageBuilder, Tone, columns, cut, padded};
 use crate::app::App;
 use crate::app::actions::StoreReading;
-use crate::app::clock::moment;
 use crate::app::undo_list::{ListedChange, MOST_CHANGES, UndoStart, UndoWay};
 use crate::edit::action_record::ChangeResult;
+use crate::text::clock::moment;
+use crate::text::list::pointer;
+use crate::text::{Line, Page, PageBuilder, Tone, columns, cut, padded};
 
 /// The lines of a change: what was done, and its undo.
 pub(in crate::app) const ROW_HEIGHT: usize = 2;

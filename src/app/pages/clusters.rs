@@ -1,9 +1,9 @@
 //! All clusters of `clusters.toml`, worst first.
 
-use super::list::{list_lines, pointer};
-use super::{Page, PageContext, Tone};
 use crate::app::App;
 use crate::model::Text;
+use crate::text::list::{list_lines, pointer};
+use crate::text::{Page, PageContext, Tone};
 
 pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
     let list = &app.clusters;

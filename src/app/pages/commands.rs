@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use super::{Line, Page, PageBuilder, PageContext, Tone};
 use crate::app::App;
-use crate::app::clock::{span, time};
-use crate::app::units::count;
 use crate::model::Contact;
+use crate::model::units::count;
+use crate::text::clock::{span, time};
+use crate::text::{Line, Page, PageBuilder, PageContext, Tone};
 
 /// The page of the command log.
 pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {

@@ -1,12 +1,12 @@
 //! A split brain: the copies side by side, what each choice would lose, and the proposal.
 
-use super::{Line, Page, PageBuilder, PageContext, Tone};
-use crate::app::{App, CopiesQuery, units};
+use crate::app::{App, CopiesQuery};
 use crate::model::drbd::generations::short;
 use crate::model::{
     Choice, CopyReport, DrbdConnection, DrbdName, Item, Loss, NodeName, Primitive, ReplicaSet, Role, Text, VolumeUse,
-    proposal,
+    proposal, units,
 };
+use crate::text::{Line, Page, PageBuilder, PageContext, Tone};
 use crate::wire::Stamp;
 
 /// The keys of the page. The first two need a split brain.

@@ -4,7 +4,6 @@ use core::time::Duration;
 use std::collections::BTreeSet;
 
 use super::action::{exact_span, phase};
-use super::{Line, PageBuilder, Tone};
 use crate::app::App;
 use crate::model::copies::{CopyLoss, CopyRole, DataCopy};
 use crate::model::units::{capitalized, count, format_seconds, joined, span};
@@ -17,6 +16,7 @@ use crate::sequence::drill::records::record_file;
 use crate::sequence::drill::script::Drill;
 use crate::sequence::drill::{ClientFigure, FaultResult};
 use crate::sequence::{gaps, logins};
+use crate::text::{Line, PageBuilder, Tone};
 use crate::wire::Stamp;
 
 /// A shorter time without a write is normal.

@@ -1,10 +1,10 @@
 //! All events, newest first, with a heading for each day.
 
-use super::{Line, Page, PageBuilder, PageContext, Tone};
-use crate::app::clock::{date, zone};
-use crate::app::labels::severity_tone;
-use crate::app::units::count;
+use crate::model::units::count;
 use crate::model::{LogEvent, Severity};
+use crate::text::clock::{date, zone};
+use crate::text::labels::severity_tone;
+use crate::text::{Line, Page, PageBuilder, PageContext, Tone};
 
 /// The source of an event, and whether it comes from the cluster's history.
 pub(crate) fn source_note(context: &PageContext<'_>, event: &LogEvent) -> String {

@@ -1,11 +1,11 @@
 //! The fencing board: who can fence whom, when that last worked, and who wins a race.
 
-use super::{Line, Page, PageBuilder, PageContext, Tone};
 use crate::app::App;
-use crate::app::clock::moment;
 use crate::app::queries::fencing::CheckFailure;
 use crate::model::units::list;
 use crate::model::{FenceDevice, FenceSetup, Fenceability, NodeName, PacemakerStatus, argv, fix};
+use crate::text::clock::moment;
+use crate::text::{Line, Page, PageBuilder, PageContext, Tone};
 use crate::wire::Stamp;
 
 /// The page of the fencing board.

@@ -2,12 +2,12 @@
 
 use core::cmp::Reverse;
 
-use super::{Line, Page, PageBuilder, Tone, columns, list_lines, padded};
 use crate::app::App;
 use crate::app::history::{HistoryState, listed};
 use crate::history::{CauseCertainty, FoldedWarning, History, Incident, Sentence, ServiceDowntime, ServiceTotal};
 use crate::model::Text;
 use crate::model::units::count;
+use crate::text::{Line, Page, PageBuilder, Tone, columns, list_lines, padded};
 use crate::wire::Stamp;
 
 /// The most warnings that are listed in one place. JSON has all.

@@ -1,10 +1,10 @@
 //! The last log lines of a node or about a resource, newest last; warnings and errors are coloured.
 
-use super::{Line, Page, PageBuilder, PageContext, Tone};
 use crate::app::App;
-use crate::app::clock::date;
-use crate::app::labels::log_tone;
 use crate::model::NodeName;
+use crate::text::clock::date;
+use crate::text::labels::log_tone;
+use crate::text::{Line, Page, PageBuilder, PageContext, Tone};
 
 /// The page of log lines.
 pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {

@@ -6,14 +6,14 @@ mod readiness;
 use std::collections::BTreeSet;
 
 use super::action::moves;
-use super::{CommandLayout, Line, Page, PageBuilder, PageContext, Tone};
 use crate::action::Downtime;
-use crate::app::clock::span;
 use crate::app::command::Command;
-use crate::app::units::count;
-use crate::app::{App, Query, QueryKind, Shortener, units};
+use crate::app::{App, Query, QueryKind};
 use crate::forecast::whatif::{Answer, AnswerReason, Outlook, Question, ResourceOutcome, interrupted};
-use crate::model::NodeName;
+use crate::model::units::count;
+use crate::model::{NodeName, units};
+use crate::text::clock::span;
+use crate::text::{CommandLayout, Line, Page, PageBuilder, PageContext, Shortener, Tone};
 
 /// From this many unused rows on, they show the selected case.
 const MIN_SPARE_ROWS: usize = 6;

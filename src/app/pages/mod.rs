@@ -3,17 +3,13 @@
 //! Pages are text with tones, without colours. They change nothing and read no clock.
 
 use super::App;
-use super::clock::{span, time};
 use super::command::Command;
 use super::navigate::delta;
 use super::screen::Overlay;
-use crate::model::{Cluster, NodeName, NodeState, Primitive};
-use crate::wire::{NodeKey, Stamp};
+use crate::text::{CommandLayout, Page, PageContext};
 
 mod action;
 mod action_edit;
-mod builder;
-mod cells;
 pub(crate) mod changes;
 mod clusters;
 mod commands;
@@ -24,7 +20,6 @@ mod events;
 mod fencing;
 mod help;
 pub(crate) mod history;
-mod list;
 mod logs;
 mod matrix;
 pub(crate) mod next_failovers;
@@ -38,150 +33,9 @@ mod times;
 pub(crate) mod why;
 
 pub(crate) use action::{result_lines, short_preview_lines};
-pub(crate) use builder::{CommandLayout, PageBuilder, columns, cut, cut_middle, padded};
 pub(crate) use events::source_note;
 #[doc(hidden)]
 pub use help::page_keys;
-pub(crate) use list::list_lines;
-
-/// The meaning of a piece of text; the theme gives it a colour.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
-pub enum Tone {
-    /// Nothing special.
-    Plain,
-    /// Less important.
-    Dim,
-    /// A heading.
-    Title,
-    /// A key to press.
-    Key,
-    /// OK.
-    Good,
-    /// Warning.
-    Warn,
-    /// Critical.
-    Bad,
-    /// Neutral, but important: promoted, primary, DC.
-    Accent,
-    /// Nodes report different values.
-    Differs,
-}
-
-/// A line: pieces of text, each with a tone.
-#[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct Line(pub Vec<(Tone, String)>);
-
-impl Line {
-    /// A line with one piece.
-    pub fn of(tone: Tone, text: impl Into<String>) -> Self {
-        Self(vec![(tone, text.into())])
-    }
-
-    /// The line with one more piece.
-    #[must_use]
-    pub fn and(mut self, tone: Tone, text: impl Into<String>) -> Self {
-        self.0.push((tone, text.into()));
-        self
-    }
-}
-
-/// A page.
-#[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct Page {
-    /// Its title.
-    pub title: String,
-    /// Its lines, folded to the requested width.
-    pub lines: Vec<Line>,
-    /// The number of lines at the top that do not scroll.
-    pub fixed: usize,
-    /// Its keys, with their labels; scrolling and closing are left out.
-    pub keys: &'static [(&'static str, &'static str)],
-}
-
-impl Page {
-    /// A page without data, with the reason.
-    fn placeholder(title: &str, why: &str, width: usize) -> Self {
-        let mut page = PageBuilder::new(width);
-        page.put(Line::of(Tone::Dim, why));
-        Self { title: title.to_owned(), lines: page.into_lines(), fixed: 0, keys: &[] }
-    }
-}
-
-/// The input of pages: the cluster and the time that are shown.
-#[derive(Clone, Copy)]
-pub(crate) struct PageContext<'a> {
-    /// The cluster.
-    pub(crate) cluster: &'a Cluster,
-    /// The time.
-    pub(crate) now: Stamp,
-    /// How far local time is ahead of UTC, in seconds.
-    pub(crate) utc_offset_s: i32,
-    /// The filter for the help, logs, raw output and the per-node view; empty: no filter.
-    pub(crate) filter: &'a str,
-}
-
-impl<'a> PageContext<'a> {
-    /// A time of day in local time.
-    pub(crate) fn time(&self, at: Stamp) -> String {
-        time(at, self.utc_offset_s)
-    }
-
-    /// The start and the duration of a state: `since 08:00:05 (12 s)`.
-    pub(crate) fn since(&self, at: Stamp) -> String {
-        if self.cluster.is_recorded() {
-            return "as recorded".to_owned();
-        }
-        format!("since {} ({})", super::clock::moment(at, self.now, self.utc_offset_s), span(self.now.since(at)))
-    }
-
-    /// Whether a text matches the filter.
-    pub(crate) fn matches(&self, text: &str) -> bool {
-        self.filter.is_empty() || text.to_lowercase().contains(&self.filter.to_lowercase())
-    }
-
-    /// The filter, for the title of a page.
-    pub(crate) fn filter_suffix(&self) -> String {
-        if self.filter.is_empty() { String::new() } else { format!(", filter \"{}\"", self.filter) }
-    }
-
-    /// The message that no line matches the filter.
-    pub(crate) fn no_match(&self) -> String {
-        format!("no match for \"{}\"", self.filter)
-    }
-
-    /// Whether the cluster status is up to date.
-    pub(crate) fn status_is_fresh(&self) -> bool {
-        self.cluster.state().has_fresh_status()
-    }
-
-    /// Why the reported state of a resource is uncertain: its node is lost, or the status is old.
-    pub(crate) fn uncertainty(&self, primitive: &Primitive) -> Option<String> {
-        let state = |node: &NodeName| self.cluster.state().node(node).map(|row| row.state);
-        let lost = primitive.on.iter().find_map(|node| {
-            let state = state(node)?;
-            (!state.is_up() && state != NodeState::Unknown).then_some((node, state))
-        });
-        if let Some((node, state)) = lost {
-            let until = if state.is_unclean() { " until the node is fenced" } else { "" };
-            return Some(format!("{node} is {}: resource state unknown{until}", state.word()));
-        }
-        (!self.status_is_fresh()).then(|| "last known state: no current cluster status".to_owned())
-    }
-
-    /// The role of a resource, or its last known role.
-    pub(crate) fn role(&self, primitive: &Primitive) -> (Tone, String) {
-        match self.uncertainty(primitive) {
-            Some(_) => (Tone::Warn, format!("was {}", primitive.role)),
-            None => (super::labels::role_tone(&primitive.role), primitive.role.to_string()),
-        }
-    }
-
-    /// The name of a node: its cluster name, or, until that is known, the name that the user gave.
-    pub(crate) fn node_name(&self, key: &'a NodeKey) -> &'a str {
-        let view = self.cluster.views().get(key);
-        view.and_then(|view| view.name()).map_or(key.as_str(), NodeName::as_str)
-    }
-}
 
 /// The page of an overlay, in lines of at most `width` columns; `None`: it is a menu, an input line or the stage.
 pub fn page(app: &App, overlay: &Overlay, width: usize) -> Option<Page> {

@@ -1,9 +1,9 @@
 //! What would happen to each service if its node were lost, as a table for the overview.
 
 use super::service::takeover_line;
-use super::{Line, PageBuilder, Tone};
 use crate::app::App;
 use crate::model::Failovers;
+use crate::text::{Line, PageBuilder, Tone};
 
 pub(crate) fn lines(app: &App, width: usize) -> Vec<Line> {
     let cluster = app.cluster();

@@ -1,6 +1,5 @@
 //! Rolling maintenance with a command: its preview, its progress and its result, for the page and for the command line.
 
-use super::{Line, Page, PageBuilder, Tone, columns, padded};
 use crate::app::App;
 use crate::model::NodeName;
 use crate::model::units::{count, joined, span};
@@ -11,6 +10,7 @@ use crate::sequence::rolling::record::{CommandState, NodeStage, RollingRecord};
 use crate::sequence::rolling::run::{PatchLine, PatchPhase, Patching};
 use crate::sequence::surprise::Surprise;
 use crate::situation::{RemarkLevel, Switch};
+use crate::text::{Line, Page, PageBuilder, Tone, columns, padded};
 
 /// The least number of lines of the log that the page shows.
 const LEAST_LOG: usize = 4;

@@ -2,12 +2,11 @@
 
 use core::cmp::Reverse;
 
-use super::builder::{columns, cut_front, cut_middle};
-use super::{Line, Page, PageBuilder, PageContext, Tone, padded};
-use crate::app::Shortener;
-use crate::app::clock::span;
-use crate::app::units::{count, joined, list};
+use crate::model::units::{count, joined, list};
 use crate::model::{Fact, FactKey, Freshness, PerNodeView, View};
+use crate::text::builder::{columns, cut_front, cut_middle};
+use crate::text::clock::span;
+use crate::text::{Line, Page, PageBuilder, PageContext, Shortener, Tone, padded};
 use crate::wire::NodeKey;
 
 /// The smallest width of a node's column.

@@ -3,9 +3,9 @@
 use core::time::Duration;
 
 use super::action::{exact_span, phase};
-use super::{Line, PageBuilder, Tone};
 use crate::action::OutageTimeline;
 use crate::app::DurationRecord;
+use crate::text::{Line, PageBuilder, Tone};
 
 const MAX_BAR_WIDTH: usize = 60;
 

@@ -1,10 +1,10 @@
 //! Raw output of a tool: passwords hidden, control characters visible, length limited.
 
-use super::builder::columns;
-use super::{Line, Page, PageBuilder, PageContext, Tone, padded};
 use crate::app::App;
-use crate::app::clock::span;
-use crate::app::units::count;
+use crate::model::units::count;
+use crate::text::builder::columns;
+use crate::text::clock::span;
+use crate::text::{Line, Page, PageBuilder, PageContext, Tone, padded};
 use crate::wire::NodeKey;
 
 /// The largest number of lines.
@@ -70,7 +70,7 @@ fn put_folded(line: &str, page: &mut PageBuilder) -> usize {
             page.verbatim(Line::plain(rest));
             return fold;
         }
-        let (start, more) = super::builder::split(rest, width);
+        let (start, more) = crate::text::builder::split(rest, width);
         if start.is_empty() {
             page.verbatim(Line::plain(rest));
             return fold;

@@ -1,12 +1,12 @@
 //! The page of rolling maintenance: all nodes, and the steps of the current one.
 
 use super::matrix::{put_reason, reboot_verdict};
-use super::{Line, Page, PageBuilder, Tone, padded};
 use crate::app::App;
 use crate::forecast::whatif::{Answer, Outlook};
 use crate::model::NodeState;
 use crate::sequence::rolling::by_hand::{Rolling, RollingNodeState, RollingPhase};
 use crate::situation::Situation;
+use crate::text::{Line, Page, PageBuilder, Tone, padded};
 
 /// Keys of the page, with their labels.
 type RollingKeys = &'static [(&'static str, &'static str)];
@@ -44,7 +44,8 @@ fn next_step(rolling: &Rolling) -> Option<Line> {
 }
 
 fn nodes(rolling: &Rolling, page: &mut PageBuilder) {
-    let widest = rolling.stops().iter().map(|stop| super::builder::columns(stop.node.as_str())).max().unwrap_or(0);
+    let widest =
+        rolling.stops().iter().map(|stop| crate::text::builder::columns(stop.node.as_str())).max().unwrap_or(0);
     for stop in rolling.stops() {
         let (tone, sign, label) = match stop.state {
             RollingNodeState::Waiting => (Tone::Dim, "·", "waiting".to_owned()),

@@ -1,11 +1,11 @@
 //! The summary of a service in the spare rows of the overview: its place, its chain, and its last outages.
 
-use super::{Line, Page, PageBuilder, PageContext, Tone, list_lines};
-use crate::app::clock::moment;
-use crate::app::units::joined;
 use crate::app::{App, DurationRecord};
 use crate::model::chain::VolumeChain;
+use crate::model::units::joined;
 use crate::model::{Item, NodeName, Primitive, ReplicaVolume, Takeover};
+use crate::text::clock::moment;
+use crate::text::{Line, Page, PageBuilder, PageContext, Tone, list_lines};
 use crate::wire::Stamp;
 
 const MAX_OUTAGES: usize = 10;

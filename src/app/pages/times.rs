@@ -3,9 +3,10 @@
 use core::time::Duration;
 
 use super::action::{exact_span, timeline, took};
-use super::{Line, Page, PageBuilder, PageContext, Tone, phases};
+use super::phases;
 use crate::app::App;
-use crate::app::clock::date;
+use crate::text::clock::date;
+use crate::text::{Line, Page, PageBuilder, PageContext, Tone};
 use crate::wire::Stamp;
 
 /// The page of durations.

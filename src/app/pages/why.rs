@@ -2,9 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::{CommandLayout, Line, Page, PageBuilder, PageContext, Tone, padded};
-use crate::app::clock::{moment, span};
-use crate::app::{App, labels};
+use crate::app::App;
 use crate::forecast::why::answer::{NodeAnswer, PlacementStatus, WhyAnswer};
 use crate::forecast::why::cause::{Cause, Reason};
 use crate::model::findings::manual_fencing_steps;
@@ -13,6 +11,8 @@ use crate::model::reports::logs::mentions;
 use crate::model::units::{count, joined};
 use crate::model::values::phrases::FIX;
 use crate::model::{Cluster, FailoverObstacle, Failure, Finding, Item, NodeName, Role, Rule};
+use crate::text::clock::{moment, span};
+use crate::text::{CommandLayout, Line, Page, PageBuilder, PageContext, Tone, labels, padded};
 use crate::wire::Stamp;
 
 /// With more nodes, the answer begins with its cause, and the nodes that matter come first.
@@ -89,7 +89,7 @@ fn answer(cluster: &Cluster, why: &WhyAnswer, page: &mut PageBuilder) {
     first_causes(cluster, why, page);
     let sections = sections(cluster, why);
     let single = sections.iter().filter(|section| section.nodes.len() == 1).flat_map(|section| &section.nodes);
-    let widest = single.map(|node| super::builder::columns(node.as_str())).max().unwrap_or(0);
+    let widest = single.map(|node| crate::text::builder::columns(node.as_str())).max().unwrap_or(0);
     let mut fixes = BTreeSet::new();
     for section in sections {
         page.blank();

@@ -17,6 +17,9 @@ pub use action::{CurrentAction, Offer, Stage};
 pub use event::{Effect, Event};
 pub use node_job::NodeJob;
 
+pub use crate::model::units;
+pub use crate::text::{Line, Page, Tone, ascii, clock};
+
 pub use crate::app::Actions as Acts;
 pub use crate::app::ClusterKind as Source;
 pub use crate::app::CommandEntry as Entry;

@@ -67,7 +67,7 @@ impl crate::app::App {
     }
 }
 
-impl crate::app::Line {
+impl crate::text::Line {
     #[deprecated(since = "0.2.0", note = "use `text`")]
     pub fn words(&self) -> String {
         self.text()

@@ -5,8 +5,9 @@ use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::app::screen::{self as working, Overlay as WorkingOverlay};
-use crate::app::{App, Completion, KeyTarget, LineEdit, MIN_SIZE, Offer, Page, Pane, ResourcePath, Subject, pages};
+use crate::app::{App, Completion, KeyTarget, LineEdit, MIN_SIZE, Offer, Pane, ResourcePath, Subject, pages};
 use crate::model::{DrbdName, NodeName};
+use crate::text::Page;
 use crate::wire::released::{Lent, convert, convert_all};
 use crate::wire::{NodeKey, Stamp};
 

@@ -4,8 +4,9 @@ use core::time::Duration;
 
 use super::{Presence, Recovery, RecoveryState};
 use crate::action::OutagePhase;
-use crate::app::{App, Tone, units};
-use crate::model::{FenceStatus, Item, LinkState, NodeName, ReplicaSet, Role, Verdict};
+use crate::app::App;
+use crate::model::{FenceStatus, Item, LinkState, NodeName, ReplicaSet, Role, Verdict, units};
+use crate::text::Tone;
 use crate::wire::Stamp;
 
 /// A fault that the cluster has not noticed by then is no news any more.

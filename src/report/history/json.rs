@@ -2,9 +2,9 @@
 
 use serde_json::{Value, json};
 
-use crate::app::clock::rfc3339;
 use crate::history::{FoldedWarning, History, Incident, Redundancy, Sentence, ServiceDowntime, ServiceTotal};
 use crate::model::units::millis;
+use crate::text::clock::rfc3339;
 
 const VERSION: u32 = 1;
 

@@ -3,9 +3,9 @@
 use serde_json::{Value, json};
 
 use super::node_name;
-use crate::app::clock::rfc3339;
-use crate::app::units::joined;
+use crate::model::units::joined;
 use crate::model::{Cluster, Evidence, FactKey, Finding, Freshness};
+use crate::text::clock::rfc3339;
 use crate::wire::Stamp;
 
 pub(super) fn findings(cluster: &Cluster) -> Value {

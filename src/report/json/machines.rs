@@ -2,12 +2,12 @@
 
 use serde_json::{Value, json};
 
-use crate::app::clock::rfc3339;
-use crate::app::units::millis;
 use crate::model::Cluster;
 use crate::model::fencing::sbd::SbdDisk;
 use crate::model::reports::errors::NodeError;
 use crate::model::reports::machine::{FillLevel, NodeMachine};
+use crate::model::units::millis;
+use crate::text::clock::rfc3339;
 
 pub(super) fn machine(cluster: &Cluster, machine: NodeMachine<'_>) -> Value {
     let report = machine.report;

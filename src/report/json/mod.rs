@@ -4,9 +4,9 @@
 //! (`verdict`, `severity`, `freshness`, …) are lower case.
 
 use super::{current, exit_code, failover};
-use crate::app::clock::rfc3339;
 use crate::format::{Document, with_deprecated_keys};
 use crate::model::{Cluster, NodeName, Text, headline};
+use crate::text::clock::rfc3339;
 use crate::wire::{NodeKey, Stamp};
 
 mod findings;

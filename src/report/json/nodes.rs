@@ -2,9 +2,9 @@
 
 use serde_json::{Value, json};
 
-use crate::app::clock::rfc3339;
-use crate::app::units::millis;
+use crate::model::units::millis;
 use crate::model::{Cluster, ConnectionError, Feed, Freshness, Member, NodeConnection, NodeKind, NodeRow, Text, View};
+use crate::text::clock::rfc3339;
 use crate::wire::Stamp;
 
 pub(super) fn nodes(cluster: &Cluster, now: Stamp) -> Value {

@@ -2,11 +2,11 @@
 
 use serde_json::{Value, json};
 
-use crate::app::clock::rfc3339;
 use crate::model::copies::{CommitWait, CopySet, DataCopy};
 use crate::model::{
     Cluster, ConnectionState, DiskState, DrbdConnection, ReplicaSet, ReplicaVolume, Resync, VolumeCopy,
 };
+use crate::text::clock::rfc3339;
 
 pub(super) fn replication(cluster: &Cluster) -> Value {
     cluster.state().replicas.iter().map(replica).collect()

@@ -1,9 +1,9 @@
 //! The reports of provisioning for a released [`Spec`].
 
-use crate::app::{Line, Tone};
 use crate::provision::{Apply, Facts, FailoverTest, Job, MachineId, Plan, Spec, TestPart, Value};
 use crate::report::provision::{disk_effect, disk_text, put};
 use crate::report::{applying, failover_test as test_report, provision};
+use crate::text::{Line, Tone};
 use crate::wire::Stamp;
 
 /// The checks, refusals first, then the steps of each phase by machine, with their commands and files.

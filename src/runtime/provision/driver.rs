@@ -10,15 +10,15 @@ use super::connections::Connections;
 use super::log::Log;
 use super::progress::ProgressLines;
 use super::step;
-use crate::app::cut;
-use crate::app::units::format_seconds;
 use crate::model::Text;
+use crate::model::units::format_seconds;
 use crate::provision::{ApplyOrder, Facts, Session, SessionEvent, SessionOrder, SessionStage, Step, step_argv};
 use crate::report::applying::progress_lines;
 use crate::report::progress_bar;
 use crate::runtime::Clock;
 use crate::runtime::interrupts::{Interrupt, Interrupts};
 use crate::steps::RunTag;
+use crate::text::cut;
 use crate::wire::{Argv, Exit};
 
 /// A report from the machines: facts, output of a step, or its end.

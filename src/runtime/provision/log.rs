@@ -4,10 +4,10 @@ use std::fs::File;
 use std::io::Write as _;
 use std::path::{Path, PathBuf};
 
-use crate::app::clock::rfc3339;
 use crate::error::UserError;
 use crate::model::Text;
 use crate::runtime::Clock;
+use crate::text::clock::rfc3339;
 use crate::transport::private_file;
 
 /// The log of a cluster.

@@ -6,7 +6,7 @@ use crossterm::cursor::MoveToPreviousLine;
 use crossterm::queue;
 use crossterm::terminal::{Clear, ClearType, size};
 
-use crate::app::ascii::to_ascii;
+use crate::text::ascii::to_ascii;
 
 /// The lines at the end of the output.
 #[derive(Debug)]
@@ -42,7 +42,7 @@ impl ProgressLines {
     /// Shows one line until the next refresh, only on a terminal.
     pub(crate) fn status(&mut self, line: &str) {
         if let Some(width) = self.width() {
-            self.refresh(&[crate::app::cut(line, width).into_owned()]);
+            self.refresh(&[crate::text::cut(line, width).into_owned()]);
         }
     }
 

@@ -6,7 +6,6 @@ use std::sync::Arc;
 
 use super::failover_test::{run_all, test_failover};
 use super::{Connections, Log, TestView, scenario_from_spec};
-use crate::app::clock::rfc3339;
 use crate::app::{App, ClusterKind, DurationRecord};
 use crate::error::UserError;
 use crate::model::{headline, verdict_word};
@@ -17,6 +16,7 @@ use crate::runtime::Clock;
 use crate::runtime::headless::HeadlessSession;
 use crate::runtime::state::StateDir;
 use crate::sim::Sim;
+use crate::text::clock::rfc3339;
 use crate::transport::SimulatedCluster;
 
 /// A failover test that is about to run.

@@ -3,11 +3,12 @@
 use tokio::sync::watch;
 
 use super::progress::ProgressLines;
-use crate::app::{App, cut};
+use crate::app::App;
 use crate::model::Text;
 use crate::provision::FailoverTest;
 use crate::runtime::interrupts::Interrupt;
 use crate::steps::Cancel;
+use crate::text::cut;
 use crate::wizard::TestFrame;
 
 const CANCELLED: &str = "interrupted: stopping after this test (interrupt again to leave now)";

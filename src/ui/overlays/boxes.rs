@@ -7,7 +7,7 @@ use ratatui::widgets::{Clear, Widget};
 use crate::app::actions::Offer;
 use crate::app::pages::drill::confirmation;
 use crate::app::screen::Overlay;
-use crate::app::{Line, Tone};
+use crate::text::{Line, Tone};
 use crate::ui::scene::Scene;
 use crate::ui::symbols;
 use crate::ui::theme::ScreenPart;

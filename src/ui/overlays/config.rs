@@ -4,7 +4,8 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 
 use super::boxes;
-use crate::app::{ConfigView, Line, Tone};
+use crate::app::ConfigView;
+use crate::text::{Line, Tone};
 use crate::ui::scene::Scene;
 use crate::ui::theme::ScreenPart;
 use crate::ui::widgets::input::draw_input;

@@ -4,7 +4,8 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
 use super::{KeyLabels, boxes};
-use crate::app::{Line, PanelView, Tone};
+use crate::app::PanelView;
+use crate::text::{Line, Tone};
 use crate::ui::scene::Scene;
 use crate::ui::symbols;
 use crate::ui::theme::ScreenPart;

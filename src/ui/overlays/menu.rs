@@ -5,7 +5,7 @@ use ratatui::layout::{Position, Rect};
 
 use super::boxes;
 use crate::app::menu::{Menu, MenuEntry};
-use crate::app::{Line, Tone, padded};
+use crate::text::{Line, Tone, padded};
 use crate::ui::scene::Scene;
 use crate::ui::symbols;
 use crate::ui::theme::ScreenPart;

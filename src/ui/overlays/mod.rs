@@ -17,7 +17,7 @@ use super::layout::Regions;
 use super::scene::Scene;
 use crate::app::command::{Command, KeyLabel, KeyPage};
 use crate::app::screen::Overlay;
-use crate::app::{Line, Tone};
+use crate::text::{Line, Tone};
 use crate::ui::widgets::line::{put_line, put_lines};
 
 /// The index of the last text page: it covers everything below it.

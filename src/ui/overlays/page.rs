@@ -7,7 +7,7 @@ use super::{KeyLabels, boxes, dialog};
 use crate::app::command::{Command, KeyLabel, KeyPage};
 use crate::app::pages::page;
 use crate::app::screen::Overlay;
-use crate::app::{Line, Page, Tone};
+use crate::text::{Line, Page, Tone};
 use crate::ui::scene::Scene;
 use crate::ui::widgets::line::{put_lines, width};
 

@@ -4,7 +4,8 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 
 use super::boxes;
-use crate::app::{Line, LineEdit, MAX_COMPLETIONS, Tone, completions};
+use crate::app::{LineEdit, MAX_COMPLETIONS, completions};
+use crate::text::{Line, Tone};
 use crate::ui::layout::Regions;
 use crate::ui::scene::Scene;
 use crate::ui::symbols;

@@ -3,12 +3,12 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
-use crate::app::{MIN_SIZE, Tone};
+use crate::app::MIN_SIZE;
 use crate::model::verdict_word;
-use crate::ui::header;
+use crate::text::Tone;
 use crate::ui::scene::Scene;
-use crate::ui::symbols;
 use crate::ui::widgets::line::{after, put, width, wrap};
+use crate::ui::{header, symbols};
 
 /// Draws the lines that fit, the most important first.
 pub(in crate::ui) fn draw(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use crate::app::{Line, Pane, Tone, units};
+use crate::app::Pane;
 use crate::model::{
-    ConnectionError, ConnectionErrorKind, Contact, DrbdMode, Feed, Freshness, NodeName, PERMIT, Verdict, View,
+    ConnectionError, ConnectionErrorKind, Contact, DrbdMode, Feed, Freshness, NodeName, PERMIT, Verdict, View, units,
 };
+use crate::text::{Line, Tone};
 use crate::ui::scene::Scene;
 use crate::ui::symbols;
 use crate::ui::widgets::line::wrap;

@@ -1,8 +1,9 @@
 //! The events, newest first.
 
 use super::widest;
-use crate::app::{Line, Subject, Tone, first_fitting};
+use crate::app::Subject;
 use crate::model::LogEvent;
+use crate::text::{Line, Tone, first_fitting};
 use crate::ui::layout::PaneArea;
 use crate::ui::scene::Scene;
 use crate::ui::symbols;

@@ -1,7 +1,8 @@
 //! The findings, the most severe first, and under each what follows from it.
 
-use crate::app::{Line, Row, Tone, units};
-use crate::model::{Cluster, Finding, FindingKey, Severity};
+use crate::app::Row;
+use crate::model::{Cluster, Finding, FindingKey, Severity, units};
+use crate::text::{Line, Tone};
 use crate::ui::scene::Scene;
 use crate::ui::symbols;
 use crate::ui::widgets::line::{width, wrap};

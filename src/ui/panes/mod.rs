@@ -26,9 +26,10 @@ use super::scene::Scene;
 use super::theme::ScreenPart;
 use super::widgets::frame::frame;
 use super::widgets::line::{after, put, put_line, put_lines, width};
-use crate::app::{App, Line, Pane, Row, Subject, Tone};
+use crate::app::{App, Pane, Row, Subject};
 use crate::model::units::joined;
 use crate::model::{Feed, Verdict};
+use crate::text::{Line, Tone};
 use crate::ui::symbols;
 
 /// The number of lines of a row in `width` columns.

@@ -1,9 +1,9 @@
 //! The nodes: the state in the cluster, and the connection of hatui to each.
 
 use super::widest;
-use crate::app::{Line, Tone, cut_middle, units};
 use crate::model::reports::machine::MachineUsage;
-use crate::model::{Feed, Freshness, NodeConnection, NodeKind, NodeName, NodeRow, NodeState};
+use crate::model::{Feed, Freshness, NodeConnection, NodeKind, NodeName, NodeRow, NodeState, units};
+use crate::text::{Line, Tone, cut_middle};
 use crate::ui::scene::Scene;
 use crate::ui::symbols;
 use crate::ui::widgets::chart::meter;

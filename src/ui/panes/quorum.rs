@@ -1,8 +1,9 @@
 //! Quorum, partitions and links.
 
 use super::folded;
-use crate::app::{Line, Subject, Tone, units};
-use crate::model::{LinkRow, LinkState, NodeName, Partition, QuorumStatus};
+use crate::app::Subject;
+use crate::model::{LinkRow, LinkState, NodeName, Partition, QuorumStatus, units};
+use crate::text::{Line, Tone};
 use crate::ui::scene::Scene;
 use crate::ui::symbols;
 use crate::ui::widgets::line::width;

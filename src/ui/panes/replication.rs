@@ -1,12 +1,13 @@
 //! Replication: the copies of DRBD and of databases, resyncs and connections.
 
 use super::{folded, widest};
-use crate::app::{Line, Subject, Tone, copy_lines, labels, units};
+use crate::app::Subject;
 use crate::model::copies::{CopyState, DataCopy};
 use crate::model::{
     ConnectionState, DiskState, DrbdConnection, DrbdName, DrbdRole, NodeName, ReplicaSet, ReplicaVolume, Resync,
-    VolumeCopy,
+    VolumeCopy, units,
 };
+use crate::text::{Line, Tone, copy_lines, labels};
 use crate::ui::scene::Scene;
 use crate::ui::symbols;
 use crate::ui::widgets::chart::{bar, meter};

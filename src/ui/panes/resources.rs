@@ -3,9 +3,10 @@
 use std::collections::BTreeSet;
 
 use super::widest;
-use crate::app::units::{count, joined};
-use crate::app::{Branch, Line, ResourcePath, Row, Subject, Tone, cut_middle, first_fitting};
+use crate::app::{Branch, ResourcePath, Row, Subject};
+use crate::model::units::{count, joined};
 use crate::model::{Item, NodeName, NodeState, Primitive, Role, Takeover};
+use crate::text::{Line, Tone, cut_middle, first_fitting};
 use crate::ui::scene::Scene;
 use crate::ui::symbols;
 use crate::ui::widgets::line::width;

@@ -1,8 +1,9 @@
 //! The summary of a hidden pane.
 
 use super::empty;
-use crate::app::{Pane, Tone, copy_lines, first_fitting};
+use crate::app::Pane;
 use crate::model::{DrbdMode, Feed, LinkState, ReplicaSet, ReplicaVolume};
+use crate::text::{Tone, copy_lines, first_fitting};
 use crate::ui::scene::Scene;
 use crate::ui::symbols;
 

@@ -3,8 +3,8 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::{Constraint, Layout, Rect};
 
-use crate::app::{Line, Tone, units};
-use crate::model::{LinkRow, LinkState, NodeName, ReplicaSet, TRAFFIC_STEP, Traffic};
+use crate::model::{LinkRow, LinkState, NodeName, ReplicaSet, TRAFFIC_STEP, Traffic, units};
+use crate::text::{Line, Tone};
 use crate::ui::scene::Scene;
 use crate::ui::widgets::time_chart::{ChartPoint, ChartSeries, MIN_CHART_HEIGHT, TimeChart};
 

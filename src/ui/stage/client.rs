@@ -4,7 +4,8 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::{Margin, Rect};
 
 use super::NodeLane;
-use crate::app::{ClientPicture, Line, RequestSign, Tone};
+use crate::app::{ClientPicture, RequestSign};
+use crate::text::{Line, Tone};
 use crate::ui::scene::Scene;
 use crate::ui::symbols;
 use crate::ui::widgets::frame::frame;

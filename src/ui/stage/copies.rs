@@ -4,9 +4,9 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::{Margin, Rect};
 
 use super::{NodeLane, at_most, put_centred, put_centred_lines};
-use crate::app::{Line, Tone, copy_lines, labels, units};
 use crate::model::copies::CopyRole;
-use crate::model::{DrbdConnection, NodeName, ReplicaSet, Resync};
+use crate::model::{DrbdConnection, NodeName, ReplicaSet, Resync, units};
+use crate::text::{Line, Tone, copy_lines, labels};
 use crate::ui::panes::{rates, replica_line};
 use crate::ui::scene::Scene;
 use crate::ui::symbols;

@@ -6,8 +6,8 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
 use super::{NodeLane, at_most, put_centred};
-use crate::app::{Line, Tone};
 use crate::model::{LinkRow, LinkState};
+use crate::text::{Line, Tone};
 use crate::ui::scene::Scene;
 use crate::ui::symbols;
 use crate::ui::widgets::line::put;

@@ -21,10 +21,10 @@ use super::overlays::KeyLabels;
 use super::scene::Scene;
 use super::theme::Theme;
 use super::widgets::line::{columns, put_line};
-use crate::app::Line;
 use crate::app::command::Command;
 use crate::app::pages::drill::stage_status;
 use crate::model::NodeRow;
+use crate::text::Line;
 
 /// The narrowest box of a node: `Inconsistent` fits into it.
 const MIN_BOX_WIDTH: u16 = 14;

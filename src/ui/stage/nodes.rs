@@ -5,8 +5,9 @@ use ratatui::layout::{Margin, Rect};
 use ratatui::style::Modifier;
 
 use super::{boxes_per_row, lanes, put_centred, stack};
-use crate::app::{Line, PlacedService, Presence, Tone, first_fitting};
+use crate::app::{PlacedService, Presence};
 use crate::model::NodeRow;
+use crate::text::{Line, Tone, first_fitting};
 use crate::ui::panes::node_label;
 use crate::ui::scene::Scene;
 use crate::ui::symbols;

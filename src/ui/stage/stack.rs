@@ -7,7 +7,8 @@ use ratatui::style::Modifier;
 
 use super::nodes::{bar_thickness, tone_and_sign};
 use super::put_centred;
-use crate::app::{Line, Presence, StackPart, Tone, first_fitting};
+use crate::app::{Presence, StackPart};
+use crate::text::{Line, Tone, first_fitting};
 use crate::ui::scene::Scene;
 use crate::ui::symbols;
 

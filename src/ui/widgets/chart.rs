@@ -1,6 +1,6 @@
 //! Progress bars and meters.
 
-use crate::app::{Line, Tone};
+use crate::text::{Line, Tone};
 use crate::ui::symbols::{EMPTY, FULL, INFO, USED};
 
 /// How much of something is in use, in `columns` columns. A small share is visible, and a high one has the tone of a warning.

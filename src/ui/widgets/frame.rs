@@ -7,7 +7,7 @@ use ratatui::symbols::border;
 use ratatui::widgets::{Block, Borders, Widget};
 
 use super::line::{columns, put_line};
-use crate::app::Line;
+use crate::text::Line;
 use crate::ui::theme::Theme;
 
 /// Draws a box around `area`, or only a line in its first row, with a title at the left and a note at the right.

@@ -6,15 +6,15 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 use ratatui::style::Style;
 
-pub(in crate::ui) use crate::app::cut;
-use crate::app::{Line, PageBuilder};
 use crate::model::Text;
 use crate::model::values::text::is_plain;
+pub(in crate::ui) use crate::text::cut;
+use crate::text::{Line, PageBuilder};
 use crate::ui::theme::Theme;
 
 /// The width of a text, in columns.
 pub(in crate::ui) fn width(text: &str) -> usize {
-    crate::app::pages::columns(text)
+    crate::text::columns(text)
 }
 
 /// The width of a line, in columns.
@@ -82,7 +82,7 @@ pub(in crate::ui) fn put_lines<'a>(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::app::Tone;
+    use crate::text::Tone;
 
     #[test]
     fn cut_text_fits_and_has_an_ellipsis() {

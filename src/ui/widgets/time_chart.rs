@@ -8,7 +8,8 @@ use ratatui::symbols::Marker;
 use ratatui::widgets::{Axis, Chart, Dataset, GraphType, Widget};
 
 use super::line::put_line;
-use crate::app::{Line, Tone, units};
+use crate::model::units;
+use crate::text::{Line, Tone};
 use crate::ui::scene::Scene;
 use crate::ui::theme::ScreenPart;
 use crate::ui::{Symbols, symbols};

@@ -16,7 +16,7 @@ use ratatui::layout::{Constraint, Flex, Layout, Margin, Rect};
 use ratatui::style::{Modifier, Style};
 use ratatui::symbols::border;
 
-use crate::app::{Line, Tone};
+use crate::text::{Line, Tone};
 use crate::ui::stage::put_centred;
 use crate::ui::widgets::frame::frame;
 use crate::ui::widgets::line::{columns, put, width};

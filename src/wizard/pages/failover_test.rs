@@ -3,12 +3,12 @@
 use core::time::Duration;
 
 use super::{WizardScreen, chain, paragraph, wrapped};
-use crate::app::units::format_seconds;
-use crate::app::{Line, Tone};
+use crate::model::units::format_seconds;
 use crate::provision::TestPart;
 use crate::report::connection_lines;
 use crate::report::failover_test::outages_text;
 use crate::steps::Cancel;
+use crate::text::{Line, Tone};
 use crate::wizard::Wizard;
 use crate::wizard::failover_test::TestPageState;
 

@@ -1,10 +1,10 @@
 //! A page with questions: its form, what the machines object to, and the explanation of the selected field.
 
 use super::{USUAL_ROWS, WizardScreen, paragraph, rule, wrapped};
-use crate::app::units::count;
-use crate::app::{Line, Tone};
+use crate::model::units::count;
 use crate::provision::{Check, Level};
 use crate::report::check_lines;
+use crate::text::{Line, Tone};
 use crate::wizard::questions::holds_page;
 use crate::wizard::{Wizard, WizardPage};
 

@@ -1,8 +1,8 @@
 //! The page of the plan, with the question that starts the run.
 
 use super::{WizardScreen, wrapped};
-use crate::app::{Line, Tone};
 use crate::report::{overview_lines, step_lines};
+use crate::text::{Line, Tone};
 use crate::wizard::Wizard;
 
 impl Wizard {

@@ -3,10 +3,10 @@
 use core::time::Duration;
 
 use super::{WizardScreen, chain, rule, wrapped};
-use crate::app::units::format_seconds;
-use crate::app::{Line, Tone, padded};
+use crate::model::units::format_seconds;
 use crate::provision::{ApplyOutcome, Phase, Session};
 use crate::report::check_lines;
+use crate::text::{Line, Tone, padded};
 use crate::wizard::{PartState, Wizard};
 
 /// The lines of output that are shown at least after a failure.

@@ -1,7 +1,7 @@
 //! The picture of the answers so far.
 
 use super::{ClusterPicture, PartState, PictureNode, PicturePart};
-use crate::app::units::size;
+use crate::model::units::size;
 use crate::provision::{Medium, NodeDraft, Probe};
 use crate::wizard::answers::has_copy;
 use crate::wizard::fields::Field;

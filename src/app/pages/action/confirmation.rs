@@ -5,7 +5,7 @@ use crate::action::Danger;
 use crate::action::intent::Intent;
 use crate::action::plan::ActionPlan;
 use crate::app::actions::CurrentAction;
-use crate::app::pages::{Line, PageBuilder, Tone};
+use crate::text::{Line, PageBuilder, Tone};
 
 const YES: ActionKey = ("y", "run");
 const CHOOSE: ActionKey = ("Tab", "choose");

@@ -3,9 +3,9 @@
 use crate::action::StepNode;
 use crate::action::plan::ActionPlan;
 use crate::app::App;
-use crate::app::pages::{CommandLayout, Line, PageBuilder, Tone};
 use crate::forecast::preview::{in_order, phrase};
 use crate::model::{Change, ChangeKind, FindingKey, NodeName, Problem, Simulation, Text};
+use crate::text::{CommandLayout, Line, PageBuilder, Tone};
 
 /// The changes of a simulation under a heading.
 pub(super) fn put_operations(page: &mut PageBuilder, heading: &str, simulation: Option<&Simulation>) {

@@ -7,12 +7,12 @@ use crate::action::review::SummaryLevel;
 use crate::action::{PreviewRequest, TemporaryChange};
 use crate::app::App;
 use crate::app::actions::{CurrentAction, Stage};
-use crate::app::clock::span;
 use crate::app::pages::action_edit::put_differences;
-use crate::app::pages::{CommandLayout, Line, PageBuilder, Tone};
 use crate::forecast::preview::Preview;
 use crate::model::values::phrases::DATA_LOSS;
 use crate::situation::{Detail, WorstFirst};
+use crate::text::clock::span;
+use crate::text::{CommandLayout, Line, PageBuilder, Tone};
 
 #[derive(Clone, Copy)]
 pub(super) struct PreviewPage<'a> {

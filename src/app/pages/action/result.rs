@@ -6,13 +6,14 @@ use super::{ActionKeys, COMMANDS, COPY};
 use crate::action::plan::{ActionPlan, Undo};
 use crate::action::{ActionVerdict, OutagePhase, OutageTimeline, Outcome};
 use crate::app::actions::{CurrentAction, Stage};
-use crate::app::clock::{span, time};
-use crate::app::pages::{CommandLayout, Line, PageBuilder, Tone, padded, phases};
+use crate::app::pages::phases;
 use crate::app::screen::Overlay;
 use crate::app::undo_list::undo_refusal;
 use crate::app::{App, DurationRecord};
 use crate::model::values::phrases::DATA_LOSS;
 use crate::syntax::to_command;
+use crate::text::clock::{span, time};
+use crate::text::{CommandLayout, Line, PageBuilder, Tone, padded};
 use crate::wire::{Argv, Stamp};
 
 const PLACES: &str = "Before → after:";

@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use crate::action::plan::{ActionPlan, Undo};
 use crate::action::review::places::{PlaceChange, PlacedPart};
-use crate::app::pages::{CommandLayout, Line, PageBuilder, Tone};
 use crate::model::NodeName;
 use crate::model::units::joined;
+use crate::text::{CommandLayout, Line, PageBuilder, Tone};
 
 /// More rows would push the undo off a small screen.
 const MAX_PLACES: usize = 8;

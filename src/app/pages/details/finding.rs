@@ -1,9 +1,9 @@
 //! Details of a finding: meaning, fix, sources.
 
 use super::{Line, PageBuilder, PageContext, Tone};
-use crate::app::clock::span;
-use crate::app::labels::severity_tone;
 use crate::model::{Cluster, FindingKey, GroupRelation, View};
+use crate::text::clock::span;
+use crate::text::labels::severity_tone;
 
 /// Writes the details of a finding.
 pub(super) fn write(context: &PageContext<'_>, key: &FindingKey, page: &mut PageBuilder) {

@@ -1,9 +1,9 @@
 //! Details of a link between two nodes: the state reported by each, addresses, latency.
 
 use super::{Line, PageBuilder, PageContext, Tone, findings_about};
-use crate::app::labels::{self, or_unknown};
-use crate::app::units::{count, latency};
+use crate::model::units::{count, latency};
 use crate::model::{LinkState, NodeId, NodeName, ReachableLink, View};
+use crate::text::labels::{self, or_unknown};
 
 /// Writes the details of a link.
 pub(super) fn write(context: &PageContext<'_>, number: u32, a: &NodeName, b: &NodeName, page: &mut PageBuilder) {

@@ -1,8 +1,8 @@
 //! Details of an event: time, source, and the events around it.
 
 use super::{Line, PageBuilder, PageContext, Tone};
-use crate::app::clock::{self, date, span, zone};
-use crate::app::labels::severity_tone;
+use crate::text::clock::{self, date, span, zone};
+use crate::text::labels::severity_tone;
 
 /// The number of events shown before and after the selected one.
 const AROUND: usize = 5;

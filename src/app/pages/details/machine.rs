@@ -1,10 +1,9 @@
 //! The machine below a node, and the errors in its logs.
 
 use super::{Line, PageBuilder, PageContext, Tone};
-use crate::app::clock::moment;
-use crate::app::units;
-use crate::model::NodeName;
 use crate::model::reports::errors::NodeError;
+use crate::model::{NodeName, units};
+use crate::text::clock::moment;
 
 const MOST_ERRORS: usize = 12;
 

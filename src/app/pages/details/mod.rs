@@ -1,10 +1,10 @@
 //! Details pages: all data on one subject, with source and age.
 
-use super::{Line, Page, PageBuilder, PageContext, Tone};
-use crate::app::labels::severity_tone;
-use crate::app::{App, Subject, labels};
+use crate::app::{App, Subject};
 use crate::model::cib::CibReading;
 use crate::model::{DrbdSettings, FactKey, Finding, Freshness, Topic};
+use crate::text::labels::severity_tone;
+use crate::text::{Line, Page, PageBuilder, PageContext, Tone, labels};
 
 mod finding;
 mod link;

@@ -1,13 +1,12 @@
 //! Details of a node: state, connection, resources, fencing, links, DRBD, attributes.
 
 use super::{Line, PageBuilder, PageContext, Tone, findings_about, flags, reported_by_nodes};
-use crate::app::clock::span;
-use crate::app::labels::{self, or_unknown, yes_no};
-use crate::app::units;
 use crate::model::{
     DrbdMode, DrbdRole, FactKey, Feed, FenceEvent, FenceStatus, Freshness, Health, LinkState, NodeConnection, NodeKind,
-    NodeName, NodeRow, NodeState, PacemakerStatus, ResourceId, View,
+    NodeName, NodeRow, NodeState, PacemakerStatus, ResourceId, View, units,
 };
+use crate::text::clock::span;
+use crate::text::labels::{self, or_unknown, yes_no};
 
 /// Writes the details of a node.
 pub(super) fn write(context: &PageContext<'_>, name: &NodeName, page: &mut PageBuilder) {

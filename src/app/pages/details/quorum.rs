@@ -1,9 +1,9 @@
 //! Details of quorum: votes, members, partitions.
 
 use super::{Line, PageBuilder, PageContext, Tone, findings_about, reported_by_nodes};
-use crate::app::labels::{self, or_unknown, yes_no};
-use crate::app::units::{count, joined};
+use crate::model::units::{count, joined};
 use crate::model::{FactKey, Partition, QuorumStatus, Topic};
+use crate::text::labels::{self, or_unknown, yes_no};
 
 /// Writes the page of the votes.
 pub(super) fn write(context: &PageContext<'_>, page: &mut PageBuilder) {

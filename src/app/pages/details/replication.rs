@@ -4,11 +4,11 @@
 use core::time::Duration;
 
 use super::{Line, PageBuilder, PageContext, Tone, finding_line, reported_by_nodes};
-use crate::app::copy_lines;
-use crate::app::pages::builder::{columns, padded};
-use crate::app::{Subject, labels, units};
+use crate::app::Subject;
 use crate::model::copies::CopySet;
-use crate::model::{ConnectionState, DrbdName, DrbdSettings, FactKey, Finding, ReplicaSet, ReplicaVolume};
+use crate::model::{ConnectionState, DrbdName, DrbdSettings, FactKey, Finding, ReplicaSet, ReplicaVolume, units};
+use crate::text::builder::{columns, padded};
+use crate::text::{copy_lines, labels};
 
 mod configuration;
 mod connections;

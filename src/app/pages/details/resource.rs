@@ -3,14 +3,14 @@
 use std::collections::BTreeSet;
 
 use super::{Line, PageBuilder, PageContext, Tone, findings_about, flags, reported_by_nodes};
-use crate::app::labels::{self, yes_no};
-use crate::app::units::joined;
 use crate::app::{Branch, ResourcePath};
 use crate::model::cib::CibReading;
+use crate::model::units::joined;
 use crate::model::{
     Count, FactKey, FailCount, Failure, Item, LeftoverKind, Location, NodeName, PacemakerStatus, Primitive, ResourceId,
 };
 use crate::observe::parameters_of;
+use crate::text::labels::{self, yes_no};
 
 /// Writes the details of a resource.
 pub(super) fn write(context: &PageContext<'_>, path: &ResourcePath, cib: &CibReading, page: &mut PageBuilder) {

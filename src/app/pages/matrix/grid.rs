@@ -1,11 +1,11 @@
 //! The table of the matrix: a column for each service, or else a summary of each case.
 
 use super::sign;
-use crate::app::pages::builder::{columns, cut_middle};
-use crate::app::units::{count, joined};
-use crate::app::{Line, Shortener, Tone, first_fitting, padded};
 use crate::forecast::whatif::{Answer, MatrixRow, Outlook, Question, ResourceOutcome};
 use crate::model::ResourceId;
+use crate::model::units::{count, joined};
+use crate::text::builder::{columns, cut_middle};
+use crate::text::{Line, Shortener, Tone, first_fitting, padded};
 
 /// The width of the result: a sign and the longest word.
 const VERDICT_WIDTH: usize = 11;

@@ -1,11 +1,11 @@
 //! The first lines of the tab "What if": which nodes are safe to reboot, and whether each can be fenced.
 
 use super::sign;
-use crate::app::pages::{Line, PageBuilder, Tone, padded};
 use crate::app::{App, QueryKind};
 use crate::forecast::whatif::Question;
 use crate::model::units::list;
 use crate::model::{Fenceability, NodeName};
+use crate::text::{Line, PageBuilder, Tone, padded};
 
 const LABEL_WIDTH: usize = 16;
 

@@ -3,10 +3,9 @@
 use std::collections::BTreeMap;
 
 use super::grid;
-use crate::app::pages::builder::cut;
-use crate::app::pages::{Line, PageBuilder, Tone};
-use crate::app::units;
-use crate::model::{DrbdOption, DrbdSetting, DrbdSettings, NodeName, ReplicaSet, Text};
+use crate::model::{DrbdOption, DrbdSetting, DrbdSettings, NodeName, ReplicaSet, Text, units};
+use crate::text::builder::cut;
+use crate::text::{Line, PageBuilder, Tone};
 
 /// The widest value.
 const MAX_VALUE_WIDTH: usize = 24;

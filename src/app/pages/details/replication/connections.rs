@@ -3,11 +3,12 @@
 use core::time::Duration;
 use std::collections::BTreeMap;
 
-use crate::app::clock::span;
-use crate::app::pages::builder::{columns, cut_middle, padded};
-use crate::app::pages::{Line, PageBuilder, PageContext, Tone};
-use crate::app::{labels, units};
-use crate::model::{ConnectionState, CopyPair, DrbdConnection, NodeName, PeerVolume, ReplicaSet, Replication, Resync};
+use crate::model::{
+    ConnectionState, CopyPair, DrbdConnection, NodeName, PeerVolume, ReplicaSet, Replication, Resync, units,
+};
+use crate::text::builder::{columns, cut_middle, padded};
+use crate::text::clock::span;
+use crate::text::{Line, PageBuilder, PageContext, Tone, labels};
 
 /// If more connections than this are healthy, they are counted, not drawn.
 const MAX_HEALTHY_SHOWN: usize = 6;

@@ -3,10 +3,9 @@
 use core::cmp::Reverse;
 
 use super::grid;
-use crate::app::pages::builder::{columns, cut_middle};
-use crate::app::pages::{PageBuilder, PageContext, Tone};
-use crate::app::units;
-use crate::model::{CopyPair, DrbdConnection, PeerVolume, ReplicaSet, Traffic};
+use crate::model::{CopyPair, DrbdConnection, PeerVolume, ReplicaSet, Traffic, units};
+use crate::text::builder::{columns, cut_middle};
+use crate::text::{PageBuilder, PageContext, Tone};
 
 /// The number of rows, the busiest first.
 const MAX_ROWS: usize = 6;

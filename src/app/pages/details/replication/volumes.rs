@@ -3,10 +3,9 @@
 use std::collections::BTreeSet;
 
 use super::grid;
-use crate::app::pages::builder::{columns, cut, cut_middle};
-use crate::app::pages::{PageBuilder, Tone};
-use crate::app::{labels, units};
-use crate::model::{DiskState, DrbdRole, NodeName, ReplicaSet, ReplicaVolume, VolumeCopy};
+use crate::model::{DiskState, DrbdRole, NodeName, ReplicaSet, ReplicaVolume, VolumeCopy, units};
+use crate::text::builder::{columns, cut, cut_middle};
+use crate::text::{PageBuilder, Tone, labels};
 
 /// From this number of volumes on, those in the same state share a row.
 const GROUP_FROM: usize = 7;

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use super::Tone;
 use super::clock::{span, time};
-use super::pages::Tone;
 use crate::model::units::format_seconds;
 use crate::model::{
     ConnectionState, DiskState, DrbdRole, Equality, Feed, Freshness, LeftoverKind, LinkState, LogLevel, NodeConnection,

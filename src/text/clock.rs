@@ -55,7 +55,7 @@ pub fn rfc3339(at: Stamp) -> String {
 
 /// A duration with its unit: `0.4 s`, `37 s`, `4 min`, `3 h`, `2 d`.
 pub fn span(length: Duration) -> String {
-    super::units::span(length, 10)
+    crate::model::units::span(length, 10)
 }
 
 #[cfg(test)]

@@ -1,6 +1,6 @@
 //! The copies of a database as lines, for the pane, the stage, the details and `hatui status`.
 
-use super::pages::{Line, PageBuilder, Tone};
+use super::{Line, PageBuilder, Tone};
 use crate::model::copies::{CommitWait, CopyRole, CopySet, CopyState, DataCopy};
 
 pub(crate) const HEADS: [&str; 5] = ["COPY", "ROLE", "STATE", "LAG", "COMMITS"];

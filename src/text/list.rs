@@ -19,6 +19,6 @@ pub(crate) fn list_lines(rows: Vec<Vec<(Tone, String)>>, width: usize) -> Vec<Li
 }
 
 /// The first cell of a row.
-pub(super) fn pointer(is_selected: bool) -> (Tone, String) {
+pub(crate) fn pointer(is_selected: bool) -> (Tone, String) {
     (Tone::Key, if is_selected { ">" } else { " " }.to_owned())
 }

@@ -1,0 +1,27 @@
+//! Text with tones, for the screen and for the shell. It has no colours, and knows neither of them.
+//!
+//! | file | has |
+//! |---|---|
+//! | `line.rs`, `cells.rs` | `Line`, `Tone` and `Page`; columns of a fixed width |
+//! | `builder.rs`, `list.rs` | wrapping and cutting to a width; tables |
+//! | `shorten.rs` | shorter forms of a text that does not fit. It drops whole clauses from the end, so write the state first |
+//! | `context.rs` | the cluster and the time that a page shows |
+//! | `labels.rs`, `copy_lines.rs` | the explanation and the tone of each state |
+//! | `clock.rs`, `ascii.rs` | times; replacements for signs |
+
+pub mod ascii;
+pub(crate) mod builder;
+mod cells;
+pub mod clock;
+mod context;
+pub(crate) mod copy_lines;
+pub(crate) mod labels;
+mod line;
+pub(crate) mod list;
+mod shorten;
+
+pub(crate) use builder::{CommandLayout, PageBuilder, columns, cut, cut_middle, padded};
+pub(crate) use context::PageContext;
+pub use line::{Line, Page, Tone};
+pub(crate) use list::list_lines;
+pub(crate) use shorten::{Shortener, first_fitting};
