@@ -31,6 +31,7 @@ pub mod observe;
 pub mod provision;
 pub mod report;
 pub mod runtime;
+mod secrets;
 #[doc(hidden)]
 pub mod sequence;
 pub mod sim;

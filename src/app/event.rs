@@ -12,7 +12,7 @@ use crate::edit::prepare::{LocalAnswer, LocalQuestion, StoredChanges};
 use crate::forecast::preview::PreviewStep;
 use crate::history::{History, Period};
 use crate::model::{Contact, DrbdName, Feed, NodeName, Text};
-use crate::observe::without_secrets;
+use crate::secrets::without_secrets;
 use crate::sequence::drill::client::{ClientTarget, WriterNews};
 use crate::sequence::drill::requests::ClientRequest;
 use crate::situation::native;

@@ -57,7 +57,7 @@ fn order_of(args: &RollingArgs) -> Result<PatchOrder, UserError> {
         limits,
         nodes: args.names.iter().map(|name| NodeName::new(name)).collect(),
         reboot: args.reboot.as_deref().and_then(RebootPolicy::named),
-        command: args.command.clone(),
+        command: args.command.iter().cloned().collect(),
         continuation: given.into_iter().find_map(|(is_given, way)| is_given.then_some(way)).unwrap_or_default(),
     })
 }

@@ -5,7 +5,6 @@ use core::fmt;
 
 use crate::model::cib::{CibElement, CibValue, SetKind};
 use crate::model::{ResourceId, Text, argv};
-use crate::observe::cleaned_text;
 use crate::wire::Argv;
 
 /// The check of one primitive, for any node.
@@ -84,13 +83,13 @@ impl Validation {
         let summary = stdout.lines().chain(stderr.lines()).find(|line| line.starts_with("Operation validate"));
         let Some(result) = summary.and_then(OperationSummary::parse) else {
             let silence = format!("no answer from the agent of {}", self.resource);
-            return ValidationResult::NotChecked(cleaned_text(stderr.lines().next().unwrap_or(&silence)));
+            return ValidationResult::NotChecked(Text::foreign(stderr.lines().next().unwrap_or(&silence)));
         };
 
         let exit_reason = result.description.split_once(": ");
         let logged = stdout.lines().find_map(|line| line.split_once("ERROR: "));
         let reason = exit_reason.or(logged).map_or(result.description, |(_, reason)| reason);
-        let reason = cleaned_text(reason.trim_end_matches('.'));
+        let reason = Text::foreign(reason.trim_end_matches('.'));
         match result.code {
             // Some agents answer "not running" for all that they have not started.
             Some(0 | 7) => ValidationResult::Valid,

@@ -107,7 +107,7 @@ impl Records {
     }
 
     pub(crate) fn add_gap(&mut self, text: &str) {
-        self.gaps.push(crate::observe::cleaned_text(text));
+        self.gaps.push(Text::foreign(text));
     }
 
     /// Adds a CIB of a node, or else of its DC. `read_at` is the time of one that is no scheduler input.

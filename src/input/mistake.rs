@@ -4,6 +4,8 @@ use core::ops::Range;
 
 use annotate_snippets::{AnnotationKind, Level, Renderer, Snippet};
 
+use crate::secrets::first_secret;
+
 /// The most mistakes that are shown.
 pub(crate) const MAX_SHOWN: usize = 10;
 
@@ -47,25 +49,27 @@ pub(super) fn is_invisible(c: char) -> bool {
         || matches!(c, '\u{a0}' | '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202f}' | '\u{2066}'..='\u{2069}' | '\u{feff}')
 }
 
-/// Where the first secret of a line begins: after a secret key, or after the user of a login or a URL.
+/// Whether the rest of a line only says where a secret is.
+fn is_reference(rest: &str) -> bool {
+    let value = rest.trim_start_matches(['"', '\'']);
+    ["file:", "env:"].iter().any(|start| value.starts_with(start)) && !value.contains(',')
+}
+
+/// Where the first secret of a line begins. A line with a mistake can have one in a form that no program would accept.
 fn secret_start(line: &str) -> Option<usize> {
     let mut end = 0;
     let after_key = line.split_inclusive(|c: char| !c.is_alphanumeric() && c != '-' && c != '_').find_map(|word| {
         end += word.len();
         let rest = line[end..].trim_start_matches(['"', '\'', ' ', '\t', '=', ':']);
-        let is_reference = ["file:", "env:"].iter().any(|start| rest.starts_with(start)) && !rest.contains(',');
         let key = word.trim_end_matches(|c: char| !c.is_alphanumeric());
-        (!rest.is_empty() && !is_reference && is_secret(key)).then_some(line.len() - rest.len())
+        (!rest.is_empty() && !is_reference(rest) && is_secret(key)).then_some(line.len() - rest.len())
     });
     let in_login = line.match_indices('@').find_map(|(at, _)| {
         let start = line[..at].rfind(['/', '"', '\'', ' ']).map_or(0, |before| before + 1);
         Some(start + line[start..at].find(':')? + 1)
     });
-    let in_url = line.split_once("://").and_then(|(scheme, rest)| {
-        let login = rest.split_once('@')?.0;
-        Some(scheme.len() + "://".len() + login.find(':').filter(|at| !login[..*at].contains('/'))? + 1)
-    });
-    after_key.into_iter().chain(in_login).chain(in_url).min()
+    let in_text = first_secret(line).filter(|start| !line.get(*start..).is_some_and(is_reference));
+    after_key.into_iter().chain(in_login).chain(in_text).min()
 }
 
 /// The mistakes in the text of the file `name`, each with its line.
@@ -131,6 +135,7 @@ mod tests {
             "fence = { ip = 10.0.0.1, password = \"hunter2\" }",
             "password =\n\nhunter2\n",
             "password = \"a\nhunter2\"",
+            "client-command = [\"mysql\", \"-phunter2\"",
             "ssh = \"root:hunter2@n1\"",
             "git = \"https://me:hunter2@example.org/drbd\"",
         ] {

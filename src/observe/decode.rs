@@ -5,7 +5,6 @@ use std::sync::Arc;
 use hatui_parsers::frame::{Bounds, Frame, Item, Nonce, WatchFrames};
 use hatui_parsers::{ParseError, cfgtool, cib, cmap, crm_mon, events2, proc_drbd, quorumtool};
 
-use super::redact::{cleaned_status, errors_without_secrets, redact};
 use super::{corosync, dependencies, drbd, drbd_json, errors::tool_error, pacemaker, policies::policies, sections};
 use crate::model::bounds::{PEERS, RESOURCES, VOLUMES};
 use crate::model::reports::machine::MachineUpdate;
@@ -14,6 +13,7 @@ use crate::model::{
     CibVersion, ConnectionError, ConnectionErrorKind, DrbdMode, DrbdStatus, Feed, Identity, KernelMismatch, LastCib,
     NodeId, NodeName, Text,
 };
+use crate::secrets::{cleaned_status, errors_without_secrets, redact};
 use crate::wire::{NodeKey, Stamp};
 
 /// A decoded item.

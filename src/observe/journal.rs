@@ -2,7 +2,7 @@
 
 use hatui_parsers::log::{self, Entry, When};
 
-use super::{cleaned_text, node_program};
+use super::node_program;
 use crate::model::pacemaker::failure_details::UnitJournal;
 use crate::model::{Failure, Text};
 use crate::wire::Argv;
@@ -68,7 +68,7 @@ pub(crate) fn read_agent_output(output: &[u8], failure: &Failure) -> Option<Unit
 }
 
 fn shown(line: &str) -> String {
-    cleaned_text(line.trim().trim_end_matches('.')).chars().take(MOST_CHARACTERS).collect()
+    Text::foreign(line.trim().trim_end_matches('.')).chars().take(MOST_CHARACTERS).collect()
 }
 
 pub(crate) fn read_journal(output: &[u8]) -> UnitJournal {

@@ -5,7 +5,6 @@ use core::time::Duration;
 use hatui_parsers::frame::{Bounds, Frame, Item, Nonce, WatchFrames};
 use hatui_parsers::log::{self, Entry, When};
 
-use super::cleaned_text;
 use super::sources::{program, tool_path};
 use crate::model::{LogLevel, LogLine, NodeLog, Text};
 use crate::wire::{Argv, Stamp, civil};
@@ -102,7 +101,7 @@ impl QueryClock {
         let at = self.time_of(entry)?;
         let text = if entry.text.is_empty() { "(several lines: see journalctl)" } else { entry.text };
         let level = LogLevel::of(entry.level.unwrap_or(6));
-        Some(LogLine { at, program: Text::new(entry.program), level, text: cleaned_text(text.trim_end()) })
+        Some(LogLine { at, program: Text::new(entry.program), level, text: Text::foreign(text.trim_end()) })
     }
 
     /// A time within the last year.

@@ -1,6 +1,5 @@
 //! A message of a log, in any wording: what its repetitions share, and what may be shown of it.
 
-use super::cleaned_text;
 use crate::model::Text;
 
 /// The most characters of a message that are searched for secrets, and that are shown.
@@ -45,7 +44,7 @@ pub(crate) fn public_message(message: &str) -> Text {
         .flatten()
         .min();
     let prose = end.and_then(|end| message.get(..end)).unwrap_or(message);
-    let cleaned = cleaned_text(&prose.split_whitespace().collect::<Vec<_>>().join(" "));
+    let cleaned = Text::foreign(&prose.split_whitespace().collect::<Vec<_>>().join(" "));
     let shown = first_characters(&cleaned, MOST_SHOWN);
     if end.is_some() || shown.len() < cleaned.len() { Text::from(format!("{shown}…")) } else { cleaned }
 }

@@ -3,7 +3,7 @@
 //! Pure: bytes and times in, [`Observation`]s out. Unreadable data becomes an observation too.
 //!
 //! - **`secrecy.rs` decides what is secret**: by the name, by the agent's metadata, and by the text
-//!   (`redact/free_text.rs`). The history also masks on the node, with the coarser pattern of `parsers/src/history.rs`.
+//!   (the layer `secrets`). The history also masks on the node, with the coarser pattern of `parsers/src/history.rs`.
 //! - **Programs on the nodes collect, and Rust interprets.** Those that answer once in frames begin with `prelude.sh`.
 //! - **`dependencies.rs`** says which resource depends on which: it turns all constraints into pairs.
 //! - **The other CIB readers of `hatui-parsers`** are forms of `cib::read` that stay because they are released. hatui
@@ -42,7 +42,6 @@ mod preview;
 #[doc(hidden)]
 pub mod reader;
 mod recorded_operations;
-mod redact;
 mod released;
 mod secrecy;
 mod sections;
@@ -53,6 +52,7 @@ pub(crate) mod stored;
 pub(crate) mod survival;
 mod tickets;
 
+pub use crate::secrets::without_secrets;
 #[doc(hidden)]
 pub use agents::read_agent_metadata;
 pub use answers::{read_parameters, read_revision, read_why};
@@ -66,7 +66,6 @@ pub use fence_setup::read_fence_setup;
 pub use files::{FILES_LIMIT, files_argv, read_files};
 pub use logs::{LOGS_LIMIT, logs_argv, read_logs};
 pub use preview::{PREVIEW_LIMIT, preview_argv, read_preview};
-pub use redact::without_secrets;
 pub(crate) use sources::root_program;
 pub use sources::{FeedOptions, KEEPALIVE, STREAM_DEADLINE, keepalive, node_program, tool_argv, tool_path, watch_argv};
 #[doc(hidden)]
@@ -89,8 +88,7 @@ pub(crate) use needs::resource_needs;
 pub(crate) use preview::graph::read_graph;
 pub(crate) use preview::{PreviewReading, preview_argv_within};
 pub(crate) use recorded_operations::read_recorded_operations;
-pub(crate) use redact::{cleaned_text, errors_without_secrets};
-pub(crate) use secrecy::{is_mask, public_value};
+pub(crate) use secrecy::{is_mask, public_value, shown_value};
 pub(crate) use sections::locations;
 pub(crate) use setup::new_problems;
 pub(crate) use skeleton::of as skeleton_of;

@@ -2,9 +2,11 @@
 
 use core::time::Duration;
 
+use hatui_parsers::cib::is_secret;
 use hatui_parsers::{cib, crm_mon};
 
 use super::migration::with_migrations;
+use super::secrecy::shown_value;
 use crate::model::{
     Ban, Bundle, BundleReplica, CibHeader, CibVersion, CloneSet, ClusterOptions, CompletedOperation, ConnectionError,
     ConnectionErrorKind, Count, Dc, FailCount, Failure, FenceEvent, Group, Health, Item, LastChange, Member,
@@ -30,6 +32,8 @@ pub(super) fn status(status: &crm_mon::Status<'_>) -> PacemakerStatus {
     let current = status.current_dc.as_ref();
     let histories = status.node_history.as_deref().unwrap_or_default();
     let items = status.resources.iter().flatten().filter_map(item);
+    let resources: Vec<Item> = items.map(|item| with_migrations(item, histories)).collect();
+    let attributes = status.node_attributes.iter().flatten().filter_map(|pair| attribute(pair, &resources)).collect();
     let members: Vec<Member> = status.nodes.iter().flatten().filter_map(member).collect();
     PacemakerStatus {
         dc: match current.map(|dc| (dc.present, name(dc.name.as_ref()))) {
@@ -47,13 +51,13 @@ pub(super) fn status(status: &crm_mon::Status<'_>) -> PacemakerStatus {
         }),
         options: status.cluster_options.as_ref().map_or_else(ClusterOptions::default, options),
         members,
-        resources: items.map(|item| with_migrations(item, histories)).collect(),
+        resources,
         failures: status.failures.iter().flatten().filter_map(failure).collect(),
         failed_probes: histories.iter().filter_map(failed_probe).collect(),
         fail_counts: histories.iter().filter_map(fail_count).collect(),
         fencing: Some(status.fence_history.iter().flatten().filter_map(fence_event).collect()),
         bans: status.bans.iter().flatten().filter_map(ban).collect(),
-        attributes: status.node_attributes.iter().flatten().filter_map(attribute).collect(),
+        attributes,
         monitored: histories.iter().filter_map(monitored).collect(),
         operations: histories.iter().flat_map(operations).collect(),
     }
@@ -331,15 +335,22 @@ fn ban(ban: &crm_mon::Ban<'_>) -> Option<Ban> {
     })
 }
 
-fn attribute(attribute: &crm_mon::NodeAttribute<'_>) -> Option<NodeAttribute> {
-    let value = attribute.value.as_ref().map_or("", |value| value);
-    Some((name(attribute.node.as_ref())?, Text::new(attribute.name.as_ref()?), Text::new(value)))
-}
-
 /// The header of a CIB; `None`: it has no version.
 pub(super) fn cib_header(header: &cib::Header) -> Option<CibHeader> {
     let [admin_epoch, epoch, num_updates] = header.version?;
     Some(CibHeader { version: CibVersion { admin_epoch, epoch, num_updates }, have_quorum: header.have_quorum })
+}
+
+/// A node attribute without its secrets.
+fn attribute(attribute: &crm_mon::NodeAttribute<'_>, resources: &[Item]) -> Option<NodeAttribute> {
+    let key: &str = attribute.name.as_ref()?;
+    // Agents put the id of their resource into the name, and `master-auth-db` is no secret.
+    let after_role = ["master-", "promotable-"].iter().find_map(|role| key.strip_prefix(role)).unwrap_or(key);
+    let parts = resources.iter().filter(|_| is_secret(key)).flat_map(Item::primitives);
+    let rests = parts.filter_map(|part| after_role.strip_prefix(part.id.without_instance()));
+    let meaning = rests.filter(|rest| !rest.starts_with(char::is_alphanumeric)).min_by_key(|rest| rest.len());
+    let value = shown_value(meaning.unwrap_or(key), attribute.value.as_ref().map_or("", |value| value));
+    Some((name(attribute.node.as_ref())?, Text::new(key), value))
 }
 
 #[cfg(test)]
@@ -352,6 +363,20 @@ mod tests {
         assert_eq!(operation_key("a_b_start_0"), Some(("a_b", "start", 0)));
         assert_eq!(operation_key("vm_migrate_to_0"), Some(("vm", "migrate_to", 0)));
         assert_eq!(operation_key("nothing"), None);
+    }
+
+    #[test]
+    fn attribute_is_secret_by_its_name_without_the_id_of_a_resource() {
+        let names = ["api_token", "master-auth-db", "auth-db-data-status", "auth-db_password", "master-key"];
+        let pairs = names.map(|name| format!("<attribute name='{name}' value='10'/>")).concat();
+        let document = format!(
+            "<crm_mon><summary/><resources><resource id='auth-db' resource_agent='ocf:heartbeat:pgsql' role='Started'/></resources>\
+             <node_attributes><node name='a'>{pairs}</node></node_attributes></crm_mon>"
+        );
+        let document = crm_mon::parse(document.as_bytes()).unwrap();
+        let values: Vec<Text> =
+            status(document.cluster().unwrap()).attributes.into_iter().map(|(_, _, value)| value).collect();
+        assert_eq!(values, ["****", "10", "10", "****", "****"]);
     }
 
     #[test]

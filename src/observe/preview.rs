@@ -11,7 +11,7 @@ use hatui_parsers::frame::{Bounds, Frame, Item as FrameItem, Nonce, WatchFrames}
 use self::plan::{base, read_plan, read_state};
 use super::errors::read_permission_hint;
 use super::sources::{program, tool_path};
-use super::{cleaned_text, read_cib, skeleton};
+use super::{read_cib, skeleton};
 use crate::model::{PreviewOutput, SimulatedStatus, Text, UnusableTool, Version};
 use crate::wire::Argv;
 
@@ -142,5 +142,5 @@ impl PreviewReading {
 }
 
 fn message(payload: &[u8]) -> Text {
-    cleaned_text(&String::from_utf8_lossy(payload))
+    Text::foreign(&String::from_utf8_lossy(payload))
 }

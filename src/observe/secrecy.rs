@@ -3,8 +3,9 @@
 use hatui_parsers::agent::{Mark, Parameter};
 use hatui_parsers::cib::is_secret;
 
-use super::redact::public_part;
+use crate::model::Text;
 use crate::model::cib::CibValue;
+use crate::secrets::public_part;
 
 /// A name with such an end says where a secret is or how it is used. `_script` is none of them, because it is often `echo SECRET`.
 const ABOUT_A_SECRET: [&str; 7] = ["_file", "keyfile", "_url", "_prot", "_backend", "_use_empty", "use_cookies"];
@@ -74,4 +75,9 @@ fn has_masked_secret(text: &str, public: &str) -> bool {
 /// What may be shown of a pair with this name and value.
 pub(crate) fn public_value(name: &str, text: &str) -> Option<String> {
     Secrecy::of_parameter(name, None).value(text.to_owned()).public().map(str::to_owned)
+}
+
+/// The same as text, with stars for a value that is secret as a whole.
+pub(crate) fn shown_value(name: &str, text: &str) -> Text {
+    Text::new(public_value(name, text).as_deref().unwrap_or("****"))
 }

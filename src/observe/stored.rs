@@ -18,12 +18,13 @@ pub(crate) use power::{SwitchOrder, knows_power, read_power, switch_command};
 
 use self::layout::{Layout, SetKey};
 use super::policies::policies;
+use super::read_cib_piece;
 use super::setup::CorosyncConf;
 use super::sources::root_program;
-use super::{errors_without_secrets, read_cib_piece};
 use crate::model::cib::CibDocument;
 use crate::model::outage::stored::{PeerSigns, StoredState};
 use crate::model::{DrbdName, NodeName, Text};
+use crate::secrets::errors_without_secrets;
 use crate::wire::{Argv, Stamp};
 
 /// The timeout of the program.

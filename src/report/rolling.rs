@@ -88,7 +88,7 @@ pub(crate) fn rolling_json(app: &App, context: &RollingContext, error: Option<Js
         "state": state,
         "headline": patching.map(headline),
         "exit_code": patching.map_or(3, Patching::exit_code),
-        "command": order.map(|order| &order.command),
+        "command": order.map(|order| order.command.shown()),
         "reboot": order.map(|order| order.reboot_policy().word()),
         "nodes": nodes.collect::<Value>(),
         "remarks": remarks

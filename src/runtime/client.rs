@@ -13,8 +13,8 @@ use super::node_task::MonitoredNode;
 use super::numbered::follow;
 use crate::app::event::Event;
 use crate::model::Text;
-use crate::observe::errors_without_secrets;
 use crate::provision::failover_test::client::ClientEvent;
+use crate::secrets::errors_without_secrets;
 use crate::sequence::drill::client::{ClientTarget, WriterNews};
 use crate::sequence::drill::records::writer;
 use crate::sequence::drill::requests::{ClientRequest, REQUEST_INTERVAL, REQUEST_TIMEOUT, RequestEnd};
@@ -66,7 +66,9 @@ async fn ask(target: &ClientTarget) -> Result<(), String> {
         ClientTarget::Url(url) => {
             let options =
                 ["-q", "--fail", "--silent", "--show-error", "--globoff", "--noproxy", "*", "--output", "/dev/null"];
-            run(&Argv::new("curl").args(options).args(["--url", url])).await
+            // Other users of this host can read the arguments, and a URL can have a token.
+            let config = format!("url = \"{}\"\n", url.replace('\\', r"\\").replace('"', "\\\""));
+            run(&Argv::new("curl").args(options).args(["--config", "-"]).with_payload(&config)).await
         }
         ClientTarget::Command(argv) => run(argv).await,
     }

@@ -2,8 +2,10 @@
 
 use std::io::{IsTerminal as _, Write as _, stderr, stdin, stdout};
 
-use rustix::termios::{LocalModes, OptionalActions, QueueSelector, Termios, tcflush, tcgetattr, tcgetpgrp, tcsetattr};
+use rustix::termios::{LocalModes, OptionalActions, QueueSelector, Termios, tcflush, tcgetattr, tcsetattr};
 use tokio::task::{JoinHandle, spawn_blocking};
+
+use super::logins::has_terminal;
 
 /// The place where an operator reads and answers.
 pub(crate) trait Console {
@@ -24,7 +26,7 @@ pub(crate) struct TerminalConsole {
 impl TerminalConsole {
     /// `None`: a standard stream is redirected, or hatui runs in the background, where a read would stop it.
     pub(crate) fn open() -> Option<Self> {
-        (is_in_foreground() && stdout().is_terminal() && stderr().is_terminal()).then_some(Self { reading: None })
+        (has_terminal() && stdout().is_terminal()).then_some(Self { reading: None })
     }
 }
 
@@ -54,7 +56,7 @@ pub(crate) struct SecretPrompt {
 impl SecretPrompt {
     /// `None`: there is no terminal to ask on.
     pub(crate) fn open(question: &str) -> Option<Self> {
-        let before = tcgetattr(stdin()).ok().filter(|_| is_in_foreground() && stderr().is_terminal())?;
+        let before = tcgetattr(stdin()).ok().filter(|_| has_terminal())?;
         let mut hidden = before.clone();
         hidden.local_modes.remove(LocalModes::ECHO);
         tcsetattr(stdin(), OptionalActions::Flush, &hidden).ok()?;
@@ -73,10 +75,6 @@ impl Drop for SecretPrompt {
         let _ = tcsetattr(stdin(), OptionalActions::Flush, &self.before);
         let _ = stderr().write_all(b"\n");
     }
-}
-
-fn is_in_foreground() -> bool {
-    tcgetpgrp(stdin()).is_ok_and(|group| group == rustix::process::getpgrp())
 }
 
 /// Text that ends with Ctrl-D in place of Enter is no answer.

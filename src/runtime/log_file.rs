@@ -8,6 +8,7 @@ use log::{LevelFilter, Log, Metadata, Record};
 
 use super::clock::Clock;
 use crate::error::UserError;
+use crate::model::Text;
 use crate::text::clock::rfc3339;
 use crate::transport::private_file;
 
@@ -23,7 +24,12 @@ impl Log for FileLogger {
     }
 
     fn log(&self, record: &Record<'_>) {
-        let line = format!("{} {:5} {}\n", rfc3339(self.clock.now()), record.level(), record.args());
+        let line = format!(
+            "{} {:5} {}\n",
+            rfc3339(self.clock.now()),
+            record.level(),
+            Text::foreign(&record.args().to_string())
+        );
         // hatui keeps running if the disk is full.
         let _ = (&self.file).write_all(line.as_bytes());
     }

@@ -52,7 +52,7 @@ impl ProcessGroups {
     }
 }
 
-/// Whether hatui runs in the foreground of a terminal.
+/// Whether hatui runs in the foreground of a terminal, and can ask on it.
 pub(crate) fn has_terminal() -> bool {
     let is_foreground = ProcessGroups::read().is_some_and(|groups| groups.own == groups.foreground);
     is_foreground && std::io::stdin().is_terminal() && std::io::stderr().is_terminal()

@@ -1,8 +1,8 @@
 //! Follows a program on a node that prints the numbers of its records.
 
 use crate::model::Text;
-use crate::observe::without_secrets;
 use crate::provision::failover_test::client::ClientEvent;
+use crate::secrets::without_secrets;
 use crate::transport::{Connection, Lane};
 use crate::wire::{Argv, Exit, Output};
 

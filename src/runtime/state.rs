@@ -63,7 +63,7 @@ struct AuditLine<'a> {
     host: &'a str,
     cluster: &'a str,
     node: &'a str,
-    argv: &'a [String],
+    argv: Vec<String>,
     exit: &'a str,
     #[serde(skip_serializing_if = "str::is_empty")]
     stderr: &'a str,
@@ -185,7 +185,7 @@ impl StateDir {
             host: &self.host,
             cluster: &audit.cluster,
             node: audit.node.as_str(),
-            argv: audit.argv.as_slice(),
+            argv: audit.argv.shown(),
             exit: &audit.exit.as_ref().map_or_else(|| "unknown: hatui ended first".to_owned(), ToString::to_string),
             stderr: audit.stderr.as_str(),
             ms: audit.took.as_millis(),

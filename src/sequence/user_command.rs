@@ -1,5 +1,47 @@
 //! The user's own command: the work of a rolling run, or the client of a drill.
 
+use core::fmt;
+
+use crate::secrets::hidden_words;
+use crate::wire::shell_word;
+
+/// A program with its arguments, which can hold a password. It prints without its secrets.
+#[derive(Clone, PartialEq, Eq, Default)]
+pub(crate) struct UserCommand(Vec<String>);
+
+impl UserCommand {
+    pub(crate) fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    pub(crate) fn shown(&self) -> Vec<String> {
+        hidden_words(&self.0)
+    }
+
+    /// Its words with their secrets, to check, run or store it.
+    pub(super) fn whole(&self) -> &[String] {
+        &self.0
+    }
+}
+
+impl FromIterator<String> for UserCommand {
+    fn from_iter<I: IntoIterator<Item = String>>(words: I) -> Self {
+        Self(words.into_iter().collect())
+    }
+}
+
+impl fmt::Display for UserCommand {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.shown().iter().map(|word| shell_word(word)).collect::<Vec<_>>().join(" "))
+    }
+}
+
+impl fmt::Debug for UserCommand {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        fmt::Display::fmt(self, f)
+    }
+}
+
 /// Fails if the words are no program with its arguments. The message quotes none of them, because they can hold a password.
 pub(crate) fn check(words: &[String]) -> Result<(), &'static str> {
     match words.first() {

@@ -3,6 +3,8 @@
 use core::fmt;
 use std::sync::Arc;
 
+use crate::secrets::hidden_words;
+
 /// A program and its arguments.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Argv {
@@ -18,6 +20,8 @@ struct Attachment {
     payload: String,
     undo_record: Option<String>,
     niceness: u8,
+    /// How many words at the end are the user's own command.
+    user_words: usize,
 }
 
 impl fmt::Debug for Attachment {
@@ -94,6 +98,19 @@ impl Argv {
         self
     }
 
+    /// The command with the user's own command at its end, whose secrets are never shown.
+    pub(crate) fn user_args(mut self, command: &[String]) -> Self {
+        Arc::make_mut(self.attachment.get_or_insert_default()).user_words = command.len();
+        self.args(command)
+    }
+
+    /// Its words for the screen, a record or a log.
+    pub(crate) fn shown(&self) -> Vec<String> {
+        let user_words = self.attachment.as_ref().map_or(0, |own| own.user_words);
+        let (own, of_user) = self.words.split_at(self.words.len().saturating_sub(user_words));
+        [own.to_vec(), hidden_words(of_user)].concat()
+    }
+
     /// The program.
     pub fn program(&self) -> &str {
         self.words.first().map_or("", String::as_str)
@@ -113,7 +130,7 @@ impl Argv {
 impl fmt::Display for Argv {
     /// Formats the command with shell quoting, for the screen and logs. Never run this text.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        for (at, word) in self.words.iter().enumerate() {
+        for (at, word) in self.shown().iter().enumerate() {
             if at > 0 {
                 f.write_str(" ")?;
             }

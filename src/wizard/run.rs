@@ -3,9 +3,9 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use crate::model::Text;
-use crate::observe::without_secrets;
 use crate::provision::spec::Spec;
 use crate::provision::{ApplyOrder, Facts};
+use crate::secrets::without_secrets;
 use crate::steps::RunTag;
 use crate::text::{Line, Tone};
 use crate::wire::Exit;

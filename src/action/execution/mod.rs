@@ -564,6 +564,6 @@ impl Execution {
 fn error_output(stdout: &[u8], stderr: &[u8]) -> Text {
     let output = if stderr.iter().any(|byte| !byte.is_ascii_whitespace()) { stderr } else { stdout };
     let output = output.trim_ascii();
-    let output = crate::observe::cleaned_text(&String::from_utf8_lossy(output));
+    let output = Text::foreign(&String::from_utf8_lossy(output));
     Text::from_bytes(output.as_bytes().get(..output.len().min(400)).unwrap_or_default())
 }

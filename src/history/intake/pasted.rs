@@ -4,10 +4,9 @@
 
 use std::collections::BTreeSet;
 
+use crate::model::Text;
 use hatui_parsers::history::meaning::{Meaning, meaning};
 use hatui_parsers::history::{LogLine, log_line, take_time};
-
-use crate::observe::cleaned_text;
 
 /// The widths of mails and terminals.
 const WIDTHS: core::ops::RangeInclusive<usize> = 30..=320;
@@ -259,7 +258,7 @@ impl WrapMargin {
 /// The space at a break is a guess, and a wrong one can make a secret unrecognisable. `None`: no secret depends on it.
 fn separator_for_secret(row: &str, rest: &str) -> Option<&'static str> {
     [rest.split(' ').next()?, rest].into_iter().find_map(|end| {
-        match ["", " "].map(|separator| cleaned_text(&[row, separator, end].concat()).ends_with(end)) {
+        match ["", " "].map(|separator| Text::foreign(&[row, separator, end].concat()).ends_with(end)) {
             [false, true] => Some(""),
             [true, false] => Some(" "),
             _ => None,

@@ -7,7 +7,6 @@ use hatui_parsers::history::meaning::{DaemonEnd, LogWarning, Meaning, TroubleTop
 use super::super::occurrence::{NodeNews, is_daemon};
 use super::LogReader;
 use crate::model::Text;
-use crate::observe::cleaned_text;
 use crate::observe::messages::public_message;
 use crate::wire::Stamp;
 
@@ -43,11 +42,11 @@ impl LogReader<'_> {
             Meaning::ShutdownComplete => self.daemons.stopped = Some(self.at),
             Meaning::RebootAsked(detail) if !self.is_within(CASCADE, self.daemons.reboot_asked) => {
                 self.daemons.reboot_asked = Some(self.at);
-                self.add_news(own, NodeNews::RebootAsked { detail: cleaned_text(detail) });
+                self.add_news(own, NodeNews::RebootAsked { detail: Text::foreign(detail) });
             }
             Meaning::ResetsItself { program, reason } if !self.is_within(CASCADE, self.daemons.reset) => {
                 self.daemons.reset = Some(self.at);
-                self.add_news(own, NodeNews::ResetsItself { reason: cleaned_text(&format!("{program}: {reason}")) });
+                self.add_news(own, NodeNews::ResetsItself { reason: Text::foreign(&format!("{program}: {reason}")) });
             }
             Meaning::DaemonEnded { daemon, end } => self.read_end(daemon, end),
             _ => {}
@@ -85,7 +84,7 @@ impl LogReader<'_> {
             return self.add_remark(daemon, if is_news { WarningKind::Unknown } else { WarningKind::Echo }, &reason);
         }
         self.daemons.failed = Some(self.at);
-        let news = NodeNews::DaemonFailed { daemon: Text::new(daemon), reason: cleaned_text(&reason) };
+        let news = NodeNews::DaemonFailed { daemon: Text::new(daemon), reason: Text::foreign(&reason) };
         self.add_news(self.own_node(), news);
     }
 

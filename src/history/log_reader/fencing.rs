@@ -6,7 +6,6 @@ use super::super::occurrence::{NodeNews, OccurrenceKind, program_of};
 use super::super::timeline::{AT_ONCE, REACTION, SCHEDULER_DELAY};
 use super::LogReader;
 use crate::model::Text;
-use crate::observe::cleaned_text;
 
 impl LogReader<'_> {
     pub(super) fn read_fencing(&mut self, meaning: Meaning<'_>) {
@@ -15,7 +14,7 @@ impl LogReader<'_> {
                 self.add_news(
                     target,
                     NodeNews::WillBeFenced {
-                        reason: cleaned_text(reason.trim_start_matches("because of ").trim_start_matches("because ")),
+                        reason: Text::foreign(reason.trim_start_matches("because of ").trim_start_matches("because ")),
                     },
                 );
             }
@@ -60,7 +59,7 @@ impl LogReader<'_> {
             Meaning::FencingPlanned { target, reason } if target == node => reason,
             _ => None,
         });
-        let reason = cleaned_text(reason.or(later).unwrap_or("the log has no reason"));
+        let reason = Text::foreign(reason.or(later).unwrap_or("the log has no reason"));
         self.add_news(node, NodeNews::WillBeFenced { reason });
     }
 }

@@ -1,6 +1,5 @@
 //! The triggers, findings and plans of transitions.
 
-use hatui_parsers::cib::is_secret;
 use hatui_parsers::history::meaning::{Meaning, PlanLine, WarningKind};
 
 use super::super::changes::InputChange;
@@ -9,7 +8,7 @@ use super::super::occurrence::{AbortTrigger, LoggedAction, OccurrenceKind, Sched
 use super::super::story::IncidentKind;
 use super::{LogReader, MOST_NEIGHBOURS};
 use crate::model::{LeftoverKind, NodeName, Text};
-use crate::observe::cleaned_text;
+use crate::observe::shown_value;
 
 /// What the scheduler has found in this run and in the one before. It logs a finding for as long as that holds.
 #[derive(Default)]
@@ -56,7 +55,7 @@ impl<'a> LogReader<'a> {
     fn change_in(&mut self, meaning: Meaning<'a>) -> Option<InputChange> {
         Some(match meaning {
             Meaning::AttributeSet { name, node, to, .. } => {
-                attribute_change(node, name, to.map(|value| public_value(name, value)).as_deref())?
+                attribute_change(node, name, to.map(|value| shown_value(name, value)).as_deref())?
             }
             Meaning::Aborted { trigger: AbortTrigger::Configuration, change, .. } => {
                 let detail = change.map(|change| format!(": {}", public_change(change))).unwrap_or_default();
@@ -109,15 +108,11 @@ pub(super) fn primitive(instance: &str) -> Text {
     Text::new(instance.split(':').next().unwrap_or(instance))
 }
 
-fn public_value(name: &str, value: &str) -> Text {
-    if is_secret(name) { Text::new("****") } else { cleaned_text(value) }
-}
-
 /// Pacemaker prints the value of a changed name-value pair without quotes, also that of a password.
 fn public_change(change: &str) -> Text {
     match change.split_once('=').filter(|(pair, _)| pair.contains(" doing ") || pair.contains(", ")) {
         Some((pair, value)) => {
-            Text::from(format!("{pair}={}", public_value(pair.rsplit(' ').next().unwrap_or(pair), value)))
+            Text::from(format!("{pair}={}", shown_value(pair.rsplit(' ').next().unwrap_or(pair), value)))
         }
         None => Text::new(change),
     }

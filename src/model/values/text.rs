@@ -35,6 +35,11 @@ impl Text {
         Self(Arc::from(clean))
     }
 
+    /// Free text from a node, a file or a program, without its secrets. [`Self::new`] is for names, and for hatui's own sentences.
+    pub(crate) fn foreign(raw: &str) -> Self {
+        Self::new(&crate::secrets::hidden(raw))
+    }
+
     /// Cleans bytes. Invalid UTF-8 becomes `�`.
     pub fn from_bytes(raw: &[u8]) -> Self {
         let cut = raw.get(..4 * MAX_BYTES).unwrap_or(raw);

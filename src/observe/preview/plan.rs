@@ -8,8 +8,8 @@ use super::after;
 use crate::model::{
     Change, ChangeKind, NodeName, NodeScore, ResourceId, Score, SimulatedStatus, SimulatedStep, Simulation, Text,
 };
-use crate::observe::redact::cleaned_status;
-use crate::observe::{cleaned_text, pacemaker};
+use crate::observe::pacemaker;
+use crate::secrets::cleaned_status;
 
 /// The primitive of an instance: `store` for `store:1`.
 pub(super) fn base(id: &str) -> ResourceId {
@@ -40,7 +40,7 @@ pub(super) fn read_plan(
     let found = parsed.map_err(|error| error.to_string())?;
     // The rest of the plan would look like all of it.
     if let Some(line) = found.unread.first() {
-        return Err(cleaned_text(line).to_string());
+        return Err(Text::foreign(line).to_string());
     }
 
     let mut result = simulation(&found, mode);
@@ -57,7 +57,7 @@ pub(super) fn read_plan(
 fn simulation(found: &simulate::Simulation<'_>, mode: Option<&str>) -> Simulation {
     let mut result = Simulation { status_stays: mode != Some("simulate"), ..Simulation::default() };
     if let Some(status) = &found.status {
-        result.troubles.extend(status.errors.iter().map(|error| cleaned_text(error)));
+        result.troubles.extend(status.errors.iter().map(|error| Text::foreign(error)));
     }
     result.changes = found.plan().map(|plan| {
         let mut changes = Vec::new();

@@ -7,9 +7,10 @@ use crate::app::{App, ClusterKind};
 use crate::error::UserError;
 use crate::history::{CibVersions, History, TimeShift};
 use crate::model::Text;
-use crate::observe::{FeedOptions, errors_without_secrets, tool_path};
+use crate::observe::{FeedOptions, tool_path};
 use crate::runtime::Clock;
 use crate::runtime::node_task::MonitoredNode;
+use crate::secrets::errors_without_secrets;
 use crate::transport::{Lane, RecordedCib, SimulatedCluster, Transport};
 use crate::wire::{Exit, NodeKey};
 

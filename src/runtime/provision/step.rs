@@ -6,8 +6,9 @@ use tokio::time::{sleep, timeout};
 
 use super::connections::{Connections, describe_error};
 use super::local_host::read_secret;
-use crate::observe::{tool_path, without_secrets};
+use crate::observe::tool_path;
 use crate::provision::{Input, Job, MachineId, Step, step_argv};
+use crate::secrets::without_secrets;
 use crate::transport::Lane;
 use crate::wire::{Argv, Exit, Output};
 

@@ -6,7 +6,7 @@ use core::net::{IpAddr, SocketAddr};
 use super::records::VolumeRecords;
 use super::requests::RequestLog;
 use super::serving_node;
-use crate::model::{Item, NodeName, Primitive, ResourceId};
+use crate::model::{Item, NodeName, Primitive, ResourceId, Text};
 use crate::situation::Situation;
 use crate::wire::{Argv, RunId, Stamp};
 
@@ -46,6 +46,7 @@ impl ClientChoice {
             host.rsplit_once(':')
                 .is_some_and(|(name, port)| !name.is_empty() && port.parse().is_ok_and(|port: u16| port > 0))
         };
+        let has_wrong_port = host.rsplit(']').next().is_some_and(|end| end.contains(':')) && !has_port(host);
         match (text, scheme.to_ascii_lowercase().as_str()) {
             ("auto", _) => Ok(Self::Proposed),
             ("none", _) => Ok(Self::Nothing),
@@ -53,6 +54,7 @@ impl ClientChoice {
                 "it has a login, which other users of this host could read; for a login, use a command as the client",
             ),
             _ if text.contains(char::is_whitespace) || text.contains(char::is_control) => Err("it has a space"),
+            _ if has_wrong_port => Err("its port is no number from 1 to 65535"),
             (_, "http" | "https") if !host.is_empty() => Ok(Self::Given(ClientTarget::Url(text.to_owned()))),
             (_, "tcp") if host == rest && has_port(host) => Ok(Self::Given(ClientTarget::Port(host.to_owned()))),
             _ => Err("it is no URL of HTTP or HTTPS, and no HOST:PORT"),
@@ -74,13 +76,14 @@ impl ClientTarget {
 }
 
 impl fmt::Display for ClientTarget {
-    /// The query of a URL and the arguments of a command can have secrets.
+    /// The query and the fragment of a URL and the arguments of a command can have secrets.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Url(url) => match url.split_once('?') {
-                Some((path, _)) => write!(f, "{path}?…"),
-                None => f.write_str(url),
-            },
+            Self::Url(url) => {
+                let url = Text::foreign(url);
+                let start = url.split_inclusive(['?', '#']).next().unwrap_or_default();
+                write!(f, "{start}{}", if start.len() < url.len() { "…" } else { "" })
+            }
             Self::Port(place) => f.write_str(place),
             Self::Command(argv) => {
                 write!(f, "{}{}", argv.program(), if argv.arguments().is_empty() { "" } else { " …" })
@@ -221,6 +224,11 @@ mod tests {
             ("tcp://[fd00::1]:5432", Some("[fd00::1]:5432")),
             ("db.example:3306", Some("db.example:3306")),
             ("http://me:secret@shop.example/", None),
+            ("https://app:a/b@shop.example/", None),
+            ("https://app:12#b@shop.example/", Some("https://app:****@shop.example/")),
+            ("https://shop.example/#access_token=1", Some("https://shop.example/#…")),
+            ("https://shop.example:99999/", None),
+            ("http://[fd00::1]/", Some("http://[fd00::1]/")),
             ("file:///etc/passwd", None),
             ("db.example", None),
             ("db.example:0", None),

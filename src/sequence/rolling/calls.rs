@@ -136,7 +136,9 @@ fn take_lines(buffer: &mut Vec<u8>, is_over: bool) -> Vec<Text> {
     let complete = buffer.iter().rposition(|byte| *byte == b'\n').map_or(0, |end| end + 1);
     let length = if is_over || buffer.len() - complete > LONGEST_LINE { buffer.len() } else { complete };
     let text = String::from_utf8_lossy(&buffer.drain(..length).collect::<Vec<_>>()).into_owned();
-    text.lines().map(|line| Text::new(line.trim_end_matches('\r').rsplit('\r').next().unwrap_or_default())).collect()
+    text.lines()
+        .map(|line| Text::foreign(line.trim_end_matches('\r').rsplit('\r').next().unwrap_or_default()))
+        .collect()
 }
 
 #[cfg(test)]
@@ -147,6 +149,7 @@ mod tests {
     fn line_is_shown_when_it_has_ended() {
         let mut buffer = b"5%\r100%\r\nSetting \x1b[2Jup".to_vec();
         assert_eq!(take_lines(&mut buffer, false), [Text::new("100%")]);
+        assert_eq!(take_lines(&mut b"+ mysql -phunter2\n".to_vec(), false), [Text::new("+ mysql -p****")]);
         assert!(!take_lines(&mut buffer, true)[0].contains('\x1b') && buffer.is_empty());
     }
 }

@@ -5,9 +5,8 @@ use core::time::Duration;
 use crate::model::{NodeName, states};
 use crate::observe::read_milliseconds;
 use crate::sequence::gaps::GapTolerance;
-use crate::sequence::user_command;
+use crate::sequence::user_command::{self, UserCommand};
 use crate::syntax::split_command;
-use crate::wire::Argv;
 
 states! {
     /// When a node is rebooted after the command.
@@ -44,7 +43,7 @@ pub(crate) struct PatchOrder {
     /// `None`: as in the earlier run, or else never.
     pub(crate) reboot: Option<RebootPolicy>,
     /// Empty: as in the earlier run, or else none.
-    pub(crate) command: Vec<String>,
+    pub(crate) command: UserCommand,
     pub(crate) continuation: Continuation,
     pub(crate) limits: PatchLimits,
 }
@@ -105,8 +104,9 @@ impl PatchOrder {
 
     /// Fails if the parts of the order do not fit together.
     pub(crate) fn check(&self) -> Result<(), String> {
-        user_command::check(&self.command)?;
-        let verb = self.command.iter().filter_map(|word| word.rsplit('/').next()).find(|word| *word != "systemctl");
+        user_command::check(self.command.whole())?;
+        let verb =
+            self.command.whole().iter().filter_map(|word| word.rsplit('/').next()).find(|word| *word != "systemctl");
         if matches!(verb, Some("reboot" | "shutdown" | "poweroff")) {
             return Err("such a command leaves no exit code: use --reboot always in its place".to_owned());
         }
@@ -126,8 +126,7 @@ impl PatchOrder {
 
     /// The command as typed in a shell; `None`: there is none.
     pub(crate) fn command_line(&self) -> Option<String> {
-        let (program, arguments) = self.command.split_first()?;
-        Some(Argv::new(program).args(arguments.iter().cloned()).to_string())
+        (!self.command.is_empty()).then(|| self.command.to_string())
     }
 }
 
@@ -138,7 +137,7 @@ mod tests {
     #[test]
     fn options_end_before_the_command() {
         let order = PatchOrder::parse("cluster rolling a --reboot always -- sh -c 'x --resume'").unwrap().unwrap();
-        assert_eq!(order.command, ["sh", "-c", "x --resume"]);
+        assert_eq!(order.command.whole(), ["sh", "-c", "x --resume"]);
         assert_eq!((order.nodes.len(), order.reboot), (1, Some(RebootPolicy::Always)));
         assert!(PatchOrder::parse("cluster rolling --reboot if-needed --").unwrap().is_err());
         assert!(PatchOrder::parse("cluster rolling -- 'A=b apt-get upgrade'").unwrap().is_err());

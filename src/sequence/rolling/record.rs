@@ -6,6 +6,7 @@ use super::itinerary::AnnouncedInterruption;
 use super::order::{PatchOrder, RebootPolicy};
 use crate::model::{NodeName, Text, states};
 use crate::sequence::gaps::GapTolerance;
+use crate::sequence::user_command::UserCommand;
 use crate::wire::Argv;
 
 const PROGRAM: &str = concat!(include_str!("../../observe/watch/kernel.sh"), include_str!("node.sh"));
@@ -58,13 +59,13 @@ pub(crate) struct StoredOrder {
 }
 
 impl StoredOrder {
-    /// An empty field ends each list before the command.
+    /// The fields before the command. An empty one ends each list.
     fn fields(&self) -> Vec<String> {
         let head = [VERSION, &self.id, self.order.reboot_policy().word()].map(str::to_owned).into_iter();
         let nodes = self.order.nodes.iter().map(ToString::to_string).chain([String::new()]);
         let tolerated = self.tolerated.names().cloned().chain([String::new()]);
         let interruptions = self.interruptions.iter().map(AnnouncedInterruption::field).chain([String::new()]);
-        head.chain(nodes).chain(tolerated).chain(interruptions).chain(self.order.command.iter().cloned()).collect()
+        head.chain(nodes).chain(tolerated).chain(interruptions).collect()
     }
 
     fn of_hex(hex: &str) -> Option<Self> {
@@ -169,7 +170,7 @@ pub(crate) enum NodeCall {
     Resume(StoredOrder),
     Mark(NodeStage),
     /// Starts the command, unless that has happened.
-    Start(Vec<String>),
+    Start(UserCommand),
     Reset,
     Skip,
     /// Reboots the node, if it still has this boot id.
@@ -185,14 +186,19 @@ impl NodeCall {
             Self::Begin(order) => ("begin", order.fields()),
             Self::Resume(order) => ("resume", order.fields()),
             Self::Mark(stage) => ("mark", vec![stage.word().to_owned()]),
-            Self::Start(command) => ("start", command.clone()),
+            Self::Start(_) => ("start", Vec::new()),
             Self::Reset => ("reset", Vec::new()),
             Self::Skip => ("skip", Vec::new()),
             Self::Restart(boot) => ("restart", vec![boot.to_string()]),
             Self::Finish => ("finish", Vec::new()),
         };
         let shell = Argv::new("env").args(["bash", "--norc", "-s", "hatui-rolling", &offset.to_string(), driver, verb]);
-        shell.args(arguments).with_payload(PROGRAM)
+        let command = match self {
+            Self::Begin(stored) | Self::Resume(stored) => stored.order.command.whole(),
+            Self::Start(command) => command.whole(),
+            _ => &[],
+        };
+        shell.args(arguments).user_args(command).with_payload(PROGRAM)
     }
 }
 
@@ -242,7 +248,14 @@ mod tests {
     }
 
     fn shell(script: &str) -> NodeCall {
-        NodeCall::Start(["sh", "-c", script, "$HOME *"].map(str::to_owned).into())
+        NodeCall::Start(["sh", "-c", script, "$HOME *"].into_iter().map(str::to_owned).collect())
+    }
+
+    #[test]
+    fn call_has_the_whole_command_but_shows_no_secret_of_it() {
+        let argv = shell("mysql -phunter2").argv(0, "driver");
+        assert!(argv.as_slice().concat().contains("hunter2"));
+        assert!(argv.to_string().ends_with("start sh -c 'mysql -p****' '$HOME *'"), "{argv}");
     }
 
     #[test]
@@ -266,7 +279,7 @@ mod tests {
         assert_eq!((record.stage, record.command), (NodeStage::Taken, CommandState::Exited(100)));
         let run = record.order.unwrap();
         assert_eq!(
-            (run.order.nodes.len(), run.order.reboot, run.order.command.len()),
+            (run.order.nodes.len(), run.order.reboot, run.order.command.whole().len()),
             (2, Some(RebootPolicy::IfNeeded), 4)
         );
         assert_eq!(run.interruptions.len(), 2);
@@ -298,7 +311,7 @@ mod tests {
             assert_eq!((record.command, record.output), (CommandState::Exited(100), b"$HOME *\n".to_vec()));
         }
         call(&folder, &NodeCall::Reset).unwrap();
-        call(&folder, &NodeCall::Start(Vec::new())).unwrap();
+        call(&folder, &NodeCall::Start(UserCommand::default())).unwrap();
         assert_eq!(ended(&folder).command, CommandState::Exited(0));
     }
 

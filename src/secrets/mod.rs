@@ -1,4 +1,14 @@
-//! Removes secrets from the output of tools: values of XML attributes, name-value pairs and options with a secret name.
+//! Finds and hides secrets. Each text from a node, a file or the user's command passes one of these before it is shown or stored.
+//!
+//! | function | for |
+//! |---|---|
+//! | `hidden`, behind `model::Text::foreign` | free text: log lines, exit reasons, the output of the user's command |
+//! | `hidden_words`, behind `wire::Argv::shown` | the user's own command |
+//! | `without_secrets`, `cleaned_status`, `redact` | output that hatui parses, where the rule for free text is too eager |
+//! | `public_part`, behind `observe/secrecy.rs` | values of the configuration, where the agent's metadata has a say |
+//!
+//! What must stay whole to work does not pass them: a backup, the patch of an edit, the CIB that these are made from (`CibValue`), and
+//! the command of a rolling run as the nodes get it (`UserCommand::whole`).
 
 mod free_text;
 mod xml;
@@ -8,7 +18,6 @@ use std::borrow::Cow;
 
 use hatui_parsers::cib::is_secret;
 
-use crate::model::Text;
 use xml::Attribute;
 
 /// The placeholder for a secret within a text. It does not tell the length.
@@ -48,12 +57,38 @@ pub(crate) fn errors_without_secrets(output: Vec<u8>) -> Vec<u8> {
 }
 
 /// A free text without its secrets.
-pub(crate) fn cleaned_text(text: &str) -> Text {
-    Text::from_bytes(&replaced(text.as_bytes(), free_text::secrets(text), HIDDEN_IN_TEXT))
+pub(crate) fn hidden(text: &str) -> String {
+    String::from_utf8_lossy(&replaced(text.as_bytes(), free_text::secrets(text), HIDDEN_IN_TEXT)).into_owned()
+}
+
+/// Where the first secret of a free text begins.
+pub(crate) fn first_secret(text: &str) -> Option<usize> {
+    free_text::secrets(text).iter().map(|secret| secret.start).min()
+}
+
+/// The words of a command without its secrets. One word can name the next, as `--password` does.
+pub(crate) fn hidden_words(words: &[String]) -> Vec<String> {
+    let secrets = free_text::secrets(&words.join(" "));
+    let mut shown = Vec::new();
+    let mut start = 0;
+    for word in words {
+        let end = start + word.len();
+        // A word can be a script, whose beginning the rule must see as one.
+        let mut own = free_text::secrets(word);
+        let inside = secrets.iter().filter(|secret| secret.start < end && secret.end > start);
+        own.extend(inside.map(|secret| secret.start.saturating_sub(start)..secret.end.min(end) - start));
+        // The shell has removed the quotes around a password with spaces.
+        for secret in own.iter_mut().filter(|secret| word.get(..secret.start).is_some_and(|name| !name.contains(' '))) {
+            secret.end = word.len();
+        }
+        shown.push(String::from_utf8_lossy(&replaced(word.as_bytes(), own, HIDDEN_IN_TEXT)).into_owned());
+        start = end + 1;
+    }
+    shown
 }
 
 /// A value of the configuration without the secrets in it; `None`: it contains none.
-pub(super) fn public_part(value: &str) -> Option<String> {
+pub(crate) fn public_part(value: &str) -> Option<String> {
     // Most values are one name, number or path, and are spared the search. A token is longer.
     let is_simple = value.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_' | b'.' | b'/'));
     if is_simple && !value.starts_with('-') && (value.len() < 19 || value.starts_with('/')) {
@@ -69,7 +104,7 @@ pub(super) fn public_part(value: &str) -> Option<String> {
 }
 
 /// A document of `crm_mon` without the secrets in the exit reasons of its operations and fencings.
-pub(super) fn cleaned_status(document: &[u8]) -> Cow<'_, [u8]> {
+pub(crate) fn cleaned_status(document: &[u8]) -> Cow<'_, [u8]> {
     if str::from_utf8(document).is_ok_and(|text| !text.contains("reason=")) {
         return Cow::Borrowed(document);
     }
@@ -80,7 +115,7 @@ pub(super) fn cleaned_status(document: &[u8]) -> Cow<'_, [u8]> {
 }
 
 /// XML for the raw view, without the values that have a secret name.
-pub(super) fn redact(text: &str) -> String {
+pub(crate) fn redact(text: &str) -> String {
     let secrets = xml::tags(text).flat_map(|tag| named_secrets(&tag)).collect();
     String::from_utf8_lossy(&replaced(text.as_bytes(), secrets, HIDDEN)).into_owned()
 }
@@ -269,6 +304,23 @@ mod tests {
             let clean = [parts[0], hidden.as_str(), parts.get(2).copied().unwrap_or_default()].concat();
             let redacted = without_secrets(parts.concat().into_bytes());
             assert_eq!(String::from_utf8_lossy(&redacted), clean, "{marked}");
+        }
+    }
+
+    #[test]
+    fn secret_of_a_command_is_hidden_in_its_word() {
+        for (command, shown) in [
+            ("mysql|-u|app|-phunter 2|shop", "mysql|-u|app|-p****|shop"),
+            ("tool|--password|hunter 2|-v", "tool|--password|****|-v"),
+            ("env|PGPASSWORD=hunter 2|psql", "env|PGPASSWORD=****|psql"),
+            (
+                "sh|-c|cd / && curl https://a:hunter@b/ && echo done",
+                "sh|-c|cd / && curl https://a:****@b/ && echo done",
+            ),
+            ("sh|-c|mkdir -p /srv/x; apt-get -y upgrade|", "sh|-c|mkdir -p /srv/x; apt-get -y upgrade|"),
+        ] {
+            let words: Vec<String> = command.split('|').map(str::to_owned).collect();
+            assert_eq!(hidden_words(&words).join("|"), shown);
         }
     }
 

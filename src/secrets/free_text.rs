@@ -141,6 +141,7 @@ fn login_forms() -> Vec<FormText> {
             vec!["sqlplus", "rman ", "expdp", "impdp"],
             r#"(?:sqlplus|\brman|expdp|impdp)(?: .*?)? ["']?\w+/(?<secret>[^\s@]+)"#.to_owned(),
         ),
+        (vec!["connect "], r#"(?i)\bconnect +["']?[a-z]\w*/(?<secret>[^\s@]+)"#.to_owned()),
         (vec![" using "], format!(r"(?i)\b(?:connect|attach) to \S+ user \S+ using +{VALUE}")),
         // -u user:x
         (vec!["_u"], format!(r"{WORD_START}(?:-u *|--(?:proxy-)?user[ =])[^\s:]+:{VALUE}")),
@@ -209,7 +210,7 @@ fn own_length(value: &str) -> usize {
 
 #[cfg(test)]
 mod tests {
-    use super::super::{cleaned_status, cleaned_text, without_secrets};
+    use super::super::{cleaned_status, hidden, without_secrets};
 
     /// The text between two bars is a secret.
     const TEXTS: &[&str] = &[
@@ -232,6 +233,7 @@ mod tests {
         "redis-cli -h db -a |hunter2| ping",
         "Could not update db_password[a]=|hunter2| in time",
         "sqlplus -s mon/|hunter2|@db failed",
+        "connect scott/|hunter2| failed; cannot connect /run/db.sock",
         "snmpget -v2c -c |hunter2| pdu",
         "no answer from https://hooks.example.org/|T1/hunter2| in time",
         "DEBUG: Sent: |hunter 2|",
@@ -267,7 +269,7 @@ mod tests {
         "Authentication failed; mkdir -p /srv: 95% full, fe80::1%eth0 op_key=db_start_0",
     ];
 
-    fn hidden(marked: &str) -> String {
+    fn with_stars(marked: &str) -> String {
         marked.split('|').enumerate().map(|(at, part)| if at % 2 == 1 { "****" } else { part }).collect()
     }
 
@@ -283,21 +285,21 @@ mod tests {
     #[test]
     fn only_the_secret_is_hidden() {
         for marked in TEXTS {
-            assert_eq!(cleaned_text(&marked.replace('|', "")).as_str(), hidden(marked));
+            assert_eq!(hidden(&marked.replace('|', "")).as_str(), with_stars(marked));
         }
     }
 
     #[test]
     fn password_in_a_pipe_is_hidden() {
-        assert_eq!(cleaned_text("echo -n a b | cryptsetup open x").as_str(), "echo -n **** | cryptsetup open x");
-        assert_eq!(cleaned_text("echo a | grep b").as_str(), "echo a | grep b");
+        assert_eq!(hidden("echo -n a b | cryptsetup open x").as_str(), "echo -n **** | cryptsetup open x");
+        assert_eq!(hidden("echo a | grep b").as_str(), "echo a | grep b");
     }
 
     #[test]
     fn exit_reasons_in_xml_follow_the_same_rule() {
         for marked in TEXTS {
             let document = status(&marked.replace('|', "")).into_bytes();
-            let expected = status(&hidden(marked));
+            let expected = status(&with_stars(marked));
             assert_eq!(String::from_utf8_lossy(&cleaned_status(&document)), expected);
             assert_eq!(String::from_utf8_lossy(&without_secrets(document)).replace('*', ""), expected.replace('*', ""));
         }
