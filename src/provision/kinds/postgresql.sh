@@ -23,6 +23,8 @@ complete_copy() { # COPY LOCAL
   for name in postgresql.conf conf.d pg_ident.conf; do
     [ -e "$1/$name" ] || [ ! -e "$settings/$name" ] || cp -aL "$settings/$name" "$1/" || return
   done
+  # Up to PostgreSQL 14 it names a folder that only pg_ctlcluster makes. Without that folder, autovacuum does not run.
+  [ ! -e "$1/postgresql.conf" ] || sed -i '/^stats_temp_directory/s/^/#/' "$1/postgresql.conf"
 }
 
 # `\password` sends only a hash, so that no log can get the password.
