@@ -238,28 +238,6 @@ def measure_status(rounds: int) -> None:
         tell(f"{name}: {statistics.median(values) / base:.2f}", values)
 
 
-def measure_release(rounds: int) -> None:
-    """Commands of this build, in turn with those of the binary in HATUI_RELEASED."""
-    enter = ["nsenter", f"--net=/proc/{SWITCH}/ns/net"]
-    login = ["--ssh-config", CONFIG, "-n", ",".join(NODES)]
-
-    def compare(words: str) -> None:
-        times: dict[str, list[float]] = {os.environ["HATUI_RELEASED"]: [], HATUI: []}
-        for _ in range(rounds):
-            for program, values in times.items():
-                began = time.time()
-                subprocess.run([*enter, program, *login, *words.split()], stdout=subprocess.DEVNULL, check=False)
-                values.append(time.time() - began)
-        released, own = map(statistics.median, times.values())
-        print(f"{words}: {own * 1000:.0f} ms, the release {released * 1000:.0f} ms: {own / released:.2f}")
-
-    for words in ("status", "plan resource move web", f"plan node standby {NODES[0]}"):
-        compare(words)
-    lab("exec", NODES[0], "crm_attribute", "-N", NODES[0], "-n", "standby", "-v", "on")
-    lab("settle", "60")
-    compare(f"plan node online {NODES[0]}")
-
-
 # --- key → preview --------------------------------------------------------------------------------------------------
 
 def time_keys(program: Program, keys: str, is_shown: Callable[[str], bool]) -> float:
@@ -638,4 +616,4 @@ def measure_load(count):
 
 if __name__ == "__main__":
     what, *numbers = sys.argv[1:]
-    {"start": measure_start, "status": measure_status, "release": measure_release, "previews": measure_previews, "events": measure_events, "quiet": measure_quiet, "payload": measure_payload, "load": measure_load}[what](*map(int, numbers))
+    {"start": measure_start, "status": measure_status, "previews": measure_previews, "events": measure_events, "quiet": measure_quiet, "payload": measure_payload, "load": measure_load}[what](*map(int, numbers))
