@@ -83,22 +83,16 @@ impl<'a> PlanDraft<'a> {
     }
 
     pub(super) fn remark(&mut self, level: RemarkLevel, message: impl Into<RemarkMessage>, fix: impl Into<Fix>) {
-        let mut remark = Remark::new(level, message);
-        let fix = self.situation.cluster.render(&fix.into());
-        if !fix.is_empty() {
-            remark = remark.help(fix);
-        }
-        self.remarks.push(remark);
+        self.remarks.push(Remark::new(level, message).help(fix));
     }
 
     /// Gives the last remark the id and the fix of the finding about the same fault.
     pub(super) fn cite(&mut self, rules: &[Rule], subject: &Topic) {
-        let cluster = self.situation.cluster;
-        let mut problems = cluster.problems().iter();
+        let mut problems = self.situation.cluster.problems().iter();
         if let Some(problem) = problems.find(|problem| rules.contains(&problem.rule) && problem.subject == *subject)
             && let Some(remark) = self.remarks.pop()
         {
-            self.remarks.push(remark.citing(problem, cluster));
+            self.remarks.push(remark.citing(problem));
         }
     }
 
@@ -159,7 +153,7 @@ impl<'a> PlanDraft<'a> {
             Refusal::because(
                 self.intent.title(),
                 RemarkMessage::unknown_name(self.situation.no_such_resource(id)),
-                self.situation.cluster.render(&fix!["see ", Remedy::Pane("resources")]),
+                fix!["see ", Remedy::Pane("resources")],
             )
         })
     }

@@ -244,7 +244,7 @@ impl ActionCall<'_> {
     fn print_refusal(&self) -> Result<ExitCode, UserError> {
         let refusal = if let Some(Stage::Refused { refusal, .. }) = stage(self.session) { Some(refusal) } else { None };
         if let Some(reason) = refusal.and_then(Refusal::no_such_name) {
-            let error = UserError::usage(reason.text.as_str(), reason.fix.as_deref().unwrap_or_default());
+            let error = UserError::usage(reason.text.as_str(), reason.fix.clone().unwrap_or_default().to_string());
             self.print_json_error(&error);
             return Err(error);
         }

@@ -82,7 +82,7 @@ impl RollingCall<'_> {
                 return Err(UserError::usage("not started: interrupted", ""));
             }
         }
-        self.show(patching_page::put_preview);
+        self.show(|patching, page| patching_page::put_preview(patching, self.session.app.live(), page));
         self.facts.cluster = ClusterDescription::of(&self.session.app, |_| true);
         let mut written = Ok(());
         if !self.args.dry_run && self.session.app.patching().is_some_and(|own| own.phase == PatchPhase::Ready) {
@@ -115,11 +115,11 @@ impl RollingCall<'_> {
         self.write("\n");
         self.show(|patching, page| {
             if patching.turns.is_empty() {
-                return patching_page::put_result(patching, &hatui, page);
+                return patching_page::put_result(patching, self.session.app.live(), &hatui, page);
             }
             rolling_record(&self.session.app, patching, &self.facts).put_text(page);
             super::record_files::put_place(record, page);
-            patching_page::put_ending(patching, &hatui, page);
+            patching_page::put_ending(patching, self.session.app.live(), &hatui, page);
         });
     }
 

@@ -6,7 +6,9 @@
 mod common;
 mod remedy;
 
-use core::fmt::Display;
+use core::fmt::{self, Display};
+
+use serde::{Serialize, Serializer};
 
 use super::{Cluster, NodeName};
 use crate::wire::Argv;
@@ -50,7 +52,7 @@ pub(crate) enum FixReader {
 
 /// One step towards the end of a problem, printed as one line.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(crate) struct Fix {
+pub struct Fix {
     parts: Vec<FixPart>,
     /// Whether it is shown where a key would act on something else.
     avoids_keys: bool,
@@ -118,6 +120,16 @@ impl Fix {
         self.parts.extend(next.parts);
         self.avoids_keys |= next.avoids_keys;
         self
+    }
+
+    /// Several steps in one line.
+    pub(crate) fn joined(steps: impl IntoIterator<Item = Self>) -> Self {
+        steps.into_iter().reduce(|all, next| fix![all, "; ", next]).unwrap_or_default()
+    }
+
+    /// `None`: it has no part.
+    pub(crate) fn if_any(self) -> Option<Self> {
+        (!self.parts.is_empty()).then_some(self)
     }
 
     /// Names commands of the palette instead of keys that act on the selection.
@@ -198,9 +210,22 @@ impl Cluster {
     }
 }
 
+impl Display for Fix {
+    /// The form for a shell. A screen asks [`Cluster::render`].
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&self.render(FixReader::Shell))
+    }
+}
+
+impl Serialize for Fix {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.collect_str(self)
+    }
+}
+
 impl From<String> for Fix {
     fn from(advice: String) -> Self {
-        Self::of(FixPart::Advice(advice))
+        if advice.is_empty() { Self::default() } else { Self::of(FixPart::Advice(advice)) }
     }
 }
 

@@ -94,7 +94,9 @@ pub(crate) use attention::Attention;
 pub(crate) use fencing::fenceability::{FenceObstacle, Fenceability, QuorumPolicy};
 pub(crate) use findings::{FindingGroup, GroupRelation};
 pub(crate) use findings::{Problem, Rule, Topic};
-pub(crate) use fixes::{Fix, FixReader, Remedy, argv, fix, own};
+#[doc(hidden)]
+pub use fixes::Fix;
+pub(crate) use fixes::{FixReader, Remedy, argv, fix, own};
 pub(crate) use obstacles::StartObstacle;
 pub(crate) use outage::planned_stop::LastCib;
 pub(crate) use pacemaker::options::{old_option_name, option_name_in_force, option_names};

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use super::copies::CopyLoss;
 use super::equipment::Inspection;
 use super::values::phrases::NOT_CHECKED;
-use super::{FenceSetup, Item, NodeName, PlacementRules, ResourceId, Text, states};
+use super::{FenceSetup, Fix, Item, NodeName, PlacementRules, ResourceId, Text, states};
 
 /// The results of the queries about the next failover.
 #[derive(Debug, Clone, Default)]
@@ -112,7 +112,7 @@ pub(crate) enum Takeover {
 pub(crate) struct FailoverObstacle {
     pub(crate) kind: ObstacleKind,
     pub(crate) description: Text,
-    pub(crate) fix: Option<Text>,
+    pub(crate) fix: Option<Fix>,
     /// The resource, if the obstacle is that it is disabled.
     pub(crate) disabled: Option<ResourceId>,
     /// The primitive, if the obstacle is that it must fail.

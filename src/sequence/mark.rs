@@ -74,7 +74,7 @@ pub(crate) struct MarkKeeper {
 
 /// The refusal of a run beside another one.
 pub(crate) fn refusal(mark: &RunMark, situation: Situation<'_>) -> Surprise {
-    let fix = situation.cluster.render(&mark.way_on().without_keys());
+    let fix = mark.way_on().without_keys();
     Surprise::new(situation.cluster.describe_run(mark, situation.now)).help(fix)
 }
 

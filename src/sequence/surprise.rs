@@ -2,11 +2,13 @@
 
 use core::fmt;
 
+use crate::model::Fix;
+
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Surprise {
     pub(crate) cause: String,
     /// What must happen before the sequence can go on.
-    pub(crate) fix: Option<String>,
+    pub(crate) fix: Option<Fix>,
     /// Whether hatui does not know what has happened.
     pub(crate) is_unknown: bool,
 }
@@ -20,7 +22,7 @@ impl Surprise {
         Self { is_unknown: true, ..Self::new(cause) }
     }
 
-    pub(crate) fn help(self, fix: impl Into<String>) -> Self {
+    pub(crate) fn help(self, fix: impl Into<Fix>) -> Self {
         Self { fix: Some(fix.into()), ..self }
     }
 

@@ -11,7 +11,8 @@ use super::{Situation, is_drbd};
 use crate::model::fixes::quoted;
 use crate::model::outage::stored::threshold;
 use crate::model::{
-    CopyPair, DiskState, Item, NodeName, Primitive, ReplicaSet, ReplicaVolume, ResourceId, Role, VolumeCopy, fix, own,
+    CopyPair, DiskState, Fix, Item, NodeName, Primitive, ReplicaSet, ReplicaVolume, ResourceId, Role, VolumeCopy, fix,
+    own,
 };
 
 /// How copies go away.
@@ -158,7 +159,7 @@ impl LeavingCopies<'_> {
     }
 
     /// The ways to do without the copies. A stop of the services alone is none, because DRBD would stay Primary.
-    pub(crate) fn fix(&self) -> String {
+    pub(crate) fn fix(&self) -> Fix {
         let replica = self.replica;
         let mut missing = replica.holders();
         missing.retain(|node| {
@@ -171,15 +172,13 @@ impl LeavingCopies<'_> {
         } else {
             format!("bring the copy on {} back and wait for its resync", list(&missing))
         };
-        let Some(primary) = replica.primaries().next() else { return keep };
+        let Some(primary) = replica.primaries().next() else { return keep.into() };
         let promoted = agents(self.situation, replica).find(|agent| agent.role == Role::Promoted);
         match promoted.and_then(|agent| self.situation.find(&agent.id)) {
-            Some(clone) => self.situation.cluster.render(&fix![
-                keep,
-                ", or stop the service first: ",
-                own!["resource", "demote", clone.root.id()]
-            ]),
-            None => format!("{keep}, or unmount it, then on {primary}: drbdadm secondary {}", quoted(&replica.name)),
+            Some(clone) => fix![keep, ", or stop the service first: ", own!["resource", "demote", clone.root.id()]],
+            None => {
+                format!("{keep}, or unmount it, then on {primary}: drbdadm secondary {}", quoted(&replica.name)).into()
+            }
         }
     }
 

@@ -3,7 +3,7 @@
 use core::fmt;
 
 use crate::model::outage::stored::ForecastQuestion;
-use crate::model::{Cluster, NodeName, Problem, Rule, Severity, Text, states};
+use crate::model::{Fix, NodeName, Problem, Rule, Severity, Text, states};
 
 states! {
     /// The level of a remark.
@@ -38,7 +38,7 @@ pub struct Remark {
     /// The fact, without a full stop. It is for people: logic reads the kind.
     pub text: String,
     /// The next step: a command or an instruction.
-    pub fix: Option<String>,
+    pub fix: Option<Fix>,
 }
 
 /// What a remark means for exit codes, queries and verdicts.
@@ -53,7 +53,7 @@ pub(crate) enum RemarkKind {
     AwaitsScheduler(Box<ForecastQuestion>),
     /// The copies of a volume have diverged, and this ends it after the action.
     SplitBrain {
-        fix: String,
+        fix: Fix,
     },
     /// The status shows the temporary constraint of a move.
     PendingMove,
@@ -180,25 +180,25 @@ impl Remark {
     }
 
     /// Adds the next step.
-    pub(crate) fn help(self, fix: impl Into<String>) -> Self {
-        Self { fix: Some(fix.into()), ..self }
+    pub(crate) fn help(self, fix: impl Into<Fix>) -> Self {
+        Self { fix: fix.into().if_any(), ..self }
     }
 
     /// A finding that an action would bring.
-    pub(crate) fn of_problem(problem: &Problem, cluster: &Cluster) -> Self {
+    pub(crate) fn of_problem(problem: &Problem) -> Self {
         let remark = match Consequence::of(problem) {
             Some(consequence) => Self::of_consequence(consequence, problem.title.to_string()),
             None => Self::new(RemarkLevel::of(problem.severity), problem.title.as_str()),
         };
-        remark.citing(problem, cluster)
+        remark.citing(problem)
     }
 
     /// Adds the id and the fix of the finding about the same fault. The level says what the fault means for this action, so a
     /// finding that is worse than that is named with its severity.
-    pub(crate) fn citing(self, problem: &Problem, cluster: &Cluster) -> Self {
+    pub(crate) fn citing(self, problem: &Problem) -> Self {
         let is_worse = RemarkLevel::of(problem.severity) > self.level;
         let severity = if is_worse { format!(" ({})", problem.severity.word()) } else { String::new() };
-        let fix = problem.steps.first().map(|step| cluster.render(&step.clone().without_keys()));
+        let fix = problem.steps.first().map(|step| step.clone().without_keys());
         Self { text: format!("{}{severity} [{}]", self.text, problem.rule), fix: fix.or(self.fix), ..self }
     }
 
@@ -222,7 +222,7 @@ pub struct Refusal {
 
 impl Refusal {
     /// A refusal with one reason.
-    pub(crate) fn because(title: impl Into<String>, message: impl Into<RemarkMessage>, fix: impl Into<String>) -> Self {
+    pub(crate) fn because(title: impl Into<String>, message: impl Into<RemarkMessage>, fix: impl Into<Fix>) -> Self {
         Self { title: title.into(), reasons: vec![Remark::new(RemarkLevel::Refuse, message).help(fix)] }
     }
 

@@ -86,7 +86,7 @@ fn a_needed_copy_may_leave_only_after_the_demotion() {
         "drbd disconnect store ha-node-2",
     ] {
         assert!(is_refused(&reduced, command, "nothing"), "{command}");
-        let fix = remarks(&reduced, command, "nothing").remove(0).fix.unwrap();
+        let fix = remarks(&reduced, command, "nothing").remove(0).fix.unwrap().to_string();
         assert!(fix.contains("ha-node-3") && fix.ends_with(": hatui resource demote disk-clone"), "{fix}");
         assert!(!is_refused(&complete, command, "nothing") && !is_refused(&demoted, command, "nothing"), "{command}");
     }

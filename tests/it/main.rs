@@ -8,6 +8,7 @@
 
 mod action_screens;
 mod agents;
+mod awaited_phrases;
 mod causes;
 mod chains;
 mod changes;
@@ -46,6 +47,7 @@ mod patching;
 mod planned_stop;
 mod plans;
 mod previews;
+mod printed_commands;
 mod provision;
 mod provision_properties;
 mod queries;

@@ -240,7 +240,10 @@ fn a_node_that_is_diskless_by_configuration_can_be_promoted_while_it_reaches_a_c
     let refusal = plan(&world).expect_err("no data");
     let reason = refusal.reasons.iter().find(|reason| reason.text.contains("diskless")).expect("the reason");
     assert_eq!(reason.text, "store on ha-node-2: diskless, not connected to an UpToDate copy");
-    assert_eq!(reason.fix.as_deref(), Some("check the network between the nodes, and wait for the resync"));
+    assert_eq!(
+        reason.fix.as_ref().unwrap().to_string(),
+        "check the network between the nodes, and wait for the resync"
+    );
 }
 
 #[test]
@@ -254,7 +257,7 @@ fn promotion_is_refused_in_likely_split_brain() {
         let world = World::named(situation);
         let intent = parse("resource move store-clone ha-node-2", world.situation()).expect("an action");
         let refusal = plan(&intent, world.situation()).expect_err(situation);
-        let fix = refusal.reasons.iter().filter_map(|reason| reason.fix.as_deref());
+        let fix = refusal.reasons.iter().filter_map(|reason| Some(reason.fix.as_ref()?.to_string()));
         assert!(
             fix.into_iter().any(|fix| fix.contains("hatui plan drbd resolve store --keep NODE")),
             "{situation}: {refusal:?}"
@@ -280,7 +283,8 @@ fn cleanup_fix_names_the_commands_of_hatui_and_pacemaker() {
     let world = World::named("plans: a resource failed at its threshold");
     let intent = parse("resource move web ha-node-2", world.situation()).expect("an action");
     let refusal = plan(&intent, world.situation()).expect_err("a refusal");
-    let fixes: Vec<&str> = refusal.reasons.iter().filter_map(|reason| reason.fix.as_deref()).collect();
+    let fixes: Vec<String> =
+        refusal.reasons.iter().filter_map(|reason| Some(reason.fix.as_ref()?.to_string())).collect();
     assert!(
         fixes
             .iter()

@@ -243,7 +243,7 @@ fn refuse_if_managed(draft: &mut PlanDraft<'_>, name: &DrbdName, node: &NodeName
     } else {
         draft.refuse(
             format!("Pacemaker manages DRBD here ({manager}), including the role of {name}"),
-            "move the promoted role instead: resource promote RESOURCE NODE",
+            fix!["move the promoted role instead: ", own!["resource", "promote", "RESOURCE", "NODE"]],
         );
     }
 }

@@ -89,7 +89,7 @@ fn refuse_if_inherited(draft: &mut PlanDraft<'_>, found: &FoundResource<'_>) {
     let situation = draft.situation;
     let options = situation.status().map(|status| &status.options);
     if options.and_then(|options| options.maintenance_mode) == Some(true) {
-        draft.refuse("the cluster is in maintenance mode", "end it first: cluster maintenance off");
+        draft.refuse("the cluster is in maintenance mode", fix!["end it first: ", Fix::end_cluster_maintenance()]);
     }
     let on = found.parts().iter().flat_map(|primitive| &primitive.on);
     let nodes: std::collections::BTreeSet<&NodeName> =

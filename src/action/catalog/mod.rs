@@ -42,7 +42,7 @@ pub fn plan(intent: &Intent, situation: Situation<'_>) -> Result<ActionPlan, Ref
         && !intent.is_of_stack()
         && !intent.is_edit()
     {
-        let fix = situation.cluster.render(&fix!["wait until a node reports, or see ", Remedy::Pane("nodes")]);
+        let fix = fix!["wait until a node reports, or see ", Remedy::Pane("nodes")];
         return Err(Refusal::because(title, "cluster state unknown", fix));
     }
     let mut draft = PlanDraft::new(intent, situation);
@@ -87,7 +87,7 @@ fn warn_of_no_return(draft: &mut PlanDraft<'_>) {
     };
     let cluster = draft.situation.cluster;
     let barring = cluster.boot_problems(node).filter(|problem| problem.rule == Rule::CannotRejoin);
-    let remarks: Vec<Remark> = barring.map(|problem| Remark::of_problem(problem, cluster)).collect();
+    let remarks: Vec<Remark> = barring.map(|problem| Remark::of_problem(problem)).collect();
     draft.remarks.extend(remarks);
 }
 

@@ -10,7 +10,7 @@ use super::{
 };
 use crate::forecast::preview::drbd_risks::{chosen_copy_remark, copies_in_use};
 use crate::forecast::settle::withheld_scores;
-use crate::model::{Location, NodeState, Restriction, Role, StartObstacle, fix, own};
+use crate::model::{Location, NodeState, Remedy, Restriction, Role, StartObstacle, fix, own};
 use crate::situation::command::native;
 use crate::situation::remark::{RemarkKind, RemarkMessage};
 
@@ -49,7 +49,8 @@ pub(super) fn plan(
     for node in from.iter().filter(|node| situation.state(node).is_some_and(NodeState::is_unclean)) {
         draft.refuse(
             format!("{root} was on {node}, which is UNCLEAN: the cluster recovers it after fencing"),
-            format!("fence {node}, or if it is powered off: stonith confirm {node}"),
+            fix![Remedy::Fence(node.clone()), ", or if it is powered off: ", Remedy::ConfirmOff(node.clone())]
+                .without_keys(),
         );
     }
     check_obstacles(&mut draft, &found, to);

@@ -217,7 +217,7 @@ fn check_copies(draft: &mut PlanDraft<'_>, SplitBrain { replica, keep, discard }
             ),
         ),
         (_, Some(better)) => {
-            let fix = fix!["keep the other copy: ", argv!["drbd", "resolve", name, "--keep", better.keep]];
+            let fix = fix!["keep the other copy: ", own!["drbd", "resolve", name, "--keep", better.keep]];
             draft.remark(
                 RemarkLevel::Raise,
                 RemarkMessage::lost_data(format!(

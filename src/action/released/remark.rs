@@ -49,13 +49,13 @@ impl From<WorkingRefusal> for Refusal {
 
 impl From<WorkingRemark> for Remark {
     fn from(remark: WorkingRemark) -> Self {
-        Self { level: remark.level, words: remark.text, helps: remark.fix }
+        Self { level: remark.level, words: remark.text, helps: remark.fix.map(|fix| fix.to_string()) }
     }
 }
 
 impl From<Remark> for WorkingRemark {
     fn from(remark: Remark) -> Self {
-        Self { level: remark.level, kind: kind_of(&remark), text: remark.words, fix: remark.helps }
+        Self { level: remark.level, kind: kind_of(&remark), text: remark.words, fix: remark.helps.map(Into::into) }
     }
 }
 
@@ -66,7 +66,7 @@ fn kind_of(remark: &Remark) -> RemarkKind {
         RemarkKind::UnknownName
     } else if remark.level == RemarkLevel::Raise && remark.words.ends_with(SPLIT_BRAIN) {
         let fix = remark.helps.as_deref().unwrap_or_default().trim_start_matches(AFTERWARDS);
-        RemarkKind::SplitBrain { fix: fix.to_owned() }
+        RemarkKind::SplitBrain { fix: fix.into() }
     } else {
         RemarkKind::General
     }

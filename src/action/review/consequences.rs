@@ -39,7 +39,7 @@ pub(super) fn remarks(plan: &ActionPlan, forecast: &Forecast, situation: Situati
     for failure in &forecast.failures {
         let is_reported =
             forecast.fenced.contains(&failure.node) && forecast.cause_of_fencing(&failure.node) == Some(failure);
-        let remark = Remark::new(RemarkLevel::Warn, failure.to_string()).help(situation.cluster.render(&failure.fix));
+        let remark = Remark::new(RemarkLevel::Warn, failure.to_string()).help(failure.fix.clone());
         if !is_reported && !has_objection(plan, &remark) && reported.insert((&failure.resource, &failure.reason)) {
             remarks.push(remark);
         }
@@ -47,7 +47,7 @@ pub(super) fn remarks(plan: &ActionPlan, forecast: &Forecast, situation: Situati
 
     for (id, problem) in &forecast.endangered {
         let remark = Remark::new(RemarkLevel::Warn, Forecast::risk(id, problem));
-        remarks.extend(Some(remark.citing(problem, situation.cluster)).filter(|remark| !has_objection(plan, remark)));
+        remarks.extend(Some(remark.citing(problem)).filter(|remark| !has_objection(plan, remark)));
     }
     remarks.extend(forecast.left_data(situation).into_iter().map(left_data));
     let unchecked = situation.cluster.readiness().inspection.data.unchecked.iter();
@@ -66,7 +66,7 @@ pub(super) fn remarks(plan: &ActionPlan, forecast: &Forecast, situation: Situati
     remarks.extend(forecast.ended_mounts.iter().map(|text| Remark::new(RemarkLevel::Warn, text.as_str())));
     let killed = forecast.killed_programs.iter().map(|text| Remark::new(RemarkLevel::Warn, text.as_str()));
     remarks.extend(killed.map(|remark| remark.help(Forecast::SPARE_PROGRAMS)));
-    remarks.extend(forecast.deprived.iter().map(|(instance, text)| deprived(instance, text, plan, situation)));
+    remarks.extend(forecast.deprived.iter().map(|(instance, text)| deprived(instance, text, plan)));
     remarks.extend(forecast.assumptions.iter().map(|text| Remark::new(RemarkLevel::Note, text.as_str())));
     let level = if situation.cluster.is_recorded() { RemarkLevel::Note } else { RemarkLevel::Warn };
     remarks.extend(forecast.unchecked.iter().map(|text| Remark::new(level, text.as_str())));
@@ -74,19 +74,14 @@ pub(super) fn remarks(plan: &ActionPlan, forecast: &Forecast, situation: Situati
 }
 
 /// Pacemaker notices the loss only at the next monitor, unless the resource is probed.
-fn deprived(
-    PlacedPrimitive { resource, node }: &PlacedPrimitive,
-    text: &str,
-    plan: &ActionPlan,
-    situation: Situation<'_>,
-) -> Remark {
+fn deprived(PlacedPrimitive { resource, node }: &PlacedPrimitive, text: &str, plan: &ActionPlan) -> Remark {
     let probe = native::refresh(&ActionTarget::ResourceOn(resource.clone(), node.clone()));
     if plan.steps.iter().any(|step| step.argv == probe) {
         return Remark::new(RemarkLevel::Warn, RemarkMessage::outage(format!("{resource} interrupted: {text}")));
     }
     let message = RemarkMessage::outage(format!("{resource} down until its next monitor: {text}"));
     let fix = fix!["afterwards: ", own!["resource", "refresh", resource, node]];
-    Remark::new(RemarkLevel::Warn, message).help(situation.cluster.render(&fix))
+    Remark::new(RemarkLevel::Warn, message).help(fix)
 }
 
 /// Nothing is destroyed, and a move can be the way back to the data, so this needs no confirmation of its own.
@@ -130,7 +125,7 @@ pub(in crate::action) fn lost_protection(location: &Location, situation: Situati
     let name = location.fenced_drbd().filter(|_| !situation.cluster.state().is_in_sync_for(location))?;
     let text = format!("data may be lost: only {} keeps an old copy of {name} from being promoted", location.id);
     let fix = ways_of_stranded(&DrbdName::new(name), situation)
-        .unwrap_or_else(|| "connect the copies, and wait for the resync: DRBD's handler then removes it".to_owned());
+        .unwrap_or_else(|| "connect the copies, and wait for the resync: DRBD's handler then removes it".into());
     Some(Remark::of_consequence(Consequence::DataLoss(name.into()), text).help(fix))
 }
 

@@ -4,12 +4,12 @@
 
 use crate::action::intent::Intent;
 use crate::action::plan::ActionPlan;
-use crate::forecast::preview::losses::{against_switchover, loss_remark, rendered, stall_remark};
+use crate::forecast::preview::losses::{against_switchover, loss_remark, stall_remark};
 use crate::forecast::settle::{Forecast, PlacedPrimitive};
 use crate::model::copies::profiles::{Election, Switchover};
 use crate::model::copies::{CopyLoss, CopySet, CopyState, DataCopy};
 use crate::model::findings::databases::problem;
-use crate::model::{NodeName, NodeState, Role};
+use crate::model::{Fix, NodeName, NodeState, Role};
 use crate::situation::Situation;
 use crate::situation::operands::StackTask;
 use crate::situation::remark::{Consequence, Remark, RemarkKind, RemarkLevel};
@@ -88,7 +88,7 @@ fn old_primary(set: &CopySet, copy: &DataCopy, situation: Situation<'_>) -> Opti
     let text = format!("{}. {}", finding.title, set.profile.repair?.harm);
     Some(
         Remark::of_consequence(Consequence::OldPrimary(copy.node.clone()), text)
-            .help(rendered(&finding.steps, situation)),
+            .help(Fix::joined(finding.steps.clone())),
     )
 }
 

@@ -16,7 +16,7 @@ pub(super) fn remarks(changes: &[&Change], situation: Situation<'_>) -> Vec<Rema
         .collect();
     let remarks = arrivals.into_iter().filter_map(|(service, node)| {
         let comparison = situation.cluster.comparison(node, service)?;
-        let obstacle = comparison.obstacle(situation.cluster)?;
+        let obstacle = comparison.obstacle()?;
         let message = format!("{service} would not start: {}", obstacle.description);
         let is_fencing_off = situation.status().and_then(|status| status.options.fencing_enabled) == Some(false);
         let remark = match comparison.unstoppable.as_ref().filter(|_| !is_fencing_off) {
@@ -26,7 +26,7 @@ pub(super) fn remarks(changes: &[&Change], situation: Situation<'_>) -> Vec<Rema
             ),
             None => Remark::new(RemarkLevel::Raise, message),
         };
-        Some(remark.help(obstacle.fix?.as_str()))
+        Some(remark.help(obstacle.fix?))
     });
     remarks.collect()
 }

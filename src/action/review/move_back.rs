@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use crate::action::intent::Intent;
 use crate::action::plan::ActionPlan;
 use crate::forecast::preview::{Preview, phrase};
-use crate::model::{Change, ChangeKind, NodeName, ResourceId, Score};
+use crate::model::{Change, ChangeKind, NodeName, ResourceId, Score, fix, own};
 use crate::situation::Situation;
 use crate::situation::remark::{Remark, RemarkLevel};
 
@@ -37,7 +37,7 @@ impl Preview {
                 Some(causes) => format!("{resource} would not stay on {to}: {causes}"),
                 None => format!("after the temporary constraint is removed, the cluster would {}", back.join(", ")),
             };
-            let fix = format!("keep the constraint: resource move-with-constraint {resource} {to}");
+            let fix = fix!["keep the constraint: ", own!["resource", "move-with-constraint", resource, to]];
             Remark::new(RemarkLevel::Refuse, message).help(fix)
         })
     }

@@ -13,7 +13,7 @@ use crate::forecast::preview::drbd_risks::copies_in_use;
 use crate::forecast::preview::losses::is_healthy;
 use crate::forecast::preview::{Preview, phrase};
 use crate::forecast::settle::apply_changes;
-use crate::model::{Change, ChangeKind, Fix, ResourceId, Role, Score, Text, units};
+use crate::model::{Change, ChangeKind, Fix, ResourceId, Role, Score, Text, fix, units};
 use crate::situation::Situation;
 use crate::situation::operands::{Switch, list};
 use crate::situation::remark::{Remark, RemarkLevel, RemarkMessage};
@@ -117,7 +117,7 @@ impl Preview {
         {
             let message =
                 format!("the cluster would not promote DRBD on {keep}: another constraint or score prevents it");
-            remarks.push(Remark::new(RemarkLevel::Refuse, message).help(why_fix(plan, situation)));
+            remarks.push(Remark::new(RemarkLevel::Refuse, message).help(why_fix(plan)));
         }
         remarks
     }
@@ -183,7 +183,7 @@ fn missing_remark(plan: &ActionPlan, why: &Text) -> Remark {
 /// The refusal of a move that would not bring its resource to the target.
 fn no_move_refusal(plan: &ActionPlan, situation: Situation<'_>) -> Remark {
     if let Some(failure) = plan.forecast.as_ref().and_then(|forecast| forecast.failures.first()) {
-        return Remark::new(RemarkLevel::Refuse, failure.to_string()).help(situation.cluster.render(&failure.fix));
+        return Remark::new(RemarkLevel::Refuse, failure.to_string()).help(failure.fix.clone());
     }
     if let Intent::Move { resource, to, .. } = &plan.intent
         && let Some(found) = situation.find(resource)
@@ -199,21 +199,21 @@ fn no_move_refusal(plan: &ActionPlan, situation: Situation<'_>) -> Remark {
             .find(|part| !part.is_drbd() && situation.cluster.veto(&part.id, to) == Some(Score::MinusInfinity))
     {
         let message = format!("the agent of {} forbids a promotion on {to}: its score there is -INFINITY", part.id);
-        return Remark::new(RemarkLevel::Refuse, message).help(why_fix(plan, situation));
+        return Remark::new(RemarkLevel::Refuse, message).help(why_fix(plan));
     }
     if let Intent::Move { resource, to, .. } = &plan.intent
         && let Some(pins) = move_back::preferences([resource], to, Score::Infinity, situation)
     {
         let message = format!("the cluster would not move it: {pins}");
-        return Remark::new(RemarkLevel::Refuse, message).help(why_fix(plan, situation));
+        return Remark::new(RemarkLevel::Refuse, message).help(why_fix(plan));
     }
     Remark::new(RemarkLevel::Refuse, "the cluster would not move it: another constraint or score keeps it there")
-        .help(format!("move the resource that it runs with, or {}", why_fix(plan, situation)))
+        .help(fix!["move the resource that it runs with, or ", why_fix(plan)])
 }
 
-fn why_fix(plan: &ActionPlan, situation: Situation<'_>) -> String {
+fn why_fix(plan: &ActionPlan) -> Fix {
     let resource = if let Intent::Move { resource, .. } = &plan.intent { resource.clone() } else { "RESOURCE".into() };
-    situation.cluster.render(&Fix::ask_why(&resource).without_keys())
+    Fix::ask_why(&resource).without_keys()
 }
 
 /// The remark on a last step that could not be simulated.

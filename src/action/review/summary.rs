@@ -27,7 +27,7 @@ pub(crate) enum SummaryLevel {
     Refusal,
 }
 
-fn summary_line(remark: &Remark) -> Detail<SummaryLevel> {
+fn summary_line(remark: &Remark, situation: Situation<'_>) -> Detail<SummaryLevel> {
     let level = match remark.level {
         RemarkLevel::Refuse => SummaryLevel::Refusal,
         _ if remark.loses_data() => SummaryLevel::LostData,
@@ -38,7 +38,7 @@ fn summary_line(remark: &Remark) -> Detail<SummaryLevel> {
         RemarkLevel::Raise if remark.consequence().is_some() => SummaryLevel::Consequence,
         RemarkLevel::Raise => SummaryLevel::Danger,
     };
-    Detail { level, words: remark.text.clone(), helps: remark.fix.clone() }
+    Detail { level, words: remark.text.clone(), helps: remark.fix.as_ref().map(|fix| situation.cluster.render(fix)) }
 }
 
 /// The services that stop when a copy has caught up.
@@ -72,7 +72,7 @@ impl Preview {
         situation: Situation<'_>,
         last_downtime: impl Fn(&[ResourceId]) -> Option<Downtime>,
     ) -> WorstFirst<SummaryLevel> {
-        let mut lines: Vec<_> = plan.remarks.iter().map(summary_line).collect();
+        let mut lines: Vec<_> = plan.remarks.iter().map(|remark| summary_line(remark, situation)).collect();
         lines.extend(deferred_interruption(plan, situation));
         match Headline::of(&lines).map(Headline::level) {
             // Warnings do not matter while the action is refused.

@@ -15,6 +15,7 @@ use super::action_edit::{put_differences, put_need};
 use crate::action::Execution;
 use crate::app::App;
 use crate::app::actions::Stage;
+use crate::model::Cluster;
 use crate::model::units::{format_seconds, percent};
 use crate::situation::remark::Refusal;
 use crate::text::clock::span;
@@ -48,7 +49,7 @@ pub(super) fn page(app: &App, width: usize, layout: CommandLayout) -> Page {
             (refusal.title.clone(), &[])
         }
         Stage::Refused { refusal, .. } => {
-            refused(&mut page, refusal);
+            refused(&mut page, refusal, app.live());
             (refusal.title.clone(), &[])
         }
         Stage::Previewing { plan, since } => {
@@ -84,7 +85,7 @@ pub(super) fn page(app: &App, width: usize, layout: CommandLayout) -> Page {
     Page { title, lines: page.into_lines(), fixed, keys }
 }
 
-fn refused(page: &mut PageBuilder, refusal: &Refusal) {
+fn refused(page: &mut PageBuilder, refusal: &Refusal, cluster: &Cluster) {
     if refusal.is_needless() {
         for reason in &refusal.reasons {
             page.put(Line::plain(reason.text.as_str()));
@@ -93,7 +94,8 @@ fn refused(page: &mut PageBuilder, refusal: &Refusal) {
     }
     page.put(Line::of(Tone::Bad, format!("refused: {}", refusal.title)));
     for reason in &refusal.reasons {
-        remark(page, Tone::Bad, "✗", &reason.text, reason.fix.as_deref());
+        let fix = reason.fix.as_ref().map(|fix| cluster.render(fix));
+        remark(page, Tone::Bad, "✗", &reason.text, fix.as_deref());
     }
 }
 

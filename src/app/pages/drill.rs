@@ -175,7 +175,7 @@ pub(crate) fn put_preview(app: &App, page: &mut PageBuilder) {
     if let Some(refusal) = drill.refusal() {
         page.blank();
         page.put(Line::of(Tone::Bad, format!("refused: {}", refusal.cause)));
-        refusal.fix.iter().for_each(|fix| page.item(2, Line::fix(fix)));
+        refusal.fix.iter().for_each(|fix| page.item(2, Line::fix(app.live().render(fix))));
         return;
     }
 

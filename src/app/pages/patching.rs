@@ -1,8 +1,8 @@
 //! Rolling maintenance with a command: its preview, its progress and its result, for the page and for the command line.
 
 use crate::app::App;
-use crate::model::NodeName;
 use crate::model::units::{count, joined, span};
+use crate::model::{Cluster, NodeName};
 use crate::sequence::gaps::NotWhole;
 use crate::sequence::rolling::itinerary::AnnouncedInterruption;
 use crate::sequence::rolling::order::{Continuation, PatchOrder, RebootPolicy};
@@ -23,13 +23,13 @@ pub(super) fn page(app: &App, patching: &Patching, width: usize) -> Page {
             &[("x", "cancel")]
         }
         PatchPhase::Refused => {
-            put_preview(patching, &mut page);
+            put_preview(patching, app.live(), &mut page);
             &[("e", "change"), ("x", "close")]
         }
         PatchPhase::Ready => {
             page.put(Line::of(Tone::Key, "y ").then("confirms all of this; nothing more is asked"));
             page.blank();
-            put_preview(patching, &mut page);
+            put_preview(patching, app.live(), &mut page);
             &[("y", "confirm"), ("x", "cancel")]
         }
         PatchPhase::Beginning | PatchPhase::Working(..) | PatchPhase::Finishing | PatchPhase::Stopping(_) => {
@@ -39,7 +39,7 @@ pub(super) fn page(app: &App, patching: &Patching, width: usize) -> Page {
             &[("a", "show action"), ("x", "stop rolling")]
         }
         PatchPhase::Done | PatchPhase::Stopped(_) => {
-            put_result(patching, "", &mut page);
+            put_result(patching, app.live(), "", &mut page);
             if patching.phase == PatchPhase::Done { &[] } else { &[("e", "go on")] }
         }
     };
@@ -80,7 +80,7 @@ pub(crate) fn title(patching: &Patching) -> String {
     }
 }
 
-pub(crate) fn put_preview(patching: &Patching, page: &mut PageBuilder) {
+pub(crate) fn put_preview(patching: &Patching, cluster: &Cluster, page: &mut PageBuilder) {
     if patching.phase == PatchPhase::Ready {
         page.put(Line::of(Tone::Title, title(patching)));
         page.blank();
@@ -97,10 +97,10 @@ pub(crate) fn put_preview(patching: &Patching, page: &mut PageBuilder) {
              is whole again. Any surprise stops the run.",
         ));
     }
-    put_remarks(patching, page);
+    put_remarks(patching, cluster, page);
 }
 
-fn put_remarks(patching: &Patching, page: &mut PageBuilder) {
+fn put_remarks(patching: &Patching, cluster: &Cluster, page: &mut PageBuilder) {
     if !patching.remarks.is_empty() {
         page.blank();
     }
@@ -111,7 +111,7 @@ fn put_remarks(patching: &Patching, page: &mut PageBuilder) {
             RemarkLevel::Refuse => Line::of(Tone::Bad, "✗ refused: "),
         };
         page.hanging(start, Line::plain(remark.text.as_str()));
-        remark.fix.iter().for_each(|fix| page.item(2, Line::fix(fix.as_str())));
+        remark.fix.iter().for_each(|fix| page.item(2, Line::fix(cluster.render(fix))));
     }
 }
 
@@ -173,14 +173,14 @@ pub(crate) fn interruption(one: &AnnouncedInterruption) -> String {
 }
 
 /// The result, and the ways on. `hatui`: what stands before a command, with its space.
-pub(crate) fn put_result(patching: &Patching, hatui: &str, page: &mut PageBuilder) {
+pub(crate) fn put_result(patching: &Patching, cluster: &Cluster, hatui: &str, page: &mut PageBuilder) {
     put_nodes(patching, page);
-    put_ending(patching, hatui, page);
+    put_ending(patching, cluster, hatui, page);
 }
 
 /// The notes, the verdict and the ways on.
-pub(crate) fn put_ending(patching: &Patching, hatui: &str, page: &mut PageBuilder) {
-    put_remarks(patching, page);
+pub(crate) fn put_ending(patching: &Patching, cluster: &Cluster, hatui: &str, page: &mut PageBuilder) {
+    put_remarks(patching, cluster, page);
     page.blank();
     if patching.phase == PatchPhase::Done {
         return page.put(Line::of(Tone::Good, headline(patching)));
@@ -193,7 +193,7 @@ pub(crate) fn put_ending(patching: &Patching, hatui: &str, page: &mut PageBuilde
     }
     page.put(Line::of(Tone::Bad, headline(patching)));
     if let PatchPhase::Stopped(Surprise { fix: Some(fix), .. }) = &patching.phase {
-        page.item(2, Line::fix(fix.as_str()));
+        page.item(2, Line::fix(cluster.render(fix)));
     }
     for (purpose, option) in ways_on(patching) {
         page.unwrapped(

@@ -215,7 +215,7 @@ fn sections<'a>(cluster: &Cluster, why: &'a WhyAnswer) -> Vec<NodeSection<'a>> {
         };
         details.splice(
             ..0,
-            lack.and_then(|lack| lack.fix).map(|fix| IndentedLine { indent: 2, line: Line::fix(fix.as_str()) }),
+            lack.and_then(|lack| lack.fix).map(|fix| IndentedLine { indent: 2, line: Line::fix(cluster.render(&fix)) }),
         );
         let may_join = has_many || place.obstacles().any(|reason| !reason.behind.is_empty());
         match sections.iter_mut().find(|known| may_join && known.state == state && known.details == details) {

@@ -7,9 +7,9 @@ use super::dependencies::OrderingCommands;
 use super::scope::SetAside;
 use super::values::{Schema, is_id};
 use super::{Checked, ConfigEdit, EditCommand, EditError, EditedCib};
-use crate::model::ResourceId;
 use crate::model::cib::{CibBranch, CibDocument, CibElement, CibRevision};
 use crate::model::pacemaker::agents::Agents;
+use crate::model::{Fix, ResourceId};
 use crate::situation::remark::{Remark, RemarkKind, RemarkLevel, RemarkMessage, no_such};
 
 pub(super) struct Editor<'a> {
@@ -29,7 +29,7 @@ pub(super) struct Editor<'a> {
 }
 
 /// A refusal after which the command cannot continue.
-pub(super) fn refusal(message: impl Into<RemarkMessage>, fix: impl Into<String>) -> EditError {
+pub(super) fn refusal(message: impl Into<RemarkMessage>, fix: impl Into<Fix>) -> EditError {
     EditError::Refused(vec![Remark::new(RemarkLevel::Refuse, message).help(fix)])
 }
 
@@ -165,7 +165,7 @@ impl<'a> Editor<'a> {
         self.remark(Remark::new(RemarkLevel::Note, message));
     }
 
-    pub(super) fn warn(&mut self, message: String, fix: impl Into<String>) {
+    pub(super) fn warn(&mut self, message: String, fix: impl Into<Fix>) {
         self.remark(Remark::new(RemarkLevel::Warn, message).help(fix));
     }
 
@@ -246,7 +246,9 @@ impl<'a> Editor<'a> {
 fn with_line(remark: Remark, line: Option<usize>) -> Remark {
     match line {
         Some(line) => {
-            let fix = remark.fix.map(|fix| if fix.ends_with(OR_FORCE) { format!("{fix} to line {line}") } else { fix });
+            let fix = remark
+                .fix
+                .map(|fix| if fix.to_string().ends_with(OR_FORCE) { fix.and(format!(" to line {line}")) } else { fix });
             Remark { kind: RemarkKind::General, text: format!("line {line}: {}", remark.text), fix, ..remark }
         }
         None => remark,

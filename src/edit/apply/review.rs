@@ -21,7 +21,7 @@ pub(crate) fn mistakes(document: &CibDocument, agents: &Agents) -> Vec<Problem> 
     let mut problems: Vec<_> =
         cycles.map(|cycle| mistake(Topic::Cluster, Severity::Warning, &cycle, "delete one of these orders")).collect();
     let mut add = |subject: Topic, severity: Severity, objections: Vec<Remark>| {
-        let advice = |remark: &Remark| remark.fix.clone().unwrap_or_default();
+        let advice = |remark: &Remark| remark.fix.clone().unwrap_or_default().to_string();
         problems.extend(objections.iter().map(|one| mistake(subject.clone(), severity, &one.text, &advice(one))));
     };
 

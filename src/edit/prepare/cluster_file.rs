@@ -115,7 +115,10 @@ mod tests {
         let overwritten: Vec<_> =
             changes(old.root(), new.root()).into_iter().filter_map(OverwrittenElement::of).collect();
         let output = format!("<configuration>\n</configuration>\n{recorded}\n");
-        warnings(&overwritten, output.as_bytes()).into_iter().filter_map(|warning| warning.fix).collect()
+        warnings(&overwritten, output.as_bytes())
+            .into_iter()
+            .filter_map(|warning| Some(warning.fix?.to_string()))
+            .collect()
     }
 
     #[test]

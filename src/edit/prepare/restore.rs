@@ -12,7 +12,7 @@ use crate::edit::apply::{self, ConfigEdit, EditCommand, EditError, EditedCib, da
 use crate::model::cib::{CibBranch, CibDocument, CibElement, CibRevision, SECTIONS};
 use crate::model::pacemaker::agents::{AgentFailure, AgentQuestion, Agents};
 use crate::model::units::joined;
-use crate::model::{ResourceId, Text};
+use crate::model::{Fix, ResourceId, Text};
 use crate::situation::operands::list;
 use crate::situation::remark::{Consequence, Remark, RemarkLevel, RemarkMessage, no_such};
 
@@ -61,7 +61,7 @@ struct Restore<'a> {
     named_states: Vec<KeptState>,
 }
 
-fn refusal(message: impl Into<RemarkMessage>, fix: impl Into<String>) -> EditError {
+fn refusal(message: impl Into<RemarkMessage>, fix: impl Into<Fix>) -> EditError {
     EditError::Refused(vec![Remark::new(RemarkLevel::Refuse, message).help(fix)])
 }
 
@@ -93,7 +93,7 @@ pub(super) fn restored(
 
     if let Some(kept) = kept::note(&document, &backup, scope) {
         if is_equal(present.configuration(), document.configuration()) {
-            let message = joined([kept.text].into_iter().chain(kept.fix), "; ");
+            let message = joined([kept.text].into_iter().chain(kept.fix.map(|fix| fix.to_string())), "; ");
             return Err(EditError::Refused(vec![Remark::needless(&message)]));
         }
         notes.push(kept);

@@ -9,10 +9,9 @@ use super::request::{EditNeed, Unprepared};
 use crate::edit::action_record::RecordedUndo;
 use crate::edit::apply::{SecretSource, UnreadSecret, dangling_entries, is_constraint};
 use crate::model::cib::{CibDocument, CibEdit, CibElement, EditConflict, MissingSecret};
-use crate::model::fixes::quoted;
 use crate::model::listing::differences;
 use crate::model::units::joined;
-use crate::model::{Cluster, Text};
+use crate::model::{Cluster, Text, fix, own};
 use crate::situation::remark::{Remark, RemarkLevel};
 
 const SEE_LIST: &str = "`hatui undo --list`, or Z in the monitor, shows the undo of each change";
@@ -145,9 +144,12 @@ impl SelectedUndo {
         }
         let mut reasons: Vec<_> =
             lines.iter().map(|line| Remark::new(RemarkLevel::Refuse, format!("changed since: {line}"))).collect();
-        let older = self.older.as_ref().map(|title| format!("; `undo {}` undoes {title}", self.request.skipped + 2));
+        let older = self
+            .older
+            .as_ref()
+            .map(|title| fix!["; ", own!["undo", self.request.skipped + 2], format!(" undoes {title}")]);
         if let Some(last) = reasons.last_mut() {
-            last.fix = Some(format!("set the values that you want with a new change{}", older.unwrap_or_default()));
+            last.fix = Some(fix!["set the values that you want with a new change", older.unwrap_or_default()]);
         }
         reasons
     }
@@ -158,9 +160,9 @@ fn dangling_refusal(entry: CibElement<'_>) -> Remark {
     let kind = if is_constraint(entry) { "constraint" } else { entry.name() };
     let message = format!("{} {id} still refers to what the undo would delete", Text::new(kind));
     let fix = if is_constraint(entry) {
-        format!("first run `hatui constraint remove {}`", quoted(&id))
+        fix!["first: ", own!["constraint", "remove", id]]
     } else {
-        format!("first remove that reference from {id}")
+        format!("first remove that reference from {id}").into()
     };
     Remark::new(RemarkLevel::Refuse, message).help(fix)
 }

@@ -2,9 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use crate::model::fixes::quoted;
 use crate::model::{
-    Change, ChangeKind, ConnectionState, DiskState, DrbdName, NodeName, PromotionRisk, ReplicaSet, fix, own,
+    Change, ChangeKind, ConnectionState, DiskState, DrbdName, Fix, NodeName, PromotionRisk, ReplicaSet, argv, fix, own,
 };
 use crate::situation::remark::{Remark, RemarkLevel};
 use crate::situation::{Situation, is_drbd, progress_suffix};
@@ -42,7 +41,7 @@ pub(crate) fn copies_in_use(situation: Situation<'_>, on: &BTreeSet<NodeName>, t
 
 /// The remark against a copy that is StandAlone while its peer is unknown: the peer may have newer data, but this copy may be
 /// the only one left.
-fn standalone_remark(situation: Situation<'_>, replica: &ReplicaSet, node: &NodeName) -> Option<Remark> {
+fn standalone_remark(replica: &ReplicaSet, node: &NodeName) -> Option<Remark> {
     let mut ends = replica.ends(node).filter(|_| !replica.is_primary(node));
     let end = ends.find(|end| {
         let is_alone = end.report == Some(&ConnectionState::StandAlone) && end.peer_report.is_none();
@@ -50,7 +49,7 @@ fn standalone_remark(situation: Situation<'_>, replica: &ReplicaSet, node: &Node
     })?;
     let message = format!("{} on {node}: StandAlone, may be older than the copy on {}", replica.name, end.peer);
     let fix = fix!["connect it first: ", own!["drbd", "connect", replica.name, node]];
-    Some(Remark::new(RemarkLevel::Raise, message).help(situation.cluster.render(&fix)))
+    Some(Remark::new(RemarkLevel::Raise, message).help(fix))
 }
 
 /// The remark on promoting the copy on a node that the operator chose.
@@ -63,51 +62,50 @@ pub(crate) fn chosen_copy_remark(situation: Situation<'_>, replica: &ReplicaSet,
 /// The remark against promoting the copy on `node`; `None`: nothing is known against it.
 fn copy_remark(situation: Situation<'_>, replica: &ReplicaSet, node: &NodeName) -> Option<Remark> {
     let name = &replica.name;
-    let Some(doubt) = replica.promotion_risk(node) else { return standalone_remark(situation, replica, node) };
+    let Some(doubt) = replica.promotion_risk(node) else { return standalone_remark(replica, node) };
     let (message, fix) = match doubt {
         PromotionRisk::New => (
             format!("{name} was never synchronized: no copy has valid data"),
-            format!("on the node with the right data: drbdadm primary --force {}", quoted(name)),
+            fix!["on the node with the right data: ", argv!["drbdadm", "primary", "--force", name]],
         ),
         PromotionRisk::NoData => (
             format!("{name} on {node}: diskless, not connected to an UpToDate copy"),
-            way_to_connect(situation, replica, node, "connect it"),
+            way_to_connect(replica, node, "connect it"),
         ),
         PromotionRisk::NotUpToDate(disk, resync) => {
             let progress = resync.map_or_else(String::new, |sync| format!(", SyncTarget{}", progress_suffix(sync)));
             let word = disk.map_or("unknown", DiskState::word);
             let is_cut_off = disk.is_some() && !replica.replicates(node);
-            let to_connect = || is_cut_off.then(|| way_to_connect(situation, replica, node, "connect it"));
+            let to_connect = || is_cut_off.then(|| way_to_connect(replica, node, "connect it"));
             let fix = ways_of_stranded(name, situation).or_else(to_connect).filter(|_| resync.is_none());
             (
                 format!("{name} on {node}: disk {word}{progress}"),
-                fix.unwrap_or_else(|| "wait until it is UpToDate".to_owned()),
+                fix.unwrap_or_else(|| "wait until it is UpToDate".into()),
             )
         }
-        PromotionRisk::Split(connection) => (
-            format!("{name}: copies differ (split brain)"),
-            situation.cluster.render(&replica.way_out_of_split_brain(connection)),
-        ),
+        PromotionRisk::Split(connection) => {
+            (format!("{name}: copies differ (split brain)"), replica.way_out_of_split_brain(connection))
+        }
         PromotionRisk::Apart(used) => (
             format!("{name} on {node}: not connected to the copy in use on {used}, may be outdated"),
-            way_to_connect(situation, replica, node, "connect it and wait until it is UpToDate"),
+            way_to_connect(replica, node, "connect it and wait until it is UpToDate"),
         ),
     };
     Some(Remark::new(RemarkLevel::Refuse, message).help(fix))
 }
 
 /// `drbd connect` helps only on an end that is StandAlone. The others try to connect already.
-fn way_to_connect(situation: Situation<'_>, replica: &ReplicaSet, node: &NodeName, advice: &str) -> String {
+fn way_to_connect(replica: &ReplicaSet, node: &NodeName, advice: &str) -> Fix {
     let is_standalone = matches!(replica.connection(node), None | Some(ConnectionState::StandAlone));
     match is_standalone.then_some(node).or_else(|| replica.standalone_peers(node).next()) {
-        Some(end) => situation.cluster.render(&fix![advice, ": ", own!["drbd", "connect", replica.name, end]]),
-        None => "check the network between the nodes, and wait for the resync".to_owned(),
+        Some(end) => fix![advice, ": ", own!["drbd", "connect", replica.name, end]],
+        None => "check the network between the nodes, and wait for the resync".into(),
     }
 }
 
 /// The fixes that the findings have for a volume whose newest copy is on a node that is down.
-pub(crate) fn ways_of_stranded(name: &DrbdName, situation: Situation<'_>) -> Option<String> {
+pub(crate) fn ways_of_stranded(name: &DrbdName, situation: Situation<'_>) -> Option<Fix> {
     let volume = situation.cluster.stranded_volumes(situation.now).into_iter().find(|volume| volume.name == *name)?;
     let ways = [volume.safe_way()].into_iter().chain(volume.survival());
-    Some(ways.map(|way| situation.cluster.render(&way)).collect::<Vec<_>>().join("; "))
+    Some(Fix::joined(ways))
 }

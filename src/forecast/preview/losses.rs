@@ -4,7 +4,6 @@ use crate::forecast::settle::{Forecast, OldCopy};
 use crate::model::copies::profiles::Switchover;
 use crate::model::copies::{CopySet, DataCopy};
 use crate::model::findings::databases::problem;
-use crate::model::units::joined;
 use crate::model::{DrbdName, Fix, NodeName, NodeState, QuorumPolicy, fix, own};
 use crate::situation::Situation;
 use crate::situation::remark::{Consequence, Remark, RemarkLevel, RemarkMessage};
@@ -17,12 +16,14 @@ pub(crate) fn is_healthy(node: &NodeName, situation: Situation<'_>) -> bool {
 
 pub(crate) fn fencing(node: &NodeName, forecast: &Forecast, situation: Situation<'_>) -> Remark {
     let (text, fix) = match forecast.cause_of_fencing(node) {
-        Some(failure) => (failure.fencing(), situation.cluster.render(&failure.fix)),
+        Some(failure) => (failure.fencing(), failure.fix.clone()),
         None if forecast.ends_quorum && situation.cluster.quorum_policy() == QuorumPolicy::Fence => (
             format!("{node} would be fenced by no-quorum-policy, because quorum is lost"),
-            "bring more nodes online first".to_owned(),
+            "bring more nodes online first".into(),
         ),
-        None => (format!("{node} would be fenced"), format!("first repair and clean up what has failed on {node}")),
+        None => {
+            (format!("{node} would be fenced"), format!("first repair and clean up what has failed on {node}").into())
+        }
     };
     Remark::of_consequence(Consequence::Fencing(node.clone()), text).help(fix)
 }
@@ -32,25 +33,23 @@ pub(crate) fn lost_writes(old: &OldCopy, situation: Situation<'_>) -> Remark {
         .help(way_to_newer_copy(&old.name, &old.newer, situation))
 }
 
-pub(crate) fn way_to_newer_copy(name: &DrbdName, newer: &NodeName, situation: Situation<'_>) -> String {
+pub(crate) fn way_to_newer_copy(name: &DrbdName, newer: &NodeName, situation: Situation<'_>) -> Fix {
     let replica = situation.replica(name);
-    let fix = match situation.state(newer) {
+    match situation.state(newer) {
         Some(NodeState::Standby) => fix!["first: ", own!["node", "online", newer]],
         Some(state) if !state.is_up() => fix![format!("first repair {newer}, then: "), own!["cluster", "start", newer]],
         _ => match replica.zip(replica.and_then(|replica| replica.split())) {
             Some((replica, connection)) => replica.way_out_of_split_brain(connection),
             None => format!("first connect {name} to {newer}, and wait for the resync").into(),
         },
-    };
-    situation.cluster.render(&fix)
+    }
 }
 
 /// The consequence of promoting a copy that does not follow.
 pub(crate) fn loss_remark(set: &CopySet, copy: &DataCopy, is_certain: bool, situation: Situation<'_>) -> Remark {
     let (name, node, verb) = (&set.name, &copy.node, if is_certain { "is" } else { "can be" });
     let cause = format!("{name} {verb} promoted on {node}, whose copy does not follow: {}", copy.trouble());
-    Remark::lost_writes(name, is_certain, &cause)
-        .help(rendered(&problem(situation.cluster, set, copy).steps, situation))
+    Remark::lost_writes(name, is_certain, &cause).help(Fix::joined(problem(situation.cluster, set, copy).steps))
 }
 
 /// Why a move or a standby of the primary is not the whole takeover.
@@ -59,7 +58,7 @@ pub(crate) fn against_switchover(set: &CopySet, situation: Situation<'_>) -> Opt
     let published = situation.cluster.published(set, old);
     if let Some(steps) = published.procedure() {
         let text = format!("for {}, a move or a standby of the primary is no takeover", set.profile.program);
-        return Some(Remark::new(RemarkLevel::Raise, text).help(rendered(&steps, situation)));
+        return Some(Remark::new(RemarkLevel::Raise, text).help(Fix::joined(steps)));
     }
     let need = published.need_after_loss().filter(|_| set.profile.switchover == Switchover::LeavesOldPrimary)?;
     let text = format!("afterwards, {name} must be {need} on {old}: its agent starts no old primary");
@@ -70,8 +69,4 @@ pub(crate) fn stall_remark(set: &CopySet) -> Remark {
     let text = format!("the commits of {} would hang: they wait for a synchronous copy, and none is left", set.name);
     Remark::new(RemarkLevel::Raise, RemarkMessage::outage(text))
         .help("add a standby, or empty synchronous_standby_names on all nodes for that time")
-}
-
-pub(crate) fn rendered(steps: &[Fix], situation: Situation<'_>) -> String {
-    joined(steps.iter().map(|step| situation.cluster.render(step)), "; ")
 }

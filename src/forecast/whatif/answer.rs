@@ -16,7 +16,7 @@ use super::takeover::{self, SimulatedLoss};
 use super::{Question, Votes};
 use crate::model::drbd::openers::Openers;
 use crate::model::{
-    Change, CibVersion, Item, NodeName, Placement, PreviewOutput, ResourceId, Skeleton, Takeovers, Text, states,
+    Change, CibVersion, Fix, Item, NodeName, Placement, PreviewOutput, ResourceId, Skeleton, Takeovers, Text, states,
 };
 use crate::situation::Situation;
 use crate::situation::headline::{Detail, Headline, WorstFirst};
@@ -61,6 +61,13 @@ impl Outlook {
 
 /// A reason for the answer, with the result by this reason alone. With [`Outlook::Fine`] it is for information only.
 pub type AnswerReason = Detail<Outlook>;
+
+impl AnswerReason {
+    /// A released reason has its fix as text, so this is where it is rendered.
+    pub(super) fn with_fix(self, fix: Option<&Fix>, situation: Situation<'_>) -> Self {
+        Self { helps: fix.map(|fix| situation.cluster.render(fix)), ..self }
+    }
+}
 
 /// The result for a top-level resource: a primitive, group, clone or bundle.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -254,7 +261,7 @@ impl Assessment {
             let mut answer =
                 Answer { revision: previewed.revision, ..Answer::unknown(question.clone(), situation, why) };
             let takeovers = loss.judge(&mut answer.services, Some(&format!("no simulation ({why})")));
-            return Self { answer: answer.with(takeover::reasons(&takeovers)), takeovers };
+            return Self { answer: answer.with(takeover::reasons(&takeovers, situation)), takeovers };
         };
         let placed = situation.placements();
         let after = on_hosts(situation, placements_after(simulation, &placed, lost));
@@ -269,8 +276,10 @@ impl Assessment {
         reasons.extend(
             unmonitored.map(|why| AnswerReason::new(Outlook::Unknown, why).help("configure a recurring monitor")),
         );
-        let promotion_reasons: Vec<_> =
-            promotions(&changes, situation).into_iter().map(|(_, remark)| promotion_reason(remark)).collect();
+        let promotion_reasons: Vec<_> = promotions(&changes, situation)
+            .into_iter()
+            .map(|(_, remark)| promotion_reason(remark, situation))
+            .collect();
         let unknown = reasons.iter().chain(&promotion_reasons).find(|reason| reason.level == Outlook::Unknown);
         let missing = unknown.map(|reason| reason.words.clone()).or_else(|| unchecked_fencing(&question, situation));
         let takeovers = loss.judge(&mut services, missing.as_deref());
@@ -278,8 +287,8 @@ impl Assessment {
         reasons.extend(devices_down(&question, &services, situation));
         // A service that is down is worse than all other reasons of its level.
         reasons.splice(..0, already_down(&question, &services, situation));
-        reasons.splice(..0, takeover::lost_data(&takeovers));
-        reasons.extend(takeover::reasons(&takeovers));
+        reasons.splice(..0, takeover::lost_data(&takeovers, situation));
+        reasons.extend(takeover::reasons(&takeovers, situation));
         let undecided = services.iter().filter(|service| service.fate == ResourceOutcome::Unknown);
         reasons.extend(undecided.filter_map(|service| takeover::undecided(takeovers.get(&service.id)?)));
         reasons.extend(fewer_instances(&services, &now, &after, &question, situation));
@@ -306,9 +315,9 @@ impl Assessment {
 }
 
 /// A remark against a promotion as a reason. A mere warning means that the state of the copy is unknown.
-fn promotion_reason(remark: Remark) -> AnswerReason {
+fn promotion_reason(remark: Remark, situation: Situation<'_>) -> AnswerReason {
     let level = if remark.level > RemarkLevel::Warn { Outlook::Down } else { Outlook::Unknown };
-    AnswerReason { level, words: remark.text, helps: remark.fix }
+    AnswerReason::new(level, remark.text).with_fix(remark.fix.as_ref(), situation)
 }
 
 /// A top-level resource in its current state.

@@ -30,7 +30,7 @@ fn database_reasons(
     harms.extend(against_switchover(set, situation).filter(|_| is_hit && departure == Departure::Stop));
     let mut reasons: Vec<AnswerReason> = harms
         .into_iter()
-        .map(|harm| AnswerReason { level: Outlook::Down, words: harm.text, helps: harm.fix })
+        .map(|harm| AnswerReason::new(Outlook::Down, harm.text).with_fix(harm.fix.as_ref(), situation))
         .collect();
 
     let (gone, left): (Vec<&DataCopy>, Vec<&DataCopy>) =
@@ -72,7 +72,9 @@ fn replica_reasons(leaving: LeavingCopies<'_>) -> Vec<AnswerReason> {
         let name = if many { format!("{}/{}", replica.name, volume.number) } else { replica.name.to_string() };
         reasons.extend(volume_reasons(&name, replica, volume, leaving.nodes));
         let shortage = leaving.shortage_of(volume);
-        reasons.extend(shortage.map(|shortage| AnswerReason::new(Outlook::Down, shortage).help(leaving.fix())));
+        reasons.extend(shortage.map(|shortage| {
+            AnswerReason::new(Outlook::Down, shortage).with_fix(Some(&leaving.fix()), leaving.situation)
+        }));
     }
     reasons
 }

@@ -118,7 +118,7 @@ fn split_reason(parts: &[Vec<NodeName>], active: &[&Vec<NodeName>], situation: S
             .help("configure fencing"),
         (_, Some([obstacle, ..])) => AnswerReason {
             words: format!("the cluster splits, and nothing is recovered: {}", obstacle.description),
-            ..takeover::as_reason(obstacle, Outlook::Down)
+            ..takeover::as_reason(obstacle, Outlook::Down, situation)
         },
         ([winner], _) => {
             let losers = list(&losers(parts, winner));

@@ -62,7 +62,7 @@ pub(super) fn without_scheduler(question: &Question, votes: &Votes, situation: S
     let mut reasons = vec![of_votes];
     reasons.extend(data::reasons_without(situation, question.lost(), question.departure()));
     if let Some(obstacle) = takeover::fence_obstacle(question, situation) {
-        reasons.push(takeover::as_reason(&obstacle, Outlook::Degraded));
+        reasons.push(takeover::as_reason(&obstacle, Outlook::Degraded, situation));
     } else if let Some(what) = unchecked_fencing(question, situation).filter(|_| !votes.stops_recovery()) {
         let devices =
             situation.primitives().filter(|primitive| primitive.is_fence_device() && is_broken(primitive, situation));

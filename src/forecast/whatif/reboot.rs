@@ -134,7 +134,7 @@ fn check_replication(node: &NodeName, situation: Situation<'_>, reasons: &mut Ve
 
 fn check_next_boot(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<AnswerReason>) {
     for problem in situation.cluster.boot_problems(node) {
-        let remark = Remark::of_problem(problem, situation.cluster);
-        reasons.push(AnswerReason { level: Outlook::Degraded, words: remark.text, helps: remark.fix });
+        let remark = Remark::of_problem(problem);
+        reasons.push(AnswerReason::new(Outlook::Degraded, remark.text).with_fix(remark.fix.as_ref(), situation));
     }
 }

@@ -44,8 +44,8 @@ struct Successor<'a> {
 /// Obstacles by top-level resource.
 type Blocked = BTreeMap<ResourceId, FailoverObstacle>;
 
-fn obstacle(kind: ObstacleKind, description: impl Into<Text>, fix: Option<String>) -> FailoverObstacle {
-    FailoverObstacle { kind, description: description.into(), fix: fix.map(Text::from), disabled: None, failing: None }
+fn obstacle(kind: ObstacleKind, description: impl Into<Text>, fix: Option<Fix>) -> FailoverObstacle {
+    FailoverObstacle { kind, description: description.into(), fix, disabled: None, failing: None }
 }
 
 /// Why one of the nodes of a question could not be fenced. A reboot needs no fencing, and without another node nothing is
@@ -55,20 +55,20 @@ pub(super) fn fence_obstacle(question: &Question, situation: Situation<'_>) -> O
     lost.iter().find_map(|node| match situation.cluster.fenceability(node, lost) {
         Fenceability::Impossible(why) if why != FenceObstacle::NoNode => {
             let description = format!("{node} cannot be fenced: {}", why.description(node));
-            Some(obstacle(ObstacleKind::Fencing, description, Some(situation.cluster.render(&why.fix(node)))))
+            Some(obstacle(ObstacleKind::Fencing, description, Some(why.fix(node))))
         }
         _ => None,
     })
 }
 
 /// A reason for each cause that votes and copies do not name themselves.
-pub(super) fn reasons(takeovers: &Takeovers) -> Vec<AnswerReason> {
+pub(super) fn reasons(takeovers: &Takeovers, situation: Situation<'_>) -> Vec<AnswerReason> {
     let mut reasons = Vec::new();
     for (service, takeover) in takeovers {
         let reason = match takeover {
             Takeover::Confined => AnswerReason::new(Outlook::Down, format!("{service} is allowed on no other node")),
             Takeover::Impossible(obstacle) if !matches!(obstacle.kind, ObstacleKind::Quorum | ObstacleKind::Copies) => {
-                as_reason(obstacle, Outlook::Down)
+                as_reason(obstacle, Outlook::Down, situation)
             }
             Takeover::On(_, _) | Takeover::Impossible(_) | Takeover::NotChecked(_) => continue,
         };
@@ -80,9 +80,11 @@ pub(super) fn reasons(takeovers: &Takeovers) -> Vec<AnswerReason> {
 }
 
 /// The loss of data, which is worse than all other reasons.
-pub(super) fn lost_data(takeovers: &Takeovers) -> impl Iterator<Item = AnswerReason> {
+pub(super) fn lost_data(takeovers: &Takeovers, situation: Situation<'_>) -> impl Iterator<Item = AnswerReason> {
     let obstacles = takeovers.values().filter_map(Takeover::obstacle);
-    obstacles.filter(|obstacle| obstacle.loses_data()).map(|obstacle| as_reason(obstacle, Outlook::Down))
+    obstacles
+        .filter(|obstacle| obstacle.loses_data())
+        .map(move |obstacle| as_reason(obstacle, Outlook::Down, situation))
 }
 
 /// The reason why the fate of a service is unknown.
@@ -91,8 +93,8 @@ pub(super) fn undecided(takeover: &Takeover) -> Option<AnswerReason> {
     Some(AnswerReason::new(Outlook::Unknown, why.to_string()))
 }
 
-pub(super) fn as_reason(obstacle: &FailoverObstacle, level: Outlook) -> AnswerReason {
-    AnswerReason { level, words: obstacle.description.to_string(), helps: obstacle.fix.as_ref().map(Text::to_string) }
+pub(super) fn as_reason(obstacle: &FailoverObstacle, level: Outlook, situation: Situation<'_>) -> AnswerReason {
+    AnswerReason::new(level, obstacle.description.to_string()).with_fix(obstacle.fix.as_ref(), situation)
 }
 
 impl SimulatedLoss<'_> {
@@ -209,15 +211,18 @@ impl SimulatedLoss<'_> {
             let mut problems = cluster.problems().iter();
             let is_accepted = problems.any(|own| own.is_ignored && own.is(Rule::DataOutsideVolume, &subject));
             let service = self.situation.find(&data.user.resource).filter(|_| !is_accepted)?.root.id().clone();
-            Some((service, obstacle(ObstacleKind::LocalData, data.loss(), Some(LocalData::FIX.to_owned()))))
+            Some((service, obstacle(ObstacleKind::LocalData, data.loss(), Some(LocalData::FIX.into()))))
         });
         obstacles.collect()
     }
 
     /// A reason for each operation that must fail, and for each check that lacks its data.
     pub(super) fn foreseen_reasons(&self) -> Vec<AnswerReason> {
-        let failures =
-            self.forecast.failures.iter().map(|failure| as_reason(&self.failure_obstacle(failure), Outlook::Down));
+        let failures = self
+            .forecast
+            .failures
+            .iter()
+            .map(|failure| as_reason(&self.failure_obstacle(failure), Outlook::Down, self.situation));
         let endangered = self.forecast.endangered.iter().map(|(id, problem)| {
             AnswerReason::new(Outlook::Degraded, format!("{} [{}]", Forecast::risk(id, problem), problem.rule))
         });
@@ -238,7 +243,7 @@ impl SimulatedLoss<'_> {
         let has_fencing = self.situation.status().is_some_and(|status| status.options.fencing_enabled != Some(false));
         let description =
             if failure.task == FailingTask::Stop && has_fencing { failure.fencing() } else { failure.to_string() };
-        let fix = self.situation.cluster.render(&failure.fix);
+        let fix = failure.fix.clone();
         FailoverObstacle {
             failing: Some(failure.resource.clone()),
             ..obstacle(ObstacleKind::Placement, description, Some(fix))
@@ -298,7 +303,7 @@ impl SimulatedLoss<'_> {
             is_known && loses_copy && replica.without(volume, self.question.lost()).current.is_empty()
         };
         if replica.volumes.iter().any(is_short) || self.lacks_drbd_quorum(replica) {
-            let fix = "wait until another copy is connected and UpToDate".to_owned();
+            let fix = "wait until another copy is connected and UpToDate".into();
             return Some(obstacle(
                 ObstacleKind::Copies,
                 format!("too few UpToDate copies of {} would be left", replica.name),
@@ -308,7 +313,7 @@ impl SimulatedLoss<'_> {
         let subject = Topic::from(&replica.name);
         let hangs =
             situation.cluster.problems().iter().find(|problem| is_hit && problem.is(Rule::FailoverHangs, &subject))?;
-        let fix = hangs.steps.first().map(|step| situation.cluster.render(step));
+        let fix = hangs.steps.first().cloned();
         Some(obstacle(ObstacleKind::Handler, hangs.title.clone(), fix))
     }
 
@@ -353,7 +358,7 @@ impl SimulatedLoss<'_> {
         Takeover::Impossible(match reason {
             _ if self.votes.stops_recovery() => {
                 let votes = self.votes.reason();
-                obstacle(ObstacleKind::Quorum, votes.words, votes.helps)
+                obstacle(ObstacleKind::Quorum, votes.words, votes.helps.map(Fix::from))
             }
             Some(reason) => {
                 let kind = match reason.cause {
@@ -366,7 +371,6 @@ impl SimulatedLoss<'_> {
                     Cause::Unexplained(_) => Some(Fix::ask_why(service).without_keys()),
                     _ => reason.fix_in_hatui(node, self.situation.cluster),
                 };
-                let fix = fix.map(|fix| self.situation.cluster.render(&fix));
                 // A disabled resource and maintenance mode are no fault of the node.
                 let disabled = (reason.cause == Cause::Stopped).then(|| reason.resource.clone());
                 let place = if matches!(reason.cause, Cause::Stopped | Cause::MaintenanceMode) {
@@ -380,7 +384,7 @@ impl SimulatedLoss<'_> {
                 obstacle(
                     ObstacleKind::Placement,
                     format!("{service} has no other node"),
-                    Some(self.situation.cluster.render(&Fix::ask_why(service).without_keys())),
+                    Some(Fix::ask_why(service).without_keys()),
                 )
             }),
         })

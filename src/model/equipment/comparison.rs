@@ -240,16 +240,16 @@ impl StandbyComparison {
     }
 
     /// Why the service would not start on the standby; `None`: nothing is missing.
-    pub(crate) fn obstacle(&self, cluster: &Cluster) -> Option<FailoverObstacle> {
+    pub(crate) fn obstacle(&self) -> Option<FailoverObstacle> {
         let fixes = self.lacks.iter().take(3).map(|lack| lack.fix(&self.active));
-        let fix = fix![format!("on {}: ", self.standby), fixes.reduce(|all, next| fix![all, "; ", next])?];
+        let fix = fix![format!("on {}: ", self.standby), Fix::joined(fixes).if_any()?];
         let lacks: Vec<_> = self.lacks.iter().map(Lack::description).collect();
         Some(FailoverObstacle {
             disabled: None,
             failing: None,
             kind: ObstacleKind::Equipment,
             description: format!("{} lacks {}", self.standby, list(&lacks)).into(),
-            fix: Some(cluster.render(&fix).into()),
+            fix: Some(fix),
         })
     }
 
@@ -263,7 +263,7 @@ impl StandbyComparison {
     pub(crate) fn is_next(&self, cluster: &Cluster) -> bool {
         match cluster.readiness().failovers.after_loss(&self.active, &self.service) {
             Some(Takeover::On(nodes, _)) => nodes.contains(&self.standby),
-            Some(Takeover::Impossible(obstacle)) => self.obstacle(cluster).as_ref() == Some(obstacle),
+            Some(Takeover::Impossible(obstacle)) => self.obstacle().as_ref() == Some(obstacle),
             Some(Takeover::Confined | Takeover::NotChecked(_)) | None => false,
         }
     }
@@ -277,7 +277,7 @@ impl Cluster {
 
     /// What a node lacks to start a top-level resource.
     pub(crate) fn lack_on(&self, node: &NodeName, service: &ResourceId) -> Option<FailoverObstacle> {
-        self.comparison(node, service)?.obstacle(self)
+        self.comparison(node, service)?.obstacle()
     }
 }
 

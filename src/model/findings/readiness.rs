@@ -64,7 +64,7 @@ fn has_own_finding(context: &RuleContext<'_>, obstacle: &FailoverObstacle) -> bo
 fn lacks_only_units(context: &RuleContext<'_>, obstacle: &FailoverObstacle) -> bool {
     let comparisons = context.cluster.readiness().inspection.standbys.iter();
     let mut of_units = comparisons.filter(|one| one.lacks.iter().all(|lack| lack.unit().is_some()));
-    of_units.any(|one| one.obstacle(context.cluster).as_ref() == Some(obstacle))
+    of_units.any(|one| one.obstacle().as_ref() == Some(obstacle))
 }
 
 fn node_finding(node: &NodeName, blocked: &[(&ResourceId, &FailoverObstacle)]) -> Option<RuleOutcome> {
@@ -79,7 +79,7 @@ fn node_finding(node: &NodeName, blocked: &[(&ResourceId, &FailoverObstacle)]) -
     let title = format!("no failover for {}: {}", list(&services), first.after_loss_of(node));
     let others: Vec<_> = others.iter().map(|obstacle| obstacle.description.as_str()).collect();
     let more = if others.is_empty() { String::new() } else { format!(". Further causes: {}", list(&others)) };
-    let fixes = obstacles.iter().filter_map(|obstacle| obstacle.fix.as_ref()).take(3).map(ToString::to_string);
+    let fixes = obstacles.iter().filter_map(|obstacle| obstacle.fix.clone()).take(3);
     let finding = warning(Rule::NoFailover, node, title)
         .meaning(format!("The cluster could not recover if {node} were lost{more}"))
         .steps(fixes)

@@ -109,7 +109,7 @@ pub(super) fn report(planner: &mut Planner<'_>, reach: PlanReach) {
 
 fn report_impact(planner: &mut Planner<'_>, impact: &Impact, reach: PlanReach) {
     for danger in &impact.dangers {
-        planner.check(Level::Refused, None, &danger.text, danger.fix.clone().unwrap_or_default());
+        planner.check(Level::Refused, None, &danger.text, danger.fix.clone().unwrap_or_default().to_string());
     }
     for interruption in &impact.interruptions {
         planner.check(Level::Downtime, None, format!("by the scheduler: {interruption}"), "");

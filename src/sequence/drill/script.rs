@@ -13,7 +13,7 @@ use super::survey::DrillSurvey;
 use super::{DrillFault, FaultResult, serving_node};
 use crate::action::Stopwatch;
 use crate::model::run_mark::RunMark;
-use crate::model::{CibVersion, NodeName, NodeState, ResourceId};
+use crate::model::{CibVersion, NodeName, NodeState, ResourceId, fix, own};
 use crate::sequence::follower::{MOST_FAILED_PREVIEWS, OrderEnd};
 use crate::sequence::gaps::{ClusterGap, ClusterGaps, GapKind, GapTolerance, NotWhole};
 use crate::sequence::mark::{MarkKeeper, MarkOrder, MarkProgress};
@@ -176,7 +176,9 @@ impl Drill {
     fn accept(&mut self, survey: &DrillSurvey) -> Result<Vec<String>, DrillWait> {
         if let Some((node, _)) = survey.machines.iter().find(|(_, own)| own.is_in_rolling_run) {
             let refusal = Surprise::new(format!("a rolling run has not ended on {node}"));
-            return Err(DrillWait::Refusal(refusal.help("hatui cluster rolling --resume, or --abandon")));
+            return Err(DrillWait::Refusal(
+                refusal.help(fix![own!["cluster", "rolling", "--resume"], ", or --abandon"]),
+            ));
         }
         if survey.is_incomplete() && self.incomplete_surveys < MOST_FAILED_PREVIEWS {
             self.incomplete_surveys += 1;

@@ -2,7 +2,7 @@
 
 use core::time::Duration;
 
-use crate::model::{NodeName, states};
+use crate::model::{NodeName, Remedy, own, states};
 use crate::observe::read_milliseconds;
 use crate::sequence::gaps::GapTolerance;
 use crate::sequence::user_command::{self, UserCommand};
@@ -66,6 +66,11 @@ fn time_after(option: &str, word: Option<String>) -> Result<Duration, String> {
 
 impl PatchOrder {
     pub(crate) const VERB: &str = "cluster rolling";
+
+    /// The command with an option, for a fix.
+    pub(crate) fn with(option: &str) -> Remedy {
+        own!["cluster", "rolling", option]
+    }
 
     /// Reads a line of the palette; `None`: it is another command.
     pub(crate) fn parse(line: &str) -> Option<Result<Self, String>> {

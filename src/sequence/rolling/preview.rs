@@ -62,8 +62,8 @@ impl Patching {
             (None, _) => Err(Surprise::new("no rolling maintenance has begun on these nodes")),
             (Some(earlier), Continuation::New) => {
                 let work = earlier.order.command_line().unwrap_or_else(|| "reboot".to_owned());
-                let (verb, way) = (PatchOrder::VERB, self.way_on().unwrap_or_default());
-                let fix = format!("{verb} {way}, if need be with another command after --; or {verb} --abandon");
+                let way = PatchOrder::with(self.way_on().unwrap_or("--resume"));
+                let fix = fix![way, ", if need be with another command after --; or ", PatchOrder::with("--abandon")];
                 Err(Surprise::new(format!("the earlier run of `{work}` has not ended")).help(fix))
             }
             (Some(earlier), continuation) => {
@@ -96,8 +96,8 @@ impl Patching {
         let failed = self.records.iter().find(|(_, record)| record.has_failed());
         match (failed, self.run.order.continuation) {
             (Some((node, record)), Continuation::Resume) => {
-                let verb = PatchOrder::VERB;
-                let fix = format!("to run it again: {verb} --retry; if you have done its work: {verb} --skip-command");
+                let (retry, skip) = (PatchOrder::with("--retry"), PatchOrder::with("--skip-command"));
+                let fix = fix!["to run it again: ", retry, "; if you have done its work: ", skip];
                 Err(super::steps::failed_command(node, record.command).help(fix))
             }
             _ => Ok(()),
@@ -158,11 +158,8 @@ impl Patching {
 
     pub(super) fn judge_order(&mut self, input: &PatchInput<'_>) -> Result<(), Surprise> {
         let situation = input.situation;
-        let is_judged = if self.is_abandoning() {
-            self.judge_abandoning(situation).map(|()| true)?
-        } else {
-            self.judge_cluster(input)?
-        };
+        let is_judged =
+            if self.is_abandoning() { self.judge_abandoning().map(|()| true)? } else { self.judge_cluster(input)? };
         if is_judged {
             if self.run.order.reboot_policy() != RebootPolicy::Never && !self.is_abandoning() {
                 let due = self.run.order.nodes.iter().filter(|node| self.stage_of(node) != NodeStage::Done);
@@ -214,7 +211,7 @@ impl Patching {
         if let Some(lost) = self.run.interruptions.iter().find(|one| one.to.is_empty() && !one.is_implied) {
             let fix = fix!["let it run elsewhere, or stop it first: ", own!["resource", "stop", lost.service]];
             let refusal = Surprise::new(format!("{} would stay down without {}", lost.service, lost.node));
-            return Err(refusal.help(situation.cluster.render(&fix)));
+            return Err(refusal.help(fix));
         }
         Ok(true)
     }
@@ -298,7 +295,7 @@ impl Patching {
     }
 
     /// Release 0.5.0 could begin two runs at once, so the records of any run are deleted.
-    fn judge_abandoning(&mut self, situation: Situation<'_>) -> Result<(), Surprise> {
+    fn judge_abandoning(&mut self) -> Result<(), Surprise> {
         let others =
             self.records.iter().filter(|(node, own)| own.order.is_some() && !self.run.order.nodes.contains(node));
         let others: Vec<NodeName> = others.map(|(node, _)| node.clone()).collect();
@@ -316,7 +313,7 @@ impl Patching {
                 let fix =
                     fix!["to bring it back: ", own!["cluster", "start", node], ", then ", own!["node", "online", node]];
                 let warning = Remark::new(RemarkLevel::Warn, format!("{node} stays as it is now"));
-                self.remarks.push(warning.help(situation.cluster.render(&fix)));
+                self.remarks.push(warning.help(fix));
             }
         }
         Ok(())

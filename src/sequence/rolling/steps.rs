@@ -11,7 +11,7 @@ use crate::action::intent::Intent;
 use crate::action::plan::ActionPlan;
 use crate::forecast::whatif::{Outlook, Question};
 use crate::model::units::{joined, span};
-use crate::model::{NodeName, NodeState, ResourceId, Rule, Text, states};
+use crate::model::{NodeName, NodeState, ResourceId, Rule, Text, own, states};
 use crate::sequence::downtimes::{FAILBACK_TIME, RunDowntime};
 use crate::sequence::follower::{ActionFollower, OrderEnd};
 use crate::sequence::gaps::{self, ClusterGap, ClusterGaps, GapKind, GapTolerance, NotWhole, WholeCluster};
@@ -407,7 +407,7 @@ impl Patching {
         let answer = answer.ok_or_else(|| Surprise::unknown("no simulation"))?;
         if let Some(reason) = answer.reasons.iter().find(|reason| reason.level > Outlook::Degraded) {
             return Err(Surprise {
-                fix: reason.helps.clone(),
+                fix: reason.helps.clone().map(Into::into),
                 ..Surprise::new(&reason.words).of("not safe to reboot")
             });
         }
@@ -486,7 +486,7 @@ impl Patching {
         if !self.is_reboot_due(node) {
             if record.needs_reboot && !core::mem::replace(&mut self.has_asked, true) {
                 let note = Remark::new(RemarkLevel::Note, format!("{node} needs a reboot"));
-                self.remarks.push(note.help("cluster rolling --reboot always"));
+                self.remarks.push(note.help(own!["cluster", "rolling", "--reboot", "always"]));
             }
             return Ok(true);
         }

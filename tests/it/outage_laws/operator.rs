@@ -80,7 +80,8 @@ impl Site {
             if by_hand.is_empty() {
                 action.confirm(self, None);
             } else {
-                self.accept_lost_changes(action.shown.remarks.iter().filter_map(|remark| remark.fix.as_deref()));
+                let fixes = action.shown.remarks.iter().filter_map(|remark| Some(remark.fix.as_ref()?.to_string()));
+                self.accept_lost_changes(fixes.collect::<Vec<_>>().iter().map(String::as_str));
                 action.decline(self);
                 self.fix_by_hand(&by_hand);
                 if nodes_in(&command).iter().any(|node| self.absent().contains(node)) {
@@ -106,7 +107,7 @@ impl Site {
     }
 
     fn fixes(&self, remark: &Remark) -> Vec<Fix> {
-        let text = remark.fix.as_deref().unwrap_or_default();
+        let text = &remark.fix.clone().unwrap_or_default().to_string();
         if text.contains("unmount") || text.contains("umount") {
             return vec![Fix::Unmount];
         }

@@ -27,7 +27,8 @@ fn a_move_that_would_return_is_refused_unless_its_constraint_is_kept() {
     assert!(plan.refused(), "{:?}", plan.remarks);
     let remark = &plan.remarks[0];
     assert!(remark.text.contains("constraint l-web prefers node-1"), "{remark:?}");
-    let (_, command) = remark.fix.as_ref().unwrap().split_once(": ").unwrap();
+    let fix = remark.fix.as_ref().unwrap().to_string();
+    let (_, command) = fix.split_once(": hatui ").unwrap();
     let kept = parse(command, app.situation()).unwrap();
     assert!(matches!(kept, Intent::Move { keep: true, .. }), "{kept:?}");
     // A script cannot bypass the refusal.

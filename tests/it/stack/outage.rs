@@ -123,7 +123,8 @@ async fn survivor_that_would_start_nothing_is_refused_with_a_fix_that_works() {
         let refusal = enter(&mut session, "cluster survive ha-node-1").await;
         assert_in_order(&refusal, &["refused", "web will not run", cause]);
         let Some(Stage::Refused { refusal, .. }) = stage(&session.app) else { unreachable!() };
-        let fix = refusal.reasons[0].fix.as_ref().unwrap().split_once("on ha-node-1: env ").unwrap().1.to_owned();
+        let fix =
+            refusal.reasons[0].fix.as_ref().unwrap().to_string().split_once("on ha-node-1: env ").unwrap().1.to_owned();
         session.run_on_first_node(Argv::new("env").args(fix.split(' ')));
         pass(&mut session, 2).await;
         complete(&mut session, "cluster survive ha-node-1").await;

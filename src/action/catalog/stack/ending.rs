@@ -16,7 +16,7 @@ pub(in crate::action) fn shortfalls(plan: &ActionPlan, situation: Situation<'_>)
     // The plan has compared the disks. DRBD reports a split brain only when the copies meet, which can be after this verdict.
     for remark in &plan.remarks {
         if let RemarkKind::SplitBrain { fix } = &remark.kind {
-            shortfalls.push(format!("{}; {FIX} {fix}", remark.text));
+            shortfalls.push(format!("{}; {FIX} {}", remark.text, situation.cluster.render(fix)));
         }
     }
     shortfalls
@@ -64,7 +64,9 @@ pub(in crate::action) fn closing_notes(plan: &ActionPlan, situation: Situation<'
                 states().filter_map(|state| if let StackState::Corosync(node, _) = state { Some(node) } else { None });
             copies.chain([format!("safe to power off: {}", list(&stopped.collect::<Vec<_>>()))]).collect()
         }
-        Intent::Stack(StackTask::Survive(_)) => survive::next_steps(situation),
+        Intent::Stack(StackTask::Survive(_)) => {
+            survive::next_steps(situation).iter().map(|step| situation.cluster.render(step)).collect()
+        }
         _ => Vec::new(),
     }
 }

@@ -59,7 +59,7 @@ impl<'a> Lineup<'a> {
                 && nodes.get(node).is_some_and(|member| !member.runs_pacemaker())
                 && situation.status().is_some_and(|status| status.dc.name().is_some())
         }) {
-            let fix = format!("wait for its fencing; or, if nothing runs there: stonith confirm {node}");
+            let fix = fix!["wait for its fencing; or, if nothing runs there: ", own!["stonith", "confirm", node]];
             draft.remark(RemarkLevel::Raise, format!("the cluster will fence {node}: it is UNCLEAN"), fix);
         }
         let owners = CibOwner::all(&nodes);

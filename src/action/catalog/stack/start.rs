@@ -156,8 +156,7 @@ fn decide(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, volume: &StartingVolum
             return Decision::Hold;
         }
         let fix = volume.resolve_command();
-        let message =
-            RemarkMessage { kind: RemarkKind::SplitBrain { fix: draft.situation.cluster.render(&fix) }, text: split };
+        let message = RemarkMessage { kind: RemarkKind::SplitBrain { fix: fix.clone() }, text: split };
         draft.remark(RemarkLevel::Raise, message, fix![AFTERWARDS, fix]);
         let is_exposed = volume.parted.iter().any(|node| volume.managed.allows(node));
         let has_joiner = volume.hosts.values().any(|member| !member.runs_pacemaker());

@@ -17,7 +17,7 @@ use super::{
 use crate::action::stack_state::sign_of_life;
 use crate::model::fixes::quoted;
 use crate::model::outage::survival::{CopyAge, SURVIVAL_OPTION, Survival};
-use crate::model::{DrbdName, DrbdRole, NodeName, NodeState, Remedy, fix, own};
+use crate::model::{DrbdName, DrbdRole, Fix, NodeName, NodeState, Remedy, fix, own};
 use crate::situation::operands::{DrbdTask, FenceAction};
 use crate::situation::remark::RemarkMessage;
 use crate::wire::Argv;
@@ -83,12 +83,10 @@ pub(super) fn plan<'a>(draft: &mut PlanDraft<'a>, members: &Members<'a>, named: 
 }
 
 /// What to do when the other nodes return.
-pub(super) fn next_steps(situation: Situation<'_>) -> Vec<String> {
+pub(super) fn next_steps(situation: Situation<'_>) -> Vec<Fix> {
     let mut steps = vec![
-        "after a reboot without the other nodes, run this action again".to_owned(),
-        situation
-            .cluster
-            .render(&fix!["when another node is repaired: power it on, then: ", own!["cluster", "start", "NODE"]]),
+        "after a reboot without the other nodes, run this action again".into(),
+        fix!["when another node is repaired: power it on, then: ", own!["cluster", "start", "NODE"]],
     ];
     for replica in &situation.cluster.state().replicas {
         let name = &replica.name;
@@ -97,7 +95,7 @@ pub(super) fn next_steps(situation: Situation<'_>) -> Vec<String> {
         let apart = format!(
             "a returning copy of {name} is resynced from {node}; if both have changed, by default they stay apart until: "
         );
-        steps.push(situation.cluster.render(&fix![apart, own!["drbd", "resolve", name, "--keep", node]]));
+        steps.push(fix![apart, own!["drbd", "resolve", name, "--keep", node]]);
     }
     steps
 }

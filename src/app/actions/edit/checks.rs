@@ -10,7 +10,7 @@ use crate::edit::prepare::{PreparedEdit, cluster_file};
 use crate::edit::validation::ValidationResult;
 use crate::model::equipment::{DataCheck, Equipment, Equipments};
 use crate::model::units::joined;
-use crate::model::{Cluster, NodeName, ResourceId, Text};
+use crate::model::{NodeName, ResourceId, Text};
 use crate::observe::{equipment_argv, read_equipment};
 use crate::situation::RemarkLevel;
 use crate::situation::remark::Remark;
@@ -127,7 +127,7 @@ impl NodeChecks {
                     Err(ended.error_message().into())
                 };
                 self.equipments.insert(node, report.map(|report| report.equipment));
-                self.of_equipment = self.equipment_remarks(edit, &context.cluster);
+                self.of_equipment = self.equipment_remarks(edit);
             }
             Some(CheckSubject::Parameters { resource, node }) => {
                 let result =
@@ -143,17 +143,17 @@ impl NodeChecks {
         true
     }
 
-    fn equipment_remarks(&self, edit: &PreparedEdit, cluster: &Cluster) -> Vec<Remark> {
+    fn equipment_remarks(&self, edit: &PreparedEdit) -> Vec<Remark> {
         let all: Equipments<'_> = self.equipments.iter().map(|(node, report)| (node, report.as_ref())).collect();
         let umbrellas = edit.new_units.iter().filter_map(|(resource, unit)| {
             Some(all.values().flatten().find_map(|equipment| equipment.umbrella(unit))?.problem(resource))
         });
-        let mut remarks: Vec<_> = umbrellas.map(|problem| Remark::of_problem(&problem, cluster)).collect();
+        let mut remarks: Vec<_> = umbrellas.map(|problem| Remark::of_problem(&problem)).collect();
 
         let data = DataCheck::of(&edit.new_data, &all);
         remarks.extend(data.local.iter().map(|local| {
             let fix = format!("keep the data in {}, or bind a folder of it to {}", local.user.volume, local.path);
-            Remark::of_problem(&local.problem(), cluster).help(fix)
+            Remark::of_problem(&local.problem()).help(fix)
         }));
         remarks.extend(data.unchecked.values().map(|text| Remark::new(RemarkLevel::Note, text.as_str())));
         remarks
