@@ -28,12 +28,15 @@ mod history;
 mod input;
 pub mod model;
 pub mod observe;
+mod pages;
 pub mod provision;
 pub mod report;
 pub mod runtime;
 mod secrets;
 #[doc(hidden)]
 pub mod sequence;
+#[doc(hidden)]
+pub mod session;
 pub mod sim;
 #[doc(hidden)]
 pub mod situation;

@@ -1,7 +1,7 @@
 //! Temporary changes of an action. They are recorded before they are made, so that they can be undone after a crash.
 //!
 //! Such a change is a temporary constraint, or the stop during a restart. Its undo step runs after success, failure and
-//! cancellation; quitting and signals wait for it (`app/actions/quit.rs`). After SIGKILL the next session offers it.
+//! cancellation; quitting and signals wait for it (`session/actions/quit.rs`). After SIGKILL the next session offers it.
 
 use core::time::Duration;
 

@@ -20,7 +20,7 @@
 //! - **Temporary changes are undone.** Each is in the journal before it is made (`journal.rs`). The constraint of a
 //!   move also expires (`lease.rs`).
 //! - **Start and survive know first, and force last.** Their plan depends on the scheduler's answer, so that answer is
-//!   an input like the disks: the refusal carries the next question, and `app/queries/stored.rs` stores the answer in
+//!   an input like the disks: the refusal carries the next question, and `session/queries/stored.rs` stores the answer in
 //!   the model. The question is the stored CIB with the status that the nodes will report, including the promotion
 //!   scores that follow from the copies.
 

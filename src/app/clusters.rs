@@ -1,9 +1,10 @@
 //! The list of all clusters, from which the monitor switches to another one.
 
+use super::App;
 use super::command::Command;
-use super::event::Effect;
 use super::screen::Overlay;
-use super::{App, ClusterSummary};
+use crate::session::ClusterSummary;
+use crate::session::effect::Effect;
 
 #[derive(Debug, Default)]
 pub(super) struct ClusterList {
@@ -43,12 +44,14 @@ impl App {
 
     pub(super) fn open_clusters(&mut self) {
         let list = &mut self.clusters;
-        let Some(first) = list.names.first() else { return self.context.notify("clusters.toml has no cluster") };
-        let own = list.names.iter().find(|name| self.context.title.as_deref() == Some(name.as_str()));
+        let Some(first) = list.names.first() else {
+            return self.session.context.notify("clusters.toml has no cluster");
+        };
+        let own = list.names.iter().find(|name| self.session.context.title.as_deref() == Some(name.as_str()));
         list.selected = list.selected.take().or_else(|| Some(own.unwrap_or(first).clone()));
         list.read.clear();
-        self.context.effects.push(Effect::ReadClusters);
-        self.context.screen.open(Overlay::Clusters { scroll: 0 });
+        self.session.context.effects.push(Effect::ReadClusters);
+        self.screen.open(Overlay::Clusters { scroll: 0 });
         self.scroll_to_row(self.clusters.selected_row());
     }
 
@@ -56,7 +59,7 @@ impl App {
         self.clusters.read.retain(|known| known.name != summary.name);
         self.clusters.read.push(summary);
         self.clusters.read.sort_by(ClusterSummary::worst_first);
-        if matches!(self.context.screen.overlays.last(), Some(Overlay::Clusters { .. })) {
+        if matches!(self.screen.overlays.last(), Some(Overlay::Clusters { .. })) {
             self.scroll_to_row(self.clusters.selected_row());
         }
     }
@@ -77,20 +80,23 @@ impl App {
 
     fn switch_cluster(&mut self) {
         let Some(name) = self.clusters.selected.clone() else { return };
-        let standby = self.rolling.as_ref().and_then(|rolling| rolling.in_standby(self.context.situation())).cloned();
-        if self.context.title.as_deref() == Some(name.as_str()) {
-            self.context.screen.overlays.pop();
-        } else if self.actions.is_running() {
-            self.context.notify("not switched: action still running (press a)");
+        let standby =
+            self.rolling.as_ref().and_then(|rolling| rolling.in_standby(self.session.context.situation())).cloned();
+        if self.session.context.title.as_deref() == Some(name.as_str()) {
+            self.screen.overlays.pop();
+        } else if self.session.actions.is_running() {
+            self.session.context.notify("not switched: action still running (press a)");
         } else if self.is_patching() {
-            self.context.notify("not switched: rolling maintenance still running (press R)");
+            self.session.context.notify("not switched: rolling maintenance still running (press R)");
         } else if let Some(node) = standby {
-            self.context.notify(format!("not switched: {node} is in standby for rolling maintenance (press R)"));
+            self.session
+                .context
+                .notify(format!("not switched: {node} is in standby for rolling maintenance (press R)"));
         } else if self.clusters.read.iter().any(|summary| summary.name == name && summary.at.is_none()) {
-            self.context.notify("not switched: correct this entry in clusters.toml");
+            self.session.context.notify("not switched: correct this entry in clusters.toml");
         } else {
             self.clusters.next = Some(name);
-            self.context.quit();
+            self.session.context.quit();
         }
     }
 }

@@ -10,8 +10,9 @@ mod table;
 
 pub use table::KEYS;
 
-use super::{Key, Pane};
+use super::Pane;
 use crate::model::{Remedy, states};
+use crate::text::Key;
 
 /// A command: what a key or a word in the palette does. Its rows in [`KEYS`] describe it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]

@@ -1,8 +1,9 @@
 //! The text of a row that the filter searches: all that the row can show.
 
-use super::{Branch, Subject};
+use super::Subject;
+use crate::model::pacemaker::tree::Branch;
 use crate::model::{
-    Cluster, ConnectionState, DiskState, DrbdName, DrbdRole, Item, LinkState, NodeConnection, NodeName, Primitive, Role,
+    Cluster, ConnectionState, DiskState, DrbdName, DrbdRole, Item, LinkState, NodeConnection, NodeName, Role,
 };
 use crate::text::copy_lines;
 
@@ -72,41 +73,4 @@ pub(super) fn search_text(cluster: &Cluster, subject: &Subject) -> Option<String
             format!("{} {} {}", finding.severity.word(), key.subject, finding.words)
         }
     })
-}
-
-impl<'a> Branch<'a> {
-    /// The kind of set: group, clone, promotable or bundle; empty for a primitive.
-    pub(crate) fn kind(self) -> &'static str {
-        match self {
-            Self::Member(_) | Self::Item(Item::Primitive(_)) => "",
-            Self::Item(Item::Group(_)) => "group",
-            Self::Item(Item::Clone(clone)) if clone.promotable => "promotable",
-            Self::Item(Item::Clone(_)) => "clone",
-            Self::Item(Item::Bundle(_)) => "bundle",
-        }
-    }
-
-    /// Whether the resource is managed, disabled, in maintenance; `None`: unknown.
-    pub(crate) fn flags(self) -> [Option<bool>; 3] {
-        match self {
-            Self::Member(primitive) | Self::Item(Item::Primitive(primitive)) => [
-                primitive.managed,
-                primitive.target.as_ref().map(|target| *target == Role::Stopped),
-                primitive.maintenance,
-            ],
-            Self::Item(Item::Group(set)) => [set.managed, set.disabled, set.maintenance],
-            Self::Item(Item::Clone(set)) => [set.managed, set.disabled, set.maintenance],
-            Self::Item(Item::Bundle(set)) => [set.managed, None, set.maintenance],
-        }
-    }
-
-    /// The primitives of the resource, in order.
-    pub(crate) fn primitives(self) -> Vec<&'a Primitive> {
-        let mut found = Vec::new();
-        match self {
-            Self::Member(primitive) => found.push(primitive),
-            Self::Item(item) => item.each_primitive(&mut |primitive| found.push(primitive)),
-        }
-        found
-    }
 }

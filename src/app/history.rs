@@ -23,20 +23,13 @@ pub(super) use view::listed;
 
 use super::App;
 use super::command::Command;
-use super::event::Effect;
 use super::screen::Overlay;
 use crate::history::{History, Incident, Period, SavedCib};
+use crate::session::effect::Effect;
 use crate::wire::Stamp;
 
 /// The periods that the list offers, in days.
 const DAYS: [u32; 3] = [1, 7, 30];
-
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum ReportFormat {
-    Text,
-    Markdown,
-    Json,
-}
 
 #[derive(Debug, Clone)]
 pub(crate) enum HistoryState {
@@ -122,7 +115,7 @@ impl App {
             selected: HistoryEntry::Incident(incident),
             ..HistoryBrowser::default()
         };
-        self.context.cluster.mark_recorded();
+        self.session.context.cluster.mark_recorded();
         if self.has_only_logs() {
             self.open_history();
         }
@@ -182,11 +175,11 @@ impl App {
 
     pub(super) fn step_state(&mut self, by: isize) {
         let Some((history, shown)) = self.past.history().zip(self.past.shown) else {
-            return self.context.notify("this is the present: H opens the past");
+            return self.session.context.notify("this is the present: H opens the past");
         };
         self.past.wanted = shown.checked_add_signed(by).filter(|next| *next < history.states.len());
         if self.past.wanted.is_none() {
-            self.context.notify(if by < 0 {
+            self.session.context.notify(if by < 0 {
                 "this is the first recorded state"
             } else {
                 "this is the last recorded state"
@@ -195,8 +188,8 @@ impl App {
     }
 
     pub(super) fn open_history(&mut self) {
-        self.context.screen.close(|overlay| matches!(overlay, Overlay::Incident { .. }));
-        self.context.screen.open(Overlay::History { scroll: 0 });
+        self.screen.close(|overlay| matches!(overlay, Overlay::Incident { .. }));
+        self.screen.open(Overlay::History { scroll: 0 });
         self.past.is_on_timeline = false;
         self.past.is_zoomed = false;
         self.read_history();
@@ -207,14 +200,17 @@ impl App {
         if self.past.shown.is_none() && !matches!(self.past.state, Some(HistoryState::Reading(_))) {
             self.past.state = Some(HistoryState::Reading(0));
             self.past.read_at = Some(self.now());
-            self.context.effects.push(Effect::ReadHistory(Period::days_before(self.now(), DAYS[self.past.period])));
+            self.session
+                .context
+                .effects
+                .push(Effect::ReadHistory(Period::days_before(self.now(), DAYS[self.past.period])));
         }
     }
 
     pub(super) fn cancel_history(&mut self) {
         if self.past.state.take_if(|state| matches!(state, HistoryState::Reading(_))).is_some() {
             self.past.read_at = None;
-            self.context.effects.push(Effect::CancelHistory);
+            self.session.context.effects.push(Effect::CancelHistory);
         }
     }
 
@@ -226,7 +222,7 @@ impl App {
         }
         if matches!(self.past.state, Some(HistoryState::Reading(_))) {
             if let HistoryState::Read(history) = &state {
-                self.past.times = IncidentTime::all(history, &self.context.name());
+                self.past.times = IncidentTime::all(history, &self.session.context.name());
                 self.past.lanes = TimeLane::all(history);
                 self.past.last = Some(Arc::clone(history));
             }

@@ -1,31 +1,32 @@
 //! Keys → commands → changes to the screen, or effects.
 
 use super::command::{Command, KeyPage};
-use super::event::Effect;
 use super::navigate::delta;
 use super::screen::Overlay;
-use super::{App, Key, KeyTarget, LineEdit, Subject};
+use super::{App, KeyTarget, Subject};
 use crate::model::NodeState;
+use crate::session::effect::Effect;
+use crate::text::{Key, LineEdit};
 use crate::wire::NodeKey;
 
 impl App {
     /// Handles a key.
     pub(super) fn press(&mut self, key: Key) {
-        self.context.screen.notice = None;
+        self.screen.notice = None;
         let usual = Command::of_key(key);
         // A terminal that is too small does not show what a key does: only quitting works there.
-        let too_small = self.context.screen.is_too_small();
+        let too_small = self.screen.is_too_small();
         match KeyPage::AllInput.command(key).or(usual) {
             Some(Command::QuitAtOnce) => return self.request_quit(),
             Some(Command::Quit) if too_small => return self.request_quit(),
             Some(Command::Quit) => {}
-            _ => self.actions.cancel_quit(),
+            _ => self.session.actions.cancel_quit(),
         }
         if too_small {
             return;
         }
 
-        match self.context.screen.overlays.last() {
+        match self.screen.overlays.last() {
             Some(Overlay::Palette { .. }) => return self.press_palette(key),
             Some(Overlay::FilterInput { .. }) => return self.press_filter(key),
             Some(Overlay::Menu(_)) => return self.press_menu(key),
@@ -42,7 +43,7 @@ impl App {
         }
 
         // Hidden rows are not changed.
-        let hidden = !self.context.screen.overlays.is_empty();
+        let hidden = !self.screen.overlays.is_empty();
         if let Some(command) = usual.filter(|command| !hidden || !affects_rows(*command)) {
             self.run(command);
         }
@@ -74,7 +75,7 @@ impl App {
 
     /// Runs a command on a page of text; `false`: it has its usual meaning.
     fn run_on_text(&mut self, command: Command) -> bool {
-        match (command, self.context.screen.overlays.last_mut()) {
+        match (command, self.screen.overlays.last_mut()) {
             (Command::Refresh, Some(Overlay::Why { .. })) => self.open_why(),
             (Command::Refresh, Some(Overlay::Logs { .. })) => self.open_logs(),
             (Command::Differences, Some(Overlay::PerNode { only_different, scroll })) => {
@@ -89,7 +90,7 @@ impl App {
     /// Runs a command.
     pub(super) fn run(&mut self, command: Command) {
         if let Some(obstacle) = self.obstacle(command) {
-            return self.context.notify(obstacle);
+            return self.session.context.notify(obstacle);
         }
         if self.is_config_on_top() && (self.run_on_config(command) || affects_rows(command)) {
             return;
@@ -105,7 +106,7 @@ impl App {
             SaveText, Skip, Toggle,
         };
 
-        let screen = &mut self.context.screen;
+        let screen = &mut self.screen;
         match command {
             Command::Focus(pane) => {
                 screen.focus = pane;
@@ -125,9 +126,10 @@ impl App {
             Command::Left => self.fold(false),
             Command::Right => self.fold(true),
             Command::Open => {
-                if let (true, Some(subject)) = (self.context.screen.overlays.is_empty(), self.selected()) {
-                    self.context.screen.open(Overlay::Details { subject, scroll: 0 });
+                if let (true, Some(subject)) = (self.screen.overlays.is_empty(), self.selected()) {
+                    self.screen.open(Overlay::Details { subject, scroll: 0 });
                 }
+                self.state_wishes();
                 self.renew_removal_preview();
             }
             Command::Back => self.back(),
@@ -160,7 +162,7 @@ impl App {
             | Command::Unmove
             | Command::Drbd => self.start_action(command),
             Command::Action => {
-                self.actions.shows_commands = true;
+                self.session.actions.shows_commands = true;
                 screen.open(Overlay::Action { scroll: 0 });
             }
             Command::Times => screen.open(Overlay::Times { scroll: 0 }),
@@ -171,23 +173,25 @@ impl App {
             Command::Clusters => self.open_clusters(),
             Command::Stack => {
                 let (title, offers) = ("stop or start".to_owned(), self.offers_of(command));
-                self.context.screen.open(Overlay::Choose { title, offers, chosen: 0 });
+                self.screen.open(Overlay::Choose { title, offers, chosen: 0 });
             }
             Command::Matrix => self.open_matrix(),
             Command::Fencing => self.open_fencing(),
             Command::Reboots => self.open_reboots(),
             Command::Rolling => self.open_rolling(),
-            Command::LeftOver => self.actions.show_left_over(&mut self.context),
-            Command::LogIn => self.context.effects.push(Effect::LogIn),
-            Command::Redraw => self.context.effects.push(Effect::Redraw),
+            Command::LeftOver => self.show_left_over(),
+            Command::LogIn => self.session.context.effects.push(Effect::LogIn),
+            Command::Redraw => self.session.context.effects.push(Effect::Redraw),
             // Nothing would undo the temporary changes of the action.
-            Command::Suspend if self.actions.current_action().is_some_and(|current| current.stage.is_running()) => {
-                self.context.notify("not suspended: action still running (press a)");
+            Command::Suspend
+                if self.session.actions.current_action().is_some_and(|current| current.stage.is_running()) =>
+            {
+                self.session.context.notify("not suspended: action still running (press a)");
             }
-            Command::Suspend => self.context.effects.push(Effect::Suspend),
+            Command::Suspend => self.session.context.effects.push(Effect::Suspend),
             Command::Quit if screen.overlays.is_empty() => self.quit_unless_collecting(),
             // The drill was started on the stage.
-            Command::Quit if screen.overlays == [Overlay::Stage] && self.drill.is_some() => {
+            Command::Quit if screen.overlays == [Overlay::Stage] && self.session.drill.is_some() => {
                 self.quit_unless_collecting();
             }
             Command::Quit => self.back(),
@@ -203,38 +207,38 @@ impl App {
     }
 
     fn toggle_pause(&mut self) {
-        self.context.paused = match self.context.paused.take() {
+        self.paused = match self.paused.take() {
             Some(_) => None,
-            None => Some((Box::new(self.context.cluster.clone()), self.context.now)),
+            None => Some((Box::new(self.session.context.cluster.clone()), self.session.context.now)),
         };
     }
 
     /// `q` also closes pages, so one too many must not lose the collected changes.
     fn quit_unless_collecting(&mut self) {
-        if self.collected_edits().is_empty() || self.actions.is_running() {
+        if self.collected_edits().is_empty() || self.session.actions.is_running() {
             self.request_quit();
         } else {
-            self.context.notify("collected changes not applied: A previews them, Ctrl-C quits without them");
+            self.session.context.notify("collected changes not applied: A previews them, Ctrl-C quits without them");
         }
     }
 
     /// Handles an action key: opens the preview of the only possible action, or a menu.
     fn start_action(&mut self, command: Command) {
         if self.live().state().status.is_none() && self.offers_of(command).is_empty() {
-            return self.context.notify("no cluster status yet");
+            return self.session.context.notify("no cluster status yet");
         }
-        let is_on_stage = self.context.screen.overlays.last() == Some(&Overlay::Stage);
+        let is_on_stage = self.screen.overlays.last() == Some(&Overlay::Stage);
         if is_on_stage && command == Command::Failover && self.targets().is_empty() {
-            return self.context.notify("no running service to move");
+            return self.session.context.notify("no running service to move");
         }
-        if self.context.paused.take().is_some() {
-            return self.context.notify("display resumed: check the current state, then press again");
+        if self.paused.take().is_some() {
+            return self.session.context.notify("display resumed: check the current state, then press again");
         }
         if let Some(missing) = self.missing_subject() {
-            return self.context.notify(format!("{missing} no longer exists"));
+            return self.session.context.notify(format!("{missing} no longer exists"));
         }
-        let on_rows = self.context.screen.overlays.is_empty();
-        if on_rows && self.context.is_too_soon(KeyTarget::Row) {
+        let on_rows = self.screen.overlays.is_empty();
+        if on_rows && self.screen.is_too_soon(KeyTarget::Row, &mut self.session.context) {
             return;
         }
         let is_hidden = self.hides_target_of(command);
@@ -254,7 +258,7 @@ impl App {
             offers = self.offers_for_any_target(command);
         }
         match offers.as_slice() {
-            [] => self.context.notify(format!("not possible here: {}", self.why_no_offer(command))),
+            [] => self.session.context.notify(format!("not possible here: {}", self.why_no_offer(command))),
             // An action on the whole cluster always needs a choice, even if it is the only one.
             [only] if !lacks_target && !only.intent.is_about_the_whole_cluster() => self.begin_action(&only.intent),
             _ => {
@@ -278,22 +282,22 @@ impl App {
                         None => {}
                     }
                 }
-                self.context.screen.open(Overlay::Choose { title, offers, chosen: resuming.unwrap_or(0) });
+                self.screen.open(Overlay::Choose { title, offers, chosen: resuming.unwrap_or(0) });
             }
         }
     }
 
     fn press_choose(&mut self, key: Key) {
         let command = KeyPage::Choice.command(key);
-        if command != Some(Command::Back) && self.context.is_too_soon(KeyTarget::Box) {
+        if command != Some(Command::Back) && self.screen.is_too_soon(KeyTarget::Box, &mut self.session.context) {
             return;
         }
-        let Some(Overlay::Choose { offers, chosen, .. }) = self.context.screen.overlays.last_mut() else { return };
+        let Some(Overlay::Choose { offers, chosen, .. }) = self.screen.overlays.last_mut() else { return };
         match command {
             Some(Command::Up) => *chosen = chosen.saturating_sub(1),
             Some(Command::Down) => *chosen = (*chosen + 1) % offers.len().max(1),
             Some(Command::Back | Command::Quit) => {
-                self.context.screen.overlays.pop();
+                self.screen.overlays.pop();
             }
             _ => {
                 let at = match command {
@@ -301,7 +305,7 @@ impl App {
                     _ => KeyPage::Choice.keys(Command::Pick).iter().position(|digit| *digit == key),
                 };
                 if let Some(offer) = at.and_then(|at| offers.get(at)).cloned() {
-                    self.context.screen.overlays.pop();
+                    self.screen.overlays.pop();
                     self.begin_action(&offer.intent);
                 }
             }
@@ -313,7 +317,7 @@ impl App {
         if self.is_copy_key(key) {
             return self.copy();
         }
-        if self.actions.press(key, &mut self.context) {
+        if self.session.actions.press(key, &mut self.screen, &mut self.session.context) {
             return;
         }
         match Command::of_key(key) {
@@ -327,21 +331,23 @@ impl App {
     /// The fix on the page of an action can name the key of the cleanup. The cleanup replaces that action.
     fn clean_up_instead(&mut self) {
         let offers = self.cleanups_of_failures();
-        let is_running = self.actions.current_action().is_some_and(|current| current.stage.is_running());
+        let is_running = self.session.actions.current_action().is_some_and(|current| current.stage.is_running());
         if !is_running && !offers.is_empty() {
-            self.context.screen.open(Overlay::Choose { title: "cleanup".to_owned(), offers, chosen: 0 });
+            self.screen.open(Overlay::Choose { title: "cleanup".to_owned(), offers, chosen: 0 });
         }
     }
 
     /// Handles a key while a failure of hatui is shown: only Enter, Esc and q close it.
     fn press_failure(&mut self, key: Key) {
-        if KeyPage::Failure.command(key) == Some(Command::Back) && !self.context.is_too_soon(KeyTarget::Box) {
-            self.context.screen.overlays.pop();
+        if KeyPage::Failure.command(key) == Some(Command::Back)
+            && !self.screen.is_too_soon(KeyTarget::Box, &mut self.session.context)
+        {
+            self.screen.overlays.pop();
         }
     }
 
     fn back(&mut self) {
-        let screen = &mut self.context.screen;
+        let screen = &mut self.screen;
         if screen.overlays.pop().is_some() {
         } else if !screen.filter.is_empty() {
             screen.filter.clear();
@@ -355,12 +361,12 @@ impl App {
     }
 
     fn mark(&mut self) {
-        if self.context.is_too_soon(KeyTarget::Row) {
+        if self.screen.is_too_soon(KeyTarget::Row, &mut self.session.context) {
             return;
         }
         let Some(subject) = self.selected() else { return };
-        if !self.context.screen.marked.remove(&subject) {
-            self.context.screen.marked.insert(subject);
+        if !self.screen.marked.remove(&subject) {
+            self.screen.marked.insert(subject);
             self.step(Command::Down);
         }
     }
@@ -376,13 +382,13 @@ impl App {
         let has_any = |key: &&NodeKey| self.raw_of(key).next().is_some();
         let shown = selected.into_iter().chain(source).find(has_any).or_else(|| self.raw_nodes().first().copied());
         if let Some(node) = shown.cloned() {
-            self.context.screen.open(Overlay::Raw { node, which: 0, scroll: 0 });
+            self.screen.open(Overlay::Raw { node, which: 0, scroll: 0 });
         }
     }
 
     /// Changes the tool or the node of the raw output; `false`: the command has its usual meaning.
     fn run_on_raw(&mut self, command: Command) -> bool {
-        let Some(Overlay::Raw { node, which, .. }) = self.context.screen.overlays.last() else { return false };
+        let Some(Overlay::Raw { node, which, .. }) = self.screen.overlays.last() else { return false };
         let outputs = self.raw_of(node).count().max(1);
         let nodes = self.raw_nodes();
         let at = nodes.iter().position(|known| *known == node).unwrap_or(0);
@@ -394,23 +400,23 @@ impl App {
             Command::PreviousNode => (next(nodes.len().saturating_sub(1)), *which),
             _ => return false,
         };
-        self.context.screen.open(Overlay::Raw { node, which, scroll: 0 });
+        self.screen.open(Overlay::Raw { node, which, scroll: 0 });
         true
     }
 
     fn open_filter(&mut self) {
-        match self.context.screen.overlays.last_mut() {
+        match self.screen.overlays.last_mut() {
             Some(Overlay::Help { scroll }) => *scroll = 0,
             Some(overlay) if overlay.is_filtered() => {}
             _ => self.close_all_pages(),
         }
-        let screen = &mut self.context.screen;
+        let screen = &mut self.screen;
         let line = LineEdit::new(screen.filter_mut());
         screen.open(Overlay::FilterInput { line });
     }
 
     fn press_filter(&mut self, key: Key) {
-        let screen = &mut self.context.screen;
+        let screen = &mut self.screen;
         let Some(Overlay::FilterInput { line }) = screen.overlays.last_mut() else { return };
         line.press(key);
         // The filter applies while it is typed.
@@ -424,25 +430,25 @@ impl App {
     fn press_faults(&mut self, key: Key) {
         match key {
             Key::Char(letter) if self.faults.iter().any(|offer| offer.key == letter) => {
-                let too_soon = self.context.is_too_soon(KeyTarget::Box);
+                let too_soon = self.screen.is_too_soon(KeyTarget::Box, &mut self.session.context);
                 if !too_soon {
-                    self.context.screen.overlays.pop();
-                    self.context.effects.push(Effect::Inject(letter));
+                    self.screen.overlays.pop();
+                    self.session.context.effects.push(Effect::Inject(letter));
                     if let Some(offer) = self.faults.iter().find(|offer| offer.key == letter) {
                         self.announce_fault(crate::model::units::capitalized(&offer.words), offer.repairs);
                     }
                 }
             }
             _ if KeyPage::Faults.command(key) == Some(Command::Back) => {
-                self.context.screen.overlays.pop();
+                self.screen.overlays.pop();
             }
-            Key::Char(letter) => self.context.notify(format!("no such key in this menu: {letter}")),
+            Key::Char(letter) => self.session.context.notify(format!("no such key in this menu: {letter}")),
             _ => {}
         }
     }
 
     fn press_palette(&mut self, key: Key) {
-        let screen = &mut self.context.screen;
+        let screen = &mut self.screen;
         let Some(Overlay::Palette { line, offered, chosen }) = screen.overlays.last_mut() else { return };
         match KeyPage::Palette.command(key) {
             Some(Command::Back) => {
@@ -469,7 +475,7 @@ impl App {
                 if picked.is_some() && self.needs_arguments(&input) {
                     return self.open_palette(super::palette::continued(&input));
                 }
-                self.context.screen.overlays.pop();
+                self.screen.overlays.pop();
                 self.run_input(&input);
             }
             _ => {

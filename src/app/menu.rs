@@ -5,11 +5,12 @@
 
 mod entries;
 
+use super::App;
 use super::command::{Command, KeyPage};
 use super::navigate::delta;
 use super::screen::Overlay;
-use super::{App, Key, LineEdit};
 use crate::action::intent::Intent;
+use crate::text::{Key, LineEdit};
 
 /// The open menu.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -97,16 +98,16 @@ impl Menu {
 
 impl App {
     pub(super) fn open_menu(&mut self) {
-        self.context.screen.close(|overlay| matches!(overlay, Overlay::Help { .. }));
+        self.screen.close(|overlay| matches!(overlay, Overlay::Help { .. }));
         if self.can_navigate() {
             let entries = self.menu_entries();
-            self.context.screen.open(Overlay::Menu(Menu { entries, chosen: 0, search: None }));
+            self.screen.open(Overlay::Menu(Menu { entries, chosen: 0, search: None }));
         }
     }
 
     pub(super) fn press_menu(&mut self, key: Key) {
         let page = self.screen_state().page_height();
-        let Some(Overlay::Menu(menu)) = self.context.screen.overlays.last_mut() else { return };
+        let Some(Overlay::Menu(menu)) = self.screen.overlays.last_mut() else { return };
         if menu.press_search(key) {
             return;
         }
@@ -118,12 +119,12 @@ impl App {
             Some(Command::Filter) => {
                 menu.search = Some(MenuSearch { line: LineEdit::default(), all: menu.entries.clone() });
             }
-            Some(Command::Back) => drop(self.context.screen.overlays.pop()),
+            Some(Command::Back) => drop(self.screen.overlays.pop()),
             _ if let Some(rows) = Command::of_key(key).and_then(|command| delta(command, page)) => menu.move_by(rows),
             // The service may have moved since the menu named its node.
             _ if let Some(index) = menu.entry_of(key) => self.run_menu_entry(index),
             _ => {
-                self.context.screen.overlays.pop();
+                self.screen.overlays.pop();
                 self.press(key);
             }
         }
@@ -132,7 +133,7 @@ impl App {
     pub(super) fn run_menu_entry(&mut self, index: usize) {
         let Some(Overlay::Menu(menu)) = self.screen_state().overlays.last() else { return };
         let Some(entry) = menu.entries.get(index).cloned() else { return };
-        self.context.screen.overlays.pop();
+        self.screen.overlays.pop();
 
         match entry.intent {
             Some(intent) if self.paused_since().is_none() => self.begin_action(&intent),

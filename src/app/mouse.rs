@@ -7,24 +7,24 @@ use super::{App, KeyTarget};
 impl App {
     /// Handles a mouse event.
     pub(super) fn mouse(&mut self, mouse: Mouse) {
-        self.context.screen.notice = None;
+        self.screen.notice = None;
         match mouse {
             _ if self.screen_state().is_too_small() => {}
             // The keys of the footer move when the selection changes.
             Mouse::Click(Hit::Footer(command)) => {
-                if !self.context.is_too_soon(KeyTarget::Row) {
+                if !self.screen.is_too_soon(KeyTarget::Row, &mut self.session.context) {
                     self.run(command);
                 }
             }
             Mouse::Click(Hit::Tab(view)) => self.switch_view(view),
             Mouse::Click(Hit::MenuEntry(index)) => self.run_menu_entry(index),
-            Mouse::Wheel(_, delta) if let Some(Overlay::Menu(menu)) = self.context.screen.overlays.last_mut() => {
+            Mouse::Wheel(_, delta) if let Some(Overlay::Menu(menu)) = self.screen.overlays.last_mut() => {
                 menu.move_by(delta.into());
             }
             Mouse::Click(Hit::History(panel, row)) => self.click_history(panel, row),
             Mouse::Wheel(Hit::History(panel, _), delta) => self.turn_wheel_on_history(panel, isize::from(delta)),
             Mouse::Click(Hit::Pane(pane, row)) => {
-                self.context.screen.focus = pane;
+                self.screen.focus = pane;
                 if let Some(at) = row {
                     self.select(pane, self.rows(pane).get(at));
                 }

@@ -5,7 +5,8 @@ use super::command::Command;
 use super::filter_text::search_text;
 use super::folding::Folding;
 use super::screen::Overlay;
-use super::subject::{self, Branch, Pane, Row, Subject};
+use super::subject::{self, Pane, Row, Subject};
+use crate::model::pacemaker::tree::Branch;
 
 /// The rows that page up and page down move by.
 const PAGE: usize = 10;
@@ -78,7 +79,7 @@ impl App {
         let at = Pane::ALL.iter().position(|pane| *pane == self.screen_state().focus).unwrap_or(0);
         let next = at.cast_signed().saturating_add(step).rem_euclid(Pane::ALL.len().cast_signed());
         if let Some(pane) = Pane::ALL.get(next.cast_unsigned()) {
-            self.context.screen.focus = *pane;
+            self.screen.focus = *pane;
         }
     }
 
@@ -94,7 +95,7 @@ impl App {
 
     /// Scrolls the page on top, at most to the position `last`; `false`: there is none.
     pub(super) fn scroll_overlay(&mut self, delta: isize, last: usize) -> bool {
-        let Some(scroll) = self.context.screen.overlays.last_mut().and_then(Overlay::scroll_mut) else { return false };
+        let Some(scroll) = self.screen.overlays.last_mut().and_then(Overlay::scroll_mut) else { return false };
         *scroll = (*scroll).min(last).saturating_add_signed(delta).min(last);
         true
     }
@@ -107,14 +108,14 @@ impl App {
 
     pub(super) fn select(&mut self, pane: Pane, row: Option<&Row>) {
         if let Some(row) = row {
-            self.context.screen.selected.insert(pane, row.subject.clone());
+            self.screen.selected.insert(pane, row.subject.clone());
         }
     }
 
     /// Selects the next or previous row that matches the filter; wraps around.
     pub(super) fn match_step(&mut self, forward: bool) {
         if self.screen_state().filter.is_empty() {
-            return self.context.notify("no filter set (press /)");
+            return self.session.context.notify("no filter set (press /)");
         }
         let pane = self.screen_state().focus;
         let rows = self.rows(pane);
@@ -133,17 +134,17 @@ impl App {
         let Some(row) = rows.get(at) else { return };
         match (&row.subject, row.open, open) {
             (Subject::Resource(path), Some(_), true) => {
-                self.context.screen.closed.remove(path);
+                self.screen.closed.remove(path);
                 self.folds.insert(row.subject.clone(), true);
             }
             (Subject::Finding(_), Some(_), _) => {
                 self.folds.insert(row.subject.clone(), open);
             }
             (Subject::Resource(path), Some(true), false) => {
-                self.context.screen.closed.insert(path.clone());
+                self.screen.closed.insert(path.clone());
             }
             (_, _, false) => self.select(pane, rows.iter().take(at).rfind(|above| above.depth < row.depth)),
-            (_, None, true) => self.context.notify("nothing to open here: Enter shows the details, L the logs"),
+            (_, None, true) => self.session.context.notify("nothing to open here: Enter shows the details, L the logs"),
             _ => {}
         }
     }

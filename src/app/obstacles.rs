@@ -23,15 +23,17 @@ impl App {
             _ if self.is_read_only() && command.changes_cluster() => "read-only: nothing can be changed",
             _ if self.live().is_recorded() && !self.has_command(command) => "this needs a live cluster",
             Command::Faults if !self.has_faults() => "only `hatui demo` and `hatui drill --stage` can break things",
-            Command::Action if self.actions.current_action().is_none() => "no action running",
+            Command::Action if self.session.actions.current_action().is_none() => "no action running",
             Command::Apply if self.collected_edits().is_empty() => {
                 "no collected changes: Ctrl-S in a form collects one"
             }
-            Command::LeftOver if self.actions.left_over_offers(&self.context).is_empty() => "nothing left over",
+            Command::LeftOver if self.session.actions.left_over_offers(&self.session.context).is_empty() => {
+                "nothing left over"
+            }
             Command::Rolling if self.live().state().status.is_none() => "no cluster status yet",
             Command::Clusters if self.is_simulated() => "the demo has one cluster",
             Command::LogIn if !self.live().views().values().any(is_refused) => "no node needs a login",
-            Command::Raw if self.feeds.raw.is_empty() => "no output yet",
+            Command::Raw if self.session.feeds.raw.is_empty() => "no output yet",
             _ => return None,
         })
     }

@@ -4,14 +4,15 @@
 use std::collections::BTreeSet;
 
 use super::command::{Command, HelpGroup, KeyPage};
-use super::event::Effect;
 use super::navigate::delta;
 use super::screen::Overlay;
-use super::undo_list;
-use super::{App, LineEdit, Pane, Row, Subject, shown_by};
+use super::{App, Pane, Row, Subject, shown_by};
 use crate::model::{NodeConnection, NodeName, ResourceId};
 use crate::sequence::rolling::order::PatchOrder;
+use crate::session::effect::Effect;
+use crate::session::undo_list;
 use crate::syntax;
+use crate::text::LineEdit;
 use crate::wire::NodeKey;
 
 /// The largest number of completions.
@@ -101,7 +102,7 @@ fn candidates(app: &App, typed: &str) -> Vec<Completion> {
         actions.extend(syntax::edit_completions(
             typed,
             app.document_with_collected().as_deref(),
-            &app.context.cluster.agents,
+            &app.session.context.cluster.agents,
         ));
         offers.extend(actions.into_iter().map(|(text, doc)| offer(text, doc)));
     }
@@ -184,19 +185,19 @@ fn ranked(app: &App, typed: &str, measure: fn(&str, &str) -> Option<usize>) -> V
 impl App {
     /// Opens the palette with this text. The completions stay as shown until the text changes.
     pub(super) fn open_palette(&mut self, line: LineEdit) {
-        if !matches!(self.context.screen.overlays.last(), Some(Overlay::Palette { .. })) {
+        if !matches!(self.screen.overlays.last(), Some(Overlay::Palette { .. })) {
             self.held_lines.clear();
         }
         if !self.is_read_only() && syntax::is_edit(line.text()) {
-            self.context.want_cib();
+            self.session.context.want_cib();
             if let Some(question) = syntax::completion_question(line.text(), self.document_with_collected().as_deref())
             {
-                self.context.want_agent(question);
+                self.session.context.want_agent(question);
             }
         }
         let offered =
             ranked(self, line.text(), rank).into_iter().map(|(_, offer)| offer).take(MAX_COMPLETIONS).collect();
-        self.context.screen.open(Overlay::Palette { line, offered, chosen: None });
+        self.screen.open(Overlay::Palette { line, offered, chosen: None });
     }
 
     /// Runs a typed or chosen command.
@@ -217,7 +218,7 @@ impl App {
             _ if undo_list::asks_for_list(input) => return self.open_changes(),
             Some(command) if let Some(filter) = alias_of(input).and_then(|alias| alias.filter) => {
                 self.run(command);
-                self.covered_filter = self.context.screen.filter_for_page(filter);
+                self.covered_filter = self.screen.filter_for_page(filter);
                 return;
             }
             Some(command) => return self.run(command),
@@ -225,7 +226,7 @@ impl App {
         }
         match PatchOrder::parse(input) {
             Some(Ok(order)) => return self.preview_patching(order),
-            Some(Err(mistake)) => return self.context.notify(mistake),
+            Some(Err(mistake)) => return self.session.context.notify(mistake),
             None if input == PatchOrder::VERB => return self.run(Command::Rolling),
             None => {}
         }
@@ -235,30 +236,30 @@ impl App {
         match syntax::parse(input, self.situation()) {
             Ok(intent) => return self.begin_action(&intent),
             Err(syntax::SyntaxError::NoAction) => {}
-            Err(error) => return self.context.notify(error.to_string()),
+            Err(error) => return self.session.context.notify(error.to_string()),
         }
         match input.split_once(' ').map(|(verb, name)| (verb, name.trim())) {
             Some(("watch", name)) => return self.watch(name),
             Some(("why", name)) => return self.show_why(&ResourceId::new(name)),
             Some(("logs", name)) => match self.logs_of(name) {
                 Some(subject) => return self.show_logs(subject),
-                None => return self.context.notify(self.situation().no_such_node_or_resource(name)),
+                None => return self.session.context.notify(self.situation().no_such_node_or_resource(name)),
             },
             Some(("show", name)) if self.show(name) => return,
             _ => {}
         }
         if let Some(notice) = super::configure::only_in_shell(&input.split_whitespace().collect::<Vec<_>>()) {
-            return self.context.notify(notice);
+            return self.session.context.notify(notice);
         }
         if let Some(refusal) = syntax::refused_edit(input) {
-            return self.context.notify(refusal);
+            return self.session.context.notify(refusal);
         }
         let near = ranked(self, input, distance);
         let best = near.first().map_or(0, |(distance, _)| *distance);
         let near = near.into_iter().filter(|(distance, _)| *distance <= best + 1).map(|(_, offer)| offer.words);
         let near = near.take(MAX_SUGGESTIONS).collect::<Vec<_>>().join(", ");
         let near = if near.is_empty() { near } else { format!("; nearest: {near}") };
-        self.context.notify(format!("unknown command `{input}`{near}"));
+        self.session.context.notify(format!("unknown command `{input}`{near}"));
     }
 
     /// Whether the input is an action without all its arguments.
@@ -282,9 +283,9 @@ impl App {
     /// Monitors a member that was not named by the user. The name must work as an ssh destination.
     fn watch(&mut self, name: &str) {
         if !self.unmonitored().any(|known| known.as_str() == name) {
-            return self.context.notify(format!("already monitored, or no such node: {name}"));
+            return self.session.context.notify(format!("already monitored, or no such node: {name}"));
         }
-        self.context.effects.push(Effect::Watch(NodeKey::new(name)));
+        self.session.context.effects.push(Effect::Watch(NodeKey::new(name)));
     }
 
     /// Shows the details of a node or resource by name.
@@ -292,9 +293,9 @@ impl App {
         let has_name = |row: &Row| name_of(&row.subject).is_some_and(|(_, known)| known == name);
         let found = NAMED_PANES.into_iter().find_map(|pane| Some((pane, self.rows(pane).into_iter().find(has_name)?)));
         let Some((pane, row)) = found else { return false };
-        self.context.screen.focus = pane;
+        self.screen.focus = pane;
         self.select(pane, Some(&row));
-        self.context.screen.open(Overlay::Details { subject: row.subject, scroll: 0 });
+        self.screen.open(Overlay::Details { subject: row.subject, scroll: 0 });
         true
     }
 }

@@ -1,14 +1,15 @@
 //! Pasted text. It goes into a field or into a preview: as keys, its letters would run commands.
 
+use super::App;
 use super::screen::Overlay;
-use super::{App, Key, LineEdit};
 use crate::syntax::without_prompt;
+use crate::text::{Key, LineEdit};
 
 impl App {
     /// Whether a letter is text now, and no command.
     pub(crate) fn is_typing(&self) -> bool {
-        match self.context.screen.overlays.last() {
-            _ if self.context.screen.is_too_small() => false,
+        match self.screen.overlays.last() {
+            _ if self.screen.is_too_small() => false,
             Some(Overlay::Palette { .. } | Overlay::FilterInput { .. }) => true,
             Some(Overlay::Menu(menu)) => menu.search_text().is_some(),
             Some(Overlay::Action { .. }) => self.action_takes_text(),
@@ -28,14 +29,14 @@ impl App {
         for letter in line.replace('\t', " ").chars().filter(|letter| !letter.is_control()) {
             // A space can open the list of a field, in which letters select.
             if !self.is_typing() {
-                return self.context.notify("paste ignored: no text field is open");
+                return self.session.context.notify("paste ignored: no text field is open");
             }
             self.press(Key::Char(letter));
         }
     }
 
     fn palette_line(&self) -> Option<&str> {
-        match self.context.screen.overlays.last() {
+        match self.screen.overlays.last() {
             Some(Overlay::Palette { line, .. }) if self.is_typing() => Some(line.text()),
             _ => None,
         }
@@ -44,9 +45,9 @@ impl App {
     fn paste_lines(&mut self, text: &str) {
         if let Some(typed) = self.palette_line() {
             let text = format!("{typed}{text}");
-            self.context.screen.overlays.pop();
+            self.screen.overlays.pop();
             self.edit_pasted_lines(&text);
-        } else if matches!(self.context.screen.overlays.last(), None | Some(Overlay::Config)) && !self.is_typing() {
+        } else if matches!(self.screen.overlays.last(), None | Some(Overlay::Config)) && !self.is_typing() {
             self.edit_pasted_lines(text);
         } else {
             self.refuse_pasted_lines();
@@ -60,7 +61,7 @@ impl App {
         let (whole, unfinished) = lines.rsplit_once('\n').unwrap_or(("", lines));
         self.held_lines.extend([first].into_iter().chain(whole.lines().map(str::to_owned)).map(|line| line + "\n"));
         self.open_palette(LineEdit::new(unfinished));
-        self.context.notify("several lines pasted: press Enter for their preview");
+        self.session.context.notify("several lines pasted: press Enter for their preview");
     }
 
     /// Previews the held lines, with this one as their last; `false`: there are none.
@@ -73,6 +74,6 @@ impl App {
     }
 
     fn refuse_pasted_lines(&mut self) {
-        self.context.notify("several lines pasted, none run: close this page first (Esc)");
+        self.session.context.notify("several lines pasted, none run: close this page first (Esc)");
     }
 }

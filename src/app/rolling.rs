@@ -2,14 +2,16 @@
 
 use super::command::Command;
 use super::screen::Overlay;
-use super::{App, KeyTarget, LineEdit, QueryKind, Subject};
+use super::{App, KeyTarget, Subject};
 use crate::forecast::whatif::Question;
 use crate::model::NodeName;
 use crate::sequence::rolling::by_hand::{Rolling, RollingPhase};
 use crate::sequence::rolling::order::PatchOrder;
 use crate::sequence::rolling::request::RollingRequest;
 use crate::sequence::rolling::run::{PatchPhase, Patching};
+use crate::session::QueryKind;
 use crate::situation::Situation;
+use crate::text::LineEdit;
 
 impl App {
     /// The running or last rolling maintenance.
@@ -20,7 +22,7 @@ impl App {
     /// Starts rolling maintenance of the marked nodes, or of all if none is marked; or shows the running one.
     pub(super) fn open_rolling(&mut self) {
         if self.patching().is_some_and(|own| !own.is_over()) {
-            return self.context.screen.open(Overlay::Rolling { scroll: 0 });
+            return self.screen.open(Overlay::Rolling { scroll: 0 });
         }
         self.patching = None;
         let name = |subject: &Subject| if let Subject::Node(name) = subject { Some(name.clone()) } else { None };
@@ -30,11 +32,11 @@ impl App {
         if self.rolling.as_ref().is_none_or(replaced) {
             let rolling = Rolling::new(self.situation(), &marked);
             if !marked.is_empty() && rolling.stops().is_empty() {
-                return self.context.notify("rolling maintenance: no full cluster node is marked");
+                return self.session.context.notify("rolling maintenance: no full cluster node is marked");
             }
             self.rolling = Some(rolling);
         }
-        self.context.screen.open(Overlay::Rolling { scroll: 0 });
+        self.screen.open(Overlay::Rolling { scroll: 0 });
         self.poll_rolling();
     }
 
@@ -42,7 +44,7 @@ impl App {
     pub(super) fn poll_rolling(&mut self) {
         if let Some(rolling) = &mut self.rolling
             && *rolling.phase() == RollingPhase::Checking
-            && let Some(row) = self.queries.of(QueryKind::Check).and_then(|query| query.matrix.rows().first())
+            && let Some(row) = self.session.queries.of(QueryKind::Check).and_then(|query| query.matrix.rows().first())
             && let Some(answer) = &row.answer
             && rolling.node().is_some_and(|node| row.question == Question::Reboot(node.clone()))
         {
@@ -58,18 +60,18 @@ impl App {
         match command {
             Command::Edit if !self.is_patching() => self.offer_patching(),
             Command::Apply if phase == Some(PatchPhase::Ready) => {
-                if !self.context.is_too_soon(KeyTarget::Box) {
+                if !self.screen.is_too_soon(KeyTarget::Box, &mut self.session.context) {
                     self.confirm_patching();
                 }
             }
             Command::Cancel if phase.is_some() => {
                 self.cancel_patching();
                 if self.patching.is_none() {
-                    self.context.screen.close(|overlay| matches!(overlay, Overlay::Rolling { .. }));
+                    self.screen.close(|overlay| matches!(overlay, Overlay::Rolling { .. }));
                 }
             }
-            Command::Apply => self.context.notify("no run is previewed: press e"),
-            Command::Edit => self.context.notify("this rolling maintenance is still running"),
+            Command::Apply => self.session.context.notify("no run is previewed: press e"),
+            Command::Edit => self.session.context.notify("this rolling maintenance is still running"),
             Command::Open => self.advance_rolling(|rolling, situation, _| rolling.next_step(situation)),
             Command::Skip => self.advance_rolling(|rolling, situation, _| rolling.skip_node(situation)),
             Command::Cancel => self.advance_rolling(Rolling::cancel),
@@ -91,13 +93,17 @@ impl App {
     /// Advances the sequence and performs its next step.
     fn advance_rolling(&mut self, step: impl FnOnce(&mut Rolling, Situation<'_>, bool) -> RollingRequest) {
         let Some(rolling) = &mut self.rolling else { return };
-        match step(rolling, self.context.situation(), self.actions.is_active()) {
+        match step(rolling, self.session.context.situation(), self.session.actions.is_active()) {
             RollingRequest::Nothing => {}
             RollingRequest::Check(node) => {
-                self.queries.series.start(QueryKind::Check, vec![Question::Reboot(node)], &mut self.context);
+                self.session.queries.series.start(
+                    QueryKind::Check,
+                    vec![Question::Reboot(node)],
+                    &mut self.session.context,
+                );
             }
-            RollingRequest::Do(intent) => self.actions.start(&intent, &mut self.context),
-            RollingRequest::Refuse(why) => self.context.notify(why),
+            RollingRequest::Do(intent) => self.session.actions.start(&intent, &mut self.session.context),
+            RollingRequest::Refuse(why) => self.session.context.notify(why),
         }
     }
 }

@@ -6,13 +6,15 @@ use core::mem::Discriminant;
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::actions::Offer;
 use super::command::KeyPage;
-use super::line::LineEdit;
 use super::menu::Menu;
 use super::palette::Completion;
-use super::subject::{Pane, ResourcePath, Subject};
+use super::subject::{Pane, Subject};
+use crate::model::pacemaker::tree::ResourcePath;
 use crate::model::{DrbdName, NodeName};
+use crate::session::actions::Offer;
+use crate::session::context::SessionContext;
+use crate::text::LineEdit;
 use crate::wire::{NodeKey, Stamp};
 
 /// The smallest size of the terminal, in columns and rows.
@@ -100,6 +102,20 @@ impl Screen {
     /// Whether the target has not changed for a second, the time to see it. Before that, a key may be aimed at the old one.
     pub fn is_stable(&self, target: KeyTarget, now: Stamp) -> bool {
         self.turned.get(&target).is_none_or(|since| now.since(*since) >= Duration::from_secs(1))
+    }
+
+    /// Whether a key comes too soon after a change of the screen: it may be aimed at the previous content. Shows a notice
+    /// then.
+    pub(super) fn is_too_soon(&self, target: KeyTarget, context: &mut SessionContext) -> bool {
+        let too_soon = !self.is_stable(target, context.now);
+        if too_soon {
+            context.notify(match target {
+                KeyTarget::Row => "the selected row just changed: check it, then press again",
+                KeyTarget::Box => "this box just appeared: read it, then press again",
+                KeyTarget::Action => "this page just changed, nothing was run: check it, then press again",
+            });
+        }
+        too_soon
     }
 
     /// The overlays above the configuration; all, if it is closed. Those below it stay as they are until it closes.

@@ -1,14 +1,15 @@
 //! The service that the overview is about: where it runs, which node takes over, and how long that last took.
 
 use super::command::Command;
-use super::stage::is_service;
-use super::{App, DurationRecord, Pane, Subject};
+use super::{App, Pane, Subject};
 use crate::action::Downtime;
 use crate::model::chain::VolumeChain;
 use crate::model::copies::CopyLoss;
 use crate::model::headline::{Caveat, caveats};
 use crate::model::units::joined;
 use crate::model::{Failovers, Item, Role, Takeover, Verdict};
+use crate::session::DurationRecord;
+use crate::session::client::is_service;
 
 /// With more services than this, the headline counts the resources.
 const FEW_SERVICES: usize = 3;
@@ -30,20 +31,13 @@ impl App {
 
         let rows = self.rows(Pane::Resources);
         if let Some(row) = rows.iter().find(|row| self.service_of(&row.subject).is_some()) {
-            self.context.screen.focus = Pane::Resources;
+            self.screen.focus = Pane::Resources;
             self.select(Pane::Resources, Some(row));
         }
     }
 
     fn service_of(&self, subject: &Subject) -> Option<&Item> {
         self.resource_of(subject).map(|(root, _)| root).filter(|root| is_service(root))
-    }
-
-    /// The name of the service that a resource is a part of: that of its group, or else its own.
-    pub(crate) fn service_name<'a>(&'a self, part: &'a str) -> &'a str {
-        let mut groups = self.services().filter(|service| matches!(service, Item::Group(_)));
-        let group = groups.find(|group| group.primitives().any(|member| member.id.as_str() == part));
-        group.map_or(part, |group| group.id().as_str())
     }
 
     /// The service of the selected row. For a node that is online, one that runs there, or else the first one.

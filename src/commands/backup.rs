@@ -116,7 +116,7 @@ mod tests {
     use crate::cli::Options;
     use crate::cli::query::{QueryArgs, WaitOption};
     use crate::commands::edit_input::complete_preview;
-    use crate::report::plan_text;
+    use crate::report::{plain, plan_lines};
     use crate::runtime::state::StateDir;
     use crate::syntax::parse_request;
     use crate::wire::Stamp;
@@ -148,7 +148,7 @@ mod tests {
         let restore = format!("config restore {path}");
         for (line, is_set) in [("property set stonith-timeout=77s", true), (restore.as_str(), false), ("undo", true)] {
             run(&mut session, line).await;
-            let result = plan_text(&session.app, 200, false);
+            let result = plain(plan_lines(&session.app, 200), false);
             session.wait_while(Duration::from_secs(10), |app| app.live().current_cib().is_some()).await;
             read_configuration(&mut session, &args.query).await.unwrap();
             let cib = session.app.live().current_cib().unwrap().unwrap();

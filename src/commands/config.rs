@@ -6,18 +6,19 @@ use std::sync::Arc;
 use super::from_files::RecordedState;
 use super::output::terminal_width;
 use super::{Context, print, print_json_error, require_status};
-use crate::app::{App, ConfigListing};
 use crate::cli::ConfigArgs;
 use crate::cli::query::QueryArgs;
 use crate::error::UserError;
 use crate::history::CibVersions;
 use crate::model::cib::CibReading;
 use crate::observe::read_cib;
+use crate::pages::config_listing::ConfigListing;
 use crate::report::config::{config_json, config_lines};
 use crate::runtime::headless::HeadlessSession;
 use crate::runtime::history::PastCluster;
 use crate::runtime::reader::ReadMode;
 use crate::runtime::state::StateDir;
+use crate::session::Session;
 
 const UNKNOWN: &str = "cannot read the configuration";
 
@@ -68,7 +69,7 @@ async fn from_files(context: &Context, args: &ConfigArgs) -> Result<ExitCode, Us
 fn print_listing(
     context: &Context,
     args: &ConfigArgs,
-    app: &App,
+    app: &Session,
     listing: Result<ConfigListing, UserError>,
 ) -> Result<ExitCode, UserError> {
     let listing = listing.inspect_err(|error| {

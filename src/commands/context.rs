@@ -9,8 +9,8 @@ use std::sync::Arc;
 
 use super::from_files::RecordedState;
 use super::ignore;
+use crate::app::App;
 use crate::app::event::Event;
-use crate::app::{App, ClusterKind};
 use crate::cli::query::{QueryArgs, WaitOption};
 use crate::cli::{GivenFiles, MonitoringArgs, Options};
 use crate::config::file::Config;
@@ -19,15 +19,16 @@ use crate::observe::FeedOptions;
 use crate::runtime::fleet::Fleet;
 use crate::runtime::headless::HeadlessSession;
 use crate::runtime::history::PastCluster;
-use crate::runtime::logins;
 use crate::runtime::node_task::MonitoredNode;
 use crate::runtime::provision::ProgressLines;
 use crate::runtime::reader::ReadMode;
 use crate::runtime::select::{HostPaths, Selection, read_clusters, select_nodes};
 use crate::runtime::state::StateDir;
-use crate::runtime::{Clock, Environment, appearance_for, clock, home_dir};
+use crate::runtime::{Clock, Environment, appearance_for, clock, home_dir, logins};
 use crate::sequence::drill::client::{ClientChoice, ClientTarget};
 use crate::sequence::user_command;
+use crate::session::ClusterKind;
+use crate::session::Session;
 use crate::sim::{Scenario, Sim};
 use crate::spelling::no_such;
 use crate::transport::{Borrowing, LoginFailure, SimulatedCluster, Transport};
@@ -197,7 +198,7 @@ impl Context {
     }
 
     /// Who runs hatui where, for a record.
-    pub(super) fn operator(&self, app: &App) -> Option<String> {
+    pub(super) fn operator(&self, app: &Session) -> Option<String> {
         let host = self.paths.host.as_deref().filter(|_| !app.is_simulated())?;
         Some(format!("{} on {host}", user_name()))
     }
@@ -390,10 +391,10 @@ impl SelectedCluster {
 
     fn new(source: ClusterKind, selection: Selection, clock: Clock, demo: Option<SimulatedCluster>) -> Self {
         let keys: Vec<NodeKey> = selection.nodes.iter().map(|node| node.key.clone()).collect();
-        let app = App::new(source, selection.title.as_deref(), &keys, clock.now())
+        let mut app = App::new(source, selection.title.as_deref(), &keys, clock.now())
             .read_only(selection.read_only)
-            .on_host(selection.host.as_deref(), &user_name())
             .utc_offset(clock::utc_offset_seconds());
+        app.set_host(selection.host.as_deref(), &user_name());
         Self { app, selection, clock, demo }
     }
 }

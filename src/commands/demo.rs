@@ -9,9 +9,9 @@ use color_eyre::eyre;
 use super::context::{SelectedCluster, named_scenario};
 use super::watch::{session, show};
 use super::{Context, print, provision};
-use crate::app::WantedClient;
 use crate::error::UserError;
 use crate::runtime::Clock;
+use crate::session::WantedClient;
 use crate::sim::{Scenario, Sim};
 
 /// The name of the wizard among the scenarios.

@@ -13,13 +13,12 @@ use super::record_files::{self, RecordFiles, check_report_file};
 use super::watch::{self, FLEET_WAIT};
 use super::{Context, print, print_json_error, require_status};
 use crate::app::event::Event;
-use crate::app::pages::drill::{put_preview, result_summary};
-use crate::app::{App, WantedClient};
 use crate::cli::DrillArgs;
 use crate::error::UserError;
 use crate::model::run_mark::RunKind;
 use crate::model::units::format_seconds;
 use crate::model::{ResourceId, Text};
+use crate::pages::drill::{put_preview, result_summary};
 use crate::report::drill::{DrillReport, abandon_json, drill_error_json, measurements};
 use crate::report::run_record::ClusterDescription;
 use crate::runtime::console::{Console as _, TerminalConsole};
@@ -29,6 +28,7 @@ use crate::sequence::drill::DrillFault;
 use crate::sequence::drill::client::{ClientChoice, ClientTarget};
 use crate::sequence::drill::script::{Drill, DrillTerms};
 use crate::sequence::mark;
+use crate::session::{Session, WantedClient};
 use crate::text::{CommandLayout, Line, PageBuilder, Tone};
 
 /// The longest wait for the configuration.
@@ -127,7 +127,7 @@ impl DrillCall<'_> {
                 self.confirm(&name).await?;
                 self.session.app.abandon_drill(&mark);
                 self.session.send(Event::Tick);
-                self.session.wait_while(2 * START_TIMEOUT, App::is_drilling).await;
+                self.session.wait_while(2 * START_TIMEOUT, Session::is_drilling).await;
                 let is_ended = self.session.app.drill().is_some_and(|drill| !drill.mark.is_held());
                 let text = if is_ended {
                     "done: the drill has ended; hatui undo --list on its workstation names what is left"
@@ -221,7 +221,7 @@ impl DrillCall<'_> {
         app.wanted_service()
             .map_err(|why| UserError::usage(why, "name one of its services; the faults after --only need commas"))?;
         self.session.send(Event::Tick);
-        self.session.wait_while(START_TIMEOUT, App::is_client_starting).await;
+        self.session.wait_while(START_TIMEOUT, Session::is_client_starting).await;
 
         let unread = || UserError::unknown("the configuration cannot be read", "no node has answered", "hatui config");
         let client = self.session.app.client().ok_or_else(unread)?;
@@ -337,13 +337,13 @@ impl DrillCall<'_> {
         place.map(|_| ExitCode::from(report.exit_code()))
     }
 
-    fn record<'a>(&'a self, app: &'a App) -> Option<DrillReport<'a>> {
+    fn record<'a>(&'a self, app: &'a Session) -> Option<DrillReport<'a>> {
         let hatui = self.context.call_on_same_cluster(self.args.query.demo.as_deref()).to_string();
         DrillReport::of(app, hatui, self.context.operator(app), &self.cluster)
     }
 
     /// A terminal that is gone does not end the drill, so errors are ignored.
-    fn show(&self, put: impl FnOnce(&App, &mut PageBuilder)) {
+    fn show(&self, put: impl FnOnce(&Session, &mut PageBuilder)) {
         let mut page = PageBuilder::with_layout(prose_width(), CommandLayout::Whole);
         put(&self.session.app, &mut page);
         let text = self.context.render(page.into_lines());

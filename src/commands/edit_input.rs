@@ -3,13 +3,13 @@
 use core::time::Duration;
 use std::pin::pin;
 
-use crate::app::App;
-use crate::app::actions::Stage;
 use crate::app::event::Event;
 use crate::edit::prepare::{EditNeed, LocalAnswer};
 use crate::error::UserError;
 use crate::runtime::console::SecretPrompt;
 use crate::runtime::headless::{HeadlessSession, StepResult};
+use crate::session::Session;
+use crate::session::actions::Stage;
 
 /// The longest wait for the nodes: longer than the timeouts of the configuration, the metadata and the preview together.
 const TIMEOUT: Duration = Duration::from_mins(2);
@@ -37,7 +37,7 @@ pub(super) async fn complete_preview(session: &mut HeadlessSession) -> Result<()
     Ok(())
 }
 
-fn is_incomplete(app: &App) -> bool {
+fn is_incomplete(app: &Session) -> bool {
     let is_previewing = app.actions().current_action().is_some_and(|current| match current.stage {
         Stage::Previewing { .. } => true,
         // The plan is made again when the late node is back.
@@ -84,12 +84,13 @@ mod tests {
     use std::path::Path;
 
     use super::*;
-    use crate::app::ClusterKind;
+    use crate::app::App;
     use crate::cli::Options;
     use crate::commands::Context;
     use crate::commands::context::SelectedCluster;
-    use crate::report::plan_text;
+    use crate::report::{plain, plan_lines};
     use crate::runtime::state::StateDir;
+    use crate::session::ClusterKind;
     use crate::syntax::parse_request;
     use crate::wire::Stamp;
 
@@ -131,6 +132,7 @@ mod tests {
         let second = previewed(&cluster, &folder, &undo).await;
         assert!(stage(&second).plan().unwrap().steps[0].argv.payload().contains(r#"name="password" value="hunter2""#));
         std::fs::write(&file, stored + "{\"version\":2}\n").unwrap();
-        assert!(plan_text(&previewed(&cluster, &folder, &undo).await.app, 200, false).contains("upgrade hatui"));
+        let refused = previewed(&cluster, &folder, &undo).await;
+        assert!(plain(plan_lines(&refused.app, 200), false).contains("upgrade hatui"));
     }
 }

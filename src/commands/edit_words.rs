@@ -4,8 +4,8 @@ use std::ffi::OsString;
 
 use clap::{Arg, Command, CommandFactory as _};
 
-use crate::app::undo_list::asks_for_list;
 use crate::cli::command::Cli;
+use crate::session::undo_list::asks_for_list;
 use crate::syntax::{is_edit, join_command};
 
 /// The words of an action as one line with the quoting of a shell. A whole action can also be one argument.

@@ -34,7 +34,7 @@ async fn print_log(
         // The history comes with the first status and must be printed first.
         if next > 0 || cluster.state().status.is_some() {
             let is_pipe_open = print(&if json {
-                report::events(&session.app, next, true, false)
+                report::events_json(&session.app, next)
             } else {
                 context.render(report::event_lines(&session.app, next))
             })?;

@@ -5,7 +5,6 @@ use std::io::Write as _;
 use std::process::ExitCode;
 
 use super::{Context, print};
-use crate::app::{CheckScope, QueryKind};
 use crate::cli::GateArgs;
 use crate::error::UserError;
 use crate::forecast::whatif::Question;
@@ -16,6 +15,7 @@ use crate::runtime::headless::HeadlessSession;
 use crate::sequence::departure;
 use crate::sequence::gaps::{self, ClusterGap, ClusterGaps, GapKind, GapTolerance, NotWhole, SlowAnswer, WholeCluster};
 use crate::sequence::rolling::in_turn;
+use crate::session::{CheckScope, QueryKind};
 use crate::spelling::no_such;
 use crate::text::{Line, Tone};
 

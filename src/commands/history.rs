@@ -6,7 +6,6 @@ use super::context::state_folder;
 use super::output::{prose_width, terminal_width};
 use super::period::AskedPeriod;
 use super::{Context, from_files, print};
-use crate::app::{DurationRecord, ReportFormat};
 use crate::cli::HistoryArgs;
 use crate::error::UserError;
 use crate::history::{History, Period};
@@ -16,6 +15,7 @@ use crate::runtime::history::read_history;
 use crate::runtime::interrupts::Interrupts;
 use crate::runtime::provision::ProgressLines;
 use crate::runtime::state::stored_times;
+use crate::session::{DurationRecord, ReportFormat};
 
 pub(super) async fn history(context: &Context, args: &HistoryArgs) -> Result<ExitCode, UserError> {
     let history =

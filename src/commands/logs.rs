@@ -34,11 +34,7 @@ async fn print_logs(
     let is_waiting = |session: &HeadlessSession| session.app.logs().is_some_and(|logs| logs.waiting().next().is_some());
     while is_waiting(session) && session.step().await == StepResult::Handled {}
     let Some(logs) = session.app.logs() else { return Ok(ExitCode::from(3)) };
-    print(&if json {
-        report::logs(&session.app, logs, true, false)
-    } else {
-        context.render(report::log_lines(&session.app, logs))
-    })?;
+    print(&if json { report::logs_json(logs) } else { context.render(report::log_lines(&session.app, logs)) })?;
     for (node, why) in &logs.missing {
         let _ = writeln!(std::io::stderr(), "hatui: {node}: {why}");
     }

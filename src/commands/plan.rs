@@ -12,23 +12,23 @@ use super::{Context, help, print, print_json_error, reading_verbs, require_statu
 use crate::action::Outcome;
 use crate::action::intent::Intent;
 use crate::action::plan::ActionPlan;
-use crate::app::actions::Stage;
 use crate::app::event::Event;
-use crate::app::pages::short_preview_lines;
-use crate::app::undo_list::asks_for_list;
-use crate::app::{App, CheckScope, CopiesQuery, Key, result_lines};
 use crate::cli::ConfirmArgs;
 use crate::cli::query::QueryArgs;
 use crate::error::UserError;
 use crate::model::Role;
+use crate::pages::action::{result_lines, short_preview_lines};
 use crate::report;
 use crate::runtime::console::{Console, TerminalConsole};
 use crate::runtime::headless::{HeadlessSession, StepResult};
 use crate::runtime::interrupts::Interrupt;
+use crate::session::actions::Stage;
+use crate::session::undo_list::asks_for_list;
+use crate::session::{CheckScope, CopiesQuery, Session};
 use crate::situation::remark::Refusal;
 use crate::steps::Cancel;
 use crate::syntax::{SyntaxError, names_action, nearest, parse, parse_request};
-use crate::text::{Line, Tone};
+use crate::text::{Key, Line, Tone};
 
 const NOT_CONFIRMED: &str = "not started: not confirmed";
 
@@ -284,11 +284,11 @@ impl ActionCall<'_> {
     }
 
     fn print_stage(&self) -> Result<(), UserError> {
-        print(&if self.args.json { report::plan_json(&self.session.app, None) } else { self.stage_text() }).map(drop)
+        print(&if self.args.json { report::action_json(&self.session.app, None) } else { self.stage_text() }).map(drop)
     }
 
     fn print_json_error(&self, error: &UserError) {
-        print_json_error(self.args, error, |failed| report::plan_json(&self.session.app, Some(failed)));
+        print_json_error(self.args, error, |failed| report::action_json(&self.session.app, Some(failed)));
     }
 
     fn stage_text(&self) -> String {
@@ -301,7 +301,7 @@ impl ActionCall<'_> {
 }
 
 /// Whether the plan waits for the nodes. The end of a split brain, for example, is planned after the copies are read.
-fn is_reading(app: &App) -> bool {
+fn is_reading(app: &Session) -> bool {
     app.copies().is_some_and(CopiesQuery::is_running) || app.is_reading_for_action()
 }
 

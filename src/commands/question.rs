@@ -4,10 +4,10 @@ use core::time::Duration;
 
 use crate::action::Danger;
 use crate::action::plan::ActionPlan;
-use crate::app::App;
-use crate::app::actions::Stage;
 use crate::runtime::console::Console;
 use crate::runtime::headless::{HeadlessSession, StepResult};
+use crate::session::Session;
+use crate::session::actions::Stage;
 use crate::situation::RemarkLevel;
 
 /// The time to see that a preview was replaced. An earlier answer may be meant for the old one.
@@ -32,7 +32,7 @@ struct PreviewIdentity {
 }
 
 impl PreviewIdentity {
-    fn of(app: &App) -> Option<Self> {
+    fn of(app: &Session) -> Option<Self> {
         let Stage::Ready { plan, .. } = &app.actions().current_action()?.stage else { return None };
         let warnings = plan.remarks.iter().filter(|remark| remark.level != RemarkLevel::Note).count();
         Some(Self { plan_number: app.actions().plan_number(), warnings })

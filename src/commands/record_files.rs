@@ -4,10 +4,10 @@ use std::os::unix::fs::DirBuilderExt as _;
 use std::path::{Path, PathBuf};
 
 use super::context::state_folder;
-use crate::app::App;
 use crate::error::UserError;
 use crate::model::run_mark::RunKind;
 use crate::runtime::user_file;
+use crate::session::Session;
 use crate::text::clock::rfc3339;
 use crate::text::{Line, PageBuilder, Tone};
 
@@ -41,7 +41,7 @@ pub(super) fn check_report_file(path: &Path) -> Result<(), UserError> {
 }
 
 /// The JSON of the last drills from this machine, oldest first.
-pub(super) fn last_drills(app: &App) -> Vec<String> {
+pub(super) fn last_drills(app: &Session) -> Vec<String> {
     let entries = folder().filter(|_| !app.is_simulated()).and_then(|folder| std::fs::read_dir(folder).ok());
     let mut paths: Vec<PathBuf> = entries.into_iter().flatten().filter_map(|entry| Some(entry.ok()?.path())).collect();
     paths.retain(|path| path.to_string_lossy().ends_with("-drill.json"));
@@ -52,7 +52,7 @@ pub(super) fn last_drills(app: &App) -> Vec<String> {
 
 impl RecordFiles {
     /// A simulated run is kept only in the file of `--report`.
-    pub(super) fn new(kind: RunKind, report: Option<&Path>, app: &App) -> Self {
+    pub(super) fn new(kind: RunKind, report: Option<&Path>, app: &Session) -> Self {
         let name = format!("{}-{}", rfc3339(app.now()).replace([':', '.'], ""), kind.word());
         let is_made = |folder: &PathBuf| std::fs::DirBuilder::new().recursive(true).mode(0o700).create(folder).is_ok();
         let stem = folder().filter(|_| !app.is_simulated()).filter(is_made).map(|folder| folder.join(name));

@@ -4,12 +4,12 @@ use std::process::ExitCode;
 
 use super::output::terminal_width;
 use super::{Context, print};
-use crate::app::{CheckScope, ClusterSummary};
 use crate::cli::query::QueryArgs;
 use crate::cli::{PartArgs, StatusPart};
 use crate::error::UserError;
 use crate::model::{Text, Verdict};
 use crate::report::{self, StatusSection, TextOptions};
+use crate::session::{CheckScope, ClusterSummary};
 use crate::text::CommandLayout;
 
 /// Prints the status as text, as JSON or, with `line`, as one line. The verdict determines the exit code.

@@ -4,13 +4,13 @@ use std::process::ExitCode;
 
 use super::context::SelectedCluster;
 use super::{Context, print, print_json_error, require_status};
-use crate::app::App;
-use crate::app::actions::StoreReading;
 use crate::cli::query::QueryArgs;
 use crate::error::UserError;
 use crate::format::NewerFormat;
 use crate::report::changes::{change_lines, changes_json};
 use crate::runtime::headless::HeadlessSession;
+use crate::session::Session;
+use crate::session::actions::StoreReading;
 
 const UNKNOWN: &str = "changes unknown";
 
@@ -54,7 +54,7 @@ async fn read(session: &mut HeadlessSession, args: &QueryArgs) -> Result<(), Use
     }
 }
 
-fn is_reading(app: &App) -> bool {
+fn is_reading(app: &Session) -> bool {
     let awaits_cib = app.live().state().status.is_some() && app.live().current_cib().is_none();
     awaits_cib || app.undo_list().reading == StoreReading::Pending
 }

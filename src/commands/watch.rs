@@ -8,13 +8,13 @@ use color_eyre::eyre::{self, WrapErr as _};
 use super::context::SelectedCluster;
 use super::{Context, test_panic};
 use crate::app::event::Event;
-use crate::app::{CheckScope, WantedClient};
 use crate::cli::query::WaitOption;
 use crate::error::UserError;
 use crate::model::Text;
 use crate::runtime::fleet::Fleet;
 use crate::runtime::state::StateDir;
 use crate::runtime::{Background, MonitorSession, NodePool, run_session, terminal};
+use crate::session::{CheckScope, WantedClient};
 
 /// The longest wait for each cluster of the list.
 pub(super) const FLEET_WAIT: WaitOption = WaitOption { seconds: 10, is_given: false };

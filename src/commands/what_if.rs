@@ -5,7 +5,7 @@ use std::process::ExitCode;
 
 use super::output::terminal_width;
 use super::{Context, print, print_json_error, require_status};
-use crate::app::{App, CheckScope, QueryKind};
+use crate::app::Recipient;
 use crate::cli::WhatIf;
 use crate::cli::query::QueryArgs;
 use crate::error::UserError;
@@ -14,6 +14,7 @@ use crate::model::{NodeName, ResourceId};
 use crate::report;
 use crate::runtime::headless::{HeadlessSession, StepResult};
 use crate::runtime::interrupts::Interrupt;
+use crate::session::{CheckScope, QueryKind, Session};
 use crate::steps::Cancel;
 use crate::text::CommandLayout;
 
@@ -38,14 +39,14 @@ async fn print_answers(
     args: &QueryArgs,
 ) -> Result<ExitCode, UserError> {
     if let Err(error) = require_status(session) {
-        print_json_error(args, &error, |failed| report::what_if_json(&session.app, Err(failed)));
+        print_json_error(args, &error, |failed| report::answers_json(&session.app, Err(failed)));
         return Err(error);
     }
     let (kind, questions) = questions(&session.app, question, names)?;
     session.settle().await;
     let outlook = query(session, kind, questions, context.ellipsis()).await;
     let text = if args.json {
-        report::what_if_json(&session.app, Ok(kind))
+        report::answers_json(&session.app, Ok(kind))
     } else {
         context.render(report::what_if_lines(&session.app, kind, text_width(), CommandLayout::Whole))
     };
@@ -54,7 +55,7 @@ async fn print_answers(
 }
 
 /// The questions that the command line asks.
-fn questions(app: &App, what: WhatIf, names: &[String]) -> Result<(QueryKind, Vec<Question>), UserError> {
+fn questions(app: &Session, what: WhatIf, names: &[String]) -> Result<(QueryKind, Vec<Question>), UserError> {
     let situation = app.situation();
     let name_error = |text: String| UserError::usage(text, "`hatui status` lists nodes, resources and links");
     let usage = |text: &str| UserError::usage(format!("usage: hatui what-if {text}"), "see `hatui what-if --help`");
@@ -85,8 +86,8 @@ fn questions(app: &App, what: WhatIf, names: &[String]) -> Result<(QueryKind, Ve
 /// Asks the questions and waits for the answers. Shows the progress on standard error if that is a terminal.
 ///
 /// The first interrupt skips the remaining questions and waits for the running one; a second Ctrl-C does not wait.
-pub(super) async fn query(
-    session: &mut HeadlessSession,
+pub(super) async fn query<A: Recipient>(
+    session: &mut HeadlessSession<A>,
     kind: QueryKind,
     questions: Vec<Question>,
     ellipsis: &str,
@@ -127,7 +128,7 @@ struct ProgressLine {
 }
 
 impl ProgressLine {
-    fn update(&mut self, app: &App, kind: QueryKind, ellipsis: &str) {
+    fn update(&mut self, app: &Session, kind: QueryKind, ellipsis: &str) {
         let Some(query) = app.queries().of(kind).filter(|_| self.is_enabled) else { return };
         let (done, total) = query.matrix.progress();
         let current = query.matrix.asking().map_or_else(|| "pending actions".to_owned(), Question::title);

@@ -4,13 +4,13 @@ use std::process::ExitCode;
 
 use super::output::prose_width;
 use super::{Context, print, print_json_error, require_status};
-use crate::app::CheckScope;
 use crate::cli::query::QueryArgs;
 use crate::error::UserError;
 use crate::forecast::why::answer::can_explain;
 use crate::model::ResourceId;
 use crate::report;
 use crate::runtime::headless::{HeadlessSession, StepResult};
+use crate::session::CheckScope;
 use crate::text::CommandLayout;
 
 /// Prints why a resource runs on its node, and why not on the others.
@@ -34,7 +34,7 @@ async fn print_explanation(
         Err(UserError::usage(session.app.situation().no_such_resource(resource), "`hatui status` lists the resources"))
     });
     if let Err(error) = known {
-        print_json_error(args, &error, |failed| report::why_json(&session.app, resource, Some(failed)));
+        print_json_error(args, &error, |failed| report::explanation_json(&session.app, resource, Some(failed)));
         return Err(error);
     }
     session.settle().await;
@@ -47,7 +47,7 @@ async fn print_explanation(
         && session.step().await == StepResult::Handled
     {}
     let text = if args.json {
-        report::why_json(&session.app, resource, None)
+        report::explanation_json(&session.app, resource, None)
     } else {
         context.render(report::why_lines(&session.app, prose_width(), CommandLayout::Whole))
     };

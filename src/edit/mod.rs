@@ -11,7 +11,7 @@
 //!   standard input. It names the next epoch as its target, so Pacemaker itself refuses it after another change.
 //! - **An undo is one more change**: the inverse, applied to the present configuration.
 //! - **A change is stored before it is sent** (`edits.jsonl`), without secrets. If its result is lost, the configuration tells it.
-//! - `app/actions/edit` gets what a request still needs: the CIB, metadata, a file, a secret.
+//! - `session/actions/edit` gets what a request still needs: the CIB, metadata, a file, a secret.
 
 pub(crate) mod action_record;
 pub mod apply;

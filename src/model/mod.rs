@@ -15,7 +15,7 @@
 //! | how are the machines, and what do their logs complain of? | `reports/machine.rs`, `reports/errors.rs` |
 //! | what keeps a resource off a node, as far as no scheduler is needed? | `obstacles.rs` |
 //! | what will Pacemaker do next about a failure? | `pacemaker/outlook.rs` |
-//! | will the next failover work? | `readiness.rs`, which `app/queries/failover.rs` fills |
+//! | will the next failover work? | `readiness.rs`, which `session/queries/failover.rs` fills |
 //! | what does a service need, and does a node have it? | `equipment` |
 //! | what does an agent hold and refuse; is a service tied to its data? | `chain` |
 //! | what does a large cluster show first? | `attention.rs` |

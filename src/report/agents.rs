@@ -3,10 +3,10 @@
 use serde_json::{Value, json};
 
 use super::JsonError;
-use crate::app::App;
 use crate::model::Text;
 use crate::model::pacemaker::agents::{AdvisedAction, AgentMetadata, AgentParameter, ParameterKind};
 use crate::model::units::joined;
+use crate::session::Session;
 use crate::text::{Line, PageBuilder, Tone};
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
@@ -108,7 +108,7 @@ fn operation_row(action: &AdvisedAction) -> Vec<(Tone, String)> {
     vec![(Tone::Accent, action.name.to_string()), (Tone::Plain, joined(given, " "))]
 }
 
-fn document(app: &App, agents: &Value, agent: &Value, error: Option<JsonError<'_>>) -> String {
+fn document(app: &Session, agents: &Value, agent: &Value, error: Option<JsonError<'_>>) -> String {
     let json = json!({
         "hatui_agents": AGENTS_VERSION,
         "title": app.title(),
@@ -120,15 +120,15 @@ fn document(app: &App, agents: &Value, agent: &Value, error: Option<JsonError<'_
     format!("{json:#}\n")
 }
 
-pub(crate) fn agents_json(app: &App, names: &[&str]) -> String {
+pub(crate) fn agents_json(app: &Session, names: &[&str]) -> String {
     document(app, &json!(names), &Value::Null, None)
 }
 
-pub(crate) fn error_json(app: &App, error: JsonError<'_>) -> String {
+pub(crate) fn error_json(app: &Session, error: JsonError<'_>) -> String {
     document(app, &Value::Null, &Value::Null, Some(error))
 }
 
-pub(crate) fn description_json(app: &App, name: &str, metadata: &AgentMetadata) -> String {
+pub(crate) fn description_json(app: &Session, name: &str, metadata: &AgentMetadata) -> String {
     let operations = operations(metadata).map(|action| {
         json!({ "name": action.name, "interval": action.interval, "timeout": action.timeout, "role": action.role })
     });

@@ -3,9 +3,9 @@
 use serde_json::{Value, json};
 
 use super::JsonError;
-use crate::app::App;
-use crate::app::pages::changes::{closing_note, result_suffix, undo_line};
-use crate::app::undo_list::{ListedChange, UndoWay};
+use crate::pages::changes::{closing_note, result_suffix, undo_line};
+use crate::session::Session;
+use crate::session::undo_list::{ListedChange, UndoWay};
 use crate::text::clock::{date, rfc3339, time};
 use crate::text::{Line, Tone};
 use crate::wire::Argv;
@@ -14,7 +14,7 @@ use crate::wire::Argv;
 const VERSION: u32 = 1;
 
 /// `hatui`: the program with the options that select this cluster.
-pub(crate) fn change_lines(app: &App, hatui: &Argv) -> Vec<Line> {
+pub(crate) fn change_lines(app: &Session, hatui: &Argv) -> Vec<Line> {
     let offset = app.utc_offset_s();
     let mut lines = Vec::new();
     for row in &app.undo_list().rows {
@@ -26,7 +26,7 @@ pub(crate) fn change_lines(app: &App, hatui: &Argv) -> Vec<Line> {
     lines
 }
 
-pub(crate) fn changes_json(app: &App, hatui: &Argv, error: Option<JsonError<'_>>) -> String {
+pub(crate) fn changes_json(app: &Session, hatui: &Argv, error: Option<JsonError<'_>>) -> String {
     let rows = app.undo_list().rows.iter().map(|row| change_json(row, hatui));
     let json = json!({
         "hatui_changes": VERSION,

@@ -3,8 +3,8 @@
 use core::time::Duration;
 
 use super::lines;
-use crate::app::{App, ClusterFigures, final_headline, is_unreachable};
 use crate::model::{Finding, Severity, Text, Verdict};
+use crate::session::{ClusterFigures, Session, final_headline, is_unreachable};
 use crate::text::{Line, cut};
 
 /// The longest text of the first line, in columns. A notification has only this line.
@@ -26,7 +26,7 @@ pub(crate) struct CheckResult {
     pub(crate) text: String,
 }
 
-pub(crate) fn result(app: &App, options: &CheckOptions) -> CheckResult {
+pub(crate) fn result(app: &Session, options: &CheckOptions) -> CheckResult {
     let (cluster, headline) = (app.live(), final_headline(app));
     let (verdict, headline) = match cluster.verdict() {
         Verdict::Unknown if is_unreachable(cluster) => (options.if_unreachable, headline.to_string()),
@@ -76,7 +76,7 @@ fn without_separator(text: &str) -> String {
     text.replace('|', "/")
 }
 
-fn performance_data(app: &App, options: &CheckOptions) -> String {
+fn performance_data(app: &Session, options: &CheckOptions) -> String {
     let (cluster, figures) = (app.live(), ClusterFigures::of(app));
     let number = |value: Option<usize>| value.map_or_else(|| "U".to_owned(), |value| value.to_string());
     let findings = |severity| cluster.counted_findings().filter(|finding| finding.severity == severity).count();

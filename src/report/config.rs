@@ -5,9 +5,11 @@ use std::collections::BTreeSet;
 use serde_json::{Value, json};
 
 use super::JsonError;
-use crate::app::{App, ConfigListing, RowSelection};
 use crate::model::Text;
 use crate::model::listing::{ConfigEntry, ConfigValue, NeedDirection, ValueForce};
+use crate::pages::config_listing::ConfigListing;
+use crate::pages::config_rows::RowSelection;
+use crate::session::Session;
 use crate::text::Line;
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
@@ -18,7 +20,7 @@ pub(crate) fn config_lines(listing: &ConfigListing, names: &[String], width: usi
     rows.iter().flat_map(|row| row.lines(width)).collect()
 }
 
-pub(crate) fn config_json(app: &App, reading: Result<&ConfigListing, JsonError<'_>>, names: &[String]) -> String {
+pub(crate) fn config_json(app: &Session, reading: Result<&ConfigListing, JsonError<'_>>, names: &[String]) -> String {
     let listing = reading.ok();
     let denied = listing.and_then(|listing| listing.denied.as_ref());
     let json = json!({

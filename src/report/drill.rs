@@ -6,10 +6,9 @@ use serde_json::{Value, json};
 
 use super::JsonError;
 use super::run_record::{self, ClusterDescription, RecordRow, RecordSection, RunRecord, SummaryRow, row, section};
-use crate::app::App;
-use crate::app::pages::drill as texts;
 use crate::model::units::{count, joined, millis, span};
 use crate::model::{NodeName, ResourceId, Text};
+use crate::pages::drill as texts;
 use crate::sequence::drill::client::ServiceClient;
 use crate::sequence::drill::engine::DrillOutcome;
 use crate::sequence::drill::measured::{MeasuredFault, Measurements, SwitchTime};
@@ -17,6 +16,7 @@ use crate::sequence::drill::plan::FaultPlan;
 use crate::sequence::drill::records::record_file;
 use crate::sequence::drill::script::Drill;
 use crate::sequence::drill::{ClientEvidence, ClientFigure, DrillFault, FaultResult};
+use crate::session::Session;
 use crate::text::clock::{rfc3339, time};
 use crate::text::{Line, PageBuilder, Tone};
 use crate::wire::Stamp;
@@ -27,7 +27,7 @@ const VERSION: u32 = 1;
 const NOT_ASKED: &str = "not asked for";
 
 pub(crate) struct DrillReport<'a> {
-    app: &'a App,
+    app: &'a Session,
     drill: &'a Drill,
     client: &'a ServiceClient,
     /// How hatui is called for this cluster.
@@ -48,7 +48,7 @@ struct Untested {
 
 impl<'a> DrillReport<'a> {
     pub(crate) fn of(
-        app: &'a App,
+        app: &'a Session,
         hatui: String,
         operator: Option<String>,
         cluster: &'a ClusterDescription,
@@ -341,7 +341,7 @@ fn result_json(result: &FaultResult) -> Value {
 }
 
 /// The times in the JSON of earlier drills of the same service on the same nodes. What cannot be read has none.
-pub(crate) fn measurements(records: &[String], app: &App, service: &ResourceId) -> Measurements {
+pub(crate) fn measurements(records: &[String], app: &Session, service: &ResourceId) -> Measurements {
     let is_known_node = |node: &Value| {
         node["name"].as_str().is_some_and(|name| app.live().state().node(&NodeName::new(name)).is_some())
     };

@@ -3,8 +3,9 @@
 use serde::Serialize;
 
 use super::lines::plain;
-use crate::app::{App, source_note};
 use crate::model::{LogEvent, Severity, Text};
+use crate::pages::failures::source_note;
+use crate::session::Session;
 use crate::text::clock::{date, rfc3339, time, zone};
 use crate::text::{Line, PageContext, Tone, labels};
 
@@ -24,25 +25,22 @@ struct JsonEvent<'a> {
     from_history: bool,
 }
 
-/// The events from number `from` on, oldest first, one per line, as JSON or text.
-pub fn events(app: &App, from: usize, json: bool, ascii: bool) -> String {
-    if !json {
-        return plain(event_lines(app, from), ascii);
-    }
+/// The events from number `from` on, oldest first, one JSON object per line.
+pub(crate) fn events_json(app: &Session, from: usize) -> String {
     let context = context(app);
     plain(events_from(app, from).map(|event| Line::plain(json_line(&context, event))), false)
 }
 
-pub(crate) fn event_lines(app: &App, from: usize) -> Vec<Line> {
+pub(crate) fn event_lines(app: &Session, from: usize) -> Vec<Line> {
     let context = context(app);
     events_from(app, from).map(|event| text_line(&context, event)).collect()
 }
 
-fn context(app: &App) -> PageContext<'_> {
+fn context(app: &Session) -> PageContext<'_> {
     PageContext { cluster: app.live(), now: app.now(), utc_offset_s: app.utc_offset_s(), filter: "" }
 }
 
-fn events_from(app: &App, from: usize) -> impl Iterator<Item = &LogEvent> {
+fn events_from(app: &Session, from: usize) -> impl Iterator<Item = &LogEvent> {
     let log = app.live().log();
     let numbers = log.numbers();
     (from.max(numbers.start)..numbers.end).filter_map(move |number| log.get(number))

@@ -3,8 +3,8 @@
 use serde_json::{Value, json};
 
 use super::exit_code;
-use crate::app::ClusterSummary;
 use crate::model::Verdict;
+use crate::session::ClusterSummary;
 use crate::text::clock::rfc3339;
 use crate::text::{Line, list_lines};
 

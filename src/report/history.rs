@@ -4,10 +4,10 @@ mod json;
 mod markdown;
 
 use super::lines::plain;
-use crate::app::ReportFormat;
-use crate::app::history_page::{self, ReportRow, put_rows};
 use crate::history::{History, Incident};
 use crate::model::units::count;
+use crate::pages::history::{self as history_page, ReportRow, put_rows};
+use crate::session::ReportFormat;
 use crate::text::{Line, PageBuilder, list_lines};
 
 const WIDTH: usize = 100;

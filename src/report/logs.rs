@@ -3,24 +3,20 @@
 use serde_json::json;
 
 use super::lines::plain;
-use crate::app::{App, Logs};
 use crate::model::{LogLine, NodeName};
+use crate::session::{Logs, Session};
 use crate::text::clock::{date, rfc3339, time};
 use crate::text::{Line, Tone, labels};
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
 const VERSION: u32 = 1;
 
-/// The lines, oldest first, as JSON (`docs/reference/json/logs.md`) or text.
-pub fn logs(app: &App, logs: &Logs, json: bool, ascii: bool) -> String {
-    if json {
-        plain(logs.lines.iter().map(|(node, line)| Line::plain(json_line(node, line))), false)
-    } else {
-        plain(log_lines(app, logs), ascii)
-    }
+/// The lines, oldest first, as JSON (`docs/reference/json/logs.md`).
+pub(crate) fn logs_json(logs: &Logs) -> String {
+    plain(logs.lines.iter().map(|(node, line)| Line::plain(json_line(node, line))), false)
 }
 
-pub(crate) fn log_lines(app: &App, logs: &Logs) -> Vec<Line> {
+pub(crate) fn log_lines(app: &Session, logs: &Logs) -> Vec<Line> {
     logs.lines.iter().map(|(node, line)| text_line(node, line, app.utc_offset_s())).collect()
 }
 

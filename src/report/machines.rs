@@ -1,7 +1,7 @@
 //! The machines below the nodes and the errors in their logs, in the text of `hatui status`.
 
-use crate::app::pages::details::put_errors;
 use crate::model::units;
+use crate::pages::failures::put_errors;
 use crate::text::{Line, PageBuilder, PageContext, Tone};
 
 const MOST_ERRORS: usize = 6;

@@ -43,29 +43,26 @@ mod why;
 
 pub use applying::applied_text;
 pub(crate) use applying::progress_bar;
-pub(crate) use events::event_lines;
-pub use events::events;
+pub(crate) use events::{event_lines, events_json};
 pub use exit::exit_code;
 pub use failover_test::passed_lines;
 pub use json::{VERSION, json};
 pub use json_error::JsonError;
 pub use line::line;
 pub(crate) use lines::plain;
-pub(crate) use logs::log_lines;
-pub use logs::logs;
+pub(crate) use logs::{log_lines, logs_json};
 #[doc(hidden)]
 pub use overview::overview_text;
 pub(crate) use overview::{connection_lines, overview_lines};
-pub use plan::{plan_json, plan_text};
-pub(crate) use plan::{plan_lines, warning_lines};
+pub(crate) use plan::{action_json, plan_lines, warning_lines};
 pub(crate) use provision::step_lines;
 pub use provision::{check_lines, checks_text, provision_error_json};
 pub(crate) use section::StatusSection;
 pub(crate) use text::status_lines;
 pub use text::{TextOptions, text};
-pub(crate) use whatif::what_if_lines;
-pub use whatif::{WHAT_IF_VERSION, what_if_json, what_if_text};
-pub(crate) use why::why_lines;
-pub use why::{WHY_VERSION, why_json, why_text};
+pub use whatif::WHAT_IF_VERSION;
+pub(crate) use whatif::{answers_json, what_if_lines};
+pub use why::WHY_VERSION;
+pub(crate) use why::{explanation_json, why_lines};
 
 pub use released::*;

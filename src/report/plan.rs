@@ -5,12 +5,9 @@ use std::collections::BTreeSet;
 use serde_json::{Value, json};
 
 use super::JsonError;
-use super::lines::plain;
 use crate::action::plan::{ActionPlan, Undo};
 use crate::action::review::SummaryLevel;
 use crate::action::{ActionStep, ActionVerdict, Danger, OutageTimeline, StepNode};
-use crate::app::actions::Stage;
-use crate::app::{App, action_to_copy};
 use crate::forecast::preview::{Preview, phrase};
 use crate::forecast::settle::{Forecast, ForeseenFailure};
 use crate::format::{Document, with_deprecated_keys};
@@ -18,6 +15,8 @@ use crate::model::listing::ConfigDifference;
 use crate::model::units::millis;
 use crate::model::values::phrases::DATA_LOSS;
 use crate::model::{Change, Simulation};
+use crate::session::Session;
+use crate::session::actions::Stage;
 use crate::situation::RemarkLevel;
 use crate::situation::remark::Remark;
 use crate::text::{Line, Tone};
@@ -39,7 +38,7 @@ pub(super) fn changes_to_json(changes: &[Change]) -> Value {
     changes.iter().map(to_json).collect()
 }
 
-fn preview_json(app: &App, plan: Option<&ActionPlan>, preview: &Preview) -> Value {
+fn preview_json(app: &Session, plan: Option<&ActionPlan>, preview: &Preview) -> Value {
     let changes_json = |simulation: &Simulation| changes_to_json(simulation.changes.as_deref().unwrap_or_default());
     let nodes = preview.simulation.iter().flat_map(|simulation| &simulation.nodes);
     let last = plan.and_then(|plan| app.last_duration(&plan.intent));
@@ -102,7 +101,7 @@ fn verdict_json(verdict: &ActionVerdict, outage: Option<&OutageTimeline>) -> Val
 }
 
 /// The current action as JSON, or the error before its plan.
-pub fn plan_json(app: &App, error: Option<JsonError<'_>>) -> String {
+pub(crate) fn action_json(app: &Session, error: Option<JsonError<'_>>) -> String {
     let stage = app.actions().current_action().map(|current| &current.stage).filter(|_| error.is_none());
     let plan = stage.and_then(Stage::plan);
     let refusal = if let Some(Stage::Refused { refusal, .. }) = stage { Some(refusal) } else { None };
@@ -160,7 +159,7 @@ pub fn plan_json(app: &App, error: Option<JsonError<'_>>) -> String {
 }
 
 /// The worst line of a refusal, a preview or a verdict.
-fn headline(app: &App, stage: &Stage) -> Option<String> {
+fn headline(app: &Session, stage: &Stage) -> Option<String> {
     match stage {
         Stage::Refused { refusal, .. } => Some(refusal.reasons.first()?.text.clone()),
         Stage::Ready { plan, preview } => Some(app.preview_summary(plan, preview).headline()?.text().to_owned()),
@@ -182,13 +181,9 @@ fn command(plan: &ActionPlan, step: &ActionStep) -> Value {
     json!({ "words": step.words, "node": node, "argv": step.argv.as_slice() })
 }
 
-/// The current action as text of at most `width` columns. Commands and fixes are not wrapped.
-pub fn plan_text(app: &App, width: usize, ascii: bool) -> String {
-    plain(plan_lines(app, width), ascii)
-}
-
-pub(crate) fn plan_lines(app: &App, width: usize) -> Vec<Line> {
-    let page = action_to_copy(app, width);
+/// The current action as lines of at most `width` columns. Commands and fixes are not wrapped.
+pub(crate) fn plan_lines(app: &Session, width: usize) -> Vec<Line> {
+    let page = crate::pages::action::page(app, width, crate::text::CommandLayout::Whole, false);
     // A refusal and a verdict begin with the action; a preview has it only in the frame of the page.
     let is_preview = app.actions().current_action().is_some_and(|current| matches!(current.stage, Stage::Ready { .. }));
     let title = is_preview.then(|| Line::of(Tone::Title, format!("Preview: {}", page.title)));
@@ -198,7 +193,7 @@ pub(crate) fn plan_lines(app: &App, width: usize) -> Vec<Line> {
 }
 
 /// The dangers, interruptions and warnings of the current preview, the worst first.
-pub(crate) fn warning_lines(app: &App) -> Vec<Line> {
+pub(crate) fn warning_lines(app: &Session) -> Vec<Line> {
     let Some(Stage::Ready { plan, preview }) = app.actions().current_action().map(|current| &current.stage) else {
         return Vec::new();
     };

@@ -4,13 +4,13 @@ use serde_json::{Value, json};
 
 use super::JsonError;
 use super::run_record::{self, ClusterDescription, RunRecord, SummaryRow, row, section};
-use crate::app::App;
-use crate::app::patching_page::{headline, interruption, node_state, title};
 use crate::model::units::{joined, millis, span};
 use crate::model::{NodeName, Text};
+use crate::pages::patching::{headline, interruption, node_state, title};
 use crate::sequence::gaps::NotWhole;
 use crate::sequence::rolling::record::CommandState;
 use crate::sequence::rolling::run::{PatchPhase, Patching};
+use crate::session::Session;
 use crate::situation::Switch;
 use crate::text::Tone;
 use crate::text::clock::{rfc3339, time};
@@ -25,7 +25,7 @@ pub(crate) struct RollingContext {
     pub(crate) cluster: ClusterDescription,
 }
 
-pub(crate) fn rolling_record(app: &App, patching: &Patching, context: &RollingContext) -> RunRecord {
+pub(crate) fn rolling_record(app: &Session, patching: &Patching, context: &RollingContext) -> RunRecord {
     let began = patching.confirmed_at.unwrap_or(app.now());
     let mut facts = vec![row("order", title(patching))];
     facts.extend(run_record::circumstances(app, began, context.operator.as_deref(), &patching.listed));
@@ -67,7 +67,7 @@ fn summary_row(patching: &Patching, node: &NodeName) -> SummaryRow {
     SummaryRow { subject: node.to_string(), expected, happened, downtime, is_as_expected: tone == Tone::Good }
 }
 
-pub(crate) fn rolling_json(app: &App, context: &RollingContext, error: Option<JsonError<'_>>) -> String {
+pub(crate) fn rolling_json(app: &Session, context: &RollingContext, error: Option<JsonError<'_>>) -> String {
     let patching = app.patching();
     let order = patching.map(|patching| &patching.run.order);
     let (state, stop) = match patching.map(|patching| &patching.phase) {
@@ -131,7 +131,7 @@ fn node_json(patching: &Patching, node: &NodeName) -> Value {
 }
 
 /// The answer of a gate. `missing`: `None` if it is open.
-pub(crate) fn gate_json(app: &App, node: Option<&str>, missing: Option<&NotWhole>, exit_code: u8) -> String {
+pub(crate) fn gate_json(app: &Session, node: Option<&str>, missing: Option<&NotWhole>, exit_code: u8) -> String {
     let json = json!({
         "hatui_gate": VERSION,
         "simulated": app.is_simulated(),

@@ -4,13 +4,13 @@ use serde_json::{Value, json};
 
 use super::markdown::{MarkdownText, escaped};
 use crate::action::Downtime;
-use crate::app::App;
 use crate::model::cib::CibElement;
 use crate::model::units::{joined, millis, span};
 use crate::model::{Cluster, Item, NodeName, Text};
 use crate::sequence::downtimes::{RunDowntime, has_clients};
 use crate::sequence::drill::delays::token;
 use crate::sequence::gaps::{self, ClusterGap};
+use crate::session::Session;
 use crate::text::clock::{date, time, zone};
 use crate::text::{Line, PageBuilder, Tone};
 use crate::wire::Stamp;
@@ -151,7 +151,12 @@ pub(super) fn gaps_json(gaps: &[ClusterGap]) -> Value {
 }
 
 /// When a run took place, who ran it, and what was wrong before it.
-pub(super) fn circumstances(app: &App, began: Stamp, operator: Option<&str>, listed: &[ClusterGap]) -> Vec<RecordRow> {
+pub(super) fn circumstances(
+    app: &Session,
+    began: Stamp,
+    operator: Option<&str>,
+    listed: &[ClusterGap],
+) -> Vec<RecordRow> {
     let offset = app.utc_offset_s();
     let (start, end) = (time(began, offset), time(app.now(), offset));
     let operator = operator.map(|operator| format!(", run by {operator}")).unwrap_or_default();
@@ -173,7 +178,7 @@ pub(crate) struct ClusterDescription(Vec<RecordRow>);
 
 impl ClusterDescription {
     /// `is_wanted`: the services whose parts are listed.
-    pub(crate) fn of(app: &App, is_wanted: impl Fn(&Item) -> bool) -> Self {
+    pub(crate) fn of(app: &Session, is_wanted: impl Fn(&Item) -> bool) -> Self {
         let cluster = app.live();
         let mut rows = Vec::new();
         for node in crate::sequence::rolling::in_turn(app.situation(), &[]) {

@@ -2,9 +2,10 @@
 
 use super::status_filter::StatusFilter;
 use super::{TextOptions, current, text};
-use crate::app::pages::details;
-use crate::app::{App, Branch};
+use crate::model::pacemaker::tree::Branch;
 use crate::model::{Item, Primitive, Text};
+use crate::pages::failures;
+use crate::session::Session;
 use crate::situation::names::OperandKind;
 use crate::text::{CommandLayout, Line, PageBuilder, PageContext, Tone};
 
@@ -41,7 +42,7 @@ impl StatusSection {
         Self { write: fence_history, narrowed_by: &[OperandKind::Node], fix: "hatui stonith history" };
 
     /// The text for these resources and nodes, or for all. The error is the message for a wrong name.
-    pub(crate) fn lines(&self, app: &App, names: &[String], options: &TextOptions) -> Result<Vec<Line>, String> {
+    pub(crate) fn lines(&self, app: &Session, names: &[String], options: &TextOptions) -> Result<Vec<Line>, String> {
         let filter = StatusFilter::of(names, self.narrowed_by, app.situation())?;
         let context =
             PageContext { cluster: app.live(), now: app.now(), utc_offset_s: options.utc_offset_s, filter: "" };
@@ -88,7 +89,7 @@ fn failures(context: &PageContext<'_>, filter: &StatusFilter, page: &mut PageBui
     if !has_any {
         return without_rows(HEADING, NONE, page);
     }
-    details::failures(
+    failures::failures(
         HEADING,
         status,
         |id, node| filter.has_resource_on(id, node).then(|| format!("{id} on {node}")),
@@ -110,7 +111,7 @@ fn fence_history(context: &PageContext<'_>, filter: &StatusFilter, page: &mut Pa
     };
     let selected = events.iter().filter(|event| filter.has_node(&event.target));
     table_or_none(
-        selected.map(|event| vec![(Tone::Plain, event.target.to_string()), details::fence(event)]).collect(),
+        selected.map(|event| vec![(Tone::Plain, event.target.to_string()), failures::fence(event)]).collect(),
         page,
     );
 }

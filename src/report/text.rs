@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::status_filter::StatusFilter;
 use super::{current, failover, findings, folded, lines};
-use crate::app::Branch;
+use crate::model::pacemaker::tree::Branch;
 use crate::model::values::phrases::FIX;
 use crate::model::{
     Attention, Cluster, ClusterState, ConnectionError, ConnectionErrorKind, ConnectionState, DrbdName, Feed, Freshness,

@@ -7,14 +7,13 @@ use std::collections::BTreeSet;
 use serde_json::{Value, json};
 
 use super::JsonError;
-use super::lines::plain;
 use super::plan::changes_to_json;
-use crate::app::screen::Overlay;
-use crate::app::{App, QueryKind, page_with_layout};
 use crate::forecast::whatif::{
     Answer, Matrix, MatrixRow, Outlook, Question, ResourceOutcome, ServiceOutcome, interrupted,
 };
 use crate::model::units::millis;
+use crate::pages::matrix::{self, MatrixPlace};
+use crate::session::{QueryKind, Session};
 use crate::text::{CommandLayout, Line};
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
@@ -51,7 +50,7 @@ fn service(service: &ServiceOutcome) -> Value {
     })
 }
 
-fn answer_json(app: &App, row: &MatrixRow) -> Value {
+fn answer_json(app: &Session, row: &MatrixRow) -> Value {
     let answer = row.answer.as_ref();
     let all = || answer.into_iter();
     let fences = all().flat_map(|answer| &answer.fences);
@@ -81,7 +80,7 @@ fn answer_json(app: &App, row: &MatrixRow) -> Value {
 }
 
 /// The answers as JSON, or the error before the first question.
-pub fn what_if_json(app: &App, kind: Result<QueryKind, JsonError<'_>>) -> String {
+pub(crate) fn answers_json(app: &Session, kind: Result<QueryKind, JsonError<'_>>) -> String {
     let query = kind.ok().and_then(|kind| app.queries().of(kind));
     let matrix = query.map(|query| &query.matrix);
     let outlook = matrix.map_or(Outlook::Unknown, Matrix::outlook);
@@ -105,26 +104,22 @@ pub fn what_if_json(app: &App, kind: Result<QueryKind, JsonError<'_>>) -> String
 /// The answers as text of at most `width` columns; empty if no such question was asked.
 ///
 /// A few answers are printed in full, the worst first. Many are printed as a table, with the reasons of those that are not fine.
-pub fn what_if_text(app: &App, kind: QueryKind, width: usize, ascii: bool) -> String {
-    plain(what_if_lines(app, kind, width, CommandLayout::Folded), ascii)
-}
-
-pub(crate) fn what_if_lines(app: &App, kind: QueryKind, width: usize, layout: CommandLayout) -> Vec<Line> {
+pub(crate) fn what_if_lines(app: &Session, kind: QueryKind, width: usize, layout: CommandLayout) -> Vec<Line> {
     let Some(query) = app.queries().of(kind) else { return Vec::new() };
     let rows = query.matrix.rows();
     let is_grid = kind == QueryKind::Matrix && rows.len() > FEW;
     let mut worst_first: Vec<_> = rows.iter().enumerate().collect();
     worst_first.sort_by_key(|(_, row)| Reverse(row.answer.as_ref().map_or(Outlook::Unknown, |answer| answer.outlook)));
+    let context = crate::pages::context(app);
     let pages = match kind {
-        QueryKind::Reboots => vec![Overlay::Reboots { scroll: 0 }],
-        // No row has this number: none is selected.
-        _ if rows.len() > FEW => vec![Overlay::Matrix { chosen: usize::MAX, scroll: 0 }],
-        _ => worst_first.iter().map(|&(row, _)| Overlay::Answer { row, scroll: 0 }).collect(),
+        QueryKind::Reboots => vec![matrix::reboots(app, &context, width, layout)],
+        _ if rows.len() > FEW => vec![matrix::page(app, &context, MatrixPlace::default(), width)],
+        _ => worst_first.iter().map(|&(row, _)| matrix::answer(app, row, width, layout)).collect(),
     };
     let mut lines: Vec<Line> = Vec::new();
-    for (index, overlay) in pages.iter().enumerate() {
+    for (index, page) in pages.into_iter().enumerate() {
         lines.extend((index > 0).then(Line::default));
-        lines.extend(page_with_layout(app, overlay, width, layout).into_iter().flat_map(|page| page.lines));
+        lines.extend(page.lines);
     }
     let answers = rows.iter().filter_map(|row| row.answer.as_ref()).filter(|_| is_grid);
     for answer in answers.filter(|answer| answer.outlook > Outlook::Fine) {

@@ -3,13 +3,11 @@
 use serde_json::{Value, json};
 
 use super::JsonError;
-use super::lines::plain;
-use crate::app::pages::why::{errors_about, lack_of, split_brains};
-use crate::app::screen::Overlay;
-use crate::app::{App, page_with_layout};
 use crate::forecast::why::answer::{NodeAnswer, PlacementStatus};
 use crate::forecast::why::cause::{ChainLink, Reason};
 use crate::model::{Cluster, Finding, NodeName, ResourceId};
+use crate::pages::why::{errors_about, lack_of, split_brains};
+use crate::session::Session;
 use crate::text::{CommandLayout, Line};
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
@@ -65,7 +63,7 @@ fn on_node(cluster: &Cluster, place: &NodeAnswer) -> Value {
 }
 
 /// The explanation for `resource` as JSON, or the error before it.
-pub fn why_json(app: &App, resource: &ResourceId, error: Option<JsonError<'_>>) -> String {
+pub(crate) fn explanation_json(app: &Session, resource: &ResourceId, error: Option<JsonError<'_>>) -> String {
     let explanation = app.explanation().filter(|_| error.is_none());
     let why = explanation.and_then(|explanation| explanation.answer.as_ref());
     let json = json!({
@@ -77,10 +75,10 @@ pub fn why_json(app: &App, resource: &ResourceId, error: Option<JsonError<'_>>) 
         "cib": why.and_then(|why| why.revision).map(|version| version.to_string()),
         "no_scores": why.and_then(|why| why.missing.as_ref()),
         "fencing": why.and_then(|why| why.fencing.as_ref()),
-        "split_brains": why.into_iter().flat_map(|_| split_brains(app.cluster())).map(split_brain).collect::<Value>(),
+        "split_brains": why.into_iter().flat_map(|_| split_brains(app.live())).map(split_brain).collect::<Value>(),
         "causes": why.into_iter().flat_map(|why| &why.causes).map(link).collect::<Value>(),
-        "nodes": why.into_iter().flat_map(|why| &why.nodes).map(|place| on_node(app.cluster(), place)).collect::<Value>(),
-        "errors": why.map(|why| errors_about(app.cluster(), why, app.now())).map(|all| super::json::machines::errors(&all)).unwrap_or(json!([])),
+        "nodes": why.into_iter().flat_map(|why| &why.nodes).map(|place| on_node(app.live(), place)).collect::<Value>(),
+        "errors": why.map(|why| errors_about(app.live(), why, app.now())).map(|all| super::json::machines::errors(&all)).unwrap_or(json!([])),
         "settings": explanation.map(|explanation| explanation.settings.as_slice()).unwrap_or_default(),
         "error": error,
     });
@@ -88,13 +86,9 @@ pub fn why_json(app: &App, resource: &ResourceId, error: Option<JsonError<'_>>) 
 }
 
 /// The explanation as text of at most `width` columns; empty if there is none.
-pub fn why_text(app: &App, width: usize, ascii: bool) -> String {
-    plain(why_lines(app, width, CommandLayout::Folded), ascii)
-}
-
-pub(crate) fn why_lines(app: &App, width: usize, layout: CommandLayout) -> Vec<Line> {
+pub(crate) fn why_lines(app: &Session, width: usize, layout: CommandLayout) -> Vec<Line> {
     app.explanation()
-        .and_then(|_| page_with_layout(app, &Overlay::Why { scroll: 0 }, width, layout))
+        .map(|_| crate::pages::why::page(app, &crate::pages::context(app), width, layout))
         .unwrap_or_default()
         .lines
 }

@@ -13,10 +13,12 @@ use super::history::{files, read_history, save};
 use super::node_task::MonitoredNode;
 use super::state::StateDir;
 use super::{Clock, NodePool, edit_input};
-use crate::app::event::{Effect, Event, ReportRequest};
-use crate::app::{App, HistoryState, ReportFormat};
+use crate::app::event::Event;
+use crate::app::{App, HistoryState};
 use crate::history::{History, Period};
 use crate::report::history::report;
+use crate::session::ReportFormat;
+use crate::session::effect::{Effect, ReportRequest};
 
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
 

@@ -6,19 +6,25 @@ use super::clock::Clock;
 use super::node_pool::NodePool;
 use super::node_task::NodeOrder;
 use super::state::{PendingWrite, StateDir};
-use crate::app::App;
-use crate::app::event::{Effect, Event, NodeJob};
+use crate::app::Recipient;
+use crate::app::event::Event;
 use crate::edit::prepare::PatchResult;
 use crate::model::Text;
+use crate::session::effect::{Effect, NodeJob};
 
 pub use super::released::in_effects::*;
 
 /// Passes an event to the app, and each effect to `perform`. The events that this returns go the same way.
-pub(super) fn dispatch(app: &mut App, event: Event, clock: Clock, mut perform: impl FnMut(Effect) -> Option<Event>) {
-    let mut effects = VecDeque::from(app.handle(event, clock.now()));
+pub(super) fn dispatch(
+    app: &mut impl Recipient,
+    event: Event,
+    clock: Clock,
+    mut perform: impl FnMut(Effect) -> Option<Event>,
+) {
+    let mut effects = VecDeque::from(app.receive(event, clock.now()));
     while let Some(effect) = effects.pop_front() {
         if let Some(event) = perform(effect) {
-            effects.extend(app.handle(event, clock.now()));
+            effects.extend(app.receive(event, clock.now()));
         }
     }
 }

@@ -12,9 +12,9 @@ use tokio::sync::watch;
 
 use super::clock::instant;
 use super::headless::HeadlessSession;
-use crate::app::{App, CheckScope, ClusterSummary};
 use crate::error::UserError;
 use crate::model::{Contact, View};
+use crate::session::{CheckScope, ClusterSummary, Session};
 
 /// A login that takes longer counts as waiting.
 const USUAL_LOGIN: Duration = Duration::from_secs(1);
@@ -97,7 +97,7 @@ impl Fleet {
             Err(UserError { what, cause, .. }) => return ClusterSummary::invalid(name, &what, &cause),
         };
         let began = instant();
-        let is_logging_in = |app: &App| {
+        let is_logging_in = |app: &Session| {
             let views = app.live().views();
             let logins = views.values().filter(|view| view.contact.value == Contact::Connecting).count();
             report(if logins > 0 && began.elapsed() < USUAL_LOGIN {

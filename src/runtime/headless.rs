@@ -16,11 +16,13 @@ use super::node_task::MonitoredNode;
 use super::once;
 use super::reader::ReadMode;
 use super::state::StateDir;
-use crate::app::event::{Effect, Event};
-use crate::app::{App, CheckScope};
+use crate::app::event::Event;
+use crate::app::{App, Recipient};
 use crate::edit::prepare::{LocalAnswer, LocalQuestion};
 use crate::error::UserError;
 use crate::model::findings::delays::{LONGEST_DELAY, SHORT_WAIT};
+use crate::session::effect::Effect;
+use crate::session::{CheckScope, Session};
 use crate::transport::{LoginFailure, SshTarget, Transport};
 use crate::wire::Argv;
 
@@ -45,11 +47,10 @@ const CLOSING: Duration = Duration::from_millis(500);
 /// The pause after a prompt, for a node that was not reachable behind it.
 const PROMPT_PAUSE: Duration = Duration::from_secs(10);
 
-/// A session without a screen.
+/// A session that no terminal drives. Only provisioning keeps the screen, because it draws the picture of the stage.
 #[derive(Debug)]
-pub(crate) struct HeadlessSession {
-    /// The application state.
-    pub(crate) app: App,
+pub(crate) struct HeadlessSession<A = Box<Session>> {
+    pub(crate) app: A,
     pool: NodePool,
     events: mpsc::Receiver<Event>,
     clock: Clock,
@@ -88,9 +89,21 @@ impl HeadlessSession {
         Self::start_with(app, nodes, clock, state, ReadMode::Watch)
     }
 
-    /// Starts to connect. Simulated and recorded nodes always have watchers, which cost nothing there.
     pub(crate) fn start_with(
-        mut app: App,
+        app: App,
+        nodes: Vec<MonitoredNode>,
+        clock: Clock,
+        state: StateDir,
+        mode: ReadMode,
+    ) -> Self {
+        Self::connect(app.into_session(), nodes, clock, state, mode)
+    }
+}
+
+impl<A: Recipient> HeadlessSession<A> {
+    /// Starts to connect. Simulated and recorded nodes always have watchers, which cost nothing there.
+    pub(crate) fn connect(
+        mut app: A,
         nodes: Vec<MonitoredNode>,
         clock: Clock,
         state: StateDir,
@@ -123,7 +136,7 @@ impl HeadlessSession {
     pub(crate) async fn gather_and_read_ahead(&mut self, wait: Duration) {
         let end = instant() + wait;
         self.app.require_complete_data();
-        let lacks_status = |app: &App| app.live().views().values().any(|view| view.cib.is_none());
+        let lacks_status = |app: &Session| app.live().views().values().any(|view| view.cib.is_none());
         self.wait_while(wait.min(REREAD_WAITING), |app| lacks_status(app) && !once::is_complete(app)).await;
         if !lacks_status(&self.app) && self.app.situation().is_cluster_idle() {
             let effects = self.app.check(CheckScope::Equipment);
@@ -186,7 +199,7 @@ impl HeadlessSession {
         self.perform(effects);
     }
 
-    pub(crate) async fn wait_while(&mut self, limit: Duration, is_open: impl Fn(&App) -> bool) {
+    pub(crate) async fn wait_while(&mut self, limit: Duration, is_open: impl Fn(&Session) -> bool) {
         let end = instant() + limit;
         while is_open(&self.app) && instant() < end {
             // A check that runs no command waits for a late node. Only a tick shows that its heartbeat is back.
@@ -267,7 +280,7 @@ impl HeadlessSession {
 
     /// Passes an event to the app and performs the effects.
     pub(crate) fn send(&mut self, event: Event) {
-        let effects = self.app.handle(event, self.clock.now());
+        let effects = self.app.receive(event, self.clock.now());
         self.perform(effects);
     }
 
@@ -314,7 +327,7 @@ pub(crate) async fn read_within(
         session.perform(effects);
         session.wait_for_data(limit).await;
         session.settle().await;
-        session.wait_while(limit, App::is_checking).await;
+        session.wait_while(limit, Session::is_checking).await;
     };
     if timeout_at(end, reading).await.is_err() {
         session.app.set_out_of_time(true);
@@ -326,7 +339,7 @@ pub(crate) async fn read_within(
     Ok(session)
 }
 
-fn needs_more_time(app: &App, began: crate::wire::Stamp) -> bool {
+fn needs_more_time(app: &Session, began: crate::wire::Stamp) -> bool {
     !app.live().is_recorded() && app.live().needs_more_time(began, app.now())
 }
 
@@ -340,9 +353,9 @@ async fn next_interrupt(interrupts: &mut Option<Interrupts>) -> Interrupt {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::app::ClusterKind;
     use crate::model::{FencePair, NodeName};
     use crate::observe::FeedOptions;
+    use crate::session::ClusterKind;
     use crate::sim::{Scenario, Sim};
     use crate::transport::SimulatedCluster;
     use crate::wire::{NodeKey, Stamp};

@@ -2,8 +2,9 @@
 
 use crossterm::event::{Event as Raw, KeyCode, KeyEventKind, KeyModifiers, MouseButton, MouseEventKind};
 
+use crate::app::App;
 use crate::app::event::{Event, Mouse};
-use crate::app::{App, Key};
+use crate::text::Key;
 use crate::ui::{self, Appearance};
 
 pub use super::released::in_input::*;

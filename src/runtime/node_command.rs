@@ -3,9 +3,9 @@
 use core::time::Duration;
 
 use super::node_task::nonce;
-use crate::app::event::NodeJob;
 use crate::forecast::preview::PROGRAM;
 use crate::observe::{copies_argv, files_argv, logs_argv, preview_argv_within, stored, tool_argv};
+use crate::session::effect::NodeJob;
 use crate::situation::native;
 use crate::transport::Lane;
 use crate::wire::Argv;

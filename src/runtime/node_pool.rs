@@ -17,10 +17,11 @@ use super::reader::ReadMode;
 use super::runs::RunRequest;
 use super::select::is_local_host;
 use super::state::PendingWrite;
-use crate::app::event::{Event, NodeJob};
+use crate::app::event::Event;
 use crate::observe::FeedOptions;
 use crate::secrets::errors_without_secrets;
 use crate::sequence::drill::client::ClientTarget;
+use crate::session::effect::NodeJob;
 use crate::transport::{Finished, Lane, SshOptions, SshTarget, Transport};
 use crate::wire::{Argv, Exit, NodeKey, RunId};
 

@@ -19,11 +19,11 @@ use super::backoff::{REFUSED_PAUSE, pause};
 use super::clock::{Clock, instant};
 use super::reader::NodeReader;
 use super::runs::RunRequest;
-use crate::app::CommandLine;
 use crate::app::command::{Command, KeyPage};
 use crate::app::event::Event;
 use crate::model::{ConnectionError, ConnectionErrorKind, Contact, Feed, Text};
 use crate::observe::{FeedOptions, STREAM_DEADLINE, connection_error, keepalive, watch_argv};
+use crate::session::CommandLine;
 use crate::transport::{Connection, Lane, Process, SshTarget, Transport};
 use crate::wire::{Exit, NodeKey, Output};
 

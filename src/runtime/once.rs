@@ -7,16 +7,18 @@ use tokio::time::timeout_at;
 
 use super::clock::{Clock, instant};
 use super::effects::dispatch;
-use crate::app::App;
-use crate::app::event::{Effect, Event};
+use crate::app::Recipient;
+use crate::app::event::Event;
 use crate::model::Contact;
+use crate::session::Session;
+use crate::session::effect::Effect;
 
 pub use super::released::in_once::*;
 
 /// Processes events until the data is complete or `wait` is over. `perform` runs the effects.
 #[doc(hidden)]
 pub async fn gather_data(
-    app: &mut App,
+    app: &mut impl Recipient,
     events: &mut mpsc::Receiver<Event>,
     clock: Clock,
     wait: Duration,
@@ -31,7 +33,7 @@ pub async fn gather_data(
 }
 
 /// Whether each node has sent its data, or cannot be reached.
-pub(super) fn is_complete(app: &App) -> bool {
+pub(super) fn is_complete(app: &Session) -> bool {
     let cluster = app.live();
     cluster.views().values().all(|view| view.contact.value != Contact::Connecting)
         && cluster.incomplete_nodes().is_empty()
@@ -40,12 +42,13 @@ pub(super) fn is_complete(app: &App) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::app::{ClusterKind, ClusterSummary};
+    use crate::app::App;
     use crate::model::{Feed, Verdict};
     use crate::observe::FeedOptions;
     use crate::report::check::{self, CheckOptions};
     use crate::runtime::NodePool;
     use crate::runtime::node_task::MonitoredNode;
+    use crate::session::{ClusterKind, ClusterSummary};
     use crate::sim::{Scenario, Sim};
     use crate::transport::{SimulatedCluster, Transport};
     use crate::wire::{NodeKey, Stamp};

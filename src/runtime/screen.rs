@@ -24,10 +24,13 @@ use super::state::StateDir;
 use super::terminal::TerminalGuard;
 use super::unmarked_paste::AfterEnter;
 use super::{fault_menu, input, unmarked_paste};
-use crate::app::event::{Effect, Event};
-use crate::app::{App, CheckScope, Key};
+use crate::app::App;
+use crate::app::event::Event;
 use crate::history::History;
 use crate::model::Text;
+use crate::session::CheckScope;
+use crate::session::effect::Effect;
+use crate::text::Key;
 use crate::transport::{SimulatedCluster, SshTarget};
 use crate::ui::{self, Appearance};
 

@@ -21,8 +21,8 @@ pub use writer::PendingWrite;
 
 use crate::action::journal::JournalEntry;
 use crate::app::event::Event;
-use crate::app::{Audit, DurationRecord};
 use crate::format::{Document, NewerFormat, with_deprecated_keys};
+use crate::session::{Audit, DurationRecord};
 use crate::transport::{OwnFolder, private_file};
 
 pub use super::released::in_state::*;

@@ -9,7 +9,7 @@ use futures_util::StreamExt as _;
 use tokio::time::timeout;
 
 use super::input;
-use crate::app::Key;
+use crate::text::Key;
 
 /// The longest pause between two keys that counts as one paste. A key that is held down repeats more slowly.
 const KEY_GAP: Duration = Duration::from_millis(20);

@@ -7,6 +7,7 @@
 //! | `shorten.rs` | shorter forms of a text that does not fit. It drops whole clauses from the end, so write the state first |
 //! | `context.rs` | the cluster and the time that a page shows |
 //! | `labels.rs`, `copy_lines.rs` | the explanation and the tone of each state |
+//! | `line_edit.rs`, `key.rs` | a field of one line, and the keys that edit it |
 //! | `clock.rs`, `ascii.rs` | times; replacements for signs |
 
 pub mod ascii;
@@ -15,13 +16,17 @@ mod cells;
 pub mod clock;
 mod context;
 pub(crate) mod copy_lines;
+mod key;
 pub(crate) mod labels;
 mod line;
+mod line_edit;
 pub(crate) mod list;
 mod shorten;
 
 pub(crate) use builder::{CommandLayout, PageBuilder, columns, cut, cut_middle, padded};
 pub(crate) use context::PageContext;
+pub use key::Key;
 pub use line::{Line, Page, Tone};
+pub use line_edit::LineEdit;
 pub(crate) use list::list_lines;
 pub(crate) use shorten::{Shortener, first_fitting};

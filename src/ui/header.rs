@@ -7,10 +7,12 @@ use super::scene::Scene;
 use super::theme::ScreenPart;
 use super::widgets::line::{after, columns, cut, put, put_line, width};
 use super::{symbols, tabs};
-use crate::app::{Branch, ClusterKind, RecoveryState};
+use crate::app::RecoveryState;
+use crate::model::pacemaker::tree::Branch;
 use crate::model::{
     Dc, Equality, FenceStatus, Freshness, NodeConnection, Primitive, Rule, Severity, Verdict, verdict_word,
 };
+use crate::session::ClusterKind;
 use crate::text::{Line, Tone, clock, first_fitting, labels};
 
 /// The widest name of a DRBD resource.

@@ -141,10 +141,11 @@ pub(super) fn verdict(verdict: Verdict) -> (Tone, &'static str) {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::app::App;
     use crate::app::pages::page;
     use crate::app::screen::Overlay;
-    use crate::app::{App, ClusterKind};
     use crate::model::units::STEPS;
+    use crate::session::ClusterKind;
     use crate::wire::Stamp;
     use unicode_width::UnicodeWidthStr;
 

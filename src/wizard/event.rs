@@ -2,10 +2,11 @@
 
 use std::sync::Arc;
 
-use crate::app::{FaultOffer, Key};
+use crate::app::FaultOffer;
 use crate::provision::spec::Spec;
 use crate::provision::{ApplyOrder, Erasure, Facts, Plan};
 use crate::steps::RunTag;
+use crate::text::Key;
 use crate::wire::Exit;
 
 /// Makes plans; the permissions to erase disks come last.

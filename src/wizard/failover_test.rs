@@ -3,11 +3,11 @@
 use super::Wizard;
 use super::event::WizardEffect;
 use super::picture::LiveCluster;
-use crate::app::{App, Key, LineEdit, RecoveryState};
+use crate::app::{App, RecoveryState};
 use crate::provision::{FailoverTest, Session};
 use crate::report::passed_lines;
 use crate::steps::Cancel;
-use crate::text::{Line, Tone};
+use crate::text::{Key, Line, LineEdit, Tone};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub(super) enum TestPageState {

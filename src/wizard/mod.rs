@@ -34,13 +34,14 @@ pub use pages::WizardView;
 pub(crate) use pages::{MAX_WIDTH, WizardScreen};
 pub(crate) use picture::{ClusterPicture, PartState, PictureNode, PicturePart, PictureSize};
 
+use crate::app::FaultOffer;
 use crate::app::form::Form;
-use crate::app::{FaultOffer, Key, LineEdit};
 use crate::model::states;
 use crate::provision::draft::Draft;
 use crate::provision::spec::Spec;
 use crate::provision::survey::Survey;
 use crate::provision::{Erasure, Plan, Session, SessionEvent, SessionStage, SpecError};
+use crate::text::{Key, LineEdit};
 use crate::wire::Stamp;
 use answers::{complete, local_machines};
 use failover_test::{TestPageState, TestProgress};

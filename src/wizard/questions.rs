@@ -7,12 +7,12 @@ use super::answers::{describe_demo_servers, with_other_kind};
 use super::event::{Discovery, WizardEffect};
 use super::fields::Field;
 use super::{AfterRead, Wizard, WizardPage};
-use crate::app::Key;
 use crate::app::form::FormAction;
 use crate::provision::draft::Draft;
 use crate::provision::spec::Spec;
 use crate::provision::survey::{PoolMedium, Survey};
 use crate::provision::{Check, DrbdDraft, Erasure, Level, Section};
+use crate::text::Key;
 
 const STILL_READING: &str = "still reading the host: press Enter again when the page is filled in";
 

@@ -4,10 +4,10 @@ use std::sync::Arc;
 
 use super::event::{Discovery, WizardEffect};
 use super::{AfterRead, TestPageState, TestProgress, Wizard, WizardPage};
-use crate::app::{Key, LineEdit};
 use crate::provision::spec::Spec;
 use crate::provision::{ApplyOutcome, Facts, PlanFn, Session, SessionEvent, SessionGoal, SessionOrder, SessionStage};
 use crate::steps::Cancel;
+use crate::text::{Key, LineEdit};
 
 impl Wizard {
     /// Handles a key on the review page.

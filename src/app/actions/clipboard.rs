@@ -1,15 +1,16 @@
 //! Copies to the terminal's clipboard: the commands of an action, or the text of a page.
 
-use super::Stage;
 use crate::action::Danger;
 use crate::action::plan::ActionPlan;
+use crate::app::App;
 use crate::app::command::Command;
-use crate::app::event::Effect;
 use crate::app::pages::page;
 use crate::app::screen::Overlay;
-use crate::app::{App, Key};
 use crate::edit::prepare::EditNeed;
 use crate::model::Text;
+use crate::session::actions::Stage;
+use crate::session::effect::Effect;
+use crate::text::Key;
 
 /// The largest copy, in bytes: the limit that all terminals with OSC 52 accept.
 const MAX_BYTES: usize = 74_000;
@@ -36,13 +37,13 @@ impl App {
 
     /// Copies the commands of the action on top, one per line; else the page on top, or the details of the selection.
     pub(in crate::app) fn copy(&mut self) {
-        let top = self.context.screen.overlays.last();
-        let action = self.actions.current_action().filter(|_| matches!(top, Some(Overlay::Action { .. })));
+        let top = self.screen.overlays.last();
+        let action = self.session.actions.current_action().filter(|_| matches!(top, Some(Overlay::Action { .. })));
         // The commands of a change are of no use without their patches, which can contain secrets.
         let plan = action.and_then(|current| current.stage.plan()).filter(|plan| !plan.intent.is_edit());
         let commands: Vec<String> = plan.into_iter().flat_map(ActionPlan::commands).map(ToString::to_string).collect();
         if commands.iter().any(|command| Text::new(command).as_str() != command) {
-            return self.context.notify("not copied: a command contains control characters");
+            return self.session.context.notify("not copied: a command contains control characters");
         }
         match commands.len() {
             0 => self.copy_page(),
@@ -54,10 +55,10 @@ impl App {
 
     fn copy_page(&mut self) {
         let details = || self.selected().map(|subject| Overlay::Details { subject, scroll: 0 });
-        let shown = self.context.screen.overlays.last().cloned().or_else(details);
+        let shown = self.screen.overlays.last().cloned().or_else(details);
         let width = if let Some(Overlay::Help { .. }) = shown { HELP_WIDTH } else { PAGE_WIDTH };
         let Some(page) = shown.and_then(|shown| page(self, &shown, width)) else {
-            return self.context.notify("nothing to copy");
+            return self.session.context.notify("nothing to copy");
         };
         let (mut text, mut copied) = (page.title, 0);
         for line in &page.lines {
@@ -76,7 +77,7 @@ impl App {
     }
 
     fn send_to_clipboard(&mut self, what: &str, text: String) {
-        self.context.notify(format!("{what} sent to the terminal's clipboard (OSC 52)"));
-        self.context.effects.push(Effect::Copy(text));
+        self.session.context.notify(format!("{what} sent to the terminal's clipboard (OSC 52)"));
+        self.session.context.effects.push(Effect::Copy(text));
     }
 }

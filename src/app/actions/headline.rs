@@ -1,8 +1,8 @@
 //! The downtime of services, for the header.
 
-use super::Stage;
 use crate::app::App;
 use crate::model::{Item, Rule, Severity, headline};
+use crate::session::actions::Stage;
 
 /// The findings about services that do not run.
 const DOWN_RULES: [Rule; 2] = [Rule::ResourceDown, Rule::ResourceStopped];
@@ -22,21 +22,22 @@ impl App {
 
     /// The headline with the downtime of its first service; `None`: there is none, or it is unknown.
     fn with_downtime(&self, headline: &str) -> Option<String> {
-        let (state, cause) = headline.split_once(": ").filter(|_| self.context.paused.is_none())?;
+        let (state, cause) = headline.split_once(": ").filter(|_| self.paused.is_none())?;
         let (services, word) = state.rsplit_once(' ').filter(|(_, word)| DOWN_STATES.contains(word))?;
         let service = services.split([' ', ',']).next()?;
-        let mut items = self.context.cluster.state().status.iter().flat_map(|status| &status.resources);
+        let mut items = self.session.context.cluster.state().status.iter().flat_map(|status| &status.resources);
         let is_service = |item: &&Item| {
             item.id().as_str() == service || item.primitives().any(|primitive| primitive.id.as_str() == service)
         };
         let item = items.find(is_service)?;
-        let outage = self.actions.stopwatch.latest()?;
+        let outage = self.session.actions.stopwatch.latest()?;
         let outages = item
             .service_parts()
             .into_iter()
             .filter_map(|part| outage.down.get(&part.id))
             .filter(|down| down.back.is_none());
-        let downtime = outages.map(|down| down.span(self.context.now)).max_by_key(|downtime| downtime.most())?;
+        let downtime =
+            outages.map(|down| down.span(self.session.context.now)).max_by_key(|downtime| downtime.most())?;
         let word = if word == UNKNOWN { "possibly down for" } else { word };
         // The figure is that of the whole service, which can have gone down before this part.
         if services == service && item.id().as_str() != service {
@@ -48,9 +49,9 @@ impl App {
     /// The service that is down because of the running action: `web down 0.4 s: move web to ha-node-2`. `None`: none is, or
     /// there is a critical problem that the preview did not show.
     pub fn planned_downtime(&self) -> Option<String> {
-        let Stage::Running { execution, preview } = &self.actions.current.as_ref()?.stage else { return None };
-        let (cluster, now) = (&self.context.cluster, self.context.now);
-        let outage = self.actions.stopwatch.running().filter(|outage| outage.by_action)?;
+        let Stage::Running { execution, preview } = &self.session.actions.current.as_ref()?.stage else { return None };
+        let (cluster, now) = (&self.session.context.cluster, self.session.context.now);
+        let outage = self.session.actions.stopwatch.running().filter(|outage| outage.by_action)?;
         let down = outage.down.iter().filter(|(_, service_outage)| service_outage.back.is_none());
         let (id, downtime) =
             down.map(|(id, service_outage)| (id, service_outage.span(now))).max_by_key(|(_, down)| down.most())?;
@@ -64,7 +65,7 @@ impl App {
         let mut items = cluster.state().status.iter().flat_map(|status| &status.resources);
         let planned = findings.all(|finding| DOWN_RULES.contains(&finding.rule))
             && items.all(|item| !services.contains(item.id()) || interrupts(item));
-        (planned && self.context.paused.is_none())
+        (planned && self.paused.is_none())
             .then(|| format!("{} down {downtime}: {}", self.service_name(id), execution.action_plan().title))
     }
 }

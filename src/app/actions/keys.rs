@@ -2,17 +2,18 @@
 
 use core::time::Duration;
 
-use super::quit::QuitState;
-use super::{Actions, CurrentAction, Stage};
 use crate::action::intent::Intent;
 use crate::action::plan::{ActionPlan, Undo};
 use crate::action::review::SummaryLevel;
 use crate::action::{Danger, Execution};
+use crate::app::KeyTarget;
 use crate::app::command::{Command, KeyPage};
-use crate::app::context::AppContext;
-use crate::app::screen::Overlay;
-use crate::app::{Key, KeyTarget, LineEdit};
+use crate::app::screen::{Overlay, Screen};
 use crate::forecast::preview::Preview;
+use crate::session::actions::quit::QuitState;
+use crate::session::actions::{Actions, CurrentAction, Stage};
+use crate::session::context::SessionContext;
+use crate::text::{Key, LineEdit};
 
 /// The keys that the page has at a stage.
 fn key_page(stage: &Stage) -> KeyPage {
@@ -28,7 +29,7 @@ fn key_page(stage: &Stage) -> KeyPage {
 /// Keyboards repeat a key that is held down sooner than this.
 const KEY_REPEAT: Duration = Duration::from_millis(700);
 
-fn loses_data(plan: &ActionPlan, preview: &Preview, context: &AppContext) -> bool {
+fn loses_data(plan: &ActionPlan, preview: &Preview, context: &SessionContext) -> bool {
     let summary = preview.summary(plan, context.situation(), |_| None);
     summary.into_lines().iter().any(|line| line.level == SummaryLevel::LostData)
 }
@@ -40,19 +41,19 @@ fn is_part_of_name(key: Key, stage: &Stage) -> bool {
 
 impl Actions {
     /// Handles a key; `false`: not handled, and the caller may only scroll with it.
-    pub(in crate::app) fn press(&mut self, key: Key, context: &mut AppContext) -> bool {
-        if self.type_secret(key, context) || self.is_too_soon(key, context) {
+    pub(in crate::app) fn press(&mut self, key: Key, screen: &mut Screen, context: &mut SessionContext) -> bool {
+        if self.type_secret(key, context) || self.is_too_soon(key, screen, context) {
             return true;
         }
         let Some(current) = &mut self.current else {
-            context.screen.overlays.pop();
+            screen.overlays.pop();
             return true;
         };
         let command = key_page(&current.stage).command(key);
         if command == Some(Command::CommandLog) && !is_part_of_name(key, &current.stage) {
             current.is_unfolded = !current.is_unfolded;
             self.shows_commands = true;
-            if let Some(Overlay::Action { scroll }) = context.screen.overlays.last_mut() {
+            if let Some(Overlay::Action { scroll }) = screen.overlays.last_mut() {
                 *scroll = 0;
             }
             return true;
@@ -60,7 +61,7 @@ impl Actions {
         let is_repeated = current.yes.refused_at.is_some_and(|at| context.now.since(at) < KEY_REPEAT);
         match &current.stage {
             Stage::Ready { plan, preview } if !plan.refused() => match (plan.confirmation.danger, command) {
-                (_, Some(Command::Back)) => self.cancel_preview(context),
+                (_, Some(Command::Back)) => self.cancel_preview(screen, context),
                 (_, Some(Command::KeepConstraint)) => self.toggle_keep(context),
                 (Danger::Confirm, Some(Command::Toggle)) => current.chosen = !current.chosen,
                 (Danger::Confirm, Some(Command::ChooseRun)) if !current.yes.is_drawn || is_repeated => {
@@ -71,11 +72,11 @@ impl Actions {
                     current.chosen = true;
                     context.notify("nothing was run: this loses data, so it also needs Enter");
                 }
-                (Danger::Confirm, Some(Command::ChooseRun)) => self.run_confirmed(context),
-                (Danger::Confirm, Some(Command::Open)) if !current.chosen => self.cancel_preview(context),
+                (Danger::Confirm, Some(Command::ChooseRun)) => self.run_confirmed(screen, context),
+                (Danger::Confirm, Some(Command::Open)) if !current.chosen => self.cancel_preview(screen, context),
                 (Danger::Statement, Some(Command::Toggle)) => current.stated = !current.stated,
                 (_, Some(Command::Open)) if plan.confirmation.is_given(current.typed.text(), current.stated) => {
-                    self.run_confirmed(context);
+                    self.run_confirmed(screen, context);
                 }
                 (Danger::Statement, Some(Command::Open)) if !current.stated => {
                     context.notify("type the name and confirm the statement (Tab)");
@@ -97,7 +98,7 @@ impl Actions {
             Stage::Running { .. } => match command {
                 Some(Command::Quit) if self.quit_state != QuitState::No => self.request_quit(None, context),
                 Some(Command::Back | Command::Quit) => {
-                    context.screen.overlays.pop();
+                    screen.overlays.pop();
                     context.notify("action still running (press a)");
                 }
                 Some(Command::Stage) if self.shows_commands => {
@@ -118,7 +119,7 @@ impl Actions {
                 context.notify(format!("nothing was run: {} was typed before the preview appeared", key.label()));
             }
             stage => match (command, stage) {
-                (Some(Command::Back | Command::Open), _) => self.drop_current(context),
+                (Some(Command::Back | Command::Open), _) => self.drop_current(screen),
                 (Some(Command::Undo), Stage::Over { plan, .. }) if plan.intent.is_edit() => {
                     self.undo_ended_edit(context);
                 }
@@ -134,9 +135,9 @@ impl Actions {
     }
 
     /// Whether the page has just changed by itself: the key may be aimed at the old one.
-    fn is_too_soon(&self, key: Key, context: &mut AppContext) -> bool {
+    fn is_too_soon(&self, key: Key, screen: &mut Screen, context: &mut SessionContext) -> bool {
         let Some(CurrentAction { stage, .. }) = &self.current else { return false };
-        if context.screen.is_stable(KeyTarget::Action, context.now) {
+        if screen.is_stable(KeyTarget::Action, context.now) {
             return false;
         }
         let is_letter = matches!(key, Key::Char(_));
@@ -148,14 +149,14 @@ impl Actions {
                 false
             }
             // The status line shows the result.
-            (Stage::Over { .. }, Some(Command::Back)) => context.screen.overlays.pop().is_some(),
+            (Stage::Over { .. }, Some(Command::Back)) => screen.overlays.pop().is_some(),
             // Typing a name continues.
             _ if is_letter && key_page(stage) == KeyPage::PreviewWithName => false,
-            (_, Some(Command::Open)) => context.is_too_soon(KeyTarget::Action),
+            (_, Some(Command::Open)) => screen.is_too_soon(KeyTarget::Action, context),
             _ if is_letter => {
-                context.is_too_soon(KeyTarget::Action);
+                screen.is_too_soon(KeyTarget::Action, context);
                 // The delay restarts with each letter typed for the old page.
-                context.screen.turned.insert(KeyTarget::Action, context.now);
+                screen.turned.insert(KeyTarget::Action, context.now);
                 true
             }
             _ => false,
@@ -163,7 +164,7 @@ impl Actions {
     }
 
     /// Switches a move between a temporary and a permanent constraint.
-    fn toggle_keep(&mut self, context: &mut AppContext) {
+    fn toggle_keep(&mut self, context: &mut SessionContext) {
         let Some(CurrentAction { stage: Stage::Ready { plan, .. }, refreshed, .. }) = &self.current else { return };
         let Intent::Move { resource, to, keep } = &plan.intent else { return };
         let intent = Intent::Move { resource: resource.clone(), to: to.clone(), keep: !keep };
@@ -171,21 +172,21 @@ impl Actions {
         self.replan(&intent, reason, LineEdit::default(), context);
     }
 
-    fn run_confirmed(&mut self, context: &mut AppContext) {
+    fn run_confirmed(&mut self, screen: &mut Screen, context: &mut SessionContext) {
         self.confirm(context);
         // An action that was started on the stage runs there.
-        if let [.., Overlay::Stage, Overlay::Action { .. }] = context.screen.overlays.as_slice() {
-            context.screen.overlays.pop();
+        if let [.., Overlay::Stage, Overlay::Action { .. }] = screen.overlays.as_slice() {
+            screen.overlays.pop();
         }
     }
 
-    fn cancel_preview(&mut self, context: &mut AppContext) {
-        self.drop_current(context);
+    fn cancel_preview(&mut self, screen: &mut Screen, context: &mut SessionContext) {
+        self.drop_current(screen);
         context.notify("cancelled: nothing was run");
     }
 
-    fn drop_current(&mut self, context: &mut AppContext) {
-        context.screen.overlays.retain(|overlay| !matches!(overlay, Overlay::Action { .. }));
+    fn drop_current(&mut self, screen: &mut Screen) {
+        screen.overlays.retain(|overlay| !matches!(overlay, Overlay::Action { .. }));
         self.current = None;
         self.edits.drop_current();
     }

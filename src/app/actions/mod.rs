@@ -1,198 +1,27 @@
-//! Actions: one at a time, from the intent to the verdict.
+//! The action on the screen: what a key offers, the keys of its page, and what the header and the footer say of it.
 
-mod audit;
 mod clipboard;
-mod edit;
-mod flow;
 mod headline;
 mod keys;
-mod leftovers;
-mod measured;
 mod offers;
-mod previewing;
-mod quit;
 mod stack_offers;
 mod status_line;
 mod target;
-mod unattended;
-mod undo_list;
+mod times;
 
-use std::collections::{BTreeMap, VecDeque};
-
+use super::App;
 use super::event::Effect;
-use super::{App, LineEdit};
+use super::screen::Overlay;
 use crate::action::intent::Intent;
-use crate::action::journal::JournalEntry;
-use crate::action::plan::ActionPlan;
-use crate::action::review::places::PlaceChange;
-use crate::action::{ActionVerdict, Execution, OutageTimeline, RunTag, Stopwatch};
-use crate::forecast::preview::Preview;
-use crate::model::{Placement, Text};
-use crate::situation::Situation;
-use crate::situation::remark::Refusal;
-use crate::wire::{RunId, Stamp};
 
-pub use audit::{Audit, DurationRecord};
-pub use offers::Offer;
-pub(super) use previewing::PreviewQueries;
+pub use crate::session::actions::{CurrentAction, Offer, Stage};
 pub use status_line::StatusLine;
-pub(crate) use undo_list::{StoreReading, UndoList};
-
-/// The number of stored durations.
-const MAX_TIMES: usize = 200;
-
-/// The state of actions.
-#[derive(Debug, Default)]
-pub struct Actions {
-    stopwatch: Stopwatch,
-    current: Option<CurrentAction>,
-    edits: Box<edit::Edits>,
-    undo_list: UndoList,
-    /// The running commands of the current action, with the tag that the execution gave them.
-    runs: BTreeMap<RunId, RunTag>,
-    queries: Box<previewing::PreviewQueries>,
-    /// The forecast for the removal of the temporary constraint, after a failure.
-    release: Option<Box<super::forecast::ForecastRun>>,
-    /// The number of the current preview.
-    plan_number: u64,
-    /// Changes left over from earlier sessions.
-    past_leftovers: Vec<JournalEntry>,
-    /// Temporary changes of this session that are not undone yet.
-    own_leftovers: Vec<JournalEntry>,
-    /// Whether the user quits while an action runs.
-    quit_state: quit::QuitState,
-    /// Whether the left-over changes of earlier sessions were offered for undo.
-    leftovers_offered: bool,
-    /// Whether the page of the running action shows its steps instead of the stage.
-    pub(super) shows_commands: bool,
-    times: VecDeque<DurationRecord>,
-    pub(super) lent: super::released::LentAction,
-    pub(super) lent_entries: super::released::LentEntries,
-}
-
-/// The current action.
-#[derive(Debug, Clone)]
-pub struct CurrentAction {
-    /// Its stage.
-    pub stage: Stage,
-    /// The name typed to confirm it.
-    pub typed: LineEdit,
-    /// Whether the statement is confirmed.
-    pub stated: bool,
-    /// The selected button: `true` is "Run it", `false` is "Cancel".
-    pub chosen: bool,
-    yes: YesGuard,
-    /// Why the preview was refreshed; `None`: it is the first one.
-    pub refreshed: Option<Text>,
-    /// Whether its page shows the exact commands.
-    pub(crate) is_unfolded: bool,
-    /// Where the resources ran when it was confirmed.
-    places_before: Placement,
-    /// What has started, stopped or moved, once it is done.
-    pub(crate) place_changes: Vec<PlaceChange>,
-}
-
-/// What keeps `y` from running a preview that nobody has seen.
-#[derive(Debug, Clone, Copy, Default)]
-struct YesGuard {
-    /// Whether the present stage has been on the terminal.
-    is_drawn: bool,
-    /// When `y` was last refused. One that follows at once comes from a key that is held down.
-    refused_at: Option<Stamp>,
-}
-
-/// The stage of an action.
-#[derive(Debug, Clone)]
-pub enum Stage {
-    /// Refused. It is planned again once the reasons are gone.
-    Refused { intent: Box<Intent>, refusal: Refusal },
-    /// The preview is running.
-    Previewing {
-        plan: Box<ActionPlan>,
-        /// When the preview started.
-        since: Stamp,
-    },
-    /// The preview is done: the action can be confirmed.
-    Ready { plan: Box<ActionPlan>, preview: Box<Preview> },
-    /// The action is running.
-    Running { execution: Box<Execution>, preview: Box<Preview> },
-    /// The action has ended.
-    Over {
-        plan: Box<ActionPlan>,
-        verdict: ActionVerdict,
-        /// The timeline with the downtimes; `None`: no service was down.
-        course: Option<OutageTimeline>,
-    },
-}
-
-impl Stage {
-    /// The plan; `None`: refused.
-    pub fn plan(&self) -> Option<&ActionPlan> {
-        match self {
-            Self::Refused { .. } => None,
-            Self::Previewing { plan, .. } | Self::Ready { plan, .. } | Self::Over { plan, .. } => Some(plan),
-            Self::Running { execution, .. } => Some(execution.action_plan()),
-        }
-    }
-
-    /// Whether the action is running.
-    pub fn is_running(&self) -> bool {
-        matches!(self, Self::Running { .. })
-    }
-}
-
-impl Actions {
-    /// The current action.
-    #[doc(hidden)]
-    pub fn current_action(&self) -> Option<&CurrentAction> {
-        self.current.as_ref()
-    }
-
-    /// A number that rises each time an action is planned, also when its preview is refreshed.
-    pub(crate) fn plan_number(&self) -> u64 {
-        self.plan_number
-    }
-
-    /// The stopwatch for downtimes.
-    pub fn stopwatch(&self) -> &Stopwatch {
-        &self.stopwatch
-    }
-
-    /// Whether an action has not ended: refused, in preview or running.
-    pub(super) fn is_active(&self) -> bool {
-        self.current.as_ref().is_some_and(|current| !matches!(current.stage, Stage::Over { .. }))
-    }
-
-    /// Whether the current action is for this intent.
-    pub(super) fn has_intent(&self, wanted: &Intent) -> bool {
-        self.current.as_ref().is_some_and(|current| match &current.stage {
-            Stage::Refused { intent, .. } => **intent == *wanted,
-            stage => stage.plan().is_some_and(|plan| plan.intent == *wanted),
-        })
-    }
-
-    /// Drops an action that has not begun.
-    pub(super) fn discard(&mut self, context: &mut super::context::AppContext) {
-        if !self.is_running() {
-            self.current = None;
-            context.screen.close(|overlay| matches!(overlay, super::screen::Overlay::Action { .. }));
-        }
-    }
-
-    pub(super) fn is_running(&self) -> bool {
-        self.current.as_ref().is_some_and(|current| current.stage.is_running())
-    }
-}
 
 impl App {
-    /// The state of actions.
-    pub fn actions(&self) -> &Actions {
-        &self.actions
-    }
-
     /// Whether the next frame is the first of a preview. The keys that wait to be read must be handled before it.
     pub(crate) fn has_unseen_preview(&self) -> bool {
-        self.actions
+        self.session
+            .actions
             .current
             .as_ref()
             .is_some_and(|current| !current.yes.is_drawn && matches!(current.stage, Stage::Ready { .. }))
@@ -201,10 +30,10 @@ impl App {
     /// Notes that the present state is on the terminal.
     #[doc(hidden)]
     pub fn frame_drawn(&mut self) {
-        let screen = &self.context.screen;
-        if let Some(current) = &mut self.actions.current {
+        let screen = &self.screen;
+        if let Some(current) = &mut self.session.actions.current {
             current.yes.is_drawn =
-                matches!(screen.overlays.last(), Some(super::screen::Overlay::Action { .. })) && !screen.is_too_small();
+                matches!(screen.overlays.last(), Some(Overlay::Action { .. })) && !screen.is_too_small();
         }
     }
 
@@ -218,21 +47,32 @@ impl App {
     /// Confirms the action, for scripts: `typed` is the name to confirm, `stated` confirms the statement of the plan.
     #[doc(hidden)]
     pub fn confirm_action(&mut self, typed: &str, stated: bool) -> Vec<Effect> {
-        if let Some(current) = &mut self.actions.current {
-            (current.typed, current.stated) = (LineEdit::new(typed), stated);
+        let effects = self.session.confirm_action(typed, stated);
+        self.follow_news();
+        effects
+    }
+
+    /// Opens the menu of left-over changes; each one is undone by its own command.
+    pub(super) fn show_left_over(&mut self) {
+        let offers = self.session.actions.left_over_offers(&self.session.context);
+        self.screen.open(Overlay::Choose { title: "left over".to_owned(), offers, chosen: 0 });
+    }
+
+    /// Quits; if an action runs, or rolling maintenance leaves a node in standby, only after a second press.
+    pub(super) fn request_quit(&mut self) {
+        if self.ends_after_records() {
+            return;
         }
-        self.actions.confirm(&mut self.context);
-        self.take_effects()
+        let situation = self.session.context.situation();
+        let standby_node = self.rolling.as_ref().and_then(|rolling| rolling.in_standby(situation)).cloned();
+        let patched = self.patching().filter(|own| own.is_running()).and_then(|own| own.open_node()).cloned();
+        let of_rolling = standby_node.or(patched).map(|node| format!("rolling maintenance: {node} stays in standby"));
+        let of_drill = self.is_drilling().then(|| "drill: the cluster is not whole yet".to_owned());
+        self.session.actions.request_quit(of_rolling.or(of_drill), &mut self.session.context);
     }
 
-    /// The left-over changes in this cluster, of earlier sessions and of this one.
-    #[doc(hidden)]
-    pub fn journal_entries(&self) -> Vec<&JournalEntry> {
-        self.actions.leftovers(&self.context)
-    }
-
-    /// The cluster for actions: live, also while the display is paused.
-    pub fn situation(&self) -> Situation<'_> {
-        self.context.situation()
+    /// Messages for the shell after quitting: the result of the action, and what is left over, with its fix.
+    pub fn exit_messages(&self) -> Vec<String> {
+        [self.drill_exit_messages(), self.session.exit_messages()].concat()
     }
 }

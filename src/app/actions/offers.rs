@@ -10,6 +10,7 @@ use crate::model::{
     DiskState, DrbdConnection, DrbdName, Item, Location, NodeName, NodeState, PacemakerStatus, ReplicaVolume,
     ResourceId, Role,
 };
+use crate::session::actions::Offer;
 use crate::situation::{ActionTarget, DrbdTask, FenceAction, Situation, Switch};
 
 /// A longer list is of no use: in such a cluster one selects the target first.
@@ -21,17 +22,6 @@ fn pane_of_targets(command: Command) -> Pane {
         Command::Drbd => Pane::Replication,
         _ => Pane::Resources,
     }
-}
-
-/// An entry in a menu of actions.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Offer {
-    /// The action.
-    pub intent: Intent,
-    /// Its label.
-    pub label: String,
-    /// A short explanation; may be empty.
-    pub doc: String,
 }
 
 fn offer(intent: Intent, label: impl Into<String>, doc: &str) -> Offer {
@@ -67,7 +57,7 @@ impl App {
 
     /// Whether the selection is the kind of thing that this key acts on. Then no other target is offered in its place.
     pub(in crate::app) fn selects_target_of(&self, command: Command) -> bool {
-        let focus = self.context.screen.focus;
+        let focus = self.screen.focus;
         focus == pane_of_targets(command)
             || (command == Command::Promote && matches!(focus, Pane::Nodes | Pane::Replication))
     }

@@ -1,10 +1,10 @@
 //! The menu that stops and starts the cluster. It needs no cluster status.
 
-use super::Offer;
 use crate::action::intent::Intent;
 use crate::app::App;
 use crate::model::outage::stored::STOP_MARK;
 use crate::model::outage::survival::SURVIVAL_OPTION;
+use crate::session::actions::Offer;
 use crate::situation::operands::{ResyncAtStop, StackTask};
 
 impl App {

@@ -1,8 +1,8 @@
 //! The status line of an action while its page is closed.
 
-use super::Stage;
 use crate::action::Outcome;
 use crate::app::App;
+use crate::session::actions::Stage;
 use crate::text::Tone;
 use crate::wire::Stamp;
 
@@ -22,26 +22,27 @@ pub struct StatusLine {
 impl App {
     /// Whether the page of the action shows the stage. It does so only while the action runs.
     pub(crate) fn is_action_on_stage(&self) -> bool {
-        self.context.screen.shows_action() && self.actions.is_running() && !self.actions.shows_commands
+        self.screen.shows_action() && self.session.actions.is_running() && !self.session.actions.shows_commands
     }
 
     /// Whether an action runs that can be cancelled now.
     pub(crate) fn can_cancel(&self) -> bool {
-        let stage = self.actions.current.as_ref().map(|current| &current.stage);
-        matches!(stage, Some(Stage::Running { execution, .. }) if execution.progress(self.context.now).cancel_leaves.is_some())
+        let stage = self.session.actions.current.as_ref().map(|current| &current.stage);
+        matches!(stage, Some(Stage::Running { execution, .. }) if execution.progress(self.session.context.now).cancel_leaves.is_some())
     }
 
     /// The action whose page is closed; `None`: no action, or its page is open.
     pub fn action_status(&self) -> Option<StatusLine> {
         let current = self
+            .session
             .actions
             .current
             .as_ref()
-            .filter(|_| !self.context.screen.shows_action() || self.is_action_on_stage())?;
+            .filter(|_| !self.screen.shows_action() || self.is_action_on_stage())?;
         let title = current.stage.plan().map_or_else(String::new, |plan| plan.title.clone());
         let (tone, message, since) = match &current.stage {
             Stage::Running { execution, .. } => {
-                (Tone::Key, execution.progress(self.context.now).words, Some(execution.began()))
+                (Tone::Key, execution.progress(self.session.context.now).words, Some(execution.began()))
             }
             Stage::Over { verdict, .. } => {
                 let tone = if verdict.outcome == Outcome::Done { Tone::Good } else { Tone::Warn };

@@ -2,8 +2,10 @@
 
 use crate::app::command::Command;
 use crate::app::screen::Overlay;
-use crate::app::{App, QueryKind, ResourcePath, Subject};
+use crate::app::{App, Subject};
+use crate::model::pacemaker::tree::ResourcePath;
 use crate::model::{DrbdName, Item, ResourceId};
+use crate::session::QueryKind;
 
 impl App {
     /// The target of actions: the visible marked rows of the focused pane, else its selection; with a page on top, the subject

@@ -3,8 +3,8 @@
 //! The order counts: the help, the palette and the manual list the rows as they stand here.
 
 use super::{Command, CommandEntry, HelpGroup, KeyPage, PageKeys};
-use crate::app::Key::{self, BackTab, Char, Ctrl, Enter, Esc, Tab};
 use crate::app::Pane;
+use crate::text::Key::{self, BackTab, Char, Ctrl, Enter, Esc, Tab};
 #[allow(clippy::enum_glob_use, reason = "the table names each command")]
 use Command::*;
 

@@ -1,8 +1,7 @@
 //! What the keys for edit, add and delete do with the selection.
 
 use super::forms::{FormSubject, level_deletion, setting_verb, unsupported};
-use super::rows::RowTarget;
-use super::{ConfigListing, ConfigPage, FormPage, MenuPage};
+use super::{ConfigPage, FormPage, MenuPage};
 use crate::app::command::Command;
 use crate::app::screen::Overlay;
 use crate::app::{App, KeyTarget, Subject};
@@ -10,6 +9,8 @@ use crate::edit::apply::EditCommand;
 use crate::model::Text;
 use crate::model::listing::{ConfigKind, ConfigValue, EntryKey, ValueKind};
 use crate::model::units::count;
+use crate::pages::config_listing::ConfigListing;
+use crate::pages::config_rows::RowTarget;
 use crate::syntax::{LiteralSecrets, parse_edit};
 
 impl App {
@@ -17,9 +18,9 @@ impl App {
     pub(in crate::app) fn run_config_command(&mut self, command: Command) {
         match command {
             Command::Config => self.show_selection(),
-            _ if self.actions.is_running() => self.context.notify("action still running (press a)"),
-            _ if self.context.paused.take().is_some() => {
-                self.context.notify("display resumed: check the current state, then press again");
+            _ if self.session.actions.is_running() => self.session.context.notify("action still running (press a)"),
+            _ if self.paused.take().is_some() => {
+                self.session.context.notify("display resumed: check the current state, then press again");
             }
             Command::Apply => self.send_collected_edits(),
             _ => self.change_selection(command),
@@ -28,17 +29,19 @@ impl App {
 
     /// Drops the last collected change, and says so; `false`: there is none, or they are being applied.
     pub(in crate::app) fn drop_last_collected(&mut self) -> bool {
-        let Some(last) = self.collected_edits().last().filter(|_| !self.actions.is_running()) else { return false };
+        let Some(last) = self.collected_edits().last().filter(|_| !self.session.actions.is_running()) else {
+            return false;
+        };
         let notice = format!("dropped: {last}");
         self.drop_collected_edit();
-        self.context.notify(notice);
+        self.session.context.notify(notice);
         true
     }
 
     /// The key that the footer of the overview offers before all others, with its label.
     pub(crate) fn likely_config_key(&self) -> Option<(Command, String)> {
         match self.collected_edits().len() {
-            _ if self.is_read_only() || self.actions.is_running() || self.paused_since().is_some() => None,
+            _ if self.is_read_only() || self.session.actions.is_running() || self.paused_since().is_some() => None,
             0 => self.selected_fix().map(|_| (Command::Edit, "fix".to_owned())),
             changes => Some((Command::Apply, format!("apply {}", count(changes, "change")))),
         }
@@ -88,14 +91,15 @@ impl App {
     }
 
     fn change_selection(&mut self, command: Command) {
-        if self.screen_state().overlays.is_empty() && self.context.is_too_soon(KeyTarget::Row) {
+        if self.screen_state().overlays.is_empty() && self.screen.is_too_soon(KeyTarget::Row, &mut self.session.context)
+        {
             return;
         }
         if let Some(fix) = self.selected_fix().filter(|_| command == Command::Edit) {
             return self.submit_arguments(&fix);
         }
         if let Some(Err(why)) = self.live().cib().whole() {
-            return self.context.notify(format!("cannot read the configuration: {why}"));
+            return self.session.context.notify(format!("cannot read the configuration: {why}"));
         }
         self.update_listing();
         if self.config.listing.is_none() {
@@ -110,7 +114,7 @@ impl App {
             }
             Some(target) if command == Command::Edit => self.edit_row(target),
             Some(target) => self.delete_row(&target),
-            None => self.context.notify("select one resource or node, or a row of the configuration (o)"),
+            None => self.session.context.notify("select one resource or node, or a row of the configuration (o)"),
         }
     }
 
@@ -119,7 +123,7 @@ impl App {
         // The form of the entry overrides an inherited setting. An operation is changed only where it is written.
         let is_setting = setting_verb(&target.entry, value.kind).is_some();
         match obstacle(value).filter(|_| !(is_setting && value.inherited_from.is_some())) {
-            Some(obstacle) => self.context.notify(obstacle),
+            Some(obstacle) => self.session.context.notify(obstacle),
             None if value.kind == ValueKind::Operation && target.entry.kind.is_resource() => {
                 let resource = target.entry.id.to_string();
                 self.open_form(FormSubject::Operation { resource, id: Some(value.id.to_string()) }, None);
@@ -133,7 +137,7 @@ impl App {
         let Some(listing) = &self.config.listing else { return };
         match FormPage::new(subject, label, listing, self.live()) {
             Ok(form) => self.open_config_page(ConfigPage::Form(Box::new(form))),
-            Err(why) => self.context.notify(why),
+            Err(why) => self.session.context.notify(why),
         }
     }
 
@@ -144,21 +148,21 @@ impl App {
         }
         match deletion(target, listing) {
             Ok(arguments) => self.submit_arguments(&arguments),
-            Err(why) => self.context.notify(why),
+            Err(why) => self.session.context.notify(why),
         }
     }
 
     pub(super) fn submit_arguments(&mut self, arguments: &[String]) {
         match parse_edit(arguments, LiteralSecrets::Refused) {
             Ok(command) => self.submit_or_collect(vec![command]),
-            Err(error) => self.context.notify(error.to_string()),
+            Err(error) => self.session.context.notify(error.to_string()),
         }
     }
 
     /// A change can depend on the collected ones, so it joins them.
     pub(super) fn submit_or_collect(&mut self, commands: Vec<EditCommand>) {
         if self.collected_edits().is_empty() {
-            self.config.is_submitted = self.shows_config() && !self.actions.is_running();
+            self.config.is_submitted = self.shows_config() && !self.session.actions.is_running();
             self.submit_edit(commands);
         } else {
             self.collect_from_form(commands);
@@ -169,7 +173,7 @@ impl App {
         self.collect_edit(commands);
         if !self.are_collected_edits_refused() {
             // The page says the same, and its keys are needed next.
-            self.context.screen.notice = None;
+            self.screen.notice = None;
         }
         self.close_forms();
         if !self.shows_config() {

@@ -2,15 +2,15 @@
 
 use super::forms::{FieldKey, FormAnswers, FormSheet, FormSubject};
 use super::menu::search_field;
-use super::{ConfigListing, ConfigView, PageSize};
-use crate::app::Key;
+use super::{ConfigView, PageSize};
 use crate::app::command::{Command, KeyLabel, KeyPage};
 use crate::app::form::{FieldChoice, Form, FormAction, FormField};
 use crate::edit::apply::{EditCommand, EditError, apply};
 use crate::model::Cluster;
 use crate::model::pacemaker::agents::AgentQuestion;
 use crate::model::units::joined;
-use crate::text::{Line, Tone};
+use crate::pages::config_listing::ConfigListing;
+use crate::text::{Key, Line, Tone};
 
 /// The lines of the commands.
 const COMMAND_LINES: usize = 2;

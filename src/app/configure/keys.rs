@@ -5,9 +5,10 @@ use super::form_page::FormOutcome;
 use super::menu::MenuOutcome;
 use crate::app::command::{Command, KeyPage};
 use crate::app::navigate::delta;
-use crate::app::{App, Key, LineEdit, Subject};
+use crate::app::{App, Subject};
 use crate::model::listing::ConfigKind;
 use crate::model::{NodeName, ResourceId};
+use crate::text::{Key, LineEdit};
 
 impl App {
     /// Handles a key on the list, in a menu or in a form.
@@ -33,7 +34,7 @@ impl App {
 
         match self.config.pages.last_mut() {
             Some(ConfigPage::List(_)) | None => {}
-            Some(ConfigPage::Menu(menu)) => match menu.press(key, &self.context.cluster.agents) {
+            Some(ConfigPage::Menu(menu)) => match menu.press(key, &self.session.context.cluster.agents) {
                 Some(MenuOutcome::Leave) => self.close_config_page(),
                 Some(MenuOutcome::Open(subject)) => self.open_form(subject, None),
                 Some(MenuOutcome::Agents(kind)) => {
@@ -43,9 +44,9 @@ impl App {
                 Some(MenuOutcome::Run(arguments)) => self.submit_arguments(&arguments),
                 None => {}
             },
-            Some(ConfigPage::Form(form)) => match form.press(key, listing, &self.context.cluster) {
+            Some(ConfigPage::Form(form)) => match form.press(key, listing, &self.session.context.cluster) {
                 Some(FormOutcome::Leave) => self.close_config_page(),
-                Some(FormOutcome::Notice(text)) => self.context.notify(text),
+                Some(FormOutcome::Notice(text)) => self.session.context.notify(text),
                 Some(FormOutcome::Submit(commands)) => self.submit_or_collect(commands),
                 Some(FormOutcome::Collect(commands)) => self.collect_from_form(commands),
                 None => {}

@@ -1,11 +1,11 @@
 //! A page that lists the configuration, or a part of it: its selected row, its search, its visible lines.
 
-use super::rows::{ConfigRow, RowSelection, RowTarget};
 use super::view::ViewDetails;
-use super::{ConfigListing, ConfigView, PageSize, ViewInput};
-use crate::app::{Key, LineEdit};
+use super::{ConfigView, PageSize, ViewInput};
 use crate::model::listing::EntryKey;
-use crate::text::{Line, Tone};
+use crate::pages::config_listing::ConfigListing;
+use crate::pages::config_rows::{ConfigRow, RowSelection, RowTarget};
+use crate::text::{Key, Line, LineEdit, Tone};
 
 /// The column of the cursor.
 const GUTTER: usize = 1;

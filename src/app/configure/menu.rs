@@ -1,14 +1,13 @@
 //! The menus before a form: what to add, with which agent, and how much to delete.
 
 use super::forms::FormSubject;
-use super::rows::RowTarget;
 use super::{ConfigView, PageSize};
-use crate::app::Key;
 use crate::app::form::{FieldChoice, FieldInput, Form, FormAction, FormField};
 use crate::model::Text;
 use crate::model::listing::{ConfigKind, EntryKey, ValueKind};
 use crate::model::pacemaker::agents::{AgentFailure, AgentQuestion, Agents};
-use crate::text::Tone;
+use crate::pages::config_rows::RowTarget;
+use crate::text::{Key, Tone};
 
 /// The agents that are listed first, with their purpose. To describe all others, each would have to be run.
 const USUAL_AGENTS: [[&str; 2]; 12] = [

@@ -9,9 +9,7 @@ mod form_page;
 mod forms;
 mod keys;
 mod list;
-mod listing;
 mod menu;
-mod rows;
 mod view;
 
 use core::fmt;
@@ -19,8 +17,6 @@ use core::time::Duration;
 use std::sync::Arc;
 
 pub(crate) use aliases::{DETAIL_OPTIONS, only_in_shell, shown_by};
-pub(crate) use listing::ConfigListing;
-pub(crate) use rows::RowSelection;
 pub(crate) use view::ConfigView;
 use view::{PageSize, ViewInput};
 
@@ -28,6 +24,7 @@ use super::App;
 use super::command::Command;
 use super::screen::Overlay;
 use crate::model::cib::{CibDocument, CibReading};
+use crate::pages::config_listing::ConfigListing;
 use form_page::FormPage;
 use list::ListPage;
 use menu::MenuPage;
@@ -103,9 +100,11 @@ impl App {
         match self.config.pages.last() {
             Some(ConfigPage::List(list)) => list.input.is_some(),
             Some(ConfigPage::Menu(_)) => self.config.listing.is_some(),
-            Some(ConfigPage::Form(form)) => {
-                self.config.listing.as_ref().is_some_and(|listing| form.takes_text(listing, &self.context.cluster))
-            }
+            Some(ConfigPage::Form(form)) => self
+                .config
+                .listing
+                .as_ref()
+                .is_some_and(|listing| form.takes_text(listing, &self.session.context.cluster)),
             None => false,
         }
     }
@@ -118,7 +117,7 @@ impl App {
             list.fill(listing);
         }
         if self.config.list().is_some_and(|top| top.selection.names == list.selection.names) {
-            self.context.screen.close(|_| true);
+            self.screen.close(|_| true);
         } else {
             self.open_config_page(ConfigPage::List(list));
         }
@@ -126,10 +125,10 @@ impl App {
 
     fn open_config_page(&mut self, page: ConfigPage) {
         if self.shows_config() {
-            self.context.screen.close(|_| true);
+            self.screen.close(|_| true);
         } else {
-            self.context.screen.close(|overlay| matches!(overlay, Overlay::Help { .. } | Overlay::Action { .. }));
-            self.context.screen.open(Overlay::Config);
+            self.screen.close(|overlay| matches!(overlay, Overlay::Help { .. } | Overlay::Action { .. }));
+            self.screen.open(Overlay::Config);
         }
         self.config.pages.push(page);
     }
@@ -138,7 +137,7 @@ impl App {
         self.config.pages.pop();
         if !self.shows_config() {
             self.config = ConfigScreen::default();
-            self.context.screen.overlays.retain(|overlay| *overlay != Overlay::Config);
+            self.screen.overlays.retain(|overlay| *overlay != Overlay::Config);
         }
     }
 
@@ -154,27 +153,27 @@ impl App {
     pub(super) fn close_all_pages(&mut self) {
         self.cancel_history();
         self.config = ConfigScreen::default();
-        self.context.screen.overlays.clear();
+        self.screen.overlays.clear();
     }
 
     /// Keeps the open pages current, and asks for what they lack.
     pub(super) fn poll_config(&mut self) {
-        if self.config.is_submitted && self.actions.is_running() {
+        if self.config.is_submitted && self.session.actions.is_running() {
             self.close_forms();
         }
         if !self.shows_config() {
             return;
         }
-        self.context.want_cib();
+        self.session.context.want_cib();
         self.update_listing();
         let Some(listing) = &self.config.listing else { return };
         let question = match self.config.pages.last_mut() {
-            Some(ConfigPage::Form(form)) => form.follow(listing, &self.context.cluster),
+            Some(ConfigPage::Form(form)) => form.follow(listing, &self.session.context.cluster),
             Some(ConfigPage::Menu(menu)) => menu.question(),
             _ => None,
         };
         if let Some(question) = question {
-            self.context.want_agent(question);
+            self.session.context.want_agent(question);
         }
         if let Some(command) = self.config.waiting.take() {
             self.run_config_command(command);
@@ -199,7 +198,7 @@ impl App {
             let listing = ConfigListing::new(document, self.live(), self.now());
             let follows_change = self.screen_state().shows_action() || !self.collected_edits().is_empty();
             self.config.show(listing, follows_change);
-            self.changed = true;
+            self.session.changed = true;
         }
     }
 }

@@ -4,13 +4,13 @@ use core::ops::Range;
 
 use super::changes::deletion;
 use super::{ConfigPage, ListPage};
+use crate::app::App;
 use crate::app::command::{Command, KeyLabel, KeyPage};
 use crate::app::form::{Form, FormField, FormView};
-use crate::app::{App, LineEdit};
 use crate::model::cib::CibReading;
 use crate::model::listing::{ConfigHeading, ConfigKind};
 use crate::model::units::count;
-use crate::text::{Line, Page, PageBuilder, Tone, cut};
+use crate::text::{Line, LineEdit, Page, PageBuilder, Tone, cut};
 
 /// The room inside the frame.
 #[derive(Clone, Copy)]
@@ -179,7 +179,7 @@ impl App {
         } else {
             Vec::new()
         };
-        keys.extend(self.actions.is_running().then(|| Command::Action.label("show action")));
+        keys.extend(self.session.actions.is_running().then(|| Command::Action.label("show action")));
         keys.extend(self.linked_entry().map(|_| Command::Open.label("details")));
         if let Some(listing) = editable {
             let entry = list.target().and_then(|target| listing.entry(&target.entry));

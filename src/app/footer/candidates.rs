@@ -3,7 +3,8 @@
 use super::FooterKey;
 use crate::action::intent::Intent;
 use crate::app::command::Command;
-use crate::app::{App, Pane, ResourcePath, Subject};
+use crate::app::{App, Pane, Subject};
+use crate::model::pacemaker::tree::ResourcePath;
 use crate::model::{DrbdConnection, Item, NodeName, NodeState, Primitive, Problem, ReplicaSet, Role, Rule, Takeover};
 use crate::situation::{ActionTarget, FenceAction, Switch};
 
@@ -90,7 +91,7 @@ impl App {
         let cluster = self.cluster();
         let mut keys = [Command::Earlier, Command::Later].map(FooterKey::of).to_vec();
         keys.extend(self.paused_since().map(|_| FooterKey::page(Command::Pause, "resume")));
-        keys.extend(self.actions.is_running().then_some(FooterKey::page(Command::Action, "show action")));
+        keys.extend(self.session.actions.is_running().then_some(FooterKey::page(Command::Action, "show action")));
         keys.extend(self.has_split_brain().then_some(FooterKey::page(Command::Compare, "end split brain")));
         keys.extend(cluster.has_problem(Rule::ClusterDown).then_some(START_STACK));
         let maintenance_mode = cluster.state().status.as_ref().and_then(|status| status.options.maintenance_mode);

@@ -67,7 +67,7 @@ impl App {
 
     fn is_possible(&self, key: FooterKey) -> bool {
         let is_action = key.command.changes_cluster();
-        let is_busy = self.paused_since().is_some() || self.actions.is_running();
+        let is_busy = self.paused_since().is_some() || self.session.actions.is_running();
         match key.command {
             command if !self.has_command(command) || self.obstacle(command).is_some() => false,
             Command::Action => true,

@@ -9,7 +9,7 @@ mod view;
 pub(crate) use field::{ChoiceRisk, FieldChoice, FieldInput, FormField};
 pub(crate) use view::FormView;
 
-use super::{Key, LineEdit};
+use crate::text::{Key, LineEdit};
 
 /// The rows that `PageUp` and `PageDown` move in a list.
 const PAGE_ROWS: usize = 6;

@@ -8,8 +8,7 @@
 //! ```
 
 use super::{ChoiceRisk, FieldActivity, FieldChoice, FieldInput, Form, FormField};
-use crate::app::LineEdit;
-use crate::text::{Line, PageBuilder, Tone, cut, padded};
+use crate::text::{Line, LineEdit, PageBuilder, Tone, cut, padded};
 
 const MIN_WIDTH_WITH_SUMMARIES: usize = 96;
 const MIN_LABEL_WIDTH: usize = 13;

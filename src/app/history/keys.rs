@@ -4,13 +4,13 @@ use std::sync::Arc;
 
 use super::layout::HistoryPanel::{self, CloseUp, List, Story, Timeline};
 use super::list::ENTRY_HEIGHT;
-use super::{DAYS, HistoryEntry, HistoryState, ReportFormat};
+use super::{DAYS, HistoryEntry, HistoryState};
 use crate::app::App;
 use crate::app::command::{Command, KeyLabel, KeyPage};
-use crate::app::event::{Effect, ReportRequest};
 use crate::app::navigate::delta;
-use crate::app::pages::history::ReportRow;
 use crate::app::screen::Overlay;
+use crate::pages::history::ReportRow;
+use crate::session::effect::{Effect, ReportFormat, ReportRequest};
 
 impl App {
     /// The keys for the footer, the likeliest first.
@@ -54,7 +54,7 @@ impl App {
             }
             Command::Refresh | Command::NextPeriod if is_reading => {}
             Command::Refresh | Command::NextPeriod if self.past.shown.is_some() => {
-                self.context.notify("this needs a live cluster");
+                self.session.context.notify("this needs a live cluster");
             }
             Command::Refresh => self.open_history(),
             Command::NextPeriod => {
@@ -91,7 +91,7 @@ impl App {
             (Command::PreviousMatch, _) => self.select_entry(if position > 1 { position - 1 } else { oldest }),
             (Command::Zoom, _) => self.past.is_zoomed = !self.past.is_zoomed,
             (Command::Back, List | Timeline) if !self.screen_state().page_filter.is_empty() => {
-                self.context.screen.page_filter.clear();
+                self.screen.page_filter.clear();
             }
             (Command::Back, _) if self.past.is_zoomed => self.past.is_zoomed = false,
             (Command::Filter, _) => {
@@ -125,7 +125,7 @@ impl App {
         if self.history_focus() != Story {
             self.past.rewind_story();
         }
-        let screen = &mut self.context.screen;
+        let screen = &mut self.screen;
         screen.close(|overlay| matches!(overlay, Overlay::Incident { .. }));
         screen.overlays.extend((panel == Story).then_some(Overlay::Incident { scroll: 0 }));
         self.past.is_on_timeline = panel == Timeline;
@@ -152,15 +152,15 @@ impl App {
     }
 
     fn open_selected_state(&mut self) {
-        if self.actions.is_running() {
-            return self.context.notify("not opened: action still running (press a)");
+        if self.session.actions.is_running() {
+            return self.session.context.notify("not opened: action still running (press a)");
         }
         let Some(view) = self.history_view() else { return };
         let at = view.story.get(view.story_row()).and_then(ReportRow::at);
         let at = at.or(view.incident().map(|incident| incident.began)).unwrap_or(view.history.since);
         self.past.wanted = view.history.state_at(at);
         if self.past.wanted.is_none() {
-            self.context.notify("the records have no scheduler input");
+            self.session.context.notify("the records have no scheduler input");
         }
     }
 
@@ -171,7 +171,8 @@ impl App {
             _ => None,
         };
         let history = self.past.history().map(Arc::clone);
-        self.context
+        self.session
+            .context
             .effects
             .extend(history.map(|history| Effect::SaveReport(ReportRequest { history, incident, format })));
     }

@@ -2,9 +2,9 @@
 
 use core::ops::Range;
 
-use crate::app::pages::history::worst_first;
 use crate::history::{AwayReason, History, LaneState, ServiceTotal, TimeAway, length_text};
 use crate::model::NodeName;
+use crate::pages::history::worst_first;
 use crate::wire::Stamp;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -3,7 +3,7 @@
 use super::HistoryEntry;
 use super::layout::PanelPlace;
 use super::view::{ClickTargets, HistoryView, PanelView};
-use crate::app::pages::history::{IncidentEffect, cause_summary, period_summary};
+use crate::pages::history::{IncidentEffect, cause_summary, period_summary};
 use crate::text::{Line, PageBuilder, Tone, columns, cut, first_fitting};
 
 /// The lines of an entry: the time with the effect, and the cause.

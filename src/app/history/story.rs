@@ -2,7 +2,7 @@
 
 use super::layout::{HistoryPanel, PanelPlace};
 use super::view::{ClickTargets, HistoryView, PanelView, position_note};
-use crate::app::pages::history::{ReportRow, SourcePlace, story_title};
+use crate::pages::history::{ReportRow, SourcePlace, story_title};
 use crate::text::{Line, Tone};
 
 /// From this width on, each sentence has its source beside it.

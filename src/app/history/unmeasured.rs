@@ -4,11 +4,12 @@ use core::time::Duration;
 
 use super::HistoryState;
 use crate::action::Downtime;
-use crate::app::pages::history::{IncidentEffect, cause_summary};
+use crate::app::App;
 use crate::app::screen::Overlay;
-use crate::app::{App, DurationRecord};
 use crate::history::{History, Incident, ServiceDowntime};
 use crate::model::units::{count, millis};
+use crate::pages::history::{IncidentEffect, cause_summary};
+use crate::session::DurationRecord;
 use crate::wire::Stamp;
 
 /// How far the clocks of this host and of the nodes may differ.

@@ -5,9 +5,9 @@ use core::ops::Range;
 use super::layout::{HistoryLayout, HistoryPanel, PanelPlace};
 use super::{HistoryBrowser, HistoryEntry};
 use crate::app::App;
-use crate::app::pages::history::{ReportRow, incident_rows, period_rows};
 use crate::app::screen::{HEADER_HEIGHT, Overlay};
 use crate::history::{History, Incident};
+use crate::pages::history::{ReportRow, incident_rows, period_rows};
 use crate::text::Line;
 
 #[derive(Default)]

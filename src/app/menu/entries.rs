@@ -2,11 +2,11 @@
 
 use super::MenuEntry;
 use crate::action::intent::Intent;
-use crate::app::actions::Offer;
 use crate::app::command::{Command, CommandEntry, HelpGroup, KeyPage};
 use crate::app::navigate::delta;
 use crate::app::screen::Overlay;
 use crate::app::{App, Subject};
+use crate::session::actions::Offer;
 
 /// The commands for the selection, the likeliest first.
 const OF_SELECTION: [Command; 17] = [

@@ -1,11 +1,12 @@
 //! A split brain: the copies side by side, what each choice would lose, and the proposal.
 
-use crate::app::{App, CopiesQuery};
+use crate::app::App;
 use crate::model::drbd::generations::short;
 use crate::model::{
     Choice, CopyReport, DrbdConnection, DrbdName, Item, Loss, NodeName, Primitive, ReplicaSet, Role, Text, VolumeUse,
     proposal, units,
 };
+use crate::session::CopiesQuery;
 use crate::text::{Line, Page, PageBuilder, PageContext, Tone};
 use crate::wire::Stamp;
 

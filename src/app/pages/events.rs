@@ -1,16 +1,11 @@
 //! All events, newest first, with a heading for each day.
 
+use crate::model::Severity;
 use crate::model::units::count;
-use crate::model::{LogEvent, Severity};
+use crate::pages::failures::source_note;
 use crate::text::clock::{date, zone};
 use crate::text::labels::severity_tone;
 use crate::text::{Line, Page, PageBuilder, PageContext, Tone};
-
-/// The source of an event, and whether it comes from the cluster's history.
-pub(crate) fn source_note(context: &PageContext<'_>, event: &LogEvent) -> String {
-    let name = context.node_name(&event.source);
-    if event.from_history { format!(" (history, source: {name})") } else { format!(" (source: {name})") }
-}
 
 /// The page of all events.
 pub(super) fn page(context: &PageContext<'_>, width: usize) -> Page {

@@ -1,9 +1,9 @@
 //! The fencing board: who can fence whom, when that last worked, and who wins a race.
 
 use crate::app::App;
-use crate::app::queries::fencing::CheckFailure;
 use crate::model::units::list;
 use crate::model::{FenceDevice, FenceSetup, Fenceability, NodeName, PacemakerStatus, argv, fix};
+use crate::session::queries::fencing::CheckFailure;
 use crate::text::clock::moment;
 use crate::text::{Line, Page, PageBuilder, PageContext, Tone};
 use crate::wire::Stamp;

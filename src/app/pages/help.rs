@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
+use crate::app::App;
 use crate::app::command::{Command, CommandEntry, HelpGroup, KeyLabel, KeyPage};
 use crate::app::screen::Overlay;
-use crate::app::{App, Key};
-use crate::text::{Line, Page, PageBuilder, PageContext, Tone, padded};
+use crate::text::{Key, Line, Page, PageBuilder, PageContext, Tone, padded};
 
 /// From this width on, the help has two columns.
 const TWO_COLUMN_WIDTH: usize = 100;

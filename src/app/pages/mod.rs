@@ -6,44 +6,32 @@ use super::App;
 use super::command::Command;
 use super::navigate::delta;
 use super::screen::Overlay;
+use crate::pages::matrix::{self, MatrixPlace};
+use crate::pages::{action, changes, why};
 use crate::text::{CommandLayout, Page, PageContext};
 
-mod action;
-mod action_edit;
-pub(crate) mod changes;
 mod clusters;
 mod commands;
 mod copies;
 pub(crate) mod details;
-pub(crate) mod drill;
 mod events;
 mod fencing;
 mod help;
-pub(crate) mod history;
+mod history;
 mod logs;
-mod matrix;
 pub(crate) mod next_failovers;
-pub(crate) mod patching;
 mod per_node;
-pub(crate) mod phases;
 mod raw;
 mod rolling;
 pub(crate) mod service;
 mod times;
-pub(crate) mod why;
 
-pub(crate) use action::{result_lines, short_preview_lines};
-pub(crate) use events::source_note;
 #[doc(hidden)]
 pub use help::page_keys;
 
 /// The page of an overlay, in lines of at most `width` columns; `None`: it is a menu, an input line or the stage.
 pub fn page(app: &App, overlay: &Overlay, width: usize) -> Option<Page> {
-    page_with_layout(app, overlay, width, CommandLayout::Folded)
-}
-
-/// The page of an overlay. The layout counts for the pages that a subcommand prints.
-pub(crate) fn page_with_layout(app: &App, overlay: &Overlay, width: usize, layout: CommandLayout) -> Option<Page> {
+    let layout = CommandLayout::Folded;
     let filter = &app.screen_state().page_filter;
     let context = PageContext { cluster: app.cluster(), now: app.shown_at(), utc_offset_s: app.utc_offset_s(), filter };
     match overlay {
@@ -61,10 +49,13 @@ pub(crate) fn page_with_layout(app: &App, overlay: &Overlay, width: usize, layou
         Overlay::PerNode { only_different, .. } => Some(per_node::page(&context, *only_different, width)),
         Overlay::CommandLog { .. } => Some(commands::page(app, &context, width)),
         Overlay::Events { .. } => Some(events::page(&context, width)),
-        Overlay::Action { .. } => Some(action::page(app, width, layout)),
+        Overlay::Action { .. } => Some(action::page(app, width, layout, is_part_of_rolling(app))),
         Overlay::Changes { .. } => Some(changes::page(app, width)),
         Overlay::Times { .. } => Some(times::page(app, &context, width)),
-        Overlay::Matrix { chosen, .. } => Some(matrix::page(app, &context, *chosen, width)),
+        Overlay::Matrix { chosen, .. } => {
+            let (height, is_tab) = (app.screen_state().page_height(), app.current_view() == Command::Matrix);
+            Some(matrix::page(app, &context, MatrixPlace { chosen: Some(*chosen), height, is_tab }, width))
+        }
         Overlay::Answer { row, .. } => Some(matrix::answer(app, *row, width, layout)),
         Overlay::Reboots { .. } => Some(matrix::reboots(app, &context, width, layout)),
         Overlay::Fencing { .. } => Some(fencing::page(app, &context, width)),
@@ -88,7 +79,13 @@ pub(crate) fn page_with_layout(app: &App, overlay: &Overlay, width: usize, layou
 
 /// The page of the action for copying: lines of at most `width` columns, but each command on one line.
 pub fn action_to_copy(app: &App, width: usize) -> Page {
-    action::page(app, width, CommandLayout::Whole)
+    action::page(app, width, CommandLayout::Whole, is_part_of_rolling(app))
+}
+
+/// Whether a rolling maintenance waits behind this page.
+fn is_part_of_rolling(app: &App) -> bool {
+    matches!(app.screen_state().overlays.as_slice(), [.., Overlay::Rolling { .. }, Overlay::Action { .. }])
+        && app.rolling().is_some_and(|rolling| !rolling.is_over())
 }
 
 impl App {
@@ -103,7 +100,7 @@ impl App {
     }
 
     fn scroll_within(&mut self, row: usize, height: usize) {
-        if let Some(scroll) = self.context.screen.overlays.last_mut().and_then(Overlay::scroll_mut) {
+        if let Some(scroll) = self.screen.overlays.last_mut().and_then(Overlay::scroll_mut) {
             *scroll = (*scroll).clamp((row + 1).saturating_sub(height), row);
         }
     }

@@ -1,9 +1,9 @@
 //! The page of rolling maintenance: all nodes, and the steps of the current one.
 
-use super::matrix::{put_reason, reboot_verdict};
 use crate::app::App;
 use crate::forecast::whatif::{Answer, Outlook};
 use crate::model::NodeState;
+use crate::pages::matrix::{put_reason, reboot_verdict};
 use crate::sequence::rolling::by_hand::{Rolling, RollingNodeState, RollingPhase};
 use crate::situation::Situation;
 use crate::text::{Line, Page, PageBuilder, Tone, padded};
@@ -18,7 +18,7 @@ const STEPS: [&str; 6] = ["safe to reboot", "standby", "idle", "your work", "onl
 pub(super) fn page(app: &App, width: usize) -> Page {
     let title = "rolling maintenance";
     if let Some(patching) = app.patching() {
-        return super::patching::page(app, patching, width);
+        return crate::pages::patching::page(app, patching, width, app.screen_state().page_height());
     }
     let Some(rolling) = app.rolling() else { return Page::placeholder(title, "no rolling maintenance", width) };
     let mut page = PageBuilder::new(width);

@@ -2,9 +2,9 @@
 
 use core::time::Duration;
 
-use super::action::{exact_span, timeline, took};
-use super::phases;
 use crate::app::App;
+use crate::pages::action::{exact_span, timeline, took};
+use crate::pages::phases;
 use crate::text::clock::date;
 use crate::text::{Line, Page, PageBuilder, PageContext, Tone};
 use crate::wire::Stamp;

@@ -1,10 +1,12 @@
 //! The state of an action as released, where an edit removes no constraints.
 
 use crate::action::{ActionPlan, ActionVerdict, Execution, Intent, OutageTimeline, Refusal};
-use crate::app::actions::{Offer as WorkingOffer, Stage as WorkingStage};
-use crate::app::{Actions, App, DurationRecord, LineEdit};
+use crate::app::App;
 use crate::forecast::preview::Preview;
 use crate::model::Text;
+use crate::session::actions::{Offer as WorkingOffer, Stage as WorkingStage};
+use crate::session::{Actions, DurationRecord};
+use crate::text::LineEdit;
 use crate::wire::Stamp;
 use crate::wire::released::convert;
 

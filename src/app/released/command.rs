@@ -1,8 +1,9 @@
 //! The released commands and their table, which is a part of the working one.
 
 use crate::app::command::{self as working, Command as WorkingCommand};
-use crate::app::{App, Key, Offer, Pane};
+use crate::app::{App, Offer, Pane};
 use crate::model::states;
+use crate::text::Key;
 use crate::wire::released::convert;
 
 /// A command: what a key or a word in the palette does.

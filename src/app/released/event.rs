@@ -4,10 +4,13 @@ use core::time::Duration;
 
 use super::NodeJob;
 use crate::action::{Intent, JournalEntry};
-use crate::app::event::{Effect as WorkingEffect, Event as WorkingEvent};
-use crate::app::{App, Audit, CommandLine, DurationRecord, FaultOffer, Key, LogSubject, Mouse, QueryKind};
+use crate::app::event::Event as WorkingEvent;
+use crate::app::{App, FaultOffer, Mouse};
 use crate::forecast::whatif::Question;
 use crate::model::{Contact, Feed, NodeName, ResourceId, Text};
+use crate::session::effect::Effect as WorkingEffect;
+use crate::session::{Audit, CommandLine, DurationRecord, LogSubject, QueryKind};
+use crate::text::Key;
 use crate::wire::released::{convert, convert_all};
 use crate::wire::{Exit, NodeKey, RunId, Stamp};
 
@@ -193,7 +196,7 @@ impl App {
     /// The left-over changes in this cluster, of earlier sessions and of this one.
     pub fn leftovers(&self) -> Vec<&JournalEntry> {
         let copies = || self.journal_entries().into_iter().map(|entry| entry.clone().into()).collect();
-        self.actions.lent_entries.get_or_init(copies).iter().collect()
+        self.session.actions.lent_entries.get_or_init(copies).iter().collect()
     }
 
     /// Plans an action and starts its preview.
@@ -227,7 +230,7 @@ impl App {
         for effect in call(self) {
             match Effect::of(effect) {
                 Ok(effect) => released.push(effect),
-                Err(newer) => self.context.effects.push(*newer),
+                Err(newer) => self.session.context.effects.push(*newer),
             }
         }
         released

@@ -2,9 +2,9 @@
 
 use core::fmt;
 
-use crate::app::event::{NodeJob as WorkingJob, Patches};
 use crate::model::DrbdName;
 use crate::observe::agents;
+use crate::session::effect::{NodeJob as WorkingJob, Patches};
 use crate::situation::native;
 use crate::wire::Argv;
 use crate::wire::released::convert;

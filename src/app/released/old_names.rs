@@ -13,12 +13,12 @@ impl crate::app::App {
     }
 
     #[deprecated(since = "0.2.0", note = "use `last_similar`")]
-    pub fn last_like(&self, intent: &crate::action::Intent) -> Option<&crate::app::DurationRecord> {
+    pub fn last_like(&self, intent: &crate::action::Intent) -> Option<&crate::session::DurationRecord> {
         self.last_similar(intent)
     }
 
     #[deprecated(since = "0.2.0", note = "use `actions`")]
-    pub fn acts(&self) -> &crate::app::Actions {
+    pub fn acts(&self) -> &crate::session::Actions {
         self.actions()
     }
 
@@ -38,7 +38,7 @@ impl crate::app::App {
     }
 
     #[deprecated(since = "0.2.0", note = "use `query_logs`")]
-    pub fn ask_logs(&mut self, of: crate::app::LogSubject) -> Vec<crate::app::Effect> {
+    pub fn ask_logs(&mut self, of: crate::session::LogSubject) -> Vec<crate::app::Effect> {
         self.query_logs(of)
     }
 
@@ -48,21 +48,21 @@ impl crate::app::App {
     }
 
     #[deprecated(since = "0.2.0", note = "use `queries`")]
-    pub fn inquiries(&self) -> &crate::app::Queries {
+    pub fn inquiries(&self) -> &crate::session::Queries {
         self.queries()
     }
 
     #[deprecated(since = "0.2.0", note = "use `query`")]
     pub fn inquire(
         &mut self,
-        asked: crate::app::QueryKind,
+        asked: crate::session::QueryKind,
         questions: Vec<crate::forecast::whatif::Question>,
     ) -> Vec<crate::app::Effect> {
         self.query(asked, questions)
     }
 
     #[deprecated(since = "0.2.0", note = "use `cancel_query`")]
-    pub fn stop_inquiring(&mut self, asked: crate::app::QueryKind) {
+    pub fn stop_inquiring(&mut self, asked: crate::session::QueryKind) {
         self.cancel_query(asked);
     }
 }

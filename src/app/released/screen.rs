@@ -5,9 +5,10 @@ use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::app::screen::{self as working, Overlay as WorkingOverlay};
-use crate::app::{App, Completion, KeyTarget, LineEdit, MIN_SIZE, Offer, Pane, ResourcePath, Subject, pages};
+use crate::app::{App, Completion, KeyTarget, MIN_SIZE, Offer, Pane, Subject, pages};
+use crate::model::pacemaker::tree::ResourcePath;
 use crate::model::{DrbdName, NodeName};
-use crate::text::Page;
+use crate::text::{LineEdit, Page};
 use crate::wire::released::{Lent, convert, convert_all};
 use crate::wire::{NodeKey, Stamp};
 
@@ -323,7 +324,7 @@ impl DerefMut for StoredScreen {
 impl App {
     /// The state of the screen.
     pub fn screen(&self) -> &Screen {
-        let stored = &self.context.screen;
+        let stored = &self.screen;
         stored.lent.get_or_init(|| Screen::from(&stored.screen))
     }
 }

@@ -48,8 +48,8 @@ impl App {
 
     /// Acknowledges a fault or a repair until the cluster notices it.
     pub(in crate::app) fn announce_fault(&mut self, label: String, is_repair: bool) {
-        self.caused_fault = Some(CausedFault { label, is_repair, at: self.context.now });
-        self.changed = true;
+        self.caused_fault = Some(CausedFault { label, is_repair, at: self.session.context.now });
+        self.session.changed = true;
     }
 
     /// When the last fault was caused; `None`: a repair has followed.

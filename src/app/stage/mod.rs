@@ -15,8 +15,10 @@ pub(crate) use recovery::{Recovery, RecoveryState};
 
 use super::command::{Command, KeyLabel, KeyPage};
 use super::screen::Overlay;
-use super::{App, ResourcePath, Subject};
+use super::{App, Subject};
+use crate::model::pacemaker::tree::ResourcePath;
 use crate::model::{Item, NodeName, Primitive, ResourceId, Role, Rule, Takeover};
+use crate::session::client::is_service;
 
 /// A service on one node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -79,11 +81,6 @@ fn presence_of(parts: &[&Primitive], members: usize) -> Option<Presence> {
     })
 }
 
-/// Whether a resource serves users. Fence devices and measurements do not, and DRBD is shown by its copies.
-pub(super) fn is_service(item: &Item) -> bool {
-    item.primitives().any(|part| !part.is_fence_device() && !part.is_drbd() && !part.measures_its_node())
-}
-
 /// The state of a service by its parts on a node; `None`: it has none there.
 fn presence(service: &Item, node: &NodeName) -> Option<Presence> {
     let serves = |part: &&Primitive| {
@@ -123,7 +120,7 @@ impl App {
     }
 
     pub(super) fn toggle_stage(&mut self) {
-        let screen = &mut self.context.screen;
+        let screen = &mut self.screen;
         if screen.overlays.pop_if(|overlay| *overlay == Overlay::Stage).is_none() {
             screen.open(Overlay::Stage);
         }

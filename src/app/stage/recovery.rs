@@ -2,11 +2,11 @@
 
 use core::time::Duration;
 
-use super::is_service;
 use crate::action::{Downtime, OutagePhase, OutageTimeline, ServiceOutage, TimeRange};
 use crate::app::App;
-use crate::app::actions::Stage;
 use crate::model::{Item, NodeRow, ResourceId, Text};
+use crate::session::actions::Stage;
+use crate::session::client::is_service;
 use crate::wire::Stamp;
 
 /// An outage at the time that is shown.

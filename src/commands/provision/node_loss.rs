@@ -2,10 +2,10 @@
 
 use super::super::what_if::query;
 use super::ProvisionContext;
-use crate::app::QueryKind;
 use crate::forecast::whatif::{self, Outlook, Question};
 use crate::provision::{Check, Level, Section};
 use crate::runtime::state::StateDir;
+use crate::session::QueryKind;
 
 /// A check for each node whose loss would leave a service down.
 pub(super) async fn simulate(provisioning: &ProvisionContext, ellipsis: &str) -> Vec<Check> {

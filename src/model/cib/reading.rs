@@ -1,4 +1,4 @@
-//! The configuration as a session has read it. `app/queries/cib.rs` fills it, once for each epoch.
+//! The configuration as a session has read it. `session/queries/cib.rs` fills it, once for each epoch.
 
 use std::sync::Arc;
 

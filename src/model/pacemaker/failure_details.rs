@@ -1,4 +1,4 @@
-//! What `crm_mon` omits about failures and fencings. `app/queries/failures.rs` reads it, only while there are any.
+//! What `crm_mon` omits about failures and fencings. `session/queries/failures.rs` reads it, only while there are any.
 
 use std::collections::BTreeMap;
 

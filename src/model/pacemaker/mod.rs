@@ -18,3 +18,4 @@ pub(super) mod simulation;
 pub(super) mod status;
 pub(super) mod tickets;
 pub(super) mod transition;
+pub(crate) mod tree;

@@ -1,8 +1,8 @@
 //! A history as Markdown, for a ticket.
 
 use super::{closing_rows, title};
-use crate::app::history_page::{IncidentEffect, ReportRow, cause_summary, gap_rows, incident_rows};
 use crate::history::{History, Incident};
+use crate::pages::history::{IncidentEffect, ReportRow, cause_summary, gap_rows, incident_rows};
 use crate::report::markdown::{MarkdownText, escaped};
 
 impl MarkdownText {

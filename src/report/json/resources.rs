@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::app::Branch;
+use crate::model::pacemaker::tree::Branch;
 use crate::model::{Cluster, Dc, FailCount, Failure, FenceEvent, Item, Location, PacemakerStatus, Primitive, Role};
 
 pub(super) fn cluster_state(status: &PacemakerStatus) -> Value {

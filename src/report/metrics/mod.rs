@@ -15,13 +15,13 @@ pub use families::table;
 
 use super::current;
 use super::json::node_name;
-use crate::app::App;
 use crate::model::copies::{CommitWait, CopyRole, CopySet, CopyState, DataCopy};
 use crate::model::{Failovers, Feed, Primitive, Severity, Takeover, Verdict};
+use crate::session::Session;
 use crate::wire::Stamp;
 
 /// All metrics of a cluster, with this value of the label `cluster`.
-pub fn text(app: &App, name: &str) -> String {
+pub fn text(app: &Session, name: &str) -> String {
     let (cluster, now) = (app.live(), app.now());
     let mut metrics = Exposition::new(name);
     add_verdict(&mut metrics, app);
@@ -61,7 +61,7 @@ pub(crate) fn stopped(name: &str, now: Stamp) -> String {
     metrics.to_string()
 }
 
-fn add_verdict(metrics: &mut Exposition<'_>, app: &App) {
+fn add_verdict(metrics: &mut Exposition<'_>, app: &Session) {
     let cluster = app.live();
     metrics.add(&families::UP, [], cluster.state().has_fresh_status() || cluster.verdict() != Verdict::Unknown);
     metrics.add(&families::TIMESTAMP, [], app.now().secs() as f64);
@@ -78,7 +78,7 @@ fn add_verdict(metrics: &mut Exposition<'_>, app: &App) {
     }
 }
 
-fn add_sources(metrics: &mut Exposition<'_>, app: &App) {
+fn add_sources(metrics: &mut Exposition<'_>, app: &Session) {
     let (cluster, now) = (app.live(), app.now());
     for (host, view) in cluster.views() {
         metrics.add(&families::CONNECTED, [host], view.is_connected());
@@ -92,7 +92,7 @@ fn add_sources(metrics: &mut Exposition<'_>, app: &App) {
     metrics.add(&families::SCRAPE, [&Feed::Drbd], current::replication(cluster, now));
 }
 
-fn add_services(metrics: &mut Exposition<'_>, app: &App) {
+fn add_services(metrics: &mut Exposition<'_>, app: &Session) {
     let down = app.situation().services_down();
     let items = app.live().state().status.iter().flat_map(|status| &status.resources);
     for service in items.filter(|item| !item.primitives().all(Primitive::is_fence_device)) {
@@ -136,7 +136,7 @@ fn add_copies(metrics: &mut Exposition<'_>, set: &CopySet) {
     }
 }
 
-fn add_downtimes(metrics: &mut Exposition<'_>, app: &App) {
+fn add_downtimes(metrics: &mut Exposition<'_>, app: &Session) {
     let mut services = BTreeSet::new();
     for record in app.times().filter(|record| !record.still_down) {
         if let (Some(service), Some(downtime)) = (&record.service, record.down)

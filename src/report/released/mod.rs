@@ -1,7 +1,9 @@
 //! The released forms of the items of `report` that have changed.
 
+mod of_app;
 mod provision;
 
+pub use of_app::*;
 pub use provision::*;
 
 pub use crate::report::JsonError as Failed;

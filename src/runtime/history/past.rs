@@ -3,7 +3,7 @@
 use core::time::Duration;
 use std::sync::Arc;
 
-use crate::app::{App, ClusterKind};
+use crate::app::App;
 use crate::error::UserError;
 use crate::history::{CibVersions, History, TimeShift};
 use crate::model::Text;
@@ -11,6 +11,7 @@ use crate::observe::{FeedOptions, tool_path};
 use crate::runtime::Clock;
 use crate::runtime::node_task::MonitoredNode;
 use crate::secrets::errors_without_secrets;
+use crate::session::ClusterKind;
 use crate::transport::{Lane, RecordedCib, SimulatedCluster, Transport};
 use crate::wire::{Exit, NodeKey};
 

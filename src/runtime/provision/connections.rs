@@ -14,7 +14,7 @@ use super::access::{Access, Purpose};
 use super::known_hosts::KnownHosts;
 use super::local_host::secret_sums;
 use super::new_keys;
-use crate::app::{App, ClusterKind};
+use crate::app::App;
 use crate::config::NodeAddress;
 use crate::error::UserError;
 use crate::model::{ConnectionError, ConnectionErrorKind, Text};
@@ -26,8 +26,10 @@ use crate::provision::{Facts, Machine, MachineId, NewKeys, Probe, read_host, rea
 use crate::runtime::Clock;
 use crate::runtime::headless::HeadlessSession;
 use crate::runtime::node_task::{MonitoredNode, nonce};
+use crate::runtime::reader::ReadMode;
 use crate::runtime::select::{HostPaths, prepare_ssh};
 use crate::runtime::state::StateDir;
+use crate::session::ClusterKind;
 use crate::sim::machines::HOST;
 use crate::transport::{
     Connection, Lane, SharedMachines, SimulatedCluster, SshOptions, SshTarget, Transport, runtime_directory,
@@ -192,11 +194,11 @@ impl Connections {
     }
 
     /// Starts to monitor the cluster, and waits for the first data.
-    pub(crate) async fn monitor(&self, cluster: &str, state: StateDir) -> HeadlessSession {
+    pub(crate) async fn monitor(&self, cluster: &str, state: StateDir) -> HeadlessSession<App> {
         let nodes = self.watched();
         let keys: Vec<_> = nodes.iter().map(|node| node.key.clone()).collect();
         let app = App::new(ClusterKind::Real, Some(cluster), &keys, self.clock.now()).read_only(self.is_read_only());
-        let mut session = HeadlessSession::start(app, nodes, self.clock, state);
+        let mut session = HeadlessSession::connect(app, nodes, self.clock, state, ReadMode::Watch);
         session.gather(Duration::from_secs(15)).await;
         session
     }

@@ -14,13 +14,14 @@ use super::records::{use_service, write};
 use super::step;
 use super::test_view::TestView;
 use crate::action::plan::ActionPlan;
+use crate::app::App;
 use crate::model::Text;
 use crate::model::units::format_seconds;
 use crate::observe::tool_path;
 use crate::provision::failover_test::order::TestOrder;
 use crate::provision::{FailoverTest, MachineId, Step, TestEvent};
-use crate::runtime::Clock;
-use crate::runtime::headless::{self, HeadlessSession};
+use crate::runtime::headless::HeadlessSession;
+use crate::runtime::{Clock, headless};
 use crate::sequence::follower::{ActionFollower, OrderEnd};
 use crate::sequence::surprise::Surprise;
 use crate::situation::RemarkLevel;
@@ -42,7 +43,7 @@ type StampedEvent = (TestEvent, Stamp);
 /// Runs a failover test to its end. Without an outcome afterwards, the user left during a test.
 pub(super) async fn test_failover(
     failover_test: &mut FailoverTest,
-    session: &mut HeadlessSession,
+    session: &mut HeadlessSession<App>,
     connections: &Arc<Connections>,
     clock: Clock,
     log: Option<&Log>,
@@ -168,7 +169,7 @@ fn objection(plan: &ActionPlan) -> Option<Surprise> {
 }
 
 /// Takes the action a step further. Returns its result once it has ended.
-fn advance(session: &mut HeadlessSession, follower: &mut ActionFollower) -> Option<Result<String, String>> {
+fn advance(session: &mut HeadlessSession<App>, follower: &mut ActionFollower) -> Option<Result<String, String>> {
     let end = session.app.follow(follower, &objection);
     let effects = session.app.take_effects();
     session.perform(effects);

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use super::failover_test::{run_all, test_failover};
 use super::{Connections, Log, TestView, scenario_from_spec};
-use crate::app::{App, ClusterKind, DurationRecord};
+use crate::app::App;
 use crate::error::UserError;
 use crate::model::{headline, verdict_word};
 use crate::provision::plan::record_failover_test;
@@ -14,7 +14,9 @@ use crate::provision::spec::Spec;
 use crate::provision::{Facts, FailoverTest, TestPart};
 use crate::runtime::Clock;
 use crate::runtime::headless::HeadlessSession;
+use crate::runtime::reader::ReadMode;
 use crate::runtime::state::StateDir;
+use crate::session::{ClusterKind, DurationRecord};
 use crate::sim::Sim;
 use crate::text::clock::rfc3339;
 use crate::transport::SimulatedCluster;
@@ -77,7 +79,8 @@ impl TestRun {
         let cluster = SimulatedCluster::new(sim, move || clock.now());
         let connections = Arc::new(Connections::simulated_cluster(&cluster, spec.names(), clock));
         let app = App::new(ClusterKind::Simulated(spec.name.clone()), None, &cluster.nodes(), clock.now());
-        let mut session = HeadlessSession::start(app, connections.watched(), clock, StateDir::nowhere());
+        let mut session =
+            HeadlessSession::connect(app, connections.watched(), clock, StateDir::nowhere(), ReadMode::Watch);
         let parts = [TestPart::Move, TestPart::FenceSecondary, TestPart::FencePrimary];
         let mut test = FailoverTest::with_parts(&spec, facts, &parts, clock.now());
         Box::pin(test_failover(&mut test, &mut session, &connections, clock, None, &mut view)).await;

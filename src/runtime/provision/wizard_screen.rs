@@ -6,10 +6,10 @@ use crossterm::event::{Event as Raw, EventStream};
 use futures_util::StreamExt as _;
 
 use super::{EffectRunner, WizardEnding};
-use crate::app::Key;
 use crate::runtime::input;
 use crate::runtime::interrupts::{Interrupt, Interrupts};
 use crate::runtime::terminal::TerminalGuard;
+use crate::text::Key;
 use crate::ui::{Appearance, draw_wizard};
 use crate::wizard::Wizard;
 use crate::wizard::event::WizardEvent;

@@ -4,8 +4,7 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 use ratatui::widgets::{Clear, Widget};
 
-use crate::app::LineEdit;
-use crate::text::{Line, Tone};
+use crate::text::{Line, LineEdit, Tone};
 use crate::ui::scene::Scene;
 use crate::ui::widgets::input::draw_input;
 use crate::ui::widgets::line::put_line;

@@ -4,8 +4,8 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 
 use super::boxes;
-use crate::app::{LineEdit, MAX_COMPLETIONS, completions};
-use crate::text::{Line, Tone};
+use crate::app::{MAX_COMPLETIONS, completions};
+use crate::text::{Line, LineEdit, Tone};
 use crate::ui::layout::Regions;
 use crate::ui::scene::Scene;
 use crate::ui::symbols;

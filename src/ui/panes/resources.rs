@@ -3,7 +3,8 @@
 use std::collections::BTreeSet;
 
 use super::widest;
-use crate::app::{Branch, ResourcePath, Row, Subject};
+use crate::app::{Row, Subject};
+use crate::model::pacemaker::tree::{Branch, ResourcePath};
 use crate::model::units::{count, joined};
 use crate::model::{Item, NodeName, NodeState, Primitive, Role, Takeover};
 use crate::text::{Line, Tone, cut_middle, first_fitting};

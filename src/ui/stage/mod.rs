@@ -22,8 +22,8 @@ use super::scene::Scene;
 use super::theme::Theme;
 use super::widgets::line::{columns, put_line};
 use crate::app::command::Command;
-use crate::app::pages::drill::stage_status;
 use crate::model::NodeRow;
+use crate::pages::drill::stage_status;
 use crate::text::Line;
 
 /// The narrowest box of a node: `Inconsistent` fits into it.

@@ -6,11 +6,11 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
 use super::{digits, put_centred_lines};
-use crate::app::pages::drill::span_text;
-use crate::app::pages::phases as bar;
 use crate::app::{Recovery, RecoveryState, StageFigure};
 use crate::model::values::phrases::NOT_CHECKED;
 use crate::model::{Item, Takeover, units};
+use crate::pages::drill::span_text;
+use crate::pages::phases as bar;
 use crate::text::{Line, Tone, first_fitting};
 use crate::ui::scene::Scene;
 use crate::ui::symbols::{self, Symbols};

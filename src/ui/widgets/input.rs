@@ -4,8 +4,7 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 
 use super::line::{put, width};
-use crate::app::LineEdit;
-use crate::text::Tone;
+use crate::text::{LineEdit, Tone};
 use crate::ui::theme::Theme;
 
 /// Draws an input line, scrolled to the cursor; returns the place of the cursor.

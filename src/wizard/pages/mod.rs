@@ -11,8 +11,7 @@ use core::cmp::Ordering;
 
 use super::failover_test::TestPageState;
 use super::{Dialog, DowntimeCounter, PictureSize, Wizard, WizardPage};
-use crate::app::LineEdit;
-use crate::text::{Line, PageBuilder, Tone};
+use crate::text::{Line, LineEdit, PageBuilder, Tone};
 
 /// The most columns of the picture and the page. Longer lines are hard to read.
 pub(crate) const MAX_WIDTH: u16 = 108;

@@ -1,8 +1,9 @@
 //! The events and effects of the wizard as release 0.3.0 has them.
 
-use crate::app::{FaultOffer, Key};
+use crate::app::FaultOffer;
 use crate::provision::{ApplyOrder, Facts, Spec};
 use crate::steps::RunTag;
+use crate::text::Key;
 use crate::wire::Exit;
 use crate::wire::released::convert;
 use crate::wizard::event::{Discovery as WorkingDiscovery, WizardEffect as WorkingEffect, WizardEvent as WorkingEvent};

@@ -1,8 +1,8 @@
 //! The machine below a node, and the errors in its logs.
 
 use super::{Line, PageBuilder, PageContext, Tone};
-use crate::model::reports::errors::NodeError;
 use crate::model::{NodeName, units};
+use crate::pages::failures::put_errors;
 use crate::text::clock::moment;
 
 const MOST_ERRORS: usize = 12;
@@ -36,12 +36,4 @@ pub(super) fn write(context: &PageContext<'_>, name: &NodeName, page: &mut PageB
         page.heading("Logged in the last hour:");
     }
     put_errors(context, &errors, page);
-}
-
-/// Puts each error with the time of its last line, and its node.
-pub(crate) fn put_errors(context: &PageContext<'_>, errors: &[NodeError<'_>], page: &mut PageBuilder) {
-    for error in errors {
-        let at = moment(error.last, context.now, context.utc_offset_s);
-        page.item(2, Line::of(Tone::Dim, format!("{at} {}:", error.node)).then(format!(" {}", error.logged.quote())));
-    }
 }

@@ -15,10 +15,6 @@ mod quorum;
 mod replication;
 mod resource;
 
-pub(crate) use machine::put_errors;
-pub(crate) use node::fence;
-pub(crate) use resource::failures;
-
 /// The keys on the page of a subject.
 pub(super) fn keys(app: &App, subject: &Subject) -> &'static [(&'static str, &'static str)] {
     match subject {

@@ -2,9 +2,10 @@
 
 use super::{Line, PageBuilder, PageContext, Tone, findings_about, flags, reported_by_nodes};
 use crate::model::{
-    DrbdMode, DrbdRole, FactKey, Feed, FenceEvent, FenceStatus, Freshness, Health, LinkState, NodeConnection, NodeKind,
-    NodeName, NodeRow, NodeState, PacemakerStatus, ResourceId, View, units,
+    DrbdMode, DrbdRole, FactKey, Feed, Freshness, Health, LinkState, NodeConnection, NodeKind, NodeName, NodeRow,
+    NodeState, PacemakerStatus, ResourceId, View, units,
 };
+use crate::pages::failures::{failures, fence};
 use crate::text::clock::span;
 use crate::text::labels::{self, or_unknown, yes_no};
 
@@ -27,7 +28,7 @@ pub(super) fn write(context: &PageContext<'_>, name: &NodeName, page: &mut PageB
     if let Some(status) = cluster_state.status.as_deref() {
         resources(context, status, name, page);
         let label_of = |id: &ResourceId, node: &NodeName| (node == name).then(|| id.to_string());
-        super::resource::failures("Failures on this node:", status, label_of, page);
+        failures("Failures on this node:", status, label_of, page);
         fencing(status, name, page);
     }
     links(context, name, page);
@@ -180,27 +181,6 @@ fn fencing(status: &PacemakerStatus, name: &NodeName, page: &mut PageBuilder) {
         let (tone, text) = fence(event);
         page.item(2, Line::of(tone, text));
     }
-}
-
-/// A fencing action in one line.
-pub(crate) fn fence(event: &FenceEvent) -> (Tone, String) {
-    let (tone, done) = match &event.status {
-        FenceStatus::Pending => (Tone::Warn, "pending".to_owned()),
-        FenceStatus::Success => (Tone::Good, "done".to_owned()),
-        FenceStatus::Failed => (Tone::Bad, "failed".to_owned()),
-        FenceStatus::Other(word) => (Tone::Warn, word.to_string()),
-    };
-    let mut parts = vec![format!("{} {done}", event.action)];
-    parts.extend(event.delegate.as_ref().map(|node| format!("by {node}")));
-    parts.extend(match (&event.client, &event.origin) {
-        (Some(client), Some(origin)) => Some(format!("requested by {client} on {origin}")),
-        (Some(client), None) => Some(format!("requested by {client}")),
-        (None, Some(origin)) => Some(format!("requested on {origin}")),
-        (None, None) => None,
-    });
-    parts.extend(event.completed.as_ref().map(|at| format!("completed at {at} (clock of that node)")));
-    parts.extend(event.reason.as_ref().map(|why| format!("reason: {why}")));
-    (tone, parts.join(", "))
 }
 
 fn links(context: &PageContext<'_>, name: &NodeName, page: &mut PageBuilder) {

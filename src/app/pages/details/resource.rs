@@ -3,13 +3,12 @@
 use std::collections::BTreeSet;
 
 use super::{Line, PageBuilder, PageContext, Tone, findings_about, flags, reported_by_nodes};
-use crate::app::{Branch, ResourcePath};
 use crate::model::cib::CibReading;
+use crate::model::pacemaker::tree::{Branch, ResourcePath};
 use crate::model::units::joined;
-use crate::model::{
-    Count, FactKey, FailCount, Failure, Item, LeftoverKind, Location, NodeName, PacemakerStatus, Primitive, ResourceId,
-};
+use crate::model::{FactKey, Item, LeftoverKind, Location, PacemakerStatus, Primitive, ResourceId};
 use crate::observe::parameters_of;
+use crate::pages::failures::failures;
 use crate::text::labels::{self, yes_no};
 
 /// Writes the details of a resource.
@@ -160,66 +159,6 @@ fn parameters(ids: &BTreeSet<&ResourceId>, cib: &CibReading, page: &mut PageBuil
             page.field(name, value.as_ref().map_or_else(hidden, |value| Line::plain(value.as_str())));
         }
     }
-}
-
-/// Failed operations and fail counts under a heading, if any; `label_of` returns the label of each, or `None` to leave it out.
-pub(crate) fn failures(
-    heading: &str,
-    status: &PacemakerStatus,
-    label_of: impl Fn(&ResourceId, &NodeName) -> Option<String>,
-    page: &mut PageBuilder,
-) {
-    let failures = status.failures.iter().filter_map(|entry| Some((entry, label_of(&entry.resource, &entry.node)?)));
-    let counts = status.fail_counts.iter().filter_map(|entry| Some((entry, label_of(&entry.resource, &entry.node)?)));
-    let (failures, counts): (Vec<_>, Vec<_>) = (failures.collect(), counts.collect());
-    if failures.is_empty() && counts.is_empty() {
-        return;
-    }
-    page.heading(heading);
-    for (entry, label_of) in failures {
-        failure(entry, &label_of, page);
-    }
-    for (count, label_of) in counts {
-        fail_count(count, &label_of, page);
-    }
-}
-
-/// A failed operation in one line.
-fn failure(failure: &Failure, label: &str, page: &mut PageBuilder) {
-    let task = failure.task.as_deref().unwrap_or("operation");
-    let every = match failure.interval_ms {
-        Some(0) | None => String::new(),
-        Some(ms) => format!(" (interval {} s)", ms / 1000),
-    };
-    let code = failure.code.map_or_else(|| "code unknown".to_owned(), |code| format!("code {code}"));
-    let code_text = failure.code_words.as_ref().map_or_else(String::new, |code_text| format!(" {code_text}"));
-    let op_status = failure.unusual_status();
-    let op_status = op_status.map_or_else(String::new, |status| format!(", {status}"));
-    let when = failure.last_change.as_ref().map_or_else(String::new, |at| format!(", at {at} (clock of that node)"));
-    page.item(
-        2,
-        Line::of(Tone::Bad, format!("{label}: {task}{every} failed"))
-            .then(format!(": {code}{code_text}{op_status}{when}")),
-    );
-    if let Some(reason) = failure.reason.as_ref().filter(|reason| !reason.is_empty()) {
-        page.item(4, Line::of(Tone::Dim, "agent: ").then(reason.to_string()));
-    }
-}
-
-/// A fail count and its threshold in one line.
-fn fail_count(count: &FailCount, label: &str, page: &mut PageBuilder) {
-    let limit = match count.threshold {
-        None => "migration threshold unknown".to_owned(),
-        Some(Count::Of(0)) => "no migration threshold".to_owned(),
-        Some(limit) if count.count >= limit => format!("migration threshold {limit} reached, cannot run here"),
-        Some(Count::Infinity) => "no migration threshold".to_owned(),
-        Some(limit) => format!("must leave this node after {limit} failures"),
-    };
-    let over = count.threshold.is_some_and(|limit| limit != Count::Of(0) && count.count >= limit);
-    let when =
-        count.last_failure.as_ref().map_or_else(String::new, |at| format!(", last at {at} (clock of that node)"));
-    let tone = if over { Tone::Bad } else { Tone::Warn };
-    page.item(2, Line::of(tone, format!("{label}: fail count {}", count.count)).then(format!(": {limit}{when}")));
 }
 
 /// The constraints on the resource, on its parents and on its members.

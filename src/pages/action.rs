@@ -1,0 +1,133 @@
+//! The page of the current action: preview, confirmation, progress, verdict.
+//!
+//! A preview and a result have one order: what clients notice, what runs where, and the undo. The commands are one key away.
+
+mod confirmation;
+mod operations;
+mod preview;
+mod result;
+mod sections;
+
+use self::operations::put_commands;
+use self::preview::PreviewPage;
+use self::sections::remark;
+use super::action_edit::{put_differences, put_need};
+use crate::action::Execution;
+use crate::model::Cluster;
+use crate::model::units::{format_seconds, percent};
+use crate::session::Session;
+use crate::session::actions::Stage;
+use crate::situation::remark::Refusal;
+use crate::text::clock::span;
+use crate::text::{CommandLayout, Line, Page, PageBuilder, Tone};
+
+pub(crate) use operations::{clear_preview, moves};
+pub(crate) use preview::short_preview_lines;
+pub(crate) use result::result_lines;
+pub(crate) use result::{exact_span, phase, timeline, took};
+
+/// A key of the page, with its label.
+type ActionKey = (&'static str, &'static str);
+type ActionKeys = &'static [ActionKey];
+
+const COMMANDS: ActionKey = ("@", "commands");
+const COPY: ActionKey = ("Y", "copy");
+
+/// The page of the current action. With [`CommandLayout::Whole`] a preview has its commands at the end.
+pub(crate) fn page(app: &Session, width: usize, layout: CommandLayout, is_in_rolling: bool) -> Page {
+    let Some(current) = app.actions().current_action() else {
+        return Page::placeholder("action", "no action running", width);
+    };
+    let mut page = PageBuilder::with_layout(width, layout);
+    let mut fixed = 0;
+    let (title, keys): (String, ActionKeys) = match &current.stage {
+        Stage::Refused { refusal, .. } if app.edit_need().is_some() => {
+            (refusal.title.clone(), put_need(&mut page, app))
+        }
+        Stage::Refused { refusal, .. } if app.is_reading_for_action() => {
+            page.put(Line::of(Tone::Accent, "reading the disks of the nodes …"));
+            (refusal.title.clone(), &[])
+        }
+        Stage::Refused { refusal, .. } => {
+            refused(&mut page, refusal, app.live());
+            (refusal.title.clone(), &[])
+        }
+        Stage::Previewing { plan, since } => {
+            let text = format!("preview running on {} … {}", plan.asked.1, span(app.now().since(*since)));
+            page.put(Line::of(Tone::Accent, text));
+            put_differences(&mut page, app);
+            if current.is_unfolded {
+                put_commands(&mut page, plan, None);
+            }
+            (plan.title.clone(), &[COMMANDS, COPY])
+        }
+        Stage::Ready { plan, preview } => {
+            let keys = if preview.needs_lasting_constraint(plan, app.situation()) {
+                confirmation::offer_lasting_constraint(&mut page)
+            } else {
+                confirmation::put(&mut page, current, plan)
+            };
+            fixed = page.line_count();
+            PreviewPage { app, current, plan, preview }.put(&mut page);
+            (plan.title.clone(), keys)
+        }
+        Stage::Running { execution, .. } => {
+            (execution.action_plan().title.clone(), running(app, execution, current.is_unfolded, &mut page))
+        }
+        Stage::Over { plan, .. } => {
+            if is_in_rolling {
+                confirmation::put_only_choice(&mut page, "Continue the rolling maintenance");
+            }
+            fixed = page.line_count();
+            (plan.title.clone(), result::put(&mut page, app, current, is_in_rolling))
+        }
+    };
+    Page { title, lines: page.into_lines(), fixed, keys }
+}
+
+fn refused(page: &mut PageBuilder, refusal: &Refusal, cluster: &Cluster) {
+    if refusal.is_needless() {
+        for reason in &refusal.reasons {
+            page.put(Line::plain(reason.text.as_str()));
+        }
+        return;
+    }
+    page.put(Line::of(Tone::Bad, format!("refused: {}", refusal.title)));
+    for reason in &refusal.reasons {
+        let fix = reason.fix.as_ref().map(|fix| cluster.render(fix));
+        remark(page, Tone::Bad, "✗", &reason.text, fix.as_deref());
+    }
+}
+
+/// The progress of a running action; returns the keys.
+fn running(app: &Session, execution: &Execution, is_unfolded: bool, page: &mut PageBuilder) -> ActionKeys {
+    let plan = execution.action_plan();
+    let progress = execution.progress(app.now());
+    let total = plan.steps.len();
+    let step = (progress.step + 1).min(total);
+    let mut times = format!("  {}", span(app.now().since(execution.began())));
+    // A resync or verify has no timeout while it makes progress.
+    let resyncs = execution.syncs(app.situation());
+    if resyncs.is_empty() {
+        times = format!("{times}; timeout in {}", span(progress.until.since(app.now())));
+    }
+    page.put(Line::of(Tone::Accent, format!("Step {step} of {total}: {}", progress.words)).and(Tone::Dim, times));
+    for resync in &resyncs {
+        let done = resync.done.map_or_else(|| "started".to_owned(), |done| format!("at {}", percent(done)));
+        let left = resync.eta_s.map(|left| format!(", {} left", format_seconds(left))).unwrap_or_default();
+        page.note(&format!("{} {done}{left}", if resync.verify { "verify" } else { "resync" }));
+    }
+    page.note("Esc hides this box; the action keeps running");
+    if let Some(leftovers) = &progress.cancel_leaves {
+        page.note(&format!("If you cancel now (x): {leftovers}"));
+    }
+    // Folded, the dialog is small, and the cluster behind it shows the progress.
+    if is_unfolded {
+        put_commands(page, plan, Some(progress.step));
+        if let Some(outage) = app.actions().stopwatch().running() {
+            timeline(page, outage, app.now(), app.utc_offset_s());
+        }
+    }
+    let keys: ActionKeys = &[("x", "cancel"), ("S", "stage"), COMMANDS, COPY];
+    if progress.cancel_leaves.is_some() { keys } else { &keys[1..] }
+}

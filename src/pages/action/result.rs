@@ -1,0 +1,194 @@
+//! The text of an action that has ended.
+
+use super::operations::put_commands;
+use super::sections::{put_places, put_undo, remark, undo_on};
+use super::{ActionKeys, COMMANDS, COPY};
+use crate::action::plan::{ActionPlan, Undo};
+use crate::action::{ActionVerdict, OutagePhase, OutageTimeline, Outcome};
+use crate::model::values::phrases::DATA_LOSS;
+use crate::pages::phases;
+use crate::session::actions::{CurrentAction, Stage};
+use crate::session::undo_list::undo_refusal;
+use crate::session::{DurationRecord, Session};
+use crate::syntax::to_command;
+use crate::text::clock::{span, time};
+use crate::text::{CommandLayout, Line, PageBuilder, Tone, padded};
+use crate::wire::{Argv, Stamp};
+
+const PLACES: &str = "Before → after:";
+
+/// Puts the result for the screen; returns the keys.
+pub(super) fn put(page: &mut PageBuilder, app: &Session, current: &CurrentAction, is_in_rolling: bool) -> ActionKeys {
+    let Stage::Over { plan, verdict, course } = &current.stage else { return &[] };
+    let outage = outage_now(app, plan, course.as_ref());
+    page.put(verdict_line(plan, verdict, outage, app));
+    if let Some(outage) = outage.filter(|outage| !outage.down.is_empty() && page.layout() == CommandLayout::Folded) {
+        phases::put(page, 2, &DurationRecord::of("", "", outage).phases);
+    }
+    put_notes(page, verdict);
+
+    let undo = undo_on(page, plan).filter(|_| app.can_undo_ended_edit()).unwrap_or_else(|| undo_now(plan, app));
+    let has_undo = matches!(undo, Undo::By(_)) || app.can_undo_ended_edit();
+    if current.is_unfolded {
+        put_commands(page, plan, None);
+    } else {
+        put_places(page, PLACES, &current.place_changes);
+        put_undo(page, &undo, has_undo && page.layout() == CommandLayout::Folded);
+        if let Some(outage) = outage {
+            timeline(page, outage, app.now(), app.utc_offset_s());
+        }
+    }
+
+    if is_in_rolling {
+        &[("Enter", "continue"), COMMANDS, COPY]
+    } else if has_undo {
+        &[("u", "undo"), COMMANDS, COPY]
+    } else {
+        &[COMMANDS, COPY]
+    }
+}
+
+/// An ended action for a shell: the undo as arguments of `hatui`, and the verdict last. `None`: no action has ended.
+pub(crate) fn result_lines(app: &Session, width: usize, hatui: &Argv) -> Option<Vec<Line>> {
+    let current = app.actions().current_action()?;
+    let Stage::Over { plan, verdict, course } = &current.stage else { return None };
+    let mut page = PageBuilder::with_layout(width, CommandLayout::Whole);
+    // After a success nobody needs the commands again.
+    if !matches!(verdict.outcome, Outcome::Done | Outcome::DoneWithWarnings) {
+        put_commands(&mut page, plan, None);
+    }
+    let outage = outage_now(app, plan, course.as_ref());
+    if let Some(outage) = outage {
+        timeline(&mut page, outage, app.now(), app.utc_offset_s());
+    }
+    put_places(&mut page, PLACES, &current.place_changes);
+
+    let undo = undo_now(plan, app);
+    let command = match &undo {
+        Undo::By(intent) => to_command(intent, app.situation()),
+        _ => app.can_undo_ended_edit().then(|| "undo".to_owned()),
+    };
+    if let Some(command) = command {
+        page.heading("Undo:");
+        page.unwrapped(Line::plain("  ").and(Tone::Key, hatui.clone().args(command.split(' ')).to_string()));
+    } else if let Undo::Words(advice) = &undo {
+        // The advice can contain a command.
+        page.heading("Undo:");
+        page.unwrapped(Line::plain(format!("  {advice}")));
+    } else {
+        put_undo(&mut page, &undo, false);
+    }
+
+    if !verdict.notes.is_empty() {
+        page.heading("Notes:");
+        put_notes(&mut page, verdict);
+    }
+    page.blank();
+    page.unwrapped(verdict_line(plan, verdict, outage, app));
+    Some(page.into_lines())
+}
+
+/// How to undo an ended action now: not by an action that would be refused.
+fn undo_now(plan: &ActionPlan, app: &Session) -> Undo {
+    if plan.intent.is_edit() && !app.was_edit_sent() {
+        return Undo::No("the change was not made".to_owned());
+    }
+    let undo = &plan.undo;
+    let Undo::By(intent) = undo else { return undo.clone() };
+    match undo_refusal(intent, app.situation(), !app.journal_entries().is_empty()) {
+        None => undo.clone(),
+        Some(refusal) => Undo::No(refusal.reasons.into_iter().next().map(|reason| reason.text).unwrap_or_default()),
+    }
+}
+
+fn verdict_line(plan: &ActionPlan, verdict: &ActionVerdict, outage: Option<&OutageTimeline>, app: &Session) -> Line {
+    let (tone, sign) = match verdict.outcome {
+        Outcome::Done => (Tone::Good, "●"),
+        Outcome::DoneWithWarnings => (Tone::Warn, "▲"),
+        Outcome::Cancelled => (Tone::Dim, "○"),
+        Outcome::NotDone | Outcome::Unknown | Outcome::Moved(_) => (Tone::Bad, "✗"),
+    };
+    let mut line = Line::of(tone, format!("{sign} {}: {}", plan.title, verdict.outcome.word()));
+    line = line.and(Tone::Plain, format!(" {}", took(verdict.outcome.word(), &span(verdict.took))));
+    // A service that is still down is worse than any that is back.
+    let services = outage.into_iter().flat_map(|outage| &outage.down);
+    if let Some((id, worst)) = services.max_by_key(|(_, down)| (down.back.is_none(), down.span(app.now()).most())) {
+        let (id, downtime) = (app.service_name(id), worst.span(app.now()));
+        line = if worst.back.is_some() {
+            line.and(Tone::Warn, format!(", {id} down {downtime}"))
+        } else {
+            line.and(Tone::Bad, format!(", {id} still down, {downtime} so far"))
+        };
+    }
+
+    let is_done = matches!(verdict.outcome, Outcome::Done | Outcome::DoneWithWarnings);
+    if let Some(old) = plan.forecast.as_ref().and_then(|forecast| forecast.old_copies.first()).filter(|_| is_done) {
+        line = line.then("; ").and(Tone::Differs, DATA_LOSS).then(format!(" as confirmed: {old}"));
+    }
+    line
+}
+
+fn put_notes(page: &mut PageBuilder, verdict: &ActionVerdict) {
+    for note in &verdict.notes {
+        remark(page, Tone::Dim, "·", note, None);
+    }
+}
+
+/// The timeline of an ended action. The stopwatch may have more data than at the time of the verdict.
+fn outage_now<'a>(
+    app: &'a Session,
+    plan: &ActionPlan,
+    recorded: Option<&'a OutageTimeline>,
+) -> Option<&'a OutageTimeline> {
+    let recorded = recorded.filter(|_| !plan.intent.stops_cluster())?;
+    let outage = app.actions().stopwatch().of_action(recorded.began).unwrap_or(recorded);
+    // A timeline of the command alone adds nothing to the verdict.
+    (outage.marks.len() > 1 || !outage.down.is_empty()).then_some(outage)
+}
+
+/// The duration after the word of an outcome: done `in 6 s`, failed `after 11 s`.
+pub(crate) fn took(outcome: &str, length: &str) -> String {
+    let preposition = if outcome.starts_with("done") { "in" } else { "after" };
+    format!("{preposition} {length}")
+}
+
+/// A duration; up to two minutes to the tenth of a second.
+pub(crate) fn exact_span(length: core::time::Duration) -> String {
+    let tenths = length.as_millis() / 100;
+    match tenths {
+        0..=1199 => format!("{}.{} s", tenths / 10, tenths % 10),
+        _ => span(length),
+    }
+}
+
+/// The timeline of a failover or action, and the downtimes.
+pub(crate) fn timeline(page: &mut PageBuilder, outage: &OutageTimeline, now: Stamp, utc_offset_s: i32) {
+    page.heading("Timeline:");
+    for mark in &outage.marks {
+        let since = exact_span(mark.at.since(outage.began));
+        let start = Line::of(Tone::Dim, format!("  {} ", time(mark.at, utc_offset_s)))
+            .and(Tone::Accent, format!("{since:>8}  "));
+        if mark.phase == OutagePhase::Healthy {
+            page.hanging(start, Line::plain(phase(mark.phase.word())));
+        } else {
+            let is_promotable =
+                outage.marks.iter().any(|other| other.phase == OutagePhase::Promoted && other.of == mark.of);
+            let event = if mark.phase == OutagePhase::Stopped && is_promotable { "demoted" } else { mark.phase.word() };
+            page.hanging(start.and(Tone::Plain, padded(event, 10)), Line::plain(mark.of.as_str()));
+        }
+    }
+    for (id, service_outage) in &outage.down {
+        let downtime = service_outage.span(now);
+        let line = match service_outage.back {
+            Some(_) => Line::plain(format!("{id} down ")).and(Tone::Accent, downtime.with_bounds()),
+            None => Line::of(Tone::Bad, format!("{id} still down, {downtime} so far")),
+        };
+        let why = outage.unsure_start(id).map_or_else(String::new, |why| format!("; {why}"));
+        page.item(2, line.and(Tone::Dim, why));
+    }
+}
+
+/// A phase as text. The services run again, but the cluster may still have problems.
+pub(crate) fn phase(word: &str) -> &str {
+    if word == OutagePhase::Healthy.word() { "services running" } else { word }
+}

@@ -1,0 +1,247 @@
+//! What if nodes are lost or resources fail: the matrix, one case in detail, and which nodes are safe to reboot.
+
+mod grid;
+mod readiness;
+
+use std::collections::BTreeSet;
+
+use super::action::moves;
+use crate::action::Downtime;
+use crate::forecast::whatif::{Answer, AnswerReason, Outlook, Question, ResourceOutcome, interrupted};
+use crate::model::units::count;
+use crate::model::{NodeName, units};
+use crate::session::{Query, QueryKind, Session};
+use crate::text::clock::span;
+use crate::text::{CommandLayout, Line, Page, PageBuilder, PageContext, Shortener, Tone};
+
+/// From this many unused rows on, they show the selected case.
+const MIN_SPARE_ROWS: usize = 6;
+
+/// The tone and the sign of an outlook.
+fn sign(outlook: Outlook) -> (Tone, &'static str) {
+    match outlook {
+        Outlook::Fine => (Tone::Good, "●"),
+        Outlook::Degraded => (Tone::Warn, "▲"),
+        Outlook::Unknown => (Tone::Dim, "?"),
+        Outlook::Down => (Tone::Bad, "✗"),
+    }
+}
+
+/// Where the matrix is shown. The default is for a shell.
+#[derive(Debug, Clone, Copy, Default)]
+pub(crate) struct MatrixPlace {
+    pub(crate) chosen: Option<usize>,
+    /// The rows of the page.
+    pub(crate) height: usize,
+    /// As a tab, it also has the readiness, and the answer of the chosen row.
+    pub(crate) is_tab: bool,
+}
+
+/// The matrix: a row for each case, a column for each service. If the columns do not fit, each row has a summary.
+pub(crate) fn page(app: &Session, context: &PageContext<'_>, place: MatrixPlace, width: usize) -> Page {
+    let MatrixPlace { chosen, height, is_tab } = place;
+    let title = "what if: nodes lost, resources failed";
+    let Some(query) = app.queries().of(QueryKind::Matrix) else {
+        return Page::placeholder(title, "no simulation yet", width);
+    };
+    let mut page = PageBuilder::new(width);
+    let title = title.to_owned();
+    if is_tab {
+        readiness::put(app, context.cluster, &mut page);
+    }
+    state(app, context, query, &mut page);
+    let rows = query.matrix.rows();
+    if rows.is_empty() {
+        page.put(Line::of(Tone::Dim, "no cluster status yet"));
+        return Page { title, lines: page.into_lines(), fixed: 0, keys: &[] };
+    }
+    let grid = grid::Grid::fitting(rows, Shortener::of(context.cluster), width);
+    page.verbatim(grid.head());
+    let head = page.into_lines();
+    let fixed = head.len();
+    let mut page = PageBuilder::new(width);
+    for (at, row) in rows.iter().enumerate() {
+        let running = query.matrix.asking() == Some(&row.question);
+        page.verbatim(grid.line(row, Some(at) == chosen, running));
+    }
+    let spare = height.saturating_sub(fixed + rows.len());
+    if let Some(answer) = chosen
+        .and_then(|row| rows.get(row))
+        .and_then(|row| row.answer.as_ref())
+        .filter(|_| is_tab && spare >= MIN_SPARE_ROWS)
+    {
+        page.blank();
+        put_answer(answer, &mut page);
+    }
+    let mut body = page.into_lines();
+    if body.len() > rows.len() + spare {
+        body.truncate(rows.len() + spare - 1);
+        body.push(Line::of(Tone::Dim, "Enter shows the rest"));
+    }
+    let lines = [head, body].concat();
+    let keys: &[(&str, &str)] = if query.matrix.is_over() {
+        &[("Enter", "details"), ("r", "refresh")]
+    } else {
+        &[("Enter", "details"), ("x", "stop")]
+    };
+    Page { title, lines, fixed, keys }
+}
+
+/// The progress or the totals, and warnings that make the results doubtful.
+fn state(app: &Session, context: &PageContext<'_>, query: &Query, page: &mut PageBuilder) {
+    let matrix = &query.matrix;
+    let (done, total) = matrix.progress();
+    let node = query.node.as_ref().map_or("unknown", NodeName::as_str);
+    if matrix.is_cancelled() {
+        let text = format!("▲ stopped: {done} of {total} cases simulated");
+        page.put(Line::of(Tone::Warn, text));
+    } else if matrix.is_over() {
+        // The list of safe reboots has nodes only.
+        let reboots = matrix.rows().iter().all(|row| matches!(row.question, Question::Reboot(_)));
+        let outlooks = || matrix.rows().iter().filter_map(|row| row.answer.as_ref()).map(|answer| answer.outlook);
+        let number = |outlook: Outlook| outlooks().filter(|other| *other == outlook).count();
+        let mut line = Line::of(Tone::Title, format!("{}:", count(total, if reboots { "node" } else { "case" })));
+        let mut comma = " ";
+        for outlook in [Outlook::Down, Outlook::Unknown, Outlook::Degraded, Outlook::Fine] {
+            let (tone, _) = sign(outlook);
+            if number(outlook) > 0 {
+                let word = match outlook {
+                    _ if reboots => outlook.safe(),
+                    Outlook::Fine => "recover",
+                    _ => outlook.word(),
+                };
+                line = line.then(comma).and(tone, format!("{} {word}", number(outlook)));
+                comma = ", ";
+            }
+        }
+        if reboots && number(Outlook::Fine) > 1 {
+            line = line.then(", one at a time");
+        }
+        let cib = matrix.revision().map_or_else(String::new, |version| format!(", CIB {version}"));
+        let when = format!(" · source: {node} at {}{cib}", context.time(query.since));
+        page.put(line.and(Tone::Dim, when));
+    } else {
+        let running = matrix.asking().map_or_else(|| "current state".to_owned(), Question::title);
+        let text = format!("{done} of {total} simulated; now: {running} …");
+        let since = span(app.now().since(query.since));
+        page.put(Line::of(Tone::Accent, text).and(Tone::Dim, format!(" {since}")));
+    }
+    let newest = app.live().state().partitions.first().and_then(|partition| partition.cib);
+    let reconfigured = match (newest, matrix.revision()) {
+        (Some(now), Some(then)) => (now.admin_epoch, now.epoch) > (then.admin_epoch, then.epoch),
+        _ => false,
+    };
+    if matrix.has_moved() || reconfigured {
+        page.put(Line::of(Tone::Warn, "▲ configuration changed since then (r: refresh)"));
+    }
+    if let [first, rest @ ..] = matrix.busy() {
+        let more = if rest.is_empty() { String::new() } else { format!(", {} more", rest.len()) };
+        page.put(Line::of(Tone::Warn, format!("▲ cluster not idle, already pending: {first}{more}")));
+    }
+}
+
+/// One case of the matrix in detail.
+pub(crate) fn answer(app: &Session, row: usize, width: usize, layout: CommandLayout) -> Page {
+    let row = app.queries().of(QueryKind::Matrix).and_then(|query| query.matrix.rows().get(row));
+    let Some(row) = row else { return Page::placeholder("what if", "this case no longer exists", width) };
+    let title = format!("what if {}", row.question.title());
+    let Some(answer) = &row.answer else { return Page::placeholder(&title, "no result yet", width) };
+    let mut page = PageBuilder::with_layout(width, layout);
+    put_answer(answer, &mut page);
+    Page { title, lines: page.into_lines(), fixed: 0, keys: &[] }
+}
+
+fn put_answer(answer: &Answer, page: &mut PageBuilder) {
+    let (tone, sign) = sign(answer.outlook);
+    page.put(Line::of(tone, format!("{sign} {}: ", answer.question.title())).then(answer.headline()));
+    // The first line is repeated only for its fix.
+    for reason in answer.reasons.iter().filter(|reason| reason.words != answer.headline() || reason.helps.is_some()) {
+        put_reason(reason, 2, page);
+    }
+    if !answer.services.is_empty() && answer.revision.is_some() {
+        page.heading("Services:");
+        let nodes = |nodes: &BTreeSet<NodeName>| {
+            if nodes.is_empty() { "nowhere".to_owned() } else { units::joined(nodes, ", ") }
+        };
+        let row = |service: &crate::forecast::whatif::ServiceOutcome| {
+            let (tone, then) = match &service.fate {
+                ResourceOutcome::Unchanged => (Tone::Dim, "unchanged".to_owned()),
+                ResourceOutcome::Recovered(on) => (Tone::Good, format!("recovers on {}", nodes(on))),
+                ResourceOutcome::Promoted(on) => (Tone::Good, format!("promoted on {}", nodes(on))),
+                ResourceOutcome::Fewer(on, _) => {
+                    (Tone::Plain, format!("keeps running on {}, redundancy reduced", nodes(on)))
+                }
+                // Only a resource that serves no client can stop in a good case, such as a fence device.
+                ResourceOutcome::Down if answer.outlook == Outlook::Fine => (Tone::Dim, "stops".to_owned()),
+                ResourceOutcome::Down => (Tone::Bad, "stays down".to_owned()),
+                ResourceOutcome::Unknown => (Tone::Dim, "unknown".to_owned()),
+            };
+            vec![(Tone::Plain, service.id.to_string()), (Tone::Dim, nodes(&service.now)), (tone, then)]
+        };
+        page.table(2, answer.services.iter().map(row).collect());
+    }
+    if !answer.fences.is_empty() || !answer.changes.is_empty() {
+        page.heading("The cluster would:");
+    }
+    moves(page, &answer.fences, &answer.changes);
+    if let Some(budget) = answer.budget.filter(|budget| !budget.is_zero()) {
+        page.heading("Time:");
+        page.item(2, Line::plain(format!("operation and fencing timeouts on this path: {}", span(budget))));
+    }
+}
+
+/// A reason with its sign, and its fix below.
+pub(crate) fn put_reason(reason: &AnswerReason, indent: usize, page: &mut PageBuilder) {
+    let (tone, sign) = if reason.level == Outlook::Fine { (Tone::Dim, "·") } else { sign(reason.level) };
+    let space = " ".repeat(indent);
+    page.hanging(Line::plain(space.as_str()).and(tone, format!("{sign} ")), Line::plain(reason.words.as_str()));
+    if let Some(fix) = reason.helps.as_deref().filter(|fix| !fix.is_empty()) {
+        page.hanging(Line::plain(format!("{space}  ")), Line::fix(fix));
+    }
+}
+
+/// Whether a node is safe to reboot, with the expected downtime, from the last move: `yes; web down about 7 s`.
+pub(crate) fn reboot_verdict(app: &Session, answer: &Answer) -> String {
+    let mut text = answer.outlook.safe().to_owned();
+    if answer.outlook <= Outlook::Degraded {
+        for (id, parts) in interrupted(answer, app.situation()) {
+            let downtime = app.last_downtime(&parts);
+            let duration = downtime.map_or_else(|| "during the move".to_owned(), Downtime::about);
+            text = format!("{text}; {id} down {duration}");
+        }
+    }
+    text
+}
+
+/// Which nodes are safe to reboot, and why.
+pub(crate) fn reboots(app: &Session, context: &PageContext<'_>, width: usize, layout: CommandLayout) -> Page {
+    let title = "safe to reboot?";
+    let Some(query) = app.queries().of(QueryKind::Reboots) else {
+        return Page::placeholder(title, "no simulation yet", width);
+    };
+    let mut page = PageBuilder::with_layout(width, layout);
+    state(app, context, query, &mut page);
+    for row in query.matrix.rows() {
+        let Question::Reboot(node) = &row.question else { continue };
+        page.blank();
+        let Some(answer) = &row.answer else {
+            page.put(Line::of(Tone::Dim, format!("· {node}: no result yet")));
+            continue;
+        };
+        let (tone, sign) = sign(answer.outlook);
+        page.put(Line::of(tone, format!("{sign} {node}: {}", reboot_verdict(app, answer))));
+        for reason in &answer.reasons {
+            put_reason(reason, 4, &mut page);
+        }
+        if answer.outlook == Outlook::Fine {
+            let next = format!("node standby {node}, reboot it, node online {node}");
+            page.hanging(Line::plain("      "), Line::of(Tone::Dim, "next: ").and(Tone::Accent, next));
+        }
+    }
+    if query.matrix.rows().is_empty() {
+        page.put(Line::of(Tone::Dim, "no cluster status yet"));
+    }
+    let keys: &[(&str, &str)] =
+        if query.matrix.is_over() { &[("r", "refresh"), ("R", "rolling maintenance")] } else { &[("x", "stop")] };
+    Page { title: title.to_owned(), lines: page.into_lines(), fixed: 0, keys }
+}

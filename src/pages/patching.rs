@@ -1,0 +1,233 @@
+//! Rolling maintenance with a command: its preview, its progress and its result, for the page and for the command line.
+
+use crate::model::units::{count, joined, span};
+use crate::model::{Cluster, NodeName};
+use crate::sequence::gaps::NotWhole;
+use crate::sequence::rolling::itinerary::AnnouncedInterruption;
+use crate::sequence::rolling::order::{Continuation, PatchOrder, RebootPolicy};
+use crate::sequence::rolling::record::{CommandState, NodeStage, RollingRecord};
+use crate::sequence::rolling::run::{PatchLine, PatchPhase, Patching};
+use crate::sequence::surprise::Surprise;
+use crate::session::Session;
+use crate::situation::{RemarkLevel, Switch};
+use crate::text::{Line, Page, PageBuilder, Tone, columns, padded};
+
+/// The least number of lines of the log that the page shows.
+const LEAST_LOG: usize = 4;
+
+pub(crate) fn page(app: &Session, patching: &Patching, width: usize, height: usize) -> Page {
+    let mut page = PageBuilder::new(width);
+    let keys: &[(&str, &str)] = match patching.phase {
+        PatchPhase::Reading | PatchPhase::Previewing => {
+            page.put(Line::of(Tone::Dim, "asking the nodes and the scheduler"));
+            &[("x", "cancel")]
+        }
+        PatchPhase::Refused => {
+            put_preview(patching, app.live(), &mut page);
+            &[("e", "change"), ("x", "close")]
+        }
+        PatchPhase::Ready => {
+            page.put(Line::of(Tone::Key, "y ").then("confirms all of this; nothing more is asked"));
+            page.blank();
+            put_preview(patching, app.live(), &mut page);
+            &[("y", "confirm"), ("x", "cancel")]
+        }
+        PatchPhase::Beginning | PatchPhase::Working(..) | PatchPhase::Finishing | PatchPhase::Stopping(_) => {
+            page.put(Line::of(Tone::Title, title(patching)));
+            page.blank();
+            put_nodes(patching, &mut page);
+            &[("a", "show action"), ("x", "stop rolling")]
+        }
+        PatchPhase::Done | PatchPhase::Stopped(_) => {
+            put_result(patching, app.live(), "", &mut page);
+            if patching.phase == PatchPhase::Done { &[] } else { &[("e", "go on")] }
+        }
+    };
+    if patching.is_running() || matches!(patching.phase, PatchPhase::Done | PatchPhase::Stopped(_)) {
+        page.blank();
+        let room = height.saturating_sub(page.line_count()).max(LEAST_LOG);
+        let lines = &patching.log.lines;
+        lines.iter().skip(lines.len().saturating_sub(room)).for_each(|line| page.unwrapped(log_line(line)));
+    }
+    Page { title: "rolling maintenance".to_owned(), lines: page.into_lines(), fixed: 0, keys }
+}
+
+pub(crate) fn log_line(line: &PatchLine) -> Line {
+    let PatchLine { node, text, is_output } = line;
+    if *is_output {
+        Line::of(Tone::Dim, format!("{node} │ ")).then(text.as_str())
+    } else {
+        Line::of(Tone::Accent, format!("{node}: ")).then(text.as_str())
+    }
+}
+
+/// `run /root/upgrade.sh on 2 nodes, and reboot if needed`.
+pub(crate) fn title(patching: &Patching) -> String {
+    let order = &patching.run.order;
+    let nodes = if order.nodes.is_empty() { "each node".to_owned() } else { count(order.nodes.len(), "node") };
+    let reboot = match order.reboot_policy() {
+        RebootPolicy::Never => "without a reboot",
+        RebootPolicy::IfNeeded => "and reboot if needed",
+        RebootPolicy::Always => "and reboot",
+    };
+    let work = order
+        .command_line()
+        .map_or_else(|| format!("reboot {nodes}"), |line| format!("run {line} on {nodes}, {reboot}"));
+    match order.continuation {
+        Continuation::New => work,
+        Continuation::Abandon => "forget the run that has stopped".to_owned(),
+        _ => format!("resume: {work}"),
+    }
+}
+
+pub(crate) fn put_preview(patching: &Patching, cluster: &Cluster, page: &mut PageBuilder) {
+    if patching.phase == PatchPhase::Ready {
+        page.put(Line::of(Tone::Title, title(patching)));
+        page.blank();
+        put_nodes(patching, page);
+    }
+    if patching.phase == PatchPhase::Ready && !patching.is_abandoning() && !patching.is_rescue {
+        page.blank();
+        if let Some(limit) = patching.run.order.limits.pause {
+            page.put(Line::plain(format!("A service that is down for over {} stops the run.", span(limit, 0))));
+        }
+        page.put(Line::of(
+            Tone::Dim,
+            "Each node: standby, stop the stack, the command, any reboot, start, online. The next one follows when the cluster \
+             is whole again. Any surprise stops the run.",
+        ));
+    }
+    put_remarks(patching, cluster, page);
+}
+
+fn put_remarks(patching: &Patching, cluster: &Cluster, page: &mut PageBuilder) {
+    if !patching.remarks.is_empty() {
+        page.blank();
+    }
+    for remark in &patching.remarks {
+        let start = match remark.level {
+            RemarkLevel::Note => Line::of(Tone::Dim, "note: "),
+            RemarkLevel::Warn | RemarkLevel::Raise => Line::of(Tone::Warn, "▲ "),
+            RemarkLevel::Refuse => Line::of(Tone::Bad, "✗ refused: "),
+        };
+        page.hanging(start, Line::plain(remark.text.as_str()));
+        remark.fix.iter().for_each(|fix| page.item(2, Line::fix(cluster.render(fix))));
+    }
+}
+
+fn put_nodes(patching: &Patching, page: &mut PageBuilder) {
+    let nodes = &patching.run.order.nodes;
+    let widest = nodes.iter().map(|node| columns(node)).max().unwrap_or(0);
+    for (number, node) in (1..).zip(nodes) {
+        let (tone, state) = node_state(patching, node);
+        page.hanging(
+            Line::of(Tone::Dim, format!("  {number}. ")).then(padded(node, widest + 2)),
+            Line::of(tone, state),
+        );
+    }
+}
+
+pub(crate) fn node_state(patching: &Patching, node: &NodeName) -> (Tone, String) {
+    let has_rebooted = patching.records.get(node).is_some_and(|record| record.has_rebooted);
+    let moves = patching.run.interruptions.iter().filter(|one| one.node == *node && !one.is_implied);
+    let moves = moves.filter(|one| one.standby == Switch::Off || patching.command_on(node) == CommandState::NotStarted);
+    let moves = joined(moves.map(interruption), "; ");
+    match (&patching.phase, patching.stage_of(node)) {
+        (PatchPhase::Working(own, step), _) if own == node => {
+            (Tone::Accent, if patching.awaited.is_empty() { step.word().to_owned() } else { patching.awaited.clone() })
+        }
+        (_, NodeStage::Done) => (Tone::Good, if has_rebooted { "done, rebooted" } else { "done" }.to_owned()),
+        (PatchPhase::Stopped(_) | PatchPhase::Done, NodeStage::Waiting) => (Tone::Plain, "not touched".to_owned()),
+        (_, NodeStage::Waiting) if patching.is_abandoning() => (Tone::Plain, "not touched".to_owned()),
+        (_, NodeStage::Waiting) if moves.is_empty() => (Tone::Plain, "interrupts nothing".to_owned()),
+        (_, NodeStage::Waiting) => (Tone::Warn, moves),
+        (phase, stage) => {
+            let moves = Some(moves).filter(|text| *phase == PatchPhase::Ready && !text.is_empty());
+            (Tone::Warn, joined([progress(patching, node, stage)].into_iter().chain(moves), "; "))
+        }
+    }
+}
+
+/// How far a node is that has left.
+fn progress(patching: &Patching, node: &NodeName, stage: NodeStage) -> String {
+    let decision = match patching.run.order.continuation {
+        _ if patching.is_rescue => "",
+        Continuation::Retry if patching.phase == PatchPhase::Ready => ", and runs again",
+        Continuation::SkipCommand if patching.phase == PatchPhase::Ready => ", and counts as done",
+        _ => "",
+    };
+    match patching.command_on(node) {
+        _ if stage == NodeStage::Worked => "its work is done, and it is not whole again yet".to_owned(),
+        CommandState::NotStarted => "not back; the command has not run".to_owned(),
+        CommandState::Running => "not back; the command keeps running, and --resume waits for it".to_owned(),
+        CommandState::Exited(0) => "not back; the command has succeeded".to_owned(),
+        CommandState::Exited(_) => format!("not back; the command has failed{decision}"),
+        CommandState::Unknown => format!("not back; the command has left no result{decision}"),
+    }
+}
+
+pub(crate) fn interruption(one: &AnnouncedInterruption) -> String {
+    let when = if one.standby == Switch::On { "" } else { " on its return" };
+    let place = if one.to.is_empty() { "stays down".to_owned() } else { format!("then on {}", joined(&one.to, ", ")) };
+    format!("{} interrupted{when}, {place}", one.service)
+}
+
+/// The result, and the ways on. `hatui`: what stands before a command, with its space.
+pub(crate) fn put_result(patching: &Patching, cluster: &Cluster, hatui: &str, page: &mut PageBuilder) {
+    put_nodes(patching, page);
+    put_ending(patching, cluster, hatui, page);
+}
+
+/// The notes, the verdict and the ways on.
+pub(crate) fn put_ending(patching: &Patching, cluster: &Cluster, hatui: &str, page: &mut PageBuilder) {
+    put_remarks(patching, cluster, page);
+    page.blank();
+    if patching.phase == PatchPhase::Done {
+        return page.put(Line::of(Tone::Good, headline(patching)));
+    }
+    if let Some(node) = patching.open_node() {
+        page.put(Line::of(
+            Tone::Warn,
+            format!("▲ the work on {node} is not finished, so do not rely on it for a failover"),
+        ));
+    }
+    page.put(Line::of(Tone::Bad, headline(patching)));
+    if let PatchPhase::Stopped(Surprise { fix: Some(fix), .. }) = &patching.phase {
+        page.item(2, Line::fix(cluster.render(fix)));
+    }
+    for (purpose, option) in ways_on(patching) {
+        page.unwrapped(
+            Line::of(Tone::Dim, format!("  {purpose}: "))
+                .and(Tone::Key, format!("{hatui}{} {option}", PatchOrder::VERB)),
+        );
+    }
+}
+
+pub(crate) fn headline(patching: &Patching) -> String {
+    match &patching.phase {
+        PatchPhase::Stopped(Surprise { cause, .. }) => match &patching.stopped_at {
+            Some((node, step)) => format!("stopped at {node} ({}): {cause}", step.word()),
+            None => format!("stopped: {cause}"),
+        },
+        PatchPhase::Refused => format!("refused: {}", patching.remarks.first().map_or("", |remark| &remark.text)),
+        PatchPhase::Done if patching.is_abandoning() => "done: the run is forgotten".to_owned(),
+        PatchPhase::Done if patching.remaining_gaps.is_empty() => "done: the cluster is whole".to_owned(),
+        PatchPhase::Done => format!("done, but as before: {}", NotWhole::Gaps(patching.remaining_gaps.clone())),
+        _ if patching.is_running() => "unfinished: hatui is still at work, or was ended before the run".to_owned(),
+        _ => title(patching),
+    }
+}
+
+/// The options that continue a run that has stopped, each with its purpose.
+fn ways_on(patching: &Patching) -> Vec<(&'static str, &'static str)> {
+    if !patching.has_records() && !patching.mark.is_held() {
+        return Vec::new();
+    }
+    let mut ways = if patching.records.values().any(RollingRecord::has_failed) {
+        vec![("to run the command again", "--retry"), ("if you have done its work", "--skip-command")]
+    } else {
+        vec![("to go on", "--resume")]
+    };
+    ways.push(("to give up", "--abandon"));
+    ways
+}

@@ -1,0 +1,329 @@
+//! The why page: why a resource runs where it does, and not on the other nodes.
+
+use std::collections::BTreeSet;
+
+use crate::forecast::why::answer::{NodeAnswer, PlacementStatus, WhyAnswer};
+use crate::forecast::why::cause::{Cause, Reason};
+use crate::model::findings::manual_fencing_steps;
+use crate::model::reports::errors::NodeError;
+use crate::model::reports::logs::mentions;
+use crate::model::units::{count, joined};
+use crate::model::values::phrases::FIX;
+use crate::model::{Cluster, FailoverObstacle, Failure, Finding, Item, NodeName, Role, Rule};
+use crate::session::Session;
+use crate::text::clock::{moment, span};
+use crate::text::{CommandLayout, Line, Page, PageBuilder, PageContext, Tone, labels, padded};
+use crate::wire::Stamp;
+
+/// With more nodes, the answer begins with its cause, and the nodes that matter come first.
+const FEW_NODES: usize = 3;
+
+/// The most links of a chain, and the most waits, that are listed.
+const MOST_LINKS: usize = 8;
+const MOST_WAITS: usize = 4;
+
+/// The nodes that have the same answer.
+struct NodeSection<'a> {
+    nodes: Vec<&'a NodeName>,
+    state: Line,
+    details: Vec<IndentedLine>,
+}
+
+#[derive(PartialEq)]
+struct IndentedLine {
+    indent: usize,
+    line: Line,
+}
+
+/// The why page.
+pub(crate) fn page(app: &Session, context: &PageContext<'_>, width: usize, layout: CommandLayout) -> Page {
+    let Some(explanation) = app.explanation() else { return Page::placeholder("why", "no resource selected", width) };
+    let mut page = PageBuilder::with_layout(width, layout);
+    if let Some(node) = explanation.node.as_ref().filter(|_| !app.live().is_recorded()) {
+        let state = if explanation.is_over() { "" } else { "; refreshing" };
+        page.put(Line::of(Tone::Dim, format!("source: {node}, at {}{state}", context.time(explanation.since))));
+    }
+    match &explanation.answer {
+        Some(why) => {
+            answer(context.cluster, why, &mut page);
+            failures(context, why, &mut page);
+            logged_errors(context, why, &mut page);
+        }
+        None if explanation.is_over() => {
+            page.put(Line::of(Tone::Warn, format!("no such resource: {}", explanation.resource)));
+        }
+        None => {}
+    }
+    if !explanation.settings.is_empty() {
+        page.heading("crm_resource --why");
+        for setting in &explanation.settings {
+            page.item(2, Line::plain(setting.to_string()));
+        }
+    }
+    let title = format!("why {}", explanation.resource);
+    Page { title, lines: page.into_lines(), fixed: 0, keys: &[("r", "refresh")] }
+}
+
+fn answer(cluster: &Cluster, why: &WhyAnswer, page: &mut PageBuilder) {
+    if let Some(node) = &why.fencing {
+        page.put(Line::of(Tone::Bad, format!("waits for fencing of {node}")));
+        for step in manual_fencing_steps(node).map(|step| cluster.render(&step)) {
+            page.item(2, Line::fix(step));
+        }
+    }
+    for finding in split_brains(cluster).chain(mistakes(cluster, why)) {
+        page.put(Line::of(Tone::Bad, finding.words.as_str()));
+        page.fix(2, finding.help.get(..1).unwrap_or_default());
+    }
+    if let Some(missing) = &why.missing {
+        page.put(Line::of(Tone::Warn, format!("no scores from the scheduler: {missing}")));
+    }
+    if let Some(Err(missing)) = cluster.cib().whole()
+        && why.has_gaps()
+    {
+        page.put(Line::of(
+            Tone::Warn,
+            format!("cannot judge sets, tickets and utilization without the whole CIB: {missing}"),
+        ));
+    }
+    first_causes(cluster, why, page);
+    let sections = sections(cluster, why);
+    let single = sections.iter().filter(|section| section.nodes.len() == 1).flat_map(|section| &section.nodes);
+    let widest = single.map(|node| crate::text::builder::columns(node.as_str())).max().unwrap_or(0);
+    let mut fixes = BTreeSet::new();
+    for section in sections {
+        page.blank();
+        match section.nodes.as_slice() {
+            [one] => page.hanging(Line::of(Tone::Accent, padded(one.as_str(), widest + 2)), section.state),
+            many => page.put(Line::of(Tone::Accent, format!("{}: ", joined(many, ", "))).joined(section.state)),
+        }
+        for detail in section.details {
+            let text = detail.line.0.iter().map(|(_, piece)| piece.as_str()).collect::<String>();
+            if !text.starts_with(FIX) || fixes.insert(text) {
+                page.item(detail.indent, detail.line);
+            }
+        }
+    }
+}
+
+/// The operations behind the reasons, each once, with what the reasons lack: its time, and the journal of a unit.
+fn failures(context: &PageContext<'_>, why: &WhyAnswer, page: &mut PageBuilder) {
+    let cluster = context.cluster;
+    let Some(status) = &cluster.state().status else { return };
+    let reasons = why.nodes.iter().flat_map(NodeAnswer::obstacles);
+    let ends: Vec<_> =
+        reasons.map(|reason| reason.behind.last().map_or(reason, |link| &link.reason).innermost()).collect();
+    let own = status.resources.iter().filter(|item| *item.id() == why.resource);
+    let mut ids: Vec<_> = own.flat_map(Item::primitives).map(|part| &part.id).chain([&why.resource]).collect();
+    ids.extend(ends.iter().filter(|end| end.kind() == "failures").map(|end| &end.resource));
+
+    let all = status.failures.iter().chain(&status.failed_probes);
+    let shown: Vec<_> = all.filter(|failure| ids.iter().any(|id| failure.is_of(id))).take(MOST_LINKS).collect();
+    if !shown.is_empty() {
+        page.heading("failed operations");
+    }
+    for failure in shown {
+        let is_described = ends.iter().any(|end| end.failure().map(Failure::key) == Some(failure.key()));
+        let result =
+            if is_described { String::new() } else { format!(": {}", cluster.with_exit_reason(failure).description()) };
+        let at = cluster.time_of_failure(failure).map(|at| moment(at, context.now, context.utc_offset_s));
+        let at = at.map_or_else(String::new, |at| format!(", at {at}"));
+        page.item(2, Line::plain(format!("{} on {}{at}{result}", failure.resource, failure.node)));
+        if let Some(line) = cluster.journal_of(failure) {
+            page.item(4, Line::plain(format!("journal: {line}")));
+        }
+        if let Some(umbrella) = cluster.umbrella_of(failure) {
+            page.item(4, Line::plain(umbrella.description()));
+        }
+        if let Some(outlook) = cluster.outlook(failure, context.now) {
+            page.item(4, Line::plain(outlook.text));
+            page.fix(4, &Vec::from_iter(outlook.fix.map(|fix| cluster.render(&fix.without_keys()).into())));
+        }
+        for difference in cluster.differences_at(failure) {
+            page.item(4, Line::plain(difference));
+        }
+    }
+}
+
+fn logged_errors(context: &PageContext<'_>, why: &WhyAnswer, page: &mut PageBuilder) {
+    let errors = errors_about(context.cluster, why, context.now);
+    if !errors.is_empty() {
+        page.heading("in the logs");
+    }
+    super::failures::put_errors(context, &errors, page);
+}
+
+/// What the nodes have logged about the resource, its parts, and those that it waits for.
+pub(crate) fn errors_about<'a>(cluster: &'a Cluster, why: &WhyAnswer, now: Stamp) -> Vec<NodeError<'a>> {
+    let items = cluster.state().status.iter().flat_map(|status| &status.resources);
+    let parts = items.filter(|item| *item.id() == why.resource).flat_map(Item::primitives).map(|part| &part.id);
+    let ids: Vec<_> =
+        parts.chain(why.causes.iter().map(|cause| &cause.reason.resource)).chain([&why.resource]).collect();
+    let errors = cluster.logged_errors(now).into_iter();
+    errors.filter(|error| ids.iter().any(|id| error.logged.mentions(id.without_instance()))).take(MOST_WAITS).collect()
+}
+
+/// The mistakes in the resource, and in the constraints that the answer names or that name it.
+fn mistakes<'a>(cluster: &'a Cluster, why: &WhyAnswer) -> Vec<&'a Finding> {
+    let named: Vec<_> = why.nodes.iter().flat_map(NodeAnswer::obstacles).filter_map(Reason::constraint).collect();
+    let problems = cluster.problems().iter().zip(cluster.findings()).filter(|(one, _)| one.rule == Rule::ConfigMistake);
+    let own = problems.filter(|(problem, _)| {
+        problem.subject.constraint().is_some_and(|id| named.contains(&id)) || mentions(&problem.title, &why.resource)
+    });
+    own.map(|(_, finding)| finding).collect()
+}
+
+/// A short answer without a chain shows its cause at a glance anyway.
+fn first_causes(cluster: &Cluster, why: &WhyAnswer, page: &mut PageBuilder) {
+    let has_chain = why.nodes.iter().flat_map(NodeAnswer::obstacles).any(|reason| !reason.behind.is_empty());
+    for cause in why.causes.iter().filter(|_| has_chain || why.nodes.len() > FEW_NODES) {
+        page.item(0, Line::of(Tone::Bad, format!("cause: {}", cause.description())));
+        if let Some(line) = fix_line(cluster, &cause.reason, &cause.node) {
+            page.item(2, line);
+        }
+    }
+}
+
+fn sections<'a>(cluster: &Cluster, why: &'a WhyAnswer) -> Vec<NodeSection<'a>> {
+    let mut places: Vec<&NodeAnswer> = why.nodes.iter().collect();
+    let has_many = places.len() > FEW_NODES;
+    if has_many {
+        places.sort_by_key(|place| {
+            (
+                place.is_foreign(),
+                not_selected(place).is_some(),
+                !matches!(place.standing, PlacementStatus::Runs(_) | PlacementStatus::Starts),
+            )
+        });
+    }
+    let mut sections: Vec<NodeSection<'a>> = Vec::new();
+    for place in places {
+        let lack = lack_of(cluster, place);
+        let (tone, text) = match &lack {
+            Some(lack) => (Tone::Bad, format!("would not start here: {}", lack.description)),
+            None => standing(place, why),
+        };
+        // The score of a follower is -INFINITY until the other resource is promoted there.
+        let score =
+            place.score.filter(|_| !matches!(place.standing, PlacementStatus::Follows(_)) && !place.is_foreign());
+        let state =
+            Line::of(tone, text).and(Tone::Dim, score.map_or_else(String::new, |score| format!(" (score {score})")));
+        // The fix would be another command for each of many nodes that are left out on purpose.
+        let mut details = match not_selected(place).filter(|_| has_many && place.standing == PlacementStatus::Away) {
+            Some(reason) => with_details(reason, constraint_line(reason)),
+            None => details(cluster, place),
+        };
+        details.splice(
+            ..0,
+            lack.and_then(|lack| lack.fix).map(|fix| IndentedLine { indent: 2, line: Line::fix(cluster.render(&fix)) }),
+        );
+        let may_join = has_many || place.obstacles().any(|reason| !reason.behind.is_empty());
+        match sections.iter_mut().find(|known| may_join && known.state == state && known.details == details) {
+            Some(known) => known.nodes.push(&place.node),
+            None => sections.push(NodeSection { nodes: vec![&place.node], state, details }),
+        }
+    }
+    sections
+}
+
+/// The scores do not show a split brain, and would suggest to force the promotion.
+pub(crate) fn split_brains(cluster: &Cluster) -> impl Iterator<Item = &Finding> {
+    let findings = cluster.findings().iter();
+    findings.filter(|finding| cluster.problem(&finding.key).is_some_and(|problem| problem.rule == Rule::DrbdSplitBrain))
+}
+
+/// What a node lacks on which the scheduler would start the service.
+pub(crate) fn lack_of(cluster: &Cluster, place: &NodeAnswer) -> Option<FailoverObstacle> {
+    let is_allowed =
+        matches!(place.standing, PlacementStatus::Starts | PlacementStatus::Could | PlacementStatus::Follows(_));
+    let mut services = cluster.state().status.as_ref().filter(|_| is_allowed)?.resources.iter();
+    let service =
+        services.find(|item| *item.id() == place.about || item.primitives().any(|part| part.id == place.about))?;
+    cluster.lack_on(&place.node, service.id())
+}
+
+fn not_selected(place: &NodeAnswer) -> Option<&Reason> {
+    place.reasons.iter().find(|reason| matches!(reason.cause, Cause::Exclusive { .. } | Cause::NotEnabled))
+}
+
+fn details(cluster: &Cluster, place: &NodeAnswer) -> Vec<IndentedLine> {
+    let mut lines = Vec::new();
+    for reason in place.reasons.iter().chain(place.waits.iter().take(MOST_WAITS)) {
+        lines.extend(reason_lines(cluster, reason, place));
+    }
+    if place.waits.len() > MOST_WAITS {
+        let line = Line::of(Tone::Dim, format!("and for {} more", place.waits.len() - MOST_WAITS));
+        lines.push(IndentedLine { indent: 2, line });
+    }
+    if !place.unpromoted.is_empty() {
+        lines.push(IndentedLine { indent: 2, line: Line::of(Tone::Warn, "not promoted:") });
+    }
+    lines.extend(place.unpromoted.iter().flat_map(|reason| reason_lines(cluster, reason, place)));
+    lines
+}
+
+fn standing(place: &NodeAnswer, why: &WhyAnswer) -> (Tone, String) {
+    match &place.standing {
+        PlacementStatus::Runs(role) if why.fencing.as_ref() == Some(&place.node) => {
+            (Tone::Bad, format!("{role}, node must be fenced first"))
+        }
+        PlacementStatus::Runs(role) if place.reasons.is_empty() => (labels::role_tone(role), role.to_string()),
+        PlacementStatus::Runs(role) if place.reasons.iter().any(|reason| reason.cause.is_block()) => {
+            (Tone::Bad, format!("{role}, blocked"))
+        }
+        PlacementStatus::Runs(Role::Migrating) => (Tone::Accent, "Migrating away".to_owned()),
+        PlacementStatus::Runs(role) => (Tone::Warn, format!("{role}, but would not stay here")),
+        PlacementStatus::Starts if place.waits.iter().any(|wait| matches!(wait.cause, Cause::AwaitsUnfencing(_))) => {
+            (Tone::Warn, "cannot start here before unfencing".to_owned())
+        }
+        PlacementStatus::Starts if why.fencing.is_some() => (Tone::Warn, "would start here after fencing".to_owned()),
+        PlacementStatus::Starts if !place.waits.is_empty() => (Tone::Warn, "would start here, but waits".to_owned()),
+        PlacementStatus::Starts => (Tone::Good, "would start here".to_owned()),
+        PlacementStatus::Could => (Tone::Plain, "could run here".to_owned()),
+        PlacementStatus::Follows(with) => (Tone::Good, format!("can take over: follows {with} (Promoted)")),
+        PlacementStatus::Away => (Tone::Warn, "cannot run here".to_owned()),
+        PlacementStatus::Unknown => (Tone::Dim, "unknown".to_owned()),
+    }
+}
+
+/// A reason, its constraint, its chain and its fix.
+fn reason_lines(cluster: &Cluster, reason: &Reason, place: &NodeAnswer) -> Vec<IndentedLine> {
+    let mut below = Vec::from_iter(constraint_line(reason));
+    let mut earlier = place.obstacles().take_while(|other| !core::ptr::eq(*other, reason));
+    let is_repeated = !reason.behind.is_empty() && earlier.any(|other| other.behind.last() == reason.behind.last());
+    // The other resource is no problem if the node can take over, or if there is an earlier reason.
+    let is_harmless = matches!(&reason.cause, Cause::With { on, .. } if !on.is_empty())
+        && (matches!(place.standing, PlacementStatus::Follows(_)) || place.reasons.first() != Some(reason));
+    if !is_harmless && !is_repeated {
+        below.extend(chain_lines(reason));
+        below.extend(fix_line(cluster, reason, &place.node));
+    }
+    with_details(reason, below)
+}
+
+fn with_details(reason: &Reason, below: impl IntoIterator<Item = Line>) -> Vec<IndentedLine> {
+    let first = IndentedLine { indent: 2, line: Line::plain(reason.description()) };
+    core::iter::once(first).chain(below.into_iter().map(|line| IndentedLine { indent: 4, line })).collect()
+}
+
+fn chain_lines(reason: &Reason) -> Vec<Line> {
+    let Some((end, between)) = reason.behind.split_last() else { return Vec::new() };
+    let mut lines: Vec<_> = between.iter().take(MOST_LINKS).map(|link| Line::plain(link.description())).collect();
+    if between.len() > MOST_LINKS {
+        lines
+            .push(Line::of(Tone::Dim, format!("and so on, through {}", count(between.len() - MOST_LINKS, "resource"))));
+    }
+    lines.push(Line::of(Tone::Warn, end.description()));
+    lines.extend(constraint_line(&end.reason));
+    lines
+}
+
+fn constraint_line(reason: &Reason) -> Option<Line> {
+    let origin = reason.origin().map_or_else(String::new, |left| format!(", {}", labels::left_over(left)));
+    let age = reason.age().map_or_else(String::new, |age| format!(", at least {} old", span(age)));
+    Some(Line::of(Tone::Dim, format!("constraint {}{origin}{age}", reason.constraint()?)))
+}
+
+fn fix_line(cluster: &Cluster, reason: &Reason, node: &NodeName) -> Option<Line> {
+    Some(Line::fix(cluster.render(&reason.fix_in_hatui(node, cluster)?)))
+}

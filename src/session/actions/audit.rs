@@ -1,0 +1,220 @@
+//! The audit of changes, and the stored durations of failovers and actions.
+
+use core::time::Duration;
+use std::collections::BTreeSet;
+
+use serde::{Deserialize, Deserializer, Serialize};
+
+use super::{Actions, MAX_TIMES, Stage};
+use crate::action::intent::Intent;
+use crate::action::{Downtime, OutageTimeline, Outcome};
+use crate::model::{ResourceId, Text};
+use crate::session::Session;
+use crate::session::context::SessionContext;
+use crate::session::effect::Effect;
+use crate::wire::{Argv, Exit, NodeKey, Stamp};
+
+/// A command that changed something, for the audit.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Audit {
+    /// When it started.
+    pub at: Stamp,
+    /// The name of the cluster.
+    pub cluster: String,
+    /// The node.
+    pub node: NodeKey,
+    /// The command.
+    pub argv: Argv,
+    /// Its exit; `None`: hatui ended first.
+    pub exit: Option<Exit>,
+    /// The start of its standard error.
+    pub stderr: Text,
+    /// Its duration; without an exit, until hatui ended.
+    pub took: Duration,
+    /// The unique ID of the action: the start of the session, and a number.
+    pub plan: String,
+    /// The title of the action.
+    pub title: String,
+}
+
+/// The stored duration of a failover or action.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct DurationRecord {
+    /// The name of the cluster.
+    pub cluster: String,
+    /// When it started, in microseconds since 1970.
+    pub at: u64,
+    /// The title of the action, or the first event of the failover.
+    pub title: String,
+    /// The kind of action, to compare with others; empty: not by an action.
+    pub kind: String,
+    /// The duration, in milliseconds.
+    pub took_ms: u64,
+    /// The longest downtime of a service; `None`: no service was down.
+    #[serde(default, skip_serializing_if = "Option::is_none", alias = "away_ms", deserialize_with = "any_downtime")]
+    pub down: Option<Downtime>,
+    /// The service with the longest downtime.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub service: Option<String>,
+    /// Whether a service was still down at the end: its downtime was longer than measured.
+    #[serde(default, skip_serializing_if = "core::ops::Not::not", alias = "still_away")]
+    pub still_down: bool,
+    /// The outcome of the action; `None`: not by an action, or unknown.
+    #[serde(default, skip_serializing_if = "Option::is_none", deserialize_with = "any_outcome")]
+    pub outcome: Option<String>,
+    /// The phases, each with its start in milliseconds.
+    #[serde(default)]
+    pub phases: Vec<(String, u64)>,
+}
+
+/// Reads a downtime of any format. Format 1 had one number, in milliseconds.
+fn any_downtime<'de, D: Deserializer<'de>>(stored: D) -> Result<Option<Downtime>, D::Error> {
+    #[derive(Deserialize)]
+    #[serde(untagged)]
+    enum StoredDowntime {
+        Exact(u64),
+        Range(Downtime),
+    }
+    Ok(Option::deserialize(stored)?.map(|downtime| match downtime {
+        StoredDowntime::Exact(milliseconds) => Downtime::from_millis(milliseconds),
+        StoredDowntime::Range(downtime) => downtime,
+    }))
+}
+
+/// Reads an outcome of any format. Format 1 had other words for three of them.
+fn any_outcome<'de, D: Deserializer<'de>>(stored: D) -> Result<Option<String>, D::Error> {
+    Ok(Option::<String>::deserialize(stored)?.map(|outcome| match outcome.as_str() {
+        "not done" => "failed".to_owned(),
+        "not begun" => "not started".to_owned(),
+        "not known" => "unknown".to_owned(),
+        _ => outcome,
+    }))
+}
+
+/// A duration in milliseconds.
+fn ms(span: Duration) -> u64 {
+    u64::try_from(span.as_millis()).unwrap_or(u64::MAX)
+}
+
+impl DurationRecord {
+    /// Whether both are the same failover or action; one may be more complete.
+    pub fn is_same(&self, other: &Self) -> bool {
+        (&self.cluster, self.at, &self.title) == (&other.cluster, other.at, &other.title)
+    }
+
+    /// Whether it counts as a measurement: stopped and failed actions do not.
+    pub fn is_measure(&self) -> bool {
+        let done = [Outcome::Done.word(), Outcome::DoneWithWarnings.word()];
+        self.outcome.as_ref().is_none_or(|outcome| done.contains(&outcome.as_str()))
+    }
+
+    /// The duration of an outage measured by the stopwatch.
+    pub fn of(cluster: &str, kind: &str, outage: &OutageTimeline) -> Self {
+        let end = outage.ended.unwrap_or(outage.began);
+        let longest = outage.longest(end);
+        // The first mark of each phase counts.
+        let mut seen = BTreeSet::new();
+        let phases = outage.marks.iter().filter(|mark| seen.insert(mark.phase));
+        Self {
+            cluster: cluster.to_owned(),
+            at: outage.began.micros(),
+            title: outage.title.to_string(),
+            kind: kind.to_owned(),
+            took_ms: ms(end.since(outage.began)),
+            down: longest.map(|(_, downtime)| downtime),
+            service: longest.map(|(id, _)| id.to_string()),
+            still_down: outage.is_down(),
+            outcome: None,
+            phases: phases.map(|mark| (mark.phase.word().to_owned(), ms(mark.at.since(outage.began)))).collect(),
+        }
+    }
+}
+
+/// The kind of an action: what is done to which resource; the target node does not matter.
+pub(super) fn kind(intent: &Intent) -> String {
+    match intent {
+        Intent::Move { resource, .. } => format!("move {resource}"),
+        Intent::Standby(_, on) => format!("standby {on:?}"),
+        Intent::Fence(_, how) => format!("fence {}", how.word()),
+        Intent::Edit(_) => "edit".to_owned(),
+        other => other.title(),
+    }
+}
+
+impl Session {
+    /// The measured durations in this cluster, newest first.
+    pub(crate) fn times(&self) -> impl Iterator<Item = &DurationRecord> {
+        let mut times: Vec<_> = self.measured_times().collect();
+        times.sort_by_key(|time| core::cmp::Reverse(time.at));
+        times.into_iter()
+    }
+
+    /// Those that the stopwatch has measured.
+    pub(crate) fn measured_times(&self) -> impl Iterator<Item = &DurationRecord> {
+        let cluster = self.context.name();
+        self.actions.times.iter().rev().filter(move |time| time.cluster == cluster)
+    }
+
+    /// The last successful action of the same kind. Edits differ too much to have one.
+    #[doc(hidden)]
+    pub fn last_duration(&self, intent: &Intent) -> Option<&DurationRecord> {
+        let kind = kind(intent);
+        self.measured_times().find(|time| time.kind == kind && time.is_measure()).filter(|_| !intent.is_edit())
+    }
+
+    /// The last downtime of one of these services during a move; `None`: unknown.
+    pub fn last_downtime(&self, services: &[ResourceId]) -> Option<Downtime> {
+        let moves = |time: &DurationRecord| ["move ", "standby "].iter().any(|kind| time.kind.starts_with(kind));
+        let is_of_service =
+            |time: &DurationRecord| services.iter().any(|id| time.service.as_deref() == Some(id.as_str()));
+        let mut times = self.measured_times().filter(|time| moves(time) && time.is_measure() && !time.still_down);
+        times.find(|time| is_of_service(time))?.down
+    }
+}
+
+impl Actions {
+    /// Stores ended outages of the stopwatch; a more complete one replaces the stored one.
+    pub(super) fn store_times(&mut self, context: &mut SessionContext) {
+        for outage in self.stopwatch.take_news() {
+            self.store_time(&outage, context);
+        }
+    }
+
+    /// Stores the outcome of the action with its duration, also if all services were back before the verdict.
+    pub(super) fn store_outcome(&mut self, context: &mut SessionContext) {
+        self.store_times(context);
+        if let Some(Stage::Over { course: Some(outage), .. }) = self.current.as_ref().map(|current| &current.stage)
+            && outage.ended.is_some()
+        {
+            let outage = outage.clone();
+            self.store_time(&outage, context);
+        }
+    }
+
+    fn store_time(&mut self, outage: &OutageTimeline, context: &mut SessionContext) {
+        let stage = self.current.as_ref().map(|current| &current.stage);
+        let plan = stage.and_then(Stage::plan).filter(|plan| outage.by_action && *outage.title == *plan.title);
+        let kind = plan.map(|plan| kind(&plan.intent)).unwrap_or_default();
+        let mut time = DurationRecord::of(&context.name(), &kind, outage);
+        if let Some(Stage::Over { verdict, course: Some(finished), .. }) = stage
+            && outage.by_action
+            && finished.began == outage.began
+        {
+            time.outcome = Some(verdict.outcome.word().to_owned());
+        }
+        if let Some(earlier) = self.times.iter_mut().rev().find(|earlier| earlier.is_same(&time)) {
+            time.kind.clone_from(&earlier.kind);
+            time.outcome = time.outcome.or_else(|| earlier.outcome.clone());
+            if *earlier == time {
+                return;
+            }
+            *earlier = time.clone();
+        } else {
+            if self.times.len() >= MAX_TIMES {
+                self.times.pop_front();
+            }
+            self.times.push_back(time.clone());
+        }
+        context.effects.push(Effect::KeepTime(time));
+    }
+}

@@ -1,0 +1,224 @@
+//! Actions: one at a time, from the intent to the verdict.
+
+mod audit;
+mod edit;
+mod flow;
+mod leftovers;
+mod measured;
+mod previewing;
+pub(crate) mod quit;
+mod unattended;
+mod undo_list;
+
+use std::collections::{BTreeMap, VecDeque};
+
+use super::effect::Effect;
+use crate::action::intent::Intent;
+use crate::action::journal::JournalEntry;
+use crate::action::plan::ActionPlan;
+use crate::action::review::places::PlaceChange;
+use crate::action::{ActionVerdict, Execution, OutageTimeline, RunTag, Stopwatch};
+use crate::forecast::preview::Preview;
+use crate::model::{Placement, Text};
+use crate::session::Session;
+use crate::session::context::SessionNews;
+use crate::situation::Situation;
+use crate::situation::remark::Refusal;
+use crate::text::LineEdit;
+use crate::wire::{RunId, Stamp};
+
+pub use audit::{Audit, DurationRecord};
+pub(super) use previewing::PreviewQueries;
+pub(crate) use undo_list::{StoreReading, UndoList};
+
+/// The number of stored durations.
+const MAX_TIMES: usize = 200;
+
+/// The state of actions.
+#[derive(Debug, Default)]
+pub struct Actions {
+    pub(crate) stopwatch: Stopwatch,
+    pub(crate) current: Option<CurrentAction>,
+    pub(crate) edits: Box<edit::Edits>,
+    pub(crate) undo_list: UndoList,
+    /// The running commands of the current action, with the tag that the execution gave them.
+    runs: BTreeMap<RunId, RunTag>,
+    queries: Box<previewing::PreviewQueries>,
+    /// The forecast for the removal of the temporary constraint, after a failure.
+    release: Option<Box<super::forecast::ForecastRun>>,
+    /// The number of the current preview.
+    plan_number: u64,
+    /// Changes left over from earlier sessions.
+    past_leftovers: Vec<JournalEntry>,
+    /// Temporary changes of this session that are not undone yet.
+    own_leftovers: Vec<JournalEntry>,
+    /// Whether the user quits while an action runs.
+    pub(crate) quit_state: quit::QuitState,
+    /// Whether the left-over changes of earlier sessions were offered for undo.
+    leftovers_offered: bool,
+    /// Whether the page of the running action shows its steps instead of the stage.
+    pub(crate) shows_commands: bool,
+    times: VecDeque<DurationRecord>,
+    pub(crate) lent: super::released::LentAction,
+    pub(crate) lent_entries: super::released::LentEntries,
+}
+
+/// An entry in a menu of actions.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Offer {
+    /// The action.
+    pub intent: Intent,
+    /// Its label.
+    pub label: String,
+    /// A short explanation; may be empty.
+    pub doc: String,
+}
+
+/// The current action.
+#[derive(Debug, Clone)]
+pub struct CurrentAction {
+    /// Its stage.
+    pub stage: Stage,
+    /// The name typed to confirm it.
+    pub typed: LineEdit,
+    /// Whether the statement is confirmed.
+    pub stated: bool,
+    /// The selected button: `true` is "Run it", `false` is "Cancel".
+    pub chosen: bool,
+    pub(crate) yes: YesGuard,
+    /// Why the preview was refreshed; `None`: it is the first one.
+    pub refreshed: Option<Text>,
+    /// Whether its page shows the exact commands.
+    pub(crate) is_unfolded: bool,
+    /// Where the resources ran when it was confirmed.
+    places_before: Placement,
+    /// What has started, stopped or moved, once it is done.
+    pub(crate) place_changes: Vec<PlaceChange>,
+}
+
+/// What keeps `y` from running a preview that nobody has seen.
+#[derive(Debug, Clone, Copy, Default)]
+pub(crate) struct YesGuard {
+    /// Whether the present stage has been on the terminal.
+    pub(crate) is_drawn: bool,
+    /// When `y` was last refused. One that follows at once comes from a key that is held down.
+    pub(crate) refused_at: Option<Stamp>,
+}
+
+/// The stage of an action.
+#[derive(Debug, Clone)]
+pub enum Stage {
+    /// Refused. It is planned again once the reasons are gone.
+    Refused { intent: Box<Intent>, refusal: Refusal },
+    /// The preview is running.
+    Previewing {
+        plan: Box<ActionPlan>,
+        /// When the preview started.
+        since: Stamp,
+    },
+    /// The preview is done: the action can be confirmed.
+    Ready { plan: Box<ActionPlan>, preview: Box<Preview> },
+    /// The action is running.
+    Running { execution: Box<Execution>, preview: Box<Preview> },
+    /// The action has ended.
+    Over {
+        plan: Box<ActionPlan>,
+        verdict: ActionVerdict,
+        /// The timeline with the downtimes; `None`: no service was down.
+        course: Option<OutageTimeline>,
+    },
+}
+
+impl Stage {
+    /// The plan; `None`: refused.
+    pub fn plan(&self) -> Option<&ActionPlan> {
+        match self {
+            Self::Refused { .. } => None,
+            Self::Previewing { plan, .. } | Self::Ready { plan, .. } | Self::Over { plan, .. } => Some(plan),
+            Self::Running { execution, .. } => Some(execution.action_plan()),
+        }
+    }
+
+    /// Whether the action is running.
+    pub fn is_running(&self) -> bool {
+        matches!(self, Self::Running { .. })
+    }
+}
+
+impl Actions {
+    /// The current action.
+    #[doc(hidden)]
+    pub fn current_action(&self) -> Option<&CurrentAction> {
+        self.current.as_ref()
+    }
+
+    /// A number that rises each time an action is planned, also when its preview is refreshed.
+    pub(crate) fn plan_number(&self) -> u64 {
+        self.plan_number
+    }
+
+    /// The stopwatch for downtimes.
+    pub fn stopwatch(&self) -> &Stopwatch {
+        &self.stopwatch
+    }
+
+    /// Whether an action has not ended: refused, in preview or running.
+    pub(crate) fn is_active(&self) -> bool {
+        self.current.as_ref().is_some_and(|current| !matches!(current.stage, Stage::Over { .. }))
+    }
+
+    /// Whether the current action is for this intent.
+    pub(super) fn has_intent(&self, wanted: &Intent) -> bool {
+        self.current.as_ref().is_some_and(|current| match &current.stage {
+            Stage::Refused { intent, .. } => **intent == *wanted,
+            stage => stage.plan().is_some_and(|plan| plan.intent == *wanted),
+        })
+    }
+
+    /// Drops an action that has not begun.
+    pub(super) fn discard(&mut self, context: &mut super::context::SessionContext) {
+        if !self.is_running() {
+            self.current = None;
+            context.tell(SessionNews::ActionHidden);
+        }
+    }
+
+    pub(crate) fn is_running(&self) -> bool {
+        self.current.as_ref().is_some_and(|current| current.stage.is_running())
+    }
+}
+
+impl Session {
+    /// The state of actions.
+    pub fn actions(&self) -> &Actions {
+        &self.actions
+    }
+
+    /// Plans an action and starts its preview.
+    #[doc(hidden)]
+    pub fn preview_action(&mut self, intent: &Intent) -> Vec<Effect> {
+        self.begin_action(intent);
+        self.take_effects()
+    }
+
+    /// Confirms the action, for scripts: `typed` is the name to confirm, `stated` confirms the statement of the plan.
+    #[doc(hidden)]
+    pub fn confirm_action(&mut self, typed: &str, stated: bool) -> Vec<Effect> {
+        if let Some(current) = &mut self.actions.current {
+            (current.typed, current.stated) = (LineEdit::new(typed), stated);
+        }
+        self.actions.confirm(&mut self.context);
+        self.take_effects()
+    }
+
+    /// The left-over changes in this cluster, of earlier sessions and of this one.
+    #[doc(hidden)]
+    pub fn journal_entries(&self) -> Vec<&JournalEntry> {
+        self.actions.leftovers(&self.context)
+    }
+
+    /// The cluster for actions: live, also while the display is paused.
+    pub fn situation(&self) -> Situation<'_> {
+        self.context.situation()
+    }
+}

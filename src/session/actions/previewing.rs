@@ -1,0 +1,127 @@
+//! The queries behind the preview of the current action.
+
+use core::time::Duration;
+
+use crate::action::intent::Intent;
+use crate::action::plan::ActionPlan;
+use crate::action::{PreviewRequest, StepNode};
+use crate::forecast::preview::Preview;
+use crate::forecast::settle::Forecast;
+use crate::model::Text;
+use crate::model::drbd::openers::Openers;
+use crate::session::context::SessionContext;
+use crate::session::effect::NodeJob;
+use crate::session::forecast::ForecastRun;
+use crate::session::openers::OpenerReading;
+use crate::session::runs::CommandResult;
+use crate::situation::native;
+use crate::wire::{Argv, RunId, Stamp};
+
+/// The time limit of a dry run.
+const DRY_RUN_TIMEOUT: Duration = Duration::from_secs(10);
+
+/// How often the mounts are read again while a preview is shown. A mount leaves no trace in the cluster.
+const MOUNT_INTERVAL: Duration = Duration::from_secs(10);
+
+/// How long the preview of a fencing waits for the databases. The node to be fenced may hang.
+const FENCING_PATIENCE: Duration = Duration::from_secs(3);
+
+#[derive(Debug, Default)]
+pub(in crate::session) struct PreviewQueries {
+    dry_run: Option<RunId>,
+    running: Option<ForecastRun>,
+    began: Stamp,
+    /// Whether it is that of a fencing.
+    is_urgent: bool,
+    pub(crate) preview: Preview,
+    pub(crate) forecast: Option<Forecast>,
+    /// The mounts for which the forecast was made.
+    openers: Openers,
+    last_reading: OpenerReading,
+}
+
+impl PreviewQueries {
+    pub(crate) fn start(plan: &ActionPlan, context: &mut SessionContext) -> Self {
+        let mut queries = Self::default();
+        if let PreviewRequest::DryRun(argv) = &plan.request {
+            queries.dry_run = Some(start_dry_run(plan, argv, context));
+        }
+        context.want_copies();
+        queries.began = context.now;
+        queries.is_urgent = matches!(plan.intent, Intent::Fence(..));
+        if let Some(steps) = plan.forecast_steps(context.situation()) {
+            let inputs = plan.forecast_inputs(context.situation());
+            queries.running = Some(ForecastRun::start(plan.asked.0.clone(), steps, inputs, context));
+        }
+        queries
+    }
+
+    pub(crate) fn is_running(&self) -> bool {
+        self.dry_run.is_some() || self.running.is_some()
+    }
+
+    /// Whether its own commands have ended, and the databases have answered.
+    pub(super) fn is_complete(&self, context: &SessionContext) -> bool {
+        let has_waited = self.is_urgent && context.now.since(self.began) >= FENCING_PATIENCE;
+        !self.is_running() && (has_waited || !context.cluster.databases.await_answers(self.began))
+    }
+
+    pub(crate) fn on_run_ended(
+        &mut self,
+        plan: &ActionPlan,
+        run: RunId,
+        ended: &CommandResult,
+        context: &mut SessionContext,
+    ) {
+        self.last_reading.on_run_ended(run, ended, context);
+        if self.dry_run.take_if(|own| *own == run).is_some() {
+            self.preview = dry_run(ended);
+        }
+
+        let Some(running) = &mut self.running else { return };
+        let Some(settled) = running.on_run_ended(run, ended, context) else { return };
+        if let PreviewRequest::Copy(_) = plan.request {
+            self.preview = Preview::of(settled.output).with_fence_action(&plan.intent);
+        }
+        self.forecast = Some(self.preview.completed(settled.forecast, context.situation()));
+        self.last_reading = core::mem::take(&mut running.openers);
+        self.openers.clone_from(&self.last_reading.found);
+        self.running = None;
+    }
+
+    /// Whether a mount, or the programs that use it, have changed since the forecast. Starts the next reading if it is due.
+    pub(super) fn have_mounts_changed(&mut self, context: &mut SessionContext) -> bool {
+        if self.openers.is_empty() || self.last_reading.is_running() {
+            return false;
+        }
+        let mut read =
+            self.last_reading.found.iter().filter_map(|(node, now)| self.openers.get(node).zip(now.as_ref().ok()));
+        if read.any(|(before, now)| before.as_ref().ok().is_none_or(|before| now.differs_from(before))) {
+            return true;
+        }
+
+        if context.now.since(self.last_reading.since) >= MOUNT_INTERVAL {
+            self.last_reading = OpenerReading::start(&[], context);
+        }
+        false
+    }
+}
+
+fn start_dry_run(plan: &ActionPlan, argv: &Argv, context: &mut SessionContext) -> RunId {
+    let dry_run_step = plan.steps.iter().find(|step| native::dry_run(&step.argv) == *argv);
+    let node = match dry_run_step.or(plan.steps.first()).map(|step| &step.at) {
+        Some(StepNode::Node(name)) => context.cluster.state().node(name).and_then(|row| row.key.clone()),
+        _ => None,
+    };
+    context.run_check(node.unwrap_or_else(|| plan.asked.0.clone()), NodeJob::Ask(argv.clone()), DRY_RUN_TIMEOUT)
+}
+
+/// The result of a dry run.
+fn dry_run(ended: &CommandResult) -> Preview {
+    if !ended.exit.success() {
+        let stderr = Text::from_bytes(&ended.stderr);
+        return Preview::missing(format!("dry run of drbdadm failed ({}): {stderr}", ended.exit));
+    }
+    let lines = String::from_utf8_lossy(&ended.stdout);
+    Preview { dry_run: lines.lines().take(40).map(Text::new).collect(), ..Preview::default() }
+}

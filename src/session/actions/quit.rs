@@ -1,0 +1,132 @@
+//! Quitting while an action runs: its temporary changes are undone first, if possible. A lost terminal cancels nothing.
+
+use core::time::Duration;
+
+use super::{Actions, Stage};
+use crate::action::Execution;
+use crate::action::journal::JournalEntry;
+use crate::session::Session;
+use crate::session::context::{SessionContext, SessionNews};
+use crate::wire::Stamp;
+
+/// The time limit for undoing: a session manager sends SIGKILL not long after this.
+const UNDO_TIMEOUT: Duration = Duration::from_secs(10);
+
+/// The state of quitting.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub(crate) enum QuitState {
+    /// Not quitting.
+    #[default]
+    No,
+    /// Quit was pressed while an action runs, or a node is in standby for rolling maintenance: a second time confirms it.
+    Asked,
+    /// The action is being stopped, since this time.
+    Since(Stamp),
+    /// The terminal is gone: hatui ends when the action has its verdict.
+    AfterAction,
+}
+
+impl QuitState {
+    /// Whether hatui ends with the action, at the latest.
+    pub(super) fn is_ending(self) -> bool {
+        matches!(self, Self::Since(_) | Self::AfterAction)
+    }
+}
+
+impl Actions {
+    /// Quits; while an action runs, or if something else stays `unfinished`, only after a second press.
+    pub(crate) fn request_quit(&mut self, unfinished: Option<String>, context: &mut SessionContext) {
+        match (self.quit_state, unfinished) {
+            (QuitState::No, _) if self.is_running() => {
+                self.quit_state = QuitState::Asked;
+                context.tell(SessionNews::ActionInTheWay);
+                context.notify("action still running: press again to cancel it and quit");
+            }
+            (QuitState::Asked, _) if self.is_running() => self.cancel_and_quit(context),
+            (QuitState::No, Some(unfinished)) => {
+                self.quit_state = QuitState::Asked;
+                context.notify(format!("{unfinished}; press q again to quit"));
+            }
+            _ => context.quit(),
+        }
+    }
+
+    /// Quits without confirmation, for signals.
+    pub(crate) fn terminate(&mut self, context: &mut SessionContext) {
+        match self.quit_state {
+            _ if !self.is_running() => context.quit(),
+            QuitState::Since(_) => {}
+            QuitState::No | QuitState::Asked | QuitState::AfterAction => self.cancel_and_quit(context),
+        }
+    }
+
+    /// Quits without a terminal. A cancel halfway would interrupt the service for nothing, so a confirmed action goes on.
+    pub(crate) fn hang_up(&mut self, context: &mut SessionContext) {
+        if !self.is_running() {
+            context.quit();
+        } else if !self.quit_state.is_ending() {
+            self.quit_state = QuitState::AfterAction;
+        }
+    }
+
+    /// Cancels the first press of quit: another key was pressed.
+    pub(crate) fn cancel_quit(&mut self) {
+        if self.quit_state == QuitState::Asked {
+            self.quit_state = QuitState::No;
+        }
+    }
+
+    fn cancel_and_quit(&mut self, context: &mut SessionContext) {
+        self.quit_state = QuitState::Since(context.now);
+        self.advance(context, Execution::cancel);
+        let seconds = UNDO_TIMEOUT.as_secs();
+        context.notify(format!("stopping the action, then quitting (max. {seconds} s); press again to quit now"));
+    }
+
+    /// Whether hatui can end: the changes are undone, or the time limit is over.
+    pub(super) fn can_quit(&self, context: &SessionContext) -> bool {
+        let QuitState::Since(since) = self.quit_state else { return false };
+        (self.own_leftovers.is_empty() && !context.is_changing()) || context.now.since(since) >= UNDO_TIMEOUT
+    }
+}
+
+impl Session {
+    /// Messages for the shell after quitting: the result of the action, and what is left over, with its fix.
+    pub(crate) fn exit_messages(&self) -> Vec<String> {
+        let unfinished = self
+            .is_patching()
+            .then(|| "rolling maintenance has not ended; fix: hatui cluster rolling --resume".to_owned());
+        let mut messages = Vec::from_iter(unfinished);
+        if !self.actions.quit_state.is_ending() {
+            return messages;
+        }
+        if let Some(current) = &self.actions.current {
+            let title = current.stage.plan().map(|plan| plan.title.clone()).unwrap_or_default();
+            messages.push(match &current.stage {
+                Stage::Over { verdict, .. } => {
+                    let notes: Vec<String> = verdict.notes.iter().map(|note| format!("; {note}")).collect();
+                    format!("{title}: {}{}", verdict.outcome.word(), notes.concat())
+                }
+                Stage::Running { execution, .. } if !execution.has_begun() => {
+                    format!("{title}: cancelled; nothing was changed")
+                }
+                Stage::Running { execution, .. } if execution.action_plan().intent.is_of_stack() => {
+                    format!("{title}: cancelled, result unknown; nothing is undone: run it again to continue")
+                }
+                Stage::Running { .. } if self.actions.own_leftovers.is_empty() => {
+                    format!("{title}: cancelled, result unknown; nothing left over")
+                }
+                Stage::Running { .. } => format!("{title}: cancelled"),
+                _ => format!("{title}: nothing was run"),
+            });
+        }
+        for leftover in self.actions.own_leftovers.iter().filter_map(JournalEntry::left) {
+            messages.push(format!(
+                "left over: {}; fix: {}; or start hatui again and press U",
+                leftover.description(),
+                leftover.undo()
+            ));
+        }
+        messages
+    }
+}

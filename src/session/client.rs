@@ -1,0 +1,146 @@
+//! The client of a session. There is none unless the command line has asked for it, or the cluster is simulated.
+
+use core::time::Duration;
+
+use super::effect::Effect;
+use crate::model::units::joined;
+use crate::model::{Item, Primitive, ResourceId};
+use crate::sequence::drill::client::{ClientChoice, ClientTarget, ServiceClient};
+use crate::sequence::drill::records::record_file;
+use crate::sequence::drill::{service_item, serving_node};
+use crate::session::Session;
+use crate::wire::Argv;
+
+const REMOVAL_TIMEOUT: Duration = Duration::from_secs(20);
+
+/// The client that the command line asks for.
+#[derive(Debug, Clone)]
+pub struct WantedClient {
+    /// `None`: the first one with an address.
+    pub service: Option<ResourceId>,
+    /// What it asks.
+    pub choice: ClientChoice,
+    /// Whether it also writes records to the file system of the service.
+    pub writes: bool,
+}
+
+#[derive(Debug, Default)]
+pub(crate) struct ClientSlot {
+    /// It waits for the status and the configuration.
+    wanted: Option<WantedClient>,
+    pub(crate) running: Option<ServiceClient>,
+    /// Whether its writer may run. In a drill, nothing is written before the confirmation.
+    pub(crate) may_write: bool,
+    /// Whether a drill is only previewed, so that it sends no request.
+    pub(super) is_dry_run: bool,
+}
+
+impl Session {
+    #[doc(hidden)]
+    pub fn want_client(&mut self, wanted: WantedClient) {
+        self.client.may_write = self.is_simulated() && self.drill.is_none();
+        self.client.wanted = Some(wanted);
+    }
+
+    /// The name of the service that a resource is a part of: that of its group, or else its own.
+    pub(crate) fn service_name<'a>(&'a self, part: &'a str) -> &'a str {
+        let mut groups = self
+            .live()
+            .state()
+            .status
+            .iter()
+            .flat_map(|status| &status.resources)
+            .filter(|item| is_service(item) && matches!(item, Item::Group(_)));
+        let group = groups.find(|group| group.primitives().any(|member| member.id.as_str() == part));
+        group.map_or(part, |group| group.id().as_str())
+    }
+
+    pub(crate) fn send_no_requests(&mut self) {
+        self.client.is_dry_run = true;
+    }
+
+    pub(crate) fn client(&self) -> Option<&ServiceClient> {
+        self.client.running.as_ref()
+    }
+
+    /// Whether the client waits only for the configuration.
+    pub(crate) fn is_client_starting(&self) -> bool {
+        self.client.wanted.is_some() && self.wanted_service().is_ok()
+    }
+
+    /// `Err`: why there is no such service.
+    pub(crate) fn wanted_service(&self) -> Result<&Item, String> {
+        let resources = self.live().state().status.iter().flat_map(|status| &status.resources);
+        let mut services = resources.filter(|item| is_service(item));
+        if let Some(id) = self.client.wanted.as_ref().and_then(|wanted| wanted.service.as_ref()) {
+            let has_name = |item: &&Item| {
+                item.id() == id || item.primitives().any(|part| part.id.without_instance() == id.as_str())
+            };
+            let names = joined(services.clone().map(Item::id), ", ");
+            return services.find(has_name).ok_or_else(|| format!("no such service: {id}; the cluster has {names}"));
+        }
+        let single = services.filter(|item| item.only_node().is_some());
+        let first = single.min_by_key(|item| (!item.primitives().any(Primitive::has_address), !item.is_promotable()));
+        first.ok_or_else(|| "no service runs on exactly one node".to_owned())
+    }
+
+    pub(super) fn poll_client(&mut self) {
+        if self.is_client_starting() {
+            self.context.want_cib();
+            self.start_client();
+        }
+        let situation = self.context.situation();
+        let Some(client) = &mut self.client.running else { return };
+        // A command can write too, and the preview warns of a port.
+        let is_harmless = !self.client.is_dry_run
+            && !client.may_be_blocked
+            && !matches!(client.target, Some(ClientTarget::Command(_)));
+        let is_held = self.drill.is_some() && !self.client.may_write && !is_harmless;
+        if let Some(target) = client.target.clone().filter(|_| !client.is_started && !is_held) {
+            client.is_started = true;
+            return self.context.effects.push(Effect::StartClient(target));
+        }
+        if !self.client.may_write {
+            return;
+        }
+        let key = client.writer_due(situation).and_then(|node| situation.key_of(&node));
+        if let Some((key, writing)) = key.zip(client.writing.as_ref()) {
+            self.context.effects.push(Effect::Write(Some((key, writing.mount.clone()))));
+        }
+    }
+
+    fn start_client(&mut self) {
+        let (Some(wanted), Ok(service)) = (&self.client.wanted, self.wanted_service()) else { return };
+        if self.live().cib().whole().is_none() {
+            return;
+        }
+        let client = ServiceClient::new(service, wanted.choice.clone(), wanted.writes, self.situation());
+        if client.target.is_none() && wanted.choice == ClientChoice::Proposed && !self.is_simulated() {
+            self.context.notify(format!(
+                "no client: {} has no address, or no port that is known to be harmless; name one with --client",
+                client.service
+            ));
+        }
+        (self.client.wanted, self.client.running) = (None, Some(client));
+    }
+
+    /// Ends the writer, and removes its file where the service runs.
+    pub(super) fn stop_writing(&mut self) {
+        let Some(client) = self.client.running.as_mut().filter(|_| self.client.may_write) else { return };
+        let Some(writing) = client.writing.as_mut().filter(|writing| writing.records.has_writer()) else { return };
+        self.client.may_write = false;
+        self.context.effects.push(Effect::Write(None));
+        let situation = self.context.situation();
+        let node =
+            serving_node(situation, &client.service).or_else(|| service_item(situation, &client.service)?.only_node());
+        if let Some(key) = node.and_then(|node| situation.key_of(node)) {
+            let argv = Argv::new("env").args(["rm", "-f", "--", &record_file(&writing.mount)]);
+            writing.removal = Some(self.context.run_change(key, argv, REMOVAL_TIMEOUT, (0, "drill")));
+        }
+    }
+}
+
+/// Whether a resource serves users. Fence devices and measurements do not, and DRBD is shown by its copies.
+pub(crate) fn is_service(item: &Item) -> bool {
+    item.primitives().any(|part| !part.is_fence_device() && !part.is_drbd() && !part.measures_its_node())
+}

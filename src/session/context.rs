@@ -1,0 +1,110 @@
+//! The state that all parts of a session share: cluster, time, effects to perform, and news for a screen.
+//!
+//! It also has the running commands. Each part recognises its own by their `RunId`.
+
+use super::effect::Effect;
+use super::queries::{CheckScope, WantedAnswers};
+use super::runs::Runs;
+use crate::model::{CibVersion, Cluster, NodeName, Text};
+use crate::session::actions::Offer;
+use crate::situation::Situation;
+use crate::wire::Stamp;
+
+/// What a session tells its screen, if it has one.
+#[derive(Debug)]
+pub(crate) enum SessionNews {
+    Notice(String),
+    /// A new action replaces the last one.
+    ActionBegun,
+    ActionPlanned {
+        is_refresh: bool,
+    },
+    /// The action has reached another stage without a key.
+    ActionChanged,
+    /// It has begun to run, or has ended.
+    ActionAdvanced,
+    ActionConfirmed,
+    /// The user must deal with the running action first.
+    ActionInTheWay,
+    /// The action is dropped, or is a step of a run.
+    ActionHidden,
+    /// What earlier sessions have left over.
+    LeftOver(Vec<Offer>),
+    RollingRunWanted,
+    /// A drill has caused the fault with this caption.
+    FaultCaused(String),
+    /// A drill or a rolling run can be confirmed.
+    RunReady,
+}
+
+/// The state shared by all parts of a session. Each part owns the rest of its state.
+#[derive(Debug)]
+pub(crate) struct SessionContext {
+    pub(crate) cluster: Cluster,
+    /// The time of the last event.
+    pub(crate) now: Stamp,
+    /// When the session began.
+    pub(crate) started_at: Stamp,
+    pub(crate) news: Vec<SessionNews>,
+    pub(crate) runs: Runs,
+    /// What the runtime has to do, in order.
+    pub(crate) effects: Vec<Effect>,
+    /// The name that the user gave the cluster.
+    pub(crate) title: Option<Text>,
+    pub(crate) read_only: bool,
+    pub(crate) check_scope: CheckScope,
+    pub(crate) wanted: WantedAnswers,
+}
+
+impl SessionContext {
+    /// The cluster for actions: live, also while the display is paused.
+    pub(crate) fn situation(&self) -> Situation<'_> {
+        Situation { cluster: &self.cluster, now: self.now }
+    }
+
+    /// The name of the cluster: as the user gave it, else `cluster-name`; empty if there is none.
+    pub(crate) fn name(&self) -> String {
+        self.title.as_ref().or_else(|| self.cluster.name()).map(ToString::to_string).unwrap_or_default()
+    }
+
+    /// The nodes that Pacemaker reports.
+    pub(crate) fn members(&self) -> impl Iterator<Item = &NodeName> {
+        let members = self.cluster.state().status.iter().flat_map(|status| &status.members);
+        members.map(|member| &member.name)
+    }
+
+    /// The same, for the journal.
+    pub(crate) fn member_names(&self) -> Vec<String> {
+        self.members().map(ToString::to_string).collect()
+    }
+
+    /// The version of the CIB.
+    pub(crate) fn cib(&self) -> Option<CibVersion> {
+        // A user who may not ask Corosync sees no partitions.
+        let of_source = || Some(self.cluster.source()?.cib.as_ref()?.value.version);
+        self.cluster.state().partitions.first().and_then(|partition| partition.cib).or_else(of_source)
+    }
+
+    /// Whether the configuration has changed since this version.
+    pub(crate) fn is_reconfigured(&self, since: Option<CibVersion>) -> bool {
+        let epoch = |version: CibVersion| (version.admin_epoch, version.epoch);
+        self.cib().zip(since).is_some_and(|(now, then)| epoch(now) > epoch(then))
+    }
+
+    /// Whether nothing may be changed. Shows a notice then.
+    pub(crate) fn refuse_read_only(&mut self) -> bool {
+        if self.read_only {
+            self.notify("read-only: nothing can be changed");
+        }
+        self.read_only
+    }
+
+    /// Shows a notice until the next key.
+    pub(crate) fn notify(&mut self, message: impl Into<String>) {
+        self.tell(SessionNews::Notice(message.into()));
+    }
+
+    pub(crate) fn tell(&mut self, news: SessionNews) {
+        self.news.push(news);
+    }
+}

@@ -1,0 +1,322 @@
+//! A drill in a session: performs the orders of `sequence::drill::script`. On the stage, each key of the menu is a drill of one fault.
+
+mod survey;
+
+use core::time::Duration;
+
+use self::survey::{SurveyRun, has_switch_succeeded};
+use super::CheckScope;
+use super::context::SessionNews;
+use super::runs::CommandResult;
+use crate::action::journal::JournalEntry;
+use crate::model::run_mark::{RunKind, RunMark};
+use crate::model::{NodeName, Text};
+use crate::sequence::drill::engine::DrillOutcome;
+use crate::sequence::drill::plan::{FaultCause, FaultPlan, objection};
+use crate::sequence::drill::records::record_file;
+use crate::sequence::drill::script::{Drill, DrillOrder, DrillTerms};
+use crate::sequence::drill::{DrillFault, FaultResult, devices};
+use crate::sequence::follower::{ActionFollower, OrderEnd};
+use crate::sequence::mark::WRITE_LIMIT;
+use crate::sequence::surprise::Surprise;
+use crate::session::Session;
+use crate::syntax::to_command;
+use crate::wire::{Argv, Exit, RunId, Stamp};
+
+/// The timeout of a command, beyond the time that a fence agent may take.
+const COMMAND_TIMEOUT: Duration = Duration::from_mins(2);
+
+/// The exit codes with which `node.sh` refuses, and has changed nothing.
+const REFUSALS: [u8; 2] = [73, 77];
+
+#[derive(Debug, Default)]
+pub(crate) struct DrillSession {
+    /// `None`: the stage waits for a key.
+    pub(crate) drill: Option<Drill>,
+    pub(crate) is_on_stage: bool,
+    /// Those of earlier keys.
+    pub(crate) earlier: Vec<FaultResult>,
+    own_identity: Vec<Text>,
+    /// Those of the first drill. A later one on the stage has what the one before has measured.
+    terms: DrillTerms,
+    mark_write: Option<RunId>,
+    task: Option<DrillTask>,
+    /// That of the running fault.
+    entry: Option<JournalEntry>,
+}
+
+/// The order that is being performed.
+#[derive(Debug)]
+enum DrillTask {
+    Survey(Box<SurveyRun>),
+    Action(Box<ActionFollower>),
+    Command { run: RunId, is_switch: bool },
+}
+
+impl Session {
+    /// Allows drills. `own_identity`: the boot id and the machine id of the host on which hatui runs.
+    pub(crate) fn allow_drills(&mut self, own_identity: Vec<Text>) {
+        self.context.check_scope = CheckScope::Failover;
+        self.drill = (!self.is_read_only()).then(|| Box::new(DrillSession { own_identity, ..DrillSession::default() }));
+    }
+
+    pub(crate) fn set_drill_terms(&mut self, terms: DrillTerms) {
+        if let Some(session) = &mut self.drill {
+            session.terms = terms;
+        }
+    }
+
+    /// Begins the preview of these faults. The client must run.
+    pub(crate) fn preview_drill(&mut self, faults: &[DrillFault]) {
+        let now = self.context.now;
+        let mark = RunMark::new(RunKind::Drill, &self.context.plan_id(now.micros()), &self.operator(), now);
+        let Some(session) = &mut self.drill else { return };
+        if let Some(earlier) = &session.drill {
+            session.terms = earlier.terms.clone();
+        }
+        let earlier = session.drill.replace(Drill::new(faults, session.terms.clone(), mark, self.context.situation()));
+        session.earlier.extend(earlier.into_iter().flat_map(|drill| drill.results));
+        session.task = None;
+    }
+
+    /// Removes the mark of a drill, as that drill would at its end. Its hatui, if it still runs, begins no further fault.
+    pub(crate) fn abandon_drill(&mut self, mark: &RunMark) {
+        self.allow_drills(Vec::new());
+        self.preview_drill(&[]);
+        if let Some(drill) = self.drill_mut() {
+            drill.mark.take_over(mark);
+            (drill.is_confirmed, drill.course.outcome) = (true, Some(DrillOutcome::Cancelled));
+        }
+    }
+
+    pub(crate) fn drill(&self) -> Option<&Drill> {
+        self.drill.as_ref()?.drill.as_ref()
+    }
+
+    /// Whether the monitor was started for a drill.
+    pub(crate) fn is_drill_on_stage(&self) -> bool {
+        self.drill.as_ref().is_some_and(|session| session.is_on_stage)
+    }
+
+    /// The drill of the key that was pressed, until it is confirmed.
+    pub(crate) fn unconfirmed_drill(&self) -> Option<&Drill> {
+        self.drill().filter(|drill| !drill.is_confirmed && self.is_drill_on_stage())
+    }
+
+    /// Before the monitor ends, the records of a drill are removed. Returns whether it must wait for that.
+    pub(crate) fn ends_after_records(&mut self) -> bool {
+        if !self.is_drill_on_stage() || self.drill().is_some_and(Drill::is_running) || !self.client.may_write {
+            return false;
+        }
+        self.stop_writing();
+        self.ends_with_sequence |= self.is_drilling();
+        self.is_drilling()
+    }
+
+    /// Forgets the drill that is not confirmed, but not its terms.
+    pub(crate) fn drop_drill(&mut self) {
+        if let Some(session) = &mut self.drill {
+            session.terms = session.drill.take().map(|drill| drill.terms).unwrap_or_default();
+            session.task = None;
+        }
+    }
+
+    fn drill_mut(&mut self) -> Option<&mut Drill> {
+        self.drill.as_mut()?.drill.as_mut()
+    }
+
+    /// Whether a confirmed drill has not ended, or still removes its records.
+    pub(crate) fn is_drilling(&self) -> bool {
+        let writing = self.client().and_then(|client| client.writing.as_ref());
+        self.drill().is_some_and(Drill::is_running) || writing.is_some_and(|writing| writing.removal.is_some())
+    }
+
+    pub(crate) fn confirm_drill(&mut self) {
+        if let Some(drill) = self.drill.as_mut().and_then(|session| session.drill.as_mut()) {
+            drill.confirm(self.context.situation());
+            self.client.may_write |= drill.is_confirmed;
+        }
+    }
+
+    /// Begins no more faults. The running one is completed.
+    pub(crate) fn cancel_drill(&mut self) {
+        self.drill_mut().into_iter().for_each(|drill| drill.course.is_cancelled = true);
+    }
+
+    /// What drills have left behind, each with its fix. `hatui`: how it is called for this cluster.
+    pub(crate) fn drill_leftovers(&self, hatui: &str) -> Vec<String> {
+        let remains = self.journal_entries().into_iter().flat_map(|entry| entry.remains(self.situation()));
+        let of_cluster = remains.map(|remain| {
+            let command = to_command(&remain.way_back, self.situation());
+            format!("{}; fix: {hatui} {}", remain.description, command.as_deref().unwrap_or("undo --list"))
+        });
+        let running = self.drill().and_then(|drill| drill.course.current.as_ref());
+        let running = running.map(|own| {
+            let cut = if own.fault.plan.has_cut() { "; the cut expires by itself" } else { "" };
+            let began = crate::text::clock::time(own.began, self.utc_offset_s());
+            format!("{}, begun at {began}, has no result{cut}; see: {hatui} status", own.description)
+        });
+        let writing = self.client().and_then(|client| client.writing.as_ref());
+        let file = writing.filter(|own| own.records.has_writer() && !own.is_removed).map(|own| record_file(&own.mount));
+        let file = file.map(|file| format!("{file}; fix: remove it on the node with the service"));
+        let mark = self.drill().filter(|drill| drill.mark.is_held());
+        let mark = mark.map(|_| format!("the mark of this drill in the cluster; fix: {hatui} drill --abandon"));
+        running.into_iter().chain(mark).chain(of_cluster).chain(file).collect()
+    }
+
+    pub(super) fn on_drill_run_ended(&mut self, run: RunId, ended: &CommandResult) {
+        let writing = self.client.running.as_mut().and_then(|client| client.writing.as_mut());
+        if let Some(writing) = writing.filter(|writing| writing.removal == Some(run)) {
+            (writing.removal, writing.is_removed) = (None, ended.exit.success());
+        }
+        let Some(session) = &mut self.drill else { return };
+        if let Some(drill) = session.mark_write.take_if(|own| *own == run).and(session.drill.as_mut()) {
+            return drill.mark.ended(&ended.exit, ended.error_message(), self.context.now);
+        }
+        let is_switch = match &mut session.task {
+            Some(DrillTask::Survey(survey)) => return survey.on_run_ended(run, ended, &mut self.context),
+            Some(DrillTask::Command { run: own, is_switch }) if *own == run => *is_switch,
+            _ => return,
+        };
+        let end = match &ended.exit {
+            Exit::NotStarted(_) => OrderEnd::Refused(Surprise::new(ended.error_message())),
+            Exit::Code(code) if REFUSALS.contains(code) => {
+                OrderEnd::Refused(Surprise::new(Text::from_bytes(ended.stderr.trim_ascii()).as_str()))
+            }
+            _ if is_switch && !has_switch_succeeded(ended) => {
+                OrderEnd::Failed(Surprise::new("the fence device has failed"))
+            }
+            // The fault can take its own connection down. What the cluster does decides.
+            Exit::Code(0) | Exit::Lost => OrderEnd::Done(None),
+            _ => OrderEnd::Failed(Surprise::new(ended.error_message())),
+        };
+        session.end_order(end, self.context.now);
+    }
+
+    pub(super) fn poll_drill(&mut self) {
+        let Some(mut session) = self.drill.take() else { return };
+        let was_ready = session.drill.as_ref().is_some_and(Drill::is_ready);
+        self.follow_task(&mut session);
+        if session.drill.as_ref().is_some_and(|drill| drill.course.outcome.is_none()) {
+            for question in devices::questions(self.context.situation()) {
+                self.context.want_agent(question);
+            }
+        }
+        let (situation, stopwatch) = (self.context.situation(), self.actions.stopwatch());
+        let order = match (&mut session.drill, &mut self.client.running) {
+            (Some(drill), Some(client)) => drill.next_order(client, situation, stopwatch),
+            (Some(drill), None) => drill.release_mark(situation),
+            (None, _) => None,
+        };
+        let course = session.drill.as_ref().map(|drill| &drill.course);
+        let outcome = course.and_then(|course| course.outcome.clone());
+        // After a surprise, the entry stays until nothing is left of its fault.
+        let has_failed = matches!(outcome, Some(DrillOutcome::Failed(_) | DrillOutcome::Unknown(_)));
+        let is_over =
+            matches!(order, Some(DrillOrder::Cause(_))) || course.is_none_or(|course| course.current.is_none());
+        if let Some(entry) = session.entry.take_if(|_| is_over).filter(|_| !has_failed) {
+            self.actions.forget_entries(|own| *own == entry, &mut self.context);
+        }
+
+        match order {
+            Some(DrillOrder::Survey) => self.begin_survey(&mut session),
+            Some(DrillOrder::Cause(plan)) => self.cause_fault(&mut session, *plan),
+            Some(DrillOrder::Repair(cause)) => self.begin_task(&mut session, cause, "drill"),
+            Some(DrillOrder::Mark(order)) => {
+                session.mark_write = Some(self.context.run_change(order.node, order.argv, WRITE_LIMIT, (0, "drill")));
+            }
+            None => {}
+        }
+        let is_on_stage = session.is_on_stage;
+        self.drill = Some(session);
+        if !was_ready && self.drill().is_some_and(Drill::is_ready) {
+            self.context.tell(SessionNews::RunReady);
+        }
+        if !is_on_stage && outcome.is_some() {
+            self.stop_writing();
+        }
+    }
+
+    fn begin_survey(&mut self, session: &mut DrillSession) {
+        let (Some(drill), Some(service)) = (&mut session.drill, self.client().map(|own| own.service.clone())) else {
+            return;
+        };
+        match self.start_survey(&service, &drill.course.nodes, &session.own_identity) {
+            Ok(run) => session.task = Some(DrillTask::Survey(Box::new(run))),
+            Err(missing) => drill.surveyed(Err(missing), self.context.now),
+        }
+    }
+
+    fn cause_fault(&mut self, session: &mut DrillSession, plan: FaultPlan) {
+        let (context, title) = (&mut self.context, format!("drill: {}", plan.description));
+        if !plan.victims.is_empty() || plan.killed.is_some() {
+            let entry = JournalEntry {
+                nodes_off: plan.victims.iter().map(ToString::to_string).collect(),
+                killed: plan.killed.as_ref().map(ToString::to_string),
+                ..JournalEntry::blank((&context.name(), context.member_names()), &title, context.now.micros())
+            };
+            self.actions.remember(entry.clone(), context);
+            session.entry = Some(entry);
+        }
+        self.context.tell(SessionNews::FaultCaused(plan.caption));
+        self.begin_task(session, plan.cause, &title);
+    }
+
+    fn begin_task(&mut self, session: &mut DrillSession, cause: FaultCause, title: &str) {
+        match cause {
+            FaultCause::Action(intent) => {
+                session.task =
+                    Some(DrillTask::Action(Box::new(ActionFollower::new(intent, Duration::ZERO, self.context.now))));
+                self.follow_task(session);
+            }
+            FaultCause::Command { node, argv } => self.begin_command(session, &node, argv, None, title),
+            FaultCause::Switch { switch, on } => {
+                let argv = if on { switch.on } else { switch.off };
+                self.begin_command(session, &switch.user, argv, Some(switch.limit), title);
+            }
+        }
+    }
+
+    /// `switch_limit`: the time that a fence agent may take; `None`: it is another command.
+    fn begin_command(
+        &mut self,
+        session: &mut DrillSession,
+        node: &NodeName,
+        argv: Argv,
+        switch_limit: Option<Duration>,
+        title: &str,
+    ) {
+        let Some(key) = self.situation().key_of(node) else {
+            return session
+                .end_order(OrderEnd::Refused(Surprise::new(format!("{node} is not connected"))), self.context.now);
+        };
+        let run = self.context.run_change(key, argv, COMMAND_TIMEOUT + switch_limit.unwrap_or_default(), (0, title));
+        session.task = Some(DrillTask::Command { run, is_switch: switch_limit.is_some() });
+    }
+
+    fn follow_task(&mut self, session: &mut DrillSession) {
+        match &mut session.task {
+            Some(DrillTask::Survey(run)) => {
+                if let (Some(survey), Some(drill)) = (self.survey_result(run), &mut session.drill) {
+                    drill.surveyed(survey, self.context.now);
+                    session.task = None;
+                }
+            }
+            Some(DrillTask::Action(follower)) => {
+                if let Some(end) = self.follow(follower, &objection) {
+                    session.end_order(end, self.context.now);
+                }
+            }
+            Some(DrillTask::Command { .. }) | None => {}
+        }
+    }
+}
+
+impl DrillSession {
+    fn end_order(&mut self, end: OrderEnd, at: Stamp) {
+        self.task = None;
+        if let Some(drill) = &mut self.drill {
+            drill.order_ended(end, at);
+        }
+    }
+}

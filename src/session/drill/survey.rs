@@ -1,0 +1,175 @@
+//! Runs the survey before a fault: a report from each node, the status of the power switch, and the what-if answers.
+
+use core::time::Duration;
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use crate::action::catalog;
+use crate::action::plan::ActionPlan;
+use crate::forecast::whatif;
+use crate::model::{NodeName, ResourceId, Takeover, Text};
+use crate::observe::stored::read_power;
+use crate::observe::sudo_refused;
+use crate::sequence::drill::engine::DrillWait;
+use crate::sequence::drill::measured::Measurements;
+use crate::sequence::drill::plan::{move_intent, moved_too, questions, unit_of};
+use crate::sequence::drill::survey::{DrillSurvey, MachineSurvey, node_call};
+use crate::sequence::drill::{devices, service_item, serving_node};
+use crate::sequence::rolling::itinerary;
+use crate::sequence::surprise::Surprise;
+use crate::session::actions::PreviewQueries;
+use crate::session::context::SessionContext;
+use crate::session::effect::NodeJob;
+use crate::session::runs::CommandResult;
+use crate::session::{QueryKind, Session};
+use crate::wire::{Exit, RunId};
+
+const REPORT_TIMEOUT: Duration = Duration::from_mins(1);
+
+#[derive(Debug)]
+pub(super) struct SurveyRun {
+    survey: DrillSurvey,
+    reports: BTreeMap<RunId, NodeName>,
+    switch_check: Option<RunId>,
+    moving: Option<(ActionPlan, PreviewQueries)>,
+    /// The nodes whose return is still to be simulated. One simulation runs at a time, after all else, to spare a slow node.
+    returning: Vec<NodeName>,
+    return_preview: Option<RunId>,
+    error: Option<DrillWait>,
+}
+
+/// Whether the fence agent has succeeded for each plug.
+pub(super) fn has_switch_succeeded(ended: &CommandResult) -> bool {
+    let reports = read_power(&ended.stdout);
+    ended.exit.success() && !reports.is_empty() && reports.iter().all(|report| report.is_on == Some(true))
+}
+
+impl SurveyRun {
+    pub(super) fn on_run_ended(&mut self, run: RunId, ended: &CommandResult, context: &mut SessionContext) {
+        if let Some((plan, queries)) = &mut self.moving {
+            queries.on_run_ended(plan, run, ended, context);
+        }
+        if let Some((plan, mut queries)) = self.moving.take_if(|(_, queries)| !queries.is_running()) {
+            let (situation, forecast) = (context.situation(), queries.forecast.take().map(Arc::new));
+            let plan = ActionPlan { forecast, ..plan }.previewed(&queries.preview, situation);
+            self.survey.moved_too = moved_too(&plan, &queries.preview, situation);
+        }
+        if self.switch_check.take_if(|own| *own == run).is_some()
+            && let Ok(switch) = &self.survey.switch
+            && !has_switch_succeeded(ended)
+        {
+            self.survey.switch = Err(format!("{} does not report {} as on", switch.device, self.survey.active));
+        }
+        if self.return_preview.take_if(|own| *own == run).is_some()
+            && let Some(node) = self.returning.pop()
+        {
+            let interruptions =
+                itinerary::interruptions(core::slice::from_ref(&node), &ended.preview_output(), context.situation());
+            self.survey.returns.insert(node, interruptions);
+        }
+        let Some(node) = self.reports.remove(&run) else { return };
+        match MachineSurvey::read(&ended.stdout) {
+            Some(machine) => drop(self.survey.machines.insert(node, machine)),
+            None if ended.exit == Exit::Code(77) || sudo_refused(&ended.stderr) => {
+                let refusal = Surprise::new(format!("a drill needs root on {node}"));
+                self.error = Some(DrillWait::Refusal(
+                    refusal.help("log in as root, or use --sudo with a rule for all commands"),
+                ));
+            }
+            None => self.error = Some(format!("{node} does not answer: {}", ended.error_message()).into()),
+        }
+    }
+}
+
+impl Session {
+    /// `Err`: what is missing.
+    pub(super) fn start_survey(
+        &mut self,
+        service: &ResourceId,
+        nodes: &[NodeName],
+        own_identity: &[Text],
+    ) -> Result<SurveyRun, DrillWait> {
+        let agents = &self.context.cluster.agents;
+        if devices::questions(self.context.situation()).iter().any(|question| !agents.has_answer(question)) {
+            return Err("the metadata of the fence agents".to_owned().into());
+        }
+        let refusal = |why: String| DrillWait::Refusal(Surprise::new(why));
+        let situation = self.context.situation();
+        let (item, active) = service_item(situation, service)
+            .zip(serving_node(situation, service))
+            .ok_or_else(|| "no current status".to_owned())?;
+        if !nodes.contains(active) {
+            return Err(refusal(format!(
+                "{service} runs on {active}, which is no full member, so it cannot be drilled"
+            )));
+        }
+        let Some(Takeover::On(successors, _)) = self.live().readiness().failovers.of_service(item) else {
+            return Err(refusal(format!("{service} has no node to fail over to")));
+        };
+        let passive = successors
+            .iter()
+            .find(|node| nodes.contains(node))
+            .ok_or_else(|| refusal("the next node is no full member".to_owned()))?;
+        let key_of = |node: &NodeName| match situation.key_of(node) {
+            Some(key) => Ok(key),
+            None if situation.cluster.state().node(node).is_some_and(|row| row.key.is_some()) => {
+                Err(format!("{node} is not connected").into())
+            }
+            None => Err(refusal(format!("{node} is not connected; --node must name each node"))),
+        };
+        let keys = nodes.iter().map(key_of).collect::<Result<Vec<_>, _>>()?;
+        let switch = devices::power_switch(active, nodes, situation);
+        let check =
+            switch.as_ref().ok().and_then(|switch| Some((switch.check.clone(), situation.key_of(&switch.user)?)));
+        let returning = vec![active.clone(), passive.clone()];
+        let survey = DrillSurvey {
+            service: service.clone(),
+            active: active.clone(),
+            passive: passive.clone(),
+            machines: BTreeMap::new(),
+            answers: Vec::new(),
+            moved_too: Err("no preview of the move".to_owned()),
+            switch,
+            own_identity: own_identity.iter().cloned().chain(self.own_host.clone()).collect(),
+            returns: BTreeMap::new(),
+            measured: Measurements::default(),
+            will_time_devices: false,
+        };
+        let report = node_call("report", item.primitives().filter_map(unit_of).map(str::to_owned));
+        let questions = questions(situation, &survey);
+
+        let move_plan = catalog::plan(&move_intent(&survey), situation).ok();
+
+        let context = &mut self.context;
+        let moving = move_plan.map(|plan| (plan.clone(), PreviewQueries::start(&plan, context)));
+        let runs = keys.into_iter().map(|key| context.run_check(key, NodeJob::Ask(report.clone()), REPORT_TIMEOUT));
+        let reports = runs.zip(nodes.iter().cloned()).collect();
+        let switch_check = check.map(|(argv, key)| context.run_check(key, NodeJob::Ask(argv), REPORT_TIMEOUT));
+        self.queries.series.start(QueryKind::Check, questions, context);
+        Ok(SurveyRun { survey, reports, switch_check, moving, returning, return_preview: None, error: None })
+    }
+
+    /// `None`: it has not ended.
+    pub(super) fn survey_result(&mut self, run: &mut SurveyRun) -> Option<Result<DrillSurvey, DrillWait>> {
+        let matrix = &self.queries.of(QueryKind::Check)?.matrix;
+        if !run.reports.is_empty() || run.switch_check.is_some() || run.moving.is_some() || !matrix.is_over() {
+            return None;
+        }
+        let busy = matrix.busy().first().map(|change| format!("the cluster is still working: {change}").into());
+        if let Some(missing) = run.error.clone().or(busy) {
+            return Some(Err(missing));
+        }
+        let Some(node) = run.returning.last() else {
+            let answers = matrix.rows().iter().filter_map(|row| row.answer.clone()).collect();
+            return Some(Ok(DrillSurvey { answers, ..run.survey.clone() }));
+        };
+        if run.return_preview.is_none() && !self.situation().is_delayed() {
+            let Some((key, _)) = whatif::command_node(self.situation()) else {
+                return Some(Err("no current status".to_owned().into()));
+            };
+            let job = NodeJob::preview(&itinerary::steps(core::slice::from_ref(node), self.situation()));
+            run.return_preview = Some(self.context.run_check(key, job, self.context.preview_limit()));
+        }
+        None
+    }
+}

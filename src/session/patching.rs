@@ -1,0 +1,174 @@
+//! A rolling run in a session: performs the orders of `sequence::rolling::run`.
+
+use core::time::Duration;
+use std::collections::BTreeMap;
+
+use super::context::SessionNews;
+use super::effect::NodeJob;
+use super::runs::CommandResult;
+use super::{CheckScope, QueryKind};
+use crate::forecast::whatif::Answer;
+use crate::model::{NodeName, Text};
+use crate::sequence::follower::ActionFollower;
+use crate::sequence::mark::WRITE_LIMIT;
+use crate::sequence::rolling::order::PatchOrder;
+use crate::sequence::rolling::run::{PatchInput, PatchPhase, Patching, RollingOrder, StopWish};
+use crate::session::Session;
+use crate::wire::RunId;
+
+const CALL_LIMIT: Duration = Duration::from_mins(2);
+
+/// The plan and the title under which the audit has its changes.
+const AUDITED_AS: (u64, &str) = (0, "rolling maintenance");
+
+#[derive(Debug)]
+pub(crate) struct PatchSession {
+    script: Patching,
+    running: BTreeMap<RunId, PatchJob>,
+    follower: Option<ActionFollower>,
+}
+
+#[derive(Debug)]
+enum PatchJob {
+    Call(NodeName),
+    Itinerary,
+    Mark,
+}
+
+impl Session {
+    /// The running or last rolling maintenance with a command.
+    pub(crate) fn patching(&self) -> Option<&Patching> {
+        self.patching.as_ref().map(|session| &session.script)
+    }
+
+    pub(crate) fn is_patching(&self) -> bool {
+        self.patching().is_some_and(Patching::is_running)
+    }
+
+    /// Tells the name of the machine that hatui runs on, which it cannot reboot, and that of its user.
+    pub(crate) fn set_host(&mut self, host: Option<&str>, user: &str) {
+        (self.own_host, self.own_user) = (host.map(Text::new), Some(Text::new(user)));
+    }
+
+    /// `USER@HOST`, for the mark of a run.
+    pub(super) fn operator(&self) -> String {
+        let [user, host] = [&self.own_user, &self.own_host].map(|name| name.as_deref().unwrap_or("unknown"));
+        format!("{user}@{host}")
+    }
+
+    /// Begins the preview of an order.
+    pub(crate) fn preview_patching(&mut self, order: PatchOrder) {
+        if self.context.refuse_read_only() {
+            return;
+        }
+        self.context.tell(SessionNews::RollingRunWanted);
+        if self.is_patching() {
+            return self.context.notify("one rolling maintenance at a time: this one is still running");
+        }
+        self.context.check_scope = CheckScope::Failover;
+        let id = self.context.plan_id(self.context.now.micros());
+        let script = Patching::new(id, order, &self.operator(), self.context.now);
+        self.patching = Some(Box::new(PatchSession { script, running: BTreeMap::new(), follower: None }));
+    }
+
+    pub(crate) fn confirm_patching(&mut self) {
+        if let Some(session) = &mut self.patching {
+            session.script.confirm(self.context.situation());
+        }
+    }
+
+    /// Stops the run once no action of it is running. The user's command goes on.
+    pub(crate) fn cancel_patching(&mut self) {
+        self.patching.take_if(|session| !session.script.is_running());
+        self.patching.iter_mut().for_each(|session| session.script.wish = StopWish::AfterAction);
+    }
+
+    /// Without a terminal, the present node is finished.
+    pub(crate) fn stop_patching_after_node(&mut self) {
+        if let Some(session) = &mut self.patching {
+            session.script.wish = session.script.wish.max(StopWish::AfterNode);
+        }
+    }
+
+    pub(super) fn on_patching_run_ended(&mut self, run: RunId, ended: &CommandResult) {
+        let Some(session) = &mut self.patching else { return };
+        let (script, now) = (&mut session.script, self.context.now);
+        match session.running.remove(&run) {
+            Some(PatchJob::Call(node)) => {
+                script.call_ended(&node, &ended.exit, &ended.stdout, ended.error_message(), now);
+            }
+            Some(PatchJob::Itinerary) => script.itinerary = Some(ended.preview_output()),
+            Some(PatchJob::Mark) => script.mark.ended(&ended.exit, ended.error_message(), now),
+            None => {}
+        }
+    }
+
+    /// Goes on as far as the state of the cluster and of the nodes allows.
+    pub(super) fn poll_patching(&mut self) {
+        let Some(mut session) = self.patching.take() else { return };
+        loop {
+            self.follow_patching_action(&mut session);
+            let (before, answers) = (session.script.phase.clone(), self.checked_answers());
+            let (situation, stopwatch) = (self.context.situation(), self.actions.stopwatch());
+            let input = PatchInput { situation, stopwatch, own_host: self.own_host.as_ref(), answers };
+            let orders = session.script.next_orders(&input);
+            let begins_action = orders.iter().any(|order| matches!(order, RollingOrder::Act(_)));
+            for order in orders {
+                self.perform_rolling_order(&mut session, order);
+            }
+            if session.script.phase == before && !begins_action {
+                break;
+            }
+            self.changed = true;
+            if session.script.phase == PatchPhase::Ready {
+                self.context.tell(SessionNews::RunReady);
+            }
+        }
+        self.patching = Some(session);
+    }
+
+    /// The answers of the last check; `None`: it is running.
+    fn checked_answers(&self) -> Option<Vec<&Answer>> {
+        let rows = self.queries.of(QueryKind::Check).into_iter().flat_map(|query| query.matrix.rows());
+        self.queries.is_over(QueryKind::Check).then(|| rows.filter_map(|row| row.answer.as_ref()).collect())
+    }
+
+    fn follow_patching_action(&mut self, session: &mut PatchSession) {
+        let Some(follower) = &mut session.follower else { return };
+        follower.is_cancelled = session.script.wish == StopWish::AfterAction;
+        // Without a terminal, nobody can close a preview.
+        if session.script.wish == StopWish::AfterNode && !follower.has_begun() {
+            self.actions.discard(&mut self.context);
+        }
+        let end = self.follow(follower, &|plan| session.script.objection(plan));
+        session.script.action_progress(&follower.progress);
+        if let Some(end) = end {
+            (session.follower, session.script.action_end) = (None, Some(end));
+        }
+    }
+
+    fn perform_rolling_order(&mut self, session: &mut PatchSession, order: RollingOrder) {
+        let context = &mut self.context;
+        let (run, job) = match order {
+            RollingOrder::Read { node, key, argv } => {
+                (context.run_check(key, NodeJob::Ask(argv), CALL_LIMIT), PatchJob::Call(node))
+            }
+            RollingOrder::Change { node, key, argv } => {
+                (context.run_change(key, argv, CALL_LIMIT, AUDITED_AS), PatchJob::Call(node))
+            }
+            RollingOrder::Mark(order) => {
+                (context.run_change(order.node, order.argv, WRITE_LIMIT, AUDITED_AS), PatchJob::Mark)
+            }
+            RollingOrder::Itinerary { key, steps, nodes } => {
+                let limit = context.preview_limit() * nodes.max(1);
+                (context.run_check(key, NodeJob::preview(&steps), limit), PatchJob::Itinerary)
+            }
+            RollingOrder::Check(questions) => return self.queries.series.start(QueryKind::Check, questions, context),
+            RollingOrder::Act(follower) => {
+                session.follower = Some(*follower);
+                return;
+            }
+        };
+        session.running.insert(run, job);
+    }
+}

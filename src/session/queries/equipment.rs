@@ -1,0 +1,262 @@
+//! Asks each node for its programs and files, and stores what follows from them in `model::Readiness`.
+//!
+//! All nodes are asked at once, and their answers count only together: a file that was changed on all of them must not seem
+//! to differ.
+
+mod validations;
+
+use core::time::Duration;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use super::{CheckScope, ModelChange, NodeQuery};
+use crate::edit::apply::mistakes;
+use crate::forecast::whatif;
+use crate::model::chain::DataLayout;
+use crate::model::cib::CibDocument;
+use crate::model::equipment::{Asset, AssetKind, DataCheck, Equipments, ServiceNeeds, compare, have_same_accounts};
+use crate::model::{Cluster, NodeName, PacemakerStatus, Placement, Problem, ReplicaSet, Severity, Text, placements_of};
+use crate::observe::setup::{EquipmentReports, inspect};
+use crate::observe::{data_layout, equipment_argv, read_equipment};
+use crate::session::Session;
+use crate::session::context::SessionContext;
+use crate::session::effect::{Effect, NodeJob};
+use crate::session::runs::CommandResult;
+use crate::wire::{RunId, Stamp};
+
+const TIMEOUT: Duration = Duration::from_secs(20);
+
+/// Files change without a sign in the cluster.
+const REPEAT: Duration = Duration::from_mins(15);
+
+/// While something is wrong, so that its repair shows soon.
+const RETRY: Duration = Duration::from_mins(1);
+
+/// The least time between two rounds with the same question.
+const PAUSE: Duration = Duration::from_secs(10);
+
+#[derive(Debug, Default)]
+pub(super) struct EquipmentQuery {
+    document: Option<Arc<CibDocument>>,
+    needs: ServiceNeeds,
+    data: DataLayout,
+    /// What an edit would object to in the document.
+    mistakes: Vec<Problem>,
+    status: Option<Arc<PacemakerStatus>>,
+    layout: ServiceLayout,
+    /// What the configuration and the status make worth asking for.
+    assets: BTreeSet<Asset>,
+    round: Option<EquipmentRound>,
+    /// Those of the last complete round.
+    reports: EquipmentReports,
+    validations: validations::Validations,
+    /// Whether the agents have yet to tell which parameters are private. No value may become an argument before that.
+    awaits_agents: bool,
+}
+
+/// Which nodes are up, and what runs on them.
+#[derive(Debug, Default, PartialEq, Eq)]
+struct ServiceLayout {
+    nodes: Vec<NodeName>,
+    placement: Placement,
+}
+
+#[derive(Debug)]
+struct EquipmentRound {
+    began: Stamp,
+    nodes: Vec<NodeName>,
+    assets: BTreeSet<Asset>,
+    has_owners: bool,
+    /// Whether a node or a service has come or gone since it began.
+    is_outdated: bool,
+    running: BTreeMap<RunId, NodeName>,
+    reports: EquipmentReports,
+}
+
+impl NodeQuery for EquipmentQuery {
+    fn poll(&mut self, context: &mut SessionContext) -> ModelChange {
+        if context.check_scope == CheckScope::Nothing {
+            return ModelChange::None;
+        }
+        self.awaits_agents = !context.cluster.cib_store.awaited_agents.is_empty()
+            && !context.cluster.is_recorded()
+            && whatif::command_node(context.situation()).is_some();
+        if self.awaits_agents {
+            context.want_cib();
+        }
+        let mut is_changed = self.follow_configuration(&context.cluster);
+        is_changed |= self.follow_status(context);
+        if is_changed {
+            let parts = self.status.iter().flat_map(|status| status.primitives());
+            let agents = parts.filter_map(|part| Asset::of_agent(&part.agent));
+            self.assets = self.needs.assets().cloned().chain(agents).chain(self.data.assets()).collect();
+        }
+        if !context.cluster.is_recorded() && self.is_due(context) {
+            self.start_round(context);
+            is_changed |= self.finish_round();
+        }
+        if is_changed { self.publish(&mut context.cluster) } else { ModelChange::None }
+    }
+
+    fn on_run_ended(&mut self, run: RunId, ended: &CommandResult, context: &mut SessionContext) -> ModelChange {
+        if self.validations.on_run_ended(run, ended, context) {
+            return self.publish(&mut context.cluster);
+        }
+        let Some(round) = &mut self.round else { return ModelChange::None };
+        let Some(node) = round.running.remove(&run) else { return ModelChange::None };
+        let report =
+            if ended.exit.success() { read_equipment(&ended.stdout) } else { Err(ended.error_message().into()) };
+        round.reports.insert(node, report);
+        if !self.finish_round() {
+            return ModelChange::None;
+        }
+        // The reports can raise the question about the owners, and a command with one answer must not end before it.
+        if self.is_due(context) {
+            self.start_round(context);
+        }
+        self.publish(&mut context.cluster)
+    }
+
+    fn is_checking(&self) -> bool {
+        self.awaits_agents
+            || self.round.as_ref().is_some_and(|round| !round.running.is_empty())
+            || self.validations.are_running()
+    }
+}
+
+impl EquipmentQuery {
+    fn follow_configuration(&mut self, cluster: &Cluster) -> bool {
+        let document =
+            cluster.whole_cib().filter(|_| cluster.cib_store.awaited_agents.is_empty() || cluster.is_recorded());
+        if document.map(Arc::as_ptr) == self.document.as_ref().map(Arc::as_ptr) {
+            return false;
+        }
+        self.needs = document.map(|document| ServiceNeeds::of(document.configuration())).unwrap_or_default();
+        self.data = document.map(|document| data_layout(document.configuration(), cluster)).unwrap_or_default();
+        self.mistakes = document.map(|document| mistakes(document, &cluster.agents)).unwrap_or_default();
+        self.document = document.cloned();
+        true
+    }
+
+    fn follow_status(&mut self, context: &SessionContext) -> bool {
+        let Some(status) = &context.cluster.state().status else { return false };
+        if self.status.replace(Arc::clone(status)).is_some_and(|old| Arc::ptr_eq(&old, status)) {
+            return false;
+        }
+        let nodes = whatif::machines(context.situation());
+        let layout = ServiceLayout { nodes, placement: placements_of(&status.resources) };
+        if layout == self.layout {
+            return false;
+        }
+        self.layout = layout;
+        if let Some(round) = &mut self.round {
+            round.is_outdated = true;
+        }
+        true
+    }
+
+    fn is_due(&self, context: &SessionContext) -> bool {
+        let cluster = &context.cluster;
+        let awaits_cib = cluster.current_cib().is_none() && whatif::command_node(context.situation()).is_some();
+        if self.is_checking() || awaits_cib {
+            return false;
+        }
+        let nodes = connected_nodes(cluster);
+        let Some(round) = &self.round else { return !nodes.is_empty() && self.status.is_some() };
+        // A split can last, and the files of the nodes may be its cause.
+        if !context.situation().is_cluster_idle() && !cluster.state().is_partitioned() {
+            return false;
+        }
+        let interval = if round.is_outdated {
+            PAUSE
+        } else if self.has_fault(cluster) {
+            RETRY
+        } else {
+            REPEAT
+        };
+        context.now.since(round.began) >= interval
+            || round.nodes != nodes
+            || round.assets != self.assets
+            || (!round.has_owners && self.wants_owners(context))
+    }
+
+    fn has_fault(&self, cluster: &Cluster) -> bool {
+        let inspection = &cluster.readiness().inspection;
+        self.reports.values().any(Result::is_err)
+            || inspection.problems.iter().any(|problem| problem.severity > Severity::Info)
+            || inspection.standbys.iter().any(|standby| !standby.lacks.is_empty() && standby.is_next(cluster))
+    }
+
+    /// Reading a volume delays its unmounting, and hangs while DRBD is suspended. So that is done only if it can show something.
+    fn wants_owners(&self, context: &SessionContext) -> bool {
+        self.assets.iter().any(|asset| asset.kind == AssetKind::MountPoint)
+            && context.situation().is_cluster_idle()
+            && context.cluster.state().replicas.iter().all(ReplicaSet::is_in_sync)
+            && !have_same_accounts(&self.equipments())
+    }
+
+    fn start_round(&mut self, context: &mut SessionContext) {
+        let mut round = EquipmentRound {
+            began: context.now,
+            nodes: connected_nodes(&context.cluster),
+            assets: self.assets.clone(),
+            has_owners: self.wants_owners(context),
+            is_outdated: false,
+            running: BTreeMap::new(),
+            reports: EquipmentReports::new(),
+        };
+        let volumes = self.assets.iter().filter(|asset| round.has_owners && asset.kind == AssetKind::MountPoint);
+        let owners = volumes.map(|volume| AssetKind::Owners.named(&volume.name));
+        let command = equipment_argv(&self.assets.iter().cloned().chain(owners).collect());
+        for node in &round.nodes {
+            let key = context.situation().key_of(node).ok_or_else(|| Text::new("no connection"));
+            match key.and_then(|key| Ok(context.run_query(key, NodeJob::Ask(command.clone()?), TIMEOUT))) {
+                Ok(run) => round.running.extend([(run, node.clone())]),
+                Err(why) => round.reports.extend([(node.clone(), Err(why))]),
+            }
+        }
+        self.round = Some(round);
+    }
+
+    /// Takes the reports of the round, if it has all. Returns whether it had.
+    fn finish_round(&mut self) -> bool {
+        let Some(round) = self.round.as_mut().filter(|round| round.running.is_empty()) else { return false };
+        self.reports = core::mem::take(&mut round.reports);
+        true
+    }
+
+    fn equipments(&self) -> Equipments<'_> {
+        self.reports.iter().map(|(node, report)| (node, report.as_ref().map(|report| &report.equipment))).collect()
+    }
+
+    fn publish(&self, cluster: &mut Cluster) -> ModelChange {
+        let mut inspection = inspect(cluster, &self.reports, DataCheck::of(&self.data, &self.equipments()));
+        if let Some(status) = self.status.as_ref().filter(|_| !cluster.is_recorded()) {
+            inspection.standbys = compare(status, &self.needs, &self.equipments());
+        }
+        self.validations.add_to(&mut inspection.standbys);
+        inspection.problems.extend_from_slice(&self.mistakes);
+        let mounts = self.assets.iter().filter(|asset| asset.kind == AssetKind::MountPoint);
+        inspection.mount_points.extend(mounts.map(|asset| asset.name.clone()));
+        if *cluster.readiness().inspection == inspection {
+            return ModelChange::None;
+        }
+        cluster.readiness_mut().inspection = Arc::new(inspection);
+        ModelChange::Changed
+    }
+}
+
+fn connected_nodes(cluster: &Cluster) -> Vec<NodeName> {
+    cluster.connected().map(|(node, _)| node.clone()).collect()
+}
+
+impl Session {
+    /// Lets the agents of each service check its next node, by the present answers about the next failover.
+    pub(crate) fn validate_standbys(&mut self) -> Vec<Effect> {
+        let query = &mut self.queries.equipment;
+        query.validations.start(&query.reports, &mut self.context);
+        query.publish(&mut self.context.cluster);
+        self.refresh();
+        self.take_effects()
+    }
+}

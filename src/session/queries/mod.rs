@@ -1,0 +1,194 @@
+//! Commands that change nothing. All have the life cycle of [`NodeQuery`]: a new one is a file here, and a line in `queries!`.
+
+mod addresses;
+mod agents;
+mod cib;
+mod copies;
+mod databases;
+mod drbd;
+mod equipment;
+mod failover;
+mod failures;
+pub(crate) mod fencing;
+mod impact;
+mod logs;
+mod removal_preview;
+mod series;
+mod stored;
+mod verify;
+mod why;
+
+use std::collections::BTreeSet;
+
+use super::context::SessionContext;
+use super::runs::CommandResult;
+use crate::model::pacemaker::agents::AgentQuestion;
+use crate::model::{DrbdName, FindingKey};
+use crate::session::Session;
+use crate::wire::{RunId, Stamp};
+
+pub use copies::CopiesQuery;
+pub use failover::CheckScope;
+pub use logs::{LogSubject, Logs};
+pub use series::{Query, QueryKind};
+pub use why::Explanation;
+
+/// Why no simulation was run.
+const NO_NODE: &str = "no connected node has a current Pacemaker status";
+
+/// Declares [`Queries`] with these fields. They are polled in this order.
+macro_rules! queries {
+    ($($visibility:vis $name:ident: $query:ty,)*) => {
+        /// The state of all queries.
+        #[derive(Debug, Default)]
+        pub struct Queries {
+            $($visibility $name: $query,)*
+        }
+
+        impl Queries {
+            fn each(&mut self) -> impl Iterator<Item = &mut dyn NodeQuery> {
+                [$(&mut self.$name as &mut dyn NodeQuery),*].into_iter()
+            }
+
+            fn is_checking(&self) -> bool {
+                $(NodeQuery::is_checking(&self.$name))||*
+            }
+        }
+    };
+}
+
+queries! {
+    cib: cib::CibQuery,
+    agents: agents::AgentQuery,
+    equipment: equipment::EquipmentQuery,
+    databases: databases::DatabaseQuery,
+    failover: failover::FailoverCheck,
+    failures: failures::FailureQuery,
+    removal: Option<removal_preview::RemovalPreview>,
+    addresses: addresses::AddressQuery,
+    drbd: Option<drbd::DrbdOptionsQuery>,
+    fencing: fencing::FencingQuery,
+    copies: Option<CopiesQuery>,
+    pub(crate) series: series::SeriesQuery,
+    why: Option<Explanation>,
+    logs: Option<Logs>,
+    stored: stored::StoredQuery,
+    impact: impact::ImpactQuery,
+    verify: verify::VerifyQuery,
+}
+
+/// The life cycle of a query.
+trait NodeQuery {
+    /// Starts what is due. It is called after each change of the cluster, and at each tick.
+    fn poll(&mut self, _context: &mut SessionContext) -> ModelChange {
+        ModelChange::None
+    }
+
+    /// Takes the result of a command, if it is one of its own.
+    fn on_run_ended(&mut self, run: RunId, ended: &CommandResult, context: &mut SessionContext) -> ModelChange;
+
+    /// Whether a command with one answer, such as `hatui status`, must still wait for it.
+    fn is_checking(&self) -> bool {
+        false
+    }
+}
+
+/// Whether a query has changed what findings or plans are derived from.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum ModelChange {
+    None,
+    Changed,
+}
+
+impl ModelChange {
+    fn when(is_changed: bool) -> Self {
+        if is_changed { Self::Changed } else { Self::None }
+    }
+}
+
+/// What the user looks at, and the session therefore keeps current.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub(crate) enum ShownAnswer {
+    #[default]
+    Nothing,
+    Reboots,
+    Why,
+    Fencing,
+    /// The details of any resource.
+    Resource,
+    Finding(FindingKey),
+    Replica(DrbdName),
+    /// The copies after a split brain.
+    Copies(DrbdName),
+    Changes,
+}
+
+/// What other parts of the session and its screen wait for. The answers appear in the model.
+#[derive(Debug, Default)]
+pub(crate) struct WantedAnswers {
+    cib: bool,
+    agents: BTreeSet<AgentQuestion>,
+    /// Whether a rolling run or a drill needs the next failover checked before its next step.
+    pub(super) is_failover_awaited: bool,
+    /// An action needs answers of the databases that are no older than this.
+    copies_since: Option<Stamp>,
+    pub(crate) shown: ShownAnswer,
+    pub(crate) has_screen: bool,
+    /// Whether the user reads a page or types, so that nothing is offered unasked.
+    pub(crate) is_user_busy: bool,
+}
+
+impl SessionContext {
+    /// Asks for the configuration of the present epoch. Asking again costs nothing.
+    pub(crate) fn want_cib(&mut self) {
+        self.wanted.cib = true;
+    }
+
+    /// Asks the instances of the databases again.
+    pub(super) fn want_copies(&mut self) {
+        self.wanted.copies_since = Some(self.now);
+    }
+
+    /// Asks about the agents of the nodes. Asking again costs nothing.
+    pub(crate) fn want_agent(&mut self, question: AgentQuestion) {
+        self.wanted.agents.insert(question);
+    }
+}
+
+impl Queries {
+    pub(super) fn poll(&mut self, context: &mut SessionContext) -> ModelChange {
+        self.each().map(|query| query.poll(context)).fold(ModelChange::None, Ord::max)
+    }
+
+    pub(super) fn on_run_ended(
+        &mut self,
+        run: RunId,
+        ended: &CommandResult,
+        context: &mut SessionContext,
+    ) -> ModelChange {
+        self.each().map(|query| query.on_run_ended(run, ended, context)).fold(ModelChange::None, Ord::max)
+    }
+
+    /// Starts what was asked for since the last poll, so that it does not wait for a tick.
+    pub(super) fn start_wanted(&mut self, context: &mut SessionContext) {
+        if context.wanted.copies_since == Some(context.now) {
+            self.databases.poll(context);
+        }
+        if context.wanted.cib {
+            self.cib.poll(context);
+        }
+        self.agents.poll(context);
+    }
+}
+
+impl Session {
+    /// The state of all queries.
+    pub fn queries(&self) -> &Queries {
+        &self.queries
+    }
+
+    /// Whether a query of the checks runs.
+    pub(crate) fn is_checking(&self) -> bool {
+        self.queries.is_checking()
+    }
+}

@@ -1,0 +1,106 @@
+//! A cluster in a few figures: for the list of clusters, and for monitoring.
+
+use core::cmp::Ordering;
+
+use crate::model::{Cluster, ConnectionErrorKind, Contact, Failovers, Takeover, Text, Verdict, headline};
+use crate::session::Session;
+use crate::text::{Tone, labels};
+use crate::wire::Stamp;
+
+/// A cluster at one moment.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct ClusterSummary {
+    /// Its name in `clusters.toml`.
+    pub(crate) name: String,
+    pub(crate) verdict: Verdict,
+    pub(crate) headline: Text,
+    pub(crate) figures: ClusterFigures,
+    /// When it was read; `None`: its entry is invalid.
+    pub(crate) at: Option<Stamp>,
+}
+
+/// Each is `None` without current data.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, serde::Serialize)]
+pub(crate) struct ClusterFigures {
+    pub(crate) nodes: Option<usize>,
+    pub(crate) nodes_online: Option<usize>,
+    pub(crate) quorum: Option<bool>,
+    pub(crate) services_down: Option<usize>,
+    /// The services that would stay down after the loss of one node.
+    pub(crate) no_failover: Option<usize>,
+}
+
+impl ClusterFigures {
+    pub(crate) fn of(app: &Session) -> Self {
+        let (situation, state) = (app.situation(), app.live().state());
+        let Some(down) = situation.services_down() else { return Self::default() };
+        let failovers = &app.live().readiness().failovers;
+        let blocked = failovers.answers().filter(|(.., takeover)| matches!(takeover, Takeover::Impossible(_)));
+        let blocked: std::collections::BTreeSet<_> = blocked.map(|(_, service, _)| service).collect();
+        let is_checked = matches!(failovers, Failovers::Checked(_)) && failovers.missing().is_none();
+        Self {
+            nodes: Some(state.nodes.len()),
+            nodes_online: Some(state.nodes.iter().filter(|row| row.state.is_up()).count()),
+            quorum: situation.has_quorum(),
+            services_down: Some(down.len()),
+            no_failover: (is_checked || !blocked.is_empty()).then_some(blocked.len()),
+        }
+    }
+}
+
+/// Whether no node answers on the network. A refused login is an answer.
+pub(crate) fn is_unreachable(cluster: &Cluster) -> bool {
+    use ConnectionErrorKind::{Broken, Jump, Name, TimedOut, Unreachable};
+    cluster.views().values().all(|view| match &view.contact.value {
+        Contact::Connecting | Contact::NotMonitored => true,
+        Contact::Lost { trouble, .. } => matches!(trouble.kind, Unreachable | Broken | Jump | Name | TimedOut),
+        Contact::Connected | Contact::Refused(_) => false,
+    })
+}
+
+impl Session {
+    /// From now on, the cluster is not healthy while data of a connected node is still to come.
+    pub(crate) fn require_complete_data(&mut self) {
+        self.context.cluster.needs_complete_data = true;
+    }
+}
+
+/// The headline when the wait for data is over.
+pub(crate) fn final_headline(app: &Session) -> Text {
+    let is_silent = app.live().views().values().all(|view| view.contact.value == Contact::Connecting);
+    if is_silent { Text::new("cluster status unknown: no node answers") } else { headline(app.live(), app.now()) }
+}
+
+impl ClusterSummary {
+    pub(crate) fn of(name: &str, app: &Session) -> Self {
+        let (verdict, figures) = (app.live().verdict(), ClusterFigures::of(app));
+        Self { name: name.to_owned(), verdict, headline: final_headline(app), figures, at: Some(app.now()) }
+    }
+
+    /// A cluster that cannot be opened.
+    pub(crate) fn invalid(name: &str, what: &str, cause: &str) -> Self {
+        let headline = Text::from(if cause.is_empty() { what.to_owned() } else { format!("{what}: {cause}") });
+        Self {
+            name: name.to_owned(),
+            verdict: Verdict::Unknown,
+            headline,
+            figures: ClusterFigures::default(),
+            at: None,
+        }
+    }
+
+    pub(crate) fn worst_first(&self, other: &Self) -> Ordering {
+        (self.verdict.rank(), &self.name).cmp(&(other.verdict.rank(), &other.name))
+    }
+
+    /// Its row in the list.
+    pub(crate) fn cells(&self) -> Vec<(Tone, String)> {
+        let nodes = self.figures.nodes_online.zip(self.figures.nodes);
+        vec![
+            (Tone::Title, Text::new(&self.name).to_string()),
+            (labels::verdict_tone(self.verdict), self.verdict.word().to_owned()),
+            (Tone::Plain, nodes.map_or_else(|| "-".to_owned(), |(online, all)| format!("{online}/{all} online"))),
+            (Tone::Plain, self.headline.to_string()),
+        ]
+    }
+}

@@ -1,0 +1,71 @@
+//! The steps by which a session follows an event.
+
+use super::Session;
+use super::effect::{Effect, NodeJob};
+use super::queries::ModelChange;
+use super::runs::CommandResult;
+use crate::action::intent::Intent;
+use crate::wire::RunId;
+
+impl Session {
+    pub(crate) fn take_effects(&mut self) -> Vec<Effect> {
+        self.actions.lent.clear();
+        self.actions.lent_entries.clear();
+        self.queries.start_wanted(&mut self.context);
+        self.hurry_fencing();
+        core::mem::take(&mut self.context.effects)
+    }
+
+    fn hurry_fencing(&mut self) {
+        let plan = self.actions.current_action().and_then(|current| current.stage.plan());
+        let is_fencing = plan.is_some_and(|plan| matches!(plan.intent, Intent::Fence(..)));
+        for effect in &mut self.context.effects {
+            if let Effect::Run { job: NodeJob::Preview { is_urgent, .. }, for_action: true, .. } = effect {
+                *is_urgent = is_fencing;
+            }
+        }
+    }
+
+    /// Handles the end of a command that hatui ran.
+    pub(crate) fn on_run_ended(&mut self, run: RunId, ended: &CommandResult) {
+        if self.context.finish_run(run, ended) {
+            self.actions.on_run_ended(run, ended, &mut self.context);
+            self.on_patching_run_ended(run, ended);
+            self.on_drill_run_ended(run, ended);
+            self.feeds.stale |= self.queries.on_run_ended(run, ended, &mut self.context) == ModelChange::Changed;
+        }
+    }
+
+    /// Rebuilds the cluster state and lets every part react to it.
+    pub(crate) fn refresh(&mut self) {
+        self.context.cluster.refresh(self.context.now);
+        self.context.wanted.is_failover_awaited = self.is_gate
+            || self.patching().is_some_and(|own| own.is_running() || own.is_previewing())
+            || self.drill().is_some_and(|drill| drill.course.outcome.is_none());
+        // The answers follow from the state, and findings from the answers.
+        if self.queries.poll(&mut self.context) == ModelChange::Changed {
+            self.context.cluster.refresh(self.context.now);
+        }
+        self.feeds.throttle(&mut self.context);
+        self.actions.poll(&mut self.context);
+        self.poll_stored();
+    }
+
+    /// Lets a rolling run, the client and a drill go on.
+    pub(crate) fn poll_sequences(&mut self) {
+        self.poll_patching();
+        self.poll_client();
+        self.poll_drill();
+        if self.ends_with_sequence && !self.is_patching() && !self.is_drilling() && !self.ends_after_records() {
+            self.ends_with_sequence = false;
+            self.actions.hang_up(&mut self.context);
+        }
+    }
+
+    /// The terminal is gone: what has begun is finished, and then hatui ends.
+    pub(crate) fn hang_up(&mut self) {
+        self.ends_with_sequence = true;
+        self.stop_patching_after_node();
+        self.cancel_drill();
+    }
+}
