@@ -128,7 +128,7 @@ fn state(app: &Session, context: &PageContext<'_>, query: &Query, page: &mut Pag
     }
     let newest = app.live().state().partitions.first().and_then(|partition| partition.cib);
     let reconfigured = match (newest, matrix.revision()) {
-        (Some(now), Some(then)) => (now.admin_epoch, now.epoch) > (then.admin_epoch, then.epoch),
+        (Some(now), Some(then)) => now.epochs() > then.epochs(),
         _ => false,
     };
     if matrix.has_moved() || reconfigured {

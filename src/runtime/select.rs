@@ -15,7 +15,7 @@ use crate::model::Text;
 use crate::observe::{FeedOptions, tool_path};
 use crate::runtime::user_file;
 use crate::transport::{Finished, Lane, SshOptions, SshTarget, Transport, is_overridden, runtime_directory};
-use crate::wire::{Exit, NodeKey};
+use crate::wire::{Exit, NodeKey, without_domain};
 
 pub use super::released::in_select::*;
 
@@ -218,7 +218,7 @@ fn mark_local(mut named: Vec<SelectedNode>, paths: &HostPaths) -> Vec<SelectedNo
 /// Whether `name` is this host's name `own`, with or without the domain.
 pub(super) fn is_local_host(own: Option<&str>, name: &str) -> bool {
     let own = own.unwrap_or_default();
-    let short = own.split('.').next().unwrap_or_default();
+    let short = without_domain(own);
     !own.is_empty() && (name.eq_ignore_ascii_case(own) || name.eq_ignore_ascii_case(short))
 }
 

@@ -87,8 +87,7 @@ impl SessionContext {
 
     /// Whether the configuration has changed since this version.
     pub(crate) fn is_reconfigured(&self, since: Option<CibVersion>) -> bool {
-        let epoch = |version: CibVersion| (version.admin_epoch, version.epoch);
-        self.cib().zip(since).is_some_and(|(now, then)| epoch(now) > epoch(then))
+        self.cib().zip(since).is_some_and(|(now, then)| now.epochs() > then.epochs())
     }
 
     /// Whether nothing may be changed. Shows a notice then.

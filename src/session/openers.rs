@@ -26,7 +26,7 @@ impl OpenerReading {
         let primaries = context.cluster.state().replicas.iter().flat_map(ReplicaSet::primaries);
         let status = context.cluster.state().status.as_deref().filter(|_| !context.cluster.is_recorded());
         let parts = status.into_iter().flat_map(PacemakerStatus::primitives);
-        let mounting = parts.filter(|part| part.agent.ends_with(":Filesystem")).flat_map(|part| &part.on);
+        let mounting = parts.filter(|part| part.is_mount()).flat_map(|part| &part.on);
 
         for node in primaries.chain(mounting).filter(|node| !spared.contains(node)).cloned().collect::<BTreeSet<_>>() {
             if let Some(key) = context.situation().key_of(&node) {

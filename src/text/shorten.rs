@@ -10,6 +10,7 @@ use unicode_width::UnicodeWidthStr;
 use super::cut;
 use crate::model::values::phrases::{DO_NOT_FAIL_OVER, NOT_CHECKED};
 use crate::model::{Cluster, NodeRow};
+use crate::wire::without_domain;
 
 /// Phrases with a shorter form of the same meaning.
 const ABBREVIATIONS: [(&str, &str); 5] = [
@@ -82,7 +83,7 @@ fn abbreviated(text: &str) -> String {
 
 /// The names without their domain and without the first parts that all have, as long as they stay distinct and readable.
 fn short_names<'n>(names: &[&'n str]) -> Vec<&'n str> {
-    let hosts: Vec<&str> = names.iter().filter_map(|name| name.split('.').next()).collect();
+    let hosts: Vec<&str> = names.iter().map(|name| without_domain(name)).collect();
     let mut short = if are_usable(&hosts) { hosts } else { names.to_vec() };
     while let Some(shorter) = without_first_part(&short).filter(|shorter| are_usable(shorter)) {
         short = shorter;

@@ -3,6 +3,7 @@
 //! Imports no other layer.
 
 mod argv;
+mod host;
 pub(crate) mod released;
 mod stamp;
 
@@ -11,6 +12,7 @@ use std::sync::Arc;
 
 pub use argv::Argv;
 pub(crate) use argv::shell_word;
+pub(crate) use host::without_domain;
 pub use stamp::{Stamp, civil};
 
 /// The cause of a refusal that only the user can end. The released kinds of errors have none for it.

@@ -206,7 +206,7 @@ impl Checks<Argv> for StepChecks<'_> {
             return self.refuse_changed(changes);
         }
         // This version includes the changes of all steps so far.
-        self.verifier.plan.basis.revision = Some((found.admin_epoch, found.epoch));
+        self.verifier.plan.basis.revision = Some(found.epochs());
         self.verifier.revision_step = step;
         self.claim(step)
     }

@@ -27,7 +27,7 @@ impl OverwrittenSettings {
     /// `own`: the highest `admin_epoch` and `epoch` that the action can have caused.
     pub(super) fn track(&mut self, own: (u64, u64), situation: Situation<'_>) {
         let header = situation.cluster.source().and_then(|view| view.cib.as_ref());
-        if header.is_some_and(|header| (header.value.version.admin_epoch, header.value.version.epoch) > own) {
+        if header.is_some_and(|header| header.value.version.epochs() > own) {
             self.since.get_or_insert(situation.now);
         }
     }

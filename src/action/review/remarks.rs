@@ -13,7 +13,7 @@ use crate::forecast::preview::drbd_risks::copies_in_use;
 use crate::forecast::preview::losses::is_healthy;
 use crate::forecast::preview::{Preview, phrase};
 use crate::forecast::settle::apply_changes;
-use crate::model::{Change, ChangeKind, Fix, ResourceId, Role, Score, Text, fix, units};
+use crate::model::{Change, ChangeKind, CibVersion, Fix, ResourceId, Role, Score, Text, fix, units};
 use crate::situation::Situation;
 use crate::situation::operands::{Switch, list};
 use crate::situation::remark::{Remark, RemarkLevel, RemarkMessage};
@@ -249,7 +249,7 @@ impl ActionPlan {
         // Without a preview, the plan is bound to the version that the nodes report.
         let reported = situation.cluster.state().partitions.first().and_then(|partition| partition.cib);
         let version = preview.revision.or(reported.filter(|_| matches!(plan.request, PreviewRequest::Copy(_))));
-        plan.basis.revision = version.map(|version| (version.admin_epoch, version.epoch));
+        plan.basis.revision = version.map(CibVersion::epochs);
         // A preview that is missing by design is no danger.
         let remarks = if matches!(plan.request, PreviewRequest::None(_)) {
             Vec::new()

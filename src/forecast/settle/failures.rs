@@ -114,7 +114,7 @@ impl Operations<'_> {
     /// Whether a node has more openers than its running `Filesystem` resources explain.
     fn exceed_file_systems(&self, openers: &[Opener], node: &NodeName) -> bool {
         let running = self.situation.primitives().filter(|part| part.on.contains(node));
-        openers.len() > running.filter(|part| part.agent.ends_with(":Filesystem")).count()
+        openers.len() > running.filter(|part| part.is_mount()).count()
     }
 
     /// The primitives that may fail: they lose one of their paths, start without it, or are in a race.

@@ -48,7 +48,7 @@ impl Operations<'_> {
             }
         }
 
-        for mount in self.situation.primitives().filter(|part| part.agent.ends_with(":Filesystem")) {
+        for mount in self.situation.primitives().filter(|part| part.is_mount()) {
             let nodes = nodes_of(&self.transition.stopped, &mount.id);
             uses.unchecked.extend(nodes.filter_map(|node| self.unchecked_programs(node)));
         }

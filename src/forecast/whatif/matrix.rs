@@ -89,7 +89,7 @@ impl Matrix {
     pub fn answered(&mut self, previewed: PreviewOutput, situation: Situation<'_>) {
         let Some(pending) = self.pending.take() else { return };
         if let (Some(before), Some(now)) = (self.revision, previewed.revision) {
-            self.config_changed |= (before.admin_epoch, before.epoch) != (now.admin_epoch, now.epoch);
+            self.config_changed |= before.epochs() != now.epochs();
         }
         self.revision = self.revision.or(previewed.revision);
         match pending {

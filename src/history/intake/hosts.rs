@@ -7,10 +7,10 @@ use hatui_parsers::history::meaning::Meaning;
 use super::FileOrigin;
 use super::log_file::{HostLog, LogFile};
 use crate::model::NodeName;
+use crate::wire::without_domain;
 
 fn short(name: &str) -> String {
-    let is_address = name.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.');
-    name.split('.').next().filter(|_| !is_address).unwrap_or(name).to_lowercase()
+    without_domain(name).to_lowercase()
 }
 
 fn is_nameless(host: &str) -> bool {

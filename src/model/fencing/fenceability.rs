@@ -15,6 +15,7 @@ use crate::model::{
     Cluster, FenceDevice, FenceSetup, Fix, NodeKind, NodeName, PacemakerStatus, Primitive, Remedy, ResourceId, argv,
     fix,
 };
+use crate::wire::without_domain;
 
 /// Whether the other nodes can fence a node.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -338,8 +339,7 @@ impl FenceSetup {
     }
 
     fn similar_target(&self, target: &NodeName) -> Option<SimilarTarget> {
-        let host =
-            |name: &NodeName| name.split('.').next().unwrap_or_default().to_ascii_lowercase().replace(['-', '_'], "");
+        let host = |name: &NodeName| without_domain(name).to_ascii_lowercase().replace(['-', '_'], "");
         self.devices.iter().find_map(|device| {
             let name = device.targets.iter().flatten().find(|name| *name != target && host(name) == host(target))?;
             Some(SimilarTarget { device: device.id.clone(), name: name.clone() })

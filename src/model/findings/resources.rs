@@ -384,7 +384,7 @@ fn unmanaged_group<'a>(context: &RuleContext<'a>, id: &ResourceId) -> Option<&'a
 fn active_twice(context: &RuleContext<'_>, instance: &Primitive) -> Option<RuleOutcome> {
     let (id, on) = (&instance.id, context.state.active_twice(instance));
     let [keep, others @ ..] = on.as_slice() else { return None };
-    let risk = if instance.agent.ends_with(":Filesystem") { ", data corruption possible" } else { "" };
+    let risk = if instance.is_mount() { ", data corruption possible" } else { "" };
     let title = format!("{id} active on {} nodes: {}{risk}", on.len(), list(&on));
     let finding = critical(Rule::ResourceTwice, id, title)
         .meaning("A resource that must run only once can destroy data when it runs twice")

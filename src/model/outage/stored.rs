@@ -163,7 +163,7 @@ impl View {
         StoredBasis {
             connected_since: self.contact.since,
             runs_pacemaker: self.runs_pacemaker(),
-            epochs: self.cib.as_ref().map(|cib| [cib.value.version.admin_epoch, cib.value.version.epoch]),
+            epochs: self.cib.as_ref().map(|cib| cib.value.version.epochs().into()),
             roles: resources().map(|resource| resource.role.clone()).collect(),
             disks: own.chain(peers.map(|volume| volume.disk.clone())).collect(),
         }

@@ -193,6 +193,11 @@ impl Primitive {
         self.agent.ends_with(":IPaddr2")
     }
 
+    /// Whether its agent mounts a file system: `ocf:heartbeat:Filesystem`.
+    pub(crate) fn is_mount(&self) -> bool {
+        self.agent.ends_with(":Filesystem")
+    }
+
     /// Whether it is a fence device.
     pub fn is_fence_device(&self) -> bool {
         self.agent.starts_with("stonith:")

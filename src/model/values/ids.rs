@@ -112,6 +112,13 @@ pub struct CibVersion {
     pub num_updates: u64,
 }
 
+impl CibVersion {
+    /// The version of the configuration alone: `admin_epoch` and `epoch`.
+    pub(crate) fn epochs(self) -> (u64, u64) {
+        (self.admin_epoch, self.epoch)
+    }
+}
+
 impl fmt::Display for CibVersion {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}.{}.{}", self.admin_epoch, self.epoch, self.num_updates)

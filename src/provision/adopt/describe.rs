@@ -14,6 +14,7 @@ use crate::provision::spec::Spec;
 use crate::provision::{
     CorosyncDraft, Facts, FenceDraft, FencingDraft, Machine, NodeDraft, Probe, SbdDraft, VolumeDraft,
 };
+use crate::wire::without_domain;
 
 /// The cluster file of a running cluster. What the cluster lacks is missing there too; secrets are left out.
 pub fn describe_cluster(facts: &Facts) -> Draft {
@@ -115,7 +116,7 @@ impl PartialDraft {
 /// Whether an entry in the node list of Corosync is this machine.
 pub(in crate::provision) fn is_same_node(node: &BTreeMap<String, String>, machine: &Machine) -> bool {
     let is_own = |text: &String| {
-        text.parse().map_or_else(|_| text.split('.').next() == machine.name.split('.').next(), |ip| machine.has(ip))
+        text.parse().map_or_else(|_| without_domain(text) == without_domain(&machine.name), |ip| machine.has(ip))
     };
     ["name", "ring0_addr"].iter().any(|key| node.get(*key).is_some_and(is_own))
 }

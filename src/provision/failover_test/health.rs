@@ -89,8 +89,7 @@ pub(super) fn service(
         facts.nodes.iter().filter_map(Probe::read).find_map(|machine| read_cib(machine.cib.as_ref()?.as_bytes()).ok());
     let is_mount = |part: &Primitive| {
         let folder = cib.as_ref().and_then(|cib| cib.configuration().find(part.id.as_str())?.parameter("directory"));
-        part.agent == "ocf:heartbeat:Filesystem"
-            && folder.is_none_or(|folder| folder.trim_end_matches('/') == volume.mount)
+        part.is_mount() && folder.is_none_or(|folder| folder.trim_end_matches('/') == volume.mount)
     };
     let mounts = services.into_iter().find(|item| item.primitives().any(is_mount));
     mounts.map(|item| item.id().clone())

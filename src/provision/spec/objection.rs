@@ -8,6 +8,7 @@ use super::{Net, SpecError, reserved};
 use crate::input::{quoted, value};
 use crate::provision::draft::{Draft, ServiceDraft};
 use crate::provision::{MachinesDraft, VolumeDraft};
+use crate::wire::without_domain;
 
 /// The units that a node needs for itself. Those of systemd are not listed.
 const SYSTEM_UNITS: &str = "ssh sshd corosync corosync-qdevice corosync-notifyd pacemaker pacemaker_remote pcsd sbd drbd \
@@ -86,7 +87,7 @@ impl Objections {
                 reserved::node_name_conflict(&node.name).map(|meaning| format!("{meaning}; choose another name"));
             let twin = draft.nodes[..*index].iter().find(|other| other.name.eq_ignore_ascii_case(&node.name));
             let twin = twin.map(|twin| format!("the same host name as {}: case does not count", twin.name));
-            let local = node.name.split('.').next().is_some_and(|label| label.eq_ignore_ascii_case("localhost"));
+            let local = without_domain(&node.name).eq_ignore_ascii_case("localhost");
             let local = local.then(|| "the name of the loopback address; choose another name".to_owned());
             self.add(about, key("name"), &node.name, reserved.or(twin).or(local));
             let first = nodes[0].1;

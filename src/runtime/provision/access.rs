@@ -12,6 +12,7 @@ use crate::error::UserError;
 use crate::provision::Node;
 use crate::provision::spec::Spec;
 use crate::runtime::select::{ConnectionSettings, HostPaths, read_clusters};
+use crate::wire::without_domain;
 
 /// What a command does with the machines.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -146,7 +147,7 @@ fn overlap_of_node(listed: &NodeAddress, spec: &Spec) -> Overlap {
             || [&node.name, &node.address.to_string()].contains(&&listed.host)
         {
             Overlap::Name
-        } else if node.name.split('.').next() == listed.host.split('.').next() {
+        } else if without_domain(&node.name) == without_domain(&listed.host) {
             Overlap::ShortName
         } else {
             Overlap::Nothing

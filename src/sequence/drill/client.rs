@@ -143,7 +143,7 @@ impl ServiceClient {
         let may_be_blocked = matches!(target, Some(ClientTarget::Port(_))) && target != proposed;
         let asked = target.as_ref().and_then(ClientTarget::address);
         let asks_service_address = addresses(&parts, situation).any(|address| Some(address) == asked);
-        let mut mounts = service.primitives().filter(|part| writes && part.agent.ends_with(":Filesystem"));
+        let mut mounts = service.primitives().filter(|part| writes && part.is_mount());
         let mount = mounts.find_map(|part| parameter(situation, part, "directory")).map(str::to_owned);
         let writing = mount.map(|mount| VolumeWriting { mount, ..VolumeWriting::default() });
         let (service, requests) = (service.id().clone(), RequestLog::default());

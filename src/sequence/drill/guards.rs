@@ -12,6 +12,7 @@ use crate::model::copies::profiles::Election;
 use crate::model::units::span;
 use crate::model::{NodeName, Primitive};
 use crate::situation::Situation;
+use crate::wire::without_domain;
 
 /// The least time by which the winner of a split must be ahead.
 const LEAST_LEAD: Duration = Duration::from_secs(2);
@@ -49,7 +50,7 @@ pub(super) fn check(plan: &FaultPlan, survey: &DrillSurvey, situation: Situation
 
 /// Whether a resource runs the host of hatui: as a guest node, or as a machine with the name of the host in its id.
 fn is_own_guest(part: &Primitive, survey: &DrillSurvey, situation: Situation<'_>) -> bool {
-    let mut names = survey.own_identity.iter().filter_map(|own| own.split('.').next()).filter(|own| !own.is_empty());
+    let mut names = survey.own_identity.iter().map(|own| without_domain(own)).filter(|own| !own.is_empty());
     let is_machine = GUEST_AGENTS.iter().any(|agent| part.agent.ends_with(agent));
     names.any(|own| {
         is_machine && part.id.to_ascii_lowercase().contains(&own.to_ascii_lowercase())

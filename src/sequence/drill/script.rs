@@ -157,9 +157,8 @@ impl Drill {
         }
         (self.is_confirmed, self.course.since, self.course.missing) = (true, situation.now, String::new());
         if let Some((at, survey)) = self.survey.take().filter(|(at, _)| situation.now.since(*at) < SURVEY_LIFE) {
-            let epochs = |version: CibVersion| (version.admin_epoch, version.epoch);
-            let present = situation.cluster.whole_cib().and_then(|cib| cib.version()).map(epochs);
-            if survey.answers.iter().all(|answer| answer.revision.map(epochs) == present) {
+            let present = situation.cluster.whole_cib().and_then(|cib| cib.version()).map(CibVersion::epochs);
+            if survey.answers.iter().all(|answer| answer.revision.map(CibVersion::epochs) == present) {
                 self.surveyed(Ok(survey), at);
             }
         }

@@ -92,7 +92,7 @@ impl CibRequest {
 }
 
 fn is_present_epoch(version: CibVersion, context: &SessionContext) -> bool {
-    context.cib().is_none_or(|present| present.admin_epoch == version.admin_epoch && present.epoch == version.epoch)
+    context.cib().is_none_or(|present| present.epochs() == version.epochs())
 }
 
 impl CibQuery {

@@ -142,8 +142,7 @@ impl RoundBasis {
 
     /// Whether a version of the CIB has the configuration that was simulated.
     fn has_configuration(&self, cib: Option<CibVersion>) -> bool {
-        let epoch = |version: CibVersion| (version.admin_epoch, version.epoch);
-        self.cib.map(epoch) == cib.map(epoch)
+        self.cib.map(CibVersion::epochs) == cib.map(CibVersion::epochs)
     }
 
     /// Whether the same devices would be listed.

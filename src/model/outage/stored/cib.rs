@@ -102,7 +102,7 @@ pub(crate) fn handler_constraint_id(name: &DrbdName, clone: &ResourceId) -> Stri
 impl StoredCib {
     /// Of two CIBs that meet, the one with the higher rank replaces the other.
     pub(crate) fn rank(&self) -> [u64; 2] {
-        [self.version.admin_epoch, self.version.epoch]
+        self.version.epochs().into()
     }
 }
 

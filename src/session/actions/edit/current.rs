@@ -59,7 +59,7 @@ impl CurrentEdit {
     pub(super) fn advance(&mut self, records: &EditRecords, context: &mut SessionContext) -> bool {
         context.want_cib();
         let present = context.cluster.current_cib().and_then(|cib| cib.ok()?.version());
-        let is_same = present.zip(self.basis).map(|(present, basis)| is_same_epoch(present, basis));
+        let is_same = present.zip(self.basis).map(|(present, basis)| present.epochs() == basis.epochs());
         let is_due = match self.need() {
             Some(EditNeed::Local(_) | EditNeed::Prompt(_)) => false,
             Some(EditNeed::Configuration | EditNeed::Agents(_)) => !(self.is_outdated && is_same == Some(true)),
@@ -87,7 +87,7 @@ impl CurrentEdit {
 
     /// Waits for the next configuration if the preview has run on another one; `false`: it has not.
     pub(super) fn outdate_by(&mut self, previewed: CibVersion) -> bool {
-        self.is_outdated = self.prepared.as_ref().is_ok_and(|edit| !is_same_epoch(edit.version, previewed));
+        self.is_outdated = self.prepared.as_ref().is_ok_and(|edit| edit.version.epochs() != previewed.epochs());
         if self.is_outdated {
             self.prepared = Err(Unprepared::Needs(EditNeed::Configuration));
         }
@@ -99,10 +99,6 @@ impl CurrentEdit {
         self.prepared = Err(failure.unwrap_or(Unprepared::Needs(EditNeed::Configuration)));
         self.basis = None;
     }
-}
-
-fn is_same_epoch(one: CibVersion, other: CibVersion) -> bool {
-    one.admin_epoch == other.admin_epoch && one.epoch == other.epoch
 }
 
 pub(super) fn want_agents(needs: &[AgentQuestion], context: &mut SessionContext) {
