@@ -245,24 +245,3 @@ async fn objection_of_drbdadm_has_no_secret() {
     assert!(!(text + &unclosed).contains("hunter2"), "{unclosed}");
     assert_has(&after(&mut session, 1, "objection rc=0", "").await, &["HEALTHY"]);
 }
-
-/// Each condition has one fix in `why` and in the refusal of a move.
-#[tokio::test(start_paused = true)]
-async fn why_and_a_refusal_have_the_same_fix() {
-    for (command, fix) in [
-        ("crm_standby -N ha-node-2 -v on", "node online ha-node-2"),
-        ("crm_attribute -N ha-node-2 -n maintenance -v true", "node ready ha-node-2"),
-        ("crm_resource -r web --meta -p is-managed -v false", "resource manage web"),
-        ("crm_resource -r web --meta -p target-role -v Stopped", "resource start web"),
-        ("crm_resource --ban -r web -N ha-node-2", "constraint remove cli-ban-web-on-ha-node-2"),
-    ] {
-        let mut session = cluster(&[]).await;
-        let (program, arguments) = command.split_once(' ').unwrap();
-        session.run_on_first_node(hatui::wire::Argv::new(program).args(arguments.split(' ')));
-        session.pass(Duration::from_secs(30)).await;
-        assert_has(&why(&mut session, "web").await, &[fix]);
-        session.press(&":resource move web ha-node-2".chars().map(Key::Char).chain([Key::Enter]).collect::<Vec<_>>());
-        session.pass(Duration::from_secs(3)).await;
-        assert_has(&plan_text(&session.app, 300, false), &[fix]);
-    }
-}

@@ -40,6 +40,7 @@ mod machines;
 mod navigation;
 mod node_identity;
 mod node_programs;
+mod obstacles;
 mod ordinary_states;
 mod outage_laws;
 mod pages;
