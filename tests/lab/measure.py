@@ -290,7 +290,7 @@ def measure_previews(rounds: int) -> None:
 
 # --- event → screen -------------------------------------------------------------------------------------------------
 
-OPERATION = r"Result of (start|stop|promote|demote) operation for \S+ on \S+: ok"
+OPERATION = r"Result of (start|stop|promote|demote) operation for \S+ on \S+: (?:ok|OK)"
 
 
 def settle(programs):

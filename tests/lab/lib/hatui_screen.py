@@ -13,6 +13,9 @@ HEALTHY = "HEALTHY"
 # The panes of nodes and resources are in the left half.
 LEFT_COLUMNS = 100
 RESOURCE = re.compile(r"[│┃][ ▸]\s*(\S) ([a-z][\w-]*)\s+([A-Za-z]\S*)(?:\s+(ha-node-\d))?")
+# The row of a group or a clone repeats the state of its members.
+GROUP_SIGN = "▾"
+NO_RESOURCES = ("quorum", "link", "has")
 NODE = re.compile(r"[│┃][ ▸]\s*\S (ha-node-\d)\s+(.*?)\s+(?:\d+ res|[●◐○◌]|[│┃])")
 
 
@@ -40,7 +43,7 @@ def of_hatui(screen: str) -> Overview:
         left = line[:LEFT_COLUMNS]
         if node := NODE.search(left):
             nodes[node[1]] = re.sub(r"\s+DC\b|\bDC\s+", "", node[2]).strip()
-        elif (resource := RESOURCE.search(left)) and resource[2] not in ("quorum", "link", "has"):
+        elif (resource := RESOURCE.search(left)) and resource[1] != GROUP_SIGN and resource[2] not in NO_RESOURCES:
             instances.append(Instance(resource[2], resource[3], resource[4] or ""))
     return Overview(nodes, sorted(instances), HEALTHY not in screen.partition("\n")[0])
 
