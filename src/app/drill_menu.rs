@@ -60,7 +60,7 @@ impl App {
             None if is_back => drop(self.screen.overlays.pop()),
             None => self.session.context.notify("no such key in this menu"),
             Some(_) if self.is_drilling() => {
-                self.session.context.notify("one fault at a time: the cluster is not whole yet")
+                self.session.context.notify("one fault at a time: the cluster is not whole yet");
             }
             Some(_) if self.client().is_none() => self.session.context.notify("no service runs on exactly one node"),
             Some(fault) => self.preview_drill(&[fault]),

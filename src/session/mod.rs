@@ -55,7 +55,7 @@ pub enum ClusterKind {
 #[derive(Debug)]
 pub struct Session {
     pub(crate) context: SessionContext,
-    pub(crate) feeds: feeds::Feeds,
+    pub(crate) feeds: Box<feeds::Feeds>,
     pub(crate) actions: Actions,
     pub(crate) queries: Box<Queries>,
     pub(crate) patching: Option<Box<patching::PatchSession>>,
@@ -92,7 +92,7 @@ impl Session {
         };
         Self {
             context,
-            feeds: feeds::Feeds::new(nodes),
+            feeds: Box::new(feeds::Feeds::new(nodes)),
             actions: Actions::default(),
             queries: Box::default(),
             patching: None,

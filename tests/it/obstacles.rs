@@ -51,7 +51,7 @@ async fn preview(session: &mut Session, line: &str) -> String {
 
 #[tokio::test(start_paused = true)]
 async fn each_question_gets_the_same_cause_and_fix() {
-    let mut wrong = String::new();
+    let mut wrong = Vec::new();
     for [commands, cause, fix] in OBSTACLES {
         let mut session = Session::start("two-nodes").await;
         run(&mut session, commands).await;
@@ -69,9 +69,9 @@ async fn each_question_gets_the_same_cause_and_fix() {
         for (question, answer) in answers {
             let has_fix = answer.match_indices(fix).any(|(at, _)| !answer[at + fix.len()..].starts_with('-'));
             if !answer.contains(cause) || !has_fix {
-                wrong += &format!("== {question} after `{commands}` lacks `{cause}` or `{fix}`:\n{answer}\n");
+                wrong.push(format!("== {question} after `{commands}` lacks `{cause}` or `{fix}`:\n{answer}"));
             }
         }
     }
-    assert!(wrong.is_empty(), "{wrong}");
+    assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }

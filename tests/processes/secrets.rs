@@ -40,8 +40,9 @@ fn planted_cib() -> String {
     let (mut resources, mut history) = (primitive().replace("</primitive>", &inner), String::new());
     for (number, text) in free_texts().enumerate() {
         let id = format!("db{number}");
-        resources +=
-            &format!(r#"<primitive id="{id}" class="ocf" provider="pacemaker" type="Dummy" description="{text}"/>"#);
+        let dummy =
+            format!(r#"<primitive id="{id}" class="ocf" provider="pacemaker" type="Dummy" description="{text}"/>"#);
+        resources += &dummy;
         history += &operations(&id, "Dummy", &[("start", 1)]).replace(r#"reason="""#, &format!(r#"reason="{text}""#));
     }
     let transient =

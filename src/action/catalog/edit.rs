@@ -30,7 +30,7 @@ pub(in crate::action) fn plan(mut draft: PlanDraft<'_>, intent: &EditIntent) -> 
     draft.about = [edit.changed.as_slice(), &edit.deleted].concat();
     draft.name = draft.about.first().map(ToString::to_string).unwrap_or_default();
     draft.keys = situation.keys(&draft.about.iter().collect::<Vec<_>>());
-    draft.remarks.extend(edit.problems.iter().map(|problem| Remark::of_problem(problem)));
+    draft.remarks.extend(edit.problems.iter().map(Remark::of_problem));
     draft.remarks.extend(edit.notes.iter().cloned());
     let running: Vec<_> = edit.deleted.iter().filter(|id| runs(situation, id)).collect();
     if running.is_empty() {

@@ -87,7 +87,7 @@ fn warn_of_no_return(draft: &mut PlanDraft<'_>) {
     };
     let cluster = draft.situation.cluster;
     let barring = cluster.boot_problems(node).filter(|problem| problem.rule == Rule::CannotRejoin);
-    let remarks: Vec<Remark> = barring.map(|problem| Remark::of_problem(problem)).collect();
+    let remarks: Vec<Remark> = barring.map(Remark::of_problem).collect();
     draft.remarks.extend(remarks);
 }
 

@@ -125,6 +125,7 @@ pub(crate) enum ShownAnswer {
 
 /// What other parts of the session and its screen wait for. The answers appear in the model.
 #[derive(Debug, Default)]
+#[expect(clippy::struct_excessive_bools, reason = "wishes that are independent of each other")]
 pub(crate) struct WantedAnswers {
     cib: bool,
     agents: BTreeSet<AgentQuestion>,
