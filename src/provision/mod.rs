@@ -5,7 +5,7 @@
 //! until nothing is left to do.
 //!
 //! `Draft` (the cluster file) → `Spec` (checked); `Facts` (the reports) → `Inventory` (parsed once); both → `Planner` →
-//! `Plan`; a `Session` runs it.
+//! `Plan`; a `ProvisionSession` runs it.
 //!
 //! Planning:
 //!
@@ -85,7 +85,7 @@ pub(crate) use os::install_hint;
 pub(crate) use plain_secrets::without_plain_secrets;
 pub use plan::{Check, Level, Phase, Plan, PlanState, Section, Step, is_recorded, is_tested};
 pub(crate) use plan::{Request, Task, Workstation, refused_values};
-pub(crate) use session::{Session, SessionEvent, SessionGoal, SessionOrder, SessionStage};
+pub(crate) use session::{ProvisionSession, SessionEvent, SessionGoal, SessionOrder, SessionStage};
 pub use spec::{
     Agent, Corosync, Failover, Fence, Filesystem, Machines, Module, ModuleSource, Net, Node, Sbd, Secret, SpecError,
     Value, size,

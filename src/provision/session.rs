@@ -67,7 +67,7 @@ pub(crate) enum SessionOrder {
     /// Tell the user what to type.
     AskAgain,
     Apply(ApplyOrder),
-    /// Start the failover test. It follows [`Session::cancel`].
+    /// Start the failover test. It follows [`ProvisionSession::cancel`].
     Test,
     /// Tell the user that what runs is waited for.
     AnnounceWait,
@@ -76,7 +76,7 @@ pub(crate) enum SessionOrder {
 }
 
 /// A change of the machines.
-pub(crate) struct Session {
+pub(crate) struct ProvisionSession {
     spec: Arc<Spec>,
     planner: PlanFn,
     goal: SessionGoal,
@@ -88,7 +88,7 @@ pub(crate) struct Session {
     cancel: Cancel,
 }
 
-impl Session {
+impl ProvisionSession {
     /// Begins with the review of the plan for these facts.
     pub(crate) fn new(spec: Arc<Spec>, planner: PlanFn, goal: SessionGoal, facts: Facts) -> Self {
         let (plan, apply) = (planner(&facts), Apply::new(spec.names(), PlanFn::clone(&planner)));
@@ -237,7 +237,7 @@ mod tests {
         Facts { nodes: vec![Probe::Absent; nodes], ..Facts::default() }
     }
 
-    fn session(goal: SessionGoal, command: &'static [&'static str]) -> Session {
+    fn session(goal: SessionGoal, command: &'static [&'static str]) -> ProvisionSession {
         let step = |index| {
             Step::standalone(MachineId::Node(index), format!("step {index}"), Job::run(command[0], &command[1..]))
         };
@@ -246,15 +246,15 @@ mod tests {
             is_new: true,
             checks: Vec::new(),
         };
-        Session::new(Arc::new(Spec::parse(EXAMPLE).unwrap()), Arc::new(planner), goal, facts(1))
+        ProvisionSession::new(Arc::new(Spec::parse(EXAMPLE).unwrap()), Arc::new(planner), goal, facts(1))
     }
 
-    fn typed(session: &mut Session, text: &str) -> Vec<SessionOrder> {
+    fn typed(session: &mut ProvisionSession, text: &str) -> Vec<SessionOrder> {
         session.handle(SessionEvent::Typed(text.to_owned()), NOW)
     }
 
     /// Confirms, and returns the event with which the step succeeds.
-    fn start(session: &mut Session) -> SessionEvent {
+    fn start(session: &mut ProvisionSession) -> SessionEvent {
         let [SessionOrder::Apply(ApplyOrder::Run { tag, .. })] = session.handle(SessionEvent::Confirmed, NOW)[..]
         else {
             panic!("no step")
@@ -293,7 +293,8 @@ mod tests {
 
     #[test]
     fn first_interrupt_waits_for_the_step_and_a_second_key_leaves() {
-        let interrupt = |session: &mut Session, is_key| session.handle(SessionEvent::Interrupt { is_key }, NOW);
+        let interrupt =
+            |session: &mut ProvisionSession, is_key| session.handle(SessionEvent::Interrupt { is_key }, NOW);
         let [mut patient, mut impatient] = [0, 1].map(|_| session(SessionGoal::ApplyAndTest, &["true"]));
         let [ended, _] = [&mut patient, &mut impatient].map(start);
         for session in [&mut patient, &mut impatient] {

@@ -4,7 +4,7 @@ use super::Wizard;
 use super::event::WizardEffect;
 use super::picture::LiveCluster;
 use crate::app::{App, RecoveryState};
-use crate::provision::{FailoverTest, Session};
+use crate::provision::{FailoverTest, ProvisionSession};
 use crate::report::passed_lines;
 use crate::steps::Cancel;
 use crate::text::{Key, Line, LineEdit, Tone};
@@ -121,7 +121,7 @@ impl Wizard {
     fn confirm_test(&mut self) {
         if self.line.text().trim() != self.draft.name {
             self.notice = format!("type {} to start", self.draft.name);
-        } else if let Some(order) = self.session.as_mut().and_then(Session::start_test) {
+        } else if let Some(order) = self.session.as_mut().and_then(ProvisionSession::start_test) {
             self.obey(order);
         }
     }

@@ -3,7 +3,7 @@
 //! From the first page on, the answers are a cluster file. At the end of each page the machines are read: their report fills in
 //! the next pages, and what cannot work is refused on its own page.
 //!
-//! The `Draft` is saved after each page; from the review on, the wizard draws a `Session`. In the demo,
+//! The `Draft` is saved after each page; from the review on, the wizard draws a `ProvisionSession`. In the demo,
 //! `transport/machines.rs` stands for the connections, so that the rest is the code for real machines. Its failover
 //! test runs on the simulated cluster of the monitor.
 //!
@@ -40,7 +40,7 @@ use crate::model::states;
 use crate::provision::draft::Draft;
 use crate::provision::spec::Spec;
 use crate::provision::survey::Survey;
-use crate::provision::{Erasure, Plan, Session, SessionEvent, SessionStage, SpecError};
+use crate::provision::{Erasure, Plan, ProvisionSession, SessionEvent, SessionStage, SpecError};
 use crate::text::{Key, LineEdit};
 use crate::wire::Stamp;
 use answers::{complete, local_machines};
@@ -130,7 +130,7 @@ pub struct Wizard {
     plan: Option<Plan>,
     erase: Vec<Erasure>,
     /// The change of the machines, from the review page on.
-    session: Option<Session>,
+    session: Option<ProvisionSession>,
     output: RunOutput,
     failover_test: TestProgress,
     faults: Vec<FaultOffer>,

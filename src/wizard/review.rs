@@ -5,7 +5,9 @@ use std::sync::Arc;
 use super::event::{Discovery, WizardEffect};
 use super::{AfterRead, TestPageState, TestProgress, Wizard, WizardPage};
 use crate::provision::spec::Spec;
-use crate::provision::{ApplyOutcome, Facts, PlanFn, Session, SessionEvent, SessionGoal, SessionOrder, SessionStage};
+use crate::provision::{
+    ApplyOutcome, Facts, PlanFn, ProvisionSession, SessionEvent, SessionGoal, SessionOrder, SessionStage,
+};
 use crate::steps::Cancel;
 use crate::text::{Key, LineEdit};
 
@@ -37,7 +39,7 @@ impl Wizard {
         self.session = self.checked_spec().map(|spec| {
             let spec = Arc::new(spec);
             let planner = self.planner_for(Arc::clone(&spec));
-            Session::new(spec, planner, SessionGoal::ApplyAndTest, found.facts.clone())
+            ProvisionSession::new(spec, planner, SessionGoal::ApplyAndTest, found.facts.clone())
         });
     }
 
@@ -99,6 +101,6 @@ impl Wizard {
 
     /// How far the user has cancelled the run or its failover test.
     pub(crate) fn cancel(&self) -> Cancel {
-        self.session.as_ref().map_or(Cancel::No, Session::cancel)
+        self.session.as_ref().map_or(Cancel::No, ProvisionSession::cancel)
     }
 }

@@ -171,6 +171,7 @@ impl App {
 
     pub(super) fn collect_from_form(&mut self, commands: Vec<EditCommand>) {
         self.collect_edit(commands);
+        self.follow_news();
         if !self.are_collected_edits_refused() {
             // The page says the same, and its keys are needed next.
             self.screen.notice = None;

@@ -13,8 +13,8 @@ use crate::cli::{ClusterFile, UsedDisks};
 use crate::error::UserError;
 use crate::model::Text;
 use crate::provision::{
-    Apply, ApplyOutcome, PlanState, Request, Session, SessionEvent, SessionGoal, SessionOrder, SessionStage, Task,
-    is_tested,
+    Apply, ApplyOutcome, PlanState, ProvisionSession, Request, SessionEvent, SessionGoal, SessionOrder, SessionStage,
+    Task, is_tested,
 };
 use crate::report::{applied_text, checks_text, connection_lines, overview_lines};
 use crate::runtime::provision::{Log, Purpose, run_steps};
@@ -108,21 +108,25 @@ enum ChangeOutcome {
     Stopped(ExitCode),
 }
 
-async fn begin(provisioning: &ProvisionContext, request: Request, goal: SessionGoal) -> Result<Session, UserError> {
+async fn begin(
+    provisioning: &ProvisionContext,
+    request: Request,
+    goal: SessionGoal,
+) -> Result<ProvisionSession, UserError> {
     let planner = provisioning.planner(request);
     let (mut facts, plan) = provisioning.read_and_plan_when_idle(&planner).await?;
     if goal != SessionGoal::Destroy {
         provisioning.file.check_values(&provisioning.spec, &facts)?;
         provisioning.connections.add_forecast(&mut facts, &plan).await;
     }
-    Ok(Session::new(Arc::clone(&provisioning.spec), planner, goal, facts))
+    Ok(ProvisionSession::new(Arc::clone(&provisioning.spec), planner, goal, facts))
 }
 
 /// Shows the plan, and runs it if it is confirmed.
 async fn review_and_run(
     context: &Context,
     provisioning: &ProvisionContext,
-    session: &mut Session,
+    session: &mut ProvisionSession,
     option: ConfirmOption<'_>,
 ) -> eyre::Result<ChangeOutcome> {
     let ProvisionContext { spec, connections, clock, folder, .. } = provisioning;
@@ -145,7 +149,7 @@ async fn review_and_run(
 /// Gets the confirmation, and returns the next orders of the session.
 async fn confirm(
     provisioning: &ProvisionContext,
-    session: &mut Session,
+    session: &mut ProvisionSession,
     option: ConfirmOption<'_>,
 ) -> eyre::Result<Vec<SessionOrder>> {
     let (name, clock) = (&provisioning.spec.name, provisioning.clock);

@@ -1,4 +1,4 @@
-//! Runs a plan on the machines: performs the orders of a [`Session`], shows the progress, and handles Ctrl-C.
+//! Runs a plan on the machines: performs the orders of a [`ProvisionSession`], shows the progress, and handles Ctrl-C.
 
 use core::time::Duration;
 use std::sync::Arc;
@@ -12,7 +12,9 @@ use super::progress::ProgressLines;
 use super::step;
 use crate::model::Text;
 use crate::model::units::format_seconds;
-use crate::provision::{ApplyOrder, Facts, Session, SessionEvent, SessionOrder, SessionStage, Step, step_argv};
+use crate::provision::{
+    ApplyOrder, Facts, ProvisionSession, SessionEvent, SessionOrder, SessionStage, Step, step_argv,
+};
 use crate::report::applying::progress_lines;
 use crate::report::progress_bar;
 use crate::runtime::Clock;
@@ -33,7 +35,7 @@ const FAILURE_LINES: usize = 12;
 
 /// Performs the first orders of a confirmed session, and the later ones until its steps have ended or the user has left.
 pub(crate) async fn run_steps(
-    session: &mut Session,
+    session: &mut ProvisionSession,
     mut orders: Vec<SessionOrder>,
     connections: &Arc<Connections>,
     clock: Clock,

@@ -4,7 +4,7 @@ use core::time::Duration;
 
 use super::{WizardScreen, chain, rule, wrapped};
 use crate::model::units::format_seconds;
-use crate::provision::{ApplyOutcome, Phase, Session};
+use crate::provision::{ApplyOutcome, Phase, ProvisionSession};
 use crate::report::check_lines;
 use crate::text::{Line, Tone, padded};
 use crate::wizard::{PartState, Wizard};
@@ -34,7 +34,7 @@ impl Wizard {
         screen
     }
 
-    fn phase_line(&self, session: &Session) -> Line {
+    fn phase_line(&self, session: &ProvisionSession) -> Line {
         let phases: Vec<Line> = (Phase::ALL.into_iter())
             .filter(|phase| *phase != Phase::Machines || session.spec().machines.is_some())
             .map(|phase| match PartState::of_phase(phase, session.apply(), self.now) {
@@ -47,7 +47,7 @@ impl Wizard {
         chain(&phases, self.width())
     }
 
-    fn bar_line(&self, session: &Session, elapsed: Duration) -> Line {
+    fn bar_line(&self, session: &ProvisionSession, elapsed: Duration) -> Line {
         let left = session.apply().remaining(self.now).max(Duration::from_secs(1));
         let columns = self.width().saturating_sub(TIME_WIDTH);
         let full = (elapsed.div_duration_f64(elapsed + left) * columns as f64) as usize;
@@ -58,7 +58,7 @@ impl Wizard {
     }
 
     /// One row for each machine, and one for what the run waits for.
-    fn step_rows(&self, session: &Session) -> Vec<Line> {
+    fn step_rows(&self, session: &ProvisionSession) -> Vec<Line> {
         let spec = session.spec();
         let apply = session.apply();
         let running = apply.running();
@@ -84,7 +84,7 @@ impl Wizard {
         rows
     }
 
-    fn stopped_screen(&self, session: &Session, outcome: &ApplyOutcome) -> WizardScreen {
+    fn stopped_screen(&self, session: &ProvisionSession, outcome: &ApplyOutcome) -> WizardScreen {
         let cause = match outcome {
             ApplyOutcome::Done => Vec::new(),
             ApplyOutcome::Refused(checks) => check_lines(checks),

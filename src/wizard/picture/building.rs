@@ -1,7 +1,7 @@
 //! The states of the parts during the run: from its phase, and from the latest reports of the machines.
 
 use super::{ClusterPicture, PartState, PicturePart};
-use crate::provision::{Apply, ApplyOutcome, Facts, Machine, MachineId, Phase, Session};
+use crate::provision::{Apply, ApplyOutcome, Facts, Machine, MachineId, Phase, ProvisionSession};
 use crate::wire::Stamp;
 
 impl PartState {
@@ -19,7 +19,7 @@ impl PartState {
     }
 }
 
-pub(super) fn fill_in(picture: &mut ClusterPicture, session: &Session, facts: &Facts, now: Stamp) {
+pub(super) fn fill_in(picture: &mut ClusterPicture, session: &ProvisionSession, facts: &Facts, now: Stamp) {
     let apply = session.apply();
     let cluster = PartState::of_phase(Phase::Cluster, apply, now);
     let storage = PartState::of_phase(Phase::Storage, apply, now);
