@@ -87,6 +87,11 @@ pub(crate) fn hidden_words(words: &[String]) -> Vec<String> {
     shown
 }
 
+/// Whether a part of this text may have been hidden, so that logic must not compare it.
+pub(crate) fn has_hidden_part(text: &str) -> bool {
+    text.contains(HIDDEN_IN_TEXT)
+}
+
 /// A value of the configuration without the secrets in it; `None`: it contains none.
 pub(crate) fn public_part(value: &str) -> Option<String> {
     // Most values are one name, number or path, and are spared the search. A token is longer.

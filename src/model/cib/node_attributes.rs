@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use super::{CibElement, MissingInput, SetKind};
 use crate::model::{NodeKind, NodeName, PacemakerStatus, Text};
+use crate::secrets::has_hidden_part;
 
 /// The transient attributes that `crm_mon` does not show begin like this.
 const HIDDEN: [&str; 6] = ["#", "fail-count-", "last-failure-", "shutdown", "terminate", "standby"];
@@ -53,7 +54,7 @@ impl NodeAttributes {
 
     fn add_status(&mut self, node: &NodeName, status: &PacemakerStatus) {
         for (_, name, value) in status.attributes.iter().filter(|(owner, ..)| owner == node) {
-            self.set(name, value);
+            self.values.insert(name.to_string(), (!has_hidden_part(value)).then(|| value.to_string()));
         }
         self.set("#is_dc", if status.dc.name() == Some(node) { "true" } else { "false" });
         match status.member(node).map(|member| &member.kind) {
@@ -65,5 +66,21 @@ impl NodeAttributes {
 
     fn set(&mut self, name: &str, value: &str) {
         self.values.insert(name.to_owned(), Some(value.to_owned()));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn hidden_value_of_the_status_is_unknown() {
+        let node = NodeName::new("a");
+        let attribute = |name, value| (node.clone(), Text::new(name), Text::new(value));
+        let attributes = vec![attribute("auth_role", "****"), attribute("site", "north")];
+        let mut found = NodeAttributes::default();
+        found.add_status(&node, &PacemakerStatus { attributes, ..PacemakerStatus::default() });
+        assert!(matches!(found.get("auth_role"), Err(MissingInput::Secret)));
+        assert!(matches!(found.get("site"), Ok(Some("north"))));
     }
 }
