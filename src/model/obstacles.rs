@@ -260,6 +260,17 @@ impl Cluster {
         found
     }
 
+    /// The first obstacle of each node; empty if a node has none.
+    pub(crate) fn obstacles_everywhere(&self, root: &Item) -> Vec<StartObstacle> {
+        let first =
+            |node: &NodeName| self.node_obstacle(node).or_else(|| self.obstacles_on(root, node).into_iter().next());
+        let members = self.state().status.iter().flat_map(|status| &status.members);
+        let mut found: Vec<StartObstacle> =
+            members.map(|member| first(&member.name)).collect::<Option<_>>().unwrap_or_default();
+        found.dedup();
+        found
+    }
+
     /// The bans that name the node, and DRBD's. Any other rule is left to the scheduler.
     fn bans(&self, root: &Item, node: &NodeName, is_own: &dyn Fn(&ResourceId) -> bool) -> Vec<StartObstacle> {
         let ban = |constraint: &Text, is_obsolete| StartObstacle::Ban {

@@ -11,15 +11,19 @@ use crate::support::key_session::Session;
 
 /// The commands that make an obstacle, the words that name it, and its fix.
 const OBSTACLES: [[&str; 3]; 12] = [
-    ["crm_attribute -n maintenance-mode -v true", "maintenance mode", "cluster maintenance off"],
-    ["crm_attribute -n stop-all-resources -v true", "stop-all-resources", "property unset stop-all-resources"],
+    ["crm_attribute -t crm_config -n maintenance-mode -v true", "maintenance mode", "cluster maintenance off"],
+    [
+        "crm_attribute -t crm_config -n stop-all-resources -v true",
+        "stop-all-resources",
+        "property unset stop-all-resources",
+    ],
     ["crm_standby -N ha-node-1 -v on; crm_standby -N ha-node-2 -v on", "standby", "node online ha-node-2"],
     ["crm_attribute -N ha-node-1 -n maintenance -v true", "maintenance", "node ready ha-node-1"],
     ["crm_resource -r web --meta -p is-managed -v false", "unmanaged", "resource manage web"],
     ["crm_resource -r web-ip --meta -p is-managed -v false", "unmanaged", "resource manage web-ip"],
     ["crm_resource -r web --meta -p maintenance -v true", "maintenance", "resource maintenance web off"],
     ["crm_resource -r web-ip --meta -p maintenance -v true", "maintenance", "resource maintenance web-ip off"],
-    ["crm_resource -r web --meta -p target-role -v Stopped", "disabled", "resource start web"],
+    ["crm_resource -r web --meta -p target-role -v Stopped", "disabled", "crm_resource -r web --meta -d target-role"],
     ["crm_resource -r web-ip --meta -p target-role -v Stopped", "disabled", "resource start web-ip"],
     [
         "crm_resource --ban -r web -N ha-node-1; crm_resource --ban -r web -N ha-node-2",

@@ -12,6 +12,9 @@ use crate::support::world::World;
 /// The words with which a command begins. After another one, `hatui` is the subject of a sentence.
 const FIRST_WORDS: &str = "cluster|node|resource|drbd|stonith|constraint|property|plan|why|logs|what-if|history|status|config|connect|undo|drill";
 
+/// A command is accepted if one of these has what it names.
+const WORLDS: [&str; 2] = ["two nodes with DRBD 9, healthy", "plans: a clone with disabled promotion"];
+
 /// Each line of the golden files that are not folded to a width.
 fn lines() -> Vec<String> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("snapshots");
@@ -46,7 +49,7 @@ fn runs_in_shell(command: &str, worlds: &[World]) -> bool {
 
 #[test]
 fn each_printed_command_is_accepted_where_it_is_shown() {
-    let worlds = ["two nodes with DRBD 9, healthy", "three nodes, healthy"].map(World::named);
+    let worlds = WORLDS.map(World::named);
     let mut in_shell = commands("hatui ");
     assert!(in_shell.len() > 100, "{in_shell:?}");
     in_shell.retain(|command| !runs_in_shell(command, &worlds));
@@ -57,7 +60,7 @@ fn each_printed_command_is_accepted_where_it_is_shown() {
 
 #[test]
 fn no_fix_has_a_command_without_its_place() {
-    let worlds = ["two nodes with DRBD 9, healthy", "three nodes, healthy"].map(World::named);
+    let worlds = WORLDS.map(World::named);
     let mut bare = commands(r"(?:\(|fix: )[^()]*?[a-z]: ");
     bare.retain(|command| is_action(command, &worlds));
     assert!(bare.is_empty(), "{bare:#?}");

@@ -194,7 +194,8 @@ fn check_obstacles(draft: &mut PlanDraft<'_>, found: &FoundResource<'_>, to: &No
     }
     for stopped in parts.iter().filter(|primitive| primitive.target == Some(Role::Stopped)) {
         if !is_disabled(found) {
-            draft.note(format!("{} in {root} is disabled, and stays stopped", stopped.id));
+            let fix = situation.cluster.restricted(Restriction::Stopped, stopped, &stopped.id).fix();
+            draft.remark(RemarkLevel::Note, format!("{} in {root} is disabled, and stays stopped", stopped.id), fix);
         }
     }
 }

@@ -83,6 +83,10 @@ pub(super) fn start(mut draft: PlanDraft<'_>, resource: &ResourceId) -> Result<A
             draft.refuse(format!("{id} is enabled, but does not run"), fix);
         }
     }
+    let cluster = draft.situation.cluster;
+    for obstacle in cluster.obstacles_everywhere(found.root) {
+        draft.remark(RemarkLevel::Warn, obstacle.description(), obstacle.fix_in(cluster));
+    }
     let enabled = Expect::ToldToStop(id.clone(), false);
     let runs = Expect::Runs(id.clone());
     let role = draft.value_against(&id, Restriction::Stopped);

@@ -77,10 +77,10 @@ impl Preview {
             remarks.push(Remark::new(RemarkLevel::Raise, format!("{} would be promoted nowhere", list(&demoted))));
         }
         let absent: Vec<&ResourceId> = absent.iter().filter(|id| plan.is_about(id, situation)).collect();
-        if !absent.is_empty() && plan.may_start() {
+        if let Some(first) = absent.first().filter(|_| plan.may_start()) {
             let names = list(&absent);
             let message = format!("{names} would still not run");
-            remarks.push(Remark::new(RemarkLevel::Warn, message).help("check its failures and bans"));
+            remarks.push(Remark::new(RemarkLevel::Warn, message).help(Fix::ask_why(first).without_keys()));
         }
         remarks.extend(self.blocked_changes(plan));
         let returns = self.move_back_refusal(plan, situation);
