@@ -211,7 +211,7 @@ impl Cluster {
 }
 
 impl Display for Fix {
-    /// The form for a shell. A screen asks [`Cluster::render`].
+    /// The form for a shell. A screen asks `Cluster::render`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&self.render(FixReader::Shell))
     }

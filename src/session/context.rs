@@ -100,10 +100,10 @@ impl SessionContext {
 
     /// Shows a notice until the next key.
     pub(crate) fn notify(&mut self, message: impl Into<String>) {
-        self.tell(SessionNews::Notice(message.into()));
+        self.announce(SessionNews::Notice(message.into()));
     }
 
-    pub(crate) fn tell(&mut self, news: SessionNews) {
+    pub(crate) fn announce(&mut self, news: SessionNews) {
         self.news.push(news);
     }
 }

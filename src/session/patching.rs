@@ -61,7 +61,7 @@ impl Session {
         if self.context.refuse_read_only() {
             return;
         }
-        self.context.tell(SessionNews::RollingRunWanted);
+        self.context.announce(SessionNews::RollingRunWanted);
         if self.is_patching() {
             return self.context.notify("one rolling maintenance at a time: this one is still running");
         }
@@ -121,7 +121,7 @@ impl Session {
             }
             self.changed = true;
             if session.script.phase == PatchPhase::Ready {
-                self.context.tell(SessionNews::RunReady);
+                self.context.announce(SessionNews::RunReady);
             }
         }
         self.patching = Some(session);

@@ -35,11 +35,11 @@ impl Actions {
             return false;
         }
         if self.is_running() {
-            context.tell(SessionNews::ActionInTheWay);
+            context.announce(SessionNews::ActionInTheWay);
             context.notify("one action at a time: this one is still running");
             return false;
         }
-        context.tell(SessionNews::ActionBegun);
+        context.announce(SessionNews::ActionBegun);
         true
     }
 
@@ -65,7 +65,7 @@ impl Actions {
         };
         self.runs.clear();
         self.release = None;
-        context.tell(SessionNews::ActionPlanned { is_refresh: reason.is_some() });
+        context.announce(SessionNews::ActionPlanned { is_refresh: reason.is_some() });
         self.plan_number += 1;
         let is_unfolded = reason.is_some() && self.current.as_ref().is_some_and(|current| current.is_unfolded);
         self.current = Some(CurrentAction {
@@ -134,11 +134,11 @@ impl Actions {
             _ => false,
         };
         if unprompted {
-            context.tell(SessionNews::ActionChanged);
+            context.announce(SessionNews::ActionChanged);
         }
         if matches!(stage, Stage::Running { .. } | Stage::Over { .. }) {
             current.is_unfolded = false;
-            context.tell(SessionNews::ActionAdvanced);
+            context.announce(SessionNews::ActionAdvanced);
         }
         current.stage = stage;
         current.yes.is_drawn = false;
@@ -243,7 +243,7 @@ impl Actions {
         }
         let stage = Stage::Running { execution: Box::new(execution), preview: preview.clone() };
         self.set_stage(stage, context);
-        context.tell(SessionNews::ActionConfirmed);
+        context.announce(SessionNews::ActionConfirmed);
         self.perform(orders, context);
     }
 

@@ -94,7 +94,7 @@ impl Actions {
         self.forget(&resolved, context);
         let offers = self.left_over_offers(context);
         if !offers.is_empty() {
-            context.tell(SessionNews::LeftOver(offers));
+            context.announce(SessionNews::LeftOver(offers));
         }
     }
 

@@ -179,7 +179,7 @@ impl Actions {
     pub(super) fn discard(&mut self, context: &mut super::context::SessionContext) {
         if !self.is_running() {
             self.current = None;
-            context.tell(SessionNews::ActionHidden);
+            context.announce(SessionNews::ActionHidden);
         }
     }
 

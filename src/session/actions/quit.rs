@@ -39,7 +39,7 @@ impl Actions {
         match (self.quit_state, unfinished) {
             (QuitState::No, _) if self.is_running() => {
                 self.quit_state = QuitState::Asked;
-                context.tell(SessionNews::ActionInTheWay);
+                context.announce(SessionNews::ActionInTheWay);
                 context.notify("action still running: press again to cancel it and quit");
             }
             (QuitState::Asked, _) if self.is_running() => self.cancel_and_quit(context),

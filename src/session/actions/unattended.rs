@@ -19,7 +19,7 @@ impl Session {
             FollowOrder::Wait => {}
             FollowOrder::Begin => {
                 self.begin_action(&follower.intent);
-                self.context.tell(SessionNews::ActionHidden);
+                self.context.announce(SessionNews::ActionHidden);
             }
             FollowOrder::Confirm(name) => {
                 let effects = self.confirm_action(&name, true);

@@ -230,7 +230,7 @@ impl Session {
         let is_on_stage = session.is_on_stage;
         self.drill = Some(session);
         if !was_ready && self.drill().is_some_and(Drill::is_ready) {
-            self.context.tell(SessionNews::RunReady);
+            self.context.announce(SessionNews::RunReady);
         }
         if !is_on_stage && outcome.is_some() {
             self.stop_writing();
@@ -258,7 +258,7 @@ impl Session {
             self.actions.remember(entry.clone(), context);
             session.entry = Some(entry);
         }
-        self.context.tell(SessionNews::FaultCaused(plan.caption));
+        self.context.announce(SessionNews::FaultCaused(plan.caption));
         self.begin_task(session, plan.cause, &title);
     }
 
