@@ -161,7 +161,7 @@ async fn maintenance_mode_is_the_cause_of_no_failover() {
         "true",
     ]));
     let all = status_with(&mut session, "STAYS DOWN").await + &why(&mut session, "store-clone").await;
-    assert!(all.contains("maintenance-mode is set"), "{all}");
+    assert!(all.contains("the cluster is in maintenance mode"), "{all}");
     assert!(!all.contains("no reason") && !all.contains("such as replication"), "{all}");
 }
 

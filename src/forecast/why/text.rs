@@ -88,7 +88,7 @@ impl Reason {
             }
             Cause::ActiveTwice(nodes) => format!("{id} is active on {}, and multiple-active is block", list(nodes)),
             Cause::Maintenance => format!("{id} is in maintenance: the cluster neither starts nor stops it"),
-            Cause::MaintenanceMode => "maintenance-mode is set: the cluster starts and stops nothing".to_owned(),
+            Cause::MaintenanceMode => "the cluster is in maintenance mode: it starts and stops nothing".to_owned(),
             Cause::Default { name, value } => format!("{id} has {name} {value} from rsc_defaults"),
             Cause::Override { name, value } | Cause::Contested { name, value, .. } => {
                 format!("{id} has {name} {value}")
