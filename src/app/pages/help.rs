@@ -47,7 +47,7 @@ pub fn page_keys() -> Vec<KeyLabel> {
 
 /// What the mouse does.
 const MOUSE: &[(&str, &str)] = &[
-    ("click", "open a tab, select a row, press a key of the footer or the menu"),
+    ("click", "open a tab, select in a pane, press a key of the footer or menu"),
     ("wheel", "move the selection, scroll a page"),
 ];
 
