@@ -74,7 +74,7 @@ def tell(what, values, unit="ms", scale=1000):
 # --- content of a screen ---------------------------------------------------------------------------------------------
 
 def of_crm_mon(text):
-    nodes, places, clone, failed, listing = {}, [], None, False, False
+    nodes, places, clone, failed, listing = {}, [], "", False, False
     for line in text.splitlines():
         line = line.strip()
         if "Failed Resource Actions" in line or "Failed Fencing" in line:
@@ -380,7 +380,7 @@ def measure_events(standbys, failures, losses):
             settle(programs)
             node = place_of("batch")
             trials.append(trial(programs, part, lambda node=node: lab("kill-resource", "batch", node), 8,
-                                r"Result of monitor operation for batch on \S+: not running"))
+                                r"Result of monitor operation for batch on \S+: [Nn]ot running"))
             lab("exec", "ha-node-1", "crm_resource", "--cleanup", "-r", "batch", check=False)
         if trials:
             report("a resource died (truth: the monitor that found it; the last operation's result)", trials, names)
