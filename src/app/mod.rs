@@ -10,8 +10,8 @@
 //! - **A form only writes commands of pcs** (`configure`), which then go the way of typed ones.
 //! - **The history is a page of panels** (`history`). It computes their places itself, because its keys scroll by them.
 //!   The story is a list of rows (`crate::pages::history`) that the screen, text and Markdown share.
-//! - **The footer asks the planner** (`footer`), so it has no rules of its own about what is refused. It does so while
-//!   it is drawn, for the keys that fit: an update costs nothing.
+//! - **The footer asks the planner** (`footer`), so it has no rules of its own about what is refused. It keeps the answers
+//!   until the cluster changes. The menu asks when it opens.
 //! - **The app needs no layout of the overview.** The pure `ui::hits::hit` converts a mouse position to a pane and row.
 //!   ASCII is a translation of the finished screen.
 //! - **Pasted text is no keys** (`paste.rs`). In a field, `runtime/unmarked_paste.rs` recognises lines on a terminal
@@ -88,6 +88,7 @@ pub struct App {
     caused_fault: Option<stage::CausedFault>,
     covered_filter: Option<screen::CoveredFilter>,
     folds: folding::FoldChoices,
+    planned: footer::PlannedActions,
     clusters: clusters::ClusterList,
     config: configure::ConfigScreen,
     past: history::HistoryBrowser,
@@ -123,6 +124,7 @@ impl App {
             caused_fault: None,
             covered_filter: None,
             folds: folding::FoldChoices::new(),
+            planned: footer::PlannedActions::default(),
             clusters: clusters::ClusterList::default(),
             config: configure::ConfigScreen::default(),
             past: history::HistoryBrowser::default(),
@@ -135,6 +137,7 @@ impl App {
     #[must_use]
     pub fn read_only(mut self, read_only: bool) -> Self {
         self.session.context.read_only = read_only;
+        self.planned.forget();
         self
     }
 
@@ -157,6 +160,7 @@ impl App {
     #[must_use]
     pub fn with_cluster(mut self, cluster: Cluster) -> Self {
         self.session.context.cluster = cluster;
+        self.planned.forget();
         self
     }
 

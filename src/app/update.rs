@@ -101,6 +101,7 @@ impl App {
             matches!(event, Event::Request(_) | Event::Writer(_)) && self.screen.overlays.contains(&Overlay::Stage);
         let Some(event) = self.session.admit(event, at) else { return Vec::new() };
         self.awaits_service &= !matches!(event, Event::Key(_) | Event::Mouse(_));
+        let is_of_cluster = !matches!(event, Event::Tick | Event::Key(_) | Event::Mouse(_) | Event::Resize { .. });
         self.follow_news();
         let page = self.screen.filtered_page();
         self.take_event(event);
@@ -110,6 +111,10 @@ impl App {
             self.session.changed = true;
             self.refresh();
         }
+        if is_of_cluster && self.session.changed {
+            self.planned.forget();
+        }
+        self.planned.follow_time(&self.session);
         self.session.poll_sequences();
         self.follow_news();
         self.poll_config();

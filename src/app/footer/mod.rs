@@ -1,13 +1,15 @@
 //! The keys that the footer offers for the selection, the likeliest first. All other keys work too.
 //!
-//! The state of the selection gives the candidates, and the planner removes those that it refuses. That happens only while the
-//! footer is drawn, and only until it is full.
+//! The state of the selection gives the candidates, and the planner removes those that it refuses. Its answers are kept until the
+//! cluster changes (`planned.rs`).
 
 mod candidates;
+mod planned;
 
 use super::App;
 use super::command::Command;
 use crate::action::intent::Intent;
+pub(super) use planned::PlannedActions;
 
 /// The number of actions of one key that are planned. A node can have hundreds of clones to promote.
 const MAX_PLANS: usize = 4;
@@ -82,6 +84,9 @@ impl App {
         intents.retain(is_meant);
         // Moves to nodes that are away must not use up the plans.
         intents.sort_by_key(|intent| matches!(intent, Intent::Move { to, .. } if !self.is_online(to)));
-        intents.iter().take(MAX_PLANS).any(|intent| self.refusal_of(intent).is_none())
+        intents
+            .iter()
+            .take(MAX_PLANS)
+            .any(|intent| self.planned.is_possible(intent, || self.refusal_of(intent).is_none()))
     }
 }
