@@ -368,7 +368,7 @@ fn an_unmanaged_group_is_one_finding_with_the_command_for_the_group() {
     assert_eq!(finding.key.subject, "web");
     // Pacemaker 2.1.5 does not report which of the two is set.
     let help = [
-        "crm_resource -r web --meta -d is-managed",
+        "`hatui resource manage web`, or: crm_resource -r web --meta -d is-managed",
         "if it stays unmanaged: crm_resource -r web --meta -d maintenance",
     ];
     assert_eq!(finding.help, help.map(Text::new));

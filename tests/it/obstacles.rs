@@ -23,7 +23,7 @@ const OBSTACLES: [[&str; 3]; 12] = [
     ["crm_resource -r web-ip --meta -p is-managed -v false", "unmanaged", "resource manage web-ip"],
     ["crm_resource -r web --meta -p maintenance -v true", "maintenance", "resource maintenance web off"],
     ["crm_resource -r web-ip --meta -p maintenance -v true", "maintenance", "resource maintenance web-ip off"],
-    ["crm_resource -r web --meta -p target-role -v Stopped", "disabled", "crm_resource -r web --meta -d target-role"],
+    ["crm_resource -r web --meta -p target-role -v Stopped", "disabled", "resource start web"],
     ["crm_resource -r web-ip --meta -p target-role -v Stopped", "disabled", "resource start web-ip"],
     [
         "crm_resource --ban -r web -N ha-node-1; crm_resource --ban -r web -N ha-node-2",

@@ -6,6 +6,7 @@ use super::fencing::ADD_FENCE_DEVICE;
 use super::instances::{bundle_stopped, clone_stopped};
 use super::needs::waits_for;
 use super::{RuleOutcome, Severity, critical, info, raise, raise_after, warning};
+use crate::model::obstacles::StartObstacle;
 use crate::model::{
     Failure, Fix, Item, NodeName, NodeState, Primitive, Problem, ResourceId, ResourceIndex, Restriction,
     RestrictionOrigin, Role, Rule, Task, Topic, argv, fix,
@@ -303,8 +304,9 @@ fn restricted(context: &RuleContext<'_>, item: &Item, restriction: Restriction) 
     let id = item.id();
     let role = if restriction == Restriction::Stopped { Role::Stopped } else { Role::Unpromoted };
     let state = if role == Role::Stopped { "disabled" } else { "not promoted" };
+    let origins = context.cluster.origins(item, restriction).into_iter();
     let finding = info(Rule::ResourceDisabled, id, format!("{id} {state} (target-role={role})"))
-        .steps(context.cluster.lifting(item, restriction));
+        .steps(origins.map(|origin| StartObstacle::Restricted { restriction, origin }.fix()));
     raise(context.with_status_evidence(finding, format!("target-role {role}")))
 }
 
@@ -368,7 +370,8 @@ fn unmanaged_finding(context: &RuleContext<'_>, id: &ResourceId, instances: &[&P
     let state = if restriction == Restriction::Maintenance { "in maintenance" } else { "unmanaged" };
     let title = format!("{owner} {state}: the cluster does not start, stop or recover it");
     let other = (!is_certain).then(|| fix!["if it stays unmanaged: ", Restriction::Maintenance.fix(&origin)]);
-    let finding = warning(Rule::ResourceUnmanaged, owner, title).help(restriction.fix(&origin)).steps(other);
+    let obstacle = StartObstacle::Restricted { restriction, origin: origin.clone() };
+    let finding = warning(Rule::ResourceUnmanaged, owner, title).help(obstacle.fix()).steps(other);
     context.with_status_evidence(finding, state)
 }
 

@@ -233,8 +233,8 @@ impl Cluster {
         restriction.fix(&origin.unwrap_or_else(|| RestrictionOrigin::Resource(id.clone())))
     }
 
-    /// The commands that lift a restriction from all parts of a resource. Without the configuration, the one for the resource itself.
-    pub(crate) fn lifting(&self, item: &Item, restriction: Restriction) -> Vec<Argv> {
+    /// The places that restrict the parts of a resource. Without the configuration, the resource itself.
+    pub(crate) fn origins(&self, item: &Item, restriction: Restriction) -> Vec<RestrictionOrigin> {
         let mut origins: Vec<_> =
             item.primitives().filter_map(|part| self.meta()?.origin(&part.id, restriction)).collect();
         origins.sort();
@@ -242,6 +242,6 @@ impl Cluster {
         if origins.is_empty() {
             origins.push(RestrictionOrigin::Resource(item.id().clone()));
         }
-        origins.iter().map(|origin| restriction.fix(origin)).collect()
+        origins
     }
 }
