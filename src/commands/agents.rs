@@ -3,7 +3,8 @@
 use std::process::ExitCode;
 
 use super::output::prose_width;
-use super::{Context, print, print_json_error, require_status};
+use super::send;
+use super::{Context, print_json_error, require_status};
 use crate::cli::AgentsArgs;
 use crate::edit::apply::{EditError, described_agent};
 use crate::error::UserError;
@@ -11,6 +12,7 @@ use crate::model::Text;
 use crate::model::pacemaker::agents::{AgentFailure, AgentQuestion, Agents};
 use crate::report::agents::{agents_json, description_json, description_lines, error_json};
 use crate::runtime::headless::HeadlessSession;
+use crate::secrets::Outgoing;
 use crate::situation::remark::Refusal;
 
 const UNKNOWN: &str = "agents unknown";
@@ -23,12 +25,12 @@ pub(super) async fn agents(context: &Context, args: &AgentsArgs) -> Result<ExitC
     let text = match (require_status(&session), &args.names[..]) {
         (Err(error), _) => Err(error),
         (Ok(()), [typed]) if args.describe => describe(&mut session, context, typed, args).await,
-        (Ok(()), _) => list(&mut session, args).await,
+        (Ok(()), _) => list(&mut session, args).await.map(Outgoing::from),
     };
     let text =
         text.inspect_err(|error| print_json_error(&args.query, error, |failed| error_json(&session.app, failed)));
     session.stop().await;
-    print(&text?).map(|_| ExitCode::SUCCESS)
+    send(&text?).map(|_| ExitCode::SUCCESS)
 }
 
 async fn list(session: &mut HeadlessSession, args: &AgentsArgs) -> Result<String, UserError> {
@@ -74,10 +76,12 @@ async fn describe(
     context: &Context,
     typed: &str,
     args: &AgentsArgs,
-) -> Result<String, UserError> {
+) -> Result<Outgoing, UserError> {
     loop {
         let questions = match described_agent(typed, &session.app.live().agents) {
-            Ok((name, metadata)) if args.query.json => return Ok(description_json(&session.app, &name, metadata)),
+            Ok((name, metadata)) if args.query.json => {
+                return Ok(description_json(&session.app, &name, metadata).into());
+            }
             Ok((name, metadata)) => return Ok(context.render(description_lines(&name, metadata, prose_width()))),
             Err(EditError::Needs(questions)) => questions,
             Err(EditError::Refused(reasons)) => {

@@ -14,6 +14,7 @@ use crate::model::run_mark::RUN_MARK;
 use crate::model::units::count;
 use crate::runtime::backup_file;
 use crate::runtime::headless::HeadlessSession;
+use crate::secrets::{Exception, Outgoing};
 use crate::syntax::help::{HelpTerm, VerbHelp, VerbKind, term};
 
 const NOT_SAVED: &str = "no backup written";
@@ -51,7 +52,7 @@ async fn save(
         None => return Err(UserError::unknown(NOT_SAVED, "the configuration is changing", "run the command again")),
     };
 
-    let text = text_of(document)?;
+    let text = Outgoing::whole(text_of(document)?, Exception::Backup);
     let write = if args.force { backup_file::overwrite } else { backup_file::create };
     write(Path::new(path), &text).map_err(|error| match error.kind() {
         ErrorKind::AlreadyExists if !args.force => UserError::usage(

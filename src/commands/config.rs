@@ -5,7 +5,8 @@ use std::sync::Arc;
 
 use super::from_files::RecordedState;
 use super::output::terminal_width;
-use super::{Context, print, print_json_error, require_status};
+use super::send;
+use super::{Context, print_json_error, require_status};
 use crate::cli::ConfigArgs;
 use crate::cli::query::QueryArgs;
 use crate::error::UserError;
@@ -76,11 +77,11 @@ fn print_listing(
         print_json_error(&args.query, error, |failed| config_json(app, Err(failed), &args.names));
     })?;
     let text = if args.query.json {
-        config_json(app, Ok(&listing), &args.names)
+        config_json(app, Ok(&listing), &args.names).into()
     } else {
         context.render(config_lines(&listing, &args.names, terminal_width().unwrap_or(UNFOLDED)))
     };
-    print(&text).map(|_| ExitCode::from(if listing.denied.is_some() { 3 } else { 0 }))
+    send(&text).map(|_| ExitCode::from(if listing.denied.is_some() { 3 } else { 0 }))
 }
 
 /// Waits until the configuration has arrived, or the time is over.

@@ -2,7 +2,6 @@
 #![expect(clippy::disallowed_methods, reason = "ssh needs the terminal itself, not a transport")]
 
 use core::time::Duration;
-use std::io::Write as _;
 use std::process::ExitCode;
 use std::sync::Arc;
 
@@ -12,6 +11,7 @@ use crate::model::units::{count, format_seconds};
 use crate::observe::connection_error;
 use crate::runtime::logins::{has_terminal, show};
 use crate::runtime::select::{ConnectionSettings, SelectedNode, prepare_ssh, requested_nodes, single_node};
+use crate::runtime::stream::tell;
 use crate::transport::{LoginFailure, SshTarget, close_all_kept, runtime_directory};
 
 /// The exit code if a node was not reached.
@@ -21,13 +21,12 @@ const UNAVAILABLE: u8 = 69;
 /// the settings of its cluster in `clusters.toml`.
 pub async fn connect(context: &Context, nodes: &[String]) -> Result<ExitCode, UserError> {
     let selected = selected(context, nodes).await?;
-    let mut out = std::io::stderr();
     let mut failed = 0_u8;
     for (SelectedNode { address, local }, settings) in
         selected.iter().flat_map(|(named, settings)| named.iter().map(move |target| (target, settings)))
     {
         if *local {
-            let _ = writeln!(out, "{}: this host, no ssh needed", address.host);
+            tell(&format!("{}: this host, no ssh needed", address.host));
             continue;
         }
         let mut command = tokio::process::Command::new("ssh");
@@ -43,16 +42,16 @@ pub async fn connect(context: &Context, nodes: &[String]) -> Result<ExitCode, Us
         if let Some(port) = address.port {
             command.arg("-p").arg(port.to_string());
         }
-        let _ = writeln!(out, "{}: connecting {}", address.host, context.ellipsis());
+        tell(&format!("{}: connecting {}", address.host, context.ellipsis()));
         let status =
             command.arg("--").arg(&address.host).arg("true").status().await.map_err(|error| {
                 UserError::outside("cannot start ssh", error.to_string(), "install the OpenSSH client")
             })?;
         if status.success() {
-            let _ = writeln!(out, "{}: connected", address.host);
+            tell(&format!("{}: connected", address.host));
         } else {
             failed = failed.saturating_add(1);
-            let _ = writeln!(out, "{}: connection failed; see the ssh error above", address.host);
+            tell(&format!("{}: connection failed; see the ssh error above", address.host));
         }
     }
     Ok(if failed == 0 { ExitCode::SUCCESS } else { ExitCode::from(UNAVAILABLE) })

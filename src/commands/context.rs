@@ -2,7 +2,6 @@
 #![expect(clippy::disallowed_methods, reason = "the environment is read here, once")]
 
 use core::time::Duration;
-use std::io::IsTerminal as _;
 use std::os::unix::fs::MetadataExt as _;
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -24,6 +23,7 @@ use crate::runtime::provision::ProgressLines;
 use crate::runtime::reader::ReadMode;
 use crate::runtime::select::{HostPaths, Selection, read_clusters, select_nodes};
 use crate::runtime::state::StateDir;
+use crate::runtime::stream::Stream;
 use crate::runtime::{Clock, Environment, appearance_for, clock, home_dir, logins};
 use crate::sequence::drill::client::{ClientChoice, ClientTarget};
 use crate::sequence::user_command;
@@ -67,9 +67,7 @@ fn env_var(name: &str) -> Option<String> {
 
 /// Whether standard error is a terminal that shows colours.
 pub(super) fn is_stderr_coloured() -> bool {
-    std::io::stderr().is_terminal()
-        && env_var("NO_COLOR").is_none()
-        && env_var("TERM").is_some_and(|term| term != "dumb")
+    Stream::Error.is_terminal() && env_var("NO_COLOR").is_none() && env_var("TERM").is_some_and(|term| term != "dumb")
 }
 
 /// An XDG base directory: from its variable, else below the home directory.

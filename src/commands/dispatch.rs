@@ -2,7 +2,6 @@
 
 use core::time::Duration;
 use std::ffi::OsString;
-use std::io::Write as _;
 use std::process::ExitCode;
 
 use color_eyre::eyre::{Result, WrapErr as _};
@@ -21,6 +20,7 @@ use super::{
 use crate::cli::command::{Cli, CliCommand};
 use crate::cli::{GivenFiles, RecordsNeed};
 use crate::error::UserError;
+use crate::runtime::stream::tell;
 use crate::runtime::{crash, log_file};
 use crate::transport::Borrowing;
 
@@ -59,7 +59,7 @@ fn execute(
         plan::require_action(&action.clone().words().join(" "))?;
     }
     if let Some(tip) = arguments.tip {
-        let _ = writeln!(std::io::stderr(), "hatui: {tip}");
+        tell(&format!("hatui: {tip}"));
     }
     if let Some(path) = &options.log {
         log_file::start(path)?;

@@ -2,7 +2,6 @@
 #![expect(clippy::disallowed_methods, reason = "this reads the identity of this host")]
 
 use core::time::Duration;
-use std::io::Write as _;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
@@ -24,6 +23,7 @@ use crate::report::run_record::ClusterDescription;
 use crate::runtime::console::{Console as _, TerminalConsole};
 use crate::runtime::headless::{HeadlessSession, StepResult};
 use crate::runtime::interrupts::Interrupt;
+use crate::runtime::stream::{Stream, tell};
 use crate::sequence::drill::DrillFault;
 use crate::sequence::drill::client::{ClientChoice, ClientTarget};
 use crate::sequence::drill::script::{Drill, DrillTerms};
@@ -323,7 +323,7 @@ impl DrillCall<'_> {
         // The files come first: the terminal can be gone.
         let place = files.map_or(Ok(None), |files| self.keep_record(files));
         if let Some(path) = self.args.report.as_deref().filter(|_| matches!(place, Ok(None))) {
-            let _ = writeln!(std::io::stderr(), "hatui: {} is not written, because no fault was run", path.display());
+            tell(&format!("hatui: {} is not written, because no fault was run", path.display()));
         }
         if self.args.query.json {
             print(&report.json())?;
@@ -342,16 +342,10 @@ impl DrillCall<'_> {
         DrillReport::of(app, hatui, self.context.operator(app), &self.cluster)
     }
 
-    /// A terminal that is gone does not end the drill, so errors are ignored.
     fn show(&self, put: impl FnOnce(&Session, &mut PageBuilder)) {
         let mut page = PageBuilder::with_layout(prose_width(), CommandLayout::Whole);
         put(&self.session.app, &mut page);
-        let text = self.context.render(page.into_lines());
-        let _ = if self.args.query.json {
-            std::io::stderr().write_all(text.as_bytes())
-        } else {
-            std::io::stdout().write_all(text.as_bytes())
-        };
+        Stream::for_people(self.args.query.json).show(&self.context.render(page.into_lines()));
     }
 }
 

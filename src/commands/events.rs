@@ -2,7 +2,8 @@
 
 use std::process::ExitCode;
 
-use super::{Context, print, require_status};
+use super::send;
+use super::{Context, require_status};
 use crate::cli::query::QueryArgs;
 use crate::error::UserError;
 use crate::report;
@@ -33,8 +34,8 @@ async fn print_log(
         let cluster = session.app.live();
         // The history comes with the first status and must be printed first.
         if next > 0 || cluster.state().status.is_some() {
-            let is_pipe_open = print(&if json {
-                report::events_json(&session.app, next)
+            let is_pipe_open = send(&if json {
+                report::events_json(&session.app, next).into()
             } else {
                 context.render(report::event_lines(&session.app, next))
             })?;

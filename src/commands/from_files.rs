@@ -1,7 +1,7 @@
 //! The files of `--from`, for each command that takes them: whether they can answer its question, and what is needed if not.
 
 use core::time::Duration;
-use std::io::{IsTerminal as _, Write as _};
+use std::io::IsTerminal as _;
 use std::path::PathBuf;
 use std::sync::Arc;
 
@@ -15,11 +15,12 @@ use crate::model::Text;
 use crate::model::units::joined;
 use crate::runtime::Clock;
 use crate::runtime::history::{PastCluster, files};
+use crate::runtime::stream::tell;
 
 const WHOLE_CIB: &str = "give the output of `cibadmin -Q`, or a file from /var/lib/pacemaker/pengine";
 
 fn note(text: &str) {
-    let _ = writeln!(std::io::stderr(), "hatui: {text}");
+    tell(&format!("hatui: {text}"));
 }
 
 fn labels(paths: &[PathBuf]) -> String {

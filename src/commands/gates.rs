@@ -1,10 +1,10 @@
 //! `hatui node may-go` and `hatui cluster wait`: the gates of a rolling maintenance, for tools that do the work themselves.
 
 use core::time::Duration;
-use std::io::Write as _;
 use std::process::ExitCode;
 
-use super::{Context, print};
+use super::Context;
+use super::send;
 use crate::cli::GateArgs;
 use crate::error::UserError;
 use crate::forecast::whatif::Question;
@@ -12,6 +12,8 @@ use crate::model::units::joined;
 use crate::model::{NodeName, NodeState};
 use crate::report::rolling::gate_json;
 use crate::runtime::headless::HeadlessSession;
+use crate::runtime::stream::tell;
+use crate::secrets::Outgoing;
 use crate::sequence::departure;
 use crate::sequence::gaps::{self, ClusterGap, ClusterGaps, GapKind, GapTolerance, NotWhole, SlowAnswer, WholeCluster};
 use crate::sequence::rolling::in_turn;
@@ -45,11 +47,11 @@ pub(super) async fn wait(context: &Context, node: Option<&str>, args: &GateArgs)
     let text = answer.map(|answer| {
         let code = if answer.is_ok() { 0 } else { 3 - u8::from(is_known) };
         let json = args.query.json.then(|| gate_json(&session.app, node, answer.as_ref().err(), code));
-        (code, json.unwrap_or_else(|| context.render(verdict(node, &answer, &args.allow))))
+        (code, json.map_or_else(|| context.render(verdict(node, &answer, &args.allow)), Outgoing::from))
     });
     session.stop().await;
     let (code, text) = text?;
-    print(&text).map(|_| ExitCode::from(code))
+    send(&text).map(|_| ExitCode::from(code))
 }
 
 fn verdict(node: Option<&str>, answer: &GateAnswer, allowed: &[String]) -> Vec<Line> {
@@ -93,7 +95,7 @@ impl GateQuestion {
                 return Ok(Err(missing));
             }
             if shown.is_none_or(|at| now.since(at) >= Duration::from_secs(30)) {
-                let _ = writeln!(std::io::stderr(), "waiting: {missing} {ellipsis}");
+                tell(&format!("waiting: {missing} {ellipsis}"));
                 shown = Some(now);
             }
             let has_simulated = missing.gaps().iter().any(|gap| gap.kind >= GapKind::Return);

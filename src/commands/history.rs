@@ -5,7 +5,8 @@ use std::process::ExitCode;
 use super::context::state_folder;
 use super::output::{prose_width, terminal_width};
 use super::period::AskedPeriod;
-use super::{Context, from_files, print};
+use super::send;
+use super::{Context, from_files};
 use crate::cli::HistoryArgs;
 use crate::error::UserError;
 use crate::history::{History, Period};
@@ -25,11 +26,11 @@ pub(super) async fn history(context: &Context, args: &HistoryArgs) -> Result<Exi
         (_, true) => ReportFormat::Markdown,
         _ => ReportFormat::Text,
     };
-    print(&match format {
+    send(&match format {
         ReportFormat::Text => {
             context.render(report::history::lines(&history, &history.incidents, prose_width(), terminal_width()))
         }
-        _ => report::history::report(&history, &history.incidents, format, context.is_ascii()),
+        _ => report::history::report(&history, &history.incidents, format, context.is_ascii()).into(),
     })?;
     Ok(ExitCode::SUCCESS)
 }

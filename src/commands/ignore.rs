@@ -1,10 +1,9 @@
 //! The findings that `--ignore` and the key `ignore` name.
 
-use std::io::{IsTerminal as _, Write as _, stderr};
-
 use crate::error::UserError;
 use crate::input::quoted;
 use crate::model::findings::{FindingPattern, PatternError, rule_names};
+use crate::runtime::stream::{Stream, tell};
 use crate::situation::Situation;
 use crate::spelling::closest;
 
@@ -27,7 +26,7 @@ fn explain(text: &str, error: PatternError) -> UserError {
 /// Names each subject that narrowly misses a current finding. It is no error, because the subject can exist at other times.
 pub(super) fn note_mistyped_subjects(situation: Situation<'_>) {
     // A monitoring system would add the note to each alert, and cron would mail it.
-    if !stderr().is_terminal() {
+    if !Stream::Error.is_terminal() {
         return;
     }
     for FindingPattern { rule, subject } in situation.cluster.unmatched_patterns() {
@@ -37,7 +36,7 @@ pub(super) fn note_mistyped_subjects(situation: Situation<'_>) {
         let of_rule = situation.cluster.counted_problems().filter(|problem| problem.rule == *rule);
         let subjects: Vec<_> = of_rule.map(|problem| problem.subject.to_string()).collect();
         if let Some(meant) = closest(subject, subjects.iter().map(String::as_str)) {
-            let _ = writeln!(stderr(), "note: no finding {rule}:{subject} to ignore; did you mean {rule}:{meant}?");
+            tell(&format!("note: no finding {rule}:{subject} to ignore; did you mean {rule}:{meant}?"));
         }
     }
 }

@@ -1,13 +1,14 @@
 //! `hatui logs`: the latest log lines of a node or about a resource.
 
-use std::io::Write as _;
 use std::process::ExitCode;
 
-use super::{Context, print, require_status};
+use super::send;
+use super::{Context, require_status};
 use crate::cli::query::QueryArgs;
 use crate::error::UserError;
 use crate::report;
 use crate::runtime::headless::{HeadlessSession, StepResult};
+use crate::runtime::stream::tell;
 
 /// Prints the latest log lines of a node, or about a resource.
 pub(super) async fn logs(context: &Context, name: &str, args: &QueryArgs) -> Result<ExitCode, UserError> {
@@ -34,9 +35,9 @@ async fn print_logs(
     let is_waiting = |session: &HeadlessSession| session.app.logs().is_some_and(|logs| logs.waiting().next().is_some());
     while is_waiting(session) && session.step().await == StepResult::Handled {}
     let Some(logs) = session.app.logs() else { return Ok(ExitCode::from(3)) };
-    print(&if json { report::logs_json(logs) } else { context.render(report::log_lines(&session.app, logs)) })?;
+    send(&if json { report::logs_json(logs).into() } else { context.render(report::log_lines(&session.app, logs)) })?;
     for (node, why) in &logs.missing {
-        let _ = writeln!(std::io::stderr(), "hatui: {node}: {why}");
+        tell(&format!("hatui: {node}: {why}"));
     }
     Ok(ExitCode::from(if logs.answered { 0 } else { 3 }))
 }

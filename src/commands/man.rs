@@ -1,17 +1,19 @@
 //! `hatui man`: the manual page, formatted on a terminal, else its source.
 
-use std::io::{self, IsTerminal as _, Write as _};
+use std::io::{self, Write as _};
 use std::process::{Command, ExitCode, ExitStatus, Stdio};
 
-use super::print;
+use super::send;
 use crate::error::UserError;
+use crate::runtime::stream::Stream;
+use crate::secrets::{Exception, Outgoing};
 
 const MANUAL: &str = include_str!("../../docs/reference/hatui.1");
 
 pub(super) fn show() -> Result<ExitCode, UserError> {
-    let was_shown = io::stdout().is_terminal() && run_man().is_ok_and(|status| status.success());
+    let was_shown = Stream::Output.is_terminal() && run_man().is_ok_and(|status| status.success());
     if !was_shown {
-        print(MANUAL)?;
+        send(&Outgoing::whole(MANUAL, Exception::Manual))?;
     }
     Ok(ExitCode::SUCCESS)
 }

@@ -11,6 +11,7 @@ use crate::report::metrics::{self, FIRST_LINE};
 use crate::runtime::headless::{self, HeadlessSession, StepResult};
 use crate::runtime::reader::ReadMode;
 use crate::runtime::user_file;
+use crate::secrets::Outgoing;
 
 pub(super) async fn metrics(context: &Context, args: &MetricsArgs) -> Result<ExitCode, UserError> {
     if let Some(path) = &args.file {
@@ -75,7 +76,7 @@ fn check_replaceable(path: &Path) -> Result<(), UserError> {
 }
 
 fn write(path: &Path, text: &str) -> Result<(), UserError> {
-    user_file::publish(path, text).map_err(|error| {
+    user_file::publish(path, &Outgoing::of(text)).map_err(|error| {
         let fix = "its directory must exist, have room, and be writable for this user";
         UserError::outside(format!("cannot write {}", path.display()), error.to_string(), fix)
     })

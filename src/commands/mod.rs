@@ -43,7 +43,7 @@ mod watch;
 mod what_if;
 mod why;
 
-use std::io::{ErrorKind, Write as _};
+use std::io::ErrorKind;
 
 #[doc(hidden)]
 pub use arguments::parse_command_line;
@@ -59,10 +59,17 @@ use crate::error::UserError;
 use crate::model::Contact;
 use crate::report::JsonError;
 use crate::runtime::headless::HeadlessSession;
+use crate::runtime::stream::Stream;
+use crate::secrets::Outgoing;
 
 /// Writes to standard output; `false`: the reader closed the pipe, which is not an error.
 pub fn print(text: &str) -> Result<bool, UserError> {
-    match std::io::stdout().write_all(text.as_bytes()) {
+    send(&Outgoing::of(text))
+}
+
+/// The same for a text that has passed the gate.
+fn send(text: &Outgoing) -> Result<bool, UserError> {
+    match Stream::Output.write(text) {
         Ok(()) => Ok(true),
         Err(error) if error.kind() == ErrorKind::BrokenPipe => Ok(false),
         Err(error) => {

@@ -1,23 +1,23 @@
 //! Text for people: coloured and folded on a terminal, plain in a pipe.
 
-use std::io::{IsTerminal, stdout};
-
 use super::Context;
 use crate::app::MIN_SIZE;
 use crate::cli::ThemeChoice;
 use crate::report;
+use crate::runtime::stream::Stream;
+use crate::secrets::Outgoing;
 use crate::text::Line;
 use crate::text::ascii::to_ascii;
 use crate::ui::{Theme, coloured_text};
 
 impl Context {
     /// The text of the lines for standard output.
-    pub(super) fn render(&self, lines: Vec<Line>) -> String {
-        self.render_for(&stdout(), lines)
+    pub(super) fn render(&self, lines: Vec<Line>) -> Outgoing {
+        self.render_for(Stream::Output, lines)
     }
 
-    pub(super) fn render_for(&self, stream: &impl IsTerminal, mut lines: Vec<Line>) -> String {
-        let Some(theme) = self.text_theme(stream) else { return report::plain(lines, self.is_ascii()) };
+    pub(super) fn render_for(&self, stream: Stream, mut lines: Vec<Line>) -> Outgoing {
+        let Some(theme) = self.text_theme(stream) else { return report::plain(lines, self.is_ascii()).into() };
         if self.is_ascii() {
             for (_, piece) in lines.iter_mut().flat_map(|line| &mut line.0) {
                 *piece = piece.chars().map(to_ascii).collect();
@@ -27,15 +27,15 @@ impl Context {
     }
 
     /// The text of the lines for standard output, with each character as it is: a plan shows the content of files.
-    pub(super) fn render_verbatim(&self, lines: &[Line]) -> String {
-        match self.text_theme(&stdout()) {
+    pub(super) fn render_verbatim(&self, lines: &[Line]) -> Outgoing {
+        match self.text_theme(Stream::Output) {
             Some(theme) => coloured_text(lines, theme),
-            None => lines.iter().map(|line| line.text() + "\n").collect(),
+            None => lines.iter().map(|line| line.text() + "\n").collect::<String>().into(),
         }
     }
 
     /// The theme for text on this stream; `None`: no escape sequence at all.
-    fn text_theme(&self, stream: &impl IsTerminal) -> Option<Theme> {
+    fn text_theme(&self, stream: Stream) -> Option<Theme> {
         if !stream.is_terminal() || matches!(self.environment.term.as_str(), "" | "dumb") {
             return None;
         }
@@ -52,7 +52,7 @@ impl Context {
 
 /// The columns of the terminal; `None`: standard output is none, or is too narrow to fold text to it.
 pub(super) fn terminal_width() -> Option<usize> {
-    let (columns, _) = stdout().is_terminal().then(crossterm::terminal::size)?.ok()?;
+    let (columns, _) = Stream::Output.is_terminal().then(crossterm::terminal::size)?.ok()?;
     (columns >= MIN_SIZE.0).then_some(usize::from(columns))
 }
 

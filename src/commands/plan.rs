@@ -1,6 +1,5 @@
 //! `hatui plan` and `hatui run`: preview and run an action, as the monitor does.
 
-use std::io::{IsTerminal as _, Write as _};
 use std::process::ExitCode;
 
 use super::confirmation::{confirmation_error, is_stated, unconfirmed_consequences, wrong_name_error};
@@ -8,7 +7,8 @@ use super::edit_input::complete_preview;
 use super::edit_words::quoted_line;
 use super::output::prose_width;
 use super::question::{Dialogue, Unconfirmed};
-use super::{Context, help, print, print_json_error, reading_verbs, require_status};
+use super::send;
+use super::{Context, help, print_json_error, reading_verbs, require_status};
 use crate::action::Outcome;
 use crate::action::intent::Intent;
 use crate::action::plan::ActionPlan;
@@ -22,6 +22,8 @@ use crate::report;
 use crate::runtime::console::{Console, TerminalConsole};
 use crate::runtime::headless::{HeadlessSession, StepResult};
 use crate::runtime::interrupts::Interrupt;
+use crate::runtime::stream::{Stream, tell};
+use crate::secrets::Outgoing;
 use crate::session::actions::Stage;
 use crate::session::undo_list::asks_for_list;
 use crate::session::{CheckScope, CopiesQuery, Session};
@@ -83,7 +85,7 @@ impl ActionCall<'_> {
         let Some(plan) = self.previewed_plan().await? else { return self.print_refusal() };
         if let Some(notice) = unconfirmed_consequences(confirming, &plan) {
             let refused = self.print_refusal();
-            let _ = writeln!(std::io::stderr(), "\n{notice}");
+            tell(&format!("\n{notice}"));
             return refused;
         }
         let Some(confirming) = confirming else {
@@ -100,14 +102,14 @@ impl ActionCall<'_> {
             return Err(error);
         }
         // With --yes nobody has seen the preview.
-        let _ = write!(std::io::stderr(), "{}", self.warnings());
+        Stream::Error.show(&self.warnings());
         let name = confirming.confirm.as_deref().unwrap_or_default();
         self.execute(name, is_stated(confirming, &plan.confirmation)).await;
         // The new preview is not waited for, and only that would show the reason.
         if is_planned_again(self.session)
             && let Some(reason) = self.session.app.actions().current_action().and_then(|own| own.refreshed.as_ref())
         {
-            let _ = writeln!(std::io::stderr(), "hatui: {reason}");
+            tell(&format!("hatui: {reason}"));
         }
         self.print_result()
     }
@@ -124,8 +126,8 @@ impl ActionCall<'_> {
                 return Err(error);
             }
             let lines = short_preview_lines(&self.session.app, prose_width());
-            let warnings = if lines.len() > VISIBLE_LINES { self.warnings() } else { String::new() };
-            let preview = format!("{}\n{warnings}", self.context.render(lines));
+            let warnings = if lines.len() > VISIBLE_LINES { self.warnings() } else { Outgoing::default() };
+            let preview = self.context.render(lines) + Outgoing::of("\n") + warnings;
             match dialogue.confirm(self.session, &plan, &preview).await {
                 Ok(()) => self.execute(&plan.confirmation.name, true).await,
                 Err(Unconfirmed::Outdated) => continue,
@@ -230,13 +232,13 @@ impl ActionCall<'_> {
         self.session.perform(effects);
         let on_progress = |action: &str| {
             if !self.args.json {
-                let _ = writeln!(std::io::stderr(), "{action} {}", self.context.ellipsis());
+                tell(&format!("{action} {}", self.context.ellipsis()));
             }
         };
         wait_for_stage(self.session, |stage| !stage.is_some_and(Stage::is_running), on_progress).await;
         if stage(self.session).is_some_and(Stage::is_running) {
             for action in self.session.app.exit_messages() {
-                let _ = writeln!(std::io::stderr(), "hatui: {action}");
+                tell(&format!("hatui: {action}"));
             }
         }
     }
@@ -267,11 +269,11 @@ impl ActionCall<'_> {
                 );
             }
             // A person reads the last line first. A script finds the verdict in the first one too.
-            let verdict = lines.last().filter(|_| !std::io::stdout().is_terminal()).cloned();
+            let verdict = lines.last().filter(|_| !Stream::Output.is_terminal()).cloned();
             if lines.len() > 1 {
                 lines.splice(..0, verdict.into_iter().chain([Line::default()]));
             }
-            print(&self.context.render(lines))?;
+            send(&self.context.render(lines))?;
         } else {
             self.print_stage()?;
         }
@@ -284,19 +286,20 @@ impl ActionCall<'_> {
     }
 
     fn print_stage(&self) -> Result<(), UserError> {
-        print(&if self.args.json { report::action_json(&self.session.app, None) } else { self.stage_text() }).map(drop)
+        send(&if self.args.json { report::action_json(&self.session.app, None).into() } else { self.stage_text() })
+            .map(drop)
     }
 
     fn print_json_error(&self, error: &UserError) {
         print_json_error(self.args, error, |failed| report::action_json(&self.session.app, Some(failed)));
     }
 
-    fn stage_text(&self) -> String {
+    fn stage_text(&self) -> Outgoing {
         self.context.render(report::plan_lines(&self.session.app, prose_width()))
     }
 
-    fn warnings(&self) -> String {
-        self.context.render_for(&std::io::stderr(), report::warning_lines(&self.session.app))
+    fn warnings(&self) -> Outgoing {
+        self.context.render_for(Stream::Error, report::warning_lines(&self.session.app))
     }
 }
 
@@ -404,12 +407,12 @@ mod tests {
     }
 
     impl Console for LateOperator {
-        fn show(&mut self, text: &str) {
-            self.shown.push_str(text);
+        fn show(&mut self, text: &Outgoing) {
+            self.shown.push_str(text.as_str());
         }
 
         fn ask(&mut self, question: &str) {
-            self.show(question);
+            self.show(&Outgoing::of(question));
             self.questions += 1;
             if self.questions == 1 {
                 let stop =

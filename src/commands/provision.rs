@@ -10,7 +10,6 @@ mod node_loss;
 mod prompt;
 mod wizard;
 
-use std::io::{Write as _, stderr};
 use std::os::unix::fs::DirBuilderExt as _;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -22,6 +21,7 @@ use color_eyre::eyre;
 use failover_test::TestOptions;
 
 use super::context::state_folder;
+use super::send;
 use super::{Context, print};
 use crate::cli::provision::Provision;
 use crate::cli::{ClusterFile, UsedDisks};
@@ -33,6 +33,8 @@ use crate::report::provision::provision_json;
 use crate::report::{JsonError, overview_lines, provision_error_json, step_lines};
 use crate::runtime::Clock;
 use crate::runtime::provision::{Access, Connections, LocalHost, Purpose};
+use crate::runtime::stream::tell;
+use crate::secrets::Outgoing;
 
 pub(super) use wizard::demo;
 
@@ -87,8 +89,8 @@ async fn plan(
         let node_losses = Box::pin(node_loss::simulate(&provisioning, context.ellipsis())).await;
         plan = provisioning.planner(Request { node_losses, ..Request::default() })(&facts);
     }
-    print(&if json {
-        provision_json(&provisioning.spec, &facts, &plan)
+    send(&if json {
+        provision_json(&provisioning.spec, &facts, &plan).into()
     } else {
         plan_text(context, &provisioning.spec, &facts, &plan, details)
     })?;
@@ -96,12 +98,12 @@ async fn plan(
 }
 
 /// The first screen of a plan, and with `--details` each step.
-fn plan_text(context: &Context, spec: &Spec, facts: &Facts, plan: &Plan, details: bool) -> String {
+fn plan_text(context: &Context, spec: &Spec, facts: &Facts, plan: &Plan, details: bool) -> Outgoing {
     let overview = context.render_verbatim(&overview_lines(spec, facts, plan, plan.is_new));
     match (plan.is_refused() || plan.steps.is_empty(), details) {
         (true, _) => overview,
-        (false, true) => overview + &context.render_verbatim(&step_lines(spec, facts, plan, true)),
-        (false, false) => overview + "\nEach step with its commands and files: add --details\n",
+        (false, true) => overview + context.render_verbatim(&step_lines(spec, facts, plan, true)),
+        (false, false) => overview + Outgoing::of("\nEach step with its commands and files: add --details\n"),
     }
 }
 
@@ -147,7 +149,7 @@ impl ProvisionContext {
 
     async fn read_when_idle(&self) -> Facts {
         let on_wait = |step: &str| {
-            let _ = writeln!(stderr(), "waiting for a step of an earlier run: {}", Text::new(step));
+            tell(&format!("waiting for a step of an earlier run: {}", Text::new(step)));
         };
         self.connections.read_when_free(on_wait).await
     }

@@ -6,6 +6,7 @@ use crate::action::Danger;
 use crate::action::plan::ActionPlan;
 use crate::runtime::console::Console;
 use crate::runtime::headless::{HeadlessSession, StepResult};
+use crate::secrets::Outgoing;
 use crate::session::Session;
 use crate::session::actions::Stage;
 use crate::situation::RemarkLevel;
@@ -56,7 +57,7 @@ impl<'a, C: Console> Dialogue<'a, C> {
         &mut self,
         session: &mut HeadlessSession,
         plan: &ActionPlan,
-        preview: &str,
+        preview: &Outgoing,
     ) -> Result<(), Unconfirmed> {
         session.listen();
         self.console.show(preview);
@@ -66,9 +67,9 @@ impl<'a, C: Console> Dialogue<'a, C> {
             let is_yes = matches!(answer.to_lowercase().as_str(), "y" | "yes");
             return if is_yes { Ok(()) } else { Err(Unconfirmed::Declined) };
         }
-        self.console.show(&format!("{}\n", plan.title));
+        self.console.show(&format!("{}\n", plan.title).into());
         if let Some(consequence) = plan.meaning_of_name() {
-            self.console.show(&format!("This {consequence}.\n"));
+            self.console.show(&format!("This {consequence}.\n").into());
         }
         let name = self.ask(session, &format!("Type {} to confirm: ", required.name)).await?;
         if !required.is_named(&name) {
@@ -99,16 +100,16 @@ impl<'a, C: Console> Dialogue<'a, C> {
                 answer = self.console.answer() => answer,
             };
             let Some(answer) = answer else {
-                self.console.show("\n");
+                self.console.show(&Outgoing::of("\n"));
                 return Err(Unconfirmed::Declined);
             };
             if session.app.now() >= earliest {
                 return Ok(answer);
             }
-            self.console.show("The preview has just changed. Read it, then answer again.\n");
+            self.console.show(&Outgoing::of("The preview has just changed. Read it, then answer again.\n"));
             self.console.ask(question);
         }
-        self.console.show("\n\nThe cluster has changed. Nothing was run.\n\n");
+        self.console.show(&Outgoing::of("\n\nThe cluster has changed. Nothing was run.\n\n"));
         self.delay = TIME_TO_NOTICE;
         Err(Unconfirmed::Outdated)
     }

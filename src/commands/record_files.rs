@@ -7,6 +7,7 @@ use super::context::state_folder;
 use crate::error::UserError;
 use crate::model::run_mark::RunKind;
 use crate::runtime::user_file;
+use crate::secrets::Outgoing;
 use crate::session::Session;
 use crate::text::clock::rfc3339;
 use crate::text::{Line, PageBuilder, Tone};
@@ -61,6 +62,7 @@ impl RecordFiles {
 
     /// Returns where the record is. A run does not stop for its record, so only the last write needs to be checked.
     pub(super) fn write(&self, markdown: &str, json: &str) -> Result<Option<PathBuf>, UserError> {
+        let (markdown, json) = (&Outgoing::of(markdown), &Outgoing::of(json));
         let write_own = |stem: &PathBuf| {
             let path = stem.with_added_extension("md");
             user_file::replace(&stem.with_added_extension("json"), json)

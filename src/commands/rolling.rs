@@ -1,7 +1,6 @@
 //! `hatui cluster rolling`: runs a command on one node after the other, as `R` does in the monitor.
 
 use core::time::Duration;
-use std::io::Write as _;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
@@ -19,9 +18,11 @@ use crate::report::run_record::ClusterDescription;
 use crate::runtime::console::{Console as _, TerminalConsole};
 use crate::runtime::headless::{HeadlessSession, StepResult};
 use crate::runtime::interrupts::Interrupt;
+use crate::runtime::stream::Stream;
 use crate::sequence::rolling::order::{Continuation, PatchLimits, PatchOrder, RebootPolicy};
 use crate::sequence::rolling::run::{PatchPhase, Patching};
 use crate::syntax::help::{HelpTerm, VerbHelp, VerbKind, term};
+use crate::text::Line;
 use crate::text::{CommandLayout, PageBuilder};
 
 const NOT_CONFIRMED: &str = "not started: not confirmed";
@@ -89,7 +90,7 @@ impl RollingCall<'_> {
             self.confirm().await?;
             self.session.app.confirm_patching();
             self.session.ask_for_logins(self.context.call_on_same_cluster(None));
-            self.write("\n");
+            self.write(vec![Line::default()]);
             let files = RecordFiles::new(RunKind::Rolling, self.args.report.as_deref(), &self.session.app);
             self.follow(&files).await;
             // The files come first: the terminal can be gone.
@@ -112,7 +113,7 @@ impl RollingCall<'_> {
 
     fn show_result(&self, record: Option<&Path>) {
         let hatui = format!("{} ", self.context.call_on_same_cluster(self.args.query.demo.as_deref()));
-        self.write("\n");
+        self.write(vec![Line::default()]);
         self.show(|patching, page| {
             if patching.turns.is_empty() {
                 return patching_page::put_result(patching, self.session.app.live(), &hatui, page);
@@ -151,7 +152,8 @@ impl RollingCall<'_> {
                 StepResult::Interrupted(_) if is_cancelled => self.session.send(Event::Terminate),
                 StepResult::Interrupted(_) => {
                     is_cancelled = true;
-                    self.write("interrupted: stopping; a running action ends first, and your command keeps running\n");
+                    let message = "interrupted: stopping; a running action ends first, and your command keeps running";
+                    self.write(vec![Line::plain(message)]);
                     self.session.app.cancel_patching();
                 }
                 StepResult::Ended => break,
@@ -165,7 +167,7 @@ impl RollingCall<'_> {
             let lines: Vec<_> = new.map(patching_page::log_line).collect();
             self.printed = log.total;
             if !lines.is_empty() {
-                self.write(&self.context.render(lines));
+                self.write(lines);
             }
         }
     }
@@ -174,16 +176,11 @@ impl RollingCall<'_> {
         let mut page = PageBuilder::with_layout(prose_width(), CommandLayout::Whole);
         let Some(patching) = self.session.app.patching() else { return };
         put(patching, &mut page);
-        self.write(&self.context.render(page.into_lines()));
+        self.write(page.into_lines());
     }
 
-    /// A terminal that is gone does not end the run, so errors are ignored.
-    fn write(&self, text: &str) {
-        let _ = if self.args.query.json {
-            std::io::stderr().write_all(text.as_bytes())
-        } else {
-            std::io::stdout().write_all(text.as_bytes())
-        };
+    fn write(&self, lines: Vec<Line>) {
+        Stream::for_people(self.args.query.json).show(&self.context.render(lines));
     }
 }
 

@@ -2,8 +2,9 @@
 
 use std::process::ExitCode;
 
+use super::Context;
 use super::output::terminal_width;
-use super::{Context, print};
+use super::send;
 use crate::cli::query::QueryArgs;
 use crate::cli::{PartArgs, StatusPart};
 use crate::error::UserError;
@@ -39,9 +40,9 @@ pub(super) async fn status(
     let (ascii, utc_offset_s) = (context.is_ascii(), app.utc_offset_s());
     let options = TextOptions { ascii, utc_offset_s, simulated, ..TextOptions::default() };
     let text = if args.json {
-        Ok(report::json(cluster, title, simulated, app.now()))
+        Ok(report::json(cluster, title, simulated, app.now()).into())
     } else if line {
-        Ok(report::line(app.situation(), title, &options))
+        Ok(report::line(app.situation(), title, &options).into())
     } else {
         let options = TextOptions { width: terminal_width().unwrap_or(options.width), ..options };
         let lines = match selection.part.map(section) {
@@ -57,7 +58,7 @@ pub(super) async fn status(
         verdict => verdict,
     });
     session.stop().await;
-    print(&text?)?;
+    send(&text?)?;
     Ok(ExitCode::from(code))
 }
 
@@ -94,6 +95,10 @@ pub(super) async fn all(context: &Context, args: &QueryArgs) -> Result<ExitCode,
         .await;
     progress.refresh(&[]);
     summaries.sort_by(ClusterSummary::worst_first);
-    print(&if args.json { report::fleet::json(&summaries) } else { context.render(report::fleet::lines(&summaries)) })?;
+    send(&if args.json {
+        report::fleet::json(&summaries).into()
+    } else {
+        context.render(report::fleet::lines(&summaries))
+    })?;
     Ok(ExitCode::from(report::exit_code(report::fleet::worst(&summaries))))
 }

@@ -3,6 +3,7 @@
 use std::process::ExitCode;
 
 use super::context::SelectedCluster;
+use super::send;
 use super::{Context, print, print_json_error, require_status};
 use crate::cli::query::QueryArgs;
 use crate::error::UserError;
@@ -24,7 +25,7 @@ pub(super) async fn undo_list(context: &Context, args: &QueryArgs) -> Result<Exi
     let hatui = context.call_on_same_cluster(args.demo.as_deref());
     let printed = match reading {
         Ok(()) if args.json => print(&changes_json(app, &hatui, None)),
-        Ok(()) => print(&context.render(change_lines(app, &hatui))),
+        Ok(()) => send(&context.render(change_lines(app, &hatui))),
         Err(error) => {
             print_json_error(args, &error, |failed| changes_json(app, &hatui, Some(failed)));
             Err(error)

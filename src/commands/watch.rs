@@ -13,6 +13,7 @@ use crate::error::UserError;
 use crate::model::Text;
 use crate::runtime::fleet::Fleet;
 use crate::runtime::state::StateDir;
+use crate::runtime::stream::Stream;
 use crate::runtime::{Background, MonitorSession, NodePool, run_session, terminal};
 use crate::session::{CheckScope, WantedClient};
 
@@ -37,7 +38,7 @@ pub(super) async fn run_monitor(context: &Context) -> eyre::Result<ExitCode> {
 }
 
 pub(super) fn require_terminal() -> Result<(), UserError> {
-    if std::io::stdout().is_terminal() && std::io::stdin().is_terminal() {
+    if Stream::Output.is_terminal() && std::io::stdin().is_terminal() {
         return Ok(());
     }
     Err(UserError::usage("the monitor needs a terminal", "use `hatui status` in pipes and scripts"))

@@ -1,10 +1,10 @@
 //! `hatui what-if`: predicts the effect of failures and reboots.
 
-use std::io::{IsTerminal as _, Write as _};
 use std::process::ExitCode;
 
 use super::output::terminal_width;
-use super::{Context, print, print_json_error, require_status};
+use super::send;
+use super::{Context, print_json_error, require_status};
 use crate::app::Recipient;
 use crate::cli::WhatIf;
 use crate::cli::query::QueryArgs;
@@ -14,6 +14,7 @@ use crate::model::{NodeName, ResourceId};
 use crate::report;
 use crate::runtime::headless::{HeadlessSession, StepResult};
 use crate::runtime::interrupts::Interrupt;
+use crate::runtime::stream::{Stream, erase_lines, tell};
 use crate::session::{CheckScope, QueryKind, Session};
 use crate::steps::Cancel;
 use crate::text::CommandLayout;
@@ -46,11 +47,11 @@ async fn print_answers(
     session.settle().await;
     let outlook = query(session, kind, questions, context.ellipsis()).await;
     let text = if args.json {
-        report::answers_json(&session.app, Ok(kind))
+        report::answers_json(&session.app, Ok(kind)).into()
     } else {
         context.render(report::what_if_lines(&session.app, kind, text_width(), CommandLayout::Whole))
     };
-    print(&text)?;
+    send(&text)?;
     Ok(ExitCode::from(outlook.exit_code()))
 }
 
@@ -96,7 +97,7 @@ pub(super) async fn query<A: Recipient>(
     session.check(CheckScope::Fencing).await;
     let effects = session.app.simulate(kind, questions);
     session.perform(effects);
-    let mut progress = ProgressLine { is_enabled: std::io::stderr().is_terminal(), last_message: String::new() };
+    let mut progress = ProgressLine { is_enabled: Stream::Error.is_terminal(), last_message: String::new() };
     let mut cancel = Cancel::default();
     while !session.app.queries().is_over(kind) {
         progress.update(&session.app, kind, ellipsis);
@@ -108,7 +109,7 @@ pub(super) async fn query<A: Recipient>(
                     progress.clear();
                     let message =
                         "hatui: interrupted: waiting for the running simulation (interrupt again to quit now)";
-                    let _ = writeln!(std::io::stderr(), "{message}");
+                    tell(&message);
                 }
                 Some(Cancel::Leaving) => break,
                 Some(Cancel::No) | None => {}
@@ -134,15 +135,16 @@ impl ProgressLine {
         let current = query.matrix.asking().map_or_else(|| "pending actions".to_owned(), Question::title);
         let message = format!("{done} of {total} done: {current} {ellipsis}");
         if message != self.last_message {
-            let short: String = message.chars().take(78).collect();
-            let _ = write!(std::io::stderr(), "\r\x1b[K{short}");
+            let short: String = message.chars().take(terminal_width().map_or(40, |columns| columns - 2)).collect();
+            self.clear();
+            tell(&short);
             self.last_message = message;
         }
     }
 
     fn clear(&mut self) {
         if !self.last_message.is_empty() {
-            let _ = write!(std::io::stderr(), "\r\x1b[K");
+            erase_lines(1);
             self.last_message.clear();
         }
     }

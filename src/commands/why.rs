@@ -3,7 +3,8 @@
 use std::process::ExitCode;
 
 use super::output::prose_width;
-use super::{Context, print, print_json_error, require_status};
+use super::send;
+use super::{Context, print_json_error, require_status};
 use crate::cli::query::QueryArgs;
 use crate::error::UserError;
 use crate::forecast::why::answer::can_explain;
@@ -47,11 +48,11 @@ async fn print_explanation(
         && session.step().await == StepResult::Handled
     {}
     let text = if args.json {
-        report::explanation_json(&session.app, resource, None)
+        report::explanation_json(&session.app, resource, None).into()
     } else {
         context.render(report::why_lines(&session.app, prose_width(), CommandLayout::Whole))
     };
-    print(&text)?;
+    send(&text)?;
     let why = session.app.explanation().and_then(|explanation| explanation.why.as_ref());
     let is_explained = why.is_some_and(|why| why.missing.is_none());
     Ok(ExitCode::from(if is_explained { 0 } else { 3 }))

@@ -5,7 +5,7 @@ use hatui_parsers::cib::is_secret;
 
 use crate::model::Text;
 use crate::model::cib::CibValue;
-use crate::secrets::public_part;
+use crate::secrets::{HIDDEN_IN_TEXT, public_part};
 
 /// A name with such an end says where a secret is or how it is used. `_script` is none of them, because it is often `echo SECRET`.
 const ABOUT_A_SECRET: [&str; 7] = ["_file", "keyfile", "_url", "_prot", "_backend", "_use_empty", "use_cookies"];
@@ -50,7 +50,9 @@ impl Secrecy {
                 None => Self::Public.value(text),
             },
             // A single star is a wildcard.
-            Self::Public if is_masked && text.len() > 1 => CibValue::Withheld { public: Some("****".to_owned()) },
+            Self::Public if is_masked && text.len() > 1 => {
+                CibValue::Withheld { public: Some(HIDDEN_IN_TEXT.to_owned()) }
+            }
             Self::Public => CibValue::Plain(text),
         }
     }
@@ -79,5 +81,5 @@ pub(crate) fn public_value(name: &str, text: &str) -> Option<String> {
 
 /// The same as text, with stars for a value that is secret as a whole.
 pub(crate) fn shown_value(name: &str, text: &str) -> Text {
-    Text::new(public_value(name, text).as_deref().unwrap_or("****"))
+    Text::new(public_value(name, text).as_deref().unwrap_or(HIDDEN_IN_TEXT))
 }

@@ -100,7 +100,7 @@ fn save_report(history: &History, incident: Option<usize>, format: ReportFormat)
         ReportFormat::Markdown => "md",
         ReportFormat::Json => "json",
     };
-    save(&stem, extension, &report(history, incidents, format, false))
+    save(&stem, extension, &report(history, incidents, format, false).into())
 }
 
 /// Gives an app that waits for its history the records in a file or folder, in UTC: for tests of the page.

@@ -11,6 +11,7 @@ use super::user_file::read_bytes;
 use crate::edit::prepare::LocalAnswer;
 use crate::input;
 use crate::observe::read_cib;
+use crate::secrets::Outgoing;
 
 /// The largest backup, in bytes. The output of `cibadmin -Q` is one too, and most of that is the status.
 const MAX_BACKUP: u64 = 64 << 20;
@@ -49,13 +50,13 @@ pub(super) fn read(path: &str, may_be_commands: bool) -> LocalAnswer {
 }
 
 /// Creates a file that only its owner can read. It fails if the name exists, also as a link.
-pub(crate) fn create(path: &Path, text: &str) -> std::io::Result<()> {
+pub(crate) fn create(path: &Path, text: &Outgoing) -> std::io::Result<()> {
     let mut file = File::options().write(true).create_new(true).mode(0o600).open(path)?;
     file.write_all(text.as_bytes()).and_then(|()| file.sync_all()).inspect_err(|_| drop(std::fs::remove_file(path)))
 }
 
 /// The same in place of a plain file. A crash leaves the old file or the new one.
-pub(crate) fn overwrite(path: &Path, text: &str) -> std::io::Result<()> {
+pub(crate) fn overwrite(path: &Path, text: &Outgoing) -> std::io::Result<()> {
     if path.symlink_metadata().is_ok_and(|found| !found.is_file()) {
         return Err(Error::new(ErrorKind::InvalidInput, "it is a link, a directory or a device"));
     }

@@ -1,15 +1,17 @@
 //! Questions on a terminal that do not stop the event loop.
 
-use std::io::{IsTerminal as _, Write as _, stderr, stdin, stdout};
+use std::io::stdin;
 
 use rustix::termios::{LocalModes, OptionalActions, QueueSelector, Termios, tcflush, tcgetattr, tcsetattr};
 use tokio::task::{JoinHandle, spawn_blocking};
 
 use super::logins::has_terminal;
+use crate::runtime::stream::{Stream, tell};
+use crate::secrets::Outgoing;
 
 /// The place where an operator reads and answers.
 pub(crate) trait Console {
-    fn show(&mut self, text: &str);
+    fn show(&mut self, text: &Outgoing);
 
     /// Shows a question. What was typed before is discarded, because it cannot be meant for this question.
     fn ask(&mut self, question: &str);
@@ -26,19 +28,19 @@ pub(crate) struct TerminalConsole {
 impl TerminalConsole {
     /// `None`: a standard stream is redirected, or hatui runs in the background, where a read would stop it.
     pub(crate) fn open() -> Option<Self> {
-        (has_terminal() && stdout().is_terminal()).then_some(Self { reading: None })
+        (has_terminal() && Stream::Output.is_terminal()).then_some(Self { reading: None })
     }
 }
 
 impl Console for TerminalConsole {
-    fn show(&mut self, text: &str) {
-        let _ = stderr().write_all(text.as_bytes());
+    fn show(&mut self, text: &Outgoing) {
+        Stream::Error.show(text);
     }
 
     fn ask(&mut self, question: &str) {
         let _ = tcflush(stdin(), QueueSelector::IFlush);
         self.reading.take_if(|reading| reading.is_finished());
-        self.show(question);
+        self.show(&Outgoing::of(question));
     }
 
     async fn answer(&mut self) -> Option<String> {
@@ -60,7 +62,7 @@ impl SecretPrompt {
         let mut hidden = before.clone();
         hidden.local_modes.remove(LocalModes::ECHO);
         tcsetattr(stdin(), OptionalActions::Flush, &hidden).ok()?;
-        let _ = stderr().write_all(question.as_bytes());
+        Stream::Error.show(&Outgoing::of(question));
         Some(Self { before })
     }
 
@@ -73,7 +75,7 @@ impl Drop for SecretPrompt {
     fn drop(&mut self) {
         // Half a secret must not reach the shell.
         let _ = tcsetattr(stdin(), OptionalActions::Flush, &self.before);
-        let _ = stderr().write_all(b"\n");
+        tell("");
     }
 }
 

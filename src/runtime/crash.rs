@@ -12,6 +12,7 @@ use color_eyre::eyre::{self, EyreHandler, Report};
 use super::terminal;
 use crate::cli::VERSION;
 use crate::error::UserError;
+use crate::secrets::Outgoing;
 
 /// Set once the reports are installed.
 static PANIC_HOOK: OnceLock<PanicHook> = OnceLock::new();
@@ -61,7 +62,7 @@ pub(crate) fn install(is_coloured: bool) {
 pub(super) fn report_panic(panic: &PanicHookInfo<'_>) {
     if let Some(hook) = PANIC_HOOK.get() {
         log::error!("{panic}");
-        terminal::print_when_restored(hook.panic_report(panic).to_string());
+        terminal::print_when_restored(Outgoing::coloured(&hook.panic_report(panic).to_string()));
     }
 }
 
@@ -71,10 +72,10 @@ pub(crate) fn report_error(error: Report) -> u8 {
     let is_expected = error.is::<UserError>();
     let summary = UserError::from_report(&error);
     let text = if is_expected {
-        format!("hatui: {summary}")
+        Outgoing::of(&format!("hatui: {summary}"))
     } else {
         log::error!("{error:#}");
-        format!("hatui: unexpected error: {:?}", error.section(advice()))
+        Outgoing::coloured(&format!("hatui: unexpected error: {:?}", error.section(advice())))
     };
     terminal::print_when_restored(text);
     summary.exit_code()

@@ -1,7 +1,6 @@
 //! A session without a screen, for the subcommands.
 
 use core::time::Duration;
-use std::io::Write as _;
 
 use tokio::sync::mpsc;
 use tokio::task::{JoinHandle, spawn_blocking};
@@ -21,6 +20,7 @@ use crate::app::{App, Recipient};
 use crate::edit::prepare::{LocalAnswer, LocalQuestion};
 use crate::error::UserError;
 use crate::model::findings::delays::{LONGEST_DELAY, SHORT_WAIT};
+use crate::runtime::stream::tell;
 use crate::session::effect::Effect;
 use crate::session::{CheckScope, Session};
 use crate::transport::{LoginFailure, SshTarget, Transport};
@@ -125,7 +125,7 @@ impl<A: Recipient> HeadlessSession<A> {
         if let Ok(Some(past)) = timeout(STATE_READ_TIMEOUT, self.state.load_past()).await {
             self.send(past);
             for warning in timeout(STATE_READ_TIMEOUT, self.state.warnings()).await.unwrap_or_default() {
-                let _ = writeln!(std::io::stderr(), "hatui: {warning}");
+                tell(&format!("hatui: {warning}"));
             }
         }
         self.wait_for_data(wait).await;

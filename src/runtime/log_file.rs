@@ -9,6 +9,7 @@ use log::{LevelFilter, Log, Metadata, Record};
 use super::clock::Clock;
 use crate::error::UserError;
 use crate::model::Text;
+use crate::secrets::Outgoing;
 use crate::text::clock::rfc3339;
 use crate::transport::private_file;
 
@@ -31,7 +32,7 @@ impl Log for FileLogger {
             Text::foreign(&record.args().to_string())
         );
         // hatui keeps running if the disk is full.
-        let _ = (&self.file).write_all(line.as_bytes());
+        let _ = (&self.file).write_all(Outgoing::of(&line).as_bytes());
     }
 
     fn flush(&self) {}

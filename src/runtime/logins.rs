@@ -1,7 +1,7 @@
 //! Lets ssh ask for passwords and codes on the terminal, for one node after the other. hatui sees no answer.
 
 use core::time::Duration;
-use std::io::{IsTerminal as _, Write as _};
+use std::io::IsTerminal as _;
 use std::sync::Arc;
 
 use rustix::process::{Pid, Signal, kill_process_group};
@@ -12,6 +12,7 @@ use tokio::time::timeout;
 use super::interrupts::Interrupt;
 use super::node_task::{CONNECTING, MonitoredNode};
 use crate::model::Text;
+use crate::runtime::stream::{Stream, tell};
 use crate::transport::{LoginFailure, SshTarget};
 
 /// How long the start waits for each node, to learn whether its login asks. A node that is down must not keep the screen closed.
@@ -55,7 +56,7 @@ impl ProcessGroups {
 /// Whether hatui runs in the foreground of a terminal, and can ask on it.
 pub(crate) fn has_terminal() -> bool {
     let is_foreground = ProcessGroups::read().is_some_and(|groups| groups.own == groups.foreground);
-    is_foreground && std::io::stdin().is_terminal() && std::io::stderr().is_terminal()
+    is_foreground && std::io::stdin().is_terminal() && Stream::Error.is_terminal()
 }
 
 /// Connects to the nodes, and asks for those that refuse.
@@ -125,7 +126,7 @@ async fn ask_each(targets: &[SshTarget], needs: fn(&SshTarget) -> bool) -> Resul
 
 /// Prints a line of ssh, which can come from a node.
 pub(crate) fn show(line: &str) {
-    let _ = writeln!(std::io::stderr(), "{}", Text::new(line));
+    tell(&format!("{}", Text::new(line)));
 }
 
 /// Ends a prompt as Ctrl-C does. ssh then has the terminal, in a process group of its own.

@@ -43,6 +43,7 @@ pub mod runs;
 mod screen;
 pub mod select;
 pub mod state;
+pub(crate) mod stream;
 pub mod terminal;
 mod unmarked_paste;
 pub(crate) mod user_file;

@@ -4,7 +4,7 @@ use core::future::poll_fn;
 use core::pin::Pin;
 use core::task::Poll;
 use core::time::Duration;
-use std::io::{self, Write as _};
+use std::io::{self};
 use std::sync::Arc;
 
 use crossterm::event::{Event as Raw, EventStream};
@@ -28,6 +28,7 @@ use crate::app::App;
 use crate::app::event::Event;
 use crate::history::History;
 use crate::model::Text;
+use crate::runtime::stream::tell;
 use crate::session::CheckScope;
 use crate::session::effect::Effect;
 use crate::text::Key;
@@ -70,7 +71,7 @@ pub(crate) async fn run_session(mut session: MonitorSession) -> io::Result<Optio
     let outcome = show(&mut session, &mut guard).await;
     drop(guard);
     for message in session.app.exit_messages() {
-        let _ = writeln!(io::stderr(), "hatui: {message}");
+        tell(&format!("hatui: {message}"));
     }
     session.pool.close(session.events).await;
     session.state.finish().await;

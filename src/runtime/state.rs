@@ -11,7 +11,7 @@ mod writer;
 use std::io::{self, Write};
 use std::os::unix::fs::DirBuilderExt;
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use serde::{Deserialize, Serialize};
 use tokio::task::JoinHandle;
@@ -43,6 +43,8 @@ pub struct StateDir {
     session: Arc<Mutex<Option<OwnFolder>>>,
     /// The last task that was started outside the event loop.
     last_task: Arc<Mutex<Option<JoinHandle<()>>>>,
+    /// The first write that has failed.
+    failure: Arc<OnceLock<String>>,
 }
 
 /// A line of the journal.
@@ -241,6 +243,15 @@ mod tests {
         assert_eq!(folder.join(SESSIONS).read_dir().unwrap().count(), 2, "one session, and the lock for making them");
         let mode = std::fs::metadata(folder.join("journal.jsonl")).unwrap().permissions().mode();
         assert_eq!(mode & 0o777, 0o600);
+    }
+
+    #[tokio::test]
+    async fn failed_write_is_kept_for_the_end_of_the_session() {
+        let folder = TempFolder::new("state-full");
+        let state = StateDir::within(&folder, "night", "desk").unwrap();
+        drop(state.write("audit.jsonl", |_| Err(io::ErrorKind::StorageFull.into())));
+        state.finish().await;
+        assert!(state.failure.get().unwrap().starts_with("cannot write audit.jsonl in "));
     }
 
     #[test]

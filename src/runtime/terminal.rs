@@ -1,5 +1,7 @@
 //! Sets up the terminal, and always restores it: on quit, errors, panics and signals.
 
+use crate::runtime::stream::Stream;
+use crate::secrets::Outgoing;
 use core::mem::ManuallyDrop;
 use std::io::{self, Stdout, Write};
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -19,7 +21,7 @@ pub use super::released::in_terminal::*;
 static TAKEN: AtomicBool = AtomicBool::new(false);
 
 /// The texts that wait for the terminal to be restored.
-static PENDING: Mutex<Vec<String>> = Mutex::new(Vec::new());
+static PENDING: Mutex<Vec<Outgoing>> = Mutex::new(Vec::new());
 
 /// The terminal. Dropping the guard restores it.
 #[derive(Debug)]
@@ -65,7 +67,7 @@ impl TerminalGuard {
     /// Copies text to the terminal's clipboard.
     pub fn copy(&mut self, text: &str) -> io::Result<()> {
         let mut out = io::stdout();
-        out.write_all(super::clipboard::sequence(text).as_bytes())?;
+        out.write_all(super::clipboard::sequence(Outgoing::of(text).as_str()).as_bytes())?;
         out.flush()
     }
 
@@ -106,7 +108,7 @@ pub fn restore() {
 }
 
 /// Prints a text to standard error: now, or when the terminal is restored.
-pub(super) fn print_when_restored(text: String) {
+pub(super) fn print_when_restored(text: Outgoing) {
     PENDING.lock().unwrap_or_else(PoisonError::into_inner).push(text);
     if !TAKEN.load(Ordering::SeqCst) {
         print_pending();
@@ -116,7 +118,7 @@ pub(super) fn print_when_restored(text: String) {
 fn print_pending() {
     let texts = core::mem::take(&mut *PENDING.lock().unwrap_or_else(PoisonError::into_inner));
     for text in texts {
-        let _ = writeln!(io::stderr(), "{text}");
+        Stream::Error.show(&(text + Outgoing::of("\n")));
     }
 }
 

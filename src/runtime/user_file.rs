@@ -6,6 +6,7 @@ use std::os::unix::fs::PermissionsExt as _;
 use std::path::Path;
 
 use crate::input;
+use crate::secrets::Outgoing;
 
 /// The largest cluster file or `clusters.toml`, in bytes.
 const MAX_TEXT: u64 = 512 << 10;
@@ -50,7 +51,7 @@ pub(super) fn temporary_name(path: &Path) -> std::path::PathBuf {
 }
 
 /// Replaces the text of a file, or creates it. Its permissions and a link to it stay. A crash leaves the old file or the new one.
-pub(crate) fn replace(path: &Path, text: &str) -> std::io::Result<()> {
+pub(crate) fn replace(path: &Path, text: &Outgoing) -> std::io::Result<()> {
     let path = path.canonicalize().unwrap_or_else(|_| path.to_owned());
     let new = temporary_name(&path);
     if path.exists() {
@@ -65,7 +66,7 @@ pub(crate) fn replace(path: &Path, text: &str) -> std::io::Result<()> {
 }
 
 /// Replaces a file that other users read at any moment. Others may write to its directory, so no link is followed.
-pub(crate) fn publish(path: &Path, text: &str) -> std::io::Result<()> {
+pub(crate) fn publish(path: &Path, text: &Outgoing) -> std::io::Result<()> {
     let new = temporary_name(path);
     let _ = std::fs::remove_file(&new);
     let mut file = std::fs::File::create_new(&new)?;

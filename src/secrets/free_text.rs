@@ -52,6 +52,18 @@ static HARMLESS: LazyLock<Vec<Regex>> = LazyLock::new(|| {
 /// The next entry of a list: `,uid=10`, `;Database=shop`, `&page=2`.
 static NEXT_ENTRY: LazyLock<Option<Regex>> = LazyLock::new(|| Regex::new(r"[,;&][A-Za-z][A-Za-z_]+=[^=]").ok());
 
+/// The forms that are a secret in any text. No value contains or begins with a sign that ends a string of JSON or a label of a metric.
+static SURE_FORMS: LazyLock<Vec<Regex>> = LazyLock::new(|| {
+    let forms = [
+        r#"(?i)(?:pass(?:word|wd|phrase)|secret)=(?:\\?"|')?(?<secret>[^\s"'\\,:}\]*•…$<][^\s"'\\]*)"#,
+        r#"://[\w.%-]*:(?<secret>[^\s"\\*•][^\s"\\]*)@"#,
+    ];
+    forms.into_iter().filter_map(|form| Regex::new(form).ok()).collect()
+});
+
+/// What hatui shows or asks for in place of a secret.
+const STAND_INS: [&str; 5] = ["(hidden)", "prompt:", "file:", "env:", "SOURCE"];
+
 type FormText = (Vec<&'static str>, String);
 
 /// A name, and then its value.
@@ -162,7 +174,21 @@ pub(super) fn secrets(text: &str) -> Vec<Range<usize>> {
     let Some(forms) = FORMS.as_ref() else { return core::iter::once(0..text.len()).collect() };
     let plain = text.to_ascii_lowercase().replace('-', "_");
     let possible = forms.iter().filter(|form| form.signs.iter().any(|sign| plain.contains(sign)));
-    let mut secrets: Vec<_> = possible.flat_map(|form| form.secrets(text)).collect();
+    without_harmless(possible.flat_map(|form| form.secrets(text)).collect(), text)
+}
+
+/// The positions of the secrets in a line that can be hatui's own.
+pub(super) fn sure_secrets(line: &str) -> Vec<Range<usize>> {
+    let has_name = |plain: String| plain.contains("pass") || plain.contains("secret");
+    if !(line.contains('=') && has_name(line.to_ascii_lowercase()) || line.contains('@') && line.contains("://")) {
+        return Vec::new();
+    }
+    let is_stand_in = |value: &str| STAND_INS.iter().any(|word| value.starts_with(word) || word.starts_with(value));
+    let values = SURE_FORMS.iter().flat_map(|form| form.captures_iter(line)).filter_map(|found| found.name("secret"));
+    without_harmless(values.filter(|value| !is_stand_in(value.as_str())).map(|value| value.range()).collect(), line)
+}
+
+fn without_harmless(mut secrets: Vec<Range<usize>>, text: &str) -> Vec<Range<usize>> {
     if !secrets.is_empty() {
         let harmless = harmless_bytes(text);
         secrets.retain(|secret| harmless.get(secret.clone()).is_none_or(|bytes| bytes.contains(&false)));

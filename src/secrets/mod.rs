@@ -1,16 +1,18 @@
-//! Finds and hides secrets. Each text from a node, a file or the user's command passes one of these before it is shown or stored.
+//! Finds and hides secrets: where a text from a node, a file or the user's command enters, and again where any text leaves.
 //!
-//! | function | for |
+//! | item | for |
 //! |---|---|
 //! | `hidden`, behind `model::Text::foreign` | free text: log lines, exit reasons, the output of the user's command |
 //! | `hidden_words`, behind `wire::Argv::shown` | the user's own command |
 //! | `without_secrets`, `cleaned_status`, `redact` | output that hatui parses, where the rule for free text is too eager |
 //! | `public_part`, behind `observe/secrecy.rs` | values of the configuration, where the agent's metadata has a say |
+//! | `Outgoing` | each writer; `Exception` names what stays whole |
 //!
-//! What must stay whole to work does not pass them: a backup, the patch of an edit, the CIB that these are made from (`CibValue`), and
-//! the command of a rolling run as the nodes get it (`UserCommand::whole`).
+//! Within hatui, secrets stay in the patch of an edit, in the CIB that it is made from (`CibValue`), and in the command of a rolling run
+//! as the nodes get it (`UserCommand::whole`).
 
 mod free_text;
+mod gate;
 mod xml;
 
 use core::ops::Range;
@@ -18,10 +20,11 @@ use std::borrow::Cow;
 
 use hatui_parsers::cib::is_secret;
 
+pub(crate) use gate::{Exception, Outgoing, covered_parts, is_unsafe_char};
 use xml::Attribute;
 
 /// The placeholder for a secret within a text. It does not tell the length.
-const HIDDEN_IN_TEXT: &str = "****";
+pub(crate) const HIDDEN_IN_TEXT: &str = "****";
 
 /// The placeholder for a whole value.
 const HIDDEN: &str = "•••";

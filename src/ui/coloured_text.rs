@@ -5,13 +5,17 @@ use std::fmt::Write as _;
 use ratatui::style::{Color, Modifier, Style};
 
 use super::Theme;
+use crate::secrets::Outgoing;
 use crate::text::Line;
 
 /// The lines with escape sequences. Each piece ends its own style, so that none reaches the prompt.
-pub(crate) fn coloured_text(lines: &[Line], theme: Theme) -> String {
+pub(crate) fn coloured_text(lines: &[Line], theme: Theme) -> Outgoing {
     let mut text = String::new();
     for line in lines {
         for (tone, piece) in &line.0 {
+            // Only the colours of the theme may stay.
+            let piece = Outgoing::of(piece);
+            let piece = piece.as_str();
             let codes = codes(theme.tone(*tone));
             if codes.is_empty() {
                 text.push_str(piece);
@@ -21,7 +25,7 @@ pub(crate) fn coloured_text(lines: &[Line], theme: Theme) -> String {
         }
         text.push('\n');
     }
-    text
+    Outgoing::coloured(&text)
 }
 
 /// The SGR parameters of a style.

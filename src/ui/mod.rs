@@ -4,6 +4,7 @@
 
 mod coloured_text;
 mod details_preview;
+mod finish;
 mod footer;
 mod header;
 #[doc(hidden)]
@@ -50,12 +51,7 @@ pub struct Appearance {
 /// Draws the app into a frame.
 pub fn draw(frame: &mut Frame<'_>, app: &App, appearance: &Appearance) {
     let cursor = paint(frame.buffer_mut(), &Scene::new(app, *appearance));
-    if appearance.symbols == Symbols::Ascii {
-        symbols::convert_to_ascii(frame.buffer_mut());
-    }
-    if let Some(cursor) = cursor {
-        frame.set_cursor_position(cursor);
-    }
+    finish::finish(frame, cursor, *appearance);
 }
 
 /// Draws the screen; returns the place of the text cursor, if there is one.

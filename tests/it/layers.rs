@@ -357,3 +357,25 @@ fn use_of_a_twin_is_detected_in_every_form() {
         assert_eq!(module.uses_of(&twins).len(), uses, "{code}");
     }
 }
+
+#[test]
+fn only_the_writers_behind_the_gate_write() {
+    let mut files = Vec::new();
+    sources(Path::new("src"), &mut files);
+    let mut wrong = Vec::new();
+    for path in files.iter().filter(|path| !path.starts_with("src/transport") && !path.ends_with("tests.rs")) {
+        let code = code(path);
+        let code = code.split("\nmod tests {").next().unwrap();
+        let is_stream = path.ends_with("runtime/stream.rs") || path.ends_with("runtime/terminal.rs");
+        let opens_stream = ["::stdout", "::stderr", " stdout()", " stderr()", "(stdout()", "(stderr()"];
+        let writes = code.contains(".write_all(") || code.contains("fs::write(");
+        // These keep the lines that a file has already, or add host keys to it.
+        let is_copy = path.ends_with("runtime/state.rs") || path.ends_with("known_hosts.rs");
+        if !is_stream && opens_stream.iter().any(|call| code.contains(call))
+            || writes && !is_copy && !code.contains("Outgoing")
+        {
+            wrong.push(path.display().to_string());
+        }
+    }
+    assert!(wrong.is_empty(), "these must write through runtime::stream, or take an Outgoing: {wrong:?}");
+}

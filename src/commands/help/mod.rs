@@ -7,7 +7,6 @@ mod pages;
 mod table;
 
 use std::ffi::OsString;
-use std::io::Write;
 use std::process::ExitCode;
 
 use clap::builder::StyledStr;
@@ -18,6 +17,7 @@ pub(super) use pages::with_examples;
 pub use table::{CommandGroup, TASKS, VERBS, examples, summary};
 
 use crate::cli::command::Cli;
+use crate::runtime::stream::Stream;
 use crate::syntax::without_tool;
 
 /// A page of the help.
@@ -64,7 +64,9 @@ impl HelpRequest {
             Self::Summary => print_styled(pages::first_screen(&root)),
             Self::Whole => pages::with_tasks(root).print_long_help(),
             Self::Topic(name) => print_styled(pages::topic(&root, name)),
-            Self::MissingVerb(name) => write!(std::io::stderr(), "{}", StyledStr::from(pages::topic(&root, name))),
+            Self::MissingVerb(name) => {
+                Stream::Error.write(&StyledStr::from(pages::topic(&root, name)).to_string().into())
+            }
         };
         ExitCode::from(if matches!(self, Self::MissingVerb(_)) { 64 } else { 0 })
     }

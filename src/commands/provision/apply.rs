@@ -1,6 +1,5 @@
 //! `hatui provision apply` and `destroy`: a session on the command line.
 
-use std::io::{Write as _, stderr};
 use std::process::ExitCode;
 use std::sync::Arc;
 
@@ -10,6 +9,7 @@ use super::super::{Context, print};
 use super::prompt::{ask, check_name, not_confirmed};
 use super::{ProvisionContext, clusters, failover_test, request};
 use crate::cli::{ClusterFile, UsedDisks};
+use crate::commands::send;
 use crate::error::UserError;
 use crate::model::Text;
 use crate::provision::{
@@ -18,6 +18,7 @@ use crate::provision::{
 };
 use crate::report::{applied_text, checks_text, connection_lines, overview_lines};
 use crate::runtime::provision::{Log, Purpose, run_steps};
+use crate::runtime::stream::{Stream, tell};
 
 /// The option that can confirm a plan without a question.
 #[derive(Clone, Copy)]
@@ -71,7 +72,7 @@ async fn apply_on(
         return Ok(Box::pin(failover_test::after_apply(context, provisioning)).await?);
     }
     if !is_tested(session.facts()) {
-        let _ = writeln!(stderr(), "failover not tested\n  fix: hatui provision test");
+        tell("failover not tested\n  fix: hatui provision test");
     }
     Ok(ExitCode::SUCCESS)
 }
@@ -133,7 +134,7 @@ async fn review_and_run(
     let mut orders = Vec::new();
     while session.stage() == SessionStage::Review {
         let plan = session.plan();
-        print(&context.render_verbatim(&overview_lines(spec, session.facts(), plan, session.tests_failover())))?;
+        send(&context.render_verbatim(&overview_lines(spec, session.facts(), plan, session.tests_failover())))?;
         match plan.state() {
             PlanState::Done if plan.exit_code() == 0 => return Ok(ChangeOutcome::NothingToDo),
             PlanState::Due => orders = confirm(provisioning, session, option).await?,
@@ -170,7 +171,7 @@ async fn confirm(
     }
     let orders = session.handle(SessionEvent::Read(Box::new(facts)), clock.now());
     if orders == [SessionOrder::ShowNewPlan] {
-        let _ = writeln!(stderr(), "\nThe machines changed meanwhile. This is the new plan:");
+        tell("\nThe machines changed meanwhile. This is the new plan:");
     }
     Ok(orders)
 }
@@ -203,6 +204,6 @@ fn print_result(provisioning: &ProvisionContext, apply: &Apply, log: &Log) -> Re
             )
         }
     };
-    let _ = write!(stderr(), "{text}");
+    Stream::Error.show(&text.into());
     Ok(ChangeOutcome::Stopped(ExitCode::from(code)))
 }

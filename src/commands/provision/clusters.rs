@@ -13,7 +13,9 @@ use crate::error::UserError;
 use crate::provision::Node;
 use crate::provision::spec::Spec;
 use crate::runtime::provision::{KnownHosts, proxy_command, shares_a_node};
+use crate::runtime::stream::tell;
 use crate::runtime::user_file;
+use crate::secrets::{Exception, Outgoing};
 use crate::transport::private_file;
 
 /// Adds the cluster to `clusters.toml`, or prints its lines if that is not possible, and prints how to monitor it.
@@ -46,8 +48,7 @@ pub(super) fn add(context: &Context, spec: &Spec, folder: &Path) -> Option<Strin
                 .nodes
                 .iter()
                 .all(|node| node.split_once('@').is_some_and(|(_, host)| host.parse::<IpAddr>().is_ok()));
-            let is_written =
-                || is_own && text.contains(&old) && user_file::replace(path, &text.replace(&old, &lines)).is_ok();
+            let is_written = || is_own && text.contains(&old) && replace_list(path, text.replace(&old, &lines)).is_ok();
             (old != lines && !is_written() && known.nodes.len() != spec.nodes.len())
                 .then(|| format!("# Instead of its present lines:\n{lines}"))
         }
@@ -69,8 +70,8 @@ pub(super) fn remove(context: &Context, ProvisionContext { spec, folder, .. }: &
     let path = context.options.config.as_deref().or(context.paths.clusters_file.as_deref());
     let Some(path) = path else { return };
     let Some(rest) = std::fs::read_to_string(path).ok().and_then(|text| without_entry(&text, &lines)) else { return };
-    if let Err(error) = user_file::replace(path, &rest) {
-        let _ = writeln!(std::io::stderr(), "hatui: {} stays in {}: {error}", spec.name, path.display());
+    if let Err(error) = replace_list(path, rest) {
+        tell(&format!("hatui: {} stays in {}: {error}", spec.name, path.display()));
     }
 }
 
@@ -113,6 +114,10 @@ fn entry(spec: &Spec, known_hosts: &Path, proxy_command: Option<String>) -> Stri
         let _ = writeln!(lines, "ssh-options = {{ UserKnownHostsFile = {path}{proxy_command} }}");
     }
     lines
+}
+
+fn replace_list(path: &std::path::Path, text: String) -> std::io::Result<()> {
+    user_file::replace(path, &Outgoing::whole(text, Exception::Configuration))
 }
 
 #[cfg(test)]

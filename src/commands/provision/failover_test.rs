@@ -2,7 +2,6 @@
 //! `hatui provision test`.
 #![expect(clippy::disallowed_methods, reason = "this writes the report")]
 
-use std::io::{Write as _, stderr};
 use std::path::Path;
 use std::process::ExitCode;
 use std::sync::Arc;
@@ -18,6 +17,8 @@ use crate::provision::{Facts, Level, PlanState, Request, Task, TestOutcome, Test
 use crate::report::failover_test::{failover_test_json, failover_test_text, outages_text};
 use crate::report::{checks_text, overview_text};
 use crate::runtime::provision::{EndedTest, Purpose, TestRun, TestView};
+use crate::runtime::stream::{Stream, tell};
+use crate::secrets::Outgoing;
 use crate::steps::Cancel;
 
 /// What `hatui provision test` does, and how it reports the result.
@@ -52,15 +53,15 @@ async fn test_on(
     let planner = provisioning.planner(Request { task: Task::Test, ..Request::default() });
     let (facts, plan) = provisioning.read_and_plan_when_idle(&planner).await?;
     if plan.state() != PlanState::Done {
-        let _ = write!(stderr(), "{}", overview_text(&provisioning.spec, &facts, &plan, false));
-        let _ = writeln!(stderr(), "\nnot started: `hatui provision plan` must find nothing to do");
+        Stream::Error.show(&overview_text(&provisioning.spec, &facts, &plan, false).into());
+        tell("\nnot started: `hatui provision plan` must find nothing to do");
         return Ok(ExitCode::from(plan.exit_code().max(2)));
     }
     let is_wanted =
         |part: &TestPart| options.only.is_empty() || options.only.iter().any(|word| part.word().starts_with(word));
     let parts: Vec<TestPart> = TestPart::ALL.into_iter().filter(is_wanted).collect();
     let critical: Vec<_> = plan.checks.into_iter().filter(|check| check.level == Level::Critical).collect();
-    let _ = write!(stderr(), "{}{}", checks_text(&critical), outages_text(&provisioning.spec, &parts));
+    Stream::Error.show(&format!("{}{}", checks_text(&critical), outages_text(&provisioning.spec, &parts)).into());
     let name = &provisioning.spec.name;
     if !check_name(confirm, name)? && ask(name)?.trim() != name {
         return Err(not_confirmed(&format!("--confirm {name}")).into());
@@ -70,7 +71,7 @@ async fn test_on(
 
 /// Runs the failover test at the end of the `apply` that made the cluster. Returns the exit code.
 pub(super) async fn after_apply(context: &Context, provisioning: &ProvisionContext) -> Result<ExitCode, UserError> {
-    let _ = write!(stderr(), "{}", outages_text(&provisioning.spec, &TestPart::ALL));
+    Stream::Error.show(&outages_text(&provisioning.spec, &TestPart::ALL).into());
     let (facts, options) =
         (provisioning.connections.read().await, TestOptions { only: &[], report: None, json: false });
     Box::pin(run(context, provisioning, &facts, &TestPart::ALL, &options)).await
@@ -89,11 +90,11 @@ async fn run(
     let EndedTest { test: failover_test, state, errors } =
         Box::pin(run.on_machines(connections, parts, folder, context.state(false)?)).await?;
     for why in errors {
-        let _ = writeln!(stderr(), "{why}");
+        tell(&why);
     }
     let now = provisioning.clock.now();
     if failover_test.outcome() != Some(&TestOutcome::Proved) {
-        let _ = writeln!(stderr(), "{} is {state}", spec.name);
+        tell(&format!("{} is {state}", spec.name));
     }
     print(&if options.json {
         failover_test_json(spec, &failover_test, now)
@@ -101,7 +102,8 @@ async fn run(
         failover_test_text(spec, &failover_test, now, false)
     })?;
     if let Some(path) = options.report {
-        std::fs::write(path, failover_test_text(spec, &failover_test, now, true)).map_err(|error| {
+        let report = Outgoing::from(failover_test_text(spec, &failover_test, now, true));
+        std::fs::write(path, report.as_bytes()).map_err(|error| {
             let what = format!("cannot write {}", path.display());
             UserError::outside(what, error.to_string(), "choose another file with --report")
         })?;

@@ -2,7 +2,6 @@
 #![expect(clippy::disallowed_methods, reason = "this writes files")]
 
 use std::collections::BTreeMap;
-use std::io::{Write as _, stderr};
 use std::path::{Component, Path, PathBuf};
 use std::process::ExitCode;
 
@@ -15,6 +14,8 @@ use crate::provision::spec::Spec;
 use crate::provision::{Facts, Input, Job, MachineId, NewKeys, PlanState, Probe, Request, Step, without_plain_secrets};
 use crate::report::checks_text;
 use crate::runtime::provision::{Access, Purpose};
+use crate::runtime::stream::{Stream, tell};
+use crate::secrets::{Exception, Outgoing};
 
 /// Writes each file that the machines have from hatui or would get to `folder/MACHINE/PATH`, the parts of the CIB among them. Prints their
 /// paths. Secrets are left out. Machines that exist are read, with the errors and exit codes of the plan; for those that hatui
@@ -39,12 +40,12 @@ pub(super) async fn write_all(context: &Context, file: &ClusterFile, folder: &Pa
         (facts, plan)
     };
     text.check_values(&spec, &facts)?;
-    let _ = write!(stderr(), "{}", checks_text(&plan.checks));
+    Stream::Error.show(&checks_text(&plan.checks).into());
     if !is_read {
-        let _ = writeln!(stderr(), "note: no machine was read: facts are assumed, and fence agents are not checked");
+        tell("note: no machine was read: facts are assumed, and fence agents are not checked");
     }
     if plan.state() == PlanState::Unknown {
-        let _ = writeln!(stderr(), "no files written: those of existing machines depend on their disks and versions");
+        tell("no files written: those of existing machines depend on their disks and versions");
         return Ok(ExitCode::from(plan.exit_code()));
     }
     // A machine is defined twice. The first definition counts, which has its first-boot disk.
@@ -54,7 +55,8 @@ pub(super) async fn write_all(context: &Context, file: &ClusterFile, folder: &Pa
     for (path, text) in existing_files(&spec, &facts).chain(planned).collect::<BTreeMap<_, _>>() {
         let target = folder.join(path);
         let written = target.parent().map_or(Ok(()), std::fs::create_dir_all);
-        written.and_then(|()| std::fs::write(&target, without_plain_secrets(text))).map_err(|error| {
+        let text = Outgoing::whole(without_plain_secrets(text), Exception::Configuration);
+        written.and_then(|()| std::fs::write(&target, text.as_bytes())).map_err(|error| {
             let what = format!("cannot write {}", target.display());
             UserError::outside(what, error.to_string(), "choose another directory with --out")
         })?;

@@ -8,6 +8,7 @@ use std::sync::Arc;
 
 use super::super::{Context, print};
 use crate::cli::{ClusterFile, UsedDisks};
+use crate::commands::send;
 use crate::config::file::Config;
 use crate::error::UserError;
 use crate::model::Text;
@@ -16,6 +17,8 @@ use crate::provision::{EXAMPLE, Probe, adoption_obstacle, describe_cluster};
 use crate::runtime::Clock;
 use crate::runtime::provision::{Connections, Endpoint};
 use crate::runtime::select::{prepare_ssh, requested_nodes};
+use crate::runtime::stream::tell;
+use crate::secrets::{Exception, Outgoing};
 
 /// The command that plans a file, quoted for a shell.
 fn plan_command(cluster: Option<&str>, file: &Path) -> crate::wire::Argv {
@@ -33,8 +36,9 @@ pub(super) fn init(file: &Path) -> Result<ExitCode, UserError> {
 
 /// Writes a new file; `-`: prints it. Returns whether it is a file.
 fn write(file: &Path, text: &str, task: &str) -> Result<bool, UserError> {
+    let text = Outgoing::whole(text, Exception::Configuration);
     if file == Path::new("-") {
-        print(text)?;
+        send(&text)?;
         return Ok(false);
     }
     let written = File::options().write(true).create_new(true).open(file);
@@ -70,7 +74,7 @@ pub(super) async fn adopt_cluster(context: &Context, file: &Path) -> Result<Exit
     let spec_error =
         || Some((Spec::from_draft(&draft).err()?.first()?.to_string(), "hatui status works without a file".to_owned()));
     if let Some((what, fix)) = adoption_obstacle(&facts).or_else(spec_error) {
-        let _ = writeln!(std::io::stderr(), "refused: {}\n  fix: {}", Text::new(&what), Text::new(&fix));
+        tell(&format!("refused: {}\n  fix: {}", Text::new(&what), Text::new(&fix)));
         return Ok(ExitCode::from(2));
     }
     let head = "# A running cluster, described by `hatui provision adopt`. Secrets are left out.\n";

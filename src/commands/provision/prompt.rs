@@ -1,10 +1,11 @@
 //! Confirmations on the command line.
 
-use std::io::{IsTerminal as _, Write as _, stderr, stdin};
+use std::io::{IsTerminal as _, stdin};
 
 use color_eyre::eyre::{self, WrapErr as _};
 
 use crate::error::UserError;
+use crate::runtime::stream::Stream;
 
 /// Whether `--confirm` was given. It must be the name of the cluster.
 pub(super) fn check_name(confirm: Option<&str>, cluster: &str) -> Result<bool, UserError> {
@@ -23,8 +24,8 @@ pub(super) fn check_name(confirm: Option<&str>, cluster: &str) -> Result<bool, U
 /// Asks the user to type a word. Without a terminal, the answer is empty.
 pub(super) fn ask(word: &str) -> eyre::Result<String> {
     let mut answer = String::new();
-    if stdin().is_terminal() && stderr().is_terminal() {
-        write!(stderr(), "\nType {word} to start: ").wrap_err("cannot ask for the confirmation")?;
+    if stdin().is_terminal() && Stream::Error.is_terminal() {
+        Stream::Error.write(&format!("\nType {word} to start: ").into()).wrap_err("cannot ask for the confirmation")?;
         stdin().read_line(&mut answer).wrap_err("cannot read the confirmation")?;
     }
     Ok(answer)

@@ -19,6 +19,7 @@ use crate::provision::{Erasure, Facts, Request};
 use crate::runtime::provision::{
     EffectRunner, LocalHost, TestedCluster, WizardEnding, WizardFiles, refuse_read_only, run_wizard, scenario_from_spec,
 };
+use crate::runtime::stream::Stream;
 use crate::runtime::{Clock, user_file};
 use crate::wizard::event::WizardPlanFn;
 use crate::wizard::{DEMO_SPEED, Wizard};
@@ -114,7 +115,7 @@ pub(in crate::commands) async fn demo(context: &Context, seed: u64) -> eyre::Res
 }
 
 fn require_terminal() -> Result<(), UserError> {
-    if !std::io::stdout().is_terminal() || !std::io::stdin().is_terminal() {
+    if !Stream::Output.is_terminal() || !std::io::stdin().is_terminal() {
         let hint = "in scripts, use `hatui provision init`, `plan` and `apply`";
         return Err(UserError::usage("the wizard needs a terminal", hint));
     }

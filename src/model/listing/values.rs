@@ -64,7 +64,7 @@ impl ConfigValue {
 
     /// Whether all of it is hidden, or a part such as the password in a URL.
     pub(crate) fn has_secret(&self) -> bool {
-        self.text.as_ref().is_none_or(|text| text.contains("****"))
+        self.text.as_ref().is_none_or(|text| crate::secrets::has_hidden_part(text))
     }
 
     /// What stands between its name and its text.

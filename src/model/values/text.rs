@@ -7,6 +7,8 @@ use std::sync::Arc;
 
 use serde::{Serialize, Serializer};
 
+use crate::secrets::{hidden, is_unsafe_char};
+
 /// The longest text, in bytes. A longer one is cut and ends in `…`.
 const MAX_BYTES: usize = 4096;
 
@@ -37,7 +39,7 @@ impl Text {
 
     /// Free text from a node, a file or a program, without its secrets. [`Self::new`] is for names, and for hatui's own sentences.
     pub(crate) fn foreign(raw: &str) -> Self {
-        Self::new(&crate::secrets::hidden(raw))
+        Self::new(&hidden(raw))
     }
 
     /// Cleans bytes. Invalid UTF-8 becomes `�`.
@@ -59,12 +61,6 @@ pub(crate) fn is_plain(text: &str) -> bool {
         rest = after;
     }
     rest.is_empty()
-}
-
-/// Whether `c` can move the cursor, hide text or change its direction.
-fn is_unsafe_char(c: char) -> bool {
-    c.is_control()
-        || matches!(c, '\u{061C}' | '\u{200B}'..='\u{200F}' | '\u{2028}'..='\u{202E}' | '\u{2060}'..='\u{206F}' | '\u{FEFF}' | '\u{FFF9}'..='\u{FFFB}' | '\u{E0000}'..='\u{E007F}')
 }
 
 impl Deref for Text {

@@ -4,13 +4,14 @@ pub(crate) mod files;
 mod nodes;
 mod past;
 
+use crate::secrets::Outgoing;
 use std::io::Write as _;
 
 pub(crate) use nodes::read_history;
 pub(crate) use past::PastCluster;
 
 /// Writes a report to a new file in the current directory. Returns what to tell the user.
-pub(super) fn save(stem: &str, extension: &str, text: &str) -> String {
+pub(super) fn save(stem: &str, extension: &str, text: &Outgoing) -> String {
     let name =
         |number| if number == 1 { format!("{stem}.{extension}") } else { format!("{stem}-{number}.{extension}") };
     let attempt =

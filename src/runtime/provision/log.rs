@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 use crate::error::UserError;
 use crate::model::Text;
 use crate::runtime::Clock;
+use crate::secrets::Outgoing;
 use crate::text::clock::rfc3339;
 use crate::transport::private_file;
 
@@ -44,7 +45,7 @@ impl Log {
         let now = rfc3339(self.clock.now());
         let lines: Vec<String> = text.lines().map(|line| format!("{now} {}\n", Text::new(line))).collect();
         // The steps go on if the disk is full.
-        let _ = (&self.file).write_all(lines.concat().as_bytes());
+        let _ = (&self.file).write_all(Outgoing::of(&lines.concat()).as_bytes());
     }
 }
 

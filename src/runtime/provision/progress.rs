@@ -1,11 +1,8 @@
 //! Progress on standard error: lines that are refreshed on a terminal, plain lines elsewhere.
 
-use std::io::{IsTerminal as _, Write as _, stderr};
+use crossterm::terminal::size;
 
-use crossterm::cursor::MoveToPreviousLine;
-use crossterm::queue;
-use crossterm::terminal::{Clear, ClearType, size};
-
+use crate::runtime::stream::{Stream, erase_lines, tell};
 use crate::text::ascii::to_ascii;
 
 /// The lines at the end of the output.
@@ -21,7 +18,7 @@ pub(crate) struct ProgressLines {
 impl ProgressLines {
     /// Lines on standard error. `term`: the type of the terminal.
     pub(crate) fn new(term: &str, is_ascii: bool) -> Self {
-        Self { is_terminal: stderr().is_terminal() && !matches!(term, "" | "dumb"), is_ascii, shown: 0 }
+        Self { is_terminal: Stream::Error.is_terminal() && !matches!(term, "" | "dumb"), is_ascii, shown: 0 }
     }
 
     /// The width for the lines that are refreshed; `None`: not a terminal.
@@ -53,14 +50,11 @@ impl ProgressLines {
     }
 
     fn wipe(&mut self) {
-        let shown = core::mem::take(&mut self.shown);
-        if shown > 0 {
-            let _ = queue!(stderr(), MoveToPreviousLine(shown), Clear(ClearType::FromCursorDown));
-        }
+        erase_lines(core::mem::take(&mut self.shown));
     }
 
     fn write(&self, line: &str) {
         let line: String = if self.is_ascii { line.chars().map(to_ascii).collect() } else { line.to_owned() };
-        let _ = writeln!(stderr(), "{line}");
+        tell(&line);
     }
 }

@@ -28,6 +28,7 @@ use crate::report::overview_text;
 use crate::runtime::select::HostPaths;
 use crate::runtime::state::StateDir;
 use crate::runtime::{Clock, user_file};
+use crate::secrets::{Exception, Outgoing};
 use crate::steps::Cancel;
 use crate::transport::SharedMachines;
 use crate::wire::Exit;
@@ -396,7 +397,7 @@ fn save(files: &mut WizardFiles, text: String, overwrite: bool) -> Option<Wizard
             _ => return Some(WizardEvent::Differs),
         },
     };
-    if let Err(error) = user_file::replace(&files.file, &text) {
+    if let Err(error) = user_file::replace(&files.file, &Outgoing::whole(text.as_str(), Exception::Configuration)) {
         return failed(error.to_string());
     }
     files.known_content = Some(text);

@@ -8,6 +8,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use crate::format::{self, Format, NewerFormat};
+use crate::secrets::{Exception, Outgoing};
 use crate::transport::private_file;
 
 /// The longest line that is read, in bytes. A change can contain a whole configuration.
@@ -23,12 +24,18 @@ pub(super) struct LineFile {
     pub(super) format: Format,
     /// Whether it is a log. A log is rotated; any other file is synced after each line.
     is_log: bool,
+    /// Why its lines stay whole; `None`: they pass the gate.
+    exception: Option<Exception>,
 }
 
-pub(super) const JOURNAL: LineFile = LineFile { name: "journal.jsonl", format: format::JOURNAL, is_log: false };
-pub(super) const TIMES: LineFile = LineFile { name: "times.jsonl", format: format::TIMES, is_log: true };
-pub(super) const EDITS: LineFile = LineFile { name: "edits.jsonl", format: format::EDITS, is_log: true };
-pub(super) const AUDIT: LineFile = LineFile { name: "audit.jsonl", format: format::AUDIT, is_log: true };
+pub(super) const JOURNAL: LineFile =
+    LineFile { name: "journal.jsonl", format: format::JOURNAL, is_log: false, exception: Some(Exception::Undo) };
+pub(super) const TIMES: LineFile =
+    LineFile { name: "times.jsonl", format: format::TIMES, is_log: true, exception: None };
+pub(super) const EDITS: LineFile =
+    LineFile { name: "edits.jsonl", format: format::EDITS, is_log: true, exception: Some(Exception::Undo) };
+pub(super) const AUDIT: LineFile =
+    LineFile { name: "audit.jsonl", format: format::AUDIT, is_log: true, exception: None };
 
 #[derive(Serialize)]
 struct Versioned<'a, T> {
@@ -78,6 +85,10 @@ impl LineFile {
         if is_cut_off(&path)? {
             text.insert(0, '\n');
         }
+        let text = match self.exception {
+            Some(exception) => Outgoing::whole(text, exception),
+            None => Outgoing::from(text),
+        };
         file.write_all(text.as_bytes())?;
         if self.is_log { Ok(()) } else { file.sync_all() }
     }

@@ -4,7 +4,7 @@
 //! started.
 
 use core::time::Duration;
-use std::io::{self, Write as _};
+use std::io;
 use std::sync::PoisonError;
 
 use tokio::sync::oneshot;
@@ -13,6 +13,7 @@ use tokio::time::timeout;
 
 use super::StateDir;
 use crate::app::event::Event;
+use crate::runtime::stream::tell;
 
 /// The timeout for writing a line.
 const WRITE_TIMEOUT: Duration = Duration::from_secs(10);
@@ -43,7 +44,12 @@ impl PendingWrite {
 impl StateDir {
     /// Starts a write after all earlier ones, and returns immediately. `file` is its name in error messages.
     pub fn write(&self, file: &str, write: impl FnOnce(&Self) -> io::Result<()> + Send + 'static) -> PendingWrite {
-        PendingWrite { outcome: self.in_background(write), destination: format!("{file} in {}", self.place()) }
+        let destination = format!("{file} in {}", self.place());
+        let failure = format!("cannot write {destination}");
+        let noting = move |state: &Self| {
+            write(state).inspect_err(|error| drop(state.failure.set(format!("{failure}: {error}"))))
+        };
+        PendingWrite { outcome: self.in_background(noting), destination }
     }
 
     /// [`StateDir::read_past`] outside the event loop, without a timeout.
@@ -57,11 +63,14 @@ impl StateDir {
         self.in_background(Self::newer_formats).await.unwrap_or_default()
     }
 
-    /// Waits for all writes, for at most two seconds. Prints a warning if they are not finished.
+    /// Waits for all writes, for at most two seconds. Prints a warning if they are not finished, or if one has failed.
     pub async fn finish(&self) {
         if timeout(FINISH_TIMEOUT, self.in_background(|_| ())).await.is_err() {
             let place = self.place();
-            let _ = writeln!(io::stderr(), "hatui: {place} does not respond: the end of the audit log may be missing");
+            tell(&format!("hatui: {place} does not respond: the end of the audit log may be missing"));
+        }
+        if let Some(failure) = self.failure.get() {
+            tell(&format!("hatui: {failure}"));
         }
     }
 

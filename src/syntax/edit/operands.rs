@@ -187,7 +187,7 @@ impl<'a> Operands<'a> {
         }
         // Names such as `password_script` and `use_key` only resemble those of secrets.
         let is_harmless = text.starts_with('/') || parse_bool(text).is_some();
-        let is_masked = text.contains("****") || is_mask(text);
+        let is_masked = crate::secrets::has_hidden_part(text) || is_mask(text);
         if is_masked || (self.literals == LiteralSecrets::Refused && !is_harmless) {
             let file = if is_secret_name(name) { format!(", {name}=file:PATH") } else { String::new() };
             let cause = if is_masked { "has a mask in place of its secret" } else { "has a secret" };

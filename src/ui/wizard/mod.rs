@@ -8,7 +8,7 @@ use ratatui::layout::{Constraint, Layout, Margin, Position, Rect};
 use ratatui::widgets::{Clear, Widget as _};
 
 use super::stage::{COUNTER_HEIGHT, draw_counter, put_centred};
-use super::symbols::{self, Symbols};
+use super::symbols::{self};
 use super::theme::ScreenPart;
 use super::widgets::frame::frame as draw_frame;
 use super::widgets::input::draw_input;
@@ -21,12 +21,7 @@ use crate::wizard::{DEMO_SPEED, DowntimeCounter, MAX_WIDTH, PictureSize, Wizard,
 /// Draws the wizard into a frame.
 pub fn draw_wizard(frame: &mut Frame<'_>, wizard: &Wizard, appearance: &Appearance) {
     let cursor = paint(frame.buffer_mut(), wizard, *appearance);
-    if appearance.symbols == Symbols::Ascii {
-        symbols::convert_to_ascii(frame.buffer_mut());
-    }
-    if let Some(cursor) = cursor {
-        frame.set_cursor_position(cursor);
-    }
+    super::finish::finish(frame, cursor, *appearance);
 }
 
 /// Draws the screen; returns the place of the text cursor, if there is one.
