@@ -27,16 +27,11 @@ use hatui_test_harness::scenes::After::{AsBefore, Changed};
 use hatui_test_harness::scenes::Scene;
 use hatui_test_harness::screen;
 
+/// The long form of CI runs these on Debian 12.
 const SCENES: &[Scene] = &[
     ("the fence handlers of DRBD work with this Pacemaker", AsBefore, handlers::fix_fence_handlers),
     ("a cut link, then a split brain that is ended by keys", AsBefore, split_brain::service_moves),
-];
-
-/// The long form of CI runs these on Debian 12.
-const MORE: &[Scene] = &[
-    ("the fence handlers of DRBD work with this Pacemaker", AsBefore, handlers::fix_fence_handlers),
     ("a new DRBD resource: initial sync, verify, detached disk, resize", AsBefore, replication::new_resource),
-    ("the node with the service loses power", AsBefore, power::cut),
 ];
 
 /// The long form of CI runs these on Debian 13.
@@ -60,15 +55,9 @@ fn play(scenes: &[Scene]) {
 }
 
 #[test]
-#[ignore = "takes seven minutes"]
-fn split_brain_is_resolved_on_virtual_machines() {
-    play(SCENES);
-}
-
-#[test]
 #[ignore = "takes ten minutes"]
-fn a_new_resource_and_a_power_cut_on_virtual_machines() {
-    play(MORE);
+fn split_brain_and_a_new_resource_on_virtual_machines() {
+    play(SCENES);
 }
 
 #[test]

@@ -168,7 +168,7 @@ fn a_sample_of_commands_means_the_same_as_in_its_tool() {
 }
 
 #[test]
-#[ignore = "takes minutes: .ci/run --long oracles"]
+#[ignore = "takes minutes: .ci/run --long inputs"]
 fn all_commands_mean_the_same_as_in_their_tool() {
     let Some(mut oracles) = Oracles::start("oracle-commands", &AGENTS) else { return };
     let answers: Vec<_> =
@@ -180,7 +180,7 @@ fn all_commands_mean_the_same_as_in_their_tool() {
 }
 
 #[test]
-#[ignore = "takes minutes: .ci/run --long oracles"]
+#[ignore = "takes minutes: .ci/run --long inputs"]
 fn the_guide_gives_the_configuration_that_pcs_gives() {
     let Some(mut oracles) = Oracles::start("oracle-guide", &AGENTS) else { return };
     let empty = include_str!("oracles/hand-made-empty-cib.xml");
@@ -226,7 +226,7 @@ fn random_command(rng: &mut Rng, templates: &[String], cib: &str) -> String {
 }
 
 #[test]
-#[ignore = "takes minutes: .ci/run --long oracles"]
+#[ignore = "takes minutes: .ci/run --long inputs"]
 fn random_sequences_mean_the_same_as_in_the_tools() {
     let Some(mut oracles) = Oracles::start("oracle-sequences", &AGENTS) else { return };
     let templates = lines("sequences.txt");

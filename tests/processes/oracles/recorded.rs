@@ -85,7 +85,9 @@ fn all_commands_mean_the_same_as_their_recorded_answers() {
     for line in lines("commands.txt") {
         let command = command_of(&line);
         let Some((_, answer)) = answers.iter().find(|(recorded, _)| *recorded == command) else {
-            panic!("{command}: no recorded answer\nfix: HATUI_BLESS=1 .ci/run --long oracles");
+            panic!(
+                "{command}: no recorded answer\nfix: HATUI_BLESS=1 cargo test --test processes -- --ignored oracles::"
+            );
         };
         let own = edited(command, &cib_before(command), &agents).map(|cib| meaning(&cib));
         faults.extend(fault(&line, own, read_answer(answer)));
