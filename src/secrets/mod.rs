@@ -74,20 +74,33 @@ pub(crate) fn hidden_words(words: &[String]) -> Vec<String> {
     let secrets = free_text::secrets(&words.join(" "));
     let mut shown = Vec::new();
     let mut start = 0;
-    for word in words {
+    for (position, word) in words.iter().enumerate() {
         let end = start + word.len();
-        // A word can be a script, whose beginning the rule must see as one.
-        let mut own = free_text::secrets(word);
+        // The rule must see the beginning of a script as one. A single word has its meaning from those around it.
+        let mut own = if word.contains(char::is_whitespace) { free_text::secrets(word) } else { Vec::new() };
         let inside = secrets.iter().filter(|secret| secret.start < end && secret.end > start);
         own.extend(inside.map(|secret| secret.start.saturating_sub(start)..secret.end.min(end) - start));
-        // The shell has removed the quotes around a password with spaces.
-        for secret in own.iter_mut().filter(|secret| word.get(..secret.start).is_some_and(|name| !name.contains(' '))) {
-            secret.end = word.len();
+        let is_script = position.checked_sub(1).is_some_and(|before| is_script_option(&words[before]));
+        for secret in &mut own {
+            let (before, value) = (word.get(..secret.start).unwrap_or(""), word.get(secret.clone()).unwrap_or(""));
+            if is_script {
+                // The operator confirms the commands after a secret, so they must be seen.
+                let is_quoted = before.matches(['\'', '"']).count() % 2 == 1 || value.contains(['\'', '"', '\\']);
+                secret.end = value.find(';').filter(|_| !is_quoted).map_or(secret.end, |at| secret.start + at);
+            } else if !before.contains(' ') {
+                // The shell has removed the quotes around a password with spaces.
+                secret.end = word.len();
+            }
         }
         shown.push(String::from_utf8_lossy(&replaced(word.as_bytes(), own, HIDDEN_IN_TEXT)).into_owned());
         start = end + 1;
     }
     shown
+}
+
+/// `-c`, also after other options as in `-ec`.
+fn is_script_option(word: &str) -> bool {
+    word.strip_prefix('-').is_some_and(|letters| letters.ends_with('c') && letters.len() <= 4 && !letters.contains('-'))
 }
 
 /// Whether a part of this text may have been hidden, so that logic must not compare it.
@@ -325,6 +338,10 @@ mod tests {
                 "sh|-c|cd / && curl https://a:hunter@b/ && echo done",
                 "sh|-c|cd / && curl https://a:****@b/ && echo done",
             ),
+            ("sh|-c|PGPASSWORD=hunter2 psql; rm -r /old", "sh|-c|PGPASSWORD=**** psql; rm -r /old"),
+            ("bash|-ec|export PGPASSWORD=hunter2;reboot", "bash|-ec|export PGPASSWORD=****;reboot"),
+            ("sh|-c|PGPASSWORD='hun;ter2' psql", "sh|-c|PGPASSWORD=**** psql"),
+            ("cp|-pr|a|b", "cp|-pr|a|b"),
             ("sh|-c|mkdir -p /srv/x; apt-get -y upgrade|", "sh|-c|mkdir -p /srv/x; apt-get -y upgrade|"),
         ] {
             let words: Vec<String> = command.split('|').map(str::to_owned).collect();
