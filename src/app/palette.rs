@@ -205,6 +205,8 @@ impl App {
         if self.run_held_lines(input) {
             return;
         }
+        // A command can be copied from the manual or from a shell.
+        let input = input.strip_prefix("hatui ").map_or(input, str::trim_start);
         if let Some(names) = shown_by(&input.split_whitespace().collect::<Vec<_>>()) {
             return self.open_config(names.into_iter().map(str::to_owned).collect(), None);
         }

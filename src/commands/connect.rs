@@ -11,7 +11,7 @@ use crate::model::units::{count, format_seconds};
 use crate::observe::connection_error;
 use crate::runtime::logins::{has_terminal, show};
 use crate::runtime::select::{ConnectionSettings, SelectedNode, prepare_ssh, requested_nodes, single_node};
-use crate::runtime::stream::tell;
+use crate::runtime::stream::print_notice;
 use crate::transport::{LoginFailure, SshTarget, close_all_kept, runtime_directory};
 
 /// The exit code if a node was not reached.
@@ -26,7 +26,7 @@ pub async fn connect(context: &Context, nodes: &[String]) -> Result<ExitCode, Us
         selected.iter().flat_map(|(named, settings)| named.iter().map(move |target| (target, settings)))
     {
         if *local {
-            tell(&format!("{}: this host, no ssh needed", address.host));
+            print_notice(&format!("{}: this host, no ssh needed", address.host));
             continue;
         }
         let mut command = tokio::process::Command::new("ssh");
@@ -42,16 +42,16 @@ pub async fn connect(context: &Context, nodes: &[String]) -> Result<ExitCode, Us
         if let Some(port) = address.port {
             command.arg("-p").arg(port.to_string());
         }
-        tell(&format!("{}: connecting {}", address.host, context.ellipsis()));
+        print_notice(&format!("{}: connecting {}", address.host, context.ellipsis()));
         let status =
             command.arg("--").arg(&address.host).arg("true").status().await.map_err(|error| {
                 UserError::outside("cannot start ssh", error.to_string(), "install the OpenSSH client")
             })?;
         if status.success() {
-            tell(&format!("{}: connected", address.host));
+            print_notice(&format!("{}: connected", address.host));
         } else {
             failed = failed.saturating_add(1);
-            tell(&format!("{}: connection failed; see the ssh error above", address.host));
+            print_notice(&format!("{}: connection failed; see the ssh error above", address.host));
         }
     }
     Ok(if failed == 0 { ExitCode::SUCCESS } else { ExitCode::from(UNAVAILABLE) })

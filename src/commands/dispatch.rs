@@ -20,8 +20,9 @@ use super::{
 use crate::cli::command::{Cli, CliCommand};
 use crate::cli::{GivenFiles, RecordsNeed};
 use crate::error::UserError;
-use crate::runtime::stream::tell;
+use crate::runtime::stream::{Stream, print_notice};
 use crate::runtime::{crash, log_file};
+use crate::secrets::Outgoing;
 use crate::transport::Borrowing;
 
 /// Runs hatui with the command line of this process. It is public only for the binary.
@@ -43,8 +44,17 @@ pub fn main_with(arguments: Vec<OsString>, runtime: &mut Builder) -> ExitCode {
         Ok(Err(error)) if arguments.is_check() => check::report_error(&UserError::from_report(&error)),
         Ok(Err(error)) => ExitCode::from(crash::report_error(error)),
         Err(usage) if arguments.is_check() => check::report_usage(&usage),
-        Err(usage) => ExitCode::from(Cli::report(&usage)),
+        Err(usage) if usage.use_stderr() => report_usage(&usage),
+        Err(help) => ExitCode::from(Cli::report(&help)),
     }
+}
+
+/// The error repeats what was typed, which can have a secret.
+fn report_usage(usage: &clap::Error) -> ExitCode {
+    let text = usage.render();
+    let text = if is_stderr_coloured() { text.ansi().to_string() } else { text.to_string() };
+    Stream::Error.show(&Outgoing::coloured(&text));
+    ExitCode::from(64)
 }
 
 fn execute(
@@ -59,7 +69,7 @@ fn execute(
         plan::require_action(&action.clone().words().join(" "))?;
     }
     if let Some(tip) = arguments.tip {
-        tell(&format!("hatui: {tip}"));
+        print_notice(&format!("hatui: {tip}"));
     }
     if let Some(path) = &options.log {
         log_file::start(path)?;

@@ -23,7 +23,7 @@ use crate::report::run_record::ClusterDescription;
 use crate::runtime::console::{Console as _, TerminalConsole};
 use crate::runtime::headless::{HeadlessSession, StepResult};
 use crate::runtime::interrupts::Interrupt;
-use crate::runtime::stream::{Stream, tell};
+use crate::runtime::stream::{Stream, print_notice};
 use crate::sequence::drill::DrillFault;
 use crate::sequence::drill::client::{ClientChoice, ClientTarget};
 use crate::sequence::drill::script::{Drill, DrillTerms};
@@ -323,7 +323,7 @@ impl DrillCall<'_> {
         // The files come first: the terminal can be gone.
         let place = files.map_or(Ok(None), |files| self.keep_record(files));
         if let Some(path) = self.args.report.as_deref().filter(|_| matches!(place, Ok(None))) {
-            tell(&format!("hatui: {} is not written, because no fault was run", path.display()));
+            print_notice(&format!("hatui: {} is not written, because no fault was run", path.display()));
         }
         if self.args.query.json {
             print(&report.json())?;

@@ -15,12 +15,12 @@ use crate::model::Text;
 use crate::model::units::joined;
 use crate::runtime::Clock;
 use crate::runtime::history::{PastCluster, files};
-use crate::runtime::stream::tell;
+use crate::runtime::stream::print_notice;
 
 const WHOLE_CIB: &str = "give the output of `cibadmin -Q`, or a file from /var/lib/pacemaker/pengine";
 
 fn note(text: &str) {
-    tell(&format!("hatui: {text}"));
+    print_notice(&format!("hatui: {text}"));
 }
 
 fn labels(paths: &[PathBuf]) -> String {

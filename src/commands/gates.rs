@@ -12,7 +12,7 @@ use crate::model::units::joined;
 use crate::model::{NodeName, NodeState};
 use crate::report::rolling::gate_json;
 use crate::runtime::headless::HeadlessSession;
-use crate::runtime::stream::tell;
+use crate::runtime::stream::print_notice;
 use crate::secrets::Outgoing;
 use crate::sequence::departure;
 use crate::sequence::gaps::{self, ClusterGap, ClusterGaps, GapKind, GapTolerance, NotWhole, SlowAnswer, WholeCluster};
@@ -95,7 +95,7 @@ impl GateQuestion {
                 return Ok(Err(missing));
             }
             if shown.is_none_or(|at| now.since(at) >= Duration::from_secs(30)) {
-                tell(&format!("waiting: {missing} {ellipsis}"));
+                print_notice(&format!("waiting: {missing} {ellipsis}"));
                 shown = Some(now);
             }
             let has_simulated = missing.gaps().iter().any(|gap| gap.kind >= GapKind::Return);

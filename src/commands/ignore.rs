@@ -3,7 +3,7 @@
 use crate::error::UserError;
 use crate::input::quoted;
 use crate::model::findings::{FindingPattern, PatternError, rule_names};
-use crate::runtime::stream::{Stream, tell};
+use crate::runtime::stream::{Stream, print_notice};
 use crate::situation::Situation;
 use crate::spelling::closest;
 
@@ -36,7 +36,7 @@ pub(super) fn note_mistyped_subjects(situation: Situation<'_>) {
         let of_rule = situation.cluster.counted_problems().filter(|problem| problem.rule == *rule);
         let subjects: Vec<_> = of_rule.map(|problem| problem.subject.to_string()).collect();
         if let Some(meant) = closest(subject, subjects.iter().map(String::as_str)) {
-            tell(&format!("note: no finding {rule}:{subject} to ignore; did you mean {rule}:{meant}?"));
+            print_notice(&format!("note: no finding {rule}:{subject} to ignore; did you mean {rule}:{meant}?"));
         }
     }
 }

@@ -8,7 +8,7 @@ use crate::cli::query::QueryArgs;
 use crate::error::UserError;
 use crate::report;
 use crate::runtime::headless::{HeadlessSession, StepResult};
-use crate::runtime::stream::tell;
+use crate::runtime::stream::print_notice;
 
 /// Prints the latest log lines of a node, or about a resource.
 pub(super) async fn logs(context: &Context, name: &str, args: &QueryArgs) -> Result<ExitCode, UserError> {
@@ -37,7 +37,7 @@ async fn print_logs(
     let Some(logs) = session.app.logs() else { return Ok(ExitCode::from(3)) };
     send(&if json { report::logs_json(logs).into() } else { context.render(report::log_lines(&session.app, logs)) })?;
     for (node, why) in &logs.missing {
-        tell(&format!("hatui: {node}: {why}"));
+        print_notice(&format!("hatui: {node}: {why}"));
     }
     Ok(ExitCode::from(if logs.answered { 0 } else { 3 }))
 }

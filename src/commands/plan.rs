@@ -22,7 +22,7 @@ use crate::report;
 use crate::runtime::console::{Console, TerminalConsole};
 use crate::runtime::headless::{HeadlessSession, StepResult};
 use crate::runtime::interrupts::Interrupt;
-use crate::runtime::stream::{Stream, tell};
+use crate::runtime::stream::{Stream, print_notice};
 use crate::secrets::Outgoing;
 use crate::session::actions::Stage;
 use crate::session::undo_list::asks_for_list;
@@ -85,7 +85,7 @@ impl ActionCall<'_> {
         let Some(plan) = self.previewed_plan().await? else { return self.print_refusal() };
         if let Some(notice) = unconfirmed_consequences(confirming, &plan) {
             let refused = self.print_refusal();
-            tell(&format!("\n{notice}"));
+            print_notice(&format!("\n{notice}"));
             return refused;
         }
         let Some(confirming) = confirming else {
@@ -109,7 +109,7 @@ impl ActionCall<'_> {
         if is_planned_again(self.session)
             && let Some(reason) = self.session.app.actions().current_action().and_then(|own| own.refreshed.as_ref())
         {
-            tell(&format!("hatui: {reason}"));
+            print_notice(&format!("hatui: {reason}"));
         }
         self.print_result()
     }
@@ -174,6 +174,9 @@ impl ActionCall<'_> {
         // The end of a maintenance puts the edits in force that were made during it.
         if matches!(intent, Intent::Fence(..)) || intent.resumes() {
             self.session.check(CheckScope::Fencing).await;
+        } else if matches!(intent, Intent::Start(_)) {
+            // The status does not show where a restriction of a stopped resource is set.
+            self.check_equipment().await;
         }
         self.session.catch_up().await;
         let effects = self.session.app.preview_action(&intent);
@@ -232,13 +235,13 @@ impl ActionCall<'_> {
         self.session.perform(effects);
         let on_progress = |action: &str| {
             if !self.args.json {
-                tell(&format!("{action} {}", self.context.ellipsis()));
+                print_notice(&format!("{action} {}", self.context.ellipsis()));
             }
         };
         wait_for_stage(self.session, |stage| !stage.is_some_and(Stage::is_running), on_progress).await;
         if stage(self.session).is_some_and(Stage::is_running) {
             for action in self.session.app.exit_messages() {
-                tell(&format!("hatui: {action}"));
+                print_notice(&format!("hatui: {action}"));
             }
         }
     }

@@ -33,7 +33,7 @@ use crate::report::provision::provision_json;
 use crate::report::{JsonError, overview_lines, provision_error_json, step_lines};
 use crate::runtime::Clock;
 use crate::runtime::provision::{Access, Connections, LocalHost, Purpose};
-use crate::runtime::stream::tell;
+use crate::runtime::stream::print_notice;
 use crate::secrets::Outgoing;
 
 pub(super) use wizard::demo;
@@ -149,7 +149,7 @@ impl ProvisionContext {
 
     async fn read_when_idle(&self) -> Facts {
         let on_wait = |step: &str| {
-            tell(&format!("waiting for a step of an earlier run: {}", Text::new(step)));
+            print_notice(&format!("waiting for a step of an earlier run: {}", Text::new(step)));
         };
         self.connections.read_when_free(on_wait).await
     }

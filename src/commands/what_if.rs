@@ -14,7 +14,7 @@ use crate::model::{NodeName, ResourceId};
 use crate::report;
 use crate::runtime::headless::{HeadlessSession, StepResult};
 use crate::runtime::interrupts::Interrupt;
-use crate::runtime::stream::{Stream, erase_lines, tell};
+use crate::runtime::stream::{Stream, erase_lines, print_notice};
 use crate::session::{CheckScope, QueryKind, Session};
 use crate::steps::Cancel;
 use crate::text::CommandLayout;
@@ -109,7 +109,7 @@ pub(super) async fn query<A: Recipient>(
                     progress.clear();
                     let message =
                         "hatui: interrupted: waiting for the running simulation (interrupt again to quit now)";
-                    tell(&message);
+                    print_notice(message);
                 }
                 Some(Cancel::Leaving) => break,
                 Some(Cancel::No) | None => {}
@@ -137,7 +137,7 @@ impl ProgressLine {
         if message != self.last_message {
             let short: String = message.chars().take(terminal_width().map_or(40, |columns| columns - 2)).collect();
             self.clear();
-            tell(&short);
+            print_notice(&short);
             self.last_message = message;
         }
     }

@@ -6,7 +6,7 @@ use rustix::termios::{LocalModes, OptionalActions, QueueSelector, Termios, tcflu
 use tokio::task::{JoinHandle, spawn_blocking};
 
 use super::logins::has_terminal;
-use crate::runtime::stream::{Stream, tell};
+use crate::runtime::stream::{Stream, print_notice};
 use crate::secrets::Outgoing;
 
 /// The place where an operator reads and answers.
@@ -75,7 +75,7 @@ impl Drop for SecretPrompt {
     fn drop(&mut self) {
         // Half a secret must not reach the shell.
         let _ = tcsetattr(stdin(), OptionalActions::Flush, &self.before);
-        tell("");
+        print_notice("");
     }
 }
 

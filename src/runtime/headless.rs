@@ -20,7 +20,7 @@ use crate::app::{App, Recipient};
 use crate::edit::prepare::{LocalAnswer, LocalQuestion};
 use crate::error::UserError;
 use crate::model::findings::delays::{LONGEST_DELAY, SHORT_WAIT};
-use crate::runtime::stream::tell;
+use crate::runtime::stream::print_notice;
 use crate::session::effect::Effect;
 use crate::session::{CheckScope, Session};
 use crate::transport::{LoginFailure, SshTarget, Transport};
@@ -125,7 +125,7 @@ impl<A: Recipient> HeadlessSession<A> {
         if let Ok(Some(past)) = timeout(STATE_READ_TIMEOUT, self.state.load_past()).await {
             self.send(past);
             for warning in timeout(STATE_READ_TIMEOUT, self.state.warnings()).await.unwrap_or_default() {
-                tell(&format!("hatui: {warning}"));
+                print_notice(&format!("hatui: {warning}"));
             }
         }
         self.wait_for_data(wait).await;

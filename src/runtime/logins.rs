@@ -12,7 +12,7 @@ use tokio::time::timeout;
 use super::interrupts::Interrupt;
 use super::node_task::{CONNECTING, MonitoredNode};
 use crate::model::Text;
-use crate::runtime::stream::{Stream, tell};
+use crate::runtime::stream::{Stream, print_notice};
 use crate::transport::{LoginFailure, SshTarget};
 
 /// How long the start waits for each node, to learn whether its login asks. A node that is down must not keep the screen closed.
@@ -126,7 +126,7 @@ async fn ask_each(targets: &[SshTarget], needs: fn(&SshTarget) -> bool) -> Resul
 
 /// Prints a line of ssh, which can come from a node.
 pub(crate) fn show(line: &str) {
-    tell(&format!("{}", Text::new(line)));
+    print_notice(&format!("{}", Text::new(line)));
 }
 
 /// Ends a prompt as Ctrl-C does. ssh then has the terminal, in a process group of its own.

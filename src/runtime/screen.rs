@@ -28,7 +28,7 @@ use crate::app::App;
 use crate::app::event::Event;
 use crate::history::History;
 use crate::model::Text;
-use crate::runtime::stream::tell;
+use crate::runtime::stream::print_notice;
 use crate::session::CheckScope;
 use crate::session::effect::Effect;
 use crate::text::Key;
@@ -71,7 +71,7 @@ pub(crate) async fn run_session(mut session: MonitorSession) -> io::Result<Optio
     let outcome = show(&mut session, &mut guard).await;
     drop(guard);
     for message in session.app.exit_messages() {
-        tell(&format!("hatui: {message}"));
+        print_notice(&format!("hatui: {message}"));
     }
     session.pool.close(session.events).await;
     session.state.finish().await;

@@ -12,7 +12,7 @@ use crate::error::UserError;
 use crate::input::value::expand_home;
 use crate::model::Text;
 use crate::observe::{FeedOptions, tool_path};
-use crate::runtime::stream::tell;
+use crate::runtime::stream::print_notice;
 use crate::runtime::user_file;
 use crate::transport::{Finished, Lane, SshOptions, SshTarget, Transport, is_overridden, runtime_directory};
 use crate::wire::{Exit, NodeKey, without_domain};
@@ -258,7 +258,7 @@ fn warn_of_overridden(options: &[(String, String)]) {
     }
     WARNED.call_once(|| {
         for (name, _) in overridden {
-            tell(&format!("hatui: `{name}` in ssh-options has no effect: hatui sets this option"));
+            print_notice(&format!("hatui: `{name}` in ssh-options has no effect: hatui sets this option"));
         }
     });
 }

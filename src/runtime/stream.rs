@@ -41,7 +41,7 @@ impl Stream {
 }
 
 /// Prints a line to standard error.
-pub(crate) fn tell(line: &str) {
+pub(crate) fn print_notice(line: &str) {
     Stream::Error.show(&Outgoing::of(&format!("{line}\n")));
 }
 

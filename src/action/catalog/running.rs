@@ -67,6 +67,8 @@ pub(super) fn start(mut draft: PlanDraft<'_>, resource: &ResourceId) -> Result<A
     let root = root_id(&found);
     let disabled: Vec<&ResourceId> =
         found.parts().iter().filter(|part| part.target == Some(Role::Stopped)).map(|part| &part.id).collect();
+    // A refusal lists only its reasons.
+    let mut level = RemarkLevel::Warn;
     if id != root && found.root.is_disabled() {
         draft.refuse(format!("{root} is disabled (target-role=Stopped)"), own!["resource", "start", root]);
     } else if !stopped && let Some(first) = disabled.first() {
@@ -81,11 +83,12 @@ pub(super) fn start(mut draft: PlanDraft<'_>, resource: &ResourceId) -> Result<A
         } else {
             let fix = Fix::ask_why(&id).without_keys();
             draft.refuse(format!("{id} is enabled, but does not run"), fix);
+            level = RemarkLevel::Refuse;
         }
     }
     let cluster = draft.situation.cluster;
     for obstacle in cluster.obstacles_everywhere(found.root) {
-        draft.remark(RemarkLevel::Warn, obstacle.description(), obstacle.fix_in(cluster));
+        draft.remark(level, obstacle.description(), obstacle.fix_in(cluster));
     }
     let enabled = Expect::ToldToStop(id.clone(), false);
     let runs = Expect::Runs(id.clone());

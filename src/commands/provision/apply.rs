@@ -18,7 +18,7 @@ use crate::provision::{
 };
 use crate::report::{applied_text, checks_text, connection_lines, overview_lines};
 use crate::runtime::provision::{Log, Purpose, run_steps};
-use crate::runtime::stream::{Stream, tell};
+use crate::runtime::stream::{Stream, print_notice};
 
 /// The option that can confirm a plan without a question.
 #[derive(Clone, Copy)]
@@ -72,7 +72,7 @@ async fn apply_on(
         return Ok(Box::pin(failover_test::after_apply(context, provisioning)).await?);
     }
     if !is_tested(session.facts()) {
-        tell("failover not tested\n  fix: hatui provision test");
+        print_notice("failover not tested\n  fix: hatui provision test");
     }
     Ok(ExitCode::SUCCESS)
 }
@@ -171,7 +171,7 @@ async fn confirm(
     }
     let orders = session.handle(SessionEvent::Read(Box::new(facts)), clock.now());
     if orders == [SessionOrder::ShowNewPlan] {
-        tell("\nThe machines changed meanwhile. This is the new plan:");
+        print_notice("\nThe machines changed meanwhile. This is the new plan:");
     }
     Ok(orders)
 }

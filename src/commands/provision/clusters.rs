@@ -13,7 +13,7 @@ use crate::error::UserError;
 use crate::provision::Node;
 use crate::provision::spec::Spec;
 use crate::runtime::provision::{KnownHosts, proxy_command, shares_a_node};
-use crate::runtime::stream::tell;
+use crate::runtime::stream::print_notice;
 use crate::runtime::user_file;
 use crate::secrets::{Exception, Outgoing};
 use crate::transport::private_file;
@@ -71,7 +71,7 @@ pub(super) fn remove(context: &Context, ProvisionContext { spec, folder, .. }: &
     let Some(path) = path else { return };
     let Some(rest) = std::fs::read_to_string(path).ok().and_then(|text| without_entry(&text, &lines)) else { return };
     if let Err(error) = replace_list(path, rest) {
-        tell(&format!("hatui: {} stays in {}: {error}", spec.name, path.display()));
+        print_notice(&format!("hatui: {} stays in {}: {error}", spec.name, path.display()));
     }
 }
 

@@ -17,7 +17,7 @@ use crate::provision::{Facts, Level, PlanState, Request, Task, TestOutcome, Test
 use crate::report::failover_test::{failover_test_json, failover_test_text, outages_text};
 use crate::report::{checks_text, overview_text};
 use crate::runtime::provision::{EndedTest, Purpose, TestRun, TestView};
-use crate::runtime::stream::{Stream, tell};
+use crate::runtime::stream::{Stream, print_notice};
 use crate::secrets::Outgoing;
 use crate::steps::Cancel;
 
@@ -54,7 +54,7 @@ async fn test_on(
     let (facts, plan) = provisioning.read_and_plan_when_idle(&planner).await?;
     if plan.state() != PlanState::Done {
         Stream::Error.show(&overview_text(&provisioning.spec, &facts, &plan, false).into());
-        tell("\nnot started: `hatui provision plan` must find nothing to do");
+        print_notice("\nnot started: `hatui provision plan` must find nothing to do");
         return Ok(ExitCode::from(plan.exit_code().max(2)));
     }
     let is_wanted =
@@ -90,11 +90,11 @@ async fn run(
     let EndedTest { test: failover_test, state, errors } =
         Box::pin(run.on_machines(connections, parts, folder, context.state(false)?)).await?;
     for why in errors {
-        tell(&why);
+        print_notice(&why);
     }
     let now = provisioning.clock.now();
     if failover_test.outcome() != Some(&TestOutcome::Proved) {
-        tell(&format!("{} is {state}", spec.name));
+        print_notice(&format!("{} is {state}", spec.name));
     }
     print(&if options.json {
         failover_test_json(spec, &failover_test, now)

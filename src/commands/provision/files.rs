@@ -14,7 +14,7 @@ use crate::provision::spec::Spec;
 use crate::provision::{Facts, Input, Job, MachineId, NewKeys, PlanState, Probe, Request, Step, without_plain_secrets};
 use crate::report::checks_text;
 use crate::runtime::provision::{Access, Purpose};
-use crate::runtime::stream::{Stream, tell};
+use crate::runtime::stream::{Stream, print_notice};
 use crate::secrets::{Exception, Outgoing};
 
 /// Writes each file that the machines have from hatui or would get to `folder/MACHINE/PATH`, the parts of the CIB among them. Prints their
@@ -42,10 +42,10 @@ pub(super) async fn write_all(context: &Context, file: &ClusterFile, folder: &Pa
     text.check_values(&spec, &facts)?;
     Stream::Error.show(&checks_text(&plan.checks).into());
     if !is_read {
-        tell("note: no machine was read: facts are assumed, and fence agents are not checked");
+        print_notice("note: no machine was read: facts are assumed, and fence agents are not checked");
     }
     if plan.state() == PlanState::Unknown {
-        tell("no files written: those of existing machines depend on their disks and versions");
+        print_notice("no files written: those of existing machines depend on their disks and versions");
         return Ok(ExitCode::from(plan.exit_code()));
     }
     // A machine is defined twice. The first definition counts, which has its first-boot disk.

@@ -17,7 +17,7 @@ use crate::provision::{EXAMPLE, Probe, adoption_obstacle, describe_cluster};
 use crate::runtime::Clock;
 use crate::runtime::provision::{Connections, Endpoint};
 use crate::runtime::select::{prepare_ssh, requested_nodes};
-use crate::runtime::stream::tell;
+use crate::runtime::stream::print_notice;
 use crate::secrets::{Exception, Outgoing};
 
 /// The command that plans a file, quoted for a shell.
@@ -74,7 +74,7 @@ pub(super) async fn adopt_cluster(context: &Context, file: &Path) -> Result<Exit
     let spec_error =
         || Some((Spec::from_draft(&draft).err()?.first()?.to_string(), "hatui status works without a file".to_owned()));
     if let Some((what, fix)) = adoption_obstacle(&facts).or_else(spec_error) {
-        tell(&format!("refused: {}\n  fix: {}", Text::new(&what), Text::new(&fix)));
+        print_notice(&format!("refused: {}\n  fix: {}", Text::new(&what), Text::new(&fix)));
         return Ok(ExitCode::from(2));
     }
     let head = "# A running cluster, described by `hatui provision adopt`. Secrets are left out.\n";

@@ -2,7 +2,7 @@
 
 use crossterm::terminal::size;
 
-use crate::runtime::stream::{Stream, erase_lines, tell};
+use crate::runtime::stream::{Stream, erase_lines, print_notice};
 use crate::text::ascii::to_ascii;
 
 /// The lines at the end of the output.
@@ -55,6 +55,6 @@ impl ProgressLines {
 
     fn write(&self, line: &str) {
         let line: String = if self.is_ascii { line.chars().map(to_ascii).collect() } else { line.to_owned() };
-        tell(&line);
+        print_notice(&line);
     }
 }

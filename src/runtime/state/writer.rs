@@ -13,7 +13,7 @@ use tokio::time::timeout;
 
 use super::StateDir;
 use crate::app::event::Event;
-use crate::runtime::stream::tell;
+use crate::runtime::stream::print_notice;
 
 /// The timeout for writing a line.
 const WRITE_TIMEOUT: Duration = Duration::from_secs(10);
@@ -67,10 +67,10 @@ impl StateDir {
     pub async fn finish(&self) {
         if timeout(FINISH_TIMEOUT, self.in_background(|_| ())).await.is_err() {
             let place = self.place();
-            tell(&format!("hatui: {place} does not respond: the end of the audit log may be missing"));
+            print_notice(&format!("hatui: {place} does not respond: the end of the audit log may be missing"));
         }
         if let Some(failure) = self.failure.get() {
-            tell(&format!("hatui: {failure}"));
+            print_notice(&format!("hatui: {failure}"));
         }
     }
 
