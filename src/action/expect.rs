@@ -371,7 +371,7 @@ fn fenced(situation: Situation<'_>, node: &NodeName, before: Option<&Text>) -> E
             ExpectResult::Unknown(format!("fencing of {node} unknown: no fencing history"))
         };
     };
-    if situation.is_fenced_since(node, before) {
+    if situation.last_switched(node).as_ref() > before {
         return ExpectResult::Yes;
     }
     match history.iter().find(|event| event.target == *node).map(|event| &event.status) {

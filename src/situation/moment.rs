@@ -428,18 +428,23 @@ impl<'a> Situation<'a> {
         self.status().map(|status| placements_of(&status.resources)).unwrap_or_default()
     }
 
-    /// The last fencing that has cut a node off, by the latest time that any node gives it. Each fencer records the end by its own
+    /// The last fencing of a node that counts, by the latest time that any node gives it. Each fencer records the end by its own
     /// clock, so the times of one fencing differ, and the source alone would show a new one whenever it changes.
-    fn last_fencing(&self, node: &NodeName) -> Option<&'a FenceEvent> {
+    fn last_fencing(&self, node: &NodeName, counts: fn(&FenceEvent) -> bool) -> Option<&'a FenceEvent> {
         let statuses = self.cluster.views().values().filter_map(View::status);
         let events = statuses.flat_map(|status| status.fencing.iter().flatten());
-        let fencings = events.filter(|event| event.target == *node && event.has_fenced());
+        let fencings = events.filter(|event| event.target == *node && counts(event));
         fencings.max_by_key(|event| (event.completed_epoch, &event.completed))
     }
 
     /// An identifier of the last fencing of a node, for [`Self::is_fenced_since`].
     pub(crate) fn last_fenced(&self, node: &NodeName) -> Option<Text> {
-        self.last_fencing(node).map(fenced_at)
+        self.last_fencing(node, FenceEvent::has_fenced).map(fenced_at)
+    }
+
+    /// The same for any success of its fence devices, also one that has powered it on.
+    pub(crate) fn last_switched(&self, node: &NodeName) -> Option<Text> {
+        self.last_fencing(node, |event| event.status == crate::model::FenceStatus::Success).map(fenced_at)
     }
 
     /// Whether a node has been fenced since [`Self::last_fenced`] gave `before`.

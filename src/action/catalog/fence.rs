@@ -81,7 +81,7 @@ pub(super) fn plan(mut draft: PlanDraft<'_>, node: &NodeName, action: FenceActio
             draft.note(format!("{node} stays off until it is powered on"));
         }
     }
-    let expect = Expect::Fenced(node.clone(), situation.last_fenced(node));
+    let expect = Expect::Fenced(node.clone(), situation.last_switched(node));
     let limit = situation.fencing_limit();
     let description = match action {
         FenceAction::Reboot => format!("power-cycle {node}"),

@@ -46,7 +46,7 @@ impl AwaitedEvents {
 
         for failure in plan.forecast.iter().flat_map(|forecast| &forecast.failures) {
             if plan.forecast.as_ref().is_some_and(|forecast| forecast.fenced.contains(&failure.node)) {
-                events.fencings.insert(failure.node.clone(), situation.last_fenced(&failure.node));
+                events.fencings.insert(failure.node.clone(), situation.last_switched(&failure.node));
             } else {
                 events.failures.insert(failure.resource.clone());
             }
