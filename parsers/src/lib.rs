@@ -30,6 +30,8 @@
 
 #[doc(hidden)]
 pub mod agent;
+#[doc(hidden)]
+pub mod agent_runs;
 pub mod cfgtool;
 pub mod cib;
 pub mod cmap;

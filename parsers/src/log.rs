@@ -77,7 +77,7 @@ fn dmesg_entry(line: &str) -> Option<Entry<'_>> {
     Some(Entry { when: When::Boot(micros), program: "kernel", level, text })
 }
 
-fn file_entry(line: &str) -> Option<Entry<'_>> {
+pub(crate) fn file_entry(line: &str) -> Option<Entry<'_>> {
     let (when, rest) = split_wall_time(line)?;
     if let Some(rest) = rest.strip_prefix('[') {
         // Corosync: `[301] node-1 corosync notice  [QUORUM] text`. Pacemaker 1.1: `[301] node-1       crmd:   notice: text`.

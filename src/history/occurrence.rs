@@ -228,6 +228,10 @@ impl AgentCall {
             let result = CallResult::Failed(Text::new("reported from outside, as by `crm_resource --fail`"));
             return Self::new("monitor", resource, node, result);
         }
+        // The resource moves with the second half of a migration, but either half can fail.
+        if task == "migrate_to" && !matches!(result, CallResult::Ok | CallResult::Promoted) {
+            return Self::new(Migrate.word(), resource, node, result);
+        }
         let task =
             [Probe, Monitor, Migrate, Demote, Stop, Start, Promote].into_iter().find(|known| known.word() == task)?;
         let resource = Text::new(resource.split(':').next().unwrap_or(resource));

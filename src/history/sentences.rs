@@ -61,7 +61,8 @@ fn stop_text(nodes: &str) -> String {
 }
 
 fn call_text(AgentCall { resource, node, task, result }: &AgentCall) -> String {
-    let failure = format!("the {} of {resource} failed on {node}", task.word());
+    let name = if *task == CallTask::Migrate { "live migration" } else { task.word() };
+    let failure = format!("the {name} of {resource} failed on {node}");
     let verb = match (task, result) {
         (CallTask::Probe, CallResult::NotRunning) => "was found stopped",
         (_, CallResult::NotRunning) => return format!("{failure}: not running"),

@@ -24,8 +24,18 @@ pub(crate) struct Chains {
     /// The directories of the bind mounts.
     pub(crate) bind_mounts: Vec<Text>,
     pub(crate) holdings: Vec<Holding>,
+    pub(crate) program_logs: Vec<ProgramLog>,
     /// The ids of the constraints that DRBD's fence-peer handler has set.
     pub(crate) fence_constraints: Vec<Text>,
+}
+
+/// The file to which the program of a primitive logs.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct ProgramLog {
+    pub(crate) primitive: ResourceId,
+    pub(crate) path: Text,
+    /// The user of the program.
+    pub(crate) user: Text,
 }
 
 /// What a primitive holds while it runs, and its stop removes.

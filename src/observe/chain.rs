@@ -55,6 +55,7 @@ impl<'c> ChainReader<'c> {
             volumes,
             bind_mounts: self.bind_mounts().filter_map(AgentProfile::directory).cloned().collect(),
             holdings: self.profiles.iter().filter_map(AgentProfile::holding).collect(),
+            program_logs: self.profiles.iter().filter_map(AgentProfile::program_log).collect(),
             fence_constraints: locations
                 .filter(|id| LeftoverKind::of(id) == Some(LeftoverKind::DrbdHandler))
                 .map(Text::new)

@@ -207,7 +207,7 @@ impl FeedDecoder {
                     }
                 });
             }
-            "machine" | "fill" | "stalls" | "errors" | "objection" | "sbd" => {
+            "machine" | "fill" | "stalls" | "errors" | "objection" | "refusal" | "cards" | "sbd" => {
                 // A kernel can lack one of the figures, and the others are not worth an alarm then.
                 if let Some(fact) = super::machine::read(frame) {
                     emit(self.observation(Observed::Machine(MachineUpdate(fact)), at));

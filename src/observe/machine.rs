@@ -1,5 +1,6 @@
 //! The frames about the machine below a node (`watch/machine.sh`) → the model's types.
 
+use core::net::IpAddr;
 use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -35,6 +36,8 @@ pub(super) fn read(frame: &Frame) -> Option<MachineFact> {
         ("errors", Some(13)) => MachineFact::Errors(Err(Text::new("no log that this user may read"))),
         ("errors", _) => MachineFact::Errors(Err(Text::new("reading the logs failed"))),
         ("objection", _) => MachineFact::DrbdObjection(drbd_objection(&text)),
+        ("refusal", _) => MachineFact::CorosyncObjection(corosync_objection(&text)),
+        ("cards", _) => MachineFact::DownCards(down_cards(&text)),
         ("sbd", _) => MachineFact::Sbd(sbd(&text)),
         _ => return None,
     })
@@ -131,6 +134,29 @@ pub(crate) fn read_verify_errors(output: &[u8]) -> Vec<Text> {
 fn drbd_objection(errors: &str) -> Option<Text> {
     let message = errors.split("but got").next()?.split(">>>").next()?.trim_end().trim_end_matches(',');
     (!message.is_empty() && !message.contains("no resources defined")).then(|| public_message(message))
+}
+
+/// Corosync has read the file from a pipe, and names that.
+fn corosync_objection(output: &str) -> Option<Text> {
+    let line = output.lines().find(|line| line.contains("error"))?;
+    let message = line.rsplit_once("] ").map_or(line, |(_, message)| message);
+    Some(match message.split_once("/dev/fd/") {
+        Some((before, after)) => {
+            let after = after.trim_start_matches(|letter: char| letter.is_ascii_digit());
+            public_message(&format!("{before}/etc/corosync/corosync.conf{after}"))
+        }
+        None => public_message(message),
+    })
+}
+
+/// From the lines of `ip -o address`: `3: eth1    inet 10.0.0.5/24 …`.
+fn down_cards(output: &str) -> BTreeMap<IpAddr, Text> {
+    let entry = |line: &str| {
+        let mut words = line.split_whitespace();
+        let (card, address) = (words.nth(1)?, words.nth(1)?);
+        Some((address.split('/').next()?.parse().ok()?, Text::new(card)))
+    };
+    output.lines().take(MOST_LINES).filter_map(entry).collect()
 }
 
 /// The settings, and then the output of each query after a line `@QUERY DEVICE`.

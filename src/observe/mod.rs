@@ -9,6 +9,7 @@
 //! - **The other CIB readers of `hatui-parsers`** are forms of `cib::read` that stay because they are released. hatui
 //!   uses none.
 
+mod agent_log;
 pub(crate) mod agents;
 mod answers;
 mod chain;
@@ -71,6 +72,7 @@ pub use sources::{FeedOptions, KEEPALIVE, STREAM_DEADLINE, keepalive, node_progr
 #[doc(hidden)]
 pub use stored::power_command;
 
+pub(crate) use agent_log::{agent_log_argv, read_agent_log};
 pub(crate) use answers::{parameters_of, read_fence_devices, read_is_idle, read_status};
 pub(crate) use chain::{chains, data_layout, facts_of_files};
 pub(crate) use cib::read_cib_sections;
@@ -81,7 +83,7 @@ pub(crate) use errors::is_denied;
 pub(crate) use fail_counts::read_fail_counts;
 pub(crate) use fence_setup::fence_setup;
 pub(crate) use hatui_parsers::skeleton::milliseconds as read_milliseconds;
-pub(crate) use journal::{journal_argv, read_agent_output, read_journal};
+pub(crate) use journal::{journal_argv, read_journal};
 pub(crate) use location_index::location_index;
 pub(crate) use machine::read_verify_errors;
 pub(crate) use needs::resource_needs;

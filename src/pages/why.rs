@@ -106,7 +106,7 @@ fn answer(cluster: &Cluster, why: &WhyAnswer, page: &mut PageBuilder) {
     }
 }
 
-/// The operations behind the reasons, each once, with what the reasons lack: its time, and the journal of a unit.
+/// The operations behind the reasons, each once, with what the reasons lack: its time and its quotation.
 fn failures(context: &PageContext<'_>, why: &WhyAnswer, page: &mut PageBuilder) {
     let cluster = context.cluster;
     let Some(status) = &cluster.state().status else { return };
@@ -129,8 +129,8 @@ fn failures(context: &PageContext<'_>, why: &WhyAnswer, page: &mut PageBuilder) 
         let at = cluster.time_of_failure(failure).map(|at| moment(at, context.now, context.utc_offset_s));
         let at = at.map_or_else(String::new, |at| format!(", at {at}"));
         page.item(2, Line::plain(format!("{} on {}{at}{result}", failure.resource, failure.node)));
-        if let Some(line) = cluster.journal_of(failure) {
-            page.item(4, Line::plain(format!("journal: {line}")));
+        for line in cluster.quotation_of(failure) {
+            page.item(4, Line::plain(line.quote()));
         }
         if let Some(umbrella) = cluster.umbrella_of(failure) {
             page.item(4, Line::plain(umbrella.description()));
@@ -146,7 +146,8 @@ fn failures(context: &PageContext<'_>, why: &WhyAnswer, page: &mut PageBuilder) 
 }
 
 fn logged_errors(context: &PageContext<'_>, why: &WhyAnswer, page: &mut PageBuilder) {
-    let errors = errors_about(context.cluster, why, context.now);
+    let mut errors = errors_about(context.cluster, why, context.now);
+    errors.retain(|error| !context.cluster.is_told_by_operation(error));
     if !errors.is_empty() {
         page.heading("in the logs");
     }
@@ -201,7 +202,7 @@ fn sections<'a>(cluster: &Cluster, why: &'a WhyAnswer) -> Vec<NodeSection<'a>> {
         let lack = lack_of(cluster, place);
         let (tone, text) = match &lack {
             Some(lack) => (Tone::Bad, format!("would not start here: {}", lack.description)),
-            None => standing(place, why),
+            None => failed_here(cluster, place).map_or_else(|| standing(place, why), |state| (Tone::Bad, state)),
         };
         // The score of a follower is -INFINITY until the other resource is promoted there.
         let score =
@@ -242,13 +243,28 @@ pub(crate) fn lack_of(cluster: &Cluster, place: &NodeAnswer) -> Option<FailoverO
     cluster.lack_on(&place.node, service.id())
 }
 
+/// The scheduler counts a failed resource as started until it has stopped it.
+fn failed_here(cluster: &Cluster, place: &NodeAnswer) -> Option<String> {
+    let is_placed = matches!(place.standing, PlacementStatus::Runs(_)) && place.reasons.is_empty();
+    let items = cluster.state().status.as_ref().filter(|_| is_placed)?.resources.iter();
+    let mut parts =
+        items.flat_map(|item| item.primitives().filter(|part| part.id == place.about || *item.id() == place.about));
+    let failed = parts.find(|part| {
+        part.failed == Some(true) && part.failure_ignored != Some(true) && part.on.contains(&place.node)
+    })?;
+    let wait = cluster.awaited_operation(&failed.id).map_or_else(String::new, |wait| format!("; {wait}"));
+    Some(if failed.id == place.about { format!("FAILED{wait}") } else { format!("{} FAILED{wait}", failed.id) })
+}
+
 fn not_selected(place: &NodeAnswer) -> Option<&Reason> {
     place.reasons.iter().find(|reason| matches!(reason.cause, Cause::Exclusive { .. } | Cause::NotEnabled))
 }
 
 fn details(cluster: &Cluster, place: &NodeAnswer) -> Vec<IndentedLine> {
     let mut lines = Vec::new();
-    for reason in place.reasons.iter().chain(place.waits.iter().take(MOST_WAITS)) {
+    let mut described = BTreeSet::new();
+    let reasons = place.reasons.iter().chain(place.waits.iter().take(MOST_WAITS));
+    for reason in reasons.filter(|reason| described.insert((reason.description(), reason.constraint()))) {
         lines.extend(reason_lines(cluster, reason, place));
     }
     if place.waits.len() > MOST_WAITS {

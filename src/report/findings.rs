@@ -1,7 +1,8 @@
 //! The findings of `hatui status`: each first cause in full, and in short what stands under it.
 
-use crate::model::findings::FAILURES;
-use crate::model::{Failure, Finding, FindingGroup, GroupRelation, Rule, Severity, units};
+use crate::model::findings::{FAILURES, Quote};
+use crate::model::pacemaker::quotations::{LineWeight, heaviest};
+use crate::model::{Failure, Finding, FindingGroup, GroupRelation, Problem, Rule, Severity, units};
 use crate::text::clock::moment;
 use crate::text::{Line, PageBuilder, PageContext, Tone, labels};
 use crate::wire::Stamp;
@@ -9,6 +10,45 @@ use crate::wire::Stamp;
 /// The most findings under another one that get a line. Of the others, only the subjects are named.
 const MOST_LINES: usize = 5;
 const MOST_SUBJECTS: usize = 12;
+
+/// The most quoted lines below the headline, so that its fix is among the first ten lines.
+const FIRST_QUOTES: usize = 3;
+
+/// A longer fix stays with the meaning of its finding, which can warn of a step.
+const FIRST_STEPS: usize = 3;
+
+/// The finding behind the headline.
+fn first_problem<'a>(context: &PageContext<'a>) -> Option<(usize, &'a Problem)> {
+    let group = context.cluster.outline().groups.first().filter(|group| group.severity > Severity::Info)?;
+    Some((group.lead, context.cluster.problems().get(group.lead).filter(|problem| !problem.is_ignored)?))
+}
+
+/// A routine line or a warning gives way as soon as another one tells of an error.
+fn first_quotes(problem: &Problem) -> Vec<&Quote> {
+    let best = problem.quotes.iter().map(|quote| quote.weight).max().unwrap_or(LineWeight::Routine);
+    let telling = problem.quotes.iter().filter(|quote| quote.weight >= best.min(LineWeight::Closing));
+    heaviest(telling.collect(), FIRST_QUOTES, |quote| quote.weight)
+}
+
+/// What the cluster has logged about the trouble of the headline, and its fix.
+pub(super) fn first_cause(context: &PageContext<'_>, page: &mut PageBuilder) {
+    let Some((position, problem)) = first_problem(context) else { return };
+    for quote in first_quotes(problem) {
+        put_quote(context, quote, 2, page);
+    }
+    match context.cluster.findings().get(position).map_or(&[][..], |finding| &finding.help) {
+        steps @ [first, ..] if steps.len() > FIRST_STEPS => {
+            page.fix(2, &[first.clone(), "all steps are under FINDINGS".into()]);
+        }
+        steps => page.fix(2, steps),
+    }
+}
+
+fn put_quote(context: &PageContext<'_>, Quote { line, .. }: &Quote, indent: usize, page: &mut PageBuilder) {
+    let at = moment(line.at, context.now, context.utc_offset_s);
+    let source = Line::of(Tone::Dim, format!("{at} {}:", context.node_name(&line.node)));
+    page.quotation(indent, source.then(format!(" {}", line.words)));
+}
 
 pub(super) fn text(context: &PageContext<'_>, page: &mut PageBuilder) {
     page.heading("FINDINGS");
@@ -35,13 +75,20 @@ fn label(severity: Severity) -> Line {
 
 fn lead(context: &PageContext<'_>, group: &FindingGroup, page: &mut PageBuilder) {
     let Some(finding) = context.cluster.findings().get(group.lead) else { return };
-    let is_failure = context.cluster.problems().get(group.lead).is_some_and(|problem| FAILURES.contains(&problem.rule));
+    let Some(problem) = context.cluster.problems().get(group.lead) else { return };
+    let is_failure = FAILURES.contains(&problem.rule);
+    let is_first = first_problem(context).is_some_and(|(position, _)| position == group.lead);
     let since = if is_failure { time_of_failure(context, finding.since) } else { context.since(finding.since) };
     page.item(2, label(group.severity).then(format!(" {} [{}], {since}", group.title, finding.key.rule)));
+    if !is_first || first_quotes(problem).len() < problem.quotes.len() {
+        for quote in &problem.quotes {
+            put_quote(context, quote, 6, page);
+        }
+    }
     if let Some(meaning) = &finding.meaning {
         page.item(6, Line::plain(meaning.to_string()));
     }
-    for evidence in &finding.evidence {
+    for evidence in finding.evidence.iter().skip(problem.quotes.len()) {
         let node_name = context.node_name(&evidence.node);
         let since = match evidence.at {
             at if is_failure && at == finding.since => String::new(),
@@ -50,7 +97,9 @@ fn lead(context: &PageContext<'_>, group: &FindingGroup, page: &mut PageBuilder)
         };
         page.item(6, Line::plain(format!("{node_name} reports {}{since}", evidence.words)));
     }
-    page.fix(6, &finding.help);
+    if !is_first || finding.help.len() > FIRST_STEPS {
+        page.fix(6, &finding.help);
+    }
 }
 
 /// Unlike other findings, a failure has its time in a recording too.
@@ -76,14 +125,22 @@ pub(super) fn further_failures(context: &PageContext<'_>, failures: &[Failure], 
         let at = cluster
             .time_of_failure(failure)
             .map_or_else(String::new, |at| format!(", {}", time_of_failure(context, at)));
-        let journal = cluster.journal_of(failure).map_or_else(String::new, |line| format!("; journal: {line}"));
-        let text = format!("{} on {}: {}{at}{journal}", failure.resource, failure.node, failure.description());
-        page.item(2, Line::plain(text));
+        page.item(2, Line::plain(format!("{} on {}: {}{at}", failure.resource, failure.node, failure.description())));
+        for line in heaviest(cluster.quotation_of(failure), FIRST_QUOTES, |line| line.weight) {
+            page.quotation(6, Line::plain(line.quote()));
+        }
     }
 }
 
 fn members(context: &PageContext<'_>, group: &FindingGroup, page: &mut PageBuilder) {
-    let all: Vec<&Finding> = group.members.iter().filter_map(|at| context.cluster.findings().get(*at)).collect();
+    let rule = |position: usize| context.cluster.problems().get(position).map(|problem| problem.rule);
+    // A failure says itself what its fail counts mean.
+    let is_told = |position: usize| {
+        rule(group.lead).is_some_and(|lead| FAILURES.contains(&lead))
+            && matches!(rule(position), Some(Rule::FailCount | Rule::FailCountReached))
+    };
+    let positions = group.members.iter().filter(|position| !is_told(**position));
+    let all: Vec<&Finding> = positions.filter_map(|position| context.cluster.findings().get(*position)).collect();
     let heading = match group.relation {
         _ if all.is_empty() => return,
         GroupRelation::Consequences => "follows from it:",

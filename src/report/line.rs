@@ -32,6 +32,7 @@ pub fn line(situation: Situation<'_>, title: Option<&str>, options: &TextOptions
             let nodes = &cluster.state().nodes;
             let online = nodes.iter().filter(|row| row.state.is_up()).count();
             let services = match down.as_slice() {
+                [] if cluster.unlisted_resources() > 0 => "no listed service down".to_owned(),
                 [] => "no service down".to_owned(),
                 down => {
                     let names: Vec<&str> = down.iter().map(ResourceId::as_str).collect();

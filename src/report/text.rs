@@ -52,7 +52,9 @@ pub(crate) fn status_lines(
     let context = PageContext { cluster, now, utc_offset_s: options.utc_offset_s, filter: "" };
     let mut page = PageBuilder::with_layout(options.width.max(20), layout);
     let all = StatusFilter::default();
-    head(&context, title, options, &mut page);
+    first_line(&context, title, options, &mut page);
+    findings::first_cause(&context, &mut page);
+    source(&context, options, &mut page);
     findings::text(&context, &mut page);
     super::machines::errors(&context, &mut page);
     nodes(&context, &all, &mut page);
@@ -81,11 +83,20 @@ fn plain_cell(text: &str) -> (Tone, String) {
 }
 
 pub(super) fn head(context: &PageContext<'_>, title: Option<&str>, options: &TextOptions, page: &mut PageBuilder) {
+    first_line(context, title, options, page);
+    source(context, options, page);
+}
+
+fn first_line(context: &PageContext<'_>, title: Option<&str>, options: &TextOptions, page: &mut PageBuilder) {
     let cluster = context.cluster;
     let simulated = if options.simulated { " (SIMULATED)" } else { "" };
     let name = title.unwrap_or("cluster");
     let verdict = Line::of(labels::verdict_tone(cluster.verdict()), format!("{}:", cluster.verdict()));
     page.put(verdict.then(format!(" {name}{simulated}: {}", headline(cluster, context.now))));
+}
+
+fn source(context: &PageContext<'_>, options: &TextOptions, page: &mut PageBuilder) {
+    let cluster = context.cluster;
     let now = cluster.first_status().filter(|_| cluster.is_recorded()).unwrap_or(context.now);
     let moment = format!(
         "{} {} {}",

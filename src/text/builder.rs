@@ -226,6 +226,14 @@ impl PageBuilder {
         }
     }
 
+    /// Puts a line of a log. Like a command, it stays in one line where it may be copied or searched.
+    pub(crate) fn quotation(&mut self, indent: usize, line: Line) {
+        match self.layout {
+            CommandLayout::Folded => self.item(indent, line),
+            CommandLayout::Whole => self.unwrapped(Line::plain(" ".repeat(indent)).joined(line)),
+        }
+    }
+
     /// Puts dim text, two columns from the left.
     pub(crate) fn note(&mut self, text: &str) {
         self.item(2, Line::of(Tone::Dim, text));

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use hatui::app::{App, CheckScope};
+use hatui::app::{App, CheckScope, Key};
 use hatui::model::ResourceId;
 use hatui::report::{TextOptions, text, why_text};
 use hatui::runtime::state::StateDir;
@@ -69,7 +69,7 @@ async fn after_a_crash() -> Session {
 async fn failure_is_told_once_with_its_time_and_its_journal() {
     let mut session = after_a_crash().await;
     check(&mut session);
-    let status = status_with(&mut session, "Journal on ha-node-1: nginx.service: Main process exited").await;
+    let status = status_with(&mut session, "ha-node-1: journal: nginx.service: Main process exited").await;
     let (_, body) = status.split_once("FINDINGS").unwrap();
     assert!(body.contains("[resource-failed], since 14:00:"), "{status}");
     assert_eq!(body.matches("monitor ").count(), 1, "{status}");
@@ -95,36 +95,62 @@ stub journalctl 'case $* in *--unit=real.service*)
         output_after(STUBS, argv)
     });
     check(&mut session);
-    let status = status_with(&mut session, "Journal on ha-node-1: FATAL: login").await;
+    let status = status_with(&mut session, "ha-node-1: journal: FATAL: login").await;
     assert!(!status.contains("hunter2"), "{status}");
 }
 
-#[tokio::test(start_paused = true)]
-async fn output_of_a_failed_agent_is_quoted() {
-    const STUBS: &str = "
-cat >/tmp/controller <<END
-notice: Result of start operation for web-app on ha-node-1: error
-notice: web-app_start_0@ha-node-1 output [ error: an earlier cause ]
-notice: Result of monitor operation for web-app on ha-node-1: not running
-notice: web-app_monitor_10000@ha-node-1 output [ bind: Address already in use ]
-notice: web-app_monitor_10000@ha-node-1 output [ ocf-exit-reason:failed ]
-notice: Result of stop operation for web-app on ha-node-1: ok
-notice: web-fs_stop_0@ha-node-1 output [ error: of another resource ]
-END
-stub journalctl 'cat /tmp/controller'";
-    if output_after("", &Argv::new("true")).is_none() {
-        return;
-    }
-    let scenario = include_str!("../../src/sim/scenarios/two-nodes.toml")
-        .replace(r#"class="systemd" type="nginx""#, r#"class="ocf" provider="heartbeat" type="nginx""#);
+/// The first ten lines of the status after a failure of web-app, whose agent has these parameters.
+async fn first_lines_after_failure(parameters: &'static str, stubs: &'static str, awaited: &str) -> String {
+    let agent = format!(r#"class="ocf" provider="heartbeat" type="anything">{parameters}"#);
+    let scenario =
+        include_str!("../../src/sim/scenarios/two-nodes.toml").replace(r#"class="systemd" type="nginx">"#, &agent);
     let mut session = Session::start_in(&Scenario::from_toml(&scenario).unwrap(), |_| ()).await;
-    session.own_answer = Box::new(|_, argv| {
-        argv.arguments().iter().find(|argument| *argument == "hatui-output")?;
-        output_after(STUBS, argv)
+    session.own_answer = Box::new(move |_, argv| {
+        argv.arguments().iter().find(|argument| *argument == "hatui-agent-log")?;
+        output_after(stubs, argv)
     });
     break_part(&session, FaultTarget::Resource("web-app".to_owned()));
     check(&mut session);
-    status_with(&mut session, "the agent printed: bind: Address already in use").await;
+    let status = status_with(&mut session, awaited).await;
+    assert!(!status.contains("usual") && !status.contains("earlier cause") && !status.contains("hunter2"), "{status}");
+    status.lines().take(10).collect::<Vec<_>>().join("\n")
+}
+
+#[tokio::test(start_paused = true)]
+async fn failed_run_is_quoted_without_what_a_good_one_writes() {
+    const STUBS: &str = "
+sed 's/^/2026-01-05T14:00:00+0000 ha-node-1 /' >/run/lines <<END
+pacemaker-controld[1]: notice: Requesting local execution of start operation for web-app on ha-node-1
+pacemaker-controld[1]: notice: Result of start operation for web-app on ha-node-1: error
+pacemaker-controld[1]: notice: web-app_start_0@ha-node-1 output [ error: an earlier cause ]
+anything(web-app)[20]: ERROR: the usual complaint 1
+anything(web-app)[30]: ERROR: the usual complaint 2
+anything(web-app)[30]: INFO: port 80 is busy, password=hunter2
+pacemaker-controld[1]: notice: Result of monitor operation for web-app on ha-node-1: not running
+pacemaker-controld[1]: notice: web-app_monitor_10000@ha-node-1 output [ giving up ]
+END
+stub journalctl 'cat /run/lines'";
+    if output_after("", &Argv::new("true")).is_none() {
+        return;
+    }
+    let first = first_lines_after_failure("", STUBS, "port 80 is busy").await;
+    let places = ["anything(web-app): port 80 is busy", "stderr: giving up", "fix:"].map(|part| first.find(part));
+    assert!(places.is_sorted() && places[0].is_some(), "{first}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn log_of_the_program_is_quoted_unless_it_is_a_link() {
+    const LOG: &str = r#"<instance_attributes id="own"><nvpair id="own-log" name="logfile" value="/var/log/app.log"/></instance_attributes>"#;
+    const FILE: &str = "stub journalctl true; printf 'ready\\nFATAL: no such table\\nbye\\n' >/var/log/app.log";
+    const LINK: &str = "echo 'FATAL: hunter2' >/var/log/other; ln -s other /var/log/app.log
+stub journalctl 'echo 2026-01-05T14:00:00+0000 n \"anything(web-app)[3]: INFO: linked\"
+  echo 2026-01-05T14:00:00+0000 n pacemaker-controld[1]: notice: Result of monitor operation for web-app on ha-node-1: error'";
+    if output_after("", &Argv::new("true")).is_none() {
+        return;
+    }
+    let first = first_lines_after_failure(LOG, FILE, "no such table").await;
+    assert!(first.contains("ha-node-1: /var/log/app.log: FATAL: no such table") && !first.contains("bye"), "{first}");
+    first_lines_after_failure(LOG, LINK, "linked").await;
 }
 
 #[tokio::test(start_paused = true)]
@@ -146,7 +172,7 @@ stub journalctl 'case $* in *--unit=helper.service*)
         output_after(STUBS, argv)
     });
     check(&mut session);
-    status_with(&mut session, "Journal on ha-node-1: LOG: unrecognized").await;
+    status_with(&mut session, "ha-node-1: journal: LOG: unrecognized").await;
 }
 
 #[tokio::test(start_paused = true)]
@@ -229,4 +255,25 @@ async fn earlier_fencing_does_not_explain_a_clean_stop() {
     session.own_cib = Some(cib);
     check(&mut session);
     status_with(&mut session, "stopped cleanly").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn start_is_no_fix_while_corosync_refuses_its_file() {
+    let mut session = checked("two-nodes").await;
+    break_part(&session, FaultTarget::Stack(0));
+    status_with(&mut session, "stopped cleanly").await;
+    session.send_frame(0, "refusal rc=0", "parser error: /dev/fd/63:7: Line is not opening or closing section");
+    let status = status_with(&mut session, "corosync -t: parser error: /etc/corosync/corosync.conf:7").await;
+    assert!(status.contains("fix: correct corosync.conf") && !status.contains("stopped cleanly"), "{status}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn node_that_is_powered_on_gets_its_verdict() {
+    let mut session = checked("two-nodes").await;
+    session.run_on_first_node(Argv::new("stonith_admin").args(["--fence", "ha-node-2"]));
+    status_with(&mut session, "fenced by").await;
+    session.press(&":node fence ha-node-2 on".chars().map(Key::Char).chain([Key::Enter]).collect::<Vec<_>>());
+    let began = session.app.now();
+    session.run_action("the power").await;
+    assert!(session.app.now().since(began) < Duration::from_mins(1), "{}", status(&session.app));
 }

@@ -10,7 +10,8 @@ use hatui::sim::Scenario;
 use crate::causes::{status, why};
 use crate::support::key_session::{Session, is_page_stable};
 
-pub(crate) const RULES: [&str; 10] = [
+pub(crate) const RULES: [&str; 11] = [
+    "card-down",
     "sbd-disk",
     "sbd-slot",
     "sbd-timeout",
@@ -28,6 +29,8 @@ const USUAL: &str = include_str!("../../src/sim/scenarios/two-nodes.toml");
 const HEADER: &str = "==Dumping header on disk /dev/vdc\nHeader version     : 2.1\nUUID               : 4a1c\nNumber of slots    : 255
 Sector size        : 512\nTimeout (watchdog) : 5\nTimeout (allocate) : 2\nTimeout (loop)     : 1\nTimeout (msgwait)  : 10
 ==Header on disk /dev/vdc is dumped";
+
+const SERVICE_ADDRESS: &str = "10.10.0.100";
 
 const WITH_SBD: [[&str; 2]; 2] = [["fence_virsh", "fence_sbd"], ["two_node = true", "two_node = true\nsbd = true"]];
 
@@ -87,7 +90,7 @@ async fn machine_has_its_figures_and_findings_before_an_outage() {
     );
     let quote =
         log(&mut session, "pacemaker-based", "error: Could not write cib.xml: No space left on device", &[5]).await;
-    assert_has(&quote, &["ha-node-2 reports pacemaker-based: error: Could not write"]);
+    assert_has(&quote, &["ha-node-2: pacemaker-based: error: Could not write"]);
     assert!(!quote.contains("RECENT ERRORS"), "{quote}");
     assert_has(
         &after(&mut session, 1, "fill rc=124", "").await,
@@ -244,4 +247,15 @@ async fn objection_of_drbdadm_has_no_secret() {
         after(&mut session, 1, "objection rc=0", "store.res:7: unterminated string >>>\"hunter2;...<<<").await;
     assert!(!(text + &unclosed).contains("hunter2"), "{unclosed}");
     assert_has(&after(&mut session, 1, "objection rc=0", "").await, &["HEALTHY"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn service_address_on_a_card_that_is_down_is_unreachable() {
+    let mut session = cluster(&[]).await;
+    let address = |address: &str| format!("3: eth1    inet {address}/24 scope global eth1\\       valid_lft forever");
+    assert_has(&after(&mut session, 0, "cards rc=0", &address("10.9.9.9")).await, &["HEALTHY"]);
+    assert_has(&after(&mut session, 1, "cards rc=0", &address(SERVICE_ADDRESS)).await, &["HEALTHY"]);
+    let text = after(&mut session, 0, "cards rc=0", &address(SERVICE_ADDRESS)).await;
+    assert_has(&text, &["CRITICAL", "web-ip unreachable: its card eth1 is down on ha-node-1", "ip link set eth1 up"]);
+    assert_has(&after(&mut session, 0, "cards rc=0", "").await, &["HEALTHY"]);
 }

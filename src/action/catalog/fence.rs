@@ -8,6 +8,7 @@ use super::{
     Votes, warn_of_copies,
 };
 use crate::forecast::whatif::{self, Outlook};
+use crate::model::FenceObstacle;
 use crate::model::{FactKey, Feed, FenceStatus, Fenceability, Fix, Freshness, NodeState, Remedy, fix, own};
 use crate::situation::change::PreviewStep;
 use crate::situation::command::native;
@@ -163,6 +164,8 @@ fn check_devices(draft: &mut PlanDraft<'_>, node: &NodeName) {
         draft.refuse("no fence device configured", "configure one for each node");
     } else if let (Some(first), None) = (devices.first(), devices.iter().copied().find(enabled)) {
         draft.refuse("all fence devices are disabled (target-role=Stopped)", own!["resource", "start", first.id]);
+    } else if fenceability == Fenceability::Impossible(FenceObstacle::LastFailed) {
+        draft.warn(format!("the last fencing of {node} failed"));
     } else if let Some(obstacle) = fenceability.device_obstacle() {
         draft.remark(
             RemarkLevel::Raise,

@@ -106,9 +106,10 @@ impl WhyContext<'_> {
     }
 
     fn blocked(&self, root: &Item, part: &Primitive) -> Vec<Reason> {
-        let policy = self.situation.cluster.meta().and_then(|meta| meta.value(&part.id, "multiple-active"));
-        if part.on.len() > 1 && policy.is_some_and(|policy| policy == "block") {
-            return vec![reason(&part.id, Cause::ActiveTwice(part.on.clone()))];
+        let twice = self.situation.status().and_then(|status| status.part_active_twice(&part.id));
+        let policy = twice.and_then(|twice| self.situation.cluster.meta()?.value(&twice.id, "multiple-active"));
+        if let Some(twice) = twice.filter(|_| policy.is_some_and(|policy| policy == "block")) {
+            return vec![reason(&twice.id, Cause::ActiveTwice(twice.on.clone()))];
         }
         // The ticket is a reason of its own, and a cleanup would not help.
         if self.situation.cluster.freeze_of(&part.id).is_some() {

@@ -11,7 +11,7 @@ mod systemd;
 use core::fmt;
 use core::net::IpAddr;
 
-use super::{AgentFault, Hazard, Holding, HostFacts};
+use super::{AgentFault, Hazard, Holding, HostFacts, ProgramLog};
 use crate::model::cib::{CibElement, CibSetting, SetKind};
 use crate::model::{Fix, Remedy, Text, argv};
 
@@ -81,6 +81,10 @@ impl<'c> AgentProfile<'c> {
     pub(crate) fn holding(&self) -> Option<Holding> {
         let spares_programs = self.purpose == AgentPurpose::Mount && filesystem::spares_programs(self.primitive);
         Some(Holding { primitive: self.id().into(), claim: self.claim.clone()?, spares_programs })
+    }
+
+    pub(crate) fn program_log(&self) -> Option<ProgramLog> {
+        other::program_log(self.primitive)
     }
 
     pub(crate) fn is_bind_mount(&self) -> bool {

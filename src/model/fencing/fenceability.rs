@@ -3,7 +3,7 @@
 //! The fencer of each node decides which devices it can use (`stonith_admin --list`). For a node that was not asked, the
 //! configuration stands in.
 //!
-//! The fencing levels and the failures of the devices count too.
+//! The fencing levels and the failures of the devices count too, and so does a fencing that has failed.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -54,6 +54,8 @@ pub(crate) enum FenceObstacle {
     /// Each way to fence the node has only devices like this one.
     SwitchesNothing(ResourceId),
     Sbd(SbdObstacle),
+    /// All looks well, but the last real attempt has failed.
+    LastFailed,
 }
 
 /// A device with a short name for a long one, or the reverse.
@@ -100,6 +102,7 @@ impl FenceObstacle {
                 format!("only {device} is set to fence {target}, and it cannot switch a node off")
             }
             Self::Sbd(obstacle) => obstacle.description(),
+            Self::LastFailed => "its last fencing failed, and none has succeeded since".to_owned(),
         }
     }
 
@@ -133,6 +136,11 @@ impl FenceObstacle {
                     .into()
             }
             Self::Sbd(obstacle) => obstacle.fix(),
+            Self::LastFailed => {
+                let retry = Fix::either(Remedy::Fence(target.clone()), argv!["stonith_admin", "--reboot", target]);
+                fix![format!("repair the fence device, then prove it when {target} may be restarted: "), retry]
+                    .without_keys()
+            }
         }
     }
 }
@@ -153,7 +161,15 @@ impl Cluster {
         if self.lacks_fence_device() {
             return Fenceability::Impossible(FenceObstacle::NoDevice);
         }
-        FenceQuestion { cluster: self, status, readiness: self.readiness(), target, users }.answer()
+        let is_member = status.member(target).is_some_and(|member| member.state().is_up());
+        match (FenceQuestion { cluster: self, status, readiness: self.readiness(), target, users }).answer() {
+            Fenceability::Possible { .. } | Fenceability::Unknown
+                if is_member && self.standing_fence_failure(target).is_some() =>
+            {
+                Fenceability::Impossible(FenceObstacle::LastFailed)
+            }
+            answer => answer,
+        }
     }
 
     /// Whether fencing is enabled without any means for it. The scheduler then starts nothing.

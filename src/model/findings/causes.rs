@@ -112,7 +112,11 @@ impl<'a> CauseSearch<'a> {
                 self.find(&FAILURES, resource)
             }
             (Rule::ResourceBlocked, Topic::Resource(id)) => {
-                self.cluster.freeze_of(id).and_then(|freeze| self.find(&[Rule::TicketMissing], freeze.ticket))
+                let of_twin = || self.find(&[Rule::ResourceTwice], &self.status.part_active_twice(id)?.id);
+                self.cluster
+                    .freeze_of(id)
+                    .and_then(|freeze| self.find(&[Rule::TicketMissing], freeze.ticket))
+                    .or_else(of_twin)
             }
             (Rule::ResourceFailed, Topic::Resource(id)) => self.of_failure(id),
             (Rule::NodeOffline | Rule::NodeUnclean, Topic::Node(node)) => {

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 
 use super::context::RuleContext;
 use super::{RuleOutcome, Severity, raise, unknown, warning};
+use crate::model::pacemaker::quotations::{LineWeight, LoggedLine};
 use crate::model::reports::errors::NodeError;
 use crate::model::{Fix, Problem, Remedy, Rule, Text, Topic, argv, fix};
 
@@ -46,14 +47,20 @@ fn of_crm_verify(context: &RuleContext<'_>) -> Option<Problem> {
 pub(super) fn quote(context: &RuleContext<'_>, results: &mut Vec<RuleOutcome>) {
     let mut unexplained: BTreeMap<&Text, Problem> = BTreeMap::new();
     let mut quotes: BTreeMap<usize, usize> = BTreeMap::new();
+    quote_corosync(context, results);
     for error in context.cluster.logged_errors(context.now) {
+        if context.cluster.is_told_by_operation(&error) {
+            continue;
+        }
         let mut problems = results.iter_mut().enumerate().filter_map(|(position, result)| match result {
             RuleOutcome::Found(problem, _) if problem.severity > Severity::Info => Some((position, problem)),
             _ => None,
         });
         if let Some((position, problem)) = problems.find(|(_, problem)| concerns(context, problem, &error)) {
             let number = quotes.entry(position).or_default();
-            if *number < MOST_QUOTES && !is_known(problem, &error) {
+            // What an operation or a checker has written is better evidence than an error of the same hour.
+            let has_own_quotes = *number == 0 && !problem.quotes.is_empty();
+            if *number < MOST_QUOTES && !has_own_quotes && !is_known(problem, &error) {
                 if *number == 0 && STACK_DOWN.contains(&problem.rule) && error.logged.program.as_str() == "corosync" {
                     // The start that the fix asks for would fail in the same way.
                     problem.steps.iter_mut().take(1).for_each(|step| *step = step.clone().after_repair());
@@ -63,7 +70,7 @@ pub(super) fn quote(context: &RuleContext<'_>, results: &mut Vec<RuleOutcome>) {
             }
         } else if context.cluster.goes_on(&error, context.now) {
             let problem = unexplained.entry(&error.logged.program).or_insert_with(|| going_on(&error));
-            if problem.evidence.len() < MOST_QUOTES {
+            if problem.quotes.len() < MOST_QUOTES {
                 add_quote(problem, &error);
             }
         }
@@ -75,18 +82,40 @@ pub(super) fn quote(context: &RuleContext<'_>, results: &mut Vec<RuleOutcome>) {
     }
 }
 
+/// A start is no fix while Corosync refuses its configuration.
+fn quote_corosync(context: &RuleContext<'_>, results: &mut [RuleOutcome]) {
+    for machine in context.cluster.machines(context.now) {
+        let Some(objection) = &machine.report.corosync_objection else { continue };
+        for result in results.iter_mut() {
+            let RuleOutcome::Found(problem, _) = result else { continue };
+            let is_there = problem.subject == Topic::Cluster || problem.subject.involves(machine.name);
+            if !STACK_DOWN.contains(&problem.rule) || !is_there {
+                continue;
+            }
+            if problem.quotes.is_empty() {
+                let first = fix![
+                    "correct corosync.conf until this has no objection: ",
+                    Fix::at_prompt(machine.name, argv!["corosync", "-t"])
+                ];
+                problem.steps.iter_mut().take(1).for_each(|start| *start = fix!["then: ", start.clone()]);
+                problem.steps.insert(0, first);
+            }
+            // Each node has a file of its own, so the same objection counts again.
+            let line = LoggedLine::new("corosync -t", objection, LineWeight::Error);
+            problem.add_quotes(machine.key, context.now, [LoggedLine { shape: machine.name.to_string(), ..line }]);
+        }
+    }
+}
+
 fn add_quote(problem: &mut Problem, error: &NodeError<'_>) {
-    problem.evidence.push(super::Evidence {
-        node: error.key.clone(),
-        at: error.first,
-        words: error.logged.quote().into(),
-    });
+    problem.add_quotes(error.key, error.first, [error.logged.line()]);
 }
 
 /// An agent logs its exit reason too.
 fn is_known(problem: &Problem, error: &NodeError<'_>) -> bool {
     let text = error.logged.text.trim_end_matches(['.', '…']);
-    problem.title.contains(text) || problem.evidence.iter().any(|one| one.words.contains(text))
+    problem.title.contains(text)
+        || problem.quotes.iter().map(|quote| &quote.line).chain(&problem.evidence).any(|one| one.words.contains(text))
 }
 
 fn going_on(error: &NodeError<'_>) -> Problem {

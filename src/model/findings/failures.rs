@@ -1,8 +1,7 @@
-//! Adds failed operations to a finding: each once, with its own time, the agent's reason and the journal of its unit.
+//! Adds failed operations to a finding: each once, with its own time, the agent's reason and its quotation.
 
-use std::collections::BTreeMap;
-
-use super::context::{RuleContext, list};
+use super::context::RuleContext;
+use crate::model::pacemaker::quotations::LoggedLine;
 use crate::model::{Failure, Fix, NodeName, Problem, ResourceId, Severity};
 use crate::wire::Stamp;
 
@@ -38,15 +37,30 @@ pub(super) fn with_failures(
     if let Some(umbrella) = context.cluster.umbrella_of(first) {
         finding = finding.further_meaning(&umbrella.description());
     }
-    let mut journals: BTreeMap<String, Vec<&NodeName>> = BTreeMap::new();
     for failure in failures {
-        if let Some(line) = context.cluster.journal_of(failure) {
-            journals.entry(line).or_default().push(&failure.node);
-        }
+        finding = with_quotes(
+            context,
+            finding,
+            &failure.node,
+            time_of(context, failure),
+            context.cluster.quotation_of(failure),
+        );
     }
-    journals
-        .iter()
-        .fold(finding, |finding, (line, nodes)| finding.further_meaning(&format!("Journal on {}: {line}", list(nodes))))
+    finding
+}
+
+/// Adds what a node has logged.
+pub(super) fn with_quotes(
+    context: &RuleContext<'_>,
+    mut finding: Problem,
+    node: &NodeName,
+    at: Stamp,
+    lines: Vec<LoggedLine>,
+) -> Problem {
+    if let Some(key) = context.state.node(node).and_then(|row| row.key.as_ref()) {
+        finding.add_quotes(key, at, lines);
+    }
+    finding
 }
 
 /// Adds the failed probe that keeps a stopped resource off a node.

@@ -1,10 +1,12 @@
 //! Fencing: configuration, devices and history.
 
 use super::context::{RuleContext, in_maintenance};
+use super::failures::with_quotes;
 use super::{RuleOutcome, Severity, UNFENCE, Unfencing, critical, info, raise, raise_after, unknown, warning};
+use crate::model::pacemaker::quotations::{AgentSubject, LogKey, RunEnd};
 use crate::model::{
-    FenceStatus, Fix, Member, NodeName, PacemakerStatus, Primitive, Problem, Remedy, Restriction, Role, Rule, Score,
-    Topic, argv, fix, is_nonzero,
+    FenceEvent, FenceObstacle, FenceStatus, Fix, Member, NodeName, PacemakerStatus, Primitive, Problem, Remedy,
+    Restriction, Role, Rule, Score, Topic, argv, fix, is_nonzero,
 };
 
 pub(crate) const ADD_FENCE_DEVICE: &str =
@@ -203,11 +205,17 @@ fn target_finding(context: &RuleContext<'_>, status: &PacemakerStatus, target: &
         let finding = Problem::new(Rule::FencingPending, target, severity, title)
             .meaning("Resources of the node recover only after it")
             .help(fix!["wait; progress: ", argv!["stonith_admin", "--history", target, "--verbose"]]);
+        let finding = failed.into_iter().fold(finding, |finding, failed| with_agent_lines(context, finding, failed));
         return Some(raise(context.with_status_evidence(finding, format!("{} pending", event.action))));
     }
     let failed = failed?;
     let why = failed.reason.as_ref().map_or_else(String::new, |why| format!(": {why}"));
-    let finding = if context.node_state(target).is_up() {
+    let is_up = context.node_state(target).is_up();
+    let finding = if is_up && context.cluster.standing_fence_failure(target).is_some() {
+        warning(Rule::FencingFailed, target, format!("the last fencing of {target} failed{why}"))
+            .meaning("Until one succeeds, expect that its resources stay down if it is lost")
+            .help(FenceObstacle::LastFailed.fix(target))
+    } else if is_up {
         failed_earlier(target, &why)
     } else if status.member(target).is_none() {
         old_failure(target, &format!("{why}; the cluster has no such node"))
@@ -217,12 +225,20 @@ fn target_finding(context: &RuleContext<'_>, status: &PacemakerStatus, target: &
         failed_now(target, &format!(" ({}){why}", failed.action))
     };
     let by = failed.delegate.as_ref().map_or_else(String::new, |by| format!(" by {by}"));
+    let finding = with_agent_lines(context, finding, failed);
     Some(raise(context.with_status_evidence(finding, format!("{} failed{by}", failed.action))))
 }
 
-/// A fencing has failed, and its node is back.
+fn with_agent_lines(context: &RuleContext<'_>, finding: Problem, failed: &FenceEvent) -> Problem {
+    let Some(node) = &failed.delegate else { return finding };
+    let key = LogKey { subject: AgentSubject::Fencing(failed.target.clone()), node: node.clone() };
+    let lines = context.cluster.quotation(&key, |run| run.end == RunEnd::Failed);
+    with_quotes(context, finding, node, context.cluster.time_of_fencing(failed).unwrap_or(context.now), lines)
+}
+
+/// A fencing has failed, and its node is a member.
 pub(super) fn failed_earlier(target: &NodeName, details: &str) -> Problem {
-    old_failure(target, &format!("{details}; node is back"))
+    old_failure(target, &format!("{details}; it is a member"))
 }
 
 fn old_failure(target: &NodeName, details: &str) -> Problem {

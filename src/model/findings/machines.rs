@@ -3,7 +3,8 @@
 use core::time::Duration;
 
 use super::context::{RuleContext, count, size};
-use super::{RuleOutcome, Severity, info, raise, unknown, warning};
+use super::{RuleOutcome, Severity, critical, info, raise, unknown, warning};
+use crate::model::chain::agents::Claim;
 use crate::model::reports::machine::{FillLevel, NodeMachine};
 use crate::model::units::{joined, span};
 use crate::model::{Fix, Problem, Rule, Topic, argv, fix};
@@ -35,6 +36,31 @@ pub(super) fn check(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
         results.extend(full.chain(memory(machine)).chain(load(machine)).chain(stalls(context, machine)).map(raise));
         if let Some(Err(why)) = &machine.report.file_systems {
             results.push(unknown(Rule::DiskFull, machine.name, &format!("{}: {why}", machine.name)));
+        }
+    }
+    results
+}
+
+/// Service addresses on a card that is down. Their agent sees only that they are configured.
+pub(super) fn cards(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
+    let mut results = Vec::new();
+    for machine in context.cluster.machines(context.now).filter(|machine| !machine.report.down_cards.is_empty()) {
+        for holding in &context.cluster.readiness().inspection.chains.holdings {
+            let (id, node) = (&holding.primitive, machine.name);
+            let Claim::Address(address) = &holding.claim else { continue };
+            let Some(card) = machine.report.down_cards.get(address) else { continue };
+            if !context.primitives().any(|part| part.id == *id && part.on.contains(node)) {
+                continue;
+            }
+            let finding = critical(Rule::CardDown, id, format!("{id} unreachable: its card {card} is down on {node}"))
+                .meaning("Pacemaker does not notice that without a resource of ethmonitor or ping")
+                .evidence(machine.key, context.now, format!("{address} on {card}, state DOWN"))
+                .help(fix![
+                    "check the cable and the switch port; if the card is turned off: ",
+                    Fix::at_prompt(node, argv!["ip", "link", "set", card, "up"])
+                ])
+                .help(fix!["or move the address to another node: ", argv!["hatui", "resource", "ban", id, node]]);
+            results.push(raise(finding));
         }
     }
     results

@@ -70,7 +70,7 @@ pub use finding::{Evidence, Finding, FindingKey};
 pub(crate) use ignored::{FindingPattern, PatternError};
 pub(crate) use nodes::SHOW_HEALTH;
 pub(crate) use outline::{FindingGroup, FindingOutline, GroupRelation};
-pub(crate) use problem::Problem;
+pub(crate) use problem::{Problem, Quote};
 pub(crate) use rule::Rule;
 pub use rules::names as rule_names;
 pub(crate) use topic::Topic;
@@ -174,9 +174,10 @@ pub(super) fn settle(
         }
         finding.since = began;
         let before = old.iter().find(|known| known.is(finding.rule, &finding.subject));
-        for evidence in &mut finding.evidence {
+        for evidence in finding.quotes.iter_mut().map(|quote| &mut quote.line).chain(&mut finding.evidence) {
             let known = before.and_then(|known| {
-                known.evidence.iter().find(|earlier| earlier.node == evidence.node && earlier.words == evidence.words)
+                let mut earlier = known.quotes.iter().map(|quote| &quote.line).chain(&known.evidence);
+                earlier.find(|earlier| earlier.node == evidence.node && earlier.words == evidence.words)
             });
             evidence.at = known.map_or(evidence.at, |known| known.at.min(evidence.at));
         }

@@ -55,6 +55,10 @@ fn state(context: &RuleContext<'_>, member: &Member) -> Option<RuleOutcome> {
                         .meaning(format!("{word}: {older}, which can refuse it. Its stack then exits"))
                         .help(fix![format!("upgrade Pacemaker on {name}, then: "), help])
                 }
+                Some((state, help)) if refuses_corosync_file(context, name) => {
+                    warning(Rule::NodeOffline, name, format!("{name} up, {state}: Corosync refuses its configuration"))
+                        .help(help)
+                }
                 Some((state, help)) => warning(Rule::NodeOffline, name, format!("{name} up, {state}"))
                     .meaning(format!("{word}: {cause}. It runs resources only after it has joined the cluster"))
                     .help(help),
@@ -78,6 +82,10 @@ fn state(context: &RuleContext<'_>, member: &Member) -> Option<RuleOutcome> {
     };
     let delay = context.delay(&finding, delay);
     Some(raise_after(context.with_status_evidence(finding, word), delay))
+}
+
+fn refuses_corosync_file(context: &RuleContext<'_>, node: &NodeName) -> bool {
+    context.cluster.machine(node, context.now).is_some_and(|machine| machine.report.corosync_objection.is_some())
 }
 
 /// A node that is away has no feature set in the status, so only the versions tell.

@@ -1,8 +1,10 @@
 //! Fail counts, and operations that take too long.
 
 use super::context::{RuleContext, on};
+use super::failures::with_quotes;
 use super::{RuleOutcome, Severity, raise, raise_after, warning};
 use crate::model::cib::printed_time;
+use crate::model::pacemaker::quotations::{LogKey, RunEnd};
 use crate::model::{Count, Fix, Primitive, Problem, Rule, Topic, argv, fix};
 
 /// Fail counts that reach the migration threshold, are one below it, or were not cleaned up.
@@ -58,7 +60,12 @@ pub(super) fn slow(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
             argv!["crm_resource", "--list-all-operations", "-r", id],
             format!("; log{}: journalctl -u pacemaker", on(&instance.on))
         ]);
-        let finding = finding.since(start_of_operation(context, instance).unwrap_or(context.now));
+        let began = start_of_operation(context, instance).unwrap_or(context.now);
+        let mut finding = finding.since(began);
+        for node in &instance.on {
+            let lines = context.cluster.quotation(&LogKey::of_resource(id, node), |run| run.end == RunEnd::Open);
+            finding = with_quotes(context, finding, node, began, lines);
+        }
         results.push(raise_after(context.with_status_evidence(finding, operation), SLOW_S));
     }
     results

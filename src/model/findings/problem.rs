@@ -1,6 +1,7 @@
 //! A finding as the checks create it and as all logic reads it. [`Finding`] is its text for one reader.
 
 use super::{Evidence, Finding, FindingKey, Rule, Severity, Topic};
+use crate::model::pacemaker::quotations::{LineWeight, LoggedLine};
 use crate::model::{Fix, FixReader, Text};
 use crate::wire::{Argv, NodeKey, Stamp};
 
@@ -14,11 +15,20 @@ pub(crate) struct Problem {
     pub(crate) title: Text,
     /// The consequence, unless the title contains it.
     meaning: Option<Text>,
+    /// What the cluster itself has logged about it. A finding has it as its first evidence.
+    pub(crate) quotes: Vec<Quote>,
     pub(super) evidence: Vec<Evidence>,
     pub(super) since: Stamp,
     pub(crate) steps: Vec<Fix>,
     /// Whether the operator accepts it, so that it does not count for the verdict.
     pub(crate) is_ignored: bool,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Quote {
+    pub(crate) line: Evidence,
+    pub(crate) weight: LineWeight,
+    shape: String,
 }
 
 impl Problem {
@@ -30,6 +40,7 @@ impl Problem {
             severity,
             title: Text::new(title.as_ref()),
             meaning: None,
+            quotes: Vec::new(),
             evidence: Vec::new(),
             since: Stamp::from_micros(u64::MAX),
             steps: Vec::new(),
@@ -46,6 +57,16 @@ impl Problem {
     pub(super) fn evidence(mut self, node: &NodeKey, at: Stamp, text: impl AsRef<str>) -> Self {
         self.evidence.push(Evidence { node: node.clone(), at, words: Text::new(text.as_ref()) });
         self
+    }
+
+    /// Adds the lines that a node has logged at `at`, unless another node has logged the same.
+    pub(super) fn add_quotes(&mut self, node: &NodeKey, at: Stamp, lines: impl IntoIterator<Item = LoggedLine>) {
+        for line in lines {
+            if !self.quotes.iter().any(|known| known.shape == line.shape) {
+                let evidence = Evidence { node: node.clone(), at, words: line.quote().into() };
+                self.quotes.push(Quote { line: evidence, weight: line.weight, shape: line.shape });
+            }
+        }
     }
 
     pub(super) fn meaning(self, text: impl AsRef<str>) -> Self {
@@ -91,7 +112,7 @@ impl Problem {
             severity: self.severity,
             words: if self.is_ignored { Text::from(format!("ignored: {}", self.title)) } else { self.title.clone() },
             meaning: self.meaning.clone(),
-            evidence: self.evidence.clone(),
+            evidence: self.quotes.iter().map(|quote| &quote.line).chain(&self.evidence).cloned().collect(),
             since: self.since,
             help: self.steps.iter().map(|step| Text::from(step.render(reader))).collect(),
         }

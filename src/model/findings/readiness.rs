@@ -15,6 +15,10 @@ pub(super) fn unfenceable(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let machines = context.members().iter().filter(|member| !matches!(member.kind, NodeKind::Guest(_)));
     for node in machines.filter(|member| member.state().is_up()).map(|member| &member.name) {
         let Some(obstacle) = context.cluster.fenceability(node, &[]).device_obstacle() else { continue };
+        // The failed fencing is a finding itself.
+        if obstacle == FenceObstacle::LastFailed {
+            continue;
+        }
         let has_services = context.status().is_some_and(|status| !status.services_only_on(node).is_empty());
         let state = if has_services { format!("no failover from {node}") } else { format!("{node} cannot be fenced") };
         results.push(raise(cannot_be_fenced(node, &state, &obstacle)));
@@ -47,7 +51,10 @@ fn has_own_finding(context: &RuleContext<'_>, obstacle: &FailoverObstacle) -> bo
     let mut problems = context.cluster.counted_problems().filter(|problem| problem.severity > Severity::Info);
     problems.any(|problem| match obstacle.kind {
         ObstacleKind::Fencing => {
-            matches!(problem.rule, Rule::Unfenceable | Rule::NoFenceDevice | Rule::TwoWithoutFencing)
+            matches!(
+                problem.rule,
+                Rule::Unfenceable | Rule::FencingFailed | Rule::NoFenceDevice | Rule::TwoWithoutFencing
+            )
         }
         ObstacleKind::Quorum => matches!(problem.rule, Rule::QuorumFragile | Rule::NoQuorum),
         ObstacleKind::Handler => problem.rule == Rule::FailoverHangs,

@@ -68,6 +68,11 @@ pub(super) fn failed(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
             results.push(raise(finding));
             continue;
         }
+        if let Some(finding) = blocked.filter(|_| own_failures.is_empty()).and_then(|part| held_by_twin(context, part))
+        {
+            results.push(raise(finding));
+            continue;
+        }
         let failed = instances.iter().any(|instance| is_set(instance.failed));
         let ignored = instances.iter().all(|instance| is_set(instance.failure_ignored) || !is_set(instance.failed));
         let (finding, evidence) = if let Some(blocked) = blocked {
@@ -87,7 +92,8 @@ pub(super) fn failed(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
             } else {
                 what
             };
-            (Problem::new(Rule::ResourceFailed, id, severity, format!("{id} FAILED{what}")), "failed")
+            let wait = context.cluster.awaited_operation(id).map_or_else(String::new, |wait| format!("; {wait}"));
+            (Problem::new(Rule::ResourceFailed, id, severity, format!("{id} FAILED{what}{wait}")), "failed")
         } else if nodes.is_empty()
             && running.iter().flat_map(|instance| &instance.on).any(|node| context.node_state(node).is_unclean())
         {
@@ -131,6 +137,14 @@ fn frozen(context: &RuleContext<'_>, blocked: &Primitive) -> Option<Problem> {
     let finding = critical(Rule::ResourceBlocked, id, format!("{id} blocked{} (loss-policy=freeze)", on(&blocked.on)))
         .meaning(format!("The cluster does not stop or recover it: {}", freeze.cause))
         .help(freeze.fix);
+    Some(context.with_status_evidence(finding, "blocked"))
+}
+
+/// With `multiple-active=block`, one part that runs twice blocks its whole group. No cleanup ends that.
+fn held_by_twin(context: &RuleContext<'_>, blocked: &Primitive) -> Option<Problem> {
+    let (id, twice) = (&blocked.id, &context.status()?.part_active_twice(&blocked.id)?.id);
+    let finding = critical(Rule::ResourceBlocked, id, format!("{id} blocked{}", on(&blocked.on)))
+        .meaning(format!("{twice} is active on several nodes, and multiple-active is block"));
     Some(context.with_status_evidence(finding, "blocked"))
 }
 

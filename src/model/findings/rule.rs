@@ -61,6 +61,7 @@ rules! {
     MaintenanceMode = "maintenance-mode",
     QuorumIgnored = "quorum-ignored",
     NoDc = "no-dc",
+    CardDown = "card-down",
     ResourceBlocked = "resource-blocked",
     ResourceFailed = "resource-failed",
     ResourceDown = "resource-down",

@@ -68,6 +68,7 @@ const RULES: &[(&[Rule], RuleRequirement, RuleCheck)] = &[
     (&[Rule::DrbdNotPromoted], STATUS, failover::promoted_by_hand),
     (&[Rule::StopAllResources, Rule::MaintenanceMode, Rule::QuorumIgnored], STATUS, config::modes),
     (&[Rule::NoDc], STATUS, quorum::no_dc),
+    (&[Rule::CardDown], MACHINES, machines::cards),
     (&[Rule::ResourceBlocked, Rule::ResourceFailed], STATUS, resources::failed),
     (&[Rule::ResourceDown, Rule::ResourceStopped], STATUS, resources::stopped),
     (&[Rule::ResourceTwice, Rule::ResourceOrphaned, Rule::ResourceUnmanaged], STATUS, resources::anomalies),

@@ -1,14 +1,21 @@
 //! What `crm_mon` omits about failures and fencings. `session/queries/failures.rs` reads it, only while there are any.
 
+use core::ops::RangeInclusive;
 use std::collections::BTreeMap;
 
+use super::quotations::{AgentLog, LineWeight, LogKey, LoggedLine};
 use crate::model::equipment::{StandbyComparison, UmbrellaUnit};
+use crate::model::findings::UNFENCE;
 use crate::model::{Cluster, DrbdName, Failure, FenceEvent, NodeName, Primitive, ResourceId, Text};
 use crate::wire::Stamp;
 
+/// The seconds before and after an operation that count as its time.
+const MARGIN_S: u64 = 5;
+
 #[derive(Debug, Clone, Default)]
 pub(crate) struct FailureDetails {
-    pub(crate) journals: BTreeMap<FailureKey, UnitJournal>,
+    pub(crate) journals: BTreeMap<LogKey, UnitJournal>,
+    pub(crate) logs: BTreeMap<LogKey, AgentLog>,
     pub(crate) operations: RecordedOperations,
 }
 
@@ -37,7 +44,27 @@ pub(crate) struct RecordedOperations {
     pub(crate) last: BTreeMap<NodeName, u64>,
 }
 
+impl UnitJournal {
+    pub(super) fn line(&self) -> LoggedLine {
+        let (text, weight) = match self {
+            Self::Error(line) => (line.to_string(), LineWeight::Error),
+            Self::LastLine(line) => (format!("no error; last line: {line}"), LineWeight::Routine),
+            Self::Empty => ("no entry of that time".to_owned(), LineWeight::Routine),
+            Self::Unread(why) => (format!("not read: {why}"), LineWeight::Routine),
+        };
+        LoggedLine::new("journal", &text, weight)
+    }
+}
+
 impl Failure {
+    /// The time in which its cause lies, in seconds since 1970 by the clock of its node.
+    pub(crate) fn period(&self) -> Option<RangeInclusive<u64>> {
+        let at = self.epoch()?;
+        let margin = self.exec_ms.unwrap_or(0) / 1000 + MARGIN_S;
+        // A monitor finds what has happened since the one before it.
+        Some(at.saturating_sub(margin + self.interval_ms.unwrap_or(0) / 1000)..=at.saturating_add(margin))
+    }
+
     pub(crate) fn key(&self) -> FailureKey {
         FailureKey { resource: self.resource.clone(), node: self.node.clone() }
     }
@@ -54,17 +81,6 @@ impl Cluster {
         let recorded = self.failure_details.operations.exit_reasons.get(&failure.key());
         let recorded = recorded.filter(|_| failure.task.as_deref() == Some("probe"));
         Failure { reason: failure.reason.as_ref().or(recorded).cloned(), ..failure.clone() }
-    }
-
-    /// What the journal of a failed unit adds to the agent's reason.
-    pub(crate) fn journal_of(&self, failure: &Failure) -> Option<String> {
-        Some(match self.failure_details.journals.get(&failure.key())? {
-            UnitJournal::Error(line) if failure.reason.as_ref() == Some(line) => return None,
-            UnitJournal::Error(line) => line.to_string(),
-            UnitJournal::LastLine(line) => format!("no error; last line: {line}"),
-            UnitJournal::Empty => "no entry of that time".to_owned(),
-            UnitJournal::Unread(why) => format!("not read: {why}"),
-        })
     }
 
     /// What differs between the node of a failure and one where the resource runs.
@@ -106,10 +122,30 @@ impl Cluster {
     /// The newest fencing of a node, if it succeeded and nothing shows that the node has been a member since.
     pub(crate) fn standing_fencing(&self, node: &NodeName) -> Option<&FenceEvent> {
         let status = self.state().status.as_ref()?;
-        let newest =
-            status.fencing.as_ref()?.iter().find(|event| event.target == *node && !status.is_overtaken(event))?;
+        let mut events =
+            status.fencing.as_ref()?.iter().filter(|event| event.target == *node && event.action != UNFENCE);
+        let newest = events.find(|event| !status.is_overtaken(event))?;
         let was_back = self.time_of_fencing(newest).is_some_and(|at| self.was_member_after(node, at));
         (newest.has_fenced() && !was_back).then_some(newest)
+    }
+
+    /// The fencing that a device has failed at, while none of that node has succeeded since. Without a delegate no device was tried, and
+    /// the present lists of the devices are the better evidence.
+    pub(crate) fn standing_fence_failure(&self, node: &NodeName) -> Option<&FenceEvent> {
+        let failed = self.state().status.as_ref()?.failed_fencing(node)?;
+        (failed.delegate.is_some() && failed.action != UNFENCE).then_some(failed)
+    }
+
+    /// The operation of another service that the recovery of a resource waits for: Pacemaker plans again only when all have ended.
+    pub(crate) fn awaited_operation(&self, id: &ResourceId) -> Option<String> {
+        let items = &self.state().status.as_ref()?.resources;
+        let (own, others): (Vec<_>, Vec<_>) =
+            items.iter().partition(|item| item.primitives().any(|part| part.id == *id));
+        if own.iter().flat_map(|item| item.primitives()).any(|part| part.role.is_moving() || part.pending.is_some()) {
+            return None;
+        }
+        let part = others.iter().flat_map(|item| item.primitives()).find(|part| part.role.is_moving())?;
+        Some(format!("its recovery waits for {}, which is {} on {}", part.id, part.role, part.on.first()?))
     }
 
     pub(crate) fn time_of_fencing(&self, event: &FenceEvent) -> Option<Stamp> {

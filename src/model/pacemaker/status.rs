@@ -76,6 +76,12 @@ impl PacemakerStatus {
         self.resources.iter().filter(|item| item.only_node() == Some(node)).collect()
     }
 
+    /// The blocked part that runs on several nodes, in the top-level resource that has this one.
+    pub(crate) fn part_active_twice(&self, id: &ResourceId) -> Option<&Primitive> {
+        let root = self.resources.iter().find(|item| item.primitives().any(|part| part.id == *id))?;
+        root.primitives().find(|part| part.on.len() > 1 && part.blocked == Some(true))
+    }
+
     /// The last failed fencing of a node, if none succeeded after it: by time where known, else by order.
     pub fn failed_fencing(&self, node: &NodeName) -> Option<&FenceEvent> {
         let events = || self.fencing.iter().flatten().filter(|event| event.target == *node);
@@ -87,7 +93,8 @@ impl PacemakerStatus {
                 (Some(done), Some(failed)) if done != failed => done > failed,
                 _ => newer,
             };
-            later && event.status == FenceStatus::Success
+            // An unfencing does not show that the node can be cut off.
+            later && (event.has_fenced() || event.status == FenceStatus::Success && event.action == failed.action)
         });
         (!succeeded && !self.is_overtaken(failed)).then_some(failed)
     }

@@ -3,7 +3,8 @@
 use core::cmp::Reverse;
 use core::time::Duration;
 
-use crate::model::{Cluster, NodeName, Task, Text};
+use crate::model::pacemaker::quotations::{AgentSubject, LineWeight, LogKey, LoggedLine};
+use crate::model::{Cluster, NodeName, ResourceId, Task, Text};
 use crate::wire::{NodeKey, Stamp};
 
 /// How long an error is shown that concerns no finding.
@@ -46,9 +47,20 @@ pub(crate) struct NodeError<'a> {
 impl LoggedError {
     /// `pacemaker-based: error: Disabling CIB disk writes (3 times)`.
     pub(crate) fn quote(&self) -> String {
-        let level = if self.is_error { "error" } else { "warning" };
+        self.line().quote()
+    }
+
+    pub(in crate::model) fn line(&self) -> LoggedLine {
+        let (level, weight) =
+            if self.is_error { ("error", LineWeight::Error) } else { ("warning", LineWeight::Warning) };
         let times = if self.epochs.len() > 1 { format!(" ({} times)", self.epochs.len()) } else { String::new() };
-        format!("{}: {level}: {}{times}", self.program, self.text)
+        LoggedLine::new(&self.program, &format!("{level}: {}{times}", self.text), weight)
+    }
+
+    /// The resource, if its agent has logged this.
+    fn resource(&self) -> Option<ResourceId> {
+        let (_, instance) = self.program.strip_suffix(')')?.split_once('(')?;
+        Some(ResourceId::new(instance))
     }
 
     pub(crate) fn mentions(&self, name: &str) -> bool {
@@ -79,9 +91,39 @@ impl Cluster {
             let mut evidence = self.findings().iter().flat_map(|finding| &finding.evidence);
             error.logged.is_error
                 && now.since(error.last) < RECENT
+                && !self.is_told_by_operation(error)
+                && !self.is_repaired(error)
                 && !evidence.any(|one| one.node == *error.key && one.words == quote.as_str())
         });
         errors
+    }
+
+    /// Whether the runs of its agent were read. They tell which lines belong to a failure, and which are older.
+    pub(crate) fn is_told_by_operation(&self, error: &NodeError<'_>) -> bool {
+        let mut logs = self
+            .failure_details
+            .logs
+            .iter()
+            .filter(|(_, log)| !log.runs.is_empty() && error.last <= log.read_at + ONE_OCCURRENCE);
+        let resource = error.logged.resource().map(|id| LogKey::of_resource(&id, error.node));
+        logs.any(|(key, _)| match &key.subject {
+            AgentSubject::Resource(_) => Some(key) == resource.as_ref(),
+            // Each node tries in turn, with the same result.
+            AgentSubject::Fencing(target) => {
+                error.logged.program.as_str() == "pacemaker-fenced"
+                    && (error.logged.mentions(target) || error.logged.text.contains("] stderr: ["))
+            }
+        })
+    }
+
+    /// Whether the resource of its agent has started since.
+    fn is_repaired(&self, error: &NodeError<'_>) -> bool {
+        let (Some(id), Some(status)) = (error.logged.resource(), &self.state().status) else { return false };
+        let mut starts = status.operations.iter().filter(|done| done.task == Task::Start);
+        starts.any(|done| {
+            done.resource.without_instance() == id.without_instance()
+                && self.by_clock_of(&done.node, done.began_epoch) > error.last
+        })
     }
 
     /// Whether an error has come three times while the cluster stood still, and is due to come again.

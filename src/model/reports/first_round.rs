@@ -15,7 +15,7 @@ impl Cluster {
     }
 
     /// How many resources the status counts, but does not list.
-    pub(in crate::model) fn unlisted_resources(&self) -> usize {
+    pub(crate) fn unlisted_resources(&self) -> usize {
         let source = self.state().source.as_ref().and_then(|(node, _)| self.views().get(node));
         source.map_or(0, |view| view.unlisted_resources)
     }

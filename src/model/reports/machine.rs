@@ -1,6 +1,8 @@
 //! The machine below a node: its load, memory and file systems, the stalls of Corosync, and the errors in its logs.
 
+use core::net::IpAddr;
 use core::time::Duration;
+use std::collections::BTreeMap;
 
 use crate::model::fencing::sbd::SbdReport;
 use crate::model::units::{count, format_seconds, size};
@@ -18,6 +20,8 @@ pub(crate) enum MachineFact {
     Stalls(Vec<Stall>),
     Errors(Result<Vec<super::errors::LoggedError>, Text>),
     DrbdObjection(Option<Text>),
+    CorosyncObjection(Option<Text>),
+    DownCards(BTreeMap<IpAddr, Text>),
     Sbd(SbdReport),
 }
 
@@ -31,6 +35,10 @@ pub(crate) struct MachineReport {
     pub(crate) errors: Option<Result<Vec<super::errors::LoggedError>, Text>>,
     /// Why `drbdadm` refuses its configuration.
     pub(crate) drbd_objection: Option<Text>,
+    /// Why Corosync refuses its configuration. It is asked only while it does not run.
+    pub(crate) corosync_objection: Option<Text>,
+    /// The card of each address that is on a card without a link.
+    pub(crate) down_cards: BTreeMap<IpAddr, Text>,
     pub(crate) sbd: SbdReport,
 }
 
@@ -88,6 +96,8 @@ impl MachineReport {
             MachineFact::Stalls(stalls) => self.stalls = stalls,
             MachineFact::Errors(errors) => self.errors = Some(errors),
             MachineFact::DrbdObjection(objection) => self.drbd_objection = objection,
+            MachineFact::CorosyncObjection(objection) => self.corosync_objection = objection,
+            MachineFact::DownCards(cards) => self.down_cards = cards,
             MachineFact::Sbd(report) => self.sbd = report,
         }
     }

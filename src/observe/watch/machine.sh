@@ -106,8 +106,39 @@ sbd_disks() {
   tell sbd 0 "${text%"$nl"}"
 }
 
+# The addresses on cards that have been in use, and are down. Without such a card, no program is started.
+cards() {
+  local card state sent text=''
+  set +f
+  for card in /sys/class/net/*; do
+    state='' sent=0
+    read -r state <"$card/operstate"
+    [[ $state == *down ]] || continue
+    read -r sent <"$card/statistics/tx_packets"
+    [ "$sent" != 0 ] || continue
+    # A bridge without ports is always down.
+    [ ! -d "$card/brif" ] || compgen -G "$card/brif/*" >/dev/null || continue
+    run cards ip -o address show dev "${card##*/}"
+    text+=${out:+$out$nl}
+  done 2>/dev/null
+  set -f
+  tell cards 0 "${text%"$nl"}"
+}
+
+# Why Corosync does not start. Its test would log an exit, so it gets the file with a last section that turns the log off.
+corosync_file() {
+  local text
+  if [ -n "$well" ] || [ "$UID" != 0 ] || [ ! -r /etc/corosync/corosync.conf ]; then tell refusal 0 ''; return; fi
+  [ "$now" -ge "${refusal_at:-0}" ] || return 0
+  IFS= read -r -d '' text </etc/corosync/corosync.conf
+  run refusal corosync -t -c <(printf '%s\nlogging {\nto_logfile: no\nto_syslog: no\nto_stderr: yes\n}\n' "$text")
+  refusal_at=$((now + slow * 300))
+  if [ $rc = 8 ]; then tell refusal 0 "$err$nl$out"; else tell refusal 0 ''; fi
+}
+
 machine() {
-  [ "$now" -lt "${usage_at:-0}" ] || usage
+  [ "$now" -lt "${usage_at:-0}" ] || { usage; cards; }
+  corosync_file
   [ "$now" -lt "${errors_at:-0}" ] || errors
   [ "$now" -ge "${disks_at:-0}" ] || return 0
   fill_levels

@@ -1,38 +1,60 @@
 //! Reads what the status omits about failures and fencings. A cluster without any gets no command.
 
 use core::time::Duration;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::cib::TIMEOUT;
 use super::{CheckScope, ModelChange, NodeQuery};
 use crate::forecast::whatif;
+use crate::model::chain::ProgramLog;
 use crate::model::equipment::{Asset, AssetKind};
-use crate::model::pacemaker::failure_details::{FailureKey, UnitJournal};
-use crate::model::{Cluster, Failure, NodeName, PacemakerStatus};
-use crate::observe::{journal_argv, read_agent_output, read_journal, read_recorded_operations};
+use crate::model::pacemaker::failure_details::UnitJournal;
+use crate::model::pacemaker::quotations::{AgentLog, AgentSubject, LogKey};
+use crate::model::{Cluster, Failure, NodeName, PacemakerStatus, Rule};
+use crate::observe::{agent_log_argv, journal_argv, read_agent_log, read_journal, read_recorded_operations};
 use crate::session::context::SessionContext;
 use crate::session::effect::NodeJob;
 use crate::session::runs::CommandResult;
-use crate::wire::{RunId, Stamp};
+use crate::wire::{Argv, RunId, Stamp};
 
 /// The least time between two readings for one resource, which can fail many times a second.
 const PAUSE: Duration = Duration::from_secs(5);
 
-/// The journals of further failures are not read, so that the other queries keep their channels.
-const MOST_JOURNALS: usize = 8;
+/// Further logs are not read, so that the other queries keep their channels.
+const MOST_LOGS: usize = 8;
+
+/// How often the lines of an operation that hangs are read, in seconds.
+const REREAD_S: u64 = 30;
 
 #[derive(Debug, Default)]
 pub(super) struct FailureQuery {
-    journals: BTreeMap<FailureKey, JournalRequest>,
+    logs: BTreeMap<LogKey, LogRequest>,
     /// What the operations were last read for.
     gaps: StatusGaps,
     operations_run: Option<RunId>,
 }
 
+/// A log that a finding quotes.
+#[derive(Debug, PartialEq, Eq)]
+struct WantedLog {
+    key: LogKey,
+    /// The time of the event. The log is read again when that changes.
+    occasion: u64,
+    /// It grows while an operation hangs.
+    round: u64,
+    source: LogSource,
+}
+
+#[derive(Debug, PartialEq, Eq)]
+enum LogSource {
+    /// With the command that reads its journal.
+    Unit(Argv),
+    Agent(Option<ProgramLog>),
+}
+
 #[derive(Debug)]
-struct JournalRequest {
-    failure: Failure,
-    is_of_unit: bool,
+struct LogRequest {
+    wanted: WantedLog,
     at: Stamp,
     run: Option<RunId>,
 }
@@ -50,7 +72,7 @@ impl NodeQuery for FailureQuery {
         let status = context.cluster.state().status.clone();
         if let Some(status) = status.filter(|_| context.check_scope != CheckScope::Nothing) {
             self.ask_for_operations(&status, context);
-            self.ask_for_journals(&status, context);
+            self.ask_for_logs(&status, context);
         }
         ModelChange::None
     }
@@ -62,22 +84,25 @@ impl NodeQuery for FailureQuery {
             return ModelChange::Changed;
         }
 
-        let own = self.journals.iter_mut().find(|(_, request)| request.run == Some(run));
-        let Some((key, request)) = own else { return ModelChange::None };
+        let own = self.logs.values_mut().find(|request| request.run == Some(run));
+        let Some(request) = own else { return ModelChange::None };
         request.run = None;
-        let journal = if !request.is_of_unit {
-            read_agent_output(&ended.stdout, &request.failure)
-        } else if ended.exit.success() {
-            Some(read_journal(&ended.stdout))
-        } else {
-            Some(UnitJournal::Unread(ended.error_message().into()))
-        };
-        details.journals.extend(journal.map(|journal| (key.clone(), journal)));
+        let key = request.wanted.key.clone();
+        match &request.wanted.source {
+            LogSource::Agent(own_log) => {
+                let log = read_agent_log(&ended.stdout, &key.subject, own_log.as_ref());
+                details.logs.insert(key, AgentLog { read_at: context.now, ..log });
+            }
+            LogSource::Unit(_) if ended.exit.success() => {
+                drop(details.journals.insert(key, read_journal(&ended.stdout)));
+            }
+            LogSource::Unit(_) => drop(details.journals.insert(key, UnitJournal::Unread(ended.error_message().into()))),
+        }
         ModelChange::Changed
     }
 
     fn is_checking(&self) -> bool {
-        self.operations_run.is_some() || self.journals.values().any(|request| request.run.is_some())
+        self.operations_run.is_some() || self.logs.values().any(|request| request.run.is_some())
     }
 }
 
@@ -95,29 +120,92 @@ impl FailureQuery {
         self.gaps = gaps;
     }
 
-    fn ask_for_journals(&mut self, status: &PacemakerStatus, context: &mut SessionContext) {
+    fn ask_for_logs(&mut self, status: &PacemakerStatus, context: &mut SessionContext) {
         if context.cluster.is_recorded() {
             return;
         }
-        self.journals.retain(|_, request| {
-            request.run.is_some() || status.failures.contains(&request.failure) || context.now.since(request.at) < PAUSE
+        let now = context.now;
+        let wanted = wanted_logs(status, &context.cluster, now);
+        self.logs.retain(|key, request| {
+            let new = wanted.iter().find(|new| new.key == *key);
+            let is_current = match new {
+                Some(new) if new.occasion == request.wanted.occasion => *new == request.wanted,
+                _ => now.since(request.at) < PAUSE,
+            };
+            is_current || request.run.is_some()
         });
-        context.cluster.failure_details.journals.retain(|key, _| self.journals.contains_key(key));
+        let details = &mut context.cluster.failure_details;
+        details.journals.retain(|key, _| self.logs.contains_key(key));
+        // The lines of an operation that hangs stay while they are read again.
+        details.logs.retain(|key, _| wanted.iter().any(|new| new.key == *key));
 
-        for failure in &status.failures {
-            if self.journals.len() < MOST_JOURNALS
-                && !self.journals.contains_key(&failure.key())
-                && let unit = unit_of(failure, status)
-                && let Some(command) = journal_argv(unit.as_ref().map(|unit| unit.name.as_str()), failure)
-                && let Some(node) = context.situation().key_of(&failure.node)
+        for wanted in wanted {
+            if !self.logs.contains_key(&wanted.key)
+                && let Some(node) = context.situation().key_of(&wanted.key.node)
             {
+                let command = match &wanted.source {
+                    LogSource::Unit(command) => command.clone(),
+                    LogSource::Agent(own_log) => agent_log_argv(&wanted.key.subject, wanted.occasion, own_log.as_ref()),
+                };
                 let run = Some(context.run_query(node, NodeJob::Ask(command), TIMEOUT));
-                let request =
-                    JournalRequest { failure: failure.clone(), is_of_unit: unit.is_some(), at: context.now, run };
-                self.journals.insert(failure.key(), request);
+                self.logs.insert(wanted.key.clone(), LogRequest { wanted, at: now, run });
             }
         }
     }
+}
+
+/// The most telling first. Of two with one key, the first counts.
+fn wanted_logs(status: &PacemakerStatus, cluster: &Cluster, now: Stamp) -> Vec<WantedLog> {
+    let plain = |key: LogKey, occasion: u64| WantedLog { key, occasion, round: 0, source: LogSource::Agent(None) };
+    let mut wanted = Vec::new();
+    for event in status.members.iter().filter_map(|member| cluster.standing_fence_failure(&member.name)) {
+        let key = |node: &NodeName| LogKey { subject: AgentSubject::Fencing(event.target.clone()), node: node.clone() };
+        wanted.extend(event.delegate.iter().map(|node| plain(key(node), event.completed_epoch.unwrap_or(0))));
+    }
+    let mut of_failures: Vec<_> =
+        status.failures.iter().filter_map(|failure| log_of(failure, status, cluster)).collect();
+    // A node on which the resource runs shows what a good start writes.
+    let of_good_runs: Vec<_> = of_failures.iter().filter_map(|failed| log_of_good_run(failed, status)).collect();
+    for slow in cluster.problems().iter().filter(|problem| problem.rule == Rule::OperationSlow) {
+        let parts =
+            status.primitives().filter(|part| slow.subject.resource() == Some(&part.id) && part.role.is_moving());
+        for key in parts.filter_map(|part| Some(LogKey::of_resource(&part.id, part.on.first()?))) {
+            let round = now.secs() / REREAD_S;
+            match of_failures.iter_mut().find(|failed| failed.key == key) {
+                Some(failed) => failed.round = round,
+                None => wanted.push(WantedLog { round, ..plain(key, round * REREAD_S) }),
+            }
+        }
+    }
+    wanted.extend(of_failures.into_iter().chain(of_good_runs));
+    let mut keys = BTreeSet::new();
+    wanted.into_iter().filter(|log| keys.insert(log.key.clone())).take(MOST_LOGS).collect()
+}
+
+fn log_of(failure: &Failure, status: &PacemakerStatus, cluster: &Cluster) -> Option<WantedLog> {
+    let mut logs = cluster.readiness().inspection.chains.program_logs.iter();
+    let source = match unit_of(failure, status) {
+        Some(unit) => LogSource::Unit(journal_argv(&unit.name, failure)?),
+        None => LogSource::Agent(logs.find(|log| failure.is_of(&log.primitive)).cloned()),
+    };
+    Some(WantedLog {
+        key: LogKey::of_resource(&failure.resource, &failure.node),
+        occasion: *failure.period()?.start(),
+        round: 0,
+        source,
+    })
+}
+
+fn log_of_good_run(failed: &WantedLog, status: &PacemakerStatus) -> Option<WantedLog> {
+    let (AgentSubject::Resource(id), LogSource::Agent(_)) = (&failed.key.subject, &failed.source) else { return None };
+    let running = status.primitives().filter(|part| part.id == *id && !part.has_failed() && !part.role.is_moving());
+    let node = running.flat_map(|part| &part.on).find(|node| **node != failed.key.node)?;
+    Some(WantedLog {
+        key: LogKey::of_resource(id, node),
+        occasion: failed.occasion,
+        round: 0,
+        source: LogSource::Agent(None),
+    })
 }
 
 impl StatusGaps {

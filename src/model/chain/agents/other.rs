@@ -1,7 +1,7 @@
 //! Any other agent: only its name and the paths in its parameters are known.
 
-use super::{AgentProfile, AgentPurpose};
-use crate::model::chain::known_data_directory;
+use super::{AgentProfile, AgentPurpose, value};
+use crate::model::chain::{ProgramLog, known_data_directory};
 use crate::model::cib::{CibElement, CibSetting, SetKind};
 
 /// A link may be created before its target exists.
@@ -55,6 +55,20 @@ pub(super) fn profile(primitive: CibElement<'_>) -> AgentProfile<'_> {
         },
         ..AgentProfile::new(primitive, purpose)
     }
+}
+
+/// The log that the parameters of an agent name, or their defaults.
+pub(super) fn program_log(primitive: CibElement<'_>) -> Option<ProgramLog> {
+    let or = |name: &str, default| value(primitive, name).map(|text| if text.is_empty() { default } else { text });
+    let (path, user) = match [primitive.class(), primitive.agent()] {
+        ["ocf", "mysql" | "mariadb" | "galera"] => (or("log", "/var/log/mysqld.log")?, or("user", "mysql")?),
+        ["ocf", "pgsql"] => (or("logfile", "")?, or("pgdba", "postgres")?),
+        ["ocf", "anything"] => (or("errlogfile", or("logfile", "")?)?, or("user", "root")?),
+        ["ocf", "tomcat"] => (or("catalina_out", "")?, or("tomcat_user", "root")?),
+        _ => return None,
+    };
+    let is_file = path.starts_with('/') && !path.starts_with("/dev/");
+    is_file.then(|| ProgramLog { primitive: primitive.id().into(), path: path.into(), user: user.into() })
 }
 
 /// Where the packages of a program keep its data, or its pages.

@@ -1,0 +1,259 @@
+//! What an agent has written in each of its runs, from the log of Pacemaker or from `journalctl -o short-iso`.
+//!
+//! The controller logs the start and the result of an operation, and the agent's lines stand between them. A recurring monitor has no
+//! line for its start, and one for its result only if that has changed: there the process id tells the runs apart.
+
+use crate::history::meaning::{Meaning, meaning};
+use crate::log::{Entry, When, file_entry};
+
+/// One run of a resource agent or a fence agent.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Run<'a> {
+    /// `start`, `probe`, `monitor`, or the action of a fencing.
+    pub task: &'a str,
+    /// How it has ended.
+    pub end: RunEnd,
+    /// Its lines of any level and its error output, in their order.
+    pub lines: Vec<Entry<'a>>,
+    processes: Vec<&'a str>,
+    /// Whether the log has its result. A recurring monitor without one is good.
+    is_reported: bool,
+}
+
+/// How a run has ended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[allow(missing_docs, reason = "the names say it")]
+pub enum RunEnd {
+    Good,
+    Failed,
+    /// The log has no result.
+    Open,
+}
+
+const MONITOR: &str = "monitor";
+
+/// Older lines are of an earlier monitor: one that fails can be silent.
+const LONGEST_MONITOR_S: u64 = 180;
+
+impl<'a> Run<'a> {
+    fn new(task: &'a str, end: RunEnd) -> Self {
+        Self { task, end, lines: Vec::new(), processes: Vec::new(), is_reported: false }
+    }
+}
+
+/// The runs of one resource on one node, oldest first.
+pub fn of_resource<'a>(log: &'a str, resource: &str) -> Vec<Run<'a>> {
+    let is_own = |name: &str| name.split(':').next() == Some(resource);
+    let mut runs = Runs::default();
+    for (line, entry) in log.lines().filter_map(|line| Some((line, file_entry(line)?))) {
+        if let Some((_, name)) = entry.program.strip_suffix(')').and_then(|agent| agent.split_once('(')) {
+            if is_own(name) {
+                runs.add(between(line, ")[", "]"), entry);
+            }
+        } else if let Some(output) = Output::of(entry.text).filter(|output| is_own(output.resource)) {
+            let entry = Entry { program: "", level: None, text: output.text, ..entry };
+            match output.process {
+                Some(process) => runs.add(Some(process), entry),
+                None => runs.add_to_ended(entry),
+            }
+        } else {
+            match meaning(&entry) {
+                Some(Meaning::Requested { task, resource, .. }) if is_own(resource) => runs.begin(task),
+                Some(
+                    Meaning::Result { task, resource, result, .. } | Meaning::LocalResult { task, resource, result },
+                ) if is_own(resource) => runs.end(task, result, entry.when),
+                _ => {}
+            }
+        }
+    }
+    runs.all
+}
+
+/// The runs of the fence agents for one target, oldest first.
+pub fn of_fencing<'a>(log: &'a str, target: &str) -> Vec<Run<'a>> {
+    let entries: Vec<Entry<'a>> = crate::log::file(log);
+    let mut runs = Vec::new();
+    for (position, entry) in entries.iter().enumerate() {
+        let Some(Meaning::FenceAgent { target: fenced, failure, .. }) = meaning(entry) else { continue };
+        let Some(process) = between(entry.text, "[", "]").filter(|_| fenced == target) else { continue };
+        let end = if failure.is_some() { RunEnd::Failed } else { RunEnd::Good };
+        let mut run = Run::new(between(entry.text, "'", "'").unwrap_or_default(), end);
+        let mark = format!("[{process}] stderr: [ ");
+        for earlier in entries.iter().take(position) {
+            if let Some((program, text)) = earlier.text.split_once(&mark) {
+                run.lines.push(Entry {
+                    program,
+                    level: None,
+                    text: text.strip_suffix(" ]").unwrap_or(text),
+                    ..*earlier
+                });
+            }
+        }
+        runs.push(run);
+    }
+    runs
+}
+
+#[derive(Default)]
+struct Runs<'a> {
+    all: Vec<Run<'a>>,
+    /// Whether the last run was requested, and has no result yet.
+    is_requested: bool,
+}
+
+impl<'a> Runs<'a> {
+    fn begin(&mut self, task: &'a str) {
+        self.all.push(Run::new(task, RunEnd::Open));
+        self.is_requested = true;
+    }
+
+    fn add(&mut self, process: Option<&'a str>, entry: Entry<'a>) {
+        // A child of an agent can write after the result.
+        let recent = self.all.len().saturating_sub(3)..self.all.len();
+        let known = recent.rev().find(|at| process.is_some_and(|process| self.all[*at].processes.contains(&process)));
+        if known.is_none() && !self.is_requested {
+            self.all.push(Run::new(MONITOR, RunEnd::Good));
+        }
+        let position = known.unwrap_or(self.all.len().saturating_sub(1));
+        if let Some(run) = self.all.get_mut(position) {
+            run.processes.extend(process.filter(|_| known.is_none()));
+            run.lines.push(entry);
+        }
+    }
+
+    /// The controller repeats the error output of a failed run after its result.
+    fn add_to_ended(&mut self, entry: Entry<'a>) {
+        let last = self.all.last_mut().filter(|run| run.lines.iter().all(|known| known.text != entry.text));
+        if let Some(run) = last.filter(|run| run.end == RunEnd::Failed) {
+            run.lines.push(entry);
+        }
+    }
+
+    fn end(&mut self, task: &'a str, result: &str, when: When) {
+        let result = result.to_ascii_lowercase();
+        let end = match result.split(" (").next().unwrap_or_default() {
+            "cancelled" | "pending" => return,
+            "ok" | "promoted" | "master" if !result.contains("(failed)") => RunEnd::Good,
+            "not running" if task == "probe" => RunEnd::Good,
+            _ => RunEnd::Failed,
+        };
+        let was_requested = core::mem::take(&mut self.is_requested);
+        let is_recent = |line: &Entry<'_>| seconds(line.when).abs_diff(seconds(when)) <= LONGEST_MONITOR_S;
+        let is_this = |run: &Run<'_>| {
+            run.task == task && !run.is_reported && (was_requested || run.lines.last().is_some_and(is_recent))
+        };
+        if !self.all.last().is_some_and(is_this) {
+            self.all.push(Run::new(task, end));
+        }
+        if let Some(run) = self.all.last_mut() {
+            (run.end, run.is_reported) = (end, true);
+        }
+    }
+}
+
+/// A line of error output: `db_start_0[463] error output [ TEXT ]` and `db_start_0:463:stderr [ TEXT ]` of the executor, or
+/// `db_start_0@NODE output [ TEXT ]` of the controller.
+struct Output<'a> {
+    resource: &'a str,
+    process: Option<&'a str>,
+    text: &'a str,
+}
+
+impl<'a> Output<'a> {
+    fn of(message: &'a str) -> Option<Self> {
+        let (head, text) = message.split_once(" [ ")?;
+        if !head.ends_with(" output") && !head.ends_with(":stderr") {
+            return None;
+        }
+        let (key, _) = head.split_once(['[', '@']).or_else(|| head.strip_suffix(":stderr")?.rsplit_once(':'))?;
+        let (name, _interval) = key.rsplit_once('_')?;
+        let name = name.strip_suffix("_to").or(name.strip_suffix("_from")).unwrap_or(name);
+        let (resource, _) = name.rsplit_once('_').filter(|(_, task)| *task != "meta-data")?;
+        let process = between(head, "[", "]").or_else(|| head.strip_suffix(":stderr")?.rsplit(':').next());
+        Some(Self { resource, process, text: text.strip_suffix(" ]").unwrap_or(text) })
+    }
+}
+
+/// Good for short distances only.
+fn seconds(when: When) -> u64 {
+    match when {
+        When::Epoch(micros) | When::Boot(micros) => micros / 1_000_000,
+        When::Wall { month, day, micros } => (u64::from(month) * 31 + u64::from(day)) * 86_400 + micros / 1_000_000,
+    }
+}
+
+fn between<'a>(text: &'a str, open: &str, close: &str) -> Option<&'a str> {
+    Some(text.split_once(open)?.1.split_once(close)?.0)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn summary(runs: &[Run<'_>]) -> Vec<String> {
+        let texts = |run: &Run<'_>| run.lines.iter().map(|line| line.text).collect::<Vec<_>>().join(" | ");
+        runs.iter().map(|run| format!("{} {:?}: {}", run.task, run.end, texts(run))).collect()
+    }
+
+    fn log(lines: &str) -> String {
+        let line = |line: &str| match line.trim().split_once(' ') {
+            Some(("agent", rest)) => format!("Jan 01 01:20:19  {rest}\n"),
+            Some((daemon, rest)) => format!("Jan 01 01:20:19.491 n1 pacemaker-{daemon}  [127] (function) \t{rest}\n"),
+            None => String::new(),
+        };
+        lines.lines().map(line).collect()
+    }
+
+    #[test]
+    fn lines_belong_to_the_run_that_wrote_them() {
+        let log = log("controld notice: Requesting local execution of start operation for db on n1 | op_key=db_start_0
+            agent mysql(db)[463]:    INFO: starting
+            agent mysql(db_2)[470]:    INFO: of another resource
+            execd info: db_start_0[463] error output [ a warning ]
+            controld notice: Result of start operation for db on n1: OK | rc=0
+            agent mysql(db)[463]:    INFO: of a child
+            agent mysql(db)[500]:    INFO: all is well
+            agent mysql(db)[510]:    INFO: checking
+            execd info: db_monitor_10000[510] error output [ no [socket] ]
+            controld notice: Result of monitor operation for db on n1: Not running | rc=7
+            controld notice: db_monitor_10000@n1 output [ no [socket] ]
+            controld notice: db_monitor_10000@n1 output [ only here ]
+            controld notice: db_2_monitor_10000@n1 output [ of another resource ]
+            controld notice: Requesting local execution of stop operation for db on n1 | op_key=db_stop_0
+            controld info: Result of monitor operation for db on n1: Cancelled | call=22
+            agent mysql(db)[520]:    INFO: waiting");
+        let expected = [
+            "start Good: starting | a warning | of a child",
+            "monitor Good: all is well",
+            "monitor Failed: checking | no [socket] | only here",
+            "stop Open: waiting",
+        ];
+        assert_eq!(summary(&of_resource(&log, "db")), expected);
+    }
+
+    #[test]
+    fn journal_and_older_executor_are_read() {
+        let log = "2027-01-01T01:20:19+0000 n1 drbd(store)[46]: ERROR: store: Called drbdadm primary\n\
+            2027-01-01T01:20:19+0000 n1 pacemaker-execd[9]:  notice: store_promote_0:46:stderr [ Need access to UpToDate data ]\n\
+            2027-01-01T01:20:19+0000 n1 pacemaker-controld[9]:  notice: Result of monitor operation for store on n1: error";
+        let expected = ["monitor Failed: store: Called drbdadm primary | Need access to UpToDate data"];
+        assert_eq!(summary(&of_resource(log, "store")), expected);
+    }
+
+    #[test]
+    fn silent_monitor_does_not_get_the_lines_of_an_old_one() {
+        let log = "Jan 01 03:00:00  mysql(db)[463]:    WARNING: slow\n\
+            Jan 01 15:00:00.491 n1 pacemaker-controld[7]: notice: Result of monitor operation for db on n1: not running";
+        assert_eq!(summary(&of_resource(log, "db")), ["monitor Good: slow", "monitor Failed: "]);
+    }
+
+    #[test]
+    fn fence_agent_is_known_by_its_process() {
+        let log = log("fenced warning: fence_x[523] stderr: [ first attempt ]
+            fenced warning: fence_x[526] stderr: [ no such plug ]
+            fenced error: Operation 'reboot' [526] targeting n2 using fence-2 returned 1 | call 2 from stonith_admin.522
+            fenced warning: fence_x[530] stderr: [ of another target ]
+            fenced error: Operation 'reboot' [530] targeting n3 using fence-3 returned 1 | call 3 from stonith_admin.529");
+        assert_eq!(summary(&of_fencing(&log, "n2")), ["reboot Failed: no such plug"]);
+    }
+}

@@ -1,0 +1,136 @@
+//! The evidence of one operation: all that its agent wrote in it, less what a good run writes too, and the end of its program's log.
+//!
+//! No rule selects the lines. Their weights only decide which come first where there is little room.
+
+use std::collections::BTreeSet;
+
+use super::failure_details::UnitJournal;
+use crate::model::{Cluster, Failure, NodeName, ResourceId, Text};
+use crate::wire::Stamp;
+
+/// The most lines of a run, and of a program's log.
+const MOST_LINES: usize = 10;
+
+/// Whose agent has run.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum AgentSubject {
+    Resource(ResourceId),
+    /// With its target.
+    Fencing(NodeName),
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct LogKey {
+    pub(crate) subject: AgentSubject,
+    pub(crate) node: NodeName,
+}
+
+/// What one node has logged about one subject.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct AgentLog {
+    /// The oldest first.
+    pub(crate) runs: Vec<AgentRun>,
+    pub(crate) of_program: Vec<LoggedLine>,
+    pub(crate) read_at: Stamp,
+}
+
+#[derive(Debug, Clone)]
+pub(crate) struct AgentRun {
+    pub(crate) task: Text,
+    pub(crate) end: RunEnd,
+    pub(crate) lines: Vec<LoggedLine>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum RunEnd {
+    Good,
+    Failed,
+    Open,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct LoggedLine {
+    /// The program, or the file.
+    pub(crate) writer: Text,
+    pub(crate) text: Text,
+    /// What its repetitions share.
+    pub(crate) shape: String,
+    pub(crate) weight: LineWeight,
+}
+
+/// How much a line tells about a failure.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum LineWeight {
+    Routine,
+    Warning,
+    /// It follows any failure.
+    Closing,
+    /// How the process ended, or which assertion or dependency failed.
+    OfSystemd,
+    Complaint,
+    Error,
+    /// From the end of the program's own log.
+    OfProgram,
+}
+
+impl LoggedLine {
+    pub(crate) fn new(writer: &str, text: &str, weight: LineWeight) -> Self {
+        Self { writer: Text::new(writer), text: Text::new(text), shape: text.to_owned(), weight }
+    }
+
+    /// `mysql(db): no such file`.
+    pub(crate) fn quote(&self) -> String {
+        format!("{}: {}", self.writer, self.text)
+    }
+}
+
+/// At most `most` of some lines, in their order: the heaviest, and of equal ones the first, because later errors follow from it.
+pub(crate) fn heaviest<T>(lines: Vec<T>, most: usize, weight: impl Fn(&T) -> LineWeight) -> Vec<T> {
+    let mut numbered: Vec<_> = lines.into_iter().enumerate().collect();
+    numbered.sort_by_key(|(_, line)| core::cmp::Reverse(weight(line)));
+    numbered.truncate(most);
+    numbered.sort_by_key(|(position, _)| *position);
+    numbered.into_iter().map(|(_, line)| line).collect()
+}
+
+impl LogKey {
+    pub(crate) fn of_resource(resource: &ResourceId, node: &NodeName) -> Self {
+        Self { subject: AgentSubject::Resource(ResourceId::new(resource.without_instance())), node: node.clone() }
+    }
+}
+
+impl Cluster {
+    /// What a failed operation adds to its exit reason.
+    pub(crate) fn quotation_of(&self, failure: &Failure) -> Vec<LoggedLine> {
+        let task = match failure.task.as_deref() {
+            Some("monitor") if failure.interval_ms == Some(0) => "probe",
+            task => task.unwrap_or_default(),
+        };
+        let key = LogKey::of_resource(&failure.resource, &failure.node);
+        let mut lines = self.quotation(&key, |run| run.end == RunEnd::Failed && run.task == task);
+        lines.extend(self.failure_details.journals.get(&key).map(UnitJournal::line));
+        let reason = self.with_exit_reason(failure).reason;
+        lines.retain(|line| reason.as_ref().is_none_or(|reason| !reason.contains(line.text.as_str())));
+        lines
+    }
+
+    /// What the last run of this kind has written.
+    pub(crate) fn quotation(&self, key: &LogKey, is_wanted: impl Fn(&AgentRun) -> bool) -> Vec<LoggedLine> {
+        let logs = &self.failure_details.logs;
+        let Some(log) = logs.get(key) else { return Vec::new() };
+        let mut lines = Vec::new();
+        if let Some(run) = log.runs.iter().rfind(|run| is_wanted(run)) {
+            let all = logs.iter().filter(|(other, _)| other.subject == key.subject).flat_map(|(_, log)| &log.runs);
+            // A stop can succeed, and yet repeat the error of the start before it.
+            let usual = all.filter(|other| other.end == RunEnd::Good).flat_map(|good| {
+                good.lines.iter().filter(|line| good.task == run.task || line.weight == LineWeight::Routine)
+            });
+            let mut known: BTreeSet<&str> = usual.map(|line| line.shape.as_str()).collect();
+            lines.extend(run.lines.iter().filter(|line| known.insert(&line.shape)).cloned());
+        }
+        let mut lines = heaviest(lines, MOST_LINES, |line| line.weight);
+        let mut known = BTreeSet::new();
+        lines.extend(log.of_program.iter().filter(|line| known.insert(&line.shape)).take(MOST_LINES).cloned());
+        lines
+    }
+}
