@@ -1,0 +1,39 @@
+#!/usr/bin/env python3
+"""Breaks one thing of a real server, and looks for the cause in the first lines of `hatui status`. Exits with 1 after a wrong answer."""
+
+import argparse
+import os
+import sys
+import textwrap
+from collections import Counter
+from pathlib import Path
+
+from breakage_proof.trial import Result, all_trials, draw, play
+
+
+def main() -> int:
+    trials = {str(trial): trial for trial in all_trials()}
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("hatui", type=Path)
+    parser.add_argument("trials", nargs="*", metavar="SERVICE:FAULT:NODE", help="such as nginx:garbled:active; default: random ones")
+    parser.add_argument("--first-seed", type=int, default=os.environ.get("HATUI_FIRST_SEED", "0"))
+    parser.add_argument("--seeds", type=int, default=os.environ.get("HATUI_SEEDS", "3"))
+    parser.add_argument("--verbose", action="store_true", help="print the right answers too")
+    arguments = parser.parse_intermixed_args()
+    if unknown := set(arguments.trials) - set(trials):
+        parser.error(f"no such trial: {', '.join(unknown)}; there are: {', '.join(trials)}")
+
+    seeds = range(arguments.first_seed, arguments.first_seed + arguments.seeds)
+    results: Counter[Result] = Counter()
+    for trial in [trials[name] for name in arguments.trials] or map(draw, seeds):
+        result, answer = play(trial, arguments.hatui.resolve())
+        results[result] += 1
+        print(f"{trial}: {result.value}", flush=True)
+        if arguments.verbose or result in (Result.WRONG, Result.FALSE_ALARM):
+            print(textwrap.indent(answer, "    "), flush=True)
+    print(", ".join(f"{number} {result.value}" for result, number in results.items()))
+    return int(bool(results[Result.WRONG] or results[Result.FALSE_ALARM]))
+
+
+if __name__ == "__main__":
+    sys.exit(main())
