@@ -53,7 +53,10 @@ pub(super) fn exporter_has_the_same_series(lab: &Lab) {
     for (series @ (name, _), value) in &theirs {
         let is_optional = name == "pacemaker_migration_threshold" || (name == "pacemaker_fail_count" && *value == 0.0);
         if !name.starts_with("scrape_") && (ours.contains_key(series) || !is_optional) {
-            assert_eq!(ours.get(series), Some(value), "{series:?}");
+            // Each node notes when it has written its own copy, and hatui can read another node than the exporter.
+            let slack = if name == "pacemaker_config_last_change" { 5.0 } else { 0.0 };
+            let own = ours.get(series);
+            assert!(own.is_some_and(|own| (own - value).abs() <= slack), "{series:?}: {own:?}, not {value}");
             compared.insert(name);
         }
     }

@@ -50,8 +50,14 @@ fn answer(terminal: &mut Terminal, node: &str, text: &str) {
     terminal.keys(text);
 }
 
+/// A node that has rebooted can be off again, because it is being fenced.
 fn in_sshd_log(lab: &Lab, node: &str, text: &str) -> usize {
-    lab.run(&["exec", node, "cat", "/var/log/sshd.log"]).matches(text).count()
+    let log = std::cell::OnceCell::new();
+    wait_until("the node is on", || {
+        let output = lab.output(&["exec", node, "cat", "/var/log/sshd.log"]);
+        output.status.success() && log.set(output.stdout).is_ok()
+    });
+    String::from_utf8_lossy(log.get().unwrap()).matches(text).count()
 }
 
 /// The lab's ssh configuration after these lines.
