@@ -121,9 +121,12 @@ def break_active(trial: Trial, hatui: Path) -> tuple[Result, str]:
     # The monitor finds the server dead, and the next start meets the fault.
     kill = f"for name in {trial.service.process}; do pkill -9 -x $name || true; done; while ss -ltn | grep -q :{PORT}; do :; done"
     lab.shell(ACTIVE, f"{kill}\n{trial.fault.script}" if trial.fault.needs_restart else trial.fault.script)
-    if trial.fault.name != "card":
+    if trial.fault.needs_restart:
         lab.wait_for("a failure", has_failed)
     settle()
+    # An agent can look for the program elsewhere.
+    if trial.fault.name == "parameter" and not has_failed() and not was_fenced():
+        return Result.HARMLESS, ""
     if trial.fault.needs_restart and trial.fault.name != "killed" and runs_on(ACTIVE) and not was_fenced():
         return Result.HARMLESS, ""
     answer = answer_afterwards(hatui, since)
