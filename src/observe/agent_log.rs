@@ -18,12 +18,12 @@ const LAST_LINES: usize = 2;
 
 /// `from`: when the operation began at the earliest, in seconds since 1970 by the clock of its node.
 pub(crate) fn agent_log_argv(subject: &AgentSubject, from: u64, own_log: Option<&ProgramLog>) -> Argv {
-    let words = match subject {
+    let selection = match subject {
         AgentSubject::Resource(id) => ["resource", id.without_instance()],
         AgentSubject::Fencing(target) => ["fencing", target.as_str()],
     };
     let file = own_log.into_iter().flat_map(|log| [log.path.as_str(), log.user.as_str()]);
-    node_program("hatui-agent-log", include_str!("agent_log.sh")).args(words).arg(from.to_string()).args(file)
+    node_program("hatui-agent-log", include_str!("agent_log.sh")).args(selection).arg(from.to_string()).args(file)
 }
 
 pub(crate) fn read_agent_log(output: &[u8], subject: &AgentSubject, own_log: Option<&ProgramLog>) -> AgentLog {

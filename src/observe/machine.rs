@@ -152,8 +152,8 @@ fn corosync_objection(output: &str) -> Option<Text> {
 /// From the lines of `ip -o address`: `3: eth1    inet 10.0.0.5/24 …`.
 fn down_cards(output: &str) -> BTreeMap<IpAddr, Text> {
     let entry = |line: &str| {
-        let mut words = line.split_whitespace();
-        let (card, address) = (words.nth(1)?, words.nth(1)?);
+        let mut columns = line.split_whitespace();
+        let (card, address) = (columns.nth(1)?, columns.nth(1)?);
         Some((address.split('/').next()?.parse().ok()?, Text::new(card)))
     };
     output.lines().take(MOST_LINES).filter_map(entry).collect()

@@ -176,8 +176,7 @@ pub(super) fn settle(
         let before = old.iter().find(|known| known.is(finding.rule, &finding.subject));
         for evidence in finding.quotes.iter_mut().map(|quote| &mut quote.line).chain(&mut finding.evidence) {
             let known = before.and_then(|known| {
-                let mut earlier = known.quotes.iter().map(|quote| &quote.line).chain(&known.evidence);
-                earlier.find(|earlier| earlier.node == evidence.node && earlier.words == evidence.words)
+                known.all_evidence().find(|earlier| earlier.node == evidence.node && earlier.words == evidence.words)
             });
             evidence.at = known.map_or(evidence.at, |known| known.at.min(evidence.at));
         }

@@ -69,6 +69,11 @@ impl Problem {
         }
     }
 
+    /// The quotes, and then the other evidence.
+    pub(super) fn all_evidence(&self) -> impl Iterator<Item = &Evidence> {
+        self.quotes.iter().map(|quote| &quote.line).chain(&self.evidence)
+    }
+
     pub(super) fn meaning(self, text: impl AsRef<str>) -> Self {
         Self { meaning: Some(Text::new(text.as_ref())), ..self }
     }
@@ -112,7 +117,7 @@ impl Problem {
             severity: self.severity,
             words: if self.is_ignored { Text::from(format!("ignored: {}", self.title)) } else { self.title.clone() },
             meaning: self.meaning.clone(),
-            evidence: self.quotes.iter().map(|quote| &quote.line).chain(&self.evidence).cloned().collect(),
+            evidence: self.all_evidence().cloned().collect(),
             since: self.since,
             help: self.steps.iter().map(|step| Text::from(step.render(reader))).collect(),
         }
