@@ -3,6 +3,8 @@
 //! The controller logs the start and the result of an operation, and the agent's lines stand between them. A recurring monitor has no
 //! line for its start, and one for its result only if that has changed: there the process id tells the runs apart.
 
+use std::collections::BTreeMap;
+
 use crate::history::meaning::{Meaning, meaning};
 use crate::log::{Entry, When, file_entry};
 
@@ -13,6 +15,10 @@ pub struct Run<'a> {
     pub task: &'a str,
     /// How it has ended.
     pub end: RunEnd,
+    /// The time of its first line.
+    pub began: When,
+    /// The time of its result, or else that of its first line.
+    pub ended: When,
     /// Its lines of any level and its error output, in their order.
     pub lines: Vec<Entry<'a>>,
     processes: Vec<&'a str>,
@@ -35,63 +41,124 @@ const MONITOR: &str = "monitor";
 /// Older lines are of an earlier monitor: one that fails can be silent.
 const LONGEST_MONITOR_S: u64 = 180;
 
+/// Without process ids, lines that are further apart belong to different monitors.
+const PAUSE_IN_RUN_S: u64 = 2;
+
+/// How far before its result the output of a fence agent is searched, in lines.
+const MOST_FENCER_LINES: usize = 300;
+
+/// How long before the last line of Pacemaker its end begins.
+const LAST_MOMENTS_S: u64 = 60;
+
+/// Of daemons that have ended without an error, these last lines count.
+const LAST_LINES: usize = 2;
+
+const ERROR_LEVEL: u8 = 3;
+
 impl<'a> Run<'a> {
-    fn new(task: &'a str, end: RunEnd) -> Self {
-        Self { task, end, lines: Vec::new(), processes: Vec::new(), is_reported: false }
+    fn new(task: &'a str, end: RunEnd, at: When) -> Self {
+        Self { task, end, began: at, ended: at, lines: Vec::new(), processes: Vec::new(), is_reported: false }
     }
+}
+
+/// Whether an agent has written a line, itself or as its error output.
+pub fn is_of_agent(entry: &Entry<'_>) -> bool {
+    resource_of(entry).is_some() || Output::of(entry.text).is_some() || entry.text.contains("] stderr: [ ")
+}
+
+/// An agent logs as `Filesystem(web-fs)`.
+fn resource_of<'a>(entry: &Entry<'a>) -> Option<&'a str> {
+    Some(entry.program.strip_suffix(')')?.split_once('(').filter(|(agent, _)| !agent.is_empty())?.1)
 }
 
 /// The runs of one resource on one node, oldest first.
 pub fn of_resource<'a>(log: &'a str, resource: &str) -> Vec<Run<'a>> {
-    let is_own = |name: &str| name.split(':').next() == Some(resource);
-    let mut runs = Runs::default();
+    let mut all = AllRuns::default();
     for (line, entry) in log.lines().filter_map(|line| Some((line, file_entry(line)?))) {
-        if let Some((_, name)) = entry.program.strip_suffix(')').and_then(|agent| agent.split_once('(')) {
-            if is_own(name) {
-                runs.add(between(line, ")[", "]"), entry);
+        all.add(between(line, ")[", "]"), entry);
+    }
+    all.0.remove(resource).map(|runs| runs.all).unwrap_or_default()
+}
+
+/// The runs of each resource in one log of one node, oldest first.
+pub fn by_resource<'a>(entries: impl IntoIterator<Item = Entry<'a>>) -> BTreeMap<&'a str, Vec<Run<'a>>> {
+    let mut all = AllRuns::default();
+    entries.into_iter().for_each(|entry| all.add(None, entry));
+    all.0.into_iter().map(|(resource, runs)| (resource, runs.all)).collect()
+}
+
+/// The runs of the fence agents for each target, oldest first.
+pub fn by_target<'a>(entries: &[Entry<'a>]) -> BTreeMap<&'a str, Vec<Run<'a>>> {
+    let mut runs: BTreeMap<&str, Vec<Run<'_>>> = BTreeMap::new();
+    for (position, entry) in entries.iter().enumerate().filter(|(_, entry)| entry.text.contains("Operation '")) {
+        let Some(Meaning::FenceAgent { target, failure, .. }) = meaning(entry) else { continue };
+        let Some(process) = between(entry.text, "[", "]") else { continue };
+        let end = if failure.is_some() { RunEnd::Failed } else { RunEnd::Good };
+        let mut run = Run::new(between(entry.text, "'", "'").unwrap_or_default(), end, entry.when);
+        let mark = format!("[{process}] stderr: [ ");
+        for earlier in &entries[position.saturating_sub(MOST_FENCER_LINES)..position] {
+            if let Some((program, text)) = earlier.text.split_once(&mark) {
+                let text = text.strip_suffix(" ]").unwrap_or(text);
+                run.lines.push(Entry { program, level: None, text, ..*earlier });
             }
-        } else if let Some(output) = Output::of(entry.text).filter(|output| is_own(output.resource)) {
+        }
+        runs.entry(target).or_default().push(run);
+    }
+    runs
+}
+
+/// How the daemons of Pacemaker have ended, from the end of their log. It is good only if that says so.
+pub fn of_daemons(log: &str) -> Option<Run<'_>> {
+    let mut lines = crate::log::file(log);
+    lines.retain(|line| line.program.starts_with("pacemaker"));
+    let at = lines.last()?.when;
+    lines.retain(|line| seconds(line.when).abs_diff(seconds(at)) <= LAST_MOMENTS_S);
+    lines.drain(..lines.iter().rposition(|line| meaning(line) == Some(Meaning::Start)).unwrap_or(0));
+    let mut ends = lines.iter().filter_map(meaning);
+    let first_end = ends.find(|line| matches!(line, Meaning::DaemonEnded { .. } | Meaning::ShutdownComplete));
+    if first_end == Some(Meaning::ShutdownComplete) {
+        return Some(Run::new("", RunEnd::Good, at));
+    }
+    let is_grave = |line: &Entry<'_>| {
+        line.level.is_some_and(|level| level <= ERROR_LEVEL)
+            || matches!(meaning(line), Some(Meaning::DaemonEnded { .. }))
+    };
+    if lines.iter().any(is_grave) {
+        lines.retain(is_grave);
+    } else {
+        lines.drain(..lines.len().saturating_sub(LAST_LINES));
+    }
+    Some(Run { lines, ..Run::new("", RunEnd::Failed, at) })
+}
+
+#[derive(Default)]
+struct AllRuns<'a>(BTreeMap<&'a str, Runs<'a>>);
+
+impl<'a> AllRuns<'a> {
+    fn of(&mut self, instance: &'a str) -> &mut Runs<'a> {
+        self.0.entry(instance.split(':').next().unwrap_or(instance)).or_default()
+    }
+
+    /// `process`: that of an agent which logs itself.
+    fn add(&mut self, process: Option<&'a str>, entry: Entry<'a>) {
+        if let Some(resource) = resource_of(&entry) {
+            self.of(resource).add(process, entry);
+        } else if let Some(output) = Output::of(entry.text) {
             let entry = Entry { program: "", level: None, text: output.text, ..entry };
             match output.process {
-                Some(process) => runs.add(Some(process), entry),
-                None => runs.add_to_ended(entry),
+                Some(process) => self.of(output.resource).add(Some(process), entry),
+                None => self.of(output.resource).add_to_ended(entry),
             }
         } else {
             match meaning(&entry) {
-                Some(Meaning::Requested { task, resource, .. }) if is_own(resource) => runs.begin(task),
+                Some(Meaning::Requested { task, resource, .. }) => self.of(resource).begin(task, entry.when),
                 Some(
                     Meaning::Result { task, resource, result, .. } | Meaning::LocalResult { task, resource, result },
-                ) if is_own(resource) => runs.end(task, result, entry.when),
+                ) => self.of(resource).end(task, result, entry.when),
                 _ => {}
             }
         }
     }
-    runs.all
-}
-
-/// The runs of the fence agents for one target, oldest first.
-pub fn of_fencing<'a>(log: &'a str, target: &str) -> Vec<Run<'a>> {
-    let entries: Vec<Entry<'a>> = crate::log::file(log);
-    let mut runs = Vec::new();
-    for (position, entry) in entries.iter().enumerate() {
-        let Some(Meaning::FenceAgent { target: fenced, failure, .. }) = meaning(entry) else { continue };
-        let Some(process) = between(entry.text, "[", "]").filter(|_| fenced == target) else { continue };
-        let end = if failure.is_some() { RunEnd::Failed } else { RunEnd::Good };
-        let mut run = Run::new(between(entry.text, "'", "'").unwrap_or_default(), end);
-        let mark = format!("[{process}] stderr: [ ");
-        for earlier in entries.iter().take(position) {
-            if let Some((program, text)) = earlier.text.split_once(&mark) {
-                run.lines.push(Entry {
-                    program,
-                    level: None,
-                    text: text.strip_suffix(" ]").unwrap_or(text),
-                    ..*earlier
-                });
-            }
-        }
-        runs.push(run);
-    }
-    runs
 }
 
 #[derive(Default)]
@@ -102,8 +169,8 @@ struct Runs<'a> {
 }
 
 impl<'a> Runs<'a> {
-    fn begin(&mut self, task: &'a str) {
-        self.all.push(Run::new(task, RunEnd::Open));
+    fn begin(&mut self, task: &'a str, at: When) {
+        self.all.push(Run::new(task, RunEnd::Open, at));
         self.is_requested = true;
     }
 
@@ -111,8 +178,12 @@ impl<'a> Runs<'a> {
         // A child of an agent can write after the result.
         let recent = self.all.len().saturating_sub(3)..self.all.len();
         let known = recent.rev().find(|at| process.is_some_and(|process| self.all[*at].processes.contains(&process)));
-        if known.is_none() && !self.is_requested {
-            self.all.push(Run::new(MONITOR, RunEnd::Good));
+        let goes_on = self.all.last().filter(|run| !run.is_reported).is_some_and(|run| {
+            let is_recent = |last: &Entry<'_>| seconds(last.when).abs_diff(seconds(entry.when)) <= PAUSE_IN_RUN_S;
+            (process.is_none() || run.processes.is_empty()) && run.lines.last().is_some_and(is_recent)
+        });
+        if known.is_none() && !self.is_requested && !goes_on {
+            self.all.push(Run::new(MONITOR, RunEnd::Good, entry.when));
         }
         let position = known.unwrap_or(self.all.len().saturating_sub(1));
         if let Some(run) = self.all.get_mut(position) {
@@ -143,10 +214,10 @@ impl<'a> Runs<'a> {
             run.task == task && !run.is_reported && (was_requested || run.lines.last().is_some_and(is_recent))
         };
         if !self.all.last().is_some_and(is_this) {
-            self.all.push(Run::new(task, end));
+            self.all.push(Run::new(task, end, when));
         }
         if let Some(run) = self.all.last_mut() {
-            (run.end, run.is_reported) = (end, true);
+            (run.end, run.ended, run.is_reported) = (end, when, true);
         }
     }
 }
@@ -254,6 +325,30 @@ mod tests {
             fenced error: Operation 'reboot' [526] targeting n2 using fence-2 returned 1 | call 2 from stonith_admin.522
             fenced warning: fence_x[530] stderr: [ of another target ]
             fenced error: Operation 'reboot' [530] targeting n3 using fence-3 returned 1 | call 3 from stonith_admin.529");
-        assert_eq!(summary(&of_fencing(&log, "n2")), ["reboot Failed: no such plug"]);
+        assert_eq!(summary(&by_target(&crate::log::file(&log))["n2"]), ["reboot Failed: no such plug"]);
+    }
+
+    #[test]
+    fn monitors_without_process_ids_are_divided_by_pauses() {
+        let log = "Jan 01 03:00:00  mysql(db)[1]:    INFO: all is well\n\
+            Jan 01 03:00:10  mysql(db)[2]:    INFO: checking\n\
+            Jan 01 03:00:11  mysql(db)[2]:    INFO: no answer\n\
+            Jan 01 03:00:11.491 n1 pacemaker-controld[7]: notice: Result of monitor operation for db on n1: not running";
+        let expected = ["monitor Good: all is well", "monitor Failed: checking | no answer"];
+        assert_eq!(summary(&by_resource(crate::log::file(log))["db"]), expected);
+    }
+
+    #[test]
+    fn end_of_the_daemons_is_good_only_by_their_own_word() {
+        let end = |lines: &[&str]| {
+            let log: String = lines.iter().map(|line| format!("Jan 01 01:20:19 n1 pacemakerd[7]: {line}\n")).collect();
+            summary(&Vec::from_iter(of_daemons(&log))).concat()
+        };
+        let (complete, fatal) =
+            ("notice: Shutdown complete", "warning: Shutting cluster down because crmd[9] had fatal failure");
+        assert_eq!(end(&[]), "");
+        assert_eq!(end(&[fatal, "notice: Starting Pacemaker 3.0.0", complete]), " Good: ");
+        assert_eq!(end(&[fatal, complete]), " Failed: Shutting cluster down because crmd[9] had fatal failure");
+        assert_eq!(end(&["info: one", "info: two", "info: three"]), " Failed: two | three");
     }
 }

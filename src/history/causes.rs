@@ -7,7 +7,7 @@ use core::time::Duration;
 
 use super::changes::ChangeOrigin;
 use super::occurrence::{
-    AbortTrigger, AgentCall, CallTask, LoggedAction, NodeNews, Occurrence, OccurrenceKind, SchedulingNews,
+    AbortTrigger, AgentCall, CallTask, LoggedAction, NodeNews, Occurrence, OccurrenceKind, PlannedVerb, SchedulingNews,
     end_of_second,
 };
 use super::runs::{InputNumber, SchedulerRun, is_same_input};
@@ -110,6 +110,13 @@ impl<'a> CallQuestion<'a> {
             Some(last) => self.cause_of_run(last, self.link_without_plan(last)),
             None => self.by_time("the records lack the scheduler's run"),
         }
+    }
+
+    /// The collective resource for which the scheduler restarts this instance of a clone: `required base-clone running`.
+    pub(super) fn restarted_with(&self) -> Option<&'a str> {
+        let plan = self.plan_in(&self.runs()[self.first_run_with_plan()?])?;
+        let reason = plan.reason.as_ref().filter(|_| plan.is_instance && plan.verb == PlannedVerb::Restart)?;
+        reason.strip_prefix("required ")?.strip_suffix(" running")
     }
 
     fn runs(&self) -> &'a [SchedulerRun] {

@@ -15,11 +15,14 @@ use crate::wire::{Argv, Stamp};
 /// The most output of a node, in bytes.
 const MOST_OUTPUT: usize = 256 << 20;
 
+/// One of these is in each line of an agent whose level is no phrase already.
+const OF_AGENTS: [&str; 3] = ["INFO:", "output [ ", "stderr [ "];
+
 pub(crate) fn argv(nonce: &str, sudo: bool, period: Period) -> Argv {
     let times = [period.first_record(), period.last_record()].map(|at| at.secs().to_string());
     let program =
         root_program("hatui-history", concat!(include_str!("../observe/prelude.sh"), include_str!("collect.sh")), sudo);
-    let filter = [meaning::phrases().join("\n"), meaning::programs().join("|")];
+    let filter = [[meaning::phrases(), OF_AGENTS.to_vec()].concat().join("\n"), meaning::programs().join("|")];
     program.arg(nonce).args(times).args(filter).arg(SECRET_WORDS.join("|")).arg(secret_pattern())
 }
 

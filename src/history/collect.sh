@@ -106,8 +106,18 @@ wanted() {
       mark = " [100 such lines]"
       return (counts[shape] - 50) % 100
     }
+    # A monitor can write the same every few seconds.
+    function is_routine_of_agent(    hour, shape) {
+      hour = substr($0, 1, index($0, ":"))
+      if (hour != last_hour) split("", repetitions)
+      last_hour = hour
+      shape = $0
+      gsub(/[0-9]+/, "", shape)
+      return ++repetitions[shape] > 8
+    }
     BEGIN { secret_pair = "(setting|doing [a-z]+) ([^ =[]*(" secrets ")[^ =[]*|pin)[=[]" }
     { mark = "" }
+    /\)(\[[0-9]+\])?: +INFO:|info: [^ ]+( error output|:stderr) \[ / && is_routine_of_agent() { next }
     bar = index($0, "| ") { $0 = substr($0, 1, bar - 1 - (substr($0, bar - 1, 1) == " ")) }
     !/Result of |Requesting local |ransition|Setting |Actions: |\* |state is now|membership| fence|Operation |drbd.*->/ && is_surplus() { next }
     # XML is a part of the CIB, with its secrets.
@@ -141,7 +151,7 @@ unpacked() {
 say 'log journal'
 journal --system | first_time
 IFS='|' read -ra identifiers <<<"$programs"
-journal --since "@$since" --until "@$until" "${identifiers[@]/#/SYSLOG_IDENTIFIER=}" | wanted
+journal --since "@$since" --until "@$until" "${identifiers[@]/#/SYSLOG_IDENTIFIER=}" + _SYSTEMD_UNIT=pacemaker.service | wanted
 # Resource agents have no fixed identifier, and the level of a line of Corosync is only in its priority.
 say 'log journal (warnings)'
 journal --since "@$since" --until "@$until" -p warning |

@@ -24,6 +24,8 @@ pub(crate) struct Coverage {
     /// The nodes whose logs lack much of the remaining time.
     pub(crate) unlogged: Vec<NodeName>,
     lacks_nodes: bool,
+    /// Whether a file or a node could not be read.
+    has_unread: bool,
     length: Duration,
 }
 
@@ -35,6 +37,7 @@ impl Coverage {
             missing,
             unlogged: blind_spots.nodes_without_log(&covered),
             lacks_nodes: blind_spots.lacks_nodes,
+            has_unread: !records.gaps.is_empty(),
             length: period.length(),
         }
     }
@@ -55,7 +58,9 @@ impl Coverage {
         let nodes = list(&self.unlogged.iter().map(NodeName::as_str).collect::<Vec<_>>());
         let nodes = if nodes.is_empty() && self.lacks_nodes { "the other nodes".to_owned() } else { nodes };
         if self.is_complete() {
-            return "The records cover the whole period.".to_owned();
+            let rest =
+                if self.has_unread { "span the period, but some were not read" } else { "cover the whole period" };
+            return format!("The records {rest}.");
         }
         if self.missing.is_empty() {
             return format!("The records span the period, but lack logs of {nodes}: downtimes can be missing.");

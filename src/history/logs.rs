@@ -2,9 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use hatui_parsers::agent_runs::is_of_agent;
 use hatui_parsers::history::meaning::{Meaning, date_of_failure, meaning};
 use hatui_parsers::history::{LogLine, WrittenTime};
-use hatui_parsers::log::without_details;
+use hatui_parsers::log::{Entry, When, without_details};
 
 use super::calendar::{approximate, rough_seconds};
 use crate::observe::messages::shape;
@@ -27,6 +28,9 @@ const INFO_LEVEL: u8 = 6;
 /// The warnings of one minute from which a repetition is only counted.
 const FLOOD: usize = 10;
 
+/// How often in an hour the same routine line of an agent is kept. A monitor can write it every few seconds.
+const MOST_REPETITIONS: usize = 8;
+
 /// A file has several parts if the host in its lines changes, as from `localhost`.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct LogName {
@@ -34,7 +38,7 @@ pub(super) struct LogName {
     pub(super) part: usize,
 }
 
-/// The lines with a meaning, and the times that tell what the log covers: its ends, and those of each silence, boot and step back.
+/// The lines with a meaning or of an agent, and the times that tell what the log covers: its ends, and those of each silence, boot and step back.
 #[derive(Debug, Default)]
 pub(super) struct RecordedLog {
     pub(super) lines: Vec<KeptLine>,
@@ -45,6 +49,14 @@ pub(super) struct RecordedLog {
     /// Whether it was joined from files that overlap.
     pub(super) has_copies: bool,
     warnings: MinuteOfWarnings,
+    agents: HourOfAgents,
+}
+
+#[derive(Debug, Default)]
+struct HourOfAgents {
+    hour: u64,
+    /// By the shape of a line.
+    counts: BTreeMap<String, usize>,
 }
 
 #[derive(Debug, Default)]
@@ -73,6 +85,14 @@ pub(super) struct KeptLine {
 pub(super) struct DatedLine<'a, Time> {
     pub(super) at: Time,
     pub(super) message: Option<Meaning<'a>>,
+    pub(super) kept: Option<&'a KeptLine>,
+}
+
+impl<'a> DatedLine<'a, Stamp> {
+    pub(super) fn entry(&self) -> Option<Entry<'a>> {
+        let kept = self.kept.filter(|kept| kept.has_meaning())?;
+        Some(Entry { when: When::Epoch(self.at.micros()), program: &kept.program, level: kept.level, text: &kept.text })
+    }
 }
 
 impl KeptLine {
@@ -105,7 +125,7 @@ impl KeptLine {
             let age = date_of_failure(&self.text).map(|date| rough_seconds(date).abs_diff(rough_seconds(self.time)));
             *is_recent = age.is_some_and(|age| age <= RECENT_FAILURE.as_secs());
         }
-        DatedLine { at: self.time, message }
+        DatedLine { at: self.time, message, kept: Some(self) }
     }
 }
 
@@ -122,7 +142,7 @@ impl RecordedLog {
         self.lines.extend(self.end.take().filter(|_| is_beginning).map(KeptLine::only_time));
         // These are most lines in the file of Pacemaker, and none has a meaning.
         let is_routine = line.program == "pacemaker-based" && line.level == Some(INFO_LEVEL);
-        if !is_routine && meaning(&line.entry()).is_some_and(|meaning| !self.count_repetition(line.time, meaning)) {
+        if !is_routine && self.is_news(line) {
             self.lines.push(KeptLine {
                 time: line.time,
                 program: line.program.into(),
@@ -137,6 +157,22 @@ impl RecordedLog {
             self.end = Some(line.time);
         }
         self.lines[count_before..].iter().map(|kept| LINE_OVERHEAD + (kept.program.len() + kept.text.len()) * 2).sum()
+    }
+
+    fn is_news(&mut self, line: LogLine<'_>) -> bool {
+        if let Some(meaning) = meaning(&line.entry()) {
+            return !self.count_repetition(line.time, meaning);
+        }
+        if !is_of_agent(&line.entry()) {
+            return false;
+        }
+        let hour = rough_seconds(line.time) / 3600;
+        if hour != self.agents.hour {
+            self.agents = HourOfAgents { hour, ..HourOfAgents::default() };
+        }
+        let count = self.agents.counts.entry(shape(line.program, line.text)).or_default();
+        *count += 1;
+        *count <= MOST_REPETITIONS
     }
 
     /// Notes that the line which was just added is cut off. Returns the bytes that this costs.
@@ -164,7 +200,7 @@ impl RecordedLog {
 
     /// After the last line of a file. `journalctl -r` prints the newest line first.
     pub(super) fn finish(&mut self) {
-        self.warnings = MinuteOfWarnings::default();
+        (self.warnings, self.agents) = Default::default();
         self.lines.extend(self.end.take().map(KeptLine::only_time));
         let steps =
             self.lines.windows(2).map(|pair| rough_seconds(pair[1].time).cmp(&rough_seconds(pair[0].time)) as i64);
@@ -179,7 +215,7 @@ impl RecordedLog {
     }
 
     pub(super) fn entries(&self) -> impl DoubleEndedIterator<Item = DatedLine<'_, WrittenTime>> {
-        self.lines.iter().map(KeptLine::dated).chain(self.end.map(|at| DatedLine { at, message: None }))
+        self.lines.iter().map(KeptLine::dated).chain(self.end.map(|at| DatedLine { at, message: None, kept: None }))
     }
 
     /// The entries of the lines that contain one of some texts. The others are not parsed.

@@ -20,6 +20,7 @@
 //! - **A wording is one row** in `parsers/src/history/meaning`; the filter on the nodes is made from the same rows.
 //!   `log_reader` reads each line with its neighbours. A warning without a row is kept: `warnings.rs` folds it and
 //!   gives it to an incident.
+//! - **An operation is quoted by its run** (`quotations.rs`), with the reader and the selection that `status` uses.
 //! - **Files are known by content.** `runtime/history/files` unpacks them and finds log lines and XML. After the last
 //!   file, `intake` gives each log to its node. `calendar.rs` has the evidence for year and zone. `intake/pasted.rs`
 //!   joins wrapped lines, and `intake/copies.rs` drops copies.
@@ -52,6 +53,7 @@ mod occurrence;
 mod older_tools;
 mod period;
 mod presence;
+mod quotations;
 mod recorded_time;
 mod records;
 mod repeats;
@@ -83,7 +85,7 @@ pub(crate) use period::{Period, moment};
 pub(crate) use presence::{AwayReason, TimeAway};
 pub(crate) use recorded_time::TimeShift;
 pub(crate) use records::{Records, SavedCib};
-pub(crate) use story::{CauseCertainty, Incident, Redundancy, Sentence};
+pub(crate) use story::{CauseCertainty, Incident, PastQuote, Redundancy, Sentence};
 pub(crate) use totals::{LaneState, ServiceTotal};
 pub(crate) use warnings::FoldedWarning;
 
@@ -153,6 +155,7 @@ impl History {
         let warnings = warnings::distribute(&timeline.warnings, &mut incidents, &(since..=until));
         incidents.iter_mut().for_each(repeats::fold_story);
         let outside = incidents.extract_if(.., |incident| !incident.touches(&(since..=until))).collect();
+        incidents.iter_mut().for_each(|incident| timeline.agent_runs.quote(incident));
         let mut history = Self {
             cluster: timeline.cluster.clone(),
             is_simulated: false,

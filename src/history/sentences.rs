@@ -47,6 +47,14 @@ impl FirstCause {
         );
         let fenced = clauses.fenced_for_stop.iter();
         text.extend(fenced.map(|(node, resource)| format!("; {node} was fenced, because {resource} failed to stop")));
+        for (node, reason) in &clauses.unfenced {
+            let reason = reason.as_ref().map(|reason| format!(": {reason}")).unwrap_or_default();
+            text.extend(["; the fencing of ", node.as_str(), " failed", &reason]);
+        }
+        let restarts = clauses.restarted_with.iter();
+        text.extend(
+            restarts.map(|(clone, first)| format!("; {clone} restarted with {first}, as without interleave=true")),
+        );
         text.extend(clauses.has_lost_quorum.then_some("; the cluster lost quorum"));
         text.extend((clauses.repeats > 0).then(|| format!("; {} times", clauses.repeats + 1)));
         if clauses.ran_twice.is_empty() {

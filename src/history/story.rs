@@ -1,10 +1,11 @@
 //! An incident in words.
 
 use core::time::Duration;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::occurrence::{CallTask, RecordName};
 use super::{FoldedWarning, ServiceDowntime};
+use crate::model::pacemaker::quotations::{AgentSubject, LoggedLine};
 use crate::model::{NodeName, Text};
 use crate::wire::Stamp;
 
@@ -21,6 +22,8 @@ pub(crate) struct Incident {
     pub(crate) phases: Vec<(&'static str, Stamp)>,
     /// Whether the scheduler decided to interrupt a service, and the records lack the result.
     pub(super) has_open_plan: bool,
+    /// The resources and the fencings that have failed in it.
+    pub(super) failed: BTreeSet<AgentSubject>,
     pub(crate) redundancy: Redundancy,
     /// The warnings in the logs of its time that the story does not tell.
     pub(crate) warnings: Vec<FoldedWarning>,
@@ -37,6 +40,16 @@ pub(crate) struct FirstCause {
     pub(crate) certainty: CauseCertainty,
     /// What shows the cause, or why it is not certain; `None`: a line of the story states it.
     pub(crate) evidence: Option<Text>,
+    /// What the agents wrote in the operations that failed or were interrupted.
+    pub(crate) quotes: Vec<PastQuote>,
+}
+
+#[derive(Debug, Clone)]
+pub(crate) struct PastQuote {
+    /// When its operation began.
+    pub(crate) at: Stamp,
+    pub(crate) line: LoggedLine,
+    pub(crate) source: RecordName,
 }
 
 /// What further records add to a cause. [`FirstCause::text`] words it.
@@ -49,6 +62,10 @@ pub(super) struct CauseClauses {
     pub(super) ran_because: Option<(CallTask, Text)>,
     /// The node that was fenced in its course, and the resource that had failed to stop there.
     pub(super) fenced_for_stop: Option<(NodeName, Text)>,
+    /// The nodes whose last fencing in it has failed, with the reason if a log has it.
+    pub(super) unfenced: BTreeMap<NodeName, Option<Text>>,
+    /// The clones that restarted on all nodes, each with the clone that it follows.
+    pub(super) restarted_with: BTreeMap<Text, Text>,
     pub(super) has_lost_quorum: bool,
     /// How often the same happened again.
     pub(super) repeats: usize,
@@ -156,6 +173,7 @@ impl FirstCause {
             clauses: CauseClauses::default(),
             certainty: CauseCertainty::Certain,
             evidence: None,
+            quotes: Vec::new(),
         }
     }
 }

@@ -234,3 +234,71 @@ fn failed_stop_that_turns_a_shutdown_into_a_fencing_is_in_the_cause() {
     let causes: Vec<_> = history.incidents.iter().map(|incident| incident.cause.text()).collect();
     assert_eq!(causes, ["Pacemaker on a was asked to stop; a was fenced, because db failed to stop"]);
 }
+
+fn quotes(incident: &Incident) -> Vec<String> {
+    incident.cause.quotes.iter().map(|quote| quote.line.quote()).collect()
+}
+
+#[test]
+fn failed_start_is_quoted_without_what_a_good_one_writes() {
+    let history = history(
+        &["2026-05-04T12:00:00"],
+        "2026-05-04T12:00:05Z a pacemaker-controld[2]: notice: Requesting local execution of start operation for db on a
+         2026-05-04T12:00:06Z a pgsql(db)[5]: WARNING: each start says this
+         2026-05-04T12:00:06Z a pgsql(db)[5]: INFO: port 5432 is taken
+         2026-05-04T12:00:07Z a pacemaker-controld[2]: notice: Result of start operation for db on a: error
+         2026-05-04T12:00:08Z b pacemaker-controld[2]: notice: Requesting local execution of start operation for db on b
+         2026-05-04T12:00:09Z b pgsql(db)[5]: WARNING: each start says this
+         2026-05-04T12:00:09Z b pacemaker-controld[2]: notice: Result of start operation for db on b: ok",
+    );
+    assert_eq!(quotes(&history.incidents[0]), ["pgsql(db): port 5432 is taken"]);
+}
+
+#[test]
+fn pacemaker_that_ends_during_an_operation_was_not_asked_to() {
+    let history = history(
+        &["2026-05-04T12:00:00"],
+        "2026-05-04T12:00:05Z a pacemaker-controld[2]: notice: Requesting local execution of stop operation for db on a
+         2026-05-04T12:00:06Z a Filesystem(db)[5]: INFO: sending signal TERM to: pacemakerd
+         2026-05-04T12:00:06Z a pacemakerd[1]: notice: Shutting down Pacemaker",
+    );
+    assert_eq!(history.incidents[0].cause.text(), "Pacemaker on a ended during the stop of db");
+    assert_eq!(quotes(&history.incidents[0]), ["Filesystem(db): sending signal TERM to: pacemakerd"]);
+}
+
+#[test]
+fn failed_fencing_is_in_the_cause_with_the_words_of_its_agent() {
+    let history = history(
+        &[],
+        "2026-05-04T12:00:05Z b pacemaker-fenced[2]: notice: Client stonith_admin.4 wants to fence (reboot) a using any device
+         2026-05-04T12:00:06Z b pacemaker-fenced[2]: warning: fence_x[7] stderr: [ no such plug ]
+         2026-05-04T12:00:06Z b pacemaker-fenced[2]: error: Operation 'reboot' [7] targeting a using pdu returned 1
+         2026-05-04T12:00:06Z b pacemaker-fenced[2]: error: Operation 'reboot' targeting a by b for stonith_admin.4@b: Error occurred",
+    );
+    let incident = &history.incidents[0];
+    assert_eq!(incident.cause.text(), "stonith_admin on b asked to fence a; the fencing of a failed: Error occurred");
+    assert_eq!(quotes(incident), ["fence_x: no such plug"]);
+}
+
+#[test]
+fn split_with_nodes_without_logs_is_one_incident() {
+    let history = history(
+        &[],
+        "2026-05-04T12:00:05Z a pacemaker-controld[2]: notice: Node d state is now lost
+         2026-05-04T12:00:05Z a pacemaker-controld[2]: notice: Node b state is now lost
+         2026-05-04T12:00:05Z b pacemaker-controld[2]: notice: Node a state is now lost
+         2026-05-04T12:00:05Z b pacemaker-controld[2]: notice: Node c state is now lost",
+    );
+    let kinds: Vec<_> = history.incidents.iter().map(|incident| incident.cause.kind).collect();
+    assert_eq!(kinds, [IncidentKind::ClusterSplit]);
+}
+
+#[test]
+fn monitor_that_ends_with_an_error_is_read_in_the_wording_of_old_versions() {
+    let history = history(
+        &[],
+        "2026-05-04T12:00:05Z a crmd[2]: error: process_lrm_event: Operation db_monitor_60000 (node=a, call=9, status=4) Error
+         2026-05-04T12:00:06Z a crmd[2]: notice: process_lrm_event: Operation db_stop_0: ok (node=a, call=11, rc=0)",
+    );
+    assert_eq!(history.incidents[0].cause.text(), "the monitor of db failed on a: Error");
+}

@@ -13,6 +13,7 @@ use super::holes::LogHoles;
 use super::inputs::InputReader;
 use super::maintenance::MaintenanceScope;
 use super::occurrence::{CallTask, NodeNews, Occurrence, OccurrenceKind, end_of_second};
+use super::quotations::PastRuns;
 use super::runs::SchedulerRuns;
 use super::uptime::PastService;
 use super::warnings::LoggedWarning;
@@ -49,6 +50,8 @@ pub(super) struct Timeline {
     /// Oldest first.
     pub(super) occurrences: Vec<Occurrence>,
     pub(super) warnings: Vec<LoggedWarning>,
+    pub(super) agent_runs: PastRuns,
+    pub(super) fence_failures: Vec<log_reader::FenceFailure>,
     pub(super) services: Vec<(Stamp, Vec<PastService>)>,
     pub(super) runs: SchedulerRuns,
     /// The times of the scheduler inputs.
@@ -127,6 +130,8 @@ impl Timeline {
             if log.lines.iter().any(|line| matches!(line.message, Some(Meaning::Initiated { .. }))) {
                 self.initiators.insert(node.clone());
             }
+            self.agent_runs.add_log(&log.lines, &log.source);
+            self.fence_failures.append(&mut content.fence_failures);
             self.fence_devices.append(&mut content.fence_devices);
             self.logged.entry(node.clone()).or_default().extend(times);
             self.warnings.append(&mut content.warnings);

@@ -43,8 +43,17 @@ pub(crate) struct ProgramLog {
 pub(crate) struct Holding {
     pub(crate) primitive: ResourceId,
     pub(crate) claim: Claim,
-    /// Whether the stop fails while a program uses that, instead of killing the program.
-    pub(crate) spares_programs: bool,
+    pub(crate) kills: KilledPrograms,
+}
+
+/// The programs that the stop of a mount kills.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum KilledPrograms {
+    /// The stop fails while a program uses the mount.
+    None,
+    OfMount,
+    /// Of a bind mount, also those that use other parts of its file system.
+    OfFileSystem,
 }
 
 impl Chains {

@@ -1,7 +1,7 @@
 //! The lines of agents and of their programs: the program that reads them on a node, and its output → the model's types.
 
 use hatui_parsers::agent_runs::{self, Run};
-use hatui_parsers::log::{Entry, When};
+use hatui_parsers::log::{self, Entry, When};
 
 use super::journal::weight;
 use super::messages::{public_message, shape};
@@ -11,6 +11,7 @@ use crate::model::chain::ProgramLog;
 use crate::model::pacemaker::quotations::{AgentLog, AgentRun, AgentSubject, LineWeight, LoggedLine, RunEnd};
 use crate::wire::Argv;
 
+const DENIED_MARK: &str = "@hatui-denied\n";
 const FILE_MARK: &str = "\n@hatui-file\n";
 
 /// Of a program's log without an error, these last lines count.
@@ -21,6 +22,7 @@ pub(crate) fn agent_log_argv(subject: &AgentSubject, from: u64, own_log: Option<
     let selection = match subject {
         AgentSubject::Resource(id) => ["resource", id.without_instance()],
         AgentSubject::Fencing(target) => ["fencing", target.as_str()],
+        AgentSubject::Daemons => ["daemons", "pacemakerd"],
     };
     let file = own_log.into_iter().flat_map(|log| [log.path.as_str(), log.user.as_str()]);
     node_program("hatui-agent-log", include_str!("agent_log.sh")).args(selection).arg(from.to_string()).args(file)
@@ -31,16 +33,20 @@ pub(crate) fn read_agent_log(output: &[u8], subject: &AgentSubject, own_log: Opt
     let (log, file) = output.split_once(FILE_MARK).unwrap_or((&output, ""));
     let runs = match subject {
         AgentSubject::Resource(id) => agent_runs::of_resource(log, id.without_instance()),
-        AgentSubject::Fencing(target) => agent_runs::of_fencing(log, target),
+        AgentSubject::Fencing(target) => {
+            agent_runs::by_target(&log::file(log)).remove(target.as_str()).unwrap_or_default()
+        }
+        AgentSubject::Daemons => agent_runs::of_daemons(log).into_iter().collect(),
     };
     AgentLog {
-        runs: runs.iter().map(run).collect(),
+        runs: runs.iter().map(agent_run).collect(),
         of_program: own_log.map(|log| last_errors(&log.path, file)).unwrap_or_default(),
+        is_denied: log.starts_with(DENIED_MARK),
         ..AgentLog::default()
     }
 }
 
-fn run(run: &Run<'_>) -> AgentRun {
+pub(crate) fn agent_run(run: &Run<'_>) -> AgentRun {
     let end = match run.end {
         agent_runs::RunEnd::Good => RunEnd::Good,
         agent_runs::RunEnd::Failed => RunEnd::Failed,

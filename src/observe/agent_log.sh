@@ -2,7 +2,8 @@
 # Prints what agents have written on this node. Changes nothing.
 #   hatui-agent-log resource NAME FROM [FILE USER]   the lines about a resource; FILE is the log of its program, which runs as USER
 #   hatui-agent-log fencing TARGET FROM              the lines of the fence agents
-# FROM is in seconds since 1970. The end of FILE follows the line `@hatui-file`.
+#   hatui-agent-log daemons NAME FROM                the last lines of Pacemaker, unless a process NAME still runs
+# FROM is in seconds since 1970. The end of FILE follows the line `@hatui-file`. `@hatui-denied` says that no log is readable.
 exec </dev/null 2>/dev/null
 kind=$1 name=$2 from=$3 file=${4-} user=${5-}
 renice 10 $$ >/dev/null
@@ -15,7 +16,11 @@ all_lines() {
     journalctl -q --all --no-pager -o short-iso -u pacemaker -u pacemaker_remote --since="@$((from - 3600))"
   fi
 }
-if [ "$kind" = fencing ]; then
+[ -r $log ] || [ -n "$(journalctl -q --system -n 1)" ] || [ "$UID" = 0 ] || echo @hatui-denied
+if [ "$kind" = daemons ]; then
+  pgrep -x "$name" >/dev/null || all_lines | tail -n 400 | tail -c 60000
+  exit 0
+elif [ "$kind" = fencing ]; then
   set -- -e '] stderr: [' -e "Operation '"
 else
   set -- -e "($name)[" -e "($name:" -e " operation for $name on " -e ": ${name}_"

@@ -2,6 +2,7 @@
 
 use core::time::Duration;
 
+use hatui_parsers::agent_runs::{self, RunEnd};
 use hatui_parsers::frame::{Bounds, Frame, Item, Nonce, WatchFrames};
 use hatui_parsers::log::{self, Entry, When};
 
@@ -26,19 +27,19 @@ pub fn read_logs(nonce: &str, output: &[u8]) -> NodeLog {
     let mut node_log = NodeLog::default();
     let Ok(nonce) = Nonce::new(nonce) else { return node_log };
     let mut clock = QueryClock::default();
-    let mut parts: Vec<(String, String)> = Vec::new();
+    let mut parts: Vec<LogPart> = Vec::new();
     let mut frames = WatchFrames::new(&nonce, Bounds::default());
     frames.push(output);
     while let Some(item) = frames.next() {
         match item {
             Item::Frame(frame) => match frame.kind.as_str() {
                 "hello" => clock = QueryClock::from_hello(&frame),
-                "part" => parts.push((frame.text("how").unwrap_or_default().to_owned(), String::new())),
+                "part" => parts.push(LogPart { head: frame, lines: String::new() }),
                 "denied" => node_log.denied.extend(frame.text("of").map(Text::new)),
                 _ => {}
             },
             Item::Raw(line) => {
-                if let Some((_, lines)) = parts.last_mut() {
+                if let Some(LogPart { lines, .. }) = parts.last_mut() {
                     lines.push_str(&String::from_utf8_lossy(&line));
                     lines.push('\n');
                 }
@@ -47,16 +48,41 @@ pub fn read_logs(nonce: &str, output: &[u8]) -> NodeLog {
             Item::Error(_) => {}
         }
     }
-    for (format, lines) in &parts {
-        let entries = match format.as_str() {
-            "journal" => log::journal(lines),
-            "dmesg" => log::dmesg(lines),
-            _ => log::file(lines),
-        };
-        node_log.lines.extend(entries.iter().filter(|entry| is_relevant(entry)).filter_map(|entry| clock.line(entry)));
+    for entry in parts.iter().flat_map(LogPart::entries) {
+        node_log.lines.extend(clock.line(&entry));
     }
     node_log.lines.sort_by_key(|line| line.at);
     node_log
+}
+
+struct LogPart {
+    head: Frame,
+    lines: String,
+}
+
+impl LogPart {
+    /// Those to show. An operation that has failed or hangs adds the lines that their level would hide.
+    fn entries<'a>(&'a self) -> Vec<Entry<'a>> {
+        let mut entries = match self.head.text("how") {
+            Some("journal") => log::journal(&self.lines),
+            Some("dmesg") => log::dmesg(&self.lines),
+            _ => log::file(&self.lines),
+        };
+        if self.head.text("of") != Some("agents") {
+            entries.retain(is_relevant);
+            return entries;
+        }
+        let mut hidden = Vec::new();
+        for (resource, runs) in agent_runs::by_resource(entries) {
+            let lines = runs.into_iter().filter(|run| run.end != RunEnd::Good).flat_map(|run| run.lines);
+            let named = |line: Entry<'a>| Entry {
+                program: if line.program.is_empty() { resource } else { line.program },
+                ..line
+            };
+            hidden.extend(lines.filter(|line| !is_relevant(line)).map(named));
+        }
+        hidden
+    }
 }
 
 /// Whether to show a message: from level notice on, all messages of DRBD's kernel module, and link changes of Corosync, which
@@ -147,6 +173,19 @@ mod tests {
                 (at("2027-01-01 00:05:00Z"), "notice"),
             ]
         );
+    }
+
+    #[test]
+    fn failed_run_is_shown_with_its_lines_of_any_level() {
+        let node_log = read(
+            "@hello v=1 now=1798762200 zone=+0000 up=600.00\n@part of=agents how=file\n\
+             Jan 01 00:01:00  mysql(db)[1]:    INFO: of a good monitor\n\
+             Jan 01 00:05:00  mysql(db)[2]:    INFO: no answer\n\
+             Jan 01 00:05:00.1 n1 pacemaker-execd[3]: info: db_monitor_10000[2] error output [ no socket ]\n\
+             Jan 01 00:05:00.2 n1 pacemaker-controld[4]: notice: Result of monitor operation for db on n1: not running\n",
+        );
+        let lines: Vec<_> = node_log.lines.iter().map(|line| format!("{}: {}", line.program, line.text)).collect();
+        assert_eq!(lines, ["mysql(db): no answer", "db: no socket"]);
     }
 
     #[test]

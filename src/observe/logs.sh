@@ -1,7 +1,7 @@
 # Prints the last lines of the logs of Pacemaker, Corosync and DRBD's kernel module. Writes no files. Needs POSIX sh, coreutils, grep,
 # sed. Contains only constants, except the nonce.
 #   @hatui NONCE hello v=1 now=SECONDS zone=+0100 up=SECONDS.HUNDREDTHS    clock, time zone and uptime of the node
-#   @hatui NONCE part of=pacemaker|corosync|kernel how=journal|file|dmesg  source and format of the following lines, see `hatui_parsers::log`
+#   @hatui NONCE part of=pacemaker|agents|corosync|kernel how=journal|file|dmesg  source and format of the following lines, see `hatui_parsers::log`
 #   @hatui NONCE denied of=…                                               no permission to read this log
 #   @hatui NONCE bye
 case $1 in *[!0-9a-f]*|'') echo 'hatui-logs: nonce' >&2; exit 64 ;; esac
@@ -49,6 +49,9 @@ give pacemaker journal || {
     /var/log/cluster/corosync.log
   give pacemaker file || none pacemaker
 }
+# What the agents have written at any level, between the starts and the results of their operations.
+file '\)\[[0-9]+\]: |error output \[|:stderr \[| operation for ' /var/log/pacemaker/pacemaker.log
+give agents file || { lines=$(journal 300 -u pacemaker); give agents journal; }
 lines=$(journal 200 -u corosync)
 give corosync journal || {
   named=$(sed -nE 's/^[[:space:]]*logfile:[[:space:]]*//p' /etc/corosync/corosync.conf 2>/dev/null | head -n 1)

@@ -72,7 +72,7 @@ pub use sources::{FeedOptions, KEEPALIVE, STREAM_DEADLINE, keepalive, node_progr
 #[doc(hidden)]
 pub use stored::power_command;
 
-pub(crate) use agent_log::{agent_log_argv, read_agent_log};
+pub(crate) use agent_log::{agent_log_argv, agent_run, read_agent_log};
 pub(crate) use answers::{parameters_of, read_fence_devices, read_is_idle, read_status};
 pub(crate) use chain::{chains, data_layout, facts_of_files};
 pub(crate) use cib::read_cib_sections;

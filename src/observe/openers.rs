@@ -52,7 +52,9 @@ fn program(line: &str, running: &[&Primitive]) -> Option<OpenProgram> {
         None if instance.is_empty() && unit.starts_with("pacemaker") => ProgramOwner::SomeResource,
         None => ProgramOwner::Outside,
     };
-    Some(OpenProgram { pid: pid.parse().ok()?, name: Text::new(name), place: Text::new(place), owner })
+    let below = place.strip_prefix("below:");
+    let (place, is_below) = (Text::new(below.unwrap_or(place)), below.is_some());
+    Some(OpenProgram { pid: pid.parse().ok()?, name: Text::new(name), place, is_below, owner })
 }
 
 /// Whether the stop of a resource with this agent ends a unit of systemd. `postgresql` ends its instances too.

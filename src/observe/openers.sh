@@ -1,6 +1,7 @@
 # shellcheck shell=bash
 # Prints the mounts of DRBD devices as lines of mountinfo, and the devices on top of them as FILE:NAME. That needs no root.
 # After the line `programs:`, each process that uses a mount or a DRBD device follows, with tabs: PID NAME UNIT RESOURCE PLACE.
+# A process that only uses the file system below a bind mount has `below:` before its place, because `fuser -Mm` lists it too.
 # The last line is `complete`, or `hidden` for a user who cannot see all processes. Only /proc is read, so that a frozen volume
 # blocks nothing.
 cd / || exit 1
@@ -48,16 +49,35 @@ describe() { # PID PLACE
   printf '%s\t%s\t%s\t%s\t%s\n' "$1" "${name//[[:cntrl:]]/?}" "${unit//[[:cntrl:]]/?}" "${resource//[[:cntrl:]]/?}" "$2"
 }
 
+users_of() { # DIRECTORY PLACE
+  local pid
+  [[ $links == *$'\t'"$1/"* ]] || return 0
+  printf '%s\n' "$links" | grep -aF -- $'\t'"$1/" | cut -d / -f 3 | sort -nu | while read -r pid; do
+    [[ ! $pid =~ ^[0-9]+$ ]] || describe "$pid" "$2"
+  done
+}
+
+# The agent makes an exception for the root file system.
+users_below() { # PLACE
+  local device root directory bound='' of_root=''
+  while read -r _ _ device root directory _; do
+    [[ $directory != / ]] || of_root=$device
+    [[ ${directory//\\040/ } != "$1" || $root == / ]] || bound=$device
+  done </proc/self/mountinfo
+  [[ $bound && $bound != "$of_root" ]] || return 0
+  while read -r _ _ device _ directory _; do
+    [[ $device != "$bound" ]] || users_of "${directory//\\040/ }" "below:$1"
+  done </proc/self/mountinfo
+}
+
 programs() {
-  local links place pid
+  local links place
   links=$(timeout "$limit" find /proc/[0-9]*/{fd,cwd,root,exe} -maxdepth 1 -lname '/?*' -printf '%p\t%l/\n')
   # It exits with 1 if a process has ended meanwhile.
   (($? <= 1)) || return
   while IFS= read -r place; do
-    [[ $links == *$'\t'"$place/"* ]] || continue
-    printf '%s\n' "$links" | grep -aF -- $'\t'"$place/" | cut -d / -f 3 | sort -nu | while read -r pid; do
-      [[ ! $pid =~ ^[0-9]+$ ]] || describe "$pid" "$place"
-    done
+    users_of "$place" "$place"
+    users_below "$place"
   done < <(places)
   echo complete
 }

@@ -1,7 +1,8 @@
 //! The operations in the status section of the CIB. `crm_mon` omits those of offline nodes, and the exit reason of a probe.
 
 use super::read_cib_piece;
-use crate::model::pacemaker::failure_details::{FailureKey, RecordedOperations};
+use crate::model::pacemaker::failure_details::RecordedOperations;
+use crate::model::pacemaker::quotations::LogKey;
 use crate::model::{NodeName, ResourceId, Text};
 
 /// Reads the output of `cibadmin -Q`; `None`: it is unreadable.
@@ -15,7 +16,7 @@ pub(crate) fn read_recorded_operations(output: &[u8]) -> Option<RecordedOperatio
         recorded.last.extend(times.max().map(|last| (node.clone(), last)));
 
         for operation in operations.iter().filter(|operation| !operation.get("exit-reason").is_empty()) {
-            let key = FailureKey { resource: ResourceId::new(operation.parent()?.id()), node: node.clone() };
+            let key = LogKey::of_resource(&ResourceId::new(operation.parent()?.id()), &node);
             recorded.exit_reasons.insert(key, Text::new(operation.get("exit-reason")));
         }
     }

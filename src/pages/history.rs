@@ -2,7 +2,9 @@
 
 use core::cmp::Reverse;
 
-use crate::history::{CauseCertainty, FoldedWarning, History, Incident, Sentence, ServiceDowntime, ServiceTotal};
+use crate::history::{
+    CauseCertainty, FoldedWarning, History, Incident, PastQuote, Sentence, ServiceDowntime, ServiceTotal,
+};
 use crate::model::Text;
 use crate::model::units::count;
 use crate::text::{Line, PageBuilder, Tone, columns, padded};
@@ -152,6 +154,12 @@ fn warning_rows<'a>(heading: &'static str, warnings: &[FoldedWarning], day: Stam
 pub(crate) fn incident_rows<'a>(history: &History, incident: &'a Incident) -> Vec<ReportRow<'a>> {
     let day = incident.began;
     let mut rows = vec![ReportRow::Field { label: "Cause", tone: Tone::Title, text: cause_summary(incident) }];
+    let quotes = &incident.cause.quotes;
+    rows.extend(quotes.iter().map(|quote| ReportRow::Field {
+        label: "Logged",
+        tone: Tone::Plain,
+        text: quote_text(quote),
+    }));
     let tone = if incident.cause.certainty == CauseCertainty::Certain { Tone::Plain } else { Tone::Warn };
     let evidence = incident.cause.evidence.as_ref();
     rows.extend(evidence.map(|text| ReportRow::Field { label: "Evidence", tone, text: text.to_string() }));
@@ -161,8 +169,14 @@ pub(crate) fn incident_rows<'a>(history: &History, incident: &'a Incident) -> Ve
     {
         rows.extend(section(heading, sentences.iter().map(|sentence| ReportRow::Sentence { sentence, day })));
     }
-    rows.extend(warning_rows("Other warnings in the logs", &incident.warnings, day));
+    let mut warnings: Vec<FoldedWarning> = incident.warnings.clone();
+    warnings.retain(|warning| !quotes.iter().any(|quote| warning.text.contains(quote.line.text.as_str())));
+    rows.extend(warning_rows("Other warnings in the logs", &warnings, day));
     rows
+}
+
+fn quote_text(quote: &PastQuote) -> String {
+    format!("{} on {}: {}", quote.line.writer, quote.source.node, quote.line.text)
 }
 
 pub(crate) fn gap_rows(history: &History) -> Vec<ReportRow<'_>> {

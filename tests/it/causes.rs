@@ -249,7 +249,8 @@ async fn earlier_fencing_does_not_explain_a_clean_stop() {
     // Pacemaker keeps the operations of a node after its clean stop, and the simulator does not.
     let cib = session.output_on_first_node(Argv::new("cibadmin").arg("-Q")).await;
     break_part(&session, FaultTarget::Stack(1));
-    status_with(&mut session, "stopped cleanly").await;
+    // This session reads no log.
+    status_with(&mut session, "stopped, not fenced").await;
 
     let mut session = session.kill_and_restart(StateDir::nowhere());
     session.own_cib = Some(cib);

@@ -7,8 +7,8 @@ use std::path::Path;
 use super::failures::Operations;
 use super::transition::{PlacedPrimitive, nodes_of};
 use super::{FailingTask, ForeseenFailure};
-use crate::model::chain::Holding;
 use crate::model::chain::agents::Claim;
+use crate::model::chain::{Holding, KilledPrograms};
 use crate::model::drbd::openers::{OpenProgram, ProgramOwner};
 use crate::model::units::joined;
 use crate::model::{NodeName, Text};
@@ -28,12 +28,24 @@ pub(super) struct MountUses {
 impl Operations<'_> {
     pub(super) fn uses_of_mounts(&self) -> MountUses {
         let mut uses = MountUses::default();
-        for Holding { primitive, claim, spares_programs } in &self.present.holdings {
+        for Holding { primitive, claim, kills } in &self.present.holdings {
+            let spares_programs = *kills == KilledPrograms::None;
             let Claim::MountPoint(directory) = claim else { continue };
             for node in nodes_of(&self.transition.stopped, primitive) {
-                uses.unchecked_fencings.extend(self.unchecked_programs(node).filter(|_| *spares_programs));
-                let Some(programs) = self.staying_programs(directory, node) else { continue };
-                if *spares_programs {
+                uses.unchecked_fencings.extend(self.unchecked_programs(node).filter(|_| spares_programs));
+                if self.users(directory, node, *kills).any(|one| one.is_below && one.name.starts_with("pacemaker-")) {
+                    uses.failed_stops.push(ForeseenFailure {
+                        resource: primitive.clone(),
+                        task: FailingTask::Stop,
+                        node: node.clone(),
+                        reason: format!("it kills all users of the file system of {directory}, also Pacemaker").into(),
+                        fix: format!("with {primitive} in maintenance, unmount it by hand and set force_unmount=safe")
+                            .into(),
+                    });
+                    continue;
+                }
+                let Some(programs) = self.staying_programs(directory, node, *kills) else { continue };
+                if spares_programs {
                     uses.failed_stops.push(ForeseenFailure {
                         resource: primitive.clone(),
                         task: FailingTask::Stop,
@@ -68,18 +80,24 @@ impl Operations<'_> {
     }
 
     /// The programs that still use a directory, or a mount below it, when the resources have stopped; `None`: there is none.
-    fn staying_programs(&self, directory: &Text, node: &NodeName) -> Option<String> {
-        let programs = self.inputs.openers.get(node)?.as_ref().ok()?.programs.as_ref().ok()?;
+    fn staying_programs(&self, directory: &Text, node: &NodeName, kills: KilledPrograms) -> Option<String> {
         let mut names = BTreeSet::new();
-        let staying = programs.iter().filter(|one| {
-            Path::new(one.place.as_str()).starts_with(directory.as_str())
-                && self.stays(one, node)
-                && names.insert(&one.name)
-        });
+        let staying = self.users(directory, node, kills).filter(|one| self.stays(one, node) && names.insert(&one.name));
         let staying: Vec<_> = staying.collect();
         let more = staying.len().saturating_sub(MOST_NAMED);
         let rest = if more == 0 { String::new() } else { format!(" and {more} more") };
         (!staying.is_empty()).then(|| joined(staying.iter().take(MOST_NAMED), ", ") + &rest)
+    }
+
+    fn users(&self, directory: &Text, node: &NodeName, kills: KilledPrograms) -> impl Iterator<Item = &OpenProgram> {
+        let found = self.inputs.openers.get(node).and_then(|found| found.as_ref().ok()?.programs.as_ref().ok());
+        found.into_iter().flatten().filter(move |one| {
+            if one.is_below {
+                one.place == *directory && kills == KilledPrograms::OfFileSystem
+            } else {
+                Path::new(one.place.as_str()).starts_with(directory.as_str())
+            }
+        })
     }
 
     fn stays(&self, program: &OpenProgram, node: &NodeName) -> bool {

@@ -109,7 +109,7 @@ impl NodeCalendar<'_> {
             later = after_step.take_if(|_| matches!(line.message, Some(Meaning::Booted))).or(Some(at));
             let cut = log.lines.get(position).filter(|kept| kept.is_cut);
             dated.cut_lines.extend(cut.map(|kept| CutLine { at, program: &kept.program }));
-            dated.lines.push(DatedLine { at, message: line.message });
+            dated.lines.push(DatedLine { at, message: line.message, kept: line.kept });
         }
         dated.lines.reverse();
         dated

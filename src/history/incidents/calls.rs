@@ -9,7 +9,7 @@ use super::super::story::{CauseCertainty, FirstCause, IncidentKind};
 use super::nodes::AbsencePhase;
 use super::{AT_ONCE, IncidentId, IncidentMark, Narrator, REACTION, SLOW_REACTION, within};
 use crate::model::outage::downtime::TimeRange;
-use crate::model::{NodeName, Text};
+use crate::model::{NodeName, ServiceShape, Text};
 use crate::wire::Stamp;
 
 const DRBD_FAULTS: [IncidentKind; 4] =
@@ -193,6 +193,11 @@ impl Narrator<'_> {
             return known.or_else(|| self.recent(at, AT_ONCE));
         }
         let id = known.unwrap_or_else(|| self.incident_without_cause(occurrence, call, cause));
+        let first = CallQuestion { timeline: self.timeline, occurrence, call, last_action: None }.restarted_with();
+        let first = self.uptime.services.iter().find(|service| Some(service.id.as_str()) == first);
+        if let Some(first) = first.filter(|first| first.kind != ServiceShape::Single) {
+            self.incidents[id].cause.clauses.restarted_with.insert(call.resource.clone(), first.id.clone());
+        }
         // Each side of a split has its own DC, so their inputs cannot be compared.
         let is_cut_off =
             self.absence_of(&call.node).is_some_and(|own| own.incident == id && own.phase == AbsencePhase::CutOff);

@@ -15,12 +15,13 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::causes::trigger_of;
 use super::changes::InputChange;
-use super::occurrence::{AgentCall, CallTask, LoggedAction, Occurrence, OccurrenceKind, SchedulingNews};
+use super::occurrence::{AgentCall, CallTask, LoggedAction, NodeNews, Occurrence, OccurrenceKind, SchedulingNews};
 use super::sentences::connection_text;
 use super::story::{CauseCertainty, FirstCause, Incident, IncidentKind, Redundancy, Sentence};
 use super::timeline::{AT_ONCE, REACTION, Timeline, UNNAMED};
 use super::uptime::Uptime;
-use crate::model::{NodeName, Text};
+use crate::model::pacemaker::quotations::AgentSubject;
+use crate::model::{NodeName, ResourceId, Text};
 use crate::wire::Stamp;
 
 /// The longest pause between a cause and its next effect, if a timeout runs in between.
@@ -29,6 +30,9 @@ const SLOW_REACTION: Duration = Duration::from_mins(5);
 /// How far back changes of the configuration are listed, and how many.
 const JUST_BEFORE: Duration = Duration::from_mins(15);
 const MOST_CHANGES: usize = 3;
+
+/// The incident of a dead node can last for weeks.
+const MOST_CHANGES_WITHIN: usize = 20;
 
 /// The position of an incident.
 type IncidentId = usize;
@@ -86,6 +90,18 @@ pub(super) fn find(timeline: &Timeline) -> Vec<Incident> {
     }
     narrator.uptime.finish();
     narrator.finish()
+}
+
+/// Adds the changes of its time that the story lacks.
+fn add_changes(incident: &mut Incident, changes: &[Sentence]) {
+    let ended = incident.ended();
+    let later = &changes[changes.partition_point(|change| change.at <= incident.began)..];
+    for change in later.iter().take_while(|change| change.at <= ended).take(MOST_CHANGES_WITHIN) {
+        if incident.story.iter().all(|known| known.text != change.text) {
+            let position = incident.story.partition_point(|known| known.at <= change.at);
+            incident.story.insert(position, change.clone());
+        }
+    }
 }
 
 fn node_name(occurrence: &Occurrence) -> Option<&str> {
@@ -155,6 +171,7 @@ impl<'a> Narrator<'a> {
             story: Vec::new(),
             downtimes: Vec::new(),
             has_open_plan: false,
+            failed: BTreeSet::new(),
             redundancy: Redundancy::Kept,
             warnings: Vec::new(),
         });
@@ -215,12 +232,34 @@ impl<'a> Narrator<'a> {
         let sentence =
             connection.map_or_else(|| occurrence.sentence(), |call| occurrence.saying(connection_text(call)));
         self.incidents[id].add_sentence(sentence, matches!(occurrence.what, OccurrenceKind::Operation(_)));
+        self.note_failure(id, occurrence);
         let phases = &mut self.incidents[id].phases;
         if let Some(phase) = occurrence.phase().filter(|phase| phases.iter().all(|(known, _)| known != phase)) {
             phases.push((phase, occurrence.at));
         }
         self.owners.resize(self.uptime.downtimes.len(), id);
         self.current = Some(IncidentMark { id, at: occurrence.at });
+    }
+
+    fn note_failure(&mut self, id: IncidentId, occurrence: &Occurrence) {
+        let Incident { failed, cause, .. } = &mut self.incidents[id];
+        match &occurrence.what {
+            OccurrenceKind::Operation(call) if call.is_failure() => {
+                failed.insert(AgentSubject::Resource(ResourceId::new(&call.resource)));
+            }
+            OccurrenceKind::Node(node, NodeNews::FenceAgent { is_done: false, .. }) => {
+                failed.insert(AgentSubject::Fencing(node.clone()));
+            }
+            OccurrenceKind::Node(node, NodeNews::Fenced { is_done: true, .. }) => {
+                drop(cause.clauses.unfenced.remove(node))
+            }
+            OccurrenceKind::Node(node, NodeNews::Fenced { .. }) => {
+                let mut logged = self.timeline.fence_failures.iter().filter(|failure| failure.target == *node);
+                let own = logged.rfind(|failure| failure.at.secs().abs_diff(occurrence.at.secs()) <= AT_ONCE.as_secs());
+                cause.clauses.unfenced.insert(node.clone(), own.map(|failure| failure.reason.clone()));
+            }
+            _ => {}
+        }
     }
 
     /// The replicas of a bundle are nodes too, but an operator knows them as parts of a service.
@@ -264,6 +303,7 @@ impl<'a> Narrator<'a> {
         });
         for incident in &mut self.incidents {
             incident.story.sort_by_key(|sentence| sentence.at);
+            add_changes(incident, &self.changes);
         }
         self.incidents.sort_by_key(|incident| incident.began);
         self.incidents

@@ -327,6 +327,8 @@ impl Narrator<'_> {
         let began = noticed.as_ref().map_or(occurrence.at, |noticed| noticed.at);
         let known = self
             .ongoing(ClusterSplit, occurrence.at, REACTION)
+            // A node without a log can be the first of its side that is reported.
+            .or_else(|| self.ongoing(NodeLost, occurrence.at, AT_ONCE))
             .filter(|_| kind == ClusterSplit)
             .or_else(|| self.recent_of(&[QuorumLost], occurrence.at, AT_ONCE))
             .or_else(|| self.recent_of(&[ReplicationLost], began, REACTION));

@@ -51,7 +51,7 @@ impl HostNames {
     pub(super) fn of(files: &[LogFile], members: &BTreeSet<NodeName>) -> Self {
         let mut names = Self { nodes: members.clone(), has_several_files: files.len() > 1, ..Self::default() };
         let logs = files.iter().flat_map(|file| &file.hosts);
-        for line in logs.clone().flat_map(|(_, host)| host.log.entries_with(&["Result of ", " is now "])) {
+        for line in logs.clone().flat_map(|(_, host)| host.log.entries_with(&["Result of ", "(node=", " is now "])) {
             if let Some(Meaning::Result { resource, .. }) = line.message {
                 names.resources.insert(resource.to_owned());
             }
@@ -97,7 +97,7 @@ impl HostNames {
 
     /// A controller logs the results of its own node.
     fn by_results(&self, host: &HostLog) -> Option<NodeName> {
-        host.log.entries_with(&["Result of "]).find_map(|line| match line.message? {
+        host.log.entries_with(&["Result of ", "(node="]).find_map(|line| match line.message? {
             Meaning::Result { node, .. } if !self.resources.contains(node) && !node.contains("-bundle-") => {
                 Some(NodeName::new(node))
             }

@@ -8,6 +8,8 @@ use hatui_parsers::history::meaning::{Meaning, meaning};
 use super::{FileOrigin, LineDamage};
 use crate::history::calendar::{Anchors, add_anchor, time_within};
 use crate::history::logs::RecordedLog;
+use crate::model::Text;
+use crate::observe::messages::public_message;
 use crate::wire::Stamp;
 
 /// How the programs of a cluster begin.
@@ -22,8 +24,16 @@ pub(crate) struct LogFile {
     pub(crate) origin: FileOrigin,
     pub(super) hosts: BTreeMap<String, HostLog>,
     pub(super) is_wrapped: bool,
+    pub(super) unread: Option<UnreadRows>,
     /// Agents write lines without a host into the file of Pacemaker.
     last_host: String,
+}
+
+/// The rows after the first log line that are none themselves.
+#[derive(Debug)]
+pub(super) struct UnreadRows {
+    pub(super) count: usize,
+    pub(super) first: Text,
 }
 
 #[derive(Debug, Default)]
@@ -37,7 +47,17 @@ pub(super) struct HostLog {
 
 impl LogFile {
     pub(crate) fn new(origin: FileOrigin) -> Self {
-        Self { origin, hosts: BTreeMap::new(), is_wrapped: false, last_host: String::new() }
+        Self { origin, hosts: BTreeMap::new(), is_wrapped: false, unread: None, last_host: String::new() }
+    }
+
+    pub(crate) fn add_unread(&mut self, row: &str) {
+        if !self.hosts.is_empty()
+            && row.contains(char::is_alphanumeric)
+            && !row.starts_with("-- ")
+            && !row.contains("__CURSOR")
+        {
+            self.unread.get_or_insert_with(|| UnreadRows { count: 0, first: public_message(row) }).count += 1;
+        }
     }
 
     /// Returns the bytes that the line costs.

@@ -18,7 +18,7 @@ pub(crate) use summary::{IntakeSummary, Unusable};
 
 use self::hosts::HostNames;
 use self::log_file::HostLog;
-use self::summary::FileNames;
+use self::summary::{FileNames, MOST_NAMED};
 use super::calendar::{DAY, add_anchor, approximate, exact};
 use super::logs::{KeptLine, LogName};
 use super::{Records, SavedCib};
@@ -63,6 +63,8 @@ impl FileOrigin {
 pub(super) struct FileIntake {
     logs: Vec<LogFile>,
     wrapped: FileNames,
+    /// A line for each of the first logs that have such rows.
+    unread_rows: Vec<Text>,
     passed_over: BTreeMap<Unusable, FileNames>,
     /// The newest CIB without status. Pacemaker keeps a hundred older ones.
     configuration: Option<states::ConfigurationFile>,
@@ -127,6 +129,10 @@ impl Records {
         if file.is_wrapped {
             self.files.wrapped.add(file.origin.name());
         }
+        if let Some(unread) = file.unread.as_ref().filter(|_| self.files.unread_rows.len() < MOST_NAMED) {
+            let (rows, name, first) = (count(unread.count, "row"), file.origin.name(), unread.first.as_str());
+            self.files.unread_rows.push(format!("{rows} without a readable time in {name}, from: {first:.40}").into());
+        }
         self.files.logs.push(file);
         true
     }
@@ -162,7 +168,10 @@ impl Records {
             self.add_logs_of(node, logs);
         }
         let passed_over = self.files.passed_over.iter().filter_map(|(kind, names)| names.line(kind.description()));
-        self.files.summary = IntakeSummary { found: self.found(), passed_over: passed_over.collect() };
+        self.files.summary = IntakeSummary {
+            found: self.found(),
+            passed_over: passed_over.chain(self.files.unread_rows.clone()).collect(),
+        };
     }
 
     fn add_logs_of(&mut self, node: NodeName, mut logs: Vec<HostLines>) {

@@ -186,7 +186,10 @@ impl WrapMargin {
         let longer = rows.iter().filter(|row| row.has_time && columns(row.text) > width + LONG_WORD).count();
         let is_usual_terminal = width % 20 == 0 || width == 132;
         let is_evident = full >= ENOUGH_ROWS || width <= MAIL_WIDTH || is_usual_terminal;
-        if !is_evident || full * 4 < breaks.len() * 3 || longer * 2 > full {
+        // A text can have two pastes, of which only one is wrapped.
+        let is_exact =
+            widths.iter().filter(|own| **own == width).count() >= ENOUGH_ROWS && widths.first() == Some(&width);
+        if !is_evident || full * 4 < breaks.len() * 3 || (longer * 2 > full && !is_exact) {
             return None;
         }
         let unquoted_rests = breaks.iter().filter(|pair| !pair[0].is_quoted_like(&pair[1])).count();

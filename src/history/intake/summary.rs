@@ -3,7 +3,7 @@
 use crate::model::Text;
 
 /// The most files that are named in one line.
-const MOST_NAMED: usize = 4;
+pub(super) const MOST_NAMED: usize = 4;
 
 /// Short lines for the user. Both are empty for the records of live nodes.
 #[derive(Debug, Clone, Default)]
@@ -43,6 +43,7 @@ impl Unusable {
             Self::UndatedLog
         } else if [" pacemaker-", " corosync[", " kernel: drbd"].iter().any(|tag| line.contains(tag))
             && line.contains("]: ")
+            || bracketed.is_some() && line.contains("] drbd ")
         {
             Self::UnknownDates
         } else if line.eq_ignore_ascii_case("Content-Transfer-Encoding: base64") {
@@ -70,7 +71,9 @@ impl Unusable {
             Self::Encrypted => "encrypted (unpack it first)",
             Self::BinaryJournal => "a binary journal (use `journalctl --file FILE -o export`)",
             Self::UndatedLog => "a log without dates (use `journalctl -o short-iso-precise` or `dmesg -T`)",
-            Self::UnknownDates => "a log with dates that hatui cannot read (use `journalctl -o short-iso-precise`)",
+            Self::UnknownDates => {
+                "a log with dates in another form or language (use `journalctl -o short-iso-precise`)"
+            }
             Self::EncodedMail => "a mail in base64 (save its text or its attachment first)",
             Self::DrbdStatusText => "the status of DRBD, which has no times (use the kernel's log: `journalctl -k`)",
             Self::StatusText => "the status as text (use `cibadmin -Q`)",

@@ -4,8 +4,9 @@ use hatui_parsers::history::meaning::{Meaning, WarningKind};
 
 use super::super::occurrence::{NodeNews, OccurrenceKind, program_of};
 use super::super::timeline::{AT_ONCE, REACTION, SCHEDULER_DELAY};
-use super::LogReader;
-use crate::model::Text;
+use super::{FenceFailure, LogReader};
+use crate::model::{NodeName, Text};
+use crate::observe::messages::public_message;
 
 impl LogReader<'_> {
     pub(super) fn read_fencing(&mut self, meaning: Meaning<'_>) {
@@ -32,6 +33,12 @@ impl LogReader<'_> {
             Meaning::Fenced { target, delegate, client, failure } => {
                 self.add(OccurrenceKind::fenced(target, delegate, client, failure.is_none()));
                 if let Some(failure) = failure {
+                    let reason = public_message(failure);
+                    self.content.fence_failures.push(FenceFailure {
+                        at: self.at,
+                        target: NodeName::new(target),
+                        reason,
+                    });
                     let text = format!("the fencing of {target} failed: {failure}");
                     self.add_remark("pacemaker-fenced", WarningKind::Unknown, &text);
                 }

@@ -33,6 +33,14 @@ pub(super) struct LogContent {
     pub(super) occurrences: Vec<Occurrence>,
     pub(super) warnings: Vec<LoggedWarning>,
     pub(super) fence_devices: BTreeSet<Text>,
+    pub(super) fence_failures: Vec<FenceFailure>,
+}
+
+/// Why a fencing has failed. Its occurrence lacks that, because each record words it differently.
+pub(super) struct FenceFailure {
+    pub(super) at: Stamp,
+    pub(super) target: NodeName,
+    pub(super) reason: Text,
 }
 
 /// Whether a line names a member of the cluster. Corosync has only ids.

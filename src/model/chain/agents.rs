@@ -79,8 +79,8 @@ impl<'c> AgentProfile<'c> {
     }
 
     pub(crate) fn holding(&self) -> Option<Holding> {
-        let spares_programs = self.purpose == AgentPurpose::Mount && filesystem::spares_programs(self.primitive);
-        Some(Holding { primitive: self.id().into(), claim: self.claim.clone()?, spares_programs })
+        let kills = filesystem::killed_programs(self.primitive);
+        Some(Holding { primitive: self.id().into(), claim: self.claim.clone()?, kills })
     }
 
     pub(crate) fn program_log(&self) -> Option<ProgramLog> {

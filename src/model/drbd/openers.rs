@@ -41,6 +41,8 @@ pub(crate) struct OpenProgram {
     pub(crate) name: Text,
     /// The mount point.
     pub(crate) place: Text,
+    /// Whether it only uses the file system of which the mount binds a part.
+    pub(crate) is_below: bool,
     pub(crate) owner: ProgramOwner,
 }
 

@@ -7,7 +7,7 @@ use super::context::RuleContext;
 use super::{RuleOutcome, Severity, raise, unknown, warning};
 use crate::model::pacemaker::quotations::{LineWeight, LoggedLine};
 use crate::model::reports::errors::NodeError;
-use crate::model::{Fix, Problem, Remedy, Rule, Text, Topic, argv, fix};
+use crate::model::{Fix, NodeName, Problem, Remedy, Rule, Text, Topic, argv, fix};
 
 const MOST_QUOTES: usize = 3;
 
@@ -48,6 +48,7 @@ pub(super) fn quote(context: &RuleContext<'_>, results: &mut Vec<RuleOutcome>) {
     let mut unexplained: BTreeMap<&Text, Problem> = BTreeMap::new();
     let mut quotes: BTreeMap<usize, usize> = BTreeMap::new();
     quote_corosync(context, results);
+    quote_last_lines(context, results);
     for error in context.cluster.logged_errors(context.now) {
         if context.cluster.is_told_by_operation(&error) {
             continue;
@@ -59,7 +60,7 @@ pub(super) fn quote(context: &RuleContext<'_>, results: &mut Vec<RuleOutcome>) {
         if let Some((position, problem)) = problems.find(|(_, problem)| concerns(context, problem, &error)) {
             let number = quotes.entry(position).or_default();
             // What an operation or a checker has written is better evidence than an error of the same hour.
-            let has_own_quotes = *number == 0 && !problem.quotes.is_empty();
+            let has_own_quotes = *number == 0 && problem.quotes.iter().any(|quote| quote.weight > LineWeight::Routine);
             if *number < MOST_QUOTES && !has_own_quotes && !is_known(problem, &error) {
                 if *number == 0 && STACK_DOWN.contains(&problem.rule) && error.logged.program.as_str() == "corosync" {
                     // The start that the fix asks for would fail in the same way.
@@ -82,16 +83,33 @@ pub(super) fn quote(context: &RuleContext<'_>, results: &mut Vec<RuleOutcome>) {
     }
 }
 
+fn about_stopped_stack<'a>(
+    results: &'a mut [RuleOutcome],
+    node: &'a NodeName,
+) -> impl Iterator<Item = &'a mut Problem> {
+    results.iter_mut().filter_map(move |result| {
+        let RuleOutcome::Found(problem, _) = result else { return None };
+        let is_there = problem.subject == Topic::Cluster || problem.subject.involves(node);
+        (STACK_DOWN.contains(&problem.rule) && is_there).then_some(&mut **problem)
+    })
+}
+
+/// The last lines of a Pacemaker that has ended without a clean shutdown. After a fencing, they are only what it did last.
+fn quote_last_lines(context: &RuleContext<'_>, results: &mut [RuleOutcome]) {
+    let cluster = context.cluster;
+    for machine in cluster.machines(context.now).filter(|machine| cluster.standing_fencing(machine.name).is_none()) {
+        let lines = cluster.end_of_daemons(machine.name).map(|run| run.unusual_lines([].iter())).unwrap_or_default();
+        for problem in about_stopped_stack(results, machine.name) {
+            problem.add_quotes(machine.key, context.now, lines.iter().cloned());
+        }
+    }
+}
+
 /// A start is no fix while Corosync refuses its configuration.
 fn quote_corosync(context: &RuleContext<'_>, results: &mut [RuleOutcome]) {
     for machine in context.cluster.machines(context.now) {
         let Some(objection) = &machine.report.corosync_objection else { continue };
-        for result in results.iter_mut() {
-            let RuleOutcome::Found(problem, _) = result else { continue };
-            let is_there = problem.subject == Topic::Cluster || problem.subject.involves(machine.name);
-            if !STACK_DOWN.contains(&problem.rule) || !is_there {
-                continue;
-            }
+        for problem in about_stopped_stack(results, machine.name) {
             if problem.quotes.is_empty() {
                 let first = fix![
                     "correct corosync.conf until this has no objection: ",

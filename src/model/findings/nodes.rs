@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use super::context::{RuleContext, list, span};
 use super::fencing::manual_fencing_steps;
 use super::{RuleOutcome, critical, info, raise, raise_after, remote_nodes, unknown, warning};
+use crate::model::pacemaker::quotations::RunEnd;
 use crate::model::{
     ConnectionErrorKind, Feed, Fix, Freshness, Health, Item, Member, NodeConnection, NodeKind, NodeName, NodeState,
     Primitive, Problem, Remedy, ResourceId, Rule, Topic, Version, argv, fix,
@@ -37,16 +38,20 @@ fn state(context: &RuleContext<'_>, member: &Member) -> Option<RuleOutcome> {
             remote_nodes::offline(context, member, fenced(context, name).filter(|_| fencing_is_enabled(context)))?
         }
         NodeState::Offline | NodeState::OfflineStandby | NodeState::OfflineMaintenance => {
+            let own_word = context.cluster.end_of_daemons(name).map(|run| match run.end {
+                RunEnd::Good => "stopped cleanly",
+                RunEnd::Failed | RunEnd::Open => "ended without a clean shutdown",
+            });
             let cause = match member.expected_up {
                 _ if fencing_is_enabled(context) && context.cluster.is_recorded() => {
                     fenced(context, name).unwrap_or_else(|| "stopped or fenced (fence history not recorded)".to_owned())
                 }
                 _ if fencing_is_enabled(context) => {
-                    fenced(context, name).unwrap_or_else(|| "stopped cleanly".to_owned())
+                    fenced(context, name).unwrap_or_else(|| own_word.unwrap_or("stopped, not fenced").to_owned())
                 }
                 // Without fencing, the cluster takes every missing node as stopped. An earlier fencing is no evidence.
                 Some(true) => "lost, not fenced".to_owned(),
-                Some(false) => "stopped cleanly".to_owned(),
+                Some(false) => own_word.unwrap_or("stopped").to_owned(),
                 None => "stopped, or lost and not fenced".to_owned(),
             };
             match stack_state(context, name) {

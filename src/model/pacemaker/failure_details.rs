@@ -19,13 +19,6 @@ pub(crate) struct FailureDetails {
     pub(crate) operations: RecordedOperations,
 }
 
-/// Pacemaker keeps one failure for each resource on each node.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct FailureKey {
-    pub(crate) resource: ResourceId,
-    pub(crate) node: NodeName,
-}
-
 /// The journal of a unit at the time of its failure.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum UnitJournal {
@@ -39,7 +32,7 @@ pub(crate) enum UnitJournal {
 /// From the status section of the CIB.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct RecordedOperations {
-    pub(crate) exit_reasons: BTreeMap<FailureKey, Text>,
+    pub(crate) exit_reasons: BTreeMap<LogKey, Text>,
     /// The last operation of each node, in seconds since 1970. A fencing erases the operations of a node, and a clean stop keeps them.
     pub(crate) last: BTreeMap<NodeName, u64>,
 }
@@ -65,8 +58,8 @@ impl Failure {
         Some(at.saturating_sub(margin + self.interval_ms.unwrap_or(0) / 1000)..=at.saturating_add(margin))
     }
 
-    pub(crate) fn key(&self) -> FailureKey {
-        FailureKey { resource: self.resource.clone(), node: self.node.clone() }
+    pub(crate) fn key(&self) -> LogKey {
+        LogKey::of_resource(&self.resource, &self.node)
     }
 }
 

@@ -11,12 +11,14 @@ use crate::wire::Stamp;
 /// The most lines of a run, and of a program's log.
 const MOST_LINES: usize = 10;
 
-/// Whose agent has run.
+/// What has run.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum AgentSubject {
     Resource(ResourceId),
     /// With its target.
     Fencing(NodeName),
+    /// Pacemaker itself, which has ended. Its one run has the lines of that end.
+    Daemons,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -31,6 +33,8 @@ pub(crate) struct AgentLog {
     /// The oldest first.
     pub(crate) runs: Vec<AgentRun>,
     pub(crate) of_program: Vec<LoggedLine>,
+    /// Whether the login may read neither the file nor the journal.
+    pub(crate) is_denied: bool,
     pub(crate) read_at: Stamp,
 }
 
@@ -93,7 +97,24 @@ pub(crate) fn heaviest<T>(lines: Vec<T>, most: usize, weight: impl Fn(&T) -> Lin
     numbered.into_iter().map(|(_, line)| line).collect()
 }
 
+impl AgentRun {
+    /// Its lines, less what a good one among `all` runs of its subject writes too.
+    pub(crate) fn unusual_lines<'a>(&self, all: impl Iterator<Item = &'a Self>) -> Vec<LoggedLine> {
+        // A stop can succeed, and yet repeat the error of the start before it.
+        let usual = all.filter(|other| other.end == RunEnd::Good).flat_map(|good| {
+            good.lines.iter().filter(|line| good.task == self.task || line.weight == LineWeight::Routine)
+        });
+        let mut known: BTreeSet<&str> = usual.map(|line| line.shape.as_str()).collect();
+        let lines = self.lines.iter().filter(|line| known.insert(&line.shape)).cloned();
+        heaviest(lines.collect(), MOST_LINES, |line| line.weight)
+    }
+}
+
 impl LogKey {
+    pub(crate) fn of_daemons(node: &NodeName) -> Self {
+        Self { subject: AgentSubject::Daemons, node: node.clone() }
+    }
+
     pub(crate) fn of_resource(resource: &ResourceId, node: &NodeName) -> Self {
         Self { subject: AgentSubject::Resource(ResourceId::new(resource.without_instance())), node: node.clone() }
     }
@@ -106,7 +127,7 @@ impl Cluster {
             Some("monitor") if failure.interval_ms == Some(0) => "probe",
             task => task.unwrap_or_default(),
         };
-        let key = LogKey::of_resource(&failure.resource, &failure.node);
+        let key = failure.key();
         let mut lines = self.quotation(&key, |run| run.end == RunEnd::Failed && run.task == task);
         lines.extend(self.failure_details.journals.get(&key).map(UnitJournal::line));
         let reason = self.with_exit_reason(failure).reason;
@@ -114,21 +135,20 @@ impl Cluster {
         lines
     }
 
+    /// How Pacemaker has ended on a node, by its own log; `None`: unknown.
+    pub(crate) fn end_of_daemons(&self, node: &NodeName) -> Option<&AgentRun> {
+        self.failure_details.logs.get(&LogKey::of_daemons(node))?.runs.last()
+    }
+
     /// What the last run of this kind has written.
     pub(crate) fn quotation(&self, key: &LogKey, is_wanted: impl Fn(&AgentRun) -> bool) -> Vec<LoggedLine> {
         let logs = &self.failure_details.logs;
         let Some(log) = logs.get(key) else { return Vec::new() };
-        let mut lines = Vec::new();
-        if let Some(run) = log.runs.iter().rfind(|run| is_wanted(run)) {
-            let all = logs.iter().filter(|(other, _)| other.subject == key.subject).flat_map(|(_, log)| &log.runs);
-            // A stop can succeed, and yet repeat the error of the start before it.
-            let usual = all.filter(|other| other.end == RunEnd::Good).flat_map(|good| {
-                good.lines.iter().filter(|line| good.task == run.task || line.weight == LineWeight::Routine)
-            });
-            let mut known: BTreeSet<&str> = usual.map(|line| line.shape.as_str()).collect();
-            lines.extend(run.lines.iter().filter(|line| known.insert(&line.shape)).cloned());
-        }
-        let mut lines = heaviest(lines, MOST_LINES, |line| line.weight);
+        let all = logs.iter().filter(|(other, _)| other.subject == key.subject).flat_map(|(_, log)| &log.runs);
+        let mut lines =
+            log.runs.iter().rfind(|run| is_wanted(run)).map(|run| run.unusual_lines(all)).unwrap_or_default();
+        let denial = || LoggedLine::new("log of Pacemaker", "not read: no permission", LineWeight::Routine);
+        lines.extend(log.is_denied.then(denial));
         let mut known = BTreeSet::new();
         lines.extend(log.of_program.iter().filter(|line| known.insert(&line.shape)).take(MOST_LINES).cloned());
         lines

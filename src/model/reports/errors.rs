@@ -108,6 +108,7 @@ impl Cluster {
         let resource = error.logged.resource().map(|id| LogKey::of_resource(&id, error.node));
         logs.any(|(key, _)| match &key.subject {
             AgentSubject::Resource(_) => Some(key) == resource.as_ref(),
+            AgentSubject::Daemons => false,
             // Each node tries in turn, with the same result.
             AgentSubject::Fencing(target) => {
                 error.logged.program.as_str() == "pacemaker-fenced"

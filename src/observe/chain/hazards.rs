@@ -20,6 +20,7 @@ impl<'c> ChainReader<'c> {
         let providers: Vec<_> =
             self.profiles.iter().filter(|one| one.is_storage() && !is_cloned(one.primitive)).collect();
         hazards.extend(self.profiles.iter().filter_map(|user| self.untied(user, &providers)));
+        hazards.extend(self.profiles.iter().filter_map(|mount| self.without_locks(mount)));
         hazards.extend(self.second_starts(&self.profiles.iter().filter(|one| one.is_storage()).collect::<Vec<_>>()));
         hazards
     }
@@ -119,6 +120,18 @@ impl<'c> ChainReader<'c> {
             path: user.need_of(provider)?.into(),
             provider: provider.id().into(),
             missing,
+        })
+    }
+
+    /// GFS2 cannot be mounted before the lock manager runs, and blocks its stop.
+    fn without_locks(&self, mount: &AgentProfile<'c>) -> Option<Hazard> {
+        mount.primitive.parameter("fstype").filter(|fstype| *fstype == "gfs2")?;
+        let manager = self.profiles.iter().find(|one| one.primitive.agent() == "controld")?;
+        (!self.waits_for(mount, manager)).then(|| Hazard::Untied {
+            user: mount.primitive.top_resource().id().into(),
+            path: "DLM".into(),
+            provider: manager.primitive.top_resource().id().into(),
+            missing: MissingTie::Order,
         })
     }
 

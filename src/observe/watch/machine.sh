@@ -60,7 +60,8 @@ stalls() {
 errors() {
   how=journal rc=13 out='' took=0
   if [ -d /run/systemd/journal ] && [ -z "$no_journal" ]; then
-    run errors nice journalctl --no-pager -r -n 200 --since=-1h -o export --output-fields=SYSLOG_IDENTIFIER,PRIORITY,MESSAGE \
+    # Without --until, the systemd of EL 8 goes back by 200 entries before it begins.
+    run errors nice journalctl --no-pager -r -n 200 --since=-1h --until=+1d -o export --output-fields=SYSLOG_IDENTIFIER,PRIORITY,MESSAGE \
       _SYSTEMD_UNIT={pacemaker,pacemaker_remote,corosync,corosync-qdevice,sbd}.service PRIORITY={0..4} + _TRANSPORT=kernel PRIORITY={0..3}
     case $err in *'not seeing messages'* | *'insufficient permissions'* | *'unrecognized option'*) no_journal=1 rc=13 out='' ;; esac
   fi

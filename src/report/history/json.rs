@@ -2,7 +2,9 @@
 
 use serde_json::{Value, json};
 
-use crate::history::{FoldedWarning, History, Incident, Redundancy, Sentence, ServiceDowntime, ServiceTotal};
+use crate::history::{
+    FoldedWarning, History, Incident, PastQuote, Redundancy, Sentence, ServiceDowntime, ServiceTotal,
+};
 use crate::model::units::millis;
 use crate::text::clock::rfc3339;
 
@@ -43,6 +45,7 @@ fn incident(incident: &Incident) -> Value {
             "text": cause.text(),
             "certainty": cause.certainty,
             "evidence": cause.evidence,
+            "quotes": cause.quotes.iter().map(quote).collect::<Value>(),
         },
         "downtimes": incident.downtimes.iter().map(downtime).collect::<Value>(),
         "redundancy": redundancy(incident.redundancy),
@@ -50,6 +53,10 @@ fn incident(incident: &Incident) -> Value {
         "story": incident.story.iter().map(sentence).collect::<Value>(),
         "warnings": incident.warnings.iter().map(warning).collect::<Value>(),
     })
+}
+
+fn quote(quote: &PastQuote) -> Value {
+    json!({ "at": rfc3339(quote.at), "node": quote.source.node, "program": quote.line.writer, "text": quote.line.text })
 }
 
 fn redundancy(redundancy: Redundancy) -> Value {

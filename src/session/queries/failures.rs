@@ -10,7 +10,7 @@ use crate::model::chain::ProgramLog;
 use crate::model::equipment::{Asset, AssetKind};
 use crate::model::pacemaker::failure_details::UnitJournal;
 use crate::model::pacemaker::quotations::{AgentLog, AgentSubject, LogKey};
-use crate::model::{Cluster, Failure, NodeName, PacemakerStatus, Rule};
+use crate::model::{Cluster, ConnectionErrorKind, Failure, Feed, NodeName, PacemakerStatus, Rule};
 use crate::observe::{agent_log_argv, journal_argv, read_agent_log, read_journal, read_recorded_operations};
 use crate::session::context::SessionContext;
 use crate::session::effect::NodeJob;
@@ -23,7 +23,7 @@ const PAUSE: Duration = Duration::from_secs(5);
 /// Further logs are not read, so that the other queries keep their channels.
 const MOST_LOGS: usize = 8;
 
-/// How often the lines of an operation that hangs are read, in seconds.
+/// How often the lines of an operation that hangs, and those of a Pacemaker that has ended, are read, in seconds.
 const REREAD_S: u64 = 30;
 
 #[derive(Debug, Default)]
@@ -69,10 +69,11 @@ struct StatusGaps {
 
 impl NodeQuery for FailureQuery {
     fn poll(&mut self, context: &mut SessionContext) -> ModelChange {
-        let status = context.cluster.state().status.clone();
-        if let Some(status) = status.filter(|_| context.check_scope != CheckScope::Nothing) {
-            self.ask_for_operations(&status, context);
-            self.ask_for_logs(&status, context);
+        if context.check_scope != CheckScope::Nothing {
+            if let Some(status) = context.cluster.state().status.clone() {
+                self.ask_for_operations(&status, context);
+            }
+            self.ask_for_logs(context);
         }
         ModelChange::None
     }
@@ -120,12 +121,14 @@ impl FailureQuery {
         self.gaps = gaps;
     }
 
-    fn ask_for_logs(&mut self, status: &PacemakerStatus, context: &mut SessionContext) {
+    fn ask_for_logs(&mut self, context: &mut SessionContext) {
         if context.cluster.is_recorded() {
             return;
         }
         let now = context.now;
-        let wanted = wanted_logs(status, &context.cluster, now);
+        let status = context.cluster.state().status.as_deref();
+        let mut wanted = status.map(|status| wanted_logs(status, &context.cluster, now)).unwrap_or_default();
+        wanted.extend(logs_of_ended_daemons(&context.cluster, now).take(MOST_LOGS.saturating_sub(wanted.len())));
         self.logs.retain(|key, request| {
             let new = wanted.iter().find(|new| new.key == *key);
             let is_current = match new {
@@ -182,18 +185,26 @@ fn wanted_logs(status: &PacemakerStatus, cluster: &Cluster, now: Stamp) -> Vec<W
     wanted.into_iter().filter(|log| keys.insert(log.key.clone())).take(MOST_LOGS).collect()
 }
 
+/// They are read again, because the last daemon can still be stopping.
+fn logs_of_ended_daemons(cluster: &Cluster, now: Stamp) -> impl Iterator<Item = WantedLog> {
+    let views = cluster.views().values().filter(move |view| view.is_fresh(Feed::Pacemaker, now));
+    let stopped = views.filter(|view| view.no_status() == Some(ConnectionErrorKind::NotRunning));
+    let round = now.secs() / REREAD_S;
+    stopped.filter_map(|view| view.name()).map(move |node| WantedLog {
+        key: LogKey::of_daemons(node),
+        occasion: round * REREAD_S,
+        round,
+        source: LogSource::Agent(None),
+    })
+}
+
 fn log_of(failure: &Failure, status: &PacemakerStatus, cluster: &Cluster) -> Option<WantedLog> {
     let mut logs = cluster.readiness().inspection.chains.program_logs.iter();
     let source = match unit_of(failure, status) {
         Some(unit) => LogSource::Unit(journal_argv(&unit.name, failure)?),
         None => LogSource::Agent(logs.find(|log| failure.is_of(&log.primitive)).cloned()),
     };
-    Some(WantedLog {
-        key: LogKey::of_resource(&failure.resource, &failure.node),
-        occasion: *failure.period()?.start(),
-        round: 0,
-        source,
-    })
+    Some(WantedLog { key: failure.key(), occasion: *failure.period()?.start(), round: 0, source })
 }
 
 fn log_of_good_run(failed: &WantedLog, status: &PacemakerStatus) -> Option<WantedLog> {

@@ -102,3 +102,11 @@ pub(super) fn journal(world: &World, node: Ix, unit: &str) -> ToolOutput {
     }
     ToolOutput::text(text, 15)
 }
+
+/// The end of the log of a Pacemaker that has been shut down.
+pub(super) fn last_lines(world: &World, node: Ix) -> ToolOutput {
+    let machine = &world.machines[node];
+    let (at, name) = (world.now.utc().replace(' ', "T"), world.name(node));
+    let line = format!("{at} {name} pacemakerd[1]: notice: Shutdown complete\n");
+    ToolOutput::text(if machine.leaving && !machine.pacemaker { line } else { String::new() }, 15)
+}

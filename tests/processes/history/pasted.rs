@@ -74,7 +74,10 @@ fn warning_is_shown_although_its_incident_is_before_the_period() {
 fn prose_is_not_joined_to_a_line() {
     let home = Home::new("pasted-prose");
     let whole = history(&home, str::to_owned);
-    assert_eq!(history(&home, |line| format!("{line}\nand then this")), whole);
+    let with_prose = history(&home, |line| format!("{line}\nand then this"));
+    assert_eq!(with_prose["incidents"], whole["incidents"]);
+    let skipped = with_prose["records"]["passed_over"].to_string();
+    assert!(skipped.contains("rows without a readable time") && skipped.contains("from: and then this"), "{skipped}");
     for quote in ["", "> "] {
         let mail = history(&home, |line| by_mail(line, 60, quote) + "\nUnfortunately that is all we have.");
         assert_eq!(mail["incidents"], whole["incidents"]);
@@ -108,4 +111,15 @@ fn lines_that_are_cut_off_are_named_and_give_no_certain_cause() {
         assert!(!incidents.contains("\"certain\"") && !incidents.contains("start of database failed"), "{cut:#}");
         assert!(cut["gaps"].to_string().contains("cut off"), "{cut:#}");
     }
+}
+
+#[test]
+fn wrapped_paste_is_read_beside_one_with_long_lines() {
+    let home = Home::new("pasted-twice");
+    let at = |message: &str| format!("2021-12-17T08:00:00.1Z b {message:<140} and the rest of a line");
+    let fencing = format!("2021-12-17T08:00:00.1Z b stonith-ng[1]: notice: Operation reboot of a by b for crmd.1@b.{:0<70}: OK", "");
+    let wrapped = [fencing, at("crmd[2]: notice: one"), at("crmd[2]: notice: two")].map(|line| format!("{}\n{}\n", &line[..150], &line[150..]));
+    let long = format!("{0} {0}\n", at("kernel: Lustre: a long line")).repeat(3);
+    let report = run(&home, "history|--from|-", wrapped.concat() + &long).out;
+    assert!(report.contains("b fenced a"), "{report}");
 }

@@ -12,7 +12,9 @@ pub(super) const CONTROLLER: &[Wording] = &[
         Some(Meaning::Result { task, resource, node, result: without_number(result) })
     }),
     // Before 1.1.15.
+    means("Operation %: ~ (node=%,", |[key, result, node, ..]| result_on(key, node, result)),
     means("Operation %: ~ (node=", |[key, result, ..]| local_result(key, result)),
+    means("Operation % (node=%, ~) ~", |[key, node, _, result, _]| result_on(key, node, result)),
     means("LRM operation % (~) ~", |[key, _, result, ..]| local_result(key, result)),
     // 1.1 prints no number.
     means("Transition~ aborted: ~", |[_, reason, ..]| Some(aborted(reason, None))),
@@ -152,6 +154,10 @@ fn timed_out([key, ..]: Parts<'_>) -> Option<Meaning<'_>> {
 
 fn local_result<'a>(key: &'a str, result: &'a str) -> Option<Meaning<'a>> {
     OperationKey::of(key).map(|OperationKey { task, resource }| Meaning::LocalResult { task, resource, result })
+}
+
+fn result_on<'a>(key: &'a str, node: &'a str, result: &'a str) -> Option<Meaning<'a>> {
+    OperationKey::of(key).map(|OperationKey { task, resource }| Meaning::Result { task, resource, node, result })
 }
 
 fn action_failed<'a>(key: &'a str, node: &'a str, result: &'a str) -> Option<Meaning<'a>> {

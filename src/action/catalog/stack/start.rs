@@ -11,6 +11,7 @@ use super::{
     reunion, winner,
 };
 use crate::model::{NodeName, Remedy, fix, own};
+use crate::situation::Situation;
 use crate::situation::remark::{RemarkKind, RemarkMessage};
 
 pub(super) fn plan<'a>(draft: &mut PlanDraft<'a>, members: &Members<'a>, named: &[NodeName]) -> Answered<()> {
@@ -24,6 +25,7 @@ pub(super) fn plan<'a>(draft: &mut PlanDraft<'a>, members: &Members<'a>, named: 
             primaries::refuse(draft, name, node);
         }
     }
+    check_corosync_files(draft, &lineup);
     check_outranking(draft, &lineup, named);
     votes::check_added_votes(draft, &lineup);
     let conditions = check_absent(draft, &lineup);
@@ -67,6 +69,16 @@ pub(super) fn plan<'a>(draft: &mut PlanDraft<'a>, members: &Members<'a>, named: 
         refuse_without_steps(draft, &lineup, &volumes);
     }
     Ok(())
+}
+
+/// The objection can be half a minute old, so it is no refusal.
+fn check_corosync_files(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>) {
+    let Situation { cluster, now } = draft.situation;
+    for machine in cluster.machines(now).filter(|machine| lineup.nodes.contains_key(machine.name)) {
+        let Some(objection) = &machine.report.corosync_objection else { continue };
+        let message = format!("Corosync on {} refuses its configuration: {objection}", machine.name);
+        draft.remark(RemarkLevel::Raise, message, "first correct corosync.conf there");
+    }
 }
 
 /// A node whose stack has started at boot needs no step, but it is not back while its copy has a split brain.

@@ -1,7 +1,7 @@
 //! `ocf:heartbeat:Filesystem`. Its `validate-all` checks next to nothing, so a mistake shows only at the next start.
 
 use super::{AgentProfile, AgentPurpose, Claim, GENERIC_ERROR, NOT_INSTALLED, given, is_cloned, is_on, unclone, value};
-use crate::model::chain::{AgentFault, DeviceName, Hazard, HostFacts};
+use crate::model::chain::{AgentFault, DeviceName, Hazard, HostFacts, KilledPrograms};
 use crate::model::cib::CibElement;
 use crate::model::{Fix, argv};
 
@@ -34,10 +34,13 @@ pub(super) fn has_option(primitive: CibElement<'_>, names: &[&str]) -> bool {
     primitive.parameter("options").is_some_and(|options| options.split(',').any(|option| names.contains(&option)))
 }
 
-/// Whether `force_unmount` has a value for which the agent looks for no program to kill.
-pub(super) fn spares_programs(primitive: CibElement<'_>) -> bool {
-    given(primitive, "force_unmount").is_some_and(|mode| !matches!(mode, "safe" | "move"))
-        && !is_on(primitive, "force_unmount")
+/// By `force_unmount`, which is true by default. The agent then asks `fuser -Mm`.
+pub(super) fn killed_programs(primitive: CibElement<'_>) -> KilledPrograms {
+    match given(primitive, "force_unmount") {
+        Some("safe" | "move") => KilledPrograms::OfMount,
+        Some(_) if !is_on(primitive, "force_unmount") => KilledPrograms::None,
+        _ => KilledPrograms::OfFileSystem,
+    }
 }
 
 fn wrong_place(primitive: CibElement<'_>, facts: &HostFacts) -> Option<AgentFault> {

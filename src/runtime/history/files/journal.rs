@@ -49,6 +49,10 @@ impl JournaldEntry {
         None
     }
 
+    pub(super) fn has_begun(&self) -> bool {
+        !self.micros.is_empty() || self.heading.is_some()
+    }
+
     pub(super) fn line(&self) -> Option<LogLine<'_>> {
         let micros = self.micros.parse::<u64>().ok().filter(|micros| u32::try_from(micros / 1_000_000).is_ok());
         let line = LogLine {

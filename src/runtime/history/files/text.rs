@@ -198,6 +198,9 @@ impl TextScanner<'_> {
         if line.contains('<') && !line.contains("MESSAGE") {
             self.xml = EmbeddedXml::begin(line);
         }
+        if self.xml.is_none() && !self.journal.has_begun() {
+            self.log.add_unread(line);
+        }
         if ["/date", "# date", "$ date"].iter().any(|command| line.ends_with(command)) {
             self.announced = Announced::Date;
         }
