@@ -63,3 +63,5 @@ pub use verdict::{ActionVerdict, Outcome};
 pub use crate::steps::RunTag;
 
 pub use released::*;
+
+pub(crate) use stopwatch::PhaseLength;

@@ -5,10 +5,12 @@
 //! - **A loss is a suspicion until the cluster acts on it.** If the node turns out to be a member with its services,
 //!   the losing side of a split has reported the loss. All that was noted since then is withdrawn, and never stored.
 
+mod phases;
 mod timeline;
 
 use core::time::Duration;
 
+pub(crate) use phases::PhaseLength;
 use timeline::FLAP_TIME;
 pub use timeline::{OutageTimeline, PhaseMark, ServiceOutage};
 
@@ -65,6 +67,9 @@ pub struct Stopwatch {
     updates: Vec<OutageTimeline>,
 }
 
+/// So long before a moment can the status be that shows a service as up at that moment.
+const STATUS_AGE: Duration = Duration::from_secs(1);
+
 /// The downtime of a service in the outage that `began` then; `None`: it was back before `since`.
 fn span_since(began: Stamp, service: &ServiceOutage, since: Stamp, now: Stamp) -> Option<Downtime> {
     let back = service.back.unwrap_or(TimeRange::at(now));
@@ -114,7 +119,7 @@ impl Stopwatch {
             let parts = outage.down.iter().filter(|(id, _)| is_part(id));
             let spans = parts.filter_map(|(_, part)| {
                 let back = part.back.map_or(now, |back| back.latest);
-                Some(span_since(outage.began, part, since, now)?.at_most(back.since(since)))
+                Some(span_since(outage.began, part, since, now)?.at_most(back.since(since) + STATUS_AGE))
             });
             spans.max_by_key(|down| down.most())
         };

@@ -88,6 +88,8 @@ impl App {
             self.session.context.notify("not switched: action still running (press a)");
         } else if self.is_patching() {
             self.session.context.notify("not switched: rolling maintenance still running (press R)");
+        } else if self.is_drilling() && !self.is_drill_on_stage() {
+            self.session.context.notify("not switched: drill still running (press V)");
         } else if let Some(node) = standby {
             self.session
                 .context

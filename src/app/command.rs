@@ -85,6 +85,9 @@ pub enum Command {
     NextTab,
     PreviousTab,
     LogIn,
+    StageDetails,
+    Drill,
+    Patch,
 
     // The following commands exist only on pages.
     QuitAtOnce,
@@ -140,6 +143,8 @@ pub enum KeyPage {
     Fencing,
     /// Rolling maintenance.
     Rolling,
+    /// A drill. Until it is confirmed, letters are the name of the cluster.
+    Drill,
     /// The list of clusters.
     Clusters,
     /// The list of one's own changes.
@@ -322,6 +327,15 @@ pub(super) fn remedy_key(remedy: &Remedy) -> Option<String> {
 }
 
 impl Key {
+    /// The key that is written so.
+    pub(crate) fn of_label(label: &str) -> Option<Self> {
+        use Key::{BackTab, Backspace, Delete, Down, End, Enter, Esc, Home, Left, PageDown, PageUp, Right, Tab, Up};
+        let last = label.chars().next_back()?;
+        let named = [Enter, Esc, Tab, BackTab, Backspace, Delete, Up, Down, Left, Right, PageUp, PageDown, Home, End];
+        let typed = [Self::Char(' '), Self::Char(last), Self::Ctrl(last.to_ascii_lowercase())];
+        named.into_iter().chain(typed).find(|key| last.is_ascii() && key.label() == label)
+    }
+
     /// How a key is written in the footer, the help and the manual.
     pub fn label(self) -> String {
         match self {

@@ -69,7 +69,7 @@ impl App {
 
     /// The results of the stage, and what it leaves behind.
     pub(in crate::app) fn drill_exit_messages(&self) -> Vec<String> {
-        let Some(session) = self.session.drill.as_ref().filter(|session| session.is_on_stage) else {
+        let Some(session) = &self.session.drill else {
             return Vec::new();
         };
         let results = session.earlier.iter().chain(session.drill.iter().flat_map(|drill| &drill.results));

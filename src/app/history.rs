@@ -139,6 +139,7 @@ impl App {
             | Command::Fencing
             | Command::Compare
             | Command::Stage
+            | Command::StageDetails
             | Command::Times
             | Command::Undo
             | Command::LogIn

@@ -5,6 +5,7 @@ use super::navigate::delta;
 use super::screen::Overlay;
 use super::{App, KeyTarget, Subject};
 use crate::model::NodeState;
+use crate::sequence::drill::DrillFault;
 use crate::session::effect::Effect;
 use crate::text::{Key, LineEdit};
 use crate::wire::NodeKey;
@@ -36,6 +37,7 @@ impl App {
             Some(Overlay::Choose { .. }) => return self.press_choose(key),
             Some(Overlay::Failure { .. }) => return self.press_failure(key),
             Some(Overlay::Config) => return self.press_config(key),
+            Some(Overlay::Drill { .. }) if self.takes_drill_name(key) => return self.type_drill_name(key),
             _ => {}
         }
         if self.press_on_page(key) {
@@ -67,6 +69,7 @@ impl App {
             KeyPage::Reboots => self.run_on_reboots(command),
             KeyPage::Fencing => self.run_on_fencing(command),
             KeyPage::Rolling => self.run_on_rolling(command),
+            KeyPage::Drill => self.run_on_drill(command),
             KeyPage::Changes => self.run_on_changes(command),
             KeyPage::Clusters => self.run_on_clusters(command),
             _ => self.run_on_text(command),
@@ -96,6 +99,17 @@ impl App {
             return;
         }
         self.run_global(command);
+    }
+
+    /// Nothing would undo the temporary changes of an action, or power a node on again.
+    fn suspend(&mut self) {
+        if self.session.actions.current_action().is_some_and(|current| current.stage.is_running()) {
+            self.session.context.notify("not suspended: action still running (press a)");
+        } else if self.session.drill().is_some_and(|drill| drill.course.current.is_some()) {
+            self.session.context.notify("not suspended: a fault of the drill is still running");
+        } else {
+            self.session.context.effects.push(Effect::Suspend);
+        }
     }
 
     /// Gives a command its usual meaning. The match names each command, so that a new one needs an arm.
@@ -167,6 +181,10 @@ impl App {
             }
             Command::Times => screen.open(Overlay::Times { scroll: 0 }),
             Command::Stage => self.toggle_stage(),
+            Command::StageDetails => self.has_stage_details = !self.has_stage_details,
+            Command::Drill => self.open_drill(DrillFault::ALL.to_vec()),
+            Command::Patch if self.session.is_patching() => self.open_rolling(),
+            Command::Patch => self.offer_patching(),
             Command::History => self.open_history(),
             Command::Earlier => self.step_state(-1),
             Command::Later => self.step_state(1),
@@ -182,16 +200,10 @@ impl App {
             Command::LeftOver => self.show_left_over(),
             Command::LogIn => self.session.context.effects.push(Effect::LogIn),
             Command::Redraw => self.session.context.effects.push(Effect::Redraw),
-            // Nothing would undo the temporary changes of the action.
-            Command::Suspend
-                if self.session.actions.current_action().is_some_and(|current| current.stage.is_running()) =>
-            {
-                self.session.context.notify("not suspended: action still running (press a)");
-            }
-            Command::Suspend => self.session.context.effects.push(Effect::Suspend),
+            Command::Suspend => self.suspend(),
             Command::Quit if screen.overlays.is_empty() => self.quit_unless_collecting(),
             // The drill was started on the stage.
-            Command::Quit if screen.overlays == [Overlay::Stage] && self.session.drill.is_some() => {
+            Command::Quit if screen.overlays == [Overlay::Stage] && self.session.is_drill_on_stage() => {
                 self.quit_unless_collecting();
             }
             Command::Quit => self.back(),

@@ -1,4 +1,4 @@
-//! The menu: all that can be done with the selection, the page and the cluster.
+//! The menu: what can be done now with the selection, the page and the cluster. A search finds all else, with its obstacle.
 //!
 //! An entry does what its key does, or previews one of the actions that the key offers. So the menu has no checks of its own: a
 //! dim entry can be chosen, and then gives its whole refusal. The entries stay as they were opened, so none moves under a key.
@@ -17,14 +17,8 @@ use crate::text::{Key, LineEdit};
 pub struct Menu {
     pub(crate) entries: Vec<MenuEntry>,
     pub(crate) chosen: usize,
-    search: Option<MenuSearch>,
-}
-
-/// A search that is being typed.
-#[derive(Debug, Clone, PartialEq, Eq)]
-struct MenuSearch {
-    line: LineEdit,
-    /// The entries of the whole menu.
+    /// The search that is being typed.
+    search: Option<LineEdit>,
     all: Vec<MenuEntry>,
 }
 
@@ -32,6 +26,8 @@ struct MenuSearch {
 pub(crate) struct MenuEntry {
     /// The heading above it, if it is the first of a section.
     pub(crate) heading: Option<String>,
+    /// Whether the menu has it without a search.
+    is_listed: bool,
     key: Key,
     /// Its digit in the list that its key opens; `None`: the key alone does it.
     pick: Option<Key>,
@@ -52,7 +48,8 @@ impl MenuEntry {
     }
 
     fn matches(&self, typed: &str) -> bool {
-        let name = Command::of_key(self.key).and_then(Command::entry).map_or("", |entry| entry.footer);
+        let entry = Command::of_key(self.key).and_then(Command::entry);
+        let name = entry.map_or("", |entry| if entry.footer.is_empty() { entry.word } else { entry.footer });
         let text = format!("{} {} {name}", self.label, self.note).to_lowercase();
         typed.split_whitespace().all(|word| text.contains(word))
     }
@@ -64,26 +61,35 @@ impl Menu {
     }
 
     pub(crate) fn search_text(&self) -> Option<&str> {
-        self.search.as_ref().map(|search| search.line.text())
+        self.search.as_ref().map(LineEdit::text)
     }
 
     /// Handles a key of the search; `false`: it has its usual meaning in the menu.
     fn press_search(&mut self, key: Key) -> bool {
         let Some(search) = &mut self.search else { return false };
         if key == Key::Esc {
-            *self = Self { entries: core::mem::take(&mut search.all), chosen: 0, search: None };
+            *self = Self::of(core::mem::take(&mut self.all));
             return true;
         }
-        if !search.line.press(key) {
+        if !search.press(key) {
             return false;
         }
 
-        let typed = search.line.text().to_lowercase();
-        let found = search.all.iter().filter(|entry| entry.matches(&typed));
+        let typed = search.text().to_lowercase();
+        let found = self.all.iter().filter(|entry| entry.matches(&typed));
         self.entries = found.map(|entry| MenuEntry { heading: None, ..entry.clone() }).collect();
         self.entries.sort_by_key(|entry| entry.obstacle.is_some());
         self.chosen = 0;
         true
+    }
+
+    fn of(all: Vec<MenuEntry>) -> Self {
+        Self { entries: all.iter().filter(|entry| entry.is_listed).cloned().collect(), chosen: 0, search: None, all }
+    }
+
+    /// How many entries only a search finds; none during one.
+    pub(crate) fn unlisted(&self) -> usize {
+        if self.search.is_some() { 0 } else { self.all.len() - self.entries.len() }
     }
 
     fn entry_of(&self, key: Key) -> Option<usize> {
@@ -101,7 +107,7 @@ impl App {
         self.screen.close(|overlay| matches!(overlay, Overlay::Help { .. }));
         if self.can_navigate() {
             let entries = self.menu_entries();
-            self.screen.open(Overlay::Menu(Menu { entries, chosen: 0, search: None }));
+            self.screen.open(Overlay::Menu(Menu::of(entries)));
         }
     }
 
@@ -116,9 +122,7 @@ impl App {
         match KeyPage::Menu.command(key) {
             Some(Command::Open) => self.run_menu_entry(chosen),
             Some(Command::NextPane) => menu.next_section(),
-            Some(Command::Filter) => {
-                menu.search = Some(MenuSearch { line: LineEdit::default(), all: menu.entries.clone() });
-            }
+            Some(Command::Filter) => menu.search = Some(LineEdit::default()),
             Some(Command::Back) => drop(self.screen.overlays.pop()),
             _ if let Some(rows) = Command::of_key(key).and_then(|command| delta(command, page)) => menu.move_by(rows),
             // The service may have moved since the menu named its node.

@@ -25,6 +25,7 @@ mod clusters;
 pub mod command;
 mod configure;
 mod drill_menu;
+mod drill_page;
 #[doc(hidden)]
 pub mod event;
 mod filter_text;
@@ -60,7 +61,7 @@ pub use pages::action_to_copy;
 pub use palette::{Completion, MAX_COMPLETIONS, completions};
 pub use screen::{KeyTarget, MIN_SIZE};
 pub(crate) use stage::{
-    ClientPicture, PlacedService, Presence, Recovery, RecoveryState, RequestSign, StackPart, StageFigure,
+    ClientPicture, NodeTrouble, PlacedService, Presence, Recovery, RequestSign, StackPart, StageFigure,
 };
 pub use subject::{Pane, Row, Subject};
 #[doc(hidden)]
@@ -86,6 +87,10 @@ pub struct App {
     rolling: Option<crate::sequence::rolling::by_hand::Rolling>,
     faults: Vec<FaultOffer>,
     caused_fault: Option<stage::CausedFault>,
+    has_stage_details: bool,
+    drill_page: drill_page::DrillPage,
+    /// The record of the last run, as the runtime has written it.
+    run_record: Vec<crate::text::Line>,
     covered_filter: Option<screen::CoveredFilter>,
     folds: folding::FoldChoices,
     planned: footer::PlannedActions,
@@ -122,6 +127,9 @@ impl App {
             rolling: None,
             faults: Vec::new(),
             caused_fault: None,
+            has_stage_details: false,
+            drill_page: drill_page::DrillPage::default(),
+            run_record: Vec::new(),
             covered_filter: None,
             folds: folding::FoldChoices::new(),
             planned: footer::PlannedActions::default(),

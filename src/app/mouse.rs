@@ -3,6 +3,7 @@
 use super::event::{Hit, Mouse};
 use super::screen::Overlay;
 use super::{App, KeyTarget};
+use crate::text::Key;
 
 impl App {
     /// Handles a mouse event.
@@ -35,6 +36,15 @@ impl App {
             }
             Mouse::Wheel(Hit::Overlay, delta) => {
                 self.scroll_overlay(isize::from(delta), self.scroll_range().last);
+            }
+            // A click beside a list closes it. A preview stays, because it has its own button for that.
+            Mouse::Click(Hit::Nothing)
+                if matches!(
+                    self.screen.overlays.last(),
+                    Some(Overlay::Menu(_) | Overlay::Choose { .. } | Overlay::Faults | Overlay::Palette { .. })
+                ) =>
+            {
+                self.press(Key::Esc);
             }
             Mouse::Click(Hit::Overlay | Hit::Nothing) | Mouse::Wheel(..) => {}
         }

@@ -70,7 +70,8 @@ impl App {
             }
             SessionNews::RollingRunWanted => {
                 screen.open(Overlay::Rolling { scroll: 0 });
-                self.rolling = None;
+                (self.rolling, self.paused) = (None, None);
+                self.run_record.clear();
             }
             SessionNews::FaultCaused(caption) => self.announce_fault(caption, false),
             SessionNews::RunReady => drop(screen.turned.insert(KeyTarget::Box, now)),

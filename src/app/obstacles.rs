@@ -30,7 +30,13 @@ impl App {
             Command::LeftOver if self.session.actions.left_over_offers(&self.session.context).is_empty() => {
                 "nothing left over"
             }
-            Command::Rolling if self.live().state().status.is_none() => "no cluster status yet",
+            Command::Rolling | Command::Patch | Command::Drill if self.live().state().status.is_none() => {
+                "no cluster status yet"
+            }
+            Command::Drill if self.is_drill_on_stage() => "this monitor is a drill already: ! lists its faults",
+            Command::StageDetails if self.current_view() != Command::Stage && !self.is_action_on_stage() => {
+                "first open the stage (S)"
+            }
             Command::Clusters if self.is_simulated() => "the demo has one cluster",
             Command::LogIn if !self.live().views().values().any(is_refused) => "no node needs a login",
             Command::Raw if self.session.feeds.raw.is_empty() => "no output yet",

@@ -8,6 +8,7 @@ use super::navigate::delta;
 use super::screen::Overlay;
 use super::{App, Pane, Row, Subject, shown_by};
 use crate::model::{NodeConnection, NodeName, ResourceId};
+use crate::sequence::drill::DrillFault;
 use crate::sequence::rolling::order::PatchOrder;
 use crate::session::effect::Effect;
 use crate::session::undo_list;
@@ -105,6 +106,9 @@ fn candidates(app: &App, typed: &str) -> Vec<Completion> {
             &app.session.context.cluster.agents,
         ));
         offers.extend(actions.into_iter().map(|(text, doc)| offer(text, doc)));
+    }
+    if typed.starts_with("drill") && !app.is_read_only() {
+        offers.extend(DrillFault::ALL.map(|fault| offer(format!("drill --only {}", fault.word()), fault.label())));
     }
     if typed.starts_with(PatchOrder::VERB) {
         offers.push(offer(typed.to_owned(), "the program to run follows --"));
@@ -226,7 +230,12 @@ impl App {
             Some(command) => return self.run(command),
             None => {}
         }
-        match PatchOrder::parse(input) {
+        match super::drill_page::faults_in(input) {
+            Some(Ok(faults)) => return self.open_drill(faults),
+            Some(Err(mistake)) => return self.session.context.notify(mistake),
+            None => {}
+        }
+        match PatchOrder::parse(input).or_else(|| PatchOrder::parse(&format!("cluster {input}"))) {
             Some(Ok(order)) => return self.preview_patching(order),
             Some(Err(mistake)) => return self.session.context.notify(mistake),
             None if input == PatchOrder::VERB => return self.run(Command::Rolling),

@@ -81,7 +81,7 @@ impl App {
     }
 
     /// Opens the palette with the start of an order, or with the way on for one that has stopped.
-    fn offer_patching(&mut self) {
+    pub(super) fn offer_patching(&mut self) {
         let marked = self.screen_state().marked.iter();
         let nodes = marked
             .filter_map(|subject| if let Subject::Node(name) = subject { Some(format!("{name} ")) } else { None });

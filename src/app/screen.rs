@@ -239,6 +239,8 @@ pub enum Overlay {
     },
     /// Rolling maintenance.
     Rolling { scroll: usize },
+    /// A drill: its preview, its progress and its record.
+    Drill { scroll: usize },
     /// Durations of failovers and actions.
     Times {
         /// Lines scrolled from the newest.
@@ -310,6 +312,7 @@ impl Overlay {
             Self::Reboots { .. } => KeyPage::Reboots,
             Self::Fencing { .. } => KeyPage::Fencing,
             Self::Rolling { .. } => KeyPage::Rolling,
+            Self::Drill { .. } => KeyPage::Drill,
             Self::Changes { .. } => KeyPage::Changes,
             Self::Clusters { .. } => KeyPage::Clusters,
             _ => return None,
@@ -349,6 +352,7 @@ impl Overlay {
             | Self::Logs { scroll }
             | Self::Copies { scroll, .. }
             | Self::Rolling { scroll }
+            | Self::Drill { scroll }
             | Self::Clusters { scroll }
             | Self::History { scroll }
             | Self::Incident { scroll }

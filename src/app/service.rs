@@ -2,7 +2,7 @@
 
 use super::command::Command;
 use super::{App, Pane, Subject};
-use crate::action::Downtime;
+use crate::action::{Downtime, OutagePhase};
 use crate::model::chain::VolumeChain;
 use crate::model::copies::CopyLoss;
 use crate::model::headline::{Caveat, caveats};
@@ -119,9 +119,10 @@ impl App {
         self.newest_outages(most, |record| is_about(record, service))
     }
 
-    /// The downtime of the last failover of a service. A planned move is no measure of one.
+    /// The downtime of a service at the last loss of its node. A move or a crash is no measure of that.
     pub(super) fn last_failover_of(&self, service: &Item) -> Option<Downtime> {
-        self.last_outage_of(service, |record| record.kind.is_empty())
+        let is_loss = |(word, _): &(String, u64)| word == OutagePhase::Lost.word();
+        self.last_outage_of(service, |record| record.kind.is_empty() && record.phases.iter().any(is_loss))
     }
 
     /// The last downtime of a kind that was measured to its end.
@@ -131,7 +132,7 @@ impl App {
         is_of_kind: impl Fn(&DurationRecord) -> bool,
     ) -> Option<Downtime> {
         let is_wanted = |record: &DurationRecord| !record.still_down && is_about(record, service) && is_of_kind(record);
-        self.newest_outages(1, is_wanted).pop()?.down
+        self.downtime_in(self.newest_outages(1, is_wanted).pop()?)
     }
 }
 

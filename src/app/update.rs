@@ -36,6 +36,8 @@ impl Session {
 
     /// Takes what the nodes and the runtime report. Other events are for a screen.
     fn take_event(&mut self, event: Event) {
+        let is_in_fault =
+            self.drill().is_some_and(|drill| drill.course.current.is_some() && !drill.course.is_cancelled);
         let (feeds, context) = (&mut self.feeds, &mut self.context);
         match event {
             Event::Tick => feeds.tick(context),
@@ -53,6 +55,8 @@ impl Session {
             Event::ReadForEdit(question, answer) => self.answer_edit(&EditNeed::Local(question), answer),
             Event::Changes(stored) => self.take_stored_changes(stored),
             Event::Notice(text) => context.notify(text),
+            // hatui may have to power a node on again, so only a second signal leaves a fault.
+            Event::Terminate if is_in_fault => self.hang_up(),
             Event::Terminate => self.actions.terminate(context),
             Event::HangUp => self.hang_up(),
             _ => {}
@@ -102,6 +106,7 @@ impl App {
         let Some(event) = self.session.admit(event, at) else { return Vec::new() };
         self.awaits_service &= !matches!(event, Event::Key(_) | Event::Mouse(_));
         let is_of_cluster = !matches!(event, Event::Tick | Event::Key(_) | Event::Mouse(_) | Event::Resize { .. });
+        self.poll_drill_page();
         self.follow_news();
         let page = self.screen.filtered_page();
         self.take_event(event);

@@ -7,7 +7,7 @@ use clap::CommandFactory as _;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 
 use super::help::{self, HelpRequest, begins_verb};
-use super::{edit_words, reading_verbs, rolling};
+use super::{edit_words, near_misses, reading_verbs, rolling};
 use crate::app::{DETAIL_OPTIONS, shown_by};
 use crate::cli::command::Cli;
 use crate::cli::options_with_value;
@@ -39,6 +39,7 @@ pub fn parse_command_line(typed: Vec<OsString>) -> Result<Cli, clap::Error> {
 
 impl Arguments {
     pub(super) fn new(mut typed: Vec<OsString>) -> Self {
+        lower_command(&mut typed);
         let help = HelpRequest::asked(&operand_text(&typed), &typed);
         // The user's own command follows `--`, and is not translated.
         let end = translate_sequence(&mut typed).then(|| typed.iter().position(|word| word == "--")).flatten();
@@ -89,7 +90,13 @@ impl Arguments {
                 "--demo needs a scenario here, as in `--demo two-nodes` (see `hatui demo --list`); or put --demo last";
             return Err(root.error(ErrorKind::InvalidValue, message));
         }
-        Cli::parse_in_scope(root, &self.typed).map_err(|error| self.with_action_tip(error))
+        let mut typed = self.typed.clone();
+        loop {
+            match Cli::parse_in_scope(root.clone(), &typed) {
+                Err(error) if near_misses::lower_keyword(&error, &mut typed) => {}
+                result => return result.map_err(|error| near_misses::with_tip(self.with_action_tip(error), &typed)),
+            }
+        }
     }
 
     /// Gives the error for a mistyped action, such as `hatui move web`, a tip in place of similar subcommands.
@@ -119,16 +126,28 @@ impl Arguments {
     }
 }
 
+/// Lets the command have any letter case. What follows it can be a name.
+fn lower_command(typed: &mut [OsString]) {
+    let Some(position) = operand_positions(typed).first().copied() else { return };
+    let lower = typed[position].to_ascii_lowercase();
+    if help::TASKS.iter().flat_map(help::CommandGroup::names).any(|name| lower == name) {
+        typed[position] = lower;
+    }
+}
+
 /// Replaces a verb such as `cluster rolling` with its subcommand. Returns whether the command is one of these.
 fn translate_sequence(typed: &mut Vec<OsString>) -> bool {
     let positions = operand_positions(typed);
     let operands: Vec<&str> = positions.iter().map(|position| typed[*position].to_str().unwrap_or_default()).collect();
     let before = usize::from(matches!(operands.first(), Some(&("plan" | "run"))));
-    let (is_preview, verb) =
-        (operands.first() == Some(&"plan"), operands.get(before..before + 2).unwrap_or_default().join(" "));
+    let (is_preview, verb) = (
+        operands.first() == Some(&"plan"),
+        operands.get(before..before + 2).unwrap_or_default().join(" ").to_lowercase(),
+    );
     if !rolling::help().any(|own| own.names.contains(&verb.as_str())) {
         return operands.first() == Some(&"rolling");
     }
+    typed[positions[before + 1]].make_ascii_lowercase();
     if is_preview {
         typed.insert(positions[before + 1] + 1, DRY_RUN.into());
     }

@@ -201,6 +201,10 @@ impl Context {
         Some(format!("{} on {host}", user_name()))
     }
 
+    pub(super) fn has_mouse(&self, config: &Config) -> bool {
+        !self.options.no_mouse && config.mouse.unwrap_or(true)
+    }
+
     /// Progress on standard error.
     pub(super) fn progress_lines(&self) -> ProgressLines {
         ProgressLines::new(&self.environment.term, self.is_ascii())

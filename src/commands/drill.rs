@@ -79,7 +79,7 @@ fn faults(args: &DrillArgs) -> Vec<DrillFault> {
     DrillFault::ALL.into_iter().filter(is_wanted).collect()
 }
 
-fn own_identity() -> Vec<Text> {
+pub(super) fn own_identity() -> Vec<Text> {
     let files = ["/proc/sys/kernel/random/boot_id", "/etc/machine-id"].into_iter();
     files.filter_map(|path| Some(Text::new(std::fs::read_to_string(path).ok()?.trim()))).collect()
 }
@@ -148,7 +148,7 @@ impl DrillCall<'_> {
     /// The name of the cluster, unless `--confirm` has another one.
     fn checked_name(&mut self) -> Result<String, UserError> {
         require_status(self.session)?;
-        let name = self.cluster_name();
+        let name = self.session.app.drill_name();
         if let Some(given) = self.args.confirm.as_ref().filter(|given| **given != name) {
             let what = format!("not started: the name to confirm is {name}, not {given}");
             return Err(UserError::usage(
@@ -191,23 +191,9 @@ impl DrillCall<'_> {
         self.confirm(&name).await.map(|()| Some(wanted))
     }
 
-    /// A cluster without a name is confirmed by that of its first node.
-    fn cluster_name(&self) -> String {
-        let first_node = || Some(self.session.app.live().state().nodes.first()?.name.to_string());
-        self.session.app.title().map(ToString::to_string).or_else(first_node).unwrap_or_default()
-    }
-
     async fn start_client(&mut self) -> Result<WantedClient, UserError> {
         let app = &mut self.session.app;
-        let entry = app.given_title().filter(|_| !app.is_simulated()).map(Text::as_str);
-        let choice = self.context.client_choice(entry, &self.args.command)?;
-        if let ClientChoice::Given(ClientTarget::Command(argv)) = &choice
-            && !app.is_simulated()
-            && !is_installed(argv.program())
-        {
-            let what = format!("the client {} is not installed on this host", argv.program());
-            return Err(UserError::usage(what, "it runs here, and not on a node: install it, or name another one"));
-        }
+        let choice = installed_client(self.context, app, &self.args.command)?;
         let wanted = WantedClient {
             service: self.args.service.as_deref().map(ResourceId::new),
             choice,
@@ -347,6 +333,24 @@ impl DrillCall<'_> {
         put(&self.session.app, &mut page);
         Stream::for_people(self.args.query.json).show(&self.context.render(page.into_lines()));
     }
+}
+
+/// The client of the options, of `command` or of `clusters.toml`, if it can run on this host.
+pub(super) fn installed_client(
+    context: &Context,
+    app: &Session,
+    command: &[String],
+) -> Result<ClientChoice, UserError> {
+    let entry = app.given_title().filter(|_| !app.is_simulated()).map(Text::as_str);
+    let choice = context.client_choice(entry, command)?;
+    if let ClientChoice::Given(ClientTarget::Command(argv)) = &choice
+        && !app.is_simulated()
+        && !is_installed(argv.program())
+    {
+        let what = format!("the client {} is not installed on this host", argv.program());
+        return Err(UserError::usage(what, "it runs here, and not on a node: install it, or name another one"));
+    }
+    Ok(choice)
 }
 
 #[expect(clippy::disallowed_methods, reason = "this looks for a program")]

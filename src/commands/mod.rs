@@ -26,6 +26,8 @@ mod ignore;
 mod logs;
 mod man;
 mod metrics;
+pub(crate) mod monitor_records;
+mod near_misses;
 mod output;
 mod period;
 mod plan;

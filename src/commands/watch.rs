@@ -6,6 +6,7 @@ use std::process::ExitCode;
 use color_eyre::eyre::{self, WrapErr as _};
 
 use super::context::SelectedCluster;
+use super::monitor_records::RunRecorder;
 use super::{Context, test_panic};
 use crate::app::event::Event;
 use crate::cli::query::WaitOption;
@@ -65,9 +66,14 @@ pub(super) fn session(
     };
     let options = &context.options;
     let appearance = context.appearance(&config, app.utc_offset_s());
-    let mouse = !options.no_mouse && config.mouse.unwrap_or(true);
-    let app = app.checking(CheckScope::Failover).on_service().on_stage(options.stage);
-    Ok(MonitorSession { app, pool, events, demo, appearance, clock, mouse, state, background: Background::new(fleet) })
+    let mouse = context.has_mouse(&config);
+    let mut app = app.checking(CheckScope::Failover).on_service().on_stage(options.stage);
+    // A mistake in the client must not keep the monitor from opening.
+    let client = super::drill::installed_client(context, &app, &[]).map_err(|mistake| mistake.in_one_line());
+    app.prepare_drills(super::drill::own_identity(), client);
+    let recorder = Some(RunRecorder::new(context.call_on_same_cluster(None).to_string(), context.operator(&app)));
+    let background = Background::new(fleet);
+    Ok(MonitorSession { app, pool, events, demo, appearance, clock, mouse, state, background, recorder })
 }
 
 /// Runs a session until the user quits. Returns the cluster that the user has switched to.

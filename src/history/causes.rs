@@ -273,7 +273,7 @@ impl<'a> CallQuestion<'a> {
         }
         match run.comparison.as_ref().filter(|_| is_same_input(&suspect.trigger.source, &run.input)) {
             Some(same) if is_same_input(&same.with, &run.input) => format!("nothing else changed since {}", run.input),
-            Some(other) => format!("no other change between {} and {} explains it", other.with.file, run.input),
+            Some(other) => format!("it was the only possible cause between {} and {}", other.with.file, run.input),
             None => match run.log.as_ref().and_then(|log| log.transition) {
                 Some(number) => format!("{} logged it for transition {number}", run.input.node),
                 None => format!("{} logged it for this transition", run.input.node),

@@ -85,7 +85,7 @@ impl ConfigurationNews {
         for change in &found {
             if let Some(constraint) = handler_constraint(change.element()) {
                 news.promotion_limits.push(promotion_limit(constraint, new));
-            } else if !BOOKKEEPING.contains(&change.element().get("name")) {
+            } else if !is_bookkeeping(change.element()) {
                 edits.push(*change);
             }
         }
@@ -94,6 +94,10 @@ impl ConfigurationNews {
         news.edits = (!edits.is_empty()).then(|| sentence(&edits).unwrap_or_else(|| HIDDEN_CHANGE.to_owned()));
         news
     }
+}
+
+fn is_bookkeeping(element: CibElement<'_>) -> bool {
+    BOOKKEEPING.contains(&element.get("name")) || [element.id(), element.get("name")].contains(&RUN_MARK)
 }
 
 /// The constraint of DRBD's fence-peer handler that this element is, or is in.
@@ -144,7 +148,7 @@ fn describe_tree(top: CibElement<'_>, values: &mut SettingValues) {
 fn described(element: CibElement<'_>) -> Option<(String, SettingValue)> {
     let text = element.attribute("value").map(str::to_owned);
     if element.name() == "nvpair" {
-        let name = element.attribute("name").filter(|name| *name != RUN_MARK)?;
+        let name = element.attribute("name")?;
         let is_of_node = element.parent().and_then(CibElement::parent).is_some_and(|outer| outer.name() == "node");
         let purpose = match name {
             STOP_MARK => SettingPurpose::ClusterStop,

@@ -113,6 +113,7 @@ pub(crate) struct ServiceDowntime {
     pub(super) likely: TimeSpan,
     /// The figure of hatui's own stopwatch.
     pub(super) measured: Option<Downtime>,
+    pub(crate) measured_phases: Vec<crate::model::outage::downtime::PhaseLength>,
     kind: ServiceShape,
 }
 
@@ -129,6 +130,7 @@ impl ServiceDowntime {
             missing: None,
             likely: TimeSpan { from: began.likeliest, to: NEVER },
             measured: None,
+            measured_phases: Vec::new(),
             kind,
         }
     }
@@ -186,6 +188,15 @@ impl ServiceDowntime {
 
     pub(crate) fn likeliest(&self) -> Option<Duration> {
         self.length().map(|bounds| self.span().length().max(bounds.least()).min(bounds.most()))
+    }
+
+    /// The figure as [`Self::short`] writes it, rounded down.
+    pub(crate) fn shown_length(&self) -> Option<Duration> {
+        let of_records = || {
+            self.figure()
+                .map(|length| if length.as_secs() < 10 { length } else { Duration::from_secs(length.as_secs()) })
+        };
+        self.measured.map_or_else(of_records, Downtime::as_shown)
     }
 
     /// Its place among others, the worst last. One without an end counts as the longest.

@@ -5,7 +5,7 @@ use core::time::Duration;
 use super::History;
 use super::downtime::{Interruption, ServiceDowntime, TimeSpan};
 use crate::model::Text;
-use crate::model::outage::downtime::Downtime;
+use crate::model::outage::downtime::{Downtime, PhaseLength};
 
 /// How far the clocks of this host and of the nodes may differ. The least that gives a match counts.
 const CLOCK_MARGINS: [Duration; 2] = [Duration::ZERO, Duration::from_secs(3)];
@@ -23,6 +23,8 @@ pub(crate) struct MeasuredDowntime {
     /// The outage in which it was measured.
     pub(crate) outage: TimeSpan,
     pub(crate) downtime: Downtime,
+    /// As the monitor shows them; none if it does not.
+    pub(crate) phases: Vec<PhaseLength>,
 }
 
 fn width(downtime: Downtime) -> Duration {
@@ -46,6 +48,7 @@ impl History {
                 && downtime.measured.is_none_or(|other| other.most() < figure.most())
             {
                 downtime.measured = Some(figure);
+                downtime.measured_phases.clone_from(&measurement.phases);
             }
         }
         self.add_up();

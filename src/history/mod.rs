@@ -155,7 +155,9 @@ impl History {
         let warnings = warnings::distribute(&timeline.warnings, &mut incidents, &(since..=until));
         incidents.iter_mut().for_each(repeats::fold_story);
         let outside = incidents.extract_if(.., |incident| !incident.touches(&(since..=until))).collect();
-        incidents.iter_mut().for_each(|incident| timeline.agent_runs.quote(incident));
+        for incident in &mut incidents {
+            timeline.agent_runs.quote(incident);
+        }
         let mut history = Self {
             cluster: timeline.cluster.clone(),
             is_simulated: false,
@@ -215,7 +217,7 @@ impl History {
                 format!("nodes back at {}; no resync in the records", self.time(at, incident.began)),
             )),
             Redundancy::Back(at) => lines.push(("Redundancy", format!("back at {}", self.time(at, incident.began)))),
-            Redundancy::Unknown => lines.push(("Redundancy", "not restored within the records".to_owned())),
+            Redundancy::Unknown => lines.push(("Redundancy", "still reduced when the records end".to_owned())),
         }
         lines
     }

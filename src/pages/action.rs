@@ -21,10 +21,11 @@ use crate::situation::remark::Refusal;
 use crate::text::clock::span;
 use crate::text::{CommandLayout, Line, Page, PageBuilder, Tone};
 
+pub(crate) use confirmation::name_prompt;
 pub(crate) use operations::{clear_preview, moves};
 pub(crate) use preview::short_preview_lines;
 pub(crate) use result::result_lines;
-pub(crate) use result::{exact_span, phase, timeline, took};
+pub(crate) use result::{exact_span, timeline, took};
 
 /// A key of the page, with its label.
 type ActionKey = (&'static str, &'static str);
@@ -117,9 +118,9 @@ fn running(app: &Session, execution: &Execution, is_unfolded: bool, page: &mut P
         let left = resync.eta_s.map(|left| format!(", {} left", format_seconds(left))).unwrap_or_default();
         page.note(&format!("{} {done}{left}", if resync.verify { "verify" } else { "resync" }));
     }
-    page.note("Esc hides this box; the action keeps running");
+    page.note("The action keeps running if you close this box");
     if let Some(leftovers) = &progress.cancel_leaves {
-        page.note(&format!("If you cancel now (x): {leftovers}"));
+        page.note(&format!("If you cancel now, {leftovers}"));
     }
     // Folded, the dialog is small, and the cluster behind it shows the progress.
     if is_unfolded {

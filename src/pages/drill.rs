@@ -3,7 +3,8 @@
 use core::time::Duration;
 use std::collections::BTreeSet;
 
-use super::action::{exact_span, phase};
+use super::action::exact_span;
+use crate::action::PhaseLength;
 use crate::model::copies::{CopyLoss, CopyRole, DataCopy};
 use crate::model::units::{capitalized, count, format_seconds, joined, span};
 use crate::sequence::drill::client::{ClientTarget, ServiceClient};
@@ -85,8 +86,12 @@ pub(crate) fn client_text(result: &FaultResult) -> Option<String> {
 }
 
 pub(crate) fn phases_text(result: &FaultResult) -> Option<String> {
-    let texts: Vec<String> =
-        result.phases.iter().map(|(own, at)| format!("{} {}", phase(own.word()), exact_span(*at))).collect();
+    let events: Vec<_> = result.phases.iter().map(|(phase, after)| (*phase, result.began + *after)).collect();
+    let (end, total) = match result.pauses.first() {
+        Some(pause) => (pause.until?, pause.length(result.ended)),
+        None => (events.last()?.1, result.down?.as_shown()?),
+    };
+    let texts: Vec<String> = PhaseLength::all(&events, end, total).iter().map(super::phases::text).collect();
     (!texts.is_empty()).then(|| texts.join(", "))
 }
 
@@ -254,6 +259,7 @@ pub(crate) fn put_omitted(drill: &Drill, heading: &str, page: &mut PageBuilder) 
 /// The question before one fault on the stage.
 pub(crate) fn confirmation(app: &Session, drill: &Drill, width: usize) -> Vec<Line> {
     let mut page = PageBuilder::new(width);
+    let mut keys = Line::of(Tone::Key, "Esc").then(" cancel");
     let reason = drill.omitted.first().filter(|_| drill.preview.is_some()).map(|omitted| omitted.reason.clone());
     match (drill.preview.iter().flatten().next(), reason.or_else(|| drill.refusal().map(|refusal| refusal.cause))) {
         (_, Some(why)) => page.put(Line::of(Tone::Bad, format!("refused: {why}"))),
@@ -262,16 +268,17 @@ pub(crate) fn confirmation(app: &Session, drill: &Drill, width: usize) -> Vec<Li
             page.put(Line::of(Tone::Accent, forecast_text(plan)));
             put_listed_gaps(drill, &mut page);
             put_replication_warning(app, core::slice::from_ref(plan), &mut page);
-            page.blank();
-            page.verbatim(Line::of(Tone::Key, "y").then(" do it   ").and(Tone::Key, "Esc").then(" cancel"));
+            keys = Line::of(Tone::Key, "y").then(" do it   ").joined(keys);
         }
         (None, None) => page.put(Line::of(Tone::Dim, "checking the cluster…")),
     }
+    page.blank();
+    page.verbatim(keys);
     page.into_lines()
 }
 
 /// The last line of the stage: how far the confirmed fault is.
-pub(crate) fn stage_status(drill: &Drill) -> Option<Line> {
+pub(crate) fn stage_status(drill: &Drill, has_details: bool) -> Option<Line> {
     let omitted = drill.omitted.first().filter(|_| drill.results.is_empty());
     Some(match (&drill.course.outcome, omitted) {
         _ if !drill.is_confirmed => return None,
@@ -282,6 +289,7 @@ pub(crate) fn stage_status(drill: &Drill) -> Option<Line> {
         }
         (Some(_), _) => Line::of(Tone::Good, "no surprise; the cluster is whole again"),
         (None, _) if drill.course.missing.is_empty() => return None,
-        (None, _) => Line::of(Tone::Dim, format!("waiting: {}", drill.course.missing)),
+        (None, _) if has_details => Line::of(Tone::Dim, format!("waiting: {}", drill.course.missing)),
+        (None, _) => Line::of(Tone::Dim, "waiting until the cluster is whole again"),
     })
 }

@@ -2,6 +2,7 @@
 
 use core::cmp::Reverse;
 
+use crate::action::PhaseLength;
 use crate::history::{
     CauseCertainty, FoldedWarning, History, Incident, PastQuote, Sentence, ServiceDowntime, ServiceTotal,
 };
@@ -42,7 +43,7 @@ pub(crate) enum ReportRow<'a> {
         text: Text,
     },
     /// The bar of a recovery. Only the screen has it.
-    Phases(Vec<(String, u64)>),
+    Phases(Vec<PhaseLength>),
 }
 
 /// Where the source of a sentence stands.
@@ -173,6 +174,15 @@ pub(crate) fn incident_rows<'a>(history: &History, incident: &'a Incident) -> Ve
     warnings.retain(|warning| !quotes.iter().any(|quote| warning.text.contains(quote.line.text.as_str())));
     rows.extend(warning_rows("Other warnings in the logs", &warnings, day));
     rows
+}
+
+/// The phases of the longest downtime of an incident.
+pub(crate) fn phases_of(incident: &Incident) -> Vec<PhaseLength> {
+    if let Some(worst) = incident.worst_downtime().filter(|worst| !worst.measured_phases.is_empty()) {
+        return worst.measured_phases.clone();
+    }
+    let total = incident.worst_downtime().and_then(ServiceDowntime::shown_length);
+    total.map(|total| PhaseLength::of_stored(&incident.phase_times(), total)).unwrap_or_default()
 }
 
 fn quote_text(quote: &PastQuote) -> String {

@@ -114,7 +114,10 @@ fn state(app: &Session, context: &PageContext<'_>, query: &Query, page: &mut Pag
                 comma = ", ";
             }
         }
-        if reboots && number(Outlook::Fine) > 1 {
+        if reboots && total > 1 && number(Outlook::Fine) == total {
+            let nodes = if total == 2 { "Both nodes".to_owned() } else { format!("All {total} nodes") };
+            line = Line::of(Tone::Good, format!("{nodes} can be rebooted, one at a time"));
+        } else if reboots && number(Outlook::Fine) > 1 {
             line = line.then(", one at a time");
         }
         let cib = matrix.revision().map_or_else(String::new, |version| format!(", CIB {version}"));

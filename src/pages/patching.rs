@@ -1,21 +1,35 @@
 //! Rolling maintenance with a command: its preview, its progress and its result, for the page and for the command line.
 
-use crate::model::units::{count, joined, span};
+use crate::model::units::{count, format_seconds, joined, span};
 use crate::model::{Cluster, NodeName};
 use crate::sequence::gaps::NotWhole;
 use crate::sequence::rolling::itinerary::AnnouncedInterruption;
 use crate::sequence::rolling::order::{Continuation, PatchOrder, RebootPolicy};
 use crate::sequence::rolling::record::{CommandState, NodeStage, RollingRecord};
 use crate::sequence::rolling::run::{PatchLine, PatchPhase, Patching};
+use crate::sequence::rolling::steps::PatchStep;
 use crate::sequence::surprise::Surprise;
 use crate::session::Session;
 use crate::situation::{RemarkLevel, Switch};
 use crate::text::{Line, Page, PageBuilder, Tone, columns, padded};
+use crate::wire::Stamp;
 
-/// The least number of lines of the log that the page shows.
-const LEAST_LOG: usize = 4;
+/// The columns of the checklist, if the output has room beside it.
+const CHECKLIST_WIDTH: usize = 36;
 
-pub(crate) fn page(app: &Session, patching: &Patching, width: usize, height: usize) -> Page {
+/// The steps that each node takes. The others are listed only if they take time.
+const USUAL_STEPS: [PatchStep; 7] = [
+    PatchStep::Check,
+    PatchStep::Standby,
+    PatchStep::Stop,
+    PatchStep::Command,
+    PatchStep::Start,
+    PatchStep::Online,
+    PatchStep::Whole,
+];
+
+/// `record`: that of a run which has ended; empty if there is none.
+pub(crate) fn page(app: &Session, patching: &Patching, record: &[Line], width: usize, height: usize) -> Page {
     let mut page = PageBuilder::new(width);
     let keys: &[(&str, &str)] = match patching.phase {
         PatchPhase::Reading | PatchPhase::Previewing => {
@@ -27,29 +41,92 @@ pub(crate) fn page(app: &Session, patching: &Patching, width: usize, height: usi
             &[("e", "change"), ("x", "close")]
         }
         PatchPhase::Ready => {
-            page.put(Line::of(Tone::Key, "y ").then("confirms all of this; nothing more is asked"));
+            page.put(Line::plain("This confirms all steps; nothing more is asked."));
+            page.verbatim(Line::of(Tone::Key, "  y").and(Tone::Title, "  [ Run it ]"));
             page.blank();
             put_preview(patching, app.live(), &mut page);
-            &[("y", "confirm"), ("x", "cancel")]
+            &[("x", "cancel")]
         }
         PatchPhase::Beginning | PatchPhase::Working(..) | PatchPhase::Finishing | PatchPhase::Stopping(_) => {
             page.put(Line::of(Tone::Title, title(patching)));
-            page.blank();
-            put_nodes(patching, &mut page);
+            let present = patching.taken.last().filter(|_| !patching.awaited.is_empty());
+            let awaited = present.map(|step| format!("{}: {}", step.node, patching.awaited));
+            page.put(Line::of(Tone::Accent, awaited.unwrap_or_else(|| patching.awaited.clone())));
+            put_work(patching, app.now(), height.saturating_sub(page.line_count()), &mut page);
             &[("a", "show action"), ("x", "stop rolling")]
+        }
+        PatchPhase::Done if !record.is_empty() => {
+            for line in record {
+                page.verbatim(line.clone());
+            }
+            put_remarks(patching, app.live(), &mut page);
+            page.blank();
+            put_work(patching, app.now(), usize::MAX, &mut page);
+            &[]
         }
         PatchPhase::Done | PatchPhase::Stopped(_) => {
             put_result(patching, app.live(), "", &mut page);
+            page.blank();
+            put_work(patching, app.now(), usize::MAX, &mut page);
+            page.blank();
+            for line in record {
+                page.verbatim(line.clone());
+            }
             if patching.phase == PatchPhase::Done { &[] } else { &[("e", "go on")] }
         }
     };
-    if patching.is_running() || matches!(patching.phase, PatchPhase::Done | PatchPhase::Stopped(_)) {
-        page.blank();
-        let room = height.saturating_sub(page.line_count()).max(LEAST_LOG);
-        let lines = &patching.log.lines;
-        lines.iter().skip(lines.len().saturating_sub(room)).for_each(|line| page.unwrapped(log_line(line)));
-    }
     Page { title: "rolling maintenance".to_owned(), lines: page.into_lines(), fixed: 0, keys }
+}
+
+/// The checklists, and beside them the last lines of the command's output. With few rows, only the present node has its steps.
+fn put_work(patching: &Patching, now: Stamp, rows: usize, page: &mut PageBuilder) {
+    let all = checklists(patching, now, |_| true);
+    let present = patching.taken.last().map(|last| &last.node);
+    let left = if all.len() <= rows { all } else { checklists(patching, now, |node| Some(node) == present) };
+    // After a stop, hatui's own lines help to find its cause.
+    let is_stopped = matches!(patching.phase, PatchPhase::Stopped(_));
+    let output: Vec<&PatchLine> = patching.log.lines.iter().filter(|line| line.is_output || is_stopped).collect();
+    let room = if patching.is_running() { rows.max(left.len()) } else { left.len() };
+    let right = &output[output.len().saturating_sub(room)..];
+    for row in 0..left.len().max(right.len()) {
+        let step = left.get(row).cloned().unwrap_or_default();
+        let gap = CHECKLIST_WIDTH.saturating_sub(step.columns()).max(1);
+        page.unwrapped(match right.get(row) {
+            Some(line) => step.then(" ".repeat(gap)).joined(log_line(line)),
+            None => step,
+        });
+    }
+}
+
+fn checklists(patching: &Patching, now: Stamp, has_steps: impl Fn(&NodeName) -> bool) -> Vec<Line> {
+    let mut lines = Vec::new();
+    for node in &patching.run.order.nodes {
+        let state = match patching.stage_of(node) {
+            NodeStage::Done => Line::of(Tone::Good, "  done"),
+            _ if patching.taken.iter().all(|taken| taken.node != *node) => Line::of(Tone::Dim, "  waiting"),
+            _ => Line::default(),
+        };
+        lines.push(Line::of(Tone::Title, node.as_str()).joined(state));
+        let steps = PatchStep::ALL.iter().filter(|_| has_steps(node));
+        lines.extend(steps.filter_map(|step| step_line(patching, node, *step, now)));
+    }
+    lines
+}
+
+fn step_line(patching: &Patching, node: &NodeName, step: PatchStep, now: Stamp) -> Option<Line> {
+    let name = padded(step.word(), 21);
+    let Some(taken) = patching.taken.iter().rfind(|taken| taken.node == *node && taken.step == step) else {
+        let is_ahead = USUAL_STEPS.contains(&step) && patching.stage_of(node) != NodeStage::Done;
+        return is_ahead.then(|| Line::of(Tone::Dim, format!("  · {name}")));
+    };
+    let length = taken.ended.unwrap_or(now).since(taken.began);
+    let sign = match taken.ended {
+        None => Line::of(Tone::Accent, "  … "),
+        Some(_) if patching.stopped_at == Some((node.clone(), step)) => Line::of(Tone::Bad, "  ✗ "),
+        Some(_) if !USUAL_STEPS.contains(&step) && length.as_secs() < 2 => return None,
+        Some(_) => Line::of(Tone::Good, "  ✓ "),
+    };
+    Some(sign.then(name).and(Tone::Dim, format!("{:>8}", format_seconds(length.as_secs()))))
 }
 
 pub(crate) fn log_line(line: &PatchLine) -> Line {

@@ -139,7 +139,7 @@ impl<'a> DrillReport<'a> {
             "downtime",
             "each pause of the client; for other services and without a client, the sum by the cluster's reports",
         ));
-        rows.push(row("phases", "the time from the start of the fault, until the service first ran again"));
+        rows.push(row("phases", "the steps of the first interruption; they add up to its length"));
         rows
     }
 

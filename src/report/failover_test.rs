@@ -111,7 +111,7 @@ fn client_json((volume, result): (&str, ClientResult)) -> Value {
 fn result(test: &PassedTest) -> String {
     match (test.down, (test.pause >= SHORT).then(|| span(test.pause))) {
         (None, None) => "no downtime".to_owned(),
-        (None, Some(pause)) => format!("no stop, but frozen: no write for {pause}"),
+        (None, Some(pause)) => format!("kept running; writes paused for {pause}"),
         (Some(down), None) => format!("down {down}"),
         (Some(down), Some(pause)) => format!("down {down}, no write for {pause}"),
     }

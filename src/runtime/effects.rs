@@ -75,6 +75,10 @@ pub fn carry_out(effect: Effect, pool: &mut NodePool, state: &StateDir) -> Resul
             pool.start_client(target);
             None
         }
+        Effect::StopClient => {
+            pool.stop_client();
+            None
+        }
         Effect::Write(place) => {
             pool.replace_writer(place);
             None

@@ -1,10 +1,12 @@
 //! Terminal input → events.
 
 use crossterm::event::{Event as Raw, KeyCode, KeyEventKind, KeyModifiers, MouseButton, MouseEventKind};
+use ratatui::layout::Position;
 
 use crate::app::App;
 use crate::app::event::{Event, Mouse};
 use crate::text::Key;
+use crate::ui::clicks::Click;
 use crate::ui::{self, Appearance};
 
 pub use super::released::in_input::*;
@@ -27,6 +29,17 @@ pub fn event_of(raw: &Raw, app: &App, appearance: &Appearance) -> Option<Event> 
         Raw::Resize(columns, rows) => Some(Event::Resize { columns: *columns, rows: *rows }),
         _ => None,
     }
+}
+
+/// A click that stands for keys; `None`: it is another event, or a click that the app knows itself.
+pub(super) fn click_of(raw: &Raw, app: &App, appearance: Appearance) -> Option<Click> {
+    let at = clicked_place(raw)?;
+    Click::on_monitor(app, &appearance, at.x, at.y)
+}
+
+pub(super) fn clicked_place(raw: &Raw) -> Option<Position> {
+    let Raw::Mouse(mouse) = raw else { return None };
+    (mouse.kind == MouseEventKind::Down(MouseButton::Left)).then(|| Position::new(mouse.column, mouse.row))
 }
 
 /// The key of a terminal event; `None` if it is another event, or hatui does not use the key.

@@ -133,6 +133,10 @@ impl NodePool {
         self.requests.spawn(client::send_requests(target, demo, self.events.clone(), self.setup.clock));
     }
 
+    pub(super) fn stop_client(&mut self) {
+        self.requests = JoinSet::new();
+    }
+
     /// Ends the writer, and starts one on this node and mount point.
     pub(super) fn replace_writer(&mut self, place: Option<(NodeKey, String)>) {
         self.writer = JoinSet::new();

@@ -26,6 +26,7 @@ use super::unmarked_paste::AfterEnter;
 use super::{fault_menu, input, unmarked_paste};
 use crate::app::App;
 use crate::app::event::Event;
+use crate::commands::monitor_records::RunRecorder;
 use crate::history::History;
 use crate::model::Text;
 use crate::runtime::stream::print_notice;
@@ -33,6 +34,7 @@ use crate::session::CheckScope;
 use crate::session::effect::Effect;
 use crate::text::Key;
 use crate::transport::{SimulatedCluster, SshTarget};
+use crate::ui::clicks::ScreenPicture;
 use crate::ui::{self, Appearance};
 
 /// The shortest time between two frames. Only differences are sent to the terminal, so that a slow line can keep up.
@@ -62,6 +64,7 @@ pub(crate) struct MonitorSession {
     pub(crate) state: StateDir,
     /// The slow work, such as reading the history.
     pub(crate) background: Background,
+    pub(crate) recorder: Option<RunRecorder>,
 }
 
 /// Runs a session until the user quits. Returns the cluster that the user has switched to.
@@ -149,6 +152,7 @@ async fn show_past(
             mouse: false,
             state,
             background: Background::new(None),
+            recorder: None,
         };
         let next = event_loop(&mut past, console).await;
         past.pool.close(past.events).await;
@@ -308,6 +312,7 @@ impl MonitorSession {
                 None
             })
         });
+        self.recorder.iter_mut().for_each(|recorder| recorder.follow(&mut self.app));
         left
     }
 
@@ -338,8 +343,13 @@ impl MonitorSession {
 
         let mut action = LoopAction::default();
         for raw in core::iter::once(first).chain(ahead) {
-            let event = input::event_of(&raw, &self.app, &self.appearance);
-            if let Some(event) = event.filter(|_| !action.quit) {
+            let mut click = input::click_of(&raw, &self.app, self.appearance);
+            let mut other = input::event_of(&raw, &self.app, &self.appearance).filter(|_| click.is_none());
+            while !action.quit
+                && let Some(event) = other.take().or_else(|| {
+                    click.as_mut()?.next_key(&ScreenPicture::of(&self.app, &self.appearance)).map(Event::Key)
+                })
+            {
                 let next = self.handle(event, guard);
                 action = LoopAction { draw: action.draw || next.draw, ..next };
             }

@@ -33,6 +33,7 @@ pub(crate) struct ClientSlot {
     pub(crate) may_write: bool,
     /// Whether a drill is only previewed, so that it sends no request.
     pub(super) is_dry_run: bool,
+    pub(super) settled: super::outage_figure::SettledFigures,
 }
 
 impl Session {
@@ -53,6 +54,11 @@ impl Session {
             .filter(|item| is_service(item) && matches!(item, Item::Group(_)));
         let group = groups.find(|group| group.primitives().any(|member| member.id.as_str() == part));
         group.map_or(part, |group| group.id().as_str())
+    }
+
+    pub(crate) fn stop_client(&mut self) {
+        (self.client.wanted, self.client.running) = (None, None);
+        self.context.effects.push(Effect::StopClient);
     }
 
     pub(crate) fn send_no_requests(&mut self) {

@@ -166,6 +166,8 @@ pub enum Effect {
     ReadForEdit(LocalQuestion),
     /// Ask this several times a second, until the session ends.
     StartClient(ClientTarget),
+    /// Send no more requests.
+    StopClient,
     /// Write records to a file system on a node, instead of the earlier writer; `None`: only end that.
     Write(Option<(NodeKey, String)>),
     /// Save a report of the history.

@@ -55,6 +55,7 @@ impl Session {
     pub(crate) fn poll_sequences(&mut self) {
         self.poll_patching();
         self.poll_client();
+        self.settle_figure();
         self.poll_drill();
         if self.ends_with_sequence && !self.is_patching() && !self.is_drilling() && !self.ends_after_records() {
             self.ends_with_sequence = false;

@@ -26,8 +26,9 @@ impl World {
     pub(super) fn answers_client(&self) -> bool {
         let group = self.scenario.configuration.child("resources").and_then(|resources| resources.child("group"));
         let server = group.and_then(|group| group.children.last()?.get("id")).unwrap_or_default();
-        let is_started =
-            |instance: &Instance| instance.role != SimRole::Stopped && instance.pending != Some(AgentTask::Stop);
+        let is_started = |instance: &Instance| {
+            instance.role != SimRole::Stopped && !instance.failed && instance.pending != Some(AgentTask::Stop)
+        };
         let mut running = self.machines.iter().filter(|node| node.runs() && !node.broken.contains(server));
         running.any(|node| node.lrm.get(server).is_some_and(is_started))
     }

@@ -170,7 +170,7 @@ fn action_line(status: &StatusLine, room: u16, scene: &Scene<'_>) -> Line {
     });
     let title = scene.shortener().fit(&status.title, usize::from(room / 2));
     let start = Line::of(status.tone, format!(" {sign} {title}: "));
-    let end = Line::plain(span).and(Tone::Dim, "  (a: details)");
+    let end = Line::plain(span).and(Tone::Dim, "  (").and(Tone::Key, "a").and(Tone::Dim, ": details)");
     let room = usize::from(room).saturating_sub(start.columns() + end.columns());
     start.then(scene.shortener().fit(&status.words, room)).joined(end)
 }

@@ -7,7 +7,6 @@ use super::scene::Scene;
 use super::theme::ScreenPart;
 use super::widgets::line::{after, columns, cut, put, put_line, width};
 use super::{symbols, tabs};
-use crate::app::RecoveryState;
 use crate::model::pacemaker::tree::Branch;
 use crate::model::{
     Dc, Equality, FenceStatus, Freshness, NodeConnection, Primitive, Rule, Severity, Verdict, verdict_word,
@@ -23,11 +22,34 @@ const LEAST_IMPORTANT: u8 = 6;
 
 /// Draws the header.
 pub(super) fn draw(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
+    if super::overlays::is_for_audience(scene) {
+        return title_line(buffer, Rect { height: 1, ..area }, scene);
+    }
     verdict_line(buffer, Rect { height: 1, ..area }, scene);
     tabs::draw(buffer, area, scene);
     if !tabs::has_views(scene) {
         put_line(buffer, Rect { y: area.bottom() - 1, ..area }, &facts(scene, usize::from(area.width)), scene);
     }
+}
+
+/// The only line that an audience gets: the name, and whether all this is real.
+fn title_line(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
+    let mut title = Line::of(Tone::Title, format!(" {}  ", name(scene)));
+    if scene.cluster.verdict() == Verdict::Healthy && scene.app.running_figure(scene.app.shown_at()).is_none() {
+        title = title.and(Tone::Good, verdict_word(scene.cluster));
+    }
+    put_line(buffer, area, &title, scene);
+    let clock = format!(" {} ", clock::time(scene.app.now(), scene.utc_offset_s));
+    draw_right_end(buffer, area, banners(scene, area.width < 100), &clock, scene);
+}
+
+fn draw_right_end(buffer: &mut Buffer, area: Rect, banners: Vec<(ScreenPart, String)>, clock: &str, scene: &Scene<'_>) {
+    let right = banners.iter().map(|(_, text)| width(text) + 1).sum::<usize>() + width(clock);
+    let mut rest = after(area, area.width.saturating_sub(u16::try_from(right).unwrap_or(area.width)));
+    for (part, text) in banners {
+        rest = after(put(buffer, rest, &text, scene.part(part)), 1);
+    }
+    put(buffer, rest, clock, scene.tone(Tone::Dim));
 }
 
 fn is_in_maintenance(scene: &Scene<'_>) -> bool {
@@ -117,11 +139,7 @@ fn verdict_line(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
     let left = Rect { width: area.width - right, ..area };
     put_line(buffer, left, &start.and(Tone::Title, headline), scene);
     buffer.set_style(badge_area.intersection(left), scene.theme.badge(tone));
-    let mut rest = Rect { x: left.x + left.width, width: right, ..area };
-    for (part, text) in banners {
-        rest = after(put(buffer, rest, &text, scene.part(part)), 1);
-    }
-    put(buffer, rest, &clock, scene.tone(Tone::Dim));
+    draw_right_end(buffer, area, banners, &clock, scene);
 }
 
 /// The last line: as many facts as fit, the most important first.
@@ -195,14 +213,13 @@ fn copies(scene: &Scene<'_>) -> Line {
 
 /// The downtime of the last outage, once it is over.
 fn last_downtime(scene: &Scene<'_>) -> Line {
-    let downtime = match scene.app.recovery().map(|recovery| recovery.state) {
-        Some(RecoveryState::Recovered(downtime)) => Some(downtime),
-        Some(RecoveryState::Down(_) | RecoveryState::Uninterrupted) => None,
-        None => {
-            let last = scene.app.newest_outages(1, |_| true).pop();
-            last.filter(|record| !record.still_down).and_then(|record| record.down)
-        }
+    let app = scene.app;
+    let figure = match app.recovery() {
+        _ if app.running_figure(scene.now).is_some() => None,
+        Some(recovery) => recovery.figure,
+        None => app.newest_outages(1, |_| true).pop().and_then(|record| app.figure_of_record(record)),
     };
+    let downtime = figure.filter(|figure| !figure.is_running).map(|figure| figure.length);
     downtime.map_or_else(Line::default, |downtime| Line::of(Tone::Dim, "last downtime ").then(downtime.to_string()))
 }
 

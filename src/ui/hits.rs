@@ -18,7 +18,7 @@ pub fn hit(app: &App, appearance: &Appearance, column: u16, row: u16) -> Hit {
     if let Some(command) = footer::command_at(&regions, &scene, at) {
         return Hit::Footer(command);
     }
-    if let Some(command) = tabs::command_at(regions.header, &scene, at) {
+    if let Some(command) = tabs::command_at(regions.header, &scene, at).filter(|_| !overlays::is_for_audience(&scene)) {
         return Hit::Tab(command);
     }
     if let Some(hit) = app.history_hit(column.into(), row.into()) {
@@ -26,7 +26,8 @@ pub fn hit(app: &App, appearance: &Appearance, column: u16, row: u16) -> Hit {
     }
     match app.screen_state().overlays.last() {
         Some(Overlay::Menu(menu)) => {
-            overlays::menu::entry_at(regions.body, menu, at).map_or(Hit::Overlay, Hit::MenuEntry)
+            let beside = if overlays::menu::area(regions.body).contains(at) { Hit::Overlay } else { Hit::Nothing };
+            overlays::menu::entry_at(regions.body, menu, at).map_or(beside, Hit::MenuEntry)
         }
         Some(Overlay::Config | Overlay::FilterInput { .. }) if app.shows_config() => Hit::Overlay,
         None | Some(Overlay::FilterInput { .. }) => on_panes(app, &regions, &scene, at),

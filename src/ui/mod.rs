@@ -1,7 +1,9 @@
 //! The drawing of the app on a terminal. Drawing changes nothing and reads no clock.
 //!
-//! Drawing and mouse use the same [`layout()`].
+//! Drawing and mouse use the same [`layout()`]. In dialogs, pages and the wizard, a click is read from the picture itself (`clicks.rs`).
 
+#[doc(hidden)]
+pub mod clicks;
 mod coloured_text;
 mod details_preview;
 mod finish;

@@ -3,7 +3,7 @@
 use super::Wizard;
 use super::event::WizardEffect;
 use super::picture::LiveCluster;
-use crate::app::{App, RecoveryState};
+use crate::app::App;
 use crate::provision::{FailoverTest, ProvisionSession};
 use crate::report::passed_lines;
 use crate::steps::Cancel;
@@ -59,16 +59,10 @@ impl TestFrame {
         // Until the action of a test has ended, the last wait is that of the test before it.
         let missing = if test.began() > Some(since) { "" } else { missing };
         let recovery = app.recovery().filter(|recovery| test.began().is_some_and(|began| recovery.began >= began));
-        let counter = recovery.as_ref().and_then(|recovery| match recovery.state {
-            RecoveryState::Uninterrupted => None,
-            RecoveryState::Down(downtime) => {
-                Some(DowntimeCounter { tone: Tone::Bad, downtime: downtime.to_string(), caption: "service down" })
-            }
-            RecoveryState::Recovered(downtime) => Some(DowntimeCounter {
-                tone: Tone::Good,
-                downtime: downtime.to_string(),
-                caption: "service recovered in",
-            }),
+        let counter = recovery.as_ref().and_then(|recovery| recovery.figure.as_ref()).map(|figure| {
+            let (tone, caption) =
+                if figure.is_running { (Tone::Bad, "service down") } else { (Tone::Good, "service recovered in") };
+            DowntimeCounter { tone, downtime: figure.length.to_string(), caption }
         });
         let phases = recovery.iter().flat_map(|recovery| &recovery.phases).map(|phase| {
             if phase.is_done {

@@ -212,6 +212,11 @@ impl Wizard {
         }
     }
 
+    /// The columns and rows of the terminal.
+    pub(crate) fn size(&self) -> (u16, u16) {
+        self.size
+    }
+
     /// The page.
     pub fn page(&self) -> WizardPage {
         self.page

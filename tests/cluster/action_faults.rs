@@ -65,7 +65,7 @@ pub(super) fn changed_before_confirmation(lab: &Lab) {
         operator.terminal.keys("\r");
     }
     operator.terminal.wait("the refreshed preview", VERDICT_TIMEOUT, |screen| {
-        screen.contains("preview refreshed") && screen.contains("▸[ Cancel ]")
+        screen.contains("this preview is new") && screen.contains("▸[ Cancel ]")
     });
     assert!(operator.audit().is_empty() && constraints(lab).is_empty(), "something was run");
     assert_eq!(Placement::settled(lab), before);
@@ -75,7 +75,7 @@ pub(super) fn changed_before_confirmation(lab: &Lab) {
     operator.wait_for_preview(&title);
     lab.run(&[&["exec", running_node(lab)], &change[..], &["-D"]].concat());
     operator.terminal.wait("the refreshed preview again", VERDICT_TIMEOUT, |screen| {
-        screen.contains("preview refreshed: configuration changed") && screen.contains("▸[ Cancel ]")
+        screen.contains("this preview is new (configuration changed") && screen.contains("▸[ Cancel ]")
     });
     operator.confirm();
     let verdict = operator.verdict(&title, VERDICT_TIMEOUT);

@@ -94,7 +94,7 @@ async fn move_screens_match_goldens_from_menu_to_verdict() {
     let position = |needle: &str| text.find(needle).unwrap_or_else(|| panic!("{needle} is not in\n{text}"));
     assert!(position("stop web-app on ha-node-1") < position("demote store on ha-node-1"));
     assert!(position("demote store on ha-node-1") < position("promote store on ha-node-2"));
-    assert!(text.contains("  ▸[ Cancel ]") && text.contains("▲ web will be interrupted\n"), "{text}");
+    assert!(text.contains("Esc ▸[ Cancel ]") && text.contains("▲ web will be interrupted\n"), "{text}");
     assert!(keys.contains(&("Enter", "cancel")), "{keys:?}");
     session.press(&[Key::Tab]);
     assert!(action_page(&session.app).1.contains(&("Enter", "run")));

@@ -13,6 +13,7 @@ use hatui::ui::{Appearance, Symbols, Theme};
 use hatui::wire::Argv;
 use hatui_test_harness::TempFolder;
 
+use crate::config_pages::type_keys;
 use crate::support::golden::assert_golden;
 use crate::support::key_session::Session;
 use crate::support::paint::{painted, screen_text};
@@ -209,7 +210,7 @@ async fn fault_is_left_out_where_it_is_not_safe() {
 async fn nothing_runs_while_a_copy_is_not_in_sync() {
     let mut session = two_nodes().await;
     session.demo.inject('d').unwrap();
-    until_shown(&mut session, "StandAlone").await;
+    until_shown(&mut session, "needs attention").await;
     assert_refused(&mut session, 'k', "store").await;
 }
 
@@ -218,7 +219,8 @@ async fn fault_is_not_run_if_the_service_has_moved_since_its_question() {
     let mut session = two_nodes().await;
     assert!(ask(&mut session, 'k').await.contains("Cut the power of ha-node-1"));
     session.demo.inject('k').unwrap();
-    until_shown(&mut session, "web runs on ha-node-2; ha-node-1 can take over").await;
+    until_shown(&mut session, "web runs on ha-node-2").await;
+    until_shown(&mut session, "HEALTHY").await;
     session.pass(Duration::from_secs(3)).await;
     session.press(&[Key::Char('y')]);
     until_shown(&mut session, "not run: the cluster has changed since the preview").await;
@@ -328,7 +330,7 @@ async fn client_is_on_the_stage_at_every_size() {
         until_shown(&mut session, "no answer for").await;
         for (columns, rows) in [(80, 24), (81, 31), (100, 33), (120, 35), (132, 46), (200, 55), (400, 120)] {
             let screen = screen_text(&painted(&mut session.app, DARK, columns, rows));
-            let is_whole = ["client", "✗✗", "ha-node-2", "link 0", " GiB ", "no answer for"]
+            let is_whole = ["client", "✗✗", "ha-node-2", "link 0", " cop", "no answer for"]
                 .iter()
                 .all(|part| screen.contains(part));
             assert!(is_whole, "{columns}x{rows}\n{screen}");
@@ -384,4 +386,29 @@ async fn fault_has_a_mark_that_refuses_other_runs_until_it_ends() {
     assert_refused(&mut second, 'm', "a drill").await;
     until_shown(&mut first, WHOLE).await;
     assert!(!first.demo.with_sim(|sim| sim.is_configured(0, "hatui-run")));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_drill_from_the_palette_needs_the_name_and_ends_with_its_client() {
+    let session = &mut Session::start("two-nodes").await;
+    type_keys(session, ":drill --only Move\n");
+    let preview = until_shown(session, "to confirm").await;
+    assert!(preview.contains("has 1 fault, and interrupts web"), "{preview}");
+
+    session.pass(Duration::from_secs(2)).await;
+    type_keys(session, "TEST\n");
+    until_shown(session, "wrong name: nothing was run").await;
+    type_keys(session, "^utest\n");
+    until_shown(session, "✓ move web to ha-node-2").await;
+
+    for _ in 0..40 {
+        session.pass(Duration::from_secs(1)).await;
+    }
+    type_keys(session, "⎋S");
+    assert!(!text(session).contains("client http"), "{}", text(session));
+
+    type_keys(session, "H");
+    session.answer_history().await;
+    let history = text(session);
+    assert!(history.contains("web down") && !history.contains("a secret"), "its mark is no change: {history}");
 }

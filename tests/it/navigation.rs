@@ -5,7 +5,6 @@ use std::time::Duration;
 
 use hatui::app::actions::Stage;
 use hatui::app::command::{Command, HelpGroup, KEYS, KeyPage};
-use hatui::app::event::{Event, Mouse};
 use hatui::app::{App, Key, Pane};
 use hatui::ui::{self, Appearance};
 
@@ -13,15 +12,15 @@ use crate::config_pages::{expect, type_keys};
 use crate::failover::checked;
 use crate::support::golden::assert_golden;
 use crate::support::key_session::{Session, stage};
-use crate::support::paint::{golden, painted, row};
+use crate::support::paint::{golden, painted, place_of, row};
 
-async fn first_screen() -> Session {
+pub(crate) async fn first_screen() -> Session {
     let mut session = checked("two-nodes").await;
     session.app = session.app.on_service();
     session
 }
 
-fn rows(session: &mut Session) -> Vec<String> {
+pub(crate) fn rows(session: &mut Session) -> Vec<String> {
     let buffer = painted(&mut session.app, Appearance::default(), 80, 24);
     (0..24).map(|y| row(&buffer, y)).collect()
 }
@@ -32,23 +31,24 @@ fn hints(session: &mut Session) -> BTreeSet<String> {
     let tokens = [1, 2, 23].into_iter().flat_map(|y| screen[y].split([' ', '[', '/']));
     let mut hints: BTreeSet<String> = tokens.map(str::to_owned).collect();
 
-    let mut shown = Vec::new();
-    while screen[3].contains(" menu ") && shown != rows(session) {
-        shown = rows(session);
-        hints.extend(
-            shown.iter().filter_map(|row| Some(row.split([' ', '┃', '▸']).find(|word| !word.is_empty())?.to_owned())),
-        );
-        session.press(&[Key::Down; 8]);
+    if screen[3].contains(" menu ") {
+        // Each entry has a space, so this search finds them all.
+        type_keys(session, "/ ");
+        let mut shown = Vec::new();
+        while shown != rows(session) {
+            shown = rows(session);
+            let keys = shown.iter().filter_map(|row| row.split([' ', '┃', '▸']).find(|word| !word.is_empty()));
+            hints.extend(keys.map(str::to_owned));
+            session.press(&[Key::Down; 8]);
+        }
+        session.press(&[Key::Esc]);
     }
     hints
 }
 
-fn click(session: &mut Session, text: &str) {
-    let screen = rows(session);
-    let y = screen.iter().position(|row| row.contains(text)).unwrap_or_else(|| panic!("no {text}: {screen:#?}"));
-    let x = screen[y].split(text).next().unwrap().chars().count();
-    let hit = ui::hits::hit(&session.app, &Appearance::default(), x.try_into().unwrap(), y.try_into().unwrap());
-    session.handle(Event::Mouse(Mouse::Click(hit)));
+pub(crate) fn click(session: &mut Session, text: &str) {
+    let (column, row) = place_of(&rows(session).join("\n"), text);
+    session.click(column, row);
 }
 
 /// The keys that lead from the first screen to a page; `None`: no key of a demo does.
@@ -68,6 +68,7 @@ fn way_to(page: KeyPage) -> Option<&'static [&'static str]> {
         KeyPage::Fencing => &["W", "B"],
         KeyPage::Menu => &["M"],
         KeyPage::Copies => &["M", "D"],
+        KeyPage::Drill => &["M", "V"],
         KeyPage::Rolling => &["M", "R"],
         KeyPage::Palette => &["M", ":"],
         KeyPage::Faults => &["!"],
@@ -79,11 +80,33 @@ fn way_to(page: KeyPage) -> Option<&'static [&'static str]> {
     })
 }
 
+/// A new session on a page, reached by its hints.
+pub(crate) async fn on_page(page: KeyPage) -> Option<Session> {
+    let way = way_to(page)?;
+    let mut session = first_screen().await;
+    for label in way {
+        assert!(hints(&mut session).contains(*label), "no hint for {label}: {:#?}", rows(&mut session));
+        let named = [Key::Enter, Key::Tab].into_iter().find(|key| key.label() == *label);
+        session.press(&[named.unwrap_or(Key::Char(label.chars().next().unwrap()))]);
+        session.pass(Duration::from_secs(2)).await;
+    }
+    if page == KeyPage::ActionResult {
+        let is_over = |app: &App| matches!(stage(app), Some(Stage::Over { .. }));
+        session.until("the verdict", Duration::from_secs(30), is_over).await;
+        session.pass(Duration::from_secs(2)).await;
+    }
+    if page == KeyPage::Drill {
+        expect(&mut session, "", "to confirm").await;
+    }
+    Some(session)
+}
+
 fn needs_hint(page: KeyPage, command: Command) -> bool {
-    // The way does not reach their state: the past, a long form, a statement, a move that needs a name.
+    // The way does not reach their state: the past, a long form, a statement, a move that needs a name, a running drill.
     let is_absent = matches!(
         (page, command),
         (_, Command::Earlier | Command::Later | Command::FindField)
+            | (KeyPage::Drill, Command::Cancel)
             | (KeyPage::PreviewWithName, Command::Toggle | Command::KeepConstraint)
     );
     let is_second_way = matches!(
@@ -102,21 +125,7 @@ fn needs_hint(page: KeyPage, command: Command) -> bool {
 async fn each_command_is_reached_from_the_first_screen_by_visible_hints() {
     let mut hidden = Vec::new();
     for page in KEYS.iter().map(|section| section.page) {
-        let Some(way) = way_to(page) else { continue };
-        let session = &mut first_screen().await;
-
-        for label in way {
-            assert!(hints(session).contains(*label), "no hint for {label}: {:#?}", rows(session));
-            let named = [Key::Enter, Key::Tab].into_iter().find(|key| key.label() == *label);
-            session.press(&[named.unwrap_or(Key::Char(label.chars().next().unwrap()))]);
-            session.pass(Duration::from_secs(2)).await;
-        }
-        if page == KeyPage::ActionResult {
-            let is_over = |app: &App| matches!(stage(app), Some(Stage::Over { .. }));
-            session.until("the verdict", Duration::from_secs(30), is_over).await;
-            session.pass(Duration::from_secs(2)).await;
-        }
-
+        let Some(session) = &mut on_page(page).await else { continue };
         let mut shown = hints(session);
         if rows(session)[23].contains("M menu") {
             type_keys(session, "M");
@@ -156,6 +165,8 @@ async fn the_first_screen_has_four_panes_the_service_and_its_keys() {
 #[tokio::test(start_paused = true)]
 async fn tabs_change_by_key_and_by_mouse() {
     let session = &mut first_screen().await;
+    // The stage has the tabs only with its details.
+    type_keys(session, "Si0");
     for tab in ["[S Stage]", "[W What if]", "[o Config]", "[H History]", "[v More]", "[0 Overview]"] {
         expect(session, ">", tab).await;
     }
@@ -185,7 +196,7 @@ async fn the_menu_previews_an_action_and_gives_the_reason_against_another() {
     click(session, "ban web from ha-node-2");
     session.run_action("the ban").await;
 
-    expect(session, "M", "○ banned from ha-node-2").await;
+    expect(session, "M/move web to", "○ banned from ha-node-2").await;
     expect(session, "\n", "constraint remove cli-ban-web-on-ha-node-2").await;
 }
 

@@ -41,7 +41,7 @@ pub(crate) fn order(session: &mut Session, rest: &str) {
 /// Confirms an order, and returns its preview.
 async fn begin(session: &mut Session, rest: &str) -> String {
     order(session, rest);
-    let preview = until_shown(session, "confirms all of this").await;
+    let preview = until_shown(session, "confirms all steps").await;
     session.pass(Duration::from_secs(2)).await;
     session.press(&[Key::Char('y')]);
     preview
@@ -152,7 +152,7 @@ async fn interruption_that_was_not_announced_stops_the_run() {
 async fn failed_preview_is_tried_again_before_it_stops_the_run() {
     let mut session = Session::start("two-nodes").await;
     begin(&mut session, UPGRADE).await;
-    until_shown(&mut session, "ha-node-2: done").await;
+    until_shown(&mut session, "ha-node-2 done").await;
     session.previews_left = 0;
     let result = until_shown(&mut session, "no simulation").await;
     assert!(result.contains("the preview is incomplete: trying again"), "{result}");
@@ -182,7 +182,7 @@ async fn qdevice_is_started_after_a_command_that_has_started_only_pacemaker() {
     begin(&mut session, "-- apt-get install pacemaker").await;
     until_shown(&mut session, "ha-node-2 │ (simulated").await;
     session.run_on(1, Argv::new("systemctl").args(["start", "pacemaker"]));
-    until_shown(&mut session, "ha-node-2: done").await;
+    until_shown(&mut session, "ha-node-2 done").await;
     assert!(session.demo.with_sim(|sim| sim.node_truth(1).votes_as_configured));
     until_shown(&mut session, "done: the cluster is whole").await;
     assert!(!has_mark(&session));
@@ -206,7 +206,7 @@ async fn of_two_runs_that_are_confirmed_at_once_one_begins() {
     order(&mut first, "ha-node-3 -- true");
     order(&mut second, "ha-node-2 -- true");
     for session in [&mut first, &mut second] {
-        until_shown(session, "confirms all of this").await;
+        until_shown(session, "confirms all steps").await;
         session.pass(Duration::from_secs(2)).await;
     }
     first.press(&[Key::Char('y')]);

@@ -49,7 +49,7 @@ async fn preview_of_a_move() -> Session {
 #[tokio::test(start_paused = true)]
 async fn small_screen_has_every_row_of_the_four_panes() {
     let screen = screen(&mut overview().await, 80, 24);
-    assert_shows(&screen, &["fence-ha-node-2", "web-app", "Connected", "link 1", "Findings none", "LOAD", "38 %"]);
+    assert_shows(&screen, &["fence-ha-node-2", "web-app", "Connected", "link 1", "Findings none", "LOAD"]);
     assert!(!screen.contains('…') && !screen.contains("Resources 1-"), "{screen}");
 }
 
@@ -74,7 +74,7 @@ async fn cluster_stays_in_view_from_the_preview_to_the_result() {
     assert_shows(&screen(session, 120, 35), &["Step 1 of", "ha-node-1 Primary"]);
 
     session.until("the result", LIMIT, is_over).await;
-    assert_shows(&screen(session, 120, 35), &["web down", "until promoted", "1 Nodes", "3 Replication"]);
+    assert_shows(&screen(session, 120, 35), &["web down", "taking over", "1 Nodes", "3 Replication"]);
 }
 
 #[tokio::test(start_paused = true)]
@@ -144,7 +144,7 @@ async fn cancel_says_that_nothing_was_run() {
 #[tokio::test(start_paused = true)]
 async fn no_two_rows_of_the_menu_show_the_same_keys() {
     let session = &mut overview().await;
-    type_keys(session, "M");
+    type_keys(session, "M/ ");
     let screen = screen(session, 80, 100);
     let entries = screen.lines().filter_map(|line| line.strip_prefix("┃   "));
     let keys: Vec<String> = entries.map(|entry| entry.chars().take(6).collect::<String>().trim().to_owned()).collect();

@@ -51,13 +51,13 @@ fn snapshot(session: &mut Session, name: &str) {
 async fn power_loss_is_shown_phase_by_phase() {
     let mut session = on_stage("two-nodes").await;
     assert!(text(&mut session).contains("if ha-node-1 is lost: web recovers on ha-node-2"));
-    assert!(text(&mut session).contains("Secondary"), "the copies have no boxes");
+    assert!(text(&mut session).contains("spare copy"), "the copies have no boxes");
     snapshot(&mut session, "healthy");
     session.demo.inject('k').unwrap();
-    let screens = until_shown(&mut session, "● lost ── ○ fenced ── ○ promoted ── ○ started").await;
+    let screens = until_shown(&mut session, "● lost ── ○ fenced ── ○ taken over ── ○ started").await;
     assert!(screens.last().unwrap().contains("? web unknown"));
     snapshot(&mut session, "lost");
-    until_shown(&mut session, "● lost ── ● fenced ── ● promoted ── ○ started").await;
+    until_shown(&mut session, "● lost ── ● fenced ── ● taken over ── ○ started").await;
     until_shown(&mut session, "web recovered in").await;
     let now = session.app.now();
     let (_, downtime) = session.app.actions().stopwatch().latest().unwrap().longest(now).unwrap();

@@ -62,14 +62,14 @@ async fn one_of_two_simultaneous_actions_is_refused() {
         ("node standby ha-node-1", "node standby ha-node-2"),
         ("resource move web ha-node-2", "node maintenance ha-node-2"),
     ] {
-        let outcomes = at_once(one, other).await;
+        let outcomes = Box::pin(at_once(one, other)).await;
         assert!(outcomes.contains(&None) && outcomes.contains(&Some(Outcome::Done)), "{one}: {outcomes:?}");
     }
 }
 
 #[tokio::test(start_paused = true)]
 async fn fencing_is_not_refused_for_another_action() {
-    let [_, fencing] = at_once("resource unmanage web-ip", "node fence ha-node-2").await;
+    let [_, fencing] = Box::pin(at_once("resource unmanage web-ip", "node fence ha-node-2")).await;
     assert!(fencing.is_some());
 }
 

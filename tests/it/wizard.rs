@@ -15,6 +15,7 @@ use hatui::provision::facts::MachineDetails;
 use hatui::provision::plan::plan_erasing;
 use hatui::provision::spec::Spec;
 use hatui::provision::{ApplyOrder, Facts, Machine, Probe, read_machine};
+use hatui::ui::clicks::{Click, ScreenPicture};
 use hatui::ui::{Appearance, Symbols, Theme, draw_wizard};
 use hatui::wire::{Exit, Stamp};
 use hatui::wizard::event::{Discovery, WizardEffect, WizardEvent};
@@ -87,6 +88,14 @@ impl Session {
     fn key(&mut self, key: Key) {
         self.enters += usize::from(key == Key::Enter);
         self.handle(WizardEvent::Key(key));
+    }
+
+    fn click(&mut self, text: &str) {
+        let (column, row) = paint::place_of(&self.screen(80, 24), text);
+        let mut click = Click::at(&ScreenPicture::of_wizard(&self.wizard), column, row).expect(text);
+        while let Some(key) = click.next_key(&ScreenPicture::of_wizard(&self.wizard)) {
+            self.key(key);
+        }
     }
 
     /// Presses Enter until the review is shown.
@@ -587,4 +596,25 @@ fn list_that_is_opened_before_the_host_answers_changes_no_field() {
     session.text(" deb");
     session.handle(WizardEvent::Found(Box::new(report(*spec, |_| {}))));
     assert!(session.shows("Enter pick") && !session.shows("qcow2 deb"), "{}", session.screen(80, 24));
+}
+
+#[test]
+fn fields_choices_lists_and_keys_take_a_click() {
+    let mut session = Session::new(false);
+    session.click("○ 3");
+    assert!(session.shows("Server 3"));
+    session.click("○ 2");
+    session.click("Server 1");
+    session.text(ADDRESSES);
+    session.click("next page");
+    session.click("next page");
+
+    session.click("○ xfs");
+    assert!(session.shows("● xfs"), "{}", session.screen(80, 24));
+    let closed = session.screen(80, 24);
+    session.click("Disk of ha-node-2");
+    assert!(session.screen(80, 24) != closed && !session.shows("next page"), "{}", session.screen(80, 24));
+    session.click("Esc ");
+    session.click("Esc back");
+    assert!(session.shows("▸ Network"), "{}", session.screen(80, 24));
 }

@@ -27,7 +27,7 @@ pub(super) fn service_moves(lab: &Lab) {
     operator.terminal.wait_for_stable_screen();
     operator.terminal.keys("d");
     operator.terminal.wait("the evidence", TIMEOUT, |screen| {
-        ["either choice loses data", "Promoted, runs web", "/srv/store", "were both Primary"]
+        ["either choice loses data", "Promoted, runs web", "/srv/store", "both been Primary"]
             .iter()
             .all(|text| screen.contains(text))
     });

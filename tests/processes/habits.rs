@@ -24,6 +24,15 @@ fn usual_spellings_are_understood() {
         ("--demo two-nodes check --wait 30", 0, ";;;0;30"),
         ("--demo two-nodes events --wait 1h", 64, "from 1 to 600"),
         ("--demo two-nodes provision apply", 64, "unexpected argument '--demo'"),
+        ("provision --demo", 64, "hatui demo provision"),
+        ("--demo two-nodes node standby ha-node-2 -y", 64, "use --yes"),
+        ("--demo two-nodes status -o json", 64, "use --json"),
+        ("--demo two-nodes status --format json", 64, "use --json"),
+        ("--demo two-nodes Status", 0, "HEALTHY"),
+        ("--demo two-nodes plan Node Standby ha-node-2", 0, "Preview: standby ha-node-2"),
+        ("--demo two-nodes plan node standby HA-NODE-2", 64, "did you mean ha-node-2?"),
+        ("--demo two-nodes plan Cluster Rolling --reboot Always", 0, "reboot"),
+        ("--demo two-nodes drill --only Move --client https://h:99999/", 64, "from 1 to 65535"),
     ] {
         let output = hatui(&home, &call.replace(' ', "|"));
         let printed = output.out + &output.err;
@@ -66,4 +75,12 @@ fn mistyped_node_of_drbd_gets_a_suggestion_in_the_refusal() {
 fn command_in_a_fix_is_not_wrapped() {
     let output = hatui(&Home::new("whole-fix"), "status|--demo|split-brain");
     assert!(output.out.contains("hatui plan drbd resolve store --keep NODE"), "{}", output.out);
+}
+
+#[test]
+fn json_says_where_a_group_runs() {
+    let output = hatui(&Home::new("runs-on"), "--demo|two-nodes|status|--json");
+    let status: serde_json::Value = serde_json::from_str(&output.out).unwrap();
+    let web = status["resources"].as_array().unwrap().iter().find(|resource| resource["id"] == "web").unwrap();
+    assert_eq!([&web["runs_on"], &web["nodes"]], [&serde_json::json!(["ha-node-1"]), &serde_json::json!([])]);
 }

@@ -19,7 +19,9 @@ fn short_help_of_every_command_fits_one_screen() {
     let short = screen(&home, "-h");
     let whole = hatui(&home, "--help").out;
     for name in TASKS.iter().flat_map(CommandGroup::names) {
-        assert!(short.contains(name) && whole.contains(&format!("\n  {name} ")), "{name}");
+        let is_listed = TASKS.iter().flat_map(CommandGroup::listed).any(|listed| listed == name);
+        assert!(short.contains(name) || !is_listed, "{name}");
+        assert_eq!(whole.contains(&format!("\n  {name} ")), is_listed, "{name}");
         screen(&home, &format!("{name} -h"));
     }
 }

@@ -30,14 +30,12 @@ impl App {
             item.id().as_str() == service || item.primitives().any(|primitive| primitive.id.as_str() == service)
         };
         let item = items.find(is_service)?;
-        let outage = self.session.actions.stopwatch.latest()?;
-        let outages = item
-            .service_parts()
-            .into_iter()
-            .filter_map(|part| outage.down.get(&part.id))
-            .filter(|down| down.back.is_none());
-        let downtime =
-            outages.map(|down| down.span(self.session.context.now)).max_by_key(|downtime| downtime.most())?;
+        let figure = self.running_figure(self.now())?;
+        let parts = item.service_parts();
+        let stopped = &self.session.actions.stopwatch.latest()?.down;
+        let is_stopped = parts.iter().any(|part| stopped.get(&part.id).is_some_and(|down| down.back.is_none()));
+        let is_own = if figure.is_of_client { figure.service == item.id().as_str() } else { is_stopped };
+        let downtime = is_own.then_some(figure.length)?;
         let word = if word == UNKNOWN { "possibly down for" } else { word };
         // The figure is that of the whole service, which can have gone down before this part.
         if services == service && item.id().as_str() != service {
@@ -53,8 +51,7 @@ impl App {
         let (cluster, now) = (&self.session.context.cluster, self.session.context.now);
         let outage = self.session.actions.stopwatch.running().filter(|outage| outage.by_action)?;
         let down = outage.down.iter().filter(|(_, service_outage)| service_outage.back.is_none());
-        let (id, downtime) =
-            down.map(|(id, service_outage)| (id, service_outage.span(now))).max_by_key(|(_, down)| down.most())?;
+        let (id, _) = down.max_by_key(|(_, service_outage)| service_outage.span(now).most())?;
         let mut findings = cluster.problems().iter().filter(|finding| finding.severity == Severity::Critical);
         let deferred = execution.action_plan().forecast.as_ref().map(|own| own.deferred_changes()).unwrap_or_default();
         let interrupts = |item: &Item| {
@@ -65,7 +62,10 @@ impl App {
         let mut items = cluster.state().status.iter().flat_map(|status| &status.resources);
         let planned = findings.all(|finding| DOWN_RULES.contains(&finding.rule))
             && items.all(|item| !services.contains(item.id()) || interrupts(item));
-        (planned && self.paused.is_none())
-            .then(|| format!("{} down {downtime}: {}", self.service_name(id), execution.action_plan().title))
+        let title = &execution.action_plan().title;
+        (planned && self.paused.is_none()).then(|| match self.running_figure(now) {
+            Some(figure) => format!("{} down {}: {title}", figure.service, figure.length),
+            None => format!("{}: {title}", self.service_name(id)),
+        })
     }
 }

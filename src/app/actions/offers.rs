@@ -272,9 +272,9 @@ impl App {
         root.each_primitive(&mut |primitive| parts.push(primitive));
         parts.retain(|primitive| primitive.id == id || id == *root.id());
         let mut offers = Vec::new();
-        if parts.iter().all(|primitive| primitive.target == Some(Role::Stopped)) {
-            offers.push(titled(Intent::Start(id), ""));
-        } else {
+        let is_stopped = parts.iter().all(|primitive| primitive.target == Some(Role::Stopped));
+        let start = titled(Intent::Start(id.clone()), "");
+        if !is_stopped {
             offers.push(titled(Intent::Stop(id.clone()), "stays stopped until started"));
             offers.push(titled(Intent::Restart(id.clone()), ""));
             if root.is_promotable()
@@ -289,6 +289,7 @@ impl App {
         let unmanaged = parts.iter().any(|primitive| primitive.managed == Some(false));
         let switch = if unmanaged { Switch::On } else { Switch::Off };
         offers.push(titled(Intent::Manage(root.id().clone(), switch), ""));
+        offers.insert(if is_stopped { 0 } else { offers.len() }, start);
         offers
     }
 

@@ -33,12 +33,15 @@ pub const KEYS: &[PageKeys] = &[
         view(&[Char('W')], Matrix, "matrix", "what if: each node lost, each resource failed"),
         view(&[Char('b')], Reboots, "reboot", "show which nodes are safe to reboot"),
         view(&[Char('B')], Fencing, "board", "show who can fence whom; start a fencing test"),
+        action(&[Char('V')], Drill, "drill", "prove the failover"),
+        action(&[Char('K')], Patch, "patch", "patch all nodes"),
         action(&[Char('R')], Rolling, "rolling", "rolling maintenance, one node at a time"),
         action(&[Char('O')], Stack, "on-off", "stop or start the cluster; run on a survivor"),
         action(&[Char('U')], LeftOver, "left-over", "undo changes left by an earlier session"),
 
         view(&[Enter], Open, "details", "show details of the selection").footer("details"),
         view(&[Char('S')], Stage, "stage", "show the cluster as a picture").footer("stage"),
+        view(&[Char('i')], StageDetails, "stage-details", "show or hide the operator's details on the stage"),
         view(&[Char('w')], Why, "why", "show why a resource runs where it does").footer("why"),
         view(&[Char('L')], Logs, "logs", "show the last log lines of a node or resource").footer("logs"),
         view(&[Char('v')], PerNode, "per-node", "compare what each node reports").footer("per-node"),
@@ -167,6 +170,11 @@ pub const KEYS: &[PageKeys] = &[
         key(&[Char('e')], Edit, "let a command do the work on each node"),
         key(&[Char('y')], Apply, "confirm that command after its preview"),
         key(&[Char('x')], Cancel, "stop the rolling maintenance"),
+    ]),
+    on(KeyPage::Drill, &[
+        usual(Open, "start the drill, if the typed name is right"),
+        key(&[Char('x')], Cancel, "begin no further fault"),
+        usual(Back, "close the page; a drill that has begun continues"),
     ]),
     on(KeyPage::Changes, &[
         key(&[Enter, Char('u')], Open, "preview the undo of the selected change"),

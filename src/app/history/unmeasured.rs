@@ -3,12 +3,12 @@
 use core::time::Duration;
 
 use super::HistoryState;
-use crate::action::Downtime;
+use crate::action::{Downtime, PhaseLength};
 use crate::app::App;
 use crate::app::screen::Overlay;
 use crate::history::{History, Incident, ServiceDowntime};
 use crate::model::units::{count, millis};
-use crate::pages::history::{IncidentEffect, cause_summary};
+use crate::pages::history::{IncidentEffect, cause_summary, phases_of};
 use crate::session::DurationRecord;
 use crate::wire::Stamp;
 
@@ -20,6 +20,7 @@ pub(in crate::app) struct IncidentTime {
     pub(in crate::app) time: DurationRecord,
     /// What it did to the services, as the history words it.
     pub(in crate::app) effect: String,
+    pub(in crate::app) phases: Vec<PhaseLength>,
     is_measured: bool,
 }
 
@@ -44,7 +45,12 @@ impl IncidentTime {
             phases: incident.phase_times(),
         };
         let effect = IncidentEffect::of(incident).forms.into_iter().next().unwrap_or_default();
-        Self { time, effect, is_measured: incident.downtimes.iter().any(ServiceDowntime::is_measured) }
+        Self {
+            time,
+            effect,
+            phases: phases_of(incident),
+            is_measured: incident.downtimes.iter().any(ServiceDowntime::is_measured),
+        }
     }
 
     fn began_during(&self, measured: &DurationRecord) -> bool {

@@ -76,7 +76,7 @@ fn matches(history: &History, incident: &Incident, filter: &str) -> bool {
 /// The rows of an incident, with the bar of its phases below its results.
 fn story_rows<'a>(history: &History, incident: &'a Incident) -> Vec<ReportRow<'a>> {
     let mut rows = incident_rows(history, incident);
-    let phases = incident.phase_times();
+    let phases = crate::pages::history::phases_of(incident);
     if !phases.is_empty() {
         rows.insert(rows.iter().position(ReportRow::is_heading).unwrap_or(rows.len()), ReportRow::Phases(phases));
     }

@@ -29,8 +29,10 @@ const OF_SELECTION: [Command; 17] = [
     Command::Mark,
 ];
 
-const OF_CLUSTER: [Command; 9] = [
+const OF_CLUSTER: [Command; 11] = [
     Command::LogIn,
+    Command::Drill,
+    Command::Patch,
     Command::Undo,
     Command::Add,
     Command::Rolling,
@@ -42,6 +44,7 @@ const OF_CLUSTER: [Command; 9] = [
 ];
 
 impl App {
+    /// All entries. Those that are not listed are found by a search.
     pub(super) fn menu_entries(&self) -> Vec<MenuEntry> {
         let mut of_selection: Vec<_> = OF_SELECTION.into_iter().flat_map(|command| self.entries_of(command)).collect();
         // Several keys can offer one action. On a node, failover is its standby, which has a key of its own.
@@ -67,7 +70,7 @@ impl App {
             of_cluster.extend(entry.map_or_else(Vec::new, |entry| self.with_offers(command, entry)));
         }
         of_cluster.sort_by_key(|entry| entry.obstacle.is_some());
-        let unrelated =
+        let unrelated: Vec<_> =
             of_selection.extract_if(.., |entry| entry.intent.is_none() && entry.obstacle.is_some()).collect();
 
         let of_node = match self.targets().as_slice() {
@@ -75,19 +78,25 @@ impl App {
             _ => Vec::new(),
         };
 
+        let mut of_program = self.other_entries(&[HelpGroup::Program]);
+        let is_basic = |entry: &MenuEntry| matches!(Command::of_key(entry.key), Some(Command::Help | Command::Quit));
+        let mut rest = self.other_entries(&[HelpGroup::Look, HelpGroup::Configure]);
+        rest.extend(of_program.extract_if(.., |entry| !is_basic(entry)).chain(unrelated));
         let sections = [
             section("This page", self.page_entries()),
             section(&self.selection_heading(), of_selection),
             section("Its node", of_node),
             section("Cluster", of_cluster),
-            section("Not for this selection", unrelated),
-            section(HelpGroup::Look.word(), self.other_entries(&[HelpGroup::Look, HelpGroup::Configure])),
-            section(HelpGroup::Program.word(), self.other_entries(&[HelpGroup::Program])),
+            section(HelpGroup::Program.word(), of_program),
+            rest,
         ];
         sections.concat()
     }
 
     fn selection_heading(&self) -> String {
+        if self.screen_state().overlays.last() == Some(&Overlay::Stage) {
+            return "Services".to_owned();
+        }
         self.target().map_or_else(|| "Selection".to_owned(), |name| format!("Selection: {name}"))
     }
 
@@ -178,6 +187,7 @@ impl MenuEntry {
         let key = *page.keys(row.command).first()?;
         Some(Self {
             heading: None,
+            is_listed: false,
             key,
             pick: None,
             label: row.doc.to_owned(),
@@ -196,8 +206,12 @@ impl MenuEntry {
     }
 }
 
+/// It lists what is possible.
 fn section(heading: &str, mut entries: Vec<MenuEntry>) -> Vec<MenuEntry> {
-    if let Some(first) = entries.first_mut() {
+    for entry in &mut entries {
+        entry.is_listed = entry.obstacle.is_none();
+    }
+    if let Some(first) = entries.iter_mut().find(|entry| entry.is_listed) {
         first.heading = Some(heading.to_owned());
     }
     entries

@@ -33,15 +33,10 @@ pub(super) fn page(
     let title = format!("{} of {name}", if is_split && !only_disconnected { "split brain" } else { "copies" });
     let choices = if is_split { context.cluster.choices(replica) } else { Vec::new() };
     let kept = app.node_to_keep(name, keep);
-    let mut line = Line::plain("  keep data from:");
-    for choice in &choices {
-        let is_kept = kept.as_ref() == Some(&choice.keep);
-        let (tone, mark) = if is_kept { (Tone::Title, "▸") } else { (Tone::Dim, " ") };
-        line = line.and(tone, format!(" {mark}[ {} ]", choice.keep));
-    }
     if is_split {
-        page.verbatim(line);
+        put_choice(&choices, kept.as_ref(), &mut page);
     }
+    let fixed = page.line_count();
     let read = app.copies().filter(|copies| copies.name == *name);
     if only_disconnected {
         page.put(Line::of(Tone::Good, "no split brain: the copies are only disconnected"));
@@ -66,12 +61,17 @@ pub(super) fn page(
             }
         }
     }
-    Page {
-        title,
-        lines: page.into_lines(),
-        fixed: usize::from(is_split),
-        keys: if is_split { KEYS } else { &KEYS[2..] },
-    }
+    Page { title, lines: page.into_lines(), fixed, keys: if is_split { KEYS } else { &KEYS[2..] } }
+}
+
+fn put_choice(choices: &[Choice], kept: Option<&NodeName>, page: &mut PageBuilder) {
+    page.verbatim(Line::of(Tone::Title, "Whose data do you keep?"));
+    let buttons = choices.iter().fold(Line::default(), |line, choice| {
+        let (tone, mark) = if kept == Some(&choice.keep) { (Tone::Differs, "▸") } else { (Tone::Title, " ") };
+        line.then("  ").and(tone, format!("{mark}[ keep {} ]", choice.keep))
+    });
+    page.verbatim(buttons);
+    page.verbatim(Line::default());
 }
 
 /// The proposal with its reason, and what each choice loses.

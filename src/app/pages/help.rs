@@ -47,7 +47,7 @@ pub fn page_keys() -> Vec<KeyLabel> {
 
 /// What the mouse does.
 const MOUSE: &[(&str, &str)] = &[
-    ("click", "open a tab, select in a pane, press a key of the footer or menu"),
+    ("click", "press a key or a button, take a choice, open a tab, select a row"),
     ("wheel", "move the selection, scroll a page"),
 ];
 

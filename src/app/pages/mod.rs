@@ -14,6 +14,7 @@ mod clusters;
 mod commands;
 mod copies;
 pub(crate) mod details;
+mod drill;
 mod events;
 mod fencing;
 mod help;
@@ -66,6 +67,7 @@ pub fn page(app: &App, overlay: &Overlay, width: usize) -> Option<Page> {
         Overlay::Incident { .. } => history::incident_page(app, width),
         Overlay::Clusters { .. } => Some(clusters::page(app, &context, width)),
         Overlay::Rolling { .. } => Some(rolling::page(app, width)),
+        Overlay::Drill { .. } => Some(drill::page(app, width)),
         Overlay::Config => app.config_page(width),
         Overlay::Choose { .. }
         | Overlay::Menu(_)

@@ -18,7 +18,7 @@ const STEPS: [&str; 6] = ["safe to reboot", "standby", "idle", "your work", "onl
 pub(super) fn page(app: &App, width: usize) -> Page {
     let title = "rolling maintenance";
     if let Some(patching) = app.patching() {
-        return crate::pages::patching::page(app, patching, width, app.screen_state().page_height());
+        return crate::pages::patching::page(app, patching, &app.run_record, width, app.screen_state().page_height());
     }
     let Some(rolling) = app.rolling() else { return Page::placeholder(title, "no rolling maintenance", width) };
     let mut page = PageBuilder::new(width);

@@ -99,8 +99,8 @@ fn put_outages(app: &App, context: &PageContext<'_>, service: &Item, page: &mut 
 
     let row = |record: &DurationRecord| {
         let at = moment(Stamp::from_micros(record.at), context.now, context.utc_offset_s);
-        let at_least = if record.still_down { "at least " } else { "" };
-        let downtime = format!("down {at_least}{}", record.down?);
+        let figure = app.figure_of_record(record)?;
+        let downtime = format!("down {}{}", if figure.is_running { "at least " } else { "" }, figure.length);
         Some(vec![(Tone::Dim, at), (Tone::Accent, downtime), (Tone::Plain, record.title.clone())])
     };
     page.table(2, outages.into_iter().filter_map(row).collect());

@@ -5,6 +5,7 @@ use core::time::Duration;
 use crate::app::App;
 use crate::pages::action::{exact_span, timeline, took};
 use crate::pages::phases;
+use crate::session::outage_figure::OutageFigure;
 use crate::text::clock::date;
 use crate::text::{Line, Page, PageBuilder, PageContext, Tone};
 use crate::wire::Stamp;
@@ -24,28 +25,29 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
         if let Some(incident) = incidents.iter().find(|incident| incident.time == *past) {
             page.hanging(start, Line::plain(format!("{}: ", past.title)).and(Tone::Accent, &incident.effect));
             page.note("from the nodes' records");
-            phases::put(&mut page, 2, &past.phases);
+            phases::put(&mut page, 2, &incident.phases);
             page.blank();
             continue;
         }
+        let figure = app.figure_of_record(past);
         let length = exact_span(Duration::from_millis(past.took_ms));
         let tone = if past.is_measure() { Tone::Plain } else { Tone::Warn };
         // The length of an outage would be a second figure beside its downtime.
         let result = match &past.outcome {
             Some(outcome) => Some(format!("{outcome} {}", took(outcome, &length))),
-            None => past.down.is_none().then(|| format!("took {length}")),
+            None if past.down.is_none() => Some(format!("took {length}")),
+            None => figure.is_none().then(|| "the client was answered throughout".to_owned()),
         };
         let mut line = Line::plain(format!("{}: ", past.title));
         if let Some(result) = result {
-            line = line.and(tone, result).then(if past.down.is_some() { ", " } else { "" });
+            line = line.and(tone, result).then(if figure.is_some() { ", " } else { "" });
         }
-        if let Some(downtime) = past.down {
-            let service = past.service.as_deref().map_or("service", |part| app.service_name(part));
-            let figure = if past.still_down { format!("at least {downtime}") } else { downtime.with_bounds() };
-            line = line.and(Tone::Accent, format!("{service} down {figure}"));
+        if let Some(OutageFigure { service, length, is_running, .. }) = &figure {
+            let length = if *is_running { format!("at least {length}") } else { length.with_bounds() };
+            line = line.and(Tone::Accent, format!("{service} down {length}"));
         }
         page.hanging(start, line);
-        phases::put(&mut page, 2, &past.phases);
+        phases::put(&mut page, 2, &figure.map(|figure| figure.phases).unwrap_or_default());
         page.blank();
     }
     if app.times().next().is_none() && app.actions().stopwatch().running().is_none() {

@@ -1,11 +1,12 @@
-//! One sentence for an audience that does not know Pacemaker: what is happening, and why.
+//! One sentence for an audience that does not know Pacemaker: what is happening, and why. Each state has one.
 
 use core::time::Duration;
 
-use super::{Presence, Recovery, RecoveryState};
-use crate::action::OutagePhase;
+use super::NodeTrouble;
 use crate::app::App;
-use crate::model::{FenceStatus, Item, LinkState, NodeName, ReplicaSet, Role, Verdict, units};
+use crate::model::units::list;
+use crate::model::{Item, LinkState, NodeName, ReplicaSet, Role, Verdict};
+use crate::situation::Situation;
 use crate::text::Tone;
 use crate::wire::Stamp;
 
@@ -33,17 +34,17 @@ impl Caption {
     }
 }
 
-fn runs_whole(service: &Item) -> bool {
-    service.only_node().and_then(|node| super::presence(service, node)) == Some(Presence::Running)
+/// `web is`, `db and web are`.
+fn with_verb<T: AsRef<str>>(names: &[T], [one, several]: [&str; 2]) -> String {
+    format!("{} {}", list(names), if names.len() == 1 { one } else { several })
 }
 
 impl App {
-    /// `None`: there is nothing to say beyond the headline.
-    pub(crate) fn caption(&self) -> Option<Caption> {
-        let recovery = self.recovery();
-        let of_outage = recovery.as_ref().and_then(|recovery| self.outage_caption(recovery));
+    /// The gravest news comes first.
+    pub(crate) fn caption(&self) -> Caption {
         let of_fault = || Some(Caption::new(Tone::Warn, &self.unnoticed_fault()?.label));
-        of_outage.or_else(of_fault).or_else(|| self.state_caption())
+        let news = self.node_caption().or_else(|| self.service_caption()).or_else(of_fault);
+        news.or_else(|| self.client_caption()).or_else(|| self.data_caption()).unwrap_or_else(|| self.calm_caption())
     }
 
     /// Acknowledges a fault or a repair until the cluster notices it.
@@ -66,74 +67,122 @@ impl App {
         (!marks.any(|mark| (fault.at..=now).contains(&mark.at))).then_some(fault)
     }
 
-    /// Whether a node that is away was fenced in the last outage.
-    pub(crate) fn is_fenced(&self, node: &NodeName) -> bool {
-        let is_away =
-            self.cluster().state().node(node).is_some_and(|row| !row.state.is_up() && !row.state.is_unclean());
-        let mut marks = self.actions().stopwatch().latest().into_iter().flat_map(|outage| &outage.marks);
-        is_away
-            && marks
-                .any(|mark| mark.phase == OutagePhase::Fenced && mark.of == node.as_str() && mark.at <= self.shown_at())
+    fn nodes_with(&self, trouble: NodeTrouble) -> Vec<&NodeName> {
+        let nodes = self.cluster().state().nodes.iter();
+        nodes.filter(|row| self.trouble_of(row) == Some(trouble)).map(|row| &row.name).collect()
     }
 
-    fn outage_caption(&self, recovery: &Recovery<'_>) -> Option<Caption> {
-        let awaited = recovery.phases.iter().find(|tick| !tick.is_done).map(|tick| tick.phase);
-        if awaited == Some(OutagePhase::Fenced) {
-            let nodes = &self.cluster().state().nodes;
-            let lost = nodes.iter().find(|row| self.is_lost(&row.name))?;
-            let mut fencings = self.cluster().state().status.iter().flat_map(|status| status.fencing.iter().flatten());
-            let is_fencing = fencings.any(|event| event.status == FenceStatus::Pending && event.target == lost.name);
-            return Some(if is_fencing {
-                Caption::new(Tone::Bad, format!("Fencing {}: switching it off, to protect the data", lost.name))
-            } else {
-                Caption::new(Tone::Bad, format!("{} does not answer", lost.name))
-            });
-        }
-        if !matches!(recovery.state, RecoveryState::Down(_)) {
-            return None;
-        }
-
-        // Only what the cluster reports as under way is announced: a service that stays down must not look busy.
-        let resources = self.cluster().state().status.iter().flat_map(|status| &status.resources);
-        let under_way =
-            resources.flat_map(|item| item.primitives().map(move |part| (item, part))).find_map(|(item, part)| {
-                let (id, node) = (item.id(), part.on.first()?);
-                match super::transition(part)? {
-                    Role::Stopping => Some(format!("Stopping {id} on {node}")),
-                    Role::Demoting => Some(format!("{node} hands over the data")),
-                    Role::Promoting => Some(format!("{node} takes over the data")),
-                    _ => Some(format!("Starting {id} on {node}")),
-                }
-            });
-        Some(match under_way {
-            Some(text) => Caption::new(Tone::Warn, text),
-            None => Caption::new(Tone::Bad, format!("Waiting for {}", units::list(&recovery.services))),
-        })
+    /// The services that do not serve. The client knows better than the status, which can be that of the losing side of a split.
+    fn services_down(&self) -> Vec<&Item> {
+        let down = Situation { cluster: self.cluster(), now: self.shown_at() }.services_down().unwrap_or_default();
+        let is_answered = self.client_picture(0).is_some_and(|client| client.is_answered == Some(true));
+        let answered = self.client().filter(|_| is_answered).map(|client| &client.service);
+        self.services().filter(|service| down.contains(service.id()) && Some(service.id()) != answered).collect()
     }
 
-    fn state_caption(&self) -> Option<Caption> {
+    fn node_caption(&self) -> Option<Caption> {
         let state = self.cluster().state();
-        if let Some(lost) = state.nodes.iter().find(|row| self.is_lost(&row.name)) {
-            return Some(Caption::new(Tone::Bad, format!("{} does not answer", lost.name)));
-        }
-        if self.client().is_some_and(|client| client.requests.running_pause(self.shown_at()).is_some()) {
-            return Some(Caption::new(Tone::Bad, "The client gets no answer"));
-        }
-        if let Some(resync) = state.replicas.iter().flat_map(ReplicaSet::resyncs).find(|resync| !resync.verify) {
-            return Some(Caption::new(
-                Tone::Accent,
-                format!("{} catches up on the data that it missed", resync.target),
-            ));
-        }
+        let [failed, fenced, silent] =
+            [NodeTrouble::FencingFailed, NodeTrouble::BeingFenced, NodeTrouble::Silent].map(|one| self.nodes_with(one));
+        let text = if !state.has_fresh_status() {
+            "hatui has no current data from the cluster".to_owned()
+        } else if self.is_undecided_split() {
+            let has_failed = |node: &&NodeName| state.status.iter().any(|status| status.failed_fencing(node).is_some());
+            let end = if self.nodes_with(NodeTrouble::CutOff).iter().any(has_failed) {
+                ", and fencing has failed"
+            } else {
+                ""
+            };
+            format!("The nodes cannot see each other{end}")
+        } else if !failed.is_empty() {
+            let on_failed =
+                self.services().filter(|service| service.only_node().is_some_and(|node| failed.contains(&node)));
+            let held: Vec<_> = on_failed.map(Item::id).collect();
+            let end = if held.is_empty() {
+                String::new()
+            } else {
+                format!(", so {} not move", with_verb(&held, ["must"; 2]))
+            };
+            format!("Fencing {} has failed{end}", list(&failed))
+        } else if !fenced.is_empty() {
+            let them = if fenced.len() == 1 { "it" } else { "them" };
+            format!("Fencing {}: switching {them} off, to protect the data", list(&fenced))
+        } else if !silent.is_empty() {
+            format!("{} not answer", with_verb(&silent, ["does", "do"]))
+        } else {
+            return None;
+        };
+        Some(Caption::new(Tone::Bad, text))
+    }
 
-        let service = self.services().next().filter(|service| state.has_fresh_status() && runs_whole(service))?;
-        let runs = format!("{} runs on {}", service.id(), service.only_node()?);
-        match state.nodes.iter().find(|row| !row.state.is_up()) {
-            Some(away) => Some(Caption::new(Tone::Warn, format!("{runs}, without {}", away.name))),
-            None if state.links.iter().any(|link| link.state() == Some(&LinkState::Disconnected)) => {
-                Some(Caption::new(Tone::Warn, format!("{runs}, although a network link is down")))
-            }
-            None => (self.cluster().verdict() == Verdict::Healthy).then(|| Caption::new(Tone::Good, runs)),
+    /// Only what the cluster reports as under way is announced: a service that stays down must not look busy.
+    fn service_caption(&self) -> Option<Caption> {
+        let resources = self.cluster().state().status.iter().flat_map(|status| &status.resources);
+        let parts: Vec<_> = resources.flat_map(|item| item.primitives().map(move |part| (item, part))).collect();
+        let down: Vec<_> = self.services_down().into_iter().map(Item::id).collect();
+        let under_way = parts.iter().find_map(|(item, part)| {
+            let (id, node, is_service) =
+                (item.id(), part.on.first()?, self.services().any(|own| own.id() == item.id()));
+            Some(match super::transition(part)? {
+                Role::Demoting => format!("{node} hands over the data"),
+                Role::Promoting => format!("{node} takes over the data"),
+                Role::Stopping if is_service && part.has_failed() => format!("{id} has failed on {node}"),
+                Role::Stopping if is_service => format!("Stopping {id} on {node}"),
+                _ if is_service => format!("Starting {id} on {node}"),
+                _ => return None,
+            })
+        });
+        if let Some(text) = under_way {
+            return Some(Caption::new(Tone::Warn, text));
         }
+        let failed = parts.iter().find(|(item, part)| down.contains(&item.id()) && part.has_failed());
+        if let Some((id, node)) = failed.and_then(|(item, part)| Some((item.id(), part.on.first()?))) {
+            return Some(Caption::new(Tone::Bad, format!("{id} has failed on {node}")));
+        }
+        let lacks_quorum = self.cluster().state().quorum.as_ref().is_some_and(|quorum| quorum.quorate == Some(false));
+        let cause = if lacks_quorum { ", because too few nodes are left" } else { "" };
+        (!down.is_empty()).then(|| Caption::new(Tone::Bad, format!("{} down{cause}", with_verb(&down, ["is", "are"]))))
+    }
+
+    fn client_caption(&self) -> Option<Caption> {
+        self.client()?.requests.running_pause(self.shown_at())?;
+        Some(Caption::new(Tone::Bad, "The client gets no answer"))
+    }
+
+    fn data_caption(&self) -> Option<Caption> {
+        let replicas = &self.cluster().state().replicas;
+        if let Some(split) = replicas.iter().find(|replica| replica.split().is_some()) {
+            return Some(Caption::new(Tone::Bad, format!("The copies of {} are no longer kept equal", split.name)));
+        }
+        let resync = replicas.iter().flat_map(ReplicaSet::resyncs).find(|resync| !resync.verify)?;
+        Some(Caption::new(Tone::Accent, format!("{} catches up on the data that it missed", resync.target)))
+    }
+
+    /// Where the service runs, and what is not as it should be.
+    fn calm_caption(&self) -> Caption {
+        let state = self.cluster().state();
+        let Some(service) = self.staged_service() else {
+            return Caption::new(Tone::Warn, "The cluster has no service");
+        };
+        let id = service.id();
+        let mut nodes: Vec<&NodeName> = state.nodes.iter().map(|row| &row.name).collect();
+        nodes.retain(|node| super::presence(service, node).is_some());
+        let runs =
+            if nodes.is_empty() { format!("{id} is not running") } else { format!("{id} runs on {}", list(&nodes)) };
+        let away: Vec<_> = state.nodes.iter().filter(|row| !row.state.is_up()).map(|row| &row.name).collect();
+        let mut failures = state.status.iter().flat_map(|status| &status.failures);
+        let rest = if !away.is_empty() {
+            format!(", without {}", list(&away))
+        } else if state.links.iter().any(|link| link.state() == Some(&LinkState::Disconnected)) {
+            ", although a network link is down".to_owned()
+        } else if !nodes.is_empty() && failures.any(|failure| service.primitives().any(|part| failure.is_of(&part.id)))
+        {
+            " after a failure".to_owned()
+        } else if self.cluster().verdict() != Verdict::Healthy {
+            ", but the cluster needs attention".to_owned()
+        } else {
+            String::new()
+        };
+        Caption::new(if rest.is_empty() && !nodes.is_empty() { Tone::Good } else { Tone::Warn }, runs + &rest)
     }
 }

@@ -6,18 +6,20 @@
 mod caption;
 mod client;
 mod figure;
+mod nodes;
 mod recovery;
 
 pub(super) use caption::CausedFault;
 pub(crate) use client::{ClientPicture, RequestSign};
 pub(crate) use figure::StageFigure;
-pub(crate) use recovery::{Recovery, RecoveryState};
+pub(crate) use nodes::NodeTrouble;
+pub(crate) use recovery::Recovery;
 
 use super::command::{Command, KeyLabel, KeyPage};
 use super::screen::Overlay;
 use super::{App, Subject};
 use crate::model::pacemaker::tree::ResourcePath;
-use crate::model::{Item, NodeName, Primitive, ResourceId, Role, Rule, Takeover};
+use crate::model::{Item, NodeName, Primitive, ReplicaSet, ResourceId, Role, Takeover};
 use crate::session::client::is_service;
 
 /// A service on one node.
@@ -104,6 +106,7 @@ impl App {
             (Command::Faults, "break", self.has_faults()),
             (Command::Action, "action and its commands", self.actions().current_action().is_some()),
             (Command::Times, "times", self.recovery().is_some()),
+            (Command::StageDetails, "details", true),
             (Command::Pause, "pause", true),
             (Command::Back, "back", true),
         ];
@@ -138,11 +141,27 @@ impl App {
         movable.map(|(at, item)| Subject::Resource(ResourcePath { place: vec![at], id: item.id().clone() })).collect()
     }
 
-    /// Whether a node is lost, also before the cluster status shows it.
-    pub(crate) fn is_lost(&self, node: &NodeName) -> bool {
-        let mut findings = self.cluster().problems().iter();
-        self.cluster().state().node(node).is_some_and(|row| row.state.is_unclean())
-            || findings.any(|finding| finding.is(Rule::NodeUnreachable, &node.into()))
+    /// The service in question: that of the client, or one that the last outage has interrupted, or the first.
+    pub(crate) fn staged_service(&self) -> Option<&Item> {
+        let outage = self.actions().stopwatch().latest();
+        self.services().min_by_key(|service| {
+            let was_down =
+                outage.is_some_and(|outage| service.primitives().any(|part| outage.down.contains_key(&part.id)));
+            (self.client().is_none_or(|client| client.service != *service.id()), !was_down)
+        })
+    }
+
+    /// The DRBD resources of that service; all, if it has none.
+    pub(crate) fn staged_replicas(&self) -> Vec<&ReplicaSet> {
+        let volumes = self.staged_service().into_iter().flat_map(|service| self.volumes_of(service));
+        let names: Vec<_> = volumes.filter_map(|volume| volume.name.as_ref()).collect();
+        let all = self.cluster().state().replicas.iter();
+        all.filter(|replica| names.is_empty() || names.contains(&&replica.name)).collect()
+    }
+
+    /// Whether the stage has the operator's header and words.
+    pub(crate) fn has_stage_details(&self) -> bool {
+        self.has_stage_details
     }
 
     /// Whether the status can be trusted on what runs on a node.
@@ -150,10 +169,9 @@ impl App {
         self.cluster().state().has_fresh_status() && !self.is_lost(node)
     }
 
-    /// The members of the only service, in the order of their start; empty unless that is a group.
+    /// The members of the service in question, in the order of their start; empty unless that is a group.
     pub(crate) fn stack_on(&self, node: &NodeName) -> Vec<StackPart<'_>> {
-        let mut services = self.services();
-        let (Some(group @ Item::Group(_)), None) = (services.next(), services.next()) else { return Vec::new() };
+        let Some(group @ Item::Group(_)) = self.staged_service() else { return Vec::new() };
         let is_known = self.is_known(node);
         let parts = group.primitives().map(|part| {
             let kind = match part.agent.rsplit(':').next() {

@@ -2,11 +2,12 @@
 
 use core::time::Duration;
 
-use crate::action::{Downtime, OutagePhase, OutageTimeline, ServiceOutage, TimeRange};
+use crate::action::{OutagePhase, OutageTimeline, ServiceOutage};
 use crate::app::App;
 use crate::model::{Item, NodeRow, ResourceId, Text};
 use crate::session::actions::Stage;
 use crate::session::client::is_service;
+use crate::session::outage_figure::{OutageFigure, is_down};
 use crate::wire::Stamp;
 
 /// An outage at the time that is shown.
@@ -15,20 +16,11 @@ pub(crate) struct Recovery<'a> {
     /// The first event, or the title of the action.
     pub(crate) title: &'a Text,
     pub(crate) began: Stamp,
-    pub(crate) state: RecoveryState,
+    /// `None`: no service is interrupted, or only one whose client is answered.
+    pub(crate) figure: Option<OutageFigure>,
     /// The interrupted services; while some are down, only these.
     pub(crate) services: Vec<&'a ResourceId>,
     pub(crate) phases: Vec<PhaseTick>,
-    pub(crate) outage: &'a OutageTimeline,
-}
-
-/// How far a recovery is, with the longest downtime of a service.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum RecoveryState {
-    /// A node without services was lost.
-    Uninterrupted,
-    Down(Downtime),
-    Recovered(Downtime),
 }
 
 /// A phase that has happened, or that must still happen.
@@ -38,23 +30,22 @@ pub(crate) struct PhaseTick {
     pub(crate) is_done: bool,
 }
 
+impl Recovery<'_> {
+    /// The audience's word for the phase at this position.
+    pub(crate) fn phase_name(&self, position: usize) -> &'static str {
+        let follows_loss = self.phases[..position].iter().any(|earlier| earlier.phase == OutagePhase::Lost);
+        match self.phases[position].phase {
+            OutagePhase::Promoted => "taken over",
+            OutagePhase::Failed if follows_loss => "recovery failed",
+            phase => phase.word(),
+        }
+    }
+}
+
 impl PhaseTick {
     /// Whether it is what went wrong, and no step of the recovery.
     pub(crate) fn is_trouble(self) -> bool {
         matches!(self.phase, OutagePhase::Lost | OutagePhase::Failed)
-    }
-}
-
-/// While the display is paused, the stopwatch goes on: what happened after `now` does not count.
-fn is_down(service: &ServiceOutage, now: Stamp) -> bool {
-    service.back.is_none_or(|back| back.latest > now)
-}
-
-fn downtime(service: &ServiceOutage, now: Stamp) -> Downtime {
-    if is_down(service, now) {
-        service.before + Downtime::of(service.from, TimeRange::at(now))
-    } else {
-        service.span(now)
     }
 }
 
@@ -70,6 +61,10 @@ impl App {
     /// The last outage that interrupted a service, or the present loss of a node; `None`: there was none.
     pub(crate) fn recovery(&self) -> Option<Recovery<'_>> {
         let (stopwatch, now) = (self.actions().stopwatch(), self.shown_at());
+        // The loser of a split reports the loss of the winner, and no one knows yet which is which.
+        if self.is_undecided_split() {
+            return None;
+        }
         let is_shown = |outage: &&OutageTimeline| {
             let is_present_loss = is_open(outage, now) && has_happened(outage, OutagePhase::Lost, now);
             is_present_loss || outage.down.values().any(|service| service.from.latest <= now)
@@ -93,13 +88,6 @@ impl App {
         }
 
         let down = self.interrupted(outage, |service| is_down(service, now));
-        let state = match outage.down.values().map(|service| downtime(service, now)).max_by_key(|down| down.most()) {
-            None => RecoveryState::Uninterrupted,
-            Some(downtime) if outage.down.values().any(|service| is_down(service, now)) => {
-                RecoveryState::Down(downtime)
-            }
-            Some(downtime) => RecoveryState::Recovered(downtime),
-        };
         let phases = self.phases(outage, &down, now);
         let mut named = if down.is_empty() { self.interrupted(outage, |_| true) } else { down };
         // A DRBD disk is named only if nothing else is affected.
@@ -107,7 +95,13 @@ impl App {
             named.retain(|item| is_service(item));
         }
         let services = named.into_iter().map(Item::id).collect();
-        Some(Recovery { title: &outage.title, began: outage.began, state, services, phases, outage })
+        Some(Recovery {
+            title: &outage.title,
+            began: outage.began,
+            figure: self.figure_of(outage, now),
+            services,
+            phases,
+        })
     }
 
     /// The top-level resources with a part in the outage that matches.

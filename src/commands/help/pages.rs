@@ -15,7 +15,7 @@ const USAGE: &str = "hatui [OPTIONS] [COMMAND]    (no command: the full-screen m
 /// In a list of verbs, further spellings stand beside the first one if all fit these columns.
 const SPELLINGS_WIDTH: usize = 22;
 const SCREEN_LINES: usize = 40;
-const RARE_COMMANDS_PER_LINE: usize = 8;
+const RARE_COMMANDS_PER_LINE: usize = 7;
 
 struct UsageRow {
     label: String,
@@ -47,7 +47,7 @@ pub(super) fn with_tasks(root: Command) -> Command {
     let template = paragraphs([
         "{about}".to_owned(),
         format!("{} {USAGE}", heading("Usage")),
-        commands(&root, |task| task.names().collect()),
+        commands(&root, |task| task.listed().collect()),
         block("Examples", &examples.map(str::to_owned)),
         "{all-args}".to_owned(),
     ]);

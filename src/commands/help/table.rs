@@ -15,10 +15,17 @@ pub struct CommandGroup {
     pub(super) common: &'static [&'static str],
     /// `-h` only names these.
     pub(super) rare: &'static [&'static str],
+    /// Other spellings of commands that are listed.
+    aliases: &'static [&'static str],
 }
 
 impl CommandGroup {
     pub fn names(&self) -> impl Iterator<Item = &'static str> {
+        self.listed().chain(self.aliases.iter().copied())
+    }
+
+    /// Those that `--help` lists.
+    pub fn listed(&self) -> impl Iterator<Item = &'static str> {
         self.common.iter().chain(self.rare).copied()
     }
 }
@@ -31,18 +38,26 @@ pub const TASKS: &[CommandGroup] = &[
     CommandGroup {
         title: LOOK,
         common: &["status", "why", "what-if", "history", "logs", "config"],
-        rare: &["events", "agents", "ra", "quorum", "corosync"],
+        rare: &["events", "agents"],
+        aliases: &["ra", "quorum", "corosync"],
     },
     CommandGroup {
         title: OPERATE,
         common: &["resource", "node", "cluster", "drbd", "stonith", "plan", "drill"],
-        rare: &["run", "failover", "promote", "demote", "fence", "standby", "online", "rolling", "wait", "may-go"],
+        rare: &[],
+        aliases: &["run", "failover", "promote", "demote", "fence", "standby", "online", "rolling", "wait", "may-go"],
     },
-    CommandGroup { title: CONFIGURE, common: &["constraint", "edit", "undo"], rare: &["property", "configure"] },
+    CommandGroup {
+        title: CONFIGURE,
+        common: &["constraint", "edit", "undo"],
+        rare: &["property", "configure"],
+        aliases: &[],
+    },
     CommandGroup {
         title: "Set up",
         common: &["demo", "provision", "check"],
         rare: &["metrics", "connect", "sudoers", "completions", "man"],
+        aliases: &[],
     },
 ];
 

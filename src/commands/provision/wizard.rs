@@ -55,8 +55,9 @@ pub(super) async fn wizard(context: &Context) -> eyre::Result<ExitCode> {
         known_content: saved_text,
     };
     let appearance = context.appearance(&config, 0);
-    let ending =
-        run_wizard(&mut wizard, &mut EffectRunner::real(files, clock), appearance).await.wrap_err(TERMINAL_FAILED)?;
+    let ending = run_wizard(&mut wizard, &mut EffectRunner::real(files, clock), appearance, context.has_mouse(&config))
+        .await
+        .wrap_err(TERMINAL_FAILED)?;
     let Some(spec) = wizard.checked_spec().filter(|_| ending == WizardEnding::Monitor) else {
         if Path::new(FILE).exists() {
             print(&format!("Run `hatui provision` again to continue with {FILE}.\n"))?;
@@ -96,11 +97,13 @@ fn open(planner: WizardPlanFn, home: Option<&Path>) -> Result<(Wizard, Option<St
 pub(in crate::commands) async fn demo(context: &Context, seed: u64) -> eyre::Result<Option<SelectedCluster>> {
     refuse_read_only(&context.options, None)?;
     require_terminal()?;
-    let appearance = context.appearance(&context.config()?, 0);
+    let config = context.config()?;
+    let appearance = context.appearance(&config, 0);
     let clock = Clock::starting_at(Clock::start().now()).faster(DEMO_SPEED);
     let mut wizard = Wizard::blank(true, None, Arc::new(plan_erasing));
     let mut runner = EffectRunner::simulated(clock);
-    let ending = run_wizard(&mut wizard, &mut runner, appearance).await.wrap_err(TERMINAL_FAILED)?;
+    let ending =
+        run_wizard(&mut wizard, &mut runner, appearance, context.has_mouse(&config)).await.wrap_err(TERMINAL_FAILED)?;
     let Some(spec) = wizard.checked_spec().filter(|_| ending == WizardEnding::Monitor) else { return Ok(None) };
     let Some(TestedCluster { cluster, times }) = runner.into_tested_cluster() else {
         return Ok(Some(context.simulated(&spec.name, &scenario_from_spec(&spec)?, seed, Clock::start().now())));

@@ -251,7 +251,7 @@ impl<'a> Narrator<'a> {
                 failed.insert(AgentSubject::Fencing(node.clone()));
             }
             OccurrenceKind::Node(node, NodeNews::Fenced { is_done: true, .. }) => {
-                drop(cause.clauses.unfenced.remove(node))
+                cause.clauses.unfenced.remove(node);
             }
             OccurrenceKind::Node(node, NodeNews::Fenced { .. }) => {
                 let mut logged = self.timeline.fence_failures.iter().filter(|failure| failure.target == *node);

@@ -106,7 +106,7 @@ impl Relation {
             Self::AheadOf => format!("{a} has all the data from {b}, and newer changes"),
             Self::Behind => format!("{b} has all the data from {a}, and newer changes"),
             Self::Diverged { common } => {
-                format!("{a} and {b} were both Primary since generation {}", short(common))
+                format!("{a} and {b} have both been Primary since they lost contact (generation {})", short(common))
             }
             Self::Unrelated => format!("{a} and {b} have unrelated data"),
             Self::Unknown => format!("unknown whether {a} or {b} is newer"),
@@ -185,6 +185,9 @@ mod tests {
         let (a, b) = (NodeName::new("ha-node-1"), NodeName::new("ha-node-2"));
         assert_eq!(Relation::Behind.explain(&a, &b), "ha-node-2 has all the data from ha-node-1, and newer changes");
         let split = Relation::Diverged { common: 0xA2A5_8806_87BE_D837 };
-        assert_eq!(split.explain(&a, &b), "ha-node-1 and ha-node-2 were both Primary since generation A2A58806");
+        assert_eq!(
+            split.explain(&a, &b),
+            "ha-node-1 and ha-node-2 have both been Primary since they lost contact (generation A2A58806)"
+        );
     }
 }

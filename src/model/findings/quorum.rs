@@ -29,7 +29,7 @@ pub(super) fn partitioned(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let sources = rings.iter().flat_map(|partition| &partition.sources);
     let reports: Vec<(&NodeKey, &Stamped<QuorumStatus>)> =
         sources.filter_map(|key| Some((key, context.cluster.views().get(key)?.quorum.as_ref()?))).collect();
-    let title = format!("cluster split: {}", sides.join(" | "));
+    let title = format!("cluster split: {}", sides.join(" cannot see "));
     let quorate = reports
         .iter()
         .filter(|(_, stamped)| stamped.value.quorate == Some(true))

@@ -77,6 +77,17 @@ impl Downtime {
         Duration::from_millis(self.least_ms.midpoint(self.most_ms))
     }
 
+    /// The figure as it is written, rounded down; `None`: only its bounds are.
+    pub(crate) fn as_shown(self) -> Option<Duration> {
+        let ms = self.figure_ms()?;
+        let unit = if self.has_tenths(ms) { 100 } else { self.unit().0 };
+        Some(Duration::from_millis(ms / unit * unit))
+    }
+
+    fn has_tenths(self, figure_ms: u64) -> bool {
+        figure_ms < if self.is_exact() { 120_000 } else { 10_000 }
+    }
+
     /// Both bounds, however close they are: `0.4–0.7 s`, `28–30 s`.
     pub(crate) fn bounds_text(self) -> String {
         if self.most_ms < 10_000 {
@@ -143,12 +154,20 @@ impl Add for Downtime {
 impl fmt::Display for Downtime {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Some(ms) = self.figure_ms() else { return f.write_str(&self.range_text()) };
-        if ms < if self.is_exact() { 120_000 } else { 10_000 } {
+        if self.has_tenths(ms) {
             return write!(f, "{}.{} s", ms / 1000, ms % 1000 / 100);
         }
         let (unit, unit_name) = self.unit();
         write!(f, "{} {unit_name}", ms / unit)
     }
+}
+
+/// One step of a recovery.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct PhaseLength {
+    pub(crate) name: &'static str,
+    /// In whole tenths of a second, as it is shown.
+    pub(crate) length: Duration,
 }
 
 #[cfg(test)]

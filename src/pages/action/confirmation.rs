@@ -25,24 +25,25 @@ pub(super) fn put(page: &mut PageBuilder, current: &CurrentAction, plan: &Action
     let confirmation = &plan.confirmation;
     match confirmation.danger {
         Danger::Confirm => {
-            let buttons = button("Cancel", !current.chosen).joined(button("Run it", current.chosen));
-            page.verbatim(buttons.and(Tone::Key, "   y").then(" runs it, ").and(Tone::Key, "Esc").then(" cancels"));
+            let cancel = Line::of(Tone::Key, "  Esc").joined(button("Cancel", !current.chosen));
+            page.verbatim(cancel.then("    ").and(Tone::Key, "y").joined(button("Run it", current.chosen)));
         }
         Danger::Name | Danger::Statement => {
             let typed = current.typed.text();
-            let good = confirmation.is_named(typed);
-            let line = Line::plain("  type ").and(Tone::Key, confirmation.name.as_str()).then(" to confirm: ");
-            let tone = if good { Tone::Good } else { Tone::Plain };
-            page.verbatim(line.and(tone, format!("{typed}▏")));
+            page.verbatim(name_prompt(&confirmation.name, typed, confirmation.is_named(typed)));
             if confirmation.danger == Danger::Statement {
                 let (tone, mark) = if current.stated { (Tone::Good, "[x]") } else { (Tone::Warn, "[ ]") };
-                page.verbatim(
-                    Line::plain("  ").and(tone, format!("{mark} {}", confirmation.statement)).and(Tone::Dim, "  (Tab)"),
-                );
+                page.verbatim(Line::of(Tone::Key, "  Tab").and(tone, format!(" {mark} {}", confirmation.statement)));
             }
         }
     }
     keys(current, plan)
+}
+
+/// The field for a name. That is not drawn as a key, because a click on it would then type it.
+pub(crate) fn name_prompt(name: &str, typed: &str, is_right: bool) -> Line {
+    let line = Line::plain("  type ").and(Tone::Title, name).then(" to confirm: ");
+    line.and(if is_right { Tone::Good } else { Tone::Plain }, format!("{typed}▏"))
 }
 
 /// For a move that would be reversed after its temporary constraint is removed; returns the keys.
@@ -53,13 +54,13 @@ pub(super) fn offer_lasting_constraint(page: &mut PageBuilder) -> ActionKeys {
 
 pub(super) fn put_only_choice(page: &mut PageBuilder, label: &str) {
     page.verbatim(Line::default());
-    page.verbatim(button(label, true).and(Tone::Dim, "  (Enter)"));
+    page.verbatim(Line::of(Tone::Key, "  Enter").joined(button(label, true)));
 }
 
 /// No button is dim, because it would look disabled.
 fn button(label: &str, is_chosen: bool) -> Line {
     let (tone, mark) = if is_chosen { (Tone::Key, '▸') } else { (Tone::Title, ' ') };
-    Line::plain("  ").and(tone, format!("{mark}[ {label} ]"))
+    Line::plain(" ").and(tone, format!("{mark}[ {label} ]"))
 }
 
 fn keys(current: &CurrentAction, plan: &ActionPlan) -> ActionKeys {

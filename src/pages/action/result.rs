@@ -7,9 +7,10 @@ use crate::action::plan::{ActionPlan, Undo};
 use crate::action::{ActionVerdict, OutagePhase, OutageTimeline, Outcome};
 use crate::model::values::phrases::DATA_LOSS;
 use crate::pages::phases;
+use crate::session::Session;
 use crate::session::actions::{CurrentAction, Stage};
+use crate::session::outage_figure::OutageFigure;
 use crate::session::undo_list::undo_refusal;
-use crate::session::{DurationRecord, Session};
 use crate::syntax::to_command;
 use crate::text::clock::{span, time};
 use crate::text::{CommandLayout, Line, PageBuilder, Tone, padded};
@@ -22,8 +23,10 @@ pub(super) fn put(page: &mut PageBuilder, app: &Session, current: &CurrentAction
     let Stage::Over { plan, verdict, course } = &current.stage else { return &[] };
     let outage = outage_now(app, plan, course.as_ref());
     page.put(verdict_line(plan, verdict, outage, app));
-    if let Some(outage) = outage.filter(|outage| !outage.down.is_empty() && page.layout() == CommandLayout::Folded) {
-        phases::put(page, 2, &DurationRecord::of("", "", outage).phases);
+    if let Some(figure) = outage.and_then(|outage| app.figure_of(outage, app.now()))
+        && page.layout() == CommandLayout::Folded
+    {
+        phases::put(page, 2, &figure.phases);
     }
     put_notes(page, verdict);
 
@@ -110,14 +113,12 @@ fn verdict_line(plan: &ActionPlan, verdict: &ActionVerdict, outage: Option<&Outa
     };
     let mut line = Line::of(tone, format!("{sign} {}: {}", plan.title, verdict.outcome.word()));
     line = line.and(Tone::Plain, format!(" {}", took(verdict.outcome.word(), &span(verdict.took))));
-    // A service that is still down is worse than any that is back.
-    let services = outage.into_iter().flat_map(|outage| &outage.down);
-    if let Some((id, worst)) = services.max_by_key(|(_, down)| (down.back.is_none(), down.span(app.now()).most())) {
-        let (id, downtime) = (app.service_name(id), worst.span(app.now()));
-        line = if worst.back.is_some() {
-            line.and(Tone::Warn, format!(", {id} down {downtime}"))
+    if let Some(figure) = outage.and_then(|outage| app.figure_of(outage, app.now())) {
+        let OutageFigure { service, length, .. } = &figure;
+        line = if figure.is_running {
+            line.and(Tone::Bad, format!(", {service} still down, {length} so far"))
         } else {
-            line.and(Tone::Bad, format!(", {id} still down, {downtime} so far"))
+            line.and(Tone::Warn, format!(", {service} down {length}"))
         };
     }
 
@@ -161,11 +162,11 @@ pub(crate) fn exact_span(length: core::time::Duration) -> String {
     }
 }
 
-/// The timeline of a failover or action, and the downtimes.
+/// The timeline of a failover or action. Only a shell gets the downtime of each resource, because the screen has one figure.
 pub(crate) fn timeline(page: &mut PageBuilder, outage: &OutageTimeline, now: Stamp, utc_offset_s: i32) {
     page.heading("Timeline:");
     for mark in &outage.marks {
-        let since = exact_span(mark.at.since(outage.began));
+        let since = format!("+{}", exact_span(mark.at.since(outage.began)));
         let start = Line::of(Tone::Dim, format!("  {} ", time(mark.at, utc_offset_s)))
             .and(Tone::Accent, format!("{since:>8}  "));
         if mark.phase == OutagePhase::Healthy {
@@ -177,7 +178,8 @@ pub(crate) fn timeline(page: &mut PageBuilder, outage: &OutageTimeline, now: Sta
             page.hanging(start.and(Tone::Plain, padded(event, 10)), Line::plain(mark.of.as_str()));
         }
     }
-    for (id, service_outage) in &outage.down {
+    let is_for_shell = page.layout() == CommandLayout::Whole;
+    for (id, service_outage) in outage.down.iter().filter(|_| is_for_shell) {
         let downtime = service_outage.span(now);
         let line = match service_outage.back {
             Some(_) => Line::plain(format!("{id} down ")).and(Tone::Accent, downtime.with_bounds()),
@@ -189,6 +191,6 @@ pub(crate) fn timeline(page: &mut PageBuilder, outage: &OutageTimeline, now: Sta
 }
 
 /// A phase as text. The services run again, but the cluster may still have problems.
-pub(crate) fn phase(word: &str) -> &str {
+fn phase(word: &str) -> &str {
     if word == OutagePhase::Healthy.word() { "services running" } else { word }
 }

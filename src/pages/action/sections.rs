@@ -62,7 +62,7 @@ pub(super) fn put_undo(page: &mut PageBuilder, undo: &Undo, has_key: bool) {
         Undo::No(why) => ("No undo:", why.clone()),
     };
     page.heading(heading);
-    page.item(2, Line::plain(text).and(Tone::Key, if has_key { " (press u now, or Z later)" } else { "" }));
+    page.item(2, Line::plain(text).and(Tone::Dim, if has_key { " (later with Z)" } else { "" }));
 }
 
 /// The undo of an edit on the screen, where the plan's command for a shell would mislead.

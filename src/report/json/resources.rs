@@ -1,5 +1,7 @@
 //! The Pacemaker status: options, resources, failures, fencing, constraints.
 
+use std::collections::BTreeSet;
+
 use serde_json::{Value, json};
 
 use crate::model::pacemaker::tree::Branch;
@@ -45,6 +47,7 @@ fn resource(branch: Branch<'_>) -> Value {
         "role": primitive.map(|primitive| &primitive.role).filter(|role| **role != Role::Unknown).map(Role::word),
         "target": target.map(Role::word),
         "nodes": primitive.map(|primitive| primitive.on.as_slice()).unwrap_or_default(),
+        "runs_on": branch.primitives().into_iter().flat_map(|part| &part.on).collect::<BTreeSet<_>>(),
         "pending": primitive.and_then(|primitive| primitive.pending.as_ref()),
         "managed": managed,
         "blocked": flag(|primitive| primitive.blocked),

@@ -2,6 +2,7 @@
 
 use std::io;
 
+use crossterm::event::MouseEventKind::{ScrollDown, ScrollUp};
 use crossterm::event::{Event as Raw, EventStream};
 use futures_util::StreamExt as _;
 
@@ -10,17 +11,19 @@ use crate::runtime::input;
 use crate::runtime::interrupts::{Interrupt, Interrupts};
 use crate::runtime::terminal::TerminalGuard;
 use crate::text::Key;
+use crate::ui::clicks::{Click, ScreenPicture};
 use crate::ui::{Appearance, draw_wizard};
-use crate::wizard::Wizard;
 use crate::wizard::event::WizardEvent;
+use crate::wizard::{Wizard, WizardPage};
 
 /// Runs the wizard until the user leaves it.
 pub(crate) async fn run_wizard(
     wizard: &mut Wizard,
     runner: &mut EffectRunner,
     appearance: Appearance,
+    has_mouse: bool,
 ) -> io::Result<WizardEnding> {
-    let mut guard = TerminalGuard::take(false)?.marking_pastes()?;
+    let mut guard = TerminalGuard::take(has_mouse)?.marking_pastes()?;
     let ending = event_loop(wizard, runner, appearance, &mut guard).await;
     drop(guard);
     runner.close().await;
@@ -37,10 +40,16 @@ async fn event_loop(
     let mut interrupts = Interrupts::listen()?;
     let size = guard.terminal.size()?;
     let mut event = WizardEvent::Resize { columns: size.width, rows: size.height };
+    let mut click: Option<Click> = None;
     loop {
         if let Some(ending) = runner.handle(wizard, event) {
             return Ok(ending);
         }
+        if let Some(key) = click.as_mut().and_then(|click| click.next_key(&ScreenPicture::of_wizard(wizard))) {
+            event = WizardEvent::Key(key);
+            continue;
+        }
+        click = None;
         if guard.terminal.draw(|frame| draw_wizard(frame, wizard, &appearance)).is_err() {
             break;
         }
@@ -56,6 +65,16 @@ async fn event_loop(
                 Some(Ok(Raw::Resize(columns, rows))) => WizardEvent::Resize { columns, rows },
                 Some(Ok(Raw::Paste(text))) => {
                     wizard.paste(&text);
+                    WizardEvent::Tick
+                }
+                Some(Ok(Raw::Mouse(mouse))) if wizard.page() >= WizardPage::Review && mouse.kind == ScrollUp => {
+                    WizardEvent::Key(Key::Up)
+                }
+                Some(Ok(Raw::Mouse(mouse))) if wizard.page() >= WizardPage::Review && mouse.kind == ScrollDown => {
+                    WizardEvent::Key(Key::Down)
+                }
+                Some(Ok(raw)) if let Some(at) = input::clicked_place(&raw) => {
+                    click = Click::at(&ScreenPicture::of_wizard(wizard), at.x, at.y);
                     WizardEvent::Tick
                 }
                 Some(Ok(raw)) => input::key(&raw).map_or(WizardEvent::Tick, WizardEvent::Key),

@@ -57,7 +57,7 @@ impl ClientChoice {
             _ if has_wrong_port => Err("its port is no number from 1 to 65535"),
             (_, "http" | "https") if !host.is_empty() => Ok(Self::Given(ClientTarget::Url(text.to_owned()))),
             (_, "tcp") if host == rest && has_port(host) => Ok(Self::Given(ClientTarget::Port(host.to_owned()))),
-            _ => Err("it is no URL of HTTP or HTTPS, and no HOST:PORT"),
+            _ => Err("it is neither an HTTP or HTTPS URL nor HOST:PORT"),
         }
     }
 }

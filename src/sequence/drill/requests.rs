@@ -114,6 +114,12 @@ impl RequestLog {
         pauses
     }
 
+    /// Whether the service had answered before a time.
+    pub(crate) fn had_answer(&self, before: Stamp) -> bool {
+        let mut earlier = self.requests.iter().take_while(|request| request.sent <= before);
+        earlier.any(|request| matches!(request.end, RequestEnd::Answered(_)))
+    }
+
     pub(crate) fn has_answer(&self) -> bool {
         self.fastest.is_some()
     }

@@ -100,6 +100,16 @@ pub(crate) struct Patching {
     /// The node and the step at which the run has stopped; `None`: it was between two nodes.
     pub(crate) stopped_at: Option<(NodeName, PatchStep)>,
     pub(crate) log: PatchLog,
+    /// Each step that this hatui has begun, oldest first.
+    pub(crate) taken: Vec<TakenStep>,
+}
+
+#[derive(Debug)]
+pub(crate) struct TakenStep {
+    pub(crate) node: NodeName,
+    pub(crate) step: PatchStep,
+    pub(crate) began: Stamp,
+    pub(crate) ended: Option<Stamp>,
 }
 
 /// What this hatui has seen of the work on one node.
@@ -191,6 +201,7 @@ impl Patching {
             wish: StopWish::No,
             stopped_at: None,
             log: PatchLog::default(),
+            taken: Vec::new(),
         }
     }
 
@@ -283,6 +294,12 @@ impl Patching {
     }
 
     pub(super) fn enter(&mut self, phase: PatchPhase, now: Stamp) {
+        if let Some(last) = self.taken.last_mut() {
+            last.ended.get_or_insert(now);
+        }
+        if let PatchPhase::Working(node, step) = &phase {
+            self.taken.push(TakenStep { node: node.clone(), step: *step, began: now, ended: None });
+        }
         (self.phase, self.since, self.has_asked, self.failed_previews) = (phase, now, false, 0);
         self.awaited.clear();
     }

@@ -168,7 +168,7 @@ impl Session {
         let is_of_service =
             |time: &DurationRecord| services.iter().any(|id| time.service.as_deref() == Some(id.as_str()));
         let mut times = self.measured_times().filter(|time| moves(time) && time.is_measure() && !time.still_down);
-        times.find(|time| is_of_service(time))?.down
+        self.downtime_in(times.find(|time| is_of_service(time))?)
     }
 }
 

@@ -210,7 +210,8 @@ impl Actions {
         if let Outcome::Moved(moved) = &verdict.outcome {
             if !quitting {
                 let changes = moved.iter().map(ToString::to_string).collect::<Vec<_>>().join("; ");
-                let reason = Text::from(format!("nothing was run; preview refreshed: {changes}"));
+                let reason =
+                    Text::from(format!("nothing was run; the cluster changed, so this preview is new ({changes})"));
                 self.replan(&plan.intent, Some(reason), LineEdit::default(), context);
             }
         } else {
@@ -284,7 +285,9 @@ impl Actions {
                     changes.push("mounts changed".to_owned());
                 }
                 let why = match catalog::plan(&self.edits.refreshed(&shown.intent), situation) {
-                    _ if !changes.is_empty() => format!("preview refreshed: {}", changes.join("; ")),
+                    _ if !changes.is_empty() => {
+                        format!("the cluster changed, so this preview is new ({})", changes.join("; "))
+                    }
                     Ok(fresh) => {
                         // Remarks such as the progress of a resync change without a new preview.
                         let fresh =

@@ -17,26 +17,41 @@ impl DurationRecord {
             resource: Text::new(self.service.as_deref()?),
             outage: TimeSpan { from, to: from + Duration::from_millis(self.took_ms) },
             downtime: self.down.filter(|_| !self.still_down)?,
+            phases: Vec::new(),
         })
     }
 }
 
-fn measurements_of(outage: &OutageTimeline) -> impl Iterator<Item = MeasuredDowntime> {
-    outage.down.iter().filter_map(|(resource, service)| {
-        let to = service.back?.latest;
-        Some(MeasuredDowntime {
-            resource: Text::new(resource.as_str()),
-            outage: TimeSpan { from: outage.began, to },
-            downtime: service.span(to),
-        })
-    })
-}
-
 impl Session {
+    fn measurements_of(&self, outage: &OutageTimeline) -> impl Iterator<Item = MeasuredDowntime> {
+        let figure = self.figure_of(outage, self.now()).filter(|figure| !figure.is_running);
+        outage.down.iter().filter_map(move |(resource, service)| {
+            let to = service.back?.latest;
+            let own = figure.as_ref().filter(|figure| figure.service == self.service_name(resource));
+            Some(MeasuredDowntime {
+                resource: Text::new(resource.as_str()),
+                outage: TimeSpan { from: outage.began, to },
+                downtime: own.map_or(service.span(to), |figure| figure.length),
+                phases: own.map(|figure| figure.phases.clone()).unwrap_or_default(),
+            })
+        })
+    }
+
+    fn measurement_in(&self, record: &DurationRecord) -> Option<MeasuredDowntime> {
+        let downtime = self.downtime_in(record)?;
+        let figure = self.figure_of_record(record).filter(|figure| figure.length == downtime);
+        Some(MeasuredDowntime {
+            downtime,
+            phases: figure.map(|figure| figure.phases).unwrap_or_default(),
+            ..record.measurement()?
+        })
+    }
+
     /// The downtime of each resource in this session, and the longest one of each stored outage.
     pub(crate) fn measurements(&self) -> Vec<MeasuredDowntime> {
         let stopwatch = self.actions().stopwatch();
-        let of_session = stopwatch.over().iter().chain(stopwatch.running()).flat_map(measurements_of);
-        of_session.chain(self.measured_times().filter_map(DurationRecord::measurement)).collect()
+        let of_session =
+            stopwatch.over().iter().chain(stopwatch.running()).flat_map(|outage| self.measurements_of(outage));
+        of_session.chain(self.measured_times().filter_map(|record| self.measurement_in(record))).collect()
     }
 }

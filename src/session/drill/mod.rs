@@ -89,6 +89,12 @@ impl Session {
         }
     }
 
+    /// The name that confirms a drill. A cluster without one has that of its first node.
+    pub(crate) fn drill_name(&self) -> String {
+        let first_node = || Some(self.live().state().nodes.first()?.name.to_string());
+        self.title().map(ToString::to_string).or_else(first_node).unwrap_or_default()
+    }
+
     pub(crate) fn drill(&self) -> Option<&Drill> {
         self.drill.as_ref()?.drill.as_ref()
     }
@@ -232,7 +238,7 @@ impl Session {
         if !was_ready && self.drill().is_some_and(Drill::is_ready) {
             self.context.announce(SessionNews::RunReady);
         }
-        if !is_on_stage && outcome.is_some() {
+        if !is_on_stage && outcome.is_some() && self.drill().is_some_and(|drill| drill.is_confirmed) {
             self.stop_writing();
         }
     }

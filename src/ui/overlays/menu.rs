@@ -28,7 +28,7 @@ enum MenuRow<'m> {
 }
 
 /// At the right, so that the selection stays in view on a wide screen.
-pub(super) fn area(body: Rect) -> Rect {
+pub(in crate::ui) fn area(body: Rect) -> Rect {
     let width = body.width.min(MAX_WIDTH);
     Rect { x: body.right() - width, width, ..body }
 }
@@ -60,7 +60,8 @@ pub(super) fn draw(buffer: &mut Buffer, area: Rect, menu: &Menu, scene: &Scene<'
     // A reason can be cut in its row.
     let caption = match menu.entries.get(menu.chosen).and_then(|entry| entry.obstacle.as_ref()) {
         Some(obstacle) => Line::of(Tone::Warn, format!(" {obstacle} ")),
-        None if below.is_empty() => Line::default(),
+        None if below.is_empty() && menu.unlisted() == 0 => Line::default(),
+        None if below.is_empty() => Line::of(Tone::Dim, format!(" a search finds {} more ", menu.unlisted())),
         None => Line::of(Tone::Dim, format!(" {} {} ", symbols::OPEN, below.join(", "))),
     };
     put_on_frame(buffer, Rect { y: inside.bottom(), ..area }, &caption, &Line::default(), scene.theme);

@@ -26,6 +26,12 @@ fn top_page(scene: &Scene<'_>) -> Option<usize> {
     scene.app.screen_state().overlays.iter().rposition(|overlay| overlay.is_page() || is_stage(overlay))
 }
 
+/// Whether the stage is shown without the operator's header and words.
+pub(super) fn is_for_audience(scene: &Scene<'_>) -> bool {
+    let top = top_page(scene).and_then(|index| scene.app.screen_state().overlays.get(index));
+    matches!(top, Some(Overlay::Stage | Overlay::Action { .. })) && !scene.app.has_stage_details()
+}
+
 /// Whether the overview is hidden.
 pub(super) fn hides_overview(scene: &Scene<'_>) -> bool {
     top_page(scene).is_some()
@@ -58,6 +64,8 @@ pub(super) fn draw(buffer: &mut Buffer, regions: &Regions, scene: &Scene<'_>) ->
                 None
             }
             Overlay::Stage | Overlay::Action { .. } => {
+                let gained = if is_for_audience(scene) { regions.header.height.saturating_sub(1) } else { 0 };
+                let place = Rect { y: place.y - gained, height: place.height + gained, ..place };
                 keys = Some(super::stage::draw(buffer, place, scene));
                 None
             }
@@ -139,7 +147,7 @@ fn keys_of(overlay: &Overlay, scene: &Scene<'_>) -> Option<KeyLabels> {
             Command::NextPane.label("next section"),
             Back.label("back"),
         ]),
-        Overlay::Faults if scene.app.unconfirmed_drill().is_some() => Some(vec![Back.label("cancel")]),
+        Overlay::Faults if scene.app.unconfirmed_drill().is_some() => Some(Vec::new()),
         Overlay::Faults if scene.app.is_drill_on_stage() => {
             Some(vec![("letter", "forecast").into(), Back.label("back")])
         }

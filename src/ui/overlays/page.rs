@@ -80,5 +80,15 @@ fn draw_page(buffer: &mut Buffer, area: Rect, overlay: &Overlay, page: &Page, sc
     let copies = page.keys.iter().any(|(_, word)| *word == "copy");
     let copy = (!copies).then(|| Command::Copy.label("copy"));
     let own = page.keys.iter().copied().map(KeyLabel::from);
-    scrolls.into_iter().chain(own).chain(copy).chain([Command::Back.label("back")]).collect()
+    // A key that stands beside its button is said once.
+    let is_said = |key: &KeyLabel| {
+        head.iter().flat_map(|line| &line.0).any(|(tone, text)| *tone == Tone::Key && text.trim() == key.keys)
+    };
+    scrolls
+        .into_iter()
+        .chain(own)
+        .chain(copy)
+        .chain([Command::Back.label("back")])
+        .filter(|key| !is_said(key))
+        .collect()
 }

@@ -115,7 +115,6 @@ fn with_fill_level(line: Line, name: &DrbdName, room: usize, scene: &Scene<'_>) 
     match room.saturating_sub(line.columns() + 2).checked_sub(figure.len()) {
         Some(free @ 5..) => line.space(2).joined(meter(percent, (free - 1).min(MAX_METER_WIDTH))).space(1).then(figure),
         Some(_) => line.space(2).then(figure),
-        None if line.columns() + 6 <= room => line.right(6, Tone::Plain, &format!("{percent} %")),
         None => line,
     }
 }

@@ -5,7 +5,7 @@ use ratatui::layout::{Margin, Rect};
 
 use super::{NodeLane, at_most, put_centred, put_centred_lines};
 use crate::model::copies::CopyRole;
-use crate::model::{DrbdConnection, NodeName, ReplicaSet, Resync, units};
+use crate::model::{DiskState, DrbdConnection, NodeName, ReplicaSet, Resync, VolumeCopy, units};
 use crate::text::{Line, Tone, copy_lines, labels};
 use crate::ui::panes::{rates, replica_line};
 use crate::ui::scene::Scene;
@@ -21,13 +21,13 @@ const BAR_WIDTH: usize = 20;
 const DOT_DISTANCE: usize = 4;
 
 pub(super) fn height(as_boxes: bool, scene: &Scene<'_>) -> u16 {
-    let resources = scene.state.replicas.len() + scene.cluster.databases.sets.len();
+    let resources = scene.app.staged_replicas().len() + scene.cluster.databases.sets.len();
     if as_boxes { at_most(resources, u16::from(u8::MAX)) * (BOX_HEIGHT + 1) } else { at_most(resources, MAX_LINES) }
 }
 
 /// Without lanes there are no boxes, and the resources with a problem come first.
 pub(super) fn draw(buffer: &mut Buffer, area: Rect, lanes: &[NodeLane<'_>], scene: &Scene<'_>) {
-    let mut replicas: Vec<&ReplicaSet> = scene.state.replicas.iter().collect();
+    let mut replicas: Vec<&ReplicaSet> = scene.app.staged_replicas();
     if lanes.is_empty() {
         replicas.sort_by_key(|replica| replica.is_in_sync());
         let of_databases = scene.cluster.databases.sets.iter().map(copy_lines::head);
@@ -78,7 +78,37 @@ fn draw_copy(buffer: &mut Buffer, area: Rect, replica: &ReplicaSet, node: &NodeN
     let role = replica.roles.get(node).filter(|_| is_current);
     let (role_tone, role) = labels::state(role, labels::drbd_role_tone, |role| role.word());
     let is_primary = is_current && replica.is_primary(node);
+    let [role, disk] = match copy.filter(|_| is_current && !scene.app.has_stage_details()) {
+        Some(copy) => [if is_primary { "in use" } else { "spare copy" }, plain_state(replica, copy)].map(str::to_owned),
+        None => [role, disk],
+    };
     draw_box(buffer, area, &replica.name, is_primary, [(role_tone, role), (disk_tone, disk)], scene);
+}
+
+/// The state of a copy, for an audience.
+fn plain_state(replica: &ReplicaSet, copy: &VolumeCopy) -> &'static str {
+    match &copy.disk {
+        Some(DiskState::UpToDate) if !replica.may_be_old(&copy.node) => "current",
+        Some(DiskState::UpToDate | DiskState::Consistent) => "maybe behind",
+        Some(DiskState::Outdated) => "behind",
+        Some(DiskState::Inconsistent) => "incomplete",
+        Some(DiskState::Diskless | DiskState::Failed) => "no disk",
+        _ => "unknown",
+    }
+}
+
+/// How many copies are current.
+fn plain_summary(replica: &ReplicaSet) -> Line {
+    let holders = replica.holders();
+    let is_current = |node: &&&NodeName| replica.copies_on(node).all(|copy| plain_state(replica, copy) == "current");
+    let (current, all) = (holders.iter().filter(is_current).count(), holders.len());
+    let name = Line::of(Tone::Title, replica.name.as_str());
+    if replica.is_in_sync() {
+        name.and(Tone::Good, format!("  {current} of {all} copies current"))
+            .then(format!(", on {}", units::list(&Vec::from_iter(holders))))
+    } else {
+        name.and(Tone::Warn, "  not all copies are known to be current")
+    }
 }
 
 /// A copy with its role and its state.
@@ -113,6 +143,11 @@ fn connection(replica: &ReplicaSet, [left, right]: [&NodeName; 2], room: usize, 
         Some(_) => (Tone::Accent, "resync".to_owned()),
         None => labels::state(state, labels::connection_tone, |state| state.word()),
     };
+    let word = if scene.app.has_stage_details() {
+        word
+    } else {
+        (if is_connected { "copying" } else { "no link" }).to_owned()
+    };
     let sends = |node: &NodeName| resync.map_or_else(|| replica.is_primary(node), |resync| resync.source == *node);
     let (stroke, length) = (symbols::FOCUS.horizontal_top, if room > 4 { room - 2 } else { room });
     let arrow = if is_connected {
@@ -143,13 +178,13 @@ fn summary(replica: &ReplicaSet, area: Rect, scene: &Scene<'_>) -> Line {
         // The overview warns that the copies may differ. To an audience, that sounds like lost data.
         let mut lost = scene.state.nodes.iter().filter(|row| scene.app.is_lost(&row.name));
         let Some(lost) = lost.find(|row| replica.copies_on(&row.name).next().is_some()) else {
-            return replica_line(replica);
+            return if scene.app.has_stage_details() { replica_line(replica) } else { plain_summary(replica) };
         };
         return Line::of(Tone::Title, replica.name.as_str())
             .and(Tone::Warn, format!("  no connection to the copy on {}", lost.name));
     };
     let start =
-        Line::of(Tone::Title, replica.name.as_str()).and(Tone::Plain, format!("  resync to {}  ", resync.target));
+        Line::of(Tone::Title, replica.name.as_str()).and(Tone::Plain, format!("  copying to {}  ", resync.target));
     let end = progress(resync, scene);
     let room = usize::from(area.width).saturating_sub(start.columns() + end.columns()).min(BAR_WIDTH);
     let (full, empty) = bar(resync.done.unwrap_or_default(), if resync.done.is_some() { room } else { 0 });

@@ -5,7 +5,7 @@
 
 mod client;
 mod copies;
-mod digits;
+mod large_text;
 mod links;
 mod nodes;
 mod outage;
@@ -19,6 +19,7 @@ pub(super) use outage::{COUNTER_HEIGHT, draw_counter};
 use super::footer;
 use super::overlays::KeyLabels;
 use super::scene::Scene;
+use super::symbols::Symbols;
 use super::theme::Theme;
 use super::widgets::line::{columns, put_line};
 use crate::app::command::Command;
@@ -41,8 +42,14 @@ const WANTED_SERVICES: u16 = 6;
 const USUAL_BOX_HEIGHT: u16 = 18;
 /// From this height on, a recovery ends with the bar of its phases.
 const TALL: u16 = 28;
-/// From this height on, the caption is a thick band.
+/// From this height on, the caption and the counter have their largest forms.
 const VERY_TALL: u16 = 41;
+/// The narrowest stage on which each caption fits into two lines of large letters.
+const VERY_WIDE: u16 = 150;
+
+const THICK_CAPTION: u16 = 3;
+/// Two lines of large letters, and the same sentence as text.
+const LARGE_CAPTION: u16 = 2 * large_text::LINE_HEIGHT + 2;
 
 /// The columns of a node; everything of this node is drawn in them.
 #[derive(Debug, Clone, Copy)]
@@ -102,13 +109,19 @@ impl Heights {
         };
         // After a failover, one node can have all services.
         let parts = scene.state.nodes.first().map_or(0, |row| scene.app.stack_on(&row.name).len());
-        let wanted =
-            BOX_HEIGHT_WITHOUT_SERVICES + at_most(scene.app.services().count().max(parts), WANTED_SERVICES).max(1);
-        let large = if room >= TALL - client::FRAMED { outage::WITH_BAR } else { outage::LARGE };
+        let services = scene.app.services().count();
+        let rows = if parts > 0 { parts + usize::from(services > 1) } else { services };
+        let wanted = BOX_HEIGHT_WITHOUT_SERVICES + at_most(rows, WANTED_SERVICES).max(1);
+        let large = match room + client::FRAMED {
+            height if height >= VERY_TALL - client::THICK + client::FRAMED => outage::HUGE,
+            TALL.. => outage::WITH_BAR,
+            _ => outage::LARGE,
+        };
         let with_boxes = Some(with(is_one_row, large)).filter(|heights| heights.nodes >= wanted);
         let with_counter =
             Some(with(false, outage::LARGE)).filter(|heights| heights.nodes >= wanted.max(MIN_BOX_HEIGHT));
-        let tight = Some(with(false, outage::TIGHT)).filter(|heights| heights.nodes >= MIN_BOX_HEIGHT);
+        let tight = Some(with(false, outage::TIGHT))
+            .filter(|heights| heights.nodes >= if parts > 0 { wanted } else { MIN_BOX_HEIGHT });
         with_boxes.or(with_counter).or(tight).unwrap_or_else(|| with(false, outage::SMALL))
     }
 }
@@ -120,7 +133,11 @@ pub(super) fn draw(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) -> KeyLab
     let all: Vec<&NodeRow> = scene.state.nodes.iter().collect();
     let is_one_row = all.len() <= boxes_per_row(picture);
     // Tiles need each row.
-    let caption_height = if picture.height >= VERY_TALL { 3 } else { u16::from(is_one_row) };
+    let caption_height = match picture.height {
+        height if height >= VERY_TALL + LARGE_CAPTION && picture.width >= VERY_WIDE => LARGE_CAPTION,
+        height if height >= TALL + THICK_CAPTION => THICK_CAPTION,
+        _ => u16::from(is_one_row),
+    };
     let [for_caption, picture] =
         Layout::vertical([Constraint::Length(caption_height), Constraint::Fill(1)]).areas(picture);
     draw_caption(buffer, for_caption, scene);
@@ -147,7 +164,7 @@ pub(super) fn draw(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) -> KeyLab
     links::draw(buffer, for_links, &row, scene);
     copies::draw(buffer, for_copies, if heights.copies_are_boxes { &row } else { &[] }, scene);
     outage::draw(buffer, for_outage, scene);
-    match scene.app.drill().and_then(stage_status) {
+    match scene.app.drill().and_then(|drill| stage_status(drill, scene.app.has_stage_details())) {
         Some(line) if scene.app.paused_since().is_none() && scene.app.action_status().is_none() => {
             put_centred(buffer, status, &line, scene);
         }
@@ -158,9 +175,17 @@ pub(super) fn draw(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) -> KeyLab
 
 /// A band in the colour of its news.
 fn draw_caption(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
-    let Some(caption) = scene.app.caption().filter(|_| !area.is_empty()) else { return };
-    let text = scene.shortener().fit(&caption.text, usize::from(area.width));
-    put_centred(buffer, Rect { y: area.y + area.height / 2, height: 1, ..area }, &Line::plain(text), scene);
+    if area.is_empty() {
+        return;
+    }
+    let (caption, width) = (scene.app.caption(), usize::from(area.width));
+    let is_large = area.height >= LARGE_CAPTION && scene.symbols != Symbols::Ascii;
+    let mut rows = large_text::sentence(&caption.text, width).filter(|_| is_large).unwrap_or_default();
+    rows.extend((!rows.is_empty()).then(String::new));
+    rows.push(scene.shortener().fit(&caption.text, width));
+    let lines: Vec<Line> = rows.into_iter().map(Line::plain).collect();
+    let middle = area.centered_vertically(Constraint::Length(at_most(lines.len(), area.height)));
+    put_centred_lines(buffer, middle, &lines, scene);
     buffer.set_style(area, scene.theme.badge(caption.tone));
 }
 

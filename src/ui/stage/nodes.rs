@@ -1,12 +1,12 @@
 //! The box of a node: its state, and a bar for each service.
 
 use ratatui::buffer::Buffer;
-use ratatui::layout::{Margin, Rect};
+use ratatui::layout::{Constraint, Layout, Margin, Rect};
 use ratatui::style::Modifier;
 
-use super::{boxes_per_row, lanes, put_centred, stack};
-use crate::app::{PlacedService, Presence};
-use crate::model::NodeRow;
+use super::{at_most, boxes_per_row, lanes, put_centred, stack};
+use crate::app::{NodeTrouble, PlacedService, Presence};
+use crate::model::{Item, NodeRow};
 use crate::text::{Line, Tone, first_fitting};
 use crate::ui::panes::node_label;
 use crate::ui::scene::Scene;
@@ -27,15 +27,25 @@ pub(super) fn draw(buffer: &mut Buffer, area: Rect, node: &NodeRow, scene: &Scen
     let border_tone = if tone == Tone::Good && !serves { Tone::Dim } else { tone };
     let name = Line::of(Tone::Title, format!(" {} ", node.name));
     let has_room = name.columns() + 5 <= usize::from(inside.width);
-    let dc =
-        if node.is_dc && has_room && tone == Tone::Good { Line::of(Tone::Accent, " DC ") } else { Line::default() };
+    let dc = if node.is_dc && scene.app.has_stage_details() && has_room && tone == Tone::Good {
+        Line::of(Tone::Accent, " DC ")
+    } else {
+        Line::default()
+    };
     frame(buffer, (area, true), (border, scene.tone(border_tone)), (&name, &dc), scene);
     let below = Rect { y: inside.y + 1, height: inside.height.saturating_sub(1), ..inside };
     let below = below.inner(Margin::new(if below.width >= 20 { 2 } else { 0 }, 0));
     let mut first = Line::of(tone, state);
-    if !stack::draw(buffer, below, &scene.app.stack_on(&node.name), scene) {
+    let staged = scene.app.staged_service().map(Item::id);
+    let for_others = u16::from(scene.app.services().nth(1).is_some()).min(below.height);
+    let [for_parts, last] = Layout::vertical([Constraint::Fill(1), Constraint::Length(for_others)]).areas(below);
+    if !stack::draw(buffer, for_parts, &scene.app.stack_on(&node.name), scene) {
         draw_services(buffer, below, &services, scene);
-    } else if let Some(service) = services.first() {
+        return put_centred(buffer, inside, &first, scene);
+    }
+    let (own, others): (Vec<_>, Vec<_>) = services.into_iter().partition(|service| Some(service.id) == staged);
+    put_centred(buffer, last, &other_services(&others, last.width), scene);
+    if let Some(service) = own.first() {
         let label = ServiceLabel::of(*service, inside.width);
         if first.columns() + 3 + width(&label.text) <= usize::from(inside.width) {
             first = first.then("   ").and(label.tone, label.text);
@@ -44,13 +54,29 @@ pub(super) fn draw(buffer: &mut Buffer, area: Rect, node: &NodeRow, scene: &Scen
     put_centred(buffer, inside, &first, scene);
 }
 
+/// The services beside the one in question, in one line.
+fn other_services(services: &[PlacedService<'_>], room: u16) -> Line {
+    let present: Vec<_> = services.iter().filter(|service| service.presence != Presence::Next).collect();
+    let line = present.iter().fold(Line::default(), |line, service| {
+        let label = ServiceLabel::of(**service, room / at_most(present.len(), room).max(1));
+        let gap = if line.0.is_empty() { "" } else { "  " };
+        line.then(gap).and(label.tone, label.text)
+    });
+    if line.columns() <= usize::from(room) { line } else { Line::plain(format!("+{} more", present.len())) }
+}
+
 /// The tone and the text of the state of a node.
 fn state(node: &NodeRow, room: usize, scene: &Scene<'_>) -> (Tone, String) {
-    if scene.app.is_lost(&node.name) && !node.state.is_unclean() {
-        return (Tone::Bad, format!("{} no answer", symbols::BAD));
-    }
-    if scene.app.is_fenced(&node.name) {
-        return (Tone::Bad, format!("{} fenced", symbols::BAD));
+    let is_plain = !scene.app.has_stage_details() || !node.state.is_unclean();
+    if let Some(trouble) = scene.app.trouble_of(node).filter(|_| is_plain) {
+        let (tone, sign, text) = match trouble {
+            NodeTrouble::CutOff => (Tone::Good, symbols::GOOD, "online"),
+            NodeTrouble::Silent => (Tone::Bad, symbols::BAD, "no answer"),
+            NodeTrouble::BeingFenced => (Tone::Bad, symbols::BAD, "fencing"),
+            NodeTrouble::FencingFailed => (Tone::Bad, symbols::BAD, "not fenced"),
+            NodeTrouble::Fenced => (Tone::Bad, symbols::BAD, "fenced"),
+        };
+        return (tone, format!("{sign} {text}"));
     }
     let (tone, word, sign) = node_label(node, scene);
     // `UNCLEAN (offline)` is clear without its second word.

@@ -1,16 +1,15 @@
 //! The last outage: a large counter with its phases. Before the first one: where each service would go.
 
-use core::time::Duration;
-
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
-use super::{digits, put_centred_lines};
-use crate::app::{Recovery, RecoveryState, StageFigure};
+use super::{large_text, put_centred_lines};
+use crate::app::{Recovery, StageFigure};
 use crate::model::values::phrases::NOT_CHECKED;
 use crate::model::{Item, Takeover, units};
 use crate::pages::drill::span_text;
 use crate::pages::phases as bar;
+use crate::session::outage_figure::OutageFigure;
 use crate::text::{Line, Tone, first_fitting};
 use crate::ui::scene::Scene;
 use crate::ui::symbols::{self, Symbols};
@@ -23,10 +22,12 @@ pub(super) const LARGE: u16 = 8;
 pub(super) const TIGHT: u16 = LARGE - 1;
 /// Below the counter, the bar of the phases has its legend.
 pub(super) const WITH_BAR: u16 = LARGE + 2;
+/// The same with digits of twice the size.
+pub(super) const HUGE: u16 = WITH_BAR + COUNTER_HEIGHT;
 /// The result, and the phases.
 pub(super) const SMALL: u16 = 2;
 
-pub(in crate::ui) const COUNTER_HEIGHT: u16 = digits::HEIGHT as u16;
+pub(in crate::ui) const COUNTER_HEIGHT: u16 = large_text::HEIGHT as u16;
 
 /// The columns for the text beside the counter, if the screen has them.
 const TEXT_WIDTH: usize = 28;
@@ -34,7 +35,8 @@ const GAP: usize = 4;
 
 pub(super) fn draw(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
     let is_large = area.height >= TIGHT;
-    let (whole, area) = (area, Rect { height: area.height.min(LARGE), ..area });
+    let most = if area.height >= HUGE { LARGE + COUNTER_HEIGHT } else { LARGE };
+    let (whole, area) = (area, Rect { height: area.height.min(most), ..area });
     let (top, margin) = (u16::from(area.height >= LARGE), u16::from(is_large));
     let main = Rect { y: area.y + top, height: area.height.saturating_sub(top + margin + 1), ..area };
     let recovery = scene.app.recovery();
@@ -47,11 +49,11 @@ pub(super) fn draw(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
     }
 
     let text = text_beside(recovery.as_ref(), figure.as_ref(), area.width, scene);
-    match figure.filter(|_| is_large) {
+    match figure.as_ref().map(|figure| &figure.outage).filter(|_| is_large) {
         Some(figure) => draw_counter(
             buffer,
             main,
-            (tone_of(&figure), &figure.length.to_string()),
+            (tone_of(figure), &figure.length.to_string()),
             &text,
             scene.into(),
             scene.symbols,
@@ -60,13 +62,13 @@ pub(super) fn draw(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
     }
     let Some(recovery) = recovery else { return };
     let below = Rect { y: area.bottom().saturating_sub(1), ..whole }.intersection(whole);
-    let has_bar = whole.height >= WITH_BAR && matches!(recovery.state, RecoveryState::Recovered(_));
-    let lines = if has_bar { bar::lines(recovery.outage, usize::from(below.width)) } else { vec![phases(&recovery)] };
+    let lengths = figure.map(|figure| figure.outage.phases).filter(|all| whole.height >= WITH_BAR && !all.is_empty());
+    let lines = lengths.map_or_else(|| vec![phases(&recovery)], |all| bar::lines(&all, usize::from(below.width)));
     let indent = below.width.saturating_sub(lines.iter().map(columns).max().unwrap_or(0)) / 2;
     put_lines(buffer, after(below, indent), &lines, scene);
 }
 
-fn tone_of(figure: &StageFigure) -> Tone {
+fn tone_of(figure: &OutageFigure) -> Tone {
     if figure.is_running { Tone::Bad } else { Tone::Good }
 }
 
@@ -77,21 +79,9 @@ fn text_beside(
     room: u16,
     scene: &Scene<'_>,
 ) -> Vec<Line> {
-    let result = match (figure.filter(|figure| figure.is_of_client), recovery) {
-        (Some(figure), _) if figure.is_running => Line::of(Tone::Bad, format!("no answer for {}", figure.length)),
-        (Some(figure), _) => Line::of(Tone::Good, format!("the client waited {}", figure.length)),
-        (None, recovery) => recovery.map(|recovery| cluster_result(recovery, room)).unwrap_or_default(),
-    };
-    let seconds = |length: Duration| (length + Duration::from_millis(500)).as_secs();
-    let comparison = figure.and_then(|figure| {
-        let forecast = format!("forecast {}", span_text(figure.forecast.as_ref()?));
-        let measured = match figure {
-            StageFigure { is_running: true, .. } => String::new(),
-            StageFigure { is_of_client: true, length, .. } => format!(", measured {} s", seconds(length.middle())),
-            StageFigure { length, .. } => format!(", measured {length}"),
-        };
-        Some(Line::of(Tone::Title, forecast + &measured))
-    });
+    let result = result_line(figure.map(|figure| &figure.outage), recovery, room);
+    let forecast = figure.and_then(|figure| figure.forecast.as_ref());
+    let comparison = forecast.map(|forecast| Line::of(Tone::Title, format!("forecast {}", span_text(forecast))));
     let writes = figure.and_then(|figure| figure.has_all_writes).map(|has_all| {
         if has_all { Line::of(Tone::Good, "no write lost") } else { Line::of(Tone::Bad, "WRITES LOST") }
     });
@@ -104,14 +94,23 @@ fn text_beside(
     lines
 }
 
-fn cluster_result(recovery: &Recovery<'_>, room: u16) -> Line {
-    let services = first_fitting([units::list(&recovery.services)], usize::from(room / 4))
-        .unwrap_or_else(|| units::count(recovery.services.len(), "service"));
-    match recovery.state {
-        RecoveryState::Uninterrupted => Line::of(Tone::Good, "no service interrupted"),
-        RecoveryState::Down(downtime) => Line::of(Tone::Bad, format!("{services} down {downtime}")),
-        RecoveryState::Recovered(downtime) => Line::of(Tone::Good, format!("{services} recovered in {downtime}")),
-    }
+fn result_line(figure: Option<&OutageFigure>, recovery: Option<&Recovery<'_>>, room: u16) -> Line {
+    let named = recovery.map(|recovery| recovery.services.as_slice()).unwrap_or_default();
+    let Some(figure) = figure else {
+        return Line::of(
+            Tone::Good,
+            if named.is_empty() { "no service interrupted" } else { "the client has missed no answer" },
+        );
+    };
+    let services = first_fitting([units::list(named)], usize::from(room / 4)).filter(|_| !named.is_empty());
+    let (services, length) = (services.unwrap_or_else(|| figure.service.clone()), figure.length);
+    let text = match (figure.is_of_client, figure.is_running) {
+        (true, true) => format!("no answer for {length}"),
+        (true, false) => format!("the client waited {length}"),
+        (false, true) => format!("{services} down {length}"),
+        (false, false) => format!("{services} recovered in {length}"),
+    };
+    Line::of(tone_of(figure), text)
 }
 
 /// Draws a downtime such as `7.2 s` in large digits, with text beside it.
@@ -131,8 +130,11 @@ pub(in crate::ui) fn draw_counter(
     let ink = if signs == Symbols::Ascii { symbols::FULL } else { symbols::BLOCK };
     let room = usize::from(area.width);
     let width_of = |rows: &[String]| rows.first().map_or(0, |row| width(qualifier) + width(row));
-    let wide = digits::rows(number, ink, 2);
-    let rows = if width_of(&wide) + GAP + TEXT_WIDTH <= room { wide } else { digits::rows(number, ink, 1) };
+    let tallness = if area.height >= 2 * COUNTER_HEIGHT { 2 } else { 1 };
+    let forms = [2 * tallness, 2].map(|scale| large_text::rows(number, ink, scale));
+    let fitting = forms.into_iter().find(|rows| width_of(rows) + GAP + TEXT_WIDTH <= room);
+    let rows = fitting.unwrap_or_else(|| large_text::rows(number, ink, 1));
+    let rows: Vec<String> = rows.into_iter().flat_map(|row| core::iter::repeat_n(row, tallness)).collect();
     let text_width = text.iter().map(Line::columns).max().unwrap_or(0).max(TEXT_WIDTH);
     let indent = room.saturating_sub(width_of(&rows) + GAP + text_width) / 2;
     let from = |columns: usize| {
@@ -140,12 +142,13 @@ pub(in crate::ui) fn draw_counter(
         Rect { x: area.x + columns, width: area.width - columns, ..area }
     };
     for (at, (place, row)) in from(indent).rows().zip(&rows).enumerate() {
-        let is_baseline = at + 1 == digits::HEIGHT;
+        let is_baseline = at + 1 == rows.len();
         let text = if is_baseline { format!("{qualifier}{row} {unit}") } else { " ".repeat(width(qualifier)) + row };
         put(buffer, place, &text, theme.tone(tone));
     }
     let beside = from(indent + width_of(&rows) + GAP);
-    put_lines(buffer, Rect { y: beside.y + 1, height: beside.height.saturating_sub(1), ..beside }, text, theme);
+    let above = if tallness > 1 { 3 } else { 1 };
+    put_lines(buffer, Rect { y: beside.y + above, height: beside.height.saturating_sub(above), ..beside }, text, theme);
 }
 
 fn phases(recovery: &Recovery<'_>) -> Line {
@@ -159,7 +162,8 @@ fn phases(recovery: &Recovery<'_>) -> Line {
         if at > 0 {
             line = line.and(tone, format!(" {} ", symbols::FRAME.horizontal_top.repeat(2)));
         }
-        line = line.and(tone, format!("{sign} ")).and(if tick.is_done { Tone::Title } else { tone }, tick.phase.word());
+        let name = recovery.phase_name(at);
+        line = line.and(tone, format!("{sign} ")).and(if tick.is_done { Tone::Title } else { tone }, name);
     }
     line
 }
@@ -177,6 +181,10 @@ fn outlook(service: &Item, room: u16, scene: &Scene<'_>) -> Option<Line> {
             start.and(Tone::Good, format!("{id} recovers on {}", units::joined(nodes, ", ")))
         }
         Some(Takeover::Confined) => start.and(Tone::Plain, format!("{id} stays down, as configured")),
+        Some(Takeover::Impossible(obstacle)) if !scene.app.has_stage_details() => {
+            let fate = if obstacle.loses_data() { "recovers without its newest data" } else { "stays down" };
+            start.and(Tone::Bad, format!("{id} {fate}"))
+        }
         Some(Takeover::Impossible(obstacle)) => {
             let room = usize::from(room).saturating_sub(start.columns());
             // The description of lost data says that itself.

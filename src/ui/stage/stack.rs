@@ -1,4 +1,4 @@
-//! The parts of the only service in the box of a node. They lie on each other as they depend on each other, so they go dark
+//! The parts of the service in question in the box of a node. They lie on each other as they depend on each other, so they go dark
 //! from the top and light up from the bottom.
 
 use ratatui::buffer::Buffer;

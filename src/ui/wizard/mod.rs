@@ -25,7 +25,7 @@ pub fn draw_wizard(frame: &mut Frame<'_>, wizard: &Wizard, appearance: &Appearan
 }
 
 /// Draws the screen; returns the place of the text cursor, if there is one.
-fn paint(buffer: &mut Buffer, wizard: &Wizard, appearance: Appearance) -> Option<Position> {
+pub(super) fn paint(buffer: &mut Buffer, wizard: &Wizard, appearance: Appearance) -> Option<Position> {
     let area = buffer.area;
     let theme = appearance.theme;
     if area.width < MIN_SIZE.0 || area.height < MIN_SIZE.1 {

@@ -76,3 +76,10 @@ pub(crate) fn golden(buffer: &Buffer) -> String {
     meanings.sort();
     format!("{}---\n{map}---\n. plain\n{}\n", screen_text(buffer), meanings.join("\n"))
 }
+
+/// The column and the row at which a screen has a text first.
+pub(crate) fn place_of(screen: &str, text: &str) -> (u16, u16) {
+    let found = screen.lines().enumerate().find_map(|(y, row)| Some((row[..row.find(text)?].chars().count(), y)));
+    let (x, y) = found.unwrap_or_else(|| panic!("no {text}:\n{screen}"));
+    (x.try_into().unwrap(), y.try_into().unwrap())
+}

@@ -1,0 +1,141 @@
+//! A drill from the monitor, with the preview, the confirmation and the record that the shell has.
+
+use super::command::Command;
+use super::screen::Overlay;
+use super::{App, KeyTarget};
+use crate::model::Text;
+use crate::sequence::drill::DrillFault;
+use crate::sequence::drill::client::ClientChoice;
+use crate::sequence::drill::script::Drill;
+use crate::session::WantedClient;
+use crate::text::{Key, Line, LineEdit};
+
+#[derive(Debug, Default)]
+pub(super) struct DrillPage {
+    own_identity: Vec<Text>,
+    /// `None`: the one that hatui proposes. A mistake in it refuses each drill.
+    client: Option<Result<ClientChoice, String>>,
+    /// The faults that wait for the client.
+    wanted: Option<Vec<DrillFault>>,
+    /// Whether the client was started for the drill, and so ends with it.
+    owns_client: bool,
+    pub(super) typed: LineEdit,
+}
+
+/// The faults after `drill`, as in a shell: none for all, or `--only move,power`. `None`: it is another command.
+pub(super) fn faults_in(input: &str) -> Option<Result<Vec<DrillFault>, String>> {
+    let options = input.strip_prefix("drill ")?.trim();
+    let only = options.strip_prefix("--only").map(|list| list.split([' ', ',', '=']).filter(|word| !word.is_empty()));
+    let names: Vec<String> = only.into_iter().flatten().map(str::to_lowercase).collect();
+    let faults: Vec<_> =
+        DrillFault::ALL.into_iter().filter(|fault| names.iter().any(|name| name == fault.word())).collect();
+    let is_whole = !names.is_empty() && names.iter().all(|name| faults.iter().any(|fault| fault.word() == name));
+    let all = DrillFault::ALL.map(DrillFault::word).join(",");
+    Some(if is_whole { Ok(faults) } else { Err(format!("here, drill takes only: --only {all}")) })
+}
+
+impl App {
+    /// Tells what a drill needs to know of this host and of `clusters.toml`.
+    pub(crate) fn prepare_drills(&mut self, own_identity: Vec<Text>, client: Result<ClientChoice, String>) {
+        self.drill_page = DrillPage { own_identity, client: Some(client), ..DrillPage::default() };
+    }
+
+    /// Shows the record of the drill or the rolling run that has ended.
+    pub(crate) fn show_record(&mut self, lines: Vec<Line>) {
+        self.run_record = lines;
+        self.session.changed = true;
+    }
+
+    /// The columns for the lines of that record.
+    pub(crate) fn record_width(&self) -> usize {
+        self.screen_state().page_width()
+    }
+
+    /// Whether a drill is asked for, and its preview has not begun.
+    pub(crate) fn awaits_drill(&self) -> bool {
+        self.drill_page.wanted.is_some()
+    }
+
+    /// Previews these faults, unless a drill has begun and its end has not been seen.
+    pub(super) fn open_drill(&mut self, faults: Vec<DrillFault>) {
+        if let Some(obstacle) = self.obstacle(Command::Drill) {
+            return self.session.context.notify(obstacle);
+        }
+        if let Some(Err(mistake)) = &self.drill_page.client {
+            return self.session.context.notify(format!("no drill: {mistake}"));
+        }
+        self.paused = None;
+        self.screen.open(Overlay::Drill { scroll: 0 });
+        if self.drill().is_some_and(|drill| drill.is_confirmed) {
+            return;
+        }
+        self.session.allow_drills(self.drill_page.own_identity.clone());
+        self.run_record.clear();
+        let page = &mut self.drill_page;
+        (page.wanted, page.typed) = (Some(faults), LineEdit::default());
+        if self.session.client().is_none() && !self.session.is_client_starting() {
+            page.owns_client = true;
+            let choice = page.client.clone().and_then(Result::ok).unwrap_or(ClientChoice::Proposed);
+            self.session.want_client(WantedClient { service: None, choice, writes: false });
+        }
+    }
+
+    /// Runs before each event, so that the runtime has had its turn: to read earlier records, or to write the new one.
+    pub(super) fn poll_drill_page(&mut self) {
+        if self.is_drill_on_stage() || self.session.drill.is_none() {
+            return;
+        }
+        let is_open = self.screen_state().overlays.iter().any(|overlay| matches!(overlay, Overlay::Drill { .. }));
+        let is_confirmed = self.drill().is_some_and(|drill| drill.is_confirmed);
+        if !is_open && !is_confirmed {
+            (self.session.drill, self.drill_page.wanted) = (None, None);
+        }
+        if (!is_open || is_confirmed) && !self.is_drilling() && core::mem::take(&mut self.drill_page.owns_client) {
+            self.session.stop_client();
+        }
+        let can_begin = self.client().is_some() && self.live().whole_cib().is_some();
+        if let Some(faults) = self.drill_page.wanted.take_if(|_| can_begin) {
+            self.session.preview_drill(&faults);
+            self.session.changed = true;
+        }
+    }
+
+    pub(super) fn takes_drill_name(&self, key: Key) -> bool {
+        matches!(key, Key::Char(_) | Key::Backspace | Key::Ctrl('u' | 'w'))
+            && self.drill().is_none_or(|drill| !drill.is_confirmed)
+    }
+
+    pub(super) fn type_drill_name(&mut self, key: Key) {
+        if self.drill().is_some_and(Drill::is_ready) {
+            self.drill_page.typed.press(key);
+        }
+    }
+
+    /// Runs a command on the page; `false`: it has its usual meaning.
+    pub(super) fn run_on_drill(&mut self, command: Command) -> bool {
+        match command {
+            Command::Open if !self.drill().is_some_and(Drill::is_ready) => {}
+            Command::Open if self.drill_page.typed.text() != self.drill_name() => {
+                self.session.context.notify("wrong name: nothing was run");
+            }
+            Command::Open => {
+                if !self.screen.is_too_soon(KeyTarget::Box, &mut self.session.context) {
+                    self.paused = None;
+                    self.confirm_drill();
+                    self.screen.open(Overlay::Drill { scroll: 0 });
+                }
+            }
+            Command::Cancel => self.cancel_drill(),
+            Command::Back | Command::Quit => {
+                self.screen.overlays.pop();
+                if self.is_drilling() {
+                    self.session.context.notify("drill still running (press V)");
+                } else if let Some(session) = &mut self.session.drill {
+                    session.drill = None;
+                }
+            }
+            _ => return false,
+        }
+        true
+    }
+}
