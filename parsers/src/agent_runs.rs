@@ -241,7 +241,8 @@ impl<'a> Output<'a> {
         let name = name.strip_suffix("_to").or(name.strip_suffix("_from")).unwrap_or(name);
         let (resource, _) = name.rsplit_once('_').filter(|(_, task)| *task != "meta-data")?;
         let process = between(head, "[", "]").or_else(|| head.strip_suffix(":stderr")?.rsplit(':').next());
-        Some(Self { resource, process, text: text.strip_suffix(" ]").unwrap_or(text) })
+        let text = text.strip_suffix(" ]").unwrap_or(text);
+        Some(Self { resource, process, text: text.strip_suffix("\\n").unwrap_or(text) })
     }
 }
 
@@ -341,7 +342,8 @@ mod tests {
     #[test]
     fn end_of_the_daemons_is_good_only_by_their_own_word() {
         let end = |lines: &[&str]| {
-            let log: String = lines.iter().map(|line| format!("Jan 01 01:20:19 n1 pacemakerd[7]: {line}\n")).collect();
+            let log: String =
+                lines.iter().flat_map(|line| ["Jan 01 01:20:19 n1 pacemakerd[7]: ", line, "\n"]).collect();
             summary(&Vec::from_iter(of_daemons(&log))).concat()
         };
         let (complete, fatal) =

@@ -140,7 +140,6 @@ impl Timeline {
 
     /// Whether the fencing of a node was decided before a time, and is carried out after it.
     pub(super) fn awaits_fencing(&self, node: &NodeName, at: Stamp) -> bool {
-        let earlier = self.between(at.before(SPLIT_DECIDED), at).iter().filter_map(|known| known.news_of(node));
         // A node that the cluster uses again is fenced for another reason.
         let later = self.between(at, at + SPLIT_DECIDED).iter().take_while(|known| {
             !known
@@ -148,9 +147,15 @@ impl Timeline {
                 .is_some_and(|call| call.node == *node && matches!(call.task, CallTask::Probe | CallTask::Start))
         });
         let mut later = later.filter_map(|known| known.news_of(node));
+        self.has_open_fencing(node, at) && later.any(NodeNews::is_fencing_result)
+    }
+
+    /// Whether the fencing of a node was decided before a time, and had no result until then.
+    pub(super) fn has_open_fencing(&self, node: &NodeName, at: Stamp) -> bool {
+        let earlier = self.between(at.before(SPLIT_DECIDED), at).iter().filter_map(|known| known.news_of(node));
         let mut steps =
             earlier.filter(|news| news.is_fencing_result() || matches!(news, NodeNews::WillBeFenced { .. }));
-        steps.next_back().is_some_and(|last| !last.is_fencing_result()) && later.any(NodeNews::is_fencing_result)
+        steps.next_back().is_some_and(|last| !last.is_fencing_result())
     }
 
     /// Whether a node has lost quorum and several other nodes at once.

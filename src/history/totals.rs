@@ -1,11 +1,11 @@
 //! The course of each service through a period, with its total downtime and its availability.
 
 use core::time::Duration;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::coverage::percent_without;
 use super::downtime::{Interruption, NEVER, ServiceDowntime, TimeSpan, length_text};
-use super::occurrence::{CallResult, CallTask, OccurrenceKind};
+use super::occurrence::{CallResult, CallTask, Occurrence, OccurrenceKind};
 use super::timeline::Timeline;
 use super::uptime::PastService;
 use super::{History, Incident};
@@ -80,11 +80,18 @@ impl ServiceLedger {
             }
         }
         let runs = first_runs(timeline);
+        let calls = timeline.occurrences.iter().filter_map(Occurrence::agent_call);
+        let failed = calls.filter(|call| call.task == CallTask::Start && call.is_failure());
+        let failed_starts: BTreeSet<&Text> = failed.map(|call| &call.resource).collect();
         for life in lives.values_mut() {
             let needs_promotion = life.service.kind == ServiceShape::Promotable;
             let own =
                 runs.iter().filter(|(run, _)| run.is_promoted == needs_promotion && life.service.has(run.resource));
-            life.known_since = own.map(|(_, at)| *at).min().unwrap_or(NEVER);
+            let has_never_started = |part: &Text| {
+                failed_starts.contains(part) && !runs.contains_key(&ResourceRun { resource: part, is_promoted: false })
+            };
+            let has_served = !life.service.parts.iter().any(has_never_started);
+            life.known_since = own.map(|(_, at)| *at).min().filter(|_| has_served).unwrap_or(NEVER);
         }
         Self { lives, carried: outside.into_iter().flat_map(|incident| incident.downtimes).collect() }
     }

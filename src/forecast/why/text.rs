@@ -26,7 +26,7 @@ impl Reason {
                     format!("{id} must run with {with}, which is on {}", list(on))
                 }
             }
-            Cause::Apart { with, .. } => format!("{id} must not run with {with}, which is there"),
+            Cause::Apart { with, .. } => format!("{id} is kept apart from {with}, which is there"),
             Cause::Follower { because, .. } => {
                 format!("{} must run with {id}, and {}", because.resource, because.description())
             }
@@ -59,7 +59,7 @@ impl Reason {
             }
             Cause::NotToPromote => format!("{id}: target-role is Unpromoted"),
             Cause::NoPromotionScore => {
-                format!("{id} has no promotion score here, because its agent will not promote this instance")
+                format!("{id} has no promotion score here, because its agent has set none")
             }
             Cause::Veto { score, trouble } => {
                 let trouble = trouble.as_ref().map(|text| format!(": {text}")).unwrap_or_default();

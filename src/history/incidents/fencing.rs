@@ -78,6 +78,10 @@ impl Narrator<'_> {
             _ if is_requested(news) => self.recent_of(&[ReplicationLost, kind], at, AT_ONCE),
             // `db failed there`.
             NodeNews::WillBeFenced { reason } => self.failure_of(reason.split([' ', ':']).next()?, at, SLOW_REACTION),
+            // The node was back before its device has answered.
+            _ if self.timeline.has_open_fencing(node, at.before(AT_ONCE)) => {
+                self.incident_of_node(node, at, SLOW_REACTION)
+            }
             _ => self.recent_of(&[OperationFailed], at, AT_ONCE),
         });
         known.unwrap_or_else(|| {

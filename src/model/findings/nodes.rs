@@ -151,8 +151,13 @@ fn unclean(context: &RuleContext<'_>, member: &Member) -> Problem {
     // Without quorum the cluster does not fence such a node. It may be on a side with quorum: fencing it by hand would then
     // stop the services.
     if fencing && !ignored && member.online == Some(false) && context.has_quorum() == Some(false) {
+        let meaning = if is_reporting {
+            format!("{name} is up, on another side of the split")
+        } else {
+            format!("{name} may be up and run {names}, on a side with quorum")
+        };
         finding(format!("{name} {word}: lost, not fenced without quorum"))
-            .meaning(format!("{name} may be up and run {names}, on a side with quorum"))
+            .meaning(meaning)
             .help(format!("before you fence it by hand, check it; on {name}: crm_mon -1"))
     } else if fencing {
         finding(format!("{name} {word}: must be fenced{waiting}"))
@@ -229,6 +234,10 @@ fn stack_state(context: &RuleContext<'_>, name: &NodeName) -> Option<(&'static s
     match view.no_status()? {
         ConnectionErrorKind::Starting => {
             Some(("Pacemaker starting", format!("wait; log on {name}: journalctl -u pacemaker").into()))
+        }
+        ConnectionErrorKind::Failed if view.runs_corosync() == Some(false) => {
+            let restart = Fix::at_prompt(name, argv!["systemctl", "restart", "corosync", "pacemaker"]);
+            Some(("Corosync has ended", fix!["repair the cause, then: ", restart]))
         }
         ConnectionErrorKind::NotRunning if view.quorum.is_some() => {
             Some(("Pacemaker not running", Fix::start_node(name, "pacemaker")))

@@ -16,6 +16,9 @@ pub(crate) struct FailureOutlook {
     pub(crate) fix: Option<Fix>,
 }
 
+/// The exit code of an agent whose parameters are wrong on any node.
+const NOT_CONFIGURED: u32 = 6;
+
 impl Cluster {
     /// `None`: the failure has no fail count, or Pacemaker does not decide by it.
     pub(crate) fn outlook(&self, failure: &Failure, now: Stamp) -> Option<FailureOutlook> {
@@ -34,7 +37,9 @@ impl Cluster {
         }
         if entry.is_reached() {
             let is_fatal = self.option("start-failure-is-fatal").and_then(|value| parse_bool(value)) != Some(false);
-            let ban = if task == "start" && is_fatal {
+            let ban = if failure.code == Some(NOT_CONFIGURED) {
+                "A wrong configuration (rc 6) bans it from all nodes".to_owned()
+            } else if task == "start" && is_fatal {
                 format!("One failed start bans it from {node} (start-failure-is-fatal)")
             } else {
                 format!("Its fail count on {node} has reached migration-threshold")

@@ -124,8 +124,12 @@ impl View {
             let quorum = &self.quorum.as_ref()?.value;
             quorum.members.iter().find(|voter| Some(voter.id) == quorum.local).map(|voter| &voter.name)
         };
-        let has_no_stack =
-            matches!(self.no_status(), Some(ConnectionErrorKind::NotRunning | ConnectionErrorKind::Missing));
+        let has_no_stack = match self.no_status() {
+            Some(ConnectionErrorKind::NotRunning | ConnectionErrorKind::Missing) => true,
+            // Pacemaker's first daemon outlives Corosync, and waits for its return.
+            Some(ConnectionErrorKind::Failed) => self.runs_corosync() == Some(false),
+            _ => false,
+        };
         let by_host = || self.host.as_ref().filter(|_| has_no_stack || self.is_remote);
         self.identity.as_ref().and_then(|identity| identity.name.as_ref()).or_else(by_corosync).or_else(by_host)
     }

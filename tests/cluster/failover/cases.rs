@@ -249,7 +249,7 @@ fn without_a_node() -> Vec<Case> {
             after: ban_base,
             ..case("an order after a banned resource", "base is banned")
         },
-        Case { resources: two(), constraints: apart, ..case("an anti-colocation", "must not run with base") },
+        Case { resources: two(), constraints: apart, ..case("an anti-colocation", "is kept apart from base") },
         Case {
             after: "crm_resource -r app --meta -p is-managed -v false",
             ..case("an unmanaged resource", "app is unmanaged")

@@ -226,7 +226,7 @@ const ROWS: &[Row] = &[
         },
         "web",
         "ha-node-2",
-        &["away", "web must not run with db-clone, which is there"],
+        &["away", "web is kept apart from db-clone, which is there"],
     ),
     (
         "what must run with it is banned",

@@ -117,9 +117,25 @@ fn lines_that_are_cut_off_are_named_and_give_no_certain_cause() {
 fn wrapped_paste_is_read_beside_one_with_long_lines() {
     let home = Home::new("pasted-twice");
     let at = |message: &str| format!("2021-12-17T08:00:00.1Z b {message:<140} and the rest of a line");
-    let fencing = format!("2021-12-17T08:00:00.1Z b stonith-ng[1]: notice: Operation reboot of a by b for crmd.1@b.{:0<70}: OK", "");
-    let wrapped = [fencing, at("crmd[2]: notice: one"), at("crmd[2]: notice: two")].map(|line| format!("{}\n{}\n", &line[..150], &line[150..]));
+    let fencing = format!(
+        "2021-12-17T08:00:00.1Z b stonith-ng[1]: notice: Operation reboot of a by b for crmd.1@b.{:0<70}: OK",
+        ""
+    );
+    let wrapped = [fencing, at("crmd[2]: notice: one"), at("crmd[2]: notice: two")]
+        .map(|line| format!("{}\n{}\n", &line[..150], &line[150..]));
     let long = format!("{0} {0}\n", at("kernel: Lustre: a long line")).repeat(3);
     let report = run(&home, "history|--from|-", wrapped.concat() + &long).out;
     assert!(report.contains("b fenced a"), "{report}");
+}
+
+#[test]
+fn fencing_that_ends_after_its_node_is_back_belongs_to_the_loss() {
+    let log = "\
+2021-12-17T08:00:00.1Z a pacemaker-controld[7]: notice: Node b state is now lost
+2021-12-17T08:00:01.1Z a pacemaker-schedulerd[6]: warning: Cluster node b will be fenced: peer is no longer part of the cluster
+2021-12-17T08:00:10.1Z a pacemaker-controld[7]: notice: Node b state is now member
+2021-12-17T08:00:11.1Z b pacemaker-controld[7]: notice: Result of probe operation for database on b: not running
+2021-12-17T08:00:19.1Z a pacemaker-fenced[4]: notice: Operation 'reboot' targeting b by a for pacemaker-controld.7@a: OK";
+    let report = run(&Home::new("pasted-late"), "history|--from|-", log).out;
+    assert!(report.contains(": 1 incident") && !report.contains("unknown reason"), "{report}");
 }
