@@ -1,4 +1,4 @@
-//! The laws of the stage, in each frame of random faults on the demo. `HATUI_SEED` and `HATUI_SEEDS` choose other ones.
+//! The laws of the stage, in each frame of random faults on the demo. `HATUI_FIRST_SEED` and `HATUI_SEEDS` choose other ones.
 
 use std::collections::BTreeSet;
 use std::time::Duration;
@@ -44,6 +44,11 @@ fn frame_behind(session: &mut Session, [there, back]: [Key; 2]) -> String {
 fn tenths_after(screen: &str, text: &str) -> Vec<u32> {
     let figures = screen.split(text).skip(1).filter_map(|rest| rest.split_once(" s")?.0.split_once('.'));
     figures.filter_map(|(seconds, tenth)| format!("{seconds}{tenth}").parse().ok()).collect()
+}
+
+fn serves(session: &Session, node: usize, demo: &Demo) -> bool {
+    let truth = session.demo.with_sim(|sim| sim.node_truth(node));
+    truth.answers_ssh && truth.runs_corosync && truth.serves.iter().any(|id| id == demo.server)
 }
 
 fn blames(caption: &str, node: &str) -> bool {
@@ -96,9 +101,9 @@ async fn play(seed: u64) -> usize {
         let faults = session.demo.faults();
         let is_dull = |key: char| "lLwdbc".contains(key);
         let key = core::iter::repeat_with(|| faults[rng.below(faults.len())].key).take(2).find(|key| !is_dull(*key));
+        let mut serving: Vec<usize> = (0..nodes.len()).filter(|node| serves(session, *node, demo)).collect();
         story.push(session.demo.inject(key.unwrap_or(faults[0].key)).unwrap().words);
 
-        let mut serving: BTreeSet<usize> = (0..nodes.len()).collect();
         let mut blamed = Vec::new();
         let frames = if rng.once_in(4) { 3 } else { FRAMES_PER_FAULT };
         for _ in 0..frames {
@@ -109,10 +114,7 @@ async fn play(seed: u64) -> usize {
             assert!(broken.is_empty(), "seed {seed}, after {story:?}: {}\n{screen}", broken.join("; "));
             figures += usize::from(screen.contains("the client waited "));
 
-            serving.retain(|node| {
-                let truth = session.demo.with_sim(|sim| sim.node_truth(*node));
-                truth.answers_ssh && truth.runs_corosync && truth.serves.iter().any(|id| id == demo.server)
-            });
+            serving.retain(|node| serves(session, *node, demo));
             let named = (0..nodes.len()).filter(|node| blames(&caption, &format!("ha-node-{}", node + 1)));
             blamed.extend(named.map(|node| (node, caption.clone())));
         }
@@ -125,10 +127,10 @@ async fn play(seed: u64) -> usize {
 #[tokio::test(start_paused = true)]
 async fn each_frame_tells_one_true_story_with_one_figure() {
     let mut figures = 0;
-    for seed in seeds(case_count(3, 12).into()) {
+    for seed in seeds(case_count(6, 30).into()) {
         figures += play(seed).await;
     }
-    assert!(figures > 0 || std::env::var_os("HATUI_SEED").is_some());
+    assert!(figures > 0);
 }
 
 #[tokio::test(start_paused = true)]

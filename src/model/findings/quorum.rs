@@ -29,7 +29,14 @@ pub(super) fn partitioned(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let sources = rings.iter().flat_map(|partition| &partition.sources);
     let reports: Vec<(&NodeKey, &Stamped<QuorumStatus>)> =
         sources.filter_map(|key| Some((key, context.cluster.views().get(key)?.quorum.as_ref()?))).collect();
-    let title = format!("cluster split: {}", sides.join(" cannot see "));
+    let (with_quorum, others): (Vec<&Partition>, Vec<&Partition>) =
+        rings.iter().partition(|partition| partition.quorate == Some(true));
+    let cut_off: Vec<&str> = others.iter().flat_map(|partition| names_in(context, partition)).collect();
+    let title = match (with_quorum.len(), cut_off.len()) {
+        (1, 1) => format!("cluster split: {} is cut off", list(&cut_off)),
+        (1, _) => format!("cluster split: {} are cut off", list(&cut_off)),
+        _ => "cluster split: the nodes cannot see each other".to_owned(),
+    };
     let quorate = reports
         .iter()
         .filter(|(_, stamped)| stamped.value.quorate == Some(true))
@@ -49,7 +56,7 @@ pub(super) fn partitioned(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     };
     let mut finding = critical(Rule::SplitCluster, Topic::Cluster, title)
         .since(reports.iter().map(|(_, stamped)| stamped.since).max().unwrap_or(context.now))
-        .meaning(meaning)
+        .meaning(format!("{meaning}. The sides are {}", list(&sides)))
         .help(repair)
         .help(
             fix![
@@ -77,12 +84,16 @@ pub(super) fn partitioned(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     vec![if overlap { raise_after(finding, Freshness::SILENT.as_secs()) } else { raise(finding) }]
 }
 
-fn describe_partition(context: &RuleContext<'_>, partition: &Partition) -> String {
-    let names: Vec<&str> = if partition.members.is_empty() {
+fn names_in<'a>(context: &'a RuleContext<'_>, partition: &'a Partition) -> Vec<&'a str> {
+    if partition.members.is_empty() {
         partition.sources.iter().map(|key| context.name_of(key)).collect()
     } else {
         partition.members.iter().map(NodeName::as_str).collect()
-    };
+    }
+}
+
+fn describe_partition(context: &RuleContext<'_>, partition: &Partition) -> String {
+    let names = names_in(context, partition);
     let quorum = match partition.quorate {
         Some(true) => "quorum",
         Some(false) => "no quorum",
