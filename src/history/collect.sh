@@ -151,7 +151,9 @@ unpacked() {
 say 'log journal'
 journal --system | first_time
 IFS='|' read -ra identifiers <<<"$programs"
-journal --since "@$since" --until "@$until" "${identifiers[@]/#/SYSLOG_IDENTIFIER=}" + _SYSTEMD_UNIT=pacemaker.service | wanted
+# An agent logs through a process that has often ended before the journal has looked up its unit.
+journal --since "@$since" --until "@$until" "${identifiers[@]/#/SYSLOG_IDENTIFIER=}" + _SYSTEMD_UNIT=pacemaker.service \
+  + _TRANSPORT=syslog _UID=0 | wanted
 # Resource agents have no fixed identifier, and the level of a line of Corosync is only in its priority.
 say 'log journal (warnings)'
 journal --since "@$since" --until "@$until" -p warning |

@@ -13,12 +13,14 @@ all_lines() {
   if [ -r $log ] && [ -s $log ]; then
     tail -c 8000000 $log
   else
-    journalctl -q --all --no-pager -o short-iso -u pacemaker -u pacemaker_remote --since="@$((from - 3600))"
+    # An agent logs through a process that has often ended before the journal has looked up its unit.
+    journalctl -q --all --no-pager -o short-iso --since="@$((from - 3600))" \
+      _SYSTEMD_UNIT=pacemaker.service _SYSTEMD_UNIT=pacemaker_remote.service + _TRANSPORT=syslog _UID=0
   fi
 }
 [ -r $log ] || [ -n "$(journalctl -q --system -n 1)" ] || [ "$UID" = 0 ] || echo @hatui-denied
 if [ "$kind" = daemons ]; then
-  pgrep -x "$name" >/dev/null || all_lines | tail -n 400 | tail -c 60000
+  pgrep -x "$name" >/dev/null || all_lines | grep -a pacemaker | tail -n 400 | tail -c 60000
   exit 0
 elif [ "$kind" = fencing ]; then
   set -- -e '] stderr: [' -e "Operation '"

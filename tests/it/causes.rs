@@ -129,7 +129,8 @@ anything(web-app)[30]: INFO: port 80 is busy, password=hunter2
 pacemaker-controld[1]: notice: Result of monitor operation for web-app on ha-node-1: not running
 pacemaker-controld[1]: notice: web-app_monitor_10000@ha-node-1 output [ giving up ]
 END
-stub journalctl 'cat /run/lines'";
+# The journal knows no unit for most lines of an agent.
+stub journalctl 'case $* in *_TRANSPORT=syslog*) cat /run/lines ;; *) grep -v anything /run/lines ;; esac'";
     if output_after("", &Argv::new("true")).is_none() {
         return;
     }
