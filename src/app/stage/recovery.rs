@@ -30,19 +30,12 @@ pub(crate) struct PhaseTick {
     pub(crate) is_done: bool,
 }
 
-impl Recovery<'_> {
-    /// The audience's word for the phase at this position.
-    pub(crate) fn phase_name(&self, position: usize) -> &'static str {
-        let follows_loss = self.phases[..position].iter().any(|earlier| earlier.phase == OutagePhase::Lost);
-        match self.phases[position].phase {
-            OutagePhase::Promoted => "taken over",
-            OutagePhase::Failed if follows_loss => "recovery failed",
-            phase => phase.word(),
-        }
-    }
-}
-
 impl PhaseTick {
+    /// The audience's word for it.
+    pub(crate) fn name(self) -> &'static str {
+        if self.phase == OutagePhase::Promoted { "taken over" } else { self.phase.word() }
+    }
+
     /// Whether it is what went wrong, and no step of the recovery.
     pub(crate) fn is_trouble(self) -> bool {
         matches!(self.phase, OutagePhase::Lost | OutagePhase::Failed)
@@ -124,12 +117,12 @@ impl App {
             OutagePhase::Started => down.iter().any(|item| !item.is_promotable()),
             _ => false,
         };
-        // What was on a lost node is not stopped; other resources are, and would only confuse.
-        let beginning =
-            if has_happened(outage, OutagePhase::Lost, now) { OutagePhase::Lost } else { OutagePhase::Stopped };
-        let order = [OutagePhase::Failed, beginning, OutagePhase::Fenced, OutagePhase::Promoted, OutagePhase::Started];
-        let mut shown: Vec<_> =
-            order.into_iter().filter(|phase| is_awaited(*phase) || has_happened(outage, *phase, now)).collect();
+        // What was on a lost node is not stopped; other resources are, or fail, and would only confuse.
+        let is_loss = has_happened(outage, OutagePhase::Lost, now);
+        let beginning: &[OutagePhase] =
+            if is_loss { &[OutagePhase::Lost] } else { &[OutagePhase::Failed, OutagePhase::Stopped] };
+        let order = beginning.iter().copied().chain([OutagePhase::Fenced, OutagePhase::Promoted, OutagePhase::Started]);
+        let mut shown: Vec<_> = order.filter(|phase| is_awaited(*phase) || has_happened(outage, *phase, now)).collect();
         // What is still awaited comes last.
         shown
             .sort_by_key(|phase| if is_awaited(*phase) { None } else { outage.phase(*phase) }.unwrap_or(Duration::MAX));

@@ -162,8 +162,7 @@ fn phases(recovery: &Recovery<'_>) -> Line {
         if at > 0 {
             line = line.and(tone, format!(" {} ", symbols::FRAME.horizontal_top.repeat(2)));
         }
-        let name = recovery.phase_name(at);
-        line = line.and(tone, format!("{sign} ")).and(if tick.is_done { Tone::Title } else { tone }, name);
+        line = line.and(tone, format!("{sign} ")).and(if tick.is_done { Tone::Title } else { tone }, tick.name());
     }
     line
 }
