@@ -18,13 +18,13 @@ use crate::support::key_session::{Session, stage};
 use crate::support::paint::{painted, place_of, screen_text};
 
 /// The words that look like the key in `M menu`, with their places.
-fn drawn_keys(session: &mut Session, look: ratatui::style::Style) -> Vec<(String, u16, u16)> {
+fn drawn_keys(session: &mut Session, key_style: ratatui::style::Style) -> Vec<(String, u16, u16)> {
     let buffer = painted(&mut session.app, Appearance::default(), 80, 24);
     let mut keys: Vec<(String, u16, u16)> = Vec::new();
     for (y, x) in (0..24).flat_map(|y| (0..80).map(move |x| (y, x))) {
         let cell = &buffer[(x, y)];
         match keys.last_mut() {
-            _ if cell.style() != look || cell.symbol() == " " => {}
+            _ if cell.style() != key_style || cell.symbol() == " " => {}
             Some((word, from, row)) if *row == y && usize::from(x - *from) == word.chars().count() => {
                 *word += cell.symbol();
             }
@@ -43,7 +43,7 @@ async fn a_moment(session: &mut Session) {
 async fn each_key_that_a_page_draws_takes_a_click() {
     let first = &mut first_screen().await;
     let menu_key = place_of(&rows(first).join("\n"), "M menu");
-    let look = painted(&mut first.app, Appearance::default(), 80, 24)[menu_key].style();
+    let key_style = painted(&mut first.app, Appearance::default(), 80, 24)[menu_key].style();
 
     let all = KEYS.iter().flat_map(|section| section.entries);
     let labels: BTreeSet<String> = all.flat_map(|entry| entry.keys).map(|key| key.label()).collect();
@@ -53,7 +53,7 @@ async fn each_key_that_a_page_draws_takes_a_click() {
     let (mut clicked, mut dead) = (0, Vec::new());
     for page in KEYS.iter().map(|section| section.page) {
         let Some(session) = &mut on_page(page).await else { continue };
-        for (word, x, y) in drawn_keys(session, look).into_iter().filter(|(word, ..)| labels.contains(word)) {
+        for (word, x, y) in drawn_keys(session, key_style).into_iter().filter(|(word, ..)| labels.contains(word)) {
             let (app, appearance) = (&session.app, &Appearance::default());
             let key = Click::on_monitor(app, appearance, x, y)
                 .and_then(|mut click| click.next_key(&ScreenPicture::of(app, appearance)));

@@ -58,8 +58,8 @@ fn blames(caption: &str, node: &str) -> bool {
 /// The broken laws of one frame.
 fn breaches(session: &mut Session, demo: &Demo, screen: &str, caption: &str) -> Vec<String> {
     let mut broken = Vec::new();
-    let words: BTreeSet<&str> = screen.split(|c: char| !c.is_alphanumeric()).collect();
-    broken.extend(JARGON.iter().filter(|word| words.contains(*word)).map(|word| format!("the audience reads {word}")));
+    let shown: BTreeSet<&str> = screen.split(|c: char| !c.is_alphanumeric()).collect();
+    broken.extend(JARGON.iter().filter(|word| shown.contains(*word)).map(|word| format!("the audience reads {word}")));
     if caption.split_whitespace().count() < 3 || caption.ends_with([',', '…']) {
         broken.push("the caption is no sentence".to_owned());
     }

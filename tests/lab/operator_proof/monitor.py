@@ -19,7 +19,7 @@ from .probe import Probe, signs_of
 
 FOLDER = lab.DIRECTORY / "monitor-state"
 INTERVAL_SECONDS = 0.5
-READY = re.compile(r"(HEALTHY|DEGRADED|CRITICAL).*\bbatch\b", re.DOTALL)
+READY = re.compile(r"HEALTHY|DEGRADED|CRITICAL")
 RESULT = re.compile(r"((?:[\w-]+(?:, | and ))*[\w-]+) (recovered in|down) ([\d.]+)(?:–[\d.]+)? s")
 
 
@@ -97,6 +97,8 @@ def open_monitor(hatui: Hatui, configuration: str) -> Iterator[Monitor]:
         thread.start()
     try:
         tmux("new-session", "-d", "-x", "160", "-y", "45", *hatui.command(FOLDER), "--stage")
+        lab.wait_for("the stage is open", lambda: "i details" in monitor.screen)
+        tmux("send-keys", "i")
         lab.wait_for("the monitor shows the cluster", lambda: bool(READY.search(monitor.screen)))
         yield monitor
     finally:
