@@ -73,9 +73,11 @@ fn monitor_asks_again_only_by_its_key(lab: &Lab) {
     answer(&mut terminal, NODES[1], PASSWORD);
     terminal.wait_for("●● 2/2", 60);
 
+    let attempts = || in_sshd_log(lab, NODES[1], "authenticating user typist");
+    let before_reboot = attempts();
     lab.run(&["power", "cycle", NODES[1]]);
     terminal.wait("login needed", LIMIT, |screen| row_contains(screen, NODES[1], "login needed"));
-    let attempts = || in_sshd_log(lab, NODES[1], "authenticating user typist");
+    wait_until("sshd has logged the refusal", || attempts() > before_reboot);
     let before = attempts();
     lab.run(&["wait-online", NODES[1], "90"]);
     terminal.keys("I");
@@ -84,7 +86,8 @@ fn monitor_asks_again_only_by_its_key(lab: &Lab) {
     terminal.keys("I");
     answer(&mut terminal, NODES[1], PASSWORD);
     terminal.wait_for("●● 2/2", 60);
-    assert!(attempts() <= before + 1, "hatui has tried a login by itself");
+    let log = lab.run(&["exec", NODES[1], "cat", "/var/log/sshd.log"]);
+    assert!(attempts() <= before + 1, "hatui has tried a login by itself:\n{log}");
     assert!(!String::from_utf8_lossy(&terminal.bytes()).contains(PASSWORD.trim()));
 
     terminal.keys("\x03");
