@@ -94,14 +94,19 @@ impl Session {
         of_client.filter(|_| !is_hidden).or(of_others)
     }
 
-    /// The downtime in a record of the service that it names. A client can be that of another service.
-    pub(crate) fn downtime_in(&self, record: &DurationRecord) -> Option<Downtime> {
+    /// The figure of a record, if it is that of the service which the record names. A client can be that of another one.
+    pub(super) fn own_figure_of(&self, record: &DurationRecord) -> Option<OutageFigure> {
         let service = self.service_name(record.service.as_deref()?);
-        let own = self.figure_of_record(record).filter(|figure| figure.service == service);
-        own.map(|figure| figure.length).or(record.down)
+        self.figure_of_record(record).filter(|figure| figure.service == service)
     }
 
-    /// The same for a record, which can be of an earlier session.
+    /// The downtime of the service that a record names.
+    pub(crate) fn downtime_in(&self, record: &DurationRecord) -> Option<Downtime> {
+        record.service.as_ref()?;
+        self.own_figure_of(record).map(|figure| figure.length).or(record.down)
+    }
+
+    /// The figure of a record, which can be of an earlier session.
     pub(crate) fn figure_of_record(&self, record: &DurationRecord) -> Option<OutageFigure> {
         let (stopwatch, began) = (self.actions().stopwatch(), Stamp::from_micros(record.at));
         if let Some(outage) = stopwatch.over().iter().rfind(|outage| outage.began == began && !record.still_down) {

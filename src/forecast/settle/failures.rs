@@ -4,13 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::transition::{PlacedPrimitive, Transition, nodes_of};
 use super::{FailingTask, ForecastInputs, ForeseenFailure};
+use crate::model::chain::agents::NOT_CONFIGURED;
 use crate::model::chain::{AgentFault, Chains, DeviceHolder, Hazard, Holding, LinkFlaw, VolumeChain};
 use crate::model::drbd::openers::{Opener, OpenerKind};
 use crate::model::{Fix, NodeName, Placement, Problem, ResourceId, Text, argv, fix, own};
 use crate::situation::Situation;
-
-/// `OCF_ERR_CONFIGURED`: after it, the cluster tries no other node.
-const NOT_CONFIGURED: u8 = 6;
 
 /// One transition, with all that decides about its operations.
 pub(super) struct Operations<'a> {

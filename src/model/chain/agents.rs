@@ -17,7 +17,8 @@ use crate::model::{Fix, Remedy, Text, argv};
 
 const GENERIC_ERROR: u8 = 1;
 const NOT_INSTALLED: u8 = 5;
-const NOT_CONFIGURED: u8 = 6;
+/// `OCF_ERR_CONFIGURED`: after it, the cluster tries no other node.
+pub(crate) const NOT_CONFIGURED: u8 = 6;
 
 /// A primitive, with what follows from its agent and its parameters.
 pub(crate) struct AgentProfile<'c> {

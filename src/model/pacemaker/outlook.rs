@@ -1,5 +1,6 @@
 //! What Pacemaker will do next about a resource that has failed on a node, and when.
 
+use crate::model::chain::agents::NOT_CONFIGURED;
 use crate::model::cib::{parse_bool, printed_time};
 use crate::model::units::{count, format_seconds};
 use crate::model::{Cluster, Count, FailCount, Failure, Fix, ResourceId, argv, fix};
@@ -15,9 +16,6 @@ pub(crate) struct FailureOutlook {
     /// What ends a loop of restarts.
     pub(crate) fix: Option<Fix>,
 }
-
-/// The exit code of an agent whose parameters are wrong on any node.
-const NOT_CONFIGURED: u32 = 6;
 
 impl Cluster {
     /// `None`: the failure has no fail count, or Pacemaker does not decide by it.
@@ -37,7 +35,7 @@ impl Cluster {
         }
         if entry.is_reached() {
             let is_fatal = self.option("start-failure-is-fatal").and_then(|value| parse_bool(value)) != Some(false);
-            let ban = if failure.code == Some(NOT_CONFIGURED) {
+            let ban = if failure.code == Some(NOT_CONFIGURED.into()) {
                 "A wrong configuration (rc 6) bans it from all nodes".to_owned()
             } else if task == "start" && is_fatal {
                 format!("One failed start bans it from {node} (start-failure-is-fatal)")

@@ -38,12 +38,10 @@ impl Session {
     }
 
     fn measurement_in(&self, record: &DurationRecord) -> Option<MeasuredDowntime> {
-        let downtime = self.downtime_in(record)?;
-        let figure = self.figure_of_record(record).filter(|figure| figure.length == downtime);
-        Some(MeasuredDowntime {
-            downtime,
-            phases: figure.map(|figure| figure.phases).unwrap_or_default(),
-            ..record.measurement()?
+        let stored = record.measurement()?;
+        Some(match self.own_figure_of(record) {
+            Some(figure) => MeasuredDowntime { downtime: figure.length, phases: figure.phases, ..stored },
+            None => stored,
         })
     }
 

@@ -85,10 +85,14 @@ fn draw_copy(buffer: &mut Buffer, area: Rect, replica: &ReplicaSet, node: &NodeN
     draw_box(buffer, area, &replica.name, is_primary, [(role_tone, role), (disk_tone, disk)], scene);
 }
 
+fn is_newest(replica: &ReplicaSet, copy: &VolumeCopy) -> bool {
+    copy.disk == Some(DiskState::UpToDate) && !replica.may_be_old(&copy.node)
+}
+
 /// The state of a copy, for an audience.
 fn plain_state(replica: &ReplicaSet, copy: &VolumeCopy) -> &'static str {
     match &copy.disk {
-        Some(DiskState::UpToDate) if !replica.may_be_old(&copy.node) => "current",
+        _ if is_newest(replica, copy) => "current",
         Some(DiskState::UpToDate | DiskState::Consistent) => "maybe behind",
         Some(DiskState::Outdated) => "behind",
         Some(DiskState::Inconsistent) => "incomplete",
@@ -100,7 +104,7 @@ fn plain_state(replica: &ReplicaSet, copy: &VolumeCopy) -> &'static str {
 /// How many copies are current.
 fn plain_summary(replica: &ReplicaSet) -> Line {
     let holders = replica.holders();
-    let is_current = |node: &&&NodeName| replica.copies_on(node).all(|copy| plain_state(replica, copy) == "current");
+    let is_current = |node: &&&NodeName| replica.copies_on(node).all(|copy| is_newest(replica, copy));
     let (current, all) = (holders.iter().filter(is_current).count(), holders.len());
     let name = Line::of(Tone::Title, replica.name.as_str());
     if replica.is_in_sync() {
