@@ -369,3 +369,29 @@ fn measured_fault(fault: &Value) -> Option<MeasuredFault> {
         switched: switched.map(|(node, took)| SwitchTime { node: NodeName::new(node), took }),
     })
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn times_in_a_record_of_release_0_6_are_read_whole() {
+        let text = include_str!("../../tests/promises/released/01fcd7b/records/2027-01-01T102104734Z-drill.json");
+        let record: Value = serde_json::from_str(text).unwrap();
+        let faults: Vec<_> = record["faults"].as_array().unwrap().iter().filter_map(measured_fault).collect();
+        let ms = Duration::from_millis;
+        let moved = MeasuredFault {
+            fault: DrillFault::named("move").unwrap(),
+            down: Some(ms(1776)..=ms(1776)),
+            took: ms(25_079),
+            switched: None,
+        };
+        let fenced = MeasuredFault {
+            fault: DrillFault::named("fence-passive").unwrap(),
+            down: None,
+            took: ms(44_568),
+            switched: Some(SwitchTime { node: NodeName::new("ha-node-2"), took: ms(2361) }),
+        };
+        assert_eq!(faults, [moved, fenced]);
+    }
+}

@@ -10,6 +10,7 @@ mod cluster_file;
 mod command_line;
 mod edits;
 mod observations;
+mod runs;
 mod screen;
 mod services;
 mod stored;
@@ -22,6 +23,7 @@ use hatui_test_harness::TempFolder;
 
 use serde_json::Value;
 
+const RELEASE_0_6: &str = "01fcd7b";
 const RELEASE_0_5: &str = "2855358";
 const RELEASE_0_4: &str = "e616241";
 const RELEASE_0_3: &str = "a49fdaa";

@@ -15,8 +15,8 @@ use hatui::wire::{Argv, Exit, NodeKey, Stamp};
 use serde_json::{Value, json};
 
 use crate::{
-    EARLIER_RELEASE, Home, RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4, RELEASE_0_5, released, released_path,
-    shape,
+    EARLIER_RELEASE, Home, RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4, RELEASE_0_5, RELEASE_0_6, released,
+    released_path, shape,
 };
 
 const NODES: [&str; 2] = ["ha-node-1", "ha-node-2"];
@@ -58,6 +58,7 @@ fn times_of_the_releases_open_whole() {
         (RELEASE_0_3, &[2]),
         (RELEASE_0_4, &[8, 5, 0]),
         (RELEASE_0_5, &[4]),
+        (RELEASE_0_6, &[8, 3, 0]),
     ] {
         let (_home, state) = state_of(release, "times");
         let mut expected = records(release, "times.jsonl");
@@ -102,17 +103,19 @@ fn journals_open_whole_and_their_entries_can_be_removed() {
 /// The released `JournalEntry` has no field for the nodes of a drill.
 #[test]
 fn journal_of_a_drill_opens_whole_and_its_entry_can_be_removed() {
-    let (home, state) = state_of(RELEASE_0_5, "journal");
-    let Some(hatui::app::event::Event::Past { left, .. }) = state.read_past() else { panic!("no state") };
-    assert_eq!(json!(left), json!(records(RELEASE_0_5, "journal.jsonl")));
-    assert_eq!(left[0].nodes_off, ["ha-node-2"]);
-    state.remove_from_journal(&left[0]).unwrap();
-    assert_eq!(std::fs::read_to_string(home.0.join("journal.jsonl")).unwrap(), "");
+    for (release, node) in [(RELEASE_0_5, "ha-node-2"), (RELEASE_0_6, "ha-node-1")] {
+        let (home, state) = state_of(release, "journal");
+        let Some(hatui::app::event::Event::Past { left, .. }) = state.read_past() else { panic!("no state") };
+        assert_eq!(json!(left), json!(records(release, "journal.jsonl")));
+        assert_eq!(left[0].nodes_off, [node]);
+        state.remove_from_journal(&left[0]).unwrap();
+        assert_eq!(std::fs::read_to_string(home.0.join("journal.jsonl")).unwrap(), "");
+    }
 }
 
 #[test]
 fn audit_logs_stay_whole_and_new_lines_have_all_their_keys() {
-    for release in [EARLIER_RELEASE, RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4, RELEASE_0_5] {
+    for release in [EARLIER_RELEASE, RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4, RELEASE_0_5, RELEASE_0_6] {
         let (home, state) = state_of(release, "audit");
         let audit = Audit {
             at: Stamp::from_secs(1_800_000_000),
@@ -177,6 +180,12 @@ fn clients_of_release_0_5_are_read() {
     assert_eq!(config.clusters["lab"].client.as_deref(), Some("10.77.0.100:22"));
     assert_eq!(config.clusters["database"].client_command, ["pg_isready", "--host", "db"]);
     assert_eq!(Config::parse(&text, path).unwrap().cluster("lab").unwrap().nodes, config.clusters["lab"].nodes);
+}
+
+#[test]
+fn switch_for_databases_of_release_0_6_is_read() {
+    let (text, path) = (released(RELEASE_0_6, "clusters-handmade.toml"), Path::new("clusters.toml"));
+    assert_eq!(hatui::config::file::Config::parse(&text, path).unwrap().clusters["lab"].ask_databases, Some(false));
 }
 
 #[test]

@@ -6,11 +6,16 @@ use clap::CommandFactory as _;
 use regex::Regex;
 use serde_json::Value;
 
-use crate::{EARLIER_RELEASE, Home, RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4, RELEASE_0_5, released, shape};
+use crate::{
+    EARLIER_RELEASE, Home, RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4, RELEASE_0_5, RELEASE_0_6, released,
+    shape,
+};
 
 /// The lines of all releases, because each release lists only what it has added.
 fn whole_list(name: &str) -> String {
-    [RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4, RELEASE_0_5].map(|release| released(release, name)).concat()
+    [RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4, RELEASE_0_5, RELEASE_0_6]
+        .map(|release| released(release, name))
+        .concat()
 }
 
 /// Adds a line for a command, each spelling of its options and each of their values, and does the same for its subcommands.
@@ -107,6 +112,11 @@ fn assert_calls(release: &str) {
 }
 
 #[test]
+fn calls_of_release_0_6_keep_their_exit_codes_json_keys_and_metrics() {
+    assert_calls(RELEASE_0_6);
+}
+
+#[test]
 fn calls_of_release_0_5_keep_their_exit_codes_json_keys_and_metrics() {
     assert_calls(RELEASE_0_5);
 }
@@ -153,7 +163,8 @@ fn documented_json_keys_of_the_release_are_still_documented() {
 /// The simulator has no sample of some metrics. Another test holds this document to the code.
 #[test]
 fn documented_metrics_keep_their_names_and_labels() {
-    let promised = [RELEASE_0_2, RELEASE_0_5].map(|release| released(release, "documented-metrics.txt")).concat();
+    let promised =
+        [RELEASE_0_2, RELEASE_0_5, RELEASE_0_6].map(|release| released(release, "documented-metrics.txt")).concat();
     let gone: Vec<&str> =
         promised.lines().filter(|row| !include_str!("../../docs/reference/metrics.md").contains(row)).collect();
     assert!(gone.is_empty() && promised.lines().count() > 40, "gone: {gone:#?}");

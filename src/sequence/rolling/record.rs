@@ -291,6 +291,30 @@ mod tests {
     }
 
     #[test]
+    #[expect(clippy::disallowed_methods, reason = "it gives the node the files of the release")]
+    fn run_that_release_0_6_has_stopped_is_read_whole_from_its_files() {
+        let released = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/promises/released/01fcd7b/rolling");
+        for (node, stage, code) in [("ha-node-3", NodeStage::Done, 0), ("ha-node-2", NodeStage::Taken, 100)] {
+            let folder = TempFolder::new("rolling-released");
+            let files = format!("{released}/{node}");
+            assert!(
+                Command::new("cp").args(["-r", &files]).arg(folder.join("hatui-rolling")).status().unwrap().success()
+            );
+            let record = call(&folder, &NodeCall::Read).unwrap();
+            let reported = RollingRecord::parse(&std::fs::read(format!("{files}.report")).unwrap()).unwrap();
+            assert_eq!((record.stage, record.command), (stage, CommandState::Exited(code)));
+            assert_eq!(
+                (&record.order, record.driver, record.output),
+                (&reported.order, reported.driver, reported.output)
+            );
+            // The order is written again without a loss.
+            call(&folder, &NodeCall::Resume(record.order.unwrap())).unwrap();
+            let written = std::fs::read(folder.join("hatui-rolling/order")).unwrap();
+            assert_eq!(written, std::fs::read(format!("{files}/order")).unwrap());
+        }
+    }
+
+    #[test]
     fn long_output_is_reported_by_its_end_in_one_call() {
         let folder = TempFolder::new("rolling-output");
         call(&folder, &NodeCall::Begin(begun("one"))).unwrap();

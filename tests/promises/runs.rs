@@ -1,0 +1,55 @@
+//! What the drills and rolling runs of a release have left: their marks in the CIB, and their records.
+//!
+//! The readers of the drill's times and of the nodes' reports are private, so `report::drill` and `sequence::rolling::record` test them.
+
+use hatui_test_harness::require_command;
+use serde_json::Value;
+
+use crate::{Home, RELEASE_0_6, released, shape};
+
+#[test]
+fn marks_of_release_0_6_are_read_whole() {
+    if !require_command(&["crm_mon", "--version"]) {
+        return;
+    }
+    let home = Home::new("marks");
+    for (name, state, fix) in [
+        ("cib-killed-drill.xml", "is working on ha-node-1", "drill --abandon"),
+        ("cib-stopped-rolling.xml", "has stopped at ha-node-2", "cluster rolling --resume"),
+    ] {
+        let cib = released(RELEASE_0_6, name);
+        std::fs::write(home.0.join(name), &cib).unwrap();
+        let status: Value =
+            serde_json::from_slice(&home.hatui(&format!("status --json --from {name}")).stdout).unwrap();
+        let findings = status["findings"].as_array().unwrap();
+        let run = findings.iter().find(|finding| finding["rule"] == "run-in-progress").unwrap();
+        assert!(run["words"].as_str().unwrap().contains(state) && run["help"].as_str().unwrap().contains(fix), "{run}");
+        // The evidence is the mark as hatui would write it again.
+        let mark = run["evidence"][0]["words"].as_str().unwrap().strip_prefix("hatui-run=").unwrap();
+        assert!(cib.contains(&format!("name=\"hatui-run\" value=\"{mark}\"")), "{mark}");
+    }
+}
+
+/// A script reads the old and the new files of `records/` with the same keys.
+#[test]
+fn records_of_release_0_6_have_the_version_and_the_keys_of_today() {
+    let home = Home::new("records");
+    for (name, version, arguments) in [
+        ("2027-01-01T102104734Z-drill", "hatui_drill", "drill --json --dry-run --demo two-nodes"),
+        ("2027-01-01T102252509Z-drill", "hatui_drill", "drill --json --dry-run --demo two-nodes"),
+        ("2027-01-01T102351864Z-rolling", "hatui_rolling", "cluster rolling --json --dry-run --demo two-nodes -- true"),
+    ] {
+        let stored: Value = serde_json::from_str(&released(RELEASE_0_6, &format!("records/{name}.json"))).unwrap();
+        let today: Value = serde_json::from_slice(&home.hatui(arguments).stdout).unwrap();
+        assert!(stored[version].is_u64() && stored[version] == today[version], "{name}");
+        // A dry run leaves most values empty, so the manual stands in for the keys below the first level.
+        let manual =
+            [include_str!("../../docs/reference/json/drill.md"), include_str!("../../docs/reference/json/rolling.md")];
+        for path in shape(&stored).iter().filter(|path| !path.is_empty() && !path.contains(' ')) {
+            let keys: Vec<&str> = path.split(['.', '[', ']']).filter(|key| !key.is_empty()).collect();
+            let is_documented =
+                |page: &&str| ["`", "[]"].iter().any(|end| page.contains(&format!("{}{end}", keys.last().unwrap())));
+            assert!(today.get(keys[0]).is_some() && manual.iter().any(is_documented), "{name}: {path}");
+        }
+    }
+}
