@@ -1,7 +1,8 @@
 # The film: a node of a two-node cluster loses power, and its service fails over. The rest is hidden, and only makes pictures.
 #
-# The cluster is simulated. The tape waits for text on the screen, never for a time; the pauses are for viewers. Play it with
-# `vhs demo.tape`; tests/processes/demo/tape.rs plays it on the built binary; packaging/pictures makes the pictures of the README.
+# The cluster is simulated. The tape waits for text on the screen, never for a time. The pauses are for viewers, and tell hatui
+# that a key is no part of a text. Play it with `vhs demo.tape`; tests/processes/demo/tape.rs plays it on the built binary;
+# packaging/pictures makes the pictures of the README.
 #
 # hatui-player: cols=120 rows=36
 
@@ -81,6 +82,7 @@ Escape
 Wait+Screen /q quit/
 
 # The terminal is restored.
+Sleep 1s
 Type "q"
 Wait
 
@@ -98,6 +100,7 @@ Enter
 Wait+Screen /▸ Service/
 Enter
 Wait+Screen /Type yes to start/
+Sleep 1s
 Type "yes"
 Enter
 Wait+Screen /install packages/

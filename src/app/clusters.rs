@@ -1,6 +1,7 @@
 //! The list of all clusters, from which the monitor switches to another one.
 
 use super::App;
+use super::acts::Act;
 use super::command::Command;
 use super::screen::Overlay;
 use crate::session::ClusterSummary;
@@ -71,14 +72,14 @@ impl App {
             return true;
         }
         match command {
-            Command::Open => self.switch_cluster(),
+            Command::Open => self.request_stop(Act::SwitchCluster),
             Command::Refresh => self.open_clusters(),
             _ => return false,
         }
         true
     }
 
-    fn switch_cluster(&mut self) {
+    pub(super) fn switch_cluster(&mut self) {
         let Some(name) = self.clusters.selected.clone() else { return };
         let standby =
             self.rolling.as_ref().and_then(|rolling| rolling.in_standby(self.session.context.situation())).cloned();

@@ -1,12 +1,13 @@
 //! The menu of faults in a monitor that was started for a drill.
 
+use crate::app::acts::Act;
 use crate::app::command::{Command, KeyPage};
-use crate::app::{App, FaultOffer, KeyTarget};
+use crate::app::{App, FaultOffer};
 use crate::model::Text;
 use crate::pages::drill::result_summary;
 use crate::sequence::drill::DrillFault;
 use crate::session::WantedClient;
-use crate::text::Key;
+use crate::text::{ActKind, Key};
 
 /// The keys are those of the demo, where it has the fault.
 fn key_of(fault: DrillFault) -> char {
@@ -43,13 +44,8 @@ impl App {
         if is_back {
             self.drop_drill();
             self.screen.overlays.pop();
-        } else if key == Key::Char('y')
-            && drill.is_ready()
-            && !self.screen.is_too_soon(KeyTarget::Box, &mut self.session.context)
-        {
-            self.screen.overlays.pop();
-            self.confirm_drill();
-            self.announce_fault("Checking the cluster once more".to_owned(), false);
+        } else if key == Key::Char('y') && drill.is_ready() {
+            self.guard.request(Act::RunDrill, ActKind::Answer);
         }
     }
 

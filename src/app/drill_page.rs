@@ -1,14 +1,15 @@
 //! A drill from the monitor, with the preview, the confirmation and the record that the shell has.
 
+use super::App;
+use super::acts::Act;
 use super::command::Command;
 use super::screen::Overlay;
-use super::{App, KeyTarget};
 use crate::model::Text;
 use crate::sequence::drill::DrillFault;
 use crate::sequence::drill::client::ClientChoice;
 use crate::sequence::drill::script::Drill;
 use crate::session::WantedClient;
-use crate::text::{Key, Line, LineEdit};
+use crate::text::{ActKind, Key, Line, LineEdit};
 
 #[derive(Debug, Default)]
 pub(super) struct DrillPage {
@@ -118,14 +119,8 @@ impl App {
             Command::Open if self.drill_page.typed.text() != self.drill_name() => {
                 self.session.context.notify("wrong name: nothing was run");
             }
-            Command::Open => {
-                if !self.screen.is_too_soon(KeyTarget::Box, &mut self.session.context) {
-                    self.paused = None;
-                    self.confirm_drill();
-                    self.screen.open(Overlay::Drill { scroll: 0 });
-                }
-            }
-            Command::Cancel => self.cancel_drill(),
+            Command::Open => self.guard.request(Act::RunDrill, ActKind::Name),
+            Command::Cancel => self.request_stop(Act::CancelDrill),
             Command::Back | Command::Quit => {
                 self.screen.overlays.pop();
                 if self.is_drilling() {

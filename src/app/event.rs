@@ -19,8 +19,10 @@ pub use crate::session::effect::{Effect, NodeJob};
 #[derive(Debug, Clone)]
 #[expect(private_interfaces, reason = "the type is public only for tests")]
 pub enum Event {
-    /// A key was pressed.
+    /// A key was pressed. What it confirms, cancels or ends happens at the tick that `App::wake_at` asks for.
     Key(Key),
+    /// A program has sent a key. It is never part of a text, so it acts at once.
+    ScriptedKey(Key),
     /// Text was pasted.
     Paste(String),
     /// Several lines were pasted into a terminal that does not mark a paste. These follow the one in the open field.
@@ -117,6 +119,8 @@ pub enum Hit {
     Footer(Command),
     /// A tab, or one of its views.
     Tab(Command),
+    /// A key that a page or a box shows, or its button.
+    Key(Key),
     /// An entry of the menu.
     MenuEntry(usize),
     /// Nothing that can be clicked.

@@ -1,5 +1,6 @@
 //! Keys → commands → changes to the screen, or effects.
 
+use super::acts::Act;
 use super::command::{Command, KeyPage};
 use super::navigate::delta;
 use super::screen::Overlay;
@@ -7,7 +8,7 @@ use super::{App, KeyTarget, Subject};
 use crate::model::NodeState;
 use crate::sequence::drill::DrillFault;
 use crate::session::effect::Effect;
-use crate::text::{Key, LineEdit};
+use crate::text::{ActKind, Key, LineEdit};
 use crate::wire::NodeKey;
 
 impl App {
@@ -19,7 +20,7 @@ impl App {
         let too_small = self.screen.is_too_small();
         match KeyPage::AllInput.command(key).or(usual) {
             Some(Command::QuitAtOnce) => return self.request_quit(),
-            Some(Command::Quit) if too_small => return self.request_quit(),
+            Some(Command::Quit) if too_small => return self.request_stop(Act::Quit),
             Some(Command::Quit) => {}
             _ => self.session.actions.cancel_quit(),
         }
@@ -228,7 +229,7 @@ impl App {
     /// `q` also closes pages, so one too many must not lose the collected changes.
     fn quit_unless_collecting(&mut self) {
         if self.collected_edits().is_empty() || self.session.actions.is_running() {
-            self.request_quit();
+            self.request_stop(Act::Quit);
         } else {
             self.session.context.notify("collected changes not applied: A previews them, Ctrl-C quits without them");
         }
@@ -329,7 +330,7 @@ impl App {
         if self.is_copy_key(key) {
             return self.copy();
         }
-        if self.session.actions.press(key, &mut self.screen, &mut self.session.context) {
+        if self.session.actions.press(key, &mut self.screen, &mut self.guard, &mut self.session.context) {
             return;
         }
         match Command::of_key(key) {
@@ -442,14 +443,7 @@ impl App {
     fn press_faults(&mut self, key: Key) {
         match key {
             Key::Char(letter) if self.faults.iter().any(|offer| offer.key == letter) => {
-                let too_soon = self.screen.is_too_soon(KeyTarget::Box, &mut self.session.context);
-                if !too_soon {
-                    self.screen.overlays.pop();
-                    self.session.context.effects.push(Effect::Inject(letter));
-                    if let Some(offer) = self.faults.iter().find(|offer| offer.key == letter) {
-                        self.announce_fault(crate::model::units::capitalized(&offer.words), offer.repairs);
-                    }
-                }
+                self.guard.request(Act::Inject(letter), ActKind::Answer);
             }
             _ if KeyPage::Faults.command(key) == Some(Command::Back) => {
                 self.screen.overlays.pop();

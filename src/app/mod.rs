@@ -14,11 +14,13 @@
 //!   until the cluster changes. The menu asks when it opens.
 //! - **The app needs no layout of the overview.** The pure `ui::hits::hit` converts a mouse position to a pane and row.
 //!   ASCII is a translation of the finished screen.
+//! - **Text is harmless.** A key that changes, cancels or ends something only requests an `Act` (`acts.rs`).
 //! - **Pasted text is no keys** (`paste.rs`). In a field, `runtime/unmarked_paste.rs` recognises lines on a terminal
 //!   that does not mark them.
 
 #[doc(hidden)]
 pub mod actions;
+mod acts;
 mod answers;
 mod clusters;
 #[doc(hidden)]
@@ -101,6 +103,7 @@ pub struct App {
     awaits_service: bool,
     /// The pasted lines before the one in the palette.
     held_lines: String,
+    guard: acts::MonitorGuard,
 }
 
 impl Deref for App {
@@ -138,6 +141,7 @@ impl App {
             past: history::HistoryBrowser::default(),
             awaits_service: false,
             held_lines: String::new(),
+            guard: acts::MonitorGuard::new(1),
         }
     }
 

@@ -17,6 +17,7 @@ impl App {
                     self.run(command);
                 }
             }
+            Mouse::Click(Hit::Key(key)) => self.press(key),
             Mouse::Click(Hit::Tab(view)) => self.switch_view(view),
             Mouse::Click(Hit::MenuEntry(index)) => self.run_menu_entry(index),
             Mouse::Wheel(_, delta) if let Some(Overlay::Menu(menu)) = self.screen.overlays.last_mut() => {

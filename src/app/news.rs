@@ -74,7 +74,6 @@ impl App {
                 self.run_record.clear();
             }
             SessionNews::FaultCaused(caption) => self.announce_fault(caption, false),
-            SessionNews::RunReady => drop(screen.turned.insert(KeyTarget::Box, now)),
         }
     }
 }

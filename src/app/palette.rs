@@ -217,7 +217,7 @@ impl App {
         match command_of(input) {
             _ if input.is_empty() => return,
             // As a typed command, quit ends hatui, not only the page below.
-            Some(Command::Quit) => return self.request_quit(),
+            Some(Command::Quit) => return self.request_stop(super::acts::Act::Quit),
             Some(Command::Undo) if self.drop_last_collected() => return,
             // Typed, it means the same as on the command line.
             Some(Command::Undo) => {}

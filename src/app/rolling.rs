@@ -1,8 +1,9 @@
 //! Rolling maintenance: runs the checks and actions of the sequence, each with its preview.
 
+use super::acts::Act;
 use super::command::Command;
 use super::screen::Overlay;
-use super::{App, KeyTarget, Subject};
+use super::{App, Subject};
 use crate::forecast::whatif::Question;
 use crate::model::NodeName;
 use crate::sequence::rolling::by_hand::{Rolling, RollingPhase};
@@ -11,7 +12,7 @@ use crate::sequence::rolling::request::RollingRequest;
 use crate::sequence::rolling::run::{PatchPhase, Patching};
 use crate::session::QueryKind;
 use crate::situation::Situation;
-use crate::text::LineEdit;
+use crate::text::{ActKind, LineEdit};
 
 impl App {
     /// The running or last rolling maintenance.
@@ -59,25 +60,30 @@ impl App {
         let phase = self.patching().map(|own| own.phase.clone());
         match command {
             Command::Edit if !self.is_patching() => self.offer_patching(),
-            Command::Apply if phase == Some(PatchPhase::Ready) => {
-                if !self.screen.is_too_soon(KeyTarget::Box, &mut self.session.context) {
-                    self.confirm_patching();
-                }
-            }
-            Command::Cancel if phase.is_some() => {
-                self.cancel_patching();
-                if self.patching.is_none() {
-                    self.screen.close(|overlay| matches!(overlay, Overlay::Rolling { .. }));
-                }
-            }
+            Command::Apply if phase == Some(PatchPhase::Ready) => self.guard.request(Act::RunPatching, ActKind::Answer),
             Command::Apply => self.session.context.notify("no run is previewed: press e"),
             Command::Edit => self.session.context.notify("this rolling maintenance is still running"),
             Command::Open => self.advance_rolling(|rolling, situation, _| rolling.next_step(situation)),
-            Command::Skip => self.advance_rolling(|rolling, situation, _| rolling.skip_node(situation)),
-            Command::Cancel => self.advance_rolling(Rolling::cancel),
+            Command::Skip if self.rolling.is_none() => {}
+            Command::Skip => self.request_stop(Act::SkipNode),
+            Command::Cancel => self.request_stop(Act::CancelRolling),
             _ => return false,
         }
         true
+    }
+
+    pub(super) fn cancel_rolling(&mut self) {
+        if self.patching.is_none() {
+            return self.advance_rolling(Rolling::cancel);
+        }
+        self.cancel_patching();
+        if self.patching.is_none() {
+            self.screen.close(|overlay| matches!(overlay, Overlay::Rolling { .. }));
+        }
+    }
+
+    pub(super) fn skip_node(&mut self) {
+        self.advance_rolling(|rolling, situation, _| rolling.skip_node(situation));
     }
 
     /// Opens the palette with the start of an order, or with the way on for one that has stopped.

@@ -104,10 +104,12 @@ impl App {
         self.session.changed |=
             matches!(event, Event::Request(_) | Event::Writer(_)) && self.screen.overlays.contains(&Overlay::Stage);
         let Some(event) = self.session.admit(event, at) else { return Vec::new() };
-        self.awaits_service &= !matches!(event, Event::Key(_) | Event::Mouse(_));
-        let is_of_cluster = !matches!(event, Event::Tick | Event::Key(_) | Event::Mouse(_) | Event::Resize { .. });
+        let is_of_user = matches!(event, Event::Key(_) | Event::ScriptedKey(_) | Event::Mouse(_));
+        self.awaits_service &= !is_of_user;
+        let is_of_cluster = !is_of_user && !matches!(event, Event::Tick | Event::Resize { .. });
         self.poll_drill_page();
         self.follow_news();
+        self.follow_question();
         let page = self.screen.filtered_page();
         self.take_event(event);
         self.follow_news();
@@ -132,10 +134,24 @@ impl App {
     fn take_event(&mut self, event: Event) {
         let (screen, context) = (&mut self.screen, &mut self.session.context);
         match event {
-            Event::Key(key) => self.press(key),
-            Event::Paste(text) => self.paste(&text),
-            Event::PastedLines(lines) => self.hold_pasted_lines(&lines),
-            Event::Mouse(mouse) => self.mouse(mouse),
+            Event::Key(key) => self.type_key(key),
+            Event::ScriptedKey(key) => self.take_scripted_key(key),
+            Event::Paste(text) => {
+                self.guard.note_paste();
+                self.paste(&text);
+            }
+            Event::PastedLines(lines) => {
+                self.guard.note_paste();
+                self.hold_pasted_lines(&lines);
+            }
+            Event::Mouse(mouse) => {
+                self.mouse(mouse);
+                self.finish_click();
+            }
+            Event::Tick => {
+                self.perform_due_act();
+                self.session.take_event(Event::Tick);
+            }
             Event::Resize { columns, rows } => {
                 screen.size = (columns, rows);
                 screen.is_drawn = true;
@@ -145,13 +161,7 @@ impl App {
                     FixReader::Screen(remedy_key)
                 });
             }
-            Event::Faults(faults) => {
-                // A key may now mean another fault.
-                if self.faults != faults && screen.overlays.last() == Some(&Overlay::Faults) {
-                    screen.turned.insert(KeyTarget::Box, context.now);
-                }
-                self.faults = faults;
-            }
+            Event::Faults(faults) => self.faults = faults,
             Event::ClusterRead(summary) => self.add_summary(summary),
             Event::History(state) => self.set_history(state),
             Event::Failed(message) => {
@@ -167,6 +177,7 @@ impl App {
 
     pub(crate) fn take_effects(&mut self) -> Vec<Effect> {
         self.follow_news();
+        self.follow_question();
         self.session.take_effects()
     }
 

@@ -2,7 +2,6 @@
 
 use core::future::poll_fn;
 use core::pin::Pin;
-use core::task::Poll;
 use core::time::Duration;
 use std::io::{self};
 use std::sync::Arc;
@@ -11,7 +10,7 @@ use crossterm::event::{Event as Raw, EventStream};
 use futures_util::Stream;
 use tokio::signal::unix::{SignalKind, signal};
 use tokio::sync::mpsc;
-use tokio::time::{Instant, Interval, MissedTickBehavior, interval, sleep_until};
+use tokio::time::{Instant, Interval, MissedTickBehavior, interval, sleep, sleep_until};
 
 use super::background::Background;
 use super::clock::{Clock, instant};
@@ -25,7 +24,7 @@ use super::terminal::TerminalGuard;
 use super::unmarked_paste::AfterEnter;
 use super::{fault_menu, input, unmarked_paste};
 use crate::app::App;
-use crate::app::event::Event;
+use crate::app::event::{Event, Hit, Mouse};
 use crate::commands::monitor_records::RunRecorder;
 use crate::history::History;
 use crate::model::Text;
@@ -188,13 +187,6 @@ async fn event_loop(session: &mut MonitorSession, console: &mut SharedTerminal<'
         }
         let due = last_frame.map_or_else(instant, |last| last + FRAME);
         if changed.draw && !*is_gone && instant() >= due {
-            if session.app.has_unseen_preview()
-                && let Poll::Ready(Some(Ok(raw))) =
-                    poll_fn(|context| Poll::Ready(Pin::new(&mut *keys).poll_next(context))).await
-            {
-                changed = LoopAction { draw: true, ..session.handle_input(raw, keys, guard).await };
-                continue;
-            }
             let failed = guard.terminal.draw(|frame| ui::draw(frame, &session.app, &session.appearance)).err();
             last_frame = Some(instant());
             session.app.frame_drawn();
@@ -206,6 +198,7 @@ async fn event_loop(session: &mut MonitorSession, console: &mut SharedTerminal<'
                 continue;
             }
         }
+        let wake_in = session.app.wake_at().map(|at| at.since(session.clock.now()));
         let more = tokio::select! {
             biased;
             interrupt = async { if let Some(own) = pending.take() { own } else { interrupts.next().await } } => if interrupt == Interrupt::Gone {
@@ -223,6 +216,8 @@ async fn event_loop(session: &mut MonitorSession, console: &mut SharedTerminal<'
                 *is_gone = true;
                 session.handle(Event::HangUp, guard)
             },
+            // After the keys: one that waits to be read has followed at once.
+            () = sleep(wake_in.unwrap_or_default()), if wake_in.is_some() => session.handle(Event::Tick, guard),
             () = sleep_until(due), if changed.draw && !*is_gone => LoopAction::default(),
             Some(event) = session.background.results.recv() => session.handle(event, guard),
             event = session.events.recv() => match event {
@@ -347,7 +342,8 @@ impl MonitorSession {
             let mut other = input::event_of(&raw, &self.app, &self.appearance).filter(|_| click.is_none());
             while !action.quit
                 && let Some(event) = other.take().or_else(|| {
-                    click.as_mut()?.next_key(&ScreenPicture::of(&self.app, &self.appearance)).map(Event::Key)
+                    let key = click.as_mut()?.next_key(&ScreenPicture::of(&self.app, &self.appearance))?;
+                    Some(Event::Mouse(Mouse::Click(Hit::Key(key))))
                 })
             {
                 let next = self.handle(event, guard);

@@ -118,7 +118,11 @@ impl ActionFollower {
                 }
                 None => FollowOrder::Confirm(plan.confirmation.name.clone()),
             },
-            _ => FollowOrder::End(OrderEnd::Failed(Surprise::new("the action was cancelled"))),
+            // A key has closed or replaced its preview, which cancels no run.
+            state => {
+                self.has_begun = false;
+                self.begin(&state, situation)
+            }
         }
     }
 

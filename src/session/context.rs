@@ -33,8 +33,6 @@ pub(crate) enum SessionNews {
     RollingRunWanted,
     /// A drill has caused the fault with this caption.
     FaultCaused(String),
-    /// A drill or a rolling run can be confirmed.
-    RunReady,
 }
 
 /// The state shared by all parts of a session. Each part owns the rest of its state.

@@ -12,7 +12,7 @@ use crate::model::{NodeName, Text};
 use crate::sequence::follower::ActionFollower;
 use crate::sequence::mark::WRITE_LIMIT;
 use crate::sequence::rolling::order::PatchOrder;
-use crate::sequence::rolling::run::{PatchInput, PatchPhase, Patching, RollingOrder, StopWish};
+use crate::sequence::rolling::run::{PatchInput, Patching, RollingOrder, StopWish};
 use crate::session::Session;
 use crate::wire::RunId;
 
@@ -41,7 +41,8 @@ impl Session {
         self.patching.as_ref().map(|session| &session.script)
     }
 
-    pub(crate) fn is_patching(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_patching(&self) -> bool {
         self.patching().is_some_and(Patching::is_running)
     }
 
@@ -120,9 +121,6 @@ impl Session {
                 break;
             }
             self.changed = true;
-            if session.script.phase == PatchPhase::Ready {
-                self.context.announce(SessionNews::RunReady);
-            }
         }
         self.patching = Some(session);
     }

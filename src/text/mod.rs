@@ -8,6 +8,7 @@
 //! | `context.rs` | the cluster and the time that a page shows |
 //! | `labels.rs`, `copy_lines.rs` | the explanation and the tone of each state |
 //! | `line_edit.rs`, `key.rs` | a field of one line, and the keys that edit it |
+//! | `key_guard.rs` | whether a key is deliberate, or part of a text |
 //! | `clock.rs`, `ascii.rs` | times; replacements for signs |
 
 pub mod ascii;
@@ -17,6 +18,7 @@ pub mod clock;
 mod context;
 pub(crate) mod copy_lines;
 mod key;
+mod key_guard;
 pub(crate) mod labels;
 mod line;
 mod line_edit;
@@ -26,6 +28,9 @@ mod shorten;
 pub(crate) use builder::{CommandLayout, PageBuilder, columns, cut, cut_middle, padded};
 pub(crate) use context::PageContext;
 pub use key::Key;
+#[doc(hidden)]
+pub use key_guard::MOMENT;
+pub(crate) use key_guard::{ActKind, KeyGuard, KeyRole};
 pub use line::{Line, Page, Tone};
 pub use line_edit::LineEdit;
 pub(crate) use list::list_lines;

@@ -15,8 +15,12 @@ pub type WizardPlanFn = Arc<dyn Fn(&Spec, &Facts, &[Erasure]) -> Plan + Send + S
 /// An event.
 #[derive(Debug)]
 pub enum WizardEvent {
-    /// A key was pressed.
+    /// A key was pressed. What it starts, overwrites or ends happens at a tick, a moment later.
     Key(Key),
+    /// A program has sent a key. It is never part of a text, so it acts at once.
+    ScriptedKey(Key),
+    /// A click on a key, or a turn of the wheel.
+    Click(Key),
     /// The size of the terminal, in cells. The first event.
     Resize { columns: u16, rows: u16 },
     /// Time passed.

@@ -1,13 +1,13 @@
 //! The failover test in the wizard: its progress, and the keys that start and stop it.
 
 use super::Wizard;
-use super::event::WizardEffect;
+use super::acts::WizardAct;
 use super::picture::LiveCluster;
 use crate::app::App;
-use crate::provision::{FailoverTest, ProvisionSession};
+use crate::provision::FailoverTest;
 use crate::report::passed_lines;
 use crate::steps::Cancel;
-use crate::text::{Key, Line, LineEdit, Tone};
+use crate::text::{ActKind, Key, Line, LineEdit, Tone};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub(super) enum TestPageState {
@@ -91,7 +91,9 @@ impl Wizard {
     /// Handles a key on the page of the failover test.
     pub(super) fn test_key(&mut self, key: Key) {
         match (self.failover_test.state, key) {
-            (TestPageState::Running, Key::Esc) if self.cancel() == Cancel::No => self.quit(),
+            (TestPageState::Running, Key::Esc) if self.cancel() == Cancel::No => {
+                self.guard.request(WizardAct::Stop, ActKind::Stop)
+            }
             (TestPageState::Running, _) => {}
             (TestPageState::Confirming, Key::Enter) => self.confirm_test(),
             (TestPageState::Confirming, Key::Esc) => {
@@ -106,17 +108,17 @@ impl Wizard {
                 self.scroll = 0;
                 self.failover_test.state = TestPageState::Confirming;
             }
-            (_, Key::Enter) => self.effects.push(WizardEffect::Monitor),
-            (_, Key::Char('q')) => self.effects.push(WizardEffect::Quit),
+            (_, Key::Enter) => self.guard.request(WizardAct::Monitor, ActKind::Stop),
+            (_, Key::Char('q')) => self.guard.request(WizardAct::Quit, ActKind::Stop),
             _ => {}
         }
     }
 
     fn confirm_test(&mut self) {
-        if self.line.text().trim() != self.draft.name {
+        if self.line.text().trim() == self.draft.name {
+            self.guard.request(WizardAct::Test, ActKind::Name);
+        } else {
             self.notice = format!("type {} to start", self.draft.name);
-        } else if let Some(order) = self.session.as_mut().and_then(ProvisionSession::start_test) {
-            self.obey(order);
         }
     }
 }

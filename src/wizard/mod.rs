@@ -13,6 +13,7 @@
 //! - **There is one picture** (`picture`). The answers give its parts; the run and the failover test only set their
 //!   states.
 
+mod acts;
 mod answers;
 mod choices;
 #[doc(hidden)]
@@ -41,8 +42,9 @@ use crate::provision::draft::Draft;
 use crate::provision::spec::Spec;
 use crate::provision::survey::Survey;
 use crate::provision::{Erasure, Plan, ProvisionSession, SessionEvent, SessionStage, SpecError};
-use crate::text::{Key, LineEdit};
+use crate::text::{ActKind, Key, LineEdit};
 use crate::wire::Stamp;
+use acts::{WizardAct, WizardGuard};
 use answers::{complete, local_machines};
 use failover_test::{TestPageState, TestProgress};
 use fields::Field;
@@ -134,6 +136,7 @@ pub struct Wizard {
     output: RunOutput,
     failover_test: TestProgress,
     faults: Vec<FaultOffer>,
+    guard: WizardGuard,
     size: (u16, u16),
     now: Stamp,
     effects: Vec<event::WizardEffect>,
@@ -179,6 +182,7 @@ impl Wizard {
     ) -> Self {
         let saved = Some(draft.text());
         complete(&mut draft);
+        let guard = WizardGuard::new(if file.is_none() { DEMO_SPEED } else { 1 });
         Self {
             draft,
             answered,
@@ -206,6 +210,7 @@ impl Wizard {
             output: RunOutput::default(),
             failover_test: TestProgress::default(),
             faults: Vec::new(),
+            guard,
             size: (80, 24),
             now: Stamp::default(),
             effects: Vec::new(),
@@ -240,7 +245,12 @@ impl Wizard {
 
         self.now = now;
         match event {
-            WizardEvent::Key(key) => self.press(key),
+            WizardEvent::Key(key) => self.type_key(key),
+            WizardEvent::ScriptedKey(key) => self.take_scripted_key(key),
+            WizardEvent::Click(key) => {
+                self.press(key);
+                self.finish_click();
+            }
             WizardEvent::Resize { columns, rows } => self.size = (columns, rows),
             WizardEvent::Found(found) => {
                 self.on_found(&found);
@@ -262,7 +272,10 @@ impl Wizard {
                 self.session.take_if(|session| session.stage() == SessionStage::Rechecking);
                 self.notice = why;
             }
-            WizardEvent::Tick => self.update_session(SessionEvent::Tick),
+            WizardEvent::Tick => {
+                self.perform_due_act();
+                self.update_session(SessionEvent::Tick);
+            }
             WizardEvent::Read(facts) => {
                 self.output.remember(&facts);
                 self.update_session(SessionEvent::Read(facts));
@@ -276,11 +289,13 @@ impl Wizard {
                 self.update_session(SessionEvent::Ended { tag, exit, last });
             }
         }
+        self.follow_question();
         core::mem::take(&mut self.effects)
     }
 
     /// Puts pasted text into the open field. The end of a line separates values, and confirms nothing.
     pub(crate) fn paste(&mut self, text: &str) {
+        self.guard.note_paste();
         let text = text.trim().replace("\r\n", "\n");
         for letter in text.chars() {
             let key = if letter.is_control() { Key::Ctrl('j') } else { Key::Char(letter) };
@@ -298,18 +313,22 @@ impl Wizard {
 
     fn press(&mut self, key: Key) {
         self.notice.clear();
-        match (self.dialog.take(), key) {
-            (_, Key::Ctrl('c')) => self.quit(),
-            (Some(Dialog::Overwrite), Key::Char('y')) => self.save(true),
+        match (self.dialog, key) {
+            (_, Key::Ctrl('c')) => {
+                self.dialog = None;
+                self.quit();
+            }
+            (Some(Dialog::Overwrite), Key::Char('y')) => self.guard.request(WizardAct::Overwrite, ActKind::Answer),
             (Some(Dialog::Overwrite), _) => {
+                self.dialog = None;
                 self.saved = None;
                 self.notice =
                     format!("{} stays as it is: the answers are not saved", self.file.as_deref().unwrap_or_default());
             }
             (Some(Dialog::Faults), Key::Char(key)) if self.faults.iter().any(|fault| fault.key == key) => {
-                self.effects.push(event::WizardEffect::Inject(key));
+                self.guard.request(WizardAct::Inject(key), ActKind::Answer);
             }
-            (Some(Dialog::Faults), _) => {}
+            (Some(Dialog::Faults), _) => self.dialog = None,
             (None, Key::Char('!')) if self.is_demo() => self.dialog = Some(Dialog::Faults),
             (None, Key::Up | Key::Down | Key::PageUp | Key::PageDown) if self.page >= WizardPage::Review => {
                 self.scroll_by(key);
@@ -405,7 +424,7 @@ impl Wizard {
                 self.open(WizardPage::Review);
                 self.request_facts(AfterRead::Stay);
             }
-            Key::Esc | Key::Char('q') => self.quit(),
+            Key::Esc | Key::Char('q') => self.guard.request(WizardAct::Stop, ActKind::Stop),
             _ => {}
         }
     }

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use super::acts::WizardAct;
 use super::event::{Discovery, WizardEffect};
 use super::{AfterRead, TestPageState, TestProgress, Wizard, WizardPage};
 use crate::provision::spec::Spec;
@@ -9,12 +10,13 @@ use crate::provision::{
     ApplyOutcome, Facts, PlanFn, ProvisionSession, SessionEvent, SessionGoal, SessionOrder, SessionStage,
 };
 use crate::steps::Cancel;
-use crate::text::{Key, LineEdit};
+use crate::text::{ActKind, Key, LineEdit};
 
 impl Wizard {
     /// Handles a key on the review page.
     pub(super) fn review_key(&mut self, key: Key) {
         let is_refused = self.session.as_ref().is_none_or(|session| session.plan().is_refused());
+        let is_right = self.session.as_ref().is_some_and(|session| session.confirmation() == self.line.text().trim());
         match key {
             Key::Esc => self.go_back(),
             Key::Tab => {
@@ -23,6 +25,7 @@ impl Wizard {
             }
             Key::Enter if self.requested.is_some() => {}
             Key::Enter if is_refused => self.request_facts(AfterRead::Stay),
+            Key::Enter if is_right => self.guard.request(WizardAct::Build, ActKind::Name),
             Key::Enter => self.update_session(SessionEvent::Typed(self.line.text().to_owned())),
             key => {
                 self.line.press(key);

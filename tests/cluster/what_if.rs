@@ -78,6 +78,6 @@ pub(super) fn rolling(lab: &Lab) {
         screen.contains(&format!("{node}  done")) && screen.contains("✓ 1. safe to reboot")
     });
     // The other nodes are not needed.
-    operator.terminal.keys("x");
+    operator.terminal.deliberate_keys("x");
     assert_eq!(operator.audit().len(), 2, "{:?}", operator.audit());
 }

@@ -210,7 +210,7 @@ async fn read_only_offers_no_change_and_no_key_acts_on_a_hidden_row() {
 #[tokio::test(start_paused = true)]
 async fn denied_sections_are_named() {
     let session = &mut Session::start("two-nodes").await;
-    for effect in session.app.handle(Event::Key(Key::Char('o')), session.clock.now()) {
+    for effect in session.app.handle(Event::ScriptedKey(Key::Char('o')), session.clock.now()) {
         let Effect::Run { run, .. } = effect else { continue };
         let stderr = b"sudo: a password is required\n".to_vec();
         session.handle(Event::Ran { run, exit: Exit::Code(1), stdout: Vec::new(), stderr, nonce: None });

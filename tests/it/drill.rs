@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use hatui::app::event::Event;
-use hatui::app::{App, Key, KeyTarget, WantedClient};
+use hatui::app::{App, Key, WantedClient};
 use hatui::model::Text;
 use hatui::runtime::state::StateDir;
 use hatui::sequence::drill::DrillFault;
@@ -34,7 +34,7 @@ pub(crate) fn text(session: &mut Session) -> String {
     screen_text(&painted(&mut session.app, DARK, 120, 35))
 }
 
-async fn until_shown(session: &mut Session, wanted: &str) -> String {
+pub(crate) async fn until_shown(session: &mut Session, wanted: &str) -> String {
     for round in 0..400 {
         let screen = text(session);
         if screen.contains(wanted) {
@@ -74,12 +74,14 @@ pub(crate) async fn ask(session: &mut Session, key: char) -> String {
             break;
         }
     }
-    session
-        .until("a question that stands", Duration::from_secs(5), |app| {
-            app.screen_state().is_stable(KeyTarget::Box, app.now())
-        })
-        .await;
+    look(session).await;
     text(session)
+}
+
+/// Takes the second that a person needs for a new box.
+async fn look(session: &mut Session) {
+    let end = session.app.now() + Duration::from_secs(1);
+    session.until("the end of a look", Duration::from_secs(5), |app| app.now() >= end).await;
 }
 
 async fn cause(session: &mut Session, key: char) {
@@ -284,11 +286,7 @@ async fn node_that_a_killed_drill_has_left_off_is_offered_at_the_next_start() {
         offer.contains("power ha-node-1 on") && offer.contains("from: drill: cut the power of ha-node-1"),
         "{offer}"
     );
-    session
-        .until("an offer that stands", Duration::from_secs(5), |app| {
-            app.screen_state().is_stable(KeyTarget::Box, app.now())
-        })
-        .await;
+    look(&mut session).await;
     session.press(&[Key::Enter]);
     session.run_action("the power").await;
     session.until("an empty journal", Duration::from_mins(6), |app| app.journal_entries().is_empty()).await;

@@ -165,7 +165,7 @@ fn the_mouse_selects_in_each_panel_and_the_story_is_copied() {
         assert_shown(&mut app, "", wanted);
     }
     app.handle(Event::Mouse(Mouse::Wheel(ui::hits::hit(&app, &DARK, 5, 20), 3)), app.now());
-    let effects = app.handle(Event::Key(Key::Char('Y')), app.now());
+    let effects = app.handle(Event::ScriptedKey(Key::Char('Y')), app.now());
     assert!(
         matches!(&effects[..], [Effect::Copy(text)] if text.contains("ha-node-2 fenced ha-node-1 [")),
         "{effects:?}"

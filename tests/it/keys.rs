@@ -292,7 +292,7 @@ fn press_keys(app: &mut App, pressed: &str) -> (String, Vec<Effect>) {
     let mut effects = Vec::new();
     for key in keys(pressed) {
         let now = app.now();
-        effects = app.handle(Event::Key(key), now);
+        effects = app.handle(Event::ScriptedKey(key), now);
     }
     let screen = screen_text(&painted(app, APPEARANCE, 120, 40));
     (screen.split_whitespace().collect::<Vec<_>>().join(" "), effects)
@@ -326,7 +326,7 @@ fn a_terminal_that_is_too_small_takes_only_quit() {
         app.handle(Event::Resize { columns, rows }, now);
         let before = app.screen_state().clone();
         let clicks = [Hit::Footer(Command::Fence), Hit::Pane(Pane::Events, None)].map(Mouse::Click).map(Event::Mouse);
-        for event in keys("j2<enter>1<esc>:<tab>").into_iter().map(Event::Key).chain(clicks) {
+        for event in keys("j2<enter>1<esc>:<tab>").into_iter().map(Event::ScriptedKey).chain(clicks) {
             let effects = app.handle(event.clone(), now);
             assert!(
                 effects.is_empty() && *app.screen_state() == before,
@@ -334,7 +334,7 @@ fn a_terminal_that_is_too_small_takes_only_quit() {
                 app.screen_state()
             );
         }
-        assert_eq!(app.handle(Event::Key(Key::Char('q')), now), [Effect::Quit]);
+        assert_eq!(app.handle(Event::ScriptedKey(Key::Char('q')), now), [Effect::Quit]);
     }
 }
 
@@ -519,16 +519,19 @@ fn palette_keeps_chosen_entry_after_cluster_change() {
 }
 
 #[test]
-fn fault_key_is_ignored_for_1_s_after_menu_change() {
+fn fault_key_is_ignored_for_a_moment_after_menu_change() {
     let mut app = demo(LOST);
     press_keys(&mut app, "!");
-    let now = app.now();
+    let start = app.now();
+    let at = |seconds| start + Duration::from_secs(seconds);
     let offer = FaultOffer { key: 'k', words: "power off ha-node-2".into(), repairs: false };
-    app.handle(Event::Faults(vec![offer]), now);
-    let (screen, effects) = press_keys(&mut app, "k");
-    assert!(screen.contains("this box just appeared") && effects.is_empty(), "{effects:?}\n{screen}");
-    app.handle(Event::Tick, now + Duration::from_secs(1));
-    assert_eq!(press_keys(&mut app, "k").1, [Effect::Inject('k')]);
+    app.handle(Event::Faults(vec![offer]), at(1));
+    app.frame_drawn();
+    app.handle(Event::Key(Key::Char('k')), at(1));
+    assert_eq!(app.handle(Event::Tick, at(2)), []);
+    assert!(press_keys(&mut app, "").0.contains("this page just changed"));
+    app.handle(Event::Key(Key::Char('k')), at(2));
+    assert_eq!(app.handle(Event::Tick, at(3)), [Effect::Inject('k')]);
 }
 
 #[test]

@@ -230,7 +230,7 @@ async fn a_running_action_is_not_suspended() {
     let folder = Folder::new("suspend");
     let mut session = restarting(&folder).await;
     session.press(&[Key::Esc]);
-    let effects = session.app.handle(Event::Key(Key::Ctrl('z')), session.clock.now());
+    let effects = session.app.handle(Event::ScriptedKey(Key::Ctrl('z')), session.clock.now());
     assert!(!effects.contains(&Effect::Suspend));
     let notice = session.app.screen_state().notice.clone().unwrap_or_default();
     assert!(notice.starts_with("not suspended"), "{notice}");

@@ -27,7 +27,7 @@ fn press(app: &mut App, text: &str) -> Vec<Effect> {
     let now = app.now();
     let mut effects = Vec::new();
     for key in keys(text) {
-        effects = app.handle(Event::Key(key), now);
+        effects = app.handle(Event::ScriptedKey(key), now);
     }
     effects
 }

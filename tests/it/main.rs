@@ -66,6 +66,7 @@ mod stage_laws;
 mod standby;
 mod steps;
 mod support;
+mod text_is_harmless;
 mod times;
 mod two_operators;
 mod undo_conflicts;

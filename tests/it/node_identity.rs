@@ -224,15 +224,15 @@ fn members_can_be_monitored_but_remote_and_guest_nodes_cannot() {
     assert_eq!(findings.len(), 1, "{findings:?}");
     let mut app = App::new(ClusterKind::Real, None, &[], now).with_cluster(cluster);
     let mut typed = |text: &str| -> Vec<Effect> {
-        text.chars().map(Key::Char).flat_map(|key| app.handle(Event::Key(key), now)).collect()
+        text.chars().map(Key::Char).flat_map(|key| app.handle(Event::ScriptedKey(key), now)).collect()
     };
     typed(":watch");
     let offers: Vec<_> = completions(&app).into_iter().map(|offer| offer.words).collect();
     assert_eq!(offers.iter().filter(|text| text.starts_with("watch ")).collect::<Vec<_>>(), ["watch ha-node-2"]);
     let mut run_command = |text: &str| -> Vec<Effect> {
-        let mut effects = app.handle(Event::Key(Key::Esc), now);
-        effects.extend(text.chars().flat_map(|key| app.handle(Event::Key(Key::Char(key)), now)));
-        effects.extend(app.handle(Event::Key(Key::Enter), now));
+        let mut effects = app.handle(Event::ScriptedKey(Key::Esc), now);
+        effects.extend(text.chars().flat_map(|key| app.handle(Event::ScriptedKey(Key::Char(key)), now)));
+        effects.extend(app.handle(Event::ScriptedKey(Key::Enter), now));
         effects
     };
     assert_eq!(run_command(":watch far"), []);

@@ -66,7 +66,7 @@ fn drbd_without_pacemaker_has_its_menu() {
     let (cluster, now) = pair(without_status(ConnectionErrorKind::Missing, false));
     let mut app = App::new(ClusterKind::Real, None, &[], now).with_cluster(cluster);
     for key in ['3', 'd'] {
-        app.handle(Event::Key(Key::Char(key)), now);
+        app.handle(Event::ScriptedKey(Key::Char(key)), now);
     }
     assert!(
         matches!(app.screen_state().overlays.last(), Some(Overlay::Choose { .. })),

@@ -295,7 +295,7 @@ fn cleanup_fix_names_the_commands_of_hatui_and_pacemaker() {
     let mut app = App::new(ClusterKind::Real, None, &[], world.now).with_cluster(world.cluster.clone());
     app.preview_action(&intent);
     for key in [Key::Char('c'), Key::Down, Key::Down, Key::Enter] {
-        app.handle(Event::Key(key), world.now);
+        app.handle(Event::ScriptedKey(key), world.now);
     }
     let title = app.actions().current_action().and_then(|current| current.stage.plan()).map(|plan| plan.title.as_str());
     assert_eq!(title, Some("clean up failures of web-ip"));
@@ -444,7 +444,7 @@ fn a_plan_that_waits_for_its_confirmation_is_refused_if_the_situation_changes() 
     let effects = app.preview_action(&intent);
     fail_previews(&mut app, effects);
     for key in "ha-node-1".chars() {
-        app.handle(Event::Key(Key::Char(key)), now);
+        app.handle(Event::ScriptedKey(Key::Char(key)), now);
     }
     let stage = |app: &App| app.actions().current_action().map(|current| current.stage.clone());
     let ready = |app: &App| matches!(stage(app), Some(Stage::Ready { plan, .. }) if !plan.refused());
@@ -455,7 +455,7 @@ fn a_plan_that_waits_for_its_confirmation_is_refused_if_the_situation_changes() 
     assert_eq!(refusal.reasons[0].text, "ha-node-1 still reports to hatui: it is not powered off");
     // A key pressed now was meant for the previous page.
     for key in [Key::Enter, Key::Char('q')] {
-        app.handle(Event::Key(key), now);
+        app.handle(Event::ScriptedKey(key), now);
         assert!(matches!(stage(&app), Some(Stage::Refused { .. })), "{:?}", stage(&app));
     }
     // The node is lost again.
@@ -467,9 +467,9 @@ fn a_plan_that_waits_for_its_confirmation_is_refused_if_the_situation_changes() 
     let reason = current.refreshed.as_ref();
     assert!(reason.is_some_and(|reason| reason.contains("possible now")), "{reason:?}");
     // The refreshed plan cannot be confirmed for 1 s, so that the user can see it first.
-    app.handle(Event::Key(Key::Tab), now);
-    app.handle(Event::Key(Key::Enter), now + Duration::from_millis(999));
+    app.handle(Event::ScriptedKey(Key::Tab), now);
+    app.handle(Event::ScriptedKey(Key::Enter), now + Duration::from_millis(999));
     assert!(ready(&app), "{:?}", stage(&app));
-    app.handle(Event::Key(Key::Enter), now + Duration::from_secs(1));
+    app.handle(Event::ScriptedKey(Key::Enter), now + Duration::from_secs(1));
     assert!(matches!(stage(&app), Some(Stage::Running { .. })), "{:?}", stage(&app));
 }

@@ -90,7 +90,7 @@ async fn undo_of_a_deletion_restores_each_secret_and_stores_none() {
 fn screens_with(typed: &str, answer: fn(&str) -> Option<&'static str>) -> Vec<String> {
     let mut app = named("two nodes with DRBD 9, healthy").app();
     let now = app.now();
-    let events = keys(typed).into_iter().map(Event::Key).chain([Event::Tick]);
+    let events = keys(typed).into_iter().map(Event::ScriptedKey).chain([Event::Tick]);
     let mut effects: Vec<_> = events.flat_map(|event| app.handle(event, now)).collect();
     let mut screens = Vec::new();
     while let Some(effect) = effects.pop() {

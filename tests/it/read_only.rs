@@ -58,8 +58,8 @@ fn keys_palette_and_clicks_start_no_action() {
     for (command, key, word) in action_commands() {
         for pane in ['1', '2', '3', '6'] {
             let mut app = read_only();
-            send(&mut app, Event::Key(Key::Char(pane)));
-            let effects = send(&mut app, Event::Key(key));
+            send(&mut app, Event::ScriptedKey(Key::Char(pane)));
+            let effects = send(&mut app, Event::ScriptedKey(key));
             assert_refused(&mut app, &effects, word);
         }
         let mut app = read_only();
@@ -76,11 +76,11 @@ fn keys_palette_and_clicks_start_no_action() {
 
 fn run_in_palette(line: &str) -> (App, Vec<Effect>) {
     let mut app = read_only();
-    send(&mut app, Event::Key(Key::Char(':')));
+    send(&mut app, Event::ScriptedKey(Key::Char(':')));
     for c in line.chars() {
-        send(&mut app, Event::Key(Key::Char(c)));
+        send(&mut app, Event::ScriptedKey(Key::Char(c)));
     }
-    let effects = send(&mut app, Event::Key(Key::Enter));
+    let effects = send(&mut app, Event::ScriptedKey(Key::Enter));
     (app, effects)
 }
 
@@ -101,9 +101,9 @@ fn screen_hides_actions_and_shows_read_only() {
         assert!(!help.contains(entry.doc), "the help tells of {}", entry.word);
     }
     for start in ["", "res", "node sta", "fence", "take"] {
-        send(&mut app, Event::Key(Key::Char(':')));
+        send(&mut app, Event::ScriptedKey(Key::Char(':')));
         for c in start.chars() {
-            send(&mut app, Event::Key(Key::Char(c)));
+            send(&mut app, Event::ScriptedKey(Key::Char(c)));
         }
         let offered: Vec<String> = completions(&app).into_iter().map(|completion| completion.words).collect();
         let is_action = |label: &String| {
@@ -112,7 +112,7 @@ fn screen_hides_actions_and_shows_read_only() {
                 || label.contains("move")
         };
         assert!(!offered.iter().any(is_action), "{start}: {offered:?}");
-        send(&mut app, Event::Key(Key::Esc));
+        send(&mut app, Event::ScriptedKey(Key::Esc));
     }
 }
 

@@ -71,7 +71,7 @@ impl Session {
     fn keys(&mut self, keys: &str) {
         for key in keys.chars() {
             self.handle(Event::Faults(fault_offers(&self.demo.faults())));
-            self.handle(Event::Key(Key::Char(key)));
+            self.handle(Event::ScriptedKey(Key::Char(key)));
         }
     }
 

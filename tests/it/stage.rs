@@ -158,7 +158,7 @@ async fn other_keys_reach_no_hidden_row() {
 fn every_situation_shows_its_nodes_at_every_size() {
     for world in World::all() {
         let mut app = App::new(ClusterKind::Real, None, &[], world.now).with_cluster(world.cluster.clone());
-        app.handle(Event::Key(Key::Char('S')), world.now);
+        app.handle(Event::ScriptedKey(Key::Char('S')), world.now);
         for (columns, rows) in [(60, 16), (80, 24), (250, 70)] {
             let screen = screen_text(&painted(&mut app, ASCII, columns, rows));
             let picture: String = screen.lines().skip(2).collect();
@@ -182,7 +182,7 @@ fn five_nodes_are_one_row_and_more_are_tiles() {
             status.members.extend(more);
         });
         let mut app = App::new(ClusterKind::Real, None, &[], world.now).with_cluster(world.cluster.clone());
-        app.handle(Event::Key(Key::Char('S')), world.now);
+        app.handle(Event::ScriptedKey(Key::Char('S')), world.now);
         let screen = screen_text(&painted(&mut app, ASCII, 80, 24));
         assert_eq!(screen.matches("* online").count(), shown, "{screen}");
         assert_eq!(screen.contains(&format!("+{} more nodes", count - shown)), shown < count, "{screen}");

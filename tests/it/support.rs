@@ -9,4 +9,5 @@ pub(crate) mod provision_fixtures;
 pub(crate) mod replicated;
 pub(crate) mod scenes;
 pub(crate) mod situations;
+pub(crate) mod texts;
 pub(crate) mod world;

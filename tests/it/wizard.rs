@@ -1,6 +1,7 @@
 //! The wizard of `hatui provision`: keys and reports of machines in, screens and effects out.
 
 mod demo;
+mod text;
 mod tutorial;
 
 use std::collections::VecDeque;
@@ -87,7 +88,7 @@ impl Session {
 
     fn key(&mut self, key: Key) {
         self.enters += usize::from(key == Key::Enter);
-        self.handle(WizardEvent::Key(key));
+        self.handle(WizardEvent::ScriptedKey(key));
     }
 
     fn click(&mut self, text: &str) {
@@ -231,9 +232,9 @@ fn host_is_read_again_for_a_proposed_image_but_not_while_it_is_typed() {
         let mut wizard = Session::opened(true).wizard;
         let mut found = report(wizard.checked_spec().unwrap(), |_| {});
         found.images = vec!["noble-server-cloudimg-amd64.img".to_owned()];
-        wizard.handle(WizardEvent::Key(Key::Enter), NOW);
+        wizard.handle(WizardEvent::ScriptedKey(Key::Enter), NOW);
         if is_typing {
-            wizard.handle(WizardEvent::Key(Key::Char('x')), NOW);
+            wizard.handle(WizardEvent::ScriptedKey(Key::Char('x')), NOW);
         }
         let effects = wizard.handle(WizardEvent::Found(Box::new(found)), NOW);
         assert_eq!(matches!(effects[..], [WizardEffect::Read { .. }]), !is_typing);
@@ -448,7 +449,8 @@ fn a_failed_step_is_shown_and_the_rest_can_be_done_later() {
     session.golden("run-failed");
     // These keys come before the machines have answered.
     let keys = [Key::Enter, Key::Char('y'), Key::Char('e'), Key::Char('s')];
-    let effects: Vec<_> = keys.into_iter().flat_map(|key| session.wizard.handle(WizardEvent::Key(key), NOW)).collect();
+    let effects: Vec<_> =
+        keys.into_iter().flat_map(|key| session.wizard.handle(WizardEvent::ScriptedKey(key), NOW)).collect();
     assert!(session.shows("reading the machines") && !session.shows("steps"));
     let [WizardEffect::Read { spec, .. }] = effects.as_slice() else { panic!("{effects:?}") };
     session.handle(WizardEvent::Found(Box::new(report((**spec).clone(), |_| {}))));
@@ -591,7 +593,7 @@ fn refused_answer_is_not_saved_from_another_page() {
 #[test]
 fn list_that_is_opened_before_the_host_answers_changes_no_field() {
     let mut session = Session::opened(true);
-    let effects = session.wizard.handle(WizardEvent::Key(Key::Enter), NOW);
+    let effects = session.wizard.handle(WizardEvent::ScriptedKey(Key::Enter), NOW);
     let Some(WizardEffect::Read { spec, .. }) = effects.into_iter().last() else { panic!("the host is not read") };
     session.text(" deb");
     session.handle(WizardEvent::Found(Box::new(report(*spec, |_| {}))));

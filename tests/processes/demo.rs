@@ -28,7 +28,7 @@ fn a_failed_node_is_fenced_and_its_service_is_promoted_elsewhere() {
     let mut terminal = demo(140, 50, &[]);
     terminal.keys("!");
     terminal.wait_for("power off ha-node-1", 60);
-    terminal.keys("k");
+    terminal.deliberate_keys("k");
     terminal.wait_for("UNCLEAN", 60);
     terminal.wait("the promotion on ha-node-2", Duration::from_secs(30), |screen| {
         screen.lines().any(|line| line.contains("Promoted") && line.contains("ha-node-2"))
@@ -40,7 +40,11 @@ fn a_failed_node_is_fenced_and_its_service_is_promoted_elsewhere() {
 #[test]
 fn the_faults_are_known_before_the_first_key() {
     let mut terminal = Terminal::start(&[HATUI, "demo"], 140, 50, &[]);
-    terminal.keys("!d");
+    terminal.keys("!");
+    terminal.wait_for("Break or repair", 60);
+    assert!(!terminal.screen().contains("no faults available"));
+    terminal.wait_for("power off ha-node-1", 60);
+    terminal.deliberate_keys("d");
     terminal.wait_for("StandAlone", 60);
 }
 
@@ -65,7 +69,7 @@ fn keys_open_and_close_pages() {
         ("@", "hatui-watch"),
         ("1y", "raw output of ha-node-1"),
     ] {
-        terminal.keys(keys);
+        terminal.deliberate_keys(keys);
         terminal.wait_for(shown, 60);
         terminal.keys("q");
     }

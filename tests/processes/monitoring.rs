@@ -187,7 +187,7 @@ fn monitor_switches_to_another_cluster_and_obeys_its_entry() {
     terminal.wait_for("first", 30);
     terminal.keys("Cj");
     terminal.wait_for(">  second", 30);
-    terminal.keys("\r");
+    terminal.deliberate_keys("\r");
     terminal.wait("the other cluster", Duration::from_secs(30), |screen| {
         screen.starts_with(" second") && screen.contains("READ-ONLY")
     });

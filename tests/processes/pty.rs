@@ -107,7 +107,7 @@ fn action_is_finished_after_the_terminal_was_closed() {
     terminal.wait_for("HEALTHY", 60);
     terminal.keys(":resource restart web\r");
     terminal.wait_for("Run it", 60);
-    terminal.keys("\t\r");
+    terminal.deliberate_keys("\t\r");
     terminal.wait_for("If you cancel now", 60);
     terminal.keys("\x1b");
     terminal.wait("the page closed", LIMIT, |screen| !screen.contains("If you cancel now"));
@@ -182,7 +182,7 @@ fn a_panic_in_a_task_is_shown_and_hatui_keeps_running() {
     terminal.wait_for("per-node view", 60);
     terminal.keys("q");
     terminal.wait("the per-node view closed", LIMIT, |screen| screen.contains("HEALTHY") && screen.contains("Nodes"));
-    terminal.keys("q");
+    terminal.deliberate_keys("q");
     let (code, after) = assert_restored(terminal, "a panic in a task");
     assert_eq!(code, "0");
     assert_panic_report(&after);
@@ -230,7 +230,7 @@ fn ctrl_z_suspends_hatui_and_fg_resumes_it() {
             screen.contains("DEMO") && screen.contains("HEALTHY") && screen.contains("quit")
         });
     }
-    terminal.keys("q");
+    terminal.deliberate_keys("q");
     terminal.wait("the shell again", LIMIT, |screen| !screen.contains("DEMO") && screen.contains("ready> "));
     terminal.keys("stty -g; exit\r");
     assert_eq!(terminal.wait_for_exit(60), 0);

@@ -1,19 +1,18 @@
 //! Keys on the page of an action.
 
-use core::time::Duration;
-
+use crate::action::Danger;
 use crate::action::intent::Intent;
 use crate::action::plan::{ActionPlan, Undo};
 use crate::action::review::SummaryLevel;
-use crate::action::{Danger, Execution};
-use crate::app::KeyTarget;
+use crate::app::acts::{Act, MonitorGuard};
 use crate::app::command::{Command, KeyPage};
 use crate::app::screen::{Overlay, Screen};
+use crate::app::{App, KeyTarget};
 use crate::forecast::preview::Preview;
 use crate::session::actions::quit::QuitState;
 use crate::session::actions::{Actions, CurrentAction, Stage};
 use crate::session::context::SessionContext;
-use crate::text::{Key, LineEdit};
+use crate::text::{ActKind, Key, LineEdit};
 
 /// The keys that the page has at a stage.
 fn key_page(stage: &Stage) -> KeyPage {
@@ -26,9 +25,6 @@ fn key_page(stage: &Stage) -> KeyPage {
     }
 }
 
-/// Keyboards repeat a key that is held down sooner than this.
-const KEY_REPEAT: Duration = Duration::from_millis(700);
-
 fn loses_data(plan: &ActionPlan, preview: &Preview, context: &SessionContext) -> bool {
     let summary = preview.summary(plan, context.situation(), |_| None);
     summary.into_lines().iter().any(|line| line.level == SummaryLevel::LostData)
@@ -39,9 +35,36 @@ fn is_part_of_name(key: Key, stage: &Stage) -> bool {
     matches!((key, stage), (Key::Char(c), Stage::Ready { plan, .. }) if plan.confirmation.name.contains(c))
 }
 
+impl App {
+    /// Runs the previewed action, unless it loses data.
+    pub(in crate::app) fn say_yes(&mut self) {
+        let Some(current) = &mut self.session.actions.current else { return };
+        let Stage::Ready { plan, preview } = &current.stage else { return };
+        if loses_data(plan, preview, &self.session.context) {
+            current.chosen = true;
+            return self.session.context.notify("nothing was run: this loses data, so it also needs Enter");
+        }
+        self.run_confirmed();
+    }
+
+    pub(in crate::app) fn run_confirmed(&mut self) {
+        self.session.actions.confirm(&mut self.session.context);
+        // An action that was started on the stage runs there.
+        if let [.., Overlay::Stage, Overlay::Action { .. }] = self.screen.overlays.as_slice() {
+            self.screen.overlays.pop();
+        }
+    }
+}
+
 impl Actions {
     /// Handles a key; `false`: not handled, and the caller may only scroll with it.
-    pub(in crate::app) fn press(&mut self, key: Key, screen: &mut Screen, context: &mut SessionContext) -> bool {
+    pub(in crate::app) fn press(
+        &mut self,
+        key: Key,
+        screen: &mut Screen,
+        guard: &mut MonitorGuard,
+        context: &mut SessionContext,
+    ) -> bool {
         if self.type_secret(key, context) || self.is_too_soon(key, screen, context) {
             return true;
         }
@@ -58,25 +81,17 @@ impl Actions {
             }
             return true;
         }
-        let is_repeated = current.yes.refused_at.is_some_and(|at| context.now.since(at) < KEY_REPEAT);
         match &current.stage {
-            Stage::Ready { plan, preview } if !plan.refused() => match (plan.confirmation.danger, command) {
+            Stage::Ready { plan, .. } if !plan.refused() => match (plan.confirmation.danger, command) {
                 (_, Some(Command::Back)) => self.cancel_preview(screen, context),
                 (_, Some(Command::KeepConstraint)) => self.toggle_keep(context),
                 (Danger::Confirm, Some(Command::Toggle)) => current.chosen = !current.chosen,
-                (Danger::Confirm, Some(Command::ChooseRun)) if !current.yes.is_drawn || is_repeated => {
-                    (current.chosen, current.yes.refused_at) = (true, Some(context.now));
-                    context.notify("nothing was run: y was typed before the preview appeared");
-                }
-                (Danger::Confirm, Some(Command::ChooseRun)) if loses_data(plan, preview, context) => {
-                    current.chosen = true;
-                    context.notify("nothing was run: this loses data, so it also needs Enter");
-                }
-                (Danger::Confirm, Some(Command::ChooseRun)) => self.run_confirmed(screen, context),
+                (Danger::Confirm, Some(Command::ChooseRun)) => guard.request(Act::SayYes, ActKind::Answer),
                 (Danger::Confirm, Some(Command::Open)) if !current.chosen => self.cancel_preview(screen, context),
+                (Danger::Confirm, Some(Command::Open)) => guard.request(Act::RunAction, ActKind::Answer),
                 (Danger::Statement, Some(Command::Toggle)) => current.stated = !current.stated,
                 (_, Some(Command::Open)) if plan.confirmation.is_given(current.typed.text(), current.stated) => {
-                    self.run_confirmed(screen, context);
+                    guard.request(Act::RunAction, ActKind::Name);
                 }
                 (Danger::Statement, Some(Command::Open)) if !current.stated => {
                     context.notify("type the name and confirm the statement (Tab)");
@@ -96,7 +111,7 @@ impl Actions {
                 self.toggle_keep(context);
             }
             Stage::Running { .. } => match command {
-                Some(Command::Quit) if self.quit_state != QuitState::No => self.request_quit(None, context),
+                Some(Command::Quit) if self.quit_state != QuitState::No => guard.request(Act::Quit, ActKind::Stop),
                 Some(Command::Back | Command::Quit) => {
                     screen.overlays.pop();
                     context.notify("action still running (press a)");
@@ -109,13 +124,12 @@ impl Actions {
                     self.shows_commands = true;
                     current.is_unfolded = true;
                 }
-                Some(Command::Cancel) => self.advance(context, Execution::cancel),
+                Some(Command::Cancel) => guard.request(Act::CancelAction, ActKind::Stop),
                 _ => return false,
             },
             Stage::Previewing { .. }
                 if matches!(KeyPage::Preview.command(key), Some(Command::Open | Command::ChooseRun)) =>
             {
-                current.yes.refused_at = Some(context.now);
                 context.notify(format!("nothing was run: {} was typed before the preview appeared", key.label()));
             }
             stage => match (command, stage) {
@@ -170,14 +184,6 @@ impl Actions {
         let intent = Intent::Move { resource: resource.clone(), to: to.clone(), keep: !keep };
         let reason = refreshed.clone();
         self.replan(&intent, reason, LineEdit::default(), context);
-    }
-
-    fn run_confirmed(&mut self, screen: &mut Screen, context: &mut SessionContext) {
-        self.confirm(context);
-        // An action that was started on the stage runs there.
-        if let [.., Overlay::Stage, Overlay::Action { .. }] = screen.overlays.as_slice() {
-            screen.overlays.pop();
-        }
     }
 
     fn cancel_preview(&mut self, screen: &mut Screen, context: &mut SessionContext) {

@@ -18,25 +18,6 @@ pub use crate::session::actions::{CurrentAction, Offer, Stage};
 pub use status_line::StatusLine;
 
 impl App {
-    /// Whether the next frame is the first of a preview. The keys that wait to be read must be handled before it.
-    pub(crate) fn has_unseen_preview(&self) -> bool {
-        self.session
-            .actions
-            .current
-            .as_ref()
-            .is_some_and(|current| !current.yes.is_drawn && matches!(current.stage, Stage::Ready { .. }))
-    }
-
-    /// Notes that the present state is on the terminal.
-    #[doc(hidden)]
-    pub fn frame_drawn(&mut self) {
-        let screen = &self.screen;
-        if let Some(current) = &mut self.session.actions.current {
-            current.yes.is_drawn =
-                matches!(screen.overlays.last(), Some(Overlay::Action { .. })) && !screen.is_too_small();
-        }
-    }
-
     /// Plans an action and starts its preview.
     #[doc(hidden)]
     pub fn preview_action(&mut self, intent: &Intent) -> Vec<Effect> {

@@ -139,10 +139,12 @@ pub enum Effect {
 impl From<Event> for WorkingEvent {
     fn from(event: Event) -> Self {
         convert!(event, Event => Self:
-            Key(key), Mouse(mouse), Resize { columns, rows }, Tick, Contact(node, contact),
+            Mouse(mouse), Resize { columns, rows }, Tick, Contact(node, contact),
             FeedStarted { node, feed, nonce }, FeedBytes { node, feed, bytes }, FeedEnded { node, feed, exit },
             Ran { run, exit, stdout, stderr, nonce }, Logged(line), Faults(faults),
             Failed(message), Terminate;
+            // The releases never ask for a tick, so their keys cannot wait for one.
+            Event::Key(key) => Self::ScriptedKey(key),
             Event::Past { left, times } => Self::Past { left: convert_all(left), times })
     }
 }

@@ -41,7 +41,7 @@ impl From<working::Hit> for Hit {
             working::Hit::History(panel, row) => {
                 PANES.iter().find(|(own, _)| *own == panel).map_or(Self::Nothing, |(_, pane)| Self::Pane(*pane, row))
             }
-            working::Hit::Overlay | working::Hit::MenuEntry(_) => Self::Overlay,
+            working::Hit::Overlay | working::Hit::Key(_) | working::Hit::MenuEntry(_) => Self::Overlay,
             working::Hit::Footer(command) | working::Hit::Tab(command) => {
                 Command::of_working(command).map_or(Self::Nothing, Self::Footer)
             }

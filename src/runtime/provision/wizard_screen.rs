@@ -46,7 +46,7 @@ async fn event_loop(
             return Ok(ending);
         }
         if let Some(key) = click.as_mut().and_then(|click| click.next_key(&ScreenPicture::of_wizard(wizard))) {
-            event = WizardEvent::Key(key);
+            event = WizardEvent::Click(key);
             continue;
         }
         click = None;
@@ -68,10 +68,10 @@ async fn event_loop(
                     WizardEvent::Tick
                 }
                 Some(Ok(Raw::Mouse(mouse))) if wizard.page() >= WizardPage::Review && mouse.kind == ScrollUp => {
-                    WizardEvent::Key(Key::Up)
+                    WizardEvent::Click(Key::Up)
                 }
                 Some(Ok(Raw::Mouse(mouse))) if wizard.page() >= WizardPage::Review && mouse.kind == ScrollDown => {
-                    WizardEvent::Key(Key::Down)
+                    WizardEvent::Click(Key::Down)
                 }
                 Some(Ok(raw)) if let Some(at) = input::clicked_place(&raw) => {
                     click = Click::at(&ScreenPicture::of_wizard(wizard), at.x, at.y);

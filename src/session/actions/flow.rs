@@ -73,7 +73,6 @@ impl Actions {
             typed,
             stated: false,
             chosen: false,
-            yes: super::YesGuard::default(),
             refreshed: reason,
             is_unfolded,
             places_before: Placement::new(),
@@ -141,7 +140,6 @@ impl Actions {
             context.announce(SessionNews::ActionAdvanced);
         }
         current.stage = stage;
-        current.yes.is_drawn = false;
         current.record_places(context.situation());
     }
 

@@ -85,7 +85,6 @@ pub struct CurrentAction {
     pub stated: bool,
     /// The selected button: `true` is "Run it", `false` is "Cancel".
     pub chosen: bool,
-    pub(crate) yes: YesGuard,
     /// Why the preview was refreshed; `None`: it is the first one.
     pub refreshed: Option<Text>,
     /// Whether its page shows the exact commands.
@@ -94,15 +93,6 @@ pub struct CurrentAction {
     places_before: Placement,
     /// What has started, stopped or moved, once it is done.
     pub(crate) place_changes: Vec<PlaceChange>,
-}
-
-/// What keeps `y` from running a preview that nobody has seen.
-#[derive(Debug, Clone, Copy, Default)]
-pub(crate) struct YesGuard {
-    /// Whether the present stage has been on the terminal.
-    pub(crate) is_drawn: bool,
-    /// When `y` was last refused. One that follows at once comes from a key that is held down.
-    pub(crate) refused_at: Option<Stamp>,
 }
 
 /// The stage of an action.

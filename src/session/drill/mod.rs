@@ -132,7 +132,8 @@ impl Session {
     }
 
     /// Whether a confirmed drill has not ended, or still removes its records.
-    pub(crate) fn is_drilling(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_drilling(&self) -> bool {
         let writing = self.client().and_then(|client| client.writing.as_ref());
         self.drill().is_some_and(Drill::is_running) || writing.is_some_and(|writing| writing.removal.is_some())
     }
@@ -201,7 +202,6 @@ impl Session {
 
     pub(super) fn poll_drill(&mut self) {
         let Some(mut session) = self.drill.take() else { return };
-        let was_ready = session.drill.as_ref().is_some_and(Drill::is_ready);
         self.follow_task(&mut session);
         if session.drill.as_ref().is_some_and(|drill| drill.course.outcome.is_none()) {
             for question in devices::questions(self.context.situation()) {
@@ -235,9 +235,6 @@ impl Session {
         }
         let is_on_stage = session.is_on_stage;
         self.drill = Some(session);
-        if !was_ready && self.drill().is_some_and(Drill::is_ready) {
-            self.context.announce(SessionNews::RunReady);
-        }
         if !is_on_stage && outcome.is_some() && self.drill().is_some_and(|drill| drill.is_confirmed) {
             self.stop_writing();
         }

@@ -134,7 +134,8 @@ impl Wizard {
     pub fn notice(&self) -> String {
         if self.dialog == Some(Dialog::Overwrite) {
             let file = self.file.as_deref().unwrap_or_default();
-            return format!("{file} has other content. Overwrite it? y: yes, other keys: no");
+            let question = format!("{file} has other content. Overwrite it? y: yes, other keys: no");
+            return if self.notice.is_empty() { question } else { format!("{question} ({})", self.notice) };
         }
         self.notice.clone()
     }

@@ -97,8 +97,9 @@ pub struct Discovery {
 impl WizardEvent {
     pub(super) fn working(self) -> WorkingEvent {
         convert!(self, Self => WorkingEvent:
-            Key(key), Resize { columns, rows }, Tick, Read(facts), Said(tag, bytes), Ended { tag, exit, result, last },
+            Resize { columns, rows }, Tick, Read(facts), Said(tag, bytes), Ended { tag, exit, result, last },
             Proof { lines, is_over }, Differs, Faults(faults), Failed(why);
+            Self::Key(key) => WorkingEvent::ScriptedKey(key),
             Self::Found(found) => {
                 let Discovery { spec, facts, images } = *found;
                 WorkingEvent::Found(Box::new(WorkingDiscovery { spec: spec.working(), facts, images }))

@@ -14,6 +14,9 @@ const KEY_TIMEOUT: Duration = Duration::from_secs(40);
 /// The time limit for an action.
 pub const VERDICT_TIMEOUT: Duration = Duration::from_mins(1);
 
+/// The notice while a confirmation waits for further keys.
+const WAITING: &str = "unless another key follows";
+
 thread_local! {
     static FOLDERS: Cell<u32> = const { Cell::new(0) };
 }
@@ -97,6 +100,8 @@ impl Operator {
     /// Opens the menu of an action; returns the number of the entry with this label. Without a menu (empty label), returns
     /// the key itself.
     pub fn open_menu(&mut self, key: &str, label: &str) -> String {
+        // The keys that have selected the row must not make a word with this one.
+        self.terminal.pause();
         if label.is_empty() {
             return key.to_owned();
         }
@@ -125,32 +130,30 @@ impl Operator {
         loop {
             assert!(pressed < 10, "the preview is refreshed all the time:\n{}", self.terminal.screen());
             self.terminal.wait("a preview, or a running action", KEY_TIMEOUT, |screen| {
-                can_be_confirmed(screen) || pressed > 0 && !screen.contains(previewing)
+                can_be_confirmed(screen) || screen.contains(changed) || pressed > 0 && !screen.contains(previewing)
             });
+            let is_preview = |screen: &str| [cancel, choice, previewing].iter().any(|text| screen.contains(text));
             let screen = self.terminal.screen();
+            if screen.contains(changed) && is_preview(&screen) {
+                self.terminal.wait_for_stable_screen();
+                // Any key removes the notice.
+                self.press("\x0c", "no notice", |screen| !screen.contains(changed));
+                continue;
+            }
             if screen.contains(previewing) {
                 continue;
             }
-            if !can_be_confirmed(&screen) {
+            if !can_be_confirmed(&screen) && !is_preview(&screen) {
                 return;
             }
             assert!(!screen.contains(" to confirm: "), "it asks for a name:\n{screen}");
             if screen.contains(cancel) {
                 self.press("\t", "\"Run it\" selected, or another page", |screen| !screen.contains(cancel));
             }
+            self.terminal.pause();
             if self.terminal.screen().contains(choice) {
                 pressed += 1;
-                self.terminal.keys("\r");
-                self.terminal.wait("the effect of Enter", KEY_TIMEOUT, |screen| {
-                    !screen.contains(choice) || screen.contains(changed)
-                });
-                if self.terminal.screen().contains(changed) {
-                    self.terminal.wait_for_stable_screen();
-                    // Any key removes the notice.
-                    self.press("\t", "\"Cancel\" selected", |screen| {
-                        screen.contains(cancel) && !screen.contains(changed)
-                    });
-                }
+                self.press("\r", "the effect of Enter", |screen| !screen.contains(choice) || screen.contains(changed));
             }
         }
     }
@@ -163,14 +166,17 @@ impl Operator {
         // The preview can be refreshed at any time.
         for _ in 0..10 {
             self.terminal.wait_for_stable_screen();
-            let is_busy = |screen: &str| screen.contains("preview running") || screen.contains("check for changes");
+            let is_busy = |screen: &str| {
+                ["preview running", "check for changes", WAITING].iter().any(|text| screen.contains(text))
+            };
             self.terminal.wait("the preview, or the first step", VERDICT_TIMEOUT * 2, |screen| !is_busy(screen));
             let screen = self.terminal.screen();
             if !screen.contains(&prompt) || expected != typed && screen.contains("wrong name") {
                 return;
             }
             let erased = if screen.contains(&empty) { String::new() } else { "\x7f".repeat(expected.len()) };
-            self.terminal.keys(&if screen.contains(&filled) { "\r".to_owned() } else { format!("{erased}{typed}\r") });
+            let keys = if screen.contains(&filled) { "\r".to_owned() } else { format!("{erased}{typed}\r") };
+            self.terminal.deliberate_keys(&keys);
         }
         panic!("the preview is refreshed all the time:\n{}", self.terminal.screen());
     }

@@ -8,6 +8,9 @@ use std::time::{Duration, Instant};
 
 use portable_pty::{Child, CommandBuilder, MasterPty, PtySize, native_pty_system};
 
+/// Longer than the moment that hatui wants before a key that confirms, cancels or quits.
+const PAUSE: Duration = Duration::from_millis(700);
+
 /// A program on a terminal. Dropping it ends the program.
 pub struct Terminal {
     master: Box<dyn MasterPty + Send>,
@@ -96,6 +99,19 @@ impl Terminal {
     pub fn keys(&mut self, keys: &str) {
         self.writer.write_all(keys.as_bytes()).unwrap();
         self.writer.flush().unwrap();
+    }
+
+    /// Pauses as a person does, so that the next key is no part of a text.
+    ///
+    /// The screen must already show the effect of the last key. A busy hatui could else read both keys together.
+    pub fn pause(&self) {
+        thread::sleep(PAUSE);
+    }
+
+    /// Confirms, cancels or quits: sends keys after a [pause](Self::pause). No key may follow until their effect is seen.
+    pub fn deliberate_keys(&mut self, keys: &str) {
+        self.pause();
+        self.keys(keys);
     }
 
     /// Resizes the terminal.

@@ -51,7 +51,19 @@ impl Monitor {
     }
 
     async fn press(&mut self, key: Key) {
-        for effect in self.0.app.handle(Event::Key(key), self.0.clock.now()) {
+        self.send(Event::Key(key)).await;
+    }
+
+    /// Sends the tick that the last key waits for.
+    async fn wake(&mut self) {
+        if let Some(at) = self.0.app.wake_at() {
+            tokio::time::sleep(at.since(self.0.clock.now())).await;
+            self.send(Event::Tick).await;
+        }
+    }
+
+    async fn send(&mut self, event: Event) {
+        for effect in self.0.app.handle(event, self.0.clock.now()) {
             match effect {
                 Effect::Inject(fault) => self.0.demo.press(fault).unwrap(),
                 Effect::ReadHistory(..) => self.0.answer_history().await,
@@ -102,6 +114,7 @@ async fn each_step_of_the_tour_shows_what_it_promises() {
         for key in in_backticks(cells[1]).into_iter().flat_map(keys) {
             monitor.press(key).await;
         }
+        monitor.wake().await;
         monitor.wait_for(&in_backticks(cells[2])).await;
     }
     assert!(monitor.0.quit, "the tour does not end in the shell:\n{}", monitor.screen());

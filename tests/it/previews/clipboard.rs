@@ -24,7 +24,7 @@ fn previewed_app(command: &str) -> App {
 
 fn press(app: &mut App, key: Key) -> Vec<Effect> {
     let now = app.now();
-    app.handle(Event::Key(key), now)
+    app.handle(Event::ScriptedKey(key), now)
 }
 
 fn typed(app: &App) -> &str {

@@ -34,7 +34,7 @@ fn a_move_that_would_return_is_refused_unless_its_constraint_is_kept() {
     // A script cannot bypass the refusal.
     assert_eq!(app.confirm_action("g-web", true), []);
     let now = app.now();
-    let effects = app.handle(Event::Key(Key::Enter), now);
+    let effects = app.handle(Event::ScriptedKey(Key::Enter), now);
     answer_preview(&mut app, cluster, &effects, &[("simulate", "lease-moves")]);
     let plan = ready(&app);
     assert!(plan.intent == kept && !plan.refused(), "{:?}", plan.remarks);

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use hatui::action::Danger;
 use hatui::app::actions::Stage;
-use hatui::app::event::{Effect, Event, Mouse, NodeJob};
+use hatui::app::event::{Effect, Event, Hit, Mouse, NodeJob};
 use hatui::app::{App, ClusterKind, Key, KeyTarget};
 use hatui::model::{Freshness, NodeConnection};
 use hatui::observe::FeedOptions;
@@ -34,6 +34,8 @@ pub(crate) struct Session {
     pub(crate) state: StateDir,
     /// Whether hatui has quit.
     pub(crate) quit: bool,
+    /// How many changes and faults hatui has asked for.
+    pub(crate) changes: usize,
     pub(crate) own_answer: OwnAnswer,
     /// After this many runs, the preview program fails.
     pub(crate) previews_left: usize,
@@ -80,6 +82,7 @@ impl Session {
             clock,
             state,
             quit: false,
+            changes: 0,
             own_answer: Box::new(|_, _| None),
             previews_left: usize::MAX,
             held_previews: None,
@@ -149,6 +152,7 @@ impl Session {
     }
 
     pub(crate) fn perform(&mut self, effect: Effect) {
+        self.changes += usize::from(matches!(effect, Effect::Inject(_) | Effect::Run { job: NodeJob::Change(_), .. }));
         if let Effect::Run { run, node, job, .. } = &effect
             && let Some(output) = self.own_output(node, job)
         {
@@ -197,9 +201,10 @@ impl Session {
         String::from_utf8(run.await.unwrap().stdout).unwrap()
     }
 
+    /// Keys that act at once. `text_is_harmless.rs` types as people do.
     pub(crate) fn press(&mut self, keys: &[Key]) {
         for key in keys {
-            self.handle(Event::Key(*key));
+            self.handle(Event::ScriptedKey(*key));
         }
     }
 
@@ -210,7 +215,7 @@ impl Session {
             return self.handle(Event::Mouse(Mouse::Click(hit(&self.app, &appearance, column, row))));
         };
         while let Some(key) = click.next_key(&ScreenPicture::of(&self.app, &appearance)) {
-            self.press(&[key]);
+            self.handle(Event::Mouse(Mouse::Click(Hit::Key(key))));
         }
     }
 

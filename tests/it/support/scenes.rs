@@ -117,6 +117,6 @@ pub(crate) fn many(resources: usize) -> App {
 pub(crate) fn press(app: &mut App, keys: &[Key]) {
     for key in keys {
         let now = app.now();
-        app.handle(Event::Key(*key), now);
+        app.handle(Event::ScriptedKey(*key), now);
     }
 }

@@ -36,7 +36,7 @@ macro_rules! golden_text {
 
 fn press(app: &mut App, key: Key) -> Vec<Effect> {
     let now = app.now();
-    app.handle(Event::Key(key), now)
+    app.handle(Event::ScriptedKey(key), now)
 }
 
 fn sized_app(start: &str, (columns, rows): (u16, u16)) -> App {

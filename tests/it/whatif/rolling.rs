@@ -17,7 +17,7 @@ const THREE: &str = "three nodes, healthy";
 
 fn press(app: &mut App, key: Key) -> Vec<Effect> {
     let now = app.now();
-    app.handle(Event::Key(key), now)
+    app.handle(Event::ScriptedKey(key), now)
 }
 
 fn type_command(app: &mut App, command: &str) -> Vec<Effect> {

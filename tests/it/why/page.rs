@@ -53,7 +53,7 @@ fn press(app: &mut App, keys: &str) -> Vec<Effect> {
     let mut effects = Vec::new();
     for key in keys.chars() {
         let key = if key == '\n' { Key::Enter } else { Key::Char(key) };
-        effects = app.handle(Event::Key(key), now);
+        effects = app.handle(Event::ScriptedKey(key), now);
     }
     effects
 }

@@ -16,7 +16,7 @@ use crate::support::key_session::Session;
 
 pub(super) struct DemoSession {
     pub(super) wizard: Wizard,
-    runner: EffectRunner,
+    pub(super) runner: EffectRunner,
 }
 
 impl DemoSession {
@@ -26,7 +26,7 @@ impl DemoSession {
     }
 
     pub(super) fn key(&mut self, key: Key) -> Option<WizardEnding> {
-        self.runner.handle(&mut self.wizard, WizardEvent::Key(key))
+        self.runner.handle(&mut self.wizard, WizardEvent::ScriptedKey(key))
     }
 
     /// Types a text, in which a line break is Enter.

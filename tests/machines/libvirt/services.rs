@@ -112,13 +112,13 @@ fn build_web_site(host: &Host) {
         wizard.keys(keys);
     }
     follow(&wizard, &[REVIEW], Duration::from_mins(2));
-    wizard.keys("yes\r");
+    wizard.deliberate_keys("yes\r");
     follow(&wizard, &[TESTING], Duration::from_mins(30));
     // The whole test comes later, with all services.
     wizard.keys("\x03");
     follow(&wizard, &[DONE], Duration::from_mins(10));
     wizard.wait_for("The web site is at http://192.168.122.230/", 10);
-    wizard.keys("q");
+    wizard.deliberate_keys("q");
     wizard.wait_for_exit(60);
     let page = host.run(&["curl", "--silent", "--noproxy", "*", "http://192.168.122.230/"]);
     assert!(page.contains(&format!("<span id=\"node\">{}<", NODES[host.primary()].0)), "{page}");

@@ -80,15 +80,17 @@ fn build(host: &Host) {
     let mut wizard =
         if host.file().metadata().is_ok_and(|file| file.len() > 0) { host.open(&["provision"]) } else { answer(host) };
     follow(&wizard, &[REVIEW, "The cluster is as described"], Duration::from_mins(5));
-    wizard.keys("yes\r");
+    wizard.deliberate_keys("yes\r");
     follow(&wizard, &["Building the cluster", NEW_PLAN, DONE], Duration::from_mins(3));
     if wizard.screen().contains(NEW_PLAN) {
-        wizard.keys("yes\r");
+        wizard.deliberate_keys("yes\r");
     }
     follow(&wizard, &[TESTING, DONE], Duration::from_mins(45));
     // A build that was resumed does not start the test by itself.
     if wizard.screen().contains(DONE) {
-        wizard.keys("tmy_cluster\r");
+        wizard.keys("t");
+        wizard.wait_for("to start", 60);
+        wizard.deliberate_keys("my_cluster\r");
     }
     follow(&wizard, &["move the service to ha-node"], Duration::from_mins(10));
     wizard.keys("\x03");
@@ -96,7 +98,7 @@ fn build(host: &Host) {
     wizard.wait("the downtime of the move", Duration::from_secs(10), |screen| {
         screen.lines().any(|line| line.contains("move the service") && line.contains("down "))
     });
-    wizard.keys("q");
+    wizard.deliberate_keys("q");
     assert_eq!(wizard.wait_for_exit(60), 0);
 }
 

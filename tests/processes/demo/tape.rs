@@ -160,11 +160,11 @@ fn the_wizard_needs_only_enter_on_simulated_machines() {
         terminal.keys("\r");
     }
     terminal.wait_for("Type yes to start", 20);
-    terminal.keys("yes\r");
+    terminal.deliberate_keys("yes\r");
     terminal.wait_for("open the monitor", 240);
     let report = terminal.screen();
     assert!(report.contains("(Primary): down ") && report.contains("no record lost"), "{report}");
-    terminal.keys("\r");
+    terminal.deliberate_keys("\r");
     terminal.wait_for("HEALTHY", 20);
     terminal.wait_for("store-ip", 20);
     let monitor = terminal.screen();

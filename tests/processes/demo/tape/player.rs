@@ -135,7 +135,7 @@ fn clock() -> Instant {
 
 impl Player<'_> {
     fn sleep(&self, pause: Duration) {
-        // For viewers only; the next commands wait for text on the screen.
+        // For viewers; the next commands wait for text on the screen.
         if self.pace > 0 {
             thread::sleep(pause * self.pace);
         }
@@ -164,6 +164,8 @@ impl Player<'_> {
                     self.sleep(self.typing_speed);
                 }
             }
+            // hatui takes keys without a pause for a text.
+            Command::Sleep(_) if self.pace == 0 => self.terminal.pause(),
             Command::Sleep(pause) => self.sleep(*pause),
             Command::Wait { limit, pattern } => {
                 let what = format!("{}:{}: {:?}", self.name, step.line, step.command);

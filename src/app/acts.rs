@@ -1,0 +1,195 @@
+//! All that a key can change, cancel or end. A handler only requests it, and the guard of the keys decides (`text/key_guard.rs`).
+
+use super::command::{Command, KeyPage};
+use super::navigate::delta;
+use super::screen::Overlay;
+use super::{App, FaultOffer};
+use crate::action::Execution;
+use crate::sequence::drill::script::Drill;
+use crate::sequence::rolling::run::PatchPhase;
+use crate::session::actions::Stage;
+use crate::session::effect::Effect;
+use crate::text::{ActKind, Key, KeyGuard, KeyRole};
+use crate::wire::Stamp;
+
+pub(super) type MonitorGuard = KeyGuard<OpenQuestion, Act>;
+
+/// What only a deliberate key does.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Act {
+    /// `y` on a preview.
+    SayYes,
+    RunAction,
+    CancelAction,
+    RunDrill,
+    CancelDrill,
+    RunPatching,
+    CancelRolling,
+    SkipNode,
+    /// The fault of the demo that has this key.
+    Inject(char),
+    SwitchCluster,
+    Quit,
+}
+
+/// The page on top, if it can be confirmed now or soon. When this value changes, the page must be seen again.
+#[derive(Debug, PartialEq, Eq)]
+pub(super) enum OpenQuestion {
+    /// Its preview is running.
+    Coming,
+    /// The number of the plan.
+    Action(u64),
+    Run,
+    Faults(Vec<FaultOffer>),
+}
+
+impl App {
+    /// Handles a key of the keyboard.
+    pub(super) fn type_key(&mut self, key: Key) {
+        let is_stray = self.is_stray(key);
+        let depth = self.screen_state().overlays.len();
+        let was_in_field = self.is_in_field();
+        self.press(key);
+        let role = if was_in_field || self.is_in_field() {
+            KeyRole::Field
+        } else if is_stray && self.screen_state().overlays.len() == depth {
+            KeyRole::Stray
+        } else {
+            KeyRole::Command
+        };
+        if let Some(notice) = self.guard.judge_key(key, role, self.session.now()) {
+            self.session.context.notify(notice);
+        }
+    }
+
+    /// Handles a key of a program, which acts at once.
+    pub(super) fn take_scripted_key(&mut self, key: Key) {
+        self.press(key);
+        match self.guard.take_unjudged() {
+            // A program with its own loop may pass on what a person types.
+            Some(Act::SayYes) if !self.guard.is_drawn() => {
+                self.session.context.notify("nothing was run: y was typed before the preview appeared");
+            }
+            Some(act) => self.perform(act),
+            None => {}
+        }
+    }
+
+    /// Does what the click that was just handled has requested.
+    pub(super) fn finish_click(&mut self) {
+        match self.guard.judge_click(self.session.now()) {
+            Ok(Some(act)) => self.perform(act),
+            Ok(None) => {}
+            Err(notice) => self.session.context.notify(notice),
+        }
+    }
+
+    /// When the app needs a tick, because a key takes effect then.
+    #[doc(hidden)]
+    pub fn wake_at(&self) -> Option<Stamp> {
+        self.guard.due_at()
+    }
+
+    pub(super) fn perform_due_act(&mut self) {
+        if let Some(act) = self.guard.take_due(self.session.now()) {
+            self.screen.notice = None;
+            self.perform(act);
+        }
+    }
+
+    /// Notes that the present state is on the terminal.
+    #[doc(hidden)]
+    pub fn frame_drawn(&mut self) {
+        self.guard.mark_drawn(self.session.now());
+    }
+
+    /// Tells the guard which question is open.
+    pub(super) fn follow_question(&mut self) {
+        if let Some(notice) = self.guard.follow(self.open_question()) {
+            self.screen.notice = Some(notice);
+        }
+    }
+
+    fn open_question(&self) -> Option<OpenQuestion> {
+        let screen = self.screen_state();
+        let of_drill = |drill: &Drill| if drill.is_ready() { OpenQuestion::Run } else { OpenQuestion::Coming };
+        let question = match screen.overlays.last()? {
+            Overlay::Action { .. } => match self.actions().current_action()?.stage {
+                Stage::Ready { .. } => OpenQuestion::Action(self.actions().plan_number()),
+                Stage::Previewing { .. } | Stage::Refused { .. } => OpenQuestion::Coming,
+                Stage::Running { .. } | Stage::Over { .. } => return None,
+            },
+            Overlay::Rolling { .. } => match self.patching()?.phase {
+                PatchPhase::Ready => OpenQuestion::Run,
+                PatchPhase::Reading | PatchPhase::Previewing => OpenQuestion::Coming,
+                _ => return None,
+            },
+            Overlay::Drill { .. } => of_drill(self.drill().filter(|drill| !drill.is_confirmed)?),
+            Overlay::Faults if self.is_drill_on_stage() => of_drill(self.unconfirmed_drill()?),
+            Overlay::Faults => OpenQuestion::Faults(self.faults.clone()),
+            _ => return None,
+        };
+        Some(if screen.is_too_small() { OpenQuestion::Coming } else { question })
+    }
+
+    /// Whether letters are no commands now. In the list of a form, they find a choice.
+    fn is_in_field(&self) -> bool {
+        let has_form = matches!(self.screen_state().overlays.last(), Some(Overlay::Config | Overlay::Drill { .. }));
+        self.is_typing() || (has_form && !self.can_navigate())
+    }
+
+    /// Whether a question is open, and this is a character that it has no use for.
+    fn is_stray(&self, key: Key) -> bool {
+        let Key::Char(letter) = key else { return false };
+        let page = match (self.open_question(), self.screen_state().overlays.last()) {
+            (None, _) => return false,
+            (Some(OpenQuestion::Faults(faults)), _) if faults.iter().any(|offer| offer.key == letter) => return false,
+            (_, Some(Overlay::Action { .. })) => KeyPage::Preview,
+            (_, Some(Overlay::Rolling { .. })) => KeyPage::Rolling,
+            (Some(OpenQuestion::Run | OpenQuestion::Coming), _) if letter == 'y' => return false,
+            _ => KeyPage::Faults,
+        };
+        let only_looks = Command::of_key(key).is_some_and(|command| {
+            delta(command, 1).is_some() || matches!(command, Command::Copy | Command::Help | Command::Quit)
+        });
+        page.command(key).is_none() && !only_looks
+    }
+
+    /// Requests an act that cancels or ends something.
+    pub(super) fn request_stop(&mut self, act: Act) {
+        self.guard.request(act, ActKind::Stop);
+    }
+
+    fn perform(&mut self, act: Act) {
+        match act {
+            Act::SayYes => self.say_yes(),
+            Act::RunAction => self.run_confirmed(),
+            Act::CancelAction => self.session.actions.advance(&mut self.session.context, Execution::cancel),
+            Act::RunDrill if self.is_drill_on_stage() => {
+                self.screen.overlays.pop();
+                self.confirm_drill();
+                self.announce_fault("Checking the cluster once more".to_owned(), false);
+            }
+            Act::RunDrill => {
+                self.paused = None;
+                self.confirm_drill();
+                self.screen.open(Overlay::Drill { scroll: 0 });
+            }
+            Act::CancelDrill => self.cancel_drill(),
+            Act::RunPatching => self.confirm_patching(),
+            Act::CancelRolling => self.cancel_rolling(),
+            Act::SkipNode => self.skip_node(),
+            Act::Inject(key) => self.inject(key),
+            Act::SwitchCluster => self.switch_cluster(),
+            Act::Quit => self.request_quit(),
+        }
+    }
+
+    fn inject(&mut self, key: char) {
+        self.screen.overlays.pop();
+        self.session.context.effects.push(Effect::Inject(key));
+        if let Some(offer) = self.faults.iter().find(|offer| offer.key == key) {
+            self.announce_fault(crate::model::units::capitalized(&offer.words), offer.repairs);
+        }
+    }
+}

@@ -1,0 +1,311 @@
+//! Text that is typed into the monitor changes, cancels and ends nothing; deliberate keys do.
+
+use std::time::Duration;
+
+use hatui::action::Outcome;
+use hatui::app::actions::Stage;
+use hatui::app::event::Event;
+use hatui::app::{App, Key};
+use hatui::runtime::fault_offers;
+use hatui::text::MOMENT;
+use hatui_test_harness::seeds;
+
+use crate::config_pages::type_keys;
+use crate::navigation::first_screen;
+use crate::support::key_session::{Session, stage};
+use crate::support::texts::{Keystroke, TEXTS, Typist, evenly};
+use crate::{drill, patching};
+
+const LOOK: Duration = Duration::from_secs(2);
+const LIMIT: Duration = Duration::from_mins(15);
+
+/// The keys that lead from the overview to each pane, page and dialog.
+const WAYS: [&str; 36] = [
+    "1",
+    "2",
+    "3",
+    "4",
+    "5",
+    "6",
+    "2\n",
+    "S",
+    "W",
+    "b",
+    "B",
+    "o",
+    "oE",
+    "o+",
+    "H",
+    "L",
+    "Z",
+    "T",
+    "e",
+    "v",
+    "y",
+    "@",
+    "w",
+    "D",
+    "?",
+    "M",
+    "/",
+    ":",
+    "!",
+    "V",
+    "R",
+    "1F",
+    "1F1",
+    "1s",
+    "1s\t",
+    ":cluster rolling -- true\n",
+];
+
+async fn demo() -> Session {
+    let mut session = first_screen().await;
+    session.handle(Event::Resize { columns: 120, rows: 35 });
+    session.handle(Event::Faults(fault_offers(&session.demo.faults())));
+    session
+}
+
+/// Lets time pass as the runtime does: with a frame, and with the tick that the app asks for.
+async fn wait(session: &mut Session, time: Duration) {
+    let end = session.clock.now() + time;
+    session.app.frame_drawn();
+    if let Some(at) = session.app.wake_at().filter(|at| *at < end) {
+        session.pass(at.since(session.clock.now())).await;
+    }
+    session.pass(end.since(session.clock.now())).await;
+    session.app.frame_drawn();
+}
+
+async fn type_text(session: &mut Session, text: &[Keystroke]) {
+    for stroke in text {
+        session.handle(Event::Key(stroke.key));
+        wait(session, stroke.gap).await;
+    }
+}
+
+/// Types quickly, and then looks at the screen.
+async fn type_and_look(session: &mut Session, text: &str) {
+    type_text(session, &evenly(text, 100)).await;
+    look(session).await;
+}
+
+async fn look(session: &mut Session) {
+    wait(session, LOOK).await;
+    wait(session, MOMENT).await;
+}
+
+/// Closes whatever a text has opened, and takes a way from the overview.
+async fn go(session: &mut Session, way: &str) {
+    session.press(&[Key::Esc; 8]);
+    if session.app.paused_since().is_some() {
+        type_keys(session, "P");
+    }
+    for key in way.split_inclusive(|key| !way.starts_with(':') || key == '\n') {
+        if key == "\t" {
+            session.press(&[Key::Tab]);
+        } else {
+            type_keys(session, key);
+        }
+        wait(session, MOMENT * 2).await;
+    }
+    wait(session, MOMENT).await;
+}
+
+async fn assert_harmless(session: &mut Session, way: &str, text: &[Keystroke]) {
+    go(session, way).await;
+    type_text(session, text).await;
+    wait(session, MOMENT * 2).await;
+    let has_begun = is_running(&session.app) || session.app.is_drilling() || session.app.is_patching();
+    assert!(!session.quit && session.changes == 0 && !has_begun, "after {way:?}: {text:?}");
+}
+
+fn is_running(app: &App) -> bool {
+    matches!(stage(app), Some(Stage::Running { .. }))
+}
+
+fn notice(session: &Session) -> &str {
+    session.app.screen_state().notice.as_deref().unwrap_or_default()
+}
+
+#[tokio::test(start_paused = true)]
+async fn known_texts_change_nothing_on_the_overview_or_in_a_preview() {
+    let session = &mut demo().await;
+    for (text, gap) in TEXTS.into_iter().zip([50, 150, 500].into_iter().cycle()) {
+        for way in ["1", "1s"] {
+            assert_harmless(session, way, &evenly(text, gap)).await;
+        }
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn random_texts_change_nothing_on_any_page() {
+    for seed in seeds(1) {
+        let mut typist = Typist::new(seed);
+        let session = &mut demo().await;
+        for way in WAYS {
+            for _ in 0..3 {
+                assert_harmless(session, way, &typist.text()).await;
+            }
+        }
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn texts_cancel_no_running_action() {
+    for seed in seeds(2) {
+        let mut typist = Typist::new(seed);
+        let session = &mut demo().await;
+        type_and_look(session, "f").await;
+        type_text(session, &evenly("y", 700)).await;
+        assert!(is_running(&session.app));
+        let mut text = [evenly("xargs qq", 50), typist.text(), typist.text(), evenly("x", 50)].concat().into_iter();
+        while let Some(stroke) = text.next().filter(|_| is_running(&session.app)) {
+            type_text(session, &[stroke]).await;
+        }
+        session.until("the verdict", LIMIT, |app| !is_running(app)).await;
+        assert!(matches!(stage(&session.app), Some(Stage::Over { verdict, .. }) if verdict.outcome == Outcome::Done));
+        assert!(!session.quit);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn texts_stop_no_rolling_run() {
+    for seed in seeds(1) {
+        let mut typist = Typist::new(seed);
+        let session = &mut demo().await;
+        type_and_look(session, ":cluster rolling -- true\n").await;
+        session.until("the preview", LIMIT, |app| patching::page(app).contains("confirms all steps")).await;
+        look(session).await;
+        type_text(session, &evenly("y", 700)).await;
+        assert!(session.app.is_patching());
+
+        // A text replaces the preview of an action of the run.
+        session.held_previews = Some(Vec::new());
+        wait(session, MOMENT).await;
+        while !matches!(stage(&session.app), Some(Stage::Previewing { .. })) {
+            for effect in session.held_previews.take().unwrap() {
+                session.perform(effect);
+            }
+            session.held_previews = Some(Vec::new());
+            wait(session, Duration::from_millis(100)).await;
+            assert!(session.app.is_patching());
+        }
+        type_text(session, &evenly("ready\n", 50)).await;
+        for effect in session.held_previews.take().unwrap() {
+            session.perform(effect);
+        }
+
+        let mut page = patching::page(&session.app);
+        'run: while session.app.is_patching() {
+            go(session, "").await;
+            if session.app.is_patching() {
+                type_keys(session, "R");
+            }
+            for stroke in typist.text() {
+                page = patching::page(&session.app);
+                // Once the run has ended, a letter can replace its page.
+                if !session.app.is_patching() {
+                    break 'run;
+                }
+                type_text(session, &[stroke]).await;
+            }
+            page = patching::page(&session.app);
+        }
+        assert!(page.contains("done: the cluster is whole") && !session.quit, "{page}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn texts_cause_no_fault_on_the_stage_of_a_drill() {
+    for seed in seeds(1) {
+        let mut typist = Typist::new(seed);
+        let session = &mut drill::begin_drill(Session::start("two-nodes").await, &[]).await;
+        for way in ["S", "S!", "S!k"].repeat(5) {
+            assert_harmless(session, way, &typist.text()).await;
+        }
+        go(session, "S!k").await;
+        drill::until_shown(session, "y do it").await;
+        look(session).await;
+        type_and_look(session, "y").await;
+        assert!(session.app.is_drilling(), "{}", drill::text(session));
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn texts_stop_no_drill() {
+    let mut typist = Typist::new(seeds(1).start);
+    let session = &mut demo().await;
+    type_and_look(session, ":drill --only move\n").await;
+    drill::until_shown(session, "to confirm").await;
+    look(session).await;
+    type_text(session, &evenly("test\n", 100)).await;
+    wait(session, MOMENT).await;
+    assert!(session.app.is_drilling(), "{}", drill::text(session));
+    type_text(session, &[evenly("xargs x", 50), typist.text()].concat()).await;
+    go(session, "").await;
+    session.until("the end of the drill", LIMIT, |app| !app.is_drilling()).await;
+    type_keys(session, "V");
+    assert!(drill::text(session).contains("✓ move") && !session.quit, "{}", drill::text(session));
+}
+
+#[tokio::test(start_paused = true)]
+async fn deliberate_keys_run_an_action_a_moment_after_the_last_one() {
+    for (opening, confirming) in
+        [("s", "y"), ("1s", "\t\n"), ("M\n", "y"), (":node standby ha-node-2\n", "y"), ("F1", "ha-node-1\n")]
+    {
+        let session = &mut demo().await;
+        type_and_look(session, opening).await;
+        type_text(session, &evenly(confirming, 100)).await;
+        assert!(!is_running(&session.app), "{opening}");
+        wait(session, MOMENT).await;
+        assert!(is_running(&session.app), "{opening}: {}", notice(session));
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_preview_that_text_has_opened_or_reached_needs_a_second_y() {
+    for texts in [&["ls"][..], &["sudo"], &["s", "u"]] {
+        let session = &mut demo().await;
+        for text in texts {
+            type_and_look(session, text).await;
+        }
+        assert!(texts == ["ls"] || notice(session).starts_with("this is not a shell"), "{}", notice(session));
+        for key in ["\t", "\n", "\n", "y"] {
+            type_and_look(session, key).await;
+        }
+        assert!(notice(session).ends_with("press y again") && session.changes == 0, "{}", notice(session));
+        type_text(session, &evenly("y", 700)).await;
+        assert!(is_running(&session.app));
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_preview_must_be_seen_and_must_stay() {
+    let session = &mut demo().await;
+    session.handle(Event::Key(Key::Char('s')));
+    session.pass(LOOK).await;
+    type_and_look(session, "y").await;
+    assert!(notice(session).contains("just changed"), "it was never drawn: {}", notice(session));
+
+    session.handle(Event::Key(Key::Char('y')));
+    session.handle(Event::Failed("a box covers the preview".into()));
+    look(session).await;
+    assert_eq!(session.changes, 0);
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_single_key_cancels_or_quits_and_ctrl_c_does_not_wait() {
+    let session = &mut demo().await;
+    type_and_look(session, "f").await;
+    type_text(session, &evenly("yx", 700)).await;
+    session.until("the verdict", LIMIT, |app| !is_running(app)).await;
+    assert!(matches!(stage(&session.app), Some(Stage::Over { verdict, .. }) if verdict.outcome != Outcome::Done));
+    type_and_look(session, "⎋q").await;
+    assert!(session.quit);
+
+    let session = &mut demo().await;
+    type_text(session, &evenly("quit", 50)).await;
+    session.handle(Event::Key(Key::Ctrl('c')));
+    assert!(session.quit);
+}
