@@ -1,6 +1,9 @@
 //! What happens to a session and its screen: plain data, so that tests need no terminal, clock or connection.
 
+use core::ops::Range;
+
 use super::command::Command;
+pub use super::form::FormSpot;
 pub use super::history::HistoryPanel;
 use super::{HistoryState, Pane};
 use crate::action::journal::JournalEntry;
@@ -121,10 +124,31 @@ pub enum Hit {
     Tab(Command),
     /// A key that a page or a box shows, or its button.
     Key(Key),
-    /// An entry of the menu.
-    MenuEntry(usize),
+    /// An entry of the list on top, or one of several buttons that have no key.
+    Entry(usize),
+    /// A field of a form, or one of its choices.
+    Form(FormSpot),
     /// Nothing that can be clicked.
     Nothing,
+}
+
+/// A part of some lines that takes a click.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct LineHit {
+    pub(crate) line: usize,
+    pub(crate) columns: Range<usize>,
+    pub(crate) hit: Hit,
+}
+
+impl LineHit {
+    pub(crate) fn whole(line: usize, hit: Hit) -> Self {
+        Self { line, columns: 0..usize::MAX, hit }
+    }
+
+    /// The same, after so many lines were put above it.
+    pub(crate) fn below(self, lines: usize) -> Self {
+        Self { line: self.line + lines, ..self }
+    }
 }
 
 /// A fault or repair that the demo offers.

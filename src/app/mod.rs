@@ -12,7 +12,7 @@
 //!   The story is a list of rows (`crate::pages::history`) that the screen, text and Markdown share.
 //! - **The footer asks the planner** (`footer`), so it has no rules of its own about what is refused. It keeps the answers
 //!   until the cluster changes. The menu asks when it opens.
-//! - **The app needs no layout of the overview.** The pure `ui::hits::hit` converts a mouse position to a pane and row.
+//! - **The app needs no layout of the overview.** Drawing records what is where, so a mouse event names its target.
 //!   ASCII is a translation of the finished screen.
 //! - **Text is harmless.** A key that changes, cancels or ends something only requests an `Act` (`acts.rs`).
 //! - **Pasted text is no keys** (`paste.rs`). In a field, `runtime/unmarked_paste.rs` recognises lines on a terminal

@@ -3,6 +3,7 @@
 use super::event::{Hit, Mouse};
 use super::screen::Overlay;
 use super::{App, KeyTarget};
+use crate::session::QueryKind;
 use crate::text::Key;
 
 impl App {
@@ -19,7 +20,8 @@ impl App {
             }
             Mouse::Click(Hit::Key(key)) => self.press(key),
             Mouse::Click(Hit::Tab(view)) => self.switch_view(view),
-            Mouse::Click(Hit::MenuEntry(index)) => self.run_menu_entry(index),
+            Mouse::Click(Hit::Entry(index)) => self.click_entry(index),
+            Mouse::Click(Hit::Form(spot)) if self.is_config_on_top() => self.click_form(spot),
             Mouse::Wheel(_, delta) if let Some(Overlay::Menu(menu)) = self.screen.overlays.last_mut() => {
                 menu.move_by(delta.into());
             }
@@ -32,10 +34,12 @@ impl App {
                 }
             }
             Mouse::Wheel(Hit::Pane(pane, _), delta) => self.move_selection(pane, isize::from(delta)),
-            Mouse::Wheel(Hit::Overlay, delta) if self.is_config_on_top() => {
+            Mouse::Wheel(Hit::Overlay | Hit::Key(_) | Hit::Entry(_) | Hit::Form(_), delta)
+                if self.is_config_on_top() =>
+            {
                 self.scroll_config(isize::from(delta));
             }
-            Mouse::Wheel(Hit::Overlay, delta) => {
+            Mouse::Wheel(Hit::Overlay | Hit::Key(_) | Hit::Entry(_), delta) => {
                 self.scroll_overlay(isize::from(delta), self.scroll_range().last);
             }
             // A click beside a list closes it. A preview stays, because it has its own button for that.
@@ -47,7 +51,34 @@ impl App {
             {
                 self.press(Key::Esc);
             }
-            Mouse::Click(Hit::Overlay | Hit::Nothing) | Mouse::Wheel(..) => {}
+            Mouse::Click(Hit::Overlay | Hit::Form(_) | Hit::Nothing) | Mouse::Wheel(..) => {}
         }
+    }
+
+    /// Selects an entry and presses Enter. On a page, where one reads beside the selection, the first click only selects.
+    fn click_entry(&mut self, index: usize) {
+        let cases = self.session.queries.of(QueryKind::Matrix).map_or(0, |query| query.matrix.rows().len());
+        match self.screen.overlays.last_mut() {
+            Some(Overlay::Menu(_)) => return self.run_menu_entry(index),
+            Some(Overlay::Config) => return self.click_config_row(index),
+            Some(Overlay::Choose { offers, chosen, .. }) if index < offers.len() => *chosen = index,
+            Some(Overlay::Palette { offered, chosen, .. }) if index < offered.len() => *chosen = Some(index),
+            Some(Overlay::Matrix { chosen, .. }) if index < cases => {
+                if core::mem::replace(chosen, index) != index {
+                    return;
+                }
+            }
+            Some(Overlay::Copies { name, keep, .. }) => {
+                let cluster = &self.session.context.cluster;
+                let Some(replica) = cluster.state().replicas.iter().find(|replica| replica.name == *name) else {
+                    return;
+                };
+                let Some(choice) = cluster.choices(replica).into_iter().nth(index) else { return };
+                *keep = Some(choice.keep);
+            }
+            Some(Overlay::Rolling { .. }) => {}
+            _ => return,
+        }
+        self.press(Key::Enter);
     }
 }

@@ -1,45 +1,33 @@
 //! Terminal input → events.
 
-use crossterm::event::{Event as Raw, KeyCode, KeyEventKind, KeyModifiers, MouseButton, MouseEventKind};
-use ratatui::layout::Position;
+use crossterm::event::{Event as Raw, KeyCode, KeyEventKind, KeyModifiers, MouseButton, MouseEvent, MouseEventKind};
 
-use crate::app::App;
 use crate::app::event::{Event, Mouse};
 use crate::text::Key;
-use crate::ui::clicks::Click;
-use crate::ui::{self, Appearance};
+use crate::ui::hits::HitMap;
 
 pub use super::released::in_input::*;
 
-/// The event for a terminal event; `None` if hatui does not use it.
-#[doc(hidden)]
-pub fn event_of(raw: &Raw, app: &App, appearance: &Appearance) -> Option<Event> {
+/// The event for a terminal event; `None` if hatui does not use it. `hits`: those of the frame on the terminal.
+pub(super) fn event_of(raw: &Raw, hits: &HitMap) -> Option<Event> {
     match raw {
         Raw::Key(_) => key(raw).map(Event::Key),
-        Raw::Mouse(mouse) => {
-            let hit = ui::hits::hit(app, appearance, mouse.column, mouse.row);
-            match mouse.kind {
-                MouseEventKind::Down(MouseButton::Left) => Some(Event::Mouse(Mouse::Click(hit))),
-                MouseEventKind::ScrollUp => Some(Event::Mouse(Mouse::Wheel(hit, -3))),
-                MouseEventKind::ScrollDown => Some(Event::Mouse(Mouse::Wheel(hit, 3))),
-                _ => None,
-            }
-        }
+        Raw::Mouse(raw) => mouse(*raw, hits).map(Event::Mouse),
         Raw::Paste(text) => Some(Event::Paste(text.clone())),
         Raw::Resize(columns, rows) => Some(Event::Resize { columns: *columns, rows: *rows }),
         _ => None,
     }
 }
 
-/// A click that stands for keys; `None`: it is another event, or a click that the app knows itself.
-pub(super) fn click_of(raw: &Raw, app: &App, appearance: Appearance) -> Option<Click> {
-    let at = clicked_place(raw)?;
-    Click::on_monitor(app, &appearance, at.x, at.y)
-}
-
-pub(super) fn clicked_place(raw: &Raw) -> Option<Position> {
-    let Raw::Mouse(mouse) = raw else { return None };
-    (mouse.kind == MouseEventKind::Down(MouseButton::Left)).then(|| Position::new(mouse.column, mouse.row))
+/// A click or a turn of the wheel; `None`: the mouse has done something else.
+pub(super) fn mouse(raw: MouseEvent, hits: &HitMap) -> Option<Mouse> {
+    let hit = hits.at(raw.column, raw.row);
+    match raw.kind {
+        MouseEventKind::Down(MouseButton::Left) => Some(Mouse::Click(hit)),
+        MouseEventKind::ScrollUp => Some(Mouse::Wheel(hit, -3)),
+        MouseEventKind::ScrollDown => Some(Mouse::Wheel(hit, 3)),
+        _ => None,
+    }
 }
 
 /// The key of a terminal event; `None` if it is another event, or hatui does not use the key.

@@ -1,13 +1,11 @@
 //! The event loop of the monitor: events in, effects out, a new frame after a change.
 
-use core::future::poll_fn;
-use core::pin::Pin;
 use core::time::Duration;
 use std::io::{self};
 use std::sync::Arc;
 
 use crossterm::event::{Event as Raw, EventStream};
-use futures_util::Stream;
+use futures_util::StreamExt as _;
 use tokio::signal::unix::{SignalKind, signal};
 use tokio::sync::mpsc;
 use tokio::time::{Instant, Interval, MissedTickBehavior, interval, sleep, sleep_until};
@@ -24,7 +22,7 @@ use super::terminal::TerminalGuard;
 use super::unmarked_paste::AfterEnter;
 use super::{fault_menu, input, unmarked_paste};
 use crate::app::App;
-use crate::app::event::{Event, Hit, Mouse};
+use crate::app::event::Event;
 use crate::commands::monitor_records::RunRecorder;
 use crate::history::History;
 use crate::model::Text;
@@ -33,7 +31,7 @@ use crate::session::CheckScope;
 use crate::session::effect::Effect;
 use crate::text::Key;
 use crate::transport::{SimulatedCluster, SshTarget};
-use crate::ui::clicks::ScreenPicture;
+use crate::ui::hits::HitMap;
 use crate::ui::{self, Appearance};
 
 /// The shortest time between two frames. Only differences are sent to the terminal, so that a slow line can keep up.
@@ -177,6 +175,7 @@ async fn event_loop(session: &mut MonitorSession, console: &mut SharedTerminal<'
     session.update_faults();
     let mut changed = session.handle(first, guard);
     let mut last_frame: Option<Instant> = None;
+    let mut hits = HitMap::default();
     let mut outcome = Ok(None);
     // A signal that has ended a prompt.
     let mut pending = None;
@@ -187,7 +186,8 @@ async fn event_loop(session: &mut MonitorSession, console: &mut SharedTerminal<'
         }
         let due = last_frame.map_or_else(instant, |last| last + FRAME);
         if changed.draw && !*is_gone && instant() >= due {
-            let failed = guard.terminal.draw(|frame| ui::draw(frame, &session.app, &session.appearance)).err();
+            let failed =
+                guard.terminal.draw(|frame| hits = ui::draw_with_hits(frame, &session.app, session.appearance)).err();
             last_frame = Some(instant());
             session.app.frame_drawn();
             changed.draw = false;
@@ -210,8 +210,8 @@ async fn event_loop(session: &mut MonitorSession, console: &mut SharedTerminal<'
                 session.handle(Event::Terminate, guard)
             },
             _ = continued.recv() => session.handle(Event::Key(Key::Ctrl('l')), guard),
-            raw = poll_fn(|context| Pin::new(&mut *keys).poll_next(context)), if !*is_gone => if let Some(Ok(raw)) = raw {
-                session.handle_input(raw, keys, guard).await
+            raw = keys.next(), if !*is_gone => if let Some(Ok(raw)) = raw {
+                session.handle_input(raw, keys, &hits, guard).await
             } else {
                 *is_gone = true;
                 session.handle(Event::HangUp, guard)
@@ -327,7 +327,13 @@ impl MonitorSession {
     }
 
     /// Handles a key, the mouse or a paste.
-    async fn handle_input(&mut self, first: Raw, keys: &mut EventStream, guard: &mut TerminalGuard) -> LoopAction {
+    async fn handle_input(
+        &mut self,
+        first: Raw,
+        keys: &mut EventStream,
+        hits: &HitMap,
+        guard: &mut TerminalGuard,
+    ) -> LoopAction {
         let ends_line = input::key(&first) == Some(Key::Enter) && self.app.is_typing();
         let ahead =
             if ends_line { unmarked_paste::keys_after_enter(keys).await } else { AfterEnter::Typed(Vec::new()) };
@@ -338,13 +344,8 @@ impl MonitorSession {
 
         let mut action = LoopAction::default();
         for raw in core::iter::once(first).chain(ahead) {
-            let mut click = input::click_of(&raw, &self.app, self.appearance);
-            let mut other = input::event_of(&raw, &self.app, &self.appearance).filter(|_| click.is_none());
-            while !action.quit
-                && let Some(event) = other.take().or_else(|| {
-                    let key = click.as_mut()?.next_key(&ScreenPicture::of(&self.app, &self.appearance))?;
-                    Some(Event::Mouse(Mouse::Click(Hit::Key(key))))
-                })
+            if !action.quit
+                && let Some(event) = input::event_of(&raw, hits)
             {
                 let next = self.handle(event, guard);
                 action = LoopAction { draw: action.draw || next.draw, ..next };

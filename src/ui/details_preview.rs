@@ -33,6 +33,7 @@ pub(super) fn draw(buffer: &mut Buffer, details: DetailsArea, scene: &Scene<'_>)
     };
     frame(buffer, (area, details.boxed), scene.frame(false), (&title, &more), scene);
     put_lines(buffer, inner, &page.lines, scene);
+    scene.hits().add_keys(inner, &page.lines);
 }
 
 fn is_heading(line: &Line) -> bool {

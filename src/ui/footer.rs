@@ -1,7 +1,7 @@
 //! The lines at the bottom: hidden panes, filter, pause and running action, and the keys, which can be clicked.
 
 use ratatui::buffer::Buffer;
-use ratatui::layout::{Position, Rect};
+use ratatui::layout::Rect;
 
 use super::layout::Regions;
 use super::panes::summary;
@@ -10,6 +10,7 @@ use super::theme::ScreenPart;
 use super::widgets::line::{after, columns, cut, put, put_line, width};
 use super::{overlays, symbols};
 use crate::app::command::Command;
+use crate::app::event::Hit;
 use crate::app::screen::Overlay;
 use crate::app::{Pane, StatusLine};
 use crate::model::units;
@@ -39,6 +40,7 @@ pub(super) fn draw(buffer: &mut Buffer, regions: &Regions, scene: &Scene<'_>) {
     if let Some(area) = regions.strip.filter(|_| !overlays::hides_overview(scene)) {
         for (pane, place) in strip_areas(regions, scene) {
             put_line(buffer, place.intersection(area), &strip_line(pane, place.width, scene), scene);
+            scene.hits().add(place.intersection(area), Hit::Pane(pane, None));
         }
     }
     if let Some(area) = regions.status.filter(|_| !overlays::hides_overview(scene)) {
@@ -57,21 +59,8 @@ pub(super) fn draw(buffer: &mut Buffer, regions: &Regions, scene: &Scene<'_>) {
     }
     for hint in key_hints(regions.footer, scene) {
         put_line(buffer, hint.area, &hint.line, scene);
+        scene.hits().add(hint.area, Hit::Footer(hint.command));
     }
-}
-
-/// The command of the key at a place.
-pub(super) fn command_at(regions: &Regions, scene: &Scene<'_>, at: Position) -> Option<Command> {
-    let screen = scene.app.screen_state();
-    if !regions.footer.contains(at) || screen.notice.is_some() {
-        return None;
-    }
-    if !screen.overlays.is_empty() {
-        // The footer of a page begins with the menu.
-        return (scene.app.can_navigate() && at.x <= columns(&key_line(Command::Menu, "menu")))
-            .then_some(Command::Menu);
-    }
-    key_hints(regions.footer, scene).into_iter().find(|hint| hint.area.contains(at)).map(|hint| hint.command)
 }
 
 fn key_line(command: Command, label: &str) -> Line {
@@ -118,12 +107,6 @@ fn key_hints(row: Rect, scene: &Scene<'_>) -> Vec<KeyHint> {
         hints.push(KeyHint { command: key.command, line, area });
     }
     hints
-}
-
-/// The hidden pane at a place of the strip.
-pub(super) fn strip_at(regions: &Regions, scene: &Scene<'_>, at: Position) -> Option<Pane> {
-    regions.strip.filter(|area| area.contains(at))?;
-    strip_areas(regions, scene).into_iter().find(|(_, place)| place.contains(at)).map(|(pane, _)| pane)
 }
 
 fn strip_line(pane: Pane, room: u16, scene: &Scene<'_>) -> Line {
@@ -189,6 +172,7 @@ pub(super) fn draw_status(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
     if let Some(status) = scene.app.action_status() {
         let line = action_line(&status, rest.width, scene);
         put_line(buffer, rest, &line, scene);
+        scene.hits().add_keys(rest, [&line]);
         rest = after(rest, columns(&line).saturating_add(2).min(rest.width));
     }
     if !filter.is_empty() {

@@ -1,9 +1,7 @@
 //! The drawing of the app on a terminal. Drawing changes nothing and reads no clock.
 //!
-//! Drawing and mouse use the same [`layout()`]. In dialogs, pages and the wizard, a click is read from the picture itself (`clicks.rs`).
+//! Whatever takes a click records its region as it is drawn (`hits.rs`), so the mouse needs no layout of its own.
 
-#[doc(hidden)]
-pub mod clicks;
 mod coloured_text;
 mod details_preview;
 mod finish;
@@ -33,6 +31,8 @@ pub use layout::{DetailsArea, PaneArea, Regions, layout};
 pub use symbols::Symbols;
 pub use theme::Theme;
 pub use wizard::draw_wizard;
+#[doc(hidden)]
+pub use wizard::draw_wizard_with_hits;
 
 use crate::app::App;
 use scene::Scene;
@@ -52,8 +52,15 @@ pub struct Appearance {
 
 /// Draws the app into a frame.
 pub fn draw(frame: &mut Frame<'_>, app: &App, appearance: &Appearance) {
-    let cursor = paint(frame.buffer_mut(), &Scene::new(app, *appearance));
-    finish::finish(frame, cursor, *appearance);
+    draw_with_hits(frame, app, *appearance);
+}
+
+/// Draws the app into a frame, and returns what takes a click there.
+pub(crate) fn draw_with_hits(frame: &mut Frame<'_>, app: &App, appearance: Appearance) -> hits::HitMap {
+    let scene = Scene::new(app, appearance);
+    let cursor = paint(frame.buffer_mut(), &scene);
+    finish::finish(frame, cursor, appearance);
+    scene.into_hits()
 }
 
 /// Draws the screen; returns the place of the text cursor, if there is one.

@@ -1,5 +1,8 @@
 //! The input for drawing: the app, the cluster and the time that are shown.
 
+use core::cell::{RefCell, RefMut};
+
+use super::hits::HitMap;
 use super::theme::{ScreenPart, Theme};
 use super::{Appearance, Symbols, symbols};
 use crate::app::App;
@@ -21,6 +24,7 @@ pub(super) struct Scene<'a> {
     pub(super) symbols: Symbols,
     /// How far local time is ahead of UTC, in seconds.
     pub(super) utc_offset_s: i32,
+    hits: RefCell<HitMap>,
 }
 
 impl From<&Scene<'_>> for Theme {
@@ -40,7 +44,17 @@ impl<'a> Scene<'a> {
             theme: appearance.theme,
             symbols: appearance.symbols,
             utc_offset_s: appearance.clock,
+            hits: RefCell::default(),
         }
+    }
+
+    /// Where whatever takes a click is recorded as it is drawn.
+    pub(super) fn hits(&self) -> RefMut<'_, HitMap> {
+        self.hits.borrow_mut()
+    }
+
+    pub(super) fn into_hits(self) -> HitMap {
+        self.hits.into_inner()
     }
 
     pub(super) fn shortener(&self) -> Shortener<'a> {

@@ -1,12 +1,13 @@
 //! The row of tabs, and the row of the views of the current tab.
 
 use ratatui::buffer::Buffer;
-use ratatui::layout::{Position, Rect};
+use ratatui::layout::Rect;
 
 use super::scene::Scene;
 use super::theme::ScreenPart;
 use super::widgets::line::{after, columns, put_line};
 use crate::app::command::{Command, KeyPage};
+use crate::app::event::Hit;
 use crate::app::tabs::{TABS, TabLabel};
 use crate::text::{Line, Tone};
 
@@ -29,21 +30,20 @@ pub(super) fn draw(buffer: &mut Buffer, header: Rect, scene: &Scene<'_>) {
     let keys = KeyPage::Any.label(&[Command::PreviousTab, Command::NextTab], "tabs");
     let hint = Line::of(Tone::Key, keys.keys).and(Tone::Dim, format!(" {} ", keys.label));
     if scene.app.can_navigate() && header.width >= MIN_WIDTH_WITH_MARGINS + columns(&hint) {
-        put_line(buffer, after(row(header, 1), header.width - columns(&hint)), &hint, scene);
+        let place = after(row(header, 1), header.width - columns(&hint));
+        put_line(buffer, place, &hint, scene);
+        scene.hits().add_keys(place, [&hint]);
     }
 
     for tab in placed(header, scene) {
         put_line(buffer, tab.area, &tab.line, scene);
+        if scene.app.can_navigate() {
+            scene.hits().add(tab.area, Hit::Tab(tab.command));
+        }
         if tab.is_current {
             buffer.set_style(tab.area, scene.part(ScreenPart::Selected));
         }
     }
-}
-
-/// The command of the tab or view at a place.
-pub(super) fn command_at(header: Rect, scene: &Scene<'_>, at: Position) -> Option<Command> {
-    let tab = placed(header, scene).into_iter().find(|tab| tab.area.contains(at))?;
-    scene.app.can_navigate().then_some(tab.command)
 }
 
 fn row(header: Rect, index: u16) -> Rect {

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use crate::app::FaultOffer;
+use crate::app::event::Mouse;
 use crate::provision::spec::Spec;
 use crate::provision::{ApplyOrder, Erasure, Facts, Plan};
 use crate::steps::RunTag;
@@ -19,8 +20,8 @@ pub enum WizardEvent {
     Key(Key),
     /// A program has sent a key. It is never part of a text, so it acts at once.
     ScriptedKey(Key),
-    /// A click on a key, or a turn of the wheel.
-    Click(Key),
+    /// A click or the wheel.
+    Mouse(Mouse),
     /// The size of the terminal, in cells. The first event.
     Resize { columns: u16, rows: u16 },
     /// Time passed.

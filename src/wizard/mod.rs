@@ -36,6 +36,7 @@ pub(crate) use pages::{MAX_WIDTH, WizardScreen};
 pub(crate) use picture::{ClusterPicture, PartState, PictureNode, PicturePart, PictureSize};
 
 use crate::app::FaultOffer;
+use crate::app::event::{Hit, Mouse};
 use crate::app::form::Form;
 use crate::model::states;
 use crate::provision::draft::Draft;
@@ -217,11 +218,6 @@ impl Wizard {
         }
     }
 
-    /// The columns and rows of the terminal.
-    pub(crate) fn size(&self) -> (u16, u16) {
-        self.size
-    }
-
     /// The page.
     pub fn page(&self) -> WizardPage {
         self.page
@@ -247,8 +243,8 @@ impl Wizard {
         match event {
             WizardEvent::Key(key) => self.type_key(key),
             WizardEvent::ScriptedKey(key) => self.take_scripted_key(key),
-            WizardEvent::Click(key) => {
-                self.press(key);
+            WizardEvent::Mouse(mouse) => {
+                self.mouse(mouse);
                 self.finish_click();
             }
             WizardEvent::Resize { columns, rows } => self.size = (columns, rows),
@@ -308,6 +304,24 @@ impl Wizard {
                 _ if self.form.takes_text(&self.form_fields()) => self.question_key(key),
                 _ => "paste ignored: this field takes no text".clone_into(&mut self.notice),
             }
+        }
+    }
+
+    fn mouse(&mut self, mouse: Mouse) {
+        match mouse {
+            Mouse::Click(Hit::Key(key)) => self.press(key),
+            _ if self.dialog.is_some() => {}
+            Mouse::Click(Hit::Form(spot)) if self.page < WizardPage::Review => {
+                self.notice.clear();
+                self.goal = AfterRead::Stay;
+                for key in self.form.point_at(spot) {
+                    self.question_key(*key);
+                }
+            }
+            Mouse::Wheel(_, rows) if self.page >= WizardPage::Review => {
+                self.press(if rows < 0 { Key::Up } else { Key::Down });
+            }
+            _ => {}
         }
     }
 

@@ -6,10 +6,10 @@ use std::time::Duration;
 use hatui::app::Key;
 use hatui::app::actions::Stage;
 use hatui::app::command::KEYS;
-use hatui::app::event::Hit;
+use hatui::app::event::{Event, Hit};
+use hatui::app::screen::Overlay;
 use hatui::ui::Appearance;
-use hatui::ui::clicks::{Click, ScreenPicture};
-use hatui::ui::hits::hit;
+use hatui::ui::hits::HitMap;
 
 use crate::config_pages::{expect, type_keys};
 use crate::failover::checked;
@@ -47,23 +47,25 @@ async fn each_key_that_a_page_draws_takes_a_click() {
 
     let all = KEYS.iter().flat_map(|section| section.entries);
     let labels: BTreeSet<String> = all.flat_map(|entry| entry.keys).map(|key| key.label()).collect();
-    // They also end a button, and are the number of a pane behind a dialog.
-    let labels = &labels - &BTreeSet::from(["]", "1"].map(str::to_owned));
+    // They also end a button, are the number of a pane behind a dialog, and are the prompt of the palette.
+    let labels = &labels - &BTreeSet::from(["]", "1", ":"].map(str::to_owned));
 
     let (mut clicked, mut dead) = (0, Vec::new());
     for page in KEYS.iter().map(|section| section.page) {
         let Some(session) = &mut on_page(page).await else { continue };
-        for (word, x, y) in drawn_keys(session, key_style).into_iter().filter(|(word, ..)| labels.contains(word)) {
-            let (app, appearance) = (&session.app, &Appearance::default());
-            let key = Click::on_monitor(app, appearance, x, y)
-                .and_then(|mut click| click.next_key(&ScreenPicture::of(app, appearance)));
-            let is_right = match hit(app, appearance, x, y) {
-                Hit::Nothing if (3..23).contains(&y) => key.is_none(),
-                Hit::Overlay | Hit::Nothing => key.is_some_and(|key| key.label() == word),
+        let keys = drawn_keys(session, key_style);
+        let hits = HitMap::of(&session.app, &Appearance::default());
+        for (word, x, y) in keys.into_iter().filter(|(word, ..)| labels.contains(word)) {
+            let hit = hits.at(x, y);
+            let is_right = match hit {
+                Hit::Key(key) => key.label() == word,
+                // It is behind a dialog.
+                Hit::Nothing => (3..23).contains(&y),
+                Hit::Overlay => false,
                 _ => true,
             };
             clicked += 1;
-            dead.extend((!is_right).then_some((page, word, key)));
+            dead.extend((!is_right).then_some((page, word, hit)));
         }
     }
     assert_eq!(dead, []);
@@ -120,6 +122,41 @@ async fn a_click_chooses_the_copy_of_a_split_brain_and_the_name_is_that_of_the_l
 }
 
 #[tokio::test(start_paused = true)]
+async fn rows_completions_and_fields_take_a_click() {
+    let session = &mut first_screen().await;
+    expect(session, "W", "9 cases").await;
+    for is_open in [false, true] {
+        click(session, "ha-node-2 lost");
+        assert_eq!(matches!(session.app.screen_state().overlays.last(), Some(Overlay::Answer { .. })), is_open);
+    }
+
+    type_keys(session, "0:confi");
+    click(session, "show the configuration");
+    expect(session, "", "ocf:heartbeat:IPaddr2").await;
+    click(session, "ocf:heartbeat:IPaddr2");
+    expect(session, "E", "Optional parameters").await;
+    click(session, "cidr_netmask");
+    expect(session, "16", "resource update web-ip cidr_netmask=16").await;
+
+    expect(session, "⎋⎋+", "cluster properties").await;
+    type_keys(session, "defaults");
+    click(session, "operation defaults");
+    assert!(rows(session)[3].contains("operation defaults"), "{:#?}", rows(session));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_click_confirms_a_preview_that_text_has_reached() {
+    let session = &mut first_screen().await;
+    for key in "sudo".chars() {
+        session.handle(Event::Key(Key::Char(key)));
+    }
+    expect(session, "", "[ Run it ]").await;
+    a_moment(session).await;
+    click(session, "[ Run it ]");
+    assert!(matches!(stage(&session.app), Some(Stage::Running { .. })));
+}
+
+#[tokio::test(start_paused = true)]
 async fn a_click_beside_a_list_closes_it() {
     let session = &mut first_screen().await;
     type_keys(session, "F");
@@ -147,12 +184,10 @@ async fn only_its_own_key_or_button_confirms_a_page() {
             _ => {}
         }
         let screen = screen_text(&painted(&mut session.app, Appearance::default(), 120, 35));
-        let picture = ScreenPicture::of(&session.app, &Appearance::default());
+        let hits = HitMap::of(&session.app, &Appearance::default());
         for (y, row) in (0..).zip(screen.lines()) {
-            let is_confirming = |x: &u16| {
-                let key = Click::at(&picture, *x, y).and_then(|mut click| click.next_key(&picture));
-                matches!(key, Some(Key::Enter | Key::Char('y')))
-            };
+            let is_confirming =
+                |x: &u16| matches!(hits.at(*x, y), Hit::Key(Key::Enter | Key::Char('y')) | Hit::Entry(_));
             let columns = (0..120).filter(is_confirming).count();
             assert!(columns == 0 || (columns <= 16 && confirms.iter().any(|text| row.contains(text))), "{row}");
         }

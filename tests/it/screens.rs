@@ -116,17 +116,18 @@ fn the_mouse_hits_what_is_drawn() {
         for (columns, rows) in [(80, 24), (120, 30)] {
             painted(app, DARK, columns, rows);
             let regions = ui::layout((columns, rows), app);
+            let hits = ui::hits::HitMap::of(app, &DARK);
             for pane in &regions.panes {
                 for (row, _, place) in pane.visible_rows(app) {
                     for y in place.top()..place.bottom() {
-                        let hit = ui::hits::hit(app, &DARK, place.x + 1, y);
+                        let hit = hits.at(place.x + 1, y);
                         assert_eq!(hit, Hit::Pane(pane.pane, Some(row)));
                     }
                 }
-                assert_eq!(ui::hits::hit(app, &DARK, pane.area.x, pane.area.y), Hit::Pane(pane.pane, None));
+                assert_eq!(hits.at(pane.area.x, pane.area.y), Hit::Pane(pane.pane, None));
             }
             if let (Some(strip), Some(first)) = (regions.strip, regions.hidden.first()) {
-                assert_eq!(ui::hits::hit(app, &DARK, strip.x + 1, strip.y), Hit::Pane(*first, None));
+                assert_eq!(hits.at(strip.x + 1, strip.y), Hit::Pane(*first, None));
             }
         }
     }

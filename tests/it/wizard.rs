@@ -10,14 +10,14 @@ use std::sync::Arc;
 use crate::support::golden::assert_golden;
 use crate::support::paint;
 use crate::support::provision_fixtures;
+use hatui::app::event::{Hit, Mouse};
 use hatui::app::{FaultOffer, Key};
 use hatui::provision::draft::Draft;
 use hatui::provision::facts::MachineDetails;
 use hatui::provision::plan::plan_erasing;
 use hatui::provision::spec::Spec;
 use hatui::provision::{ApplyOrder, Facts, Machine, Probe, read_machine};
-use hatui::ui::clicks::{Click, ScreenPicture};
-use hatui::ui::{Appearance, Symbols, Theme, draw_wizard};
+use hatui::ui::{Appearance, Symbols, Theme, draw_wizard, draw_wizard_with_hits};
 use hatui::wire::{Exit, Stamp};
 use hatui::wizard::event::{Discovery, WizardEffect, WizardEvent};
 use hatui::wizard::{Wizard, WizardPage};
@@ -93,10 +93,10 @@ impl Session {
 
     fn click(&mut self, text: &str) {
         let (column, row) = paint::place_of(&self.screen(80, 24), text);
-        let mut click = Click::at(&ScreenPicture::of_wizard(&self.wizard), column, row).expect(text);
-        while let Some(key) = click.next_key(&ScreenPicture::of_wizard(&self.wizard)) {
-            self.key(key);
-        }
+        let mut terminal = Terminal::new(TestBackend::new(80, 24)).unwrap();
+        let hit = draw_wizard_with_hits(&mut terminal.get_frame(), &self.wizard, APPEARANCE).at(column, row);
+        assert_ne!(hit, Hit::Nothing, "{text}");
+        self.handle(WizardEvent::Mouse(Mouse::Click(hit)));
     }
 
     /// Presses Enter until the review is shown.

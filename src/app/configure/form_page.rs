@@ -4,7 +4,7 @@ use super::forms::{FieldKey, FormAnswers, FormSheet, FormSubject};
 use super::menu::search_field;
 use super::{ConfigView, PageSize};
 use crate::app::command::{Command, KeyLabel, KeyPage};
-use crate::app::form::{FieldChoice, Form, FormAction, FormField};
+use crate::app::form::{FieldChoice, Form, FormAction, FormField, FormSpot};
 use crate::edit::apply::{EditCommand, EditError, apply};
 use crate::model::Cluster;
 use crate::model::pacemaker::agents::AgentQuestion;
@@ -123,6 +123,15 @@ impl FormPage {
                 }
             },
         }
+    }
+
+    /// Moves the cursor to a clicked place. Returns the keys that finish the click.
+    pub(super) fn point_at(&mut self, spot: FormSpot, listing: &ConfigListing, cluster: &Cluster) -> &'static [Key] {
+        let keys = self.finder.as_mut().unwrap_or(&mut self.form).point_at(spot);
+        if let Ok(sheet) = filled(&self.subject, &self.answers, listing, cluster) {
+            self.selected = sheet.fields.get(self.form.selected()).map(FieldKey::of);
+        }
+        keys
     }
 
     fn find_field(&mut self, key: Key, fields: &[FormField]) {

@@ -4,6 +4,7 @@ use super::ConfigPage;
 use super::form_page::FormOutcome;
 use super::menu::MenuOutcome;
 use crate::app::command::{Command, KeyPage};
+use crate::app::form::FormSpot;
 use crate::app::navigate::delta;
 use crate::app::{App, Subject};
 use crate::model::listing::ConfigKind;
@@ -51,6 +52,30 @@ impl App {
                 Some(FormOutcome::Collect(commands)) => self.collect_from_form(commands),
                 None => {}
             },
+        }
+    }
+
+    /// Handles a click in a menu or in a form.
+    pub(in crate::app) fn click_form(&mut self, spot: FormSpot) {
+        let keys = match (self.config.pages.last_mut(), &self.config.listing) {
+            (Some(ConfigPage::Menu(menu)), _) => menu.form.point_at(spot),
+            (Some(ConfigPage::Form(form)), Some(listing)) => {
+                form.point_at(spot, listing, &self.session.context.cluster)
+            }
+            _ => return,
+        };
+        for key in keys {
+            self.press_config(*key);
+        }
+    }
+
+    /// Selects a row of the list, or opens the selected one.
+    pub(in crate::app) fn click_config_row(&mut self, row: usize) {
+        let size = self.list_size();
+        let Some(ConfigPage::List(list)) = self.config.pages.last_mut() else { return };
+        list.keep_scroll(size);
+        if list.point_at(row) {
+            self.press_config(Key::Enter);
         }
     }
 

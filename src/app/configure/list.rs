@@ -2,6 +2,7 @@
 
 use super::view::ViewDetails;
 use super::{ConfigView, PageSize, ViewInput};
+use crate::app::event::{Hit, LineHit};
 use crate::model::listing::EntryKey;
 use crate::pages::config_listing::ConfigListing;
 use crate::pages::config_rows::{ConfigRow, RowSelection, RowTarget};
@@ -89,6 +90,13 @@ impl ListPage {
         let above = self.rows.iter().take(aim + 1).rposition(|row| row.target.is_some());
         let below = self.rows.iter().skip(aim).position(|row| row.target.is_some()).map(|offset| aim + offset);
         self.cursor = if delta < 0 { above.or(below) } else { below.or(above) }.unwrap_or(0);
+    }
+
+    /// Selects a row. Returns whether it was selected already.
+    pub(super) fn point_at(&mut self, row: usize) -> bool {
+        let was_selected = self.cursor == row;
+        self.move_by(row.cast_signed() - self.cursor.cast_signed());
+        was_selected
     }
 
     /// Moves to the next or previous section, and wraps around.
@@ -215,6 +223,7 @@ impl ListPage {
                 view.selected = view.lines.len()..view.lines.len() + lines.len();
             }
             for (number, line) in lines.into_iter().enumerate() {
+                view.hits.extend(row.target.is_some().then(|| LineHit::whole(view.lines.len(), Hit::Entry(index))));
                 view.lines
                     .push(Line::of(Tone::Accent, if is_selected && number == 0 { "▸" } else { " " }).joined(line));
             }

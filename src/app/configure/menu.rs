@@ -50,7 +50,7 @@ enum MenuContent {
 pub(super) struct MenuPage {
     pub(super) title: String,
     content: MenuContent,
-    form: Form,
+    pub(super) form: Form,
     /// The group of the selection, which a new resource is proposed to join.
     group: String,
 }

@@ -6,6 +6,7 @@ use super::changes::deletion;
 use super::{ConfigPage, ListPage};
 use crate::app::App;
 use crate::app::command::{Command, KeyLabel, KeyPage};
+use crate::app::event::LineHit;
 use crate::app::form::{Form, FormField, FormView};
 use crate::model::cib::CibReading;
 use crate::model::listing::{ConfigHeading, ConfigKind};
@@ -30,6 +31,7 @@ pub(crate) struct ConfigView {
     pub(crate) input: Option<ViewInput>,
     pub(crate) details: Option<ViewDetails>,
     pub(crate) keys: Vec<KeyLabel>,
+    pub(crate) hits: Vec<LineHit>,
 }
 
 /// The lines beside a list.
@@ -71,6 +73,7 @@ impl ConfigView {
         let cursor = top + form.cursor_row;
         self.selected = cursor..cursor + 1;
         self.input = form.input.map(|line| ViewInput { row: top + form.input_row, column: form.value_column, line });
+        self.hits.extend(form.hits.into_iter().map(|hit| hit.below(top)));
         self.lines.extend(form.lines);
     }
 }

@@ -3,9 +3,11 @@
 //! A form stores no value and no question. Its owner describes the fields for each key and each frame, and applies the changes
 //! that the form returns. So a value can also change from elsewhere, and fields can come and go with the answers.
 
+mod click;
 mod field;
 mod view;
 
+pub use click::FormSpot;
 pub(crate) use field::{ChoiceRisk, FieldChoice, FieldInput, FormField};
 pub(crate) use view::FormView;
 

@@ -7,7 +7,9 @@
 //!             ▲ not an IP address
 //! ```
 
+use super::click::{FieldClick, FormSpot};
 use super::{ChoiceRisk, FieldActivity, FieldChoice, FieldInput, Form, FormField};
+use crate::app::event::{Hit, LineHit};
 use crate::text::{Line, LineEdit, PageBuilder, Tone, cut, padded};
 
 const MIN_WIDTH_WITH_SUMMARIES: usize = 96;
@@ -33,6 +35,29 @@ pub(crate) struct FormView {
     pub(crate) input_row: usize,
     /// Whether some rows are scrolled out.
     pub(crate) is_cut: bool,
+    pub(crate) hits: Vec<LineHit>,
+}
+
+impl FormView {
+    /// Lets the next line take a click.
+    fn add_hit(&mut self, field: usize, click: FieldClick) {
+        self.hits.push(LineHit::whole(self.lines.len(), Hit::Form(FormSpot { field, click })));
+    }
+
+    /// Lets the next line, which is that of a closed field, take clicks.
+    fn add_field_hits(&mut self, index: usize, field: &FormField) {
+        self.add_hit(index, FieldClick::on(field));
+        if field.input != FieldInput::Switch {
+            return;
+        }
+        let mut start = self.value_column;
+        for (at, choice) in field.choices.iter().enumerate() {
+            let end = start + switch_choice(choice, false).columns();
+            let hit = Hit::Form(FormSpot { field: index, click: FieldClick::Pick(at) });
+            self.hits.push(LineHit { line: self.lines.len(), columns: start..end, hit });
+            start = end;
+        }
+    }
 }
 
 impl Form {
@@ -54,6 +79,7 @@ impl Form {
             } else {
                 let sign = if field.is_changed { Line::of(Tone::Warn, "◆ ") } else { Line::plain("  ") };
                 let line = sign.then(padded(&field.label, label_width) + "  ").joined(value(field));
+                view.add_field_hits(index, field);
                 view.lines.push(with_summary(line, field, width));
                 if !field.value.is_empty() {
                     put_problem(field, &mut view, width);
@@ -68,12 +94,21 @@ impl Form {
         view.lines.drain(..first);
         view.lines.truncate(rows);
         view.cursor_row -= first;
+        view.hits.retain(|hit| (first..first + rows).contains(&hit.line));
+        for hit in &mut view.hits {
+            hit.line -= first;
+        }
         view
     }
 
     fn put_selected(&self, field: &FormField, view: &mut FormView, width: usize, rows: usize) {
         if field.input == FieldInput::Menu {
-            return put_menu(field, view);
+            return put_menu(self.selected, field, view);
+        }
+        if self.is_picking() {
+            view.add_hit(self.selected, FieldClick::CloseList);
+        } else {
+            view.add_field_hits(self.selected, field);
         }
         view.cursor_row = view.lines.len();
         let label = Line::of(Tone::Accent, if self.is_picking() { "▾ " } else { "▸ " })
@@ -82,7 +117,7 @@ impl Form {
         match &self.activity {
             FieldActivity::Picking(cursor) => {
                 view.lines.push(label);
-                return put_list(field, *cursor, view, width, rows.saturating_sub(LIST_MARGINS).max(1));
+                return put_list(self.selected, field, *cursor, view, width, rows.saturating_sub(LIST_MARGINS).max(1));
             }
             FieldActivity::Searching { line, cursor } => {
                 view.lines.push(label);
@@ -91,7 +126,7 @@ impl Form {
                 if found.choices.is_empty() {
                     return view.lines.push(Line::of(Tone::Dim, "  no match"));
                 }
-                return put_list(&found, *cursor, view, width, rows.saturating_sub(LIST_MARGINS).max(1));
+                return put_list(self.selected, &found, *cursor, view, width, rows.saturating_sub(LIST_MARGINS).max(1));
             }
             FieldActivity::Typing(line) => {
                 view.lines.push(label);
@@ -150,13 +185,14 @@ impl FieldChoice {
     }
 }
 
+fn switch_choice(choice: &FieldChoice, is_chosen: bool) -> Line {
+    mark(is_chosen).and(if is_chosen { Tone::Accent } else { Tone::Dim }, &choice.label).then("   ")
+}
+
 fn value(field: &FormField) -> Line {
     if field.input == FieldInput::Switch {
-        return field.choices.iter().fold(Line::default(), |line, choice| {
-            let is_chosen = choice.value == field.value;
-            let tone = if is_chosen { Tone::Accent } else { Tone::Dim };
-            line.joined(mark(is_chosen)).and(tone, &choice.label).then("   ")
-        });
+        let choices = field.choices.iter().map(|choice| switch_choice(choice, choice.value == field.value));
+        return choices.fold(Line::default(), Line::joined);
     }
     let chosen = field.chosen().and_then(|index| field.choices.get(index));
     let text = match chosen {
@@ -184,8 +220,8 @@ fn put_problem(field: &FormField, view: &mut FormView, width: usize) {
     view.lines.extend(page.into_lines());
 }
 
-fn put_menu(field: &FormField, view: &mut FormView) {
-    for choice in &field.choices {
+fn put_menu(field_index: usize, field: &FormField, view: &mut FormView) {
+    for (index, choice) in field.choices.iter().enumerate() {
         let is_chosen = choice.value == field.value;
         if !view.lines.is_empty() {
             view.lines.push(Line::default());
@@ -194,13 +230,14 @@ fn put_menu(field: &FormField, view: &mut FormView) {
             view.cursor_row = view.lines.len();
         }
         let cursor = Line::of(Tone::Accent, if is_chosen { "▸ " } else { "  " });
+        view.add_hit(field_index, FieldClick::PickAndSubmit(index));
         view.lines.push(cursor.joined(mark(is_chosen)).and(Tone::Title, &choice.label));
         view.lines.push(Line::of(Tone::Dim, format!("    {}", choice.detail)));
     }
 }
 
 /// Adds at most `rows` choices in a frame, around the cursor.
-fn put_list(field: &FormField, cursor: usize, view: &mut FormView, width: usize, rows: usize) {
+fn put_list(field_index: usize, field: &FormField, cursor: usize, view: &mut FormView, width: usize, rows: usize) {
     let count = field.choices.len();
     let first = cursor.saturating_sub(rows / 2).min(count.saturating_sub(rows));
     let inside = width.saturating_sub(2);
@@ -218,6 +255,7 @@ fn put_list(field: &FormField, cursor: usize, view: &mut FormView, width: usize,
             .and(if is_available { Tone::Plain } else { Tone::Dim }, padded(&choice.label, label_width))
             .then("  ")
             .and(choice.detail_tone(), padded(&choice.detail, room - label_width));
+        view.add_hit(field_index, FieldClick::Pick(index));
         view.lines.push(line.and(Tone::Accent, "│"));
     }
     let position = if count > rows { format!(" {} of {count} ", cursor + 1) } else { String::new() };

@@ -1,35 +1,38 @@
 //! The mouse on the page of the history.
 
 use super::layout::HistoryPanel;
-use super::view::ClickTargets;
+use super::view::{ClickTargets, PanelView};
 use crate::app::App;
-use crate::app::event::Hit;
+use crate::app::event::{Hit, LineHit};
 use crate::app::screen::Overlay;
+
+impl PanelView {
+    /// The parts of its lines that select a row. Their columns include the frame and its margin.
+    pub(crate) fn hits(&self, panel: HistoryPanel) -> Vec<LineHit> {
+        let mut hits = Vec::new();
+        match &self.targets {
+            ClickTargets::Nothing => {}
+            ClickTargets::Lines(rows) => {
+                for (line, row) in rows.iter().enumerate() {
+                    hits.push(LineHit::whole(line, Hit::History(panel, Some(*row))));
+                }
+            }
+            ClickTargets::Columns(marks) => {
+                for column in 0..self.place.width {
+                    let marked = (0..marks.len()).filter(|row| marks[*row].is_some());
+                    let nearest = marked.min_by_key(|row| marks[*row].map(|mark| (mark + 2).abs_diff(column)));
+                    let hit = Hit::History(panel, nearest);
+                    hits.extend((0..self.place.rows()).map(|line| LineHit { line, columns: column..column + 1, hit }));
+                }
+            }
+        }
+        hits
+    }
+}
 
 impl App {
     pub(in crate::app) fn is_history_on_top(&self) -> bool {
         matches!(self.screen_state().overlays.last(), Some(Overlay::History { .. } | Overlay::Incident { .. }))
-    }
-
-    /// What the page has at a column and row of the terminal; `None`: no panel is there.
-    pub(crate) fn history_hit(&self, column: usize, row: usize) -> Option<Hit> {
-        let view = self.is_history_on_top().then(|| self.history_view())??;
-        let panels = [HistoryPanel::Timeline, HistoryPanel::List, HistoryPanel::CloseUp, HistoryPanel::Story];
-        panels.into_iter().find_map(|panel| {
-            let place = view.place(panel)?;
-            let column = column.checked_sub(place.left).filter(|column| *column < place.width)?.saturating_sub(2);
-            let row = row.checked_sub(place.top).filter(|row| *row < place.height)?;
-            let line = row.checked_sub(1).filter(|line| *line < place.rows());
-            let target = line.and_then(|line| match view.panel(panel, place).targets {
-                ClickTargets::Nothing => None,
-                ClickTargets::Lines(rows) => rows.get(line).copied(),
-                ClickTargets::Columns(marks) => {
-                    let marked = (0..marks.len()).filter(|row| marks[*row].is_some());
-                    marked.min_by_key(|row| marks[*row].map(|mark| mark.abs_diff(column)))
-                }
-            });
-            Some(Hit::History(panel, target))
-        })
     }
 
     pub(in crate::app) fn click_history(&mut self, panel: HistoryPanel, row: Option<usize>) {

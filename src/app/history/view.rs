@@ -109,9 +109,9 @@ impl HistoryView<'_> {
 
 impl App {
     /// The panels of the page; `None`: no history is read.
-    pub(crate) fn history_panels(&self) -> Option<Vec<PanelView>> {
+    pub(crate) fn history_panels(&self) -> Option<Vec<(HistoryPanel, PanelView)>> {
         let view = self.history_view()?;
-        Some(view.places.iter().map(|(panel, place)| view.panel(*panel, *place)).collect())
+        Some(view.places.iter().map(|(panel, place)| (*panel, view.panel(*panel, *place))).collect())
     }
 
     pub(super) fn history_focus(&self) -> HistoryPanel {

@@ -41,7 +41,9 @@ impl From<working::Hit> for Hit {
             working::Hit::History(panel, row) => {
                 PANES.iter().find(|(own, _)| *own == panel).map_or(Self::Nothing, |(_, pane)| Self::Pane(*pane, row))
             }
-            working::Hit::Overlay | working::Hit::Key(_) | working::Hit::MenuEntry(_) => Self::Overlay,
+            working::Hit::Overlay | working::Hit::Key(_) | working::Hit::Entry(_) | working::Hit::Form(_) => {
+                Self::Overlay
+            }
             working::Hit::Footer(command) | working::Hit::Tab(command) => {
                 Command::of_working(command).map_or(Self::Nothing, Self::Footer)
             }
@@ -87,6 +89,12 @@ impl From<working::Mouse> for Event {
             && let Some(key) = command.entry().and_then(|entry| entry.keys.first())
         {
             return Self::Key(*key);
+        }
+        // The footer of a page has keys, and begins with that of the menu.
+        if let working::Mouse::Click(working::Hit::Key(key)) = mouse
+            && crate::app::command::Command::of_key(key) == Some(crate::app::command::Command::Menu)
+        {
+            return Self::Key(key);
         }
         Self::Mouse(mouse.into())
     }

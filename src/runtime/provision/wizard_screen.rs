@@ -2,7 +2,6 @@
 
 use std::io;
 
-use crossterm::event::MouseEventKind::{ScrollDown, ScrollUp};
 use crossterm::event::{Event as Raw, EventStream};
 use futures_util::StreamExt as _;
 
@@ -11,10 +10,10 @@ use crate::runtime::input;
 use crate::runtime::interrupts::{Interrupt, Interrupts};
 use crate::runtime::terminal::TerminalGuard;
 use crate::text::Key;
-use crate::ui::clicks::{Click, ScreenPicture};
-use crate::ui::{Appearance, draw_wizard};
+use crate::ui::hits::HitMap;
+use crate::ui::{Appearance, draw_wizard_with_hits};
+use crate::wizard::Wizard;
 use crate::wizard::event::WizardEvent;
-use crate::wizard::{Wizard, WizardPage};
 
 /// Runs the wizard until the user leaves it.
 pub(crate) async fn run_wizard(
@@ -40,17 +39,12 @@ async fn event_loop(
     let mut interrupts = Interrupts::listen()?;
     let size = guard.terminal.size()?;
     let mut event = WizardEvent::Resize { columns: size.width, rows: size.height };
-    let mut click: Option<Click> = None;
+    let mut hits = HitMap::default();
     loop {
         if let Some(ending) = runner.handle(wizard, event) {
             return Ok(ending);
         }
-        if let Some(key) = click.as_mut().and_then(|click| click.next_key(&ScreenPicture::of_wizard(wizard))) {
-            event = WizardEvent::Click(key);
-            continue;
-        }
-        click = None;
-        if guard.terminal.draw(|frame| draw_wizard(frame, wizard, &appearance)).is_err() {
+        if guard.terminal.draw(|frame| hits = draw_wizard_with_hits(frame, wizard, appearance)).is_err() {
             break;
         }
         event = tokio::select! {
@@ -67,16 +61,7 @@ async fn event_loop(
                     wizard.paste(&text);
                     WizardEvent::Tick
                 }
-                Some(Ok(Raw::Mouse(mouse))) if wizard.page() >= WizardPage::Review && mouse.kind == ScrollUp => {
-                    WizardEvent::Click(Key::Up)
-                }
-                Some(Ok(Raw::Mouse(mouse))) if wizard.page() >= WizardPage::Review && mouse.kind == ScrollDown => {
-                    WizardEvent::Click(Key::Down)
-                }
-                Some(Ok(raw)) if let Some(at) = input::clicked_place(&raw) => {
-                    click = Click::at(&ScreenPicture::of_wizard(wizard), at.x, at.y);
-                    WizardEvent::Tick
-                }
+                Some(Ok(Raw::Mouse(mouse))) => input::mouse(mouse, &hits).map_or(WizardEvent::Tick, WizardEvent::Mouse),
                 Some(Ok(raw)) => input::key(&raw).map_or(WizardEvent::Tick, WizardEvent::Key),
                 Some(Err(_)) | None => break,
             },

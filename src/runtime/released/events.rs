@@ -19,6 +19,7 @@ use crate::runtime::{Background, MonitorSession, NodePool, effects, input, once,
 use crate::secrets::without_secrets;
 use crate::transport::SimulatedCluster;
 use crate::ui::Appearance;
+use crate::ui::hits::HitMap;
 use crate::wire::{NodeKey, RunId};
 
 /// Passes events on, until either channel is closed.
@@ -156,7 +157,8 @@ pub fn perform(effect: Effect, pool: &mut NodePool, state: &StateDir) -> Result<
 
 /// The event for a terminal event; `None` if hatui does not use it.
 pub fn event(raw: &Raw, app: &App, appearance: &Appearance) -> Option<Event> {
-    Event::of(input::event_of(raw, app, appearance)?)
+    let hits = if raw.is_mouse() { HitMap::of(app, appearance) } else { HitMap::default() };
+    Event::of(input::event_of(raw, &hits)?)
 }
 
 /// Processes events until the data is complete or `wait` is over. `perform` runs the effects.

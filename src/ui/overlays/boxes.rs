@@ -4,6 +4,7 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::{Margin, Rect};
 use ratatui::widgets::{Clear, Widget};
 
+use crate::app::event::{Hit, LineHit};
 use crate::app::screen::Overlay;
 use crate::pages::drill::confirmation;
 use crate::session::actions::Offer;
@@ -25,6 +26,7 @@ pub(super) fn inside(area: Rect) -> Rect {
 /// Draws an empty box; returns the area inside.
 pub(super) fn draw(buffer: &mut Buffer, area: Rect, titles: (&Line, &Line), scene: &Scene<'_>) -> Rect {
     Clear.render(area, buffer);
+    scene.hits().add(area, Hit::Overlay);
     frame(buffer, (area, true), (symbols::FOCUS, scene.part(ScreenPart::Focus)), titles, scene);
     inside(area)
 }
@@ -46,8 +48,7 @@ pub(super) fn small_content(overlay: &Overlay, room: Rect, scene: &Scene<'_>) ->
     let rows = usize::from(room.height);
     Some(match overlay {
         Overlay::Choose { title, offers, chosen } => {
-            // A long menu scrolls to the selected entry.
-            let lines = choices(offers, *chosen).into_iter().skip((chosen + 1).saturating_sub(rows));
+            let lines = choices(offers, *chosen).into_iter().skip(first_choice(*chosen, rows));
             (Line::of(Tone::Key, format!(" {title} ")), lines.collect())
         }
         Overlay::Faults if scene.app.is_drill_on_stage() => {
@@ -65,6 +66,19 @@ pub(super) fn small_content(overlay: &Overlay, room: Rect, scene: &Scene<'_>) ->
         }
         _ => return None,
     })
+}
+
+/// Records what takes a click in the lines of a small box.
+pub(super) fn add_hits(overlay: &Overlay, inner: Rect, lines: &[Line], scene: &Scene<'_>) {
+    let Overlay::Choose { chosen, .. } = overlay else { return scene.hits().add_keys(inner, lines) };
+    let first = first_choice(*chosen, inner.height.into());
+    let hits: Vec<_> = (0..lines.len()).map(|line| LineHit::whole(line, Hit::Entry(first + line))).collect();
+    scene.hits().add_in_lines(inner, &hits);
+}
+
+/// A long menu scrolls to the selected entry.
+fn first_choice(chosen: usize, rows: usize) -> usize {
+    (chosen + 1).saturating_sub(rows)
 }
 
 /// The menu of actions.

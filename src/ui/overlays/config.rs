@@ -26,6 +26,7 @@ pub(super) fn draw(buffer: &mut Buffer, body: Rect, view: &ConfigView, scene: &S
             put_line(buffer, row, line, scene);
         }
     }
+    scene.hits().add_in_lines(list, &view.hits);
     for row in list.rows().take(view.selected.end).skip(view.selected.start) {
         buffer.set_style(row, scene.part(ScreenPart::Selected));
     }

@@ -3,6 +3,7 @@
 use ratatui::buffer::Buffer;
 use ratatui::layout::Rect;
 
+use crate::app::event::Hit;
 use crate::ui::scene::Scene;
 use crate::ui::symbols;
 use crate::ui::theme::ScreenPart;
@@ -32,9 +33,10 @@ pub(super) fn is_watched(scene: &Scene<'_>) -> bool {
     scene.app.actions().current_action().is_some_and(|current| current.stage.is_running())
 }
 
-/// Takes the focus from all that is drawn, and dims it. While an action runs, the cluster keeps its colours.
+/// Takes the focus from all that is drawn, and dims it. It takes no click any more. While an action runs, the cluster keeps its colours.
 pub(super) fn recede(buffer: &mut Buffer, body: Rect, scene: &Scene<'_>) {
     let is_watched = is_watched(scene);
+    scene.hits().add(body, Hit::Nothing);
     let backdrop = scene.part(ScreenPart::Backdrop);
     for position in body.positions() {
         let cell = &mut buffer[position];

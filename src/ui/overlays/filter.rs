@@ -16,6 +16,8 @@ pub(super) fn draw(buffer: &mut Buffer, area: Rect, line: &LineEdit, scene: &Sce
         Line::of(Tone::Key, "Enter").and(Tone::Plain, " keep  ").and(Tone::Key, "Esc").and(Tone::Plain, " clear ");
     let wide = 23.min(area.width / 2);
     let left = Rect { x: area.x + 1, width: area.width.saturating_sub(wide + 2), ..area };
-    put_line(buffer, Rect { x: area.x + area.width - wide, width: wide, ..area }, &hint, scene);
+    let right = Rect { x: area.x + area.width - wide, width: wide, ..area };
+    put_line(buffer, right, &hint, scene);
+    scene.hits().add_keys(right, [&hint]);
     draw_input(buffer, left, "/", line, scene)
 }

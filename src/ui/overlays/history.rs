@@ -1,10 +1,11 @@
 //! The panels of the history: timeline, incidents and story.
 
 use ratatui::buffer::Buffer;
-use ratatui::layout::Rect;
+use ratatui::layout::{Margin, Rect};
 
 use super::{KeyLabels, boxes};
 use crate::app::PanelView;
+use crate::app::event::Hit;
 use crate::text::{Line, Tone};
 use crate::ui::scene::Scene;
 use crate::ui::symbols;
@@ -14,10 +15,13 @@ use crate::ui::widgets::line::{cut, put, put_lines};
 
 /// Draws the page, and returns its keys; `None`: no history is read.
 pub(super) fn draw(buffer: &mut Buffer, body: Rect, scene: &Scene<'_>) -> Option<KeyLabels> {
-    for panel in scene.app.history_panels()? {
+    for (kind, panel) in scene.app.history_panels()? {
         let place = panel.place;
         let area = Rect::new(place.left as u16, place.top as u16, place.width as u16, place.height as u16);
-        draw_panel(buffer, area.intersection(body), &panel, scene);
+        let area = area.intersection(body);
+        draw_panel(buffer, area, &panel, scene);
+        scene.hits().add(area, Hit::History(kind, None));
+        scene.hits().add_in_lines(area.inner(Margin::new(0, 1)), &panel.hits(kind));
     }
     Some(scene.app.history_keys())
 }

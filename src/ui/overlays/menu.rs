@@ -1,9 +1,10 @@
 //! The box of the menu.
 
 use ratatui::buffer::Buffer;
-use ratatui::layout::{Position, Rect};
+use ratatui::layout::Rect;
 
 use super::boxes;
+use crate::app::event::Hit;
 use crate::app::menu::{Menu, MenuEntry};
 use crate::text::{Line, Tone, padded};
 use crate::ui::scene::Scene;
@@ -28,7 +29,7 @@ enum MenuRow<'m> {
 }
 
 /// At the right, so that the selection stays in view on a wide screen.
-pub(in crate::ui) fn area(body: Rect) -> Rect {
+pub(super) fn area(body: Rect) -> Rect {
     let width = body.width.min(MAX_WIDTH);
     Rect { x: body.right() - width, width, ..body }
 }
@@ -49,6 +50,9 @@ pub(super) fn draw(buffer: &mut Buffer, area: Rect, menu: &Menu, scene: &Scene<'
             MenuRow::Entry(index) => entry_line(&menu.entries[index], is_chosen, inside.width.into(), scene),
         };
         put_line(buffer, place, &line, scene);
+        if let MenuRow::Entry(index) = *row {
+            scene.hits().add(place, Hit::Entry(index));
+        }
         if is_chosen {
             buffer.set_style(place, scene.part(ScreenPart::Selected));
         }
@@ -65,15 +69,6 @@ pub(super) fn draw(buffer: &mut Buffer, area: Rect, menu: &Menu, scene: &Scene<'
         None => Line::of(Tone::Dim, format!(" {} {} ", symbols::OPEN, below.join(", "))),
     };
     put_on_frame(buffer, Rect { y: inside.bottom(), ..area }, &caption, &Line::default(), scene.theme);
-}
-
-/// The index of the entry at a place.
-pub(in crate::ui) fn entry_at(body: Rect, menu: &Menu, at: Position) -> Option<usize> {
-    let inside = boxes::inside(area(body));
-    match inside.rows().zip(rows_from_top(menu, inside)).find(|(place, _)| place.contains(at))? {
-        (_, MenuRow::Entry(index)) => Some(index),
-        (_, MenuRow::Heading(_)) => None,
-    }
 }
 
 /// The rows from the first visible one on. The chosen entry stays in the upper half, so that what follows it is seen.

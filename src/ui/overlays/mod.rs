@@ -5,7 +5,7 @@ mod config;
 mod dialog;
 mod filter;
 pub(super) mod history;
-pub(super) mod menu;
+mod menu;
 mod page;
 mod palette;
 pub(super) mod too_small;
@@ -16,6 +16,7 @@ use ratatui::layout::{Position, Rect};
 use super::layout::Regions;
 use super::scene::Scene;
 use crate::app::command::{Command, KeyLabel, KeyPage};
+use crate::app::event::Hit;
 use crate::app::screen::Overlay;
 use crate::text::{Line, Tone};
 use crate::ui::widgets::line::{put_line, put_lines};
@@ -49,6 +50,12 @@ pub(super) fn draw(buffer: &mut Buffer, regions: &Regions, scene: &Scene<'_>) ->
         }
         let place = area(overlay, regions, scene);
         keys = keys_of(overlay, scene);
+        match overlay {
+            // The panes take clicks while their filter is typed, but a key of a page would be a letter.
+            Overlay::FilterInput { .. } if !hides_overview(scene) => {}
+            Overlay::Palette { .. } => scene.hits().add(regions.body, Hit::Nothing),
+            _ => scene.hits().add(regions.body, Hit::Overlay),
+        }
         cursor = match overlay {
             Overlay::FilterInput { line } => filter::draw(buffer, place, line, scene),
             Overlay::Palette { line, chosen, .. } => palette::draw(buffer, place, line, *chosen, scene),
@@ -66,6 +73,7 @@ pub(super) fn draw(buffer: &mut Buffer, regions: &Regions, scene: &Scene<'_>) ->
             Overlay::Stage | Overlay::Action { .. } => {
                 let gained = if is_for_audience(scene) { regions.header.height.saturating_sub(1) } else { 0 };
                 let place = Rect { y: place.y - gained, height: place.height + gained, ..place };
+                scene.hits().add(place, Hit::Overlay);
                 keys = Some(super::stage::draw(buffer, place, scene));
                 None
             }
@@ -78,6 +86,7 @@ pub(super) fn draw(buffer: &mut Buffer, regions: &Regions, scene: &Scene<'_>) ->
                     dialog::recede(buffer, regions.body, scene);
                     let inner = boxes::draw(buffer, place, (&title, &Line::default()), scene);
                     put_lines(buffer, inner, &lines, scene);
+                    boxes::add_hits(other, inner, &lines, scene);
                 } else {
                     keys = Some(page::draw(buffer, place, other, scene));
                 }
@@ -89,7 +98,9 @@ pub(super) fn draw(buffer: &mut Buffer, regions: &Regions, scene: &Scene<'_>) ->
         if scene.app.can_navigate() {
             keys.insert(0, Command::Menu.label("menu"));
         }
-        put_line(buffer, regions.footer, &fitting_keys(keys, usize::from(regions.footer.width)), scene);
+        let line = fitting_keys(keys, usize::from(regions.footer.width));
+        put_line(buffer, regions.footer, &line, scene);
+        scene.hits().add_keys(regions.footer, [&line]);
     }
     cursor
 }
@@ -110,12 +121,11 @@ fn fitting_keys(mut keys: KeyLabels, room: usize) -> Line {
 }
 
 /// The place of an overlay. The header stays visible: it shows DEMO, PAUSED and READ-ONLY.
-pub(super) fn area(overlay: &Overlay, regions: &Regions, scene: &Scene<'_>) -> Rect {
+fn area(overlay: &Overlay, regions: &Regions, scene: &Scene<'_>) -> Rect {
     match overlay {
         Overlay::FilterInput { .. } => regions.footer,
         Overlay::Palette { .. } => palette::area(regions, scene),
         Overlay::Menu(_) => menu::area(regions.body),
-        Overlay::Action { .. } if !scene.app.is_action_on_stage() => page::dialog_area(regions.body, overlay, scene),
         other => boxes::small_area(other, regions.body, scene).unwrap_or(regions.body),
     }
 }

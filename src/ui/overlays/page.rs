@@ -5,6 +5,7 @@ use ratatui::layout::Rect;
 
 use super::{KeyLabels, boxes, dialog};
 use crate::app::command::{Command, KeyLabel, KeyPage};
+use crate::app::event::{Hit, LineHit};
 use crate::app::pages::page;
 use crate::app::screen::Overlay;
 use crate::text::{Line, Page, Tone};
@@ -18,10 +19,6 @@ fn content(overlay: &Overlay, scene: &Scene<'_>) -> Page {
 }
 
 /// The place of a page that is only as large as its text.
-pub(super) fn dialog_area(body: Rect, overlay: &Overlay, scene: &Scene<'_>) -> Rect {
-    area_of(&content(overlay, scene), body, scene)
-}
-
 fn area_of(page: &Page, body: Rect, scene: &Scene<'_>) -> Rect {
     let widest = page.lines.iter().map(Line::columns).fold(MIN_DIALOG_WIDTH.max(width(&page.title) + 1), usize::max);
     if dialog::is_watched(scene) {
@@ -41,6 +38,22 @@ pub(super) fn draw(buffer: &mut Buffer, area: Rect, overlay: &Overlay, scene: &S
 pub(super) fn draw_dialog(buffer: &mut Buffer, body: Rect, overlay: &Overlay, scene: &Scene<'_>) -> KeyLabels {
     let page = content(overlay, scene);
     draw_page(buffer, area_of(&page, body, scene), overlay, &page, scene)
+}
+
+/// The pieces of these lines that are buttons, by their number.
+fn buttons(lines: &[&Line]) -> Vec<LineHit> {
+    let mut buttons = Vec::new();
+    for (line, pieces) in lines.iter().enumerate() {
+        let mut start = 0;
+        for (_, text) in &pieces.0 {
+            let end = start + width(text);
+            if text.contains("[ ") && text.trim_end().ends_with(" ]") {
+                buttons.push(LineHit { line, columns: start..end, hit: Hit::Entry(buttons.len()) });
+            }
+            start = end;
+        }
+    }
+    buttons
 }
 
 fn draw_page(buffer: &mut Buffer, area: Rect, overlay: &Overlay, page: &Page, scene: &Scene<'_>) -> KeyLabels {
@@ -68,7 +81,22 @@ fn draw_page(buffer: &mut Buffer, area: Rect, overlay: &Overlay, page: &Page, sc
         shown.rotate_left(fixed);
     }
     let lead = 1 + shown.iter().skip(1).take_while(|line| line.text().starts_with("   ")).count();
-    put_lines(buffer, inside, shown, scene);
+    put_lines(buffer, inside, shown.iter().copied(), scene);
+    match overlay {
+        // One line for each case.
+        Overlay::Matrix { .. } => {
+            let cases: Vec<_> = (from..to).map(|case| LineHit::whole(fixed + case - from, Hit::Entry(case))).collect();
+            scene.hits().add_in_lines(inside, &cases);
+        }
+        // Their pointer is no key.
+        Overlay::Changes { .. } | Overlay::Clusters { .. } => {}
+        _ => {
+            if matches!(overlay, Overlay::Copies { .. } | Overlay::Rolling { .. }) {
+                scene.hits().add_in_lines(inside, &buttons(&shown));
+            }
+            scene.hits().add_keys(inside, shown.iter().copied());
+        }
+    }
     if is_dialog && from == 0 {
         // The first remark says what clients notice. Its further lines are indented.
         for row in inside.rows().take(lead) {

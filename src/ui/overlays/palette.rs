@@ -4,6 +4,7 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::{Position, Rect};
 
 use super::boxes;
+use crate::app::event::Hit;
 use crate::app::{MAX_COMPLETIONS, completions};
 use crate::text::{Line, LineEdit, Tone};
 use crate::ui::layout::Regions;
@@ -57,6 +58,7 @@ pub(super) fn draw(
             .space(2)
             .and(Tone::Dim, offer.doc.as_str());
         put_line(buffer, place, &line, scene);
+        scene.hits().add(place, Hit::Entry(index));
         if chosen == Some(index) {
             buffer.set_style(place, scene.part(ScreenPart::Selected));
         }

@@ -26,6 +26,7 @@ use super::scene::Scene;
 use super::theme::ScreenPart;
 use super::widgets::frame::frame;
 use super::widgets::line::{after, put, put_line, put_lines, width};
+use crate::app::event::Hit;
 use crate::app::{App, Pane, Row, Subject};
 use crate::model::units::joined;
 use crate::model::{Feed, Verdict};
@@ -108,6 +109,7 @@ pub(super) fn draw(buffer: &mut Buffer, pane: &PaneArea, scene: &Scene<'_>) {
         style = scene.tone(tone).not_bold().not_underlined();
     }
     frame(buffer, (pane.area, pane.boxed), (set, style), (&title, &right), scene);
+    scene.hits().add(pane.area, Hit::Pane(pane.pane, None));
     if pane.rows.is_empty() {
         let lines = empty::lines(pane.pane, empty_room(pane.inner.width), scene);
         put_lines(buffer, after(pane.inner, 1), &lines, scene);
@@ -130,6 +132,7 @@ pub(super) fn draw(buffer: &mut Buffer, pane: &PaneArea, scene: &Scene<'_>) {
         let room = after(place, 1);
         let lines = columns.lines(row, (usize::from(room.width), usize::from(room.height)), scene);
         put_lines(buffer, room, &lines, scene);
+        scene.hits().add(place.intersection(pane.inner), Hit::Pane(pane.pane, Some(at)));
         put(buffer, Rect { width: 1, ..place }, sign, scene.tone(Tone::Key));
         if chosen {
             buffer.set_style(place, scene.part(ScreenPart::Selected));

@@ -7,6 +7,7 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::{Constraint, Layout, Margin, Position, Rect};
 use ratatui::widgets::{Clear, Widget as _};
 
+use super::hits::HitMap;
 use super::stage::{COUNTER_HEIGHT, draw_counter, put_centred};
 use super::symbols::{self};
 use super::theme::ScreenPart;
@@ -15,17 +16,25 @@ use super::widgets::input::draw_input;
 use super::widgets::line::{after, columns, put, put_line, put_lines, width};
 use super::{Appearance, Theme};
 use crate::app::MIN_SIZE;
+use crate::app::event::Hit;
 use crate::text::{Line, PageBuilder, Tone};
 use crate::wizard::{DEMO_SPEED, DowntimeCounter, MAX_WIDTH, PictureSize, Wizard, WizardPage, WizardScreen};
 
 /// Draws the wizard into a frame.
 pub fn draw_wizard(frame: &mut Frame<'_>, wizard: &Wizard, appearance: &Appearance) {
-    let cursor = paint(frame.buffer_mut(), wizard, *appearance);
-    super::finish::finish(frame, cursor, *appearance);
+    draw_wizard_with_hits(frame, wizard, *appearance);
+}
+
+/// Draws the wizard into a frame, and returns what takes a click there.
+pub fn draw_wizard_with_hits(frame: &mut Frame<'_>, wizard: &Wizard, appearance: Appearance) -> HitMap {
+    let mut hits = HitMap::default();
+    let cursor = paint(frame.buffer_mut(), wizard, appearance, &mut hits);
+    super::finish::finish(frame, cursor, appearance);
+    hits
 }
 
 /// Draws the screen; returns the place of the text cursor, if there is one.
-pub(super) fn paint(buffer: &mut Buffer, wizard: &Wizard, appearance: Appearance) -> Option<Position> {
+fn paint(buffer: &mut Buffer, wizard: &Wizard, appearance: Appearance, hits: &mut HitMap) -> Option<Position> {
     let area = buffer.area;
     let theme = appearance.theme;
     if area.width < MIN_SIZE.0 || area.height < MIN_SIZE.1 {
@@ -45,16 +54,20 @@ pub(super) fn paint(buffer: &mut Buffer, wizard: &Wizard, appearance: Appearance
     if let Some(size) = screen.picture {
         picture::draw(buffer, for_picture, &wizard.picture(), size, theme);
     }
-    let cursor = draw_page(buffer, page, &screen, appearance);
+    let cursor = draw_page(buffer, page, &screen, appearance, hits);
     match wizard.notice().as_str() {
-        "" => put_line(buffer, footer, &key_line(&screen.view.keys, footer.width), theme),
-        notice => draw_notice(buffer, page.union(footer), notice, theme),
+        "" => {
+            let keys = key_line(&screen.view.keys, footer.width);
+            put_line(buffer, footer, &keys, theme);
+            hits.add_keys(footer, [&keys]);
+        }
+        notice => hits.add(draw_notice(buffer, page.union(footer), notice, theme), Hit::Nothing),
     }
     cursor
 }
 
-/// Draws a notice in the last rows of `area`. A long one covers the end of the page until the next key.
-fn draw_notice(buffer: &mut Buffer, area: Rect, notice: &str, theme: Theme) {
+/// Draws a notice in the last rows of `area`. A long one covers the end of the page until the next key. Returns its place.
+fn draw_notice(buffer: &mut Buffer, area: Rect, notice: &str, theme: Theme) -> Rect {
     let mut page = PageBuilder::new(usize::from(area.width));
     page.hanging(Line::of(Tone::Warn, format!(" {} ", symbols::WARN)), Line::plain(notice));
     let lines = page.into_lines();
@@ -62,6 +75,7 @@ fn draw_notice(buffer: &mut Buffer, area: Rect, notice: &str, theme: Theme) {
     let place = Rect { y: area.bottom() - height, height, ..area };
     Clear.render(place, buffer);
     put_lines(buffer, place, &lines, theme);
+    place
 }
 
 fn draw_header(buffer: &mut Buffer, row: Rect, wizard: &Wizard, theme: Theme) {
@@ -86,13 +100,21 @@ fn key_line(keys: &[(&str, &str)], room: u16) -> Line {
     })
 }
 
-fn draw_page(buffer: &mut Buffer, area: Rect, screen: &WizardScreen, appearance: Appearance) -> Option<Position> {
+fn draw_page(
+    buffer: &mut Buffer,
+    area: Rect,
+    screen: &WizardScreen,
+    appearance: Appearance,
+    hits: &mut HitMap,
+) -> Option<Position> {
     let theme = appearance.theme;
     let view = &screen.view;
     let titles = (&Line::of(Tone::Key, format!(" {} ", view.title)), &Line::of(Tone::Dim, &view.place));
     draw_frame(buffer, (area, true), (symbols::FRAME, theme.part(ScreenPart::Frame)), titles, theme);
     let inside = area.inner(Margin::new(2, 1));
     put_lines(buffer, inside, &view.lines, theme);
+    hits.add_keys(inside, &view.lines);
+    hits.add_in_lines(inside, &screen.hits);
     if let Some(row) = screen.selected_row.and_then(|row| inside.rows().nth(row)) {
         buffer.set_style(row, theme.part(ScreenPart::Selected));
     }

@@ -11,6 +11,7 @@ use core::cmp::Ordering;
 
 use super::failover_test::TestPageState;
 use super::{Dialog, DowntimeCounter, PictureSize, Wizard, WizardPage};
+use crate::app::event::LineHit;
 use crate::text::{Line, LineEdit, PageBuilder, Tone};
 
 /// The most columns of the picture and the page. Longer lines are hard to read.
@@ -46,6 +47,7 @@ pub(crate) struct WizardScreen {
     /// The rows inside the frame.
     pub(crate) rows: usize,
     pub(crate) selected_row: Option<usize>,
+    pub(crate) hits: Vec<LineHit>,
     /// Drawn below the lines.
     pub(crate) counter: Option<DowntimeCounter>,
     /// The largest scroll position.

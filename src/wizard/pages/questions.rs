@@ -68,6 +68,7 @@ impl Wizard {
             lines.clear();
         }
         let cursor_row = lines.len() + form.cursor_row;
+        screen.hits = form.hits.into_iter().map(|hit| hit.below(lines.len())).collect();
         lines.extend(form.lines.into_iter().chain(remarks));
         lines.resize(room, Line::default());
         lines.extend(explanation);

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use hatui::action::Danger;
 use hatui::app::actions::Stage;
-use hatui::app::event::{Effect, Event, Hit, Mouse, NodeJob};
+use hatui::app::event::{Effect, Event, Mouse, NodeJob};
 use hatui::app::{App, ClusterKind, Key, KeyTarget};
 use hatui::model::{Freshness, NodeConnection};
 use hatui::observe::FeedOptions;
@@ -15,7 +15,6 @@ use hatui::runtime::{Clock, NodePool};
 use hatui::sim::{Scenario, Sim};
 use hatui::transport::{Lane, SimulatedCluster, Transport};
 use hatui::ui::Appearance;
-use hatui::ui::clicks::{Click, ScreenPicture};
 use hatui::ui::hits::hit;
 use hatui::wire::{Argv, Exit, NodeKey, RunId, Stamp};
 use tokio::sync::mpsc::Receiver;
@@ -210,13 +209,7 @@ impl Session {
 
     /// A click on a place of the last frame.
     pub(crate) fn click(&mut self, column: u16, row: u16) {
-        let appearance = Appearance::default();
-        let Some(mut click) = Click::on_monitor(&self.app, &appearance, column, row) else {
-            return self.handle(Event::Mouse(Mouse::Click(hit(&self.app, &appearance, column, row))));
-        };
-        while let Some(key) = click.next_key(&ScreenPicture::of(&self.app, &appearance)) {
-            self.handle(Event::Mouse(Mouse::Click(Hit::Key(key))));
-        }
+        self.handle(Event::Mouse(Mouse::Click(hit(&self.app, &Appearance::default(), column, row))));
     }
 
     /// Lets time pass, with one tick at its end.
