@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::time::Duration;
 
 use hatui::app::actions::Stage;
+use hatui::app::event::Event;
 use hatui::app::{App, Key};
 use hatui::ui::Appearance;
 
@@ -103,9 +104,11 @@ async fn y_that_is_held_down_runs_nothing() {
     let session = &mut overview().await;
     type_keys(session, "f");
     session.until("the preview", LIMIT, is_ready).await;
-    for _ in 0..3 {
-        type_keys(session, "y");
+    // A keyboard waits longer before its first repetition.
+    for gap in [660, 40, 40, 2000] {
+        session.handle(Event::Key(Key::Char('y')));
         screen(session, 120, 35);
+        session.pass(Duration::from_millis(gap)).await;
     }
     assert!(is_ready(&session.app));
 }
