@@ -56,6 +56,7 @@ mod queries;
 mod read_only;
 mod report;
 mod run_laws;
+mod sandbox;
 mod screens;
 mod session;
 mod sizes_and_dialogs;

@@ -1,43 +1,30 @@
-//! Programs for a node or a libvirt host, run in a mount namespace with stub tools.
+//! Programs for a node or a libvirt host, run in a sandbox with stub tools.
 
 use std::io::Write as _;
-use std::process::{Command, Stdio};
-use std::sync::OnceLock;
+use std::process::Stdio;
 
 use hatui::observe::{files_argv, logs_argv, node_program, power_command, read_cib, read_files};
 use hatui::wire::Argv;
 use hatui_parsers::cib::SECRET_WORDS;
 use hatui_parsers::history::{meaning, secret_pattern};
+use hatui_test_harness::Sandbox;
 
 const NONCE: &str = "0123456789abcdef";
 const STORED: &str = concat!(include_str!("../../src/observe/prelude.sh"), include_str!("../../src/observe/stored.sh"));
 const HISTORY: &str =
     concat!(include_str!("../../src/observe/prelude.sh"), include_str!("../../src/history/collect.sh"));
 
-/// Keeps all changes in memory, and defines `stub TOOL SCRIPT`.
+/// Hides the state and the logs of the host, and defines `stub TOOL SCRIPT`.
 const START: &str = r#"set -e
-for at in /run /var/log /var/lib /dev/shm; do mount -t tmpfs tmpfs $at; done
-for at in /etc /usr/sbin; do
-  mkdir -p "/run/new$at" "/run/work$at"
-  mount -t overlay overlay -o "lowerdir=$at,upperdir=/run/new$at,workdir=/run/work$at" "$at"
-done
+for at in /var/log /var/lib; do mount -t tmpfs tmpfs $at; done
 stub() { rm -f "/usr/sbin/$1"; printf '#!/bin/sh\n%s\n' "$2" >"/usr/sbin/$1"; chmod 755 "/usr/sbin/$1"; }
 "#;
 
 /// The output of a program that must succeed, after the script `setup`; `None`: skipped.
 pub(crate) fn output_after(setup: &str, argv: &Argv) -> Option<String> {
-    static IS_POSSIBLE: OnceLock<bool> = OnceLock::new();
-    let unshare = |script: &str| {
-        let mut command = Command::new("unshare");
-        command.args(["--mount", "sh", "-c", &format!("{START}{script}"), "sh"]);
-        command
-    };
-    let is_possible = *IS_POSSIBLE.get_or_init(|| unshare("").output().is_ok_and(|output| output.status.success()));
-    hatui_test_harness::require(is_possible, "root, unshare and overlayfs");
-    if !is_possible {
-        return None;
-    }
-    let mut command = unshare(&format!("{setup}\nexec \"$@\""));
+    let sandbox = Sandbox::start()?;
+    let mut command = sandbox.command("sh");
+    command.args(["-c", &format!("{START}{setup}\nexec \"$@\""), "sh"]);
     command.args(argv.as_slice()).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = command.spawn().unwrap();
     child.stdin.take().unwrap().write_all([argv.input(), argv.payload()].concat().as_bytes()).unwrap();

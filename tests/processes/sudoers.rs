@@ -11,7 +11,7 @@ use hatui::commands::sudoers::{Allow, text as sudoers};
 use hatui::model::{CibVersion, ConnectionErrorKind, DrbdName, NodeName, ResourceId};
 use hatui::observe::{sudo_refused, tool_error};
 use hatui::wire::{Argv, Stamp};
-use hatui_test_harness::TempFolder;
+use hatui_test_harness::{Sandbox, TempFolder, require_file};
 use regex::Regex;
 
 /// The queries that are run on demand.
@@ -153,8 +153,8 @@ impl Sudo {
     }
 }
 
-/// The command lines that sudo allows to a user with only these rules. A mount namespace has them for
-/// `/etc/sudoers`, and stand-ins for the tools: this host stays as it is.
+/// The command lines that sudo allows to a user with only these rules. A sandbox has them for
+/// `/etc/sudoers`, and stand-ins for the tools.
 fn allowed(sudo: &Sudo, text: &str, lines: &[Vec<String>]) -> Option<Vec<bool>> {
     let folder = TempFolder::new("sudoers");
     let at = |name: &str| folder.join(name).display().to_string();
@@ -169,21 +169,15 @@ fn allowed(sudo: &Sudo, text: &str, lines: &[Vec<String>]) -> Option<Vec<bool>> 
     put("rules", &format!("root ALL=(ALL) ALL\n{text}"), 0o440);
     let Sudo { program, visudo, .. } = sudo;
     let (rules, tools) = (at("rules"), at("sbin"));
-    let mut script = format!(
-        "mount --bind {rules} /etc/sudoers || exit 9\n\
-         [ -x {visudo} ] || exit 9\n\
-         {visudo} -c >&2 || exit 8\n\
-         mount --bind {tools} /usr/sbin || exit 9\n"
-    );
+    let mut script =
+        format!("mount --bind {rules} /etc/sudoers && {visudo} -c >&2 && mount --bind {tools} /usr/sbin || exit\n");
     script.extend(lines.iter().map(|line| {
         let quoted: Vec<String> = line.iter().map(|word| format!("'{}'", word.replace('\'', "'\\''"))).collect();
         format!("{program} -l -U nobody -- {} >/dev/null 2>&1; echo $?\n", quoted.join(" "))
     }));
     put("script", &script, 0o600);
-    let output = Command::new("unshare").args(["--mount", "sh", &at("script")]).output();
-    let output = output.ok().filter(|output| matches!(output.status.code(), Some(0 | 8)));
-    hatui_test_harness::require(output.is_some(), "root, unshare and sudo");
-    let output = output?;
+    let sandbox = Sandbox::start().filter(|_| require_file(visudo))?;
+    let output = sandbox.command("sh").arg(at("script")).output().unwrap();
     assert!(output.status.success(), "visudo: {}", String::from_utf8_lossy(&output.stderr));
     Some(String::from_utf8(output.stdout).unwrap().lines().map(|code| code == "0").collect())
 }

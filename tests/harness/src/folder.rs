@@ -12,7 +12,12 @@ pub struct TempFolder(tempfile::TempDir);
 impl TempFolder {
     /// Creates the folder. Its name begins with `hatui-NAME-`.
     pub fn new(name: &str) -> Self {
-        Self(tempfile::TempDir::with_prefix(format!("hatui-{name}-")).unwrap())
+        Self::within(std::env::temp_dir(), name)
+    }
+
+    /// The same in another folder than the usual one.
+    pub fn within(parent: impl AsRef<Path>, name: &str) -> Self {
+        Self(tempfile::TempDir::with_prefix_in(format!("hatui-{name}-"), parent).unwrap())
     }
 }
 
@@ -40,6 +45,9 @@ impl AsRef<OsStr> for TempFolder {
 /// tests start meanwhile, and Linux refuses to run a file that is open for writing.
 pub fn write_executable(path: impl AsRef<Path>, script: impl AsRef<str>) {
     let mut shell = Command::new("sh");
-    shell.args(["-c", "printf %s \"$0\" >\"$1\" && chmod 755 \"$1\"", script.as_ref()]).arg(path.as_ref());
+    // A link to a real tool may be there, and the write would follow it.
+    shell
+        .args(["-c", "rm -f \"$1\" && printf %s \"$0\" >\"$1\" && chmod 755 \"$1\"", script.as_ref()])
+        .arg(path.as_ref());
     assert!(shell.status().unwrap().success(), "cannot write {}", path.as_ref().display());
 }

@@ -1,4 +1,4 @@
-//! What hatui's test programs share: a terminal, the labs, and the report of a test that cannot run.
+//! What hatui's test programs share: a terminal, the labs, a sandbox, and the report of a test that cannot run.
 #![expect(
     missing_docs,
     clippy::missing_panics_doc,
@@ -14,6 +14,7 @@ pub mod lab;
 pub mod operator;
 pub mod random_cib;
 mod require;
+mod sandbox;
 pub mod scenes;
 pub mod screen;
 pub mod secrets;
@@ -22,6 +23,7 @@ pub mod terminal;
 
 pub use folder::{TempFolder, write_executable};
 pub use require::{may_skip, require, require_command, require_file, require_pacemaker_2_1_5, require_ssh};
+pub use sandbox::Sandbox;
 pub use seeds::{case_count, first_seed, seeds};
 
 /// The root of the repository.

@@ -5,7 +5,7 @@ use std::process::{Command, Output};
 use hatui::provision::plan::plan;
 use hatui::provision::spec::Spec;
 use hatui::provision::{Facts, Input, Job, Plan, Probe};
-use hatui_test_harness::{TempFolder, require_command};
+use hatui_test_harness::{Sandbox, TempFolder, require_command};
 
 use crate::support::provision_fixtures::{blank, existing, facts, host, libvirt_spec};
 
@@ -44,26 +44,22 @@ ip link set lo up
 ip address add 192.168.122.220/24 dev lo
 ip address add 10.0.0.1/24 dev lo
 mount -t tmpfs none /etc/corosync
+printf %s "$1" >/etc/corosync/corosync.conf
 (umask 377; head -c 256 /dev/urandom >/etc/corosync/authkey)
-exec corosync -t -c "$1"
+exec corosync -t
 "#;
 
 #[test]
 fn corosync_accepts_its_configuration() {
-    if !require_command(&["unshare", "-m", "-n", "ip", "link"]) || !require_command(&["corosync", "-v"]) {
-        return;
-    }
-    let folder = TempFolder::new("corosync");
+    let has_tools = || require_command(&["unshare", "--net", "ip", "link"]) && require_command(&["corosync", "-v"]);
+    let Some(sandbox) = Sandbox::start().filter(|_| has_tools()) else { return };
     let (encrypted, mut old, mut two_links) = (existing(), existing(), existing());
     old.corosync.udpu = true;
     two_links.nodes[0].link = Some("10.0.0.1".parse().unwrap());
     two_links.nodes[1].link = Some("10.0.0.2".parse().unwrap());
     for spec in [encrypted, old, two_links] {
         let text = written(&plan(&spec, &bare(&spec)), "/etc/corosync/corosync.conf");
-        let file = folder.join("corosync.conf");
-        std::fs::write(&file, &text).unwrap();
-        let output =
-            Command::new("unshare").args(["-m", "-n", "sh", "-c", COROSYNC, "sh"]).arg(&file).output().unwrap();
+        let output = sandbox.command("unshare").args(["--net", "sh", "-c", COROSYNC, "sh", &text]).output().unwrap();
         assert_accepted(&output, &text);
     }
 }

@@ -6,12 +6,12 @@ use hatui::provision::plan::plan;
 use hatui::provision::spec::Spec;
 use hatui::provision::{Address, Disk, Facts, Input, Job, Net, Unit};
 use hatui::wire::Argv;
-use hatui_test_harness::require_command;
+use hatui_test_harness::{Sandbox, require_command};
 use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
 use proptest::test_runner::TestRunner;
 
-use super::sandbox::Sandbox;
+use super::in_sandbox::InSandbox as _;
 use crate::provision_properties::cases_of;
 use crate::support::provision_fixtures::{blank, facts};
 

@@ -13,10 +13,10 @@ use hatui::provision::spec::ServiceKind;
 use hatui::provision::{FailoverTest, Input, Job, Step, TestEvent, TestOutcome, TestPart, writer_argv};
 use hatui::report::failover_test::{failover_test_json, failover_test_text};
 use hatui::wire::{Argv, Stamp};
-use hatui_test_harness::require_command;
+use hatui_test_harness::{Sandbox, require_command};
 use regex::Regex;
 
-use super::sandbox::Sandbox;
+use super::in_sandbox::InSandbox as _;
 use crate::support::key_session::{Session, stage};
 use crate::support::provision_fixtures::{blank, existing, facts, golden};
 

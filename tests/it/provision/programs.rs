@@ -1,8 +1,6 @@
 //! The programs that read facts and do steps, run for real.
 
-use std::io::Read as _;
 use std::net::IpAddr;
-use std::process::{Command, Stdio};
 use std::thread::sleep;
 use std::time::Duration;
 
@@ -11,9 +9,9 @@ use hatui::provision::plan::plan;
 use hatui::provision::spec::{Service, Spec};
 use hatui::provision::{ExpectedDisk, Input, Job, Machine, Net, Unit, Value, read_host, read_machine};
 use hatui::wire::{Argv, Stamp};
-use hatui_test_harness::require_command;
+use hatui_test_harness::{Sandbox, require_command};
 
-use super::sandbox::{NONCE, Sandbox, argv_with_input_size};
+use super::in_sandbox::{InSandbox as _, NONCE, argv_with_input_size};
 use crate::support::provision_fixtures::{blank, existing, facts, libvirt_spec};
 
 fn run(args: &[&str]) -> Job {
@@ -116,13 +114,10 @@ fn only_the_planned_disk_is_written() {
     assert_eq!(erase(size, "", &[&content], &["mkfs.ext4", "-q", "-F", &path]), DONE);
     refused(erase(size, "", &[&content], &["echo", "written"]), "signatures ext4=");
     // A mount in another namespace is in no list here.
-    let in_container = format!("mount {path} /mnt && echo mounted && exec cat");
-    let mut container = Command::new("unshare");
-    container.args(["--mount", "sh", "-c", &in_container]).stdin(Stdio::piped()).stdout(Stdio::piped());
-    let mut container = container.spawn().unwrap();
-    container.stdout.take().unwrap().read_exact(&mut [0; 8]).unwrap();
+    let container = Sandbox::start().unwrap();
+    container.shell(&format!("mount {path} /mnt"));
     refused(erase(size, "", &["ext4"], &["echo", "written"]), "used by unknown");
-    assert!(container.wait().unwrap().success());
+    container.shell("umount /mnt");
     sandbox.shell(&format!("mkdir /run/mounted && mount {path} /run/mounted"));
     refused(erase(size, "", &["ext4"], &["echo", "written"]), "used by /run/mounted");
 }
@@ -153,7 +148,7 @@ chmod 755 /usr/sbin/apt-get /usr/sbin/dpkg"#,
 /// Tools that print what the real ones printed on a node with DRBD 8.4.
 const TOOLS: &str = r#"
 fixtures=$1
-tool() { { echo '#!/bin/sh'; cat; } >"/usr/sbin/$1"; chmod 755 "/usr/sbin/$1"; }
+tool() { rm -f "/usr/sbin/$1"; { echo '#!/bin/sh'; cat; } >"/usr/sbin/$1"; chmod 755 "/usr/sbin/$1"; }
 echo cat $fixtures/pacemaker-2.1.5/healthy/ha-node-1/corosync-quorumtool-s.txt | tool corosync-quorumtool
 echo cat $fixtures/pacemaker-2.1.5/node-standby/ha-node-1/crm_mon.xml | tool crm_mon
 echo cat $fixtures/drbd-8.4.11/s17-established-uptodate-primary-mounted/node-1/events2-now.out | tool drbdsetup

@@ -4,9 +4,9 @@ use hatui::provision::spec::Spec;
 use hatui::provision::{Input, Job, Machine};
 use hatui::report::checks_text;
 use hatui::wire::Argv;
-use hatui_test_harness::require_command;
+use hatui_test_harness::{Sandbox, require_command};
 
-use super::sandbox::Sandbox;
+use super::in_sandbox::InSandbox as _;
 use crate::support::provision_fixtures::{EXISTING, blank, facts};
 
 const PROGRAM: &str = concat!(

@@ -6,9 +6,9 @@ use hatui::provision::spec::Spec;
 use hatui::provision::{Erasure, Facts, Input, Job, Level, Machine, MachineId, Net, Plan, Probe};
 use hatui::report::checks_text;
 use hatui::wire::Argv;
-use hatui_test_harness::require_command;
+use hatui_test_harness::{Sandbox, require_command};
 
-use super::sandbox::Sandbox;
+use super::in_sandbox::InSandbox as _;
 use crate::support::provision_fixtures::{EXISTING, blank, facts, golden, host};
 
 const MODULE: &str = include_str!("../../../src/provision/plan/module.sh");

@@ -7,9 +7,9 @@ use hatui::provision::plan::plan;
 use hatui::provision::spec::Spec;
 use hatui::provision::{Facts, Input, Job, Level, Machine, MachineId, Plan, Probe, read_host, read_machine};
 use hatui::wire::Stamp;
-use hatui_test_harness::require_command;
+use hatui_test_harness::{Sandbox, require_command};
 
-use super::sandbox::{NONCE, Sandbox};
+use super::in_sandbox::{InSandbox as _, NONCE};
 use crate::support::provision_fixtures::{EXISTING, blank, existing, facts, golden, host, libvirt_spec};
 
 /// A report with these frames. A payload follows `|`.

@@ -5,9 +5,9 @@ use hatui::provision::plan::plan;
 use hatui::provision::spec::Spec;
 use hatui::provision::{Input, Job, Level, Machine, Plan, is_image};
 use hatui::report::{checks_text, overview_text};
-use hatui_test_harness::require_command;
+use hatui_test_harness::{Sandbox, require_command};
 
-use super::sandbox::{NONCE, Sandbox};
+use super::in_sandbox::{InSandbox as _, NONCE};
 use super::systems::{checks, nodes, on_host, texts, with_drbd, with_installer};
 use crate::support::provision_fixtures::{EXISTING, blank, existing, facts, golden};
 
