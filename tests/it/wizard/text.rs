@@ -56,6 +56,7 @@ async fn texts_stop_neither_the_build_nor_its_test_and_single_keys_do_their_work
     let mut typist = Typist::new(seeds(1).start);
     let mut session = DemoSession::start();
     session.go_to(WizardPage::Review).await;
+    session.wait_for("Type yes to start").await;
     session.type_text(&evenly("yes\n", 100)).await;
     for title in ["Building the cluster", "Testing the failover", "no record lost"] {
         session.wait_for(title).await;
