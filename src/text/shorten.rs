@@ -26,6 +26,9 @@ const CLAUSE_SEPARATORS: [&str; 5] = ["; ", ", ", ": ", " (", " | "];
 /// A clause that begins like this changes the meaning of the one before it, so they stay together.
 const QUALIFIERS: [&str; 4] = [", or ", ", but ", ", not ", " (no "];
 
+/// In fewer columns, the start of a clause is useless or misleading: `fencing …` for `fencing failed`.
+const ROOM_FOR_WORDS: usize = 20;
+
 /// The first of these forms that fits into `room` columns.
 pub(crate) fn first_fitting<T: AsRef<str>>(forms: impl IntoIterator<Item = T>, room: usize) -> Option<T> {
     forms.into_iter().find(|form| form.as_ref().width() <= room)
@@ -52,6 +55,29 @@ impl<'a> Shortener<'a> {
         first_fitting([abbreviated, renamed.clone()], room)
             .or_else(|| first_fitting(fewer_clauses(&renamed), room))
             .unwrap_or_else(|| whole_words(&renamed, room))
+    }
+
+    /// Like [`Self::fit`], for a line that is read first. Names stay whole unless that costs a clause. Where much room is
+    /// left, the words of the next clause fill it.
+    pub(crate) fn fill(self, text: &str, room: usize) -> String {
+        let shortest = self.fit(text, room);
+        let Some(kept) = shortest.strip_suffix(" …").filter(|_| text.width() > room) else { return shortest };
+        let whole = abbreviated(text);
+        let with_whole_names =
+            first_fitting(fewer_clauses(&whole), room).filter(|form| self.with_short_names(form) == shortest);
+        if shortest.width() + ROOM_FOR_WORDS > room {
+            return with_whole_names.unwrap_or(shortest);
+        }
+        let renamed = self.with_short_names(&whole);
+        let filled = [whole, renamed].into_iter().find_map(|form| {
+            let filled = whole_words(&form, room);
+            let rest = form.strip_prefix(filled.strip_suffix(" …")?)?;
+            let next_clause = CLAUSE_SEPARATORS.iter().filter_map(|separator| rest.find(separator)).min();
+            let after = next_clause.and_then(|at| rest.get(at..)).unwrap_or_default();
+            let loses_qualifier = QUALIFIERS.iter().any(|qualifier| after.starts_with(qualifier));
+            (!loses_qualifier && self.with_short_names(&filled).starts_with(kept)).then_some(filled)
+        });
+        filled.or(with_whole_names).unwrap_or(shortest)
     }
 
     /// The text with `node-1` for `ha-node-1.example.org`. A resource such as `fence-ha-node-1` keeps its name.
@@ -166,6 +192,17 @@ mod tests {
             ("DRBD down on n2: module missing", 20, "DRBD down on n2 …"),
         ] {
             assert_eq!(Shortener::default().fit(text, room), short);
+        }
+    }
+
+    #[test]
+    fn words_fill_a_headline_unless_they_lack_their_qualifier() {
+        for (text, room, filled) in [
+            ("n2 lost (reboot requested by the other node)", 36, "n2 lost (reboot requested by the …"),
+            ("n2 lost, fencing failed", 20, "n2 lost …"),
+            ("n2 StandAlone: split brain is very likely, or disconnected by hand", 40, "n2 StandAlone …"),
+        ] {
+            assert_eq!(Shortener::default().fill(text, room), filled);
         }
     }
 

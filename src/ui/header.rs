@@ -134,7 +134,7 @@ fn verdict_line(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
     let room = room.saturating_sub(width(&clock));
     let mut of_service = if tone == Tone::Good { scene.app.service_headlines() } else { Vec::new() };
     of_service.extend(of_service.last().map(|shortest| scene.shortener().with_short_names(shortest)));
-    let headline = first_fitting(of_service, room).unwrap_or_else(|| scene.shortener().fit(&text, room));
+    let headline = first_fitting(of_service, room).unwrap_or_else(|| scene.shortener().fill(&text, room));
     let right = u16::try_from(banners_width + width(&clock)).unwrap_or(area.width).min(area.width);
     let left = Rect { width: area.width - right, ..area };
     put_line(buffer, left, &start.and(Tone::Title, headline), scene);
