@@ -14,6 +14,9 @@ use crate::wire::Stamp;
 /// Within a longer range, no moment deserves to be called likely.
 const LONGEST_GUESS: Duration = Duration::from_mins(30);
 
+/// How far apart the bounds of a length are if its two ends are only known to the second.
+const ROUNDING: Duration = Duration::from_secs(2);
+
 /// The end of what has none in the records.
 pub(super) const NEVER: Stamp = Stamp::from_secs(1 << 36);
 
@@ -233,6 +236,22 @@ impl ServiceDowntime {
             _ => return self.short(),
         };
         format!("{} ({bounds})", self.short())
+    }
+
+    /// The times from which the bounds of its length follow; `None`: no bounds are shown, or they differ by little.
+    pub(super) fn origin_of_bounds(&self, time: impl Fn(Stamp) -> String) -> Option<String> {
+        let (back, _) = self.back.as_ref().filter(|_| !self.is_measured() && !self.is_frozen())?;
+        self.length().filter(|bounds| bounds.most() > bounds.least() + ROUNDING)?;
+        let when = |range: TimeRange| match (time(range.earliest), time(range.latest)) {
+            (earliest, latest) if earliest == latest => format!("at {latest}"),
+            (earliest, latest) => format!("between {earliest} and {latest}"),
+        };
+        let why = match self.onset {
+            DowntimeOnset::NodeLoss => "; a lost node can go on serving until it is fenced",
+            DowntimeOnset::FailedMonitor => "; a failure shows only at the next monitor",
+            DowntimeOnset::Operation | DowntimeOnset::StartElsewhere => "",
+        };
+        Some(format!("{} went down {}, and was back {}{why}", self.service, when(self.began), when(*back)))
     }
 
     pub(crate) fn description(&self) -> String {

@@ -210,6 +210,9 @@ impl History {
         } else if incident.downtimes.is_empty() {
             lines.push(("Downtime", "none in the records".to_owned()));
         }
+        let bounds =
+            incident.worst_downtime().and_then(|worst| worst.origin_of_bounds(|at| self.time(at, incident.began)));
+        lines.extend(bounds.map(|text| ("Range", text)));
         match incident.redundancy {
             Redundancy::Kept => {}
             Redundancy::NodesBack(at) => lines.push((
