@@ -7,7 +7,9 @@ use core::time::Duration;
 use std::collections::BTreeSet;
 
 use crate::model::outage::downtime::TimeRange;
-use crate::model::{CompletedOperation, DrbdRole, Failure, Freshness, NodeName, Primitive, ResourceId, Task};
+use crate::model::{
+    CompletedOperation, DrbdRole, Failure, FenceStatus, Freshness, NodeName, Primitive, ResourceId, Task,
+};
 use crate::situation::Situation;
 use crate::wire::Stamp;
 
@@ -76,6 +78,15 @@ pub(super) fn loss_time(situation: Situation<'_>, nodes: &BTreeSet<NodeName>, at
         // hatui was not connected at that time.
         _ => TimeRange::between(earliest, at),
     }
+}
+
+/// Whether the cluster acts on the loss of a node: it fences it, has tried to, or counts it as safely offline.
+pub(super) fn is_loss_noticed(situation: Situation<'_>, node: &NodeName) -> bool {
+    let Some(status) = situation.status() else { return false };
+    status.fencing.iter().flatten().any(|event| event.status == FenceStatus::Pending && event.target == *node)
+        || situation.state(node).is_some_and(|state| {
+            if state.is_unclean() { status.failed_fencing(node).is_some() } else { state.is_gone() }
+        })
 }
 
 /// When a service went down that has vanished from nodes which are silent, but not shown as lost; `None`: that is not the case.

@@ -10,7 +10,7 @@ mod timeline;
 
 use core::time::Duration;
 
-pub(crate) use phases::PhaseLength;
+pub(crate) use phases::{PhaseHints, PhaseLength};
 use timeline::FLAP_TIME;
 pub use timeline::{OutageTimeline, PhaseMark, ServiceOutage};
 
@@ -215,6 +215,7 @@ impl Stopwatch {
         self.note(&before, &snapshot, at, withdrawn_since.into_iter().chain(gap_start).min(), situation);
         for outage in self.finished.iter_mut().filter(|outage| outage.is_down()) {
             if outage.close(&snapshot, at) {
+                outage.track_recovery(&snapshot, situation);
                 self.updates.push(outage.clone());
             }
         }
@@ -226,6 +227,7 @@ impl Stopwatch {
         }
         let Some(outage) = &mut self.running else { return };
         outage.track_lost_nodes(situation);
+        outage.track_recovery(&snapshot, situation);
         let quiet = now.since(outage.last) >= MONITOR_TIMEOUT;
         let given_up = outage.is_down() && now.since(outage.last) >= MAX_QUIET_TIME;
         if quiet && !outage.by_action {
@@ -366,6 +368,9 @@ impl Stopwatch {
         }
         for DownService { id, from, back, lost } in stopped {
             let service = outage.down.entry(id.clone()).or_insert_with(|| ServiceOutage::since(from, lost.clone()));
+            if service.ran_on.is_empty() {
+                service.ran_on.extend(before.serving.get(id).into_iter().flatten().cloned());
+            }
             service.stop_again(from, lost);
             service.back = service.back.or(back);
             service.has_vanished =

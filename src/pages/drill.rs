@@ -91,7 +91,8 @@ pub(crate) fn phases_text(result: &FaultResult) -> Option<String> {
         Some(pause) => (pause.until?, pause.length(result.ended)),
         None => (events.last()?.1, result.down?.as_shown()?),
     };
-    let texts: Vec<String> = PhaseLength::all(&events, end, total).iter().map(super::phases::text).collect();
+    let texts: Vec<String> =
+        PhaseLength::all(&events, result.phase_hints, end, total).iter().map(super::phases::text).collect();
     (!texts.is_empty()).then(|| texts.join(", "))
 }
 

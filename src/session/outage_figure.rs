@@ -47,8 +47,8 @@ fn downtime(service: &ServiceOutage, now: Stamp) -> Downtime {
 
 /// `end`: `None` while it runs.
 fn phases(outage: &OutageTimeline, end: Option<Stamp>, length: Downtime) -> Vec<PhaseLength> {
-    let events: Vec<_> = outage.marks.iter().map(|mark| (mark.phase, mark.at)).collect();
-    end.zip(length.as_shown()).map(|(end, total)| PhaseLength::all(&events, end, total)).unwrap_or_default()
+    let total = end.and(length.as_shown());
+    total.map(|total| PhaseLength::of_stored(&outage.stored_phases(end), total)).unwrap_or_default()
 }
 
 impl OutageFigure {

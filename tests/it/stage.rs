@@ -54,7 +54,7 @@ async fn power_loss_is_shown_phase_by_phase() {
     assert!(text(&mut session).contains("spare copy"), "the copies have no boxes");
     snapshot(&mut session, "healthy");
     session.demo.inject('k').unwrap();
-    let screens = until_shown(&mut session, "● lost ── ○ fenced ── ○ taken over ── ○ started").await;
+    let screens = until_shown(&mut session, "● lost ── ○ fenced ── ○ data ready ── ○ started").await;
     assert!(screens.last().unwrap().contains("? web unknown"));
     snapshot(&mut session, "lost");
     until_shown(&mut session, "● lost ── ● fenced ── ● taken over ── ○ started").await;
@@ -90,6 +90,54 @@ async fn caption_tells_the_failover_and_the_dead_node_waits_for_a_key() {
 
     session.demo.inject('p').unwrap();
     until_shown(&mut session, "ha-node-1 catches up").await;
+}
+
+/// The screens, ten in a second, until one shows a text.
+async fn film(session: &mut Session, end: &str) -> Vec<String> {
+    let mut screens = Vec::new();
+    while screens.last().is_none_or(|screen: &String| !screen.contains(end)) {
+        assert!(screens.len() < 1500, "never shown: {end}\n{}", screens.last().unwrap());
+        session.pass(Duration::from_millis(100)).await;
+        screens.push(screen_text(&painted(&mut session.app, DARK, 120, 35)));
+    }
+    screens
+}
+
+fn captions(screens: &[String]) -> Vec<&str> {
+    let mut captions: Vec<_> = screens.iter().map(|screen| screen.lines().nth(2).unwrap().trim()).collect();
+    captions.dedup();
+    captions
+}
+
+#[tokio::test(start_paused = true)]
+async fn service_that_waits_for_the_only_current_copy_says_so_and_is_not_taken_over() {
+    let mut session = on_stage("two-nodes").await;
+    session.demo.inject('d').unwrap();
+    session.pass(Duration::from_secs(5)).await;
+    session.demo.inject('k').unwrap();
+    let waiting = film(&mut session, "web waits for ha-node-1: only it has the latest data").await;
+    assert!(!waiting.last().unwrap().contains("spare copy"), "{}", waiting.last().unwrap());
+    let screens = film(&mut session, "waiting for the node").await;
+    assert!(!captions(&screens).contains(&"web is down"), "{:#?}", captions(&screens));
+    for screen in waiting.iter().chain(&screens) {
+        assert!(["taken over", "taking over", "takes over"].iter().all(|words| !screen.contains(words)), "{screen}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn good_failover_is_never_called_down_between_its_steps() {
+    for fault in [Some('k'), Some('a'), None] {
+        let mut session = on_stage("two-nodes").await;
+        if let Some(key) = fault {
+            session.demo.inject(key).unwrap();
+        } else {
+            session.press(&[Key::Char('f')]);
+            session.confirm("the move").await;
+        }
+        let screens = film(&mut session, "web recovered in").await;
+        let captions = captions(&screens);
+        assert!(captions.iter().all(|caption| !caption.contains("is down")), "{fault:?}: {captions:#?}");
+    }
 }
 
 #[tokio::test(start_paused = true)]
@@ -135,7 +183,7 @@ async fn running_action_shows_the_stage_with_its_commands_one_key_away() {
     session.press(&[Key::Char('S')]);
     until_shown(&mut session, "down").await;
     // The verdict follows by itself.
-    until_shown(&mut session, "u undo").await;
+    until_shown(&mut session, "Z undo").await;
 }
 
 #[tokio::test(start_paused = true)]

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use hatui::action::intent::Intent;
 use hatui::app::actions::Stage;
+use hatui::app::screen::Overlay;
 use hatui::app::{App, DurationRecord, Key};
 use hatui::model::{NodeName, NodeState, ResourceId, Verdict};
 use hatui::runtime::state::StateDir;
@@ -57,6 +58,27 @@ async fn power_cut_downtime_range_is_narrow_and_contains_actual() {
     let (least, most) = (downtime.least(), downtime.most() + Duration::from_millis(200));
     assert!(least <= actual && actual <= most, "down {actual:?}, shown: {downtime}");
     assert!(downtime.most().saturating_sub(least) <= Duration::from_secs(3), "{downtime}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn an_outage_has_the_same_phases_in_a_later_session() {
+    let page = |app: &App| {
+        let page = hatui::app::pages::page(app, &Overlay::Times { scroll: 0 }, 120).unwrap();
+        page.lines.iter().map(|line| line.text()).filter(|line| line.contains(['█', '▓'])).collect::<Vec<_>>()
+    };
+    let folder = Folder(TempFolder::new("times"));
+    let mut session = Session::start("two-nodes").await;
+    session.state = folder.state();
+    session.demo.inject('k').unwrap();
+    session.pass(3 * MINUTE).await;
+    begin(&mut session, &move_to("ha-node-1")).await;
+    session.pass(MINUTE).await;
+    let before = page(&session.app);
+    assert!(["noticing", "stopping", "taking over"].iter().all(|name| before.concat().contains(name)), "{before:?}");
+    session.state.finish().await;
+    let mut later = session.kill_and_restart(folder.state());
+    later.until_live().await;
+    assert_eq!(page(&later.app), before);
 }
 
 #[tokio::test(start_paused = true)]

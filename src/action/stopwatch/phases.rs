@@ -1,33 +1,89 @@
 //! The phases of an outage as lengths that add up to its figure.
 
 use core::time::Duration;
+use std::collections::BTreeSet;
 
+use super::{OutageTimeline, ServiceOutage};
 use crate::action::service_snapshot::OutagePhase;
 pub(crate) use crate::model::outage::downtime::PhaseLength;
 use crate::model::units::millis;
 use crate::wire::Stamp;
 
+// The stored words beside those of the events. Records of release 0.6 and earlier lack them.
+const NOTICED: &str = "noticed";
+const BACK: &str = "back";
+const SAME_NODE: &str = "same node";
+
+/// What the events of an outage do not tell about its phases.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub(crate) struct PhaseHints {
+    /// When the cluster began to act on a loss. The event of the loss has the earlier time at which the node fell silent.
+    noticed: Option<Stamp>,
+    /// Whether all that is back runs where it ran before, so that no node has taken over.
+    pub(crate) is_in_place: bool,
+}
+
+impl PhaseHints {
+    pub(crate) fn of<'a>(services: impl Iterator<Item = &'a ServiceOutage> + Clone) -> Self {
+        Self {
+            noticed: services.clone().filter_map(|service| service.noticed).min(),
+            is_in_place: services.filter_map(|service| service.has_moved).max() == Some(false),
+        }
+    }
+}
+
+impl OutageTimeline {
+    /// The first event of each kind, and all else that divides a downtime which ends at `end`. Each word has its time since
+    /// the beginning, in milliseconds.
+    pub(crate) fn stored_phases(&self, end: Option<Stamp>) -> Vec<(String, u64)> {
+        let mut seen = BTreeSet::new();
+        let first = self.marks.iter().filter(|mark| seen.insert(mark.phase));
+        let mut words: Vec<_> = first.map(|mark| (mark.phase.word(), mark.at)).collect();
+        if let Some(end) = end {
+            let hints = PhaseHints::of(self.down.values());
+            let last_stop = self.marks.iter().rfind(|mark| mark.phase == OutagePhase::Stopped && mark.at < end);
+            words.extend(last_stop.map(|mark| (mark.phase.word(), mark.at)).filter(|stop| !words.contains(stop)));
+            words.extend(hints.noticed.map(|at| (NOTICED, at.min(end))));
+            words.push((BACK, end));
+            words.extend(hints.is_in_place.then_some((SAME_NODE, end)));
+            words.sort_by_key(|(_, at)| *at);
+        }
+        words.into_iter().map(|(word, at)| (word.to_owned(), millis(at.since(self.began)))).collect()
+    }
+}
+
 fn in_tenths(length: Duration) -> Duration {
     Duration::from_millis(millis(length) / 100 * 100)
 }
 
+/// The phases before the start of the service, each with its end.
+fn phase_ends(events: &[(OutagePhase, Stamp)], hints: PhaseHints, end: Stamp) -> Vec<(&'static str, Stamp)> {
+    let times = |wanted: OutagePhase| events.iter().filter(move |(phase, _)| *phase == wanted).map(|(_, at)| *at);
+    let [lost, failed, fenced, promoted] =
+        [OutagePhase::Lost, OutagePhase::Failed, OutagePhase::Fenced, OutagePhase::Promoted]
+            .map(|phase| times(phase).min());
+    let noticed = lost.map(|lost| hints.noticed.unwrap_or(lost).min(promoted.unwrap_or(end)).max(lost));
+    let mut ends = match (hints.noticed.and(noticed), fenced) {
+        // No status has shown the fencing while it ran.
+        (Some(noticed), Some(fenced)) if noticed >= fenced => vec![("noticing and fencing", Some(fenced))],
+        _ => vec![("noticing", noticed.into_iter().chain(failed).min()), ("fencing", fenced)],
+    };
+    // What was on a lost node is not stopped.
+    ends.push(("stopping", times(OutagePhase::Stopped).filter(|at| *at < end && lost.is_none()).max()));
+    if !hints.is_in_place {
+        ends.push(("taking over", promoted));
+    } else if lost.or(fenced).is_some() {
+        ends.push(("waiting for the node", promoted));
+    }
+    let mut ends: Vec<_> = ends.into_iter().filter_map(|(name, at)| Some((name, at?.min(end)))).collect();
+    ends.sort_by_key(|(_, at)| *at);
+    ends
+}
+
 impl PhaseLength {
     /// Divides the time of `total` before `end` at these events. What follows the last one is the start of the service.
-    pub(crate) fn all(events: &[(OutagePhase, Stamp)], end: Stamp, total: Duration) -> Vec<Self> {
-        let first =
-            |wanted: &[OutagePhase]| events.iter().filter(|(phase, _)| wanted.contains(phase)).map(|(_, at)| *at).min();
-        let is_loss = first(&[OutagePhase::Lost]).is_some();
-        // What was on a lost node is not stopped.
-        let stops = events.iter().filter(|(phase, at)| *phase == OutagePhase::Stopped && *at < end && !is_loss);
-        let ends = [
-            ("noticing", first(&[OutagePhase::Lost, OutagePhase::Failed])),
-            ("stopping", stops.map(|(_, at)| *at).max()),
-            ("fencing", first(&[OutagePhase::Fenced])),
-            ("taking over", first(&[OutagePhase::Promoted])),
-        ];
-        let mut ends: Vec<(&str, Stamp)> =
-            ends.into_iter().filter_map(|(name, at)| Some((name, at?.min(end)))).collect();
-        ends.sort_by_key(|(_, at)| *at);
+    pub(crate) fn all(events: &[(OutagePhase, Stamp)], hints: PhaseHints, end: Stamp, total: Duration) -> Vec<Self> {
+        let mut ends = phase_ends(events, hints, end);
         ends.push(("starting", end));
         let (began, mut before) = (end.before(total), Duration::ZERO);
         let lengths = ends.into_iter().map(|(name, at)| {
@@ -37,14 +93,17 @@ impl PhaseLength {
         lengths.filter(|phase| !phase.length.is_zero()).collect()
     }
 
-    /// From the stored form, in which each word has its time since the beginning, in milliseconds.
+    /// From the stored form. The screen uses it for a new outage too, so that it shows the same phases in a later session.
     pub(crate) fn of_stored(phases: &[(String, u64)], total: Duration) -> Vec<Self> {
         // Any time serves as the beginning that leaves room before it.
         let at = |ms: u64| Stamp::default() + total + Duration::from_millis(ms);
+        let time_of = |wanted: &str| phases.iter().find(|(word, _)| word == wanted).map(|(_, ms)| at(*ms));
         let steps = phases.iter().filter(|(word, _)| word != OutagePhase::Healthy.word());
         let known = |word: &str| OutagePhase::ALL.iter().copied().find(|phase| phase.word() == word);
         let events: Vec<_> = steps.clone().filter_map(|(word, ms)| Some((known(word)?, at(*ms)))).collect();
-        steps.map(|(_, ms)| at(*ms)).max().map(|end| Self::all(&events, end, total)).unwrap_or_default()
+        let hints = PhaseHints { noticed: time_of(NOTICED), is_in_place: time_of(SAME_NODE).is_some() };
+        let end = time_of(BACK).or_else(|| steps.map(|(_, ms)| at(*ms)).max());
+        end.map(|end| Self::all(&events, hints, end, total)).unwrap_or_default()
     }
 }
 
@@ -52,12 +111,22 @@ impl PhaseLength {
 mod tests {
     use super::*;
 
+    fn divided(stored: &[(&str, u64)], total_ms: u64) -> Vec<(&'static str, u64)> {
+        let stored: Vec<_> = stored.iter().map(|(word, ms)| ((*word).to_owned(), *ms)).collect();
+        let phases = PhaseLength::of_stored(&stored, Duration::from_millis(total_ms));
+        phases.iter().map(|phase| (phase.name, millis(phase.length))).collect()
+    }
+
     #[test]
     fn phases_begin_with_noticing_and_add_up_to_the_figure() {
         let stored = [("failed", 0), ("stopped", 1_260), ("started", 3_140), ("healthy", 4_000)];
-        let phases =
-            PhaseLength::of_stored(&stored.map(|(word, ms)| (word.to_owned(), ms)), Duration::from_millis(12_600));
-        let found: Vec<_> = phases.iter().map(|phase| (phase.name, millis(phase.length))).collect();
-        assert_eq!(found, [("noticing", 9_400), ("stopping", 1_300), ("starting", 1_900)]);
+        assert_eq!(divided(&stored, 12_600), [("noticing", 9_400), ("stopping", 1_300), ("starting", 1_900)]);
+    }
+
+    #[test]
+    fn noticing_lasts_until_the_cluster_acts() {
+        let with_notice = |ms| divided(&[("lost", 1_000), (NOTICED, ms), ("fenced", 34_000), (BACK, 40_000)], 40_000);
+        assert_eq!(with_notice(30_000), [("noticing", 30_000), ("fencing", 4_000), ("starting", 6_000)]);
+        assert_eq!(with_notice(35_000), [("noticing and fencing", 34_000), ("starting", 6_000)]);
     }
 }

@@ -41,11 +41,29 @@ pub struct ServiceOutage {
     lost: BTreeSet<NodeName>,
     /// Whether it has only vanished from the status, without a stop that a node has reported.
     pub(super) has_vanished: bool,
+    /// Where it ran before its first stop.
+    pub(crate) ran_on: BTreeSet<NodeName>,
+    /// Whether it first came back on another node; `None`: it has not come back.
+    pub(super) has_moved: Option<bool>,
+    /// When the cluster was first seen to act on the loss of its node.
+    pub(super) noticed: Option<Stamp>,
 }
 
 impl ServiceOutage {
     pub(super) fn since(from: TimeRange, lost: BTreeSet<NodeName>) -> Self {
-        Self { from, back: None, before: Downtime::default(), lost, has_vanished: false }
+        let (before, ran_on) = (Downtime::default(), BTreeSet::new());
+        Self { from, back: None, before, lost, has_vanished: false, ran_on, has_moved: None, noticed: None }
+    }
+
+    /// Notes when the cluster acts on the loss of its node, and where it runs again.
+    fn track_recovery(&mut self, serving: Option<&BTreeSet<NodeName>>, situation: Situation<'_>) {
+        let is_noticed = |node: &NodeName| self.back.is_some() || evidence::is_loss_noticed(situation, node);
+        if self.noticed.is_none() && self.lost.iter().any(is_noticed) {
+            self.noticed = Some(situation.status_at());
+        }
+        if let Some(nodes) = serving.filter(|nodes| self.back.is_some() && !nodes.is_empty()) {
+            self.has_moved.get_or_insert(nodes.is_disjoint(&self.ran_on));
+        }
     }
 
     /// The total downtime at `now`, without the time between.
@@ -59,8 +77,9 @@ impl ServiceOutage {
         if from.latest.since(back.latest) <= FLAP_TIME {
             self.back = None;
         } else {
-            let from = TimeRange { earliest: from.earliest.max(back.latest), ..from };
-            *self = Self { before: self.span(back.latest), ..Self::since(from, lost) };
+            self.before = self.span(back.latest);
+            self.from = TimeRange { earliest: from.earliest.max(back.latest), ..from };
+            (self.back, self.lost) = (None, lost);
         }
     }
 }
@@ -203,6 +222,12 @@ impl OutageTimeline {
             self.ended = Some(at);
         }
         closed
+    }
+
+    pub(super) fn track_recovery(&mut self, snapshot: &ServiceSnapshot, situation: Situation<'_>) {
+        for (id, service) in &mut self.down {
+            service.track_recovery(snapshot.serving.get(id), situation);
+        }
     }
 
     /// Corrects the possible runtime on a lost node: while it reports, it may run the service, but not after it is fenced.

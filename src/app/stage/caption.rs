@@ -2,16 +2,20 @@
 
 use core::time::Duration;
 
-use super::NodeTrouble;
+use super::{NodeTrouble, reason};
+use crate::action::OutagePhase;
 use crate::app::App;
 use crate::model::units::list;
-use crate::model::{Item, LinkState, NodeName, ReplicaSet, Role, Verdict};
+use crate::model::{Item, LinkState, NodeName, Primitive, ReplicaSet, ResourceId, Role, Verdict};
 use crate::situation::Situation;
 use crate::text::Tone;
 use crate::wire::Stamp;
 
 /// A fault that the cluster has not noticed by then is no news any more.
 const ANNOUNCED_FOR: Duration = Duration::from_secs(12);
+
+/// After this time without a step, a recovery counts as stuck.
+const LONGEST_PAUSE: Duration = Duration::from_secs(20);
 
 /// A fault or repair that a key has caused.
 #[derive(Debug, Clone)]
@@ -35,7 +39,7 @@ impl Caption {
 }
 
 /// `web is`, `db and web are`.
-fn with_verb<T: AsRef<str>>(names: &[T], [one, several]: [&str; 2]) -> String {
+pub(super) fn with_verb<T: AsRef<str>>(names: &[T], [one, several]: [&str; 2]) -> String {
     format!("{} {}", list(names), if names.len() == 1 { one } else { several })
 }
 
@@ -119,13 +123,14 @@ impl App {
     fn service_caption(&self) -> Option<Caption> {
         let resources = self.cluster().state().status.iter().flat_map(|status| &status.resources);
         let parts: Vec<_> = resources.flat_map(|item| item.primitives().map(move |part| (item, part))).collect();
-        let down: Vec<_> = self.services_down().into_iter().map(Item::id).collect();
+        let down = self.services_down();
         let under_way = parts.iter().find_map(|(item, part)| {
             let (id, node, is_service) =
                 (item.id(), part.on.first()?, self.services().any(|own| own.id() == item.id()));
             Some(match super::transition(part)? {
                 Role::Demoting => format!("{node} hands over the data"),
-                Role::Promoting => format!("{node} takes over the data"),
+                Role::Promoting if self.has_run_elsewhere(part, node) => format!("{node} takes over the data"),
+                Role::Promoting => format!("{node} gets the data ready"),
                 Role::Stopping if is_service && part.has_failed() => format!("{id} has failed on {node}"),
                 Role::Stopping if is_service => format!("Stopping {id} on {node}"),
                 _ if is_service => format!("Starting {id} on {node}"),
@@ -135,13 +140,53 @@ impl App {
         if let Some(text) = under_way {
             return Some(Caption::new(Tone::Warn, text));
         }
-        let failed = parts.iter().find(|(item, part)| down.contains(&item.id()) && part.has_failed());
+        let failed =
+            parts.iter().find(|(item, part)| down.iter().any(|own| own.id() == item.id()) && part.has_failed());
         if let Some((id, node)) = failed.and_then(|(item, part)| Some((item.id(), part.on.first()?))) {
             return Some(Caption::new(Tone::Bad, format!("{id} has failed on {node}")));
         }
-        let lacks_quorum = self.cluster().state().quorum.as_ref().is_some_and(|quorum| quorum.quorate == Some(false));
-        let cause = if lacks_quorum { ", because too few nodes are left" } else { "" };
-        (!down.is_empty()).then(|| Caption::new(Tone::Bad, format!("{} down{cause}", with_verb(&down, ["is", "are"]))))
+        let service = *down.first()?;
+        let cause = self.first_cause(service);
+        if let Some(step) = self.last_step(service).filter(|_| cause.is_none_or(reason::can_pass)) {
+            return Some(Caption::new(Tone::Warn, step));
+        }
+        let alike = down.iter().filter(|other| self.first_cause(other) == cause);
+        let names: Vec<_> = alike.map(|service| service.id()).collect();
+        Some(Caption::new(Tone::Bad, self.why_down(&names, cause)))
+    }
+
+    /// Whether a resource ran on another node before the last outage.
+    fn has_run_elsewhere(&self, part: &Primitive, node: &NodeName) -> bool {
+        let id = ResourceId::new(part.id.without_instance());
+        let outage = self.actions().stopwatch().latest().and_then(|outage| outage.down.get(&id));
+        outage.is_some_and(|outage| !outage.ran_on.contains(node))
+    }
+
+    /// The step that the cluster has just finished. The status shows nothing under way until the next one begins.
+    fn last_step(&self, service: &Item) -> Option<String> {
+        let (id, now) = (service.id(), self.shown_at());
+        let mark = self.actions().stopwatch().latest()?.marks.iter().rfind(|mark| mark.at <= now)?;
+        if now.since(mark.at) > LONGEST_PAUSE {
+            return None;
+        }
+        let state = self.cluster().state();
+        let mut nodes = state.nodes.iter().map(|row| &row.name);
+        let host = nodes.find(|node| !self.is_lost(node) && super::presence(service, node).is_some());
+        let mut parts = state.status.iter().flat_map(|status| status.primitives());
+        Some(match (mark.phase, host) {
+            (OutagePhase::Fenced, _) => format!("{} is fenced, so the data is safe from it", mark.of),
+            (OutagePhase::Stopped, Some(node)) => format!("Stopping {id} on {node}"),
+            (OutagePhase::Stopped, None) => format!("{id} has stopped"),
+            (OutagePhase::Started, Some(node)) => format!("Starting {id} on {node}"),
+            (OutagePhase::Promoted | OutagePhase::Started, _) => {
+                let part = parts.find(|part| part.role == Role::Promoted && mark.of == part.id.without_instance());
+                match part.and_then(|part| part.on.first()) {
+                    Some(node) => format!("The data is ready on {node}"),
+                    None => format!("{id} has not started yet"),
+                }
+            }
+            _ => return None,
+        })
     }
 
     fn client_caption(&self) -> Option<Caption> {

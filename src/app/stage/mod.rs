@@ -7,6 +7,7 @@ mod caption;
 mod client;
 mod figure;
 mod nodes;
+mod reason;
 mod recovery;
 
 pub(super) use caption::CausedFault;
@@ -102,7 +103,7 @@ impl App {
             return cancel.into_iter().chain(others).collect();
         }
         let all = [
-            (Command::Failover, "failover", can_fail_over),
+            (Command::Failover, "move", can_fail_over),
             (Command::Faults, "break", self.has_faults()),
             (Command::Action, "action and its commands", self.actions().current_action().is_some()),
             (Command::Times, "times", self.recovery().is_some()),

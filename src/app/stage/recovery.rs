@@ -2,7 +2,7 @@
 
 use core::time::Duration;
 
-use crate::action::{OutagePhase, OutageTimeline, ServiceOutage};
+use crate::action::{OutagePhase, OutageTimeline, PhaseHints, ServiceOutage};
 use crate::app::App;
 use crate::model::{Item, NodeRow, ResourceId, Text};
 use crate::session::actions::Stage;
@@ -28,12 +28,18 @@ pub(crate) struct Recovery<'a> {
 pub(crate) struct PhaseTick {
     pub(crate) phase: OutagePhase,
     pub(crate) is_done: bool,
+    /// Whether the service has gone to another node.
+    has_moved: bool,
 }
 
 impl PhaseTick {
     /// The audience's word for it.
     pub(crate) fn name(self) -> &'static str {
-        if self.phase == OutagePhase::Promoted { "taken over" } else { self.phase.word() }
+        match self.phase {
+            OutagePhase::Promoted if self.is_done && self.has_moved => "taken over",
+            OutagePhase::Promoted => "data ready",
+            phase => phase.word(),
+        }
     }
 
     /// Whether it is what went wrong, and no step of the recovery.
@@ -126,6 +132,7 @@ impl App {
         // What is still awaited comes last.
         shown
             .sort_by_key(|phase| if is_awaited(*phase) { None } else { outage.phase(*phase) }.unwrap_or(Duration::MAX));
-        shown.into_iter().map(|phase| PhaseTick { phase, is_done: !is_awaited(phase) }).collect()
+        let has_moved = !PhaseHints::of(outage.down.values()).is_in_place;
+        shown.into_iter().map(|phase| PhaseTick { phase, is_done: !is_awaited(phase), has_moved }).collect()
     }
 }

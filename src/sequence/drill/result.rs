@@ -10,7 +10,7 @@ use super::plan::{FaultCause, FaultPlan};
 use super::requests::ClientPause;
 use super::script::WatchedFault;
 use super::{DrillFault, service_item, serving_node};
-use crate::action::{OutagePhase, PhaseMark, Stopwatch};
+use crate::action::{OutagePhase, PhaseHints, PhaseMark, Stopwatch};
 use crate::model::outage::downtime::Downtime;
 use crate::model::{Item, NodeName, ResourceId};
 use crate::sequence::downtimes::{self, RunDowntime};
@@ -39,6 +39,7 @@ pub(crate) struct FaultResult {
     pub(crate) other_downtimes: Vec<RunDowntime>,
     /// The way to the first recovery of the service, counted from the start of the fault.
     pub(crate) phases: Vec<(OutagePhase, Duration)>,
+    pub(crate) phase_hints: PhaseHints,
     pub(crate) client: ClientFigure,
     /// All pauses of the client, oldest first.
     pub(crate) pauses: Vec<ClientPause>,
@@ -167,6 +168,8 @@ impl FaultResult {
         let mut other_downtimes = downtimes::since(began, situation, stopwatch);
         other_downtimes.retain(|other| other.service != *service);
         let outages = stopwatch.over().iter().chain(stopwatch.running());
+        let stopped = outages.clone().flat_map(|outage| outage.down.values());
+        let phase_hints = PhaseHints::of(stopped.filter(|part| part.back.is_none_or(|back| back.latest > began)));
         let marks: Vec<&PhaseMark> = outages.flat_map(|outage| &outage.marks).filter(|mark| mark.at >= began).collect();
         let phases = item.filter(|_| down.is_some()).map(|item| phases(&marks, item, began)).unwrap_or_default();
         let switched = switch_time(&fault, &marks, situation);
@@ -198,6 +201,7 @@ impl FaultResult {
             down,
             other_downtimes,
             phases,
+            phase_hints,
             client: client_figure,
             pauses,
             switched,

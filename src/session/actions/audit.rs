@@ -1,7 +1,6 @@
 //! The audit of changes, and the stored durations of failovers and actions.
 
 use core::time::Duration;
-use std::collections::BTreeSet;
 
 use serde::{Deserialize, Deserializer, Serialize};
 
@@ -112,9 +111,7 @@ impl DurationRecord {
     pub fn of(cluster: &str, kind: &str, outage: &OutageTimeline) -> Self {
         let end = outage.ended.unwrap_or(outage.began);
         let longest = outage.longest(end);
-        // The first mark of each phase counts.
-        let mut seen = BTreeSet::new();
-        let phases = outage.marks.iter().filter(|mark| seen.insert(mark.phase));
+        let back = longest.and_then(|(id, _)| outage.down.get(id)?.back);
         Self {
             cluster: cluster.to_owned(),
             at: outage.began.micros(),
@@ -125,7 +122,7 @@ impl DurationRecord {
             service: longest.map(|(id, _)| id.to_string()),
             still_down: outage.is_down(),
             outcome: None,
-            phases: phases.map(|mark| (mark.phase.word().to_owned(), ms(mark.at.since(outage.began)))).collect(),
+            phases: outage.stored_phases(back.map(|back| back.latest)),
         }
     }
 }

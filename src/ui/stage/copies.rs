@@ -79,7 +79,7 @@ fn draw_copy(buffer: &mut Buffer, area: Rect, replica: &ReplicaSet, node: &NodeN
     let (role_tone, role) = labels::state(role, labels::drbd_role_tone, |role| role.word());
     let is_primary = is_current && replica.is_primary(node);
     let [role, disk] = match copy.filter(|_| is_current && !scene.app.has_stage_details()) {
-        Some(copy) => [if is_primary { "in use" } else { "spare copy" }, plain_state(replica, copy)].map(str::to_owned),
+        Some(copy) => [plain_role(replica, copy, scene), plain_state(replica, copy)].map(str::to_owned),
         None => [role, disk],
     };
     draw_box(buffer, area, &replica.name, is_primary, [(role_tone, role), (disk_tone, disk)], scene);
@@ -87,6 +87,17 @@ fn draw_copy(buffer: &mut Buffer, area: Rect, replica: &ReplicaSet, node: &NodeN
 
 fn is_newest(replica: &ReplicaSet, copy: &VolumeCopy) -> bool {
     copy.disk == Some(DiskState::UpToDate) && !replica.may_be_old(&copy.node)
+}
+
+/// The role of a copy, for an audience. A copy is a spare only while another good one is in use.
+fn plain_role(replica: &ReplicaSet, copy: &VolumeCopy, scene: &Scene<'_>) -> &'static str {
+    match replica.primaries().find(|node| !scene.app.is_lost(node)) {
+        _ if replica.is_primary(&copy.node) => "in use",
+        Some(primary) if replica.copies_on(primary).all(VolumeCopy::is_good) => "spare copy",
+        // A Primary without a good disk works on that of its peer.
+        Some(_) if is_newest(replica, copy) => "in use",
+        _ => "not in use",
+    }
 }
 
 /// The state of a copy, for an audience.
