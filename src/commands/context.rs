@@ -32,7 +32,7 @@ use crate::session::Session;
 use crate::sim::{Scenario, Sim};
 use crate::spelling::no_such;
 use crate::transport::{Borrowing, LoginFailure, SimulatedCluster, Transport};
-use crate::ui::Appearance;
+use crate::ui::{Appearance, Theme};
 use crate::wire::{Argv, NodeKey, Stamp};
 
 /// The start time of a scenario without a screen, 2026-01-05 14:00 UTC: the same command prints the same output.
@@ -138,6 +138,12 @@ impl Context {
     pub(super) fn appearance(&self, config: &Config, utc_offset_s: i32) -> Appearance {
         let theme = self.options.theme.or(config.theme).unwrap_or_default();
         appearance_for(theme, self.options.ascii || config.ascii, &self.environment, utc_offset_s)
+    }
+
+    /// Whether the terminal's background decides between the dark and the light theme.
+    pub(super) fn asks_background(&self, config: &Config) -> bool {
+        self.options.theme.or(config.theme).unwrap_or_default() == crate::cli::ThemeChoice::Auto
+            && matches!(self.appearance(config, 0).theme, Theme::Dark | Theme::Light)
     }
 
     /// A copy of this context that selects a cluster of `clusters.toml`.

@@ -66,6 +66,7 @@ pub(super) fn session(
     };
     let options = &context.options;
     let appearance = context.appearance(&config, app.utc_offset_s());
+    let asks_background = context.asks_background(&config);
     let mouse = context.has_mouse(&config);
     let mut app = app.checking(CheckScope::Failover).on_service().on_stage(options.stage);
     // A mistake in the client must not keep the monitor from opening.
@@ -73,7 +74,19 @@ pub(super) fn session(
     app.prepare_drills(super::drill::own_identity(), client);
     let recorder = Some(RunRecorder::new(context.call_on_same_cluster(None).to_string(), context.operator(&app)));
     let background = Background::new(fleet);
-    Ok(MonitorSession { app, pool, events, demo, appearance, clock, mouse, state, background, recorder })
+    Ok(MonitorSession {
+        app,
+        pool,
+        events,
+        demo,
+        appearance,
+        asks_background,
+        clock,
+        mouse,
+        state,
+        background,
+        recorder,
+    })
 }
 
 /// Runs a session until the user quits. Returns the cluster that the user has switched to.

@@ -45,6 +45,7 @@ pub mod select;
 pub mod state;
 pub(crate) mod stream;
 pub mod terminal;
+mod terminal_input;
 mod unmarked_paste;
 pub(crate) mod user_file;
 

@@ -4,7 +4,7 @@ use core::time::Duration;
 use std::io::{self};
 use std::sync::Arc;
 
-use crossterm::event::{Event as Raw, EventStream};
+use crossterm::event::Event as Raw;
 use futures_util::StreamExt as _;
 use tokio::signal::unix::{SignalKind, signal};
 use tokio::sync::mpsc;
@@ -19,6 +19,7 @@ use super::logins::{self, Asked};
 use super::node_pool::NodePool;
 use super::state::StateDir;
 use super::terminal::TerminalGuard;
+use super::terminal_input::TerminalInput;
 use super::unmarked_paste::AfterEnter;
 use super::{fault_menu, input, unmarked_paste};
 use crate::app::App;
@@ -53,6 +54,8 @@ pub(crate) struct MonitorSession {
     pub(crate) demo: Option<SimulatedCluster>,
     /// Colours and symbols.
     pub(crate) appearance: Appearance,
+    /// Whether the theme follows the terminal's background.
+    pub(crate) asks_background: bool,
     /// The clock.
     pub(crate) clock: Clock,
     /// Whether the mouse is used.
@@ -81,7 +84,7 @@ pub(crate) async fn run_session(mut session: MonitorSession) -> io::Result<Optio
 /// What the sessions on one terminal share.
 struct SharedTerminal<'a> {
     guard: &'a mut TerminalGuard,
-    keys: EventStream,
+    keys: TerminalInput,
     interrupts: Interrupts,
     /// Without a terminal nothing is drawn, but a running action is still finished.
     is_gone: bool,
@@ -96,7 +99,7 @@ type WantedState = Option<(Arc<History>, usize)>;
 async fn show(session: &mut MonitorSession, guard: &mut TerminalGuard) -> io::Result<()> {
     let mut console = SharedTerminal {
         guard,
-        keys: EventStream::new(),
+        keys: TerminalInput::new(session.asks_background),
         interrupts: Interrupts::listen()?,
         is_gone: false,
         is_ending: false,
@@ -145,6 +148,7 @@ async fn show_past(
             events,
             demo: None,
             appearance,
+            asks_background: false,
             clock,
             mouse: false,
             state,
@@ -186,6 +190,7 @@ async fn event_loop(session: &mut MonitorSession, console: &mut SharedTerminal<'
         }
         let due = last_frame.map_or_else(instant, |last| last + FRAME);
         if changed.draw && !*is_gone && instant() >= due {
+            session.appearance = keys.adapted(session.appearance);
             let failed =
                 guard.terminal.draw(|frame| hits = ui::draw_with_hits(frame, &session.app, session.appearance)).err();
             last_frame = Some(instant());
@@ -259,12 +264,11 @@ impl MonitorSession {
     /// Leaves the screen while ssh asks for the logins. An action or a run goes on. Returns a signal that came meanwhile.
     async fn log_in(
         &mut self,
-        keys: &mut EventStream,
+        keys: &mut TerminalInput,
         guard: &mut TerminalGuard,
         interrupts: &mut Interrupts,
     ) -> Option<Interrupt> {
-        // A stream reads the terminal only once it is polled.
-        *keys = EventStream::new();
+        keys.stop_reading();
         super::terminal::restore();
         let targets = self.pool.ssh_targets();
         let mut tick = watch_tick();
@@ -330,7 +334,7 @@ impl MonitorSession {
     async fn handle_input(
         &mut self,
         first: Raw,
-        keys: &mut EventStream,
+        keys: &mut TerminalInput,
         hits: &HitMap,
         guard: &mut TerminalGuard,
     ) -> LoopAction {

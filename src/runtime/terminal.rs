@@ -96,6 +96,13 @@ fn enter(mouse: bool) -> io::Result<()> {
     Ok(())
 }
 
+/// Sends OSC 11. Some terminals answer wrongly if it ends with ST in place of BEL.
+pub(super) fn ask_for_background() -> io::Result<()> {
+    let mut out = io::stdout();
+    out.write_all(b"\x1b]11;?\x07")?;
+    out.flush()
+}
+
 /// Restores the terminal, if it was set up. Errors are ignored: nothing could show them.
 pub fn restore() {
     if TAKEN.swap(false, Ordering::SeqCst) {

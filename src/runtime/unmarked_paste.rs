@@ -4,11 +4,12 @@
 
 use core::time::Duration;
 
-use crossterm::event::{Event as Raw, EventStream};
+use crossterm::event::Event as Raw;
 use futures_util::StreamExt as _;
 use tokio::time::timeout;
 
 use super::input;
+use super::terminal_input::TerminalInput;
 use crate::text::Key;
 
 /// The longest pause between two keys that counts as one paste. A key that is held down repeats more slowly.
@@ -23,7 +24,7 @@ pub(super) enum AfterEnter {
     Pasted(String),
 }
 
-pub(super) async fn keys_after_enter(keys: &mut EventStream) -> AfterEnter {
+pub(super) async fn keys_after_enter(keys: &mut TerminalInput) -> AfterEnter {
     let mut events = Vec::new();
     let mut text = String::new();
     while let Ok(Some(Ok(raw))) = timeout(KEY_GAP, keys.next()).await {

@@ -10,6 +10,7 @@ use crate::secrets::covered_parts;
 /// Passes the frame through the gate for secrets, translates it to ASCII if that is wanted, and places the text cursor.
 pub(super) fn finish(frame: &mut Frame<'_>, cursor: Option<Position>, appearance: Appearance) {
     cover_secrets(frame.buffer_mut());
+    appearance.theme.colour_selected_text(frame.buffer_mut());
     if appearance.symbols == Symbols::Ascii {
         symbols::convert_to_ascii(frame.buffer_mut());
     }

@@ -1,5 +1,6 @@
 //! The colours. No other file names a colour. Every meaning also has a sign and a word.
 
+use ratatui::buffer::Buffer;
 use ratatui::style::{Color, Modifier, Style};
 
 use crate::text::Tone;
@@ -46,8 +47,8 @@ struct Palette {
     differs: (Color, Color),
     frame: Color,
     focus: Color,
-    /// `None`: reversed.
-    selected: Option<Color>,
+    /// Plain text in the selected row, and the background of that row; `None`: reversed.
+    selected: Option<(Color, Color)>,
     banner: Color,
     backdrop: Color,
     /// The text of a badge, and the background of one for good, warning and bad.
@@ -65,7 +66,7 @@ const DARK: Palette = Palette {
     differs: (Color::Indexed(16), Color::Indexed(215)),
     frame: Color::Indexed(240),
     focus: Color::Indexed(117),
-    selected: Some(Color::Indexed(237)),
+    selected: Some((Color::Indexed(255), Color::Indexed(237))),
     banner: Color::Indexed(183),
     backdrop: Color::Indexed(242),
     badge: [Color::Indexed(16), Color::Indexed(77), Color::Indexed(220), Color::Indexed(203)],
@@ -82,7 +83,7 @@ const LIGHT: Palette = Palette {
     differs: (Color::Indexed(16), Color::Indexed(215)),
     frame: Color::Indexed(247),
     focus: Color::Indexed(25),
-    selected: Some(Color::Indexed(254)),
+    selected: Some((Color::Indexed(16), Color::Indexed(254))),
     banner: Color::Indexed(91),
     backdrop: Color::Indexed(247),
     badge: [Color::Indexed(231), Color::Indexed(28), Color::Indexed(130), Color::Indexed(160)],
@@ -144,6 +145,14 @@ impl Theme {
         }
     }
 
+    /// Gives a colour to plain text in the selected row. The terminal's own one need not be readable on the row's background.
+    pub(super) fn colour_selected_text(self, buffer: &mut Buffer) {
+        let Some((text, background)) = self.palette().and_then(|palette| palette.selected) else { return };
+        for cell in buffer.content.iter_mut().filter(|cell| cell.bg == background && cell.fg == Color::Reset) {
+            cell.fg = text;
+        }
+    }
+
     /// The style of a filled label.
     pub(super) fn badge(self, tone: Tone) -> Style {
         let bold = Style::reset().add_modifier(Modifier::BOLD);
@@ -178,7 +187,7 @@ impl Theme {
             ScreenPart::Frame => style.fg(palette.frame),
             ScreenPart::Focus => bold.fg(palette.focus),
             ScreenPart::Selected => {
-                palette.selected.map_or(style.add_modifier(Modifier::REVERSED), |background| bold.bg(background))
+                palette.selected.map_or(style.add_modifier(Modifier::REVERSED), |(_, background)| bold.bg(background))
             }
             ScreenPart::Banner => bold.fg(palette.banner),
             ScreenPart::Backdrop if palette.backdrop == Color::Reset => Style::reset().add_modifier(Modifier::DIM),

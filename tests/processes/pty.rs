@@ -284,3 +284,28 @@ fn every_command_takes_the_nodes_before_and_after_it() {
         }
     }
 }
+
+#[test]
+fn late_answer_of_a_light_terminal_selects_the_theme_and_presses_no_key() {
+    let selection = |terminal: &vt100::Parser, text: u8, background: u8| {
+        let screen = terminal.screen();
+        let mut cells = (0..24).flat_map(|row| (0..80).filter_map(move |column| screen.cell(row, column)));
+        cells.any(|cell| [cell.fgcolor(), cell.bgcolor()] == [text, background].map(vt100::Color::Idx))
+    };
+    let has_asked = |terminal: &Terminal| String::from_utf8_lossy(&terminal.bytes()).contains("\x1b]11;?");
+    for (arguments, first_page) in [(&["demo"][..], "1 Nodes"), (&["demo", "provision"], "Where will the cluster")] {
+        let mut terminal = Terminal::start(&[&[HATUI], arguments].concat(), 80, 24, &[]);
+        terminal.wait_for(first_page, 60);
+        terminal.wait_raw("a selection with both colours", LIMIT, |parser, _, _| selection(parser, 255, 237));
+        assert!(has_asked(&terminal));
+        terminal.keys("\x1b]11;rgb:fd");
+        terminal.keys("fd/f6f6/e3e3\x1b\\");
+        terminal.wait_raw("the light theme", LIMIT, |parser, _, _| selection(parser, 16, 254));
+        terminal.wait("the same page", LIMIT, |screen| screen.contains(first_page));
+    }
+    for theme in ["dark", "16", "none"] {
+        let terminal = Terminal::start(&[HATUI, "demo", "--theme", theme], 80, 24, &[]);
+        terminal.wait_for("1 Nodes", 60);
+        assert!(!has_asked(&terminal), "{theme}");
+    }
+}

@@ -55,9 +55,15 @@ pub(super) async fn wizard(context: &Context) -> eyre::Result<ExitCode> {
         known_content: saved_text,
     };
     let appearance = context.appearance(&config, 0);
-    let ending = run_wizard(&mut wizard, &mut EffectRunner::real(files, clock), appearance, context.has_mouse(&config))
-        .await
-        .wrap_err(TERMINAL_FAILED)?;
+    let ending = run_wizard(
+        &mut wizard,
+        &mut EffectRunner::real(files, clock),
+        appearance,
+        context.asks_background(&config),
+        context.has_mouse(&config),
+    )
+    .await
+    .wrap_err(TERMINAL_FAILED)?;
     let Some(spec) = wizard.checked_spec().filter(|_| ending == WizardEnding::Monitor) else {
         if Path::new(FILE).exists() {
             print(&format!("Run `hatui provision` again to continue with {FILE}.\n"))?;
@@ -103,7 +109,9 @@ pub(in crate::commands) async fn demo(context: &Context, seed: u64) -> eyre::Res
     let mut wizard = Wizard::blank(true, None, Arc::new(plan_erasing));
     let mut runner = EffectRunner::simulated(clock);
     let ending =
-        run_wizard(&mut wizard, &mut runner, appearance, context.has_mouse(&config)).await.wrap_err(TERMINAL_FAILED)?;
+        run_wizard(&mut wizard, &mut runner, appearance, context.asks_background(&config), context.has_mouse(&config))
+            .await
+            .wrap_err(TERMINAL_FAILED)?;
     let Some(spec) = wizard.checked_spec().filter(|_| ending == WizardEnding::Monitor) else { return Ok(None) };
     let Some(TestedCluster { cluster, times }) = runner.into_tested_cluster() else {
         return Ok(Some(context.simulated(&spec.name, &scenario_from_spec(&spec)?, seed, Clock::start().now())));

@@ -2,13 +2,14 @@
 
 use std::io;
 
-use crossterm::event::{Event as Raw, EventStream};
+use crossterm::event::Event as Raw;
 use futures_util::StreamExt as _;
 
 use super::{EffectRunner, WizardEnding};
 use crate::runtime::input;
 use crate::runtime::interrupts::{Interrupt, Interrupts};
 use crate::runtime::terminal::TerminalGuard;
+use crate::runtime::terminal_input::TerminalInput;
 use crate::text::Key;
 use crate::ui::hits::HitMap;
 use crate::ui::{Appearance, draw_wizard_with_hits};
@@ -20,10 +21,11 @@ pub(crate) async fn run_wizard(
     wizard: &mut Wizard,
     runner: &mut EffectRunner,
     appearance: Appearance,
+    asks_background: bool,
     has_mouse: bool,
 ) -> io::Result<WizardEnding> {
     let mut guard = TerminalGuard::take(has_mouse)?.marking_pastes()?;
-    let ending = event_loop(wizard, runner, appearance, &mut guard).await;
+    let ending = event_loop(wizard, runner, appearance, TerminalInput::new(asks_background), &mut guard).await;
     drop(guard);
     runner.close().await;
     ending
@@ -33,9 +35,9 @@ async fn event_loop(
     wizard: &mut Wizard,
     runner: &mut EffectRunner,
     appearance: Appearance,
+    mut keys: TerminalInput,
     guard: &mut TerminalGuard,
 ) -> io::Result<WizardEnding> {
-    let mut keys = EventStream::new();
     let mut interrupts = Interrupts::listen()?;
     let size = guard.terminal.size()?;
     let mut event = WizardEvent::Resize { columns: size.width, rows: size.height };
@@ -44,7 +46,7 @@ async fn event_loop(
         if let Some(ending) = runner.handle(wizard, event) {
             return Ok(ending);
         }
-        if guard.terminal.draw(|frame| hits = draw_wizard_with_hits(frame, wizard, appearance)).is_err() {
+        if guard.terminal.draw(|frame| hits = draw_wizard_with_hits(frame, wizard, keys.adapted(appearance))).is_err() {
             break;
         }
         event = tokio::select! {

@@ -65,9 +65,21 @@ pub async fn run(session: Session) -> io::Result<()> {
     tokio::spawn(forward(seen, sender, |event| Some(WorkingEvent::from(event))));
 
     let background = Background::new(None);
-    run_session(MonitorSession { app, pool, events, demo, appearance, clock, mouse, state, background, recorder: None })
-        .await
-        .map(drop)
+    run_session(MonitorSession {
+        app,
+        pool,
+        events,
+        demo,
+        appearance,
+        asks_background: false,
+        clock,
+        mouse,
+        state,
+        background,
+        recorder: None,
+    })
+    .await
+    .map(drop)
 }
 
 impl NodePool {
