@@ -57,6 +57,15 @@ impl App {
         self.drill_page.wanted.is_some()
     }
 
+    /// Asks for the faults. Where no new drill can begin, it shows the one that has begun, or the obstacle.
+    pub(super) fn choose_drill(&mut self) {
+        if self.drill().is_some_and(|drill| drill.is_confirmed) || matches!(self.drill_page.client, Some(Err(_))) {
+            self.open_drill(Vec::new());
+        } else {
+            self.open_drill_form();
+        }
+    }
+
     /// Previews these faults, unless a drill has begun and its end has not been seen.
     pub(super) fn open_drill(&mut self, faults: Vec<DrillFault>) {
         if let Some(obstacle) = self.obstacle(Command::Drill) {

@@ -6,7 +6,6 @@ use super::navigate::delta;
 use super::screen::Overlay;
 use super::{App, KeyTarget, Subject};
 use crate::model::NodeState;
-use crate::sequence::drill::DrillFault;
 use crate::session::effect::Effect;
 use crate::text::{ActKind, Key, LineEdit};
 use crate::wire::NodeKey;
@@ -183,9 +182,9 @@ impl App {
             Command::Times => screen.open(Overlay::Times { scroll: 0 }),
             Command::Stage => self.toggle_stage(),
             Command::StageDetails => self.has_stage_details = !self.has_stage_details,
-            Command::Drill => self.open_drill(DrillFault::ALL.to_vec()),
+            Command::Drill => self.choose_drill(),
             Command::Patch if self.session.is_patching() => self.open_rolling(),
-            Command::Patch => self.offer_patching(),
+            Command::Patch => self.open_patch_form(),
             Command::History => self.open_history(),
             Command::Earlier => self.step_state(-1),
             Command::Later => self.step_state(1),

@@ -7,12 +7,11 @@ use super::{App, Subject};
 use crate::forecast::whatif::Question;
 use crate::model::NodeName;
 use crate::sequence::rolling::by_hand::{Rolling, RollingPhase};
-use crate::sequence::rolling::order::PatchOrder;
 use crate::sequence::rolling::request::RollingRequest;
-use crate::sequence::rolling::run::{PatchPhase, Patching};
+use crate::sequence::rolling::run::PatchPhase;
 use crate::session::QueryKind;
 use crate::situation::Situation;
-use crate::text::{ActKind, LineEdit};
+use crate::text::ActKind;
 
 impl App {
     /// The running or last rolling maintenance.
@@ -59,7 +58,7 @@ impl App {
     pub(super) fn run_on_rolling(&mut self, command: Command) -> bool {
         let phase = self.patching().map(|own| own.phase.clone());
         match command {
-            Command::Edit if !self.is_patching() => self.offer_patching(),
+            Command::Edit if !self.is_patching() => self.open_patch_form(),
             Command::Apply if phase == Some(PatchPhase::Ready) => self.guard.request(Act::RunPatching, ActKind::Answer),
             Command::Apply => self.session.context.notify("no run is previewed: press e"),
             Command::Edit => self.session.context.notify("this rolling maintenance is still running"),
@@ -84,16 +83,6 @@ impl App {
 
     pub(super) fn skip_node(&mut self) {
         self.advance_rolling(|rolling, situation, _| rolling.skip_node(situation));
-    }
-
-    /// Opens the palette with the start of an order, or with the way on for one that has stopped.
-    pub(super) fn offer_patching(&mut self) {
-        let marked = self.screen_state().marked.iter();
-        let nodes = marked
-            .filter_map(|subject| if let Subject::Node(name) = subject { Some(format!("{name} ")) } else { None });
-        let way_on = self.patching().and_then(Patching::way_on).map(str::to_owned);
-        let rest = way_on.unwrap_or_else(|| nodes.chain(["--reboot if-needed -- ".to_owned()]).collect());
-        self.open_palette(LineEdit::new(&format!("{} {rest}", PatchOrder::VERB)));
     }
 
     /// Advances the sequence and performs its next step.

@@ -87,7 +87,8 @@ impl Overlay {
 impl App {
     /// The command of the view that is shown.
     pub(crate) fn current_view(&self) -> Command {
-        self.screen_state().overlays.iter().rev().find_map(Overlay::view).unwrap_or(Command::Overview)
+        let mut views = self.screen_state().overlays.iter().rev().filter_map(Overlay::view);
+        views.find(|view| *view != Command::Config || !self.shows_run_form()).unwrap_or(Command::Overview)
     }
 
     /// Whether the tabs and the menu work now. A preview, a form and a box must be answered or closed first.

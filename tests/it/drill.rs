@@ -410,3 +410,19 @@ async fn a_drill_from_the_palette_needs_the_name_and_ends_with_its_client() {
     let history = text(session);
     assert!(history.contains("web down") && !history.contains("a secret"), "its mark is no change: {history}");
 }
+
+#[tokio::test(start_paused = true)]
+async fn boxes_choose_the_faults_of_the_preview() {
+    let session = &mut Session::start("two-nodes").await;
+    type_keys(session, "V");
+    assert_eq!(until_shown(session, "choose the faults").await.matches("[x]").count(), DrillFault::ALL.len());
+    for _ in DrillFault::ALL {
+        session.press(&[Key::Char(' '), Key::Down]);
+    }
+    session.press(&[Key::Enter]);
+    until_shown(session, "no fault is ticked").await;
+    crate::navigation::click(session, "[ ] move the service");
+    session.press(&[Key::Enter]);
+    let preview = until_shown(session, "to confirm").await;
+    assert!(preview.contains("has 1 fault, and interrupts web") && preview.contains("move web"), "{preview}");
+}

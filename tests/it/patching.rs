@@ -7,9 +7,11 @@ use hatui::app::screen::Overlay;
 use hatui::app::{App, Key};
 use hatui::runtime::state::StateDir;
 use hatui::sim::{Fault, FaultTarget, Scenario};
+use hatui::ui::Appearance;
 use hatui::wire::Argv;
 
 use crate::support::key_session::Session;
+use crate::support::paint::{painted, screen_text};
 
 const LIMIT: Duration = Duration::from_mins(15);
 const UPGRADE: &str = "--reboot if-needed -- /root/upgrade.sh";
@@ -320,4 +322,34 @@ async fn run_is_done_only_after_the_announced_return() {
     begin(&mut session, "--reboot always").await;
     until_shown(&mut session, "done: the cluster is whole").await;
     assert!(session.demo.with_sim(|sim| sim.node_truth(0).serves.contains(&"web-app".to_owned())));
+}
+
+#[tokio::test(start_paused = true)]
+async fn form_leads_to_the_preview_of_its_command_and_nodes() {
+    let session = &mut Session::start("two-nodes").await;
+    let screen = |session: &mut Session| screen_text(&painted(&mut session.app, Appearance::default(), 80, 24));
+    screen(session);
+    session.press(&[Key::Char('K'), Key::Enter]);
+    assert!(screen(session).contains("type a command, or set Reboot to always"), "{}", screen(session));
+    session.handle(Event::Paste("/root/upgrade.sh 'a b'".to_owned()));
+    session.press(&[Key::Down, Key::Right, Key::Down, Key::Char(' ')]);
+    assert!(screen(session).contains("● always"), "{}", screen(session));
+    session.press(&[Key::Enter]);
+    let preview = until_shown(session, "confirms all steps").await;
+    assert!(preview.contains("/root/upgrade.sh 'a b'") && preview.contains("1. ha-node-2"), "{preview}");
+    assert!(!preview.contains("2. ha-node-1"), "{preview}");
+    assert_eq!(session.app.screen_state().overlays, [Overlay::Rolling { scroll: 0 }]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn form_of_a_stopped_run_proposes_its_way_on() {
+    let session = &mut Session::start("two-nodes").await;
+    begin(session, "-- false").await;
+    until_shown(session, "stopped at ha-node-2 (command)").await;
+    session.pass(Duration::from_secs(10)).await;
+    session.press(&[Key::Char('e')]);
+    let form = screen_text(&painted(&mut session.app, Appearance::default(), 80, 24));
+    assert!(form.contains("▸ ● Retry") && form.contains("Abandon"), "{form}");
+    session.press(&[Key::Enter]);
+    until_shown(session, "confirms all steps").await;
 }

@@ -20,7 +20,7 @@ const LOOK: Duration = Duration::from_secs(2);
 const LIMIT: Duration = Duration::from_mins(15);
 
 /// The keys that lead from the overview to each pane, page and dialog.
-const WAYS: [&str; 36] = [
+const WAYS: [&str; 38] = [
     "1",
     "2",
     "3",
@@ -51,6 +51,8 @@ const WAYS: [&str; 36] = [
     ":",
     "!",
     "V",
+    "V\n",
+    "K",
     "R",
     "1F",
     "1F1",

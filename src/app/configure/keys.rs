@@ -25,6 +25,9 @@ impl App {
 
         let usual = Command::of_key(key);
         let has_commands = self.config.list().is_some() || matches!(usual, Some(Command::Redraw | Command::Suspend));
+        if self.shows_run_form() && !has_commands {
+            return self.press_run_form(key);
+        }
         let Some(listing) = self.config.listing.as_ref().filter(|_| !has_commands) else {
             let own = KeyPage::Configuration.command(key).filter(|_| self.config.listing.is_some());
             if let Some(command) = own.or(usual) {
@@ -34,7 +37,7 @@ impl App {
         };
 
         match self.config.pages.last_mut() {
-            Some(ConfigPage::List(_)) | None => {}
+            Some(ConfigPage::List(_) | ConfigPage::Run(_)) | None => {}
             Some(ConfigPage::Menu(menu)) => match menu.press(key, &self.session.context.cluster.agents) {
                 Some(MenuOutcome::Leave) => self.close_config_page(),
                 Some(MenuOutcome::Open(subject)) => self.open_form(subject, None),
@@ -59,6 +62,7 @@ impl App {
     pub(in crate::app) fn click_form(&mut self, spot: FormSpot) {
         let keys = match (self.config.pages.last_mut(), &self.config.listing) {
             (Some(ConfigPage::Menu(menu)), _) => menu.form.point_at(spot),
+            (Some(ConfigPage::Run(page)), _) => page.form.point_at(spot),
             (Some(ConfigPage::Form(form)), Some(listing)) => {
                 form.point_at(spot, listing, &self.session.context.cluster)
             }

@@ -1,7 +1,7 @@
 //! The configuration in the monitor: its pages, and the forms that change it.
 //!
 //! Together they are one overlay, [`Overlay::Config`]. The help, the palette and the preview of an edit open above it, so a form
-//! is still there when its preview is closed.
+//! is still there when its preview is closed. The forms of a drill and of a rolling run use the same overlay.
 
 mod aliases;
 mod changes;
@@ -10,6 +10,7 @@ mod forms;
 mod keys;
 mod list;
 mod menu;
+mod run_form;
 mod view;
 
 use core::fmt;
@@ -28,6 +29,7 @@ use crate::pages::config_listing::ConfigListing;
 use form_page::FormPage;
 use list::ListPage;
 use menu::MenuPage;
+use run_form::RunForm;
 
 /// How often the rules are evaluated again. They depend on the time, and on node attributes.
 const RULE_INTERVAL: Duration = Duration::from_secs(10);
@@ -48,6 +50,7 @@ enum ConfigPage {
     List(ListPage),
     Menu(MenuPage),
     Form(Box<FormPage>),
+    Run(Box<RunForm>),
 }
 
 /// A form can contain a password.
@@ -90,6 +93,11 @@ impl App {
         self.screen_state().overlays.last() == Some(&Overlay::Config)
     }
 
+    /// Whether its page is the form of a drill or a rolling run, which needs no configuration and belongs to no tab.
+    pub(super) fn shows_run_form(&self) -> bool {
+        matches!(self.config.pages.last(), Some(ConfigPage::Run(_)))
+    }
+
     /// Whether its page is a list in which letters are commands.
     pub(super) fn is_on_config_list(&self) -> bool {
         self.config.list().is_some_and(|list| list.input.is_none())
@@ -105,6 +113,7 @@ impl App {
                 .listing
                 .as_ref()
                 .is_some_and(|listing| form.takes_text(listing, &self.session.context.cluster)),
+            Some(ConfigPage::Run(form)) => form.takes_text(),
             None => false,
         }
     }
@@ -161,7 +170,7 @@ impl App {
         if self.config.is_submitted && self.session.actions.is_running() {
             self.close_forms();
         }
-        if !self.shows_config() {
+        if !self.shows_config() || self.shows_run_form() {
             return;
         }
         self.session.context.want_cib();

@@ -88,6 +88,7 @@ impl App {
             ConfigPage::List(list) => list.title(),
             ConfigPage::Menu(menu) => menu.title.clone(),
             ConfigPage::Form(form) => form.subject.title(),
+            ConfigPage::Run(form) => return Some(form.view(self.page_size())),
         };
         let Some(listing) = &self.config.listing else {
             view.keys = vec![Command::Back.label("back")];
@@ -107,6 +108,7 @@ impl App {
                 };
                 form.put(&mut view, size, listing, self.live(), keys);
             }
+            ConfigPage::Run(_) => {}
         }
         Some(view)
     }

@@ -10,6 +10,8 @@ pub(crate) enum FieldInput {
     Masked,
     /// One of a few short choices, which stand side by side.
     Switch,
+    /// A box that is ticked or not.
+    TickBox,
     /// One of its choices, from a list that opens.
     List,
     /// One of its choices, from a list that is always open. Such a field is the only one of its form.
@@ -69,7 +71,25 @@ pub(crate) struct FormField {
     pub(crate) problem: Option<String>,
 }
 
+/// The values of a box.
+const TICKED: &str = "yes";
+const UNTICKED: &str = "no";
+
 impl FormField {
+    pub(crate) fn tick_box(label: &str, detail: &str, is_ticked: bool) -> Self {
+        Self {
+            label: label.to_owned(),
+            value: if is_ticked { TICKED } else { UNTICKED }.to_owned(),
+            input: FieldInput::TickBox,
+            choices: [TICKED, UNTICKED].map(|value| FieldChoice::new(value, detail)).into(),
+            ..Self::default()
+        }
+    }
+
+    pub(crate) fn is_ticked(&self) -> bool {
+        self.value == TICKED
+    }
+
     pub(super) fn is_typed(&self) -> bool {
         matches!(self.input, FieldInput::Text | FieldInput::Masked)
     }

@@ -159,6 +159,9 @@ impl Form {
         let index = match key {
             Key::Right | Key::Down | Key::Tab | Key::Char(' ') => field.following()?,
             Key::Left | Key::Up | Key::BackTab => field.preceding()?,
+            Key::Char(_) if field.input == FieldInput::TickBox => {
+                return Some(FormAction::Refuse("Space ticks a box, or clears it".to_owned()));
+            }
             Key::Char(typed) => match self.find(typed, field) {
                 Some(index) => index,
                 None => return Some(FormAction::Refuse("no such choice: Space shows the others".to_owned())),

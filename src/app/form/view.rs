@@ -164,6 +164,7 @@ impl Form {
         let own = match field.input {
             FieldInput::Menu => Some(("Up Down", "choose")),
             FieldInput::Switch => Some(("Space", "switch")),
+            FieldInput::TickBox => Some(("Space", if field.is_ticked() { "clear" } else { "tick" })),
             FieldInput::Search => Some(("Space", "list")),
             _ => self.can_open_list(field).then_some(("Space", "list")),
         };
@@ -195,6 +196,10 @@ fn value(field: &FormField) -> Line {
         return choices.fold(Line::default(), Line::joined);
     }
     let chosen = field.chosen().and_then(|index| field.choices.get(index));
+    if field.input == FieldInput::TickBox {
+        let (tone, sign) = if field.is_ticked() { (Tone::Accent, "[x]") } else { (Tone::Dim, "[ ]") };
+        return Line::of(tone, format!("{sign} {}", chosen.map_or("", |choice| &choice.detail)));
+    }
     let text = match chosen {
         Some(choice) => Line::of(Tone::Accent, &choice.label),
         None if field.value.is_empty() => Line::of(Tone::Dim, &field.placeholder),

@@ -25,7 +25,6 @@ pub(super) fn page(app: &App, width: usize) -> Page {
         Some(drill) if drill.is_ready() => {
             let (name, typed) = (app.drill_name(), app.drill_page.typed.text());
             page.verbatim(name_prompt(&name, typed, typed == name));
-            page.verbatim(Line::of(Tone::Dim, "  for fewer faults, go back and type :drill --only move,power"));
             page.verbatim(Line::default());
             fixed = page.line_count();
             put_preview(app, &mut page);
