@@ -49,8 +49,9 @@ impl MenuEntry {
 
     fn matches(&self, typed: &str) -> bool {
         let entry = Command::of_key(self.key).and_then(Command::entry);
-        let name = entry.map_or("", |entry| if entry.footer.is_empty() { entry.word } else { entry.footer });
-        let text = format!("{} {} {name}", self.label, self.note).to_lowercase();
+        // `failover` finds the entry whose name in the palette is `fail-over`.
+        let names = entry.map(|entry| format!("{} {} {}", entry.footer, entry.word, entry.word.replace('-', "")));
+        let text = format!("{} {} {}", self.label, self.note, names.unwrap_or_default()).to_lowercase();
         typed.split_whitespace().all(|word| text.contains(word))
     }
 }

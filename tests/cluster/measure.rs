@@ -25,7 +25,7 @@ pub(super) fn previews(lab: &Lab) {
     let node = placement.active_node("web-ip").to_owned();
     let actions: [((u8, &str), &str, String, String); 7] = [
         ((2, "web"), "f", format!("move web to {web}"), format!("move web to {web}")),
-        ((2, "store-clone"), "p", format!("promote store-clone on {store}"), format!("move store-clone to {store}")),
+        ((2, "store-clone"), "p", format!("move store-clone to {store}"), format!("move store-clone to {store}")),
         ((2, "slow"), "f", format!("move slow to {slow}"), format!("move slow to {slow}")),
         ((1, &node), "s", String::new(), format!("standby {node}")),
         ((1, &node), "F", format!("reboot {node}"), format!("fence {node} (reboot)")),

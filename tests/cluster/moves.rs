@@ -30,12 +30,7 @@ pub(super) fn promoted_role(lab: &Lab) {
     let to = Placement::now(lab).other_node("store");
     let forward = predict(lab, &["resource", "promote", "store-clone", to]);
     let mut operator = Operator::on(lab);
-    operator.act(
-        (2, "store-clone"),
-        "p",
-        &format!("promote store-clone on {to}"),
-        &format!("move store-clone to {to}"),
-    );
+    operator.act((2, "store-clone"), "p", &format!("move store-clone to {to}"), &format!("move store-clone to {to}"));
     forward.assert_result(lab);
     operator.close_page();
     let back = predict(lab, &["resource", "promote", "store-clone", &from]);

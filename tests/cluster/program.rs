@@ -28,8 +28,7 @@ pub(super) fn read_only(lab: &Lab) {
         let screen = operator.terminal.screen();
         let footer = screen.trim_end().lines().last().unwrap_or_default();
         assert!(footer.contains("help"), "{screen}");
-        for word in ["failover", "promote", "fence", "standby", "maintenance", "cleanup", "start/stop", "clear", "undo"]
-        {
+        for word in ["move", "fence", "standby", "maintenance", "cleanup", "start/stop", "clear", "undo"] {
             assert!(!footer.contains(word), "{word} is in the footer:\n{screen}");
         }
         for key in ["f", "p", "F", "s", "m", "c", "t", "u", "d", "R", "U"] {

@@ -315,7 +315,7 @@ async fn node_failure_during_move_ends_not_done_without_undo() {
     assert!(text.contains("  · ha-node-2 failed during \"add temporary constraint"), "{text}");
     assert!(!text.contains("temporary changes were undone"), "{text}");
     // It cannot move back to a node that was just fenced.
-    assert!(text.contains("\nNo undo:\n  ha-node-2 is ") && !keys.contains(&("u", "undo")), "{text}");
+    assert!(text.contains("\nNo undo:\n  ha-node-2 is ") && !keys.contains(&("Z", "undo")), "{text}");
 }
 
 /// Whether all copies are connected and UpToDate, and no constraint of DRBD's handler is left.

@@ -248,8 +248,8 @@ const TABLE: &[(&str, &str, Expected)] = &[
     (LOST, "j", Hides("F fence")),
     // The footer does not offer actions that are of no use for the selected row.
     (STANDALONE, "3", Shows("D end split brain")),
-    (STANDALONE, "3", Hides("f failover")),
-    (STANDALONE, "3", Hides("p promote")),
+    (STANDALONE, "3", Hides("f move")),
+    (STANDALONE, "3", Hides("p move primary")),
     (HEALTHY, "4", Hides("w why")),
     (LOST, "6", Hides("w why")),
     (HEALTHY, "F", Shows("reboot ha-node-1")),

@@ -68,7 +68,7 @@ fn way_to(page: KeyPage) -> Option<&'static [&'static str]> {
         KeyPage::Fencing => &["W", "B"],
         KeyPage::Menu => &["M"],
         KeyPage::Copies => &["M", "D"],
-        KeyPage::Drill => &["M", "V"],
+        KeyPage::Drill => &["M", "V", "Enter"],
         KeyPage::Rolling => &["M", "R"],
         KeyPage::Palette => &["M", ":"],
         KeyPage::Faults => &["!"],
@@ -146,7 +146,7 @@ async fn the_first_screen_has_four_panes_the_service_and_its_keys() {
     let open: Vec<Pane> = ui::layout((80, 24), &session.app).panes.iter().map(|area| area.pane).collect();
     assert_eq!(open, [Pane::Nodes, Pane::Resources, Pane::Replication, Pane::Quorum]);
     assert!(screen[0].contains("web on ha-node-1, spare: ha-node-2"), "{screen:#?}");
-    assert!(screen[23].contains("f failover web  p promote  F fence"), "{screen:#?}");
+    assert!(screen[23].contains("f move web  p move primary  F fence"), "{screen:#?}");
 
     type_keys(session, "f");
     session.run_action("the move").await;

@@ -388,13 +388,15 @@ fn move_offers(root: &Item, status: &PacemakerStatus) -> Vec<Offer> {
             on.extend(&primitive.on);
         }
     });
-    let (verb, preposition) = if promotable { ("promote", "on") } else { ("move", "to") };
     let others = status.members.iter().filter(|member| !on.contains(&&member.name));
     let offers = others.map(|member| {
         let state = member.state();
-        let doc = if state == NodeState::Online { "" } else { state.word() };
-        let intent = Intent::Move { resource: root.id().clone(), to: member.name.clone(), keep: false };
-        offer(intent, format!("{verb} {} {preposition} {}", root.id(), member.name), doc)
+        let doc = match state {
+            NodeState::Online if promotable => "promotes its copy there",
+            NodeState::Online => "",
+            _ => state.word(),
+        };
+        titled(Intent::Move { resource: root.id().clone(), to: member.name.clone(), keep: false }, doc)
     });
     offers.collect()
 }

@@ -13,8 +13,8 @@ use Command::*;
 pub const KEYS: &[PageKeys] = &[
     // The keys, the command, its name in the palette, and what it does.
     on(KeyPage::Any, &[
-        action(&[Char('f')], Failover, "fail-over", "move the selected resources to another node").footer("failover"),
-        action(&[Char('p')], Promote, "promote-here", "promote a clone on a node").footer("promote"),
+        action(&[Char('f')], Failover, "fail-over", "move the selected resources to another node").footer("move"),
+        action(&[Char('p')], Promote, "promote-here", "move the primary to a node, which promotes its copy").footer("move primary"),
         action(&[Char('F')], Fence, "fence-node", "fence a node, or power it on").footer("fence"),
         action(&[Char('s')], Standby, "standby-node", "put nodes in standby, or back online").footer("standby"),
         action(&[Char('m')], Maintenance, "maintenance", "start or end maintenance: node, resource or cluster")
@@ -24,7 +24,7 @@ pub const KEYS: &[PageKeys] = &[
             .footer("start/stop"),
         action(&[Char('r')], Restart, "restart-resource", "restart a resource").footer("restart"),
         action(&[Char('X')], Ban, "ban-resource", "ban a resource from a node").footer("ban"),
-        action(&[Char('u')], Unmove, "unmove", "clear earlier moves and bans").footer("unmove"),
+        action(&[Char('u')], Unmove, "unmove", "clear the constraints of moves and bans").footer("clear constraint"),
         action(&[Char('d')], Drbd, "drbd", "DRBD: end a split brain, connect, verify, pause a resync …").footer("drbd"),
         view(&[Char('D')], Compare, "copies", "compare DRBD copies: generations, newest files")
             .footer("compare copies"),
@@ -37,7 +37,7 @@ pub const KEYS: &[PageKeys] = &[
         action(&[Char('K')], Patch, "patch", "patch all nodes"),
         action(&[Char('R')], Rolling, "rolling", "rolling maintenance, one node at a time"),
         action(&[Char('O')], Stack, "on-off", "stop or start the cluster; run on a survivor"),
-        action(&[Char('U')], LeftOver, "left-over", "undo changes left by an earlier session"),
+        action(&[Char('U')], LeftOver, "left-over", "show what an interrupted session has left behind"),
 
         view(&[Enter], Open, "details", "show details of the selection").footer("details"),
         view(&[Char('S')], Stage, "stage", "show the cluster as a picture").footer("stage"),
@@ -215,7 +215,7 @@ pub const KEYS: &[PageKeys] = &[
     ]),
     on(KeyPage::ActionResult, &[
         usual(CommandLog, "show or hide the exact commands"),
-        key(&[Char('u'), Char('Z')], Undo, "preview the undo"),
+        key(&[Char('Z'), Char('u')], Undo, "preview the undo"),
         usual(Open, "close the page"),
         key(&[Esc, Char('q')], Back, AS_ABOVE),
     ]),

@@ -8,9 +8,9 @@ use crate::model::pacemaker::tree::ResourcePath;
 use crate::model::{DrbdConnection, Item, NodeName, NodeState, Primitive, Problem, ReplicaSet, Role, Rule, Takeover};
 use crate::situation::{ActionTarget, FenceAction, Switch};
 
-const FAILOVER: FooterKey = FooterKey::action(Command::Failover, "failover", |_| true);
-const PROMOTE: FooterKey = FooterKey::action(Command::Promote, "promote", |_| true);
-const PROMOTE_HERE: FooterKey = FooterKey { has_target: false, ..PROMOTE };
+const FAILOVER: FooterKey = FooterKey::action(Command::Failover, "move", |_| true);
+const PROMOTE: FooterKey =
+    FooterKey { has_target: false, ..FooterKey::action(Command::Promote, "move primary", |_| true) };
 const UNMOVE: FooterKey =
     FooterKey { has_target: false, ..FooterKey::action(Command::Unmove, "clear constraint", |_| true) };
 const DRBD: FooterKey = FooterKey::action(Command::Drbd, "drbd", |_| true);
@@ -135,7 +135,7 @@ impl App {
             state if state.is_gone() && !row.sight.is_fresh() => RowKeys::likely(&[POWER_ON]),
             _ if !cluster.state().has_fresh_status() => RowKeys::default(),
             NodeState::Online => RowKeys {
-                likely: [STANDBY, PROMOTE_HERE].into_iter().chain(self.fencing_test_key()).collect(),
+                likely: [STANDBY, PROMOTE].into_iter().chain(self.fencing_test_key()).collect(),
                 others: vec![MAINTENANCE, reboots],
             },
             NodeState::Standby => RowKeys::likely(&[ONLINE]).others(&[reboots]),
@@ -166,7 +166,7 @@ impl App {
                 likely: self
                     .move_key(root)
                     .into_iter()
-                    .chain([UNMOVE, PROMOTE_HERE])
+                    .chain([UNMOVE, PROMOTE])
                     .chain(self.fencing_test_key())
                     .chain([why])
                     .collect(),

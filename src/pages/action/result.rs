@@ -45,7 +45,7 @@ pub(super) fn put(page: &mut PageBuilder, app: &Session, current: &CurrentAction
     if is_in_rolling {
         &[("Enter", "continue"), COMMANDS, COPY]
     } else if has_undo {
-        &[("u", "undo"), COMMANDS, COPY]
+        &[("Z", "undo"), COMMANDS, COPY]
     } else {
         &[COMMANDS, COPY]
     }

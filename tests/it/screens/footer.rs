@@ -73,7 +73,7 @@ fn a_paused_screen_offers_no_fix() {
 fn the_likeliest_key_comes_first_at_each_width() {
     for (situation, pane, name, first) in [
         ("two nodes with DRBD 9, healthy", Pane::Nodes, "ha-node-1", "s standby ha-node-1"),
-        ("two nodes with DRBD 9, healthy", Pane::Resources, "web", "f failover web"),
+        ("two nodes with DRBD 9, healthy", Pane::Resources, "web", "f move web"),
         ("standby, and standby after", Pane::Nodes, "ha-node-3", "s online ha-node-3"),
         ("a node in maintenance", Pane::Nodes, "ha-node-1", "m end maintenance ha-node-1"),
         ("a lost node is UNCLEAN", Pane::Nodes, "ha-node-1", "F fence ha-node-1"),
