@@ -92,7 +92,7 @@ impl Wizard {
     pub(super) fn test_key(&mut self, key: Key) {
         match (self.failover_test.state, key) {
             (TestPageState::Running, Key::Esc) if self.cancel() == Cancel::No => {
-                self.guard.request(WizardAct::Stop, ActKind::Stop)
+                self.guard.request(WizardAct::Stop, ActKind::Stop);
             }
             (TestPageState::Running, _) => {}
             (TestPageState::Confirming, Key::Enter) => self.confirm_test(),
