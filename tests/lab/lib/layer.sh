@@ -53,17 +53,21 @@ Match User typist
   PubkeyAuthentication no
   PasswordAuthentication yes
   PermitRootLogin yes
+Match User admin
+  PubkeyAuthentication no
+  PasswordAuthentication yes
 END
 }
 
 # Three users beside root: in haclient, in no group, and in no group but with some rights to sudo.
 # Their password is "*", which no password matches: accounts locked with "!" are refused by sshd without PAM.
 # The user `typist` is root by another name, and logs in only with the password `lab-password`.
+# The user `admin` is as Ubuntu's installer makes it: ssh and sudo ask for its password, `admin-s3cret`.
 accounts() {
   local etc=$1 system=$2 user uid=4101 gid
   gid=$(getent group users | cut -d: -f3)
   for user in passwd shadow group; do
-    grep -v -E '^(operator|plain|sudoer):' "$system/etc/$user" >"$etc/$user" || true
+    grep -v -E '^(operator|plain|sudoer|admin):' "$system/etc/$user" >"$etc/$user" || true
   done
   for user in operator plain sudoer; do
     printf '%s:x:%d:%d:lab user:/home/%s:/bin/bash\n' "$user" "$uid" "$gid" "$user" >>"$etc/passwd"
@@ -72,6 +76,8 @@ accounts() {
   done
   printf 'typist:x:0:0:lab user:/root:/bin/bash\n' >>"$etc/passwd"
   printf 'typist:%s:19000:0:99999:7:::\n' "$(perl -e 'print crypt("lab-password", q($5$hatuilab))')" >>"$etc/shadow"
+  printf 'admin:x:%d:%d:lab user:/home/admin:/bin/bash\n' "$uid" "$gid" >>"$etc/passwd"
+  printf 'admin:%s:19000:0:99999:7:::\n' "$(perl -e 'print crypt("admin-s3cret", q($5$hatuilab))')" >>"$etc/shadow"
   sed -i -E '/^haclient:/ { s/:[^:]*$/:operator/ }' "$etc/group"
   chmod 644 "$etc/passwd" "$etc/group"
   chmod 640 "$etc/shadow"
@@ -87,6 +93,7 @@ layer_common() {
   sshd_config >"$root/etc/ssh/sshd_config"
   install -m 644 "$LAB_DIR/ssh/id.pub" "$root/etc/ssh/lab_authorized_keys"
   install -m 440 "$LAB_HOME/sudoers" "$root/etc/sudoers.d/hatui-lab"
+  echo 'admin ALL=(ALL:ALL) ALL' | install -m 440 /dev/stdin "$root/etc/sudoers.d/admin"
   printf 'PCMK_logfile=/var/log/pacemaker/pacemaker.log\nPCMK_logfacility=none\n' >"$root/etc/default/pacemaker"
   install -m 755 "$LAB_HOME/node/fence_hatuilab" "$root/usr/sbin/fence_hatuilab"
   install -m 755 "$LAB_HOME/node/Stubborn" "$root/usr/lib/ocf/resource.d/lab/Stubborn"
@@ -135,13 +142,13 @@ ssh_files() {
     number=$(number_of "$name")
     ssh-keygen -q -t ed25519 -N '' -C "$name" -f "$ssh/host_$name"
     printf '%s,10.77.0.1%d %s\n' "$name" "$number" "$(cut -d' ' -f1,2 "$ssh/host_$name.pub")" >>"$ssh/known_hosts"
-    for user in root operator plain sudoer typist; do
+    for user in root operator plain sudoer typist admin; do
       printf 'Host %s\n  User %s\n  HostName 10.77.0.1%d\n  HostKeyAlias %s\n' \
         "$name$([ $user = root ] || printf '.%s' $user)" "$user" "$number" "$name"
     done >>"$ssh/config"
   done
   cat >>"$ssh/config" <<END
-Host ha-node-*.typist
+Host ha-node-*.typist ha-node-*.admin
   BatchMode no
 Host ha-node-*
   IdentityFile $ssh/id
