@@ -58,9 +58,9 @@ pub struct Options {
     /// Cluster from clusters.toml.
     #[arg(long, short, value_name = "NAME", global = true, help_heading = "Cluster")]
     pub cluster: Option<String>,
-    /// Run privileged tools with `sudo -n`.
+    /// Use sudo on the nodes.
     ///
-    /// `hatui sudoers` prints the rules for it.
+    /// On a terminal, hatui asks for its password. Scripts need the rules that `hatui sudoers` prints.
     #[arg(long, global = true, help_heading = "Cluster")]
     pub sudo: bool,
     /// Refuse every change to a cluster.

@@ -320,6 +320,7 @@ pub(super) fn remedy_key(remedy: &Remedy) -> Option<String> {
         Remedy::Why(_) => Command::Why,
         Remedy::Logs(_) => Command::Logs,
         Remedy::WhatIfLost(_) => Command::Matrix,
+        Remedy::LogIn(_) => Command::LogIn,
         Remedy::PerNodeView => Command::PerNode,
         Remedy::RawOutput => Command::Raw,
         Remedy::Action(_) | Remedy::Refresh(_) | Remedy::Watch(_) | Remedy::Pane(_) => return None,

@@ -40,6 +40,8 @@ pub enum Event {
     Contact(NodeKey, Contact),
     /// The login to a node has needed a password or a code.
     PromptedLogin(NodeKey),
+    /// The user that ssh logs in as.
+    LoginUser(NodeKey, Text),
     /// A feed was started; its frames carry this nonce.
     FeedStarted {
         node: NodeKey,

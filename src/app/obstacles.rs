@@ -4,14 +4,31 @@ use super::App;
 use super::command::Command;
 use crate::action::catalog::plan;
 use crate::action::intent::Intent;
-use crate::model::{ConnectionErrorKind, Contact, View};
+use crate::model::{ConnectionErrorKind, Contact, Feed, View};
+use crate::session::effect::Effect;
 use crate::situation::RemarkLevel;
+use crate::wire::{NodeKey, SudoRefusal};
 
+/// Whether a prompt of ssh or for sudo's password can end a refusal.
 fn is_refused(view: &View) -> bool {
-    matches!(&view.contact.value, Contact::Refused(error) if error.kind == ConnectionErrorKind::Login)
+    let Contact::Refused(error) = &view.contact.value else { return false };
+    error.kind == ConnectionErrorKind::Login
+        || error.is_unknown_host()
+        || SudoRefusal::of(&error.cause) == Some(SudoRefusal::Password)
 }
 
 impl App {
+    /// What the key for logins does now. sudo runs only if no login is open, because the key may be meant for that.
+    pub(super) fn login_effect(&self) -> Option<Effect> {
+        let views = self.live().views();
+        if views.values().any(is_refused) {
+            return Some(Effect::LogIn);
+        }
+        let denied = views.iter().filter(|(_, view)| view.denial(&Feed::ALL).is_some());
+        let nodes: Vec<NodeKey> = denied.map(|(key, _)| key.clone()).collect();
+        (!nodes.is_empty() && !self.is_simulated()).then_some(Effect::UseSudo(nodes))
+    }
+
     /// Whether there is a menu of faults.
     pub(super) fn has_faults(&self) -> bool {
         self.is_simulated() || self.is_drill_on_stage()
@@ -38,7 +55,7 @@ impl App {
                 "first open the stage (S)"
             }
             Command::Clusters if self.is_simulated() => "the demo has one cluster",
-            Command::LogIn if !self.live().views().values().any(is_refused) => "no node needs a login",
+            Command::LogIn if self.login_effect().is_none() => "no node needs a login",
             Command::Raw if self.session.feeds.raw.is_empty() => "no output yet",
             _ => return None,
         })

@@ -43,6 +43,7 @@ impl Session {
             Event::Tick => feeds.tick(context),
             Event::Contact(node, contact) => feeds.observe(node, Observed::Contact(contact), context),
             Event::PromptedLogin(node) => feeds.observe(node, Observed::PromptedLogin, context),
+            Event::LoginUser(node, user) => feeds.observe(node, Observed::LoginUser(user), context),
             Event::FeedStarted { node, feed, nonce } => feeds.start(node, feed, &nonce, context),
             Event::FeedBytes { feed: Feed::Drbd | Feed::Corosync, .. } if context.cluster.is_recorded() => {}
             Event::FeedBytes { node, feed, bytes } => feeds.bytes(&(node, feed), &bytes, context),

@@ -209,9 +209,10 @@ pub enum CliCommand {
         #[command(subcommand)]
         task: Option<Provision>,
     },
-    /// Accept host keys, or keep logins open for later commands.
+    /// Set up the logins to a cluster, from one of its nodes.
     ///
-    /// Without an option, it connects once with plain ssh, which can ask whether a host key is right; the other commands cannot.
+    /// It finds the other members, lets ssh ask for their host keys and passwords, offers sudo, and offers to save the cluster, so
+    /// that `hatui` alone opens it. Without a terminal, it only connects once to each node with plain ssh.
     Connect {
         /// Nodes, with the ssh settings of their cluster in clusters.toml; by default those that the monitor would connect to.
         #[arg(value_name = "[USER@]HOST[:PORT]", value_delimiter = ',')]

@@ -45,7 +45,7 @@ const SCOPES: &[Scope] = &[
     Scope { command: "provision apply", unused: SCREEN, refused: &[] },
     Scope { command: "provision test", unused: SCREEN, refused: &[] },
     Scope { command: "provision destroy", unused: SCREEN, refused: &[] },
-    Scope { command: "connect", unused: &["sudo", "theme", "no_mouse", "stage"], refused: &[] },
+    Scope { command: "connect", unused: &["theme", "no_mouse", "stage"], refused: &[] },
     Scope { command: "sudoers", unused: CLUSTER_AND_SCREEN, refused: &[] },
     Scope { command: "completions", unused: CLUSTER_AND_SCREEN, refused: &[] },
     Scope { command: "man", unused: CLUSTER_AND_SCREEN, refused: &[] },

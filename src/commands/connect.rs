@@ -1,5 +1,7 @@
-//! `hatui connect`: plain ssh on the terminal, which can ask for host keys; and the connections that are kept.
+//! `hatui connect`: the set-up of a cluster, a test of the logins with plain ssh, and the connections that are kept.
 #![expect(clippy::disallowed_methods, reason = "ssh needs the terminal itself, not a transport")]
+
+mod set_up;
 
 use core::time::Duration;
 use std::process::ExitCode;
@@ -16,6 +18,21 @@ use crate::transport::{LoginFailure, SshTarget, close_all_kept, runtime_director
 
 /// The exit code if a node was not reached.
 const UNAVAILABLE: u8 = 69;
+
+/// On a terminal, sets up the cluster of these nodes. Otherwise, and for nodes of several clusters, it only connects.
+pub(super) async fn set_up_or_connect(context: &Context, nodes: &[String]) -> Result<ExitCode, UserError> {
+    let mut groups = selected(context, nodes).await?.into_iter();
+    if let Some((mut named, settings)) = groups.next().filter(|_| has_terminal()) {
+        for (more, other) in groups {
+            if other != settings {
+                return connect(context, nodes).await;
+            }
+            named.extend(more);
+        }
+        return Box::pin(set_up::set_up(context, named, &settings)).await;
+    }
+    connect(context, nodes).await
+}
 
 /// Connects once to each of `nodes`, by default to those that the monitor would connect to, and prints the results. Each gets
 /// the settings of its cluster in `clusters.toml`.
@@ -99,7 +116,7 @@ pub(super) async fn keep(context: &Context, nodes: &[String], limit: Duration) -
             continue;
         }
         if has_terminal() {
-            target.options.allow_prompts();
+            target.options.set_may_ask(true);
         }
         show(&format!("{host}: connecting {}", context.ellipsis()));
         let mut shown = String::new();

@@ -9,7 +9,6 @@ use std::sync::Arc;
 use super::from_files::RecordedState;
 use super::ignore;
 use crate::app::App;
-use crate::app::event::Event;
 use crate::cli::query::{QueryArgs, WaitOption};
 use crate::cli::{GivenFiles, MonitoringArgs, Options};
 use crate::config::file::Config;
@@ -24,14 +23,14 @@ use crate::runtime::reader::ReadMode;
 use crate::runtime::select::{HostPaths, Selection, read_clusters, select_nodes};
 use crate::runtime::state::StateDir;
 use crate::runtime::stream::Stream;
-use crate::runtime::{Clock, Environment, appearance_for, clock, home_dir, logins};
+use crate::runtime::{Clock, Environment, appearance_for, clock, home_dir};
 use crate::sequence::drill::client::{ClientChoice, ClientTarget};
 use crate::sequence::user_command;
 use crate::session::ClusterKind;
 use crate::session::Session;
 use crate::sim::{Scenario, Sim};
 use crate::spelling::no_such;
-use crate::transport::{Borrowing, LoginFailure, SimulatedCluster, Transport};
+use crate::transport::{Borrowing, SimulatedCluster, Transport};
 use crate::ui::{Appearance, Theme};
 use crate::wire::{Argv, NodeKey, Stamp};
 
@@ -47,6 +46,10 @@ pub struct Context {
     pub(super) client: Option<String>,
     /// When it uses the shared connections of the user.
     pub(super) borrowing: Borrowing,
+    /// Whether a task of provisioning prints JSON, and so asks for no login.
+    pub(super) has_json: bool,
+    /// How long the prompts of the logins may take.
+    pub(super) prompt_limit: Option<Duration>,
     pub(super) paths: HostPaths,
     pub(super) environment: Environment,
 }
@@ -119,6 +122,8 @@ impl Context {
             files: GivenFiles::default(),
             client: None,
             borrowing: Borrowing::IfRefused,
+            has_json: false,
+            prompt_limit: None,
             paths,
             environment,
         }
@@ -251,7 +256,9 @@ impl Context {
         match &query.demo {
             Some(scenario) => self.scenario(scenario, 1, DEMO_START),
             None if query.json => self.cluster(query.wait.given()).await,
-            None => Box::pin(async { self.cluster(query.wait.given()).await?.logged_in().await }).await,
+            None => {
+                Box::pin(async { self.cluster(query.wait.given()).await?.logged_in(self.prompt_limit).await }).await
+            }
         }
     }
 
@@ -377,27 +384,12 @@ impl Context {
 }
 
 impl SelectedCluster {
-    /// On a terminal, lets ssh ask for the logins that need it.
-    pub(super) async fn logged_in(mut self) -> Result<Self, UserError> {
-        let Some(ssh) = self.selection.ssh.as_ref().filter(|_| logins::has_terminal()) else { return Ok(self) };
-        ssh.allow_prompts();
-        self.app.set_terminal();
-        let Err(failed) = logins::log_in(&self.selection.nodes).await else { return Ok(self) };
-        if failed.failure == LoginFailure::Cancelled {
-            return Err(UserError::usage(format!("login to {} cancelled", failed.host), ""));
-        }
-        if let Some(message) = failed.message() {
-            self.app.handle(Event::Failed(message), self.clock.now());
-        }
-        Ok(self)
-    }
-
     /// Starts a session without a screen that can change nothing.
     fn read(self, state: StateDir, mode: ReadMode) -> HeadlessSession {
         HeadlessSession::start_with(self.app.read_only(true), self.selection.nodes, self.clock, state, mode)
     }
 
-    fn new(source: ClusterKind, selection: Selection, clock: Clock, demo: Option<SimulatedCluster>) -> Self {
+    pub(super) fn new(source: ClusterKind, selection: Selection, clock: Clock, demo: Option<SimulatedCluster>) -> Self {
         let keys: Vec<NodeKey> = selection.nodes.iter().map(|node| node.key.clone()).collect();
         let mut app = App::new(source, selection.title.as_deref(), &keys, clock.now())
             .read_only(selection.read_only)

@@ -130,7 +130,7 @@ async fn dispatch(context: &Context, command: Option<CliCommand>) -> Result<Exit
         Some(CliCommand::Connect { nodes, keep: Some(seconds), .. }) => {
             connect::keep(context, &nodes, Duration::from_secs(seconds)).await?
         }
-        Some(CliCommand::Connect { nodes, .. }) => connect(context, &nodes).await?,
+        Some(CliCommand::Connect { nodes, .. }) => connect::set_up_or_connect(context, &nodes).await?,
         Some(CliCommand::Sudoers { user, edit: true, dialect, .. }) => print_edit_rules(&user, dialect)?,
         Some(CliCommand::Sudoers { user, act: true, dialect, .. }) => print_rules(&user, Allow::Act, dialect)?,
         Some(CliCommand::Sudoers { user, preview: true, dialect, .. }) => print_rules(&user, Allow::Preview, dialect)?,

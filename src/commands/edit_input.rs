@@ -6,8 +6,8 @@ use std::pin::pin;
 use crate::app::event::Event;
 use crate::edit::prepare::{EditNeed, LocalAnswer};
 use crate::error::UserError;
-use crate::runtime::console::SecretPrompt;
 use crate::runtime::headless::{HeadlessSession, StepResult};
+use crate::runtime::prompt::{self, Echo, NoAnswer};
 use crate::session::Session;
 use crate::session::actions::Stage;
 
@@ -50,9 +50,10 @@ fn is_incomplete(app: &Session) -> bool {
 async fn ask_secret(session: &mut HeadlessSession, label: &str) -> Result<LocalAnswer, UserError> {
     // A signal must not end hatui while the echo is off.
     session.listen();
-    let typed = match SecretPrompt::open(&format!("{label}: ")) {
-        Some(prompt) => meanwhile(session, prompt.answer()).await?,
-        None => None,
+    let typed = match meanwhile(session, prompt::ask(&format!("{label}: "), Echo::Off)).await? {
+        Ok(line) => String::from_utf8(line).ok(),
+        Err(NoAnswer::Ended) => None,
+        Err(NoAnswer::Cancelled) => return Err(no_preview()),
     };
     let fix = "type it on a terminal, or add NAME=file:PATH or NAME=env:VARIABLE";
     let missing = LocalAnswer::Failed { cause: format!("{label} needed"), fix };

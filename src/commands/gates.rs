@@ -11,6 +11,7 @@ use crate::forecast::whatif::Question;
 use crate::model::units::joined;
 use crate::model::{NodeName, NodeState};
 use crate::report::rolling::gate_json;
+use crate::runtime::clock::instant;
 use crate::runtime::headless::HeadlessSession;
 use crate::runtime::stream::print_notice;
 use crate::secrets::Outgoing;
@@ -28,6 +29,9 @@ const SIMULATION_PAUSE: Duration = Duration::from_secs(5);
 /// An answer that is only slow may come after the timeout, so that a short one still gives a result.
 const SLOW_LIMIT: Duration = Duration::from_mins(1);
 
+/// With a shorter timeout, nobody could type a password.
+const SHORTEST_PROMPT: Duration = Duration::from_secs(20);
+
 type GateAnswer = Result<WholeCluster, NotWhole>;
 
 /// The gaps that `--allow` names.
@@ -41,8 +45,10 @@ pub(super) fn allowed(names: &[String]) -> Result<GapTolerance, UserError> {
 /// Waits until this node may go, or without one until the cluster is whole.
 pub(super) async fn wait(context: &Context, node: Option<&str>, args: &GateArgs) -> Result<ExitCode, UserError> {
     let gate = GateQuestion { node: node.map(NodeName::new), allowed: allowed(&args.allow)? };
+    let (timeout, began) = (Duration::from_secs(args.timeout), instant());
+    let context = &Context { prompt_limit: Some(timeout.max(SHORTEST_PROMPT)), ..context.clone() };
     let mut session = context.session(&args.query, false).await?;
-    let answer = gate.await_open(&mut session, Duration::from_secs(args.timeout), context.ellipsis()).await;
+    let answer = gate.await_open(&mut session, timeout.saturating_sub(instant() - began), context.ellipsis()).await;
     let is_known = session.app.situation().is_fresh();
     let text = answer.map(|answer| {
         let code = if answer.is_ok() { 0 } else { 3 - u8::from(is_known) };

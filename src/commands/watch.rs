@@ -25,13 +25,15 @@ pub(super) const FLEET_WAIT: WaitOption = WaitOption { seconds: 10, is_given: fa
 pub(super) async fn run_monitor(context: &Context) -> eyre::Result<ExitCode> {
     let mut context = context.clone();
     loop {
-        let (mut target, fleet) = (context.cluster(None).await?, context.fleet(FLEET_WAIT)?);
-        if context.client.is_some() {
-            let choice = context.client_choice(target.selection.title.as_deref(), &[])?;
+        let (target, fleet) = (context.cluster(None).await?, context.fleet(FLEET_WAIT)?);
+        let title = target.selection.title.as_deref();
+        let client = context.client.as_ref().map(|_| context.client_choice(title, &[])).transpose()?;
+        require_terminal()?;
+        let mut target = Box::pin(target.logged_in_with_members(&mut context)).await?;
+        if let Some(choice) = client {
             target.app.want_client(WantedClient { service: None, choice, writes: false });
         }
-        require_terminal()?;
-        match show(session(&context, Box::pin(target.logged_in()).await?, Some(fleet))?).await? {
+        match show(session(&context, target, Some(fleet))?).await? {
             Some(next) => context = context.with_cluster(&next),
             None => return Ok(ExitCode::SUCCESS),
         }

@@ -54,7 +54,7 @@ pub struct ClusterConfig {
     /// The timeout of each tool on a node, in seconds, 1 to 120; default 15.
     #[serde(default)]
     pub tool_limit: Option<u16>,
-    /// Whether privileged tools run with `sudo -n`.
+    /// Whether hatui uses sudo.
     #[serde(default)]
     pub sudo: bool,
     /// Whether every change is refused: actions, provisioning and failover tests.
@@ -170,6 +170,12 @@ impl Config {
             *path = input::value::expand_home(path, home);
         }
         self
+    }
+
+    /// Whether a read-only cluster has this node.
+    pub(crate) fn protects(&self, node: &NodeAddress) -> bool {
+        let protected = self.clusters.values().filter(|cluster| cluster.read_only);
+        protected.flat_map(ClusterConfig::addresses).any(|listed| listed.is_same_machine(node))
     }
 
     /// The cluster called `name`.

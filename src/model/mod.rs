@@ -79,6 +79,7 @@ pub use pacemaker::member::*;
 pub use pacemaker::resource::*;
 pub use pacemaker::simulation::*;
 pub use pacemaker::status::*;
+pub(crate) use reports::access::access_fix;
 pub use reports::cluster_identity::cluster_mismatch;
 pub use reports::connection::*;
 pub use reports::corosync::*;

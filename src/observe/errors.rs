@@ -1,7 +1,7 @@
 //! The cause of an error and the next step, from exit codes and messages of the tools and of ssh.
 
-use crate::model::{ConnectionError, ConnectionErrorKind, OUTPUT_CUT, PERMIT, Text};
-use crate::wire::{LOGIN_NEEDED, NO_FREE_SESSION};
+use crate::model::{ConnectionError, ConnectionErrorKind, OUTPUT_CUT, PERMIT, Text, argv};
+use crate::wire::{LOGIN_NEEDED, NO_FREE_SESSION, SudoRefusal};
 
 /// The exit code that a watcher reports for a tool whose output it cut: that of SIGXFSZ.
 const OUTPUT_CUT_CODE: i64 = 153;
@@ -49,21 +49,7 @@ pub fn tool_error(tool: &str, code: Option<i64>, stderr: &[u8]) -> ConnectionErr
 
 /// Whether this error output is a refusal by sudo, which then did not start the tool.
 pub fn sudo_refused(stderr: &[u8]) -> bool {
-    let lowercase = Text::from_bytes(stderr).to_ascii_lowercase();
-    let refusals = [
-        "a password is required",
-        "not allowed to execute",
-        "not in the sudoers file",
-        "run sudo",
-        "not allowed to sudo",
-        "account validation failure",
-        "prevents sudo from running",
-        // Those of sudo-rs.
-        "interactive authentication is required",
-        "i'm afraid i can't do that",
-        "may not run",
-    ];
-    refusals.iter().any(|part| lowercase.contains(part))
+    SudoRefusal::of(&Text::from_bytes(stderr)).is_some()
 }
 
 fn tool_hint(tool: &str, kind: ConnectionErrorKind) -> &'static str {
@@ -99,6 +85,12 @@ pub fn connection_error(host: &str, stderr: &str) -> ConnectionError {
     // First, because the name of the option can contain any of the words below.
     let (kind, hint) = if any(&["bad configuration option"]) {
         (ConnectionErrorKind::Failed, bad_option_hint(&lowercase))
+    } else if SudoRefusal::of(stderr).is_some_and(|refusal| refusal.cause() == stderr) {
+        (ConnectionErrorKind::Denied, PERMIT.to_owned())
+    } else if let Some(name) = changed_host(stderr) {
+        let hint = format!("if it was reinstalled, run `{}`, and {log_in}", argv!["ssh-keygen", "-R", name]);
+        let cause = format!("the host key of {name} has changed").into();
+        return ConnectionError { kind: ConnectionErrorKind::HostKey, cause, hint: hint.into() };
     } else if any(&["host key", "remote host identification"]) {
         (ConnectionErrorKind::HostKey, log_in)
     } else if stderr == NO_FREE_SESSION {
@@ -121,6 +113,12 @@ pub fn connection_error(host: &str, stderr: &str) -> ConnectionError {
         (ConnectionErrorKind::Failed, log_in)
     };
     ConnectionError { kind, cause: Text::new(stderr.trim()), hint: Text::from(hint) }
+}
+
+/// The name in `known_hosts`, from the end of ssh's long warning.
+fn changed_host(stderr: &str) -> Option<&str> {
+    let (before, _) = stderr.rsplit_once(" has changed and you have requested strict checking")?;
+    before.rsplit(' ').next()
 }
 
 fn keep_login(address: &str) -> String {
@@ -178,6 +176,10 @@ mod tests {
         assert_eq!(kind("connect to host alpha port 22: Connection refused"), ConnectionErrorKind::Unreachable);
         assert_eq!(kind("connect to host alpha port 22: No route to host"), ConnectionErrorKind::Unreachable);
         assert_eq!(kind("Connection closed by UNKNOWN port 65535"), ConnectionErrorKind::Jump);
+        let changed = "@@@\nWARNING: REMOTE HOST IDENTIFICATION HAS CHANGED!\n\
+            Host key for [alpha]:23 has changed and you have requested strict checking.\nHost key verification failed.";
+        let changed = connection_error("alpha:23", changed);
+        assert!(changed.hint.contains("ssh-keygen -R '[alpha]:23'") && !changed.is_unknown_host(), "{changed:?}");
         assert!(connection_error("alpha", "Host key verification failed.").hint.contains("hatui connect alpha"));
     }
 }

@@ -33,6 +33,7 @@ mod journal;
 mod location_index;
 mod logs;
 mod machine;
+pub(crate) mod members;
 pub(crate) mod messages;
 mod migration;
 mod needs;

@@ -91,8 +91,8 @@ pub(super) async fn write_records(node: MonitoredNode, mount: String, events: mp
     let (sender, mut receiver) = mpsc::unbounded_channel();
     let writing = async move {
         let report = |event| drop(sender.send(event));
-        report(match node.transport.connect(CONNECT_TIMEOUT).await {
-            Ok(connection) => follow(&connection, &writer(&mount, node.options.sudo), &report).await,
+        report(match node.transport.connect_with_rights(CONNECT_TIMEOUT).await {
+            Ok(connection) => follow(&connection, &writer(&mount, node.program_options().sudo), &report).await,
             Err(error) => ClientEvent::Ended(error.0),
         });
     };

@@ -83,7 +83,7 @@ fn ahead(known: Duration, wall: Stamp, steady: Stamp) -> Duration {
 }
 
 /// The monotonic time, for timeouts.
-pub(super) fn instant() -> Instant {
+pub(crate) fn instant() -> Instant {
     Instant::now()
 }
 

@@ -2,11 +2,11 @@
 
 use std::io::stdin;
 
-use rustix::termios::{LocalModes, OptionalActions, QueueSelector, Termios, tcflush, tcgetattr, tcsetattr};
+use rustix::termios::{QueueSelector, tcflush};
 use tokio::task::{JoinHandle, spawn_blocking};
 
 use super::logins::has_terminal;
-use crate::runtime::stream::{Stream, print_notice};
+use crate::runtime::stream::Stream;
 use crate::secrets::Outgoing;
 
 /// The place where an operator reads and answers.
@@ -47,35 +47,6 @@ impl Console for TerminalConsole {
         let line = self.reading.get_or_insert_with(|| spawn_blocking(read_line)).await;
         self.reading = None;
         line.ok().flatten().map(|line| line.trim().to_owned())
-    }
-}
-
-/// A question whose answer is not echoed. The terminal is restored when it is dropped.
-pub(crate) struct SecretPrompt {
-    before: Termios,
-}
-
-impl SecretPrompt {
-    /// `None`: there is no terminal to ask on.
-    pub(crate) fn open(question: &str) -> Option<Self> {
-        let before = tcgetattr(stdin()).ok().filter(|_| has_terminal())?;
-        let mut hidden = before.clone();
-        hidden.local_modes.remove(LocalModes::ECHO);
-        tcsetattr(stdin(), OptionalActions::Flush, &hidden).ok()?;
-        Stream::Error.show(&Outgoing::of(question));
-        Some(Self { before })
-    }
-
-    pub(crate) async fn answer(self) -> Option<String> {
-        spawn_blocking(read_line).await.ok().flatten()
-    }
-}
-
-impl Drop for SecretPrompt {
-    fn drop(&mut self) {
-        // Half a secret must not reach the shell.
-        let _ = tcsetattr(stdin(), OptionalActions::Flush, &self.before);
-        print_notice("");
     }
 }
 

@@ -90,6 +90,7 @@ pub fn carry_out(effect: Effect, pool: &mut NodePool, state: &StateDir) -> Resul
         effect @ (Effect::Quit
         | Effect::Suspend
         | Effect::LogIn
+        | Effect::UseSudo(_)
         | Effect::Redraw
         | Effect::Copy(_)
         | Effect::Inject(_)

@@ -9,7 +9,7 @@ use tokio::time::{Instant, Interval, MissedTickBehavior, interval, sleep_until, 
 use super::clock::{Clock, instant};
 use super::effects::carry_out;
 use super::interrupts::{Interrupt, Interrupts};
-use super::logins::{self, Asked, FailedLogin};
+use super::logins::{self, AskFor, Asked, FailedLogin};
 use super::node_pool::NodePool;
 use super::node_task::MonitoredNode;
 use super::once;
@@ -23,7 +23,7 @@ use crate::model::findings::delays::{LONGEST_DELAY, SHORT_WAIT};
 use crate::runtime::stream::print_notice;
 use crate::session::effect::Effect;
 use crate::session::{CheckScope, Session};
-use crate::transport::{LoginFailure, SshTarget, Transport};
+use crate::transport::{LoginFailure, Transport};
 use crate::wire::Argv;
 
 /// The timeout for reading the journal and the times from disk.
@@ -228,8 +228,11 @@ impl<A: Recipient> HeadlessSession<A> {
 
     /// Lets ssh ask while the session goes on; `None`: no node needs that. Ctrl-C at the prompt counts as an interrupt.
     async fn log_in(&mut self) -> Option<StepResult> {
-        let targets = self.pool.ssh_targets();
-        targets.iter().any(SshTarget::awaits_login).then_some(())?;
+        let nodes = self.pool.transports();
+        let is_needed = || nodes.iter().any(|node| AskFor::Awaited.includes(node));
+        if !is_needed() {
+            return None;
+        }
         let watch = async || {
             tokio::select! {
                 interrupt = next_interrupt(&mut self.interrupts) => return Some(interrupt),
@@ -238,7 +241,8 @@ impl<A: Recipient> HeadlessSession<A> {
             }
             None
         };
-        let Asked { failed, mut signal } = logins::ask_while_watching(&targets, SshTarget::awaits_login, watch).await;
+        let Asked { failed, mut signal } =
+            logins::ask_while_watching(logins::ask_again(&nodes, AskFor::Awaited), is_needed, watch).await;
         let Prompts { hatui, .. } = self.prompts.take()?;
         match failed {
             // What the user types next is not meant as a password.

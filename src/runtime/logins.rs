@@ -1,4 +1,5 @@
-//! Lets ssh ask for passwords and codes on the terminal, for one node after the other. hatui sees no answer.
+//! The questions of a login, for one node after the other: ssh asks for host keys, passwords and codes, and hatui sees no answer.
+//! Then hatui asks for sudo's password.
 
 use core::time::Duration;
 use std::io::IsTerminal as _;
@@ -9,17 +10,19 @@ use tokio::sync::Semaphore;
 use tokio::task::JoinSet;
 use tokio::time::timeout;
 
+use super::clock::instant;
 use super::interrupts::Interrupt;
-use super::node_task::{CONNECTING, MonitoredNode};
+use super::node_task::{CONNECT_TIMEOUT, CONNECTING};
+use super::sudo_password;
+use crate::error::UserError;
 use crate::model::Text;
 use crate::runtime::stream::{Stream, print_notice};
-use crate::transport::{LoginFailure, SshTarget};
+use crate::transport::{ConnectError, LoginFailure, SshTarget, SudoScope, Transport};
+use crate::wire::SudoRefusal;
 
-/// How long the start waits for each node, to learn whether its login asks. A node that is down must not keep the screen closed.
+/// The least time that the start waits for a further node, to learn whether its login asks. A node that is down must not keep the
+/// screen closed.
 const NEXT_ANSWER: Duration = Duration::from_secs(1);
-
-/// How much longer it waits for the first one.
-const FIRST_ANSWER: Duration = Duration::from_secs(4);
 
 /// A login that has ended the asking.
 #[derive(Debug)]
@@ -31,8 +34,21 @@ pub(crate) struct FailedLogin {
 impl FailedLogin {
     /// The message for the screen. It also catches the keys of a user who types the password again.
     pub(crate) fn message(&self) -> Option<Text> {
-        let text = format!("login to {} refused; hatui does not try again by itself", self.host);
-        self.failure.is_wrong_answer().then(|| text.into())
+        Some(format!("{}: {}; hatui does not try again by itself", self.host, self.cause()?).into())
+    }
+
+    /// `None`: the user has cancelled.
+    pub(crate) fn cause(&self) -> Option<&str> {
+        match &self.failure {
+            LoginFailure::Cancelled => None,
+            LoginFailure::Failed(_) => Some("login refused"),
+            LoginFailure::OfSudo(cause) => Some(cause),
+        }
+    }
+
+    /// The error of a command whose prompt was cancelled.
+    pub(crate) fn error(&self) -> UserError {
+        UserError::usage(format!("login to {} cancelled", self.host), "")
     }
 }
 
@@ -59,28 +75,134 @@ pub(crate) fn has_terminal() -> bool {
     is_foreground && std::io::stdin().is_terminal() && Stream::Error.is_terminal()
 }
 
-/// Connects to the nodes, and asks for those that refuse.
-pub(crate) async fn log_in(nodes: &[MonitoredNode]) -> Result<(), FailedLogin> {
-    let targets: Vec<SshTarget> = nodes.iter().filter_map(MonitoredNode::ssh).cloned().collect();
+/// What the first login to a node has shown.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum FirstLogin {
+    Reached,
+    Failed(ConnectError),
+    /// It had not ended when the others had.
+    Slow,
+}
+
+/// Who is waited for at the start.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Patience {
+    /// The first node. After it, each further one gets as long as that one took.
+    FirstNode,
+    AllNodes,
+}
+
+/// Connects to the nodes, and lets ssh ask for those that refuse.
+pub(crate) async fn log_in(nodes: &[Transport], patience: Patience) -> Result<Vec<FirstLogin>, FailedLogin> {
+    let mut results = vec![FirstLogin::Reached; nodes.len()];
     let turns = Arc::new(Semaphore::new(CONNECTING));
     let mut attempts = JoinSet::new();
-    for target in targets.clone() {
+    for (index, node) in nodes.iter().enumerate() {
+        let Some(target) = node.ssh().cloned() else { continue };
         let turn = Arc::clone(&turns).acquire_owned();
+        results[index] = FirstLogin::Slow;
         attempts.spawn(async move {
             let _turn = turn.await;
-            target.prepare().await;
+            (index, target.prepare().await)
         });
     }
-    let mut has_answer = timeout(NEXT_ANSWER, attempts.join_next()).await.is_ok();
-    if !has_answer {
+
+    let began = instant();
+    let mut first = timeout(NEXT_ANSWER, attempts.join_next()).await;
+    if first.is_err() {
         show("connecting to the nodes");
-        has_answer = timeout(FIRST_ANSWER, attempts.join_next()).await.is_ok();
+        first = timeout(CONNECT_TIMEOUT, attempts.join_next()).await;
     }
-    while has_answer {
-        has_answer = matches!(timeout(NEXT_ANSWER, attempts.join_next()).await, Ok(Some(_)));
+    let pause = if patience == Patience::AllNodes { CONNECT_TIMEOUT } else { NEXT_ANSWER.max(instant() - began) };
+    let mut next = first.ok().flatten();
+    while let Some(attempt) = next {
+        if let Ok((index, result)) = attempt {
+            results[index] = result.map_or_else(FirstLogin::Failed, |()| FirstLogin::Reached);
+        }
+        // Where one node asks, the others will too, and their passwords must not go to the screen as keys.
+        let asks = nodes.iter().filter_map(Transport::ssh).any(SshTarget::is_refused);
+        next = timeout(if asks { CONNECT_TIMEOUT } else { pause }, attempts.join_next()).await.ok().flatten();
     }
-    // The slow ones go on while the user types.
-    ask_each(&targets, SshTarget::is_refused).await
+
+    for (node, result) in nodes.iter().zip(&mut results) {
+        if let Some(target) = node.ssh().filter(|target| target.is_refused()) {
+            *result = ask_ssh(target).await?;
+        }
+    }
+    Ok(results)
+}
+
+/// Asks for sudo's password where it is needed. `logins`: the results of [`log_in`] for these nodes.
+pub(crate) async fn unlock_sudo(nodes: &[Transport], logins: &[FirstLogin]) -> Result<(), FailedLogin> {
+    let mut reached = Vec::new();
+    for (node, login) in nodes.iter().zip(logins) {
+        if *login == FirstLogin::Reached && node.sudo().is_some_and(|sudo| sudo.is_enabled()) {
+            reached.push(node.clone());
+        }
+    }
+    sudo_password::ask_for(nodes, &reached).await
+}
+
+/// The nodes for which a running session asks.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum AskFor {
+    /// Those whose login only the user can end.
+    Awaited,
+    /// Also those whose refusal may pass by itself.
+    Refused,
+}
+
+impl AskFor {
+    fn needs_ssh(self, node: &Transport) -> bool {
+        node.ssh().is_some_and(if self == Self::Awaited { SshTarget::awaits_login } else { SshTarget::is_refused })
+    }
+
+    pub(crate) fn includes(self, node: &Transport) -> bool {
+        self.needs_ssh(node) || needs_sudo(node)
+    }
+}
+
+fn needs_sudo(node: &Transport) -> bool {
+    node.sudo().is_some_and(|sudo| sudo.refusal() == Some(SudoRefusal::Password))
+}
+
+/// Asks what the nodes of a running session need, and lets them connect again.
+pub(crate) async fn ask_again(nodes: &[Transport], wanted: AskFor) -> Result<(), FailedLogin> {
+    let mut reached = Vec::new();
+    for node in nodes {
+        let mut is_due = needs_sudo(node);
+        if let Some(target) = node.ssh().filter(|_| wanted.needs_ssh(node)) {
+            is_due = ask_ssh(target).await? == FirstLogin::Reached;
+        }
+        if is_due && node.sudo().is_some_and(|sudo| sudo.is_enabled()) {
+            reached.push(node.clone());
+        }
+    }
+    sudo_password::ask_for(nodes, &reached).await
+}
+
+/// Begins to use sudo in a running session. `denied`: the nodes that lack a permission now. One whose sudo fails keeps the rights that it had.
+pub(crate) async fn use_sudo(nodes: &[Transport], denied: &[Transport]) -> Result<(), FailedLogin> {
+    let mut connected = Vec::new();
+    for node in nodes {
+        let Some(sudo) = node.sudo().filter(|sudo| !sudo.takes_password()) else { continue };
+        if sudo.refusal().is_none() {
+            connected.push(node);
+        }
+        // Its rules allow watching, and have not been enough.
+        sudo.enable(if sudo.has_rules() { SudoScope::Everything } else { SudoScope::Tools });
+    }
+    let mut result = sudo_password::ask_for(nodes, denied).await;
+    for node in connected {
+        let Some(sudo) = node.sudo() else { continue };
+        if let Some(refusal) = sudo.refusal() {
+            let failure = LoginFailure::OfSudo(refusal.cause().to_owned());
+            result = result.and(Err(FailedLogin { host: node.host().to_owned(), failure }));
+            sudo.disable();
+        }
+    }
+    denied.iter().filter_map(Transport::sudo).for_each(|sudo| sudo.renew());
+    result
 }
 
 /// How the prompts of a running session have ended.
@@ -90,38 +212,51 @@ pub(crate) struct Asked {
     pub(crate) signal: Option<Interrupt>,
 }
 
-/// Asks for each node that needs it, while `watch` passes one event after the other to the session.
+/// Runs `asking`, while `watch` passes one event after the other to the session. A signal ends it, and so does a prompt of ssh for
+/// which `is_needed` no longer holds: the user can have logged in on another terminal.
 pub(crate) async fn ask_while_watching(
-    targets: &[SshTarget],
-    needs: fn(&SshTarget) -> bool,
+    asking: impl Future<Output = Result<(), FailedLogin>>,
+    is_needed: impl Fn() -> bool,
     mut watch: impl AsyncFnMut() -> Option<Interrupt>,
 ) -> Asked {
-    let (mut asking, mut signal) = (core::pin::pin!(ask_each(targets, needs)), None);
-    let result = loop {
+    let mut asking = core::pin::pin!(asking);
+    let mut asked = Asked { failed: None, signal: None };
+    let mut is_withdrawn = false;
+    loop {
         tokio::select! {
-            result = &mut asking => break result,
-            interrupt = watch() => signal = interrupt.or(signal),
+            result = &mut asking => {
+                asked.failed = result.err().filter(|_| !is_withdrawn);
+                return asked;
+            }
+            interrupt = watch() => asked.signal = interrupt.or(asked.signal),
         }
-        // The user can have logged in on another terminal.
-        if signal.is_some() || !targets.iter().any(needs) {
-            end_prompt();
-        }
-    };
-    Asked { failed: result.err().filter(|_| targets.iter().any(needs)), signal }
-}
-
-/// Asks for each node that needs it when its turn comes.
-async fn ask_each(targets: &[SshTarget], needs: fn(&SshTarget) -> bool) -> Result<(), FailedLogin> {
-    for target in targets.iter().filter(|target| needs(target) && has_terminal()) {
-        show(&format!("{}: logging in", target.host));
-        let result = target.ask(show).await;
-        // What was typed for ssh is no key of hatui.
-        let _ = rustix::termios::tcflush(std::io::stdin(), rustix::termios::QueueSelector::IFlush);
-        if let Some(failure) = result.err().filter(LoginFailure::ends_asking) {
-            return Err(FailedLogin { host: target.host.clone(), failure });
+        if let Some(ssh) = group_of_ssh() {
+            is_withdrawn = !is_needed();
+            if is_withdrawn || asked.signal.is_some() {
+                // As Ctrl-C does.
+                let _ = kill_process_group(ssh, Signal::INT);
+            }
+        } else if asked.signal.is_some() {
+            return asked;
         }
     }
-    Ok(())
+}
+
+async fn ask_ssh(target: &SshTarget) -> Result<FirstLogin, FailedLogin> {
+    if !has_terminal() {
+        return Ok(FirstLogin::Slow);
+    }
+    show(&format!("{}: logging in", target.host));
+    let result = target.ask(show).await;
+    // What was typed for ssh is no key of hatui.
+    let _ = rustix::termios::tcflush(std::io::stdin(), rustix::termios::QueueSelector::IFlush);
+    match result {
+        Ok(()) => Ok(FirstLogin::Reached),
+        Err(ref failure @ LoginFailure::Failed(ref message)) if !failure.ends_asking() => {
+            Ok(FirstLogin::Failed(ConnectError(message.clone())))
+        }
+        Err(failure) => Err(FailedLogin { host: target.host.clone(), failure }),
+    }
 }
 
 /// Prints a line of ssh, which can come from a node.
@@ -129,9 +264,7 @@ pub(crate) fn show(line: &str) {
     print_notice(&format!("{}", Text::new(line)));
 }
 
-/// Ends a prompt as Ctrl-C does. ssh then has the terminal, in a process group of its own.
-fn end_prompt() {
-    if let Some(groups) = ProcessGroups::read().filter(|groups| groups.own != groups.foreground) {
-        let _ = kill_process_group(groups.foreground, Signal::INT);
-    }
+/// While ssh asks, it has the terminal, in a process group of its own.
+fn group_of_ssh() -> Option<Pid> {
+    ProcessGroups::read().filter(|groups| groups.own != groups.foreground).map(|groups| groups.foreground)
 }

@@ -18,11 +18,10 @@ use super::runs::RunRequest;
 use super::select::is_local_host;
 use super::state::PendingWrite;
 use crate::app::event::Event;
-use crate::observe::FeedOptions;
 use crate::secrets::errors_without_secrets;
 use crate::sequence::drill::client::ClientTarget;
 use crate::session::effect::NodeJob;
-use crate::transport::{Finished, Lane, SshOptions, SshTarget, Transport};
+use crate::transport::{Finished, Lane, SshOptions, SshTarget, SudoScope, Transport};
 use crate::wire::{Argv, Exit, NodeKey, RunId};
 
 /// The queue length for events from nodes. A node that sends too much has to wait; keys use another channel.
@@ -49,8 +48,7 @@ pub struct NodePool {
 #[derive(Debug)]
 struct NodeTask {
     orders: mpsc::Sender<NodeOrder>,
-    options: FeedOptions,
-    transport: Transport,
+    node: MonitoredNode,
     stop: watch::Sender<bool>,
     task: JoinHandle<()>,
 }
@@ -98,9 +96,8 @@ impl NodePool {
     fn add(&mut self, node: MonitoredNode) {
         let (orders, receiver) = mpsc::channel(ORDER_QUEUE);
         let (stop, stopped) = watch::channel(false);
-        let (key, options, transport) = (node.key.clone(), node.options, node.transport.clone());
-        let task = run_node(node, self.events.clone(), receiver, stopped, self.setup.clone());
-        self.tasks.insert(key, NodeTask { orders, options, transport, stop, task: tokio::spawn(task) });
+        let task = run_node(node.clone(), self.events.clone(), receiver, stopped, self.setup.clone());
+        self.tasks.insert(node.key.clone(), NodeTask { orders, node, stop, task: tokio::spawn(task) });
     }
 
     /// Connects to a member by its name, with the settings of the other nodes; `false`: there are no such settings.
@@ -116,7 +113,13 @@ impl NodePool {
             Some(Transport::Simulated(cluster, _)) => Transport::Simulated(cluster.clone(), key.clone()),
             Some(Transport::Local | Transport::Machine(..) | Transport::Recorded(_)) | None => return false,
         };
-        let options = self.tasks.values().next().map(|node_task| node_task.options).unwrap_or_default();
+        let options = self.tasks.values().next().map(|node_task| node_task.node.options).unwrap_or_default();
+        if let Some(sudo) = transport.sudo() {
+            sudo.mark_stranger();
+            if self.transports().iter().filter_map(Transport::sudo).any(|other| other.is_enabled()) {
+                sudo.enable(SudoScope::Tools);
+            }
+        }
         self.add(MonitoredNode { key: key.clone(), transport, options });
         true
     }
@@ -164,7 +167,7 @@ impl NodePool {
     }
 
     pub(super) fn command(&self, node: &NodeKey, job: NodeJob, limit: Duration, for_action: bool) -> NodeCommand {
-        let sudo = self.tasks.get(node).is_some_and(|node_task| node_task.options.sudo);
+        let sudo = self.tasks.get(node).is_some_and(|node_task| node_task.node.program_options().sudo);
         NodeCommand::of(job, limit, if for_action { Lane::Check } else { Lane::Command }, sudo)
     }
 
@@ -204,22 +207,14 @@ impl NodePool {
         result
     }
 
-    /// The logins of the nodes that are not dismissed.
-    pub(super) fn ssh_targets(&self) -> Vec<SshTarget> {
-        let running = self.tasks.values().filter(|task| !*task.stop.borrow());
-        running.filter_map(|task| task.transport.ssh()).cloned().collect()
+    /// The transports of the nodes that are not dismissed.
+    pub(super) fn transports(&self) -> Vec<Transport> {
+        self.nodes().into_iter().map(|node| node.transport).collect()
     }
 
     /// The nodes that are not dismissed.
     pub(super) fn nodes(&self) -> Vec<MonitoredNode> {
-        let running = self.tasks.iter().filter(|(_, task)| !*task.stop.borrow());
-        running
-            .map(|(key, task)| MonitoredNode {
-                key: key.clone(),
-                transport: task.transport.clone(),
-                options: task.options,
-            })
-            .collect()
+        self.tasks.values().filter(|task| !*task.stop.borrow()).map(|task| task.node.clone()).collect()
     }
 
     /// Disconnects from a node.

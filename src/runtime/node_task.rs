@@ -19,9 +19,8 @@ use super::backoff::{REFUSED_PAUSE, pause};
 use super::clock::{Clock, instant};
 use super::reader::NodeReader;
 use super::runs::RunRequest;
-use crate::app::command::{Command, KeyPage};
 use crate::app::event::Event;
-use crate::model::{ConnectionError, ConnectionErrorKind, Contact, Feed, Text};
+use crate::model::{ConnectionError, ConnectionErrorKind, Contact, Feed, Text, access_fix};
 use crate::observe::{FeedOptions, STREAM_DEADLINE, connection_error, keepalive, watch_argv};
 use crate::session::CommandLine;
 use crate::transport::{Connection, Lane, Process, SshTarget, Transport};
@@ -30,7 +29,7 @@ use crate::wire::{Exit, NodeKey, Output};
 pub use super::released::in_node_task::*;
 
 /// The timeout of a connection attempt.
-const CONNECT_TIMEOUT: Duration = Duration::from_secs(20);
+pub(super) const CONNECT_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// The timeout for opening the channel of a watcher.
 pub(super) const START_TIMEOUT: Duration = Duration::from_secs(10);
@@ -75,14 +74,10 @@ impl MonitoredNode {
         self.transport.ssh()
     }
 
-    /// A failed login, with the way out. A kept login is that of one user, so its fix names the whole address.
-    fn login_error(&self, message: &str) -> ConnectionError {
-        let error = connection_error(self.key.as_str(), message);
-        let Some(target) = self.ssh().filter(|_| error.kind == ConnectionErrorKind::Login) else { return error };
-        let hint = connection_error(&target.address(), message).hint;
-        let key = KeyPage::Any.key_name(Command::LogIn).filter(|_| target.options.may_ask() && error.needs_login());
-        let with_key = key.map(|key| Text::from(format!("in the monitor, press {key}; or {hint}")));
-        ConnectionError { hint: with_key.unwrap_or(hint), ..error }
+    /// The options for the programs of a connection. With a password for sudo they run as root, and call no sudo themselves.
+    pub(super) fn program_options(&self) -> FeedOptions {
+        let Some(sudo) = self.transport.sudo() else { return self.options };
+        FeedOptions { sudo: (self.options.sudo || sudo.has_rules()) && !sudo.takes_password(), ..self.options }
     }
 
     /// A number from 0 to 1: random, so that nodes are not retried at the same time. In the demo it is reproducible.
@@ -94,6 +89,15 @@ impl MonitoredNode {
         };
         (bits >> 11) as f64 / (1_u64 << 53) as f64
     }
+}
+
+/// A failed connection, with its fix for a shell. A login is that of one user, so the fix names the whole address. `name` stands for
+/// a node without ssh.
+pub(crate) fn login_error(transport: &Transport, name: &str, message: &str) -> ConnectionError {
+    let target = transport.ssh();
+    let error = connection_error(&target.map_or_else(|| name.to_owned(), SshTarget::address), message);
+    let fix = access_fix(&error, target.and_then(SshTarget::known_user).as_deref());
+    ConnectionError { hint: fix.to_string().into(), ..error }
 }
 
 /// The channel for the events of a node. The receiver adds the time.
@@ -122,13 +126,16 @@ pub(super) async fn run_node(
         return;
     }
     loop {
-        let outcome = attempt(&watched, &events, &mut orders, &mut stop, &setup, &mut failures).await;
+        let mut renewals = watched.transport.sudo().map(|sudo| sudo.renewals());
+        let outcome = attempt(&watched, &events, &mut orders, &mut stop, &setup, &mut failures, &mut renewals).await;
         let (contact, wait) = match outcome {
             Disconnect::Closed => return,
+            Disconnect::Renewed => continue,
             Disconnect::Failed(error) => {
-                let is_refused = matches!(error.kind, ConnectionErrorKind::HostKey | ConnectionErrorKind::Login);
+                let is_of_sudo = error.kind == ConnectionErrorKind::Denied;
+                let is_refused = is_of_sudo || error.is_refused_login();
                 failures += 1;
-                let wait = if error.needs_login() {
+                let wait = if is_of_sudo || error.needs_login() {
                     NEVER
                 } else if is_refused {
                     REFUSED_PAUSE
@@ -140,9 +147,8 @@ pub(super) async fn run_node(
             }
         };
         log::info!("{}: {contact:?}", watched.key);
-        let refusing = watched
-            .ssh()
-            .filter(|_| matches!(&contact, Contact::Refused(error) if error.kind == ConnectionErrorKind::Login));
+        let refusing =
+            watched.ssh().filter(|_| matches!(&contact, Contact::Refused(error) if error.is_refused_login()));
         if events.send(Event::Contact(watched.key.clone(), contact)).await.is_err() {
             return;
         }
@@ -151,9 +157,20 @@ pub(super) async fn run_node(
             _ = stop.wait_for(|stop| *stop) => return,
             () = sleep(clock.real(wait)) => {}
             Some(()) = async { refusing?.until_shared().await; Some(()) } => {}
+            () = renewed(&mut renewals) => {}
             () = refuse_all(&mut orders) => {}
         }
     }
+}
+
+/// Waits until the rights on the node have changed.
+async fn renewed(renewals: &mut Option<watch::Receiver<()>>) {
+    if let Some(renewals) = renewals
+        && renewals.changed().await.is_ok()
+    {
+        return;
+    }
+    core::future::pending::<()>().await;
 }
 
 /// Refuses all orders while there is no connection. Never returns.
@@ -167,6 +184,8 @@ async fn refuse_all(orders: &mut mpsc::Receiver<NodeOrder>) {
 pub(super) enum Disconnect {
     /// The app has ended, or the node task was stopped.
     Closed,
+    /// A new connection has other rights.
+    Renewed,
     /// The connection failed or was lost.
     Failed(ConnectionError),
 }
@@ -186,6 +205,7 @@ async fn attempt(
     stop: &mut watch::Receiver<bool>,
     setup: &TaskSetup,
     failures: &mut u32,
+    renewals: &mut Option<watch::Receiver<()>>,
 ) -> Disconnect {
     let key = &watched.key;
     let connect = async {
@@ -198,9 +218,12 @@ async fn attempt(
         connected = connect => connected,
         () = refuse_all(orders) => return Disconnect::Closed,
     };
+    if let Some(user) = watched.ssh().and_then(SshTarget::known_user) {
+        let _ = events.send(Event::LoginUser(key.clone(), Text::from(user))).await;
+    }
     let connection = match connected {
         Ok(connection) => Arc::new(connection),
-        Err(error) => return Disconnect::Failed(watched.login_error(&error.0)),
+        Err(error) => return Disconnect::Failed(login_error(&watched.transport, key.as_str(), &error.0)),
     };
     if watched.ssh().is_some_and(SshTarget::needs_prompt) {
         let _ = events.send(Event::PromptedLogin(key.clone())).await;
@@ -218,6 +241,7 @@ async fn attempt(
     let ended = tokio::select! {
         biased;
         _ = stop.wait_for(|stop| *stop) => Disconnect::Closed,
+        () = renewed(renewals) => Disconnect::Renewed,
         ended = feeds.run(orders, setup.read_again.as_deref()) => ended,
     };
     drop(feeds);
@@ -310,7 +334,7 @@ impl Watchers<'_> {
     async fn start(&mut self, feed: Feed) -> Result<(), Disconnect> {
         let nonce = nonce();
         let Ok(parsed) = hatui_parsers::frame::Nonce::new(&nonce) else { return Ok(()) };
-        let argv = watch_argv(feed, &parsed, self.watched.options);
+        let argv = watch_argv(feed, &parsed, self.watched.program_options());
         let node = self.watched.key.clone();
         self.send(Event::FeedStarted { node: node.clone(), feed, nonce }).await?;
         let command = Text::from(format!("sh -c '…' hatui-watch {feed}"));

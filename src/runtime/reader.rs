@@ -52,7 +52,7 @@ impl<'a> NodeReader<'a> {
             self.send(Event::FeedStarted { node: self.node.key.clone(), feed, nonce: nonce.as_str().to_owned() })
                 .await?;
         }
-        let argv = reader_argv(&nonce, self.node.options);
+        let argv = reader_argv(&nonce, self.node.program_options());
         let exit = match timeout(START_TIMEOUT, self.connection.start(&argv, Lane::Stream)).await {
             Ok(Ok(process)) => self.serve(process, ReaderDecoder::new(&nonce), orders, again).await?,
             Ok(Err(exit)) => exit,

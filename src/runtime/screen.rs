@@ -15,7 +15,7 @@ use super::clock::{Clock, instant};
 use super::effects::{carry_out, dispatch};
 use super::history::PastCluster;
 use super::interrupts::{Interrupt, Interrupts};
-use super::logins::{self, Asked};
+use super::logins::{self, AskFor, Asked};
 use super::node_pool::NodePool;
 use super::state::StateDir;
 use super::terminal::TerminalGuard;
@@ -31,7 +31,7 @@ use crate::runtime::stream::print_notice;
 use crate::session::CheckScope;
 use crate::session::effect::Effect;
 use crate::text::Key;
-use crate::transport::{SimulatedCluster, SshTarget};
+use crate::transport::SimulatedCluster;
 use crate::ui::hits::HitMap;
 use crate::ui::{self, Appearance};
 
@@ -184,9 +184,9 @@ async fn event_loop(session: &mut MonitorSession, console: &mut SharedTerminal<'
     // A signal that has ended a prompt.
     let mut pending = None;
     while !changed.quit {
-        if core::mem::take(&mut changed.logs_in) {
+        if let Some(wanted) = changed.logs_in.take() {
             changed.draw = true;
-            pending = session.log_in(keys, guard, interrupts).await;
+            pending = session.log_in(&wanted, keys, guard, interrupts).await;
         }
         let due = last_frame.map_or_else(instant, |last| last + FRAME);
         if changed.draw && !*is_gone && instant() >= due {
@@ -246,11 +246,12 @@ async fn event_loop(session: &mut MonitorSession, console: &mut SharedTerminal<'
 const SIGCONT: i32 = 18;
 
 /// The result of an event for the loop.
-#[derive(Debug, Clone, Copy, Default)]
+#[derive(Debug, Clone, Default)]
 struct LoopAction {
     quit: bool,
     draw: bool,
-    logs_in: bool,
+    /// The effect for which the screen is to be left.
+    logs_in: Option<Effect>,
 }
 
 /// The ticks of a monitor that has no screen at the moment.
@@ -261,16 +262,23 @@ fn watch_tick() -> Interval {
 }
 
 impl MonitorSession {
-    /// Leaves the screen while ssh asks for the logins. An action or a run goes on. Returns a signal that came meanwhile.
+    /// Leaves the screen for the prompts of ssh and sudo. An action or a run goes on. Returns a signal that came meanwhile.
     async fn log_in(
         &mut self,
+        wanted: &Effect,
         keys: &mut TerminalInput,
         guard: &mut TerminalGuard,
         interrupts: &mut Interrupts,
     ) -> Option<Interrupt> {
         keys.stop_reading();
         super::terminal::restore();
-        let targets = self.pool.ssh_targets();
+        let (nodes, monitored) = (self.pool.transports(), self.pool.nodes());
+        let asking = async {
+            let Effect::UseSudo(keys) = wanted else { return logins::ask_again(&nodes, AskFor::Refused).await };
+            let denied = monitored.into_iter().filter(|node| keys.contains(&node.key));
+            logins::use_sudo(&nodes, &denied.map(|node| node.transport).collect::<Vec<_>>()).await
+        };
+        let is_needed = || nodes.iter().any(|node| AskFor::Refused.includes(node));
         let mut tick = watch_tick();
         let watch = async || {
             tokio::select! {
@@ -278,7 +286,7 @@ impl MonitorSession {
                 () = self.watch_once(&mut tick) => None,
             }
         };
-        let Asked { failed, signal } = logins::ask_while_watching(&targets, SshTarget::is_refused, watch).await;
+        let Asked { failed, signal } = logins::ask_while_watching(asking, is_needed, watch).await;
         let _ = guard.take_again();
         if let Some(message) = failed.and_then(|failed| failed.message()) {
             self.send(Event::Failed(message));
@@ -373,7 +381,7 @@ impl MonitorSession {
         LoopAction {
             quit: effects.contains(&Effect::Quit),
             draw: self.app.take_changed() || !effects.is_empty(),
-            logs_in: effects.contains(&Effect::LogIn),
+            logs_in: effects.iter().find(|effect| matches!(effect, Effect::LogIn | Effect::UseSudo(_))).cloned(),
         }
     }
 }

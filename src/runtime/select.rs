@@ -34,6 +34,12 @@ pub struct Selection {
     pub host: Option<String>,
 }
 
+impl Selection {
+    pub(crate) fn transports(&self) -> Vec<Transport> {
+        self.nodes.iter().map(|node| node.transport.clone()).collect()
+    }
+}
+
 /// Paths and host name from the environment.
 #[derive(Debug, Clone, Default)]
 pub struct HostPaths {
@@ -48,6 +54,7 @@ pub struct HostPaths {
 }
 
 /// The connection settings of a cluster.
+#[derive(PartialEq, Eq)]
 pub(crate) struct ConnectionSettings {
     pub(crate) ssh_config: Option<PathBuf>,
     pub(crate) ssh_options: Vec<(String, String)>,
@@ -92,6 +99,16 @@ pub(crate) async fn select_nodes(
     paths: &HostPaths,
 ) -> Result<Selection, UserError> {
     let (title, named, settings) = requested_nodes(options, config, paths).await?;
+    prepare_nodes(title, named, &settings, paths)
+}
+
+/// Prepares ssh for these nodes.
+pub(crate) fn prepare_nodes(
+    title: Option<String>,
+    named: Vec<SelectedNode>,
+    settings: &ConnectionSettings,
+    paths: &HostPaths,
+) -> Result<Selection, UserError> {
     let ssh = match prepare_ssh(settings.ssh_config.as_deref(), &settings.ssh_options, paths) {
         Ok(ssh) => Some(Arc::new(ssh)),
         // ssh is needed only if a remote node is added later.
@@ -134,9 +151,7 @@ pub(crate) async fn requested_nodes(
         }
     };
     // A read-only cluster stays so, if its nodes are named or detected. An entry that is selected has its own setting.
-    let mut protected = config.clusters.values().filter(|cluster| cluster.read_only).flat_map(ClusterConfig::addresses);
-    let is_selected = |listed: NodeAddress| named.iter().any(|node| node.address.is_same_machine(&listed));
-    settings.read_only |= title.is_none() && protected.any(is_selected);
+    settings.read_only |= title.is_none() && named.iter().any(|node| config.protects(&node.address));
     Ok((title, named, settings))
 }
 
@@ -282,7 +297,7 @@ fn unique(named: Vec<SelectedNode>) -> Vec<(NodeKey, SelectedNode)> {
 
 /// The error if no node is selected. `cause`: this host has Pacemaker, but listing its nodes failed.
 fn no_cluster_error(cause: Option<String>) -> UserError {
-    let hint = "name the nodes: `hatui --node root@ha-node-1 --node root@ha-node-2`, or try `hatui demo`";
+    let hint = "name one node: `hatui connect USER@HOST`, or try `hatui demo`";
     let Some(cause) = cause else {
         return UserError::usage("no cluster selected: this host is not a cluster node", hint);
     };

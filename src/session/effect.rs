@@ -119,6 +119,8 @@ pub enum Effect {
     Suspend,
     /// Leave the screen, so that ssh can ask for the logins that were refused.
     LogIn,
+    /// Leave the screen, and begin to use sudo. These nodes lack a permission.
+    UseSudo(Vec<NodeKey>),
     /// Clear the terminal and redraw.
     Redraw,
     /// Put this into the terminal's clipboard.

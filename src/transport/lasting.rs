@@ -15,7 +15,9 @@ use tokio::io::{AsyncBufReadExt as _, BufReader};
 use super::folder::private_file;
 use super::lifeline::without_comments;
 use super::master::end_master;
+use super::settings::SshSettings;
 use super::ssh::SshTarget;
+use super::ssh_config::with_prompts;
 
 /// The settings that decide which machine a login reaches, as whom, and which host keys it trusts.
 const DESTINATION: [&str; 7] =
@@ -44,6 +46,8 @@ pub(crate) enum LoginFailure {
     Cancelled,
     /// The message of ssh.
     Failed(String),
+    /// ssh has logged in, and sudo has refused.
+    OfSudo(String),
 }
 
 /// A login whose master stays.
@@ -52,7 +56,18 @@ pub(super) struct LastingLogin<'a> {
     pub(super) socket: &'a Path,
     /// `None`: it ends with this process.
     pub(super) limit: Option<Duration>,
-    pub(super) asks: bool,
+    /// `None`: ssh asks nothing.
+    pub(super) prompts: Option<NewHostKeys>,
+}
+
+/// What a login with prompts does about a host key that is not known. A changed one is always refused.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub(crate) enum NewHostKeys {
+    /// ssh asks the user, unless the user's configuration forbids that.
+    #[default]
+    Confirmed,
+    /// As for plain ssh: the user's configuration can also accept it without a question.
+    AsConfigured,
 }
 
 pub(super) fn folder(runtime: &Path) -> PathBuf {
@@ -60,19 +75,11 @@ pub(super) fn folder(runtime: &Path) -> PathBuf {
 }
 
 impl ControlSockets {
-    /// Asks ssh for the settings of a node. If it refuses them, the login fails too, and says why.
-    pub(super) async fn of(target: &SshTarget) -> Self {
-        let mut command = tokio::process::Command::new("ssh");
-        command.arg("-G").arg("-F").arg(target.options.config_file()).args(target.destination());
-        let output = command.stdin(Stdio::null()).stderr(Stdio::null()).kill_on_drop(true).output().await;
-        let output = output.map(|output| output.stdout).unwrap_or_default();
-        let output = String::from_utf8_lossy(&output);
-        let setting = |name: &str| output.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(' '));
-
-        let mut destination = DESTINATION.map(|name| setting(name).unwrap_or(&target.host)).join("\n");
+    pub(super) fn of(target: &SshTarget, settings: &SshSettings) -> Self {
+        let mut destination = DESTINATION.map(|name| settings.get(name).unwrap_or_default()).join("\n");
         // ssh prints a proxy as it is written. Its meaning depends on the whole configuration, and can on the alias.
-        if output.is_empty() || setting("proxyjump").or_else(|| setting("proxycommand")).is_some() {
-            destination += &tokio::fs::read_to_string(target.options.config_file()).await.unwrap_or_default();
+        if settings.get("hostname").is_none() || settings.proxy().is_some() {
+            destination += &target.options.config_text;
             destination += &target.host;
         }
         // The path of a socket must be short.
@@ -81,7 +88,8 @@ impl ControlSockets {
         Self {
             asked: folder.join(format!("{number:010x}-{}", std::process::id())),
             kept: folder.join(format!("{number:010x}")),
-            borrowed: setting("controlpath")
+            borrowed: settings
+                .get("controlpath")
                 .map(PathBuf::from)
                 .filter(|path| path.is_absolute() && target.options.may_borrow),
         }
@@ -99,7 +107,7 @@ impl LastingLogin<'_> {
         let failed = |error: std::io::Error| LoginFailure::Failed(format!("cannot start ssh: {error}"));
         end_master(self.socket).await;
         let _ = std::fs::remove_file(self.socket);
-        let mut child = self.command().and_then(|mut command| command.spawn()).map_err(failed)?;
+        let mut child = self.command().await.and_then(|mut command| command.spawn()).map_err(failed)?;
 
         let (mut last_lines, mut lines) = (Vec::new(), child.stdout.take().map(|own| BufReader::new(own).split(b'\n')));
         // A proxy keeps the pipe open after the login.
@@ -122,21 +130,34 @@ impl LastingLogin<'_> {
         }
     }
 
-    fn command(&self) -> std::io::Result<tokio::process::Command> {
+    /// Writes the configuration for a login with prompts, and returns its path.
+    async fn asking_config(&self, host_keys: NewHostKeys) -> std::io::Result<PathBuf> {
+        let options = &self.target.options;
+        let file = options.config_file().with_extension("asking");
+        let write = |checking: Option<&str>| {
+            let _ = std::fs::remove_file(&file);
+            private_file(&file)?.write_all(with_prompts(&options.config_text, checking).as_bytes())
+        };
+        write(None)?;
+        write(Some(match (SshSettings::of(self.target, &file).await.get("stricthostkeychecking"), host_keys) {
+            (Some("true"), _) => "yes",
+            (Some("false" | "accept-new"), NewHostKeys::AsConfigured) => "accept-new",
+            _ => "ask",
+        }))?;
+        Ok(file)
+    }
+
+    async fn command(&self) -> std::io::Result<tokio::process::Command> {
         let options = &self.target.options;
         std::fs::DirBuilder::new().recursive(true).mode(0o700).create(folder(&options.runtime))?;
         let owner = if self.limit.is_some() { String::new() } else { std::process::id().to_string() };
         let mut command = tokio::process::Command::new("sh");
         command.args(["-c", &without_comments(include_str!("lasting.sh")), "hatui-login"]);
-        command.arg(if self.asks { "ask" } else { "batch" }).arg(self.socket).arg(owner);
+        command.arg(if self.prompts.is_some() { "ask" } else { "batch" }).arg(self.socket).arg(owner);
         command.arg(self.limit.unwrap_or(NO_LIMIT).as_secs().to_string());
         command.args(["ssh", "-M", "-f", "-N", "-o", "ControlPersist=no", "-S"]).arg(self.socket).arg("-F");
-        if self.asks {
-            let file = options.config_file().with_extension("asking");
-            let _ = std::fs::remove_file(&file);
-            let text = super::ssh_config::with_prompts(&std::fs::read_to_string(options.config_file())?);
-            private_file(&file)?.write_all(text.as_bytes())?;
-            command.arg(file).args(["-o", ASKING_TIMEOUT]);
+        if let Some(host_keys) = self.prompts {
+            command.arg(self.asking_config(host_keys).await?).args(["-o", ASKING_TIMEOUT]);
         } else {
             command.arg(options.config_file()).process_group(0).stderr(Stdio::null());
         }
@@ -202,9 +223,25 @@ mod tests {
             std::fs::set_permissions(&file, std::fs::Permissions::from_mode(0o600)).unwrap();
             let jump = [("ProxyJump".to_owned(), "bastion".to_owned())];
             let options = Arc::new(SshOptions::prepare(&folder, Some(&file), &jump).unwrap());
-            ControlSockets::of(&SshTarget { host: "node".to_owned(), user: None, port: None, options }).await
+            SshTarget { host: "node".to_owned(), user: None, port: None, options }.sockets().await
         };
         let (east, again, west) = (sockets("east").await, sockets("east").await, sockets("west").await);
         assert!(east.kept == again.kept && east.kept != west.kept && east.borrowed.is_none());
+    }
+
+    #[tokio::test]
+    async fn two_names_of_one_destination_have_the_same_sockets() {
+        let folder = TempFolder::new("aliases");
+        let file = folder.join("config");
+        private_file(&file).unwrap().write_all(b"Host short long.example\nHostName 192.0.2.1\n").unwrap();
+        let options = Arc::new(SshOptions::prepare(&folder, Some(&file), &[]).unwrap());
+        let kept = async |host: &str| {
+            SshTarget { host: host.to_owned(), user: None, port: None, options: Arc::clone(&options) }
+                .sockets()
+                .await
+                .kept
+        };
+        assert_eq!(kept("short").await, kept("long.example").await);
+        assert_ne!(kept("short").await, kept("other").await);
     }
 }

@@ -4,13 +4,15 @@
 
 use core::time::Duration;
 use std::collections::BTreeMap;
-use std::sync::{Mutex, PoisonError};
+use std::sync::{Arc, Mutex, PoisonError};
 
 use super::ConnectError;
-use super::lasting::{ControlSockets, LastingLogin, LoginFailure, folder};
+use super::lasting::{ControlSockets, LastingLogin, LoginFailure, NewHostKeys, folder};
 use super::master::end_master;
+use super::settings::SshSettings;
 use super::ssh::{NotShared, SshConnection, SshOptions, SshTarget};
-use crate::wire::{LOGIN_NEEDED, NO_FREE_SESSION};
+use super::sudo::NodeSudo;
+use crate::wire::{LOGIN_NEEDED, NO_FREE_SESSION, UNKNOWN_HOST_KEY};
 
 /// How often a refused node is checked for a connection that somebody has opened.
 const SHARED_INTERVAL: Duration = Duration::from_secs(1);
@@ -32,6 +34,7 @@ pub(crate) enum Borrowing {
 pub(super) struct Logins {
     borrowing: Borrowing,
     may_ask: bool,
+    host_keys: NewHostKeys,
     nodes: BTreeMap<String, NodeLogin>,
 }
 
@@ -40,7 +43,8 @@ struct NodeLogin {
     kind: LoginKind,
     /// Why its last login was refused.
     refusal: Option<LoginRefusal>,
-    sockets: Option<ControlSockets>,
+    settings: Option<SshSettings>,
+    sudo: Arc<NodeSudo>,
     /// A connection for the next one who needs it.
     prepared: Option<SshConnection>,
 }
@@ -54,16 +58,30 @@ enum LoginKind {
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum LoginRefusal {
+pub(super) enum LoginRefusal {
+    /// The host key of the node or of its jump host is not known yet.
+    UnknownHost,
     /// The server takes only keys. One of them may have a passphrase.
     OfKeys,
     /// It would take a password or a code.
     WithPrompt,
 }
 
+impl NodeLogin {
+    /// The user has logged in. After an unknown host key, it is still open whether the login needs a prompt.
+    fn end_refusal(&mut self) {
+        if self.refusal.take().is_some_and(|refusal| refusal != LoginRefusal::UnknownHost) {
+            self.kind = LoginKind::Prompt;
+        }
+    }
+}
+
 impl LoginRefusal {
     /// Reads `user@host: Permission denied (publickey,password).`
-    fn of(message: &str) -> Option<Self> {
+    pub(super) fn of(message: &str) -> Option<Self> {
+        if message.contains(UNKNOWN_HOST_KEY) {
+            return Some(Self::UnknownHost);
+        }
         let methods = message.lines().find_map(|line| line.split_once("Permission denied (")).map(|(_, rest)| rest)?;
         let asks = ["password", "keyboard-interactive"].iter().any(|method| methods.contains(method));
         Some(if asks { Self::WithPrompt } else { Self::OfKeys })
@@ -72,14 +90,14 @@ impl LoginRefusal {
 
 impl LoginFailure {
     /// Whether a password or a code was wrong.
-    pub(crate) fn is_wrong_answer(&self) -> bool {
+    fn is_wrong_answer(&self) -> bool {
         matches!(self, Self::Failed(message) if LoginRefusal::of(message) == Some(LoginRefusal::WithPrompt))
     }
 
     /// Whether no further node is asked for. One that cannot be reached, or takes only keys, has cost no password.
     pub(crate) fn ends_asking(&self) -> bool {
         match self {
-            Self::Cancelled => true,
+            Self::Cancelled | Self::OfSudo(_) => true,
             Self::Failed(message) => self.is_wrong_answer() || message.contains("authentication failures"),
         }
     }
@@ -94,9 +112,13 @@ impl SshOptions {
         locked(&self.logins).borrowing = borrowing;
     }
 
-    /// Tells that somebody at a terminal can answer the prompts of ssh.
-    pub(crate) fn allow_prompts(&self) {
-        locked(&self.logins).may_ask = true;
+    /// Tells whether somebody at a terminal can answer the prompts of ssh.
+    pub(crate) fn set_may_ask(&self, may_ask: bool) {
+        locked(&self.logins).may_ask = may_ask;
+    }
+
+    pub(crate) fn set_host_keys(&self, host_keys: NewHostKeys) {
+        locked(&self.logins).host_keys = host_keys;
     }
 
     pub(crate) fn may_ask(&self) -> bool {
@@ -113,9 +135,18 @@ impl SshTarget {
         work(locked(&self.options.logins).nodes.entry(self.address()).or_default())
     }
 
+    pub(super) fn sudo(&self) -> Arc<NodeSudo> {
+        self.with_login(|login| Arc::clone(&login.sudo))
+    }
+
     /// Whether a login to this node has needed a prompt.
     pub(crate) fn needs_prompt(&self) -> bool {
         self.with_login(|login| login.kind == LoginKind::Prompt)
+    }
+
+    /// Whether a login to this node has worked without a prompt.
+    pub(crate) fn takes_key(&self) -> bool {
+        self.with_login(|login| login.kind == LoginKind::Key)
     }
 
     pub(crate) fn is_refused(&self) -> bool {
@@ -176,12 +207,21 @@ impl SshTarget {
         own
     }
 
-    async fn sockets(&self) -> ControlSockets {
-        if let Some(known) = self.with_login(|login| login.sockets.clone()) {
+    pub(crate) async fn settings(&self) -> SshSettings {
+        if let Some(known) = self.with_login(|login| login.settings.clone()) {
             return known;
         }
-        let sockets = ControlSockets::of(self).await;
-        self.with_login(|login| login.sockets.insert(sockets).clone())
+        let settings = SshSettings::of(self, &self.options.config_file()).await;
+        self.with_login(|login| login.settings.insert(settings).clone())
+    }
+
+    /// The user that ssh has logged in as, or tried to.
+    pub(crate) fn known_user(&self) -> Option<String> {
+        self.with_login(|login| login.settings.as_ref()?.get("user").map(str::to_owned))
+    }
+
+    pub(super) async fn sockets(&self) -> ControlSockets {
+        ControlSockets::of(self, &self.settings().await)
     }
 
     async fn open_shared(&self, borrows: bool) -> Result<SshConnection, NotShared> {
@@ -196,7 +236,8 @@ impl SshTarget {
                 Ok(connection) => {
                     let was_asked = *socket == sockets.kept && sockets.prompt_mark().exists();
                     self.with_login(|login| {
-                        if login.refusal.take().is_some() || was_asked {
+                        login.end_refusal();
+                        if was_asked {
                             login.kind = LoginKind::Prompt;
                         }
                     });
@@ -209,9 +250,13 @@ impl SshTarget {
     }
 
     /// Connects, for the next [`Transport::connect`](super::Transport::connect).
-    pub(crate) async fn prepare(&self) {
-        let connection = self.open().await.ok();
-        self.with_login(|login| login.prepared = connection);
+    pub(crate) async fn prepare(&self) -> Result<(), ConnectError> {
+        self.keep_prepared(self.open().await?);
+        Ok(())
+    }
+
+    pub(super) fn keep_prepared(&self, connection: SshConnection) {
+        self.with_login(|login| login.prepared = Some(connection));
     }
 
     /// Waits until the user has opened a connection to this node. It tries no login.
@@ -221,7 +266,7 @@ impl SshTarget {
             if self.options.borrowing() != Borrowing::Never
                 && let Ok(connection) = self.open_shared(true).await
             {
-                return self.with_login(|login| login.prepared = Some(connection));
+                return self.keep_prepared(connection);
             }
         }
     }
@@ -229,8 +274,9 @@ impl SshTarget {
     /// Lets ssh ask on the terminal, once. The login lasts until this process ends.
     pub(crate) async fn ask(&self, show: impl FnMut(&str)) -> Result<(), LoginFailure> {
         let socket = self.sockets().await.asked;
-        LastingLogin { target: self, socket: &socket, limit: None, asks: true }.run(show).await?;
-        self.with_login(|login| (login.kind, login.refusal) = (LoginKind::Prompt, None));
+        let prompts = Some(locked(&self.options.logins).host_keys);
+        LastingLogin { target: self, socket: &socket, limit: None, prompts }.run(show).await?;
+        self.with_login(NodeLogin::end_refusal);
         Ok(())
     }
 
@@ -242,14 +288,17 @@ impl SshTarget {
     pub(crate) async fn keep(&self, limit: Duration, show: impl FnMut(&str)) -> Result<(), LoginFailure> {
         let sockets = self.sockets().await;
         let _ = std::fs::remove_file(sockets.prompt_mark());
-        let login = LastingLogin { target: self, socket: &sockets.kept, limit: Some(limit), asks: false };
-        match login.run(|_| ()).await {
-            Err(LoginFailure::Failed(message)) if self.options.may_ask() && LoginRefusal::of(&message).is_some() => {
-                let _ = super::private_file(&sockets.prompt_mark());
-                LastingLogin { asks: true, ..login }.run(show).await
-            }
-            result => result,
+        let login = LastingLogin { target: self, socket: &sockets.kept, limit: Some(limit), prompts: None };
+        let trial = match super::jump_host::pass(self).await {
+            Ok(()) => login.run(|_| ()).await,
+            Err(error) => Err(LoginFailure::Failed(error.0)),
+        };
+        let Err(LoginFailure::Failed(message)) = &trial else { return trial };
+        if !self.options.may_ask() || LoginRefusal::of(message).is_none_or(|own| own == LoginRefusal::UnknownHost) {
+            return trial;
         }
+        let _ = super::private_file(&sockets.prompt_mark());
+        LastingLogin { prompts: Some(NewHostKeys::Confirmed), ..login }.run(show).await
     }
 
     /// Ends the kept connection; `false`: there was none.

@@ -13,9 +13,6 @@ use super::{ConnectError, SshTarget};
 /// How long a master without programs keeps running, in seconds, in case hatui cannot stop it.
 const PERSIST: u8 = 10;
 
-/// All that ssh says of a proxy that has ended.
-const CLOSED_BY_PROXY: &str = "closed by UNKNOWN port 65535";
-
 /// The number of the next master. Each has its own folder.
 static NEXT: AtomicU64 = AtomicU64::new(1);
 
@@ -49,10 +46,7 @@ impl Master {
         let log_bytes = tokio::fs::read(&log).await.unwrap_or_default();
         master.ended.store(true, Ordering::Relaxed);
         let _ = std::fs::remove_dir_all(&master.folder);
-        let mut message = error_message(&String::from_utf8_lossy(&log_bytes));
-        if message.contains(CLOSED_BY_PROXY) {
-            message = refusal_of_proxy(target).await.unwrap_or(message);
-        }
+        let message = error_message(&String::from_utf8_lossy(&log_bytes));
         Err(ConnectError(if message.is_empty() { format!("ssh failed: {status}") } else { message }))
     }
 
@@ -84,16 +78,6 @@ impl Drop for Master {
     }
 }
 
-/// A master with `ControlPersist` discards what its proxy prints. Without that, a jump host that refuses the login would be tried
-/// again every few seconds.
-async fn refusal_of_proxy(target: &SshTarget) -> Option<String> {
-    let mut command = tokio::process::Command::new("ssh");
-    command.args(["-S", "none", "-o", "ControlPersist=no", "-F"]).arg(target.options.config_file());
-    command.args(target.destination()).arg("true").stdin(Stdio::null()).kill_on_drop(true);
-    let message = error_message(&String::from_utf8_lossy(&command.output().await.ok()?.stderr));
-    message.contains("Permission denied (").then_some(message)
-}
-
 /// Stops a master; `false`: none runs at this socket.
 pub(super) async fn end_master(socket: &Path) -> bool {
     let status = tokio::process::Command::from(exit(socket)).kill_on_drop(true).status().await;
@@ -109,7 +93,7 @@ fn exit(socket: &Path) -> std::process::Command {
 }
 
 /// The error message of ssh: the last 2000 characters of its log, since a banner may come first.
-fn error_message(log: &str) -> String {
+pub(super) fn error_message(log: &str) -> String {
     let log = log.trim();
     let start = log.char_indices().rev().nth(1999).map_or(0, |(at, _)| at);
     let log = log.get(start..).unwrap_or(log);

@@ -5,6 +5,7 @@
 //! programs run to their end.
 
 mod folder;
+mod jump_host;
 mod lanes;
 mod lasting;
 mod lifeline;
@@ -16,14 +17,18 @@ mod master;
 mod recorded;
 mod released;
 mod reserve;
+mod settings;
 mod simulated;
 mod ssh;
 mod ssh_config;
 mod streams;
+mod sudo;
+mod waiting_shell;
 
 use core::future::poll_fn;
 use core::task::Poll;
 use core::time::Duration;
+use std::sync::Arc;
 
 use tokio::sync::{mpsc, watch};
 use tokio::time::timeout;
@@ -31,7 +36,7 @@ use tokio::time::timeout;
 pub(crate) use folder::OwnFolder;
 pub use folder::{private_file, runtime_directory};
 pub use lanes::Lane;
-pub(crate) use lasting::{LoginFailure, close_all_kept};
+pub(crate) use lasting::{LoginFailure, NewHostKeys, close_all_kept};
 pub(crate) use logins::Borrowing;
 pub use machines::SharedMachines;
 #[doc(hidden)]
@@ -40,6 +45,7 @@ pub use simulated::{NoSuchFault, SimulatedCluster};
 pub use ssh::{SshOptions, SshTarget};
 pub(crate) use ssh_config::is_overridden;
 pub use ssh_config::ssh_config;
+pub(crate) use sudo::{NodeSudo, Password, SudoScope};
 
 use crate::wire::{Argv, Exit, NO_FREE_SESSION, Output};
 use lanes::{LanePermit, LaneSizes, Lanes};
@@ -49,7 +55,7 @@ use machines::MachineConnection;
 use reserve::ReservedSession;
 use simulated::SimulatedConnection;
 use ssh::SshConnection;
-use streams::ClosedSignal;
+use streams::{ClosedSignal, Streams};
 
 pub use released::*;
 
@@ -87,6 +93,8 @@ pub struct Connection {
     lanes: Lanes,
     /// Only a shared connection has one.
     reserved: Option<ReservedSession>,
+    /// The sudo through which each program starts; `None`: programs run as the login user.
+    sudo: Option<Arc<NodeSudo>>,
     closed: watch::Sender<bool>,
     close_signal: ClosedSignal,
 }
@@ -101,9 +109,10 @@ enum ConnectionKind {
 }
 
 /// How a command gets its session.
-enum Admission {
-    Permit(LanePermit),
-    Started(streams::Streams),
+enum Admission<'a> {
+    Permit(Lane, LanePermit),
+    /// The session that is kept for actions, and the longest wait for it.
+    Reserved(&'a ReservedSession, Duration),
 }
 
 /// A program on a node.
@@ -123,6 +132,16 @@ pub struct ConnectError(pub String);
 impl Transport {
     pub(crate) fn ssh(&self) -> Option<&SshTarget> {
         if let Self::Ssh(target) = self { Some(target) } else { None }
+    }
+
+    /// The machine, for a question or a message.
+    pub(crate) fn host(&self) -> &str {
+        self.ssh().map_or("this host", |target| &target.host)
+    }
+
+    /// The user that ssh logs in as.
+    pub(crate) async fn user(&self) -> Option<String> {
+        self.ssh()?.settings().await.get("user").map(str::to_owned)
     }
 
     /// Connects, within `limit`. A longer `ConnectTimeout` in the options of ssh extends it.
@@ -147,12 +166,19 @@ impl Transport {
         let (closed, close_signal) = ClosedSignal::channel();
         let is_shared = matches!(&kind, ConnectionKind::Ssh(connection) if connection.is_shared());
         let lanes = if is_shared { LaneSizes::SHARED } else { LaneSizes::OWN }.open();
-        Ok(Connection { kind, lanes, reserved: None, closed, close_signal })
+        Ok(Connection { kind, lanes, reserved: None, sudo: None, closed, close_signal })
+    }
+
+    /// Leaves a connection on which nothing runs to the next [`Self::connect`], which saves a login.
+    pub(crate) fn hand_back(&self, connection: Connection) {
+        if let (Self::Ssh(target), ConnectionKind::Ssh(ssh)) = (self, connection.kind) {
+            target.keep_prepared(ssh);
+        }
     }
 
     /// Connects for a session that watches a node, and can change it.
     pub(crate) async fn connect_for_actions(&self, limit: Duration) -> Result<Connection, ConnectError> {
-        let mut connection = self.connect(limit).await?;
+        let mut connection = self.connect_with_rights(limit).await?;
         if let (Self::Ssh(target), ConnectionKind::Ssh(ssh)) = (self, &connection.kind)
             && ssh.is_shared()
             && target.options.borrowing() == Borrowing::IfRefused
@@ -175,21 +201,38 @@ impl Connection {
     /// Starts a program in a lane. If the lane is full, it waits for at most 8 s.
     pub async fn start(&self, argv: &Argv, lane: Lane) -> Result<Process, Exit> {
         let permit = self.lanes.enter(lane, LANE_TIMEOUT, self.close_signal.clone()).await?;
-        self.start_with_permit(argv, lane, permit, IfAbandoned::Close).await
+        self.launch(argv, Admission::Permit(lane, permit), IfAbandoned::Close).await
     }
 
-    async fn start_with_permit(
-        &self,
-        argv: &Argv,
-        lane: Lane,
-        permit: LanePermit,
-        abandoned: IfAbandoned,
-    ) -> Result<Process, Exit> {
-        let close_signal = self.close_signal.clone();
+    async fn launch(&self, argv: &Argv, admission: Admission<'_>, abandoned: IfAbandoned) -> Result<Process, Exit> {
         let replaced = if let ConnectionKind::Recorded(cib) = &self.kind { Some(cib.command(argv)?) } else { None };
         let argv = replaced.as_ref().unwrap_or(argv);
         let guarded = (abandoned == IfAbandoned::Kill).then(|| with_lifeline(argv));
         let argv = guarded.as_ref().unwrap_or(argv);
+        let Some(sudo) = &self.sudo else {
+            let (output, input) = self.open_streams(argv, admission, abandoned).await?;
+            return Ok(Process { output, input: Some(input) });
+        };
+        let request = waiting_shell::request(argv)?;
+        let turn = sudo.turn().await?;
+        let command = turn.command(matches!(self.kind, ConnectionKind::Local(_)));
+        let (output, input) = turn.answer(self.open_streams(&command, admission, abandoned).await?).await?;
+        let _ = input.try_send(request);
+        Ok(Process { output, input: Some(input) })
+    }
+
+    /// Starts a program as the login user, and sends its first input.
+    async fn open_streams(
+        &self,
+        argv: &Argv,
+        admission: Admission<'_>,
+        abandoned: IfAbandoned,
+    ) -> Result<Streams, Exit> {
+        let (lane, permit) = match admission {
+            Admission::Permit(lane, permit) => (lane, permit),
+            Admission::Reserved(reserved, wait) => return reserved.start(argv, wait).await,
+        };
+        let close_signal = self.close_signal.clone();
         let (output, input) = match &self.kind {
             ConnectionKind::Recorded(_) => LocalConnection.start(argv, lane, abandoned, permit, close_signal)?,
             ConnectionKind::Ssh(connection) => connection.session.start(argv, permit, close_signal).await?,
@@ -202,7 +245,7 @@ impl Connection {
         if !first_input.is_empty() && !matches!(self.kind, ConnectionKind::Simulated(_) | ConnectionKind::Machine(_)) {
             let _ = input.try_send(first_input.into());
         }
-        Ok(Process { output, input: Some(input) })
+        Ok((output, input))
     }
 
     /// Runs a command in a lane, and collects its output (up to 16 MiB). `limit` is its timeout. If the lane is full for that
@@ -223,13 +266,15 @@ impl Connection {
         let mut finished = Finished { exit: Exit::TimedOut, stdout: Vec::new(), stderr: Vec::new() };
         let wait = limit.min(LANE_TIMEOUT);
         let admission = match self.reserved.as_ref().filter(|_| lane == Lane::Action) {
-            Some(reserved) => reserved.start(argv, wait).await.map(Admission::Started),
-            None => self.lanes.enter(lane, wait, self.close_signal.clone()).await.map(Admission::Permit),
+            Some(reserved) => Ok(Admission::Reserved(reserved, wait)),
+            None => {
+                let permit = self.lanes.enter(lane, wait, self.close_signal.clone()).await;
+                permit.map(|permit| Admission::Permit(lane, permit))
+            }
         };
         let work = async {
             let started = match admission {
-                Ok(Admission::Started((output, input))) => Ok(Process { output, input: Some(input) }),
-                Ok(Admission::Permit(permit)) => match self.start_with_permit(argv, lane, permit, abandoned).await {
+                Ok(admission) => match self.launch(argv, admission, abandoned).await {
                     Err(exit) if lane == Lane::Check => self.start_in_reserve(argv, abandoned, exit).await,
                     started => started,
                 },
@@ -260,9 +305,7 @@ impl Connection {
     async fn start_in_reserve(&self, argv: &Argv, abandoned: IfAbandoned, refusal: Exit) -> Result<Process, Exit> {
         let is_full = matches!(&refusal, Exit::NotStarted(why) if why.starts_with(NO_FREE_SESSION));
         let reserved = self.reserved.as_ref().filter(|_| is_full).ok_or(refusal)?;
-        let guarded = (abandoned == IfAbandoned::Kill).then(|| with_lifeline(argv));
-        let (output, input) = reserved.start(guarded.as_ref().unwrap_or(argv), LANE_TIMEOUT).await?;
-        Ok(Process { output, input: Some(input) })
+        self.launch(argv, Admission::Reserved(reserved, LANE_TIMEOUT), abandoned).await
     }
 
     /// Closes the connection and stops its programs, within 2 s.

@@ -10,11 +10,8 @@ use tokio::time::{sleep, timeout};
 use super::lanes::{Lane, Lanes};
 use super::ssh::SharedSession;
 use super::streams::{ClosedSignal, Streams};
+use super::waiting_shell;
 use crate::wire::{Argv, Exit, NO_FREE_SESSION};
-
-/// Reads the number of words, and the words. Each ends with a zero byte.
-const SCRIPT: &str =
-    r#"read -rd '' n || exit; while ((n--)); do IFS= read -rd '' w || exit; set -- "$@" "$w"; done; exec "$@""#;
 
 /// The pause after a session was refused.
 const RETRY: Duration = Duration::from_millis(500);
@@ -26,7 +23,7 @@ impl ReservedSession {
     /// Returns after the first attempt, so that this session is opened before the others.
     pub(super) async fn open(session: SharedSession, lanes: Lanes, closed: ClosedSignal) -> Self {
         let ((sender, receiver), (tried, first)) = (mpsc::channel(1), oneshot::channel::<()>());
-        let shell = Argv::new("bash").args(["--norc", "-p", "-c", SCRIPT, "hatui-action"]);
+        let shell = waiting_shell::command("hatui-action", "");
         tokio::spawn(async move {
             let mut tried = Some(tried);
             while let Ok(permit) = lanes.enter(Lane::Action, Duration::MAX, closed.clone()).await {
@@ -44,16 +41,12 @@ impl ReservedSession {
 
     /// Waits for the session, for at most `limit`, and starts a command in it.
     pub(super) async fn start(&self, argv: &Argv, limit: Duration) -> Result<Streams, Exit> {
-        let arguments = argv.as_slice();
-        if arguments.iter().any(|argument| argument.contains('\0')) {
-            return Err(Exit::NotStarted("an argument contains a zero byte".to_owned()));
-        }
-        let request = format!("{}\0{}\0{}{}", arguments.len(), arguments.join("\0"), argv.input(), argv.payload());
+        let request = waiting_shell::request(argv)?;
         let started = async {
             let mut sessions = self.0.lock().await;
             while let Some((output, input)) = sessions.recv().await {
                 // A shell that has ended takes no input.
-                if input.try_send(request.clone().into()).is_ok() {
+                if input.try_send(request.clone()).is_ok() {
                     return Ok((output, input));
                 }
             }

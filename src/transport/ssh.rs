@@ -46,6 +46,8 @@ pub struct SshOptions {
     pub(super) logins: Mutex<Logins>,
     /// `false`: `ssh-options` has a proxy, behind which an address is another machine than for the user's `ControlPath`.
     pub(super) may_borrow: bool,
+    /// The content of the file for `ssh -F`.
+    pub(super) config_text: String,
     /// The `ConnectTimeout` of `ssh-options`.
     connect_timeout: Option<Duration>,
 }
@@ -87,11 +89,15 @@ impl SshOptions {
             folder: Arc::new(SocketFolder(OwnFolder::create(directory)?)),
             runtime: directory.to_owned(),
             logins: Mutex::default(),
+            config_text: super::ssh_config(user_config, options),
             connect_timeout: connect_timeout(options),
         };
-        let text = super::ssh_config(user_config, options);
-        private_file(&prepared.config_file())?.write_all(text.as_bytes())?;
+        private_file(&prepared.config_file())?.write_all(prepared.config_text.as_bytes())?;
         Ok(prepared)
+    }
+
+    pub(crate) fn is_configured_as(&self, other: &Self) -> bool {
+        self.config_text == other.config_text
     }
 
     /// The timeout of a connection attempt: `limit`, or more if ssh is configured to wait longer.
@@ -132,6 +138,7 @@ pub(super) struct SharedSession(Arc<Session>);
 
 impl SshConnection {
     pub(super) async fn log_in(target: &SshTarget) -> Result<Self, ConnectError> {
+        super::jump_host::pass(target).await?;
         let master = Master::start(target).await?;
         Ok(Self { session: SharedSession::at(&master.socket()), master: Some(master) })
     }

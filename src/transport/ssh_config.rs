@@ -53,9 +53,12 @@ pub fn ssh_config(user: Option<&Path>, options: &[(String, String)]) -> String {
     text
 }
 
-/// That configuration for a login that asks once for each secret. The user's own `BatchMode` counts then.
-pub(super) fn with_prompts(config: &str) -> String {
-    config.replacen("BatchMode yes\n", "NumberOfPasswordPrompts 1\n", 1)
+/// That configuration for a login that asks once for each secret. The user's own `BatchMode` counts then. `host_keys` is the value of
+/// `StrictHostKeyChecking`; `None`: the user's own.
+pub(super) fn with_prompts(config: &str, host_keys: Option<&str>) -> String {
+    let checking = host_keys.map(|value| format!("StrictHostKeyChecking {value}\n")).unwrap_or_default();
+    let config = config.replacen("BatchMode yes\n", "NumberOfPasswordPrompts 1\n", 1);
+    config.replacen("StrictHostKeyChecking yes\n", &checking, 1)
 }
 
 /// Whether hatui overrides this entry of `ssh-options` with another value.

@@ -6,6 +6,7 @@ mod argv;
 mod host;
 pub(crate) mod released;
 mod stamp;
+mod sudo;
 
 use core::fmt;
 use std::sync::Arc;
@@ -14,9 +15,13 @@ pub use argv::Argv;
 pub(crate) use argv::shell_word;
 pub(crate) use host::without_domain;
 pub use stamp::{Stamp, civil};
+pub(crate) use sudo::SudoRefusal;
 
 /// The cause of a refusal that only the user can end. The released kinds of errors have none for it.
 pub(crate) const LOGIN_NEEDED: &str = "ssh asks for a password or a code";
+
+/// A part of what ssh says of a host that it does not know yet.
+pub(crate) const UNKNOWN_HOST_KEY: &str = "host key is known for";
 
 /// The cause of a failure on a shared connection that is full.
 pub(crate) const NO_FREE_SESSION: &str = "too few free sessions on the ssh connection (MaxSessions of sshd)";

@@ -125,7 +125,8 @@ pub(super) fn split(lab: &Lab) {
             && per_node(screen, "node ha-node-3").last().map(String::as_str) == Some("online")
     });
     terminal.keys("q");
-    let other = lab.hatui(&["-n", "ha-node-3"], 160, 60);
+    let mut other = lab.hatui(&["-n", "ha-node-3"], 160, 60);
+    crate::prompts::decline_members(&mut other);
     other.wait_for("NO QUORUM", 20);
     other.wait("the other nodes, lost from the side without quorum", Duration::from_secs(20), |screen| {
         row_contains(screen, "ha-node-1", "UNCLEAN")

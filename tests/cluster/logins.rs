@@ -25,7 +25,7 @@ pub(super) fn operator(lab: &Lab) {
     terminal.keys("6\r");
     // The overview has the fix too.
     terminal.wait("the page of the finding", Duration::from_secs(10), |screen| {
-        screen.contains("hatui sudoers") && !screen.contains("web-app")
+        screen.contains("to use sudo as operator, press I") && !screen.contains("web-app")
     });
     terminal.keys("q");
     terminal.wait_for("web-app", 10);
@@ -51,7 +51,8 @@ pub(super) fn sudoer(lab: &Lab) {
 }
 
 pub(super) fn plain(lab: &Lab) {
-    let terminal = lab.hatui(&["-n", "ha-node-1.plain"], 160, 60);
+    let mut terminal = lab.hatui(&["-n", "ha-node-1.plain"], 160, 60);
+    crate::prompts::decline_members(&mut terminal);
     // Without rights, cibadmin fails with the same error as if Pacemaker were stopped. hatui must distinguish the two.
     terminal.wait("missing rights, and nothing shown as stopped", Duration::from_secs(20), |screen| {
         ["UNKNOWN", "no permission to run", "cibadmin", "crm_mon"].iter().all(|word| screen.contains(word))
@@ -60,7 +61,7 @@ pub(super) fn plain(lab: &Lab) {
     });
     drop(terminal);
     let (code, text) = lab.run_hatui(&["status", "-n", "ha-node-1.plain"]);
-    assert!(code == 3 && text.contains("hatui sudoers"), "exit {code}\n{text}");
+    assert!(code == 3 && text.matches("to use sudo as plain, add --sudo").count() == 1, "exit {code}\n{text}");
 }
 
 pub(super) fn unknown_host_key(lab: &Lab) {
@@ -80,6 +81,6 @@ pub(super) fn unknown_host_key(lab: &Lab) {
             && screen.contains("no connection to ha-node-1: host key")
     });
     terminal.keys("6j\r");
-    terminal.wait_for("hatui connect ha-node-1", 10);
+    terminal.wait_for("press I", 10);
     assert_eq!(std::fs::read_to_string(&known).unwrap(), "", "a host key was accepted");
 }

@@ -13,7 +13,7 @@ use crate::own_lab::{configure, try_all, wait_until_idle};
 
 const BOTH: &str = "ha-node-1.typist,ha-node-2.typist";
 const PASSWORD: &str = "lab-password\n";
-const LIMIT: Duration = Duration::from_secs(90);
+pub(super) const LIMIT: Duration = Duration::from_secs(90);
 
 struct LoginScene {
     name: &'static str,
@@ -40,12 +40,20 @@ pub(super) fn all_work() {
     );
 }
 
-/// Answers the prompt of a node. After an answer, the cursor is on the next line.
 fn answer(terminal: &mut Terminal, node: &str, text: &str) {
-    let prompt = format!("typist@{node}'s password:");
-    terminal.wait_raw(&prompt, LIMIT, |parser, _, _| {
+    reply(terminal, &format!("typist@{node}'s password:"), text);
+}
+
+/// Keeps a monitor to the one node that it was given.
+pub(super) fn decline_members(terminal: &mut Terminal) {
+    reply(terminal, "too? [Y/n]", "n\n");
+}
+
+/// Answers a prompt. After an answer, the cursor is on the next line.
+pub(super) fn reply(terminal: &mut Terminal, prompt: &str, text: &str) {
+    terminal.wait_raw(prompt, LIMIT, |parser, _, _| {
         let (screen, (row, _)) = (parser.screen(), parser.screen().cursor_position());
-        screen.rows(0, screen.size().1.into()).nth(row.into()).is_some_and(|line| line.contains(&prompt))
+        screen.rows(0, screen.size().1.into()).nth(row.into()).is_some_and(|line| line.contains(prompt))
     });
     terminal.keys(text);
 }
@@ -61,7 +69,7 @@ fn in_sshd_log(lab: &Lab, node: &str, text: &str) -> usize {
 }
 
 /// The lab's ssh configuration after these lines.
-fn config_with(lab: &Lab, lines: &str) -> String {
+pub(super) fn config_with(lab: &Lab, lines: &str) -> String {
     let path = lab.home().join("ssh_config");
     std::fs::write(&path, format!("{lines}\nMatch all\nInclude {}\n", lab.ssh_config())).unwrap();
     path.to_str().unwrap().to_owned()
@@ -162,6 +170,7 @@ fn shared_connection(lab: &Lab) {
     assert_eq!(lab.run_hatui_with_config(&config, &["status", "-n", node]).0, 0);
 
     let mut terminal = lab.hatui_with_config(&config, &["-n", node], 160, 50);
+    decline_members(&mut terminal);
     terminal.wait_for("HEALTHY", 60);
     terminal.keys(":node standby ha-node-2\r");
     terminal.wait("the preview", LIMIT, |screen| screen.contains("[ Cancel ]") && screen.contains("Enter "));

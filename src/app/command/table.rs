@@ -85,7 +85,7 @@ pub const KEYS: &[PageKeys] = &[
         program(&[Char('!')], Faults, "break", "break or repair something (demo, drill)").footer("break"),
         program(&[Char(':')], Palette, "palette", "type a pcs, crmsh or hatui command").footer("command"),
         program(&[Char('?')], Help, "help", "show the help").footer("help"),
-        program(&[Char('I')], LogIn, "login", "enter the password for nodes that need a login"),
+        program(&[Char('I')], LogIn, "login", "log in to the nodes that need it, or use sudo"),
         program(&[Ctrl('l')], Redraw, "redraw", "redraw the screen"),
         program(&[Ctrl('z')], Suspend, "suspend", "suspend hatui; `fg` resumes it"),
         program(&[Char('q'), Ctrl('c')], Quit, "quit", "quit hatui").footer("quit"),

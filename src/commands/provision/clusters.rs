@@ -1,13 +1,12 @@
 //! The new cluster in `clusters.toml`, so that `hatui --cluster NAME` monitors it.
-#![expect(clippy::disallowed_methods, reason = "this adds to clusters.toml")]
 
 use std::fmt::Write as _;
-use std::io::Write as _;
 use std::net::IpAddr;
 use std::path::Path;
 
 use super::super::{Context, print};
 use super::{ProvisionContext, known_hosts};
+use crate::commands::clusters_file::{self, nodes_line};
 use crate::config::file::Config;
 use crate::error::UserError;
 use crate::provision::Node;
@@ -16,7 +15,6 @@ use crate::runtime::provision::{KnownHosts, proxy_command, shares_a_node};
 use crate::runtime::stream::print_notice;
 use crate::runtime::user_file;
 use crate::secrets::{Exception, Outgoing};
-use crate::transport::private_file;
 
 /// Adds the cluster to `clusters.toml`, or prints its lines if that is not possible, and prints how to monitor it.
 pub(super) fn add_and_print(context: &Context, provisioning: &ProvisionContext) -> Result<(), UserError> {
@@ -30,15 +28,8 @@ pub(super) fn add_and_print(context: &Context, provisioning: &ProvisionContext) 
 /// Adds the cluster to the end of `clusters.toml`. Returns its lines if that is not possible.
 pub(super) fn add(context: &Context, spec: &Spec, folder: &Path) -> Option<String> {
     let lines = entry(spec, &known_hosts(folder, spec), proxy_command(spec, context.options.ssh_config.as_deref()));
-    let Some(path) = context.options.config.as_deref().or(context.paths.clusters_file.as_deref()) else {
-        return Some(lines);
-    };
-    let text = match std::fs::read_to_string(path) {
-        Ok(text) => text,
-        Err(error) if error.kind() == std::io::ErrorKind::NotFound => String::new(),
-        // Lines in another encoding would damage it.
-        Err(_) => return Some(lines),
-    };
+    let Some(path) = &clusters_file::path(context) else { return Some(lines) };
+    let Some(text) = clusters_file::read(path) else { return Some(lines) };
     match Config::parse(&text, path).ok().and_then(|mut config| config.clusters.remove(&spec.name)) {
         Some(known) if shares_a_node(&known, spec) => {
             // Nodes were added, removed or moved. Lines that the user edited stay.
@@ -53,10 +44,7 @@ pub(super) fn add(context: &Context, spec: &Spec, folder: &Path) -> Option<Strin
                 .then(|| format!("# Instead of its present lines:\n{lines}"))
         }
         Some(_) => Some(format!("# Instead of the present cluster with this name, which has other nodes:\n{lines}")),
-        None => {
-            let is_added = text_to_append(&text, &lines, path).is_some_and(|added| append(path, &added).is_ok());
-            (!is_added).then_some(lines)
-        }
+        None => (!clusters_file::append(path, &lines)).then_some(lines),
     }
 }
 
@@ -67,37 +55,17 @@ pub(super) fn remove(context: &Context, ProvisionContext { spec, folder, .. }: &
     let mut known = KnownHosts::read(&keys);
     known.remove(&spec.nodes.iter().chain(&spec.leaving).map(|node| node.address).collect::<Vec<_>>());
     known.write(&keys);
-    let path = context.options.config.as_deref().or(context.paths.clusters_file.as_deref());
-    let Some(path) = path else { return };
-    let Some(rest) = std::fs::read_to_string(path).ok().and_then(|text| without_entry(&text, &lines)) else { return };
+    let Some(path) = &clusters_file::path(context) else { return };
+    let Some(rest) = clusters_file::read(path).and_then(|text| without_entry(&text, &lines)) else { return };
     if let Err(error) = replace_list(path, rest) {
         print_notice(&format!("hatui: {} stays in {}: {error}", spec.name, path.display()));
     }
-}
-
-fn nodes_line(nodes: impl Iterator<Item = String>) -> String {
-    format!("nodes = {}\n", toml::Value::from(nodes.collect::<Vec<_>>()))
 }
 
 /// A file without the lines of a cluster; `None`: it does not have exactly these.
 fn without_entry(text: &str, lines: &str) -> Option<String> {
     let (before, after) = text.split_once(lines)?;
     (after.trim().is_empty() || after.trim_start().starts_with('[')).then(|| format!("{before}{}", after.trim_start()))
-}
-
-/// What to add to the file with this text; `None`: it would not be valid afterwards.
-fn text_to_append(text: &str, lines: &str, path: &Path) -> Option<String> {
-    let gap = if text.is_empty() { "" } else { "\n" };
-    let end = if text.is_empty() || text.ends_with('\n') { "" } else { "\n" };
-    let added = format!("{end}{gap}{lines}");
-    Config::parse(&format!("{text}{added}"), path).is_ok().then_some(added)
-}
-
-fn append(path: &Path, text: &str) -> std::io::Result<()> {
-    if let Some(folder) = path.parent() {
-        std::fs::create_dir_all(folder)?;
-    }
-    private_file(path)?.write_all(text.as_bytes())
 }
 
 /// The lines of the cluster. `proxy_command`: the `ProxyCommand`.
@@ -151,7 +119,7 @@ mod tests {
             ("cluster = { shop = { nodes = [\"a\"] } }\n", false),
             ("not valid", false),
         ] {
-            let added = text_to_append(text, &lines, path);
+            let added = clusters_file::text_to_append(text, &lines, path);
             assert_eq!(added.is_some(), is_possible, "{text}");
             let Some(added) = added else { continue };
             let config = Config::parse(&format!("{text}{added}"), path).unwrap();

@@ -6,10 +6,10 @@ use super::context::{RuleContext, list, span};
 use super::{RuleOutcome, critical, info, raise, raise_after, warning};
 use crate::model::outage::stored::STOP_MARK;
 use crate::model::{
-    ConnectionError, ConnectionErrorKind, Contact, DrbdMode, Feed, Freshness, NodeConnection, NodeKind, OUTPUT_CUT,
-    PERMIT, Problem, Remedy, Rule, Topic, View, argv, fix,
+    ConnectionError, ConnectionErrorKind, Contact, DrbdMode, Feed, Fix, Freshness, NodeConnection, NodeKind,
+    OUTPUT_CUT, Problem, Remedy, Rule, Topic, View, argv, fix,
 };
-use crate::wire::NodeKey;
+use crate::wire::{NodeKey, SudoRefusal};
 
 /// Seconds that a node or feed has for its first data.
 const FIRST_DATA_GRACE_S: u64 = 10;
@@ -45,18 +45,18 @@ pub(super) fn no_status(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
             Some(why) => format!("cluster status unknown: {why}"),
             None => "cluster status unknown: no data from any node yet".to_owned(),
         };
-        let denied = |view: &View| view.no_status() == Some(ConnectionErrorKind::Denied);
         let lacks_tools = |view: &View| view.no_status() == Some(ConnectionErrorKind::Missing);
-        let help = if context.cluster.views().values().any(lacks_acl_role) {
-            GIVE_ROLE
-        } else if context.cluster.views().values().any(denied) {
-            PERMIT
-        } else if context.cluster.views().values().any(lacks_tools) {
-            "install Pacemaker with its command line tools, or check that these are the cluster's nodes"
-        } else if context.cluster.views().values().any(|view| view.unreadable.contains_key(&Feed::Pacemaker)) {
-            "on a node: crm_mon -1"
+        let views = || context.cluster.views().values();
+        let help = if views().any(lacks_acl_role) {
+            GIVE_ROLE.into()
+        } else if let Some(fix) = views().find_map(|view| view.access_fix(view.unread_cause()?).if_any()) {
+            fix
+        } else if views().any(lacks_tools) {
+            "install Pacemaker with its command line tools, or check that these are the cluster's nodes".into()
+        } else if views().any(|view| view.unreadable.contains_key(&Feed::Pacemaker)) {
+            "on a node: crm_mon -1".into()
         } else {
-            "restore the connection to one node; its own finding shows how"
+            "restore the connection to one node; its own finding shows how".into()
         };
         let finding = critical(Rule::Blind, Topic::Cluster, title).help(help);
         let known = !reasons.is_empty() && reasons.len() == context.cluster.views().len();
@@ -163,9 +163,9 @@ fn why_no_status(context: &RuleContext<'_>, key: &NodeKey, view: &View) -> Optio
         return Some(format!("{} on {name}", unreadable_output(view, Feed::Pacemaker)));
     }
     let error = view.pacemaker.as_ref()?.value.as_ref().err()?;
-    let kind = if lacks_acl_role(view) { ConnectionErrorKind::Denied } else { error.kind };
+    let cause = if lacks_acl_role(view) { ConnectionErrorKind::Denied.word() } else { error.word() };
     // The cause first: narrow screens cut the end.
-    Some(format!("{} (Pacemaker on {name})", kind.word()))
+    Some(format!("{cause} (Pacemaker on {name})"))
 }
 
 /// Nodes and feeds without current data.
@@ -190,14 +190,15 @@ fn node_finding(context: &RuleContext<'_>, key: &NodeKey, view: &View, no_data_a
             return Some(raise(finding.help("start hatui with the nodes of one cluster only")));
         }
         Contact::Refused(failure) => {
-            let title = format!("no connection to {name}: {}", failure.word());
-            let finding = warning(Rule::NodeRefused, Topic::of_node(name), title)
-                .meaning(format!("Last error: {}", failure.cause));
-            let help = if failure.hint.is_empty() {
-                fix![argv!["hatui", "connect", key]]
+            let mut finding = if failure.kind == ConnectionErrorKind::Denied {
+                warning(Rule::NotPermitted, Topic::of_node(name), format!("{name}: {}", failure.word()))
             } else {
-                failure.hint.as_str().into()
+                warning(Rule::NodeRefused, Topic::of_node(name), format!("no connection to {name}: {}", failure.word()))
             };
+            if failure.word() == failure.kind.word() {
+                finding = finding.meaning(format!("Last error: {}", failure.cause));
+            }
+            let help = view.access_fix(failure).if_any().unwrap_or_else(|| fix![argv!["hatui", "connect", key]]);
             return Some(raise(finding.help(help)));
         }
         Contact::Lost { .. } | Contact::Connecting | Contact::Connected => {}
@@ -230,14 +231,16 @@ fn node_finding(context: &RuleContext<'_>, key: &NodeKey, view: &View, no_data_a
         }
         Freshness::Never => {
             let ssh = fix![argv!["ssh", key, "true"]];
-            let (title, help, after) = match &view.contact.value {
-                Contact::Lost { trouble: failure, .. } => {
-                    let title = format!("no connection to {name}: {}{reported}", failure.kind.word());
-                    (title, if failure.hint.is_empty() { ssh } else { failure.hint.as_str().into() }, 0)
-                }
-                _ => (format!("no data from {name} yet{reported}"), ssh, FIRST_DATA_GRACE_S),
+            let new = |title: String| warning(Rule::NodeSilent, Topic::of_node(name), title);
+            let Contact::Lost { trouble: failure, .. } = &view.contact.value else {
+                return Some(raise_after(
+                    new(format!("no data from {name} yet{reported}")).help(ssh),
+                    FIRST_DATA_GRACE_S,
+                ));
             };
-            Some(raise_after(warning(Rule::NodeSilent, Topic::of_node(name), title).help(help), after))
+            let finding = new(format!("no connection to {name}: {}{reported}", failure.kind.word()));
+            let help = view.access_fix(failure).if_any().unwrap_or(ssh);
+            Some(raise(finding.meaning(format!("Last error: {}", failure.cause)).help(help)))
         }
     }
 }
@@ -316,7 +319,9 @@ pub(super) fn tools(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
 }
 
 fn tool_finding(context: &RuleContext<'_>, key: &NodeKey, failing: &[FeedFailure<'_>]) -> Option<RuleOutcome> {
-    let ConnectionError { kind, hint, .. } = failing.first()?.2;
+    let first = failing.first()?.2;
+    let ConnectionError { kind, hint, .. } = first;
+    let view = context.cluster.views().get(key)?;
     let name = context.name_of(key);
     let names: Vec<&str> = failing.iter().map(|(_, tool, _)| *tool).collect();
     let tools = list(&names);
@@ -324,7 +329,12 @@ fn tool_finding(context: &RuleContext<'_>, key: &NodeKey, failing: &[FeedFailure
     let others = failing.iter().any(|(feed, ..)| *feed != Feed::Pacemaker);
     let (rule, title, help) = match *kind {
         ConnectionErrorKind::Denied => {
-            (Rule::NotPermitted, format!("{name}: no permission to run {tools}"), PERMIT.to_owned())
+            let why = SudoRefusal::of(&first.cause).map(|refusal| format!(" ({})", refusal.cause()));
+            (
+                Rule::NotPermitted,
+                format!("{name}: no permission to run {tools}{}", why.unwrap_or_default()),
+                String::new(),
+            )
         }
         ConnectionErrorKind::Missing => {
             (Rule::ToolMissing, format!("{name}: {tools} not installed"), format!("install it on {name}"))
@@ -346,13 +356,12 @@ fn tool_finding(context: &RuleContext<'_>, key: &NodeKey, failing: &[FeedFailure
         }
         other => (Rule::ToolFailed, format!("{name}: {tools} {}{}", other.word(), cut_note(failing)), String::new()),
     };
-    let help = if hint.is_empty() || *kind == ConnectionErrorKind::Denied { help } else { hint.to_string() };
     let mut finding = warning(rule, Topic::of_node(name), title);
-    if rule == Rule::NotPermitted && context.cluster.views().get(key).is_some_and(lacks_acl_role) {
+    if rule == Rule::NotPermitted && lacks_acl_role(view) {
         finding = finding.help(GIVE_ROLE);
     }
-    if !help.is_empty() {
-        finding = finding.help(help);
+    if let Some(fix) = if hint.is_empty() { Fix::from(help) } else { view.access_fix(first) }.if_any() {
+        finding = finding.help(fix);
     }
     for (_, tool, error) in failing {
         finding = finding.evidence(key, context.now, format!("{tool}: {}", error.cause));

@@ -37,6 +37,8 @@ pub(crate) enum Remedy {
     Logs(ResourceId),
     WhatIfLost(NodeName),
     Watch(NodeName),
+    /// The prompts for a login or for sudo, with the advice for a shell, which has no such command.
+    LogIn(String),
     PerNodeView,
     RawOutput,
     /// A pane of the screen, by its name in the palette.
@@ -74,6 +76,7 @@ impl Remedy {
             Self::Logs(resource) => argv!["logs", resource],
             Self::WhatIfLost(node) => argv!["what-if", "node-down", node],
             Self::Watch(node) => argv!["watch", node],
+            Self::LogIn(_) => argv!["login"],
             Self::PerNodeView => argv!["per-node"],
             Self::RawOutput => argv!["raw"],
             Self::Pane(name) => argv![name],
@@ -88,13 +91,14 @@ impl Remedy {
                 | Self::Logs(_)
                 | Self::WhatIfLost(_)
                 | Self::Watch(_)
+                | Self::LogIn(_)
                 | Self::PerNodeView
                 | Self::RawOutput
         )
     }
 
     pub(super) fn is_subcommand(&self) -> bool {
-        !matches!(self, Self::CleanupNode | Self::Watch(_) | Self::PerNodeView | Self::RawOutput)
+        !matches!(self, Self::CleanupNode | Self::Watch(_) | Self::LogIn(_) | Self::PerNodeView | Self::RawOutput)
     }
 
     /// The command of the palette, if there is one that names its subject.
@@ -108,6 +112,7 @@ impl Remedy {
         let command = shell_line(&self.command());
         match self {
             Self::Watch(node) => format!("add {}", shell_line(&argv!["--node", node])),
+            Self::LogIn(advice) => advice.clone(),
             Self::Pane(_) => format!("{marks}hatui status{marks}"),
             // The plan compares the copies, and discards nothing.
             Self::Resolve(_) => format!("{marks}hatui plan {command}{marks}"),

@@ -4,7 +4,7 @@ use core::time::Duration;
 
 use crate::model::Text;
 use crate::model::values::state_macros::states;
-use crate::wire::Stamp;
+use crate::wire::{Stamp, SudoRefusal};
 
 /// The cause of a failure if a watcher stopped a tool at `most_output` of `watch/common.sh`.
 pub(crate) const OUTPUT_CUT: &str = "output cut at 16 MiB";
@@ -60,12 +60,23 @@ impl ConnectionError {
         self.cause.as_str() == crate::wire::LOGIN_NEEDED
     }
 
+    /// Whether ssh would ask the user to confirm the host key.
+    pub(crate) fn is_unknown_host(&self) -> bool {
+        self.kind == ConnectionErrorKind::HostKey && self.cause.contains(crate::wire::UNKNOWN_HOST_KEY)
+    }
+
+    /// Whether the node or its jump host was reached, and the login has not passed.
+    pub(crate) fn is_refused_login(&self) -> bool {
+        matches!(self.kind, ConnectionErrorKind::HostKey | ConnectionErrorKind::Login)
+    }
+
     /// The problem in a few words.
     pub(crate) fn word(&self) -> &'static str {
         match self.cause.as_str() {
             crate::wire::LOGIN_NEEDED => "login needed",
             crate::wire::NO_FREE_SESSION => "no free ssh session",
-            _ => self.kind.word(),
+            _ if self.is_unknown_host() => "host key unknown",
+            cause => SudoRefusal::of(cause).map_or(self.kind.word(), SudoRefusal::cause),
         }
     }
 
@@ -79,8 +90,8 @@ impl ConnectionError {
 }
 
 /// The fix for all missing permissions of the login user.
-pub const PERMIT: &str = "on each node, save the output of `hatui sudoers --user USER` as /etc/sudoers.d/hatui (USER: your \
-                          login there); then start hatui with --sudo";
+pub const PERMIT: &str =
+    "start hatui with --sudo on a terminal; a script needs the rules of `hatui sudoers --user USER`";
 
 states! {
     /// The kinds of problems with a connection or a tool.

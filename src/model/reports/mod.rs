@@ -1,5 +1,6 @@
 //! The data of each node, with its source and its age.
 
+pub(super) mod access;
 pub(super) mod cluster_identity;
 pub(super) mod connection;
 pub(super) mod corosync;

@@ -64,6 +64,8 @@ macro_rules! facts {
             Remote,
             /// Its login has needed a password or a code.
             PromptedLogin,
+            /// The user that ssh logs in as.
+            LoginUser(Text),
             /// How this node is queried for DRBD.
             DrbdMode(DrbdMode),
             /// How far the clock of the node is ahead of hatui's, in milliseconds. A delay of the connection makes it
@@ -88,7 +90,8 @@ macro_rules! facts {
             pub(in crate::model) fn feed(&self) -> Option<Feed> {
                 match self {
                     $( Self::$fact(_) => Some(Feed::$feed), )+
-                    Self::Contact(_) | Self::PromptedLogin | Self::Ended(..) | Self::Copies(..) => None,
+                    Self::Contact(_) | Self::PromptedLogin | Self::LoginUser(_) => None,
+                    Self::Ended(..) | Self::Copies(..) => None,
                     // These come with a status or a failure, which counts as the update.
                     Self::Tickets(_) | Self::RunningOperations(_) | Self::UnlistedResources(_) => None,
                     Self::LastCib(_) | Self::TemporaryStops(_) | Self::WithoutQdevice(_) => None,

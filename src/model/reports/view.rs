@@ -61,6 +61,8 @@ pub struct View {
     pub(crate) is_remote: bool,
     /// When it was last reached by a login that has needed a password or a code.
     pub(crate) prompted_login: Option<Stamp>,
+    /// The user that ssh logs in as.
+    pub(crate) login_user: Option<Text>,
     /// When the query for the current Pacemaker status began, by hatui's clock.
     pub looked: Option<Stamp>,
     /// The duration of the query for the next Pacemaker status.
@@ -286,6 +288,7 @@ impl View {
             Observed::LastCib(cib) => self.last_cib = *cib,
             Observed::Remote => self.is_remote = true,
             Observed::PromptedLogin => self.prompted_login = Some(at),
+            Observed::LoginUser(user) => self.login_user = Some(user.clone()),
             Observed::DrbdLost => self.latest.drbd = None,
             Observed::DrbdMode(mode) => {
                 self.drbd_mode = Some(*mode);

@@ -68,9 +68,9 @@ async fn connect_and_read(
 ) -> Result<(), String> {
     let connection = node
         .transport
-        .connect(wait)
+        .connect_with_rights(wait)
         .await
-        .map_err(|error| connection_error(node.key.as_str(), &error.0).kind.word())?;
+        .map_err(|error| connection_error(node.key.as_str(), &error.0).word())?;
     let result = read(&connection, node, period, clock, reading).await;
     connection.close().await;
     result
@@ -85,7 +85,7 @@ async fn read(
 ) -> Result<(), String> {
     let nonce = nonce();
     let mut process = connection
-        .start(&argv(&nonce, node.options.sudo, period), Lane::Command)
+        .start(&argv(&nonce, node.program_options().sudo, period), Lane::Command)
         .await
         .map_err(|exit| exit.to_string())?;
     process.close_input();

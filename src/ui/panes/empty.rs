@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::app::Pane;
 use crate::model::{
-    ConnectionError, ConnectionErrorKind, Contact, DrbdMode, Feed, Freshness, NodeName, PERMIT, Verdict, View, units,
+    ConnectionError, ConnectionErrorKind, Contact, DrbdMode, Feed, Freshness, NodeName, Verdict, View, units,
 };
 use crate::text::{Line, Tone};
 use crate::ui::scene::Scene;
@@ -119,12 +119,12 @@ fn no_data(feed: Feed, scene: &Scene<'_>) -> Option<Vec<TonedText>> {
         let span = units::format_seconds(scene.now.since(since).as_secs());
         return Some(vec![(Tone::Warn, format!("no data for {span}"))]);
     }
-    if let Some((name, error)) = views.iter().find_map(|(key, view)| match &view.contact.value {
-        Contact::Refused(error) | Contact::Lost { trouble: error, .. } => Some((node_name(key, view), error)),
+    if let Some((name, view, error)) = views.iter().find_map(|(key, view)| match &view.contact.value {
+        Contact::Refused(error) | Contact::Lost { trouble: error, .. } => Some((node_name(key, view), view, error)),
         Contact::NotMonitored | Contact::Connecting | Contact::Connected => None,
     }) {
         let mut lines = vec![(Tone::Warn, format!("no data: {name}: {}", error.word()))];
-        lines.extend(fix(&error.hint));
+        lines.extend(fix(&scene.cluster.render(&view.access_fix(error))));
         return Some(lines);
     }
     Some(vec![(Tone::Dim, "no data yet".to_owned())])
@@ -160,7 +160,10 @@ fn refusal(feed: Feed, scene: &Scene<'_>) -> Option<Vec<TonedText>> {
             Feed::Drbd => "DRBD",
         };
         let text = format!("not permitted on {nodes}: the login user cannot query {stack} ({tools})");
-        return Some(vec![(Tone::Warn, text), (Tone::Accent, format!("fix: {PERMIT}"))]);
+        let help = scene.cluster.views().values().find_map(|view| Some(view.access_fix(view.denial(&[feed])?)));
+        return Some(
+            [(Tone::Warn, text)].into_iter().chain(fix(&scene.cluster.render(&help.unwrap_or_default()))).collect(),
+        );
     }
     let (name, tool, error) =
         failing.iter().find(|(_, tool, _)| *tool == STATUS_TOOL).or_else(|| failing.first()).copied()?;

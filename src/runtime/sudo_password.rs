@@ -1,0 +1,80 @@
+//! Asks for sudo's password: once, and again only for a node that refuses it.
+
+use futures_util::future::join_all;
+
+use super::logins::{FailedLogin, show};
+use super::node_task::CONNECT_TIMEOUT;
+use super::prompt::{self, Echo, NoAnswer};
+use crate::model::Text;
+use crate::transport::{LoginFailure, NodeSudo, Password, Transport};
+use crate::wire::SudoRefusal;
+
+/// How often it asks for one node, as sudo does.
+const TRIES: usize = 3;
+
+/// Lets each node of `reached` that needs it get its password. The other ones of `all` get it when they are back. After an empty
+/// answer, the nodes without a password go on with `sudo -n`.
+pub(super) async fn ask_for(all: &[Transport], reached: &[Transport]) -> Result<(), FailedLogin> {
+    let mut password = all.iter().find_map(|node| node.sudo()?.proven_password());
+    join_all(reached.iter().map(try_sudo)).await;
+
+    let mut is_declined = false;
+    let mut hidden = None;
+    for node in reached {
+        let Some(sudo) = node.sudo() else { continue };
+        if let Some(known) = password.as_ref().filter(|_| needs_password(&sudo) && !sudo.is_stranger()) {
+            sudo.offer(known);
+            try_sudo(node).await;
+        }
+        let mut tries = 0;
+        while needs_password(&sudo) && !is_declined {
+            let complaint = sudo.take_complaint().unwrap_or_default();
+            if tries == TRIES {
+                return Err(FailedLogin { host: node.host().to_owned(), failure: LoginFailure::OfSudo(complaint) });
+            }
+            if !complaint.is_empty() {
+                show(&format!("{}: {complaint}", node.host()));
+            }
+            tries += 1;
+            hidden = hidden.or_else(prompt::without_echo);
+            let Some(typed) = read_password(node).await? else {
+                is_declined = true;
+                break;
+            };
+            sudo.offer(&typed);
+            try_sudo(node).await;
+            password = Some(typed);
+        }
+        if needs_password(&sudo) {
+            sudo.disable();
+        }
+    }
+
+    for sudo in all.iter().filter_map(Transport::sudo).filter(|sudo| sudo.is_enabled() && !sudo.is_stranger()) {
+        password.iter().for_each(|known| sudo.offer(known));
+    }
+    Ok(())
+}
+
+fn needs_password(sudo: &NodeSudo) -> bool {
+    sudo.refusal() == Some(SudoRefusal::Password)
+}
+
+/// Finds out what the node's sudo needs, and tries the password that it was given.
+async fn try_sudo(node: &Transport) {
+    if let Ok(connection) = node.connect_with_rights(CONNECT_TIMEOUT).await {
+        node.hand_back(connection);
+    }
+}
+
+/// `None`: the answer was empty.
+async fn read_password(node: &Transport) -> Result<Option<Password>, FailedLogin> {
+    Password::forbid_core_dumps();
+    let user = node.user().await.map(|user| format!(" for {user}")).unwrap_or_default();
+    let question = Text::from(format!("[sudo] password{user} on {}:", node.host()));
+    match prompt::ask(&format!("{question} "), Echo::Off).await {
+        Ok(typed) if !typed.is_empty() => Ok(Some(Password::new(typed))),
+        Ok(_) | Err(NoAnswer::Ended) => Ok(None),
+        Err(NoAnswer::Cancelled) => Err(FailedLogin { host: node.host().to_owned(), failure: LoginFailure::Cancelled }),
+    }
+}

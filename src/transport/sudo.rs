@@ -1,0 +1,321 @@
+//! sudo with a password: a connection then runs each of its programs as root, and the layers above use it as they use root's.
+//!
+//! Failed passwords lock accounts. So a node has one call at a time, a password is tried on one further node at a time, and after a
+//! refusal it goes to no other node.
+
+mod call;
+mod password;
+
+use core::time::Duration;
+use std::sync::{Arc, LazyLock, Mutex, MutexGuard, PoisonError};
+
+use tokio::sync::{Mutex as AsyncMutex, OwnedMutexGuard, watch};
+
+pub(crate) use password::Password;
+
+use super::lifeline::without_comments;
+use super::streams::Streams;
+use super::{ConnectError, Connection, Lane, Transport};
+use crate::wire::{Argv, Exit, SudoRefusal};
+use call::{CallFailure, SudoCall};
+
+/// The timeout of `sudo -n`.
+const PROBE_LIMIT: Duration = Duration::from_secs(8);
+
+/// The timeout of the first call with a password: longer than a trial on another node and its own together.
+const TRIAL_LIMIT: Duration = Duration::from_secs(70);
+
+static OF_THIS_HOST: LazyLock<Arc<NodeSudo>> = LazyLock::new(Arc::default);
+
+/// What must run without a password, so that hatui asks for none.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum SudoScope {
+    /// The tools for watching.
+    Tools,
+    Everything,
+}
+
+/// The sudo of one login.
+#[derive(Debug, Default)]
+pub(crate) struct NodeSudo {
+    facts: Mutex<SudoFacts>,
+    turn: Arc<AsyncMutex<()>>,
+    /// Changes when an open connection has the wrong rights, and when a refused one can be opened.
+    renewal: watch::Sender<()>,
+}
+
+#[derive(Debug, Default)]
+struct SudoFacts {
+    /// `None`: the user has not asked for sudo, or nobody can type a password.
+    scope: Option<SudoScope>,
+    need: SudoNeed,
+    password: Option<Password>,
+    is_accepted: bool,
+    /// Whether it was enabled once.
+    was_asked_for: bool,
+    /// Whether only a node's word says that this machine is a member.
+    is_stranger: bool,
+    /// Why the last password was given up.
+    complaint: Option<String>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+enum SudoNeed {
+    #[default]
+    Unknown,
+    /// The login is root.
+    NoSudo,
+    Nothing,
+    Password,
+    Unusable(SudoRefusal),
+}
+
+/// A call whose turn has come.
+pub(super) struct SudoTurn {
+    sudo: Arc<NodeSudo>,
+    call: SudoCall,
+    _turn: OwnedMutexGuard<()>,
+}
+
+impl SudoFacts {
+    fn usable_password(&self) -> Option<&Password> {
+        self.password.as_ref().filter(|password| password.may_go(self.is_accepted))
+    }
+
+    fn refusal(&self) -> Option<SudoRefusal> {
+        match self.need {
+            SudoNeed::Password if self.usable_password().is_none() => Some(SudoRefusal::Password),
+            SudoNeed::Unusable(refusal) => Some(refusal),
+            SudoNeed::Unknown | SudoNeed::NoSudo | SudoNeed::Nothing | SudoNeed::Password => None,
+        }
+    }
+}
+
+impl NodeSudo {
+    fn facts(&self) -> MutexGuard<'_, SudoFacts> {
+        self.facts.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+
+    /// Lets the next connection find out what this sudo needs. An earlier refusal is forgotten.
+    pub(crate) fn enable(&self, scope: SudoScope) {
+        let mut facts = self.facts();
+        (facts.scope, facts.was_asked_for) = (Some(scope), true);
+        if facts.need != SudoNeed::Password {
+            facts.need = SudoNeed::Unknown;
+        }
+    }
+
+    /// Goes back to the rights of the login.
+    pub(crate) fn disable(&self) {
+        let mut facts = self.facts();
+        *facts = SudoFacts { is_stranger: facts.is_stranger, was_asked_for: true, ..SudoFacts::default() };
+        self.renew();
+    }
+
+    /// Makes whoever has a connection open a new one.
+    pub(crate) fn renew(&self) {
+        self.renewal.send_replace(());
+    }
+
+    pub(crate) fn renewals(&self) -> watch::Receiver<()> {
+        self.renewal.subscribe()
+    }
+
+    pub(crate) fn is_enabled(&self) -> bool {
+        self.facts().scope.is_some()
+    }
+
+    pub(crate) fn was_asked_for(&self) -> bool {
+        self.facts().was_asked_for
+    }
+
+    /// Whether the programs of a connection run as root, and so must not call sudo themselves.
+    pub(crate) fn takes_password(&self) -> bool {
+        self.facts().need == SudoNeed::Password
+    }
+
+    /// Whether the tools run with `sudo -n`.
+    pub(crate) fn has_rules(&self) -> bool {
+        self.facts().need == SudoNeed::Nothing
+    }
+
+    /// Why no connection can be opened.
+    pub(crate) fn refusal(&self) -> Option<SudoRefusal> {
+        self.facts().refusal()
+    }
+
+    /// From now on, this node gets only a password that the user has typed for it.
+    pub(crate) fn mark_stranger(&self) {
+        self.facts().is_stranger = true;
+    }
+
+    pub(crate) fn is_stranger(&self) -> bool {
+        self.facts().is_stranger
+    }
+
+    /// The password that this node has accepted, if it may go to further nodes.
+    pub(crate) fn proven_password(&self) -> Option<Password> {
+        let facts = self.facts();
+        facts.password.clone().filter(|password| facts.is_accepted && password.may_go(false))
+    }
+
+    /// Gives it a password for its next call, unless it has one.
+    pub(crate) fn offer(&self, password: &Password) {
+        let mut facts = self.facts();
+        if facts.refusal() == Some(SudoRefusal::Password) {
+            self.renew();
+        }
+        if facts.usable_password().is_none() {
+            (facts.password, facts.is_accepted) = (Some(password.clone()), false);
+        }
+    }
+
+    /// Why its last password was given up, once.
+    pub(crate) fn take_complaint(&self) -> Option<String> {
+        self.facts().complaint.take()
+    }
+
+    /// Waits until the calls before this one have ended.
+    pub(super) async fn turn(self: &Arc<Self>) -> Result<SudoTurn, Exit> {
+        let turn = Arc::clone(&self.turn).lock_owned().await;
+        if let Some(refusal) = self.refusal() {
+            self.renew();
+            return Err(Exit::NotStarted(refusal.cause().to_owned()));
+        }
+        Ok(SudoTurn { sudo: Arc::clone(self), call: SudoCall::new(), _turn: turn })
+    }
+
+    async fn probe(&self, connection: &Connection) -> Result<(), ConnectError> {
+        let _turn = self.turn.lock().await;
+        let scope = match *self.facts() {
+            SudoFacts { need: SudoNeed::Unknown, scope: Some(SudoScope::Tools), .. } => "tools",
+            SudoFacts { need: SudoNeed::Unknown, scope: Some(SudoScope::Everything), .. } => "everything",
+            _ => return Ok(()),
+        };
+        let probe = Argv::new("sh").args(["-c", &without_comments(include_str!("sudo/probe.sh")), "hatui-sudo", scope]);
+        let finished = connection.run(&probe, Lane::Check, PROBE_LIMIT).await;
+        self.facts().need = match (&finished.exit, SudoRefusal::of(&String::from_utf8_lossy(&finished.stderr))) {
+            (Exit::Lost | Exit::NotStarted(_), _) => return Err(ConnectError(finished.exit.to_string())),
+            (Exit::Code(3), _) => SudoNeed::NoSudo,
+            (Exit::Code(127), _) => SudoNeed::Unusable(SudoRefusal::NotInstalled),
+            (Exit::Code(0), _) | (_, None) => SudoNeed::Nothing,
+            (_, Some(SudoRefusal::Password)) => SudoNeed::Password,
+            (_, Some(refusal)) => SudoNeed::Unusable(refusal),
+        };
+        Ok(())
+    }
+
+    /// Notes the end of a call. Returns why its command was not started.
+    fn note_failure(&self, failure: CallFailure, password: &Password) -> String {
+        let mut facts = self.facts();
+        let complaint = match failure {
+            CallFailure::Interrupted(why) => return why,
+            // A node that shuts down ends a call in many ways.
+            CallFailure::Unclear(why) if facts.is_accepted => return why,
+            CallFailure::Unclear(why) => why,
+            CallFailure::WrongPassword => "sudo has refused the password".to_owned(),
+            CallFailure::Refused(refusal) => {
+                facts.need = SudoNeed::Unusable(refusal);
+                refusal.cause().to_owned()
+            }
+        };
+        password.mark_refused(facts.is_accepted);
+        facts.complaint = Some(complaint.clone());
+        self.renew();
+        complaint
+    }
+}
+
+impl SudoTurn {
+    pub(super) fn command(&self, is_local: bool) -> Argv {
+        self.call.command(is_local)
+    }
+
+    /// Answers the sudo behind these streams. That goes on if the caller stops waiting, because no refusal may be missed.
+    pub(super) async fn answer(self, mut streams: Streams) -> Result<Streams, Exit> {
+        let task = tokio::spawn(async move {
+            let (password, is_accepted) = {
+                let facts = self.sudo.facts();
+                (facts.password.clone(), facts.is_accepted)
+            };
+            let needed = || SudoRefusal::Password.cause().to_owned();
+            let password = password.ok_or_else(needed)?;
+            let _trial = if is_accepted { None } else { Some(password.trial().await) };
+            if !password.may_go(is_accepted) {
+                return Err(needed());
+            }
+            match self.call.answer(&mut streams, &password).await {
+                Ok(()) => self.sudo.facts().is_accepted = true,
+                Err(failure) => return Err(self.sudo.note_failure(failure, &password)),
+            }
+            drop(self);
+            Ok(streams)
+        });
+        task.await.map_err(|error| error.to_string()).flatten().map_err(Exit::NotStarted)
+    }
+}
+
+impl Transport {
+    /// `None`: the node is simulated or recorded.
+    pub(crate) fn sudo(&self) -> Option<Arc<NodeSudo>> {
+        match self {
+            Self::Ssh(target) => Some(target.sudo()),
+            Self::Local => Some(Arc::clone(&OF_THIS_HOST)),
+            Self::Simulated(..) | Self::Machine(..) | Self::Recorded(_) => None,
+        }
+    }
+
+    /// Connects with the rights that the user has asked for: as root, where sudo takes a password.
+    pub(crate) async fn connect_with_rights(&self, limit: Duration) -> Result<Connection, ConnectError> {
+        let mut connection = self.connect(limit).await?;
+        let Some(sudo) = self.sudo().filter(|sudo| sudo.is_enabled()) else { return Ok(connection) };
+        sudo.probe(&connection).await?;
+        connection.sudo = sudo.takes_password().then(|| Arc::clone(&sudo));
+
+        let is_untried = sudo.takes_password() && sudo.refusal().is_none() && !sudo.facts().is_accepted;
+        let exit = if is_untried {
+            connection.run(&Argv::new("true"), Lane::Check, TRIAL_LIMIT).await.exit
+        } else {
+            Exit::Code(0)
+        };
+        if let Some(refusal) = sudo.refusal() {
+            self.hand_back(connection);
+            return Err(ConnectError(refusal.cause().to_owned()));
+        }
+        if exit == Exit::Code(0) { Ok(connection) } else { Err(ConnectError(exit.to_string())) }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn node_with(password: &Password, is_accepted: bool) -> NodeSudo {
+        let sudo = NodeSudo::default();
+        sudo.offer(password);
+        sudo.facts().need = SudoNeed::Password;
+        sudo.facts().is_accepted = is_accepted;
+        sudo
+    }
+
+    #[test]
+    fn password_that_a_new_node_refuses_stays_only_where_it_was_accepted() {
+        let password = Password::new(b"secret".to_vec());
+        let [first, second, third] = [true, false, false].map(|is_accepted| node_with(&password, is_accepted));
+        second.note_failure(CallFailure::WrongPassword, &password);
+        let needed = Some(SudoRefusal::Password);
+        assert_eq!([first.refusal(), second.refusal(), third.refusal()], [None, needed, needed]);
+        assert!(first.proven_password().is_none());
+    }
+
+    #[test]
+    fn password_that_was_changed_goes_nowhere() {
+        let password = Password::new(b"secret".to_vec());
+        let [first, second] = [true, true].map(|is_accepted| node_with(&password, is_accepted));
+        first.note_failure(CallFailure::Unclear("killed".to_owned()), &password);
+        assert_eq!([first.refusal(), second.refusal()], [None, None]);
+        first.note_failure(CallFailure::WrongPassword, &password);
+        assert_eq!([first.refusal(), second.refusal()], [Some(SudoRefusal::Password); 2]);
+        assert!(!format!("{first:?}").contains("115, 101"), "the bytes of the password");
+    }
+}
