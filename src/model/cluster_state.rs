@@ -372,7 +372,11 @@ fn nodes(
     };
     let members = status.map(|status| status.members.as_slice()).unwrap_or_default();
     // Until a node reports its name, its address is compared with the names in the cluster, and with Corosync's node list.
-    let by_host = |name: &NodeName| views.keys().find(|key| key.as_str() == name.as_str());
+    let by_host = |name: &NodeName| {
+        let is_denied_there =
+            |view: &View| view.unread_cause().is_some() && view.name().is_none() && view.host() == Some(name);
+        views.iter().find(|(key, view)| key.as_str() == name.as_str() || is_denied_there(view)).map(|(key, _)| key)
+    };
     let by_node_list = |id: NodeId| {
         let has_id = |key: &NodeKey| {
             let address = key.as_str().rsplit('@').next().unwrap_or_default();

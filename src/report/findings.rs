@@ -2,7 +2,7 @@
 
 use crate::model::findings::{FAILURES, Quote};
 use crate::model::pacemaker::quotations::{LineWeight, heaviest};
-use crate::model::{Failure, Finding, FindingGroup, GroupRelation, Problem, Rule, Severity, units};
+use crate::model::{Failure, Finding, FindingGroup, GroupRelation, Problem, Rule, Severity, Text, units};
 use crate::text::clock::moment;
 use crate::text::{Line, PageBuilder, PageContext, Tone, labels};
 use crate::wire::Stamp;
@@ -58,8 +58,23 @@ pub(super) fn text(context: &PageContext<'_>, page: &mut PageBuilder) {
     } else if groups.is_empty() {
         page.item(2, Line::plain("none found, but some checks have no data: see MISSING DATA"));
     }
+    let mut printed_fixes: Vec<&[Text]> = Vec::new();
+    printed_fixes.extend(first_problem(context).map(|(position, _)| &context.cluster.findings()[position].help[..]));
     for group in groups {
-        lead(context, group, page);
+        let (finding, problem) = (&context.cluster.findings()[group.lead], &context.cluster.problems()[group.lead]);
+        match problem.rule {
+            // The headline has it, and the nodes have its causes.
+            Rule::Blind if context.cluster.is_unread() => {}
+            Rule::NotPermitted | Rule::NodeRefused | Rule::NodeSilent => {
+                put_title(context, group, finding, problem, page);
+                finding.meaning.iter().for_each(|meaning| page.item(6, Line::plain(meaning.to_string())));
+                if !printed_fixes.contains(&&finding.help[..]) {
+                    page.fix(6, &finding.help);
+                    printed_fixes.push(&finding.help);
+                }
+            }
+            _ => lead(context, group, page),
+        }
         members(context, group, page);
     }
 }
@@ -73,13 +88,24 @@ fn label(severity: Severity) -> Line {
     Line::of(labels::severity_tone(severity), text)
 }
 
+fn put_title(
+    context: &PageContext<'_>,
+    group: &FindingGroup,
+    finding: &Finding,
+    problem: &Problem,
+    page: &mut PageBuilder,
+) {
+    let is_failure = FAILURES.contains(&problem.rule);
+    let since = if is_failure { time_of_failure(context, finding.since) } else { context.since(finding.since) };
+    page.item(2, label(group.severity).then(format!(" {} [{}], {since}", group.title, finding.key.rule)));
+}
+
 fn lead(context: &PageContext<'_>, group: &FindingGroup, page: &mut PageBuilder) {
     let Some(finding) = context.cluster.findings().get(group.lead) else { return };
     let Some(problem) = context.cluster.problems().get(group.lead) else { return };
     let is_failure = FAILURES.contains(&problem.rule);
     let is_first = first_problem(context).is_some_and(|(position, _)| position == group.lead);
-    let since = if is_failure { time_of_failure(context, finding.since) } else { context.since(finding.since) };
-    page.item(2, label(group.severity).then(format!(" {} [{}], {since}", group.title, finding.key.rule)));
+    put_title(context, group, finding, problem, page);
     if !is_first || first_quotes(problem).len() < problem.quotes.len() {
         for quote in &problem.quotes {
             put_quote(context, quote, 6, page);

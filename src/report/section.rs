@@ -50,7 +50,7 @@ impl StatusSection {
 
         text::head(&context, app.title().map(Text::as_str), options, &mut page);
         (self.write)(&context, &filter, &mut page);
-        text::missing_data(&context, &mut page);
+        text::missing_data(&context, false, &mut page);
         if !context.cluster.findings().is_empty() {
             page.blank();
             page.put(Line::of(Tone::Dim, "Findings and their fixes: hatui status"));

@@ -8,7 +8,7 @@ use crate::model::pacemaker::tree::Branch;
 use crate::model::values::phrases::FIX;
 use crate::model::{
     Attention, Cluster, ClusterState, ConnectionError, ConnectionErrorKind, ConnectionState, DrbdName, Feed, Freshness,
-    NodeName, NodeState, Primitive, ReplicaSet, ReplicaVolume, Resync, headline, units,
+    NodeConnection, NodeName, NodeState, Primitive, ReplicaSet, ReplicaVolume, Resync, headline, units,
 };
 use crate::text::clock::{date, span, time, zone};
 use crate::text::{CommandLayout, Line, PageBuilder, PageContext, Tone, copy_lines, labels};
@@ -56,6 +56,9 @@ pub(crate) fn status_lines(
     findings::first_cause(&context, &mut page);
     source(&context, options, &mut page);
     findings::text(&context, &mut page);
+    if cluster.is_unread() {
+        return page.into_lines();
+    }
     super::machines::errors(&context, &mut page);
     nodes(&context, &all, &mut page);
     super::machines::text(&context, &mut page);
@@ -63,7 +66,7 @@ pub(crate) fn status_lines(
     failover::text(cluster, &mut page);
     replication(&context, &all, &mut page);
     quorum(&context, &mut page);
-    missing_data(&context, &mut page);
+    missing_data(&context, true, &mut page);
     page.into_lines()
 }
 
@@ -134,8 +137,11 @@ pub(super) fn nodes(context: &PageContext<'_>, filter: &StatusFilter, page: &mut
     let may_fold = filter.is_empty() && context.cluster.has_many_nodes() && context.status_is_fresh();
     let online: Vec<_> = shown.extract_if(.., |row| may_fold && row.state == NodeState::Online && !row.is_dc).collect();
     let rows = shown.iter().map(|row| {
-        let (_, connection, _) = labels::node_connection(&row.sight, context.now, context.utc_offset_s);
-        let connection = if context.cluster.is_recorded() { String::new() } else { connection };
+        let connection = match &row.sight {
+            _ if context.cluster.is_recorded() => String::new(),
+            NodeConnection::Refused(error) => error.word().to_owned(),
+            other => labels::node_connection(other, context.now, context.utc_offset_s).1,
+        };
         let running =
             row.running.map_or_else(|| "? resources".to_owned(), |number| units::count(number as usize, "resource"));
         let dc = if row.is_dc { "DC" } else { "" };
@@ -335,10 +341,12 @@ pub(super) fn quorum(context: &PageContext<'_>, page: &mut PageBuilder) {
 }
 
 /// Nodes, tools and checks without data, with the cause. Rules that lack the same data share a line.
-pub(super) fn missing_data(context: &PageContext<'_>, page: &mut PageBuilder) {
+/// `has_findings`: the text has the findings too, and they say where access is refused.
+pub(super) fn missing_data(context: &PageContext<'_>, has_findings: bool, page: &mut PageBuilder) {
     let mut lines = Vec::new();
     for row in &context.cluster.state().nodes {
-        if !row.sight.is_fresh() && !context.cluster.is_recorded() {
+        let is_listed = has_findings && matches!(row.sight, NodeConnection::Refused(_));
+        if !row.sight.is_fresh() && !is_listed && !context.cluster.is_recorded() {
             let (_, description, help) = labels::node_connection(&row.sight, context.now, context.utc_offset_s);
             let help = help.map_or_else(String::new, |help| format!("; {FIX} {help}"));
             lines.push(format!("{}: {description}{help}", row.name));
@@ -349,7 +357,9 @@ pub(super) fn missing_data(context: &PageContext<'_>, page: &mut PageBuilder) {
         let has_left =
             view.name().and_then(|name| context.cluster.state().node(name)).is_some_and(|row| row.state.is_gone());
         let is_expected = |error: &ConnectionError| {
-            context.cluster.is_due_to_stop(error) || (has_left && error.kind == ConnectionErrorKind::NotRunning)
+            (has_findings && error.kind == ConnectionErrorKind::Denied)
+                || context.cluster.is_due_to_stop(error)
+                || (has_left && error.kind == ConnectionErrorKind::NotRunning)
         };
         for ((_, tool), observed) in view.failing.iter().filter(|(_, failure)| !is_expected(&failure.value)) {
             let error = &observed.value;
