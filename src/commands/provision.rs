@@ -40,6 +40,8 @@ pub(super) use wizard::demo;
 
 /// Runs a task of `hatui provision`; `None`: opens the wizard.
 pub(super) async fn run_provision(context: &Context, task: Option<&Provision>) -> eyre::Result<ExitCode> {
+    let has_json = matches!(task, Some(Provision::Plan { json: true, .. } | Provision::Test { json: true, .. }));
+    let context = &Context { has_json, ..context.clone() };
     match task {
         None => Box::pin(wizard::wizard(context)).await,
         Some(Provision::Init { file }) => Ok(init::init(file)?),
@@ -126,9 +128,11 @@ impl ProvisionContext {
         let clock = Clock::start();
         let folder = provision_folder()?;
         let known_hosts = known_hosts(&folder, &spec);
-        let connections = Connections::of(&spec, &access, known_hosts, &context.paths, clock)?;
+        let connections = Connections::of(&spec, &access, known_hosts, &context.paths, clock, None)?;
+        let connections = Arc::new(connections.with_logins(!context.has_json));
+        connections.ask_in_background();
         let local_host = LocalHost::read(context.paths.host.clone());
-        Ok(Self { file, spec, connections: Arc::new(connections), local_host, clock, folder })
+        Ok(Self { file, spec, connections, local_host, clock, folder })
     }
 
     /// Makes the plans for a request.

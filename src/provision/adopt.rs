@@ -20,7 +20,7 @@ pub fn adoption_obstacle(facts: &Facts) -> Option<(String, String)> {
         if !machine.is_root {
             return Some((
                 format!("not root on {name}"),
-                "use root@HOST, or USER@HOST with sudo without a password".to_owned(),
+                "use root@HOST, or USER@HOST with sudo for all commands".to_owned(),
             ));
         }
         let (Some(file), Some(_)) = (machine.corosync_conf(), &machine.cib) else {

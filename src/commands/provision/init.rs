@@ -60,6 +60,8 @@ pub(super) async fn adopt_cluster(context: &Context, file: &Path) -> Result<Exit
     let ssh = Arc::new(prepare_ssh(settings.ssh_config.as_deref(), &settings.ssh_options, paths)?);
     let targets = nodes.into_iter().map(|node| Endpoint::ssh(node.address, &ssh, settings.feeds.sudo));
     let connections = Connections::running(targets.collect(), names.clone(), paths, Clock::start());
+    let connections = Arc::new(connections.with_logins(true));
+    connections.ask_in_background();
     let facts = connections.read().await;
     connections.close().await;
     for (name, node) in names.iter().zip(&facts.nodes) {

@@ -78,7 +78,7 @@ fn check_machine(planner: &mut Planner<'_>, node: &Node, found: &MachineInventor
         }
     }
     if !machine.is_root {
-        let fix = format!("in the cluster file: user = \"root\", or allow sudo without a password to {}", node.user);
+        let fix = format!("in the cluster file: user = \"root\", or allow sudo for all commands to {}", node.user);
         planner.check(Level::Refused, name, format!("{} is not root", node.user), fix);
     }
     if machine.name != node.name {

@@ -18,21 +18,23 @@ use crate::app::App;
 use crate::config::NodeAddress;
 use crate::error::UserError;
 use crate::model::{ConnectionError, ConnectionErrorKind, Text};
-use crate::observe::{FeedOptions, connection_error};
+use crate::observe::FeedOptions;
 use crate::provision::facts::{facts_argv, host_argv};
 use crate::provision::plan::{host_key, is_new_machine};
 use crate::provision::spec::Spec;
 use crate::provision::{Facts, Machine, MachineId, NewKeys, Probe, read_host, read_machine};
 use crate::runtime::Clock;
 use crate::runtime::headless::HeadlessSession;
-use crate::runtime::node_task::{MonitoredNode, nonce};
+use crate::runtime::logins::has_terminal;
+use crate::runtime::node_task::{MonitoredNode, login_error, nonce};
 use crate::runtime::reader::ReadMode;
 use crate::runtime::select::{HostPaths, prepare_ssh};
 use crate::runtime::state::StateDir;
 use crate::session::ClusterKind;
 use crate::sim::machines::HOST;
 use crate::transport::{
-    Connection, Lane, SharedMachines, SimulatedCluster, SshOptions, SshTarget, Transport, runtime_directory,
+    Borrowing, Connection, Lane, SharedMachines, SimulatedCluster, SshOptions, SshTarget, SudoScope, Transport,
+    runtime_directory,
 };
 use crate::wire::{Argv, Exit, NodeKey, Stamp};
 
@@ -50,7 +52,7 @@ const PAUSE: Duration = Duration::from_secs(5);
 pub(crate) struct Endpoint {
     /// The transport.
     pub(crate) transport: Transport,
-    /// Whether its commands run with `sudo -n`.
+    /// Whether its commands need sudo.
     pub(crate) sudo: bool,
 }
 
@@ -83,19 +85,24 @@ pub(crate) struct Connections {
 }
 
 impl Connections {
-    /// The machines of a specification.
+    /// The machines of a specification. Existing ones keep the logins that they have in `earlier`.
     pub(crate) fn of(
         spec: &Arc<Spec>,
         access: &Access,
         known_hosts: PathBuf,
         paths: &HostPaths,
         clock: Clock,
+        earlier: Option<&Self>,
     ) -> Result<Self, UserError> {
         let ssh_config = access.ssh_config.as_deref();
         let mut options = if spec.machines.is_some() { known_hosts_options(&known_hosts) } else { Vec::new() };
         options.extend(proxy_command(spec, ssh_config).map(|command| ("ProxyCommand".to_owned(), command)));
         options.extend(access.ssh_options.iter().cloned());
-        let ssh = Arc::new(prepare_ssh(ssh_config, &options, paths)?);
+        let mut ssh = Arc::new(prepare_ssh(ssh_config, &options, paths)?);
+        let first_node = earlier.and_then(|earlier| earlier.targets.get(&MachineId::Node(0))?.transport.ssh());
+        if let Some(target) = first_node.filter(|target| target.options.is_configured_as(&ssh)) {
+            ssh = Arc::clone(&target.options);
+        }
         // The user's own known hosts count for the machines that hatui does not make.
         let users = Arc::new(prepare_ssh(ssh_config, &[], paths)?);
         let mut targets = BTreeMap::new();
@@ -188,6 +195,26 @@ impl Connections {
         })
     }
 
+    /// Lets existing machines use kept and shared logins, and on a terminal ask for theirs. The machines that hatui makes take its key.
+    pub(crate) fn with_logins(self, may_ask: bool) -> Self {
+        if self.spec.as_ref().is_some_and(|spec| spec.machines.is_some()) {
+            return self;
+        }
+        for endpoint in self.targets.values() {
+            let (Some(target), Some(sudo)) = (endpoint.transport.ssh(), endpoint.transport.sudo()) else { continue };
+            target.options.set_borrowing(Borrowing::IfRefused);
+            target.options.set_may_ask(may_ask && has_terminal());
+            if endpoint.sudo && target.options.may_ask() && !sudo.is_enabled() {
+                sudo.enable(SudoScope::Everything);
+            }
+        }
+        self
+    }
+
+    pub(super) fn transports(&self) -> Vec<Transport> {
+        self.targets.values().map(|target| target.transport.clone()).collect()
+    }
+
     /// The description.
     pub(crate) fn spec(&self) -> Option<&Arc<Spec>> {
         self.spec.as_ref()
@@ -197,7 +224,11 @@ impl Connections {
     pub(crate) async fn monitor(&self, cluster: &str, state: StateDir) -> HeadlessSession<App> {
         let nodes = self.watched();
         let keys: Vec<_> = nodes.iter().map(|node| node.key.clone()).collect();
-        let app = App::new(ClusterKind::Real, Some(cluster), &keys, self.clock.now()).read_only(self.is_read_only());
+        let mut app =
+            App::new(ClusterKind::Real, Some(cluster), &keys, self.clock.now()).read_only(self.is_read_only());
+        if nodes.iter().filter_map(|node| node.transport.ssh()).any(|target| target.options.may_ask()) {
+            app.set_terminal();
+        }
         let mut session = HeadlessSession::connect(app, nodes, self.clock, state, ReadMode::Watch);
         session.gather(Duration::from_secs(15)).await;
         session
@@ -333,10 +364,13 @@ impl Connections {
             return Ok(connection);
         }
         let transport = &self.targets[&place].transport;
-        let connection = transport.connect(CONNECT_TIMEOUT).await.map_err(|error| {
-            let address = if let Transport::Ssh(target) = transport { target.host.as_str() } else { "localhost" };
-            connection_error(address, &error.0)
-        })?;
+        let connection = loop {
+            match transport.connect_with_rights(CONNECT_TIMEOUT).await {
+                Ok(connection) => break connection,
+                Err(_) if self.until_answered(transport).await => {}
+                Err(error) => return Err(login_error(transport, "localhost", &error.0)),
+            }
+        };
         let connection = Arc::new(connection);
         let mut connections = self.open.lock().unwrap_or_else(PoisonError::into_inner);
         connections.insert(place, Arc::clone(&connection));
@@ -351,7 +385,7 @@ impl Connections {
     /// A command with the privileges that the machine needs.
     pub(super) fn as_root(&self, place: MachineId, argv: &Argv) -> Argv {
         match self.targets.get(&place) {
-            Some(target) if target.sudo => {
+            Some(target) if target.sudo && !target.transport.sudo().is_some_and(|sudo| sudo.takes_password()) => {
                 Argv::new("sudo").arg("-n").args(argv.as_slice().iter().cloned()).with_input(argv.input())
             }
             _ => argv.clone(),

@@ -11,6 +11,7 @@ mod local_host;
 mod log;
 mod new_keys;
 mod progress;
+mod prompts;
 mod records;
 mod step;
 mod survey;

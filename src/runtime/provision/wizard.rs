@@ -180,6 +180,11 @@ impl EffectRunner {
         if let Backend::Simulated(Some(demo)) = &self.backend { Some(&demo.machines) } else { None }
     }
 
+    /// The machines, if one of them waits for an answer on the terminal.
+    pub(super) fn awaiting_answer(&self) -> Option<Arc<Connections>> {
+        self.connections.clone().filter(|connections| connections.awaits_answer())
+    }
+
     pub(crate) fn into_tested_cluster(self) -> Option<TestedCluster> {
         self.tested.take()
     }
@@ -235,16 +240,19 @@ impl EffectRunner {
                 let access = Access::request(purpose, spec, &files.options, &files.paths)?;
                 let name = if is_final { spec.name.as_str() } else { ".new" };
                 let known_hosts = files.folder.join(format!("{name}.known_hosts"));
-                if let Some(connections) =
+                let connections = if let Some(connections) =
                     self.connections.as_ref().and_then(|connections| connections.with_spec(spec, &access, &known_hosts))
                 {
                     connections
                 } else {
-                    if let Some(old) = self.connections.take() {
+                    let old = self.connections.take();
+                    let new = Connections::of(spec, &access, known_hosts, &files.paths, self.clock, old.as_deref());
+                    if let Some(old) = old {
                         tokio::spawn(async move { old.close().await });
                     }
-                    Connections::of(spec, &access, known_hosts, &files.paths, self.clock)?
-                }
+                    new?
+                };
+                connections.with_logins(true)
             }
         };
         let connections = Arc::new(connections);

@@ -5,10 +5,11 @@ use std::io;
 use crossterm::event::Event as Raw;
 use futures_util::StreamExt as _;
 
-use super::{EffectRunner, WizardEnding};
+use super::{Connections, EffectRunner, WizardEnding};
 use crate::runtime::input;
 use crate::runtime::interrupts::{Interrupt, Interrupts};
-use crate::runtime::terminal::TerminalGuard;
+use crate::runtime::logins::{Asked, ask_while_watching};
+use crate::runtime::terminal::{TerminalGuard, restore};
 use crate::runtime::terminal_input::TerminalInput;
 use crate::text::Key;
 use crate::ui::hits::HitMap;
@@ -46,6 +47,13 @@ async fn event_loop(
         if let Some(ending) = runner.handle(wizard, event) {
             return Ok(ending);
         }
+        if let Some(connections) = runner.awaiting_answer() {
+            keys.stop_reading();
+            let asked = log_in(&connections, wizard, runner, &mut interrupts).await;
+            if guard.take_again().is_err() || asked.signal.is_some_and(|signal| signal != Interrupt::Key) {
+                break;
+            }
+        }
         if guard.terminal.draw(|frame| hits = draw_wizard_with_hits(frame, wizard, keys.adapted(appearance))).is_err() {
             break;
         }
@@ -73,4 +81,22 @@ async fn event_loop(
     // hatui has to end. Steps run to their end on their machines, but a failover test needs this process.
     runner.finish_test().await;
     Ok(WizardEnding::Quit)
+}
+
+/// Leaves the screen for the prompts of ssh and sudo. A run or a test goes on meanwhile.
+async fn log_in(
+    connections: &Connections,
+    wizard: &mut Wizard,
+    runner: &mut EffectRunner,
+    interrupts: &mut Interrupts,
+) -> Asked {
+    restore();
+    let watch = async || {
+        tokio::select! {
+            interrupt = interrupts.next() => return Some(interrupt),
+            event = runner.next_event(wizard) => runner.handle(wizard, event),
+        };
+        None
+    };
+    ask_while_watching(connections.ask(), || connections.awaits_answer(), watch).await
 }
