@@ -14,6 +14,7 @@ mod edits;
 mod failover;
 mod failures;
 mod faults;
+mod first_steps;
 mod fixes;
 mod hidden_causes;
 mod leftovers;
@@ -33,6 +34,7 @@ mod quit;
 mod remote_node;
 mod stack;
 mod standby;
+mod sudo;
 mod versions;
 mod what_if;
 mod why;
@@ -137,6 +139,9 @@ fn main() -> ExitCode {
         on_labs("some_databases_keep_their_rows", databases::some_keep_their_rows),
         on_labs("more_databases_keep_their_rows", databases::more_keep_their_rows).with_ignored_flag(true),
         on_labs("logins_with_a_password_work", prompts::all_work),
+        on_labs("one_name_and_two_passwords_are_enough", first_steps::one_name_and_two_passwords_are_enough),
+        on_labs("jump_host_never_blocks_the_user", first_steps::jump_host_never_blocks_the_user),
+        on_labs("sudo_with_a_password_works", sudo::all_work),
         on_labs("remote_node_is_left_alone", remote_node::is_left_alone),
         test("more_watching", MORE_WATCHING, |_| (), Lab::heal).with_ignored_flag(true),
         test("more_acting", MORE_ACTING, leftovers::assert_no_leftovers, leftovers::heal).with_ignored_flag(true),
