@@ -239,7 +239,7 @@ impl Field {
             }
             Self::Pool => "The libvirt storage pool for the disks of the machines. It cannot be changed later.",
             Self::Server(_) => {
-                "A server that accepts your ssh key, as root or as a user with sudo. Enter reads its name, system, \
+                "A server that you log in to by ssh, as root or as a user with sudo. Enter reads its name, system, \
                  networks and disks."
             }
             Self::Network => "The libvirt network of the machines. They install their packages through it.",
