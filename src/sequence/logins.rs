@@ -3,7 +3,7 @@
 use super::drill::plan::FaultPlan;
 use super::surprise::Surprise;
 use crate::forecast::whatif;
-use crate::model::NodeName;
+use crate::model::{NodeConnection, NodeName};
 use crate::model::units::joined;
 use crate::situation::Situation;
 
@@ -27,4 +27,19 @@ pub(crate) fn announcement(situation: Situation<'_>, may_reboot: &[NodeName]) ->
 pub(crate) fn of_faults(plans: &[FaultPlan], situation: Situation<'_>) -> Result<Option<String>, Surprise> {
     let fences = plans.iter().any(|plan| !plan.victims.is_empty());
     announcement(situation, &if fences { whatif::members(situation) } else { Vec::new() })
+}
+
+/// A run that outlasts its kept connections loses its nodes, and stops for whatever it then misses. This names the cause.
+pub(crate) fn with_lost_logins(surprise: Surprise, situation: Situation<'_>) -> Surprise {
+    let mut nodes = Vec::new();
+    for row in &situation.cluster.state().nodes {
+        if matches!(&row.sight, NodeConnection::Refused(error) if error.needs_login()) {
+            nodes.push(&row.name);
+        }
+    }
+    if nodes.is_empty() {
+        return surprise;
+    }
+    let cause = format!("the login to {} has ended, so: {}", joined(nodes, ", "), surprise.cause);
+    Surprise { cause, ..surprise }.help("log in again with `hatui connect --keep 8h`")
 }

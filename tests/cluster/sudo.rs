@@ -159,6 +159,6 @@ fn sudo_rs_works(lab: &SudoLab) {
     terminal.wait_for("ha-node-1.admin: sudo has refused the password", 60);
     reply(&mut terminal, &sudo_prompt("ha-node-1.admin"), PASSWORD);
     assert_eq!(terminal.wait_for_exit(120), 0);
-    assert_eq!(lab.shell(NODES[0], "crm_standby -N ha-node-2 -G").trim(), "on");
+    assert_eq!(lab.shell(NODES[0], "crm_standby -N ha-node-2 -G -q").trim(), "on");
     assert_password_is_nowhere(&lab.lab, &terminal, lab.lab.nodes);
 }

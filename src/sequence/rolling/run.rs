@@ -17,6 +17,7 @@ use crate::model::{NodeName, PreviewOutput, Text};
 use crate::sequence::downtimes::{self, RunDowntime};
 use crate::sequence::follower::{ActionFollower, MOST_FAILED_PREVIEWS, OrderEnd};
 use crate::sequence::gaps::ClusterGap;
+use crate::sequence::logins;
 use crate::sequence::mark::{MarkKeeper, MarkOrder, MarkProgress};
 use crate::sequence::surprise::Surprise;
 use crate::situation::Situation;
@@ -287,7 +288,7 @@ impl Patching {
         };
         match result {
             Err(surprise) if self.is_previewing() => self.refuse(surprise, situation.now),
-            Err(surprise) => self.stop(surprise, situation.now),
+            Err(surprise) => self.stop(logins::with_lost_logins(surprise, situation), situation.now),
             Ok(()) => {}
         }
         core::mem::take(&mut self.orders)
