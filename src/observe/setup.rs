@@ -72,6 +72,7 @@ pub(crate) fn configured_setup<'a>(
         watchdog_option: option_name(cib, "stonith-watchdog-timeout"),
         ignores_quorum: cib.option("no-quorum-policy") == Some("ignore"),
         voting: Voting::Unknown,
+        lacks_corosync_key: false,
         nodes: nodes.collect(),
         volumes: placements.map(VolumeSetup::Configured).collect(),
         chains,

@@ -48,7 +48,7 @@ fn udpu(lab: &Lab) {
     // As if hatui had connected before Pacemaker could name the node.
     on_each_node(lab, "rm /usr/sbin/crm_node");
     let (_, status) = hatui(lab, &["status"]);
-    assert_eq!((rules(&status), names(&status)), (vec!["quorum-fragile"], lab.nodes.to_vec()), "{status:#}");
+    assert_eq!((rules(&status), names(&status)), (vec!["quorum-fragile", "corosync-without-key"], lab.nodes.to_vec()), "{status:#}");
     let voters = status["quorum"]["members"].as_array().unwrap();
     assert_eq!(voters.iter().map(|voter| voter["node"].as_str().unwrap()).collect::<Vec<_>>(), lab.nodes);
 
@@ -57,7 +57,7 @@ fn udpu(lab: &Lab) {
     on_each_node(lab, "sed -i '/provider:/a two_node: 1' /etc/corosync/corosync.conf");
     shell(lab, command);
     let (code, status) = hatui(lab, &["status"]);
-    assert_eq!((code, rules(&status)), (0, vec![]), "{status:#}");
+    assert_eq!((code, rules(&status)), (0, vec!["corosync-without-key"]), "{status:#}");
 }
 
 fn loopback(lab: &Lab) {

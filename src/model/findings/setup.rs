@@ -12,9 +12,9 @@ mod nodes;
 mod placement;
 mod volumes;
 
-use super::{Problem, Rule, Severity, config, critical, quorum, warning};
+use super::{Problem, Rule, Severity, config, critical, info, quorum, warning};
 use crate::model::chain::Chains;
-use crate::model::{FenceSetup, Fix, NodeName, Remedy, ResourceId, Topic, argv, fix};
+use crate::model::{FenceSetup, Fix, NodeName, Remedy, ResourceId, Topic, argv, fix, own};
 
 pub(crate) use manual::ManualChange;
 pub(crate) use nodes::{BootState, CorosyncDifference, NodeFault, NodeSetup, missing_unit};
@@ -30,6 +30,8 @@ pub(crate) struct ClusterSetup<'a> {
     pub(crate) watchdog_option: &'a str,
     pub(crate) ignores_quorum: bool,
     pub(crate) voting: Voting,
+    /// Whether a corosync.conf was read, and has no knet with a key.
+    pub(crate) lacks_corosync_key: bool,
     pub(crate) nodes: Vec<NodeSetup>,
     pub(crate) volumes: Vec<VolumeSetup>,
     pub(crate) chains: Chains,
@@ -44,6 +46,16 @@ pub(crate) enum Voting {
     Unknown,
 }
 
+/// Only information: the cluster works until Corosync is upgraded. A cluster with two transports splits, so all nodes change at once.
+fn without_corosync_key() -> Problem {
+    info(Rule::CorosyncWithoutKey, Topic::Cluster, "Corosync does not use knet with a key")
+        .meaning("After 3.1.10, the default build of Corosync refuses that. The change needs a stop of all services")
+        .help(own!["cluster", "stop"])
+        .help("on one node: corosync-keygen; then copy /etc/corosync/authkey to the others")
+        .help("in each corosync.conf: a name and a nodeid for each node; under totem, transport: knet, crypto_cipher: aes256, crypto_hash: sha256")
+        .help(Remedy::StartCluster)
+}
+
 impl<'a> ClusterSetup<'a> {
     /// The set-up of a cluster whose configuration may not be read.
     pub(crate) fn of_nodes<'n>(fencing: &'a FenceSetup, nodes: impl Iterator<Item = &'n NodeName>) -> Self {
@@ -53,6 +65,7 @@ impl<'a> ClusterSetup<'a> {
             watchdog_option: "stonith-watchdog-timeout",
             ignores_quorum: false,
             voting: Voting::Unknown,
+            lacks_corosync_key: false,
             nodes: nodes.cloned().map(NodeSetup::named).collect(),
             volumes: Vec::new(),
             chains: Chains::default(),
@@ -72,6 +85,7 @@ impl<'a> ClusterSetup<'a> {
             self.ignores_quorum.then(|| config::quorum_ignored(self.nodes.len(), fences_first, needs_two_node)),
         );
         problems.extend(self.two_votes());
+        problems.extend(self.lacks_corosync_key.then(without_corosync_key));
         problems.extend(self.nodes.iter().flat_map(nodes::check));
         nodes::merge_boot_policy(&mut problems, &self.nodes);
         problems.into_iter().map(behind_node).collect()

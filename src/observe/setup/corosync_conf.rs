@@ -54,6 +54,16 @@ impl CorosyncConf {
         }
     }
 
+    /// Whether it has the section `totem`, and no knet with a key there. `crypto_cipher` overrides `secauth`.
+    pub(crate) fn lacks_key(&self) -> bool {
+        let has_cipher = match self.option("crypto_cipher") {
+            "" => self.option("secauth") == "on",
+            cipher => cipher != "none",
+        };
+        let is_knet = matches!(self.option("transport"), "" | "knet");
+        self.options.contains_key("version") && !(is_knet && has_cipher)
+    }
+
     /// What the file says about quorum.
     pub(crate) fn votes(&self) -> StoredVotes {
         let tie = if self.is_on("auto_tie_breaker") {

@@ -91,6 +91,7 @@ impl<'a> Inspector<'a> {
             None => ClusterSetup::of_nodes(fencing, self.reports.keys().copied()),
         };
         setup.voting = self.corosync_files().next().map_or(Voting::Unknown, CorosyncConf::voting);
+        setup.lacks_corosync_key = self.corosync_files().any(CorosyncConf::lacks_key);
         for node in &mut setup.nodes {
             self.add_files(node, fencing);
         }

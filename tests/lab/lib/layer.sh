@@ -9,8 +9,8 @@ totem {
   version: 2
   cluster_name: hatui-lab
   transport: knet
-  crypto_cipher: none
-  crypto_hash: none
+  crypto_cipher: aes256
+  crypto_hash: sha256
   token: ${TOKEN:-1000}
 }
 system {
@@ -90,6 +90,7 @@ layer_common() {
   umask 022
   mkdir -p "$root"/etc/{corosync,ssh,sudoers.d,default,pacemaker,lab-enabled} "$root"/usr/sbin "$root"/usr/local/sbin "$root"/usr/lib/ocf/resource.d/lab
   corosync_conf >"$root/etc/corosync/corosync.conf"
+  head -c 256 /dev/urandom | install -m 400 /dev/stdin "$root/etc/corosync/authkey"
   sshd_config >"$root/etc/ssh/sshd_config"
   install -m 644 "$LAB_DIR/ssh/id.pub" "$root/etc/ssh/lab_authorized_keys"
   install -m 440 "$LAB_HOME/sudoers" "$root/etc/sudoers.d/hatui-lab"

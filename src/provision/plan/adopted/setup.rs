@@ -16,8 +16,10 @@ use crate::provision::plan::Planner;
 pub(super) fn cluster<'a>(planner: &Planner<'_>, cib: CibElement<'_>, fencing: &'a FenceSetup) -> ClusterSetup<'a> {
     let facts = crate::observe::facts_of_files(planner.inventory.nodes().flat_map(|node| &node.resources));
     let configured = configured_setup(cib, fencing, &facts);
+    let corosync = planner.machines.iter().find_map(Machine::corosync_conf).unwrap_or_default();
     ClusterSetup {
-        voting: planner.machines.iter().find_map(Machine::corosync_conf).unwrap_or_default().voting(),
+        voting: corosync.voting(),
+        lacks_corosync_key: corosync.lacks_key(),
         nodes: (0..planner.spec.nodes.len()).map(|index| node(planner, index, &configured.nodes)).collect(),
         volumes: volumes(planner, cib),
         ..configured
