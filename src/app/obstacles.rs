@@ -4,29 +4,30 @@ use super::App;
 use super::command::Command;
 use crate::action::catalog::plan;
 use crate::action::intent::Intent;
-use crate::model::{ConnectionErrorKind, Contact, Feed, View};
+use crate::model::{ConnectionError, ConnectionErrorKind, Contact, Feed};
 use crate::session::effect::Effect;
 use crate::situation::RemarkLevel;
 use crate::wire::{NodeKey, SudoRefusal};
 
-/// Whether a prompt of ssh or for sudo's password can end a refusal.
-fn is_refused(view: &View) -> bool {
-    let Contact::Refused(error) = &view.contact.value else { return false };
-    error.kind == ConnectionErrorKind::Login
-        || error.is_unknown_host()
-        || SudoRefusal::of(&error.cause) == Some(SudoRefusal::Password)
+/// Whether only a prompt of ssh or for sudo's password can end a refusal.
+fn awaits_prompt(error: &ConnectionError) -> bool {
+    error.needs_login() || error.is_unknown_host() || SudoRefusal::of(&error.cause) == Some(SudoRefusal::Password)
 }
 
 impl App {
-    /// What the key for logins does now. sudo runs only if no login is open, because the key may be meant for that.
+    /// What the key for logins does now. sudo runs only if no login waits for a prompt, because the key may be meant for that.
     pub(super) fn login_effect(&self) -> Option<Effect> {
-        let views = self.live().views();
-        if views.values().any(is_refused) {
-            return Some(Effect::LogIn);
+        let mut denied: Vec<NodeKey> = Vec::new();
+        let mut has_refused_key = false;
+        for (key, view) in self.live().views() {
+            match &view.contact.value {
+                Contact::Refused(error) if awaits_prompt(error) => return Some(Effect::LogIn),
+                Contact::Refused(error) if error.kind == ConnectionErrorKind::Login => has_refused_key = true,
+                _ if view.denial(&Feed::ALL).is_some() && !self.is_simulated() => denied.push(key.clone()),
+                _ => {}
+            }
         }
-        let denied = views.iter().filter(|(_, view)| view.denial(&Feed::ALL).is_some());
-        let nodes: Vec<NodeKey> = denied.map(|(key, _)| key.clone()).collect();
-        (!nodes.is_empty() && !self.is_simulated()).then_some(Effect::UseSudo(nodes))
+        if denied.is_empty() { has_refused_key.then_some(Effect::LogIn) } else { Some(Effect::UseSudo(denied)) }
     }
 
     /// Whether there is a menu of faults.

@@ -172,10 +172,9 @@ impl Config {
         self
     }
 
-    /// Whether a read-only cluster has this node.
-    pub(crate) fn protects(&self, node: &NodeAddress) -> bool {
-        let protected = self.clusters.values().filter(|cluster| cluster.read_only);
-        protected.flat_map(ClusterConfig::addresses).any(|listed| listed.is_same_machine(node))
+    /// The nodes of the read-only clusters.
+    pub(crate) fn protected_nodes(&self) -> impl Iterator<Item = NodeAddress> {
+        self.clusters.values().filter(|cluster| cluster.read_only).flat_map(ClusterConfig::addresses)
     }
 
     /// The cluster called `name`.

@@ -245,6 +245,9 @@ impl<A: Recipient> HeadlessSession<A> {
             logins::ask_while_watching(logins::ask_again(&nodes, AskFor::Awaited), is_needed, watch).await;
         let Prompts { hatui, .. } = self.prompts.take()?;
         match failed {
+            Some(FailedLogin { host, failure: LoginFailure::OfSudo(cause) }) => {
+                logins::show(&format!("{host}: {cause}"))
+            }
             // What the user types next is not meant as a password.
             Some(FailedLogin { host, failure }) => {
                 signal = signal.or((failure == LoginFailure::Cancelled).then_some(Interrupt::Key));

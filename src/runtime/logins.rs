@@ -13,12 +13,11 @@ use tokio::time::timeout;
 use super::clock::instant;
 use super::interrupts::Interrupt;
 use super::node_task::{CONNECT_TIMEOUT, CONNECTING};
-use super::sudo_password;
+use super::sudo_password::{self, needs_password};
 use crate::error::UserError;
 use crate::model::Text;
 use crate::runtime::stream::{Stream, print_notice};
 use crate::transport::{ConnectError, LoginFailure, SshTarget, SudoScope, Transport};
-use crate::wire::SudoRefusal;
 
 /// The least time that the start waits for a further node, to learn whether its login asks. A node that is down must not keep the
 /// screen closed.
@@ -108,20 +107,25 @@ pub(crate) async fn log_in(nodes: &[Transport], patience: Patience) -> Result<Ve
     }
 
     let began = instant();
-    let mut first = timeout(NEXT_ANSWER, attempts.join_next()).await;
-    if first.is_err() {
-        show("connecting to the nodes");
-        first = timeout(CONNECT_TIMEOUT, attempts.join_next()).await;
-    }
-    let pause = if patience == Patience::AllNodes { CONNECT_TIMEOUT } else { NEXT_ANSWER.max(instant() - began) };
-    let mut next = first.ok().flatten();
-    while let Some(attempt) = next {
-        if let Ok((index, result)) = attempt {
-            results[index] = result.map_or_else(FirstLogin::Failed, |()| FirstLogin::Reached);
-        }
+    // `None`: no node has answered yet.
+    let mut pause = None;
+    let mut has_shown_progress = false;
+    loop {
         // Where one node asks, the others will too, and their passwords must not go to the screen as keys.
         let asks = nodes.iter().filter_map(Transport::ssh).any(SshTarget::is_refused);
-        next = timeout(if asks { CONNECT_TIMEOUT } else { pause }, attempts.join_next()).await.ok().flatten();
+        let limit = pause.filter(|_| patience == Patience::FirstNode && !asks);
+        let mut attempt = timeout(limit.unwrap_or(NEXT_ANSWER), attempts.join_next()).await;
+        if attempt.is_err() && limit.is_none() {
+            if !core::mem::replace(&mut has_shown_progress, true) {
+                show("connecting to the nodes");
+            }
+            attempt = timeout(CONNECT_TIMEOUT, attempts.join_next()).await;
+        }
+        let Ok(Some(Ok((index, result)))) = attempt else { break };
+        if result.is_ok() {
+            pause.get_or_insert(NEXT_ANSWER.max(instant() - began));
+        }
+        results[index] = result.map_or_else(FirstLogin::Failed, |()| FirstLogin::Reached);
     }
 
     for (node, result) in nodes.iter().zip(&mut results) {
@@ -132,7 +136,8 @@ pub(crate) async fn log_in(nodes: &[Transport], patience: Patience) -> Result<Ve
     Ok(results)
 }
 
-/// Asks for sudo's password where it is needed. `logins`: the results of [`log_in`] for these nodes.
+/// Asks for sudo's password where it is needed. `logins`: the results of [`log_in`] for these nodes. One that gets no password goes on
+/// with `sudo -n`.
 pub(crate) async fn unlock_sudo(nodes: &[Transport], logins: &[FirstLogin]) -> Result<(), FailedLogin> {
     let mut reached = Vec::new();
     for (node, login) in nodes.iter().zip(logins) {
@@ -140,7 +145,9 @@ pub(crate) async fn unlock_sudo(nodes: &[Transport], logins: &[FirstLogin]) -> R
             reached.push(node.clone());
         }
     }
-    sudo_password::ask_for(nodes, &reached).await
+    sudo_password::ask_for(nodes, &reached).await?;
+    reached.iter().filter_map(Transport::sudo).filter(|sudo| needs_password(sudo)).for_each(|sudo| sudo.disable());
+    Ok(())
 }
 
 /// The nodes for which a running session asks.
@@ -163,7 +170,7 @@ impl AskFor {
 }
 
 fn needs_sudo(node: &Transport) -> bool {
-    node.sudo().is_some_and(|sudo| sudo.refusal() == Some(SudoRefusal::Password))
+    node.sudo().is_some_and(|sudo| needs_password(&sudo))
 }
 
 /// Asks what the nodes of a running session need, and lets them connect again.
@@ -186,6 +193,9 @@ pub(crate) async fn use_sudo(nodes: &[Transport], denied: &[Transport]) -> Resul
     let mut connected = Vec::new();
     for node in nodes {
         let Some(sudo) = node.sudo().filter(|sudo| !sudo.takes_password()) else { continue };
+        if sudo.has_rules() && !denied.iter().filter_map(Transport::sudo).any(|other| Arc::ptr_eq(&other, &sudo)) {
+            continue;
+        }
         if sudo.refusal().is_none() {
             connected.push(node);
         }

@@ -14,7 +14,7 @@ use crate::model::ConnectionErrorKind;
 use crate::observe::connection_error;
 use crate::observe::members::{self, ListedMember, MachineSurvey, MemberMatch, missing_members};
 use crate::transport::{Lane, LoginFailure, SshTarget, Transport};
-use crate::wire::{Exit, NodeKey};
+use crate::wire::{Exit, NodeKey, without_domain};
 
 const SURVEY_LIMIT: Duration = Duration::from_secs(10);
 
@@ -58,6 +58,11 @@ pub(crate) async fn offer(
         Some(target) => target.clone(),
         None => SshTarget { host: String::new(), user: None, port: None, options: options.clone() },
     };
+    let mut listed = surveys.iter().flat_map(|survey| &survey.members);
+    if !selection.read_only && listed.any(|member| is_protected(member, config)) {
+        show("read-only, because a read-only cluster in clusters.toml has a node of this one");
+        selection.read_only = true;
+    }
     let user = first.transport.user().await;
     let mut candidates = Vec::new();
     for member in missing_members(surveys) {
@@ -77,7 +82,6 @@ pub(crate) async fn offer(
         return Ok(Vec::new());
     }
 
-    selection.read_only |= candidates.iter().any(|candidate| is_protected(&candidate.member, &template, config));
     show(&format!("{} lists more nodes:", first.key));
     for candidate in &candidates {
         show(&format!("  {}", describe(candidate).await));
@@ -105,9 +109,13 @@ pub(crate) async fn offer(
     result.map(|()| logins)
 }
 
-/// Whether a read-only cluster of `clusters.toml` has this member.
-fn is_protected(member: &ListedMember, template: &SshTarget, config: &Config) -> bool {
-    member.hosts().into_iter().any(|host| config.protects(&NodeAddress { user: None, host, port: template.port }))
+/// Whether a read-only cluster of `clusters.toml` may have this member. Corosync often has the name without its domain.
+fn is_protected(member: &ListedMember, config: &Config) -> bool {
+    let hosts = member.hosts();
+    let is_member = |node: NodeAddress| {
+        hosts.iter().any(|host| without_domain(host).eq_ignore_ascii_case(without_domain(&node.host)))
+    };
+    config.protected_nodes().any(is_member)
 }
 
 /// The member's name, and where ssh would connect.

@@ -245,9 +245,21 @@ async fn attempt(
         ended = feeds.run(orders, setup.read_again.as_deref()) => ended,
     };
     drop(feeds);
+    if matches!(ended, Disconnect::Renewed) {
+        tokio::spawn(close_when_unused(connection));
+        return ended;
+    }
     // Stops the ssh master and ends all running commands. The timeout keeps a dead connection from delaying the next one.
     let _ = timeout(Duration::from_secs(3), connection.close()).await;
     ended
+}
+
+/// Lets the commands on a replaced connection end. Each of them holds it.
+async fn close_when_unused(connection: Arc<Connection>) {
+    while Arc::strong_count(&connection) > 1 {
+        sleep(Duration::from_millis(100)).await;
+    }
+    connection.close().await;
 }
 
 /// A watcher that runs or waits for its restart.

@@ -151,7 +151,8 @@ pub(crate) async fn requested_nodes(
         }
     };
     // A read-only cluster stays so, if its nodes are named or detected. An entry that is selected has its own setting.
-    settings.read_only |= title.is_none() && named.iter().any(|node| config.protects(&node.address));
+    let is_selected = |listed: NodeAddress| named.iter().any(|node| node.address.is_same_machine(&listed));
+    settings.read_only |= title.is_none() && config.protected_nodes().any(is_selected);
     Ok((title, named, settings))
 }
 

@@ -12,8 +12,8 @@ use crate::wire::SudoRefusal;
 /// How often it asks for one node, as sudo does.
 const TRIES: usize = 3;
 
-/// Lets each node of `reached` that needs it get its password. The other ones of `all` get it when they are back. After an empty
-/// answer, the nodes without a password go on with `sudo -n`.
+/// Lets each node of `reached` that needs it get its password. The other ones of `all` get it when they are back. An empty
+/// answer ends the questions.
 pub(super) async fn ask_for(all: &[Transport], reached: &[Transport]) -> Result<(), FailedLogin> {
     let mut password = all.iter().find_map(|node| node.sudo()?.proven_password());
     join_all(reached.iter().map(try_sudo)).await;
@@ -45,9 +45,8 @@ pub(super) async fn ask_for(all: &[Transport], reached: &[Transport]) -> Result<
             try_sudo(node).await;
             password = Some(typed);
         }
-        if needs_password(&sudo) {
-            sudo.disable();
-        }
+        // The other nodes would count a failed login each.
+        is_declined |= tries > 0 && sudo.refusal() == Some(SudoRefusal::SecondPrompt);
     }
 
     for sudo in all.iter().filter_map(Transport::sudo).filter(|sudo| sudo.is_enabled() && !sudo.is_stranger()) {
@@ -56,7 +55,7 @@ pub(super) async fn ask_for(all: &[Transport], reached: &[Transport]) -> Result<
     Ok(())
 }
 
-fn needs_password(sudo: &NodeSudo) -> bool {
+pub(super) fn needs_password(sudo: &NodeSudo) -> bool {
     sudo.refusal() == Some(SudoRefusal::Password)
 }
 

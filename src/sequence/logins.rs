@@ -3,8 +3,8 @@
 use super::drill::plan::FaultPlan;
 use super::surprise::Surprise;
 use crate::forecast::whatif;
-use crate::model::{NodeConnection, NodeName};
 use crate::model::units::joined;
+use crate::model::{NodeConnection, NodeName};
 use crate::situation::Situation;
 
 /// What a preview says of the nodes whose login needs a prompt. Without a terminal, the run is refused.

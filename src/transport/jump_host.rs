@@ -16,7 +16,8 @@ use super::logins::LoginRefusal;
 use super::master::error_message;
 use super::{ConnectError, SshTarget};
 
-/// How long a trial keeps the next one waiting. It also waits for its node, which may be down.
+/// How long a trial keeps the next one waiting. It also waits for its node, which may be down. At this pace, a slow jump host
+/// adds a penalty of 5 s for each trial, and forgets 3 s of it.
 const LONGEST_TURN: Duration = Duration::from_secs(3);
 
 /// How long a jump host that has let a login pass is trusted to do so again. A key can leave its agent.

@@ -20,7 +20,7 @@ use crate::wire::{Argv, Exit, SudoRefusal};
 use call::{CallFailure, SudoCall};
 
 /// The timeout of `sudo -n`.
-const PROBE_LIMIT: Duration = Duration::from_secs(8);
+const PROBE_LIMIT: Duration = Duration::from_secs(15);
 
 /// The timeout of the first call with a password: longer than a trial on another node and its own together.
 const TRIAL_LIMIT: Duration = Duration::from_secs(70);
@@ -53,7 +53,7 @@ struct SudoFacts {
     is_accepted: bool,
     /// Whether it was enabled once.
     was_asked_for: bool,
-    /// Whether only a node's word says that this machine is a member.
+    /// Whether it gets only a password that was typed for it: only a node's word says that this machine is a member.
     is_stranger: bool,
     /// Why the last password was given up.
     complaint: Option<String>,
@@ -74,7 +74,9 @@ enum SudoNeed {
 pub(super) struct SudoTurn {
     sudo: Arc<NodeSudo>,
     call: SudoCall,
+    password: Password,
     _turn: OwnedMutexGuard<()>,
+    _trial: Option<OwnedMutexGuard<()>>,
 }
 
 impl SudoFacts {
@@ -178,11 +180,17 @@ impl NodeSudo {
     /// Waits until the calls before this one have ended.
     pub(super) async fn turn(self: &Arc<Self>) -> Result<SudoTurn, Exit> {
         let turn = Arc::clone(&self.turn).lock_owned().await;
-        if let Some(refusal) = self.refusal() {
-            self.renew();
-            return Err(Exit::NotStarted(refusal.cause().to_owned()));
+        let refused = || Exit::NotStarted(self.refusal().unwrap_or(SudoRefusal::Password).cause().to_owned());
+        let (password, is_accepted) = {
+            let facts = self.facts();
+            (facts.usable_password().cloned(), facts.is_accepted)
+        };
+        let password = password.filter(|_| self.refusal().is_none()).ok_or_else(refused)?;
+        let trial = password.trial(is_accepted).await;
+        if !password.may_go(is_accepted) {
+            return Err(refused());
         }
-        Ok(SudoTurn { sudo: Arc::clone(self), call: SudoCall::new(), _turn: turn })
+        Ok(SudoTurn { sudo: Arc::clone(self), call: SudoCall::new(), password, _turn: turn, _trial: trial })
     }
 
     async fn probe(&self, connection: &Connection) -> Result<(), ConnectError> {
@@ -208,18 +216,23 @@ impl NodeSudo {
     /// Notes the end of a call. Returns why its command was not started.
     fn note_failure(&self, failure: CallFailure, password: &Password) -> String {
         let mut facts = self.facts();
-        let complaint = match failure {
-            CallFailure::Interrupted(why) => return why,
+        let complaint = match &failure {
+            CallFailure::Interrupted(why) => return why.clone(),
             // A node that shuts down ends a call in many ways.
-            CallFailure::Unclear(why) if facts.is_accepted => return why,
-            CallFailure::Unclear(why) => why,
+            CallFailure::Unclear(why) if facts.is_accepted => return why.clone(),
+            CallFailure::Unclear(why) => why.clone(),
             CallFailure::WrongPassword => "sudo has refused the password".to_owned(),
-            CallFailure::Refused(refusal) => {
-                facts.need = SudoNeed::Unusable(refusal);
-                refusal.cause().to_owned()
-            }
+            CallFailure::Refused(refusal) => refusal.cause().to_owned(),
         };
-        password.mark_refused(facts.is_accepted);
+        match failure {
+            // A node that boots can lack its directory service. The user decides when it is tried again.
+            CallFailure::Refused(_) if facts.is_accepted => (facts.password, facts.is_stranger) = (None, true),
+            CallFailure::Refused(refusal) => facts.need = SudoNeed::Unusable(refusal),
+            _ => {}
+        }
+        if !matches!(failure, CallFailure::Refused(SudoRefusal::NoRule | SudoRefusal::Terminal)) {
+            password.mark_refused(facts.is_accepted);
+        }
         facts.complaint = Some(complaint.clone());
         self.renew();
         complaint
@@ -234,20 +247,11 @@ impl SudoTurn {
     /// Answers the sudo behind these streams. That goes on if the caller stops waiting, because no refusal may be missed.
     pub(super) async fn answer(self, mut streams: Streams) -> Result<Streams, Exit> {
         let task = tokio::spawn(async move {
-            let (password, is_accepted) = {
-                let facts = self.sudo.facts();
-                (facts.password.clone(), facts.is_accepted)
-            };
-            let needed = || SudoRefusal::Password.cause().to_owned();
-            let password = password.ok_or_else(needed)?;
-            let _trial = if is_accepted { None } else { Some(password.trial().await) };
-            if !password.may_go(is_accepted) {
-                return Err(needed());
+            if let Err(failure) = self.call.answer(&mut streams, &self.password).await {
+                return Err(self.sudo.note_failure(failure, &self.password));
             }
-            match self.call.answer(&mut streams, &password).await {
-                Ok(()) => self.sudo.facts().is_accepted = true,
-                Err(failure) => return Err(self.sudo.note_failure(failure, &password)),
-            }
+            self.sudo.facts().is_accepted = true;
+            self.password.mark_accepted();
             drop(self);
             Ok(streams)
         });
@@ -306,6 +310,19 @@ mod tests {
         let needed = Some(SudoRefusal::Password);
         assert_eq!([first.refusal(), second.refusal(), third.refusal()], [None, needed, needed]);
         assert!(first.proven_password().is_none());
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn after_a_pause_one_node_tries_for_all() {
+        let password = Password::new(b"secret".to_vec());
+        let [first, second] = [true, true].map(|is_accepted| Arc::new(node_with(&password, is_accepted)));
+        let turn = first.turn().await.unwrap();
+        let refuse = async {
+            tokio::time::sleep(Duration::from_secs(2)).await;
+            first.note_failure(CallFailure::WrongPassword, &password);
+            drop(turn);
+        };
+        assert!(tokio::join!(second.turn(), refuse).0.is_err());
     }
 
     #[test]

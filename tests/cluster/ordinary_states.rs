@@ -48,7 +48,11 @@ fn udpu(lab: &Lab) {
     // As if hatui had connected before Pacemaker could name the node.
     on_each_node(lab, "rm /usr/sbin/crm_node");
     let (_, status) = hatui(lab, &["status"]);
-    assert_eq!((rules(&status), names(&status)), (vec!["quorum-fragile", "corosync-without-key"], lab.nodes.to_vec()), "{status:#}");
+    assert_eq!(
+        (rules(&status), names(&status)),
+        (vec!["quorum-fragile", "corosync-without-key"], lab.nodes.to_vec()),
+        "{status:#}"
+    );
     let voters = status["quorum"]["members"].as_array().unwrap();
     assert_eq!(voters.iter().map(|voter| voter["node"].as_str().unwrap()).collect::<Vec<_>>(), lab.nodes);
 

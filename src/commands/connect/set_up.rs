@@ -22,6 +22,8 @@ use crate::transport::{Borrowing, NewHostKeys, SshTarget};
 struct NewEntry {
     /// The nodes that were reached.
     nodes: Vec<String>,
+    /// Those among them that are not proved to be members.
+    strangers: Vec<String>,
     uses_sudo: bool,
     is_read_only: bool,
 }
@@ -47,11 +49,15 @@ pub(super) async fn set_up(
         }
     };
 
-    let mut entry = NewEntry { nodes: Vec::new(), uses_sudo: false, is_read_only: selection.read_only };
+    let mut entry =
+        NewEntry { nodes: Vec::new(), strangers: Vec::new(), uses_sudo: false, is_read_only: selection.read_only };
     let mut code = ExitCode::SUCCESS;
     for (node, login) in selection.nodes.iter().zip(&logins) {
         if report(node, login) {
             entry.nodes.push(address_of(node));
+            if node.transport.sudo().is_some_and(|sudo| sudo.is_stranger()) {
+                entry.strangers.push(node.key.to_string());
+            }
             entry.uses_sudo |= node.transport.sudo().is_some_and(|sudo| sudo.is_enabled());
         } else {
             code = ExitCode::from(UNAVAILABLE);
@@ -113,8 +119,12 @@ async fn offer_to_save(context: &Context, config: &Config, entry: &NewEntry, clu
     if !is_complete {
         print_notice("Only the nodes that are connected would be saved.");
     }
+    let has_doubt = entry.uses_sudo && !entry.strangers.is_empty();
+    if has_doubt {
+        show(&format!("Not proved to be a member: {}. A saved node gets sudo's password.", entry.strangers.join(", ")));
+    }
     let question = format!("Save this cluster as {name} in {}?", path.display());
-    if prompt::confirm(&question, config.clusters.is_empty() && is_complete).await != Ok(true) {
+    if prompt::confirm(&question, config.clusters.is_empty() && is_complete && !has_doubt).await != Ok(true) {
         let mut context = context.clone();
         context.options.node.clone_from(&entry.nodes);
         context.options.sudo = entry.uses_sudo;

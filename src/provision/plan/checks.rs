@@ -237,7 +237,12 @@ fn check_corosync(planner: &mut Planner<'_>) {
         return;
     }
     let fix = "in the cluster file: transport = \"knet\"";
-    planner.check(Level::Warning, None, "Corosync's transport udpu is not encrypted, and its default build after 3.1.10 refuses it", fix);
+    planner.check(
+        Level::Warning,
+        None,
+        "Corosync's transport udpu is not encrypted, and its default build after 3.1.10 refuses it",
+        fix,
+    );
     if spec.nodes.iter().any(|node| node.link.is_some()) {
         planner.check(Level::Refused, None, "Corosync's transport udpu has only one link", fix);
     }

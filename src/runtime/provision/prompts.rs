@@ -12,8 +12,11 @@ use crate::transport::Transport;
 /// The pause between two looks at the logins.
 const POLL: Duration = Duration::from_millis(100);
 
-/// The pause after the prompts, for a machine that was not reachable behind one.
-const PAUSE: Duration = Duration::from_secs(2);
+/// The pause before a machine is asked again that has gone down since its refusal.
+const PAUSE: Duration = Duration::from_secs(5);
+
+/// How often such a machine is asked.
+const ROUNDS: usize = 12;
 
 impl Connections {
     /// Whether a machine waits for an answer that the user can give.
@@ -41,14 +44,25 @@ impl Connections {
     /// Asks on the terminal. If a login is still refused afterwards, nothing asks again.
     pub(super) async fn ask(&self) -> Result<(), FailedLogin> {
         let nodes = self.transports();
-        let waiting: Vec<Transport> = nodes.iter().filter(|node| self.is_waiting(node)).cloned().collect();
-        let result = logins::ask_again(&nodes, AskFor::Refused).await;
-        if result.is_err()
-            || waiting.iter().any(|node| self.is_waiting(node) && !node.ssh().is_some_and(|own| own.needs_prompt()))
-        {
-            nodes.iter().filter_map(Transport::ssh).for_each(|target| target.options.set_may_ask(false));
+        let mut waiting: Vec<&Transport> = nodes.iter().filter(|node| self.is_waiting(node)).collect();
+        for _ in 0..ROUNDS {
+            logins::ask_again(&nodes, AskFor::Refused).await.inspect_err(|_| self.stop_asking())?;
+            waiting.retain(|node| self.is_waiting(node));
+            if waiting.is_empty() {
+                return Ok(());
+            }
+            if !waiting.iter().filter_map(|node| node.ssh()).all(|target| target.needs_prompt() && target.is_refused())
+            {
+                break;
+            }
+            sleep(PAUSE).await;
         }
-        result
+        self.stop_asking();
+        Ok(())
+    }
+
+    pub(super) fn stop_asking(&self) {
+        self.transports().iter().filter_map(Transport::ssh).for_each(|target| target.options.set_may_ask(false));
     }
 
     /// For a command in a shell: asks whenever a machine waits, for as long as these connections exist.
@@ -56,12 +70,11 @@ impl Connections {
         let connections: Weak<Self> = Arc::downgrade(self);
         tokio::spawn(async move {
             while let Some(connections) = connections.upgrade() {
-                let has_asked = connections.awaits_answer();
-                if has_asked {
+                if connections.awaits_answer() {
                     let _ = connections.ask().await;
                 }
                 drop(connections);
-                sleep(if has_asked { PAUSE } else { POLL }).await;
+                sleep(POLL).await;
             }
         });
     }

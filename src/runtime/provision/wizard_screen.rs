@@ -98,5 +98,9 @@ async fn log_in(
         };
         None
     };
-    ask_while_watching(connections.ask(), || connections.awaits_answer(), watch).await
+    let asked = ask_while_watching(connections.ask(), || connections.awaits_answer(), watch).await;
+    if asked.signal.is_some() {
+        connections.stop_asking();
+    }
+    asked
 }
