@@ -198,7 +198,7 @@ impl App {
             Command::Reboots => self.open_reboots(),
             Command::Rolling => self.open_rolling(),
             Command::LeftOver => self.show_left_over(),
-            Command::LogIn => self.session.context.effects.extend(self.login_effect()),
+            Command::LogIn => self.request_stop(Act::LogIn),
             Command::Redraw => self.session.context.effects.push(Effect::Redraw),
             Command::Suspend => self.suspend(),
             Command::Quit if screen.overlays.is_empty() => self.quit_unless_collecting(),

@@ -116,7 +116,8 @@ fn theme_for(answer: &str) -> Option<Theme> {
 
 /// The keys, the mouse, pastes and resizes.
 pub(super) struct TerminalInput {
-    events: EventStream,
+    /// `None`: nothing reads the terminal. A new stream would wait for the reader of the old one.
+    events: Option<EventStream>,
     filter: AnswerFilter,
     timer: Pin<Box<Sleep>>,
 }
@@ -126,12 +127,12 @@ impl TerminalInput {
     pub(super) fn new(asks_background: bool) -> Self {
         let is_awaited = asks_background && super::terminal::ask_for_background().is_ok();
         let filter = AnswerFilter { is_awaited, ..AnswerFilter::default() };
-        Self { events: EventStream::new(), filter, timer: Box::pin(sleep_until(instant())) }
+        Self { events: None, filter, timer: Box::pin(sleep_until(instant())) }
     }
 
-    /// Leaves the terminal to another reader: a stream reads it only once it is polled.
+    /// Leaves the terminal to another reader, until this is polled again.
     pub(super) fn stop_reading(&mut self) {
-        self.events = EventStream::new();
+        self.events = None;
     }
 
     /// The appearance with the theme for the background, once the terminal has told that.
@@ -146,7 +147,7 @@ impl Stream for TerminalInput {
     fn poll_next(mut self: Pin<&mut Self>, context: &mut Context<'_>) -> Poll<Option<Self::Item>> {
         let Self { events, filter, timer } = &mut *self;
         while filter.passed.is_empty() {
-            match Pin::new(&mut *events).poll_next(context) {
+            match Pin::new(events.get_or_insert_with(EventStream::new)).poll_next(context) {
                 Poll::Ready(Some(Ok(raw))) => {
                     let before = filter.theme;
                     filter.take(raw, instant());
