@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 use super::Context;
 use crate::config::file::Config;
 use crate::input::value::expand_home;
+use crate::secrets::{Exception, Outgoing};
 use crate::transport::private_file;
 
 /// `None`: there is no home directory.
@@ -35,7 +36,10 @@ pub(super) fn append(path: &Path, lines: &str) -> bool {
     }
     let Ok(mut file) = private_file(path) else { return false };
     let Ok(before) = file.metadata() else { return false };
-    let is_written = file.write_all(added.as_bytes()).and_then(|()| file.sync_all()).is_ok();
+    let is_written = file
+        .write_all(Outgoing::whole(added, Exception::Configuration).as_bytes())
+        .and_then(|()| file.sync_all())
+        .is_ok();
     if !is_written {
         // On a full disk, half an entry would make all clusters unreadable.
         let _ = file.set_len(before.len());

@@ -9,7 +9,7 @@ use super::context::SelectedCluster;
 use crate::app::event::Event;
 use crate::config::file::Config;
 use crate::error::UserError;
-use crate::observe::members::MachineSurvey;
+use crate::observe::members::MemberSurvey;
 use crate::runtime::clock::instant;
 use crate::runtime::interrupts::Interrupt;
 use crate::runtime::logins::{self, FailedLogin, FirstLogin, Patience};
@@ -30,7 +30,7 @@ pub(super) enum SudoOffer {
 pub(super) struct JoinedCluster {
     /// In the order of the nodes.
     pub(super) logins: Vec<FirstLogin>,
-    pub(super) surveys: Vec<MachineSurvey>,
+    pub(super) surveys: Vec<MemberSurvey>,
 }
 
 impl SelectedCluster {

@@ -17,7 +17,7 @@ pub(crate) fn argv() -> Argv {
 
 /// The answer of one machine.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(crate) struct MachineSurvey {
+pub(crate) struct MemberSurvey {
     pub(crate) host: String,
     pub(crate) is_root: bool,
     addresses: Vec<IpAddr>,
@@ -57,7 +57,7 @@ fn is_host_name(name: &str) -> bool {
         && name.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '.' | '-' | '_'))
 }
 
-impl MachineSurvey {
+impl MemberSurvey {
     pub(crate) fn read(output: &[u8]) -> Self {
         let output = String::from_utf8_lossy(output);
         let mut survey = Self::default();
@@ -130,7 +130,7 @@ impl ListedMember {
 }
 
 /// The members that the first machine lists, and that are none of these machines. A machine that is not in its own list has none.
-pub(crate) fn missing_members(surveys: &[MachineSurvey]) -> Vec<ListedMember> {
+pub(crate) fn missing_members(surveys: &[MemberSurvey]) -> Vec<ListedMember> {
     let Some(source) = surveys.iter().find(|survey| !survey.members.is_empty()) else { return Vec::new() };
     let is_among = |member: &ListedMember| surveys.iter().any(|own| own.compare(member) != MemberMatch::Other);
     if source.members.iter().all(|member| source.compare(member) == MemberMatch::Other) {
@@ -143,13 +143,13 @@ pub(crate) fn missing_members(surveys: &[MachineSurvey]) -> Vec<ListedMember> {
 mod tests {
     use super::*;
 
-    fn survey(host: &str, address: &str, nodes: &[&str], rings: &str) -> MachineSurvey {
+    fn survey(host: &str, address: &str, nodes: &[&str], rings: &str) -> MemberSurvey {
         let nodes: String = nodes.iter().flat_map(|node| ["node {\n", node, "\n}\n"]).collect();
         let conf: String = nodes.lines().flat_map(|line| ["conf ", line, "\n"]).collect();
-        MachineSurvey::read(format!("host {host}\naddress 127.0.0.1\naddress {address}\n{conf}{rings}").as_bytes())
+        MemberSurvey::read(format!("host {host}\naddress 127.0.0.1\naddress {address}\n{conf}{rings}").as_bytes())
     }
 
-    fn proposed(survey: MachineSurvey) -> Vec<Vec<String>> {
+    fn proposed(survey: MemberSurvey) -> Vec<Vec<String>> {
         missing_members(&[survey]).iter().map(ListedMember::hosts).collect()
     }
 

@@ -12,7 +12,7 @@ use crate::config::NodeAddress;
 use crate::config::file::Config;
 use crate::model::ConnectionErrorKind;
 use crate::observe::connection_error;
-use crate::observe::members::{self, ListedMember, MachineSurvey, MemberMatch, missing_members};
+use crate::observe::members::{self, ListedMember, MemberMatch, MemberSurvey, missing_members};
 use crate::transport::{Lane, LoginFailure, SshTarget, Transport};
 use crate::wire::{Exit, NodeKey, without_domain};
 
@@ -33,22 +33,22 @@ struct FoundMember {
 }
 
 /// Asks the nodes that were reached who they are. sudo is used only where it has been unlocked.
-pub(crate) async fn survey_all(nodes: &[Transport], logins: &[FirstLogin]) -> Vec<MachineSurvey> {
+pub(crate) async fn survey_all(nodes: &[Transport], logins: &[FirstLogin]) -> Vec<MemberSurvey> {
     let reached = nodes.iter().zip(logins).filter(|(_, login)| **login == FirstLogin::Reached);
     join_all(reached.map(|(node, _)| survey(node))).await.into_iter().flatten().collect()
 }
 
-async fn survey(node: &Transport) -> Option<MachineSurvey> {
+async fn survey(node: &Transport) -> Option<MemberSurvey> {
     let connection = node.connect_with_rights(CONNECT_TIMEOUT).await.ok()?;
     let finished = connection.run(&members::argv(), Lane::Command, SURVEY_LIMIT).await;
     node.hand_back(connection);
-    (finished.exit == Exit::Code(0)).then(|| MachineSurvey::read(&finished.stdout))
+    (finished.exit == Exit::Code(0)).then(|| MemberSurvey::read(&finished.stdout))
 }
 
 /// Offers the members that `surveys` lacks, and adds them to the selection. Returns their logins, in their order.
 pub(crate) async fn offer(
     selection: &mut Selection,
-    surveys: &[MachineSurvey],
+    surveys: &[MemberSurvey],
     config: &Config,
 ) -> Result<Vec<FirstLogin>, FailedLogin> {
     let (Some(first), Some(options)) = (selection.nodes.first().cloned(), &selection.ssh) else {

@@ -60,7 +60,7 @@ pub(super) struct LastingLogin<'a> {
     pub(super) prompts: Option<NewHostKeys>,
 }
 
-/// What a login with prompts does about a host key that is not known. A changed one is always refused.
+/// What a login with prompts does about an unknown host key. A changed one is always refused.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub(crate) enum NewHostKeys {
     /// ssh asks the user, unless the user's configuration forbids that.

@@ -59,7 +59,7 @@ enum LoginKind {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum LoginRefusal {
-    /// The host key of the node or of its jump host is not known yet.
+    /// The host key of the node or of its jump host is unknown.
     UnknownHost,
     /// The server takes only keys. One of them may have a passphrase.
     OfKeys,

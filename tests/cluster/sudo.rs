@@ -8,6 +8,7 @@ use hatui_test_harness::terminal::Terminal;
 
 use crate::prompts::{LIMIT, reply};
 
+const USER: &str = "admin";
 pub(super) const PASSWORD: &str = "admin-s3cret\n";
 const OTHER_PASSWORD: &str = "other-s3cret\n";
 const BOTH: &str = "ha-node-1.admin,ha-node-2.admin";
@@ -19,7 +20,7 @@ const SEARCH: &str = r#"for process in /proc/[0-9]*; do
     grep -rlsa -D skip 's3cre[t]' "$@"; true"#;
 
 pub(super) fn sudo_prompt(host: &str) -> String {
-    format!("[sudo] password for admin on {host}:")
+    format!("[sudo] password for {USER} on {host}:")
 }
 
 pub(super) fn assert_password_is_nowhere(lab: &Lab, terminal: &Terminal, nodes: &[&str]) {
@@ -106,7 +107,7 @@ fn wrong_password_costs_one_try(lab: &SudoLab) {
 fn monitor_offers_sudo_and_is_quiet(lab: &SudoLab) {
     lab.set_rules(NODES[0], ALL);
     let mut terminal = lab.start(&["-n", BOTH]);
-    terminal.wait_for("to use sudo as admin, press I", 60);
+    terminal.wait_for(&format!("to use sudo as {USER}, press I"), 60);
     assert_eq!(lab.in_log(NODES[0], "COMMAND="), 0, "sudo has run before the user asked for it");
     terminal.keys("I");
     reply(&mut terminal, &sudo_prompt("ha-node-1.admin"), PASSWORD);

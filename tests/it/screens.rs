@@ -233,7 +233,7 @@ fn header_shows_differing_copies_below_worst_finding() {
 #[test]
 fn missing_rights_are_shown_with_a_fix() {
     let text = screen_text(&painted(&mut denied(), DARK, 80, 24));
-    for expected in ["Pacemaker (cibadmin, crm_mon)", "`hatui sudoers --user USER`", "/etc/sudoers.d/hatui"] {
+    for expected in ["Pacemaker (cibadmin, crm_mon)", "fix: to use sudo, press I"] {
         assert!(text.contains(expected), "{expected} is missing:\n{text}");
     }
     assert!(!text.contains("Signon"), "a tool is quoted:\n{text}");

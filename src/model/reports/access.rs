@@ -12,12 +12,13 @@ pub(crate) fn access_fix(error: &ConnectionError, user: Option<&str>) -> Fix {
         return error.hint.as_str().into();
     }
     let name = user.unwrap_or("USER");
+    let as_user = user.map(|user| format!(" as {user}")).unwrap_or_default();
     let rules = Fix::from(argv!["hatui", "sudoers", "--user", name]);
     match SudoRefusal::of(&error.cause) {
-        None => fix![format!("to use sudo as {name}, "), Remedy::LogIn("add --sudo".to_owned())],
+        None => fix![format!("to use sudo{as_user}, "), Remedy::LogIn("add --sudo".to_owned())],
         Some(SudoRefusal::Password) => {
             let in_shell = format!("run this on a terminal; a script needs the rules of `{rules}`");
-            fix![format!("to type the password of {name}, "), Remedy::LogIn(in_shell)]
+            fix![format!("to type sudo's password{as_user}, "), Remedy::LogIn(in_shell)]
         }
         Some(SudoRefusal::SecondPrompt | SudoRefusal::NoRule) => {
             fix!["log in as root, or save the output of `", rules, " --act` there as /etc/sudoers.d/hatui"]

@@ -47,7 +47,7 @@ pub(super) enum CallFailure {
 
 /// The output of a call so far.
 #[derive(Default)]
-struct Transcript {
+struct SudoOutput {
     stdout: String,
     stderr: String,
     /// The length of `stderr` when the password was sent.
@@ -67,10 +67,10 @@ impl SudoCall {
 
     /// Answers the prompt, and waits for the shell. After a failure the caller drops the streams, which closes sudo's input.
     pub(super) async fn answer(&self, streams: &mut Streams, password: &Password) -> Result<(), CallFailure> {
-        let mut transcript = Transcript::default();
-        match timeout(LIMIT, self.follow(streams, password, &mut transcript)).await {
+        let mut printed = SudoOutput::default();
+        match timeout(LIMIT, self.follow(streams, password, &mut printed)).await {
             Ok(result) => result,
-            Err(_) => Err(transcript.failure(&Exit::TimedOut)),
+            Err(_) => Err(printed.failure(&Exit::TimedOut)),
         }
     }
 
@@ -78,21 +78,21 @@ impl SudoCall {
         &self,
         (output, input): &mut Streams,
         password: &Password,
-        transcript: &mut Transcript,
+        printed: &mut SudoOutput,
     ) -> Result<(), CallFailure> {
         let prompt = format!("hatui%{}", self.token);
         let announcement = format!("{}+\n", self.token);
-        while transcript.stdout.len() + transcript.stderr.len() < MOST_OUTPUT {
+        while printed.stdout.len() + printed.stderr.len() < MOST_OUTPUT {
             match output.recv().await.unwrap_or(Output::Exit(Exit::Lost)) {
-                Output::Stdout(bytes) => transcript.stdout.push_str(&String::from_utf8_lossy(&bytes)),
-                Output::Stderr(bytes) => transcript.stderr.push_str(&String::from_utf8_lossy(&bytes)),
-                Output::Exit(exit) => return Err(transcript.failure(&exit)),
+                Output::Stdout(bytes) => printed.stdout.push_str(&String::from_utf8_lossy(&bytes)),
+                Output::Stderr(bytes) => printed.stderr.push_str(&String::from_utf8_lossy(&bytes)),
+                Output::Exit(exit) => return Err(printed.failure(&exit)),
             }
-            if transcript.stderr.contains(&announcement) {
-                if transcript.stdout.contains(&announcement) {
+            if printed.stderr.contains(&announcement) {
+                if printed.stdout.contains(&announcement) {
                     return Ok(());
                 }
-            } else if let Some((before_prompt, _)) = transcript.after_password().split_once(&prompt) {
+            } else if let Some((before_prompt, _)) = printed.after_password().split_once(&prompt) {
                 // sudo complains of a wrong password in a line of its own, whose text is a setting.
                 let has_complaint = before_prompt.rsplit_once('\n').is_some_and(|(lines, _)| !lines.trim().is_empty());
                 return Err(if has_complaint {
@@ -100,16 +100,16 @@ impl SudoCall {
                 } else {
                     CallFailure::Refused(SudoRefusal::SecondPrompt)
                 });
-            } else if transcript.answered_at.is_none() && transcript.stderr.contains(&prompt) {
-                transcript.answered_at = Some(transcript.stderr.len());
+            } else if printed.answered_at.is_none() && printed.stderr.contains(&prompt) {
+                printed.answered_at = Some(printed.stderr.len());
                 let _ = input.try_send(password.line());
             }
         }
-        Err(transcript.failure(&Exit::TimedOut))
+        Err(printed.failure(&Exit::TimedOut))
     }
 }
 
-impl Transcript {
+impl SudoOutput {
     fn after_password(&self) -> &str {
         self.answered_at.and_then(|at| self.stderr.get(at..)).unwrap_or_default()
     }

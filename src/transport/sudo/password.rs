@@ -23,7 +23,7 @@ pub(crate) struct Password(Arc<SharedPassword>);
 
 struct SharedPassword {
     bytes: Vec<u8>,
-    reach: Mutex<Reach>,
+    reach: Mutex<PasswordReach>,
     /// Held by the one call that tries it.
     trial: Arc<AsyncMutex<()>>,
     last_success: Mutex<Option<Instant>>,
@@ -31,7 +31,7 @@ struct SharedPassword {
 
 /// The nodes that may get a password. It only shrinks.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Reach {
+enum PasswordReach {
     /// A node that had accepted it has refused it. It may have been changed for all.
     Nowhere,
     /// A node has refused it at the first try, and so has another one.
@@ -49,7 +49,7 @@ impl Password {
     pub(crate) fn new(bytes: Vec<u8>) -> Self {
         Self(Arc::new(SharedPassword {
             bytes,
-            reach: Mutex::new(Reach::Everywhere),
+            reach: Mutex::new(PasswordReach::Everywhere),
             trial: Arc::default(),
             last_success: Mutex::new(None),
         }))
@@ -63,13 +63,13 @@ impl Password {
 
     /// Whether it may go to a node that has accepted it before, or to one that has not.
     pub(crate) fn may_go(&self, was_accepted: bool) -> bool {
-        let least = if was_accepted { Reach::WhereAccepted } else { Reach::Everywhere };
+        let least = if was_accepted { PasswordReach::WhereAccepted } else { PasswordReach::Everywhere };
         *self.0.reach.lock().unwrap_or_else(PoisonError::into_inner) >= least
     }
 
     pub(super) fn mark_refused(&self, was_accepted: bool) {
         let mut reach = self.0.reach.lock().unwrap_or_else(PoisonError::into_inner);
-        *reach = (*reach).min(if was_accepted { Reach::Nowhere } else { Reach::WhereAccepted });
+        *reach = (*reach).min(if was_accepted { PasswordReach::Nowhere } else { PasswordReach::WhereAccepted });
     }
 
     pub(super) fn mark_accepted(&self) {
