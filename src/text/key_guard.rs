@@ -17,7 +17,7 @@ const WORD_LETTERS: usize = 2;
 /// So many are more than a quick walk through the tabs.
 const TEXT_LETTERS: usize = 4;
 
-const NOT_A_SHELL: &str = "this is not a shell: text runs nothing; pause, then press a single key";
+const NOT_A_SHELL: &str = "this is not a shell: text runs nothing; pause, then press one key, or Esc";
 const JUST_CHANGED: &str = "this page just changed, nothing was run: check it, then press again";
 const WAITING: &str = "in a moment, unless another key follows";
 

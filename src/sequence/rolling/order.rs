@@ -77,7 +77,7 @@ impl PatchOrder {
         let rest = line.trim().strip_prefix(Self::VERB).filter(|rest| rest.starts_with(' '))?;
         Some(
             split_command(rest)
-                .map_err(|_| "one command expected, with closed quotes".to_owned())
+                .map_err(|_| "one command expected, with closed quotes; for several, use `sh -c '…'`".to_owned())
                 .and_then(Self::of_arguments),
         )
     }
