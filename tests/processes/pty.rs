@@ -231,7 +231,8 @@ fn ctrl_z_suspends_hatui_and_fg_resumes_it() {
         });
     }
     terminal.deliberate_keys("q");
-    terminal.wait("the shell again", LIMIT, |screen| !screen.contains("DEMO") && screen.contains("ready> "));
+    // The earlier prompts show before hatui has ended: only the last line counts.
+    terminal.wait("the shell again", LIMIT, |screen| !screen.contains("DEMO") && screen.trim_end().ends_with("ready>"));
     terminal.keys("stty -g; exit\r");
     assert_eq!(terminal.wait_for_exit(60), 0);
     let printed_settings = settings(&terminal);
