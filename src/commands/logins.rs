@@ -41,7 +41,8 @@ impl SelectedCluster {
         }
         enable_sudo(&self.selection);
         let nodes = self.selection.transports();
-        let asking = async { logins::unlock_sudo(&nodes, &logins::log_in(&nodes, Patience::FirstNode).await?).await };
+        let asking =
+            Box::pin(async { logins::unlock_sudo(&nodes, &logins::log_in(&nodes, Patience::FirstNode).await?).await });
         let end = limit.map(|limit| instant() + limit);
         let is_over = async || {
             sleep(Duration::from_millis(100)).await;

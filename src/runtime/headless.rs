@@ -246,7 +246,7 @@ impl<A: Recipient> HeadlessSession<A> {
         let Prompts { hatui, .. } = self.prompts.take()?;
         match failed {
             Some(FailedLogin { host, failure: LoginFailure::OfSudo(cause) }) => {
-                logins::show(&format!("{host}: {cause}"))
+                logins::show(&format!("{host}: {cause}"));
             }
             // What the user types next is not meant as a password.
             Some(FailedLogin { host, failure }) => {

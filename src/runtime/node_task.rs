@@ -210,7 +210,7 @@ async fn attempt(
     let key = &watched.key;
     let connect = async {
         let _turn = setup.connecting.acquire().await;
-        watched.transport.connect_for_actions(CONNECT_TIMEOUT).await
+        Box::pin(watched.transport.connect_for_actions(CONNECT_TIMEOUT)).await
     };
     let connected = tokio::select! {
         biased;
@@ -218,12 +218,14 @@ async fn attempt(
         connected = connect => connected,
         () = refuse_all(orders) => return Disconnect::Closed,
     };
-    if let Some(user) = watched.ssh().and_then(SshTarget::known_user) {
+    let connected = connected.map_err(|error| login_error(&watched.transport, key.as_str(), &error.0));
+    let is_logged_in = connected.as_ref().err().is_none_or(|error| error.kind == ConnectionErrorKind::Denied);
+    if is_logged_in && let Some(user) = watched.ssh().and_then(SshTarget::known_user) {
         let _ = events.send(Event::LoginUser(key.clone(), Text::from(user))).await;
     }
     let connection = match connected {
         Ok(connection) => Arc::new(connection),
-        Err(error) => return Disconnect::Failed(login_error(&watched.transport, key.as_str(), &error.0)),
+        Err(error) => return Disconnect::Failed(error),
     };
     if watched.ssh().is_some_and(SshTarget::needs_prompt) {
         let _ = events.send(Event::PromptedLogin(key.clone())).await;

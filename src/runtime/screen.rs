@@ -186,7 +186,7 @@ async fn event_loop(session: &mut MonitorSession, console: &mut SharedTerminal<'
     while !changed.quit {
         if let Some(wanted) = changed.logs_in.take() {
             changed.draw = true;
-            pending = session.log_in(&wanted, keys, guard, interrupts).await;
+            pending = Box::pin(session.log_in(&wanted, keys, guard, interrupts)).await;
         }
         let due = last_frame.map_or_else(instant, |last| last + FRAME);
         if changed.draw && !*is_gone && instant() >= due {

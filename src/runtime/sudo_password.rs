@@ -49,8 +49,9 @@ pub(super) async fn ask_for(all: &[Transport], reached: &[Transport]) -> Result<
         is_declined |= tries > 0 && sudo.refusal() == Some(SudoRefusal::SecondPrompt);
     }
 
+    let Some(password) = password else { return Ok(()) };
     for sudo in all.iter().filter_map(Transport::sudo).filter(|sudo| sudo.is_enabled() && !sudo.is_stranger()) {
-        password.iter().for_each(|known| sudo.offer(known));
+        sudo.offer(&password);
     }
     Ok(())
 }

@@ -198,7 +198,9 @@ mod tests {
     fn filtered(reads: &[&str], pause: Duration) -> (String, Option<Theme>) {
         let (mut filter, mut now) = (AnswerFilter { is_awaited: true, ..AnswerFilter::default() }, instant());
         for read in reads {
-            events(read).into_iter().for_each(|raw| filter.take(raw, now));
+            for raw in events(read) {
+                filter.take(raw, now);
+            }
             now += pause;
             if filter.deadline().is_some_and(|deadline| deadline <= now) {
                 filter.release();

@@ -265,12 +265,11 @@ impl Connection {
     async fn collect(&self, argv: &Argv, lane: Lane, limit: Duration, abandoned: IfAbandoned) -> Finished {
         let mut finished = Finished { exit: Exit::TimedOut, stdout: Vec::new(), stderr: Vec::new() };
         let wait = limit.min(LANE_TIMEOUT);
-        let admission = match self.reserved.as_ref().filter(|_| lane == Lane::Action) {
-            Some(reserved) => Ok(Admission::Reserved(reserved, wait)),
-            None => {
-                let permit = self.lanes.enter(lane, wait, self.close_signal.clone()).await;
-                permit.map(|permit| Admission::Permit(lane, permit))
-            }
+        let admission = if let Some(reserved) = self.reserved.as_ref().filter(|_| lane == Lane::Action) {
+            Ok(Admission::Reserved(reserved, wait))
+        } else {
+            let permit = self.lanes.enter(lane, wait, self.close_signal.clone()).await;
+            permit.map(|permit| Admission::Permit(lane, permit))
         };
         let work = async {
             let started = match admission {

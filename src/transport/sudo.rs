@@ -214,9 +214,9 @@ impl NodeSudo {
     }
 
     /// Notes the end of a call. Returns why its command was not started.
-    fn note_failure(&self, failure: CallFailure, password: &Password) -> String {
+    fn note_failure(&self, failure: &CallFailure, password: &Password) -> String {
         let mut facts = self.facts();
-        let complaint = match &failure {
+        let complaint = match failure {
             CallFailure::Interrupted(why) => return why.clone(),
             // A node that shuts down ends a call in many ways.
             CallFailure::Unclear(why) if facts.is_accepted => return why.clone(),
@@ -227,7 +227,7 @@ impl NodeSudo {
         match failure {
             // A node that boots can lack its directory service. The user decides when it is tried again.
             CallFailure::Refused(_) if facts.is_accepted => (facts.password, facts.is_stranger) = (None, true),
-            CallFailure::Refused(refusal) => facts.need = SudoNeed::Unusable(refusal),
+            CallFailure::Refused(refusal) => facts.need = SudoNeed::Unusable(*refusal),
             _ => {}
         }
         if !matches!(failure, CallFailure::Refused(SudoRefusal::NoRule | SudoRefusal::Terminal)) {
@@ -248,7 +248,7 @@ impl SudoTurn {
     pub(super) async fn answer(self, mut streams: Streams) -> Result<Streams, Exit> {
         let task = tokio::spawn(async move {
             if let Err(failure) = self.call.answer(&mut streams, &self.password).await {
-                return Err(self.sudo.note_failure(failure, &self.password));
+                return Err(self.sudo.note_failure(&failure, &self.password));
             }
             self.sudo.facts().is_accepted = true;
             self.password.mark_accepted();
@@ -306,7 +306,7 @@ mod tests {
     fn password_that_a_new_node_refuses_stays_only_where_it_was_accepted() {
         let password = Password::new(b"secret".to_vec());
         let [first, second, third] = [true, false, false].map(|is_accepted| node_with(&password, is_accepted));
-        second.note_failure(CallFailure::WrongPassword, &password);
+        second.note_failure(&CallFailure::WrongPassword, &password);
         let needed = Some(SudoRefusal::Password);
         assert_eq!([first.refusal(), second.refusal(), third.refusal()], [None, needed, needed]);
         assert!(first.proven_password().is_none());
@@ -319,7 +319,7 @@ mod tests {
         let turn = first.turn().await.unwrap();
         let refuse = async {
             tokio::time::sleep(Duration::from_secs(2)).await;
-            first.note_failure(CallFailure::WrongPassword, &password);
+            first.note_failure(&CallFailure::WrongPassword, &password);
             drop(turn);
         };
         assert!(tokio::join!(second.turn(), refuse).0.is_err());
@@ -329,9 +329,9 @@ mod tests {
     fn password_that_was_changed_goes_nowhere() {
         let password = Password::new(b"secret".to_vec());
         let [first, second] = [true, true].map(|is_accepted| node_with(&password, is_accepted));
-        first.note_failure(CallFailure::Unclear("killed".to_owned()), &password);
+        first.note_failure(&CallFailure::Unclear("killed".to_owned()), &password);
         assert_eq!([first.refusal(), second.refusal()], [None, None]);
-        first.note_failure(CallFailure::WrongPassword, &password);
+        first.note_failure(&CallFailure::WrongPassword, &password);
         assert_eq!([first.refusal(), second.refusal()], [Some(SudoRefusal::Password); 2]);
         assert!(!format!("{first:?}").contains("115, 101"), "the bytes of the password");
     }

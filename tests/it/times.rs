@@ -64,7 +64,7 @@ async fn power_cut_downtime_range_is_narrow_and_contains_actual() {
 async fn an_outage_has_the_same_phases_in_a_later_session() {
     let page = |app: &App| {
         let page = hatui::app::pages::page(app, &Overlay::Times { scroll: 0 }, 120).unwrap();
-        page.lines.iter().map(|line| line.text()).filter(|line| line.contains(['█', '▓'])).collect::<Vec<_>>()
+        page.lines.iter().map(hatui::app::Line::text).filter(|line| line.contains(['█', '▓'])).collect::<Vec<_>>()
     };
     let folder = Folder(TempFolder::new("times"));
     let mut session = Session::start("two-nodes").await;

@@ -14,6 +14,7 @@ use super::access::{Access, Purpose};
 use super::known_hosts::KnownHosts;
 use super::local_host::secret_sums;
 use super::new_keys;
+use super::prompts::until_answered;
 use crate::app::App;
 use crate::config::NodeAddress;
 use crate::error::UserError;
@@ -367,7 +368,7 @@ impl Connections {
         let connection = loop {
             match transport.connect_with_rights(CONNECT_TIMEOUT).await {
                 Ok(connection) => break connection,
-                Err(_) if self.until_answered(transport).await => {}
+                Err(_) if until_answered(transport).await => {}
                 Err(error) => return Err(login_error(transport, "localhost", &error.0)),
             }
         };

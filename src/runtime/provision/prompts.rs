@@ -18,36 +18,36 @@ const PAUSE: Duration = Duration::from_secs(5);
 /// How often such a machine is asked.
 const ROUNDS: usize = 12;
 
+fn is_waiting(node: &Transport) -> bool {
+    let Some(target) = node.ssh().filter(|target| target.options.may_ask()) else { return false };
+    // A machine that boots can refuse a key for a moment.
+    if target.takes_key() { AskFor::Awaited } else { AskFor::Refused }.includes(node)
+}
+
+/// Waits until the user has answered for this machine; `false`: it waits for no answer.
+pub(super) async fn until_answered(node: &Transport) -> bool {
+    if !is_waiting(node) {
+        return false;
+    }
+    while is_waiting(node) {
+        sleep(POLL).await;
+    }
+    true
+}
+
 impl Connections {
     /// Whether a machine waits for an answer that the user can give.
     pub(super) fn awaits_answer(&self) -> bool {
-        self.transports().iter().any(|node| self.is_waiting(node))
-    }
-
-    fn is_waiting(&self, node: &Transport) -> bool {
-        let Some(target) = node.ssh().filter(|target| target.options.may_ask()) else { return false };
-        // A machine that boots can refuse a key for a moment.
-        if target.takes_key() { AskFor::Awaited } else { AskFor::Refused }.includes(node)
-    }
-
-    /// Waits until the user has answered for this machine; `false`: it waits for no answer.
-    pub(super) async fn until_answered(&self, node: &Transport) -> bool {
-        if !self.is_waiting(node) {
-            return false;
-        }
-        while self.is_waiting(node) {
-            sleep(POLL).await;
-        }
-        true
+        self.transports().iter().any(is_waiting)
     }
 
     /// Asks on the terminal. If a login is still refused afterwards, nothing asks again.
     pub(super) async fn ask(&self) -> Result<(), FailedLogin> {
         let nodes = self.transports();
-        let mut waiting: Vec<&Transport> = nodes.iter().filter(|node| self.is_waiting(node)).collect();
+        let mut waiting: Vec<&Transport> = nodes.iter().filter(|node| is_waiting(node)).collect();
         for _ in 0..ROUNDS {
             logins::ask_again(&nodes, AskFor::Refused).await.inspect_err(|_| self.stop_asking())?;
-            waiting.retain(|node| self.is_waiting(node));
+            waiting.retain(|node| is_waiting(node));
             if waiting.is_empty() {
                 return Ok(());
             }

@@ -65,7 +65,7 @@ pub async fn run(session: Session) -> io::Result<()> {
     tokio::spawn(forward(seen, sender, |event| Some(WorkingEvent::from(event))));
 
     let background = Background::new(None);
-    run_session(MonitorSession {
+    Box::pin(run_session(MonitorSession {
         app,
         pool,
         events,
@@ -77,7 +77,7 @@ pub async fn run(session: Session) -> io::Result<()> {
         state,
         background,
         recorder: None,
-    })
+    }))
     .await
     .map(drop)
 }
