@@ -74,12 +74,12 @@ pub(crate) async fn ask(session: &mut Session, key: char) -> String {
             break;
         }
     }
-    look(session).await;
+    pause_to_read(session).await;
     text(session)
 }
 
 /// Takes the second that a person needs for a new box.
-async fn look(session: &mut Session) {
+async fn pause_to_read(session: &mut Session) {
     let end = session.app.now() + Duration::from_secs(1);
     session.until("the end of a look", Duration::from_secs(5), |app| app.now() >= end).await;
 }
@@ -286,7 +286,7 @@ async fn node_that_a_killed_drill_has_left_off_is_offered_at_the_next_start() {
         offer.contains("power ha-node-1 on") && offer.contains("from: drill: cut the power of ha-node-1"),
         "{offer}"
     );
-    look(&mut session).await;
+    pause_to_read(&mut session).await;
     session.press(&[Key::Enter]);
     session.run_action("the power").await;
     session.until("an empty journal", Duration::from_mins(6), |app| app.journal_entries().is_empty()).await;

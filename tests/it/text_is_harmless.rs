@@ -89,10 +89,10 @@ async fn type_text(session: &mut Session, text: &[Keystroke]) {
 /// Types quickly, and then looks at the screen.
 async fn type_and_look(session: &mut Session, text: &str) {
     type_text(session, &evenly(text, 100)).await;
-    look(session).await;
+    pause_to_read(session).await;
 }
 
-async fn look(session: &mut Session) {
+async fn pause_to_read(session: &mut Session) {
     wait(session, LOOK).await;
     wait(session, MOMENT).await;
 }
@@ -178,7 +178,7 @@ async fn texts_stop_no_rolling_run() {
         let session = &mut demo().await;
         type_and_look(session, ":cluster rolling -- true\n").await;
         session.until("the preview", LIMIT, |app| patching::page(app).contains("confirms all steps")).await;
-        look(session).await;
+        pause_to_read(session).await;
         type_text(session, &evenly("y", 700)).await;
         assert!(session.app.is_patching());
 
@@ -228,7 +228,7 @@ async fn texts_cause_no_fault_on_the_stage_of_a_drill() {
         }
         go(session, "S!k").await;
         drill::until_shown(session, "y do it").await;
-        look(session).await;
+        pause_to_read(session).await;
         type_and_look(session, "y").await;
         assert!(session.app.is_drilling(), "{}", drill::text(session));
     }
@@ -240,7 +240,7 @@ async fn texts_stop_no_drill() {
     let session = &mut demo().await;
     type_and_look(session, ":drill --only move\n").await;
     drill::until_shown(session, "to confirm").await;
-    look(session).await;
+    pause_to_read(session).await;
     type_text(session, &evenly("test\n", 100)).await;
     wait(session, MOMENT).await;
     assert!(session.app.is_drilling(), "{}", drill::text(session));
@@ -292,7 +292,7 @@ async fn a_preview_must_be_seen_and_must_stay() {
 
     session.handle(Event::Key(Key::Char('y')));
     session.handle(Event::Failed("a box covers the preview".into()));
-    look(session).await;
+    pause_to_read(session).await;
     assert_eq!(session.changes, 0);
 }
 

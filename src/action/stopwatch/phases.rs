@@ -38,17 +38,17 @@ impl OutageTimeline {
     pub(crate) fn stored_phases(&self, end: Option<Stamp>) -> Vec<(String, u64)> {
         let mut seen = BTreeSet::new();
         let first = self.marks.iter().filter(|mark| seen.insert(mark.phase));
-        let mut words: Vec<_> = first.map(|mark| (mark.phase.word(), mark.at)).collect();
+        let mut phases: Vec<_> = first.map(|mark| (mark.phase.word(), mark.at)).collect();
         if let Some(end) = end {
             let hints = PhaseHints::of(self.down.values());
             let last_stop = self.marks.iter().rfind(|mark| mark.phase == OutagePhase::Stopped && mark.at < end);
-            words.extend(last_stop.map(|mark| (mark.phase.word(), mark.at)).filter(|stop| !words.contains(stop)));
-            words.extend(hints.noticed.map(|at| (NOTICED, at.min(end))));
-            words.push((BACK, end));
-            words.extend(hints.is_in_place.then_some((SAME_NODE, end)));
-            words.sort_by_key(|(_, at)| *at);
+            phases.extend(last_stop.map(|mark| (mark.phase.word(), mark.at)).filter(|stop| !phases.contains(stop)));
+            phases.extend(hints.noticed.map(|at| (NOTICED, at.min(end))));
+            phases.push((BACK, end));
+            phases.extend(hints.is_in_place.then_some((SAME_NODE, end)));
+            phases.sort_by_key(|(_, at)| *at);
         }
-        words.into_iter().map(|(word, at)| (word.to_owned(), millis(at.since(self.began)))).collect()
+        phases.into_iter().map(|(word, at)| (word.to_owned(), millis(at.since(self.began)))).collect()
     }
 }
 
