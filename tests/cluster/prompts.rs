@@ -181,7 +181,7 @@ fn shared_connection(lab: &Lab) {
     wait_until("a refused session", || sessions.iter_mut().any(|own| own.try_wait().unwrap().is_some()));
     assert!(lab.run(&["exec", NODES[0], "ps", "-eo", "args"]).contains("hatui-action"));
     let (code, text) = lab.run_hatui_with_config(&config, &["status", "-n", node]);
-    assert!(code == 3 && text.contains("too few free sessions"), "exit {code}\n{text}");
+    assert!(code == 3 && text.contains("no free ssh session"), "exit {code}\n{text}");
     let mut operator = Operator { terminal, state: lab.home().into() };
     operator.terminal.keys(":node standby ha-node-2\r");
     operator.confirm();
