@@ -17,6 +17,9 @@ pub const VERDICT_TIMEOUT: Duration = Duration::from_mins(1);
 /// The notice while a confirmation waits for further keys.
 const WAITING: &str = "unless another key follows";
 
+/// The notice that a preview needs a second confirmation.
+const TEXT_TYPED: &str = "text was typed here";
+
 thread_local! {
     static FOLDERS: Cell<u32> = const { Cell::new(0) };
 }
@@ -151,9 +154,14 @@ impl Operator {
                 self.press("\t", "\"Run it\" selected, or another page", |screen| !screen.contains(cancel));
             }
             self.terminal.pause();
-            if self.terminal.screen().contains(choice) {
+            let screen = self.terminal.screen();
+            if screen.contains(choice) {
                 pressed += 1;
-                self.press("\r", "the effect of Enter", |screen| !screen.contains(choice) || screen.contains(changed));
+                // A busy hatui reads the keys that led here together, takes them for a text, and then wants `y`.
+                let wants_letter = screen.contains(TEXT_TYPED);
+                self.press(if wants_letter { "y" } else { "\r" }, "the effect of the confirmation", |screen| {
+                    !screen.contains(choice) || screen.contains(changed) || !wants_letter && screen.contains(TEXT_TYPED)
+                });
             }
         }
     }

@@ -8,8 +8,8 @@ use std::time::{Duration, Instant};
 
 use portable_pty::{Child, CommandBuilder, MasterPty, PtySize, native_pty_system};
 
-/// Longer than the moment that hatui wants before a key that confirms, cancels or quits.
-const PAUSE: Duration = Duration::from_millis(700);
+/// Longer than the moment that hatui wants before a key that confirms, cancels or quits, also if it has read the last key late.
+const PAUSE: Duration = Duration::from_millis(1100);
 
 /// A program on a terminal. Dropping it ends the program.
 pub struct Terminal {
