@@ -12,7 +12,8 @@ pub(super) fn node_lost(lab: &Lab) {
     let node = before.active_node("store").to_owned();
     let mut operator = Operator::on(lab);
     operator.terminal.keys("W");
-    operator.terminal.wait("the complete matrix", Duration::from_mins(1), |screen| {
+    // Its 20 simulations give way to all other work on the host, which includes the other labs.
+    operator.terminal.wait("the complete matrix", Duration::from_mins(10), |screen| {
         screen.contains(" cases: ") && screen.contains("· source: ha-node-")
     });
     let screen = operator.terminal.screen();

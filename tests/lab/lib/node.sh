@@ -44,7 +44,7 @@ all_nodes_off() {
 }
 gone() { ! pid_lives "$1"; }
 booted() { [ -s "$RUN/$1.booted" ] && pid_lives "$1"; }
-wait_booted() { wait_for 20 "$1 to have booted (see $LAB_DIR/log/$1/boot.log)" booted "$1"; }
+wait_booted() { wait_for 60 "$1 to have booted (see $LAB_DIR/log/$1/boot.log)" booted "$1"; }
 node_pid() { pid_of "$1" || die "$1 is off"; }
 
 # in_node NODE COMMAND...: as root in all the node's namespaces, with a clean environment. For become see in_switch_net.
