@@ -14,10 +14,9 @@ use crate::runtime::clock::instant;
 use crate::runtime::interrupts::Interrupt;
 use crate::runtime::logins::{self, FailedLogin, FirstLogin, Patience};
 use crate::runtime::members;
-use crate::runtime::prompt::{self, NoAnswer};
 use crate::runtime::select::Selection;
 use crate::session::ClusterKind;
-use crate::transport::{LoginFailure, SudoScope};
+use crate::transport::SudoScope;
 
 /// Whether a user who has not asked for sudo is offered it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -123,11 +122,6 @@ pub(super) async fn join_cluster(
 
 async fn accepts_sudo(selection: &Selection) -> Result<bool, FailedLogin> {
     logins::show("This login is not root, and the tools of Corosync and DRBD need root.");
-    match prompt::confirm("Use sudo?", true).await {
-        Err(NoAnswer::Cancelled) => {
-            let host = selection.nodes.first().map(|node| node.key.to_string()).unwrap_or_default();
-            Err(FailedLogin { host, failure: LoginFailure::Cancelled })
-        }
-        answer => Ok(answer == Ok(true)),
-    }
+    let host = selection.nodes.first().map(|node| node.key.to_string()).unwrap_or_default();
+    logins::confirm("Use sudo?", &host).await
 }

@@ -278,3 +278,13 @@ pub(crate) fn show(line: &str) {
 fn group_of_ssh() -> Option<Pid> {
     ProcessGroups::read().filter(|groups| groups.own != groups.foreground).map(|groups| groups.foreground)
 }
+
+/// Asks a question whose default is yes. Ctrl-C cancels the login to `host`.
+pub(crate) async fn confirm(question: &str, host: &str) -> Result<bool, FailedLogin> {
+    match super::prompt::confirm(question, true).await {
+        Err(super::prompt::NoAnswer::Cancelled) => {
+            Err(FailedLogin { host: host.to_owned(), failure: LoginFailure::Cancelled })
+        }
+        answer => Ok(answer == Ok(true)),
+    }
+}

@@ -6,14 +6,13 @@ use futures_util::future::join_all;
 
 use super::logins::{self, FailedLogin, FirstLogin, Patience, show};
 use super::node_task::{CONNECT_TIMEOUT, MonitoredNode};
-use super::prompt::{self, NoAnswer};
 use super::select::Selection;
 use crate::config::NodeAddress;
 use crate::config::file::Config;
 use crate::model::ConnectionErrorKind;
 use crate::observe::connection_error;
 use crate::observe::members::{self, ListedMember, MemberMatch, MemberSurvey, missing_members};
-use crate::transport::{Lane, LoginFailure, SshTarget, Transport};
+use crate::transport::{Lane, SshTarget, Transport};
 use crate::wire::{Exit, NodeKey, without_domain};
 
 const SURVEY_LIMIT: Duration = Duration::from_secs(10);
@@ -66,6 +65,10 @@ pub(crate) async fn offer(
     let user = first.transport.user().await;
     let mut candidates = Vec::new();
     for member in missing_members(surveys) {
+        // A node that was given but is down cannot tell which member it is.
+        if selection.nodes.iter().any(|node| member.hosts().iter().any(|host| host == node.transport.host())) {
+            continue;
+        }
         let mut targets = Vec::new();
         for host in member.hosts() {
             let target = SshTarget { host, ..template.clone() };
@@ -73,10 +76,7 @@ pub(crate) async fn offer(
             let is_same_user = user.is_none() || target.settings().await.get("user") == user.as_deref();
             targets.push(if is_same_user { target } else { SshTarget { user: user.clone(), ..target } });
         }
-        // A node that was given but is down cannot tell which member it is.
-        if !selection.nodes.iter().any(|node| member.hosts().iter().any(|host| host == node.transport.host())) {
-            candidates.push(Candidate { member, targets, fallback: None });
-        }
+        candidates.push(Candidate { member, targets, fallback: None });
     }
     if candidates.is_empty() {
         return Ok(Vec::new());
@@ -87,12 +87,8 @@ pub(crate) async fn offer(
         show(&format!("  {}", describe(candidate).await));
     }
     let question = if candidates.len() == 1 { "Connect to it too?" } else { "Connect to them too?" };
-    match prompt::confirm(question, true).await {
-        Ok(true) => {}
-        Ok(false) | Err(NoAnswer::Ended) => return Ok(Vec::new()),
-        Err(NoAnswer::Cancelled) => {
-            return Err(FailedLogin { host: "the other nodes".to_owned(), failure: LoginFailure::Cancelled });
-        }
+    if !logins::confirm(question, "the other nodes").await? {
+        return Ok(Vec::new());
     }
 
     let mut found = Vec::new();
@@ -146,7 +142,7 @@ async fn try_next_ways(open: &mut Vec<Candidate>, found: &mut Vec<FoundMember>) 
     let logins = match logins::log_in(&nodes, Patience::AllNodes).await {
         Ok(logins) => logins,
         Err(failed) => {
-            nodes.iter().filter_map(Transport::sudo).for_each(|sudo| sudo.mark_stranger());
+            nodes.iter().filter_map(Transport::sudo).for_each(|sudo| sudo.require_own_password());
             found.extend(targets.into_iter().map(|target| FoundMember { target, login: FirstLogin::Slow }));
             return Err(failed);
         }
@@ -158,7 +154,7 @@ async fn try_next_ways(open: &mut Vec<Candidate>, found: &mut Vec<FoundMember>) 
         let machine = if login == FirstLogin::Reached { survey(&node).await } else { None };
         let result = machine.as_ref().map(|machine| machine.compare(&candidate.member));
         if result != Some(MemberMatch::Proved) {
-            node.sudo().inspect(|sudo| sudo.mark_stranger());
+            node.sudo().inspect(|sudo| sudo.require_own_password());
         }
         let host = machine.map(|machine| machine.host).unwrap_or_default();
         match result {

@@ -115,7 +115,7 @@ impl NodePool {
         };
         let options = self.tasks.values().next().map(|node_task| node_task.node.options).unwrap_or_default();
         if let Some(sudo) = transport.sudo() {
-            sudo.mark_stranger();
+            sudo.require_own_password();
             if self.transports().iter().filter_map(Transport::sudo).any(|other| other.is_enabled()) {
                 sudo.enable(SudoScope::Tools);
             }

@@ -22,7 +22,7 @@ pub(super) async fn ask_for(all: &[Transport], reached: &[Transport]) -> Result<
     let mut hidden = None;
     for node in reached {
         let Some(sudo) = node.sudo() else { continue };
-        if let Some(known) = password.as_ref().filter(|_| needs_password(&sudo) && !sudo.is_stranger()) {
+        if let Some(known) = password.as_ref().filter(|_| needs_password(&sudo) && !sudo.needs_own_password()) {
             sudo.offer(known);
             try_sudo(node).await;
         }
@@ -50,7 +50,7 @@ pub(super) async fn ask_for(all: &[Transport], reached: &[Transport]) -> Result<
     }
 
     let Some(password) = password else { return Ok(()) };
-    for sudo in all.iter().filter_map(Transport::sudo).filter(|sudo| sudo.is_enabled() && !sudo.is_stranger()) {
+    for sudo in all.iter().filter_map(Transport::sudo).filter(|sudo| sudo.is_enabled() && !sudo.needs_own_password()) {
         sudo.offer(&password);
     }
     Ok(())

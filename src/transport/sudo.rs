@@ -53,8 +53,8 @@ struct SudoFacts {
     is_accepted: bool,
     /// Whether it was enabled once.
     was_asked_for: bool,
-    /// Whether it gets only a password that was typed for it: only a node's word says that this machine is a member.
-    is_stranger: bool,
+    /// Whether it gets only a password that was typed for it: it is not proved to be a member, or its password has changed.
+    needs_own_password: bool,
     /// Why the last password was given up.
     complaint: Option<String>,
 }
@@ -110,7 +110,8 @@ impl NodeSudo {
     /// Goes back to the rights of the login.
     pub(crate) fn disable(&self) {
         let mut facts = self.facts();
-        *facts = SudoFacts { is_stranger: facts.is_stranger, was_asked_for: true, ..SudoFacts::default() };
+        *facts =
+            SudoFacts { needs_own_password: facts.needs_own_password, was_asked_for: true, ..SudoFacts::default() };
         self.renew();
     }
 
@@ -147,12 +148,12 @@ impl NodeSudo {
     }
 
     /// From now on, this node gets only a password that the user has typed for it.
-    pub(crate) fn mark_stranger(&self) {
-        self.facts().is_stranger = true;
+    pub(crate) fn require_own_password(&self) {
+        self.facts().needs_own_password = true;
     }
 
-    pub(crate) fn is_stranger(&self) -> bool {
-        self.facts().is_stranger
+    pub(crate) fn needs_own_password(&self) -> bool {
+        self.facts().needs_own_password
     }
 
     /// The password that this node has accepted, if it may go to further nodes.
@@ -226,7 +227,7 @@ impl NodeSudo {
         };
         match failure {
             // A node that boots can lack its directory service. The user decides when it is tried again.
-            CallFailure::Refused(_) if facts.is_accepted => (facts.password, facts.is_stranger) = (None, true),
+            CallFailure::Refused(_) if facts.is_accepted => (facts.password, facts.needs_own_password) = (None, true),
             CallFailure::Refused(refusal) => facts.need = SudoNeed::Unusable(*refusal),
             _ => {}
         }

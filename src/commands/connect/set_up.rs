@@ -55,7 +55,7 @@ pub(super) async fn set_up(
     for (node, login) in selection.nodes.iter().zip(&logins) {
         if report(node, login) {
             entry.nodes.push(address_of(node));
-            if node.transport.sudo().is_some_and(|sudo| sudo.is_stranger()) {
+            if node.transport.sudo().is_some_and(|sudo| sudo.needs_own_password()) {
                 entry.strangers.push(node.key.to_string());
             }
             entry.uses_sudo |= node.transport.sudo().is_some_and(|sudo| sudo.is_enabled());
