@@ -19,6 +19,8 @@ pub(crate) struct Format {
 pub(crate) const CONFIGURATION: Format = Format { version: 1 };
 /// `cluster.toml`.
 pub(crate) const CLUSTER_FILE: Format = Format { version: 1 };
+/// The answers for `hatui provision complete`.
+pub(crate) const ANSWERS_FILE: Format = Format { version: 1 };
 /// `/etc/hatui` on a node; the version is in `cluster.json`.
 pub(crate) const NODE_RECORD: Format = Format { version: 1 };
 /// hatui's metadata of a libvirt machine.

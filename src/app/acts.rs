@@ -29,6 +29,7 @@ pub(super) enum Act {
     /// The fault of the demo that has this key.
     Inject(char),
     SwitchCluster,
+    OpenCompletion,
     /// The rest of a text would go to the prompt as a password, and sudo reports a user without the right.
     LogIn,
     Quit,
@@ -183,6 +184,7 @@ impl App {
             Act::SkipNode => self.skip_node(),
             Act::Inject(key) => self.inject(key),
             Act::SwitchCluster => self.switch_cluster(),
+            Act::OpenCompletion => self.open_completion(),
             Act::LogIn => self.session.context.effects.extend(self.login_effect()),
             Act::Quit => self.request_quit(),
         }

@@ -15,8 +15,17 @@ pub(super) struct ClusterList {
     pub(super) read: Vec<ClusterSummary>,
     /// By name, because the rows move while they are read.
     pub(super) selected: Option<String>,
-    /// The cluster to open after this session.
-    next: Option<String>,
+    next: Option<NextScreen>,
+    /// Whether the caller of this session can open the wizard.
+    can_complete: bool,
+}
+
+/// What opens after a session.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum NextScreen {
+    Cluster(String),
+    /// The wizard of `hatui provision complete`.
+    Completion,
 }
 
 impl ClusterList {
@@ -38,9 +47,13 @@ impl App {
         self.clusters.names = names.to_vec();
     }
 
-    /// The cluster that the user has switched to.
-    pub(crate) fn next_cluster(&self) -> Option<&str> {
-        self.clusters.next.as_deref()
+    pub(crate) fn allow_completion(&mut self) {
+        self.clusters.can_complete = true;
+    }
+
+    /// What the user has switched to.
+    pub(crate) fn next_screen(&self) -> Option<&NextScreen> {
+        self.clusters.next.as_ref()
     }
 
     pub(super) fn open_clusters(&mut self) {
@@ -81,11 +94,34 @@ impl App {
 
     pub(super) fn switch_cluster(&mut self) {
         let Some(name) = self.clusters.selected.clone() else { return };
-        let standby =
-            self.rolling.as_ref().and_then(|rolling| rolling.in_standby(self.session.context.situation())).cloned();
         if self.session.context.title.as_deref() == Some(name.as_str()) {
             self.screen.overlays.pop();
-        } else if self.session.actions.is_running() {
+        } else if self.clusters.read.iter().any(|summary| summary.name == name && summary.at.is_none()) {
+            self.session.context.notify("not switched: correct this entry in clusters.toml");
+        } else {
+            self.leave_for(NextScreen::Cluster(name));
+        }
+    }
+
+    pub(super) fn open_completion(&mut self) {
+        if self.is_read_only() {
+            self.session.context.notify("refused: this monitor is read-only");
+        } else if self.is_simulated() {
+            self.session.context.notify("the demo has a cluster of its own for that: hatui demo complete");
+        } else if !self.clusters.can_complete {
+            self.session.context.notify("run it in a shell: hatui provision complete");
+        } else if !self.collected_edits().is_empty() {
+            self.session.context.notify("apply or drop the collected changes first");
+        } else {
+            self.leave_for(NextScreen::Completion);
+        }
+    }
+
+    /// Ends this session, unless something is running.
+    fn leave_for(&mut self, next: NextScreen) {
+        let standby =
+            self.rolling.as_ref().and_then(|rolling| rolling.in_standby(self.session.context.situation())).cloned();
+        if self.session.actions.is_running() {
             self.session.context.notify("not switched: action still running (press a)");
         } else if self.is_patching() {
             self.session.context.notify("not switched: rolling maintenance still running (press R)");
@@ -95,10 +131,8 @@ impl App {
             self.session
                 .context
                 .notify(format!("not switched: {node} is in standby for rolling maintenance (press R)"));
-        } else if self.clusters.read.iter().any(|summary| summary.name == name && summary.at.is_none()) {
-            self.session.context.notify("not switched: correct this entry in clusters.toml");
         } else {
-            self.clusters.next = Some(name);
+            self.clusters.next = Some(next);
             self.session.context.quit();
         }
     }

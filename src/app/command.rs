@@ -316,7 +316,7 @@ pub(super) fn remedy_key(remedy: &Remedy) -> Option<String> {
         Remedy::Fence(_) | Remedy::ConfirmOff(_) => Command::Fence,
         Remedy::StartCluster | Remedy::Survive | Remedy::SurviveOn(_) => Command::Stack,
         Remedy::Resolve(_) => Command::Compare,
-        Remedy::Edit(_) => Command::Edit,
+        Remedy::Edit(_) | Remedy::Complete => Command::Edit,
         Remedy::Why(_) => Command::Why,
         Remedy::Logs(_) => Command::Logs,
         Remedy::WhatIfLost(_) => Command::Matrix,

@@ -56,6 +56,7 @@ pub(crate) mod tabs;
 mod update;
 
 pub use actions::StatusLine;
+pub(crate) use clusters::NextScreen;
 pub(crate) use configure::{ConfigView, DETAIL_OPTIONS, shown_by};
 pub use event::FaultOffer;
 pub(crate) use history::{HistoryState, PanelPlace, PanelView};

@@ -31,6 +31,8 @@ pub struct Completion {
 /// The largest number of suggestions for an unknown command.
 const MAX_SUGGESTIONS: usize = 3;
 
+const COMPLETE: &str = "provision complete";
+
 /// Another name of a command.
 #[derive(Clone, Copy)]
 struct Alias {
@@ -109,6 +111,9 @@ fn candidates(app: &App, typed: &str) -> Vec<Completion> {
     }
     if typed.starts_with("drill") && !app.is_read_only() {
         offers.extend(DrillFault::ALL.map(|fault| offer(format!("drill --only {}", fault.word()), fault.label())));
+    }
+    if typed.starts_with("prov") && !app.is_read_only() {
+        offers.push(offer(COMPLETE.to_owned(), "add what a cluster that was made by hand lacks"));
     }
     if typed.starts_with(PatchOrder::VERB) {
         offers.push(offer(typed.to_owned(), "the program to run follows --"));
@@ -221,6 +226,7 @@ impl App {
             Some(Command::Undo) if self.drop_last_collected() => return,
             // Typed, it means the same as on the command line.
             Some(Command::Undo) => {}
+            _ if input == COMPLETE => return self.request_stop(super::acts::Act::OpenCompletion),
             _ if undo_list::asks_for_list(input) => return self.open_changes(),
             Some(command) if let Some(filter) = alias_of(input).and_then(|alias| alias.filter) => {
                 self.run(command);

@@ -2,7 +2,7 @@
 
 use std::path::PathBuf;
 
-use clap::Subcommand;
+use clap::{Args, Subcommand};
 
 use super::{ClusterFile, UsedDisks};
 
@@ -23,6 +23,12 @@ pub enum Provision {
         #[arg(default_value = "cluster.toml", value_name = "FILE")]
         file: PathBuf,
     },
+    /// Add what a cluster that was made by hand lacks: fencing, quorum for two, a key for Corosync, DRBD under Pacemaker.
+    ///
+    /// Name a node with --node, or the cluster with --cluster. Without the options below, it opens the wizard.
+    ///
+    /// Exit code: 0 done or nothing to do, 1 the dry run has steps, 2 refused, failed or cancelled, 3 a machine cannot be read, 64 not confirmed.
+    Complete(CompleteArgs),
     /// Print what is wrong and what `apply` would do, and change nothing.
     ///
     /// Exit code: 0 nothing to do, 1 steps, drift or a critical finding, 2 refused, 3 a machine cannot be read, 64 wrong file or usage.
@@ -99,4 +105,25 @@ pub enum Provision {
         #[arg(long, value_name = "VOLUME")]
         delete_data: Vec<String>,
     },
+}
+
+/// The options with which `hatui provision complete` runs without the wizard.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Args)]
+#[expect(clippy::struct_excessive_bools, reason = "options of the command line")]
+pub struct CompleteArgs {
+    /// Take the answers from this file.
+    #[arg(long, value_name = "FILE")]
+    pub(crate) answers: Option<PathBuf>,
+    /// Print the plan, and change nothing.
+    #[arg(long, conflicts_with = "yes")]
+    pub(crate) dry_run: bool,
+    /// With --dry-run, also print each step with its commands.
+    #[arg(long, requires = "dry_run", conflicts_with_all = ["json", "yes"])]
+    pub(crate) details: bool,
+    /// Do not ask for a confirmation.
+    #[arg(long)]
+    pub(crate) yes: bool,
+    /// Print JSON. It needs --dry-run or --yes.
+    #[arg(long)]
+    pub(crate) json: bool,
 }

@@ -41,6 +41,7 @@ const SCOPES: &[Scope] = &[
     Scope { command: "provision", unused: &[], refused: &["node", "cluster"] },
     Scope { command: "provision init", unused: CLUSTER_AND_SCREEN, refused: &[] },
     Scope { command: "provision adopt", unused: SCREEN, refused: &[] },
+    Scope { command: "provision complete", unused: &[], refused: &[] },
     Scope { command: "provision plan", unused: SCREEN, refused: &[] },
     Scope { command: "provision apply", unused: SCREEN, refused: &[] },
     Scope { command: "provision test", unused: SCREEN, refused: &[] },

@@ -233,6 +233,11 @@ impl Context {
 
     async fn cluster_in(&self, config: &Config) -> Result<SelectedCluster, UserError> {
         let selection = select_nodes(&self.options, config, &self.paths).await?;
+        self.on_selection(selection, config)
+    }
+
+    /// The cluster of these nodes, with the settings of its entry in `clusters.toml`.
+    pub(super) fn on_selection(&self, selection: Selection, config: &Config) -> Result<SelectedCluster, UserError> {
         selection.ssh.iter().for_each(|ssh| ssh.set_borrowing(self.borrowing));
         let entry = selection.title.as_ref().and_then(|name| config.clusters.get_key_value(name));
         let mut selected = SelectedCluster::new(ClusterKind::Real, selection, Clock::start(), None);

@@ -7,6 +7,7 @@ use std::process::ExitCode;
 use color_eyre::eyre;
 
 use super::context::{SelectedCluster, named_scenario};
+use super::provision::DemoWizard;
 use super::watch::{session, show};
 use super::{Context, print, provision};
 use crate::error::UserError;
@@ -14,13 +15,15 @@ use crate::runtime::Clock;
 use crate::session::WantedClient;
 use crate::sim::{Scenario, Sim};
 
-/// The name of the wizard among the scenarios.
+/// The names of the wizards among the scenarios.
 const PROVISION: &str = "provision";
+const COMPLETE: &str = "complete";
 
 /// Opens the monitor on a simulated cluster, until the user quits. The wizard builds the cluster first.
 pub(super) async fn run_demo(context: &Context, scenario: &str, seed: u64) -> eyre::Result<ExitCode> {
-    let mut target = if scenario == PROVISION {
-        let Some(built) = Box::pin(provision::demo(context, seed)).await? else { return Ok(ExitCode::SUCCESS) };
+    let mut target = if [PROVISION, COMPLETE].contains(&scenario) {
+        let kind = if scenario == COMPLETE { DemoWizard::Complete } else { DemoWizard::Provision };
+        let Some(built) = Box::pin(provision::demo(context, kind, seed)).await? else { return Ok(ExitCode::SUCCESS) };
         built
     } else {
         warmed_up(context, scenario, seed)?
@@ -56,5 +59,6 @@ pub fn scenarios() -> Result<ExitCode, UserError> {
         print(&format!("{name:12}  {about}\n"))?;
     }
     print(&format!("{PROVISION:12}  The wizard of `hatui provision`: two new machines become such a cluster\n"))?;
+    print(&format!("{COMPLETE:12}  The wizard of `hatui provision complete`, on a cluster from a tutorial\n"))?;
     Ok(ExitCode::SUCCESS)
 }

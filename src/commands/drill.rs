@@ -11,6 +11,7 @@ use super::output::prose_width;
 use super::record_files::{self, RecordFiles, check_report_file};
 use super::watch::{self, FLEET_WAIT};
 use super::{Context, print, print_json_error, require_status};
+use crate::app::NextScreen;
 use crate::app::event::Event;
 use crate::cli::DrillArgs;
 use crate::error::UserError;
@@ -96,8 +97,8 @@ async fn open_stage(
     target.app.set_drill_terms(terms);
     let fleet = target.demo.is_none().then(|| context.fleet(FLEET_WAIT)).transpose()?;
     match watch::show(watch::session(context, target, fleet)?).await? {
-        Some(next) => Box::pin(watch::run_monitor(&context.with_cluster(&next))).await,
-        None => Ok(ExitCode::SUCCESS),
+        Some(NextScreen::Cluster(name)) => Box::pin(watch::run_monitor(&context.with_cluster(&name))).await,
+        Some(NextScreen::Completion) | None => Ok(ExitCode::SUCCESS),
     }
 }
 

@@ -3,6 +3,7 @@
 mod apply;
 mod cluster_file;
 mod clusters;
+pub(super) mod complete;
 mod failover_test;
 mod files;
 mod init;
@@ -36,7 +37,7 @@ use crate::runtime::provision::{Access, Connections, LocalHost, Purpose};
 use crate::runtime::stream::print_notice;
 use crate::secrets::Outgoing;
 
-pub(super) use wizard::demo;
+pub(super) use wizard::{DemoWizard, demo};
 
 /// Runs a task of `hatui provision`; `None`: opens the wizard.
 pub(super) async fn run_provision(context: &Context, task: Option<&Provision>) -> eyre::Result<ExitCode> {
@@ -46,6 +47,7 @@ pub(super) async fn run_provision(context: &Context, task: Option<&Provision>) -
         None => Box::pin(wizard::wizard(context)).await,
         Some(Provision::Init { file }) => Ok(init::init(file)?),
         Some(Provision::Adopt { file }) => Ok(init::adopt_cluster(context, file).await?),
+        Some(Provision::Complete(args)) => Box::pin(complete::run(context, args)).await,
         Some(Provision::Plan { file, out: Some(folder), .. }) => Ok(files::write_all(context, file, folder).await?),
         Some(Provision::Plan { file, json, disks, details, .. }) => {
             let outcome = plan(context, file, *json, *details, disks).await;

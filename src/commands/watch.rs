@@ -7,12 +7,15 @@ use color_eyre::eyre::{self, WrapErr as _};
 
 use super::context::SelectedCluster;
 use super::monitor_records::RunRecorder;
+use super::provision::complete::in_wizard;
 use super::{Context, test_panic};
+use crate::app::NextScreen;
 use crate::app::event::Event;
 use crate::cli::query::WaitOption;
 use crate::error::UserError;
 use crate::model::Text;
 use crate::runtime::fleet::Fleet;
+use crate::runtime::select::Selection;
 use crate::runtime::state::StateDir;
 use crate::runtime::stream::Stream;
 use crate::runtime::{Background, MonitorSession, NodePool, run_session, terminal};
@@ -23,9 +26,18 @@ pub(super) const FLEET_WAIT: WaitOption = WaitOption { seconds: 10, is_given: fa
 
 /// Opens the monitor on the selected cluster, until the user quits.
 pub(super) async fn run_monitor(context: &Context) -> eyre::Result<ExitCode> {
+    Box::pin(continue_monitor(context, None)).await
+}
+
+/// [`run_monitor`], at first on nodes that may have their logins already.
+pub(super) async fn continue_monitor(context: &Context, mut known: Option<Selection>) -> eyre::Result<ExitCode> {
     let mut context = context.clone();
     loop {
-        let (target, fleet) = (context.cluster(None).await?, context.fleet(FLEET_WAIT)?);
+        let target = match known.take() {
+            Some(selection) => context.on_selection(selection, &context.config()?)?,
+            None => context.cluster(None).await?,
+        };
+        let fleet = context.fleet(FLEET_WAIT)?;
         let title = target.selection.title.as_deref();
         let client = context.client.as_ref().map(|_| context.client_choice(title, &[])).transpose()?;
         require_terminal()?;
@@ -33,8 +45,14 @@ pub(super) async fn run_monitor(context: &Context) -> eyre::Result<ExitCode> {
         if let Some(choice) = client {
             target.app.want_client(WantedClient { service: None, choice, writes: false });
         }
+        let mut selection = target.selection.clone();
+        target.app.allow_completion();
         match show(session(&context, target, Some(fleet))?).await? {
-            Some(next) => context = context.with_cluster(&next),
+            Some(NextScreen::Cluster(name)) => context = context.with_cluster(&name),
+            Some(NextScreen::Completion) => match Box::pin(in_wizard(&context, &mut selection)).await? {
+                Some(code) => return Ok(code),
+                None => known = Some(selection),
+            },
             None => return Ok(ExitCode::SUCCESS),
         }
     }
@@ -91,7 +109,7 @@ pub(super) fn session(
     })
 }
 
-/// Runs a session until the user quits. Returns the cluster that the user has switched to.
-pub(super) async fn show(session: MonitorSession) -> eyre::Result<Option<String>> {
+/// Runs a session until the user quits. Returns what the user has switched to.
+pub(super) async fn show(session: MonitorSession) -> eyre::Result<Option<NextScreen>> {
     Box::pin(test_panic::during(run_session(session))).await.wrap_err("the monitor cannot use the terminal")
 }

@@ -42,7 +42,7 @@ pub fn adoption_obstacle(facts: &Facts) -> Option<(String, String)> {
         let missing = missing.get("name").or(missing.get("ring0_addr"))?;
         Some((
             format!("the node {missing} was not read"),
-            format!("hatui provision adopt, with all nodes and --node {missing}"),
+            format!("run the command again, with all nodes and --node {missing}"),
         ))
     })
 }

@@ -1,7 +1,7 @@
 //! The cluster file as the user writes it: text only, checked by [`super::spec::Spec::from_draft`].
 
 mod edit;
-mod fields;
+pub(super) mod fields;
 
 use std::collections::BTreeMap;
 
@@ -58,6 +58,9 @@ pub struct Draft {
     /// The other resources and constraints of an adopted cluster as text, by id. They are only compared.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub other: BTreeMap<String, String>,
+    /// What a cluster that was made by hand shall get. No file has this.
+    #[serde(skip)]
+    pub completion: Option<super::completion::Completion>,
 }
 
 impl Draft {
@@ -101,7 +104,7 @@ fn is_reference(value: &str) -> bool {
 }
 
 /// Parameters of a fence agent. Manuals write them without quotes: `lanplus = 1`.
-fn parameters<'de, D: Deserializer<'de>>(table: D) -> Result<BTreeMap<String, String>, D::Error> {
+pub(super) fn parameters<'de, D: Deserializer<'de>>(table: D) -> Result<BTreeMap<String, String>, D::Error> {
     let text = |(name, value)| match value {
         toml::Value::String(text) => Ok((name, text)),
         toml::Value::Integer(number) => Ok((name, number.to_string())),

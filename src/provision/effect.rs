@@ -28,7 +28,7 @@ impl Step {
 
     /// Whether it runs only if the confirmed plan had it.
     pub(super) fn needs_consent(&self) -> bool {
-        matches!(self.effect(), Some(StepEffect::Irreversible | StepEffect::Destroys))
+        matches!(self.effect(), Some(StepEffect::Irreversible | StepEffect::Destroys)) || self.edits_for_owner()
     }
 }
 

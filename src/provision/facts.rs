@@ -17,7 +17,7 @@ use super::{Input, MachineId, Net, Secret};
 pub(super) use data::{Account, Directory, Ownership};
 pub(super) use details::{
     AptSource, ClosedFolder, CopyMetadata, DiskLayer, DomainDetails, HostUser, Installer, LoginObstacle, MirrorAnswer,
-    PathContent, ResourceFailures, Selinux,
+    Mount, PathContent, ResourceFailures, Selinux,
 };
 pub use details::{HostDetails, MachineDetails};
 pub use read::{facts_argv, host_argv, read_host, read_machine};

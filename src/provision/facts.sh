@@ -1,6 +1,6 @@
 # Prints the facts of a machine: hatui-facts NONCE NAMES ADDRESSES UNITS PACKAGES AGENTS POOL NETWORK VOLUMES PATH..., lists
-# with commas. A PATH with `local=` or `volume=` before it is a directory of a service, and `setting=` asks for a line of a
-# file. It changes nothing.
+# with commas. A PATH with `local=` or `volume=` before it is a directory of a service, `setting=` asks for a line of a
+# file, and `holders=` for the users of a mount. It changes nothing.
 # Each group of facts is read by a function. All run at the same time, each tool has a time limit, and what cannot be read is
 # reported as `unread`. Frames are described in ../observe/watch/PROTOCOL.md; the kinds are those of `read_machine`.
 # The files before this one share variables with it, and `name=` is an empty value.
@@ -50,6 +50,9 @@ system() {
   now
   say system id="$id" version="$version" kernel="$kernel" name="$said" machine="$machine" boot="$boot" root=$root now="$now"
   ! grep -qsm 1 '^model name.*QEMU TCG' /proc/cpuinfo || say emulated
+  first /sys/class/dmi/id/product_uuid
+  [ -z "$said" ] || say smbios uuid="$said"
+  while read -r value; do [[ $value != /dev/drbd* ]] || tell "$value" mount; done 2>/dev/null </proc/self/mounts
   # Opening the device would start it.
   first /sys/class/watchdog/watchdog0/identity
   [ ! -c /dev/watchdog ] || { tell "$said" watchdog; watchdog_driver "$said"; }
@@ -317,7 +320,7 @@ replica() { # NAME DISK META-DISK
   # A volume of LVM has another name in the list of disks.
   if [ -z "$size" ]; then
     read -r -t $((limit + 5)) _ lower _ size _ signatures _ < <(disks "$2" 2>/dev/null)
-    [ -n "$size" ] || { unread "replica-$1" "$2: unreadable"; return; }
+    [ -n "$size" ] || { unread "replica-$1" "$2: unreadable"; [ -z "$disk" ] || say replica "${@:4}"; return; }
   fi
   signatures=,${signatures#-},
   filesystem=${signatures/,drbd,/,} filesystem=${filesystem#,}
@@ -438,6 +441,18 @@ probe() { # PATH
   esac
   tell "$1" path kind=$kind
 }
+# What has a file open below a directory: the units, and the names of other processes.
+holders() { # DIRECTORY
+  local pid names
+  set +f
+  ask find /proc/[0-9]*/{cwd,exe,fd} -maxdepth 1 '(' -lname "$1" -o -lname "$1/*" ')'
+  # Processes that end meanwhile are errors of find.
+  [ $code -le 1 ] || { unread path "$said"; return; }
+  names=$(sed -n 's|^/proc/\([0-9]*\)/.*|\1|p' <<<"$said" | sort -u | while read -r pid; do
+    grep -m 1 -oE '[^/]+\.service$' "/proc/$pid/cgroup" || cat "/proc/$pid/comm"
+  done | sort -u)
+  tell "$1" holders names="${names//$'\n'/,}"
+}
 corosync() {
   local line id votes members= quorate=no vote=no added=no
   has corosync-quorumtool || return
@@ -533,6 +548,7 @@ for name in "${probed[@]}"; do
   case $name in
     local=* | volume=*) begin directory "${name%%=*}" "${name#*=}" ;;
     setting=*) begin setting "${name#*=}" ;;
+    holders=*) begin holders "${name#*=}" ;;
     *) begin probe "$name" ;;
   esac
 done

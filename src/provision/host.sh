@@ -10,6 +10,7 @@ host() {
   [[ " $groups " = *' libvirt '* ]] && value=yes || value=no
   [ "$UID" = 0 ] || tell "$HOME" user name="$user" libvirt=$value
   keys
+  [ -n "$pool" ] || { guests; return; }
   case $names$pool$network$volumes in *[!A-Za-z0-9\ /._+:@=-]*) unread libvirt 'unusual names'; return ;; esac
   questions="echo @libvirt; uri; capabilities; domcapabilities --virttype kvm; echo @network; net-info $network;"
   questions+=" echo @pool; pool-info $pool; pool-dumpxml $pool; echo @volumes; vol-list $pool;"
@@ -120,6 +121,16 @@ host() {
   while read -r _ _ _ value _; do
     case $value in fe80:*) ;; */*) say network net="$value" ;; esac
   done < <(printf '%s\n' "$said")
+}
+# For machines that someone else has made: those that run, and each address at which they may reach this host.
+guests() {
+  local uuid name net
+  ask virsh -c qemu:///system list --uuid --name
+  [ $code = 0 ] || { unread libvirt "$said"; return; }
+  while read -r uuid name; do [ -z "$uuid" ] || tell "$name" guest uuid="$uuid"; done < <(printf '%s\n' "$said")
+  logins
+  ask ip -o addr show scope global
+  while read -r _ _ _ net _; do say network net="$net"; done < <(printf '%s\n' "$said")
 }
 # Whether the nodes can log in for fencing: where programs listen, and the options of sshd that keep this user out.
 logins() {

@@ -9,12 +9,13 @@ mod resource;
 
 use std::collections::BTreeMap;
 
-pub(super) use cib::Cib;
+pub(super) use cib::{Cib, unmanages};
 pub(super) use corosync_conf::{COROSYNC_CONF, CorosyncConf, is_default_cluster};
 pub(super) use gap::{Gap, UnknownFact};
 pub(super) use record::{NodeRecord, RECORD, RecordedDisk};
 pub(super) use resource::ConfiguredResource;
 
+use super::facts::Mount;
 use super::{Disk, Facts, Machine, MachineId};
 use crate::model::outage::survival::Survival;
 use crate::observe::survival;
@@ -96,6 +97,28 @@ impl<'a> Inventory<'a> {
     /// A DRBD resource, as each node that has it configures it.
     pub(super) fn resources(&self, name: &str) -> impl Iterator<Item = &ConfiguredResource> {
         self.nodes().filter_map(move |node| node.resource(name))
+    }
+
+    /// Each DRBD resource, as the first node that has it configures it.
+    pub(super) fn distinct_resources(&self) -> Vec<&ConfiguredResource> {
+        let mut all: Vec<&ConfiguredResource> = Vec::new();
+        for file in self.nodes().flat_map(|node| &node.resources) {
+            if all.iter().all(|known| known.name != file.name) {
+                all.push(file);
+            }
+        }
+        all
+    }
+
+    /// Where a DRBD resource is mounted; if nowhere, its first line in an `/etc/fstab`.
+    pub(super) fn mounts_of(&self, file: &ConfiguredResource) -> Vec<Mount> {
+        let mut mounts: Vec<Mount> = self.nodes().flat_map(|node| node.report.details.mounts.clone()).collect();
+        mounts.retain(|mount| file.has_device(&mount.device));
+        if mounts.is_empty() {
+            let lines = self.nodes().filter_map(|node| node.report.text("/etc/fstab")).flat_map(str::lines);
+            mounts.extend(lines.filter_map(Mount::parse).find(|mount| file.has_device(&mount.device)));
+        }
+        mounts
     }
 
     /// A DRBD resource, as one node configures it.

@@ -14,7 +14,12 @@ use crate::observe::node_program;
 use crate::wire::Argv;
 
 /// The program on a machine.
-const PROGRAM: &str = concat!(include_str!("common.sh"), include_str!("os/debian.sh"), include_str!("step.sh"));
+const PROGRAM: &str = concat!(
+    include_str!("common.sh"),
+    include_str!("os/debian.sh"),
+    include_str!("plan/complete/steps.sh"),
+    include_str!("step.sh")
+);
 
 /// A machine of the plan.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]

@@ -13,7 +13,7 @@
 //!   begins.
 //! - **Things are known by identity**, not by name or position (`plan/identity.rs`, `spec/origin.rs`).
 //! - **The CIB is merged three ways** (`plan/cib.rs`): only what hatui configured is ever deleted. An adopted cluster
-//!   is only read (`adopt.rs`).
+//!   is only read (`adopt.rs`); a completion adds to it what its findings name (`plan/complete.rs`).
 //! - **Only the forecast says "no downtime"** (`plan/forecast.rs`). Its answer is one more fact.
 //! - **Which DRBD copies are good** follows from the reports, not from the model (`plan/storage/checks.rs`).
 //! - **A ready service only describes itself** (`kinds.rs`). `plan/service` plans it, with the steps that any unit with
@@ -36,6 +36,8 @@
 
 mod adopt;
 mod apply;
+#[doc(hidden)]
+pub mod completion;
 #[doc(hidden)]
 pub mod draft;
 mod drbd_ways;

@@ -6,6 +6,7 @@ mod builder;
 mod checks;
 mod cib;
 mod cluster;
+pub(crate) mod complete;
 mod conversion;
 mod corosync_conf;
 mod destroy;

@@ -73,9 +73,9 @@ impl Spec {
         0..self.nodes.len()
     }
 
-    /// The libvirt hosts, as in [`Machines::hosts`]; empty: the machines exist.
+    /// The libvirt hosts, as in [`Machines::hosts`]; empty: hatui needs none.
     pub fn hosts(&self) -> &[Option<String>] {
-        self.machines.as_ref().map_or(&[], |machines| &machines.hosts)
+        self.machines.as_ref().map_or(&self.origin.fencing_hosts, |machines| &machines.hosts)
     }
 
     /// All machines on which steps can run.
@@ -111,7 +111,7 @@ impl Spec {
 
     /// Whether the nodes fence each other over their libvirt hosts.
     pub fn fences_by_host(&self) -> bool {
-        self.machines.is_some() && self.fencing.is_none()
+        (self.machines.is_some() || !self.origin.fencing_hosts.is_empty()) && self.fencing.is_none()
     }
 
     /// Whether there are fence devices besides SBD.

@@ -7,6 +7,7 @@ pub(crate) mod agents;
 pub mod applying;
 pub(crate) mod changes;
 pub(crate) mod check;
+pub(crate) mod completion;
 pub(crate) mod config;
 mod current;
 pub(crate) mod drill;

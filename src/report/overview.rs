@@ -2,10 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use super::completion::diff_lines;
 use super::provision::{check_lines, disk_text, headline, text};
 use crate::model::Text;
 use crate::model::units::count;
 use crate::model::values::phrases::NOT_FORECAST;
+use crate::provision::plan::complete::Outline;
 use crate::provision::plan::is_new_machine;
 use crate::provision::spec::{Spec, Volume};
 use crate::provision::{Facts, Job, Level, Medium, Phase, Plan, Step, StepEffect, failover_test_estimate};
@@ -41,7 +43,10 @@ pub(crate) fn overview_lines(spec: &Spec, facts: &Facts, plan: &Plan, tests_fail
         row(&mut lines, "cannot undo", Tone::Warn, &described(StepEffect::Irreversible));
         row(&mut lines, "interrupts", Tone::Warn, &or_nothing(downtimes.chain(test).collect()));
         row(&mut lines, "formats", Tone::Warn, &formatted.collect::<Vec<_>>());
-        if plan.steps.len() <= FEW_STEPS {
+        let changes = spec.completion().map(|_| Outline::of(spec, facts).changes).unwrap_or_default();
+        if !changes.is_empty() {
+            row(&mut lines, "changes", Tone::Plain, &Vec::from_iter(changes.into_iter().map(|change| change.what)));
+        } else if plan.steps.len() <= FEW_STEPS {
             row(
                 &mut lines,
                 "steps",
@@ -57,6 +62,9 @@ pub(crate) fn overview_lines(spec: &Spec, facts: &Facts, plan: &Plan, tests_fail
         lines.push(Line::default());
     }
     lines.extend(check_lines(&checks));
+    if !plan.is_refused() {
+        lines.extend(diff_lines(spec, plan));
+    }
     lines
 }
 

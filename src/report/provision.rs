@@ -79,7 +79,10 @@ pub(super) fn headline(spec: &Spec, plan: &Plan, test: Option<Duration>) -> Line
     let mut headline = match plan.state() {
         PlanState::Unknown => "unknown: a machine cannot be read".to_owned(),
         PlanState::Refused => "refused".to_owned(),
-        PlanState::Done if spec.is_adopted => "as in its file".to_owned(),
+        PlanState::Done if spec.completion().is_some() && count_at(Level::Warning) > 0 => {
+            format!("nothing to do for hatui; {} left", count(count_at(Level::Warning), "warning"))
+        }
+        PlanState::Done if spec.is_adopted && spec.completion().is_none() => "as in its file".to_owned(),
         PlanState::Done => "nothing to do".to_owned(),
         PlanState::Drifted => format!("{} from its file", count(count_at(Level::Drift), "difference")),
         PlanState::Due => {
@@ -185,6 +188,7 @@ fn job_lines(spec: &Spec, facts: &Facts, step: &Step) -> Vec<(Tone, String)> {
     };
     match (&step.job, step.job.input()) {
         (_, Input::Empty) => {}
+        _ if let Some(edit) = step.file_edit() => lines.extend(edit.diff.lines().map(str::to_owned)),
         (Job::Write { path, .. }, Input::Text(new)) => {
             lines.extend(shortened(diff(old_text(facts, step.place, path), new).lines().map(str::to_owned)));
         }
@@ -266,6 +270,10 @@ pub(super) fn checks_json(checks: &[Check]) -> Value {
 
 /// The plan as JSON.
 pub fn provision_json(spec: &Spec, facts: &Facts, plan: &Plan) -> String {
+    format!("{:#}\n", plan_json(spec, facts, plan))
+}
+
+pub(super) fn plan_json(spec: &Spec, facts: &Facts, plan: &Plan) -> Value {
     let step = |step: &Step| {
         json!({
             "phase": step.phase.word(),
@@ -282,7 +290,7 @@ pub fn provision_json(spec: &Spec, facts: &Facts, plan: &Plan) -> String {
             "job": job(spec, facts, step),
         })
     };
-    let json = json!({
+    json!({
         "hatui_provision": VERSION,
         "cluster": spec.name,
         "state": plan.state().word(),
@@ -292,8 +300,7 @@ pub fn provision_json(spec: &Spec, facts: &Facts, plan: &Plan) -> String {
         "checks": checks_json(&plan.checks),
         "steps": plan.steps.iter().map(step).collect::<Value>(),
         "error": null,
-    });
-    format!("{json:#}\n")
+    })
 }
 
 /// An error before the plan, in the JSON format of the plan.

@@ -23,6 +23,7 @@ use super::terminal_input::TerminalInput;
 use super::unmarked_paste::AfterEnter;
 use super::{fault_menu, input, unmarked_paste};
 use crate::app::App;
+use crate::app::NextScreen;
 use crate::app::event::Event;
 use crate::commands::monitor_records::RunRecorder;
 use crate::history::History;
@@ -67,8 +68,8 @@ pub(crate) struct MonitorSession {
     pub(crate) recorder: Option<RunRecorder>,
 }
 
-/// Runs a session until the user quits. Returns the cluster that the user has switched to.
-pub(crate) async fn run_session(mut session: MonitorSession) -> io::Result<Option<String>> {
+/// Runs a session until the user quits. Returns what the user has switched to.
+pub(crate) async fn run_session(mut session: MonitorSession) -> io::Result<Option<NextScreen>> {
     session.app.set_cluster_names(session.background.cluster_names());
     let mut guard = TerminalGuard::take(session.mouse)?.marking_pastes()?;
     let outcome = show(&mut session, &mut guard).await;
@@ -78,7 +79,7 @@ pub(crate) async fn run_session(mut session: MonitorSession) -> io::Result<Optio
     }
     session.pool.close(session.events).await;
     session.state.finish().await;
-    outcome.map(|()| session.app.next_cluster().map(str::to_owned))
+    outcome.map(|()| session.app.next_screen().cloned())
 }
 
 /// What the sessions on one terminal share.

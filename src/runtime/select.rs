@@ -20,7 +20,7 @@ use crate::wire::{Exit, NodeKey, without_domain};
 pub use super::released::in_select::*;
 
 /// The selected nodes and their settings.
-#[derive(Debug)]
+#[derive(Debug, Clone)]
 pub struct Selection {
     /// The name of the cluster in `clusters.toml`.
     pub title: Option<String>,

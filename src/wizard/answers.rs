@@ -77,8 +77,12 @@ impl Field {
             Self::Agent => fencing?.agent.clone(),
             Self::Options => {
                 let options = fencing?.parameters.iter().filter(|(name, _)| !LOGIN.contains(&name.as_str()));
-                options.map(|(name, value)| format!("{name}={value}")).collect::<Vec<_>>().join(" ")
+                options_text(options)
             }
+            Self::Part(part) => if draft.completion.as_ref()?.wants(part) { "yes" } else { "no" }.to_owned(),
+            Self::FenceWay => return None,
+            Self::FenceHost => draft.completion.as_ref()?.libvirt.clone()?,
+            Self::DeviceOptions(_) => options_text(node?.fence.iter()),
         })
     }
 
@@ -88,7 +92,10 @@ impl Field {
         let optional = (!value.is_empty() && value != self.implied()).then(|| value.to_owned());
         match self {
             // These choices replace whole tables.
-            Self::Kind | Self::Drbd => return None,
+            Self::Kind | Self::Drbd | Self::FenceWay => return None,
+            Self::Part(part) => drop(draft.completion.as_mut()?.choices.insert(part, value == "yes")),
+            Self::FenceHost => draft.completion.as_mut()?.libvirt = Some(text),
+            Self::DeviceOptions(index) => draft.nodes.get_mut(index)?.fence = options(value),
             Self::System => {
                 let machines = draft.machines.as_mut()?;
                 machines.installer = optional.filter(|path| is_iso(path));
@@ -152,13 +159,25 @@ impl Field {
             Self::Options => {
                 let parameters = &mut draft.fencing.as_mut()?.parameters;
                 parameters.retain(|name, _| LOGIN.contains(&name.as_str()));
-                let pairs = value.split_whitespace().map(|option| option.split_once('=').unwrap_or((option, "")));
-                parameters.extend(pairs.map(|(name, value)| (name.to_owned(), value.to_owned())));
+                parameters.extend(options(value));
             }
         }
         draft.packages.take_if(|packages| packages.mirror.is_none() && packages.proxy.is_none());
         Some(())
     }
+}
+
+fn options(text: &str) -> BTreeMap<String, String> {
+    let pairs = text.split_whitespace().map(|option| option.split_once('=').unwrap_or((option, "")));
+    pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect()
+}
+
+fn options_text<'o>(options: impl Iterator<Item = (&'o String, &'o String)>) -> String {
+    options.map(|(name, value)| format!("{name}={value}")).collect::<Vec<_>>().join(" ")
+}
+
+pub(super) fn default_fencing() -> FencingDraft {
+    FencingDraft { agent: "fence_ipmilan".to_owned(), parameters: options("lanplus=1 username=admin") }
 }
 
 fn items(list: &str) -> Vec<String> {
@@ -258,10 +277,6 @@ pub(super) fn complete(draft: &mut Draft) {
             volume.size.get_or_insert_with(|| "4 GiB".to_owned());
         }
     } else {
-        draft.fencing.get_or_insert_with(|| {
-            let parameters = [("lanplus", "1"), ("username", "admin")];
-            let parameters = parameters.map(|(name, value)| (name.to_owned(), value.to_owned())).into();
-            FencingDraft { agent: "fence_ipmilan".to_owned(), parameters }
-        });
+        draft.fencing.get_or_insert_with(default_fencing);
     }
 }

@@ -45,7 +45,8 @@ impl Wizard {
             Field::Drbd => (self.drbd_ways().into_iter())
                 .map(|way| FieldChoice { explanation: Some(way.explanation), ..FieldChoice::new(way.title, "") })
                 .collect(),
-            Field::PatchServer => plain(&["no", "yes"]),
+            Field::PatchServer | Field::Part(_) => plain(&["no", "yes"]),
+            Field::FenceWay => super::completion::fence_ways(),
             Field::Agent => AGENTS.map(|(agent, devices)| FieldChoice::new(agent, devices)).into(),
             _ => Vec::new(),
         }

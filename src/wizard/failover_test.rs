@@ -103,7 +103,7 @@ impl Wizard {
             (TestPageState::Confirming, key) => {
                 self.line.press(key);
             }
-            (_, Key::Char('t')) => {
+            (_, Key::Char('t')) if !self.draft.volumes.is_empty() => {
                 self.line = LineEdit::default();
                 self.scroll = 0;
                 self.failover_test.state = TestPageState::Confirming;

@@ -5,6 +5,7 @@ use super::{Wizard, WizardPage};
 use crate::app::form::{ChoiceRisk, FieldInput, FormField};
 use crate::model::units::count;
 use crate::provision::SpecError;
+use crate::provision::completion::Part;
 use crate::provision::draft::Draft;
 use crate::provision::spec::ServiceKind;
 
@@ -48,6 +49,11 @@ pub(super) enum Field {
     User,
     Agent,
     Options,
+    /// Whether a part of a completion is wanted.
+    Part(Part),
+    FenceWay,
+    FenceHost,
+    DeviceOptions(usize),
 }
 
 impl Wizard {
@@ -57,6 +63,7 @@ impl Wizard {
         let nodes = 0..self.draft.nodes.len();
         let site = [Field::Cluster, Field::Mirror, Field::Proxy];
         match self.page {
+            page if self.is_completing() => self.completion_fields(page),
             WizardPage::Machines if self.asks_for_kind => vec![Field::Kind],
             WizardPage::Machines if creates_machines => {
                 vec![Field::System, Field::NodeCount, Field::Names, Field::Memory, Field::Host, Field::Pool]
@@ -112,6 +119,7 @@ impl Wizard {
         let choices = self.choices(field);
         let value = match field {
             Field::Drbd => self.drbd_title(),
+            Field::FenceWay => self.fence_way().to_owned(),
             Field::Disk(index) => {
                 self.disk(index).map_or_else(|| field.get(&self.draft), |disk| disk.lasting_name().to_owned())
             }
@@ -119,7 +127,12 @@ impl Wizard {
         };
         let input = match field {
             Field::Kind => FieldInput::Menu,
-            Field::NodeCount | Field::Filesystem | Field::PatchServer | Field::Service => FieldInput::Switch,
+            Field::NodeCount
+            | Field::Filesystem
+            | Field::PatchServer
+            | Field::Service
+            | Field::Part(_)
+            | Field::FenceWay => FieldInput::Switch,
             Field::Drbd | Field::Disk(_) if !choices.is_empty() => FieldInput::List,
             Field::Password if !is_reference(&value) => FieldInput::Masked,
             _ => FieldInput::Text,
@@ -128,7 +141,9 @@ impl Wizard {
         let unpicked = (can_pick && value.is_empty()).then(|| "not chosen: Space opens the list".to_owned());
         let of_choice = match field {
             Field::PatchServer => self.drbd_consent(),
-            Field::Service => choices.iter().find(|choice| choice.value == value).and_then(|choice| choice.explanation),
+            Field::Service | Field::FenceWay => {
+                choices.iter().find(|choice| choice.value == value).and_then(|choice| choice.explanation)
+            }
             _ => None,
         };
         FormField {
@@ -157,6 +172,7 @@ impl Field {
             | Self::NodeAddress(index)
             | Self::Link(index)
             | Self::Disk(index)
+            | Self::DeviceOptions(index)
             | Self::Bmc(index) => Some(index),
             _ => None,
         }
@@ -170,7 +186,10 @@ impl Field {
             Self::NodeCount => "Nodes",
             Self::Names => "Names",
             Self::Memory => "Memory",
-            Self::Host => "Host",
+            Self::Host | Self::FenceHost => "Host",
+            Self::Part(part) => part.label(),
+            Self::FenceWay => "Fence by",
+            Self::DeviceOptions(_) => return format!("For {node}"),
             Self::Pool => "Pool",
             Self::Server(index) => return format!("Server {}", index + 1),
             Self::Network => "Network",
@@ -218,7 +237,11 @@ impl Field {
     fn explanation(self) -> &'static str {
         match self {
             // These are explained by their choices, and by the consent that they ask for.
-            Self::Kind | Self::PatchServer | Self::Service => "",
+            Self::Kind | Self::PatchServer | Self::Service | Self::FenceWay => "",
+            Self::Part(part) => part.explanation(),
+            Self::DeviceOptions(_) => {
+                "The options that select this node, as NAME=VALUE, such as plug=101. Without a plug, the agent gets the name of the node."
+            }
             Self::System => {
                 "A cloud image is copied to each machine; an ISO is installed once, and then copied. Pick one, or \
                  type its path on the host."
@@ -234,7 +257,7 @@ impl Field {
             Self::Memory => {
                 "The memory of each machine. 2 GiB are enough for the cluster; add what your service needs."
             }
-            Self::Host => {
+            Self::Host | Self::FenceHost => {
                 "Where libvirt runs: qemu:///system on this host, or qemu+ssh://root@HOST/system on another one."
             }
             Self::Pool => "The libvirt storage pool for the disks of the machines. It cannot be changed later.",
@@ -318,7 +341,9 @@ impl Field {
     fn owns(self, key: &str) -> bool {
         let of_node = self.node().and_then(|index| key.strip_prefix(&format!("node.{index}.")));
         match self {
-            Self::Kind | Self::NodeCount | Self::PatchServer => false,
+            Self::Kind | Self::NodeCount | Self::PatchServer | Self::Part(_) | Self::FenceWay => false,
+            Self::FenceHost => key == "libvirt",
+            Self::DeviceOptions(_) => of_node.is_some_and(|key| key.starts_with("fence.")),
             Self::System => matches!(key, "machines.image" | "machines.installer"),
             Self::Names => key.starts_with("node.") && key.split('.').nth(2) == Some("name"),
             Self::Memory => key == "machines.memory",

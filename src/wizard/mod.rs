@@ -16,6 +16,7 @@
 mod acts;
 mod answers;
 mod choices;
+mod completion;
 #[doc(hidden)]
 pub mod event;
 mod failover_test;
@@ -106,6 +107,8 @@ pub struct Wizard {
     /// The fields with a value from the user, also if it is empty. No report of the machines replaces it.
     typed: BTreeSet<Field>,
     shelved: Option<ShelvedAnswers>,
+    /// `None`: it builds a cluster.
+    completion: Option<completion::CompletionState>,
     /// What was typed for a list that is still being read, from the Space that opens it.
     early_search: String,
     planner: event::WizardPlanFn,
@@ -189,6 +192,7 @@ impl Wizard {
             answered,
             typed: BTreeSet::new(),
             shelved: None,
+            completion: None,
             early_search: String::new(),
             planner,
             file,

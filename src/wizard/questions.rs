@@ -77,8 +77,10 @@ impl Wizard {
     fn separate_addresses(&mut self) -> bool {
         let fields = self.fields();
         let Some([field, next, ..]) = fields.get(self.form.selected()..) else { return false };
-        let moves =
-            self.form.is_typing() && discriminant(field) == discriminant(next) && !field.get(&self.draft).is_empty();
+        let moves = !matches!(field, Field::DeviceOptions(_))
+            && self.form.is_typing()
+            && discriminant(field) == discriminant(next)
+            && !field.get(&self.draft).is_empty();
         if moves {
             self.form.select(self.form.selected() + 1);
         }
@@ -91,6 +93,7 @@ impl Wizard {
         field.set(&mut self.draft, value);
         match field {
             Field::Kind if value != field.get(&self.draft) => self.switch_kind(),
+            Field::FenceWay if value != self.fence_way() => self.set_fence_way(value),
             Field::Host => self.forget_machines(),
             Field::Server(_) => self.forget_servers(),
             Field::Disk(index) => self.permit_erasing(index),
@@ -102,7 +105,7 @@ impl Wizard {
             }
             _ => {}
         }
-        if self.is_demo() && matches!(field, Field::Kind | Field::NodeCount) {
+        if self.is_demo() && matches!(field, Field::Kind | Field::NodeCount | Field::FenceWay) {
             describe_demo_servers(&mut self.draft);
         }
         self.typed.insert(field);
@@ -167,6 +170,10 @@ impl Wizard {
             }
             return;
         }
+        // No machine objects to a choice of parts.
+        if self.is_completing() && self.page == WizardPage::Machines {
+            return self.next();
+        }
         let spec = self.checked_spec();
         let is_known = self.plan.is_some() && self.found.as_ref().map(|found| &found.spec) == spec.as_ref();
         if self.found.is_none() && self.draft.machines.is_some() && spec.is_some() && self.requested == spec {
@@ -181,7 +188,12 @@ impl Wizard {
 
     /// The pages of this cluster. Machines that libvirt fences need no answer about fencing.
     pub(super) fn pages(&self) -> impl DoubleEndedIterator<Item = WizardPage> {
-        WizardPage::ALL.into_iter().filter(|page| *page != WizardPage::Fencing || self.draft.fencing.is_some())
+        WizardPage::ALL.into_iter().filter(|page| {
+            if self.is_completing() {
+                return *page >= WizardPage::Review || !self.completion_fields(*page).is_empty();
+            }
+            *page != WizardPage::Fencing || self.draft.fencing.is_some()
+        })
     }
 
     fn next(&mut self) {
@@ -196,6 +208,9 @@ impl Wizard {
 
     pub(super) fn go_back(&mut self) {
         let before = self.pages().rfind(|page| *page < self.page);
+        if before.is_none() && self.is_completing() {
+            return;
+        }
         self.asks_for_kind = before.is_none();
         self.open(before.unwrap_or(WizardPage::Machines));
     }
@@ -213,7 +228,7 @@ impl Wizard {
 
     /// Whether the next reading of the machines should include a survey.
     pub(crate) fn needs_survey(&self) -> bool {
-        self.page == WizardPage::Machines || self.found.is_none()
+        !self.is_completing() && (self.page == WizardPage::Machines || self.found.is_none())
     }
 
     /// Takes the survey of the machines of a description. Their report follows.

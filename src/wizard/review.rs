@@ -72,6 +72,7 @@ impl Wizard {
             }
             (SessionStage::Applying | SessionStage::Done, _) if before == SessionStage::Rechecking => {
                 self.page = WizardPage::Run;
+                self.note_begun_changes();
             }
             _ => {}
         }

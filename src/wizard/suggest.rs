@@ -11,6 +11,9 @@ use crate::provision::{Medium, Net};
 impl Wizard {
     /// Proposes values that fit the reports and the other answers.
     pub(super) fn suggest(&mut self) {
+        if self.is_completing() {
+            return;
+        }
         let proposes_service = self.is_unanswered(WizardPage::Service, Field::ServiceAddress);
         if proposes_service {
             // The nodes get their addresses first.

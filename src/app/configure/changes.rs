@@ -2,10 +2,12 @@
 
 use super::forms::{FormSubject, level_deletion, setting_verb, unsupported};
 use super::{ConfigPage, FormPage, MenuPage};
+use crate::app::acts::Act;
 use crate::app::command::Command;
 use crate::app::screen::Overlay;
 use crate::app::{App, KeyTarget, Subject};
 use crate::edit::apply::EditCommand;
+use crate::model::Remedy;
 use crate::model::Text;
 use crate::model::listing::{ConfigKind, ConfigValue, EntryKey, ValueKind};
 use crate::model::units::count;
@@ -47,14 +49,14 @@ impl App {
         }
     }
 
-    /// The command of the edit that fixes a finding.
-    pub(in crate::app) fn fix_of(&self, subject: &Subject) -> Option<Vec<String>> {
+    /// The edit or the wizard that fixes a finding.
+    pub(in crate::app) fn fix_of(&self, subject: &Subject) -> Option<Remedy> {
         let Subject::Finding(key) = subject else { return None };
-        let edit = self.cluster().problem(key)?.edit()?;
-        Some([edit.program().to_owned()].into_iter().chain(edit.arguments().iter().cloned()).collect())
+        let problem = self.cluster().problem(key)?;
+        if problem.is_completable() { Some(Remedy::Complete) } else { problem.edit().cloned().map(Remedy::Edit) }
     }
 
-    pub(in crate::app) fn selected_fix(&self) -> Option<Vec<String>> {
+    pub(in crate::app) fn selected_fix(&self) -> Option<Remedy> {
         self.fix_of(self.targets().first()?)
     }
 
@@ -95,8 +97,10 @@ impl App {
         {
             return;
         }
-        if let Some(fix) = self.selected_fix().filter(|_| command == Command::Edit) {
-            return self.submit_arguments(&fix);
+        match (command, self.selected_fix()) {
+            (Command::Edit, Some(Remedy::Edit(edit))) => return self.submit_arguments(edit.as_slice()),
+            (Command::Edit, Some(Remedy::Complete)) => return self.request_stop(Act::OpenCompletion),
+            _ => {}
         }
         if let Some(Err(why)) = self.live().cib().whole() {
             return self.session.context.notify(format!("cannot read the configuration: {why}"));

@@ -69,7 +69,7 @@ macro_rules! subcommands_of {
 
 arguments_of!(Cli, WorkingCli);
 arguments_of!(QueryArgs, WorkingQuery);
-subcommands_of!(Provision, WorkingProvision, |task| Some(Self::of(task)), "init adopt plan apply test destroy");
+subcommands_of!(Provision, WorkingProvision, Self::of, "init adopt plan apply test destroy");
 subcommands_of!(
     CliCommand,
     WorkingCommand,

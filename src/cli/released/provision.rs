@@ -68,8 +68,10 @@ pub enum Provision {
 }
 
 impl Provision {
-    pub(super) fn of(task: WorkingProvision) -> Self {
-        match task {
+    /// `None`: there is no variant for the task.
+    pub(super) fn of(task: WorkingProvision) -> Option<Self> {
+        Some(match task {
+            WorkingProvision::Complete(_) => return None,
             WorkingProvision::Init { file } => Self::Init { file },
             WorkingProvision::Adopt { file } => Self::Adopt { file },
             WorkingProvision::Plan { file, json, out, disks, .. } => Self::Plan { file, json, out, disks },
@@ -80,7 +82,7 @@ impl Provision {
                 Self::Test { file, confirm, only, report, json }
             }
             WorkingProvision::Destroy { file, confirm, delete_data } => Self::Destroy { file, confirm, delete_data },
-        }
+        })
     }
 
     pub(crate) fn working(&self) -> WorkingProvision {

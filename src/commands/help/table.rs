@@ -90,6 +90,7 @@ const EXAMPLES: &[&str] = &[
     "provision",
     "provision init",
     "provision adopt --node ha-node-1,ha-node-2",
+    "provision complete --node admin@ha-node-1",
     "provision plan",
     "provision apply",
     "provision test --only move",

@@ -22,7 +22,7 @@ use crate::runtime::stream::{Stream, print_notice};
 
 /// The option that can confirm a plan without a question.
 #[derive(Clone, Copy)]
-enum ConfirmOption<'a> {
+pub(super) enum ConfirmOption<'a> {
     /// Whether `--yes` was given.
     Yes(bool),
     /// The value of `--confirm`.
@@ -102,7 +102,7 @@ pub(super) async fn destroy(
 }
 
 /// Whether the machines were changed as planned.
-enum ChangeOutcome {
+pub(super) enum ChangeOutcome {
     Done,
     NothingToDo,
     /// The plan was not completed: the exit code.
@@ -124,7 +124,7 @@ async fn begin(
 }
 
 /// Shows the plan, and runs it if it is confirmed.
-async fn review_and_run(
+pub(super) async fn review_and_run(
     context: &Context,
     provisioning: &ProvisionContext,
     session: &mut ProvisionSession,
@@ -134,7 +134,9 @@ async fn review_and_run(
     let mut orders = Vec::new();
     while session.stage() == SessionStage::Review {
         let plan = session.plan();
-        send(&context.render_verbatim(&overview_lines(spec, session.facts(), plan, session.tests_failover())))?;
+        if !context.has_json {
+            send(&context.render_verbatim(&overview_lines(spec, session.facts(), plan, session.tests_failover())))?;
+        }
         match plan.state() {
             PlanState::Done if plan.exit_code() == 0 => return Ok(ChangeOutcome::NothingToDo),
             PlanState::Due => orders = confirm(provisioning, session, option).await?,
@@ -144,7 +146,10 @@ async fn review_and_run(
     let log = Log::of(&spec.name, folder, *clock)?;
     let mut lines = context.progress_lines();
     run_steps(session, orders, connections, *clock, &log, &mut lines).await.wrap_err("cannot listen for signals")?;
-    Ok(print_result(provisioning, session.apply(), &log)?)
+    match session.apply().outcome() {
+        Some(ApplyOutcome::Done) if context.has_json => Ok(ChangeOutcome::Done),
+        _ => Ok(print_result(provisioning, session.apply(), &log)?),
+    }
 }
 
 /// Gets the confirmation, and returns the next orders of the session.

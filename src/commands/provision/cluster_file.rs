@@ -6,6 +6,7 @@ use crate::error::{UserError, UserErrorKind};
 use crate::format::NewerFormat;
 use crate::input::value::expand_home;
 use crate::input::{self, Mistake, ReadError};
+use crate::provision::completion::Answers;
 use crate::provision::draft::Draft;
 use crate::provision::spec::Spec;
 use crate::provision::{Facts, SpecError, refused_values};
@@ -54,10 +55,35 @@ impl FileText {
     }
 
     fn invalid_values(&self, errors: &[SpecError]) -> UserError {
+        self.invalid(&self.locate(errors))
+    }
+
+    /// Takes it for the answers of a completion, and puts them into the description of the cluster.
+    pub(super) fn answer(&self, draft: &mut Draft) -> Result<(), UserError> {
+        let mistakes = match self.answers()?.put_into(draft) {
+            Ok(()) => Spec::from_draft(draft).err().unwrap_or_default(),
+            Err(mistake) => vec![mistake],
+        };
+        if mistakes.is_empty() { Ok(()) } else { Err(self.invalid_answers(&self.locate(&mistakes))) }
+    }
+
+    pub(super) fn answers(&self) -> Result<Answers, UserError> {
+        Answers::read(&self.text).map_err(|error| match error {
+            ReadError::Newer(newer) => self.error("cannot read the answers in", newer.to_string(), NewerFormat::FIX),
+            ReadError::Invalid(mistakes) => self.invalid_answers(&mistakes),
+        })
+    }
+
+    fn invalid_answers(&self, mistakes: &[Mistake]) -> UserError {
+        let cause = input::render(mistakes, &self.text, &self.path.display().to_string());
+        self.error("invalid answers in", cause, "correct them; `hatui help complete` lists the keys")
+    }
+
+    fn locate(&self, errors: &[SpecError]) -> Vec<Mistake> {
         // Each search reads the file again.
         let mistake =
             |(index, error): (usize, &SpecError)| error.located(if index < input::MAX_SHOWN { &self.text } else { "" });
-        self.invalid(&errors.iter().enumerate().map(mistake).collect::<Vec<_>>())
+        errors.iter().enumerate().map(mistake).collect()
     }
 
     fn invalid(&self, mistakes: &[Mistake]) -> UserError {

@@ -13,7 +13,7 @@ use crate::config::file::Config;
 use crate::error::UserError;
 use crate::model::Text;
 use crate::provision::spec::Spec;
-use crate::provision::{EXAMPLE, Probe, adoption_obstacle, describe_cluster};
+use crate::provision::{EXAMPLE, Facts, Probe, adoption_obstacle, describe_cluster};
 use crate::runtime::Clock;
 use crate::runtime::provision::{Connections, Endpoint};
 use crate::runtime::select::{prepare_ssh, requested_nodes};
@@ -64,11 +64,7 @@ pub(super) async fn adopt_cluster(context: &Context, file: &Path) -> Result<Exit
     connections.ask_in_background();
     let facts = connections.read().await;
     connections.close().await;
-    for (name, node) in names.iter().zip(&facts.nodes) {
-        if let Probe::Unread(why) = node {
-            return Err(UserError::unknown(format!("{name} cannot be read"), why, "solve this, and run it again"));
-        }
-    }
+    require_read(names, &facts)?;
     let mut draft = describe_cluster(&facts);
     for (node, name) in draft.nodes.iter_mut().zip(names) {
         node.ssh = Some(name.clone()).filter(|name| *name != format!("root@{}", node.address));
@@ -86,4 +82,14 @@ pub(super) async fn adopt_cluster(context: &Context, file: &Path) -> Result<Exit
     let (path, command) = (file.display(), plan_command(options.cluster.as_deref(), file));
     print(&format!("{path} written. `{command}` compares the cluster with it.\n\n"))?;
     super::plan(context, &ClusterFile { file: file.to_owned() }, false, false, &UsedDisks::default()).await
+}
+
+/// Fails if one of these nodes could not be read.
+pub(super) fn require_read(names: &[String], facts: &Facts) -> Result<(), UserError> {
+    for (name, node) in names.iter().zip(&facts.nodes) {
+        if let Probe::Unread(why) = node {
+            return Err(UserError::unknown(format!("{name} cannot be read"), why, "solve this, and run it again"));
+        }
+    }
+    Ok(())
 }

@@ -27,22 +27,18 @@ use crate::wizard::{DEMO_SPEED, Wizard};
 /// The cluster file, in the current directory.
 const FILE: &str = "cluster.toml";
 
-const TERMINAL_FAILED: &str = "the wizard cannot use the terminal";
+const FOR_SCRIPTS: &str = "in scripts, use `hatui provision init`, `plan` and `apply`";
 
 /// Where libvirt listens.
-const LIBVIRT: &str = "/run/libvirt/libvirt-sock";
+pub(super) const LIBVIRT: &str = "/run/libvirt/libvirt-sock";
 
 /// Opens the wizard, and the monitor when the cluster is built.
 pub(super) async fn wizard(context: &Context) -> eyre::Result<ExitCode> {
     refuse_read_only(&context.options, None)?;
-    require_terminal()?;
+    require_terminal(FOR_SCRIPTS)?;
     let config = context.config()?;
     let (clock, folder) = (Clock::start(), provision_folder()?);
-    let local_host = LocalHost::read(context.paths.host.clone());
-    let planner: WizardPlanFn = Arc::new(move |spec: &Spec, facts: &Facts, erase: &[Erasure]| {
-        local_host.plan(&Request { permissions: erase.to_vec(), ..Request::default() }, spec, facts)
-    });
-    let (mut wizard, saved_text) = open(planner, context.paths.home.as_deref())?;
+    let (mut wizard, saved_text) = open(planner(context), context.paths.home.as_deref())?;
     if let Some(spec) = wizard.final_spec() {
         refuse_read_only(&context.options, Some((&spec, &config)))?;
     }
@@ -54,16 +50,7 @@ pub(super) async fn wizard(context: &Context) -> eyre::Result<ExitCode> {
         file: PathBuf::from(FILE),
         known_content: saved_text,
     };
-    let appearance = context.appearance(&config, 0);
-    let ending = run_wizard(
-        &mut wizard,
-        &mut EffectRunner::real(files, clock),
-        appearance,
-        context.asks_background(&config),
-        context.has_mouse(&config),
-    )
-    .await
-    .wrap_err(TERMINAL_FAILED)?;
+    let ending = show(context, &mut wizard, &mut EffectRunner::real(files, clock)).await?;
     let Some(spec) = wizard.checked_spec().filter(|_| ending == WizardEnding::Monitor) else {
         if Path::new(FILE).exists() {
             print(&format!("Run `hatui provision` again to continue with {FILE}.\n"))?;
@@ -99,19 +86,46 @@ fn open(planner: WizardPlanFn, home: Option<&Path>) -> Result<(Wizard, Option<St
     Ok((Wizard::from_draft(draft, FILE.to_owned(), planner), Some(file.text)))
 }
 
-/// Opens the wizard on simulated machines. Returns the cluster for the monitor; `None`: the user quit.
-pub(in crate::commands) async fn demo(context: &Context, seed: u64) -> eyre::Result<Option<SelectedCluster>> {
-    refuse_read_only(&context.options, None)?;
-    require_terminal()?;
+pub(super) fn planner(context: &Context) -> WizardPlanFn {
+    let local_host = LocalHost::read(context.paths.host.clone());
+    Arc::new(move |spec: &Spec, facts: &Facts, erase: &[Erasure]| {
+        local_host.plan(&Request { permissions: erase.to_vec(), ..Request::default() }, spec, facts)
+    })
+}
+
+/// Shows a wizard until the user leaves it.
+pub(super) async fn show(
+    context: &Context,
+    wizard: &mut Wizard,
+    runner: &mut EffectRunner,
+) -> eyre::Result<WizardEnding> {
     let config = context.config()?;
     let appearance = context.appearance(&config, 0);
+    let ending = run_wizard(wizard, runner, appearance, context.asks_background(&config), context.has_mouse(&config));
+    Box::pin(ending).await.wrap_err("the wizard cannot use the terminal")
+}
+
+/// The wizards of the demo.
+#[derive(Clone, Copy)]
+pub(in crate::commands) enum DemoWizard {
+    Provision,
+    Complete,
+}
+
+/// Opens a wizard on simulated machines. Returns the cluster for the monitor; `None`: the user quit.
+pub(in crate::commands) async fn demo(
+    context: &Context,
+    kind: DemoWizard,
+    seed: u64,
+) -> eyre::Result<Option<SelectedCluster>> {
+    refuse_read_only(&context.options, None)?;
+    require_terminal(FOR_SCRIPTS)?;
     let clock = Clock::starting_at(Clock::start().now()).faster(DEMO_SPEED);
-    let mut wizard = Wizard::blank(true, None, Arc::new(plan_erasing));
-    let mut runner = EffectRunner::simulated(clock);
-    let ending =
-        run_wizard(&mut wizard, &mut runner, appearance, context.asks_background(&config), context.has_mouse(&config))
-            .await
-            .wrap_err(TERMINAL_FAILED)?;
+    let (mut wizard, mut runner) = match kind {
+        DemoWizard::Provision => (Wizard::blank(true, None, Arc::new(plan_erasing)), EffectRunner::simulated(clock)),
+        DemoWizard::Complete => EffectRunner::completing_demo(clock).await?,
+    };
+    let ending = show(context, &mut wizard, &mut runner).await?;
     let Some(spec) = wizard.checked_spec().filter(|_| ending == WizardEnding::Monitor) else { return Ok(None) };
     let Some(TestedCluster { cluster, times }) = runner.into_tested_cluster() else {
         return Ok(Some(context.simulated(&spec.name, &scenario_from_spec(&spec)?, seed, Clock::start().now())));
@@ -125,9 +139,8 @@ pub(in crate::commands) async fn demo(context: &Context, seed: u64) -> eyre::Res
     Ok(Some(selected))
 }
 
-fn require_terminal() -> Result<(), UserError> {
+pub(super) fn require_terminal(hint: &str) -> Result<(), UserError> {
     if !Stream::Output.is_terminal() || !std::io::stdin().is_terminal() {
-        let hint = "in scripts, use `hatui provision init`, `plan` and `apply`";
         return Err(UserError::usage("the wizard needs a terminal", hint));
     }
     Ok(())

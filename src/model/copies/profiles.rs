@@ -328,7 +328,7 @@ const DB2: CopyProfile = CopyProfile {
 const ALL: [&CopyProfile; 9] = [&PAF, &PGSQL, &REDIS, &GALERA, &MYSQL, &MARIADB, &HANA, &SQL_SERVER, &DB2];
 
 impl CopyProfile {
-    pub(super) fn known(agent: &str) -> Option<&'static Self> {
+    pub(crate) fn known(agent: &str) -> Option<&'static Self> {
         ALL.into_iter().find(|profile| profile.agents.iter().any(|end| agent.ends_with(end)))
     }
 

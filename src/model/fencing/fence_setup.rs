@@ -100,7 +100,7 @@ impl FenceSetup {
     }
 
     /// The devices of those ways that switch something.
-    pub(in crate::model) fn switching_methods(&self, target: &NodeName) -> Vec<Vec<&FenceDevice>> {
+    pub(crate) fn switching_methods(&self, target: &NodeName) -> Vec<Vec<&FenceDevice>> {
         let methods = self.fence_methods(target).into_iter().map(|(_, devices)| devices);
         methods.filter(|devices| devices.iter().any(|device| !switches_nothing(&device.agent))).collect()
     }

@@ -74,8 +74,12 @@ pub(super) fn quorum_ignored(nodes: usize, fences_first: bool, needs_two_node: b
         info(Rule::QuorumIgnored, Topic::Cluster, "no-quorum-policy=ignore: a node that starts alone fences its peer")
             .meaning("While the link is down, the nodes can fence each other in turn")
     };
-    let problem = problem.steps(needs_two_node.then_some(super::quorum::SET_TWO_NODE));
-    problem.help(fix!["while Corosync has quorum: ", Fix::unset_option("no-quorum-policy")])
+    let unset = fix!["while Corosync has quorum: ", Fix::unset_option("no-quorum-policy")];
+    if needs_two_node {
+        problem.help(super::quorum::SET_TWO_NODE).help(unset).completable()
+    } else {
+        problem.help(unset)
+    }
 }
 
 /// Constraints that a move, a ban or a DRBD handler left over.

@@ -19,7 +19,7 @@ fn is_older(reported: Option<&Text>, limit: Version) -> Option<bool> {
 }
 
 /// Whether a fence-peer handler waits in vain with these versions of Pacemaker and drbd-utils; `None`: unknown.
-pub(super) fn handler_hangs(handler: &str, pacemaker: Option<&Text>, utils: Option<&Text>) -> Option<bool> {
+pub(crate) fn handler_hangs(handler: &str, pacemaker: Option<&Text>, utils: Option<&Text>) -> Option<bool> {
     // A custom handler or a timeout avoids the problem.
     if !handler.starts_with("/usr/lib/drbd/crm-fence-peer") || handler.contains("--timeout") {
         return Some(false);
@@ -67,6 +67,7 @@ pub(super) fn outside_pacemaker(name: &DrbdName, primary: Option<&NodeName>) -> 
         .steps(primary.map(|node| demotion(name, node)))
         .help(format!("{then}add a promotable clone of ocf:linbit:drbd with drbd_resource={name}"))
         .help("and a Filesystem resource, colocated with the Promoted role and ordered after the promotion")
+        .completable()
 }
 
 fn demotion(name: &DrbdName, node: &NodeName) -> Fix {
@@ -198,6 +199,7 @@ pub(super) fn without_drbd_fencing(name: &DrbdName, module: Option<&str>) -> Pro
     )
     .meaning("After a lost connection the older copy can be promoted, since DRBD does not mark it as Outdated")
     .help(edit_resource_file(name, &lines))
+    .completable()
 }
 
 pub(super) fn edit_resource_file(name: &DrbdName, lines: &str) -> Fix {
@@ -205,16 +207,16 @@ pub(super) fn edit_resource_file(name: &DrbdName, lines: &str) -> Fix {
 }
 
 /// How one major version of DRBD is configured to fence through Pacemaker.
-pub(super) struct FenceHandlers {
+pub(crate) struct FenceHandlers {
     /// The section of the option `fencing`.
-    section: &'static str,
-    unfence: &'static str,
+    pub(crate) section: &'static str,
+    pub(crate) unfence: &'static str,
     /// The end of the names of both scripts.
-    pub(super) suffix: &'static str,
+    pub(crate) suffix: &'static str,
 }
 
 impl FenceHandlers {
-    pub(super) fn of_module(version: &str) -> Self {
+    pub(crate) fn of_module(version: &str) -> Self {
         if version.starts_with('9') {
             Self { section: "net", unfence: "unfence-peer", suffix: ".9.sh" }
         } else {

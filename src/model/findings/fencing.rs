@@ -45,6 +45,7 @@ impl UnfencedCluster {
         self.problem(Rule::NoFenceDevice, "no fence device: no resource starts or recovers")
             .meaning("With fencing enabled, Pacemaker starts nothing until a fence device is configured")
             .help(ADD_FENCE_DEVICE)
+            .completable()
     }
 
     pub(super) fn disabled_by(&self, option: &str, devices: usize) -> Problem {
@@ -57,9 +58,11 @@ impl UnfencedCluster {
         } else {
             "when all nodes are online, and each has a fence device that works: "
         };
-        self.problem(Rule::FencingDisabled, title)
+        let problem = self
+            .problem(Rule::FencingDisabled, title)
             .meaning("Only fencing ensures that the resources of a lost node have stopped")
-            .help(fix![first, Fix::set_option(option, "true")])
+            .help(fix![first, Fix::set_option(option, "true")]);
+        if devices == 0 { problem.completable() } else { problem }
     }
 
     /// Two nodes have a rule of their own, because both keep the quorum in a split.

@@ -89,6 +89,7 @@ pub(super) fn drbd_service_enabled(name: &str) -> Problem {
     warning(Rule::DrbdService, Topic::of_node(name), title)
         .meaning("systemd starts DRBD at boot and stops it at shutdown, without Pacemaker")
         .help(format!("on {name}: systemctl disable drbd.service"))
+        .completable()
 }
 
 /// A kernel for the next boot without the DRBD that is loaded.

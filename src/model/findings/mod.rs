@@ -31,7 +31,7 @@ mod copies;
 pub(crate) mod databases;
 pub(crate) mod delays;
 mod errors;
-mod failover;
+pub(crate) mod failover;
 mod failures;
 mod feeds;
 mod fencing;

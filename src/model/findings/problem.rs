@@ -2,7 +2,7 @@
 
 use super::{Evidence, Finding, FindingKey, Rule, Severity, Topic};
 use crate::model::pacemaker::quotations::{LineWeight, LoggedLine};
-use crate::model::{Fix, FixReader, Text};
+use crate::model::{Fix, FixReader, Remedy, Text, fix};
 use crate::wire::{Argv, NodeKey, Stamp};
 
 /// A problem of the cluster, or information about it. Its rule and its subject identify it.
@@ -91,6 +91,17 @@ impl Problem {
 
     pub(super) fn steps(self, steps: impl IntoIterator<Item: Into<Fix>>) -> Self {
         steps.into_iter().fold(self, Self::help)
+    }
+
+    /// Puts `hatui provision complete` before the steps so far, which remain as the way by hand.
+    pub(super) fn completable(mut self) -> Self {
+        let mut by_hand = core::mem::take(&mut self.steps).into_iter().map(Fix::without_keys);
+        let first = by_hand.next().map(|step| fix!["by hand, ", step]);
+        self.help(Remedy::Complete).steps(first).steps(by_hand)
+    }
+
+    pub(crate) fn is_completable(&self) -> bool {
+        self.steps.first().is_some_and(|step| step.names(|remedy| *remedy == Remedy::Complete))
     }
 
     pub(crate) fn is(&self, rule: Rule, subject: &Topic) -> bool {

@@ -290,11 +290,8 @@ pub(super) fn without_qdevice_vote(subject: Topic) -> Problem {
 /// The fragile quorum of two nodes, as their corosync.conf shows it.
 pub(super) fn without_two_node(has_watchdog: bool) -> Problem {
     let title = "two nodes without two_node: when one fails, the other loses quorum and stops everything";
-    warning(Rule::QuorumFragile, Topic::Cluster, title).help(if has_watchdog {
-        "add a quorum device"
-    } else {
-        SET_TWO_NODE
-    })
+    let problem = warning(Rule::QuorumFragile, Topic::Cluster, title);
+    if has_watchdog { problem.help("add a quorum device") } else { problem.help(SET_TWO_NODE).completable() }
 }
 
 /// A cluster without a DC.

@@ -53,7 +53,7 @@ fn without_corosync_key() -> Problem {
         .help(own!["cluster", "stop"])
         .help("on one node: corosync-keygen; then copy /etc/corosync/authkey to the others")
         .help("in each corosync.conf: a name and a nodeid for each node; under totem, transport: knet, crypto_cipher: aes256, crypto_hash: sha256")
-        .help(Remedy::StartCluster)
+        .help(Remedy::StartCluster).completable()
 }
 
 impl<'a> ClusterSetup<'a> {

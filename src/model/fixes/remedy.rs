@@ -33,6 +33,8 @@ pub(crate) enum Remedy {
     Action(Argv),
     /// A change of the configuration, in the syntax of pcs.
     Edit(Argv),
+    /// The wizard that completes a cluster which was made by hand.
+    Complete,
     Why(ResourceId),
     Logs(ResourceId),
     WhatIfLost(NodeName),
@@ -72,6 +74,7 @@ impl Remedy {
             Self::SurviveOn(node) => argv!["cluster", "survive", node],
             Self::Resolve(name) => argv!["drbd", "resolve", name, "--keep", "NODE"],
             Self::Action(command) | Self::Edit(command) => command.clone(),
+            Self::Complete => argv!["provision", "complete"],
             Self::Why(resource) => argv!["why", resource],
             Self::Logs(resource) => argv!["logs", resource],
             Self::WhatIfLost(node) => argv!["what-if", "node-down", node],

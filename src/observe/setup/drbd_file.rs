@@ -120,6 +120,14 @@ impl ConfiguredResource {
         values_within(&self.block, "device").into_iter().filter_map(last_number)
     }
 
+    /// Whether a path names one of its replicated devices.
+    pub(crate) fn has_device(&self, path: &str) -> bool {
+        match path.strip_prefix("/dev/drbd/by-res/") {
+            Some(rest) => rest.split('/').next() == Some(&self.name),
+            None => self.minors().any(|minor| path == format!("/dev/drbd{minor}")),
+        }
+    }
+
     pub(crate) fn allows_two_primaries(&self) -> bool {
         let blocks = core::iter::once(&self.block).chain(&self.common);
         blocks.flat_map(|block| values_within(block, "allow-two-primaries")).any(|value| value != "no")

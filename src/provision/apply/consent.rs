@@ -5,7 +5,7 @@ use crate::provision::{Check, Job, Level, MachineId, Plan, Section, Step, pool};
 /// What the first plan of a run announced.
 pub(super) struct Consent {
     downtimes: Vec<Check>,
-    /// Its steps that cannot be undone.
+    /// Its steps that cannot be undone, or that edit what the cluster's owner wrote.
     steps: Vec<Step>,
     /// The paths of the disks that it sets aside, to delete them after the resync.
     set_aside: Vec<String>,
@@ -29,11 +29,13 @@ impl Consent {
             return Some(Check { level: Level::Refused, fix, ..check.clone() });
         }
         let step = plan.steps.iter().find(|step| step.needs_consent() && !self.covers(step))?;
+        let why =
+            if step.edits_for_owner() { "differs from the plan" } else { "cannot be undone, and was not in the plan" };
         Some(Check {
             level: Level::Refused,
             section: Section::Storage,
             node: None,
-            what: format!("{}: cannot be undone, and was not in the plan", step.words),
+            what: format!("{}: {why}", step.words),
             fix: "run the command again to confirm it".to_owned(),
         })
     }
@@ -41,6 +43,9 @@ impl Consent {
     fn covers(&self, step: &Step) -> bool {
         if disk_aside(step).is_some_and(|path| self.set_aside.contains(path)) {
             return true;
+        }
+        if step.edits_for_owner() {
+            return self.steps.iter().any(|confirmed| confirmed.job.input() == step.job.input());
         }
         // A command for a whole volume follows its service to another node.
         let may_move = matches!((&step.job, step.place), (Job::Run(..), MachineId::Node(_)));

@@ -6,7 +6,7 @@ use crate::input::{FileKey, FileValue};
 
 /// Manuals write the parameters of fence agents without quotes: `lanplus = 1`.
 const PARAMETER: FileValue = FileValue::Verbatim(["1", "0"]);
-const PARAMETERS: FileValue = FileValue::map(&PARAMETER);
+pub(in crate::provision) const PARAMETERS: FileValue = FileValue::map(&PARAMETER);
 
 const MACHINES: FileValue = FileValue::table(&[
     FileKey::required("libvirt", FileValue::Text),
@@ -71,7 +71,7 @@ const COROSYNC: FileValue = FileValue::table(&[
     FileKey::optional("qdevice", FileValue::Text),
 ]);
 
-const FENCING: FileValue =
+pub(in crate::provision) const FENCING: FileValue =
     FileValue::Table { fields: &[FileKey::required("agent", FileValue::Text)], others: Some(&PARAMETER) };
 
 const FENCE: FileValue = FileValue::Table {

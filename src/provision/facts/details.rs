@@ -53,8 +53,36 @@ pub struct MachineDetails {
     pub(in crate::provision) networkd_files: BTreeMap<String, String>,
     /// The kernel module of its watchdog; `None`: built in, or unknown.
     pub(in crate::provision) watchdog_driver: Option<String>,
+    /// The UUID in its SMBIOS tables, which under libvirt is that of its machine; `None`: unknown.
+    pub(in crate::provision) uuid: Option<String>,
+    /// The mounted DRBD devices.
+    pub(in crate::provision) mounts: Vec<Mount>,
+    /// By mount point, the units and programs that have files open there. They are read only for a completion.
+    pub(in crate::provision) holders: BTreeMap<String, Vec<String>>,
     /// What its cluster forecasts for the plan of these facts; `None`: not asked.
     pub(in crate::provision) impact: Option<Impact>,
+}
+
+/// A line of `/proc/mounts` or `/etc/fstab`.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub(in crate::provision) struct Mount {
+    pub(in crate::provision) device: String,
+    pub(in crate::provision) directory: String,
+    pub(in crate::provision) filesystem: String,
+    pub(in crate::provision) options: String,
+}
+
+impl Mount {
+    /// `None`: it is a comment, or too short.
+    pub(in crate::provision) fn parse(line: &str) -> Option<Self> {
+        let mut fields = line.split_whitespace().take_while(|field| !field.starts_with('#'));
+        Some(Self {
+            device: fields.next()?.to_owned(),
+            directory: fields.next()?.trim_end_matches('/').to_owned(),
+            filesystem: fields.next()?.to_owned(),
+            options: fields.next().unwrap_or_default().to_owned(),
+        })
+    }
 }
 
 /// A place from which apt gets packages.
@@ -144,6 +172,8 @@ pub struct HostDetails {
     pub(in crate::provision) free: Option<u64>,
     /// By the names of the machines.
     pub(in crate::provision) domains: BTreeMap<String, DomainDetails>,
+    /// The names of the machines that run, by their UUIDs. They are read only for a completion.
+    pub(in crate::provision) guests: BTreeMap<String, String>,
     /// The files of the disks of machines, each disk from its top file to its last backing file.
     pub(in crate::provision) layers: Vec<DiskLayer>,
     /// Its processor, as `uname -m` prints it; `None`: unknown.

@@ -9,7 +9,8 @@ use hatui_parsers::frame::{Bounds, Frame, Item, Nonce, WatchFrames};
 use super::firewalld::Zones;
 use super::{
     Address, AptSource, ClosedFolder, CopyMetadata, Disk, DiskLayer, Domain, DomainDetails, DrbdCopy, File, Host,
-    HostUser, Installer, LoginObstacle, Machine, MirrorAnswer, Parameter, PathContent, ResourceFailures, Selinux, Unit,
+    HostUser, Installer, LoginObstacle, Machine, MirrorAnswer, Mount, Parameter, PathContent, ResourceFailures,
+    Selinux, Unit,
 };
 use crate::format::{MACHINE_METADATA, NewerFormat};
 use crate::input::value;
@@ -46,6 +47,9 @@ pub fn facts_argv(nonce: &str, spec: Option<&Spec>) -> Argv {
         for kind in services().filter_map(Service::ready) {
             units.extend(kinds::SYSTEMS.into_iter().flat_map(|os| kind.displaced_units(os)).collect::<BTreeSet<_>>());
         }
+        if let Some(completion) = spec.completion() {
+            units.extend(completion.units.iter().cloned().chain(["dlm".to_owned()]));
+        }
         let of_systems = |service: &Service| kinds::SYSTEMS.map(|os| service.all_packages(os)).concat();
         let mut packages = Vec::from_iter(services().flat_map(of_systems).collect::<BTreeSet<_>>());
         packages.extend(spec.module.iter().flat_map(os::possible_module_packages));
@@ -57,12 +61,18 @@ pub fn facts_argv(nonce: &str, spec: Option<&Spec>) -> Argv {
     let program =
         node_program("hatui-facts", PROGRAM).arg(nonce).args(lists.unwrap_or_default().map(|list| list.join(",")));
     // Pool, network and volumes are for a libvirt host.
-    let program = program.args([""; 3]).args(paths).args(spec.map(super::data::arguments).unwrap_or_default());
+    let mut program = program.args([""; 3]).args(paths).args(spec.map(super::data::arguments).unwrap_or_default());
+    if let Some(spec) = spec.filter(|spec| spec.completion().is_some()) {
+        program = program.args(spec.volumes.iter().map(|volume| format!("holders={}", volume.mount)));
+    }
     with_variables(program, spec.map(mirror_variables).unwrap_or_default())
 }
 
 /// The command that prints the facts of a libvirt host, and what exists there for this cluster.
 pub fn host_argv(nonce: &str, spec: &Spec) -> Argv {
+    if spec.completion().is_some() {
+        return node_program("hatui-facts", HOST_PROGRAM).arg(nonce).args([""; 8]);
+    }
     let names: Vec<_> = spec.nodes.iter().chain(&spec.leaving).map(|node| node.name.clone()).collect();
     let addresses = spec.nodes.iter().map(|node| node.address.to_string()).chain(service_addresses(spec));
     let mut volumes: Vec<_> = names.iter().flat_map(|name| pool::volumes_of(spec, name)).collect();
@@ -259,6 +269,7 @@ impl Host {
                 };
                 self.details.domains.insert(text(frame, "name"), details);
             }
+            "guest" => drop(self.details.guests.insert(text(frame, "uuid"), line(frame))),
             "layer" => self.details.layers.push(layer(frame)),
             "unreadable-layer" => self.details.unreadable_layers.push(layer(frame)),
             "volume" => {
@@ -364,6 +375,9 @@ impl super::MachineDetails {
     fn add_frame(&mut self, frame: &Frame) {
         match frame.kind.as_str() {
             "emulated" => self.is_emulated = true,
+            "smbios" => self.uuid = plain(frame, "uuid", "-").map(|uuid| uuid.to_ascii_lowercase()),
+            "mount" => self.mounts.extend(Mount::parse(&line(frame))),
+            "holders" => drop(self.holders.insert(line(frame), list(frame, "names"))),
             "apt-source" => {
                 let source = plain(frame, "file", "/.").zip(plain(frame, "url", "-._/:~+%"));
                 self.apt_sources.extend(source.map(|(file, url)| AptSource { file, url }));

@@ -92,10 +92,7 @@ impl Cib {
 
     /// Whether there are resources that Pacemaker would not stop.
     pub(in crate::provision) fn has_unmanaged(&self) -> bool {
-        self.all("nvpair").iter().any(|pair| match pair.get("name") {
-            "maintenance" | "maintenance-mode" => parse_bool(pair.get("value")) == Some(true),
-            name => name == "is-managed" && parse_bool(pair.get("value")) == Some(false),
-        })
+        self.all("nvpair").into_iter().any(unmanages)
     }
 
     /// Whether the constraint of DRBD's fence handler allows a volume on this node only, or may do so.
@@ -105,5 +102,13 @@ impl Cib {
         let is_pin =
             |constraint: &CibElement<'_>| constraint.id().starts_with(&prefix) && constraint.tree().any(names_node);
         matches!(self, Self::Unknown(_)) || self.all("rsc_location").iter().any(is_pin)
+    }
+}
+
+/// Whether a pair keeps Pacemaker from starting and stopping something.
+pub(in crate::provision) fn unmanages(pair: CibElement<'_>) -> bool {
+    match pair.get("name") {
+        "maintenance" | "maintenance-mode" => parse_bool(pair.get("value")) == Some(true),
+        name => name == "is-managed" && parse_bool(pair.get("value")) == Some(false),
     }
 }

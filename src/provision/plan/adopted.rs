@@ -5,7 +5,7 @@
 
 mod drift;
 mod findings;
-mod setup;
+pub(super) mod setup;
 
 use std::collections::BTreeSet;
 

@@ -8,7 +8,7 @@ use crate::provision::inventory::is_default_cluster;
 use crate::provision::{Job, Machine, MachineId, Node};
 use crate::wire::Argv;
 
-const AUTHKEY: &str = "/etc/corosync/authkey";
+pub(super) const AUTHKEY: &str = "/etc/corosync/authkey";
 
 /// The longest wait for all nodes. Pacemaker alone waits 20 s for others before its first election.
 pub(super) const JOIN_TIMEOUT: Duration = Duration::from_mins(3);
@@ -136,7 +136,7 @@ fn configure(planner: &mut Planner<'_>, text: &str) {
 }
 
 /// Starts Pacemaker on all nodes together: it would fence one that comes late. Returns whether a node joins.
-fn start_pacemaker(planner: &mut Planner<'_>, started: &[usize]) -> bool {
+pub(super) fn start_pacemaker(planner: &mut Planner<'_>, started: &[usize]) -> bool {
     let spec = planner.spec;
     let is_off = |index: &usize| started.contains(index) || !planner.machines[*index].unit("pacemaker").active;
     let off: Vec<_> = spec.node_indexes().filter(is_off).collect();

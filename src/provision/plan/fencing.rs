@@ -5,7 +5,7 @@ mod checks;
 use core::fmt::Write as _;
 use std::collections::BTreeMap;
 
-pub(super) use checks::check;
+pub(super) use checks::{check, check_devices};
 
 use super::{Level, Planner, cib};
 use crate::model::cib::{CibXml, SetKind};
@@ -19,7 +19,7 @@ pub(super) const KEY: &str = "/etc/hatui/fence_key";
 pub(super) const PUBLIC_KEY: &str = "/etc/hatui/fence_key.pub";
 /// The ssh host keys of the libvirt host, and the setting that only these are accepted. The agent accepts any key.
 const KNOWN_HOSTS: &str = "/etc/hatui/fence_known_hosts";
-const SSH_CONFIG: &str = "/etc/ssh/ssh_config.d/hatui.conf";
+pub(super) const SSH_CONFIG: &str = "/etc/ssh/ssh_config.d/hatui.conf";
 
 /// The most by which a fence device delays, in seconds, so that two nodes do not fence each other at the same time.
 const RANDOM_DELAY: u32 = 5;
@@ -50,14 +50,14 @@ fn timeout(spec: &Spec) -> u32 {
 
 /// A fence device.
 #[derive(Default)]
-struct PlannedDevice<'a> {
-    id: String,
+pub(super) struct PlannedDevice<'a> {
+    pub(super) id: String,
     /// The name of the node that it fences.
-    target: &'a str,
+    pub(super) target: &'a str,
     level: u8,
     /// Its name: `fence_ipmilan`.
-    agent: &'a str,
-    parameters: BTreeMap<&'a str, String>,
+    pub(super) agent: &'a str,
+    pub(super) parameters: BTreeMap<&'a str, String>,
     /// The secrets by the path of their files.
     secrets: Vec<(String, &'a Secret)>,
     /// Whether it cuts the node off shared disks. The node itself must undo that.
@@ -65,7 +65,7 @@ struct PlannedDevice<'a> {
 }
 
 /// The devices that target a node, by level. `None`: the address of its libvirt host is unknown.
-fn devices<'a>(spec: &'a Spec, facts: &Facts, node_index: usize) -> Option<Vec<PlannedDevice<'a>>> {
+pub(super) fn devices<'a>(spec: &'a Spec, facts: &Facts, node_index: usize) -> Option<Vec<PlannedDevice<'a>>> {
     let target = spec.nodes[node_index].name.as_str();
     let device = |suffix: &str, level| PlannedDevice {
         id: format!("fence-{target}{suffix}"),
@@ -77,7 +77,12 @@ fn devices<'a>(spec: &'a Spec, facts: &Facts, node_index: usize) -> Option<Vec<P
     if spec.fences_by_host() {
         let (ip, port) = host_of(spec, facts, node_index)?;
         let user = facts.host(spec.nodes[node_index].host)?.user();
-        let own = [("ip", ip.as_str()), ("username", user), ("identity_file", KEY), ("plug", target)];
+        // The machines of others can have any name.
+        let plug = match spec.completion() {
+            Some(_) => facts.machine(MachineId::Node(node_index))?.details.uuid.as_deref()?,
+            None => target,
+        };
+        let own = [("ip", ip.as_str()), ("username", user), ("identity_file", KEY), ("plug", plug)];
         // Under Pacemaker the agent has no timeouts: a machine that is off and cannot start would never count as fenced.
         let timeouts = [("disable_timeout", "0"), ("login_timeout", "60"), ("shell_timeout", "60")];
         let parameters = own.into_iter().chain(timeouts).chain(port.map(|port| ("ipport", port)));
@@ -157,7 +162,7 @@ impl<'a> PlannedDevice<'a> {
     }
 
     /// Its resource in the CIB.
-    fn xml(&self, planner: &Planner<'_>, is_delayed: bool) -> CibXml {
+    pub(super) fn xml(&self, planner: &Planner<'_>, is_delayed: bool) -> CibXml {
         let Self { id, agent, target, .. } = self;
         let delay = format!("{RANDOM_DELAY}s");
         let own =
@@ -294,7 +299,8 @@ pub(super) fn prepare(planner: &mut Planner<'_>) -> Option<cib::CibDiff> {
     }
     for (executor, node) in spec.nodes.iter().enumerate() {
         for device in all.iter().filter(|device| device.target != node.name) {
-            install_secrets_and_test(planner, executor, device, &change);
+            let is_new = change.is_due() || !planner.machines[executor].files.contains_key(change.path());
+            install_secrets_and_test(planner, executor, device, is_new);
         }
     }
     for device @ PlannedDevice { id, .. } in renewed {
@@ -318,11 +324,11 @@ fn differs(facts: &Facts, machine: &Machine, path: &str, secret: &Secret) -> Opt
 }
 
 /// Gives a node the secrets of a device, and tests it from there. A secret is replaced only after the new one has worked.
-fn install_secrets_and_test(
+pub(super) fn install_secrets_and_test(
     planner: &mut Planner<'_>,
     executor: usize,
     device: &PlannedDevice<'_>,
-    change: &cib::CibDiff,
+    is_new: bool,
 ) {
     let write = |planner: &mut Planner<'_>, path: &str, secret: &Secret| {
         let job = Job::Write { path: path.to_owned(), mode: 0o600, content: Input::Secret(secret.clone()) };
@@ -342,7 +348,6 @@ fn install_secrets_and_test(
             _ => planner.remove(executor, &[&new]),
         }
     }
-    let is_new = change.is_due() || !planner.machines[executor].files.contains_key(change.path());
     // All nodes have reported the disks of SBD. A node is not registered at a shared disk yet.
     if (is_new || !changed.is_empty()) && device.level != SBD_LEVEL {
         planner.step(MachineId::Node(executor), format!("test the fence device {}", device.id), test, 5);
@@ -366,7 +371,7 @@ pub(super) fn configure(planner: &mut Planner<'_>, change: &cib::CibDiff) {
 
 /// Gives all nodes the same key, and ssh access to the libvirt hosts and no others. A new node gets the key from another one,
 /// because the hosts accept no other.
-fn trust_hosts(planner: &mut Planner<'_>) {
+pub(super) fn trust_hosts(planner: &mut Planner<'_>) {
     let (spec, key) = (planner.spec, &planner.facts.fresh.fence_key);
     planner.share(KEY, 0o600, &key.private);
     planner.share(PUBLIC_KEY, 0o644, &Input::Text(format!("{}\n", key.public.trim())));

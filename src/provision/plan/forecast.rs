@@ -26,7 +26,8 @@ pub(super) enum PlanReach {
 /// The plan as steps on a copy of the CIB; `None`: it can interrupt nothing.
 pub fn forecast_steps(spec: &Spec, facts: &Facts, plan: &Plan) -> Option<Vec<PreviewStep>> {
     let inventory = Inventory::of(facts);
-    if !needs_forecast(plan, facts, &inventory) {
+    // A completion asks the scheduler at each change of the CIB, when the probes have their results.
+    if spec.completion().is_some() || !needs_forecast(plan, facts, &inventory) {
         return None;
     }
 

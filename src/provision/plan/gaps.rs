@@ -37,6 +37,11 @@ fn level(planner: &Planner<'_>, place: MachineId, gap: &Gap) -> Option<Level> {
         UnknownFact::Name | UnknownFact::Path if deleted.is_some() => None,
         UnknownFact::Copy(name) if deleted.is_some_and(|volumes| !volumes.contains(name)) => Some(Level::Warning),
         UnknownFact::Path if matches!(place, MachineId::Node(index) if is_mounted(index)) => Some(Level::Warning),
+        UnknownFact::Storage | UnknownFact::DrbdConfiguration | UnknownFact::Path if spec.completion().is_some() => {
+            Some(Level::Unread)
+        }
+        // A completion needs the state of each copy, but nothing of its disk.
+        UnknownFact::Copy(_) | UnknownFact::Name if spec.completion().is_some() => None,
         UnknownFact::Surroundings if spec.is_adopted => None,
         _ if spec.is_adopted => Some(Level::Warning),
         UnknownFact::Surroundings | UnknownFact::DrbdConfiguration => Some(Level::Warning),

@@ -5,7 +5,7 @@
 
 mod checks;
 mod domain;
-mod fencing;
+pub(super) mod fencing;
 mod host;
 mod installer;
 mod iso;

@@ -106,6 +106,11 @@ impl<'a> Planner<'a> {
         self.builder.begin(phase);
     }
 
+    /// Sets the section of the next checks, and returns the one before.
+    pub(super) fn enter(&mut self, section: Section) -> Section {
+        self.builder.enter(section)
+    }
+
     /// Plans a part whose checks are about this section of the cluster file.
     pub(super) fn section<T>(&mut self, section: Section, part: impl FnOnce(&mut Self) -> T) -> T {
         let outer = self.builder.enter(section);

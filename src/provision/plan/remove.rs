@@ -85,15 +85,20 @@ pub(super) fn stop_nodes(planner: &mut Planner<'_>) {
     }
 }
 
+/// Deletes a node in Pacemaker.
+pub(super) fn forget(planner: &mut Planner<'_>, name: &str) {
+    let job = Job::run("sh", &["-c", FORGET, "forget", name]);
+    planner.step(planner.leader_place(), format!("remove {name} from Pacemaker"), job, 1);
+    planner.barrier();
+}
+
 /// Deletes the removed nodes in Pacemaker, and what hatui made for them. Their data stays.
 pub(super) fn forget_nodes(planner: &mut Planner<'_>) {
     let spec = planner.spec;
     for (index, node) in spec.leaving.iter().enumerate() {
         let (name, steps) = (node.name.as_str(), planner.plan().steps.len());
         if planner.cib().all("node").iter().any(|node| node.get("uname") == name) {
-            let job = Job::run("sh", &["-c", FORGET, "forget", name]);
-            planner.step(planner.leader_place(), format!("remove {name} from Pacemaker"), job, 1);
-            planner.barrier();
+            forget(planner, name);
         }
         if spec.machines.is_some() {
             machines::remove_node(planner, node, &[]);

@@ -41,6 +41,7 @@ impl Request {
             match &self.task {
                 Task::Destroy(volumes) => super::destroy::steps(planner, volumes),
                 Task::Replace(node) if super::replace::steps(planner, node) => {}
+                _ if spec.completion().is_some() => drop(super::complete::steps(planner)),
                 _ if spec.is_adopted => adopted::check(planner),
                 _ => erase::with_permissions(planner, phases::steps),
             }

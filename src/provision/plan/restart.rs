@@ -12,7 +12,7 @@ use crate::provision::spec::Volume;
 use crate::provision::{DrbdCopy, Input, Job, MachineId, os};
 
 /// From the stop of the services to their start, in seconds: the usual times of the steps.
-const DOWNTIME: u32 = 100;
+pub(super) const DOWNTIME: u32 = 100;
 
 /// The marker for a stop that provisioning has begun. In the CIB, that stop looks like one by `cluster stop`.
 pub(super) const MARKER: &str = "start-services";

@@ -5,7 +5,7 @@ mod data;
 pub(super) mod files;
 pub(super) mod mount_point;
 mod ready;
-mod resources;
+pub(super) mod resources;
 mod source;
 mod units;
 mod users;

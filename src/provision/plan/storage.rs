@@ -15,7 +15,7 @@ use crate::provision::{Disk, DrbdCopy, ExpectedDisk, Filesystem, Job, MachineId}
 use crate::wire::Argv;
 
 /// The fence-peer handler: it calls that of drbd-utils, which does not understand Pacemaker 2.1.7 and later.
-const HANDLER: &str = include_str!("fence-peer.sh");
+pub(super) const HANDLER: &str = include_str!("fence-peer.sh");
 
 /// The expected rate of a resync in bytes per second: half of DRBD's default limit.
 const RESYNC_RATE: u64 = 50 << 20;

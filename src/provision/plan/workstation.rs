@@ -19,6 +19,10 @@ pub(crate) struct Workstation {
 /// Adds the checks of this host, after all steps.
 pub(super) fn check(planner: &mut Planner<'_>) {
     let (spec, facts) = (planner.spec, planner.facts);
+    // A completion restarts no node, so it can run on one.
+    if let (Some(_), Some(workstation)) = (spec.completion(), &planner.request.workstation) {
+        return planner.section(Section::Fencing, |planner| check_secrets(planner, workstation));
+    }
     // An adopted cluster is only read, except by its failover test.
     let is_only_read = spec.is_adopted && planner.request.task != Task::Test;
     let Some(workstation) = planner.request.workstation.as_ref().filter(|_| !is_only_read) else { return };

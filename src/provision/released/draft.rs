@@ -91,6 +91,7 @@ impl From<Draft> for WorkingDraft {
             drbd: draft.drbd,
             other: draft.other,
             packages: None,
+            completion: None,
         }
     }
 }

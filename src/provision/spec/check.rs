@@ -11,6 +11,7 @@ use super::{
 };
 use crate::input::{quoted, value};
 use crate::provision::NodeDraft;
+use crate::provision::completion::Part;
 use crate::provision::draft::Draft;
 
 /// Collects the errors of a draft.
@@ -195,6 +196,13 @@ impl Spec {
         let failover = Failover::of(draft, checker);
         let packages = draft.packages.as_ref().map(|packages| PackageAccess::of(packages, checker)).unwrap_or_default();
         origin.is_patch_server_decided = draft.drbd.as_ref().is_some_and(|drbd| drbd.patch_server.is_some());
+        origin.completion.clone_from(&draft.completion);
+        if let Some(completion) = &draft.completion
+            && let Some(libvirt) = &completion.libvirt
+            && completion.wants(Part::Fencing)
+        {
+            origin.fencing_hosts.push(options::host("libvirt", libvirt, checker));
+        }
         if !checker.errors.is_empty() {
             return Err(core::mem::take(&mut checker.errors));
         }

@@ -22,12 +22,12 @@ pub(super) fn connections(file: &Draft) -> BTreeSet<&String> {
     file.nodes.iter().filter_map(|node| connection(file, node)).collect()
 }
 
-fn host(text: &str, checker: &mut Checker) -> Option<String> {
+pub(super) fn host(key: &str, text: &str, checker: &mut Checker) -> Option<String> {
     if text == "qemu:///system" {
         return None;
     }
     let expected = "`qemu:///system`, or `qemu+ssh://USER@HOST/system`";
-    checker.read("machines.libvirt", text, expected, |text| {
+    checker.read(key, text, expected, |text| {
         let host = text.strip_prefix("qemu+ssh://").and_then(|rest| rest.strip_suffix("/system"));
         ssh_host(host.ok_or_else(|| format!("not supported: write {expected}"))?)
     })
@@ -75,7 +75,7 @@ impl PackageAccess {
 
 impl Machines {
     pub(super) fn of(file: &Draft, draft: &MachinesDraft, checker: &mut Checker) -> Self {
-        let hosts: Vec<_> = connections(file).into_iter().map(|text| host(text, checker)).collect();
+        let hosts: Vec<_> = connections(file).into_iter().map(|text| host("machines.libvirt", text, checker)).collect();
         let image = |text: &str| {
             if text.contains('/') { value::path(text) } else { value::plain(text, "-_.:+@=") }
         };
@@ -176,7 +176,7 @@ fn agent(
     let nodes =
         || file.nodes.iter().enumerate().filter(|(_, node)| !node.remove).map(|(index, node)| (&node.name, own(index)));
     agent.nodes = nodes().map(|(name, (key, own))| (name.clone(), values(&key, &own, checker))).collect();
-    if file.adopted {
+    if file.adopted && file.completion.is_none() {
         return Some(agent);
     }
     check_safe(key, shared, checker);

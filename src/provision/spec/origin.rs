@@ -5,6 +5,7 @@
 
 use super::{Objection, Spec};
 use crate::provision::Facts;
+use crate::provision::completion::Completion;
 use crate::provision::inventory::Inventory;
 
 /// What a [`Spec`] keeps about its file.
@@ -14,6 +15,9 @@ pub struct Origin {
     pub(in crate::provision) objections: Vec<Objection>,
     /// Whether the file has `patch-server`, with either value.
     pub(in crate::provision) is_patch_server_decided: bool,
+    pub(in crate::provision) completion: Option<Completion>,
+    /// The libvirt host of a completion, as in [`super::Machines::hosts`].
+    pub(super) fencing_hosts: Vec<Option<String>>,
     /// The volumes that a service names.
     pub(super) with_named_service: Vec<String>,
     /// The volume that got the service which names none.

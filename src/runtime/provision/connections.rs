@@ -23,7 +23,7 @@ use crate::observe::FeedOptions;
 use crate::provision::facts::{facts_argv, host_argv};
 use crate::provision::plan::{host_key, is_new_machine};
 use crate::provision::spec::Spec;
-use crate::provision::{Facts, Machine, MachineId, NewKeys, Probe, read_host, read_machine};
+use crate::provision::{Facts, Host, Machine, MachineId, NewKeys, Probe, read_host, read_machine};
 use crate::runtime::Clock;
 use crate::runtime::headless::HeadlessSession;
 use crate::runtime::logins::has_terminal;
@@ -196,6 +196,37 @@ impl Connections {
         })
     }
 
+    /// The same nodes with their connections, as a description has them, and its libvirt host.
+    pub(crate) fn described_by(&self, spec: &Arc<Spec>, purpose: Purpose) -> Result<Self, UserError> {
+        let mut targets = self.targets.clone();
+        let mut open = self.open.lock().unwrap_or_else(PoisonError::into_inner).clone();
+        if self.spec.as_ref().is_none_or(|old| old.hosts() != spec.hosts()) {
+            targets.remove(&MachineId::Host(0));
+            open.remove(&MachineId::Host(0));
+        }
+        if let Some(host) = spec.hosts().first() {
+            let nodes = self.transports();
+            let transport = match (nodes.last(), host, nodes.iter().find_map(Transport::ssh)) {
+                (Some(Transport::Machine(machines, _)), ..) => Transport::Machine(machines.clone(), HOST.to_owned()),
+                (_, Some(address), Some(node)) => {
+                    Endpoint::ssh(NodeAddress::parse(address)?, &node.options, false).transport
+                }
+                _ => Transport::Local,
+            };
+            targets.insert(MachineId::Host(0), Endpoint { transport, sudo: false });
+        }
+        let new_keys =
+            if self.is_simulated() { OnceCell::from(new_keys::simulated(&[])) } else { self.new_keys.clone() };
+        Ok(Self {
+            spec: Some(Arc::clone(spec)),
+            targets,
+            purpose,
+            open: Mutex::new(open),
+            new_keys,
+            ..Self::running(Vec::new(), spec.names(), &self.paths, self.clock)
+        })
+    }
+
     /// Lets existing machines use kept and shared logins, and on a terminal ask for theirs. The machines that hatui makes take its key.
     pub(crate) fn with_logins(self, may_ask: bool) -> Self {
         if self.spec.as_ref().is_some_and(|spec| spec.machines.is_some()) {
@@ -255,16 +286,15 @@ impl Connections {
         self.read_all(false).await
     }
 
+    pub(super) async fn read_hosts(&self) -> Vec<Probe<Host>> {
+        let Some(spec) = &self.spec else { return Vec::new() };
+        let hosts = self.targets.range(..MachineId::Node(0));
+        join_all(hosts.map(|(place, _)| self.report(*place, |nonce| host_argv(nonce, spec), read_host))).await
+    }
+
     async fn read_all(&self, waits: bool) -> Facts {
-        let (hosts, others): (Vec<MachineId>, Vec<MachineId>) =
-            self.targets.keys().partition(|place| matches!(place, MachineId::Host(_)));
-        let hosts = match &self.spec {
-            Some(spec) => {
-                join_all(hosts.into_iter().map(|place| self.report(place, |nonce| host_argv(nonce, spec), read_host)))
-                    .await
-            }
-            None => Vec::new(),
-        };
+        let others: Vec<MachineId> = self.targets.range(MachineId::Node(0)..).map(|(place, _)| *place).collect();
+        let hosts = self.read_hosts().await;
         let mut facts = Facts { hosts, fresh: self.new_keys.get().cloned().unwrap_or_default(), ..Facts::default() };
         facts.secrets = self.spec.as_deref().filter(|_| !self.is_simulated()).map(secret_sums).unwrap_or_default();
         let known = KnownHosts::read(&self.known_hosts);
@@ -302,6 +332,7 @@ impl Connections {
     async fn read_machine(&self, place: MachineId, facts: &Facts, waits: bool) -> Probe<Machine> {
         let spec = self.spec.as_deref();
         if let Some(spec) = spec
+            && spec.machines.is_some()
             && let Some(node) = place.node_in(spec)
             && let Some(host) = facts.host(node.host)
         {

@@ -2,15 +2,17 @@
 
 use core::net::IpAddr;
 
+use super::{Connections, Endpoint};
 use crate::app::FaultOffer;
 use crate::error::UserError;
 use crate::model::Text;
 use crate::provision::spec::Spec;
 use crate::provision::{Node, Value};
 use crate::runtime::Clock;
-use crate::sim::machines::{HOST, InitialMachine, PriorCluster, SimulatedMachines, StepFault};
+use crate::runtime::select::HostPaths;
+use crate::sim::machines::{HOST, HandMade, InitialMachine, PriorCluster, SimulatedMachines, StepFault};
 use crate::sim::{BuiltCluster, BuiltNode, BuiltResource, Scenario};
-use crate::transport::SharedMachines;
+use crate::transport::{SharedMachines, Transport};
 
 /// The cloud image on the simulated libvirt host.
 const IMAGE: &str = "debian-12-genericcloud-amd64.qcow2";
@@ -40,6 +42,16 @@ impl Demo {
         };
         let nodes = [0, 1].map(|at| spec.nodes[at].name.clone());
         Self { machines: SharedMachines::new(machines, move || clock.now()), nodes, is_used: false, is_off: false }
+    }
+
+    /// The cluster of the classic tutorial, and the way to its nodes.
+    pub(super) fn made_by_hand(clock: Clock) -> (Self, Connections) {
+        let machines = SharedMachines::new(HandMade::default().build(clock.now()), move || clock.now());
+        let nodes = HandMade::NODES.map(str::to_owned);
+        let endpoints =
+            nodes.clone().map(|name| Endpoint { transport: Transport::Machine(machines.clone(), name), sudo: false });
+        let connections = Connections::running(endpoints.into(), nodes.to_vec(), &HostPaths::default(), clock);
+        (Self { machines, nodes, is_used: false, is_off: false }, connections)
     }
 
     /// The faults that are possible now; none before the run.

@@ -1,6 +1,7 @@
 //! The machines of `hatui provision`: connections, facts, steps, progress, tests of the failover.
 
 mod access;
+mod completion;
 mod connections;
 mod demo;
 mod driver;
@@ -21,6 +22,7 @@ mod wizard;
 mod wizard_screen;
 
 pub(crate) use access::{Access, Purpose, refuse_read_only, shares_a_node};
+pub(crate) use completion::RunningCluster;
 pub(crate) use connections::{Connections, Endpoint, proxy_command};
 pub use demo::scenario_from_spec;
 pub(crate) use driver::run_steps;

@@ -12,6 +12,7 @@ use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel};
 use tokio::sync::watch;
 use tokio::time::{Interval, MissedTickBehavior, interval};
 
+use super::completion::{RunningCluster, as_adopted};
 use super::demo::Demo;
 use super::driver::{self, log_output, log_start, perform};
 use super::survey::survey;
@@ -20,6 +21,7 @@ use crate::app::FaultOffer;
 use crate::cli::Options;
 use crate::error::UserError;
 use crate::provision::draft::Draft;
+use crate::provision::plan::plan_erasing;
 use crate::provision::spec::Spec;
 use crate::provision::survey::Survey;
 use crate::provision::{ApplyOrder, PlanState, Request, Task, TestPart};
@@ -114,6 +116,21 @@ impl EffectRunner {
     /// A performer for simulated machines, which run by `clock`.
     pub fn simulated(clock: Clock) -> Self {
         Self::on(Backend::Simulated(None), clock)
+    }
+
+    /// Gives it the nodes of a cluster that is to be completed.
+    pub(crate) fn connected(self, connections: Arc<Connections>) -> Self {
+        Self { connections: Some(connections), ..self }
+    }
+
+    /// The wizard that completes the simulated cluster of the classic tutorial, and its performer.
+    pub async fn completing_demo(clock: Clock) -> Result<(Wizard, Self), UserError> {
+        let (demo, connections) = Demo::made_by_hand(clock);
+        let mut cluster = RunningCluster::describe(&connections, &connections.read().await);
+        cluster.find_host().await?;
+        let (connections, found) = cluster.read(Purpose::Change).await?;
+        let wizard = Wizard::completing(cluster.draft, found, true, Arc::new(plan_erasing));
+        Ok((wizard, Self::on(Backend::Simulated(Some(demo)), clock).connected(connections)))
     }
 
     fn on(backend: Backend, clock: Clock) -> Self {
@@ -227,6 +244,9 @@ impl EffectRunner {
     /// The machines of a description, with the connections that exist already.
     fn connections_for(&mut self, spec: &Arc<Spec>, is_final: bool) -> Result<Arc<Connections>, UserError> {
         let connections = match &mut self.backend {
+            _ if let (Some(_), Some(nodes)) = (spec.completion(), &self.connections) => {
+                nodes.described_by(spec, Purpose::Change)?
+            }
             Backend::Simulated(demo) => {
                 if demo.as_ref().is_none_or(|demo| !demo.is_used) {
                     *demo = None;
@@ -318,8 +338,9 @@ impl EffectRunner {
         let view = TestView::Page { frame: self.test_frame.clone(), cancel: self.test_cancel.subscribe() };
         // The test opens and locks the log itself.
         self.log = None;
-        let (connections, clock) = (self.connections.clone()?, self.clock);
-        let spec = Arc::clone(connections.spec()?);
+        let mut connections = self.connections.clone()?;
+        let clock = self.clock;
+        let mut spec = Arc::clone(connections.spec()?);
         let real = match &self.backend {
             Backend::Real(files) => {
                 Some((files.folder.clone(), files.state.clone(), LocalHost::read(files.paths.host.clone())))
@@ -328,6 +349,15 @@ impl EffectRunner {
         };
         let tested = Rc::clone(&self.tested);
         Some(Box::pin(async move {
+            if spec.completion().is_some() {
+                match as_adopted(&connections).await {
+                    Some(adopted) => (spec, connections) = adopted,
+                    None => {
+                        return "not started: Pacemaker mounts no volume with ext4 or XFS\n  fix: hatui drill"
+                            .to_owned();
+                    }
+                }
+            }
             let mut run = TestRun { spec: Arc::clone(&spec), facts: connections.read().await, clock, view };
             let ended = match real {
                 Some((folder, state, local_host)) => {

@@ -29,7 +29,7 @@ pub(super) struct Ring {
     /// The first address of each node, by name.
     nodes: BTreeMap<String, String>,
     has_device: bool,
-    has_two_nodes: bool,
+    pub(super) has_two_nodes: bool,
     /// `wait_for_all`: the first quorum needs all nodes.
     has_seen_all: bool,
     forced: Option<ForcedQuorum>,
@@ -49,6 +49,16 @@ impl Ring {
 }
 
 impl SimMachine {
+    /// `corosync -t` for a file with this text.
+    pub(super) fn check_corosync(&self, text: &[u8]) -> CommandOutput {
+        let mut copy = self.clone();
+        copy.put(COROSYNC, 0o644, text);
+        match copy.start_corosync(Stamp::default()) {
+            Ok(()) => CommandOutput::ok("", 1),
+            Err(why) => CommandOutput::failed(8, why),
+        }
+    }
+
     /// Starts Corosync, unless its configuration is wrong.
     fn start_corosync(&mut self, now: Stamp) -> Result<(), String> {
         let text = self.text(COROSYNC).to_owned();
@@ -75,8 +85,13 @@ impl SimMachine {
         self.ring = Some(Ring {
             since: now,
             number: node.get("nodeid").parse().map_err(|_| "nodeid is required")?,
-            name: node.get("name").to_owned(),
-            nodes: nodes.iter().map(|node| (node.get("name").to_owned(), node.get("ring0_addr").to_owned())).collect(),
+            name: node.find("name").unwrap_or(&self.name).to_owned(),
+            nodes: nodes
+                .iter()
+                .map(|node| {
+                    (node.find("name").unwrap_or(node.get("nodeid")).to_owned(), node.get("ring0_addr").to_owned())
+                })
+                .collect(),
             has_device: quorum.all("device").next().is_some(),
             has_two_nodes: quorum.get("two_node") == "1",
             has_seen_all: false,

@@ -80,6 +80,7 @@ pub(super) struct SimMachine {
     pub(super) read_fault: Option<ReadFault>,
     /// Whether the machine had a cluster that hatui did not create.
     pub(super) is_foreign: bool,
+    pub(super) by_hand: Option<super::by_hand::OwnersMachine>,
 }
 
 #[derive(Debug, Clone, Copy, Default)]
@@ -189,6 +190,7 @@ impl SimMachine {
             directories: BTreeMap::new(),
             users: BTreeMap::new(),
             is_foreign: false,
+            by_hand: None,
         };
         machine.put("/etc/hosts", 0o644, hosts.as_bytes());
         machine.units.insert("ssh.service".to_owned(), SimUnit { is_enabled: true, since: Some(on) });

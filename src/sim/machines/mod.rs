@@ -5,6 +5,7 @@
 //! of provisioning: nothing is written over the data or the cluster of someone else, and one complete copy has every
 //! acknowledged write.
 
+mod by_hand;
 mod cluster;
 mod config;
 mod data;
@@ -30,6 +31,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::pacemaker::xml::Element;
 use crate::wire::{Argv, Exit, Stamp};
+#[doc(hidden)]
+pub use by_hand::HandMade;
 use host::SimHost;
 use machine::{Power, SimDisk, SimMachine};
 pub use mishaps::{ReadFault, SavedMachine};
@@ -444,6 +447,7 @@ impl SimulatedMachines {
             machine.power = Power::Off;
             machine.units.values_mut().for_each(|unit| unit.since = None);
             machine.replicas.clear();
+            machine.by_hand.iter_mut().for_each(|own| own.mounts.clear());
             machine.watchdog.take_if(|name| *name == SOFTDOG);
             (machine.ring, machine.detached_step, machine.fault) = (None, None, None);
             self.active.retain(|_, active| *active != other);

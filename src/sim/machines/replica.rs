@@ -272,7 +272,9 @@ impl SimulatedMachines {
             "dstate" => CommandOutput::ok(format!("{}\n", self.disk_state(at, name)), 1),
             // These commands wait by themselves, for the configured time.
             "wait-connect" | "wait-con-int" if self.connection(at, name) != "Connected" => CommandOutput::failed(5, ""),
-            "wait-connect" | "wait-con-int" | "dump" | "sh-resources" => CommandOutput::ok("", 1),
+            "wait-connect" | "wait-con-int" | "dump" | "sh-resources" | "disk-options" | "net-options" => {
+                CommandOutput::ok("", 1)
+            }
             _ => CommandOutput::unknown("drbdadm", args),
         }
     }

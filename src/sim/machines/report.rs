@@ -80,6 +80,7 @@ impl SimulatedMachines {
         if let Some(late) = &machine.detached_step {
             report.payload("busy", late.args.first().map_or("", String::as_str).as_bytes());
         }
+        self.report_owners_machine(at, &mut report);
         self.report_disks(at, &mut report);
         self.report_files(at, &mut report);
         self.report_cluster(at, &mut report);
@@ -87,7 +88,7 @@ impl SimulatedMachines {
         if machine.files.contains_key(DEFAULT_SITE) {
             report.payload("default-site", DEFAULT_SITE.as_bytes());
         }
-        for path in args.iter().skip(9).filter(|path| !path.starts_with("setting=")) {
+        for path in args.iter().skip(9).filter(|path| !path.starts_with("setting=") && !path.starts_with("holders=")) {
             match path.strip_prefix("local=").or_else(|| path.strip_prefix("volume=")) {
                 Some(path) => report.payload(&self.directory_frame(at, path), path.as_bytes()),
                 None => self.report_path(at, path, &mut report),
@@ -103,6 +104,23 @@ impl SimulatedMachines {
             report.line(&format!("bye now={}", self.now.micros()));
         }
         report.out
+    }
+
+    fn report_owners_machine(&self, at: usize, report: &mut Report) {
+        let machine = &self.machines[at];
+        let Some(own) = &machine.by_hand else { return };
+        report.line(&format!("smbios uuid={}", own.uuid));
+        for (name, directory) in machine.hand_mounts() {
+            let device = machine.replicas.get(name).map_or("", |up| &up.device);
+            report.payload("mount", format!("{device} {directory} ext4 rw,relatime 0 0").as_bytes());
+        }
+        for (program, package) in
+            [("fence_virsh", "fence-agents"), ("fence_ipmilan", "fence-agents"), ("fuser", "psmisc")]
+        {
+            if !machine.packages.contains(package) {
+                report.line(&format!("missing name={program}"));
+            }
+        }
     }
 
     fn report_path(&self, at: usize, path: &str, report: &mut Report) {
@@ -180,6 +198,7 @@ impl SimulatedMachines {
         let machine = &self.machines[at];
         let known = [
             "/etc/hosts",
+            "/etc/fstab",
             "/etc/corosync/corosync.conf",
             "/etc/corosync/authkey",
             "/etc/hatui/cluster.json",
@@ -239,6 +258,9 @@ impl SimulatedMachines {
         let Some(host) = self.hosts.get(&at) else { return };
         if let Some(folder) = pool::folder(pool) {
             report.payload(&format!("pool free={}", pool::FREE_SPACE), folder.as_bytes());
+        }
+        for own in self.machines.iter().filter_map(|guest| guest.by_hand.as_ref()) {
+            report.payload(&format!("guest uuid={}", own.uuid), own.domain.as_bytes());
         }
         report.line("kvm works=yes");
         report.line(&format!("network net={}/24", self.machines[at].address));

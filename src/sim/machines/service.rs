@@ -15,7 +15,7 @@ fn primitives<'a>(element: &'a Element, found: &mut Vec<&'a Element>) {
 }
 
 /// The value of a name-value pair below an element.
-fn value<'a>(element: &'a Element, name: &str) -> Option<&'a str> {
+pub(super) fn value<'a>(element: &'a Element, name: &str) -> Option<&'a str> {
     if element.name == "nvpair" && element.get("name") == Some(name) {
         return element.get("value");
     }
@@ -26,7 +26,7 @@ fn has_type(element: &Element, kind: &str) -> bool {
     element.get("type") == Some(kind)
 }
 
-fn resources(configuration: &Element) -> impl Iterator<Item = &Element> {
+pub(super) fn resources(configuration: &Element) -> impl Iterator<Item = &Element> {
     configuration.child("resources").into_iter().flat_map(|all| &all.children)
 }
 
@@ -41,9 +41,10 @@ fn excludes(ban: &Element, node: &str) -> bool {
         || tests.any(|test| test.get("attribute") == Some("#uname") && test.get("value") != Some(node))
 }
 
-/// The volumes with their clones.
+/// The volumes with their clones, as far as those are managed.
 fn volumes(configuration: &Element) -> impl Iterator<Item = (&str, &Element)> {
-    resources(configuration).filter_map(|clone| Some((value(clone, "drbd_resource")?, clone)))
+    let managed = resources(configuration).filter(|clone| value(clone, "is-managed") != Some("false"));
+    managed.filter_map(|clone| Some((value(clone, "drbd_resource")?, clone)))
 }
 
 /// The primitives that must run where a clone is promoted.
@@ -122,6 +123,9 @@ impl SimulatedMachines {
         }
         for (name, at) in active {
             self.set_role(at, &name, true);
+            if let Some(own) = &mut self.machines[at].by_hand {
+                own.mounts.remove(&name);
+            }
             self.check_hidden_data(at);
             let hidden = self.machines[at].used_folders.iter().find(|folder| self.mounted(at, folder).is_some());
             if let Some(folder) = hidden {
@@ -154,15 +158,16 @@ impl SimulatedMachines {
     fn choose_node(&self, dc: usize, cib: &Element, name: &str, clone: &Element) -> Result<usize, String> {
         let has_sbd = value(cib, "stonith-watchdog-timeout").is_some()
             || resources(cib).any(|element| has_type(element, "fence_sbd"));
-        if !(has_sbd || resources(cib).any(|element| element.get("class") == Some("stonith")))
-            || value(cib, "stonith-enabled") == Some("false")
-        {
+        let has_device = has_sbd || resources(cib).any(|element| element.get("class") == Some("stonith"));
+        let is_disabled = value(cib, "stonith-enabled") == Some("false");
+        // Only an owner may run services without fencing.
+        if (is_disabled && self.machines[dc].by_hand.is_none()) || (!is_disabled && !has_device) {
             return Err("no fencing: nothing starts".to_owned());
         }
         if has_sbd && !self.online(dc).iter().all(|at| self.machines[*at].runs("sbd.service")) {
             return Err("SBD is configured, but does not run".to_owned());
         }
-        if let Some(name) = self.unclean_node(dc) {
+        if !is_disabled && let Some(name) = self.unclean_node(dc) {
             return Err(format!("{name} is UNCLEAN and cannot be fenced"));
         }
         let colocated = colocated_resources(cib, clone);
@@ -198,7 +203,7 @@ impl SimulatedMachines {
     }
 
     /// A configured node without a machine: Pacemaker must fence it first, and cannot.
-    fn unclean_node(&self, at: usize) -> Option<&str> {
+    pub(super) fn unclean_node(&self, at: usize) -> Option<&str> {
         let nodes = self.machines[at].cib.as_ref()?.child("configuration")?.child("nodes")?;
         let mut names = nodes.children.iter().filter_map(|node| node.get("uname"));
         names.find(|name| self.machines.iter().all(|machine| machine.name != *name))
@@ -274,7 +279,11 @@ impl SimulatedMachines {
 
     /// The service writes a record, which is acknowledged when all connected copies have it.
     pub(super) fn write_record(&mut self) {
-        for (name, at) in self.active.clone() {
+        let mut writers: Vec<(String, usize)> = self.active.clone().into_iter().collect();
+        for (at, machine) in self.machines.iter().enumerate() {
+            writers.extend(machine.hand_mounts().map(|(name, _)| (name.clone(), at)));
+        }
+        for (name, at) in writers {
             let record = 1 + self
                 .acknowledged
                 .values()

@@ -27,6 +27,10 @@ impl SimulatedMachines {
         let has = |option: &str| args.contains(&option);
         match name {
             "systemctl" => self.systemctl(at, args),
+            "amend" if let [path, sum, ..] = args => self.machines[at].amend(path, sum, input),
+            "reconfigure" => self.reconfigure(at, input),
+            "mount" if let [device, directory] = args => self.mount(at, device, directory),
+            "corosync" if has("-t") => self.machines[at].check_corosync(input),
             "crm_attribute" => self.crm_attribute(at, args),
             "corosync-quorumtool" if args == ["-v", "2"] => self.add_vote(at),
             "corosync-quorumtool" => self.quorum(at),
@@ -128,6 +132,14 @@ impl SimulatedMachines {
             [_, _, "reachable", address, _] => {
                 CommandOutput::failed(u8::from(address.parse().ok().and_then(|ip| self.name_at(ip)).is_none()), "")
             }
+            [_, _, "quorum", pattern] => {
+                let has_flag = pattern.ends_with("2Node")
+                    && self.machines[at].ring.as_ref().is_some_and(|ring| ring.has_two_nodes);
+                CommandOutput::failed(
+                    u8::from(!has_flag && pattern != format!("^Nodes: +{}$", self.members(at).len())),
+                    "",
+                )
+            }
             [_, _, "in-sync", name] => CommandOutput::failed(u8::from(self.connection(at, name) != "Connected"), ""),
             _ if has("synced") => {
                 let state = self.disk_state(at, args.last().copied().unwrap_or_default());
@@ -224,6 +236,7 @@ impl SimulatedMachines {
         let has_secret =
             agent == "fence_scsi" || !option(&["password", "passwd"]).is_empty() || machine.files.contains_key(file);
         let target = match agent {
+            "fence_virsh" if machine.by_hand.is_some() => self.guest_for_key(address, plug),
             "fence_virsh" => self.machines.iter().position(|other| other.name == plug && self.accepts(address, plug)),
             "fence_apc" | "fence_xvm" | "fence_scsi" => self.machines.iter().position(|other| other.name == plug),
             _ => self.machines.iter().position(|other| !address.is_empty() && other.bmc == address),

@@ -5,6 +5,7 @@ use core::time::Duration;
 use super::{WizardScreen, chain, paragraph, wrapped};
 use crate::model::units::format_seconds;
 use crate::provision::TestPart;
+use crate::report::completion::undo_lines;
 use crate::report::connection_lines;
 use crate::report::failover_test::outages_text;
 use crate::steps::Cancel;
@@ -54,32 +55,52 @@ impl Wizard {
         let is_tested = self.failover_test.state == TestPageState::Over;
         let has_passed = self.failover_test.frame.as_ref().is_some_and(|frame| frame.exit_code < 2);
         let title = match (is_tested, has_passed) {
+            (false, _) if self.is_completing() && self.begun_changes().is_empty() => "Nothing was changed",
+            (false, _) if self.is_completing() => "The changes are made",
             (false, _) => "The cluster is built",
             (true, true) => "The cluster is ready",
             (true, false) => "The failover is not proved",
         };
         let mut lines = if is_tested {
             self.report_lines()
+        } else if self.draft.volumes.is_empty() {
+            paragraph(
+                Tone::Plain,
+                "The failover is not tested yet. A drill does that: press V in the monitor.",
+                self.width(),
+            )
         } else {
             let offer = "The failover was not tested now. The test powers nodes off, and this cluster may be in use. Press t to \
                          read what the test does, and to start it.";
             paragraph(Tone::Plain, offer, self.width())
         };
+        if self.is_completing() {
+            lines.push(Line::default());
+            lines.extend(wrapped(undo_lines(self.begun_changes()), self.width()));
+        }
         let connections = self.session.iter().flat_map(|session| connection_lines(session.spec()));
         lines.splice(0..0, wrapped(connections.map(|text| Line::of(Tone::Title, text)), self.width()));
         let mut screen = self.empty_screen(title, 0);
         let times = self.session.iter().flat_map(|session| session.apply().times(self.now));
         let took: Duration = times.map(|(_, took)| took).sum();
         if !took.is_zero() {
-            screen.view.place = format!(" built in {} ", format_seconds(took.as_secs()));
+            screen.view.place = format!(
+                " {} in {} ",
+                if self.is_completing() { "done" } else { "built" },
+                format_seconds(took.as_secs())
+            );
         }
         let next = if self.is_demo() {
             "Next is the monitor. Press ! and then k there to cut the power of a node.".to_owned()
+        } else if self.is_completing() {
+            "Next is the monitor.".to_owned()
         } else {
             format!("Next is the monitor. After that, it opens with: hatui -c {}", self.draft.name)
         };
-        screen.view.keys =
-            vec![("Enter", "open the monitor"), ("t", if is_tested { "test again" } else { "test the failover" })];
+        screen.view.keys = vec![("Enter", "open the monitor")];
+        if !self.draft.volumes.is_empty() {
+            screen.view.keys.push(("t", if is_tested { "test again" } else { "test the failover" }));
+        }
         self.put_scrolled(&mut screen, lines, Line::plain(next));
         screen.view.keys.push(("q", "quit"));
         screen

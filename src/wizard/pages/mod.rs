@@ -93,8 +93,10 @@ fn chain(steps: &[Line], width: usize) -> Line {
 }
 
 impl WizardPage {
-    fn label(self) -> &'static str {
+    fn label(self, wizard: &Wizard) -> &'static str {
         match self {
+            Self::Machines if wizard.is_completing() => "Changes",
+            Self::Run if wizard.is_completing() => "Run",
             Self::Machines => "Machines",
             Self::Network => "Network",
             Self::Storage => "Storage",
@@ -118,9 +120,9 @@ impl Wizard {
         let width = usize::from(self.size.0.saturating_sub(2));
         let mut steps: Vec<Line> = (self.pages())
             .map(|page| match page.cmp(&self.page) {
-                Ordering::Less => Line::of(Tone::Good, "● ").then(page.label()),
-                Ordering::Equal => Line::of(Tone::Key, format!("▸ {}", page.label())),
-                Ordering::Greater => Line::of(Tone::Dim, "○ ").and(Tone::Dim, page.label()),
+                Ordering::Less => Line::of(Tone::Good, "● ").then(page.label(self)),
+                Ordering::Equal => Line::of(Tone::Key, format!("▸ {}", page.label(self))),
+                Ordering::Greater => Line::of(Tone::Dim, "○ ").and(Tone::Dim, page.label(self)),
             })
             .collect();
         if chain(&steps, width).columns() > width {
@@ -171,7 +173,7 @@ impl Wizard {
         let room = usize::from(self.size.1.saturating_sub(FIXED_ROWS));
         let picture = [PictureSize::Large, PictureSize::Compact]
             .into_iter()
-            .find(|size| usize::from(size.rows()) + wanted_rows.max(USUAL_ROWS) <= room);
+            .find(|size| self.has_picture() && usize::from(size.rows()) + wanted_rows.max(USUAL_ROWS) <= room);
         WizardScreen {
             view: WizardView { title: title.to_owned(), ..WizardView::default() },
             picture,

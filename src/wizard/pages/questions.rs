@@ -17,6 +17,8 @@ const MIN_FORM_ROWS: usize = 3;
 impl Wizard {
     fn question(&self) -> &'static str {
         match self.page {
+            WizardPage::Machines if self.is_completing() => "What shall the cluster get?",
+            WizardPage::Service if self.is_completing() => "What moves with the volume?",
             WizardPage::Machines if self.asks_for_kind => "Where will the cluster run?",
             WizardPage::Machines if self.draft.machines.is_some() => "Which machines?",
             WizardPage::Machines => "Which servers?",
@@ -29,6 +31,12 @@ impl Wizard {
 
     fn introduction(&self) -> &'static str {
         match self.page {
+            WizardPage::Machines if self.is_completing() => {
+                "The cluster lacks these parts. Nothing changes before you confirm the plan."
+            }
+            WizardPage::Service if self.is_completing() => {
+                "Both are optional. What runs beside the mount already keeps running."
+            }
             WizardPage::Machines if self.asks_for_kind => {
                 "This wizard builds a cluster whose service survives the loss of a node."
             }
@@ -85,7 +93,8 @@ impl Wizard {
         view.keys = self.form.keys(&fields);
         if !self.form.is_picking() {
             view.keys.insert(0, ("Enter", "next page"));
-            view.keys.extend((!self.asks_for_kind).then_some(("Esc", "back")));
+            let is_first = self.asks_for_kind || (self.is_completing() && self.page == WizardPage::Machines);
+            view.keys.extend((!is_first).then_some(("Esc", "back")));
         }
         view.keys.push(("Ctrl-C", "quit"));
         screen

@@ -42,9 +42,11 @@ impl Wizard {
             Some(session) if session.plan().is_refused() => {
                 Line::of(Tone::Warn, "Solve what is refused. Then press Enter: the machines are read again.")
             }
-            Some(session) if session.plan().steps.is_empty() => {
-                Line::plain("The cluster is as described. Press Enter.")
-            }
+            Some(session) if session.plan().steps.is_empty() => Line::plain(if self.is_completing() {
+                "Nothing is to be changed. Press Enter."
+            } else {
+                "The cluster is as described. Press Enter."
+            }),
             Some(session) => {
                 let danger = if session.plan().destroys() { "Data is destroyed. " } else { "" };
                 Line::of(Tone::Bad, danger).and(Tone::Title, format!("Type {} to start:", session.confirmation()))

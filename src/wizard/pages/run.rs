@@ -21,7 +21,8 @@ impl Wizard {
         if let Some(outcome) = session.apply().outcome() {
             return self.stopped_screen(session, outcome);
         }
-        let mut screen = self.empty_screen("Building the cluster", 0);
+        let mut screen =
+            self.empty_screen(if self.is_completing() { "Completing the cluster" } else { "Building the cluster" }, 0);
         let elapsed: Duration = session.apply().times(self.now).iter().map(|(_, took)| *took).sum();
         let mut lines = vec![self.phase_line(session), self.bar_line(session, elapsed), Line::default()];
         lines.extend(self.step_rows(session));
@@ -95,7 +96,10 @@ impl Wizard {
         let mut lines = vec![self.phase_line(session)];
         lines.extend(wrapped(cause, self.width()));
         lines.push(Line::default());
-        let mut screen = self.empty_screen("Build stopped", lines.len() + FAILURE_ROWS + 2);
+        let mut screen = self.empty_screen(
+            if self.is_completing() { "Run stopped" } else { "Build stopped" },
+            lines.len() + FAILURE_ROWS + 2,
+        );
         lines.extend(self.output.latest(screen.rows.saturating_sub(lines.len() + 2).max(FAILURE_ROWS)));
         screen.view.keys = vec![("Enter", "continue"), ("q", "quit")];
         screen.view.keys.extend(self.is_demo().then_some(("!", "break or repair")));

@@ -32,7 +32,7 @@ pub(crate) struct PicturePart {
 }
 
 impl PartState {
-    fn with(self, text: impl Into<String>) -> PicturePart {
+    pub(super) fn with(self, text: impl Into<String>) -> PicturePart {
         PicturePart { state: self, text: text.into() }
     }
 }
@@ -84,6 +84,7 @@ impl PictureSize {
 impl Wizard {
     pub(crate) fn picture(&self) -> ClusterPicture {
         let mut picture = self.planned_picture();
+        self.fill_in_present_state(&mut picture);
         if let Some(session) = self.session.as_ref().filter(|_| self.page >= WizardPage::Run) {
             building::fill_in(&mut picture, session, self.output.facts().unwrap_or(session.facts()), self.now);
         }

@@ -108,7 +108,8 @@ fn of_unit(name: &NodeName, unit: &str, state: BootState) -> Option<Problem> {
     Some(match state {
         BootState::Disabled => return None,
         BootState::Enabled => warning(Rule::UnitEnabled, name, format!("{unit} starts at boot, outside Pacemaker"))
-            .help(fix![format!("on {name}: "), argv!["systemctl", "disable", unit]]),
+            .help(fix![format!("on {name}: "), argv!["systemctl", "disable", unit]])
+            .completable(),
         BootState::Missing => missing_unit(name, unit),
     })
 }

@@ -152,7 +152,8 @@ fn of_copy(file: &VolumeFile, copy: &CopySetup) -> Vec<Problem> {
     }
     if let Some(folder) = &copy.mounted_at_boot {
         let title = format!("{folder} is in /etc/fstab: the next boot tries to mount it");
-        problems.push(warning(Rule::MountInFstab, &subject, title).help("remove the line from /etc/fstab"));
+        problems
+            .push(warning(Rule::MountInFstab, &subject, title).help("remove the line from /etc/fstab").completable());
     }
     problems
 }

@@ -13,7 +13,11 @@ use crate::provision::Machine;
 use crate::provision::inventory::ConfiguredResource;
 use crate::provision::plan::Planner;
 
-pub(super) fn cluster<'a>(planner: &Planner<'_>, cib: CibElement<'_>, fencing: &'a FenceSetup) -> ClusterSetup<'a> {
+pub(in crate::provision::plan) fn cluster<'a>(
+    planner: &Planner<'_>,
+    cib: CibElement<'_>,
+    fencing: &'a FenceSetup,
+) -> ClusterSetup<'a> {
     let facts = crate::observe::facts_of_files(planner.inventory.nodes().flat_map(|node| &node.resources));
     let configured = configured_setup(cib, fencing, &facts);
     let corosync = planner.machines.iter().find_map(Machine::corosync_conf).unwrap_or_default();
@@ -156,7 +160,7 @@ fn readiness(machine: &Machine, file: &ConfiguredResource) -> CopyReadiness {
 }
 
 /// The members in the CIB that neither corosync.conf nor the cluster file names.
-pub(super) fn stray_nodes(planner: &Planner<'_>, cib: CibElement<'_>) -> Vec<NodeName> {
+pub(in crate::provision::plan) fn stray_nodes(planner: &Planner<'_>, cib: CibElement<'_>) -> Vec<NodeName> {
     let spec = planner.spec;
     let Some(file) = planner.inventory.corosync_files().next() else { return Vec::new() };
     let members = cib.all("node").into_iter().filter(|node| node.get("type") != "remote");

@@ -11,7 +11,8 @@ const POWER_OFF: u32 = 5;
 /// How long DRBD waits for the fencing of its peer before it gives up, in seconds.
 const DRBD_TIMEOUT: u32 = 90;
 
-pub(in crate::provision::plan) fn check(planner: &mut Planner<'_>, is_new: bool) {
+/// Refuses devices that would not stop their node, or would show a secret.
+pub(in crate::provision::plan) fn check_devices(planner: &mut Planner<'_>) {
     let spec = planner.spec;
     check_levels(planner);
     for (name, value) in spec.fence_parameters() {
@@ -31,6 +32,11 @@ pub(in crate::provision::plan) fn check(planner: &mut Planner<'_>, is_new: bool)
             check_parameters(planner, &device);
         }
     }
+}
+
+pub(in crate::provision::plan) fn check(planner: &mut Planner<'_>, is_new: bool) {
+    let spec = planner.spec;
+    check_devices(planner);
     let detected = detection_time(spec);
     let latest = detected + delay(spec) + spec.sbd.as_ref().map_or(POWER_OFF, Sbd::reset_wait);
     let reboot_timeout = |device: &PlannedDevice<'_>| {

@@ -11,10 +11,9 @@ use crate::wire::Argv;
 /// The program on the host that answers `fence_virsh`, and that adds and removes keys.
 const PROGRAM: &str = include_str!("fence.sh");
 
-/// Makes the key on the first node if none exists, and lets the host accept it. `booted`: the steps that complete the first
-/// boot of machines.
-pub(super) fn allow(planner: &mut Planner<'_>, guests: &[Guest<'_>], booted: &[usize]) {
-    let (spec, facts) = (planner.spec, planner.facts);
+/// Makes the key on the first node if none exists, and returns its public part.
+fn ensure_key(planner: &mut Planner<'_>, booted: &[usize]) -> String {
+    let facts = planner.facts;
     let known = facts.nodes.iter().filter_map(Probe::read).find_map(|node| node.files.get(PUBLIC_KEY)?.text.as_deref());
     // The host reports keys without their comments.
     let public =
@@ -31,6 +30,33 @@ pub(super) fn allow(planner: &mut Planner<'_>, guests: &[Guest<'_>], booted: &[u
             planner.machines.write_file(0, path, None);
         }
     }
+    public
+}
+
+/// Lets the only host accept the key for the machines with these UUIDs, which someone else has made. Returns the command that ends that.
+pub(in crate::provision::plan) fn allow_guests(planner: &mut Planner<'_>, host: &Host, uuids: &[&String]) -> Argv {
+    let spec = planner.spec;
+    super::login::check(planner, 0, host);
+    super::host::check_login(planner, &spec.nodes[0], host);
+    let public = ensure_key(planner, &[]);
+    planner.barrier();
+    if uuids.iter().any(|uuid| host.keys.get(*uuid) != Some(&public)) {
+        accept_key(planner, 0, host, &public, uuids);
+    }
+    Argv::new(&host.fence_program()).args(["forbid", &spec.name]).args(uuids.iter().copied())
+}
+
+fn accept_key(planner: &mut Planner<'_>, host_index: usize, host: &Host, public: &str, machines: &[&String]) {
+    install(planner, host_index, host);
+    let argv = Argv::new(&host.fence_program()).args(["allow", &planner.spec.name]).args(machines.iter().copied());
+    let job = Job::Run(argv, Input::Text(format!("{public}\n")));
+    planner.step(MachineId::Host(host_index), "allow the nodes to fence each other, and nothing else", job, 1);
+}
+
+/// Lets each host accept the key. `booted`: the steps that complete the first boot of machines.
+pub(super) fn allow(planner: &mut Planner<'_>, guests: &[Guest<'_>], booted: &[usize]) {
+    let (spec, facts) = (planner.spec, planner.facts);
+    let public = ensure_key(planner, booted);
     for (host_index, host) in
         (0..facts.hosts.len()).filter_map(|host_index| Some((host_index, facts.host(host_index)?)))
     {
@@ -51,13 +77,10 @@ pub(super) fn allow(planner: &mut Planner<'_>, guests: &[Guest<'_>], booted: &[u
                 );
                 planner.check(Level::Warning, checks::label(spec, host_index), what, fix);
                 if let Some(guest) = guests.iter().find(|guest| guest.node.host == host_index) {
-                    super::host::check_login(planner, guest);
+                    super::host::check_login(planner, guest.node, host);
                 }
             }
-            install(planner, host_index, host);
-            let argv = Argv::new(&host.fence_program()).args(["allow", &spec.name]).args(wanted.into_iter().cloned());
-            let job = Job::Run(argv, Input::Text(format!("{public}\n")));
-            planner.step(MachineId::Host(host_index), "allow the nodes to fence each other, and nothing else", job, 1);
+            accept_key(planner, host_index, host, &public, &Vec::from_iter(wanted));
         }
     }
 }

@@ -3,6 +3,7 @@
 use super::{Guest, checks};
 use crate::provision::facts::{ClosedFolder, LoginObstacle};
 use crate::provision::plan::{Level, Planner, Section, fencing};
+use crate::provision::{Host, Node};
 use crate::wire::Argv;
 
 /// `guest`: the first machine that is still to be made there.
@@ -33,7 +34,7 @@ pub(super) fn check(planner: &mut Planner<'_>, guest: &Guest<'_>) {
         planner.check(Level::Refused, label, format!("{user} may not read {path} on the libvirt host"), fix);
     }
     if guest.spec.fences_by_host() {
-        planner.section(Section::Fencing, |planner| check_login(planner, guest));
+        planner.section(Section::Fencing, |planner| check_login(planner, guest.node, guest.host));
     }
 }
 
@@ -49,9 +50,10 @@ pub(super) fn check_programs(planner: &mut Planner<'_>, guest: &Guest<'_>, progr
 }
 
 /// The nodes fence each other over the sshd of the host.
-pub(super) fn check_login(planner: &mut Planner<'_>, guest: &Guest<'_>) {
-    let Guest { spec, host, node, .. } = *guest;
-    let (label, Some(net)) = (checks::label(spec, node.host), checks::network_of(guest)) else { return };
+pub(super) fn check_login(planner: &mut Planner<'_>, node: &Node, host: &Host) {
+    let spec = planner.spec;
+    let label = checks::label(spec, node.host);
+    let Some(net) = host.network.iter().find(|net| net.contains(node.address)) else { return };
     let port = fencing::ssh_port(spec, node).and_then(|port| port.parse().ok()).unwrap_or(22);
     let listens = host.details.listeners.as_ref().is_none_or(|all| {
         all.iter().any(|at| at.port() == port && (at.ip().is_unspecified() || at.ip() == net.address))

@@ -7,9 +7,9 @@ use crate::provision::plan::{Planner, cib, module, resource_file, storage};
 use crate::provision::spec::{Net, Volume};
 
 /// The timeout of a unit with data, in seconds. It may have to recover from a crash; MariaDB's own unit allows as much.
-const RECOVERY_TIMEOUT: u32 = 900;
+pub(in crate::provision::plan) const RECOVERY_TIMEOUT: u32 = 900;
 
-fn unit_id(volume: &Volume, unit: &str) -> String {
+pub(in crate::provision::plan) fn unit_id(volume: &Volume, unit: &str) -> String {
     let name = unit.trim_end_matches(".service");
     format!("{}-{}", volume.name, name.replace(|c: char| !c.is_ascii_alphanumeric() && !"-_.".contains(c), "_"))
 }
@@ -32,14 +32,20 @@ fn constraints(planner: &Planner<'_>, volume: &Volume, promoted: &str) -> Vec<Ci
     ];
     for (index, node) in planner.spec.nodes.iter().enumerate().filter(|(index, _)| !volume.nodes.contains(index)) {
         let node = &node.name;
-        constraints.push(if volume.tiebreaker == Some(index) {
-            cib::ban(&format!("{clone}-unpromoted-on-{node}"), &clone, node).attribute("role", promoted)
-        } else {
-            cib::ban_without_probe(&format!("{clone}-not-on-{node}"), &clone, node)
-        });
+        constraints.push(clone_ban(volume, index, node, promoted));
         constraints.push(cib::ban_without_probe(&format!("{group}-not-on-{node}"), &group, node));
     }
     constraints
+}
+
+/// The constraint for a node without a copy.
+pub(in crate::provision::plan) fn clone_ban(volume: &Volume, index: usize, node: &str, promoted: &str) -> CibXml {
+    let clone = format!("{}-clone", volume.name);
+    if volume.tiebreaker == Some(index) {
+        cib::ban(&format!("{clone}-unpromoted-on-{node}"), &clone, node).attribute("role", promoted)
+    } else {
+        cib::ban_without_probe(&format!("{clone}-not-on-{node}"), &clone, node)
+    }
 }
 
 /// The configuration of a service, to be merged by id.
@@ -52,11 +58,16 @@ pub(super) fn mount_configuration(planner: &Planner<'_>, volume: &Volume) -> Str
     with_members(planner, volume, vec![file_system(planner, volume)])
 }
 
-fn with_members(planner: &Planner<'_>, volume: &Volume, members: Vec<CibXml>) -> String {
+/// The names of the roles Promoted and Unpromoted.
+pub(in crate::provision::plan) fn role_names(planner: &Planner<'_>) -> [&'static str; 2] {
     let pacemaker = planner.machines[0].packages.get("pacemaker");
     // Pacemaker 2.1 renamed the roles.
     let is_old = pacemaker.is_some_and(|version| version.starts_with("2.0.") || version.starts_with("1."));
-    let [promoted, unpromoted] = if is_old { ["Master", "Slave"] } else { ["Promoted", "Unpromoted"] };
+    if is_old { ["Master", "Slave"] } else { ["Promoted", "Unpromoted"] }
+}
+
+fn with_members(planner: &Planner<'_>, volume: &Volume, members: Vec<CibXml>) -> String {
+    let [promoted, unpromoted] = role_names(planner);
     let card = card::configuration(planner, volume);
     let id = volume.group_id();
     let group = CibXml::with_id("group", &id).children(cib::failure_settings(planner, &id, true)).children(members);
@@ -69,7 +80,12 @@ fn with_members(planner: &Planner<'_>, volume: &Volume, members: Vec<CibXml>) ->
     ])
 }
 
-fn drbd_clone(planner: &Planner<'_>, volume: &Volume, promoted: &str, unpromoted: &str) -> CibXml {
+pub(in crate::provision::plan) fn drbd_clone(
+    planner: &Planner<'_>,
+    volume: &Volume,
+    promoted: &str,
+    unpromoted: &str,
+) -> CibXml {
     // After a kernel update without the module, the start then fails with a clear reason.
     let required = storage::uses_drbd9(planner, volume).then_some(("require_drbd_module_version_ge", "9.0.0"));
     let is_refused = required.is_some() && planner.machines.iter().any(module::agent_refuses_new_modules);
@@ -126,7 +142,7 @@ pub(in crate::provision::plan) fn further_seconds(volume: &Volume) -> u64 {
     }
 }
 
-fn address(volume: &Volume, net: Net) -> CibXml {
+pub(in crate::provision::plan) fn address(volume: &Volume, net: Net) -> CibXml {
     let id = format!("{}-ip", volume.name);
     let ip = net.address.to_string();
     let prefix = net.prefix.to_string();
@@ -136,7 +152,7 @@ fn address(volume: &Volume, net: Net) -> CibXml {
     cib::ocf_primitive(&id, "heartbeat", "IPaddr2").child(parameters).child(operations)
 }
 
-fn systemd_unit(id: &str, unit: &str, start: u32, stop: u32) -> CibXml {
+pub(in crate::provision::plan) fn systemd_unit(id: &str, unit: &str, start: u32, stop: u32) -> CibXml {
     let operations = start_and_stop(id, start, stop).child(cib::operation(id, "monitor", "30s", 100));
     let primitive = CibXml::with_id("primitive", id).attribute("class", "systemd");
     primitive.attribute("type", unit.trim_end_matches(".service")).child(operations)
@@ -181,7 +197,7 @@ fn write_check(id: &str) -> CibXml {
 }
 
 /// The first operations of a primitive, with their timeouts in seconds.
-fn start_and_stop(id: &str, start: u32, stop: u32) -> CibXml {
+pub(in crate::provision::plan) fn start_and_stop(id: &str, start: u32, stop: u32) -> CibXml {
     CibXml::new("operations")
         .children([cib::operation(id, "start", "0s", start), cib::operation(id, "stop", "0s", stop)])
 }

@@ -1,0 +1,99 @@
+//! The file with the answers for a script. `docs/reference/complete.md` describes it.
+
+use std::collections::BTreeMap;
+
+use serde::Deserialize;
+
+use super::Part;
+use crate::format::ANSWERS_FILE;
+use crate::input::{self, FileKey, FileValue, ReadError, quoted};
+use crate::provision::draft::fields::{FENCING, PARAMETERS};
+use crate::provision::draft::{Draft, ServiceDraft, parameters};
+use crate::provision::{FencingDraft, SpecError};
+
+const CHANGES: FileValue = FileValue::table(&[
+    FileKey::optional("stray-nodes", FileValue::Switch),
+    FileKey::optional("fencing", FileValue::Switch),
+    FileKey::optional("quorum", FileValue::Switch),
+    FileKey::optional("corosync", FileValue::Switch),
+    FileKey::optional("drbd", FileValue::Switch),
+    FileKey::optional("boot", FileValue::Switch),
+    FileKey::optional("start-at-boot", FileValue::Switch),
+]);
+
+const NODE: FileValue =
+    FileValue::table(&[FileKey::required("name", FileValue::Text), FileKey::required("fence", PARAMETERS)]);
+
+const SERVICE: FileValue = FileValue::table(&[
+    FileKey::required("volume", FileValue::Text),
+    FileKey::optional("address", FileValue::Text),
+    FileKey::optional("units", FileValue::List),
+]);
+
+const FIELDS: &[FileKey] = &[
+    FileKey::optional("libvirt", FileValue::Text),
+    FileKey::optional("changes", CHANGES),
+    FileKey::optional("fencing", FENCING),
+    FileKey::optional("node", FileValue::Tables(&NODE)),
+    FileKey::optional("service", FileValue::Tables(&SERVICE)),
+];
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+pub(crate) struct Answers {
+    libvirt: Option<String>,
+    changes: BTreeMap<String, bool>,
+    fencing: Option<FencingDraft>,
+    node: Vec<NodeAnswers>,
+    service: Vec<ServiceDraft>,
+}
+
+#[derive(Deserialize)]
+struct NodeAnswers {
+    name: String,
+    #[serde(deserialize_with = "parameters")]
+    fence: BTreeMap<String, String>,
+}
+
+impl Answers {
+    pub(crate) fn read(text: &str) -> Result<Self, ReadError> {
+        input::read(text, ANSWERS_FILE, FIELDS)
+    }
+
+    /// Puts them into the description of a cluster, unless they are about another one.
+    pub(crate) fn put_into(self, draft: &mut Draft) -> Result<(), SpecError> {
+        if self.libvirt.is_some() && self.fencing.is_some() {
+            return Err(mistake("libvirt".to_owned(), "write either `libvirt` or [fencing]".to_owned()));
+        }
+        for (index, answer) in self.node.into_iter().enumerate() {
+            let Some(node) = draft.nodes.iter_mut().find(|node| node.name == answer.name) else {
+                let why = format!("{}: no such node in {}", quoted(&answer.name), draft.name);
+                return Err(mistake(format!("node.{index}.name"), why));
+            };
+            node.fence.extend(answer.fence);
+        }
+        for (index, service) in self.service.iter().enumerate() {
+            let name = service.volume.as_deref().unwrap_or_default();
+            if draft.volumes.iter().all(|volume| volume.name != name) {
+                let why = format!("{}: {} has no mounted DRBD resource of this name", quoted(name), draft.name);
+                return Err(mistake(format!("service.{index}.volume"), why));
+            }
+        }
+        let completion = draft.completion.get_or_insert_default();
+        for part in Part::ALL {
+            if let Some(is_wanted) = self.changes.get(part.word()) {
+                completion.choices.insert(part, *is_wanted);
+            }
+        }
+        if self.libvirt.is_some() || self.fencing.is_some() {
+            completion.libvirt = self.libvirt;
+        }
+        draft.fencing = self.fencing;
+        draft.services = self.service;
+        Ok(())
+    }
+}
+
+fn mistake(key: String, why: String) -> SpecError {
+    SpecError { key, node: String::new(), why }
+}

@@ -1,0 +1,235 @@
+//! Completes a cluster that was made by hand: each change ends a finding, or follows from an answer.
+//!
+//! - **The order is the safety.** Devices answer before fencing is enabled. The transport changes before that too, because a mixed
+//!   cluster splits. `two_node`, DRBD's handlers and the handover come after it, because they rely on it.
+//! - **The cluster stays its owner's.** Its files are patched line by line, and are not recorded as hatui's. Its CIB only gains
+//!   elements, or other values in the pairs that are in force (`edits.rs`).
+//! - **The scheduler judges each change of the CIB on the node**, just before it is made (`steps.sh`). A forecast at the time of the
+//!   plan would lack the results of the probes.
+//! - **No step writes to a volume**, or changes which node is Primary.
+
+mod boot;
+mod corosync;
+mod edits;
+mod fencing;
+mod handlers;
+mod handover;
+mod preconditions;
+mod text;
+
+use std::collections::BTreeSet;
+
+pub(in crate::provision) use boot::owned_units;
+pub(in crate::provision) use corosync::is_stopped_midway;
+
+use super::{Level, Phase, Planner, Request, Section, adopted, remove};
+use crate::model::cib::CibElement;
+use crate::model::findings::setup::{ClusterSetup, failed_start};
+use crate::model::{Fix, NodeName, Problem, ResourceId, Rule, Severity};
+use crate::observe::fence_setup;
+use crate::provision::completion::Part;
+use crate::provision::os::{Need, parts};
+use crate::provision::spec::Spec;
+use crate::provision::{Facts, Job, MachineId};
+
+/// What a completion asks and does, for people.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Outline {
+    /// The parts that the cluster lacks, whether or not they are wanted.
+    pub(crate) open: BTreeSet<Part>,
+    /// Whether a node has no fence device.
+    pub(crate) needs_devices: bool,
+    /// The volumes that no resource mounts yet.
+    pub(crate) new_mounts: Vec<String>,
+    /// In the order in which they are made.
+    pub(crate) changes: Vec<Change>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Change {
+    pub(crate) part: Part,
+    pub(crate) what: String,
+    pub(crate) undo: String,
+}
+
+impl Outline {
+    pub(crate) fn of(spec: &Spec, facts: &Facts) -> Self {
+        let mut outline = Self::default();
+        Planner::run(&Request::default(), spec, facts, |planner| outline = steps(planner));
+        outline
+    }
+}
+
+/// A completion in the making.
+struct Completer<'p, 'a> {
+    planner: &'p mut Planner<'a>,
+    cib: CibElement<'a>,
+    setup: &'p ClusterSetup<'p>,
+    outline: Outline,
+    /// Whether each node can be fenced when the plan has run.
+    has_fencing: bool,
+    /// The findings that the changes end.
+    ended: Vec<Rule>,
+}
+
+pub(super) fn steps(planner: &mut Planner<'_>) -> Outline {
+    let Some(cib) = preconditions::check(planner) else { return Outline::default() };
+    let devices = fence_setup(cib);
+    let setup = &adopted::setup::cluster(planner, cib, &devices);
+    let mut completer =
+        Completer { planner, cib, setup, outline: Outline::default(), has_fencing: false, ended: Vec::new() };
+    completer.plan();
+    completer.report_what_is_left();
+    completer.outline
+}
+
+impl Completer<'_, '_> {
+    fn plan(&mut self) {
+        let strays = adopted::setup::stray_nodes(self.planner, self.cib);
+        let keeps_strays = !strays.is_empty() && !self.offer(Part::StrayNodes);
+
+        // What can fail, and changes nothing in the cluster, comes first.
+        self.planner.begin(Phase::System);
+        let fencing = self.section(Section::Fencing, |completer| completer.prepare_fencing(keeps_strays));
+        let handovers = self.section(Section::Service, Self::prepare_handovers);
+
+        self.planner.begin(Phase::Cluster);
+        let is_stopped = is_stopped_midway(self.planner.inventory);
+        if is_stopped {
+            self.change_transport();
+        }
+        self.test_devices(&fencing);
+        if !keeps_strays {
+            self.remove_strays(&strays);
+        }
+        // Where fencing works already, the quorum comes first: without it, a node that restarts alone would fence the other.
+        if !is_stopped && !fencing.works_already {
+            self.change_transport();
+        }
+        self.enable_fencing(&fencing);
+        self.set_quorum();
+        if !is_stopped && fencing.works_already {
+            self.change_transport();
+        }
+
+        self.planner.begin(Phase::Storage);
+        self.add_missing_constraints();
+        self.add_unmanaged(&handovers);
+        self.add_handlers(&handovers);
+
+        self.planner.begin(Phase::Service);
+        self.leave_boot_to_cluster(&handovers);
+        self.manage(&handovers);
+        self.start_at_boot();
+    }
+
+    fn section<T>(&mut self, section: Section, part: impl FnOnce(&mut Self) -> T) -> T {
+        let outer = self.planner.enter(section);
+        let result = part(self);
+        self.planner.enter(outer);
+        result
+    }
+
+    fn wants(&self, part: Part) -> bool {
+        self.planner.spec.completion().is_some_and(|completion| completion.wants(part))
+    }
+
+    /// Notes that the cluster lacks a part, and returns whether it is wanted.
+    fn offer(&mut self, part: Part) -> bool {
+        if self.outline.open.insert(part) && !self.wants(part) {
+            self.planner.check(Level::Note, None, format!("{part}: left out, because it is not selected"), "");
+        }
+        self.wants(part)
+    }
+
+    /// [`Self::offer`] for a part that is safe only with fencing.
+    fn offer_with_fencing(&mut self, part: Part) -> bool {
+        let is_wanted = self.offer(part);
+        if is_wanted && !self.has_fencing {
+            self.leave_out(part, "it is safe only with fencing", "");
+        }
+        is_wanted && self.has_fencing
+    }
+
+    /// Names what cannot be completed, with the way by hand.
+    fn leave_out(&mut self, part: Part, why: &str, fix: &str) {
+        let what = format!("{part}: left out, because {why}");
+        // Beside a refusal, it would only repeat its consequence.
+        if !self.planner.is_refused() && self.planner.plan().checks.iter().all(|check| check.what != what) {
+            self.section(Section::Storage, |completer| completer.planner.check(Level::Warning, None, what, fix));
+        }
+    }
+
+    fn record(&mut self, part: Part, what: impl Into<String>, undo: impl Into<String>, ends: &[Rule]) {
+        self.outline.changes.push(Change { part, what: what.into(), undo: undo.into() });
+        self.ended.extend(ends);
+    }
+
+    fn node_names(&self, indexes: &[usize]) -> String {
+        let names: Vec<&str> = indexes.iter().map(|index| self.planner.spec.nodes[*index].name.as_str()).collect();
+        names.join(", ")
+    }
+
+    /// Installs the packages of what a node lacks.
+    fn install(&mut self, part: Part, need: Need<'_>, nodes: &[usize]) {
+        let mut installed: BTreeSet<String> = BTreeSet::new();
+        for &index in nodes {
+            let machine = &self.planner.machines[index];
+            let mut missing = parts(need);
+            missing.retain(|name| machine.details.missing.contains(*name));
+            let mut packages = machine.os().packages(need);
+            packages.retain(|name| !machine.packages.contains_key(name));
+            if missing.is_empty() {
+                continue;
+            }
+            if !machine.os().installs() || packages.is_empty() {
+                let fix = machine.os().install_commands(&missing);
+                self.planner.refuse(index, format!("not installed: {}", missing.join(", ")), fix);
+                continue;
+            }
+            installed.extend(packages.clone());
+            self.planner.step(
+                MachineId::Node(index),
+                format!("install {}", packages.join(", ")),
+                Job::Install(packages),
+                60,
+            );
+        }
+        if !installed.is_empty() {
+            let names = Vec::from_iter(installed).join(" ");
+            self.record(part, format!("install {names}"), format!("apt-get remove {names}"), &[]);
+        }
+    }
+
+    fn remove_strays(&mut self, strays: &[NodeName]) {
+        for name in strays {
+            remove::forget(self.planner, name);
+            let what = format!("remove {name}, which only the CIB has");
+            self.record(Part::StrayNodes, what, "a node that joins Corosync returns by itself", &[]);
+        }
+    }
+
+    /// Reports the findings that no change ends.
+    fn report_what_is_left(&mut self) {
+        if self.planner.is_refused() || is_stopped_midway(self.planner.inventory) {
+            return;
+        }
+        self.planner.enter(Section::Storage);
+        for problem in self.setup.problems() {
+            if !self.ended.contains(&problem.rule) {
+                self.report(if problem.severity == Severity::Info { Level::Note } else { Level::Warning }, problem);
+            }
+        }
+        for id in BTreeSet::from_iter(self.planner.machines[0].failed.clone()) {
+            self.report(Level::Critical, failed_start(&ResourceId::new(&id)));
+        }
+    }
+
+    fn report(&mut self, level: Level, mut problem: Problem) {
+        if problem.is_completable() {
+            problem.steps.remove(0);
+        }
+        let what = format!("{} [{}]", problem.title, problem.rule);
+        self.planner.check(level, None, what, Fix::joined(problem.steps).to_string());
+    }
+}

@@ -1,0 +1,308 @@
+//! The quorum of two nodes, and knet with a key.
+
+use super::Completer;
+use super::edits::restore;
+use super::text::with_corosync_value;
+use crate::action::full_stop::Daemon;
+use crate::model::findings::setup::Voting;
+use crate::model::units::joined;
+use crate::model::{Rule, Version};
+use crate::observe::setup::{mount_of, with_agent};
+use crate::provision::adopt::describe::is_same_node;
+use crate::provision::completion::Part;
+use crate::provision::inventory::{COROSYNC_CONF, CorosyncConf, Inventory};
+use crate::provision::plan::cluster::{self, AUTHKEY, JOIN_TIMEOUT};
+use crate::provision::plan::files::marker_path;
+use crate::provision::plan::{Level, cib, restart};
+use crate::provision::{Input, Job, MachineId};
+use crate::wire::Argv;
+
+/// The marker from the stop of the daemons until they run with the new transport.
+const TRANSPORT: &str = "transport";
+const RELOAD: &str = "corosync-reload";
+
+/// Corosync's own check of its file.
+const CHECK: [&str; 2] = ["corosync", "-t"];
+
+/// Succeeds if a line of the quorum's status matches.
+const HAS_STATUS: &str = r#"corosync-quorumtool -s | grep -E "$1""#;
+
+/// Succeeds if all copies of a resource are connected and UpToDate.
+const IS_IN_SYNC: &str = r#"states=$(drbdsetup events2 --now "$1" | grep -oE '(connection|disk):\S+') &&
+! echo "$states" | grep -vE ':(Connected|UpToDate|Diskless)'"#;
+
+/// Whether a run has stopped the cluster to change its transport, and was interrupted.
+pub(in crate::provision) fn is_stopped_midway(inventory: &Inventory<'_>) -> bool {
+    has_marker(inventory, TRANSPORT) || has_marker(inventory, restart::MARKER)
+}
+
+fn has_marker(inventory: &Inventory<'_>, name: &str) -> bool {
+    inventory.nodes().any(|node| node.report.files.contains_key(&marker_path(name)))
+}
+
+impl Completer<'_, '_> {
+    fn corosync_text(&self, index: usize) -> String {
+        self.planner.machines[index].text(COROSYNC_CONF).unwrap_or_default().to_owned()
+    }
+
+    /// Runs a job on all nodes at once, after all earlier steps and before all later ones.
+    fn on_all_nodes(&mut self, description: &str, job: &Job) {
+        self.planner.barrier();
+        for index in self.planner.spec.node_indexes() {
+            self.planner.step(MachineId::Node(index), description, job.clone(), 3);
+        }
+        self.planner.barrier();
+    }
+
+    fn await_status(&mut self, description: &str, pattern: &str) {
+        self.on_all_nodes(
+            description,
+            &Job::Await(JOIN_TIMEOUT, Argv::new("sh").args(["-c", HAS_STATUS, "quorum", pattern])),
+        );
+    }
+
+    fn mark(&mut self, name: &str) {
+        self.planner.barrier();
+        self.planner.mark_due(0, name);
+        self.planner.barrier();
+    }
+
+    fn clear(&mut self, name: &str) {
+        self.planner.barrier();
+        for index in self.planner.spec.node_indexes() {
+            self.planner.clear_marker(index, name);
+        }
+        self.planner.barrier();
+    }
+
+    /// What differs between the nodes' files, apart from the values of an unfinished change.
+    fn corosync_difference(&self) -> Option<String> {
+        let mut files: Vec<CorosyncConf> =
+            self.planner.machines.iter().filter_map(|node| node.corosync_conf()).collect();
+        for file in &mut files {
+            file.options.remove("two_node");
+        }
+        let part = files.iter().find_map(|file| file.difference(&files[0], true))?;
+        Some(format!("{part} differs between the nodes"))
+    }
+
+    pub(super) fn set_quorum(&mut self) {
+        let inventory = self.planner.inventory;
+        let is_pair = self.setup.nodes.len() == 2 && self.setup.voting != Voting::Qdevice;
+        let lacks_two_node = is_pair && inventory.corosync_files().any(|file| file.voting() == Voting::Majority);
+        let needs_reload = lacks_two_node || has_marker(inventory, RELOAD);
+        if !needs_reload && !self.setup.ignores_quorum {
+            return;
+        }
+        if lacks_two_node && let Some(why) = self.two_node_obstacle() {
+            return self.leave_out(Part::Quorum, &why, "");
+        }
+        let is_wanted = if is_pair { self.offer_with_fencing(Part::Quorum) } else { self.offer(Part::Quorum) };
+        if !is_wanted {
+            return;
+        }
+        if needs_reload {
+            self.mark(RELOAD);
+            for index in self.planner.spec.node_indexes() {
+                if let Some(text) = with_corosync_value(&self.corosync_text(index), "quorum", 0, "two_node", "1") {
+                    self.amend(index, COROSYNC_CONF, &text, "set two_node", &CHECK);
+                }
+            }
+            let undo = "in each corosync.conf: two_node: 0; then on one node: corosync-cfgtool -R";
+            self.record(Part::Quorum, "set two_node: 1", undo, &[Rule::QuorumFragile]);
+        }
+        // The owner may have written `two_node` without a reload.
+        if is_pair {
+            self.planner.barrier();
+            self.planner.step(
+                MachineId::Node(0),
+                "reload the Corosync configuration",
+                Job::run("corosync-cfgtool", &["-R"]),
+                1,
+            );
+            self.await_status("wait until two_node is in force", "^Flags:.*2Node");
+        }
+        self.clear(RELOAD);
+        if self.setup.ignores_quorum {
+            self.change_option(Part::Quorum, "no-quorum-policy", "stop", &[Rule::QuorumIgnored]);
+        }
+    }
+
+    fn two_node_obstacle(&self) -> Option<String> {
+        let mut files = self.planner.inventory.corosync_files();
+        if files.any(|file| file.option("auto_tie_breaker") == "1" || file.votes().is_weighted) {
+            return Some("corosync.conf prefers one node, by auto_tie_breaker or quorum_votes".to_owned());
+        }
+        if self.setup.fencing.has_watchdog {
+            return Some("diskless SBD needs a third vote".to_owned());
+        }
+        self.corosync_difference()
+    }
+
+    /// Stops the whole cluster, changes all files, and starts it.
+    pub(super) fn change_transport(&mut self) {
+        let inventory = self.planner.inventory;
+        let lacks_key = inventory.corosync_files().any(CorosyncConf::lacks_key);
+        let has_begun = has_marker(inventory, TRANSPORT);
+        let begins = lacks_key && !has_begun && self.offer_transport();
+        if begins {
+            self.stop_for_transport();
+        }
+        let is_running = self.planner.spec.nodes.iter().all(|node| inventory.is_online(&node.name));
+        if begins || (has_begun && (lacks_key || !is_running)) {
+            self.restart_with_knet();
+        }
+        self.clear(TRANSPORT);
+        if restart::resume(self.planner) {
+            self.planner.barrier();
+            cib::wait(self.planner, "the services run again", 30);
+            for file in inventory.distinct_resources() {
+                let host = self.planner.machines.iter().position(|machine| file.disk(&machine.name).is_some());
+                if let Some(index) = host
+                    && self.planner.manages(&file.name)
+                {
+                    let job = Job::Await(JOIN_TIMEOUT, Argv::new("sh").args(["-c", IS_IN_SYNC, "in-sync", &file.name]));
+                    self.planner.step(MachineId::Node(index), format!("wait until {} is in sync", file.name), job, 5);
+                }
+            }
+        }
+        self.planner.barrier();
+    }
+
+    fn offer_transport(&mut self) -> bool {
+        let Some(why) = self.transport_obstacle() else { return self.offer(Part::Corosync) };
+        self.leave_out(Part::Corosync, &why, "");
+        false
+    }
+
+    fn transport_obstacle(&self) -> Option<String> {
+        let inventory = self.planner.inventory;
+        for (index, machine) in self.planner.machines.iter().enumerate() {
+            let version = machine.packages.get("corosync").and_then(|version| Version::parse(version));
+            if version.is_none_or(|version| version.0 < 3) {
+                return Some(format!("knet needs Corosync 3 on {}", machine.name));
+            }
+            if machine.unit("sbd").active
+                || machine.unit("sbd").enabled
+                || self.cib.option("have-watchdog") == Some("true")
+            {
+                return Some("SBD can reset a node while the cluster stops".to_owned());
+            }
+            if self.node_id(index).is_none() {
+                return Some(format!(
+                    "knet needs a nodeid below 65536, and another id would make {} a new node",
+                    machine.name
+                ));
+            }
+        }
+        if !with_agent(self.cib, "controld").is_empty()
+            || self.planner.machines.iter().any(|node| node.unit("dlm").active)
+        {
+            return Some("DLM runs on this cluster".to_owned());
+        }
+        if inventory.corosync_files().any(|file| !file.option("keyfile").is_empty() || !file.option("key").is_empty()) {
+            return Some("corosync.conf names a key of its own".to_owned());
+        }
+        for file in inventory.distinct_resources() {
+            let is_mounted_by_hand = !inventory.mounts_of(file).is_empty() && mount_of(self.cib, file).is_none();
+            if inventory.cib().manages(&file.name) && (is_mounted_by_hand || inventory.cib().has_unmanaged()) {
+                return Some(format!(
+                    "Pacemaker cannot stop DRBD {} before it manages the mount; a second run can do it",
+                    file.name
+                ));
+            }
+        }
+        self.corosync_difference()
+    }
+
+    /// The number that a node has now; `None`: knet cannot use it, as with a number that Corosync derives from an address.
+    fn node_id(&self, index: usize) -> Option<u16> {
+        let machine = &self.planner.machines[index];
+        machine.corosync_conf()?.nodes.iter().find(|entry| is_same_node(entry, machine))?.get("nodeid")?.parse().ok()
+    }
+
+    fn stop_for_transport(&mut self) {
+        // A key that exists is used. The nodes that get another one keep theirs.
+        let sums: Vec<Option<String>> = self
+            .planner
+            .machines
+            .iter()
+            .map(|machine| machine.files.get(AUTHKEY).map(|file| file.sum.clone()))
+            .collect();
+        for (index, sum) in sums.iter().enumerate() {
+            if sum.is_some() && sums.iter().flatten().any(|other| Some(other) != sum.as_ref()) {
+                self.planner.step(
+                    MachineId::Node(index),
+                    format!("keep a copy of {AUTHKEY}"),
+                    Job::run("keep_original", &[AUTHKEY]),
+                    1,
+                );
+            }
+        }
+        self.planner.share(AUTHKEY, 0o400, &self.planner.facts.fresh.authkey);
+        // Corosync must accept each new file before anything stops.
+        for index in self.planner.spec.node_indexes() {
+            let job = Job::Run(
+                Argv::new("corosync").args(["-t", "-c", "/dev/stdin"]),
+                Input::Text(self.with_knet(index).unwrap_or_default()),
+            );
+            self.planner.step(MachineId::Node(index), "check the new corosync.conf", job, 1);
+        }
+        if self.planner.cib().has_services() {
+            let all = self.cib.section("resources").into_iter().flat_map(|resources| resources.children());
+            let services = joined(all.filter(|one| !one.is_fence_device()).map(|one| one.id()), ", ");
+            let what =
+                format!("{services} down for about {} s: the cluster stops to change its transport", restart::DOWNTIME);
+            self.planner.check(Level::Downtime, None, what, "");
+            restart::stop_resources(self.planner);
+        }
+        self.mark(TRANSPORT);
+    }
+
+    fn restart_with_knet(&mut self) {
+        let all: Vec<usize> = self.planner.spec.node_indexes().collect();
+        for daemon in Daemon::STOP_ORDER {
+            self.on_all_nodes(&format!("stop {}", daemon.name()), &Job::Run(daemon.stop(), Input::Empty));
+        }
+        for &index in &all {
+            match self.with_knet(index) {
+                Some(text) => self.amend(index, COROSYNC_CONF, &text, "set knet with a key", &CHECK),
+                None => {
+                    self.planner.refuse(index, "corosync.conf has a node that was not read", "compare the nodes' files")
+                }
+            }
+        }
+        self.on_all_nodes("start Corosync", &Job::run("systemctl", &["start", "corosync"]));
+        // Pacemaker would fence a node that comes late.
+        self.await_status("wait for all nodes in Corosync", &format!("^Nodes: +{}$", all.len()));
+        if self.setup.voting == Voting::Qdevice {
+            self.on_all_nodes("start corosync-qdevice", &Job::run("systemctl", &["start", "corosync-qdevice"]));
+        }
+        cluster::start_pacemaker(self.planner, &all);
+        let undo = format!("hatui cluster stop; on each node: {}; then hatui cluster start", restore(COROSYNC_CONF));
+        self.record(
+            Part::Corosync,
+            "restart the cluster with knet and a key",
+            undo,
+            &[Rule::CorosyncWithoutKey, Rule::CorosyncConfDiffers],
+        );
+    }
+
+    fn with_knet(&self, index: usize) -> Option<String> {
+        let mut text = self.corosync_text(index);
+        let file = CorosyncConf::read(&text);
+        let mut values = vec![("transport", "knet"), ("crypto_cipher", "aes256"), ("crypto_hash", "sha256")];
+        if !file.option("secauth").is_empty() {
+            values.push(("secauth", "on"));
+        }
+        for (key, value) in values {
+            text = with_corosync_value(&text, "totem", 0, key, value)?;
+        }
+        // knet needs names as soon as it has a second link.
+        for (nth, entry) in file.nodes.iter().enumerate() {
+            let node = self.planner.machines.iter().position(|machine| is_same_node(entry, machine))?;
+            text = with_corosync_value(&text, "node", nth, "name", &self.planner.spec.nodes[node].name)?;
+        }
+        Some(text)
+    }
+}

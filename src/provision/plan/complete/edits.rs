@@ -1,0 +1,128 @@
+//! The steps that edit the owner's files and CIB. `steps.sh` runs them.
+
+use core::fmt::Write as _;
+
+use sha2::{Digest as _, Sha256};
+use similar::{ChangeTag, TextDiff};
+
+use super::Completer;
+use crate::model::cib::{CibElement, CibXml, SetKind};
+use crate::model::{Rule, argv};
+use crate::provision::completion::Part;
+use crate::provision::plan::{Level, cib};
+use crate::provision::{Input, Job, MachineId, Step};
+use crate::wire::Argv;
+
+const AMEND: &str = "amend";
+const RECONFIGURE: &str = "reconfigure";
+
+/// How the files of DRBD and Corosync, and the options of a network mount, introduce a secret.
+const SECRET_SIGNS: [&str; 7] = ["shared-secret", "key:", "secret=", "pass=", "passwd=", "password=", "password2="];
+
+/// The change of a file.
+#[derive(PartialEq, Eq)]
+pub(crate) struct FileEdit<'s> {
+    pub(crate) path: &'s str,
+    pub(crate) diff: &'s str,
+}
+
+impl Step {
+    /// Whether it changes a file or the CIB of a cluster that hatui did not make.
+    pub(in crate::provision) fn edits_for_owner(&self) -> bool {
+        matches!(&self.job, Job::Run(argv, _) if [AMEND, RECONFIGURE].contains(&argv.program()))
+    }
+
+    pub(crate) fn file_edit(&self) -> Option<FileEdit<'_>> {
+        match &self.job {
+            Job::Run(argv, Input::Text(diff)) if argv.program() == AMEND => {
+                Some(FileEdit { path: argv.arguments().first()?, diff })
+            }
+            _ => None,
+        }
+    }
+}
+
+/// The command that restores the original of an amended file.
+pub(super) fn restore(path: &str) -> Argv {
+    argv!["cp", "-p", format!("{path}.before-hatui"), path]
+}
+
+impl Completer<'_, '_> {
+    /// Gives a file a new text. `check`: a command that must accept it.
+    pub(super) fn amend(&mut self, index: usize, path: &str, text: &str, purpose: &str, check: &[&str]) {
+        let file = self.planner.machines[index].files.get(path).cloned().unwrap_or_default();
+        let old = file.text.unwrap_or_default();
+        let Some(diff) = unified_diff(&old, text) else {
+            let what = format!("cannot {purpose} in {path}: a line that must change has a secret");
+            return self.planner.refuse(index, what, "put the secret on a line of its own");
+        };
+        if diff.is_empty() {
+            return;
+        }
+        // An earlier step of this plan may change the file too.
+        let sum = if file.sum.is_empty() { format!("{:x}", Sha256::digest(&old)) } else { file.sum };
+        self.planner.machines.write_file(index, path, Some(text));
+        let job = Job::Run(Argv::new(AMEND).args([path, &sum]).args(check.iter().copied()), Input::Text(diff));
+        self.planner.step(MachineId::Node(index), format!("{purpose} in {path}"), job, 1);
+    }
+
+    /// Merges sections into the CIB, after all earlier steps and before all later ones.
+    pub(super) fn reconfigure(&mut self, description: &str, sections: Vec<CibXml>) {
+        let job = Job::Run(Argv::new(RECONFIGURE), Input::Text(cib::part(sections)));
+        self.planner.barrier();
+        self.planner.step(self.planner.leader_place(), description, job, 5);
+        self.planner.barrier();
+    }
+
+    /// Adds elements. One with an id of the owner's would be merged into that.
+    pub(super) fn create(&mut self, description: &str, resources: Vec<CibXml>, constraints: Vec<CibXml>) {
+        let sections =
+            vec![CibXml::new("resources").children(resources), CibXml::new("constraints").children(constraints)];
+        if let Some(id) = cib::ids(&cib::part(sections.clone())).iter().find(|id| self.cib.find(id).is_some()) {
+            let what = format!("cannot {description}: the CIB has something else with the id {id}");
+            self.planner.check(Level::Refused, None, what, format!("repair, rename or delete {id}"));
+        }
+        self.reconfigure(description, sections);
+    }
+
+    /// Changes the pair that is in force for an option of the cluster.
+    pub(super) fn change_option(&mut self, part: Part, name: &str, value: &str, ends: &[Rule]) {
+        let Some(setting) = self.cib.resolve(SetKind::Options, name).usual() else { return };
+        let what = format!("set {}={value}", setting.name);
+        self.reconfigure(&what, vec![in_place(setting.pair, outline(setting.pair).attribute("value", value))]);
+        let old = format!("{}={}", setting.name, setting.text().unwrap_or_default());
+        self.record(part, what, argv!["hatui", "property", "set", old].to_string(), ends);
+    }
+}
+
+/// An element with only its id.
+pub(super) fn outline(element: CibElement<'_>) -> CibXml {
+    if element.id().is_empty() { CibXml::new(element.name()) } else { CibXml::with_id(element.name(), element.id()) }
+}
+
+/// The section that has `xml` at the place of an element.
+pub(super) fn in_place(element: CibElement<'_>, xml: CibXml) -> CibXml {
+    match element.parent() {
+        Some(parent) if parent.name() != "configuration" => in_place(parent, outline(parent).child(xml)),
+        _ => xml,
+    }
+}
+
+/// `None`: a changed line may have a secret, which hatui neither shows nor always knows.
+fn unified_diff(old: &str, new: &str) -> Option<String> {
+    let old: Vec<&str> = old.split_terminator('\n').collect();
+    let new: Vec<&str> = new.split_terminator('\n').collect();
+    let mut text = String::new();
+    for hunk in TextDiff::from_slices(&old, &new).unified_diff().context_radius(2).iter_hunks() {
+        let _ = writeln!(text, "{}", hunk.header());
+        for change in hunk.iter_changes() {
+            let line: &str = change.value();
+            let has_secret = SECRET_SIGNS.iter().any(|sign| line.contains(sign));
+            if has_secret && change.tag() != ChangeTag::Equal {
+                return None;
+            }
+            let _ = writeln!(text, "{}{}", change.tag(), if has_secret { "(a line with a secret)" } else { line });
+        }
+    }
+    Some(text)
+}

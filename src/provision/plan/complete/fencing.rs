@@ -1,0 +1,268 @@
+//! A device for each node that has none, the delay against a race, and `stonith-enabled`.
+
+use core::time::Duration;
+
+use super::Completer;
+use super::edits::{in_place, outline};
+use crate::model::cib::{CibXml, SetKind};
+use crate::model::findings::setup::{ClusterSetup, Voting};
+use crate::model::{FenceSetup, NodeName, Rule, argv};
+use crate::observe::stored::{SwitchOrder, switch_command};
+use crate::provision::completion::Part;
+use crate::provision::os::Need;
+use crate::provision::plan::fencing::{self, PlannedDevice};
+use crate::provision::plan::machines::fencing::allow_guests;
+use crate::provision::plan::{Level, adopted, cib};
+use crate::provision::{Input, Job, MachineId, Probe};
+use crate::wire::Argv;
+
+/// The delay of one of the two devices of a pair. Its node wins if the link between them fails.
+const DELAY: [&str; 2] = ["pcmk_delay_base", "10s"];
+
+/// The findings that end when each node can be fenced.
+const UNFENCED: [Rule; 5] =
+    [Rule::TwoWithoutFencing, Rule::FencingDisabled, Rule::NoFenceDevice, Rule::Unfenceable, Rule::FenceAgentMissing];
+
+#[derive(Default)]
+pub(super) struct FencingChange<'a> {
+    pub(super) works_already: bool,
+    devices: Vec<PlannedDevice<'a>>,
+    /// The tests of the owner's devices.
+    tests: Vec<DeviceTest>,
+    /// The owner's device that gets the delay.
+    delayed: Option<String>,
+}
+
+struct DeviceTest {
+    executor: usize,
+    description: String,
+    job: Job,
+}
+
+impl<'a> Completer<'_, 'a> {
+    /// Decides what changes, and gives the nodes and their host what the new devices need.
+    pub(super) fn prepare_fencing(&mut self, keeps_strays: bool) -> FencingChange<'a> {
+        let setup = self.setup.fencing;
+        let names: Vec<&NodeName> = self.setup.nodes.iter().map(|node| &node.name).collect();
+        let mut lacking: Vec<usize> = Vec::new();
+        for (index, target) in names.iter().enumerate() {
+            if !setup.relies_on_watchdog(target) && !names.iter().any(|user| setup.can_fence(user, target)) {
+                lacking.push(index);
+            }
+        }
+        let has_race = match names[..] {
+            [one, other] => {
+                self.setup.voting != Voting::Qdevice && !setup.has_watchdog && setup.race_guard([one, other]).is_none()
+            }
+            _ => false,
+        };
+        let mut change =
+            FencingChange { works_already: setup.is_enabled && lacking.is_empty(), ..FencingChange::default() };
+        self.has_fencing = change.works_already && !has_race;
+        if self.has_fencing {
+            return change;
+        }
+        if let Some(why) = self.fencing_obstacle(&lacking, keeps_strays) {
+            self.leave_out(Part::Fencing, &why, "repair that, then run this command again");
+            return change;
+        }
+        self.outline.needs_devices = !lacking.is_empty();
+        if !self.offer(Part::Fencing) {
+            return change;
+        }
+        if !setup.is_enabled {
+            let Some(tests) = self.tests_of_owned_devices() else { return change };
+            change.tests = tests;
+        }
+        self.has_fencing = true;
+        if !lacking.is_empty() {
+            change.devices = self.prepare_devices(&lacking);
+        }
+        if has_race {
+            self.add_delay(&mut change);
+        }
+        change
+    }
+
+    fn fencing_obstacle(&self, lacking: &[usize], keeps_strays: bool) -> Option<String> {
+        let setup = self.setup.fencing;
+        if keeps_strays {
+            return Some("Pacemaker would wait for the fencing of a node that only the CIB has".to_owned());
+        }
+        for node in lacking.iter().map(|index| &self.setup.nodes[*index].name) {
+            if setup.levels.iter().any(|level| level.target.as_ref().is_none_or(|target| target == node)) {
+                return Some(format!("the fencing levels of {node} have no device that can fence it"));
+            }
+        }
+        let enabled = FenceSetup { is_enabled: true, ..setup.clone() };
+        let afterwards: ClusterSetup<'_> = adopted::setup::cluster(self.planner, self.cib, &enabled);
+        let dangers = [Rule::FenceAddressShared, Rule::SbdStopped, Rule::WatchdogTwoVotes, Rule::FenceCutsDisksOnly];
+        let danger = afterwards.problems().into_iter().find(|problem| dangers.contains(&problem.rule))?;
+        Some(format!("of this finding: {}", danger.title))
+    }
+
+    /// `None`: a device cannot be asked, so nothing shows that it works.
+    fn tests_of_owned_devices(&mut self) -> Option<Vec<DeviceTest>> {
+        let setup = self.setup;
+        let mut tests: Vec<DeviceTest> = Vec::new();
+        for target in setup.nodes.iter().map(|node| &node.name) {
+            for device in setup.fencing.fence_methods(target).into_iter().flat_map(|(_, devices)| devices) {
+                let element = self.cib.find(&device.id)?;
+                let Some(command) = switch_command(element, target, SwitchOrder::Check, Duration::from_mins(1)) else {
+                    let why = format!("hatui cannot ask {} for the power of {target}", device.id);
+                    let fix = format!("test the device, then: hatui property set {}=true", setup.fencing_option);
+                    self.leave_out(Part::Fencing, &why, &fix);
+                    return None;
+                };
+                let description = format!("test the fence device {} for {target}", device.id);
+                let job =
+                    Job::Run(Argv::new("is_powered").args(command.as_slice()), Input::Hidden(command.payload().into()));
+                for (executor, node) in setup.nodes.iter().enumerate() {
+                    let is_known =
+                        tests.iter().any(|test| test.executor == executor && test.description == description);
+                    if node.name != *target && device.serves(&node.name) && !is_known {
+                        tests.push(DeviceTest { executor, description: description.clone(), job: job.clone() });
+                    }
+                }
+            }
+        }
+        if !tests.is_empty() {
+            self.warn_of_identity();
+        }
+        Some(tests)
+    }
+
+    fn warn_of_identity(&mut self) {
+        let what = "only a real fencing shows that each device turns off the right machine";
+        self.planner.check(Level::Warning, None, what, "compare the addresses and plugs now; afterwards: hatui drill");
+    }
+
+    fn prepare_devices(&mut self, lacking: &[usize]) -> Vec<PlannedDevice<'a>> {
+        let spec = self.planner.spec;
+        let all: Vec<usize> = spec.node_indexes().collect();
+        if let Some(agent) = &spec.fencing {
+            self.install(
+                Part::Fencing,
+                Need::FenceAgent(if agent.is_ipmi() { "fence_ipmilan" } else { &agent.name }),
+                &all,
+            );
+            self.install(Part::Fencing, Need::ToolOf(agent), &all);
+            fencing::check_devices(self.planner);
+            self.warn_of_identity();
+        } else if spec.fences_by_host() {
+            self.install(Part::Fencing, Need::FenceAgent("fence_virsh"), &all);
+            self.prepare_host();
+        } else {
+            let what = format!("no fence device for {}, and no answer names one", self.node_names(lacking));
+            let fix = "answer in the wizard; or in the file of --answers, write `libvirt` or [fencing]";
+            self.planner.check(Level::Refused, None, what, fix);
+        }
+        lacking.iter().filter_map(|index| fencing::devices(spec, self.planner.facts, *index)).flatten().collect()
+    }
+
+    /// Finds each node's machine by its UUID, because a clone has the machine id and the host keys of its original.
+    fn prepare_host(&mut self) {
+        const OTHER_WAY: &str = "name the libvirt host of all nodes, or choose another way to fence";
+        let facts = self.planner.facts;
+        let Some(host) = facts.host(0) else {
+            let why = if let Some(Probe::Unread(why)) = facts.hosts.first() { why } else { "no data" };
+            return self.planner.check(
+                Level::Unread,
+                None,
+                format!("the libvirt host cannot be read: {why}"),
+                OTHER_WAY,
+            );
+        };
+        let mut uuids: Vec<&String> = Vec::new();
+        let mut machines: Vec<String> = Vec::new();
+        for (index, node) in self.planner.spec.nodes.iter().enumerate() {
+            let uuid = self.planner.machines[index].details.uuid.clone().unwrap_or_else(|| "unknown".to_owned());
+            let objection = match host.details.guests.get_key_value(&uuid) {
+                None => format!("no machine that runs on the libvirt host has its SMBIOS UUID ({uuid})"),
+                Some((uuid, _)) if uuids.contains(&uuid) => format!("another node has the same SMBIOS UUID ({uuid})"),
+                Some(_) if !host.network.iter().any(|net| net.contains(node.address)) => {
+                    format!("the libvirt host has no address in the network of {}", node.address)
+                }
+                Some((uuid, name)) => {
+                    uuids.push(uuid);
+                    machines.push(format!("{name} ({})", node.name));
+                    continue;
+                }
+            };
+            self.planner.refuse(index, objection, OTHER_WAY);
+        }
+        if self.planner.is_refused() {
+            return;
+        }
+        let forbid = allow_guests(self.planner, host, &uuids);
+        fencing::trust_hosts(self.planner);
+        let what = format!("let the nodes turn the machines {} off and on", machines.join(", "));
+        let undo =
+            format!("on the libvirt host: {forbid}; on each node: rm /etc/hatui/fence_* {}", fencing::SSH_CONFIG);
+        self.record(Part::Fencing, what, undo, &[]);
+        self.planner.check(
+            Level::Note,
+            None,
+            "all nodes run on one libvirt host, which is a single point of failure",
+            "",
+        );
+    }
+
+    fn add_delay(&self, change: &mut FencingChange<'a>) {
+        let mut answered = change.devices.iter().flat_map(|device| device.parameters.keys());
+        if answered.any(|name| *name == "delay" || name.starts_with("pcmk_delay")) {
+            return;
+        }
+        // The order of the nodes on the command line must not decide.
+        if let Some(device) = change.devices.iter_mut().min_by_key(|device| device.target) {
+            device.parameters.insert(DELAY[0], DELAY[1].to_owned());
+        } else if let Some(node) = self.setup.nodes.iter().map(|node| &node.name).min() {
+            let methods = self.setup.fencing.switching_methods(node);
+            change.delayed = methods.iter().flatten().next().map(|device| device.id.to_string());
+        }
+    }
+
+    /// Asks each device from the nodes that will use it.
+    pub(super) fn test_devices(&mut self, change: &FencingChange<'_>) {
+        for (executor, node) in self.planner.spec.nodes.iter().enumerate() {
+            for device in change.devices.iter().filter(|device| device.target != node.name) {
+                fencing::install_secrets_and_test(self.planner, executor, device, true);
+            }
+        }
+        for test in &change.tests {
+            self.planner.step(MachineId::Node(test.executor), &test.description, test.job.clone(), 5);
+        }
+        self.planner.barrier();
+    }
+
+    pub(super) fn enable_fencing(&mut self, change: &FencingChange<'_>) {
+        if let Some(first) = change.devices.first() {
+            let mut resources: Vec<CibXml> = Vec::new();
+            let mut bans: Vec<CibXml> = Vec::new();
+            for device in &change.devices {
+                resources.push(device.xml(self.planner, false));
+                bans.push(cib::ban(&format!("{}-elsewhere", device.id), &device.id, device.target));
+            }
+            self.create("add the fence devices", resources, bans);
+            let ids: Vec<&str> = change.devices.iter().map(|device| device.id.as_str()).collect();
+            let what = format!("add {} ({})", ids.join(", "), first.agent);
+            self.record(Part::Fencing, what, argv!["hatui", "stonith", "delete"].args(ids).to_string(), &UNFENCED);
+            self.ended.push(Rule::FenceRace);
+            cib::wait(self.planner, "the fence devices are running", 15);
+        }
+        // The owner's device may serve both nodes, so its delay is random.
+        if let Some(device) = change.delayed.as_ref().and_then(|id| self.cib.find(id)) {
+            let own = format!("{}-instance_attributes", device.id());
+            let id = device.child("instance_attributes").map_or(own.as_str(), |set| set.id());
+            let set = CibXml::set(SetKind::Instance, id, [("pcmk_delay_max", "15s")]);
+            let what = format!("delay {} by up to 15 s", device.id());
+            self.reconfigure(&what, vec![in_place(device, outline(device).child(set))]);
+            let undo = argv!["hatui", "stonith", "update", device.id(), "pcmk_delay_max="];
+            self.record(Part::Fencing, what, undo.to_string(), &[Rule::FenceRace]);
+        }
+        if self.has_fencing && !self.setup.fencing.is_enabled {
+            self.change_option(Part::Fencing, "stonith-enabled", "true", &UNFENCED);
+        }
+        self.planner.barrier();
+    }
+}

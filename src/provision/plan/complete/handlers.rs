@@ -1,0 +1,149 @@
+//! DRBD's fence handlers, which keep Pacemaker from promoting an old copy.
+
+use super::Completer;
+use super::edits::restore;
+use super::handover::Handover;
+use super::text::{has_drbd_resource, with_drbd_option};
+use crate::model::findings::failover::{FenceHandlers, handler_hangs};
+use crate::model::{DrbdName, Rule, Text, argv};
+use crate::provision::completion::Part;
+use crate::provision::inventory::ConfiguredResource;
+use crate::provision::plan::storage::HANDLER;
+use crate::provision::{Job, Machine, MachineId};
+
+/// An option that a resource file needs.
+struct DrbdOption {
+    section: &'static str,
+    key: &'static str,
+    value: String,
+}
+
+fn uses_quorum(file: &ConfiguredResource) -> bool {
+    file.hosts().count() > 2 && file.option("quorum").is_some_and(|quorum| !matches!(quorum, "off" | "1"))
+}
+
+fn wrapper_path(handlers: &FenceHandlers) -> String {
+    format!("/etc/hatui/crm-fence-peer{}", handlers.suffix)
+}
+
+/// What the file on a node lacks. A handler that the owner has written stays.
+fn missing_options(file: &ConfiguredResource, machine: &Machine) -> Vec<DrbdOption> {
+    let handlers = FenceHandlers::of_module(&machine.drbd.module);
+    let suffix = handlers.suffix;
+    let handler = file.option("fence-peer");
+    let [pacemaker, utils] =
+        ["pacemaker", "drbd-utils"].map(|name| machine.packages.get(name).map(|version| Text::new(version)));
+    let mut options: Vec<DrbdOption> = Vec::new();
+    let has_unfence = file.option("unfence-peer").is_some()
+        || file.option("after-resync-target").is_some_and(|own| own.contains("unfence"));
+    if !has_unfence && handler.is_none_or(|handler| handler.contains("crm-fence-peer")) {
+        let value = format!("\"/usr/lib/drbd/crm-unfence-peer{suffix}\"");
+        options.push(DrbdOption { section: "handlers", key: handlers.unfence, value });
+    }
+    let is_stock = handler == Some(&format!("/usr/lib/drbd/crm-fence-peer{suffix}"));
+    if handler
+        .is_none_or(|handler| is_stock && handler_hangs(handler, pacemaker.as_ref(), utils.as_ref()) == Some(true))
+    {
+        options.push(DrbdOption {
+            section: "handlers",
+            key: "fence-peer",
+            value: format!("\"bash {}\"", wrapper_path(&handlers)),
+        });
+    }
+    if file.option("fencing").is_none_or(|policy| policy == "dont-care") {
+        options.push(DrbdOption {
+            section: handlers.section,
+            key: "fencing",
+            value: "resource-and-stonith".to_owned(),
+        });
+    }
+    options
+}
+
+impl Completer<'_, '_> {
+    /// Why a resource cannot get the handlers that it lacks.
+    pub(super) fn handler_obstacle(&self, file: &ConfiguredResource) -> Option<&'static str> {
+        if uses_quorum(file) {
+            return None;
+        }
+        for (index, machine) in self.planner.machines.iter().enumerate() {
+            if file.hosts().all(|host| host != machine.name) {
+                continue;
+            }
+            let Some(own) = self.planner.inventory.resource(index, &file.name) else {
+                return Some("has no readable file on one of its nodes");
+            };
+            for option in missing_options(own, machine) {
+                if file.hosts().count() != 2 {
+                    return Some("needs DRBD's quorum for its three or more nodes");
+                }
+                if option.key == "after-resync-target" && own.option(option.key).is_some() {
+                    return Some("has another handler for after-resync-target");
+                }
+            }
+        }
+        None
+    }
+
+    /// The handlers look for the clone, so they come after it.
+    pub(super) fn add_handlers(&mut self, handovers: &[Handover<'_>]) {
+        let inventory = self.planner.inventory;
+        for file in inventory.distinct_resources() {
+            let name = &file.name;
+            let is_managed =
+                self.planner.manages(name) || handovers.iter().any(|handover| handover.volume.name == *name);
+            if !is_managed || uses_quorum(file) || DrbdName::other_meaning(name).is_some() {
+                continue;
+            }
+            if let Some(why) = self.handler_obstacle(file) {
+                self.leave_out(Part::Drbd, &format!("{name} {why}"), "");
+                continue;
+            }
+            let mut undo: Option<String> = None;
+            for index in self.planner.spec.node_indexes() {
+                if let Some(own) = inventory.resource(index, name)
+                    && own.disk(&self.planner.machines[index].name).is_some()
+                {
+                    undo = self.add_handlers_on(index, own).or(undo);
+                }
+            }
+            if let Some(undo) = undo {
+                let ends = [Rule::DrbdUnfenced, Rule::DrbdNoUnfence, Rule::FailoverHangs];
+                self.record(Part::Drbd, format!("add the fence handlers to DRBD {name}"), undo, &ends);
+            }
+        }
+    }
+
+    /// Returns the undo; `None`: nothing changes.
+    fn add_handlers_on(&mut self, index: usize, file: &ConfiguredResource) -> Option<String> {
+        let name = &file.name;
+        let machine = self.planner.machines[index].clone();
+        let options = missing_options(file, &machine);
+        let marker = format!("fencing-of-{name}");
+        if (options.is_empty() && !self.planner.is_due(index, &marker)) || !self.offer_with_fencing(Part::Drbd) {
+            return None;
+        }
+        let mut paths = machine.files.keys().filter(|path| path.starts_with("/etc/drbd."));
+        let path = paths.find(|path| has_drbd_resource(machine.text(path).unwrap_or_default(), name))?;
+        let mut text = machine.text(path)?.to_owned();
+        let handlers = FenceHandlers::of_module(&machine.drbd.module);
+        for option in &options {
+            text = with_drbd_option(&text, name, option.section, option.key, &option.value)?;
+            if option.key == "fence-peer" {
+                self.planner.ensure_file(index, &wrapper_path(&handlers), HANDLER);
+            }
+        }
+        self.planner.mark_due(index, &marker);
+        self.amend(index, path, &text, &format!("set the fencing of {name}"), &["drbdadm", "dump", name]);
+        // `adjust` would also detach or disconnect, if the owner has changed a disk or an address in the file.
+        let verb = format!("{}-options", handlers.section);
+        self.planner.step(
+            MachineId::Node(index),
+            format!("load the options of {name}"),
+            Job::run("drbdadm", &[&verb, name]),
+            1,
+        );
+        self.planner.clear_marker(index, &marker);
+        Some(format!("on each of its nodes: {}; {}", restore(path), argv!["drbdadm", "adjust", name]))
+    }
+}

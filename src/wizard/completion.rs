@@ -1,0 +1,214 @@
+//! The wizard on a cluster that was made by hand: only the questions that are open. Nothing is saved, because the cluster
+//! itself shows what an interrupted run has left to do.
+
+use super::answers::default_fencing;
+use super::event::{Discovery, WizardPlanFn};
+use super::fields::Field;
+use super::{AfterRead, ClusterPicture, PartState, Wizard, WizardPage};
+use crate::app::form::FieldChoice;
+use crate::provision::completion::{LOCAL_LIBVIRT, Part};
+use crate::provision::draft::{Draft, ServiceDraft};
+use crate::provision::plan::complete::{Change, Outline};
+use crate::provision::{ApplyOutcome, FencingDraft};
+
+/// The values of [`Field::FenceWay`].
+const LIBVIRT: &str = "libvirt";
+const BMC: &str = "BMC";
+const OTHER_AGENT: &str = "other agent";
+
+/// What the wizard knows of a completion.
+pub(super) struct CompletionState {
+    /// What the cluster lacked when the wizard opened.
+    outline: Outline,
+    /// Whether the devices have an agent with other parameters than those of a BMC.
+    has_other_agent: bool,
+    /// The changes of all runs that have begun.
+    begun: Vec<Change>,
+}
+
+impl Wizard {
+    /// `found`: the report for that description.
+    pub(crate) fn completing(mut draft: Draft, found: Discovery, is_demo: bool, planner: WizardPlanFn) -> Self {
+        let outline = Outline::of(&found.spec, &found.facts);
+        if let Some(name) = outline.new_mounts.first() {
+            draft.volumes.sort_by_key(|volume| volume.name != *name);
+            draft.services.push(ServiceDraft { volume: Some(name.clone()), ..ServiceDraft::default() });
+        }
+        if outline.needs_devices && found.spec.hosts().is_empty() {
+            draft.fencing = Some(default_fencing());
+        }
+        let mut wizard = Self {
+            draft,
+            saved: None,
+            asks_for_kind: false,
+            found: Some(found),
+            completion: Some(CompletionState { outline, has_other_agent: false, begun: Vec::new() }),
+            ..Self::with(
+                Draft::default(),
+                [WizardPage::Network, WizardPage::Storage].into(),
+                (!is_demo).then(String::new),
+                planner,
+            )
+        };
+        let first = wizard.pages().next().unwrap_or(WizardPage::Review);
+        wizard.open(first);
+        if first == WizardPage::Review {
+            wizard.request_facts(AfterRead::Stay);
+        }
+        wizard
+    }
+
+    pub(super) fn is_completing(&self) -> bool {
+        self.completion.is_some()
+    }
+
+    /// The fields of a page; none: the page is left out. The page of the machines has the parts.
+    pub(super) fn completion_fields(&self, page: WizardPage) -> Vec<Field> {
+        let (Some(state), Some(answers)) = (&self.completion, &self.draft.completion) else { return Vec::new() };
+        let nodes = 0..self.draft.nodes.len();
+        let mut fields: Vec<Field> = Vec::new();
+        match page {
+            WizardPage::Machines => fields.extend(state.outline.open.iter().copied().map(Field::Part)),
+            _ if !answers.wants(Part::Fencing) => {}
+            WizardPage::Service if answers.wants(Part::Drbd) && !self.draft.services.is_empty() => {
+                fields.extend([Field::ServiceAddress, Field::Units]);
+            }
+            WizardPage::Fencing if state.outline.needs_devices => {
+                fields.push(Field::FenceWay);
+                if answers.libvirt.is_some() {
+                    fields.push(Field::FenceHost);
+                } else if state.has_other_agent {
+                    fields.extend([Field::Agent, Field::Options, Field::User, Field::Password]);
+                    fields.extend(nodes.map(Field::DeviceOptions));
+                } else {
+                    fields.extend(nodes.map(Field::Bmc).chain([
+                        Field::Password,
+                        Field::User,
+                        Field::Agent,
+                        Field::Options,
+                    ]));
+                }
+            }
+            _ => {}
+        }
+        fields
+    }
+
+    pub(super) fn fence_way(&self) -> &'static str {
+        match &self.completion {
+            _ if self.draft.fencing.is_none() => LIBVIRT,
+            Some(state) if state.has_other_agent => OTHER_AGENT,
+            _ => BMC,
+        }
+    }
+
+    pub(super) fn set_fence_way(&mut self, way: &str) {
+        let (Some(state), Some(answers)) = (&mut self.completion, &mut self.draft.completion) else { return };
+        state.has_other_agent = way == OTHER_AGENT;
+        answers.libvirt = (way == LIBVIRT).then(|| LOCAL_LIBVIRT.to_owned());
+        self.draft.fencing = match way {
+            BMC => Some(default_fencing()),
+            OTHER_AGENT => Some(FencingDraft::default()),
+            _ => None,
+        };
+        for node in &mut self.draft.nodes {
+            node.fence.clear();
+        }
+    }
+
+    /// Remembers the changes of the run that begins.
+    pub(super) fn note_begun_changes(&mut self) {
+        let (Some(state), Some(session)) = (&mut self.completion, &self.session) else { return };
+        for change in Outline::of(session.spec(), session.facts()).changes {
+            if state.begun.iter().all(|known| known.what != change.what) {
+                state.begun.push(change);
+            }
+        }
+    }
+
+    pub(crate) fn begun_changes(&self) -> &[Change] {
+        self.completion.as_ref().map_or(&[], |state| &state.begun)
+    }
+
+    /// Whether a run has begun, and has not reached its end.
+    pub(crate) fn is_unfinished(&self) -> bool {
+        let outcome = self.session.as_ref().and_then(|session| session.apply().outcome());
+        !self.begun_changes().is_empty() && outcome != Some(&ApplyOutcome::Done)
+    }
+
+    /// Whether the picture fits the cluster. The phases of a completion do not tell which of its parts work.
+    pub(super) fn has_picture(&self) -> bool {
+        let has_states = self.page < WizardPage::Review || self.failover_test.frame.is_some();
+        !self.is_completing() || (has_states && !self.draft.volumes.is_empty() && self.draft.nodes.len() <= 3)
+    }
+
+    /// Shows the cluster as it was read.
+    pub(super) fn fill_in_present_state(&self, picture: &mut ClusterPicture) {
+        let Some(state) = &self.completion else { return };
+        for (index, node) in picture.nodes.iter_mut().enumerate() {
+            let copy = self.machine(index).map(|machine| machine.replica(&picture.volume)).unwrap_or_default();
+            node.machine.state = PartState::Answered;
+            node.address.state = PartState::Answered;
+            node.is_primary = copy.is_primary();
+            node.service = copy.is_primary().then_some(PartState::Pending);
+            if let Some(part) = &mut node.copy {
+                *part = PartState::Answered.with(format!("{} {}", copy.role, copy.disk));
+            }
+            node.fencing = match self.page {
+                _ if !state.outline.needs_devices => PartState::Answered.with("configured"),
+                page if page < WizardPage::Fencing => PartState::Failed.with("none"),
+                _ => PartState::Asked.with(self.fence_way()),
+            };
+        }
+    }
+}
+
+pub(super) fn fence_ways() -> Vec<FieldChoice> {
+    let ways = [
+        (
+            LIBVIRT,
+            "The nodes are machines of one libvirt host. They get a key that can turn these machines off and on, and nothing else.",
+        ),
+        (BMC, "Each node is a server with a management board: IPMI, iLO or iDRAC."),
+        (OTHER_AGENT, "Any fence agent, such as fence_pve, fence_vmware_rest or that of a PDU."),
+    ];
+    ways.map(|(value, explanation)| FieldChoice { explanation: Some(explanation), ..FieldChoice::new(value, "") })
+        .into()
+}
+
+impl Part {
+    pub(super) fn label(self) -> &'static str {
+        match self {
+            Self::StrayNodes => "Remove stray nodes",
+            Self::Fencing => "Fencing",
+            Self::Quorum => "Quorum",
+            Self::Corosync => "Corosync with a key",
+            Self::Drbd => "DRBD failover",
+            Self::Boot => "Boot entries off",
+            Self::StartAtBoot => "Cluster at boot",
+        }
+    }
+
+    /// It fits into two lines of 76 columns.
+    pub(super) fn explanation(self) -> &'static str {
+        match self {
+            Self::StrayNodes => {
+                "The CIB has a node that corosync.conf lacks, such as Debian's node1. With fencing, all services would wait for it."
+            }
+            Self::Fencing => {
+                "The cluster turns a lost node off before another one takes over. Quorum for two nodes and the DRBD failover are safe only with it."
+            }
+            Self::Quorum => "With two_node, one of two nodes can continue alone. It replaces no-quorum-policy=ignore.",
+            Self::Corosync => {
+                "knet with a key, which Corosync demands after 3.1.10. The cluster restarts for it, so the services that Pacemaker runs are interrupted."
+            }
+            Self::Drbd => {
+                "Pacemaker promotes and mounts the volume, and DRBD's fence handlers keep an old copy from taking over. The volume stays mounted."
+            }
+            Self::Boot => {
+                "Disables the units and the lines of /etc/fstab that start at boot what Pacemaker manages. Nothing is stopped."
+            }
+            Self::StartAtBoot => "A fenced node joins again by itself. Answer no if you want to examine it first.",
+        }
+    }
+}
