@@ -112,6 +112,9 @@ pub enum Provision {
 #[expect(clippy::struct_excessive_bools, reason = "options of the command line")]
 pub struct CompleteArgs {
     /// Take the answers from this file.
+    ///
+    /// It is TOML, and each key is optional: `libvirt`; `fencing.agent`; a `node` with `name` and `fence`; a `service` with `volume`, `address` and `units`.
+    /// Under `changes`, false declines `stray-nodes`, `fencing`, `quorum`, `corosync`, `drbd`, `boot` or `start-at-boot`.
     #[arg(long, value_name = "FILE")]
     pub(crate) answers: Option<PathBuf>,
     /// Print the plan, and change nothing.

@@ -44,7 +44,7 @@ states! {
 
 /// The answers that a cluster file has no place for.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Completion {
+pub struct CompletionChoices {
     /// Each part that is missing here is wanted.
     pub choices: BTreeMap<Part, bool>,
     /// The libvirt host over which the nodes shall fence each other: `qemu:///system`.
@@ -53,7 +53,7 @@ pub struct Completion {
     pub(super) units: Vec<String>,
 }
 
-impl Completion {
+impl CompletionChoices {
     pub(crate) fn wants(&self, part: Part) -> bool {
         self.choices.get(&part) != Some(&false)
     }
@@ -61,7 +61,7 @@ impl Completion {
 
 impl Spec {
     /// `None`: it describes a whole cluster, and not what one lacks.
-    pub(crate) fn completion(&self) -> Option<&Completion> {
+    pub(crate) fn completion(&self) -> Option<&CompletionChoices> {
         self.origin.completion.as_ref()
     }
 }
@@ -71,7 +71,7 @@ pub fn describe_for_completion(facts: &Facts) -> Draft {
     let inventory = Inventory::of(facts);
     let described = describe_cluster(facts);
     let may_stop = !inventory.cib().has_services() || is_stopped_midway(&inventory);
-    let completion = Completion {
+    let completion = CompletionChoices {
         choices: [(Part::Corosync, may_stop)].into(),
         libvirt: None,
         units: inventory.cib().root().map(owned_units).unwrap_or_default(),

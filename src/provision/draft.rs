@@ -60,7 +60,7 @@ pub struct Draft {
     pub other: BTreeMap<String, String>,
     /// What a cluster that was made by hand shall get. No file has this.
     #[serde(skip)]
-    pub completion: Option<super::completion::Completion>,
+    pub completion: Option<super::completion::CompletionChoices>,
 }
 
 impl Draft {

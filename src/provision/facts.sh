@@ -283,6 +283,7 @@ drbd() {
   say drbd module="$said"
   set +f
   set -- /etc/drbd.d/*.res
+  [ -e "$1" ] || ! grep -qs '^\s*resource\s' /etc/drbd.conf /etc/drbd.d/*.conf || set -- /etc/drbd.conf
   set -f
   [ -e "$1" ] && has drbdadm || return
   # Without the module, drbdsetup would load it.
@@ -406,7 +407,7 @@ files() {
     if [ $((${mode: -1} & 4)) != 0 ] && [ "$size" -lt 1000000 ]; then
       IFS= read -r -d '' text <"$path"
       tell "$text" "$@"
-    elif [[ $path = /etc/drbd.d/*.res && $size -lt 1000000 ]]; then
+    elif [[ $path = /etc/drbd.* && $size -lt 1000000 ]]; then
       IFS= read -r -d '' text < <(without_secret "$path")
       tell "$text" "$@"
     else
@@ -441,7 +442,7 @@ probe() { # PATH
   esac
   tell "$1" path kind=$kind
 }
-# What has a file open below a directory: the units, and the names of other processes.
+# What has a file open below a directory: the units, the names of other processes, and the parts of the kernel.
 holders() { # DIRECTORY
   local pid names
   set +f
@@ -451,6 +452,9 @@ holders() { # DIRECTORY
   names=$(sed -n 's|^/proc/\([0-9]*\)/.*|\1|p' <<<"$said" | sort -u | while read -r pid; do
     grep -m 1 -oE '[^/]+\.service$' "/proc/$pid/cgroup" || cat "/proc/$pid/comm"
   done | sort -u)
+  ! grep -qsE "^$1[/[:space:]]" /var/lib/nfs/etab || names+=,nfs-server.service
+  ! grep -qs "^$1/" /sys/block/loop*/loop/backing_file || names+=,/dev/loop
+  ! grep -qs "^\S* $1/" /proc/self/mounts || names+=,/proc/mounts
   tell "$1" holders names="${names//$'\n'/,}"
 }
 corosync() {
@@ -475,7 +479,8 @@ pacemaker() {
   local line name node= online= unclean= standby= unfenced= active=, failed= cib=/var/lib/pacemaker/cib/cib.xml
   has cibadmin || return
   if [ -r "$cib" ] && read -r line <"$cib" && [[ $line =~ admin_epoch=\"([0-9]+) ]]; then
-    say revision admin_epoch="${BASH_REMATCH[1]}"
+    name=${line#*validate-with=\"pacemaker-}
+    say revision admin_epoch="${BASH_REMATCH[1]}" schema="${name%%\"*}"
   fi
   ask cibadmin -Q -o configuration
   if [ $code != 0 ]; then

@@ -110,14 +110,10 @@ impl<'a> Inventory<'a> {
         all
     }
 
-    /// Where a DRBD resource is mounted; if nowhere, its first line in an `/etc/fstab`.
+    /// Where a DRBD resource is mounted. A line of `/etc/fstab` does not count, because the device may have another use by now.
     pub(super) fn mounts_of(&self, file: &ConfiguredResource) -> Vec<Mount> {
         let mut mounts: Vec<Mount> = self.nodes().flat_map(|node| node.report.details.mounts.clone()).collect();
         mounts.retain(|mount| file.has_device(&mount.device));
-        if mounts.is_empty() {
-            let lines = self.nodes().filter_map(|node| node.report.text("/etc/fstab")).flat_map(str::lines);
-            mounts.extend(lines.filter_map(Mount::parse).find(|mount| file.has_device(&mount.device)));
-        }
         mounts
     }
 

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::provision::{checks_json, plan_json, put};
-use crate::provision::plan::complete::{Change, Outline};
+use crate::provision::plan::complete::{Outline, PlannedChange};
 use crate::provision::spec::Spec;
 use crate::provision::{ApplyOutcome, Facts, Plan};
 use crate::text::{Line, Tone};
@@ -33,10 +33,18 @@ pub(super) fn diff_lines(spec: &Spec, plan: &Plan) -> Vec<Line> {
 }
 
 /// The last change comes first, because it may rely on the earlier ones.
-pub(crate) fn undo_lines(changes: &[Change]) -> Vec<Line> {
+pub(crate) fn undo_lines(changes: &[PlannedChange], is_unfinished: bool) -> Vec<Line> {
     let mut lines: Vec<Line> = Vec::new();
     if !changes.is_empty() {
-        put(&mut lines, Tone::Title, "To undo the changes that were made, go from the top:");
+        put(
+            &mut lines,
+            Tone::Title,
+            if is_unfinished {
+                "The run may have made only some of these changes. To undo those, go from the top:"
+            } else {
+                "To undo the changes, go from the top:"
+            },
+        );
     }
     for change in changes.iter().rev() {
         put(&mut lines, Tone::Plain, &change.what);

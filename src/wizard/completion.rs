@@ -8,7 +8,7 @@ use super::{AfterRead, ClusterPicture, PartState, Wizard, WizardPage};
 use crate::app::form::FieldChoice;
 use crate::provision::completion::{LOCAL_LIBVIRT, Part};
 use crate::provision::draft::{Draft, ServiceDraft};
-use crate::provision::plan::complete::{Change, Outline};
+use crate::provision::plan::complete::{Outline, PlannedChange};
 use crate::provision::{ApplyOutcome, FencingDraft};
 
 /// The values of [`Field::FenceWay`].
@@ -23,7 +23,7 @@ pub(super) struct CompletionState {
     /// Whether the devices have an agent with other parameters than those of a BMC.
     has_other_agent: bool,
     /// The changes of all runs that have begun.
-    begun: Vec<Change>,
+    begun: Vec<PlannedChange>,
 }
 
 impl Wizard {
@@ -126,7 +126,7 @@ impl Wizard {
         }
     }
 
-    pub(crate) fn begun_changes(&self) -> &[Change] {
+    pub(crate) fn begun_changes(&self) -> &[PlannedChange] {
         self.completion.as_ref().map_or(&[], |state| &state.begun)
     }
 

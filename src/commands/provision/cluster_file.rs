@@ -76,7 +76,7 @@ impl FileText {
 
     fn invalid_answers(&self, mistakes: &[Mistake]) -> UserError {
         let cause = input::render(mistakes, &self.text, &self.path.display().to_string());
-        self.error("invalid answers in", cause, "correct them; `hatui help complete` lists the keys")
+        self.error("invalid answers in", cause, "correct them; `hatui provision complete --help` lists the keys")
     }
 
     fn locate(&self, errors: &[SpecError]) -> Vec<Mistake> {

@@ -201,7 +201,10 @@ async fn in_script(context: &Context, cluster: OpenCluster, args: &CompleteArgs)
     if args.json {
         print(&completion_json(spec, session.facts(), session.plan(), session.apply().outcome()))?;
     } else if session.stage() == SessionStage::Done {
-        send(&context.render_verbatim(&undo_lines(&Outline::of(spec, session.facts()).changes)))?;
+        send(&context.render_verbatim(&undo_lines(
+            &Outline::of(spec, session.facts()).changes,
+            !matches!(outcome, Ok(ChangeOutcome::Done)),
+        )))?;
     }
     match outcome? {
         ChangeOutcome::Stopped(code) => return Ok(code),
@@ -244,6 +247,6 @@ pub(in crate::commands) async fn in_wizard(
     let mut runner = EffectRunner::real(files, provisioning.clock).connected(provisioning.connections);
     let mut wizard = Wizard::completing(draft, found, false, wizard::planner(context));
     let ending = wizard::show(context, &mut wizard, &mut runner).await?;
-    send(&context.render_verbatim(&undo_lines(wizard.begun_changes())))?;
+    send(&context.render_verbatim(&undo_lines(wizard.begun_changes(), wizard.is_unfinished())))?;
     Ok((ending == WizardEnding::Quit).then(|| ExitCode::from(if wizard.is_unfinished() { 2 } else { 0 })))
 }

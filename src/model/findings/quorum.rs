@@ -217,19 +217,18 @@ pub(super) fn fragile(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     // Corosync ignores two_node beside the tie breaker, and a watchdog relies on the loss of the quorum.
     let allows_two_node = !quorum.has_flag("AutoTieBreaker") && !context.cluster.has_watchdog_fencing();
     let is_pair = allows_two_node && context.full_members().count() == 2 && unknown_voters(context).is_empty();
-    let help = if missing || has_left {
-        regain_votes(context)
+    let problem = warning(Rule::QuorumFragile, Topic::Cluster, title).since(stamped.since).evidence(
+        key,
+        stamped.since,
+        format!("Total votes: {total}, Quorum: {needed}"),
+    );
+    vec![raise(if missing || has_left {
+        problem.help(regain_votes(context))
     } else if expected == 2 && is_pair {
-        SET_TWO_NODE.into()
+        problem.help(SET_TWO_NODE).completable()
     } else {
-        "add a node or a quorum device, or give all nodes the same votes".into()
-    };
-    vec![raise(
-        warning(Rule::QuorumFragile, Topic::Cluster, title)
-            .since(stamped.since)
-            .evidence(key, stamped.since, format!("Total votes: {total}, Quorum: {needed}"))
-            .help(help),
-    )]
+        problem.help("add a node or a quorum device, or give all nodes the same votes")
+    })]
 }
 
 /// The fix for missing votes, by their cause.

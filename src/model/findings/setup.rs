@@ -127,7 +127,7 @@ impl<'a> ClusterSetup<'a> {
     }
 
     /// The nodes of a cluster that has only two votes.
-    fn pair(&self) -> Option<[&NodeName; 2]> {
+    pub(crate) fn pair(&self) -> Option<[&NodeName; 2]> {
         let [one, other] = self.nodes.as_slice() else { return None };
         (self.voting != Voting::Qdevice).then_some([&one.name, &other.name])
     }

@@ -36,8 +36,9 @@ pub struct MachineDetails {
     pub(in crate::provision) fail_counts: Vec<ResourceFailures>,
     /// Whether it has more than one vote in Corosync.
     pub(in crate::provision) has_added_votes: bool,
-    /// That of the CIB on its disk; `None`: unknown.
+    /// Those of the CIB on its disk; `None`: unknown.
     pub(in crate::provision) admin_epoch: Option<u64>,
+    pub(in crate::provision) schema: Option<crate::model::Version>,
     /// Whether its processor is emulated.
     pub(in crate::provision) is_emulated: bool,
     /// The programs, agents and kernel headers that were looked for in vain.

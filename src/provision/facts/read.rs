@@ -14,6 +14,7 @@ use super::{
 };
 use crate::format::{MACHINE_METADATA, NewerFormat};
 use crate::input::value;
+use crate::model::Version;
 use crate::observe::node_program;
 use crate::provision::spec::{Service, Spec};
 use crate::provision::{Medium, Net, kinds, os, pool, signature};
@@ -331,7 +332,10 @@ impl Machine {
                 (self.quorate, self.has_vote) = (flag("quorate"), flag("vote"));
                 self.details.has_added_votes = flag("added");
             }
-            "revision" => self.details.admin_epoch = text("admin_epoch").parse().ok(),
+            "revision" => {
+                self.details.admin_epoch = text("admin_epoch").parse().ok();
+                self.details.schema = Version::parse(&format!("{}.0", text("schema")));
+            }
             "pacemaker" => {
                 [self.online, self.unclean, self.standby, self.unfenced, self.failed] =
                     ["online", "unclean", "standby", "unfenced", "failed"].map(list);

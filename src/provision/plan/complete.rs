@@ -39,14 +39,14 @@ pub(crate) struct Outline {
     pub(crate) open: BTreeSet<Part>,
     /// Whether a node has no fence device.
     pub(crate) needs_devices: bool,
-    /// The volumes that no resource mounts yet.
+    /// The volumes whose mounts Pacemaker does not manage yet.
     pub(crate) new_mounts: Vec<String>,
     /// In the order in which they are made.
-    pub(crate) changes: Vec<Change>,
+    pub(crate) changes: Vec<PlannedChange>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Change {
+pub(crate) struct PlannedChange {
     pub(crate) part: Part,
     pub(crate) what: String,
     pub(crate) undo: String,
@@ -102,18 +102,27 @@ impl Completer<'_, '_> {
         if !keeps_strays {
             self.remove_strays(&strays);
         }
-        // Where fencing works already, the quorum comes first: without it, a node that restarts alone would fence the other.
-        if !is_stopped && !fencing.works_already {
+        // The first device starts the resources that wait for one.
+        self.add_missing_constraints();
+        // Where the quorum needs no new fencing, it comes first: without it, a node that starts alone would fence the others.
+        if fencing.works_already {
+            self.enable_fencing(&fencing);
+        }
+        let has_quorum_first = fencing.works_already || self.setup.pair().is_none();
+        if has_quorum_first {
+            self.set_quorum();
+        }
+        if !is_stopped {
             self.change_transport();
         }
-        self.enable_fencing(&fencing);
-        self.set_quorum();
-        if !is_stopped && fencing.works_already {
-            self.change_transport();
+        if !fencing.works_already {
+            self.enable_fencing(&fencing);
+        }
+        if !has_quorum_first {
+            self.set_quorum();
         }
 
         self.planner.begin(Phase::Storage);
-        self.add_missing_constraints();
         self.add_unmanaged(&handovers);
         self.add_handlers(&handovers);
 
@@ -161,7 +170,7 @@ impl Completer<'_, '_> {
     }
 
     fn record(&mut self, part: Part, what: impl Into<String>, undo: impl Into<String>, ends: &[Rule]) {
-        self.outline.changes.push(Change { part, what: what.into(), undo: undo.into() });
+        self.outline.changes.push(PlannedChange { part, what: what.into(), undo: undo.into() });
         self.ended.extend(ends);
     }
 

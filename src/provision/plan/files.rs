@@ -56,7 +56,12 @@ impl Planner<'_> {
 
     /// Records in a file that a command is due whose effect no fact shows, in case the run is interrupted.
     pub(super) fn mark_due(&mut self, node_index: usize, name: &str) {
-        self.ensure_file(node_index, &marker_path(name), "hatui provision apply completes this change.\n");
+        let text = if self.spec.completion().is_some() {
+            "hatui provision complete finishes this change.\n"
+        } else {
+            "hatui provision apply completes this change.\n"
+        };
+        self.ensure_file(node_index, &marker_path(name), text);
     }
 
     /// Whether this plan or an earlier run has marked a command as due.

@@ -5,7 +5,7 @@
 
 use super::{Objection, Spec};
 use crate::provision::Facts;
-use crate::provision::completion::Completion;
+use crate::provision::completion::CompletionChoices;
 use crate::provision::inventory::Inventory;
 
 /// What a [`Spec`] keeps about its file.
@@ -15,7 +15,7 @@ pub struct Origin {
     pub(in crate::provision) objections: Vec<Objection>,
     /// Whether the file has `patch-server`, with either value.
     pub(in crate::provision) is_patch_server_decided: bool,
-    pub(in crate::provision) completion: Option<Completion>,
+    pub(in crate::provision) completion: Option<CompletionChoices>,
     /// The libvirt host of a completion, as in [`super::Machines::hosts`].
     pub(super) fencing_hosts: Vec<Option<String>>,
     /// The volumes that a service names.

@@ -213,6 +213,22 @@ impl SimulatedMachines {
         output
     }
 
+    /// `is_powered`, with the orders for one fence device.
+    pub(super) fn ask_device(&mut self, at: usize, input: &[u8]) -> CommandOutput {
+        let orders = String::from_utf8_lossy(input);
+        let mut agent = "";
+        let mut options = String::from("action=status\n");
+        for line in orders.lines() {
+            match line.split_once(' ') {
+                Some(("agent", name)) => agent = name,
+                Some(("set", option)) => options.extend([option, "\n"]),
+                Some(("ask", plug)) => options.extend(["plug=", plug.rsplit(' ').next().unwrap_or_default(), "\n"]),
+                _ => {}
+            }
+        }
+        self.fence(at, agent, options.as_bytes())
+    }
+
     /// The machine with this UUID, if the libvirt host at an address has a key for it.
     pub(super) fn guest_for_key(&self, address: &str, uuid: &str) -> Option<usize> {
         let (at, host) = self.hosts.first_key_value()?;

@@ -255,6 +255,7 @@ impl SimulatedMachines {
                 CommandOutput::ok("Wiping meta data...\nDRBD meta data block successfully wiped out.\n", 1)
             }
             "up" | "adjust" => self.bring_up(at, name, verb == "up", (disk, device)),
+            "disk-options" if has("--fencing=resource-and-stonith") => CommandOutput::ok("", 1),
             "resize" => self.resize(at, name),
             "down" if self.serves(at, name) => refused(verb, name, "(-12) Device is held open by someone", 11),
             "down" => {
@@ -272,9 +273,7 @@ impl SimulatedMachines {
             "dstate" => CommandOutput::ok(format!("{}\n", self.disk_state(at, name)), 1),
             // These commands wait by themselves, for the configured time.
             "wait-connect" | "wait-con-int" if self.connection(at, name) != "Connected" => CommandOutput::failed(5, ""),
-            "wait-connect" | "wait-con-int" | "dump" | "sh-resources" | "disk-options" | "net-options" => {
-                CommandOutput::ok("", 1)
-            }
+            "wait-connect" | "wait-con-int" | "dump" | "sh-resources" => CommandOutput::ok("", 1),
             _ => CommandOutput::unknown("drbdadm", args),
         }
     }

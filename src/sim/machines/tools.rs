@@ -28,6 +28,7 @@ impl SimulatedMachines {
         match name {
             "systemctl" => self.systemctl(at, args),
             "amend" if let [path, sum, ..] = args => self.machines[at].amend(path, sum, input),
+            "is_powered" => self.ask_device(at, input),
             "reconfigure" => self.reconfigure(at, input),
             "mount" if let [device, directory] = args => self.mount(at, device, directory),
             "corosync" if has("-t") => self.machines[at].check_corosync(input),
@@ -222,7 +223,7 @@ impl SimulatedMachines {
     }
 
     /// A fence agent, with its options on standard input. Exit code: 0 on, 2 off.
-    fn fence(&mut self, at: usize, agent: &str, input: &[u8]) -> CommandOutput {
+    pub(super) fn fence(&mut self, at: usize, agent: &str, input: &[u8]) -> CommandOutput {
         let text = String::from_utf8_lossy(input);
         let option = |names: &[&str]| {
             let mut pairs = text.lines().filter_map(|line| line.split_once('='));

@@ -76,7 +76,7 @@ impl Wizard {
         };
         if self.is_completing() {
             lines.push(Line::default());
-            lines.extend(wrapped(undo_lines(self.begun_changes()), self.width()));
+            lines.extend(wrapped(undo_lines(self.begun_changes(), false), self.width()));
         }
         let connections = self.session.iter().flat_map(|session| connection_lines(session.spec()));
         lines.splice(0..0, wrapped(connections.map(|text| Line::of(Tone::Title, text)), self.width()));

@@ -1,7 +1,8 @@
 //! What starts at boot: the cluster, and nothing that the cluster owns.
 
+use std::collections::BTreeSet;
+
 use super::Completer;
-use super::edits::restore;
 use super::handover::Handover;
 use crate::model::cib::CibElement;
 use crate::model::copies::profiles::CopyProfile;
@@ -15,6 +16,7 @@ use crate::provision::spec::is_system_unit;
 use crate::provision::{Job, MachineId};
 
 const FSTAB: &str = "/etc/fstab";
+const COMMENT: &str = "# Pacemaker mounts this: ";
 const DRBD_UNIT: &str = "drbd.service";
 
 /// The units that Pacemaker runs on one node at a time.
@@ -60,16 +62,17 @@ impl Completer<'_, '_> {
         let mut units = owned_units(self.cib);
         units.extend(handovers.iter().flat_map(|handover| &handover.units).copied().cloned());
         let mut directories: Vec<&str> = handovers.iter().map(|handover| handover.volume.mount.as_str()).collect();
-        let files = self.planner.inventory.distinct_resources();
-        let mut outside: Vec<&str> = Vec::new();
-        for file in &files {
+        let inventory = self.planner.inventory;
+        // drbdadm also knows the resources of files that hatui does not read.
+        let mut all: BTreeSet<&String> = inventory.nodes().flat_map(|node| node.report.drbd.replicas.keys()).collect();
+        for file in inventory.distinct_resources() {
             let directory = mount_of(self.cib, file).and_then(|mount| mount.parameter("directory"));
             directories.extend(directory.map(|directory| directory.trim_end_matches('/')));
-            if !self.planner.manages(&file.name) && handovers.iter().all(|handover| handover.volume.name != file.name) {
-                outside.push(&file.name);
-            }
+            all.insert(&file.name);
         }
-        if outside.len() < files.len() && !self.nodes_with(DRBD_UNIT, true).is_empty() {
+        let mut outside: Vec<&str> = all.iter().map(|name| name.as_str()).collect();
+        outside.retain(|name| !self.will_manage(name, handovers));
+        if outside.len() < all.len() && !self.nodes_with(DRBD_UNIT, true).is_empty() {
             if outside.is_empty() {
                 units.push(DRBD_UNIT.to_owned());
             } else {
@@ -127,7 +130,7 @@ impl Completer<'_, '_> {
             let old = self.planner.machines[index].text(FSTAB).unwrap_or_default();
             let mut new = String::new();
             for line in old.split_inclusive('\n') {
-                new.extend([if mounts_by_itself(line, directories) { "# Pacemaker mounts this: " } else { "" }, line]);
+                new.extend([if mounts_by_itself(line, directories) { COMMENT } else { "" }, line]);
             }
             if new != old && self.offer(Part::Boot) {
                 self.amend(index, FSTAB, &new, "comment out the volumes", &[]);
@@ -135,7 +138,7 @@ impl Completer<'_, '_> {
             }
         }
         if !nodes.is_empty() {
-            let undo = format!("on {}: {}", self.node_names(&nodes), restore(FSTAB));
+            let undo = format!("in {FSTAB} of {}, delete the text `{COMMENT}`", self.node_names(&nodes));
             self.record(Part::Boot, "comment out the volumes in /etc/fstab", undo, &[Rule::MountInFstab]);
         }
     }

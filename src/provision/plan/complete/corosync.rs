@@ -1,13 +1,12 @@
 //! The quorum of two nodes, and knet with a key.
 
 use super::Completer;
-use super::edits::restore;
 use super::text::with_corosync_value;
 use crate::action::full_stop::Daemon;
 use crate::model::findings::setup::Voting;
 use crate::model::units::joined;
 use crate::model::{Rule, Version};
-use crate::observe::setup::{mount_of, with_agent};
+use crate::observe::setup::with_agent;
 use crate::provision::adopt::describe::is_same_node;
 use crate::provision::completion::Part;
 use crate::provision::inventory::{COROSYNC_CONF, CorosyncConf, Inventory};
@@ -31,9 +30,17 @@ const HAS_STATUS: &str = r#"corosync-quorumtool -s | grep -E "$1""#;
 const IS_IN_SYNC: &str = r#"states=$(drbdsetup events2 --now "$1" | grep -oE '(connection|disk):\S+') &&
 ! echo "$states" | grep -vE ':(Connected|UpToDate|Diskless)'"#;
 
-/// Whether a run has stopped the cluster to change its transport, and was interrupted.
+/// Whether a run has stopped the cluster to change its transport, and was interrupted. A marker alone does not tell: the owner may
+/// have started the cluster since.
 pub(in crate::provision) fn is_stopped_midway(inventory: &Inventory<'_>) -> bool {
-    has_marker(inventory, TRANSPORT) || has_marker(inventory, restart::MARKER)
+    if inventory.cib().has_services() {
+        return has_marker(inventory, restart::MARKER) && inventory.cib().stop_marks().stops_all;
+    }
+    has_marker(inventory, TRANSPORT) && !are_all_online(inventory)
+}
+
+fn are_all_online(inventory: &Inventory<'_>) -> bool {
+    inventory.nodes().all(|node| node.report.online.len() >= inventory.nodes().count())
 }
 
 fn has_marker(inventory: &Inventory<'_>, name: &str) -> bool {
@@ -88,7 +95,7 @@ impl Completer<'_, '_> {
 
     pub(super) fn set_quorum(&mut self) {
         let inventory = self.planner.inventory;
-        let is_pair = self.setup.nodes.len() == 2 && self.setup.voting != Voting::Qdevice;
+        let is_pair = self.setup.pair().is_some();
         let lacks_two_node = is_pair && inventory.corosync_files().any(|file| file.voting() == Voting::Majority);
         let needs_reload = lacks_two_node || has_marker(inventory, RELOAD);
         if !needs_reload && !self.setup.ignores_quorum {
@@ -143,13 +150,12 @@ impl Completer<'_, '_> {
     pub(super) fn change_transport(&mut self) {
         let inventory = self.planner.inventory;
         let lacks_key = inventory.corosync_files().any(CorosyncConf::lacks_key);
-        let has_begun = has_marker(inventory, TRANSPORT);
+        let has_begun = has_marker(inventory, TRANSPORT) && is_stopped_midway(inventory);
         let begins = lacks_key && !has_begun && self.offer_transport();
         if begins {
             self.stop_for_transport();
         }
-        let is_running = self.planner.spec.nodes.iter().all(|node| inventory.is_online(&node.name));
-        if begins || (has_begun && (lacks_key || !is_running)) {
+        if begins || (has_begun && (lacks_key || !are_all_online(inventory))) {
             self.restart_with_knet();
         }
         self.clear(TRANSPORT);
@@ -203,12 +209,12 @@ impl Completer<'_, '_> {
         if inventory.corosync_files().any(|file| !file.option("keyfile").is_empty() || !file.option("key").is_empty()) {
             return Some("corosync.conf names a key of its own".to_owned());
         }
-        for file in inventory.distinct_resources() {
-            let is_mounted_by_hand = !inventory.mounts_of(file).is_empty() && mount_of(self.cib, file).is_none();
-            if inventory.cib().manages(&file.name) && (is_mounted_by_hand || inventory.cib().has_unmanaged()) {
+        // A demotion fails below a mount or a volume group that Pacemaker does not stop.
+        for volume in &self.setup.chains.volumes {
+            if volume.holders.is_empty() || inventory.cib().has_unmanaged() {
                 return Some(format!(
-                    "Pacemaker cannot stop DRBD {} before it manages the mount; a second run can do it",
-                    file.name
+                    "Pacemaker does not yet manage what uses {}, so it could not stop that",
+                    volume.clone
                 ));
             }
         }
@@ -279,7 +285,7 @@ impl Completer<'_, '_> {
             self.on_all_nodes("start corosync-qdevice", &Job::run("systemctl", &["start", "corosync-qdevice"]));
         }
         cluster::start_pacemaker(self.planner, &all);
-        let undo = format!("hatui cluster stop; on each node: {}; then hatui cluster start", restore(COROSYNC_CONF));
+        let undo = "hatui cluster stop; give each corosync.conf the section totem of corosync.conf.before-hatui; hatui cluster start";
         self.record(
             Part::Corosync,
             "restart the cluster with knet and a key",

@@ -42,11 +42,6 @@ impl Step {
     }
 }
 
-/// The command that restores the original of an amended file.
-pub(super) fn restore(path: &str) -> Argv {
-    argv!["cp", "-p", format!("{path}.before-hatui"), path]
-}
-
 impl Completer<'_, '_> {
     /// Gives a file a new text. `check`: a command that must accept it.
     pub(super) fn amend(&mut self, index: usize, path: &str, text: &str, purpose: &str, check: &[&str]) {

@@ -5,7 +5,7 @@ use core::time::Duration;
 use super::Completer;
 use super::edits::{in_place, outline};
 use crate::model::cib::{CibXml, SetKind};
-use crate::model::findings::setup::{ClusterSetup, Voting};
+use crate::model::findings::setup::ClusterSetup;
 use crate::model::{FenceSetup, NodeName, Rule, argv};
 use crate::observe::stored::{SwitchOrder, switch_command};
 use crate::provision::completion::Part;
@@ -50,12 +50,7 @@ impl<'a> Completer<'_, 'a> {
                 lacking.push(index);
             }
         }
-        let has_race = match names[..] {
-            [one, other] => {
-                self.setup.voting != Voting::Qdevice && !setup.has_watchdog && setup.race_guard([one, other]).is_none()
-            }
-            _ => false,
-        };
+        let has_race = !setup.has_watchdog && self.setup.pair().is_some_and(|pair| setup.race_guard(pair).is_none());
         let mut change =
             FencingChange { works_already: setup.is_enabled && lacking.is_empty(), ..FencingChange::default() };
         self.has_fencing = change.works_already && !has_race;
@@ -78,6 +73,10 @@ impl<'a> Completer<'_, 'a> {
         if !lacking.is_empty() {
             change.devices = self.prepare_devices(&lacking);
         }
+        if setup.is_enabled && setup.devices.is_empty() && self.planner.cib().has_services() {
+            let what = "Pacemaker will start the resources that have been waiting for a fence device";
+            self.planner.check(Level::Warning, None, what, "to keep one stopped, first: hatui resource stop NAME");
+        }
         if has_race {
             self.add_delay(&mut change);
         }
@@ -88,6 +87,9 @@ impl<'a> Completer<'_, 'a> {
         let setup = self.setup.fencing;
         if keeps_strays {
             return Some("Pacemaker would wait for the fencing of a node that only the CIB has".to_owned());
+        }
+        if self.setup.ignores_quorum && self.setup.pair().is_none() && !self.wants(Part::Quorum) {
+            return Some("with no-quorum-policy=ignore, a node that is cut off could fence all others".to_owned());
         }
         for node in lacking.iter().map(|index| &self.setup.nodes[*index].name) {
             if setup.levels.iter().any(|level| level.target.as_ref().is_none_or(|target| target == node)) {

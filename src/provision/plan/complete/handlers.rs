@@ -1,7 +1,6 @@
 //! DRBD's fence handlers, which keep Pacemaker from promoting an old copy.
 
 use super::Completer;
-use super::edits::restore;
 use super::handover::Handover;
 use super::text::{has_drbd_resource, with_drbd_option};
 use crate::model::findings::failover::{FenceHandlers, handler_hangs};
@@ -9,10 +8,13 @@ use crate::model::{DrbdName, Rule, Text, argv};
 use crate::provision::completion::Part;
 use crate::provision::inventory::ConfiguredResource;
 use crate::provision::plan::storage::HANDLER;
-use crate::provision::{Job, Machine, MachineId};
+use crate::provision::{Input, Job, Machine, MachineId};
+
+const POLICY: &str = "resource-and-stonith";
+const NO_POLICY: &str = "dont-care";
 
 /// An option that a resource file needs.
-struct DrbdOption {
+struct NeededOption {
     section: &'static str,
     key: &'static str,
     value: String,
@@ -27,35 +29,31 @@ fn wrapper_path(handlers: &FenceHandlers) -> String {
 }
 
 /// What the file on a node lacks. A handler that the owner has written stays.
-fn missing_options(file: &ConfiguredResource, machine: &Machine) -> Vec<DrbdOption> {
+fn missing_options(file: &ConfiguredResource, machine: &Machine) -> Vec<NeededOption> {
     let handlers = FenceHandlers::of_module(&machine.drbd.module);
     let suffix = handlers.suffix;
     let handler = file.option("fence-peer");
     let [pacemaker, utils] =
         ["pacemaker", "drbd-utils"].map(|name| machine.packages.get(name).map(|version| Text::new(version)));
-    let mut options: Vec<DrbdOption> = Vec::new();
+    let mut options: Vec<NeededOption> = Vec::new();
     let has_unfence = file.option("unfence-peer").is_some()
         || file.option("after-resync-target").is_some_and(|own| own.contains("unfence"));
     if !has_unfence && handler.is_none_or(|handler| handler.contains("crm-fence-peer")) {
         let value = format!("\"/usr/lib/drbd/crm-unfence-peer{suffix}\"");
-        options.push(DrbdOption { section: "handlers", key: handlers.unfence, value });
+        options.push(NeededOption { section: "handlers", key: handlers.unfence, value });
     }
     let is_stock = handler == Some(&format!("/usr/lib/drbd/crm-fence-peer{suffix}"));
     if handler
         .is_none_or(|handler| is_stock && handler_hangs(handler, pacemaker.as_ref(), utils.as_ref()) == Some(true))
     {
-        options.push(DrbdOption {
+        options.push(NeededOption {
             section: "handlers",
             key: "fence-peer",
             value: format!("\"bash {}\"", wrapper_path(&handlers)),
         });
     }
-    if file.option("fencing").is_none_or(|policy| policy == "dont-care") {
-        options.push(DrbdOption {
-            section: handlers.section,
-            key: "fencing",
-            value: "resource-and-stonith".to_owned(),
-        });
+    if file.option("fencing").is_none_or(|policy| policy == NO_POLICY) {
+        options.push(NeededOption { section: handlers.section, key: "fencing", value: POLICY.to_owned() });
     }
     options
 }
@@ -90,9 +88,7 @@ impl Completer<'_, '_> {
         let inventory = self.planner.inventory;
         for file in inventory.distinct_resources() {
             let name = &file.name;
-            let is_managed =
-                self.planner.manages(name) || handovers.iter().any(|handover| handover.volume.name == *name);
-            if !is_managed || uses_quorum(file) || DrbdName::other_meaning(name).is_some() {
+            if !self.will_manage(name, handovers) || uses_quorum(file) || DrbdName::other_meaning(name).is_some() {
                 continue;
             }
             if let Some(why) = self.handler_obstacle(file) {
@@ -136,14 +132,17 @@ impl Completer<'_, '_> {
         self.planner.mark_due(index, &marker);
         self.amend(index, path, &text, &format!("set the fencing of {name}"), &["drbdadm", "dump", name]);
         // `adjust` would also detach or disconnect, if the owner has changed a disk or an address in the file.
-        let verb = format!("{}-options", handlers.section);
-        self.planner.step(
-            MachineId::Node(index),
-            format!("load the options of {name}"),
-            Job::run("drbdadm", &[&verb, name]),
-            1,
-        );
+        // The drbdadm of 8.4 passes no option of the file with this verb.
+        let load = |policy: &str| {
+            argv!["drbdadm", format!("{}-options", handlers.section), format!("--fencing={policy}"), name]
+        };
+        let old = file.option("fencing").unwrap_or(NO_POLICY);
+        let job = Job::Run(load(if old == NO_POLICY { POLICY } else { old }), Input::Empty);
+        self.planner.step(MachineId::Node(index), format!("load the fencing policy of {name}"), job, 1);
         self.planner.clear_marker(index, &marker);
-        Some(format!("on each of its nodes: {}; {}", restore(path), argv!["drbdadm", "adjust", name]))
+        Some(format!(
+            "on each node, give {path} the fencing and the handlers of {path}.before-hatui; then: {}",
+            load(old)
+        ))
     }
 }

@@ -2,26 +2,34 @@
 //!
 //! The new resources begin unmanaged, so that their probes find what runs. One change then manages all of them.
 
+mod steps;
+
 use super::Completer;
-use super::edits::outline;
-use crate::model::cib::{CibElement, CibXml, SetKind};
-use crate::model::{DrbdName, Rule, argv};
+use crate::model::DrbdName;
+use crate::model::cib::CibElement;
 use crate::observe::setup::{constraints_between, mount_of, with_agent};
 use crate::provision::completion::Part;
 use crate::provision::facts::{Mount, PathContent};
 use crate::provision::inventory::ConfiguredResource;
 use crate::provision::os::Need;
-use crate::provision::plan::service::resources;
-use crate::provision::plan::{Level, cib};
+use crate::provision::plan::Level;
 use crate::provision::spec::{Volume, is_system_unit};
 use crate::provision::{Job, MachineId, Net};
 
 /// How the id of the set ends that keeps a new resource unmanaged. An interrupted run continues from it.
 pub(super) const HANDOVER_SET: &str = ".handover";
 
-/// The options of a mount that only repeat a default, or that are meant for the boot.
-const NEEDLESS_OPTIONS: [&str; 9] =
-    ["defaults", "rw", "relatime", "seclabel", "attr2", "auto", "noauto", "nofail", "_netdev"];
+/// The users of a mount that its agent cannot kill: the name in the report, what it is, and the fix.
+const KERNEL_HOLDERS: [[&str; 3]; 3] = [
+    ["nfs-server.service", "an NFS export", "name nfs-server as a unit of the volume"],
+    ["/dev/loop", "the file of a loop device", "detach it, or configure this volume by hand"],
+    ["/proc/mounts", "another mount below it", "unmount that, or configure this volume by hand"],
+];
+
+/// Whether an interrupted run has added a resource, and has not finished its handover.
+fn is_pending(resource: CibElement<'_>) -> bool {
+    resource.children().any(|set| set.id().ends_with(HANDOVER_SET))
+}
 
 /// What Pacemaker gets of one volume.
 pub(super) struct Handover<'a> {
@@ -50,6 +58,13 @@ impl Handover<'_> {
         }
     }
 
+    fn mount_id(&self) -> String {
+        match self.mount {
+            MountResource::Configured(mount) => mount.id().to_owned(),
+            MountResource::New(_) => format!("{}-fs", self.volume.name),
+        }
+    }
+
     fn clone_id(&self) -> String {
         self.clone.map_or_else(|| format!("{}-clone", self.volume.name), |clone| clone.id().to_owned())
     }
@@ -60,6 +75,9 @@ impl<'a> Completer<'_, 'a> {
     pub(super) fn prepare_handovers(&mut self) -> Vec<Handover<'a>> {
         let mut all: Vec<Handover<'a>> = Vec::new();
         for file in self.planner.inventory.distinct_resources() {
+            if mount_of(self.cib, file).is_some_and(|mount| is_pending(mount.top_resource())) {
+                self.outline.new_mounts.push(file.name.clone());
+            }
             let Some(handover) = self.handover_of(file) else { continue };
             if let MountResource::New(_) = handover.mount {
                 self.outline.new_mounts.push(file.name.clone());
@@ -80,6 +98,10 @@ impl<'a> Completer<'_, 'a> {
         nodes.retain(|index| all.iter().any(|handover| handover.volume.members().contains(index)));
         self.install(Part::Drbd, Need::Cluster, &nodes);
         all
+    }
+
+    pub(super) fn will_manage(&self, volume: &str, handovers: &[Handover<'_>]) -> bool {
+        self.planner.manages(volume) || handovers.iter().any(|handover| handover.volume.name == volume)
     }
 
     /// `None`: Pacemaker has all of it, or hatui cannot hand it over.
@@ -195,7 +217,15 @@ impl<'a> Completer<'_, 'a> {
                 _ if details.mounts.contains(mount) => {
                     let mut holders = details.holders.get(directory).cloned().unwrap_or_default();
                     holders.retain(|name| !handover.volume.service.units.contains(name));
-                    if !holders.is_empty() {
+                    if let Some([_, kind, fix]) =
+                        KERNEL_HOLDERS.iter().find(|[name, ..]| holders.iter().any(|holder| holder == name))
+                    {
+                        self.planner.refuse(
+                            index,
+                            format!("{directory} has {kind}, which keeps Pacemaker from moving it"),
+                            *fix,
+                        );
+                    } else if !holders.is_empty() {
                         let what = format!("a later move kills what uses {directory}: {}", holders.join(", "));
                         self.planner.check(
                             Level::Warning,
@@ -286,245 +316,4 @@ impl<'a> Completer<'_, 'a> {
             );
         }
     }
-
-    fn colocation(&self, follower: &str, leader: Leader<'_>) -> CibXml {
-        let xml = CibXml::with_id("rsc_colocation", &format!("{follower}-with-{}", leader.id()));
-        let xml = xml.attribute("rsc", follower).attribute("with-rsc", leader.id()).attribute("score", "INFINITY");
-        match leader {
-            Leader::Promoted(_) => xml.attribute("with-rsc-role", resources::role_names(self.planner)[0]),
-            Leader::Started(_) => xml,
-        }
-    }
-
-    /// Ties the owner's mounts to the owner's clones. A constraint that is wrong stays a finding.
-    pub(super) fn add_missing_constraints(&mut self) {
-        let mut constraints: Vec<CibXml> = Vec::new();
-        let mut ends = vec![Rule::NoColocation, Rule::NoOrder];
-        for volume in &self.setup.chains.volumes {
-            let leader = Leader::Promoted(&volume.clone);
-            for (position, holder) in volume.holders.iter().enumerate() {
-                if volume.holders[..position].iter().any(|earlier| earlier.service == holder.service) {
-                    continue;
-                }
-                if holder.colocation_flaw.is_some() || holder.order_flaw.is_some() {
-                    ends.clear();
-                }
-                if !holder.is_colocated && holder.colocation_flaw.is_none() {
-                    constraints.push(self.colocation(&holder.service, leader));
-                }
-                if !holder.is_ordered && holder.order_flaw.is_none() {
-                    constraints.push(order(&holder.service, leader));
-                }
-            }
-        }
-        if !constraints.is_empty() && self.offer(Part::Drbd) {
-            self.record_constraints(&constraints, &ends);
-            self.create("add the missing constraints", Vec::new(), constraints);
-        }
-    }
-
-    fn record_constraints(&mut self, constraints: &[CibXml], ends: &[Rule]) {
-        let ids = cib::ids(&cib::part(constraints.to_vec()));
-        let undo = argv!["hatui", "constraint", "delete"].args(&ids);
-        self.record(Part::Drbd, format!("add the constraints {}", ids.join(", ")), undo.to_string(), ends);
-    }
-
-    pub(super) fn add_unmanaged(&mut self, handovers: &[Handover<'_>]) {
-        for handover in handovers {
-            let volume = handover.volume;
-            self.prepare_probes(handover);
-            let [promoted, unpromoted] = resources::role_names(self.planner);
-            let mut new: Vec<CibXml> = Vec::new();
-            let mut ids: Vec<String> = Vec::new();
-            if handover.clone.is_none() {
-                let id = handover.clone_id();
-                new.push(resources::drbd_clone(self.planner, volume, promoted, unpromoted).child(managed(&id, false)));
-                ids.push(id);
-            }
-            if let Some(id) = handover.group_id() {
-                new.push(self.group(&id, handover));
-                ids.insert(0, id);
-            }
-            let constraints = self.constraints(handover);
-            if ids.is_empty() {
-                self.record_constraints(&constraints, &[]);
-            } else {
-                let mut parts: Vec<String> =
-                    Vec::from_iter(handover.clone.is_none().then(|| format!("DRBD {}", volume.name)));
-                parts.extend(matches!(handover.mount, MountResource::New(_)).then(|| volume.mount.clone()));
-                parts.extend(handover.address.map(|net| net.to_string()));
-                parts.extend(handover.units.iter().copied().cloned());
-                let what = format!("let Pacemaker manage {}, as {}", parts.join(", "), ids.join(" and "));
-                let undo = format!(
-                    "{}; that stops them, so start them by hand",
-                    argv!["hatui", "resource", "delete"].args(&ids)
-                );
-                self.record(Part::Drbd, what, undo, &[Rule::DrbdUnmanaged]);
-            }
-            self.create(&format!("add the resources of {}, unmanaged", volume.name), new, constraints);
-        }
-    }
-
-    /// Leaves the probes one place for each resource.
-    fn prepare_probes(&mut self, handover: &Handover<'_>) {
-        let name = &handover.volume.name;
-        for &index in &handover.volume.nodes {
-            let place = MachineId::Node(index);
-            if !self.is_primary(index, handover.volume) {
-                for unit in &handover.units {
-                    if self.planner.machines[index].unit(unit).active {
-                        self.planner.step(place, format!("stop {unit}"), Job::run("systemctl", &["stop", unit]), 3);
-                    }
-                }
-            } else if handover.clone.is_none() && self.planner.machines[index].drbd.module.starts_with('9') {
-                // A Primary by `auto-promote` would become Secondary with the unmount, which Pacemaker takes for a failure.
-                self.planner.step(place, format!("keep {name} Primary"), Job::run("drbdadm", &["primary", name]), 1);
-            }
-        }
-    }
-
-    fn group(&self, id: &str, handover: &Handover<'_>) -> CibXml {
-        let volume = handover.volume;
-        let mut group = CibXml::with_id("group", id).child(managed(id, false)).children(cib::failure_settings(
-            self.planner,
-            id,
-            true,
-        ));
-        if let MountResource::New(mount) = &handover.mount {
-            let id = format!("{}-fs", volume.name);
-            let options = mount
-                .options
-                .split(',')
-                .filter(|option| !NEEDLESS_OPTIONS.contains(option) && !option.starts_with("x-"));
-            let options = Vec::from_iter(options).join(",");
-            let mut parameters =
-                vec![("device", &*mount.device), ("directory", &mount.directory), ("fstype", &mount.filesystem)];
-            if !options.is_empty() {
-                parameters.push(("options", &options));
-            }
-            let operations = resources::start_and_stop(&id, 120, 60).child(cib::operation(&id, "monitor", "20s", 40));
-            group = group.child(
-                cib::ocf_primitive(&id, "heartbeat", "Filesystem")
-                    .child(cib::parameters(&id, parameters))
-                    .child(operations),
-            );
-        }
-        group = group.children(handover.address.map(|net| resources::address(volume, net)));
-        // The unit may be a database that must recover from a crash.
-        let timeout = resources::RECOVERY_TIMEOUT;
-        group.children(
-            handover
-                .units
-                .iter()
-                .map(|unit| resources::systemd_unit(&resources::unit_id(volume, unit), unit, timeout, timeout)),
-        )
-    }
-
-    fn constraints(&self, handover: &Handover<'_>) -> Vec<CibXml> {
-        let volume = handover.volume;
-        let clone = handover.clone_id();
-        let group = handover.group_id();
-        let service = match handover.mount {
-            MountResource::Configured(mount) => mount.top_resource().id().to_owned(),
-            MountResource::New(_) => volume.group_id(),
-        };
-        let mut all: Vec<CibXml> = Vec::new();
-        if handover.clone.is_none() || group.as_ref() == Some(&service) {
-            all.extend([
-                self.colocation(&service, Leader::Promoted(&clone)),
-                order(&service, Leader::Promoted(&clone)),
-            ]);
-        }
-        for follower in group.as_deref().into_iter().chain(handover.followers.iter().map(|one| one.id())) {
-            if follower != service {
-                all.extend([
-                    self.colocation(follower, Leader::Started(&service)),
-                    order(follower, Leader::Started(&service)),
-                ]);
-            }
-        }
-        for (index, node) in
-            self.planner.spec.nodes.iter().enumerate().filter(|(index, _)| !volume.nodes.contains(index))
-        {
-            let node = &node.name;
-            all.extend(
-                group.iter().map(|group| cib::ban_without_probe(&format!("{group}-not-on-{node}"), group, node)),
-            );
-            if handover.clone.is_none() {
-                all.push(resources::clone_ban(volume, index, node, resources::role_names(self.planner)[0]));
-            }
-        }
-        all
-    }
-
-    /// Manages what this run or an interrupted one has added.
-    pub(super) fn manage(&mut self, handovers: &[Handover<'_>]) {
-        let mut all: std::collections::BTreeMap<String, CibXml> = std::collections::BTreeMap::new();
-        for resource in self.cib.resources() {
-            if resource.children().any(|set| set.id().ends_with(HANDOVER_SET)) {
-                all.insert(resource.id().to_owned(), outline(resource));
-            }
-        }
-        if !all.is_empty() {
-            if !self.offer_with_fencing(Part::Drbd) {
-                return;
-            }
-            let ids = Vec::from_iter(all.keys().cloned()).join(" ");
-            self.record(
-                Part::Drbd,
-                format!("let Pacemaker manage {ids}"),
-                format!("hatui resource delete {ids}; that stops them"),
-                &[],
-            );
-        }
-        for handover in handovers {
-            if handover.clone.is_none() {
-                all.insert(handover.clone_id(), CibXml::with_id("clone", &handover.clone_id()));
-            }
-            if let Some(id) = handover.group_id() {
-                all.insert(id.clone(), CibXml::with_id("group", &id));
-            }
-        }
-        if all.is_empty() {
-            return;
-        }
-        let changed = all.iter().map(|(id, xml)| xml.clone().child(managed(id, true)));
-        self.reconfigure("manage the new resources", vec![CibXml::new("resources").children(changed)]);
-        cib::wait(self.planner, "the new resources are running", 10);
-        for id in all.keys() {
-            let job = cib::delete("meta_attributes", &format!("{id}{HANDOVER_SET}"));
-            self.planner.step(self.planner.leader_place(), format!("remove is-managed from {id}"), job, 1);
-        }
-        self.planner.barrier();
-    }
-}
-
-/// What a resource follows.
-#[derive(Clone, Copy)]
-enum Leader<'i> {
-    Promoted(&'i str),
-    Started(&'i str),
-}
-
-impl<'i> Leader<'i> {
-    fn id(self) -> &'i str {
-        let (Self::Promoted(id) | Self::Started(id)) = self;
-        id
-    }
-}
-
-fn order(follower: &str, leader: Leader<'_>) -> CibXml {
-    CibXml::with_id("rsc_order", &format!("{follower}-after-{}", leader.id()))
-        .attribute("first", leader.id())
-        .attribute("first-action", if let Leader::Promoted(_) = leader { "promote" } else { "start" })
-        .attribute("then", follower)
-        .attribute("then-action", "start")
-}
-
-fn managed(id: &str, is_managed: bool) -> CibXml {
-    CibXml::set(
-        SetKind::Meta,
-        &format!("{id}{HANDOVER_SET}"),
-        [("is-managed", if is_managed { "true" } else { "false" })],
-    )
 }

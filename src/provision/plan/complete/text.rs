@@ -44,15 +44,15 @@ fn opened_section(line: &str) -> Option<&str> {
 }
 
 /// An option, or the head of a block, in a file of DRBD.
-struct Statement {
+struct DrbdStatement {
     /// The heads of the blocks around it, and then its own words. A head ends with its brace.
     path: Vec<String>,
     /// With its `;` or `{`.
     span: Range<usize>,
 }
 
-fn statements(text: &str) -> Vec<Statement> {
-    let mut all: Vec<Statement> = Vec::new();
+fn statements(text: &str) -> Vec<DrbdStatement> {
+    let mut all: Vec<DrbdStatement> = Vec::new();
     let mut path: Vec<String> = Vec::new();
     let mut current = String::new();
     let mut start = 0;
@@ -70,7 +70,7 @@ fn statements(text: &str) -> Vec<Statement> {
             '}' => drop(path.pop()),
             '{' | ';' => {
                 path.push(format!("{} {letter}", Vec::from_iter(current.split_whitespace()).join(" ")));
-                all.push(Statement { path: path.clone(), span: start..at + 1 });
+                all.push(DrbdStatement { path: path.clone(), span: start..at + 1 });
                 current.clear();
                 if letter == ';' {
                     path.pop();

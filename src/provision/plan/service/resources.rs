@@ -1,6 +1,7 @@
 //! The XML of a service: the replicated volume, and a group with its file system, address and units.
 
 use super::{card, mount_point};
+use crate::model::Version;
 use crate::model::cib::{CibXml, SetKind};
 use crate::provision::kinds::{DataDirectory, Kind, Timeouts};
 use crate::provision::plan::{Planner, cib, module, resource_file, storage};
@@ -61,9 +62,14 @@ pub(super) fn mount_configuration(planner: &Planner<'_>, volume: &Volume) -> Str
 /// The names of the roles Promoted and Unpromoted.
 pub(in crate::provision::plan) fn role_names(planner: &Planner<'_>) -> [&'static str; 2] {
     let pacemaker = planner.machines[0].packages.get("pacemaker");
-    // Pacemaker 2.1 renamed the roles.
+    // Pacemaker 2.1 renamed the roles. A CIB keeps its schema in an upgrade.
+    let has_old_schema = planner.machines[0].details.schema.is_some_and(|schema| schema < Version(3, 7, 0));
     let is_old = pacemaker.is_some_and(|version| version.starts_with("2.0.") || version.starts_with("1."));
-    if is_old { ["Master", "Slave"] } else { ["Promoted", "Unpromoted"] }
+    if is_old || (has_old_schema && planner.spec.completion().is_some()) {
+        ["Master", "Slave"]
+    } else {
+        ["Promoted", "Unpromoted"]
+    }
 }
 
 fn with_members(planner: &Planner<'_>, volume: &Volume, members: Vec<CibXml>) -> String {
