@@ -446,9 +446,10 @@ probe() { # PATH
 holders() { # DIRECTORY
   local pid names
   set +f
-  ask find /proc/[0-9]*/{cwd,exe,fd} -maxdepth 1 '(' -lname "$1" -o -lname "$1/*" ')'
-  # Processes that end meanwhile are errors of find.
-  [ $code -le 1 ] || { unread path "$said"; return; }
+  # Not find, which can give up when a process ends below it.
+  said=$(printf '%s\0' /proc/[0-9]*/{cwd,exe,fd/*} | timeout -k 1 "$limit" xargs -0 stat -c %N/ | tr -d "'\"" | grep -aF " -> $1/"
+    exit "${PIPESTATUS[1]}")
+  [ $? -le 123 ] || { unread path "the open files below $1 cannot be listed"; return; }
   names=$(sed -n 's|^/proc/\([0-9]*\)/.*|\1|p' <<<"$said" | sort -u | while read -r pid; do
     grep -m 1 -oE '[^/]+\.service$' "/proc/$pid/cgroup" || cat "/proc/$pid/comm"
   done | sort -u)

@@ -3,6 +3,7 @@
 use serde_json::{Value, json};
 
 use super::provision::{checks_json, plan_json, put};
+use crate::provision::completion::Part;
 use crate::provision::plan::complete::{Outline, PlannedChange};
 use crate::provision::spec::Spec;
 use crate::provision::{ApplyOutcome, Facts, Plan};
@@ -49,6 +50,13 @@ pub(crate) fn undo_lines(changes: &[PlannedChange], is_unfinished: bool) -> Vec<
     for change in changes.iter().rev() {
         put(&mut lines, Tone::Plain, &change.what);
         put(&mut lines, Tone::Dim, &format!("  undo: {}", change.undo));
+    }
+    if is_unfinished && changes.iter().any(|change| change.part == Part::Corosync) {
+        put(
+            &mut lines,
+            Tone::Title,
+            "If the run ended during the restart, the cluster is down until you run the same command again.",
+        );
     }
     lines
 }

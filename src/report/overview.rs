@@ -45,7 +45,8 @@ pub(crate) fn overview_lines(spec: &Spec, facts: &Facts, plan: &Plan, tests_fail
         row(&mut lines, "formats", Tone::Warn, &formatted.collect::<Vec<_>>());
         let changes = spec.completion().map(|_| Outline::of(spec, facts).changes).unwrap_or_default();
         if !changes.is_empty() {
-            row(&mut lines, "changes", Tone::Plain, &Vec::from_iter(changes.into_iter().map(|change| change.what)));
+            let texts: Vec<String> = changes.into_iter().map(|change| change.what).collect();
+            row(&mut lines, "changes", Tone::Plain, &texts);
         } else if plan.steps.len() <= FEW_STEPS {
             row(
                 &mut lines,

@@ -88,7 +88,7 @@ async fn open_for_script(context: &Context, args: &CompleteArgs) -> Result<Optio
 fn answers_file(path: Option<&Path>) -> Result<FileText, UserError> {
     let mut file = FileText { path: PathBuf::new(), text: String::new(), kind: UserErrorKind::Usage };
     if let Some(path) = path {
-        file.path = path.to_owned();
+        file.path.push(path);
         file.text = user_file::read_text(path).map_err(|error| UserError {
             cause: error.cause,
             ..UserError::usage(format!("cannot read the answers in {}", path.display()), error.fix)

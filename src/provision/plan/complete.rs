@@ -96,6 +96,12 @@ impl Completer<'_, '_> {
         self.planner.begin(Phase::Cluster);
         let is_stopped = is_stopped_midway(self.planner.inventory);
         if is_stopped {
+            self.planner.check(
+                Level::Note,
+                None,
+                "an earlier run ended while it restarted the cluster; this one continues",
+                "",
+            );
             self.change_transport();
         }
         self.test_devices(&fencing);
@@ -214,7 +220,7 @@ impl Completer<'_, '_> {
         for name in strays {
             remove::forget(self.planner, name);
             let what = format!("remove {name}, which only the CIB has");
-            self.record(Part::StrayNodes, what, "a node that joins Corosync returns by itself", &[]);
+            self.record(Part::StrayNodes, what, "none is needed: a node returns when it joins Corosync", &[]);
         }
     }
 
@@ -237,6 +243,12 @@ impl Completer<'_, '_> {
     fn report(&mut self, level: Level, mut problem: Problem) {
         if problem.is_completable() {
             problem.steps.remove(0);
+            if !self.has_fencing
+                && [Rule::QuorumFragile, Rule::QuorumIgnored, Rule::DrbdUnmanaged, Rule::DrbdUnfenced]
+                    .contains(&problem.rule)
+            {
+                problem.steps.insert(0, "first make fencing work".into());
+            }
         }
         let what = format!("{} [{}]", problem.title, problem.rule);
         self.planner.check(level, None, what, Fix::joined(problem.steps).to_string());

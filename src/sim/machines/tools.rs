@@ -86,19 +86,7 @@ impl SimulatedMachines {
             "virsh" => self.virsh(at, args, input),
             "hatui-fence" => self.fence_keys(at, args, input),
             _ if name.starts_with("fence_") => self.fence(at, name, input),
-            "cat" | "test" => {
-                let path = args.last().copied().unwrap_or_default();
-                let machine = &self.machines[at];
-                match machine.files.get(path) {
-                    Some(file) if name == "cat" => CommandOutput::ok(file.content.clone(), 0),
-                    Some(_) => CommandOutput::ok("", 0),
-                    None if name == "test" => CommandOutput::failed(
-                        u8::from(!machine.folders.contains(path) && machine.disk(path).is_none()),
-                        "",
-                    ),
-                    None => CommandOutput::failed(1, format!("cat: {path}: No such file or directory\n")),
-                }
-            }
+            "cat" | "test" => self.read_path(at, name, args.last().unwrap_or(&"")),
             "mkdir" => {
                 let folders = args.iter().filter(|word| word.starts_with('/')).map(|word| (*word).to_owned());
                 self.machines[at].folders.extend(folders);
@@ -118,6 +106,18 @@ impl SimulatedMachines {
             }
             "modprobe" | "true" => CommandOutput::ok("", 0),
             _ => CommandOutput::unknown(name, args),
+        }
+    }
+
+    fn read_path(&self, at: usize, name: &str, path: &str) -> CommandOutput {
+        let machine = &self.machines[at];
+        match machine.files.get(path) {
+            Some(file) if name == "cat" => CommandOutput::ok(file.content.clone(), 0),
+            Some(_) => CommandOutput::ok("", 0),
+            None if name == "test" => {
+                CommandOutput::failed(u8::from(!machine.folders.contains(path) && machine.disk(path).is_none()), "")
+            }
+            None => CommandOutput::failed(1, format!("cat: {path}: No such file or directory\n")),
         }
     }
 

@@ -3,6 +3,7 @@
 use super::Completer;
 use super::text::with_corosync_value;
 use crate::action::full_stop::Daemon;
+use crate::model::cib::CibElement;
 use crate::model::findings::setup::Voting;
 use crate::model::units::joined;
 use crate::model::{Rule, Version};
@@ -13,7 +14,7 @@ use crate::provision::inventory::{COROSYNC_CONF, CorosyncConf, Inventory};
 use crate::provision::plan::cluster::{self, AUTHKEY, JOIN_TIMEOUT};
 use crate::provision::plan::files::marker_path;
 use crate::provision::plan::{Level, cib, restart};
-use crate::provision::{Input, Job, MachineId};
+use crate::provision::{Input, Job, Machine, MachineId};
 use crate::wire::Argv;
 
 /// The marker from the stop of the daemons until they run with the new transport.
@@ -84,8 +85,7 @@ impl Completer<'_, '_> {
 
     /// What differs between the nodes' files, apart from the values of an unfinished change.
     fn corosync_difference(&self) -> Option<String> {
-        let mut files: Vec<CorosyncConf> =
-            self.planner.machines.iter().filter_map(|node| node.corosync_conf()).collect();
+        let mut files: Vec<CorosyncConf> = self.planner.machines.iter().filter_map(Machine::corosync_conf).collect();
         for file in &mut files {
             file.options.remove("two_node");
         }
@@ -255,8 +255,8 @@ impl Completer<'_, '_> {
             self.planner.step(MachineId::Node(index), "check the new corosync.conf", job, 1);
         }
         if self.planner.cib().has_services() {
-            let all = self.cib.section("resources").into_iter().flat_map(|resources| resources.children());
-            let services = joined(all.filter(|one| !one.is_fence_device()).map(|one| one.id()), ", ");
+            let all = self.cib.section("resources").into_iter().flat_map(CibElement::children);
+            let services = joined(all.filter(|one| !one.is_fence_device()).map(CibElement::id), ", ");
             let what =
                 format!("{services} down for about {} s: the cluster stops to change its transport", restart::DOWNTIME);
             self.planner.check(Level::Downtime, None, what, "");
@@ -274,7 +274,7 @@ impl Completer<'_, '_> {
             match self.with_knet(index) {
                 Some(text) => self.amend(index, COROSYNC_CONF, &text, "set knet with a key", &CHECK),
                 None => {
-                    self.planner.refuse(index, "corosync.conf has a node that was not read", "compare the nodes' files")
+                    self.planner.refuse(index, "corosync.conf has a node that was not read", "compare their files");
                 }
             }
         }

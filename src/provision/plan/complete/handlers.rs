@@ -141,8 +141,8 @@ impl Completer<'_, '_> {
         self.planner.step(MachineId::Node(index), format!("load the fencing policy of {name}"), job, 1);
         self.planner.clear_marker(index, &marker);
         Some(format!(
-            "on each node, give {path} the fencing and the handlers of {path}.before-hatui; then: {}",
-            load(old)
+            "on each node, remove the new lines from {path} (see {path}.before-hatui); if no fencing is left: {}",
+            load(NO_POLICY)
         ))
     }
 }

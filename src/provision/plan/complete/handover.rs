@@ -13,7 +13,7 @@ use crate::provision::facts::{Mount, PathContent};
 use crate::provision::inventory::ConfiguredResource;
 use crate::provision::os::Need;
 use crate::provision::plan::Level;
-use crate::provision::spec::{Volume, is_system_unit};
+use crate::provision::spec::{Volume, is_system_unit, network_flaw};
 use crate::provision::{Job, MachineId, Net};
 
 /// How the id of the set ends that keeps a new resource unmanaged. An interrupted run continues from it.
@@ -288,6 +288,9 @@ impl<'a> Completer<'_, 'a> {
 
     fn check_address(&mut self, handover: &Handover<'_>) {
         let Some(net @ Net { address, .. }) = handover.address else { return };
+        if let Some(flaw) = network_flaw(net) {
+            return self.planner.check(Level::Refused, None, format!("{net}: {flaw}"), "name a free address");
+        }
         let is_in_cluster = self.planner.machines.iter().any(|machine| machine.has(address));
         for index in self.planner.spec.node_indexes() {
             let machine = &self.planner.machines[index];

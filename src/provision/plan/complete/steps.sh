@@ -5,7 +5,8 @@
 # All other lines come from the file itself, so its secrets need not leave the node. If CHECK fails, the file is restored.
 amend() { # PATH SUM [CHECK...]
   local path line lines next=0 first
-  path=$(readlink -e "$1") && [[ $(sha256sum <"$path") = "$2 "* ]] || { echo "$1 has changed since the plan"; return 76; }
+  path=$(readlink -e "$1")
+  [[ $(sha256sum <"$path") = "$2 "* ]] || { echo "$1 has changed since the plan"; return 76; }
   keep_original "$1" && mapfile -t lines <"$path" && cp -a "$path" "$path.hatui-new" && cp -a "$path" "$path.hatui-old" || return
   (
     while IFS= read -r line; do

@@ -2,6 +2,8 @@
 
 use core::ops::Range;
 
+use crate::model::units::joined;
+
 fn indent_of(line: &str) -> &str {
     &line[..line.len() - line.trim_start().len()]
 }
@@ -69,7 +71,7 @@ fn statements(text: &str) -> Vec<DrbdStatement> {
             '#' => drop(letters.find(|(_, next)| *next == '\n')),
             '}' => drop(path.pop()),
             '{' | ';' => {
-                path.push(format!("{} {letter}", Vec::from_iter(current.split_whitespace()).join(" ")));
+                path.push(format!("{} {letter}", joined(current.split_whitespace(), " ")));
                 all.push(DrbdStatement { path: path.clone(), span: start..at + 1 });
                 current.clear();
                 if letter == ';' {
@@ -110,7 +112,7 @@ pub(super) fn with_drbd_option(text: &str, resource: &str, section: &str, key: &
     if rest_of_line.trim().is_empty() || rest_of_line.trim().starts_with('#') {
         new.insert_str(brace + rest_of_line.len(), &lines);
     } else {
-        new.insert_str(brace, &format!(" {}", Vec::from_iter(lines.lines().map(str::trim)).join(" ")));
+        new.insert_str(brace, &format!(" {}", joined(lines.lines().map(str::trim), " ")));
     }
     Some(new)
 }

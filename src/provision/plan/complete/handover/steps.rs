@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use super::{HANDOVER_SET, Handover, MountResource, is_pending};
 use crate::model::cib::{CibXml, SetKind};
+use crate::model::units::joined;
 use crate::model::{Rule, argv};
 use crate::provision::completion::Part;
 use crate::provision::plan::cib;
@@ -82,10 +83,13 @@ impl Completer<'_, '_> {
                 parts.extend(handover.address.map(|net| net.to_string()));
                 parts.extend(handover.units.iter().copied().cloned());
                 let what = format!("let Pacemaker manage {}, as {}", parts.join(", "), ids.join(" and "));
-                let undo = format!(
-                    "{}; that stops them, so start them by hand",
-                    argv!["hatui", "resource", "delete"].args(&ids)
-                );
+                let mut undo = format!("{}; that stops them", argv!["hatui", "resource", "delete"].args(&ids));
+                if handover.clone.is_none() {
+                    let name = &volume.name;
+                    undo = format!(
+                        "{undo}; on each node: drbdadm up {name}; on one: drbdadm primary {name}, and mount it"
+                    );
+                }
                 self.record(Part::Drbd, what, undo, &[Rule::DrbdUnmanaged]);
                 self.create(
                     &format!("add the resources of {}, unmanaged", volume.name),
@@ -133,7 +137,7 @@ impl Completer<'_, '_> {
                 .options
                 .split(',')
                 .filter(|option| !NEEDLESS_OPTIONS.contains(option) && !option.starts_with("x-"));
-            let options = Vec::from_iter(options).join(",");
+            let options = joined(options, ",");
             let mut parameters =
                 vec![("device", &*mount.device), ("directory", &mount.directory), ("fstype", &mount.filesystem)];
             if !options.is_empty() {
@@ -210,7 +214,7 @@ impl Completer<'_, '_> {
             if self.outline.open.contains(&Part::Boot) && !self.wants(Part::Boot) {
                 return self.leave_out(Part::Drbd, "the boot would start its resources too", "select the part boot");
             }
-            let ids = Vec::from_iter(all.keys().cloned()).join(" ");
+            let ids = joined(all.keys(), " ");
             self.record(
                 Part::Drbd,
                 format!("let Pacemaker manage {ids}"),
