@@ -63,6 +63,9 @@ fn wrapped(lines: impl IntoIterator<Item = Line>, width: usize) -> Vec<Line> {
         if matches!(&line.0[..], [(Tone::Accent, label), _] if label.ends_with(' ')) {
             let body = Line(line.0.split_off(1));
             page.hanging(line, body);
+        } else if text.starts_with(['+', '-']) && line.columns() <= width {
+            // A line of a diff has its indent after the sign.
+            page.verbatim(line);
         } else {
             page.item(text.len() - text.trim_start().len(), line);
         }
