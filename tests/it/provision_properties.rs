@@ -5,6 +5,7 @@
 //! Laws 4 and 5 are checked by the simulated machines after every command.
 
 mod changes;
+mod completion;
 mod deployment;
 mod forecast;
 mod mistakes;

@@ -1,5 +1,6 @@
 //! The wizard of `hatui provision`: keys and reports of machines in, screens and effects out.
 
+mod complete;
 mod demo;
 mod text;
 mod tutorial;
@@ -510,7 +511,7 @@ fn foreign_file_is_overwritten_only_after_confirmation() {
 fn every_size_can_be_drawn() {
     let mut list = Session::new(true);
     list.text(" ");
-    for mut session in [Session::opened(true), list, Session::reviewed()] {
+    for mut session in [Box::new(Session::opened(true)), Box::new(list), Box::new(Session::reviewed())] {
         for (columns, rows) in [(1, 1), (20, 3), (60, 16), (60, 40), (250, 80)] {
             session.screen(columns, rows);
             session.wizard.view();

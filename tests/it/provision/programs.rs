@@ -57,6 +57,28 @@ fn files_are_recorded_as_long_as_they_exist() {
 }
 
 #[test]
+fn amended_file_keeps_its_other_lines_its_mode_and_its_original() {
+    let Some(sandbox) = Sandbox::start() else { return };
+    let original = "a\\n\n\n  secret\nb\n-n\nc";
+    sandbox.shell(&format!("cd /etc; printf %s '{original}' >own; chmod 640 own; ln -s own link"));
+    let sum = sandbox.shell("sha256sum </etc/own | head -c 64");
+    let amend = |check| {
+        sandbox.step(&run(&["amend", "/etc/link", &sum, check]), "@@ -3,2 +3,3 @@\n (hidden)\n-b\n+\t$x\n+\n").0
+    };
+
+    assert_eq!(amend("false"), Some(1));
+    assert_eq!(sandbox.shell("cat /etc/own"), original);
+    assert_eq!(amend("true"), Some(0));
+    assert_eq!(sandbox.shell("cat /etc/own"), "a\\n\n\n  secret\n\t$x\n\n-n\nc\n");
+    assert_eq!(amend("true"), Some(76));
+    assert_eq!(sandbox.shell("cat /etc/link.before-hatui"), original);
+    assert_eq!(
+        sandbox.shell("cd /etc; stat -c '%a %n' own* link link.*"),
+        "640 own\n777 link\n640 link.before-hatui\n"
+    );
+}
+
+#[test]
 fn step_passes_arguments_and_returns_exit_code() {
     let Some(sandbox) = Sandbox::start() else { return };
     let (code, output) = sandbox.step(&run(&["printf", "%s|", "a  b", "it's", "$(id)", "*", ""]), "");

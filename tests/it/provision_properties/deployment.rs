@@ -270,8 +270,8 @@ impl Deployment {
             let (name, now) = (self.machine_name(place), self.world.now());
             let host = place.node_in(&self.spec).and_then(|node| facts.host(node.host));
             let runs = |host: &Host| host.domains.get(place.name_in(&self.spec)).is_some_and(|domain| domain.running);
-            let is_off =
-                host.is_some_and(|host| !runs(host) || (self.waits_for_boot && !self.world.is_reachable(&name)));
+            let is_off = self.spec.machines.is_some()
+                && host.is_some_and(|host| !runs(host) || (self.waits_for_boot && !self.world.is_reachable(&name)));
             facts.add(
                 place,
                 if is_off {
@@ -290,6 +290,11 @@ impl Deployment {
         if let Input::Hidden(key) = &mut self.new_keys.authkey {
             key[0] = key[0].wrapping_add(1);
         }
+    }
+
+    /// The plan of each round so far.
+    pub(crate) fn plans(&self) -> impl Iterator<Item = &Plan> {
+        self.rounds.iter().map(|round| &round.plan)
     }
 
     /// The number of steps that were run.

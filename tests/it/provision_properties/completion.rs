@@ -1,0 +1,351 @@
+//! `hatui provision complete` on random clusters that were made by hand, with an interruption at any step.
+
+use std::time::Duration;
+
+use hatui::provision::completion::{Part, describe_for_completion};
+use hatui::provision::draft::{Draft, ServiceDraft};
+use hatui::provision::facts::facts_argv;
+use hatui::provision::plan::{destroy, plan};
+use hatui::provision::spec::Spec;
+use hatui::provision::{Facts, Job, Level, Machine, Probe, describe_cluster, read_machine};
+use hatui::report::provision::provision_text;
+use hatui::sim::machines::{HandMade, SimulatedMachines};
+use hatui::wire::Argv;
+use proptest::prelude::*;
+use proptest::sample::{select, subsequence};
+
+use super::deployment::{Deployment, End, Interruption};
+use super::{START, cases_of, interruption, provision_fixtures, repair};
+
+const COROSYNC: &str = "/etc/corosync/corosync.conf";
+const SECRET: &str = "owners-s3cret";
+
+/// What differs from the classic tutorial.
+const TRAITS: [&str; 13] = [
+    "knet",
+    "two_node",
+    "comments",
+    "handlers",
+    "secret",
+    "fstab",
+    "disabled",
+    "ignore",
+    "stray",
+    "clone",
+    "mount",
+    "manual start",
+    "service",
+];
+
+#[derive(Debug, Clone)]
+struct Site {
+    traits: Vec<&'static str>,
+    volume: &'static str,
+    declined: Vec<Part>,
+    order: u64,
+}
+
+fn site() -> impl Strategy<Value = Site> {
+    let declined = prop_oneof![2 => Just(Vec::new()), 1 => subsequence(Part::ALL.to_vec(), 1..=2)];
+    (subsequence(TRAITS.to_vec(), 0..=TRAITS.len()), select(vec!["store", "r0", "Www_Data"]), declined, any::<u64>())
+        .prop_map(|(traits, volume, declined, order)| Site { traits, volume, declined, order })
+}
+
+impl Site {
+    fn with(traits: &[&'static str]) -> Self {
+        Self { traits: traits.to_vec(), volume: "store", declined: Vec::new(), order: 0 }
+    }
+
+    fn part<'t>(&self, name: &str, text: &'t str) -> &'t str {
+        if self.traits.contains(&name) { text } else { "" }
+    }
+
+    fn hand_made(&self) -> HandMade {
+        let mut made =
+            HandMade { volume: self.volume.to_owned(), configuration: self.configuration(), ..HandMade::default() };
+        made.resource = made.resource.replace("store", self.volume);
+        for name in &self.traits {
+            let (text, old, new) = match *name {
+                "knet" => {
+                    (&mut made.corosync, "transport: udpu", "transport: knet\n  crypto_cipher: aes256".to_owned())
+                }
+                "two_node" => (&mut made.corosync, "votequorum", "votequorum\n  two_node: 1".to_owned()),
+                "comments" => (&mut made.corosync, "{\n", "{\n\t# two_node: 0, für später }\n".to_owned()),
+                "handlers" => {
+                    (&mut made.resource, "C;", "C; # handlers {\n  handlers { split-brain \"/bin/x\"; }".to_owned())
+                }
+                "secret" => {
+                    (&mut made.resource, "  protocol", format!("  net {{ shared-secret \"{SECRET}\"; }}\n  protocol"))
+                }
+                "fstab" => (&mut made.fstab, "1\n", "1\n# data\n/dev/drbd0 /mnt/store/ ext4 defaults 0 0".to_owned()),
+                _ => continue,
+            };
+            *text = text.replace(old, &new);
+        }
+        if self.traits.contains(&"manual start") {
+            made.disabled_units = vec!["pacemaker", "drbd"];
+        }
+        made
+    }
+
+    fn configuration(&self) -> String {
+        let pair = |name: &str, value: &str| format!("<nvpair id='own-{name}' name='{name}' value='{value}'/>");
+        let clone = format!(
+            "<clone id='Disks'><meta_attributes id='a'>{}{}</meta_attributes><primitive id='Disk' class='ocf' provider='linbit' \
+             type='drbd'><instance_attributes id='b'>{}</instance_attributes></primitive></clone>",
+            pair("promotable", "true"),
+            pair("notify", "true"),
+            pair("drbd_resource", self.volume)
+        );
+        let mount = format!(
+            "<primitive id='Files' class='ocf' provider='heartbeat' type='Filesystem'><instance_attributes id='c'>{}{}{}\
+             </instance_attributes></primitive>",
+            pair("device", "/dev/drbd0"),
+            pair("directory", "/mnt/store"),
+            pair("fstype", "ext4")
+        );
+        format!(
+            "<crm_config><cluster_property_set id='own'>{}{}</cluster_property_set></crm_config><nodes>{}</nodes><resources>{}{}</resources>",
+            self.part("disabled", &pair("stonith-enabled", "false")),
+            self.part("ignore", &pair("no-quorum-policy", "ignore")),
+            self.part("stray", "<node id='9' uname='node1'/>"),
+            self.part("clone", &clone),
+            self.part("mount", &mount),
+        )
+    }
+
+    /// What a new call of hatui makes of the cluster and the answers.
+    fn draft(&self, world: &mut SimulatedMachines) -> Draft {
+        let mut draft = describe_for_completion(&read(world));
+        let answers = draft.completion.as_mut().unwrap();
+        answers.libvirt = Some("qemu:///system".to_owned());
+        answers.choices.extend(self.declined.iter().map(|part| (*part, false)));
+        if self.traits.contains(&"service") && !draft.volumes.is_empty() {
+            let address = Some("192.168.122.230/24".to_owned());
+            draft.services.push(ServiceDraft { address, units: vec!["nginx".to_owned()], ..ServiceDraft::default() });
+        }
+        draft
+    }
+
+    fn deploy(&self, mut world: SimulatedMachines) -> Deployment {
+        let keys = provision_fixtures::facts([Machine::default(), Machine::default()]).fresh;
+        Deployment::new(Spec::from_draft(&self.draft(&mut world)).unwrap(), world, keys, self.order)
+    }
+
+    fn start(&self) -> Deployment {
+        self.deploy(self.hand_made().build(START))
+    }
+}
+
+fn read(world: &mut SimulatedMachines) -> Facts {
+    const NONCE: &str = "0123456789abcdef";
+    let nodes = HandMade::NODES.map(|name| {
+        let output = world.run(name, &facts_argv(NONCE, None), b"").1;
+        Probe::Read(Box::new(read_machine(NONCE, &output, world.now(), world.now()).unwrap()))
+    });
+    Facts { nodes: nodes.into(), ..Facts::default() }
+}
+
+fn machines(world: &mut SimulatedMachines) -> [Machine; 2] {
+    let facts = read(world);
+    [0, 1].map(|index| facts.nodes[index].read().unwrap().clone())
+}
+
+fn run(world: &mut SimulatedMachines, node: &str, line: &str) -> String {
+    let mut arguments = line.split(' ');
+    String::from_utf8(world.run(node, &Argv::new(arguments.next().unwrap()).args(arguments), b"").1).unwrap()
+}
+
+fn plan_text(deployment: &mut Deployment) -> String {
+    let facts = deployment.read();
+    provision_text(&deployment.spec, &facts, &plan(&deployment.spec, &facts))
+}
+
+/// Whether this moment is safe: nothing relies on a fencing that is not there, and nothing would be fenced by mistake.
+fn assert_safe(site: &Site, world: &mut SimulatedMachines) {
+    let nodes = machines(world);
+    let is_mixed =
+        nodes[0].text(COROSYNC).unwrap().contains("udpu") != nodes[1].text(COROSYNC).unwrap().contains("udpu");
+    for node in &nodes {
+        let cib = node.cib.as_deref().unwrap();
+        let fences = cib.contains("fence_virsh") && !cib.contains(r#"name="stonith-enabled" value="false""#);
+        let has_two_node = node.text(COROSYNC).unwrap().contains("two_node: 1");
+        let has_handlers =
+            node.text(&format!("/etc/drbd.d/{}.res", site.volume)).unwrap().contains("resource-and-stonith");
+        assert!(!fences || (!is_mixed && !cib.contains("\"node1\"") && cib.contains("pcmk_delay")), "{cib}");
+        assert!(fences || (!has_handlers && has_two_node == site.traits.contains(&"two_node")), "{cib}");
+        assert!(has_two_node || cib.contains("ignore") == site.traits.contains(&"ignore"), "{cib}");
+        if cib.contains(&format!("{}-fs", site.volume)) && !cib.contains(r#"name="is-managed" value="false""#) {
+            assert!(
+                has_handlers
+                    && !node.unit("drbd").enabled
+                    && !node.text("/etc/fstab").unwrap().contains("\n/dev/drbd0")
+            );
+        }
+    }
+    assert_eq!(world.violations(), []);
+}
+
+/// Does by hand what a reboot has undone, as the owner had to before.
+fn start_by_hand(site: &Site, world: &mut SimulatedMachines) {
+    for node in HandMade::NODES {
+        run(world, node, "systemctl start pacemaker");
+        run(world, node, &format!("drbdadm adjust {}", site.volume));
+    }
+    world.advance(Duration::from_mins(2));
+    if machines(world).iter().all(|node| !node.replica(site.volume).is_primary()) {
+        run(world, "ha-node-1", &format!("drbdadm primary {}", site.volume));
+        run(world, "ha-node-1", "mount /dev/drbd0 /mnt/store");
+    }
+}
+
+fn assert_completed(site: &Site, mut deployment: Deployment) -> Deployment {
+    let text = plan_text(&mut deployment);
+    assert_eq!(deployment.apply(None), End::Done, "{text}");
+    assert!(!text.contains(SECRET), "{text}");
+    let first = deployment.plans().next().unwrap();
+    for step in deployment.plans().flat_map(|plan| &plan.steps) {
+        assert!(first.steps.iter().any(|shown| shown.job == step.job), "not in the first plan: {step:?}\n{text}");
+        assert!(!matches!(step.job, Job::Erase(..)));
+    }
+    assert_safe(site, &mut deployment.world);
+
+    let mut again = site.deploy(deployment.world);
+    let second = plan_text(&mut again);
+    assert!(
+        second.contains(if site.declined.is_empty() { "nothing to do\n" } else { "nothing to do" }),
+        "{text}\n{second}"
+    );
+    assert!(again.world.service().is_ok() || !site.declined.is_empty(), "{:?}\n{text}", again.world.service());
+    again
+}
+
+fn assert_files_are_the_owners(site: &Site, world: &mut SimulatedMachines) {
+    let made = site.hand_made();
+    let resource = format!("/etc/drbd.d/{}.res", site.volume);
+    for node in machines(world) {
+        for (path, original) in [(COROSYNC, &made.corosync), (&resource, &made.resource), ("/etc/fstab", &made.fstab)] {
+            let text = node.text(path).unwrap();
+            assert_eq!(node.files[path].written, None);
+            assert!(text == original || run(world, &node.name, &format!("cat {path}.before-hatui")) == *original);
+            let mut lines = text.lines();
+            for kept in original
+                .lines()
+                .filter(|line| !["udpu", "secauth", "split-brain"].iter().any(|word| line.contains(word)))
+            {
+                assert!(lines.any(|line| line.ends_with(kept)), "{kept} is not in\n{text}");
+            }
+        }
+        assert!(!node.files.keys().any(|path| path.contains("due-") || path.contains("cluster.json")));
+    }
+}
+
+proptest! {
+    #![proptest_config(cases_of(hatui_test_harness::case_count(24, 96), 3000))]
+
+    #[test]
+    fn interrupted_completion_continues_and_loses_nothing(site in site(), (step, cause) in interruption()) {
+        let mut deployment = site.start();
+        let end = deployment.apply(Some((step * 3 / 4, cause)));
+        prop_assert!(matches!(end, End::Done | End::Interrupted), "{end:?}");
+        repair(&mut deployment, cause);
+        let mut world = deployment.world;
+        world.advance(Duration::from_mins(1));
+        assert_safe(&site, &mut world);
+        let has_rebooted = machines(&mut world).iter().any(|node| !node.boot.ends_with("-1"));
+        if has_rebooted {
+            start_by_hand(&site, &mut world);
+        }
+        let mut world = assert_completed(&site, site.deploy(world)).world;
+        assert_files_are_the_owners(&site, &mut world);
+        prop_assert!(has_rebooted || (world.outages() == 0 && machines(&mut world)[0].replica(site.volume).is_primary()));
+    }
+}
+
+#[test]
+fn each_moment_of_a_run_is_safe_and_can_be_continued() {
+    let site = Site::with(&["fstab", "disabled", "ignore", "stray", "service"]);
+    for step in 0.. {
+        let mut deployment = site.start();
+        if deployment.apply(Some((step, Interruption::Killed))) == End::Done {
+            return assert!(step > 40);
+        }
+        assert_safe(&site, &mut deployment.world);
+        assert_completed(&site, site.deploy(deployment.world));
+    }
+}
+
+#[test]
+fn transport_of_running_services_changes_only_on_request_and_announces_the_stop() {
+    let mut site = Site { declined: vec![Part::Corosync], ..Site::with(&[]) };
+    let world = assert_completed(&site, site.start()).world;
+    site.declined.clear();
+    assert!(plan_text(&mut site.deploy(world.clone())).contains("corosync: left out"));
+    // By then the services are stopped.
+    for step in 7.. {
+        let mut deployment = site.deploy(world.clone());
+        let mut draft = site.draft(&mut deployment.world);
+        draft.completion.as_mut().unwrap().choices.clear();
+        deployment.spec = Spec::from_draft(&draft).unwrap();
+        assert!(plan_text(&mut deployment).contains("downtime: store-clone, store-group down"));
+        let end = deployment.apply(Some((step, Interruption::Killed)));
+        deployment.world.advance(Duration::from_mins(1));
+        let mut stopped = deployment.world.clone();
+        let mut world = assert_completed(&site, site.deploy(deployment.world)).world;
+        assert!(machines(&mut world)[1].text(COROSYNC).unwrap().contains("knet"));
+        if step == 9 {
+            // The owner ends the outage by hand, so a second stop needs a second answer.
+            run(&mut stopped, "ha-node-1", "crm_attribute -t crm_config -n stop-all-resources -D");
+            stopped.advance(Duration::from_mins(1));
+            let text = plan_text(&mut site.deploy(stopped));
+            assert!(text.contains("remove /etc/hatui/due-transport") && !text.contains("stop Pacemaker"), "{text}");
+        }
+        if end == End::Done {
+            return;
+        }
+    }
+}
+
+#[test]
+fn completed_cluster_is_not_destroyed() {
+    let site = Site::with(&[]);
+    let facts = read(&mut assert_completed(&site, site.start()).world);
+    for adopted in [true, false] {
+        let draft = Draft { adopted, other: std::collections::BTreeMap::new(), ..describe_cluster(&facts) };
+        let removal = destroy(&Spec::from_draft(&draft).unwrap(), &facts, &[]);
+        assert!(removal.is_refused() || removal.steps.is_empty(), "{removal:?}");
+    }
+}
+
+#[test]
+fn unsafe_states_and_answers_are_refused() {
+    let site = Site::with(&["service"]);
+    for (command, address, unit, refusal) in [
+        ("systemctl stop corosync", "192.168.122.230/24", "nginx", "not online"),
+        ("drbdadm down store", "192.168.122.230/24", "nginx", "the copies may differ"),
+        ("crm_attribute -t crm_config -n maintenance-mode -v true", "192.168.122.230/24", "nginx", "in maintenance"),
+        ("true", "192.168.122.1/24", "nginx", "belongs to another machine"),
+        ("true", "192.168.9.230/24", "nginx", "in none of its networks"),
+        ("true", "192.168.122.230/24", "ngnix", "does not exist"),
+        ("true", "192.168.122.230/24", "ssh", "each node needs ssh.service"),
+    ] {
+        let mut deployment = site.start();
+        run(&mut deployment.world, "ha-node-2", command);
+        let mut draft = site.draft(&mut deployment.world);
+        draft.services[0] =
+            ServiceDraft { address: Some(address.to_owned()), units: vec![unit.to_owned()], ..ServiceDraft::default() };
+        deployment.spec = Spec::from_draft(&draft).unwrap();
+        let End::Refused(checks) = deployment.apply(None) else { panic!("{refusal}") };
+        assert!(checks.iter().any(|check| check.level == Level::Refused && check.what.contains(refusal)), "{checks:?}");
+    }
+}
+
+#[test]
+fn node_id_that_knet_cannot_use_keeps_the_transport() {
+    let made = HandMade {
+        corosync: HandMade::default().corosync.replace("nodeid: ", "nodeid: 323226697"),
+        ..HandMade::default()
+    };
+    let text = plan_text(&mut Site::with(&[]).deploy(made.build(START)));
+    assert!(text.contains("knet needs a nodeid below 65536") && !text.contains("stop Corosync"), "{text}");
+}

@@ -1,0 +1,64 @@
+//! The wizard of `hatui provision complete`, on the simulated cluster of the classic tutorial.
+
+use hatui::app::Key;
+use hatui::runtime::{Clock, EffectRunner, WizardEnding};
+use hatui::wizard::{DEMO_SPEED, WizardPage};
+
+use super::NOW;
+use super::demo::DemoSession;
+use crate::support::golden::assert_golden;
+
+async fn start() -> DemoSession {
+    let (wizard, runner) = EffectRunner::completing_demo(Clock::starting_at(NOW).faster(DEMO_SPEED)).await.unwrap();
+    DemoSession { wizard, runner }
+}
+
+#[tokio::test(start_paused = true)]
+async fn classic_tutorial_is_completed_and_tested() {
+    let mut session = start().await;
+    let mut screens = String::new();
+    for (text, keys) in [
+        ("What shall the cluster get?", "\n"),
+        ("What moves with the volume?", "192.168.122.230/24\tnginx\n"),
+        ("qemu:///system", "\n"),
+        ("Type yes to start", "yes\n"),
+        ("The changes are made", "tmy_cluster\n"),
+    ] {
+        session.wait_for(text).await;
+        screens += &session.screen();
+        session.keys(keys);
+    }
+    assert_golden("wizard", "complete-80x24", screens);
+    session.wait_for("no record lost").await;
+    session.wait_for("The cluster is ready").await;
+    assert_eq!(session.key(Key::Enter), Some(WizardEnding::Monitor));
+}
+
+#[tokio::test(start_paused = true)]
+async fn declined_fencing_takes_along_what_relies_on_it() {
+    let mut session = start().await;
+    session.keys("n\n");
+    session.wait_for("Type yes to start").await;
+    session.assert_shows("drbd: left out, because it is safe only with fencing");
+    session.assert_shows("quorum: left out");
+    let mut plan = String::new();
+    for _ in 0..8 {
+        plan += &session.screen();
+        session.key(Key::PageDown);
+    }
+    assert!(plan.contains("first make fencing work") && plan.contains("+  transport: knet"), "{plan}");
+    session.key(Key::Esc);
+    assert_eq!(session.wizard.page(), WizardPage::Machines);
+}
+
+#[tokio::test(start_paused = true)]
+async fn boards_can_fence_in_place_of_libvirt() {
+    let mut session = start().await;
+    session.go_to(WizardPage::Fencing).await;
+    session.key(Key::Right);
+    session.keys("\n");
+    session.wait_for("Type yes to start").await;
+    session.assert_shows("only a real fencing shows");
+    session.keys("yes\n");
+    session.wait_for("The changes are made").await;
+}
