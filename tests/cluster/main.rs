@@ -7,6 +7,7 @@
 mod action_faults;
 mod agreement;
 mod cluster_identity;
+mod complete;
 mod databases;
 mod delays;
 mod drill;
@@ -162,6 +163,9 @@ fn main() -> ExitCode {
         on_labs("drill_measures_all_faults", drill::all_faults_are_measured).with_ignored_flag(true),
         on_labs("drill_guards_refuse", drill::guards_refuse),
         on_labs("drill_leaves_nothing_after_a_kill", drill::nothing_stays_after_a_kill).with_ignored_flag(true),
+        on_labs("completion_keeps_the_mount_of_the_classic_tutorial", complete::classic_tutorial),
+        on_labs("completion_of_guides_passes_a_drill", complete::guides_pass_a_drill).with_ignored_flag(true),
+        on_labs("completion_refuses_harm", complete::harm_is_refused).with_ignored_flag(true),
         on_labs("some_fixes_work_as_printed", fixes::some_work),
         on_labs("all_fixes_work_as_printed", fixes::all_work).with_ignored_flag(true),
     ];
