@@ -1,6 +1,7 @@
 //! `hatui provision` for real: machines that libvirt runs, from a cloud image to a cluster that fails over.
 
 mod changes;
+mod classic;
 mod member;
 mod mistakes;
 mod module;
@@ -99,10 +100,14 @@ impl Host {
 
     /// Starts hatui on a terminal of this host.
     fn open(&self, args: &[&str]) -> Terminal {
+        self.open_program(&[&[env!("CARGO_BIN_EXE_hatui")], args].concat())
+    }
+
+    fn open_program(&self, args: &[&str]) -> Terminal {
         let script = host_script();
         let directory = self.directory.to_str().unwrap();
         let environment = ["env", "-C", directory, "-u", "XDG_STATE_HOME", "-u", "XDG_CONFIG_HOME", "HOME=/root"];
-        let program = [script.to_str().unwrap(), "enter", directory, env!("CARGO_BIN_EXE_hatui")];
+        let program = [script.to_str().unwrap(), "enter", directory];
         Terminal::start(&[&environment[..], &program, args].concat(), 120, 50, &[])
     }
 

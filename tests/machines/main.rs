@@ -4,7 +4,6 @@
 //! One cluster serves all scenes, one after the other; a scene that fails does not hide the others.
 #![expect(clippy::unwrap_used, clippy::disallowed_methods, clippy::print_stderr, reason = "a test with real processes")]
 
-mod classic;
 mod forecast;
 mod handlers;
 mod latency;
@@ -64,12 +63,6 @@ fn split_brain_and_a_new_resource_on_virtual_machines() {
 #[ignore = "takes a quarter of an hour"]
 fn power_cuts_and_split_brain_on_virtual_machines() {
     play(LONG);
-}
-
-#[test]
-#[ignore = "takes ten minutes"]
-fn the_classic_tutorial_becomes_sound_on_virtual_machines() {
-    play(&[("the cluster of the classic tutorial", AsBefore, classic::findings_lead_to_a_sound_cluster)]);
 }
 
 #[test]

@@ -12,7 +12,7 @@ pub(super) const TESTING: &str = "Testing the failover";
 pub(super) const DONE: &str = "open the monitor";
 
 /// What the wizard shows when it cannot continue.
-const FAILURES: [&str; 3] = ["Build stopped", "Solve what is refused", "failover test failed"];
+const FAILURES: [&str; 4] = ["Build stopped", "Run stopped", "Solve what is refused", "failover test failed"];
 
 #[test]
 #[ignore = "takes a quarter of an hour"]
