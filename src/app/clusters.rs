@@ -103,17 +103,24 @@ impl App {
         }
     }
 
-    pub(super) fn open_completion(&mut self) {
+    pub(super) fn completion_obstacle(&self) -> Option<&'static str> {
         if self.is_read_only() {
-            self.session.context.notify("refused: this monitor is read-only");
+            Some("refused: this monitor is read-only")
         } else if self.is_simulated() {
-            self.session.context.notify("the demo has a cluster of its own for that: hatui demo complete");
+            Some("the demo has a cluster of its own for that: hatui demo complete")
         } else if !self.clusters.can_complete {
-            self.session.context.notify("run it in a shell: hatui provision complete");
+            Some("run it in a shell: hatui provision complete")
         } else if !self.collected_edits().is_empty() {
-            self.session.context.notify("apply or drop the collected changes first");
+            Some("apply or drop the collected changes first")
         } else {
-            self.leave_for(NextScreen::Completion);
+            None
+        }
+    }
+
+    pub(super) fn open_completion(&mut self) {
+        match self.completion_obstacle() {
+            Some(why) => self.session.context.notify(why),
+            None => self.leave_for(NextScreen::Completion),
         }
     }
 

@@ -44,6 +44,7 @@ impl App {
     pub(crate) fn likely_config_key(&self) -> Option<(Command, String)> {
         match self.collected_edits().len() {
             _ if self.is_read_only() || self.session.actions.is_running() || self.paused_since().is_some() => None,
+            0 if self.selected_fix() == Some(Remedy::Complete) && self.completion_obstacle().is_some() => None,
             0 => self.selected_fix().map(|_| (Command::Edit, "fix".to_owned())),
             changes => Some((Command::Apply, format!("apply {}", count(changes, "change")))),
         }

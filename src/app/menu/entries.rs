@@ -6,6 +6,7 @@ use crate::app::command::{Command, CommandEntry, HelpGroup, KeyPage};
 use crate::app::navigate::delta;
 use crate::app::screen::Overlay;
 use crate::app::{App, Subject};
+use crate::model::Remedy;
 use crate::session::actions::Offer;
 
 /// The commands for the selection, the likeliest first.
@@ -140,6 +141,7 @@ impl App {
             (Command::Open | Command::Mark, _)
             | (Command::Why | Command::Edit | Command::Delete, Some(Subject::Resource(_)))
             | (Command::Edit, Some(Subject::Node(_))) => None,
+            (Command::Edit, _) if self.selected_fix() == Some(Remedy::Complete) => self.completion_obstacle(),
             (Command::Edit, _) if self.selected_fix().is_some() => None,
             (Command::Drbd, _) if self.selected_split_brain().is_some() => None,
             _ => self.offers_of(command).is_empty().then(|| self.why_no_offer(command)),
