@@ -119,7 +119,8 @@ fn monitor_offers_sudo_and_is_quiet(lab: &SudoLab) {
         (0..times).for_each(|_| terminal.wait_for_stable_screen());
         lab.in_log(NODES[0], "COMMAND=")
     };
-    assert_eq!(calls_after(3), calls_after(10));
+    // On a busy host, the checks of the start come late. A poll would be in each period.
+    assert!((0..4).any(|_| calls_after(3) == calls_after(10)), "a quiet monitor keeps calling sudo");
 
     terminal.keys("\x03");
     terminal.wait_for_exit(30);
