@@ -180,8 +180,15 @@ fn shared_connection(lab: &Lab) {
     let mut sessions: Vec<_> = std::iter::repeat_with(take).take(8).collect();
     wait_until("a refused session", || sessions.iter_mut().any(|own| own.try_wait().unwrap().is_some()));
     assert!(lab.run(&["exec", NODES[0], "ps", "-eo", "args"]).contains("hatui-action"));
-    let (code, text) = lab.run_hatui_with_config(&config, &["status", "-n", node]);
-    assert!(code == 3 && text.contains("no free ssh session"), "exit {code}\n{text}");
+    // A query of the monitor that ends frees another session, so the user takes that one too.
+    wait_until("a status without a free session", || {
+        let (code, text) = lab.run_hatui_with_config(&config, &["status", "-n", node]);
+        let is_refused = code == 3 && text.contains("no free ssh session");
+        if !is_refused {
+            sessions.push(take());
+        }
+        is_refused
+    });
     let mut operator = Operator { terminal, state: lab.home().into() };
     operator.terminal.keys(":node standby ha-node-2\r");
     operator.confirm();
