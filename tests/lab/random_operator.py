@@ -9,6 +9,7 @@ import sys
 import tempfile
 from pathlib import Path
 
+from database_proof import player as database_player
 from incident_proof import lab
 from operator_proof.baseline import Baseline
 from operator_proof.draw import draw, require_all_kinds
@@ -41,6 +42,10 @@ def parse_arguments() -> argparse.Namespace:
     runs.add_argument("--runs", type=int, default=8)
     replay_runs = modes.add_parser("replay-runs", parents=[common], help="take drills and rolling runs from files")
     replay_runs.add_argument("scripts", nargs="+", help="a file, a name from run_proof/scripts, or the line of a run")
+    databases = modes.add_parser("databases", parents=[common], help="work on real databases")
+    databases.add_argument("scripts", nargs="+", help="paf, pgsql, redis or galera; or DATABASE:NODES:SYNCHRONOUS[,STEP...]")
+    databases.add_argument("--seed", type=int, default=0)
+    databases.add_argument("--steps", type=int, default=10)
     arguments = parser.parse_args()
     if arguments.minutes > MOST_MINUTES:
         parser.error(f"--minutes: at most {MOST_MINUTES}")
@@ -71,6 +76,13 @@ def play_runs(arguments: argparse.Namespace, program: Path, out: Path) -> bool:
     return series.play(scenarios, program, arguments.suite, out, arguments.minutes * 60)
 
 
+def play_databases(arguments: argparse.Namespace, program: Path, out: Path) -> bool:
+    is_breached = False
+    for seed, run in enumerate(arguments.scripts, arguments.seed):
+        is_breached |= database_player.play(run, program, arguments.suite, out, seed, arguments.steps)
+    return is_breached
+
+
 def main() -> int:
     arguments = parse_arguments()
     if lab.is_up():
@@ -78,7 +90,7 @@ def main() -> int:
     out = arguments.out or Path(tempfile.mkdtemp(prefix="hatui-operator-"))
     out.mkdir(parents=True, exist_ok=True)
     signal.signal(signal.SIGTERM, signal.default_int_handler)
-    play = play_steps if arguments.mode in ("play", "replay") else play_runs
+    play = {"play": play_steps, "replay": play_steps, "databases": play_databases}.get(arguments.mode, play_runs)
     with tempfile.TemporaryDirectory() as folder:
         # A build beside the run must not replace the program.
         program = Path(shutil.copy(arguments.hatui, f"{folder}/hatui"))

@@ -61,7 +61,7 @@ nothing_wanted() {
 load_set() {
   if [ "$1" = store ]; then prepare_store || return 1; fi
   if [ "$1" = records ]; then prepare_records || return 1; fi
-  if [[ $1 = paf || $1 = redis ]]; then printf '%s\n' "$1" >"$RUN/database" && "prepare_$1" || return 1; fi
+  if [[ $1 =~ ^(paf|pgsql|redis|galera)$ ]]; then printf '%s\n' "$1" >"$RUN/database" && "prepare_$1" || return 1; fi
   set_xml "$1" | with_known_roles >"$LAB_DIR/config.xml"
   in_node ha-node-1 cibadmin --modify --allow-create --scope configuration --xml-pipe <"$LAB_DIR/config.xml"
 }

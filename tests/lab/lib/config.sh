@@ -160,19 +160,18 @@ END
 check_set() {
   case $1 in
     demo | empty) ;;
-    paf | redis) [ -z "${2:-}" ] || die "$1 is for namespaces" ;;
+    paf | pgsql | redis | galera) [ -z "${2:-}" ] || die "$1 is for namespaces" ;;
     records) [ -z "${2:-}" ] || die "records is for namespaces; machines have the set store" ;;
     store) [ -n "${2:-}" ] || die "store needs real disks and kernels: up --machines" ;;
     bench:*) [[ $1 =~ ^bench:[1-9][0-9]{0,3}$ ]] || die "bench:COUNT, with COUNT from 1 to 9999" ;;
-    *) die "no such set: '$1' (demo, empty, records, paf, redis, store, bench:COUNT)" ;;
+    *) die "no such set: '$1' (demo, empty, records, paf, pgsql, redis, galera, store, bench:COUNT)" ;;
   esac
 }
 set_xml() {
   case $1 in
     demo) set_demo ;;
     empty) set_empty ;;
-    paf) set_paf ;;
-    redis) set_redis ;;
+    paf | pgsql | redis | galera) "set_$1" ;;
     store) set_store ext4 ;;
     records) MONITOR=20s set_store tmpfs ;;
     bench:*) set_bench "${1#bench:}" ;;

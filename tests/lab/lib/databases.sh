@@ -1,12 +1,12 @@
 # shellcheck shell=bash
-# Real databases that replicate themselves, for the sets `paf` and `redis`: their setup, their troubles, and a client.
+# Real databases that replicate themselves, for the sets `paf`, `pgsql`, `redis` and `galera`: their setup, their troubles, and a client.
 
 DB_ADDRESS=10.77.0.100
 PG_CONFIG=/etc/lab-postgresql
 PG_DATA=/var/lib/postgresql/lab
 
 database() { cat "$RUN/database" 2>/dev/null; }
-need_database() { database >/dev/null || die "this lab has no database: up --set paf|redis"; }
+need_database() { database >/dev/null || die "this lab has no database: up --set paf|pgsql|redis|galera"; }
 
 pg_programs() { # pg_programs SYSTEM: the folder of its newest PostgreSQL
   local versions=("$1"/usr/lib/postgresql/*/bin/initdb) newest
@@ -27,12 +27,12 @@ operations() { # operations RESOURCE ACTION=TIMEOUT...
   printf '</operations>'
 }
 
-database_resources() { # database_resources RESOURCE AGENT CONTENT
+database_resources() { # database_resources RESOURCE AGENT CONTENT [PRIMARIES]
   properties dc-deadtime=2s stonith-enabled=true
   printf '<resources>\n'
   fence_devices
   printf '<clone id="%s-clone">' "$1"
-  nvpairs meta_attributes "$1-clone" promotable=true promoted-max=1 notify=true
+  nvpairs meta_attributes "$1-clone" promotable=true "promoted-max=${4:-1}" notify=true
   printf '<primitive id="%s" class="ocf" provider="heartbeat" type="%s">%s</primitive></clone>\n' "$1" "$2" "$3"
   printf '<primitive id="db-ip" class="ocf" provider="heartbeat" type="IPaddr2">'
   nvpairs instance_attributes db-ip "ip=$DB_ADDRESS" cidr_netmask=24 nic=mgmt
@@ -53,6 +53,43 @@ set_paf() {
 <rsc_order id="demote-then-db-ip" first="pgsqld-clone" first-action="demote" then="db-ip" then-action="stop" kind="Mandatory" symmetrical="false"/>
 </constraints>
 <rsc_defaults>$(nvpairs meta_attributes rsc-options resource-stickiness=10 migration-threshold=5)</rsc_defaults>
+</configuration>
+END
+}
+
+set_pgsql() {
+  local mode=async
+  [ -z "${LAB_SYNCHRONOUS:-}" ] || mode=sync
+  printf '<configuration>'
+  database_resources pgsql pgsql "$(
+    nvpairs instance_attributes pgsql "pgctl=$(node_pg_programs)/pg_ctl" "psql=$(node_pg_programs)/psql" "pgdata=$PG_DATA" socketdir=/tmp \
+      tmpdir=/var/lib/postgresql/tmp "rep_mode=$mode" "node_list=$(member_names | xargs)" "master_ip=$DB_ADDRESS" restore_command=false \
+      primary_conninfo_opt=connect_timeout=2 xlog_check_count=1
+    operations pgsql start=60s stop=60s promote=60s demote=60s notify=60s
+  )"
+  cat <<END
+<constraints>
+<rsc_colocation id="db-ip-with-pgsql" rsc="db-ip" with-rsc="pgsql-clone" with-rsc-role="Promoted" score="INFINITY"/>
+<rsc_order id="promote-then-db-ip" first="pgsql-clone" first-action="promote" then="db-ip" then-action="start" kind="Mandatory" symmetrical="false"/>
+<rsc_order id="demote-then-db-ip" first="pgsql-clone" first-action="demote" then="db-ip" then-action="stop" kind="Optional" symmetrical="false"/>
+</constraints>
+<rsc_defaults>$(nvpairs meta_attributes rsc-options resource-stickiness=100 migration-threshold=1)</rsc_defaults>
+</configuration>
+END
+}
+
+set_galera() {
+  printf '<configuration>'
+  database_resources galera galera "$(
+    nvpairs instance_attributes galera "wsrep_cluster_address=gcomm://$(member_names | paste -sd,)" enable_creation=true
+    operations galera start=120s stop=120s promote=180s demote=120s
+  )" "$(member_count)" | sed 's/name="notify" value="true"/name="notify" value="false"/'
+  cat <<END
+<constraints>
+<rsc_colocation id="db-ip-with-galera" rsc="db-ip" with-rsc="galera-clone" with-rsc-role="Promoted" score="INFINITY"/>
+<rsc_order id="promote-then-db-ip" first="galera-clone" first-action="promote" then="db-ip" then-action="start" kind="Optional"/>
+</constraints>
+<rsc_defaults>$(nvpairs meta_attributes rsc-options resource-stickiness=100)</rsc_defaults>
 </configuration>
 END
 }
@@ -90,9 +127,12 @@ logging_collector = on
 wal_keep_size = 128MB
 wal_retrieve_retry_interval = 500ms
 hot_standby_feedback = on
-primary_conninfo = 'host=$DB_ADDRESS application_name=$1 connect_timeout=2'
+hba_file = '$PG_CONFIG/pg_hba.conf'
 END
-  [ "${LAB_SYNCHRONOUS:-}" != 1 ] || printf "synchronous_standby_names = '*'\n"
+  # The agent pgsql sets these itself.
+  [ "$(database)" = paf ] || return 0
+  printf "primary_conninfo = 'host=%s application_name=%s connect_timeout=2'\n" "$DB_ADDRESS" "$1"
+  [ -z "${LAB_SYNCHRONOUS:-}" ] || printf "synchronous_standby_names = 'ANY %s (*)'\n" "$LAB_SYNCHRONOUS"
 }
 
 # No instance may replicate from itself. Written in place on the disk, so also for a node that is off.
@@ -114,8 +154,8 @@ reload_pg_hba() {
   done
 }
 
-# All instances begin as copies of one that was shut down. The score says which of them is promoted.
-prepare_paf() {
+# All instances begin as copies of one that was shut down.
+prepare_postgresql() {
   local name
   for name in $(member_names); do
     in_node "$name" test -x /usr/lib/ocf/resource.d/heartbeat/pgsqlms -a -x "$(node_pg_programs)/initdb" ||
@@ -132,8 +172,21 @@ prepare_paf() {
     in_node ha-node-1 tar -c -C / "${PG_DATA#/}" | in_node "$name" tar -x -C / || return 1
     as_postgres "$name" touch "$PG_DATA/standby.signal" || return 1
   done
-  in_node ha-node-1 crm_attribute --node ha-node-1 --name master-pgsqld --update 1
 }
+
+# The score says which instance is promoted.
+prepare_paf() { prepare_postgresql && in_node ha-node-1 crm_attribute --node ha-node-1 --name master-pgsqld --update 1; }
+
+prepare_pgsql() {
+  local name state=LATEST
+  prepare_postgresql || return 1
+  for name in $(member_names); do
+    as_postgres "$name" cp "$PG_CONFIG/postgresql.conf" "$PG_DATA/" || return 1
+    in_node ha-node-1 crm_attribute --node "$name" --name pgsql-data-status --update "$state" || return 1
+    state=DISCONNECT
+  done
+}
+pgsql_is_published() { [[ $(ask_node "$1" crm_attribute --node "$1" --name pgsql-data-status --query --quiet) =~ LATEST|STREAMING ]]; }
 
 paf_streams() { [ "$(paf_ask "select count(*) from pg_stat_replication where application_name = '$1' and state = 'streaming'")" = 1 ]; }
 paf_is_standby() { [ "$(node_sql "$1" 'select pg_is_in_recovery()' 2>/dev/null)" = t ]; }
@@ -205,31 +258,84 @@ redis_put() { redis_ask sadd "rows-$1" "$2"; }
 redis_rows() { redis_ask smembers "rows-$1"; }
 redis_serves() { [[ $(redis_ask info replication) == *role:master* ]]; }
 
-# Both
+# Galera
+
+# The first node has a database with the table. The others fetch it when they join.
+prepare_galera() {
+  local name small=(--no-defaults --user=mysql --datadir=/var/lib/mysql --innodb-log-file-size=8M --innodb-use-native-aio=0)
+  for name in $(member_names); do
+    in_node "$name" test -e /usr/lib/galera/libgalera_smm.so || { warn "$name lacks Galera: use --suite trixie"; return 1; }
+    in_node "$name" rm -rf /var/lib/mysql
+    in_node "$name" install -d -o mysql -g mysql /var/lib/mysql /var/log/mysql || return 1
+    in_node "$name" install -m 644 /dev/stdin /etc/mysql/mariadb.conf.d/99-lab.cnf <<END || return 1
+[mysqld]
+bind_address = *
+skip_name_resolve = on
+binlog_format = row
+innodb_buffer_pool_size = 24M
+innodb_log_file_size = 8M
+innodb_use_native_aio = off
+wsrep_on = on
+wsrep_provider = /usr/lib/galera/libgalera_smm.so
+wsrep_provider_options = gcache.size=8M
+wsrep_cluster_address = gcomm://$(member_names | paste -sd,)
+wsrep_node_address = 10.77.0.1$(number_of "$name")
+END
+  done
+  in_node ha-node-1 mariadb-install-db "${small[@]}" --skip-test-db >/dev/null || return 1
+  in_node ha-node-1 mariadbd "${small[@]}" --bootstrap 2>/dev/null <<'END' || return 1
+flush privileges;
+create database lab;
+create table lab.written (run bigint, number int, primary key (run, number));
+create user client;
+grant select, insert on lab.* to client;
+END
+  for name in $(member_names | tail -n +2); do
+    in_node ha-node-1 tar -c -C / var/lib/mysql | in_node "$name" tar -x -C / || return 1
+  done
+}
+
+node_mariadb() { ask_node "$1" mariadb -Ne "$2"; }
+galera_streams() { [[ $(node_mariadb "$1" "show status like 'wsrep_local_state_comment'") == *[[:space:]]Synced ]]; }
+galera_is_standby() { true; }
+galera_break() { node_mariadb "$1" 'set global wsrep_desync = on'; }
+galera_repair() { node_mariadb "$1" 'set global wsrep_desync = off'; }
+
+# The host needs no client of its own.
+galera_ask() { in_switch_net timeout 2 chroot "$(cat "$RUN/ha-node-1.system")" mariadb --skip-ssl -h "$DB_ADDRESS" -u client -Ne "$1" lab; }
+galera_put() { galera_ask "insert into written values ($1, $2)"; }
+galera_rows() { galera_ask "set wsrep_sync_wait = 1; select number from written where run = $1"; }
+galera_serves() { galera_rows 0; }
+
+# All of them
+
+# The prefix of the functions for this database. Both agents of PostgreSQL share them.
+database_family() { database | sed s/pgsql/paf/; }
 
 member_names() { node_names | sed -n "1,$(member_count)p"; }
 
 database_ready() {
   local kind name
-  kind=$(database)
+  kind=$(database_family)
   "${kind}_serves" || return 1
   for name in $(member_names); do
     ! "${kind}_is_standby" "$name" || "${kind}_streams" "$name" || return 1
-    case $kind in
+    case $(database) in
       paf) paf_has_score "$name" ;;
+      pgsql) pgsql_is_published "$name" ;;
       redis) node_redis "$name" ping ;;
     esac || return 1
   done
 }
 
 wait_database() {
-  PAUSE=0.3 wait_for 120 "the primary to serve and all standbys to stream" database_ready || return 1
+  PAUSE=0.3 wait_for 240 "the primary to serve and all standbys to stream" database_ready || return 1
   [ "$(database)" != redis ] || in_node ha-node-1 cibadmin --delete --xml-text '<rsc_location id="first-primary"/>'
 }
 
 copy_trouble() { # copy_trouble NODE TROUBLE
   local kind
-  kind=$(database)
+  kind=$(database_family)
   case $kind,$2 in
     *,break | paf,stall)
       "${kind}_is_standby" "$1" || die "no standby runs on $1"
@@ -240,7 +346,8 @@ copy_trouble() { # copy_trouble NODE TROUBLE
       if "${kind}_is_standby" "$1" && "${kind}_serves" 2>/dev/null; then wait_for 30 "$1 to replicate" "${kind}_streams" "$1"; fi
       ;;
     paf,rebuild) paf_rebuild "$1" ;;
-    *) die "copy NODE break|repair, and with the set paf also stall|rebuild" ;;
+    *,follows) "${kind}_streams" "$1" ;;
+    *) die "copy NODE break|repair|follows, and with PostgreSQL also stall|rebuild" ;;
   esac
 }
 
@@ -249,7 +356,7 @@ copy_trouble() { # copy_trouble NODE TROUBLE
 # Writes while its mark exists. Prints "NUMBER MILLISECONDS" for each acknowledged row, and "end MILLISECONDS".
 client_loop() {
   local kind run number=0
-  kind=$(database)
+  kind=$(database_family)
   run=$(cat "$RUN/client.run")
   HOST_PSQL=$(pg_programs /)/psql
   # shellcheck disable=SC2317
@@ -280,15 +387,21 @@ client_end() {
   wait_for 10 "the client to end" gone client
 }
 
-read_back() { "$(database)_rows" "$(cat "$RUN/client.run")" >"$RUN/client.stored"; }
+read_back() { "$(database_family)_rows" "$(cat "$RUN/client.run")" >"$RUN/client.stored"; }
 
 client_stop() {
-  [ -e "$RUN/client.run" ] || die "no client was started"
   client_end
-  wait_for 30 "the rows at $DB_ADDRESS" read_back || die "the client has ended; 'client stop' counts its rows once the database serves"
+  client_count
+}
+
+# Only the rows count that were acknowledged before they are read back.
+client_count() {
+  [ -e "$RUN/client.run" ] || die "no client was started"
+  cp "$RUN/client.rows" "$RUN/client.counted"
+  wait_for 30 "the rows at $DB_ADDRESS" read_back || die "the rows can be counted once the database serves"
   awk 'FILENAME == ARGV[1] { stored[$1]; next }
     FNR > 1 && $2 - last > pause { pause = $2 - last }
     { last = $2 }
     $1 != "end" { acknowledged++; lost += !($1 in stored) }
-    END { printf "acknowledged=%d lost=%d longest-pause-ms=%d\n", acknowledged, lost, pause }' "$RUN/client.stored" "$RUN/client.rows"
+    END { printf "acknowledged=%d lost=%d longest-pause-ms=%d\n", acknowledged, lost, pause }' "$RUN/client.stored" "$RUN/client.counted"
 }

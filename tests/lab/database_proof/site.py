@@ -1,0 +1,82 @@
+"""A lab with a database, as its client and Pacemaker's own tools show it."""
+
+import os
+import re
+import time
+import xml.etree.ElementTree as ET
+from dataclasses import dataclass
+
+from incident_proof import lab
+from operator_proof import nodes
+
+# A row that is no older than this shows that commits return.
+FRESH_SECONDS = 2
+
+
+@dataclass(frozen=True)
+class Site:
+    database: str
+    node_count: int
+    # The standbys that a commit waits for.
+    synchronous: int
+
+    @staticmethod
+    def parse(text: str) -> "Site":
+        database, node_count, synchronous = text.split(":")
+        return Site(database, int(node_count), int(synchronous))
+
+    def __str__(self) -> str:
+        return f"{self.database}:{self.node_count}:{self.synchronous}"
+
+    @property
+    def primitive(self) -> str:
+        return "pgsqld" if self.database == "paf" else self.database
+
+    def start(self, suite: str) -> None:
+        os.environ["LAB_SYNCHRONOUS"] = str(self.synchronous or "")
+        lab.run("up", "--suite", suite, "--nodes", str(self.node_count), "--set", self.database)
+        # As PAF's guide advises. So a fenced node returns only by a printed fix.
+        for node in nodes.members():
+            lab.run("exec", node, "systemctl", "disable", "corosync", "pacemaker")
+        lab.run("client", "start")
+
+    def roles(self) -> dict[str, str]:
+        """The role of each instance that runs, by its node."""
+        for node in filter(nodes.runs_pacemaker, nodes.members()):
+            try:
+                status = ET.fromstring(lab.run("exec", node, "crm_mon", "--output-as=xml"))
+            except lab.LabError:
+                continue
+            instances = status.iterfind(f".//resources//resource[@id='{self.primitive}'][@failed='false']")
+            return {on.attrib["name"]: instance.attrib["role"] for instance in instances for on in instance.iterfind("node")}
+        return {}
+
+    def missing(self, expected: set[str]) -> set[str]:
+        """Those of these nodes whose instance is neither a primary, nor follows one."""
+        roles = self.roles()
+        return {node for node in expected if roles.get(node) != "Promoted" and not (node in roles and follows(node))}
+
+
+def follows(node: str) -> bool:
+    try:
+        lab.run("copy", node, "follows")
+    except lab.LabError:
+        return False
+    return True
+
+
+def acknowledged_times() -> list[float]:
+    return [int(at) / 1000 for at in re.findall(r" (\d+)\n", nodes.text_of(lab.DIRECTORY / "run/client.rows"))]
+
+
+def commits_return() -> bool:
+    return time.time() - acknowledged_times()[-1] < FRESH_SECONDS
+
+
+def longest_pause(since: float) -> float:
+    times = [since, *(at for at in acknowledged_times() if at > since), time.time()]
+    return max(later - earlier for earlier, later in zip(times, times[1:], strict=False))
+
+
+def lost_rows() -> int:
+    return int(lab.run("client", "count").decode().split("lost=")[1].split()[0])
