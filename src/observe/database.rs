@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::is_denied;
 use crate::model::Text;
 use crate::model::copies::CommitWait;
-use crate::model::copies::answers::{InstanceAnswer, RunningInstance};
+use crate::model::copies::answers::{GroupMember, InstanceAnswer, RunningInstance};
 use crate::wire::{Argv, Exit};
 
 /// The exit code for missing rights and for a refused login.
@@ -14,8 +14,8 @@ const REFUSED: u8 = 77;
 /// The exit codes of `timeout`.
 const TIMED_OUT: [u8; 2] = [124, 137];
 
-/// How Redis begins the refusal of a login or of a command. Its client exits with 0 all the same.
-const REDIS_REFUSALS: [&str; 4] = ["NOAUTH", "WRONGPASS", "NOPERM", "AUTH failed"];
+/// How Redis and `MariaDB` begin the refusal of a login or of a command. The exit codes of their clients do not tell.
+const REFUSALS: [&str; 6] = ["NOAUTH", "WRONGPASS", "NOPERM", "AUTH failed", "ERROR 1045", "ERROR 1698"];
 
 /// Parts of the messages of PostgreSQL for a failed connection that is no refused login.
 const PASSING: [&str; 5] =
@@ -35,9 +35,7 @@ pub(crate) fn read(exit: &Exit, stdout: &[u8], stderr: &[u8]) -> InstanceAnswer 
     let message = Text::new(first.rsplit("failed: ").next().unwrap_or(first).trim_start_matches("FATAL:").trim());
     let answer = exit.success().then(|| instance(&output)).flatten();
     match exit {
-        _ if lines.any(|line| REDIS_REFUSALS.iter().any(|start| line.starts_with(start))) => {
-            InstanceAnswer::Refused(message)
-        }
+        _ if lines.any(|line| REFUSALS.iter().any(|start| line.starts_with(start))) => InstanceAnswer::Refused(message),
         Exit::Code(REFUSED) if PASSING.iter().any(|part| errors.contains(part)) => InstanceAnswer::Failed(message),
         Exit::Code(REFUSED) => InstanceAnswer::Refused(message),
         Exit::Code(code) if TIMED_OUT.contains(code) => InstanceAnswer::Failed("no answer in time".into()),
@@ -56,35 +54,70 @@ fn instance(output: &str) -> Option<InstanceAnswer> {
         let has_crashed = matches!(state, "in production" | "in crash recovery" | "shutting down");
         // Somebody may have started it by hand after its crash.
         let unknown = (state == "shut down").then(|| InstanceAnswer::Failed("it was shut down as a primary".into()));
-        return Some(unknown.unwrap_or(InstanceAnswer::Stopped { has_crashed }));
+        let flaw = has_crashed.then_some("it has crashed as the primary");
+        return Some(unknown.unwrap_or(InstanceAnswer::Stopped { flaw }));
     }
-    let mode = value("synchronous_commit").map(|mode| !matches!(mode, "off" | "local"));
-    let standbys = mode.map(|do_commits_wait| standbys(values("sender"), do_commits_wait));
-    let is_awaited = mode == Some(true) && value("awaited").is_some_and(|names| !names.is_empty());
-    Some(InstanceAnswer::Running(RunningInstance {
-        is_stalled: is_awaited && standbys.iter().flatten().all(|(_, wait)| *wait == CommitWait::No),
-        is_primary: value("role")? == "master",
-        position: value("position").or_else(|| value("master_repl_offset"))?.parse().ok()?,
-        is_linked: value("receiver") == Some("streaming") || value("master_link_status") == Some("up"),
-        history: value("master_replid").map(Text::new),
+    if let Some(locked) = value("locked") {
+        return Some(InstanceAnswer::Stopped { flaw: (locked == "yes").then_some("its lock file is there") });
+    }
+    if let Some(state) = value("wsrep_local_state_comment") {
+        let queue = value("wsrep_local_recv_queue").unwrap_or("some");
+        return Some(InstanceAnswer::Member(GroupMember {
+            has_majority: value("wsrep_cluster_status")? == "Primary",
+            group_size: value("wsrep_cluster_size")?.parse().ok()?,
+            delay: (state != "Synced").then(|| format!("{state}, {queue} writes not applied").into()),
+        }));
+    }
+
+    let mut own = RunningInstance { is_primary: value("role")? == "master", ..RunningInstance::default() };
+    if let Some(offset) = value("master_repl_offset") {
+        own.position = offset.parse().ok()?;
+        own.is_linked = value("master_link_status") == Some("up");
+        own.is_resyncing = value("master_sync_in_progress") == Some("1");
+        own.history = value("master_replid").map(Text::new);
         // Redis names no replica, but counts them.
-        standbys: standbys.or_else(|| (value("connected_slaves") == Some("0")).then(BTreeMap::new)),
-    }))
+        own.standbys = (value("connected_slaves") == Some("0")).then(BTreeMap::new);
+        own.needed = value("needed").unwrap_or("0").parse().ok();
+        own.present = value("min_slaves_good_slaves").unwrap_or("0").parse().ok()?;
+        return Some(InstanceAnswer::Running(own));
+    }
+
+    own.position = value("position")?.parse().ok()?;
+    own.is_linked = value("receiver") == Some("streaming");
+    own.unapplied = own.position.saturating_sub(value("replayed").and_then(|at| at.parse().ok()).unwrap_or(u64::MAX));
+    if value("paused") == Some("true") {
+        own.replay_hold = Some("replay paused");
+    } else if value("delay").is_some_and(|delay| delay != "0") {
+        own.replay_hold = Some("replay delayed");
+    }
+    let needed = match value("synchronous_commit") {
+        None | Some("off" | "local") => 0,
+        Some(_) => needed_standbys(value("awaited").unwrap_or_default()),
+    };
+    let (standbys, present) = standbys(values("sender"), needed);
+    Some(InstanceAnswer::Running(RunningInstance { standbys: Some(standbys), needed: Some(needed), present, ..own }))
 }
 
-/// The rows of `pg_stat_replication`: state, `sync_state` and name. A base backup is no standby.
-fn standbys<'a>(rows: impl Iterator<Item = &'a str>, do_commits_wait: bool) -> BTreeMap<String, CommitWait> {
+/// The number in `synchronous_standby_names`: `ANY 2 (a, b)`, `2 (a, b)`; a plain list needs one.
+fn needed_standbys(names: &str) -> usize {
+    let number = names.split_once('(').and_then(|(head, _)| head.split_whitespace().last()?.parse().ok());
+    number.unwrap_or(usize::from(!names.is_empty()))
+}
+
+/// The rows of `pg_stat_replication`: state, `sync_state` and name. A base backup is no standby. Also returns how many confirm commits,
+/// because several can have one name.
+fn standbys<'a>(rows: impl Iterator<Item = &'a str>, needed: usize) -> (BTreeMap<String, CommitWait>, usize) {
     let fields = rows.filter_map(|row| <[&str; 3]>::try_from(row.splitn(3, ' ').collect::<Vec<_>>()).ok());
     let senders: Vec<[&str; 3]> = fields.filter(|[state, ..]| matches!(*state, "streaming" | "catchup")).collect();
-    let voters = senders.iter().filter(|[_, mode, _]| *mode == "quorum").count();
+    let voters = senders.iter().filter(|[_, mode, _]| *mode != "async").count();
     let wait_of = |mode: &str| match mode {
-        _ if !do_commits_wait => CommitWait::No,
+        _ if needed == 0 => CommitWait::No,
         "sync" => CommitWait::Yes,
-        "quorum" if voters == 1 => CommitWait::Yes,
+        "quorum" if voters <= needed => CommitWait::Yes,
         "quorum" | "potential" => CommitWait::Perhaps,
         _ => CommitWait::No,
     };
-    senders.iter().map(|[_, mode, name]| (name.to_lowercase(), wait_of(mode))).collect()
+    (senders.iter().map(|[_, mode, name]| (name.to_lowercase(), wait_of(mode))).collect(), voters)
 }
 
 #[cfg(test)]
@@ -96,7 +129,8 @@ mod tests {
     }
 
     fn waits(commit: &str, senders: &str) -> Vec<CommitWait> {
-        let answer = answer(0, &format!("role:master\nposition:7\nsynchronous_commit:{commit}\n{senders}"), "");
+        let answer =
+            answer(0, &format!("role:master\nposition:7\nsynchronous_commit:{commit}\nawaited:*\n{senders}"), "");
         answer.as_primary().unwrap().standbys.clone().unwrap().into_values().collect()
     }
 
@@ -107,6 +141,12 @@ mod tests {
         assert_eq!(waits("on", "sender:streaming quorum a\nsender:streaming quorum b\n"), [Perhaps, Perhaps]);
         assert_eq!(waits("on", "sender:streaming quorum a\nsender:backup async b\n"), [Yes]);
         assert_eq!(waits("local", "sender:streaming sync a\n"), [No]);
+    }
+
+    #[test]
+    fn number_of_needed_standbys_is_read_from_each_form() {
+        let forms = ["", "*", "a, b", "2 (a, b)", "ANY 2 (*)", "first 3(a,b,c)", "\"odd(name\""];
+        assert_eq!(forms.map(needed_standbys), [0, 1, 1, 2, 2, 3, 1]);
     }
 
     #[test]

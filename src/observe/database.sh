@@ -23,7 +23,8 @@ postgresql() { # SOCKET_FOLDER PORT
   "${as_user[@]}" "$program" -XAtqw -c "
     select unnest(case when pg_is_in_recovery()
       then array['role:slave', 'position:' || (greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) - '0/0'),
-        'receiver:' || (select status from pg_stat_wal_receiver)]
+        'receiver:' || (select status from pg_stat_wal_receiver), 'replayed:' || (pg_last_wal_replay_lsn() - '0/0'),
+        'paused:' || pg_is_wal_replay_paused(), 'delay:' || current_setting('recovery_min_apply_delay', true)]
       else array['role:master', 'position:' || (pg_current_wal_flush_lsn() - '0/0'),
         'synchronous_commit:' || current_setting('synchronous_commit'),
         'awaited:' || current_setting('synchronous_standby_names')] end)
@@ -39,19 +40,35 @@ controldata() { # DATA_FOLDER
   if [[ -f $1/backup_label ]]; then echo "Database cluster state: backup"; else "${as_user[@]}" "$program" -D "$1"; fi
 }
 
+lock() { # FILE
+  "${as_user[@]}" "$program" -x "${1%/*}" || return
+  if "${as_user[@]}" "$program" -e "$1"; then echo locked:yes; else echo locked:no; fi
+}
+
+galera() { # SOCKET
+  [[ $program != mysql ]] || ! command -v mariadb >/dev/null || program=mariadb
+  "${as_user[@]}" "$program" --protocol=socket ${1:+"--socket=$1"} "--user=$user" -NBe "show global status like 'wsrep%'" | tr '\t' :
+  return "${PIPESTATUS[0]}"
+}
+
 redis() { # SOCKET CONFIGURATION
-  local file=$2 password
+  local file=$2 password info
   [[ -n $file ]] || for file in /etc/redis.conf /etc/redis/redis.conf; do [[ ! -f $file ]] || break; done
   password=$(sed -En 's/^\s*requirepass\s+(["'\'']?)(.*\S)\1\s*$/\2/p' -- "$file" 2>/dev/null | tail -n 1)
   password=${password#[\"\']} password=${password%[\"\']}
   [[ -z $password ]] || export REDISCLI_AUTH=$password
-  "${as_user[@]}" "$program" -s "$1" info replication
+  info=$("${as_user[@]}" "$program" -s "$1" info replication) || return
+  printf '%s\n' "$info"
+  # It has this line only if writes need replicas.
+  [[ $info != *min_slaves_good_slaves:* ]] || echo "needed:$("${as_user[@]}" "$program" -s "$1" config get min-replicas-to-write | tail -n 1)"
 }
 
 ask() {
   case $kind in
     postgresql) postgresql "$@" ;;
     controldata) controldata "$@" ;;
+    lock) lock "$@" ;;
+    galera) galera "$@" ;;
     redis) redis "$@" ;;
   esac </dev/null
 }

@@ -3,7 +3,7 @@
 use core::fmt;
 use std::collections::BTreeSet;
 
-use crate::model::copies::CopySet;
+use crate::model::copies::{CopySet, DataCopy};
 use crate::model::units::joined;
 use crate::model::votes::QdeviceFault;
 use crate::model::{
@@ -344,11 +344,13 @@ fn database_gaps(set: &CopySet) -> Vec<ClusterGap> {
         let cause = format!("{name} on {} does not follow: {}", copy.node, copy.trouble());
         ClusterGap::new(GapKind::Copy, &[name, &copy.node], cause).on(&copy.node)
     });
-    let unchecked = set.unchecked().map(|copy| {
-        let cause = format!("the copies of {name} are not checked: {}", copy.trouble());
+    let unchecked = set.unchecked().map(DataCopy::trouble).or(set.limit().map(str::to_owned)).map(|why| {
+        let cause = format!("the copies of {name} are not checked: {why}");
         ClusterGap { is_minor: true, ..ClusterGap::new(GapKind::Data, &[name], cause) }
     });
-    bad.chain(unchecked).collect()
+    let stall = set.stall.iter().map(|why| format!("commits of {name} hang: {why}"));
+    let stall = stall.map(|cause| ClusterGap::of_resource(GapKind::Service, &set.service, cause));
+    bad.chain(unchecked).chain(stall).collect()
 }
 
 /// DRBD's handler removes its constraint a moment after the resync.

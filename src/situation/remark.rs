@@ -57,7 +57,7 @@ pub(crate) enum RemarkKind {
     },
     /// The status shows the temporary constraint of a move.
     PendingMove,
-    /// The copy that is promoted may not follow.
+    /// The copy that is promoted may not follow, or the change of a database is not known to be safe.
     UncheckedCopy,
     /// Data is or can be lost. Unlike a consequence, this needs no confirmation of its own.
     LostData,
@@ -75,7 +75,7 @@ pub(crate) enum Consequence {
     Fencing(NodeName),
     /// An instance is promoted on this node, although its agent gives it a negative score.
     Veto(NodeName),
-    /// A database is started on this node, although it must be repaired first.
+    /// A database must be repaired on this node before its start: the action causes that, or starts it anyway.
     OldPrimary(NodeName),
     /// A node loses its address, or a unit that it needs.
     NodeLoss,

@@ -1,6 +1,7 @@
 //! The copies of a database as lines, for the pane, the stage, the details and `hatui status`.
 
 use super::{Line, PageBuilder, Tone};
+use crate::model::copies::profiles::Election;
 use crate::model::copies::{CommitWait, CopyRole, CopySet, CopyState, DataCopy};
 
 pub(crate) const HEADS: [&str; 5] = ["COPY", "ROLE", "STATE", "LAG", "COMMITS"];
@@ -8,7 +9,7 @@ pub(crate) const HEADS: [&str; 5] = ["COPY", "ROLE", "STATE", "LAG", "COMMITS"];
 pub(crate) fn tone(copy: &DataCopy) -> Tone {
     match copy.state {
         CopyState::Current | CopyState::Follows => Tone::Good,
-        CopyState::Behind | CopyState::Apart | CopyState::OldPrimary => Tone::Warn,
+        CopyState::Unapplied | CopyState::Behind | CopyState::Apart | CopyState::OldPrimary => Tone::Warn,
         CopyState::Stopped | CopyState::NotChecked => Tone::Dim,
     }
 }
@@ -36,18 +37,24 @@ pub(crate) fn note(copy: &DataCopy) -> String {
 }
 
 pub(crate) fn summary(set: &CopySet) -> (Tone, String) {
-    let others = set.copies.iter().filter(|copy| copy.state != CopyState::Current);
+    let is_shared = set.profile.election == Election::All;
+    let others = set.copies.iter().filter(|copy| is_shared || copy.state != CopyState::Current);
     let all = others.clone().count();
-    let (bad, stopped) = (set.bad_copies().count(), others.filter(|copy| copy.role == CopyRole::Stopped).count());
-    let standbys = |some: usize| if all == 1 { "standby".to_owned() } else { format!("{some} of {all} standbys") };
-    match set.primary() {
-        None => (Tone::Warn, "no primary".to_owned()),
-        Some(_) if all == 0 && set.copies.len() > 1 => (Tone::Good, "all copies current".to_owned()),
-        Some(_) if all == 0 => (Tone::Warn, "no other copy runs".to_owned()),
-        Some(_) if bad > 0 => (Tone::Warn, format!("{} not following", standbys(bad))),
-        Some(_) if stopped > 0 => (Tone::Warn, format!("{} stopped", standbys(stopped))),
-        Some(_) if set.unchecked().is_some() => (Tone::Dim, "not checked".to_owned()),
-        Some(_) => (Tone::Good, format!("{} following", standbys(all))),
+    let in_state = |state: CopyState| others.clone().filter(|copy| copy.state == state).count();
+    let (bad, stopped) =
+        (set.bad_copies().count(), others.clone().filter(|copy| copy.role == CopyRole::Stopped).count());
+    let noun = if is_shared { "member" } else { "standby" };
+    let some = |number: usize| if all == 1 { noun.to_owned() } else { format!("{number} of {all} {noun}s") };
+    match in_state(CopyState::Unapplied) {
+        _ if set.primary().is_none() => (Tone::Warn, "no primary".to_owned()),
+        _ if set.stall.is_some() => (Tone::Bad, "commits hang".to_owned()),
+        _ if set.copies.len() == 1 => (Tone::Warn, "no other copy runs".to_owned()),
+        _ if bad > 0 => (Tone::Warn, format!("{} not following", some(bad))),
+        _ if stopped > 0 => (Tone::Warn, format!("{} stopped", some(stopped))),
+        _ if is_shared && in_state(CopyState::Current) == all => (Tone::Good, "all copies current".to_owned()),
+        _ if all > 0 && in_state(CopyState::Follows) == all => (Tone::Good, format!("{} following", some(all))),
+        0 => (Tone::Dim, "not checked".to_owned()),
+        unapplied => (Tone::Warn, format!("{} not replaying", some(unapplied))),
     }
 }
 

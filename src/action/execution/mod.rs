@@ -126,8 +126,8 @@ impl Execution {
             undoes: if step.releases { temporary.next() } else { None },
         });
         let run = Run::new(steps.collect());
-        let promotes = plan.forecast.as_ref().is_some_and(|forecast| !forecast.promoted.is_empty());
-        let awaits_copies = (promotes || plan.intent.starts_stack())
+        let changes_roles = plan.forecast.as_ref().is_some_and(|own| !own.promoted.is_empty() || !own.left.is_empty());
+        let awaits_copies = (changes_roles || plan.intent.starts_stack())
             && !matches!(plan.intent, Intent::Fence(..))
             && situation.cluster.databases.await_answers(situation.now);
         let verifier = Verifier::new(plan, preview, edit, situation);

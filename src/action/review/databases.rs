@@ -2,14 +2,17 @@
 //!
 //! These remarks are derived from the present copies and not stored in the forecast, so that a later answer of an instance counts.
 
+use std::collections::BTreeMap;
+
 use crate::action::intent::Intent;
 use crate::action::plan::ActionPlan;
-use crate::forecast::preview::losses::{against_switchover, loss_remark, stall_remark};
+use crate::forecast::preview::losses::{effect_remark, loss_remark};
 use crate::forecast::settle::{Forecast, PlacedPrimitive};
-use crate::model::copies::profiles::{Election, Switchover};
+use crate::model::copies::changes::{DataEffectKind, InstanceMoves};
+use crate::model::copies::profiles::Election;
 use crate::model::copies::{CopyLoss, CopySet, CopyState, DataCopy};
 use crate::model::findings::databases::problem;
-use crate::model::{Fix, NodeName, NodeState, Role};
+use crate::model::{Fix, NodeState, Role};
 use crate::situation::Situation;
 use crate::situation::operands::StackTask;
 use crate::situation::remark::{Consequence, Remark, RemarkKind, RemarkLevel};
@@ -18,15 +21,26 @@ pub(in crate::action) fn remarks(plan: &ActionPlan, situation: Situation<'_>) ->
     let mut remarks = Vec::new();
     let forecast = plan.forecast.as_deref();
     for set in &situation.cluster.databases.sets {
+        let moves = moves(plan, set, situation);
         let old = set.copies.iter().filter(|copy| copy.state == CopyState::OldPrimary);
-        let started = old.filter(|copy| starts(plan, set, &copy.node, situation));
+        let started = old.filter(|copy| moves.started.contains(&copy.node));
         remarks.extend(started.filter_map(|copy| old_primary(set, copy, situation)));
-        remarks.extend(forecast.and_then(|forecast| change_of_primary(plan, forecast, set, situation)));
-        remarks.extend(forecast.and_then(|forecast| stalled_commits(forecast, set)));
-        remarks.extend(forecast.and_then(|forecast| forgotten_state(forecast, set)));
+        let mut is_doubted = false;
+        for effect in situation.cluster.data_effects(set, &moves) {
+            is_doubted |= matches!(effect.kind, DataEffectKind::NotChecked | DataEffectKind::StaleCopy);
+            let is_futile = effect.kind == DataEffectKind::NoTakeover && matches!(plan.intent, Intent::Move { .. });
+            let remark = effect_remark(set, effect);
+            remarks.push(if is_futile { Remark { level: RemarkLevel::Refuse, ..remark } } else { remark });
+        }
+        let Some(forecast) = forecast else { continue };
+        remarks.extend(forgotten_state(forecast, set));
+        remarks.extend(clients_on_bad_member(forecast, set, situation));
+        for (instance, is_certain) in forecast.promoted.iter().filter(|(own, _)| own.resource == set.name) {
+            let remark = lost_writes(plan, set, instance, *is_certain, situation);
+            remarks.extend(remark.filter(|remark| !is_doubted || remark.kind != RemarkKind::UncheckedCopy));
+        }
     }
     for (instance, is_certain) in forecast.iter().flat_map(|forecast| &forecast.promoted) {
-        remarks.extend(lost_writes(plan, instance, *is_certain, situation));
         remarks.extend(veto(instance, situation).filter(|_| *is_certain));
     }
     // A node that hangs must be fenced, whatever becomes of the data.
@@ -38,11 +52,14 @@ pub(in crate::action) fn remarks(plan: &ActionPlan, situation: Situation<'_>) ->
 
 fn lost_writes(
     plan: &ActionPlan,
+    set: &CopySet,
     chosen: &PlacedPrimitive,
     is_certain: bool,
     situation: Situation<'_>,
 ) -> Option<Remark> {
-    let set = situation.cluster.databases.of(&chosen.resource).filter(|set| set.profile.election != Election::All)?;
+    if set.profile.election == Election::All || set.last_primary.as_ref() == Some(&chosen.node) {
+        return None;
+    }
     let victim = plan.intent.victim().cloned();
     let copy = if victim.is_some() { set.successor(&chosen.node, victim.as_slice()) } else { set.copy(&chosen.node) };
     let name = &set.name;
@@ -51,6 +68,10 @@ fn lost_writes(
         Some((copy, CopyLoss::LastCommits)) if victim.is_some() => {
             let text = format!("{name} loses its last commits: they do not wait for {}", copy.node);
             Some(Remark::new(RemarkLevel::Warn, text))
+        }
+        Some((copy, _)) if copy.state == CopyState::Unapplied => {
+            let text = format!("{name} must first replay its log on {}: {}", copy.node, copy.trouble());
+            Some(Remark::new(RemarkLevel::Warn, text).help("check that the timeout of its promotion allows for that"))
         }
         Some((_, CopyLoss::Nothing | CopyLoss::LastCommits)) => None,
         _ => {
@@ -65,7 +86,11 @@ fn lost_writes(
 fn veto(PlacedPrimitive { resource, node }: &PlacedPrimitive, situation: Situation<'_>) -> Option<Remark> {
     let is_standby =
         situation.primitives().any(|own| own.id == *resource && own.role == Role::Unpromoted && own.on.contains(node));
-    let score = situation.cluster.veto(resource, node).filter(|_| is_standby)?;
+    let copy = situation.cluster.databases.of(resource).and_then(|set| set.copy(node));
+    if !is_standby || copy.is_some_and(|copy| copy.awaits_election) {
+        return None;
+    }
+    let score = situation.cluster.veto(resource, node)?;
     let text = format!(
         "this overrides the veto of the agent: {resource} has the score {score} on {node}. Its promotion can fail, \
          and then the service is down for longer"
@@ -74,13 +99,27 @@ fn veto(PlacedPrimitive { resource, node }: &PlacedPrimitive, situation: Situati
     Some(remark.help("wait until its score is positive, or choose another node"))
 }
 
-fn starts(plan: &ActionPlan, set: &CopySet, node: &NodeName, situation: Situation<'_>) -> bool {
-    if let Intent::Stack(StackTask::Start(named)) = &plan.intent {
-        return (named.is_empty() || named.contains(node)) && !situation.state(node).is_some_and(NodeState::is_up);
+/// What a plan does to the instances of a database. The scheduler does not plan the start of a node.
+pub(super) fn moves(plan: &ActionPlan, set: &CopySet, situation: Situation<'_>) -> InstanceMoves {
+    let named = match (&plan.intent, &plan.forecast) {
+        (Intent::Stack(StackTask::Start(named)), _) => named,
+        (intent, Some(forecast)) => return forecast.moves_of(set, intent.victim()),
+        (_, None) => return InstanceMoves::default(),
+    };
+    let mut moves = set.stop_of(&[]);
+    for node in situation.nodes() {
+        if (named.is_empty() || named.contains(node)) && !situation.state(node).is_some_and(NodeState::is_up) {
+            moves.started.insert(node.clone());
+            if !set.is_disabled && situation.member(node).is_some_and(|member| member.standby != Some(true)) {
+                moves.running.insert(node.clone());
+            }
+        }
     }
-    let instance = PlacedPrimitive::new(&set.name, node);
-    let runs_now = instance.role_in(&situation.placements()).is_some();
-    !runs_now && plan.forecast.as_ref().is_some_and(|forecast| instance.role_in(&forecast.placements).is_some())
+    if set.primary().is_none() {
+        let offered = moves.running.iter().filter(|node| situation.cluster.published(set, node).may_be_first());
+        moves.promoted.extend(offered.max_by_key(|node| set.last_primary.as_ref() == Some(node)).cloned());
+    }
+    moves
 }
 
 fn old_primary(set: &CopySet, copy: &DataCopy, situation: Situation<'_>) -> Option<Remark> {
@@ -90,27 +129,6 @@ fn old_primary(set: &CopySet, copy: &DataCopy, situation: Situation<'_>) -> Opti
         Remark::of_consequence(Consequence::OldPrimary(copy.node.clone()), text)
             .help(Fix::joined(finding.steps.clone())),
     )
-}
-
-/// What the maker says about a primary that another copy replaces.
-fn change_of_primary(
-    plan: &ActionPlan,
-    forecast: &Forecast,
-    set: &CopySet,
-    situation: Situation<'_>,
-) -> Option<Remark> {
-    let (name, old) = (&set.name, &set.primary()?.node);
-    let is_replaced =
-        |(new, is_certain): (&PlacedPrimitive, &bool)| *is_certain && new.resource == *name && new.node != *old;
-    forecast.promoted.iter().any(is_replaced).then_some(())?;
-    if !forecast.fenced.contains(old) && plan.intent.victim() != Some(old) {
-        let remark = against_switchover(set, situation)?;
-        let is_futile =
-            matches!(plan.intent, Intent::Move { .. }) && set.profile.switchover != Switchover::LeavesOldPrimary;
-        return Some(if is_futile { Remark { level: RemarkLevel::Refuse, ..remark } } else { remark });
-    }
-    let need = situation.cluster.published(set, old).need_after_loss()?;
-    Some(Remark::new(RemarkLevel::Warn, format!("afterwards, {name} must be {need} on {old} before it starts there")))
 }
 
 /// Without a primary nothing shows which copy is old, and the next start can promote it.
@@ -124,7 +142,22 @@ fn forgotten_state(forecast: &Forecast, set: &CopySet) -> Option<Remark> {
     (!set.copies.iter().any(is_promoted)).then(|| Remark::lost_writes(name, false, &cause))
 }
 
-fn stalled_commits(forecast: &Forecast, set: &CopySet) -> Option<Remark> {
-    let keeps_running = |node: &NodeName| PlacedPrimitive::new(&set.name, node).role_in(&forecast.placements).is_some();
-    set.stalls_with(keeps_running).then(|| stall_remark(set))
+/// Where all instances write, the clients follow an address, and no instance changes.
+fn clients_on_bad_member(forecast: &Forecast, set: &CopySet, situation: Situation<'_>) -> Option<Remark> {
+    if set.profile.election != Election::All {
+        return None;
+    }
+    let mut dependents = BTreeMap::from([(set.service.clone(), set)]);
+    situation.add_dependents(&mut dependents);
+    dependents.remove(&set.service);
+    let parts = dependents.keys().filter_map(|id| situation.find(id)).flat_map(|found| found.root.primitives());
+    for part in parts.filter(|part| forecast.moves(&part.id, situation)) {
+        let is_used =
+            |copy: &&DataCopy| PlacedPrimitive::new(&part.id, &copy.node).role_in(&forecast.placements).is_some();
+        if let Some(copy) = set.bad_copies().find(is_used) {
+            let text = format!("{} moves to a member whose clients can wait, or read old rows", part.id);
+            return Some(Remark::new(RemarkLevel::Raise, text).citing(&problem(situation.cluster, set, copy)));
+        }
+    }
+    None
 }

@@ -1,12 +1,12 @@
 //! The remarks on what a forecast costs: a fenced node, lost writes, and commits that hang.
 
 use crate::forecast::settle::{Forecast, OldCopy};
-use crate::model::copies::profiles::Switchover;
+use crate::model::copies::changes::{DataEffect, DataEffectKind};
 use crate::model::copies::{CopySet, DataCopy};
 use crate::model::findings::databases::problem;
 use crate::model::{DrbdName, Fix, NodeName, NodeState, QuorumPolicy, fix, own};
 use crate::situation::Situation;
-use crate::situation::remark::{Consequence, Remark, RemarkLevel, RemarkMessage};
+use crate::situation::remark::{Consequence, Remark, RemarkKind, RemarkLevel, RemarkMessage};
 
 /// Whether a fencing of this node is neither due anyway, nor the restart of a guest.
 pub(crate) fn is_healthy(node: &NodeName, situation: Situation<'_>) -> bool {
@@ -52,21 +52,17 @@ pub(crate) fn loss_remark(set: &CopySet, copy: &DataCopy, is_certain: bool, situ
     Remark::lost_writes(name, is_certain, &cause).help(Fix::joined(problem(situation.cluster, set, copy).steps))
 }
 
-/// Why a move or a standby of the primary is not the whole takeover.
-pub(crate) fn against_switchover(set: &CopySet, situation: Situation<'_>) -> Option<Remark> {
-    let (name, old) = (&set.name, &set.primary()?.node);
-    let published = situation.cluster.published(set, old);
-    if let Some(steps) = published.procedure() {
-        let text = format!("for {}, a move or a standby of the primary is no takeover", set.profile.program);
-        return Some(Remark::new(RemarkLevel::Raise, text).help(Fix::joined(steps)));
-    }
-    let need = published.need_after_loss().filter(|_| set.profile.switchover == Switchover::LeavesOldPrimary)?;
-    let text = format!("afterwards, {name} must be {need} on {old}: its agent starts no old primary");
-    Some(Remark::new(RemarkLevel::Raise, text).help("hatui status then shows the steps"))
-}
-
-pub(crate) fn stall_remark(set: &CopySet) -> Remark {
-    let text = format!("the commits of {} would hang: they wait for a synchronous copy, and none is left", set.name);
-    Remark::new(RemarkLevel::Raise, RemarkMessage::outage(text))
-        .help("add a standby, or empty synchronous_standby_names on all nodes for that time")
+pub(crate) fn effect_remark(set: &CopySet, DataEffect { kind, text, fix }: DataEffect) -> Remark {
+    let remark = match kind {
+        DataEffectKind::NotChecked => {
+            Remark { kind: RemarkKind::UncheckedCopy, ..Remark::new(RemarkLevel::Warn, text) }
+        }
+        DataEffectKind::Wait if set.primary().is_none() => Remark::new(RemarkLevel::Warn, text),
+        DataEffectKind::Pause | DataEffectKind::Repair => Remark::new(RemarkLevel::Warn, text),
+        DataEffectKind::Hang | DataEffectKind::Wait => Remark::new(RemarkLevel::Raise, RemarkMessage::outage(text)),
+        DataEffectKind::NoTakeover => Remark::new(RemarkLevel::Raise, text),
+        DataEffectKind::OldPrimary(node) => Remark::of_consequence(Consequence::OldPrimary(node), text),
+        DataEffectKind::StaleCopy => Remark::lost_writes(&set.name, false, &text),
+    };
+    remark.help(fix)
 }

@@ -17,6 +17,9 @@ use crate::situation::command::native;
 /// Stands for the promotion score of an unknown agent. It is so low that only a constraint moves the promoted role there.
 const LEAST_SCORE: &str = "1";
 
+/// The agents of databases prefer their last primary by about this score.
+const PRIMARY_SCORE: &str = "1001";
+
 /// What the agents have set in the rounds so far.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Attributes {
@@ -147,6 +150,12 @@ impl Attributes {
     /// Where a start sets new scores, any instance can win the promotion that follows it.
     fn note_promotions(&mut self, transition: &Transition, context: AgentContext<'_>, forecast: &mut Forecast) {
         self.restarted.extend(transition.started.iter().cloned());
+        let of_database = |instance: &PlacedPrimitive| {
+            let set = context.situation.cluster.databases.of(&instance.resource)?;
+            Some(PlacedPrimitive::new(&set.name, &instance.node))
+        };
+        forecast.left.extend(transition.demoted.iter().chain(&transition.stopped).filter_map(of_database));
+        forecast.started.extend(transition.started.iter().filter_map(of_database));
         let is_volume = |id: &ResourceId| context.volumes.iter().any(|volume| volume.primitive == *id);
         for instance in transition.promoted.iter().filter(|instance| !is_volume(&instance.resource)) {
             let id = ResourceId::new(instance.resource.without_instance());
@@ -206,7 +215,17 @@ impl Attributes {
             self.joined.insert(instance.clone());
             return None;
         }
-        set_score(context.situation, resource, node, LEAST_SCORE)
+        let cluster = context.situation.cluster;
+        let running = running_on(&transition.after, resource);
+        let score = match cluster.databases.of(resource) {
+            Some(set) if set.last_primary.as_ref() == Some(node) => PRIMARY_SCORE,
+            Some(set) if !cluster.published(set, node).may_be_first() => return None,
+            Some(set) if set.profile.election == Election::All && set.awaited().any(|own| !running.contains(own)) => {
+                return None;
+            }
+            _ => LEAST_SCORE,
+        };
+        set_score(context.situation, resource, node, score)
     }
 
     /// What changes when the copies that run in this placement have caught up: their scores, and DRBD's fence constraint.

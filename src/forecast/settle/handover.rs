@@ -8,8 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::Forecast;
 use super::rounds::{Round, delete_attribute, set_score};
 use super::transition::{PlacedPrimitive, Transition, nodes_of, running_on};
-use crate::model::copies::profiles::Election;
-use crate::model::copies::{CopyRole, CopySet};
+use crate::model::copies::CopySet;
 use crate::model::{NodeName, ResourceId, Role, VolumeCopy};
 use crate::situation::change::PreviewStep;
 use crate::situation::{Situation, is_drbd};
@@ -39,13 +38,10 @@ pub(crate) fn withheld_scores(situation: Situation<'_>) -> Vec<WithheldScore<'_>
 
 /// The standbys of a database whose agent scores only the winner of an election.
 fn unelected<'a>(set: &'a CopySet, situation: Situation<'a>) -> impl Iterator<Item = WithheldScore<'a>> {
-    let primary = set.primary().filter(|_| set.profile.election == Election::NewestWithoutScores);
-    let score_on = move |node: &NodeName| situation.cluster.promotion_score(&set.name, node);
-    let standbys =
-        set.copies.iter().filter(move |copy| copy.role == CopyRole::Standby && score_on(&copy.node).is_none());
-    standbys.filter_map(move |copy| {
-        let primary = &primary?.node;
-        Some(WithheldScore { agent: &set.name, node: &copy.node, primary, score: score_on(primary)? })
+    set.copies.iter().filter(|copy| copy.awaits_election).filter_map(move |copy| {
+        let primary = &set.primary()?.node;
+        let score = situation.cluster.promotion_score(&set.name, primary)?;
+        Some(WithheldScore { agent: &set.name, node: &copy.node, primary, score })
     })
 }
 
@@ -66,6 +62,9 @@ pub(super) fn scores_after(
     for WithheldScore { agent, node, primary, score } in withheld_scores(situation) {
         if role(agent, node).is_some() && role(agent, primary) != Some(&Role::Promoted) {
             steps.extend(set_score(situation, agent, node, score));
+            if situation.cluster.databases.of(agent).is_some() {
+                forecast.rivals.entry(agent.clone()).or_default().insert(node.clone());
+            }
         }
         if role(agent, node) == Some(&Role::Promoted) && role(agent, primary).is_some() {
             steps.extend(delete_attribute(situation, primary, &format!("master-{agent}")));

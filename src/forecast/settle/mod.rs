@@ -46,6 +46,8 @@ use std::sync::Arc;
 
 use crate::model::chain::Chains;
 use crate::model::cib::CibDocument;
+use crate::model::copies::CopySet;
+use crate::model::copies::changes::InstanceMoves;
 use crate::model::drbd::openers::Openers;
 use crate::model::equipment::LocalData;
 use crate::model::outage::stored::StoredState;
@@ -105,6 +107,9 @@ pub(crate) struct Forecast {
     pub(crate) old_copies: Vec<OldCopy>,
     /// The instances of other agents than DRBD's that are promoted, each with whether that is certain.
     pub(crate) promoted: BTreeMap<PlacedPrimitive, bool>,
+    /// The instances of databases that are demoted or stopped on the way, and those that are started.
+    pub(crate) left: BTreeSet<PlacedPrimitive>,
+    pub(crate) started: BTreeSet<PlacedPrimitive>,
     pub(crate) waiting_copies: Vec<WaitingCopy>,
     /// The mounts by hand that an agent ends, each as a sentence.
     pub(crate) ended_mounts: BTreeSet<String>,
@@ -191,6 +196,23 @@ impl Forecast {
             self.placements.get(&data.user.resource).into_iter().flatten().any(|(node, _)| *node != data.node)
         };
         local.filter(ends_elsewhere).collect()
+    }
+
+    /// What happens to the instances of a database. `victim`: a node that is fenced beside the scheduler's plan.
+    pub(crate) fn moves_of(&self, set: &CopySet, victim: Option<&NodeName>) -> InstanceMoves {
+        let promoted = self.promoted.iter().filter(|(own, is_certain)| **is_certain && own.resource == set.name);
+        let nodes = set.running().map(|copy| &copy.node);
+        let lost: BTreeSet<NodeName> =
+            nodes.filter(|node| self.fenced.contains(*node) || victim == Some(node)).cloned().collect();
+        let placed = self.placements.iter().filter(|(id, _)| id.without_instance() == set.name.as_str());
+        let running = placed.flat_map(|(_, places)| places).map(|(node, _)| node).filter(|node| !lost.contains(*node));
+        InstanceMoves {
+            left: transition::nodes_of(&self.left, &set.name).cloned().collect(),
+            started: transition::nodes_of(&self.started, &set.name).cloned().collect(),
+            promoted: promoted.map(|(own, _)| own.node.clone()).collect(),
+            running: running.cloned().collect(),
+            lost,
+        }
     }
 
     /// Whether a primitive ends on a node where it does not run now.

@@ -1,13 +1,13 @@
 //! The copies that remain when nodes are lost. The scheduler does not consider them.
 
-use super::super::preview::losses::{against_switchover, stall_remark};
+use super::super::preview::losses::effect_remark;
 use super::{AnswerReason, Outlook};
 use crate::model::copies::profiles::Election;
 use crate::model::copies::{CopyLoss, CopyRole, CopySet, DataCopy};
 use crate::model::{DiskState, NodeName, ReplicaSet, ReplicaVolume};
 use crate::situation::drbd_quorum::{Departure, LeavingCopies};
 use crate::situation::operands::list;
-use crate::situation::remark::Remark;
+use crate::situation::remark::RemarkLevel;
 use crate::situation::{Situation, is_drbd, progress_suffix};
 
 /// The reasons from the copies if these nodes are lost.
@@ -23,15 +23,15 @@ fn database_reasons(
     departure: Departure,
     situation: Situation<'_>,
 ) -> Vec<AnswerReason> {
-    let Some(primary) = set.primary().filter(|_| set.profile.election != Election::All) else { return Vec::new() };
+    let moves = if departure == Departure::Stop { set.stop_of(lost) } else { set.loss_of(lost) };
+    let mut reasons = Vec::new();
+    for effect in situation.cluster.data_effects(set, &moves) {
+        let remark = effect_remark(set, effect);
+        let level = if remark.level > RemarkLevel::Warn { Outlook::Down } else { Outlook::Fine };
+        reasons.push(AnswerReason::new(level, remark.text).with_fix(remark.fix.as_ref(), situation));
+    }
+    let Some(primary) = set.primary().filter(|_| set.profile.election != Election::All) else { return reasons };
     let (name, is_hit) = (&set.name, lost.contains(&primary.node));
-    let mut harms: Vec<Remark> = Vec::new();
-    harms.extend(set.stalls_with(|node| !lost.contains(node)).then(|| stall_remark(set)));
-    harms.extend(against_switchover(set, situation).filter(|_| is_hit && departure == Departure::Stop));
-    let mut reasons: Vec<AnswerReason> = harms
-        .into_iter()
-        .map(|harm| AnswerReason::new(Outlook::Down, harm.text).with_fix(harm.fix.as_ref(), situation))
-        .collect();
 
     let (gone, left): (Vec<&DataCopy>, Vec<&DataCopy>) =
         set.copies.iter().filter(|copy| copy.role == CopyRole::Standby).partition(|copy| lost.contains(&copy.node));
@@ -44,10 +44,6 @@ fn database_reasons(
     for copy in left.into_iter().filter(|copy| is_hit && copy.veto.is_none()) {
         let loss = if is_handover && copy.loss() == CopyLoss::LastCommits { CopyLoss::Nothing } else { copy.loss() };
         reasons.push(AnswerReason::new(Outlook::Fine, format!("if {name} is promoted on {}: {loss}", copy.node)));
-    }
-    let need = situation.cluster.published(set, &primary.node).need_after_loss();
-    if let Some(need) = need.filter(|_| is_hit && departure == Departure::Loss) {
-        reasons.push(AnswerReason::new(Outlook::Fine, format!("{name} must then be {need} on {}", primary.node)));
     }
     reasons
 }

@@ -173,10 +173,7 @@ impl SimulatedLoss<'_> {
                     Takeover::Impossible(loss)
                 }
                 (ResourceOutcome::Recovered(nodes) | ResourceOutcome::Promoted(nodes), None) if missing.is_none() => {
-                    Takeover::On(
-                        nodes.clone(),
-                        successor.map(|own| own.set.loss_without(own.copy, self.question.lost())),
-                    )
+                    Takeover::On(nodes.clone(), successor.map(|own| own.copy.loss()))
                 }
                 _ => Takeover::NotChecked(Text::new(missing.unwrap_or("no simulation"))),
             };

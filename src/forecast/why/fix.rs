@@ -20,7 +20,8 @@ impl Reason {
     /// The fix with hatui's own command first. It names no key, because the cause can be at another resource or node.
     pub(crate) fn fix_in_hatui(&self, node: &NodeName, cluster: &Cluster) -> Option<Fix> {
         let plain = self.obstacle(node).filter(|_| self.behind.is_empty() && self.stranded.is_none());
-        plain.map(|obstacle| obstacle.fix_in(cluster)).or_else(|| self.way_out(node)).map(Fix::without_keys)
+        let fix = plain.map(|obstacle| obstacle.fix_in(cluster)).or_else(|| self.way_out(node))?;
+        Some(cluster.safe_for_copies(fix).without_keys())
     }
 
     fn way_out(&self, node: &NodeName) -> Option<Fix> {

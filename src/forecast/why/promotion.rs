@@ -5,7 +5,6 @@ use std::collections::BTreeSet;
 use super::cause::{Cause, Reason, reason};
 use super::context::WhyContext;
 use super::guests::is_bundled;
-use crate::model::copies::profiles::Election;
 use crate::model::{Item, NodeName, Primitive, ResourceId, Restriction, Role, Score};
 
 impl WhyContext<'_> {
@@ -43,13 +42,9 @@ impl WhyContext<'_> {
         let needs = self.promotion_dependencies(root, &host);
         found.extend(needs.into_iter().map(|need| reason(&need.resource, Cause::Promotion(Box::new(need.cause)))));
         let here = self.promotion_score(id, node);
-        found.extend(self.veto(root, id, node).filter(|_| found.is_empty()));
-        let awaits_election = self
-            .situation
-            .cluster
-            .databases
-            .of(id)
-            .is_some_and(|set| set.profile.election == Election::NewestWithoutScores && promoted.is_some());
+        let copy = self.situation.cluster.databases.of(id).and_then(|set| set.copy(node));
+        let awaits_election = promoted.is_some() && copy.is_some_and(|copy| copy.awaits_election);
+        found.extend(self.veto(root, id, node).filter(|_| found.is_empty() && !awaits_election));
         if self.has_scores() && here.is_none_or(|score| score < Score::Of(0)) && found.is_empty() && !awaits_election {
             found.push(
                 self.followers_of_promoted(root, id, &host).unwrap_or_else(|| reason(id, Cause::NoPromotionScore)),

@@ -5,16 +5,17 @@
 
 use std::collections::BTreeMap;
 
-use super::{CommitWait, CopyState, DataCopy};
+use super::{CommitWait, CopyRole, CopySet, CopyState, DataCopy, shortage};
 use crate::model::{NodeName, Text};
 use crate::wire::Stamp;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum InstanceAnswer {
     Running(RunningInstance),
+    Member(GroupMember),
     Stopped {
-        /// Whether it has ended as a primary, without a shutdown.
-        has_crashed: bool,
+        /// What shows that it is an old primary.
+        flaw: Option<&'static str>,
     },
     /// A later question may get an answer.
     Failed(Text),
@@ -29,13 +30,34 @@ pub(crate) struct RunningInstance {
     pub(crate) position: u64,
     /// Whether a standby receives a log.
     pub(crate) is_linked: bool,
-    /// Whether commits wait for a standby, and none is there.
-    pub(crate) is_stalled: bool,
+    /// Whether it fetches all data anew.
+    pub(crate) is_resyncing: bool,
+    /// The bytes that it has received, and not applied.
+    pub(crate) unapplied: u64,
+    /// Why it does not apply them at once.
+    pub(crate) replay_hold: Option<&'static str>,
+    /// The standbys that a commit needs; `None`: unknown.
+    pub(crate) needed: Option<usize>,
+    /// The standbys that count for that.
+    pub(crate) present: usize,
     /// The name of that log, where the database has one.
     pub(crate) history: Option<Text>,
-    /// The standbys of a primary, by their names in lower case; `None`: the database does not name them, and never waits.
+    /// The standbys that it feeds, by their names in lower case; `None`: the database does not name them, and never waits.
     pub(crate) standbys: Option<BTreeMap<String, CommitWait>>,
 }
+
+/// An instance of a database in which all take writes.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct GroupMember {
+    /// Whether its group has the majority.
+    pub(crate) has_majority: bool,
+    pub(crate) group_size: usize,
+    /// Its state, unless it applies each write at once.
+    pub(crate) delay: Option<Text>,
+}
+
+/// A sound standby under load has less than this to apply: one segment of PostgreSQL's log.
+const USUAL_UNAPPLIED: u64 = 16 << 20;
 
 /// The last answers of the instances of one database.
 #[derive(Debug, Clone, Default)]
@@ -58,29 +80,80 @@ impl DatabaseAnswers {
     /// Completes what the CIB tells about a copy that does not run.
     pub(super) fn complete_stopped(&self, published: DataCopy) -> DataCopy {
         match self.by_node.get(&published.node) {
-            Some(InstanceAnswer::Stopped { has_crashed: true }) => {
-                published.because(CopyState::OldPrimary, "it has crashed as the primary")
-            }
+            Some(InstanceAnswer::Stopped { flaw: Some(flaw) }) => published.because(CopyState::OldPrimary, *flaw),
             Some(InstanceAnswer::Stopped { .. }) => DataCopy { state: CopyState::Stopped, cause: None, ..published },
             _ => published,
         }
     }
 
-    /// The same for a standby.
+    /// The same for one of several that take writes.
+    pub(super) fn complete_member(&self, copy: DataCopy) -> DataCopy {
+        match self.by_node.get(&copy.node) {
+            Some(InstanceAnswer::Member(member)) => match &member.delay {
+                _ if !member.has_majority => copy.because(CopyState::Apart, "it is cut off from the majority"),
+                Some(state) => DataCopy { commit_wait: None, ..copy.because(CopyState::Behind, state.clone()) },
+                None => DataCopy { state: CopyState::Current, cause: None, ..copy },
+            },
+            answer => DataCopy { cause: answer.and_then(InstanceAnswer::failure).cloned().or(copy.cause), ..copy },
+        }
+    }
+
+    /// Infers whether a commit would return on any primary.
+    pub(super) fn complete_commits(&self, set: &mut CopySet) {
+        let mut stalls = Vec::new();
+        for copy in set.copies.iter().filter(|copy| copy.role == CopyRole::Primary) {
+            stalls.push(match self.by_node.get(&copy.node) {
+                Some(InstanceAnswer::Running(own)) if own.is_primary => {
+                    set.needed = own.needed;
+                    own.needed.filter(|needed| own.present < *needed).map(|needed| shortage(needed, own.present))
+                }
+                Some(InstanceAnswer::Member(own)) => {
+                    set.needed = set.needed.max(Some(own.group_size));
+                    (!own.has_majority).then(|| "no group of its members has the majority".to_owned())
+                }
+                _ => None,
+            });
+        }
+        // A standby that has just started is newer than these answers.
+        if !set.is_pending && stalls.iter().all(Option::is_some) {
+            set.stall = stalls.pop().flatten();
+        }
+    }
+
+    /// The standby that feeds another one.
+    fn upstream_of(&self, node: &NodeName) -> Option<&NodeName> {
+        for (other, answer) in &self.by_node {
+            if let InstanceAnswer::Running(RunningInstance { is_primary: false, standbys: Some(fed), .. }) = answer
+                && other != node
+                && fed.contains_key(&node.to_lowercase())
+            {
+                return Some(other);
+            }
+        }
+        None
+    }
+
+    /// Completes what the CIB tells about a standby.
     pub(super) fn complete_standby(&self, published: DataCopy, primary: &NodeName) -> DataCopy {
         let Some(own) = self.by_node.get(&published.node) else { return published };
-        let asked = standby(published.clone(), own, self.by_node.get(primary));
+        let asked = standby(published.clone(), own, self.by_node.get(primary), self.upstream_of(&published.node));
         // An agent corrects its score only at its next monitor. Its veto stays all the same.
         if asked.state == CopyState::NotChecked && published.state != CopyState::NotChecked { published } else { asked }
     }
 }
 
-fn standby(mut copy: DataCopy, own: &InstanceAnswer, of_primary: Option<&InstanceAnswer>) -> DataCopy {
+fn standby(
+    mut copy: DataCopy,
+    own: &InstanceAnswer,
+    of_primary: Option<&InstanceAnswer>,
+    upstream: Option<&NodeName>,
+) -> DataCopy {
     let primary = of_primary.and_then(InstanceAnswer::as_primary);
     let instance = if let InstanceAnswer::Running(instance) = own { Some(instance) } else { None };
     let name = copy.node.to_lowercase();
     copy.commit_wait =
         primary.and_then(|own| own.standbys.as_ref().map_or(Some(CommitWait::No), |all| all.get(&name).copied()));
+    copy.commit_wait = copy.commit_wait.or(upstream.map(|_| CommitWait::No));
     let both = primary.zip(instance);
     let has_same_log = both.map(|(primary, instance)| primary.history == instance.history);
     let related = both.filter(|_| has_same_log == Some(true));
@@ -88,12 +161,20 @@ fn standby(mut copy: DataCopy, own: &InstanceAnswer, of_primary: Option<&Instanc
 
     if instance.is_some_and(|own| own.is_primary) {
         copy.because(CopyState::Apart, "it runs as a primary")
+    } else if instance.is_some_and(|own| own.is_resyncing) {
+        DataCopy { commit_wait: None, ..copy.because(CopyState::Behind, "in a full resync") }
     } else if instance.is_some_and(|own| !own.is_linked) || (primary.is_some() && copy.commit_wait.is_none()) {
         DataCopy { commit_wait: None, ..copy.because(CopyState::Apart, "not connected") }
     } else if has_same_log == Some(false) {
         copy.because(CopyState::Apart, "it follows another server")
+    } else if copy.lag == Some(0)
+        && let Some(own) = instance.filter(|own| own.replay_hold.is_some() || own.unapplied > USUAL_UNAPPLIED)
+    {
+        let cause = own.replay_hold.unwrap_or("replay slow");
+        DataCopy { lag: Some(own.unapplied), ..copy.because(CopyState::Unapplied, cause) }
     } else if let Some(lag) = copy.lag {
-        DataCopy { state: if lag == 0 { CopyState::Follows } else { CopyState::Behind }, cause: None, ..copy }
+        let cause = upstream.map(|node| format!("it streams from {node}").into());
+        DataCopy { state: if lag == 0 { CopyState::Follows } else { CopyState::Behind }, cause, ..copy }
     } else {
         let why = own.failure().or_else(|| of_primary?.failure());
         copy.because(CopyState::NotChecked, why.map_or("the promoted instance is no primary", Text::as_str))

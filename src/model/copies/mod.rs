@@ -6,17 +6,21 @@
 //! | `published` | what does the CIB tell about a copy? |
 //! | `answers` | what do the instances themselves tell? |
 //! | `sets` | which services have copies, and what is known of each? |
+//! | `changes` | what does a change of the instances do to the data and to the commits? |
+//! | `fixes` | which instance must a fix not start yet? |
 //!
 //! The answer of an instance counts more than the CIB. A copy follows only if one of them shows that.
 
 pub(crate) mod answers;
+pub(crate) mod changes;
+mod fixes;
 pub(crate) mod profiles;
 mod published;
 mod sets;
 
 use core::fmt;
 
-use super::units::size;
+use super::units::{count, size};
 use super::{NodeName, ResourceId, Score, Text, states};
 use crate::wire::Stamp;
 use profiles::{CopyProfile, Election};
@@ -42,6 +46,8 @@ states! {
         Current = "current",
         /// It gets them as they are made.
         Follows = "follows",
+        /// It gets them, and does not apply them yet. A promotion must do that first.
+        Unapplied = "not replayed",
         /// It is connected, and does not keep up.
         Behind = "behind",
         /// It gets none.
@@ -80,8 +86,15 @@ pub(crate) struct CopySet {
     pub(crate) asked_at: Option<Stamp>,
     /// Whether the answer of an instance is still to come.
     pub(crate) is_pending: bool,
-    /// Whether its primary has told that commits wait for a standby, and none is there.
-    pub(crate) is_stalled: bool,
+    /// Why no commit would return, by the answers of its primaries.
+    pub(crate) stall: Option<String>,
+    /// The standbys that a commit needs; where a majority decides, all members. `None`: unknown.
+    pub(crate) needed: Option<usize>,
+    /// The node of its one primary, or of the last one while none runs.
+    pub(crate) last_primary: Option<NodeName>,
+    /// How it differs from the databases that its profile describes.
+    pub(crate) odd_shape: Option<&'static str>,
+    pub(crate) is_disabled: bool,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -91,19 +104,20 @@ pub(crate) struct DataCopy {
     pub(crate) state: CopyState,
     /// Why it has that state, or why that is unknown.
     pub(crate) cause: Option<Text>,
-    /// The bytes that it lacks.
+    /// The bytes that it lacks, or has not applied.
     pub(crate) lag: Option<u64>,
     pub(crate) commit_wait: Option<CommitWait>,
     /// The negative promotion score that its agent gives it.
     pub(crate) veto: Option<Score>,
+    /// Whether its agent scores it only once the primary is gone.
+    pub(crate) awaits_election: bool,
+    has_failed: bool,
 }
 
 /// What is lost if a copy takes over from a primary that is gone. The least comes first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum CopyLoss {
     Nothing,
-    /// Nothing, but no standby is left for which the commits of the new primary can wait.
-    Stall,
     LastCommits,
     NotChecked,
     Bytes(u64),
@@ -120,7 +134,17 @@ impl CopyState {
 
 impl DataCopy {
     fn new(node: &NodeName, role: CopyRole, state: CopyState) -> Self {
-        Self { node: node.clone(), role, state, cause: None, lag: None, commit_wait: None, veto: None }
+        Self {
+            node: node.clone(),
+            role,
+            state,
+            cause: None,
+            lag: None,
+            commit_wait: None,
+            veto: None,
+            awaits_election: false,
+            has_failed: false,
+        }
     }
 
     fn because(self, state: CopyState, cause: impl Into<Text>) -> Self {
@@ -130,8 +154,12 @@ impl DataCopy {
     pub(crate) fn loss(&self) -> CopyLoss {
         match self.state {
             CopyState::Current => CopyLoss::Nothing,
-            CopyState::Follows | CopyState::Behind if self.commit_wait == Some(CommitWait::Yes) => CopyLoss::Nothing,
-            CopyState::Follows => CopyLoss::LastCommits,
+            CopyState::Follows | CopyState::Unapplied | CopyState::Behind
+                if self.commit_wait == Some(CommitWait::Yes) =>
+            {
+                CopyLoss::Nothing
+            }
+            CopyState::Follows | CopyState::Unapplied => CopyLoss::LastCommits,
             CopyState::Stopped | CopyState::NotChecked => CopyLoss::NotChecked,
             CopyState::Behind | CopyState::Apart | CopyState::OldPrimary => {
                 self.lag.filter(|bytes| *bytes > 0).map_or(CopyLoss::MissedWrites, CopyLoss::Bytes)
@@ -155,6 +183,10 @@ fn amount(bytes: u64) -> String {
     if bytes < 1024 { format!("{bytes} B") } else { size(bytes / 1024) }
 }
 
+fn shortage(needed: usize, present: usize) -> String {
+    format!("they need {}, and have {present}", count(needed, "standby"))
+}
+
 impl CopyLoss {
     /// Whether it is more than any asynchronous replication loses.
     pub(crate) fn is_harm(self) -> bool {
@@ -164,7 +196,7 @@ impl CopyLoss {
     /// The value in JSON.
     pub(crate) fn word(self) -> &'static str {
         match self {
-            Self::Nothing | Self::Stall => "nothing",
+            Self::Nothing => "nothing",
             Self::LastCommits => "last-commits",
             Self::NotChecked => "not-checked",
             Self::Bytes(_) | Self::MissedWrites => "writes",
@@ -177,7 +209,6 @@ impl fmt::Display for CopyLoss {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Nothing => f.write_str("loses nothing"),
-            Self::Stall => f.write_str("loses nothing, but commits hang until a standby is back"),
             Self::LastCommits => f.write_str("loses the last commits"),
             Self::NotChecked => f.write_str("its copy is not checked"),
             Self::Bytes(bytes) => write!(f, "loses {}", amount(*bytes)),
@@ -187,13 +218,44 @@ impl fmt::Display for CopyLoss {
 }
 
 impl CopySet {
+    fn new(name: ResourceId, service: ResourceId, profile: &'static CopyProfile, copies: Vec<DataCopy>) -> Self {
+        Self {
+            name,
+            service,
+            profile,
+            copies,
+            asked_at: None,
+            is_pending: false,
+            stall: None,
+            needed: None,
+            last_primary: None,
+            odd_shape: None,
+            is_disabled: false,
+        }
+    }
+
+    pub(crate) fn running(&self) -> impl Iterator<Item = &DataCopy> {
+        self.copies.iter().filter(|copy| copy.role != CopyRole::Stopped)
+    }
+
+    /// Why no change of it is known to be safe.
+    pub(crate) fn limit(&self) -> Option<&'static str> {
+        self.odd_shape.or(self.profile.safe.is_empty().then_some("hatui is not tested with its agent"))
+    }
+
+    /// The nodes whose instances must run before the first promotion.
+    pub(crate) fn awaited(&self) -> impl Iterator<Item = &NodeName> {
+        let nodes = self.copies.iter().map(|copy| &copy.node);
+        nodes.filter(|node| self.profile.election == Election::All || self.last_primary.as_ref() == Some(node))
+    }
+
     pub(crate) fn copy(&self, node: &NodeName) -> Option<&DataCopy> {
         self.copies.iter().find(|copy| copy.node == *node)
     }
 
     /// The copy that takes the writes; of several, the first.
     pub(crate) fn primary(&self) -> Option<&DataCopy> {
-        self.copies.iter().find(|copy| copy.state == CopyState::Current)
+        self.copies.iter().find(|copy| copy.role == CopyRole::Primary && !copy.has_failed)
     }
 
     /// The copies that do not follow. Without a primary, only an old one counts: there is nothing to follow.
@@ -204,32 +266,14 @@ impl CopySet {
 
     /// A running copy of which it is unknown whether it follows.
     pub(crate) fn unchecked(&self) -> Option<&DataCopy> {
-        let mut standbys = self.copies.iter().filter(|copy| copy.role == CopyRole::Standby);
-        standbys.find(|copy| copy.state == CopyState::NotChecked && self.primary().is_some())
+        self.running().find(|copy| copy.state == CopyState::NotChecked && self.primary().is_some())
     }
 
     /// The copy that serves if the primary is lost, and the scheduler chooses the one on this node.
     pub(crate) fn successor(&self, chosen: &NodeName, lost: &[NodeName]) -> Option<&DataCopy> {
-        let is_elected = matches!(self.profile.election, Election::Newest | Election::NewestWithoutScores);
+        let is_elected = self.profile.election == Election::Newest;
         let standbys = self.copies.iter().filter(|copy| copy.role == CopyRole::Standby && !lost.contains(&copy.node));
         let newest = standbys.filter(|_| is_elected).min_by_key(|copy| (copy.loss(), copy.node != *chosen));
         newest.or_else(|| self.copy(chosen))
-    }
-
-    /// What is lost if a copy takes over while these nodes are gone.
-    pub(crate) fn loss_without(&self, copy: &DataCopy, lost: &[NodeName]) -> CopyLoss {
-        let stalls = self.stalls_with(|node| !lost.contains(node));
-        copy.loss().max(if stalls { CopyLoss::Stall } else { CopyLoss::Nothing })
-    }
-
-    /// Whether commits would wait without end, if only the copies on some nodes kept running.
-    pub(crate) fn stalls_with(&self, keeps_running: impl Fn(&NodeName) -> bool) -> bool {
-        let is_awaited = |copy: &&DataCopy| copy.commit_wait.is_some_and(|wait| wait != CommitWait::No);
-        let needed = self.copies.iter().filter(|copy| copy.commit_wait == Some(CommitWait::Yes)).count().max(1);
-        let able = self.copies.iter().filter(|copy| is_awaited(copy) || copy.role == CopyRole::Primary);
-        let left = able.filter(|copy| keeps_running(&copy.node)).count();
-        self.profile.waits_without_end
-            && self.copies.iter().any(|copy| is_awaited(&copy))
-            && (1..=needed).contains(&left)
     }
 }

@@ -1,12 +1,19 @@
 //! What hatui knows of each agent whose database keeps its own copies, by the agent's source and its maker's guide.
 //!
+//! A profile lists the changes that are safe. One whose database has not run in the lab lists none, and calls no copy good: it
+//! only reports the faults that its agent publishes.
+//!
 //! In the texts, `{NAME}` stands for a parameter of the primitive, or for `id`, `node`, `primary`, `service`, `sid` or `site`.
 
 use super::CommitWait::{No, Perhaps, Yes};
 use super::CopyState::{Apart, Behind, Follows, NotChecked, OldPrimary};
+use super::changes::InstanceChange::{
+    self, Failover, FirstPromotion, LoneStop, PrimaryLoss, Restart, StandbyLoss, StandbyStart, StandbyStop, Stop,
+    Switchover,
+};
 use super::{CommitWait, CopyState};
 use SignSource::{Attribute, CheckLevel, ExitReason, Parameter, Property, Score, ScoreWhileAway};
-use SignTest::{Contains, Is, Missing, Negative, Positive};
+use SignTest::{Contains, Is, Missing, Negative, Positive, True};
 
 #[derive(Debug)]
 pub(crate) struct CopyProfile {
@@ -18,17 +25,27 @@ pub(crate) struct CopyProfile {
     pub(super) signs: &'static [Sign],
     /// The same for a copy that does not run.
     pub(super) stopped_signs: &'static [Sign],
-    /// What shows that commits do not wait, although a sign says so.
-    pub(super) asynchronous: Option<Sign>,
-    /// The score that a primary keeps when it is lost.
-    pub(super) primary_score: Option<&'static str>,
+    /// What the primary keeps when it stops or is lost.
+    pub(super) last_primary: Marks,
+    /// What keeps the agent from promoting any other copy first.
+    pub(super) no_first_promotion: Marks,
+    /// What shows that a standby gets its score only when the primary is gone.
+    pub(super) late_score: Marks,
+    /// The parameters that list the nodes with a copy.
+    pub(super) members: &'static [&'static str],
+    /// What nodes have in common that share one copy.
+    pub(super) site: Option<SignSource>,
     /// The arguments of `observe/database.sh` for a running instance; empty: it cannot be asked.
     pub(super) question: &'static [&'static str],
     pub(super) stopped_question: &'static [&'static str],
     pub(crate) election: Election,
-    pub(crate) switchover: Switchover,
-    /// Whether commits go on waiting when no synchronous copy is left.
-    pub(super) waits_without_end: bool,
+    /// The changes that keep all writes which the standbys have, and after which each instance can return.
+    pub(super) safe: &'static [InstanceChange],
+    /// Those after which the primary needs its repair.
+    pub(super) leaves_old_primary: &'static [InstanceChange],
+    /// The maker's takeover, where a move or a standby is none.
+    pub(super) procedure: &'static [ProfileStep],
+    pub(crate) commits: CommitRule,
     /// Whether the probe of a standby fails after a crash of its node. The agent then recovers it.
     pub(crate) fails_after_crash: bool,
     /// `None`: a primary that was lost follows by itself when it is back.
@@ -44,20 +61,20 @@ pub(crate) enum Election {
     ByStart,
     /// The agent passes a promotion on to the standby with the most data.
     Newest,
-    /// The same, and only the winner ever gets a score.
-    NewestWithoutScores,
     /// All take writes, and a promotion fetches the data first.
     All,
 }
 
-/// What a planned change of the primary needs.
+/// What a commit needs of the other copies.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Switchover {
-    Move,
-    /// A move works, but leaves an old primary.
-    LeavesOldPrimary,
-    /// A move or a standby is no takeover; these steps are one.
-    Procedure(&'static [ProfileStep]),
+pub(crate) enum CommitRule {
+    /// As many standbys as this setting says, however long that takes.
+    Standbys {
+        setting: &'static str,
+    },
+    /// What its agent sets, which drops a standby that is gone.
+    ByAgent,
+    Majority,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -67,6 +84,8 @@ pub(crate) struct OldPrimaryRepair {
     /// What becomes of a start without that.
     pub(crate) harm: &'static str,
     pub(super) steps: &'static [ProfileStep],
+    /// The steps if no other copy has been promoted since; empty: it needs none then.
+    pub(super) last_steps: &'static [ProfileStep],
     /// The parameter with which the agent does it by itself.
     pub(super) switch: Option<&'static str>,
 }
@@ -74,10 +93,12 @@ pub(crate) struct OldPrimaryRepair {
 /// A sentence, and the command that follows it.
 pub(super) type ProfileStep = (&'static str, &'static [&'static str]);
 
+/// Values that are all there. An empty list is never there.
+pub(super) type Marks = &'static [(SignSource, SignTest)];
+
 #[derive(Debug)]
 pub(super) struct Sign {
-    pub(super) source: SignSource,
-    pub(super) test: SignTest,
+    pub(super) marks: Marks,
     pub(super) state: CopyState,
     pub(super) commit_wait: Option<CommitWait>,
     pub(super) cause: &'static str,
@@ -103,15 +124,16 @@ pub(super) enum SignTest {
     Contains(&'static str),
     Negative,
     Positive,
+    True,
     Missing,
 }
 
-const fn sign(source: SignSource, test: SignTest, state: CopyState, cause: &'static str) -> Sign {
-    Sign { source, test, state, commit_wait: None, cause }
+const fn sign(marks: Marks, state: CopyState, cause: &'static str) -> Sign {
+    Sign { marks, state, commit_wait: None, cause }
 }
 
-const fn follows(source: SignSource, test: SignTest, commit_wait: CommitWait) -> Sign {
-    Sign { commit_wait: Some(commit_wait), ..sign(source, test, Follows, "") }
+const fn follows(marks: Marks, commit_wait: CommitWait) -> Sign {
+    Sign { commit_wait: Some(commit_wait), ..sign(marks, Follows, "") }
 }
 
 pub(super) const UNKNOWN: CopyProfile = CopyProfile {
@@ -120,13 +142,18 @@ pub(super) const UNKNOWN: CopyProfile = CopyProfile {
     defaults: &[],
     signs: &[],
     stopped_signs: &[],
-    asynchronous: None,
-    primary_score: None,
+    last_primary: &[],
+    no_first_promotion: &[],
+    late_score: &[],
+    members: &[],
+    site: None,
     question: &[],
     stopped_question: &[],
     election: Election::ByScore,
-    switchover: Switchover::Move,
-    waits_without_end: false,
+    safe: &[],
+    leaves_old_primary: &[],
+    procedure: &[],
+    commits: CommitRule::ByAgent,
     fails_after_crash: false,
     repair: None,
 };
@@ -149,22 +176,25 @@ const PAF: CopyProfile = CopyProfile {
         ("pgport", "5432"),
     ],
     signs: &[
-        sign(Score, Is("-1000"), Apart, "not connected, or above maxlag"),
-        sign(Score, Is("-1"), Behind, "starting"),
-        sign(Score, Negative, Behind, "above maxlag"),
-        sign(Score, Missing, NotChecked, "its agent has not seen it yet"),
-        sign(Parameter("maxlag"), Positive, NotChecked, "connected; its lag is within maxlag"),
-        sign(Score, Positive, NotChecked, "connected; without maxlag, the CIB has no lag"),
+        sign(&[(Score, Is("-1000"))], Apart, "not connected, or above maxlag"),
+        sign(&[(Score, Is("-1"))], Behind, "starting"),
+        sign(&[(Score, Negative)], Behind, "above maxlag"),
+        sign(&[(Score, Missing)], NotChecked, "its agent has not seen it yet"),
+        sign(&[(Parameter("maxlag"), Positive)], NotChecked, "connected; its lag is within maxlag"),
+        sign(&[(Score, Positive)], NotChecked, "connected; without maxlag, the CIB has no lag"),
     ],
     stopped_signs: &[
-        sign(ScoreWhileAway, Is("1001"), OldPrimary, "it keeps the score of a primary"),
-        sign(ScoreWhileAway, Negative, NotChecked, "it did not follow when it left"),
+        sign(&[(ScoreWhileAway, Is("1001"))], OldPrimary, "it keeps the score of a primary"),
+        sign(&[(ScoreWhileAway, Negative)], NotChecked, "it did not follow when it left"),
     ],
-    primary_score: Some("1001"),
+    last_primary: &[(Score, Is("1001"))],
+    no_first_promotion: &[(Score, Negative)],
     question: &["postgresql", "{system_user}", "{bindir}/psql", "{pghost}", "{pgport}"],
     stopped_question: &["controldata", "{system_user}", "{bindir}/pg_controldata", "{datadir}"],
     election: Election::Newest,
-    waits_without_end: true,
+    safe: &[Switchover, Restart, Stop, LoneStop, FirstPromotion, StandbyStop, StandbyLoss, StandbyStart],
+    leaves_old_primary: &[Failover],
+    commits: CommitRule::Standbys { setting: "synchronous_standby_names" },
     fails_after_crash: true,
     repair: Some(OldPrimaryRepair {
         need: "rewound or rebuilt",
@@ -177,6 +207,7 @@ const PAF: CopyProfile = CopyProfile {
             ("as {system_user}, replace it with pg_basebackup from {primary}, or rewind it with pg_rewind", &[]),
             ("on {primary}, delete its old score: ", &["crm_attribute", "-N", "{node}", "-n", "master-{id}", "-D"]),
         ],
+        last_steps: &[],
         switch: None,
     }),
     ..UNKNOWN
@@ -196,26 +227,35 @@ const PGSQL: CopyProfile = CopyProfile {
         ("tmpdir", "/var/lib/pgsql/tmp"),
     ],
     signs: &[
-        sign(DATA_STATUS, Is("DISCONNECT"), Apart, "not connected"),
-        sign(Attribute("{id}-status"), Is("HS:alone"), Apart, "not connected"),
-        follows(DATA_STATUS, Is("STREAMING|SYNC"), Yes),
-        follows(DATA_STATUS, Is("STREAMING|ASYNC"), No),
-        follows(DATA_STATUS, Contains("STREAMING|"), Perhaps),
-        sign(DATA_STATUS, Contains("|"), Behind, "catching up"),
+        sign(&[(DATA_STATUS, Is("DISCONNECT"))], Apart, "not connected"),
+        sign(&[(Attribute("{id}-status"), Is("HS:alone"))], Apart, "not connected"),
+        follows(&[(DATA_STATUS, Is("STREAMING|SYNC"))], Yes),
+        follows(&[(DATA_STATUS, Is("STREAMING|ASYNC"))], No),
+        follows(&[(DATA_STATUS, Contains("STREAMING|"))], Perhaps),
+        sign(&[(DATA_STATUS, Contains("|"))], Behind, "catching up"),
     ],
     stopped_signs: &[
-        sign(ExitReason, Contains("PGSQL.lock"), OldPrimary, "its lock file is there"),
-        sign(DATA_STATUS, Is("LATEST"), OldPrimary, "it keeps the state of a primary"),
-        sign(DATA_STATUS, Is("DISCONNECT"), NotChecked, "it is not connected"),
+        sign(&[(ExitReason, Contains("PGSQL.lock"))], OldPrimary, "its lock file is there"),
+        sign(&[(DATA_STATUS, Is("DISCONNECT"))], NotChecked, "it is not connected"),
     ],
     question: &["postgresql", "{pgdba}", "{psql}", "{socketdir}", "{pgport}"],
-    switchover: Switchover::LeavesOldPrimary,
+    stopped_question: &["lock", "{pgdba}", "test", "{tmpdir}/PGSQL.lock"],
+    last_primary: &[(DATA_STATUS, Is("LATEST"))],
+    no_first_promotion: &[(DATA_STATUS, Is("DISCONNECT"))],
+    late_score: &[(Parameter("rep_mode"), Is("async")), (DATA_STATUS, Is("STREAMING|ASYNC")), (Score, Negative)],
+    safe: &[LoneStop, FirstPromotion, StandbyStop, StandbyLoss, StandbyStart],
+    // The agent removes its lock file only if it demotes the last instance.
+    leaves_old_primary: &[Switchover, Restart, Stop, Failover, PrimaryLoss],
     repair: Some(OldPrimaryRepair {
         need: "resynchronised",
         harm: "Until then, its start fails",
         steps: &[
             ("on {node}, as {pgdba}: replace its data with pg_basebackup from {primary}, or rewind it", &[]),
             ("then on {node}: ", &["rm", "{tmpdir}/PGSQL.lock"]),
+            ("then: ", &["crm_resource", "--cleanup", "-r", "{id}", "-N", "{node}"]),
+        ],
+        last_steps: &[
+            ("as long as no other copy was promoted, it is enough to run on {node}: ", &["rm", "{tmpdir}/PGSQL.lock"]),
             ("then: ", &["crm_resource", "--cleanup", "-r", "{id}", "-N", "{node}"]),
         ],
         switch: None,
@@ -234,7 +274,11 @@ const REDIS: CopyProfile = CopyProfile {
         ("config", ""),
     ],
     question: &["redis", "{user}", "{client_bin}", "{rundir}/{socket_name}", "{config}"],
+    last_primary: &[(Property("{id}_REPL_INFO"), Is("{node}"))],
+    no_first_promotion: &[(Parameter("wait_last_known_master"), True)],
     election: Election::ByStart,
+    safe: &[Switchover, Failover, Restart, Stop, LoneStop, FirstPromotion, StandbyStop, StandbyLoss, StandbyStart],
+    commits: CommitRule::Standbys { setting: "min-replicas-to-write" },
     ..UNKNOWN
 };
 
@@ -242,10 +286,15 @@ const GALERA: CopyProfile = CopyProfile {
     program: "Galera",
     agents: &[":galera"],
     signs: &[
-        sign(Attribute("{id}-no-grastate"), Is("true"), Apart, "it has no grastate.dat"),
-        sign(Attribute("{id}-no-grastate"), Missing, Apart, "not promoted, so not in the cluster"),
+        sign(&[(Attribute("{id}-no-grastate"), Is("true"))], Apart, "it has no grastate.dat"),
+        sign(&[(Attribute("{id}-no-grastate"), Missing)], Apart, "not promoted, so not in the cluster"),
     ],
+    defaults: &[("user", "mysql"), ("client_binary", "mysql"), ("socket", "")],
+    members: &["wsrep_cluster_address", "cluster_host_map"],
+    question: &["galera", "{user}", "{client_binary}", "{socket}"],
     election: Election::All,
+    safe: &[Restart, Stop, LoneStop, FirstPromotion, StandbyStop, StandbyLoss, StandbyStart],
+    commits: CommitRule::Majority,
     ..UNKNOWN
 };
 
@@ -256,45 +305,60 @@ const MYSQL: CopyProfile = CopyProfile {
     agents: &[":mysql"],
     defaults: &[("reader_attribute", "readable")],
     signs: &[
-        sign(CheckLevel, Missing, NotChecked, "without OCF_CHECK_LEVEL, its agent does not check the replication"),
-        sign(READABLE, Is("0"), Apart, "not readable"),
-        sign(READABLE, Is("1"), NotChecked, "connected; its lag is within max_slave_lag"),
+        sign(
+            &[(READABLE, Is("0")), (CheckLevel, Missing)],
+            NotChecked,
+            "readable=0, which from resource-agents 4.13 on means that it is broken or behind",
+        ),
+        sign(&[(READABLE, Is("0"))], Apart, "not readable"),
+        sign(&[(READABLE, Is("1"))], NotChecked, "its agent reports readable=1"),
     ],
     ..UNKNOWN
 };
 
 /// Its agent makes only the primary `readable`.
-const MARIADB: CopyProfile =
-    CopyProfile { program: "MariaDB", agents: &[":mariadb"], election: Election::NewestWithoutScores, ..UNKNOWN };
+const MARIADB: CopyProfile = CopyProfile {
+    program: "MariaDB",
+    agents: &[":mariadb"],
+    election: Election::Newest,
+    late_score: &[(Score, Missing)],
+    ..UNKNOWN
+};
 
 const HOOK: SignSource = Property("hana_{sid}_site_srHook_{site}");
 const POLL: SignSource = Property("hana_{sid}_site_srPoll_{site}");
 const SYNC_STATE: SignSource = Attribute("hana_{sid}_sync_state");
 const CLONE_STATE: SignSource = Attribute("hana_{sid}_clone_state");
+const SITE_ROLE: SignSource = Property("hana_{sid}_site_srr_{site}");
+const ROLES: SignSource = Attribute("hana_{sid}_roles");
 
+/// With SWAIT, the agent takes the polled state. A score shows nothing, because sound workers have negative ones.
 const HANA: CopyProfile = CopyProfile {
     program: "SAP HANA",
     agents: &[":SAPHana", ":SAPHanaController"],
     signs: &[
-        sign(CLONE_STATE, Is("WAITING4REG"), OldPrimary, "WAITING4REG"),
-        sign(CLONE_STATE, Is("WAITING4LPA"), Apart, "WAITING4LPA"),
-        sign(HOOK, Is("SFAIL"), Apart, "SFAIL"),
-        sign(HOOK, Is("SWAIT"), Behind, "SWAIT"),
-        follows(HOOK, Is("SOK"), Yes),
-        // The other nodes of the primary site, which have negative scores.
-        follows(HOOK, Is("PRIM"), Yes),
-        sign(POLL, Is("SFAIL"), Apart, "SFAIL"),
-        follows(POLL, Is("SOK"), Yes),
-        follows(POLL, Is("PRIM"), Yes),
-        sign(SYNC_STATE, Is("SFAIL"), Apart, "SFAIL"),
-        follows(SYNC_STATE, Is("SOK"), Yes),
-        sign(Score, Negative, Apart, "its score is negative"),
+        sign(&[(CLONE_STATE, Is("WAITING4REG"))], OldPrimary, "WAITING4REG"),
+        sign(&[(CLONE_STATE, Is("WAITING4LPA"))], Apart, "WAITING4LPA"),
+        sign(&[(HOOK, Is("SFAIL"))], Apart, "SFAIL"),
+        sign(&[(HOOK, Is("SOK"))], NotChecked, "its agent reports SOK"),
+        sign(&[(HOOK, Is("PRIM"))], NotChecked, "it belongs to the primary site"),
+        sign(&[(POLL, Is("SFAIL"))], Apart, "SFAIL"),
+        sign(&[(POLL, Is("SOK"))], NotChecked, "its agent reports SOK"),
+        sign(&[(SYNC_STATE, Is("SFAIL"))], Apart, "SFAIL"),
+        sign(&[(SYNC_STATE, Is("SOK"))], NotChecked, "its agent reports SOK"),
+        // The older agent for several nodes on a site has one state for the whole replication.
+        sign(&[(Property("hana_{sid}_glob_srHook"), Is("SFAIL")), (SITE_ROLE, Is("S"))], Apart, "SFAIL"),
     ],
-    asynchronous: Some(follows(Attribute("hana_{sid}_srmode"), Is("async"), No)),
-    switchover: Switchover::Procedure(&[
+    stopped_signs: &[
+        sign(&[(Score, Is("-9000")), (ROLES, Contains(":P:"))], OldPrimary, "it is still configured as a primary"),
+        sign(&[(Score, Is("-9000")), (SITE_ROLE, Is("P"))], OldPrimary, "it is still configured as a primary"),
+    ],
+    site: Some(Attribute("hana_{sid}_site")),
+    leaves_old_primary: &[Failover],
+    procedure: &[
         ("move the clone without a target: ", &["crm", "resource", "move", "{service}", "force"]),
         ("when the other site is the primary: ", &["crm", "resource", "clear", "{service}"]),
-    ]),
+    ],
     repair: Some(OldPrimaryRepair {
         need: "registered as a secondary",
         harm: "Until then, its instance does not start",
@@ -302,6 +366,7 @@ const HANA: CopyProfile = CopyProfile {
             ("on {node}, as {sid}adm: register it at {primary} with hdbnsutil -sr_register", &[]),
             ("then: ", &["crm_resource", "--refresh", "-r", "{id}", "-N", "{node}"]),
         ],
+        last_steps: &[],
         switch: Some("AUTOMATED_REGISTER"),
     }),
     ..UNKNOWN
@@ -311,8 +376,8 @@ const SQL_SERVER: CopyProfile = CopyProfile {
     program: "SQL Server",
     agents: &[":mssql:ag"],
     signs: &[
-        sign(Score, Negative, NotChecked, "asynchronous, or behind at its start"),
-        sign(Score, Positive, NotChecked, "its score shows the synchronous mode, not the state"),
+        sign(&[(Score, Negative)], NotChecked, "asynchronous, or behind at its start"),
+        sign(&[(Score, Positive)], NotChecked, "its score shows the synchronous mode, not the state"),
     ],
     ..UNKNOWN
 };
@@ -320,8 +385,10 @@ const SQL_SERVER: CopyProfile = CopyProfile {
 const DB2: CopyProfile = CopyProfile {
     program: "Db2",
     agents: &[":db2"],
-    // The state PEER exists in the asynchronous mode too.
-    signs: &[sign(Score, Is("8000"), Follows, ""), sign(Score, Missing, Apart, "not in the state PEER")],
+    signs: &[
+        sign(&[(Score, Is("8000"))], NotChecked, "its agent reports the state PEER"),
+        sign(&[(Score, Missing)], NotChecked, "it has no score, which its agent gives in the state PEER"),
+    ],
     ..UNKNOWN
 };
 

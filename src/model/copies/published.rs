@@ -1,6 +1,6 @@
 //! What the CIB tells about one copy, and the texts of its profile with that copy's values.
 
-use super::profiles::{ProfileStep, Sign, SignSource, SignTest, Switchover};
+use super::profiles::{Marks, ProfileStep, SignSource, SignTest};
 use super::{CopyRole, CopySet, DataCopy};
 use crate::model::{Cluster, Failure, Fix, NodeName, ResourceId, Score, Text, fix};
 use crate::wire::Argv;
@@ -47,16 +47,27 @@ impl<'a> PublishedCopy<'a> {
     pub(super) fn read(self, copy: DataCopy) -> DataCopy {
         let profile = self.set.profile;
         let signs = if copy.role == CopyRole::Stopped { profile.stopped_signs } else { profile.signs };
-        let Some(sign) = signs.iter().find(|sign| self.shows(sign)) else { return copy };
+        let Some(sign) = signs.iter().find(|sign| self.shows(sign.marks)) else { return copy };
         let cause = (!sign.cause.is_empty()).then(|| Text::new(sign.cause));
-        let exception = profile.asynchronous.as_ref().filter(|own| sign.commit_wait.is_some() && self.shows(own));
-        DataCopy { state: sign.state, cause, commit_wait: exception.unwrap_or(sign).commit_wait, ..copy }
+        DataCopy { state: sign.state, cause, commit_wait: sign.commit_wait, ..copy }
     }
 
-    /// Whether an agent has left something on this node.
+    /// Whether the configuration names this node, or an agent has left something there.
     pub(super) fn has_trace(self) -> bool {
-        let sources = self.set.profile.stopped_signs.iter().map(|sign| sign.source);
-        sources.chain([SignSource::Score]).any(|source| self.value(source).is_some()) || self.failure().is_some()
+        let profile = self.set.profile;
+        let lists = profile.members.iter().filter_map(|name| self.parameter(name));
+        let mut named = lists.flat_map(|list| list.split([',', ';', ':', '/', ' ']));
+        let sources = profile.stopped_signs.iter().filter_map(|sign| Some(sign.marks.first()?.0));
+        sources.chain([SignSource::Score]).any(|source| self.value(source).is_some())
+            || self.failure().is_some()
+            || self.shows(profile.last_primary)
+            || named.any(|name| name == self.node.as_str())
+    }
+
+    /// Whether its agent would offer it while no primary runs.
+    pub(crate) fn may_be_first(self) -> bool {
+        self.set.last_primary.as_ref().is_none_or(|last| last == self.node)
+            || !self.shows(self.set.profile.no_first_promotion)
     }
 
     fn failure(self) -> Option<&'a Failure> {
@@ -64,11 +75,16 @@ impl<'a> PublishedCopy<'a> {
         failures.find(|failure| failure.node == *self.node && failure.is_of(&self.set.name))
     }
 
-    fn shows(self, sign: &Sign) -> bool {
-        let value = self.value(sign.source);
+    pub(super) fn shows(self, marks: Marks) -> bool {
+        !marks.is_empty() && marks.iter().all(|(source, test)| self.passes(*source, *test))
+    }
+
+    fn passes(self, source: SignSource, test: SignTest) -> bool {
+        let value = self.value(source);
         let score = || Score::parse(value?);
-        match sign.test {
-            SignTest::Is(word) => value == Some(word),
+        match test {
+            SignTest::Is(word) => value.is_some_and(|value| value == self.filled(word)),
+            SignTest::True => crate::model::cib::is_true(value),
             SignTest::Contains(word) => value.is_some_and(|value| value.contains(word)),
             SignTest::Negative => score().is_some_and(|score| score < Score::Of(0)),
             SignTest::Positive => score() > Some(Score::Of(0)),
@@ -76,7 +92,7 @@ impl<'a> PublishedCopy<'a> {
         }
     }
 
-    fn value(self, source: SignSource) -> Option<&'a str> {
+    pub(super) fn value(self, source: SignSource) -> Option<&'a str> {
         let Self { cluster, set, node } = self;
         match source {
             SignSource::ScoreWhileAway if cluster.state().node(node)?.state.is_up() => None,
@@ -145,12 +161,14 @@ impl<'a> PublishedCopy<'a> {
 
     /// The work that makes an old primary a standby.
     pub(crate) fn repair_steps(self) -> Vec<Fix> {
-        self.steps(self.set.profile.repair.map(|repair| repair.steps).unwrap_or_default())
+        let Some(repair) = self.set.profile.repair else { return Vec::new() };
+        let is_last = self.set.last_primary.as_ref() == Some(self.node) && !repair.last_steps.is_empty();
+        self.steps(if is_last { repair.last_steps } else { repair.steps })
     }
 
     /// The maker's procedure for a takeover, where a move is none.
-    pub(crate) fn procedure(self) -> Option<Vec<Fix>> {
-        if let Switchover::Procedure(steps) = self.set.profile.switchover { Some(self.steps(steps)) } else { None }
+    pub(super) fn procedure(self) -> Vec<Fix> {
+        self.steps(self.set.profile.procedure)
     }
 
     /// What this copy must be after it was lost as the primary: `rewound or rebuilt`. `None`: it follows by itself.

@@ -63,27 +63,49 @@ impl Cluster {
         let instances = parts.iter().filter(|part| part.id.without_instance() == name.as_str());
         let copies = instances.flat_map(|part| part.on.iter().map(|node| running_copy(part, node))).collect();
         let answers = self.databases.answers.get(&name).filter(|own| now.since(own.at) < ANSWER_LIFE);
-        let asked_at = answers.map(|own| own.at);
-        let mut set = CopySet {
-            name,
-            service: root.id().clone(),
-            profile,
-            copies,
-            asked_at,
-            is_pending: false,
-            is_stalled: false,
-        };
+        let mut set = CopySet::new(name, root.id().clone(), profile, copies);
+        set.asked_at = answers.map(|own| own.at);
+        set.is_disabled = root.is_disabled();
         set.copies.extend(self.stopped_copies(&set, root, now));
         set.copies.sort_by(|one, other| one.node.cmp(&other.node));
+        set.last_primary = self.last_primary(&set);
+        set.odd_shape = self.odd_shape(&set);
+        set.copies = set.copies.iter().map(|copy| self.completed(&set, copy.clone(), answers)).collect();
 
-        let is_open = |copy: &DataCopy| answers.is_none_or(|own| !own.by_node.contains_key(&copy.node));
-        let lacks_answer = set.copies.iter().any(|copy| copy.role == CopyRole::Standby && is_open(copy));
-        let is_pending = self.databases.are_asked && profile.can_be_asked() && lacks_answer;
-        let copies = set.copies.iter().map(|copy| self.completed(&set, copy.clone(), answers)).collect();
-        let of_primary = set.primary().and_then(|primary| answers?.by_node.get(&primary.node)?.as_primary());
-        // A standby that has just started is newer than that answer.
-        let is_stalled = of_primary.is_some_and(|own| own.is_stalled) && !is_pending;
-        Some(CopySet { copies, is_pending, is_stalled, ..set })
+        let lacks_answer = set.running().any(|copy| answers.is_none_or(|own| !own.by_node.contains_key(&copy.node)));
+        set.is_pending = self.databases.are_asked && profile.can_be_asked() && lacks_answer;
+        if let Some(answers) = answers {
+            answers.complete_commits(&mut set);
+        }
+        Some(set)
+    }
+
+    /// `None` also if several copies have been the primary, and nothing tells which was later.
+    fn last_primary(&self, set: &CopySet) -> Option<NodeName> {
+        if set.profile.last_primary.is_empty() {
+            return None;
+        }
+        let mut found: Vec<&DataCopy> = set.copies.iter().filter(|copy| copy.role == CopyRole::Primary).collect();
+        if found.is_empty() {
+            found.extend(set.copies.iter().filter(|copy| self.was_primary(set, &copy.node)));
+        }
+        if let [only] = found.as_slice() { Some(only.node.clone()) } else { None }
+    }
+
+    fn was_primary(&self, set: &CopySet, node: &NodeName) -> bool {
+        self.published(set, node).shows(set.profile.last_primary)
+    }
+
+    fn odd_shape(&self, set: &CopySet) -> Option<&'static str> {
+        let primaries = set.copies.iter().filter(|copy| copy.role == CopyRole::Primary).count();
+        if primaries > 1 && set.profile.election != Election::All && !set.profile.safe.is_empty() {
+            return Some("it has several primaries");
+        }
+        let source = set.profile.site?;
+        let sites: Vec<&str> =
+            set.copies.iter().filter_map(|copy| self.published(set, &copy.node).value(source)).collect();
+        let is_shared = sites.iter().enumerate().any(|(at, site)| sites[..at].contains(site));
+        is_shared.then_some("a site has several nodes")
     }
 
     /// A copy that does not run is known by what its agent has left on its node.
@@ -91,37 +113,45 @@ impl Cluster {
         let Some(status) = self.state().status.as_ref().filter(|_| root.is_promotable()) else { return Vec::new() };
         let idle = status.members.iter().map(|member| &member.name).filter(|node| set.copy(node).is_none());
         let traced = idle.filter(|node| self.published(set, node).has_trace());
-        let holders = traced.filter(|node| self.locations_allow(&set.name, node, now) != Some(false));
+        let holders = traced
+            .filter(|node| self.was_primary(set, node) || self.locations_allow(&set.name, node, now) != Some(false));
         holders.map(|node| DataCopy::new(node, CopyRole::Stopped, CopyState::Stopped)).collect()
     }
 
     /// Whether the copy on another node is the primary, or has been.
     fn is_replaced(&self, set: &CopySet, node: &NodeName) -> bool {
-        let has_score = |copy: &DataCopy| {
-            self.promotion_score(&set.name, &copy.node).is_some_and(|score| Some(score) == set.profile.primary_score)
-        };
-        set.copies.iter().any(|copy| copy.node != *node && (copy.role == CopyRole::Primary || has_score(copy)))
+        let mut others = set.copies.iter().filter(|copy| copy.node != *node);
+        others.any(|copy| copy.role == CopyRole::Primary || self.was_primary(set, &copy.node))
     }
 
     fn completed(&self, set: &CopySet, mut copy: DataCopy, answers: Option<&DatabaseAnswers>) -> DataCopy {
-        copy.veto = self.veto(&set.name, &copy.node).filter(|_| copy.role == CopyRole::Standby);
-        if copy.role == CopyRole::Primary || copy.cause.is_some() {
-            let is_shared = set.profile.election == Election::All && copy.state == CopyState::Current;
-            return DataCopy { commit_wait: is_shared.then_some(CommitWait::Yes), ..copy };
-        }
         if copy.role == CopyRole::Standby {
-            copy.cause = Some(self.why_unknown(set).into());
+            copy.awaits_election = self.published(set, &copy.node).shows(set.profile.late_score);
+            copy.veto = self.veto(&set.name, &copy.node).filter(|_| !copy.awaits_election);
+        }
+        let is_shared = set.profile.election == Election::All;
+        if copy.cause.is_some() || (copy.role == CopyRole::Primary && !is_shared) {
+            return copy;
+        }
+        if copy.role != CopyRole::Stopped {
+            copy = copy.because(CopyState::NotChecked, self.why_unknown(set));
+        }
+        // Its promotion shows only that it has joined.
+        if copy.role == CopyRole::Primary {
+            copy.commit_wait = Some(CommitWait::Yes);
+            return if let Some(answers) = answers { answers.complete_member(copy) } else { copy };
         }
         let node = copy.node.clone();
         let is_stopped = copy.role == CopyRole::Stopped;
         // The last primary itself is the one to start again.
-        if is_stopped && !self.is_replaced(set, &node) {
+        let needs_work_anyway = set.profile.repair.is_some_and(|repair| !repair.last_steps.is_empty());
+        if is_stopped && !needs_work_anyway && !self.is_replaced(set, &node) {
             return copy;
         }
         let published = self.published(set, &node).read(copy);
         match (answers, set.primary()) {
             (Some(answers), _) if is_stopped => answers.complete_stopped(published),
-            (Some(answers), Some(primary)) => answers.complete_standby(published, &primary.node),
+            (Some(answers), Some(primary)) if !is_shared => answers.complete_standby(published, &primary.node),
             _ => published,
         }
     }
@@ -140,7 +170,9 @@ fn running_copy(part: &Primitive, node: &NodeName) -> DataCopy {
     let copy =
         DataCopy::new(node, if is_primary { CopyRole::Primary } else { CopyRole::Standby }, CopyState::NotChecked);
     match &part.role {
-        _ if part.has_failed() => copy.because(CopyState::NotChecked, "its instance has failed"),
+        _ if part.has_failed() => {
+            DataCopy { has_failed: true, ..copy.because(CopyState::NotChecked, "its instance has failed") }
+        }
         _ if is_primary => DataCopy { state: CopyState::Current, ..copy },
         role if role.is_moving() => copy.because(CopyState::NotChecked, role.word()),
         _ => copy,
@@ -169,13 +201,5 @@ fn of_drbd(replica: &ReplicaSet) -> CopySet {
     let holders = replica.holders().into_iter().filter(|node| replica.copies_on(node).any(|copy| !copy.client));
     let name = ResourceId::new(&replica.name);
     let copies = holders.map(copy_on).collect();
-    CopySet {
-        service: name.clone(),
-        name,
-        profile: &profiles::DRBD,
-        copies,
-        asked_at: None,
-        is_pending: false,
-        is_stalled: false,
-    }
+    CopySet::new(name.clone(), name, &profiles::DRBD, copies)
 }

@@ -2,8 +2,10 @@
 
 use super::context::RuleContext;
 use super::{RuleOutcome, critical, raise, unknown, warning};
+use crate::model::copies::profiles::{CommitRule, Election};
 use crate::model::copies::{CopyRole, CopySet, CopyState, DataCopy};
-use crate::model::{Cluster, Fix, Problem, Remedy, Rule, Topic, fix};
+use crate::model::units::joined;
+use crate::model::{Cluster, NodeName, NodeState, Problem, Remedy, Rule, Topic};
 
 pub(super) fn copies(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let mut results = Vec::new();
@@ -17,17 +19,40 @@ pub(super) fn copies(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
                 None => context.with_status_evidence(finding, evidence),
             }));
         }
-        results.extend(set.is_stalled.then(|| raise(hanging_commits(set))));
+        results.extend(hanging_commits(set).map(raise));
+        results.extend(awaited_copies(context.cluster, set).map(raise));
         let why = set.unchecked().map(|copy| format!("copies of {}: {}", set.name, copy.trouble()));
         results.extend(why.map(|why| unknown(Rule::CopyBehind, &set.name, &why)));
     }
     results
 }
 
-fn hanging_commits(set: &CopySet) -> Problem {
-    critical(Rule::CommitsHang, &set.name, format!("commits of {} hang: no synchronous standby", set.name))
-        .meaning("Clients can read, but each write waits until such a standby is connected")
-        .help("bring a standby back, or empty synchronous_standby_names on all nodes for that time")
+fn hanging_commits(set: &CopySet) -> Option<Problem> {
+    let finding =
+        critical(Rule::CommitsHang, &set.name, format!("commits of {} hang: {}", set.name, set.stall.as_ref()?))
+            .meaning("Its instance runs, but no write succeeds");
+    Some(match set.profile.commits {
+        CommitRule::Standbys { setting } => {
+            finding.help(format!("bring a standby back, or lower {setting} on all nodes for that time"))
+        }
+        CommitRule::ByAgent | CommitRule::Majority => finding.help("bring the other instances back"),
+    })
+}
+
+/// A database whose agent promotes none of the instances that run.
+fn awaited_copies(cluster: &Cluster, set: &CopySet) -> Option<Problem> {
+    let is_offered = |copy: &DataCopy| match set.profile.election {
+        Election::All => cluster.promotion_score(&set.name, &copy.node).is_some(),
+        _ => cluster.published(set, &copy.node).may_be_first(),
+    };
+    if set.is_disabled || set.primary().is_some() || set.running().next().is_none() || set.running().any(is_offered) {
+        return None;
+    }
+    let is_away = |node: &&NodeName| cluster.state().node(node).is_some_and(|row| row.state != NodeState::Online);
+    let absent: Vec<&NodeName> = set.awaited().filter(is_away).collect();
+    let title = format!("{} has no primary: its agent waits for {}", set.name, joined(&absent, ", "));
+    let finding = critical(Rule::CopyAwaited, &set.name, title).meaning("That copy can have the newest writes");
+    Some(finding.help(cluster.way_to_copy(set, absent.first()?)))
 }
 
 /// The finding about a copy that does not follow. Previews take their fix from it.
@@ -41,14 +66,21 @@ pub(crate) fn problem(cluster: &Cluster, set: &CopySet, copy: &DataCopy) -> Prob
     }
     let program = set.profile.program;
     warning(Rule::CopyBehind, subject, format!("{name} on {node} does not follow: {}", copy.trouble()))
-        .meaning(format!("If it takes over, the service {}", copy.loss()))
+        .meaning(match set.profile.election {
+            Election::All => "Its clients can wait, or read old rows".to_owned(),
+            _ => format!("If it takes over, the service {}", copy.loss()),
+        })
         .help(format!("find the cause in the log of {program} on {node}, and wait until it follows"))
 }
 
-/// A node with an old primary must not be started before its repair.
+/// No fix starts an old primary before its repair, or another copy before the newest one.
 pub(super) fn correct_fixes(context: &RuleContext<'_>, results: &mut [RuleOutcome]) {
     for result in results {
         let RuleOutcome::Found(problem, _) = result else { continue };
+        for step in &mut problem.steps {
+            *step = context.cluster.safe_for_copies(core::mem::take(step));
+        }
+        problem.steps.dedup();
         let is_absence = matches!(
             problem.rule,
             Rule::NodeOffline | Rule::NoPacemaker | Rule::QuorumFragile | Rule::ServiceDown | Rule::NoFailover
@@ -58,7 +90,7 @@ pub(super) fn correct_fixes(context: &RuleContext<'_>, results: &mut [RuleOutcom
                 problem.subject.involves(&copy.node) || problem.steps.iter().any(|step| step.names(is_start))
             };
             let mut stopped = set.copies.iter().filter(|copy| copy.role == CopyRole::Stopped).filter(is_meant);
-            if let Some(fix) = stopped.find_map(|copy| before_start(set, copy)) {
+            if let Some(fix) = stopped.find_map(|copy| set.before_start(copy)) {
                 problem.steps = vec![fix];
             }
         }
@@ -67,16 +99,4 @@ pub(super) fn correct_fixes(context: &RuleContext<'_>, results: &mut [RuleOutcom
 
 fn is_start(remedy: &Remedy) -> bool {
     *remedy == Remedy::StartCluster
-}
-
-fn before_start(set: &CopySet, copy: &DataCopy) -> Option<Fix> {
-    let (name, node, need) = (&set.name, &copy.node, set.profile.repair?.need);
-    match copy.state {
-        CopyState::OldPrimary => Some(format!("do not start {node} yet: first {name} must be {need} there").into()),
-        CopyState::NotChecked => Some(fix![
-            format!("if {name} has crashed as the primary on {node}, it must be {need} before that node starts; "),
-            format!("as root, hatui checks this once {node} is connected")
-        ]),
-        _ => None,
-    }
 }

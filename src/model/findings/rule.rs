@@ -36,6 +36,7 @@ rules! {
     DrbdStandalone = "drbd-standalone",
     DrbdTwoPrimaries = "drbd-two-primaries",
     CommitsHang = "commits-hang",
+    CopyAwaited = "copy-awaited",
     OldPrimary = "old-primary",
     NodeUnreachable = "node-unreachable",
     NodeUnclean = "node-unclean",

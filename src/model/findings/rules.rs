@@ -45,7 +45,7 @@ const RULES: &[(&[Rule], RuleRequirement, RuleCheck)] = &[
     (&[Rule::Survived], STATUS, survival::survived),
     (&[Rule::RunInProgress], STATUS, runs::marked),
     (&[Rule::DrbdSplitBrain, Rule::DrbdStandalone, Rule::DrbdTwoPrimaries], DRBD, replication::replication),
-    (&[Rule::CommitsHang, Rule::OldPrimary], STATUS, databases::copies),
+    (&[Rule::CommitsHang, Rule::CopyAwaited, Rule::OldPrimary], STATUS, databases::copies),
     (
         &[
             Rule::NodeUnreachable,

@@ -53,7 +53,7 @@ impl Remedy {
         Self::Action(argv!["cluster", verb].args(nodes))
     }
 
-    fn command(&self) -> Argv {
+    pub(in crate::model) fn command(&self) -> Argv {
         match self {
             Self::Cleanup(resource) => argv!["resource", "cleanup", resource],
             Self::CleanupOn { resource, node } => argv!["resource", "cleanup", resource, node],

@@ -17,6 +17,8 @@ pub(super) fn copies(cluster: &Cluster) -> Value {
         json!({
             "name": set.name,
             "program": set.profile.program,
+            "last_primary": set.last_primary,
+            "commits_hang": set.stall,
             "asked_at": set.asked_at.map(rfc3339),
             "copies": set.copies.iter().map(data_copy).collect::<Value>(),
         })

@@ -102,7 +102,8 @@ impl DatabaseQuery {
         if context.wanted.copies_since.is_some_and(|since| databases.await_answers(since)) {
             return true;
         }
-        let is_in_doubt = |set: &CopySet| set.bad_copies().next().or_else(|| set.unchecked()).is_some();
+        let is_in_doubt =
+            |set: &CopySet| set.stall.is_some() || set.bad_copies().next().or_else(|| set.unchecked()).is_some();
         let is_settling = context.now.since(self.changed_at) < INTERVAL && databases.sets.iter().any(is_in_doubt);
         let interval = if context.wanted.is_failover_awaited || is_settling { SHORT_INTERVAL } else { INTERVAL };
         let is_old = databases.asked_at.is_none_or(|at| at < self.changed_at || context.now.since(at) >= interval);

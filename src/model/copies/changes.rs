@@ -1,0 +1,258 @@
+//! What a change of its instances does to a database. Only a change that its profile lists is safe.
+
+use std::collections::BTreeSet;
+
+use super::profiles::{CommitRule, Election};
+use super::{CommitWait, CopyRole, CopySet, DataCopy};
+use crate::model::units::joined;
+use crate::model::{Cluster, Fix, NodeName, fix, own, states};
+
+states! {
+    /// A kind of change. Where all instances write, one that leaves or joins the others counts as a standby.
+    InstanceChange {
+        /// The primary is demoted, and another instance is promoted.
+        Switchover = "a switchover",
+        /// The primary is lost, and another instance is promoted.
+        Failover = "a failover",
+        /// The primary is lost, and no other instance is promoted.
+        PrimaryLoss = "the loss of its primary",
+        /// The primary is demoted beside other instances, and promoted again.
+        Restart = "a restart",
+        /// The primary is demoted beside other instances, and none is promoted.
+        Stop = "a stop of its primary",
+        /// The only instance is demoted.
+        LoneStop = "a stop of its last instance",
+        /// An instance is promoted while no primary runs.
+        FirstPromotion = "a promotion",
+        /// An instance is promoted beside the primary.
+        SecondPrimary = "a second primary",
+        /// A standby stops.
+        StandbyStop = "a stop of an instance",
+        /// A standby is lost.
+        StandbyLoss = "the loss of an instance",
+        /// A standby starts.
+        StandbyStart = "a start of an instance",
+    }
+}
+
+/// What happens to the instances of one database, by their nodes.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub(crate) struct InstanceMoves {
+    pub(crate) lost: BTreeSet<NodeName>,
+    /// Those that their agent demotes or stops, also for a moment.
+    pub(crate) left: BTreeSet<NodeName>,
+    pub(crate) started: BTreeSet<NodeName>,
+    pub(crate) promoted: BTreeSet<NodeName>,
+    /// Those that run in the end.
+    pub(crate) running: BTreeSet<NodeName>,
+}
+
+/// What a change does beside the plan of the scheduler.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct DataEffect {
+    pub(crate) kind: DataEffectKind,
+    pub(crate) text: String,
+    pub(crate) fix: Fix,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum DataEffectKind {
+    NotChecked,
+    /// Commits wait until a lost copy is given up.
+    Pause,
+    Hang,
+    /// No instance may be promoted before others are back.
+    Wait,
+    /// The maker has another procedure for this.
+    NoTakeover,
+    /// A primary that is lost needs work before it returns.
+    Repair,
+    /// The same for the sound primary on this node.
+    OldPrimary(NodeName),
+    /// A copy is promoted that can lack writes of the last primary.
+    StaleCopy,
+}
+
+impl DataEffect {
+    fn new(kind: DataEffectKind, text: String) -> Self {
+        Self { kind, text, fix: Fix::default() }
+    }
+
+    fn help(self, fix: impl Into<Fix>) -> Self {
+        Self { fix: fix.into(), ..self }
+    }
+}
+
+impl InstanceMoves {
+    fn touches(&self, node: &NodeName) -> bool {
+        self.lost.contains(node) || self.left.contains(node)
+    }
+}
+
+impl CopySet {
+    /// The moves if nodes are lost, and the best standby follows a primary.
+    pub(crate) fn loss_of(&self, nodes: &[NodeName]) -> InstanceMoves {
+        let mut moves = InstanceMoves::default();
+        for copy in self.running() {
+            if nodes.contains(&copy.node) { &mut moves.lost } else { &mut moves.running }.insert(copy.node.clone());
+        }
+        if self.primary().is_some() && !self.keeps_primary(&moves) {
+            let candidates = self.running().filter(|copy| !nodes.contains(&copy.node));
+            moves.promoted.extend(candidates.min_by_key(|copy| copy.loss()).map(|copy| copy.node.clone()));
+        }
+        moves
+    }
+
+    /// The same if the nodes stop their instances first.
+    pub(crate) fn stop_of(&self, nodes: &[NodeName]) -> InstanceMoves {
+        let mut moves = self.loss_of(nodes);
+        moves.left = core::mem::take(&mut moves.lost);
+        moves
+    }
+
+    fn keeps_primary(&self, moves: &InstanceMoves) -> bool {
+        self.copies.iter().any(|copy| copy.role == CopyRole::Primary && !moves.touches(&copy.node))
+    }
+
+    fn change_of_primary(&self, moves: &InstanceMoves) -> Option<InstanceChange> {
+        let promotes = !moves.promoted.is_empty();
+        let Some(old) = self.copies.iter().find(|copy| copy.role == CopyRole::Primary) else {
+            return promotes.then_some(InstanceChange::FirstPromotion);
+        };
+        if self.keeps_primary(moves) {
+            return (promotes && self.profile.election != Election::All).then_some(InstanceChange::SecondPrimary);
+        }
+        let is_replaced = promotes && !moves.promoted.contains(&old.node);
+        Some(match (moves.lost.contains(&old.node) || old.has_failed, is_replaced) {
+            (true, true) => InstanceChange::Failover,
+            (true, false) => InstanceChange::PrimaryLoss,
+            (false, true) => InstanceChange::Switchover,
+            (false, false) if self.running().count() == 1 => InstanceChange::LoneStop,
+            (false, false) if promotes => InstanceChange::Restart,
+            (false, false) => InstanceChange::Stop,
+        })
+    }
+
+    /// The one kind of change that matters most. `None`: no instance changes.
+    fn change(&self, moves: &InstanceMoves) -> Option<InstanceChange> {
+        if let Some(change) = self.change_of_primary(moves) {
+            Some(change)
+        } else if !moves.lost.is_empty() {
+            Some(InstanceChange::StandbyLoss)
+        } else if !moves.left.is_empty() {
+            Some(InstanceChange::StandbyStop)
+        } else {
+            (!moves.started.is_empty()).then_some(InstanceChange::StandbyStart)
+        }
+    }
+
+    /// Whether commits still return once instances are gone.
+    pub(crate) fn effect_on_commits(&self, moves: &InstanceMoves) -> Option<DataEffect> {
+        let (name, keeps_primary) = (&self.name, self.keeps_primary(moves));
+        let loses_instance = self.running().any(|copy| !moves.running.contains(&copy.node));
+        if !loses_instance || self.primary().is_none() || (!keeps_primary && moves.promoted.is_empty()) {
+            return None;
+        }
+        let not_checked = |why: &str| {
+            Some(DataEffect::new(DataEffectKind::NotChecked, format!("commits of {name} not checked: {why}")))
+        };
+        let members = self.needed.unwrap_or_default().max(self.running().count());
+        match (self.profile.commits, self.needed) {
+            (CommitRule::Standbys { .. }, None) if keeps_primary => {
+                return not_checked("its primary has not reported how many standbys they need");
+            }
+            (CommitRule::Standbys { setting }, Some(needed)) if self.standbys_left(moves) < needed => {
+                let shortage = super::shortage(needed, self.standbys_left(moves));
+                let hang =
+                    DataEffect::new(DataEffectKind::Hang, format!("the commits of {name} would hang: {shortage}"));
+                return Some(hang.help(format!("add a standby, or lower {setting} on all nodes for that time")));
+            }
+            (CommitRule::Majority, _) if moves.lost.len() * 2 >= members => {
+                return not_checked("the other members would have no majority");
+            }
+            _ => {}
+        }
+        let mut lost = self.running().filter(|copy| keeps_primary && moves.lost.contains(&copy.node));
+        let awaited = lost.find(|copy| copy.commit_wait == Some(CommitWait::Yes))?;
+        Some(DataEffect::new(DataEffectKind::Pause, format!("commits of {name} pause until it drops {}", awaited.node)))
+    }
+
+    /// How many standbys can confirm a commit in the end. Redis counts each one that is connected.
+    fn standbys_left(&self, moves: &InstanceMoves) -> usize {
+        let is_named = |copy: &DataCopy| matches!(copy.commit_wait, Some(CommitWait::Yes | CommitWait::Perhaps));
+        let counts_all = !self.copies.iter().any(is_named);
+        let left = self.running().filter(|copy| moves.running.contains(&copy.node));
+        let able = left.filter(|copy| {
+            copy.role == CopyRole::Primary || is_named(copy) || (counts_all && copy.commit_wait.is_some())
+        });
+        able.count().saturating_sub(1)
+    }
+}
+
+impl Cluster {
+    /// Empty: no instance changes, or the change is safe. The state of a standby that is promoted is not judged here.
+    pub(crate) fn data_effects(&self, set: &CopySet, moves: &InstanceMoves) -> Vec<DataEffect> {
+        let Some(change) = set.change(moves) else { return Vec::new() };
+        let mut effects = Vec::from_iter(self.effect_on_primary(set, change));
+        let is_listed = set.profile.safe.contains(&change) || set.profile.leaves_old_primary.contains(&change);
+        if let Some(why) = set.limit().or((!is_listed).then_some("it is not known to be safe")) {
+            let text = format!("{}: {change} is not checked, because {why}", set.name);
+            effects.push(DataEffect::new(DataEffectKind::NotChecked, text));
+        } else {
+            effects.extend(set.effect_on_commits(moves));
+        }
+        effects.extend(self.effect_of_absent_copies(set, change, moves));
+        effects
+    }
+
+    fn effect_on_primary(&self, set: &CopySet, change: InstanceChange) -> Option<DataEffect> {
+        let (name, old) = (&set.name, &set.primary()?.node);
+        let published = self.published(set, old);
+        if change == InstanceChange::Switchover && !set.profile.procedure.is_empty() {
+            let text = format!("for {}, a move or a standby of the primary is no takeover", set.profile.program);
+            return Some(DataEffect::new(DataEffectKind::NoTakeover, text).help(Fix::joined(published.procedure())));
+        }
+        if !set.profile.leaves_old_primary.contains(&change) {
+            return None;
+        }
+        let text =
+            format!("afterwards, {name} must be {} on {old} before it starts there", published.need_after_loss()?);
+        let standby = set.running().find(|copy| copy.node != *old);
+        let fix = match (change, standby) {
+            (InstanceChange::Failover | InstanceChange::PrimaryLoss, _) => {
+                return Some(DataEffect::new(DataEffectKind::Repair, text));
+            }
+            (InstanceChange::Restart | InstanceChange::Stop, Some(standby)) => {
+                fix!["to avoid that, stop each standby first: ", own!["node", "standby", standby.node]]
+            }
+            _ => "hatui status then shows the steps".into(),
+        };
+        Some(DataEffect::new(DataEffectKind::OldPrimary(old.clone()), text).help(fix))
+    }
+
+    /// What follows if the database goes on without the copies that may be the newest.
+    fn effect_of_absent_copies(
+        &self,
+        set: &CopySet,
+        change: InstanceChange,
+        moves: &InstanceMoves,
+    ) -> Option<DataEffect> {
+        let name = &set.name;
+        if set.keeps_primary(moves) || (moves.started.is_empty() && moves.promoted.is_empty()) {
+            return None;
+        }
+        if let Some(newest) = &set.last_primary
+            && let Some(new) = moves.promoted.first().filter(|_| !moves.promoted.contains(newest))
+        {
+            let has_followed = set.copy(new).is_some_and(|copy| copy.role == CopyRole::Standby)
+                && set.copy(newest).is_some_and(|copy| copy.role != CopyRole::Stopped);
+            let text = format!("{name} is promoted on {new}, whose copy can lack the last writes of {newest}");
+            let effect = DataEffect::new(DataEffectKind::StaleCopy, text);
+            return (!has_followed).then(|| effect.help(self.way_to_copy(set, newest)));
+        }
+        let absent: Vec<&NodeName> = set.awaited().filter(|node| !moves.running.contains(*node)).collect();
+        let first = absent.first().filter(|_| change != InstanceChange::LoneStop)?;
+        let text = format!("{name} can stay down: its agent waits for {}", joined(&absent, ", "));
+        Some(DataEffect::new(DataEffectKind::Wait, text).help(self.way_to_copy(set, first)))
+    }
+}

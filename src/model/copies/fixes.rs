@@ -1,0 +1,75 @@
+//! Keeps the fixes of other subjects from starting an instance that must not start yet.
+
+use super::{CopyRole, CopySet, CopyState, DataCopy};
+use crate::model::{Cluster, Fix, NodeName, NodeState, Remedy, fix, own};
+
+impl Cluster {
+    /// The fix, or what must come before it.
+    pub(crate) fn safe_for_copies(&self, fix: Fix) -> Fix {
+        for set in &self.databases.sets {
+            let starts = |node: &NodeName| fix.names(|remedy| self.starts_instance(remedy, set, node));
+            for copy in set.copies.iter().filter(|copy| copy.state == CopyState::OldPrimary && starts(&copy.node)) {
+                if let Some(first) = set.before_start(copy) {
+                    return first;
+                }
+            }
+            let newest = set.last_primary.as_ref().and_then(|node| set.copy(node));
+            if let Some(newest) = newest.filter(|copy| copy.role == CopyRole::Stopped && !starts(&copy.node))
+                && self.state().nodes.iter().any(|row| starts(&row.name))
+            {
+                return self.way_to_copy(set, &newest.node);
+            }
+        }
+        fix
+    }
+
+    /// What brings back a copy that the database needs.
+    pub(crate) fn way_to_copy(&self, set: &CopySet, node: &NodeName) -> Fix {
+        if let Some(first) = set.copy(node).and_then(|copy| set.before_start(copy)) {
+            return first;
+        }
+        let way = match self.state().node(node).map(|row| row.state) {
+            Some(NodeState::Standby) => Remedy::Online(node.clone()),
+            Some(state) if !state.is_up() => own!["cluster", "start", node],
+            _ => Remedy::Why(set.service.clone()),
+        };
+        fix![format!("{} needs its copy on {node} first: ", set.name), way].without_keys()
+    }
+
+    /// Whether a command of hatui can start the instance on a node.
+    fn starts_instance(&self, remedy: &Remedy, set: &CopySet, node: &NodeName) -> bool {
+        let Some(state) = self.state().node(node).map(|row| row.state) else { return false };
+        let command = remedy.command();
+        let words: Vec<&str> = command.as_slice().iter().map(String::as_str).collect();
+        let is_among = |nodes: &[&str]| nodes.is_empty() || nodes.contains(&node.as_str());
+        let is_own = |id: &str| id == set.name.as_str() || id == set.service.as_str();
+        let is_online = state == NodeState::Online;
+        match words.as_slice() {
+            ["resource", "start", id] => is_own(id) && is_online,
+            ["cluster", "start", nodes @ ..] => is_among(nodes) && !state.is_up(),
+            _ if set.is_disabled => false,
+            ["node", "online" | "ready", nodes @ ..] => is_among(nodes),
+            ["resource", "cleanup" | "refresh" | "clear" | "manage", id, nodes @ ..] => {
+                is_own(id) && is_among(nodes) && is_online
+            }
+            // A ban has both in its id.
+            ["constraint", "remove", id] => id.contains(set.service.as_str()) && id.ends_with(node.as_str()),
+            _ => false,
+        }
+    }
+}
+
+impl CopySet {
+    /// What a copy that does not run needs, or may need, before its start.
+    pub(in crate::model) fn before_start(&self, copy: &DataCopy) -> Option<Fix> {
+        let (name, node, need) = (&self.name, &copy.node, self.profile.repair?.need);
+        match copy.state {
+            CopyState::OldPrimary => Some(format!("do not start {node} yet: first {name} must be {need} there").into()),
+            CopyState::NotChecked if copy.role == CopyRole::Stopped => Some(fix![
+                format!("if {name} has crashed as the primary on {node}, it must be {need} before that node starts; "),
+                format!("as root, hatui checks this once {node} is connected")
+            ]),
+            _ => None,
+        }
+    }
+}
