@@ -16,9 +16,11 @@ use crate::runtime::headless::HeadlessSession;
 use crate::runtime::stream::print_notice;
 use crate::secrets::Outgoing;
 use crate::sequence::departure;
-use crate::sequence::gaps::{self, ClusterGap, ClusterGaps, GapKind, GapTolerance, NotWhole, SlowAnswer, WholeCluster};
 use crate::sequence::rolling::in_turn;
 use crate::session::{CheckScope, QueryKind};
+use crate::situation::gaps::{
+    self, ClusterGap, ClusterGaps, GapKind, GapTolerance, NotWhole, SlowAnswer, WholeCluster,
+};
 use crate::spelling::no_such;
 use crate::text::{Line, Tone};
 

@@ -15,8 +15,9 @@ use crate::sequence::drill::plan::FaultPlan;
 use crate::sequence::drill::records::record_file;
 use crate::sequence::drill::script::Drill;
 use crate::sequence::drill::{ClientFigure, FaultResult};
-use crate::sequence::{gaps, logins};
+use crate::sequence::logins;
 use crate::session::Session;
+use crate::situation::gaps;
 use crate::text::{Line, PageBuilder, Tone};
 use crate::wire::Stamp;
 

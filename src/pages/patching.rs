@@ -2,7 +2,6 @@
 
 use crate::model::units::{count, format_seconds, joined, span};
 use crate::model::{Cluster, NodeName};
-use crate::sequence::gaps::NotWhole;
 use crate::sequence::rolling::itinerary::AnnouncedInterruption;
 use crate::sequence::rolling::order::{Continuation, PatchOrder, RebootPolicy};
 use crate::sequence::rolling::record::{CommandState, NodeStage, RollingRecord};
@@ -10,6 +9,7 @@ use crate::sequence::rolling::run::{PatchLine, PatchPhase, Patching};
 use crate::sequence::rolling::steps::PatchStep;
 use crate::sequence::surprise::Surprise;
 use crate::session::Session;
+use crate::situation::gaps::NotWhole;
 use crate::situation::{RemarkLevel, Switch};
 use crate::text::{Line, Page, PageBuilder, Tone, columns, padded};
 use crate::wire::Stamp;

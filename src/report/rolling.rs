@@ -7,11 +7,11 @@ use super::run_record::{self, ClusterDescription, RunRecord, SummaryRow, row, se
 use crate::model::units::{joined, millis, span};
 use crate::model::{NodeName, Text};
 use crate::pages::patching::{headline, interruption, node_state, title};
-use crate::sequence::gaps::NotWhole;
 use crate::sequence::rolling::record::CommandState;
 use crate::sequence::rolling::run::{PatchPhase, Patching};
 use crate::session::Session;
 use crate::situation::Switch;
+use crate::situation::gaps::NotWhole;
 use crate::text::Tone;
 use crate::text::clock::{rfc3339, time};
 

@@ -1,11 +1,11 @@
 //! What speaks against taking one node away: the cluster needs it, or it could not return.
 
-use super::gaps::{ClusterGap, ClusterGaps, GapKind};
 use crate::forecast::whatif::{Answer, Outlook};
 use crate::model::run_mark::RUN_MARK;
 use crate::model::units::joined;
 use crate::model::{NodeName, Problem};
 use crate::situation::Situation;
+use crate::situation::gaps::{ClusterGap, ClusterGaps, GapKind};
 
 /// The gaps in the answer to "is this node safe to reboot?". What only repeats a gap of the cluster is left out.
 pub(crate) fn gaps(node: &NodeName, answer: &Answer, situation: Situation<'_>) -> Vec<ClusterGap> {

@@ -1,10 +1,9 @@
 //! Sequences of actions that run with nobody watching: drills and rolling runs. No I/O: each script returns orders.
 //!
-//! A sequence goes on only on evidence. It needs a `WholeCluster`, and only `gaps.rs` can make one.
+//! A sequence goes on only on evidence. It needs a `WholeCluster`, and only `situation/gaps.rs` can make one.
 //!
 //! | file | answers |
 //! |---|---|
-//! | `gaps` | what keeps the cluster from being whole? Scripts, gates and the failover test of provisioning all ask it |
 //! | `departure` | what speaks against taking one node away? |
 //! | `follower` | how is an action run to its end without an operator? |
 //! | `mark` | how does a run keep a second one out? |
@@ -16,7 +15,6 @@ pub(crate) mod departure;
 pub(crate) mod downtimes;
 pub mod drill;
 pub(crate) mod follower;
-pub(crate) mod gaps;
 pub(crate) mod logins;
 pub(crate) mod mark;
 pub(crate) mod released;

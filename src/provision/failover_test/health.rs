@@ -5,9 +5,9 @@ use crate::observe::read_cib;
 use crate::provision::spec::{Spec, Volume};
 use crate::provision::{Facts, Probe};
 use crate::sequence::drill::engine::DrillWait;
-use crate::sequence::gaps::{ClusterGap, ClusterGaps, GapKind, SlowAnswer, WholeCluster};
 use crate::sequence::surprise::Surprise;
 use crate::situation::Situation;
+use crate::situation::gaps::{ClusterGap, ClusterGaps, GapKind, SlowAnswer, WholeCluster};
 
 fn replica<'a>(volume: &str, situation: Situation<'a>) -> Option<&'a ReplicaSet> {
     situation.cluster.state().replicas.iter().find(|replica| replica.name.as_str() == volume)

@@ -9,8 +9,8 @@ use super::{FailoverTest, PassedTest, RunningTest, TestOutcome, health, steps};
 use crate::action::Stopwatch;
 use crate::sequence::drill::engine::{DrillCourse, DrillScript, DrillWait, EndedFault, ExpectedLoss, POWER_ON_DELAY};
 use crate::sequence::drill::records::VolumeRecords;
-use crate::sequence::gaps::WholeCluster;
 use crate::situation::Situation;
+use crate::situation::gaps::WholeCluster;
 use crate::wire::Stamp;
 
 impl FailoverTest {

@@ -11,11 +11,11 @@ use super::{DrillFault, FaultResult, repairs, serving_node};
 use crate::action::Stopwatch;
 use crate::model::{Item, NodeName, NodeState};
 use crate::sequence::downtimes::{self, FAILBACK_TIME};
-use crate::sequence::gaps::{ClusterGap, ClusterGaps, GapKind, NotWhole, WholeCluster};
 use crate::sequence::logins;
 use crate::sequence::mark::{self, MarkProgress};
 use crate::sequence::surprise::Surprise;
 use crate::situation::Situation;
+use crate::situation::gaps::{ClusterGap, ClusterGaps, GapKind, NotWhole, WholeCluster};
 use crate::wire::Stamp;
 
 /// How long a cluster may need to become whole before the preview refuses it.

@@ -5,9 +5,9 @@ use core::time::Duration;
 
 use crate::action::Stopwatch;
 use crate::model::NodeName;
-use crate::sequence::gaps::{NotWhole, WholeCluster};
 use crate::sequence::surprise::Surprise;
 use crate::situation::Situation;
+use crate::situation::gaps::{NotWhole, WholeCluster};
 use crate::wire::Stamp;
 
 /// The longest wait for a whole cluster. An emulated machine needs minutes to start.

@@ -15,11 +15,11 @@ use crate::action::Stopwatch;
 use crate::model::run_mark::RunMark;
 use crate::model::{CibVersion, NodeName, NodeState, ResourceId, fix, own};
 use crate::sequence::follower::{MOST_FAILED_PREVIEWS, OrderEnd};
-use crate::sequence::gaps::{ClusterGap, ClusterGaps, GapKind, GapTolerance, NotWhole};
 use crate::sequence::mark::{MarkKeeper, MarkOrder, MarkProgress};
 use crate::sequence::rolling::in_turn;
 use crate::sequence::surprise::Surprise;
 use crate::situation::Situation;
+use crate::situation::gaps::{ClusterGap, ClusterGaps, GapKind, GapTolerance, NotWhole};
 use crate::wire::Stamp;
 
 /// For this time, the survey of the preview also serves the first fault.

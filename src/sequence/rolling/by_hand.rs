@@ -8,7 +8,7 @@ use super::standby;
 use crate::action::intent::Intent;
 use crate::forecast::whatif::{Answer, Outlook};
 use crate::model::{Item, NodeName, NodeState};
-use crate::sequence::gaps::{ClusterGaps, SlowAnswer};
+use crate::situation::gaps::{ClusterGaps, SlowAnswer};
 use crate::situation::{Situation, Switch};
 
 /// A node of the sequence.

@@ -4,8 +4,8 @@ use core::time::Duration;
 
 use crate::model::{NodeName, Remedy, own, states};
 use crate::observe::read_milliseconds;
-use crate::sequence::gaps::GapTolerance;
 use crate::sequence::user_command::{self, UserCommand};
+use crate::situation::gaps::GapTolerance;
 use crate::syntax::split_command;
 
 states! {

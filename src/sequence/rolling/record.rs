@@ -5,8 +5,8 @@
 use super::itinerary::AnnouncedInterruption;
 use super::order::{PatchOrder, RebootPolicy};
 use crate::model::{NodeName, Text, states};
-use crate::sequence::gaps::GapTolerance;
 use crate::sequence::user_command::UserCommand;
+use crate::situation::gaps::GapTolerance;
 use crate::wire::Argv;
 
 const PROGRAM: &str = concat!(include_str!("../../observe/watch/kernel.sh"), include_str!("node.sh"));

@@ -16,11 +16,11 @@ use crate::model::run_mark::{RunKind, RunMark};
 use crate::model::{NodeName, PreviewOutput, Text};
 use crate::sequence::downtimes::{self, RunDowntime};
 use crate::sequence::follower::{ActionFollower, MOST_FAILED_PREVIEWS, OrderEnd};
-use crate::sequence::gaps::ClusterGap;
 use crate::sequence::logins;
 use crate::sequence::mark::{MarkKeeper, MarkOrder, MarkProgress};
 use crate::sequence::surprise::Surprise;
 use crate::situation::Situation;
+use crate::situation::gaps::ClusterGap;
 use crate::situation::remark::Remark;
 use crate::wire::{Argv, NodeKey, Stamp};
 

@@ -59,12 +59,12 @@ pub(crate) struct ClusterGap {
 }
 
 impl ClusterGap {
-    pub(super) fn new(kind: GapKind, subject: &[&str], cause: impl Into<String>) -> Self {
+    pub(crate) fn new(kind: GapKind, subject: &[&str], cause: impl Into<String>) -> Self {
         let subject = subject.iter().map(|part| Text::new(part)).collect();
         Self { kind, subject, occasion: None, nodes: Vec::new(), resource: None, is_minor: false, cause: cause.into() }
     }
 
-    pub(super) fn on(mut self, node: &NodeName) -> Self {
+    pub(crate) fn on(mut self, node: &NodeName) -> Self {
         self.nodes.push(node.clone());
         self
     }
