@@ -177,6 +177,12 @@ impl Intent {
         }
     }
 
+    /// The node that is no member afterwards.
+    pub(crate) fn leaving(&self) -> &[NodeName] {
+        let node = if let Self::Stack(StackTask::Stop(node)) = self { Some(node) } else { self.victim() };
+        node.map_or(&[], core::slice::from_ref)
+    }
+
     /// The node to be fenced, or whose data are to be discarded. Scripts must name it a second time.
     pub fn victim(&self) -> Option<&NodeName> {
         match self {

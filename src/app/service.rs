@@ -4,9 +4,7 @@ use super::command::Command;
 use super::{App, Pane, Subject};
 use crate::action::{Downtime, OutagePhase};
 use crate::model::chain::VolumeChain;
-use crate::model::copies::CopyLoss;
-use crate::model::headline::{Caveat, caveats};
-use crate::model::units::joined;
+use crate::model::claim::{ClaimEvidence, ClaimStanding, ClaimWord};
 use crate::model::{Failovers, Item, Role, Takeover, Verdict};
 use crate::session::DurationRecord;
 use crate::session::client::is_service;
@@ -58,12 +56,14 @@ impl App {
             return Vec::new();
         };
         // These headlines say themselves that the check is pending, or that the copy of their service is not checked.
-        let names_copy = matches!(failovers.of_service(service), Some(Takeover::On(_, Some(CopyLoss::NotChecked))));
-        let is_said = |caveat: &Caveat| match caveat {
-            Caveat::CopiesNotChecked(_) => names_copy,
-            other => *other == Caveat::CheckPending,
+        let next = if let Some(Takeover::On(next)) = failovers.of_service(service) { Some(next) } else { None };
+        let is_said = |limit: &ClaimEvidence| {
+            let is_named = next.is_some_and(|next| {
+                next.claim.limits().any(|own| own.condition == limit.condition && own.standing == limit.standing)
+            });
+            is_named || (*failovers == Failovers::Pending && limit.standing == ClaimStanding::NotChecked)
         };
-        let has_caveat = !caveats(cluster).iter().all(is_said);
+        let has_caveat = !cluster.health().limits().all(is_said);
         if has_caveat || cluster.state().longest_unequal().is_some() || cluster.verdict() != Verdict::Healthy {
             return Vec::new();
         }
@@ -81,13 +81,10 @@ impl App {
             };
         }
         match (service.only_node(), failovers.of_service(service)) {
-            (Some(node), Some(takeover @ Takeover::On(spares, _))) => {
-                let (spares, loss) = (joined(spares, ", "), takeover.loss_clause());
-                vec![
-                    format!("{id} runs on {node}; {spares} can take over{loss}"),
-                    format!("{id} on {node}, spare: {spares}{loss}"),
-                ]
-            }
+            (Some(node), Some(Takeover::On(next))) => vec![
+                format!("{id} runs on {node}; {}", next.say(ClaimWord::CanTakeOver(&next.names()))),
+                format!("{id} on {node}, {}", next.say(ClaimWord::Spares(&next.names()))),
+            ],
             (Some(node), None) if *failovers == Failovers::Pending => {
                 vec![
                     format!("{id} runs on {node}; checking which node can take over"),

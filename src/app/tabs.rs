@@ -3,6 +3,7 @@
 use super::App;
 use super::command::Command;
 use super::screen::Overlay;
+use crate::model::claim::REBOOT_TITLE;
 
 /// A tab or a view, with the command that opens it.
 #[derive(Debug, Clone, Copy)]
@@ -29,7 +30,7 @@ pub(crate) const TABS: [Tab; 6] = [
         label: label(Command::Matrix, "What if"),
         views: &[
             label(Command::Matrix, "failures"),
-            label(Command::Reboots, "safe to reboot"),
+            label(Command::Reboots, REBOOT_TITLE),
             label(Command::Fencing, "fencing"),
         ],
     },

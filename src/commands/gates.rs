@@ -7,9 +7,10 @@ use super::Context;
 use super::send;
 use crate::cli::GateArgs;
 use crate::error::UserError;
-use crate::forecast::whatif::Question;
+use crate::forecast::whatif::{Matrix, Question};
+use crate::model::NodeName;
+use crate::model::claim::ClaimWord;
 use crate::model::units::joined;
-use crate::model::{NodeName, NodeState};
 use crate::report::rolling::gate_json;
 use crate::runtime::clock::instant;
 use crate::runtime::headless::HeadlessSession;
@@ -18,9 +19,7 @@ use crate::secrets::Outgoing;
 use crate::sequence::departure;
 use crate::sequence::rolling::in_turn;
 use crate::session::{CheckScope, QueryKind};
-use crate::situation::gaps::{
-    self, ClusterGap, ClusterGaps, GapKind, GapTolerance, NotWhole, SlowAnswer, WholeCluster,
-};
+use crate::situation::gaps::{self, GapKind, GapTolerance, NotWhole, SlowAnswer, WholeCluster};
 use crate::spelling::no_such;
 use crate::text::{Line, Tone};
 
@@ -51,23 +50,22 @@ pub(super) async fn wait(context: &Context, node: Option<&str>, args: &GateArgs)
     let context = &Context { prompt_limit: Some(timeout.max(SHORTEST_PROMPT)), ..context.clone() };
     let mut session = context.session(&args.query, false).await?;
     let answer = gate.await_open(&mut session, timeout.saturating_sub(instant() - began), context.ellipsis()).await;
-    let is_known = session.app.situation().is_fresh();
     let text = answer.map(|answer| {
-        let code = if answer.is_ok() { 0 } else { 3 - u8::from(is_known) };
-        let json = args.query.json.then(|| gate_json(&session.app, node, answer.as_ref().err(), code));
-        (code, json.map_or_else(|| context.render(verdict(node, &answer, &args.allow)), Outgoing::from))
+        let claim = answer.as_ref().map_or_else(NotWhole::claim, |whole| whole.claim().clone());
+        let json = args.query.json.then(|| gate_json(&session.app, node, answer.as_ref().err(), &claim));
+        (claim.exit_code(), json.map_or_else(|| context.render(verdict(node, &answer)), Outgoing::from))
     });
     session.stop().await;
     let (code, text) = text?;
     send(&text).map(|_| ExitCode::from(code))
 }
 
-fn verdict(node: Option<&str>, answer: &GateAnswer, allowed: &[String]) -> Vec<Line> {
-    let Err(missing) = answer else {
-        let open = node.map_or_else(|| "the cluster is whole".to_owned(), |node| format!("{node} may go"));
-        let apart =
-            if allowed.is_empty() { String::new() } else { format!(" (not checked: {})", joined(allowed, ", ")) };
-        return vec![Line::of(Tone::Good, open + &apart)];
+fn verdict(node: Option<&str>, answer: &GateAnswer) -> Vec<Line> {
+    let missing = match answer {
+        Ok(whole) => {
+            return vec![Line::of(Tone::Good, whole.claim().say(node.map_or(ClaimWord::Whole, ClaimWord::MayGo)))];
+        }
+        Err(missing) => missing,
     };
     let closed = node.map_or_else(|| "the cluster is not whole".to_owned(), |node| format!("{node} may not go"));
     let names = gaps::lines(missing.gaps()).into_iter().flat_map(|line| line.names);
@@ -113,36 +111,20 @@ impl GateQuestion {
         }
     }
 
-    /// A node that is to leave may be in standby already, and then no service fails over to it.
-    fn judge(&self, gaps: ClusterGaps, session: &HeadlessSession) -> GateAnswer {
-        let resting = self.node.as_ref().filter(|node| session.app.situation().state(node) == Some(NodeState::Standby));
-        let is_due_to_standby = |gap: &ClusterGap| {
-            resting.is_some_and(|node| {
-                gap.kind == GapKind::Failover || (gap.kind == GapKind::Node && gap.nodes.contains(node))
-            })
-        };
-        gaps.judge(|gap| gap.is_minor || self.allowed.covers(gap) || is_due_to_standby(gap))
-    }
-
     async fn ask(&self, session: &mut HeadlessSession) -> Result<GateAnswer, UserError> {
         let members = in_turn(session.app.situation(), &[]);
         if let Some(node) = self.node.as_ref().filter(|node| !members.is_empty() && !members.contains(node)) {
             let what = no_such("cluster node", node, members.iter().map(NodeName::as_str));
             return Err(UserError::usage(what, "`hatui status` lists the nodes"));
         }
-        let answer = self.judge(ClusterGaps::of(session.app.situation()), session);
+        let answer = departure::gate(self.node.as_ref(), None, &self.allowed, session.app.situation());
         let Some(node) = self.node.as_ref().filter(|_| answer.is_ok()) else { return Ok(answer) };
 
         let effects = session.app.simulate(QueryKind::Check, vec![Question::Reboot(node.clone())]);
         session.perform(effects);
         session.wait_while(SLOW_LIMIT, |app| !app.queries().is_over(QueryKind::Check)).await;
-        let (situation, query) = (session.app.situation(), session.app.queries().of(QueryKind::Check));
-        let mut gaps = ClusterGaps::of(situation);
-        gaps.gaps.extend(departure::of_run(situation));
-        match query.and_then(|query| query.matrix.rows().first()?.answer.as_ref()) {
-            Some(answer) => gaps.gaps.extend(departure::gaps(node, answer, situation)),
-            None => gaps.slow = Some(SlowAnswer::Failover),
-        }
-        Ok(self.judge(gaps, session))
+        let unasked = Matrix::new(Vec::new());
+        let checks = session.app.queries().of(QueryKind::Check).map_or(&unasked, |query| &query.matrix);
+        Ok(departure::gate(Some(node), Some(checks), &self.allowed, session.app.situation()))
     }
 }

@@ -94,7 +94,8 @@ pub(super) async fn query<A: Recipient>(
     ellipsis: &str,
 ) -> Outlook {
     session.app.ask_databases();
-    session.check(CheckScope::Fencing).await;
+    // The answer about a reboot names each gap, also one in the next failover.
+    session.check(if kind == QueryKind::Reboots { CheckScope::Failover } else { CheckScope::Fencing }).await;
     let effects = session.app.simulate(kind, questions);
     session.perform(effects);
     let mut progress = ProgressLine { is_enabled: Stream::Error.is_terminal(), last_message: String::new() };

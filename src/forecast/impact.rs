@@ -3,6 +3,7 @@
 use super::preview::change;
 use super::preview::losses::{fencing, is_healthy, lost_writes};
 use crate::forecast::settle::{Forecast, ForecastInputs};
+use crate::model::claim::{Claim, ClaimCondition};
 use crate::model::outage::stored::STOP_OPTION;
 use crate::model::units::joined;
 use crate::model::{ChangeKind, ResourceId, Role, Text};
@@ -21,6 +22,8 @@ pub struct Impact {
     pub(crate) unchecked: Vec<String>,
     /// Why more can happen than this.
     pub(crate) unknown: Option<Text>,
+    /// Whether no client notices it.
+    pub(crate) undisturbed: Option<Claim>,
 }
 
 impl Impact {
@@ -37,7 +40,13 @@ impl Impact {
             .iter()
             .map(|text| Remark::new(RemarkLevel::Refuse, text.as_str()).help("end that work, and unmount it first"));
         let services = forecast.interrupted.iter().map(|id| interruption(id, forecast, situation));
+        let planned = match (forecast.interrupted.first(), &forecast.unsettled) {
+            (Some(id), _) => ClaimCondition::Services.refuted(interruption(id, forecast, situation)),
+            (None, Some(why)) => ClaimCondition::Services.not_checked(why.to_string()),
+            (None, None) => ClaimCondition::Services.shown("the forecast stops none"),
+        };
         Self {
+            undisturbed: Some(situation.cluster.undisturbed(planned, &|set| forecast.moves_of(set, None))),
             interruptions: services.chain(forecast.killed_programs.iter().cloned()).collect(),
             dangers: fencings.chain(losses).chain(unmounts).collect(),
             unchecked: forecast.unchecked.iter().cloned().collect(),

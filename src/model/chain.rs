@@ -10,7 +10,7 @@ mod known_data;
 
 use super::{DrbdName, Fix, NodeName, ResourceId, Text};
 
-use agents::Claim;
+use agents::HeldThing;
 pub(crate) use data::{DataClue, DataLayout, VolumeUser};
 pub(crate) use facts::{DeviceName, HostFacts, PresentMount};
 pub(crate) use hazard::{Hazard, MissingTie};
@@ -42,7 +42,7 @@ pub(crate) struct ProgramLog {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Holding {
     pub(crate) primitive: ResourceId,
-    pub(crate) claim: Claim,
+    pub(crate) claim: HeldThing,
     pub(crate) kills: KilledPrograms,
 }
 

@@ -13,7 +13,7 @@ use super::drbd::replication_history::ReplicationHistory;
 use super::drbd::traffic::Meters;
 use super::event_log::history;
 use super::event_log::memberships::Memberships;
-use super::findings::{self, Finding, FindingKey, FindingOutline, FindingPattern, Verdict};
+use super::findings::{self, Finding, FindingKey, FindingOutline, FindingPattern};
 use super::outage::planned_stop::{Audience, PlannedStop};
 use super::outage::stored::{Forecasts, StoredReport};
 use super::pacemaker::agents::Agents;
@@ -311,16 +311,6 @@ impl Cluster {
     /// Whether the cluster is split. While a membership changes, the cluster state also has several partitions for a moment.
     pub fn is_split(&self) -> bool {
         self.has_problem(Rule::SplitCluster)
-    }
-
-    /// The verdict.
-    pub fn verdict(&self) -> Verdict {
-        let worst = self.counted_findings().map(|finding| finding.severity).max();
-        let is_found = |rule| self.problems.iter().any(|problem| problem.rule == rule);
-        match Verdict::with_worst(&self.state, is_found, worst, self.out_of_sync()) {
-            Verdict::Healthy if self.incomplete_data().is_some() => Verdict::Unknown,
-            verdict => verdict,
-        }
     }
 
     /// Facts that differ between the nodes for longer than an update takes, or that mean a cluster split.

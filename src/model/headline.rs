@@ -1,13 +1,9 @@
 //! The line beside the verdict: the worst finding in short, or the size of a healthy cluster.
 
-use core::fmt;
-
 use super::units::{count, list};
 use super::{
-    Cluster, Failovers, Feed, FindingGroup, Item, NodeName, Primitive, Problem, ResourceId, Rule, Severity, Text,
-    Verdict,
+    Cluster, Feed, FindingGroup, Item, NodeName, Primitive, Problem, ResourceId, Rule, Severity, Text, Verdict,
 };
-use crate::model::values::phrases::NOT_CHECKED;
 use crate::wire::Stamp;
 
 /// The verdict in one word for people. If only some data is missing, the cluster is not degraded, but partly monitored.
@@ -32,61 +28,7 @@ fn actionable_findings(cluster: &Cluster) -> Vec<&Problem> {
 
 /// The line beside the verdict at `now`. `(+2 more)`: two more warnings or critical findings have other causes.
 pub fn headline(cluster: &Cluster, now: Stamp) -> Text {
-    let line = summary(cluster, now).to_string();
-    Text::from(caveats(cluster).iter().fold(line, |line, caveat| format!("{line}; {caveat}")))
-}
-
-/// What limits the verdict, and so belongs to any headline.
-#[derive(Debug, PartialEq, Eq)]
-pub(crate) enum Caveat {
-    IgnoredFindings(usize),
-    UnlistedResources,
-    /// With its description.
-    UnusableTool(String),
-    Recorded,
-    CheckPending,
-    NotChecked,
-    /// With the databases.
-    CopiesNotChecked(String),
-}
-
-impl fmt::Display for Caveat {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::IgnoredFindings(number) => write!(f, "{} ignored", count(*number, "finding")),
-            Self::UnlistedResources => f.write_str("resource list incomplete"),
-            Self::UnusableTool(description) => f.write_str(description),
-            Self::Recorded => f.write_str("DRBD and Corosync not recorded"),
-            Self::CheckPending => write!(f, "{NOT_CHECKED} yet"),
-            Self::NotChecked => f.write_str(NOT_CHECKED),
-            Self::CopiesNotChecked(names) => write!(f, "copies of {names} not checked"),
-        }
-    }
-}
-
-pub(crate) fn caveats(cluster: &Cluster) -> Vec<Caveat> {
-    let readiness = cluster.readiness();
-    let of_check = match (cluster.verdict(), &readiness.unusable_tool) {
-        _ if cluster.state().status.is_none() => None,
-        (_, Some(tool)) => Some(Caveat::UnusableTool(tool.description())),
-        _ if cluster.is_recorded() => Some(Caveat::Recorded),
-        (Verdict::Healthy, _) if readiness.failovers == Failovers::Pending => Some(Caveat::CheckPending),
-        (Verdict::Healthy | Verdict::Degraded, _) if readiness.failovers.missing().is_some() => {
-            Some(Caveat::NotChecked)
-        }
-        _ => None,
-    };
-    let ignored = cluster.ignored_findings().count();
-    let is_cut_short = cluster.unlisted_resources() > 0 && cluster.verdict() != Verdict::Unknown;
-    let of_findings = (ignored > 0).then_some(Caveat::IgnoredFindings(ignored));
-    let unchecked = cluster.databases.sets.iter().filter(|set| set.unchecked().is_some() && !set.is_pending);
-    let names: Vec<&ResourceId> = unchecked.map(|set| &set.name).collect();
-    let of_copies =
-        (cluster.verdict() == Verdict::Healthy && !names.is_empty()).then(|| Caveat::CopiesNotChecked(list(&names)));
-    [of_findings, is_cut_short.then_some(Caveat::UnlistedResources), of_copies, of_check]
-        .into_iter()
-        .flatten()
-        .collect()
+    Text::from(format!("{}{}", summary(cluster, now), cluster.health().clauses()))
 }
 
 fn summary(cluster: &Cluster, now: Stamp) -> Text {

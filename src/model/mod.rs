@@ -11,6 +11,7 @@
 //! | does a service serve? | `pacemaker/serving.rs` |
 //! | which nodes are lost, also before Pacemaker records it? | `outage/absence.rs` |
 //! | which agent manages which DRBD resource? | `drbd/agents.rs` |
+//! | may a reassuring word be said? | `claim` |
 //! | what is wrong, and how is it fixed? | `findings`, `fixes` |
 //! | how are the machines, and what do their logs complain of? | `reports/machine.rs`, `reports/errors.rs` |
 //! | what keeps a resource off a node, as far as no scheduler is needed? | `obstacles.rs` |
@@ -35,6 +36,7 @@ mod attention;
 pub(crate) mod chain;
 #[doc(hidden)]
 pub mod cib;
+pub(crate) mod claim;
 mod cluster;
 mod cluster_state;
 pub(crate) mod copies;
@@ -111,8 +113,8 @@ pub(crate) use pacemaker::status::exit_code_label;
 pub(crate) use pacemaker::tickets::{TicketState, TicketStates};
 pub(crate) use pacemaker::transition::{PlannedAction, TransitionGraph};
 pub(crate) use readiness::{
-    Configuration, ConfiguredTimes, FailoverObstacle, Failovers, FencePair, ObstacleKind, Takeover, Takeovers,
-    UnusableTool,
+    Configuration, ConfiguredTimes, FailoverObstacle, Failovers, FencePair, NextPlace, ObstacleKind, Takeover,
+    Takeovers, UnusableTool,
 };
 pub use released::*;
 pub(crate) use values::state_macros::states;

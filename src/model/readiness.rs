@@ -8,6 +8,7 @@ use super::copies::CopyLoss;
 use super::equipment::Inspection;
 use super::values::phrases::NOT_CHECKED;
 use super::{FenceSetup, Fix, Item, NodeName, PlacementRules, ResourceId, Text, states};
+use crate::model::claim::{Claim, ClaimCondition, ClaimKind, ClaimStanding, ClaimWord};
 
 /// The results of the queries about the next failover.
 #[derive(Debug, Clone, Default)]
@@ -98,13 +99,33 @@ pub(crate) enum Failovers {
 /// The answer for one service and one lost node.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Takeover {
-    /// It is recovered on these nodes, with this loss if a database keeps its data.
-    On(BTreeSet<NodeName>, Option<CopyLoss>),
+    /// The scheduler has another place for it, and nothing is known against that.
+    On(NextPlace),
     /// It stays down, because the configuration allows it no other node.
     Confined,
     Impossible(FailoverObstacle),
     /// Unknown, with what is missing.
     NotChecked(Text),
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct NextPlace {
+    pub(crate) nodes: BTreeSet<NodeName>,
+    /// `None`: no database keeps its data.
+    pub(crate) loss: Option<CopyLoss>,
+    pub(crate) claim: Claim,
+}
+
+impl NextPlace {
+    pub(crate) fn names(&self) -> String {
+        super::units::joined(&self.nodes, ", ")
+    }
+
+    /// The claim. For a database, it is also worth saying if no commit is lost.
+    pub(crate) fn say(&self, word: ClaimWord<'_>) -> String {
+        let kept = self.loss.filter(|loss| *loss == CopyLoss::Nothing).map(|loss| format!("; {loss}"));
+        self.claim.say_with(word, &kept.unwrap_or_default())
+    }
 }
 
 /// Why a service would stay down, or lose data.
@@ -143,6 +164,18 @@ states! {
     }
 }
 
+impl ObstacleKind {
+    pub(crate) fn condition(self) -> ClaimCondition {
+        match self {
+            Self::Fencing => ClaimCondition::Fencing,
+            Self::Quorum => ClaimCondition::Quorum,
+            Self::Copies | Self::OldCopy | Self::LocalData | Self::Handler => ClaimCondition::Copies,
+            Self::Nodes | Self::Placement => ClaimCondition::Services,
+            Self::Equipment => ClaimCondition::Equipment,
+        }
+    }
+}
+
 impl FailoverObstacle {
     /// Its description beside the present state, in which the cluster still has its quorum.
     pub(crate) fn after_loss_of(&self, node: &NodeName) -> String {
@@ -164,16 +197,23 @@ impl Takeover {
     /// The value in JSON.
     pub(crate) fn word(&self) -> &'static str {
         match self {
-            Self::On(..) => "yes",
+            Self::On(next) if next.claim.holds() => "yes",
             Self::Confined => "confined",
             Self::Impossible(_) => "no",
-            Self::NotChecked(_) => "not-checked",
+            Self::On(_) | Self::NotChecked(_) => "not-checked",
         }
     }
 
-    /// What follows "can take over": `; loses the last commits`.
-    pub(crate) fn loss_clause(&self) -> String {
-        if let Self::On(_, Some(loss)) = self { format!("; {loss}") } else { String::new() }
+    pub(crate) fn claim(&self) -> Claim {
+        let evidence = match self {
+            Self::On(next) => return next.claim.clone(),
+            Self::Confined => ClaimCondition::Services.refuted("allowed on no other node"),
+            Self::NotChecked(why) => {
+                ClaimCondition::Services.is(ClaimStanding::Unknown, "not checked").because(why.as_str())
+            }
+            Self::Impossible(obstacle) => obstacle.kind.condition().refuted(obstacle.description.to_string()),
+        };
+        Claim::of(ClaimKind::Takeover, vec![evidence])
     }
 
     pub(crate) fn obstacle(&self) -> Option<&FailoverObstacle> {
@@ -200,12 +240,15 @@ impl Failovers {
     }
 
     /// Why some answers are missing for longer than a moment.
-    pub(crate) fn missing(&self) -> Option<&Text> {
+    pub(crate) fn missing(&self) -> Option<&str> {
         if let Self::Unchecked(why) = self {
             return Some(why);
         }
-        self.answers()
-            .find_map(|(.., takeover)| if let Takeover::NotChecked(why) = takeover { Some(why) } else { None })
+        self.answers().find_map(|(.., takeover)| match takeover {
+            Takeover::NotChecked(why) => Some(why.as_str()),
+            Takeover::On(next) => Some(&*next.claim.objection()?.text),
+            Takeover::Confined | Takeover::Impossible(_) => None,
+        })
     }
 }
 

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use super::action::exact_span;
 use crate::action::PhaseLength;
+use crate::model::claim::ClaimWord;
 use crate::model::copies::{CopyLoss, CopyRole, DataCopy};
 use crate::model::units::{capitalized, count, format_seconds, joined, span};
 use crate::sequence::drill::client::{ClientTarget, ServiceClient};
@@ -289,7 +290,10 @@ pub(crate) fn stage_status(drill: &Drill, has_details: bool) -> Option<Line> {
         (Some(DrillOutcome::Failed(why) | DrillOutcome::Unknown(why)), _) => {
             Line::of(Tone::Bad, format!("surprise: {why}"))
         }
-        (Some(_), _) => Line::of(Tone::Good, "no surprise; the cluster is whole again"),
+        (Some(_), _) => match &drill.whole {
+            Some(whole) => Line::of(Tone::Good, format!("no surprise; {}", whole.claim().say(ClaimWord::WholeAgain))),
+            None => Line::of(Tone::Dim, "cancelled"),
+        },
         (None, _) if drill.course.missing.is_empty() => return None,
         (None, _) if has_details => Line::of(Tone::Dim, format!("waiting: {}", drill.course.missing)),
         (None, _) => Line::of(Tone::Dim, "waiting until the cluster is whole again"),

@@ -8,6 +8,9 @@ use std::collections::BTreeSet;
 use super::action::moves;
 use crate::action::Downtime;
 use crate::forecast::whatif::{Answer, AnswerReason, Outlook, Question, ResourceOutcome, interrupted};
+use crate::forecast::whatif::{AnswerClaims, Matrix, ServiceOutcome};
+use crate::model::claim::REBOOT_TITLE;
+use crate::model::claim::{Claim, ClaimKind, ClaimWord};
 use crate::model::units::count;
 use crate::model::{NodeName, units};
 use crate::session::{Query, QueryKind, Session};
@@ -55,14 +58,14 @@ pub(crate) fn page(app: &Session, context: &PageContext<'_>, place: MatrixPlace,
         page.put(Line::of(Tone::Dim, "no cluster status yet"));
         return Page { title, lines: page.into_lines(), fixed: 0, keys: &[] };
     }
-    let grid = grid::Grid::fitting(rows, Shortener::of(context.cluster), width);
+    let grid = grid::Grid::fitting(&query.matrix, Shortener::of(context.cluster), width);
     page.verbatim(grid.head());
     let head = page.into_lines();
     let fixed = head.len();
     let mut page = PageBuilder::new(width);
     for (at, row) in rows.iter().enumerate() {
         let running = query.matrix.asking() == Some(&row.question);
-        page.verbatim(grid.line(row, Some(at) == chosen, running));
+        page.verbatim(grid.line(row, Some(at) == chosen, running, app.situation()));
     }
     let spare = height.saturating_sub(fixed + rows.len());
     if let Some(answer) = chosen
@@ -71,7 +74,7 @@ pub(crate) fn page(app: &Session, context: &PageContext<'_>, place: MatrixPlace,
         .filter(|_| is_tab && spare >= MIN_SPARE_ROWS)
     {
         page.blank();
-        put_answer(answer, &mut page);
+        put_answer(app, answer, &mut page);
     }
     let mut body = page.into_lines();
     if body.len() > rows.len() + spare {
@@ -96,30 +99,7 @@ fn state(app: &Session, context: &PageContext<'_>, query: &Query, page: &mut Pag
         let text = format!("▲ stopped: {done} of {total} cases simulated");
         page.put(Line::of(Tone::Warn, text));
     } else if matrix.is_over() {
-        // The list of safe reboots has nodes only.
-        let reboots = matrix.rows().iter().all(|row| matches!(row.question, Question::Reboot(_)));
-        let outlooks = || matrix.rows().iter().filter_map(|row| row.answer.as_ref()).map(|answer| answer.outlook);
-        let number = |outlook: Outlook| outlooks().filter(|other| *other == outlook).count();
-        let mut line = Line::of(Tone::Title, format!("{}:", count(total, if reboots { "node" } else { "case" })));
-        let mut comma = " ";
-        for outlook in [Outlook::Down, Outlook::Unknown, Outlook::Degraded, Outlook::Fine] {
-            let (tone, _) = sign(outlook);
-            if number(outlook) > 0 {
-                let word = match outlook {
-                    _ if reboots => outlook.safe(),
-                    Outlook::Fine => "recover",
-                    _ => outlook.word(),
-                };
-                line = line.then(comma).and(tone, format!("{} {word}", number(outlook)));
-                comma = ", ";
-            }
-        }
-        if reboots && total > 1 && number(Outlook::Fine) == total {
-            let nodes = if total == 2 { "Both nodes".to_owned() } else { format!("All {total} nodes") };
-            line = Line::of(Tone::Good, format!("{nodes} can be rebooted, one at a time"));
-        } else if reboots && number(Outlook::Fine) > 1 {
-            line = line.then(", one at a time");
-        }
+        let line = totals(app, matrix);
         let cib = matrix.revision().map_or_else(String::new, |version| format!(", CIB {version}"));
         let when = format!(" · source: {node} at {}{cib}", context.time(query.since));
         page.put(line.and(Tone::Dim, when));
@@ -143,6 +123,55 @@ fn state(app: &Session, context: &PageContext<'_>, query: &Query, page: &mut Pag
     }
 }
 
+/// The answers that have the same result, with one claim for all.
+struct SameAnswers<'a> {
+    outlook: Outlook,
+    claim: Claim,
+    questions: Vec<&'a Question>,
+}
+
+/// The answers by their results, the worst first.
+fn by_result<'a>(app: &Session, matrix: &'a Matrix, kind: ClaimKind) -> Vec<SameAnswers<'a>> {
+    let answers = matrix.answers();
+    let mut all: Vec<_> =
+        answers.map(|answer| (answer, matrix.claims(&answer.question).whole(app.situation()))).collect();
+    all.sort_by_key(|(answer, claim)| (core::cmp::Reverse(answer.outlook), claim.holds()));
+    let groups = all.chunk_by(|one, other| (one.0.outlook, one.1.holds()) == (other.0.outlook, other.1.holds()));
+    let joined = groups.map(|same| SameAnswers {
+        outlook: same[0].0.outlook,
+        claim: Claim::of_all(kind, same.iter().map(|(_, claim)| claim.clone())),
+        questions: same.iter().map(|(answer, _)| &answer.question).collect(),
+    });
+    joined.collect()
+}
+
+/// The result in a word or two. `against`: the word if something speaks against it.
+fn result_label(outlook: Outlook, claim: &Claim, word: ClaimWord<'_>, against: &str) -> String {
+    claim.label(word).unwrap_or_else(|| if outlook == Outlook::Fine { "unchecked" } else { against }.to_owned())
+}
+
+fn totals(app: &Session, matrix: &Matrix) -> Line {
+    let total = matrix.rows().len();
+    let are_reboots = matrix.rows().iter().any(|row| matches!(row.question, Question::Reboot(_)));
+    let mut line = Line::of(Tone::Title, format!("{}:", count(total, if are_reboots { "node" } else { "case" })));
+    let kind = if are_reboots { ClaimKind::Reboot } else { ClaimKind::Recovery };
+    for (index, SameAnswers { outlook, claim, questions }) in by_result(app, matrix, kind).into_iter().enumerate() {
+        let are_several = are_reboots && claim.holds() && questions.len() > 1;
+        if are_several && questions.len() == total {
+            let nodes = if total == 2 { "Both nodes".to_owned() } else { format!("All {total} nodes") };
+            return Line::of(Tone::Good, claim.say(ClaimWord::CanBeRebooted(&nodes)));
+        }
+        let (word, against) =
+            if are_reboots { (ClaimWord::Yes, outlook.safe()) } else { (ClaimWord::Recover, outlook.word()) };
+        let text = format!("{} {}", questions.len(), result_label(outlook, &claim, word, against));
+        line = line.then(if index == 0 { " " } else { ", " }).and(Tone::of_claim(&claim), text);
+        if are_several {
+            line = line.then(", one at a time");
+        }
+    }
+    line
+}
+
 /// One case of the matrix in detail.
 pub(crate) fn answer(app: &Session, row: usize, width: usize, layout: CommandLayout) -> Page {
     let row = app.queries().of(QueryKind::Matrix).and_then(|query| query.matrix.rows().get(row));
@@ -150,36 +179,55 @@ pub(crate) fn answer(app: &Session, row: usize, width: usize, layout: CommandLay
     let title = format!("what if {}", row.question.title());
     let Some(answer) = &row.answer else { return Page::placeholder(&title, "no result yet", width) };
     let mut page = PageBuilder::with_layout(width, layout);
-    put_answer(answer, &mut page);
+    put_answer(app, answer, &mut page);
     Page { title, lines: page.into_lines(), fixed: 0, keys: &[] }
 }
 
-fn put_answer(answer: &Answer, page: &mut PageBuilder) {
-    let (tone, sign) = sign(answer.outlook);
-    page.put(Line::of(tone, format!("{sign} {}: ", answer.question.title())).then(answer.headline()));
+fn node_names(nodes: &BTreeSet<NodeName>) -> String {
+    if nodes.is_empty() { "nowhere".to_owned() } else { units::joined(nodes, ", ") }
+}
+
+fn service_cell(service: &ServiceOutcome, answer: &Answer, claims: &AnswerClaims) -> (Tone, String) {
+    let stay = claims.stay_of(&service.id);
+    match &service.fate {
+        ResourceOutcome::Unchanged if stay.holds() || service.now.is_empty() => (Tone::Dim, "unchanged".to_owned()),
+        ResourceOutcome::Fewer(on, _) if stay.holds() => (
+            Tone::Plain,
+            stay.say_with(ClaimWord::KeepsRunning, &format!(" on {}, redundancy reduced", node_names(on))),
+        ),
+        ResourceOutcome::Unchanged | ResourceOutcome::Fewer(..) => {
+            (Tone::of_claim(&stay), stay.say(ClaimWord::KeepsRunning))
+        }
+        ResourceOutcome::Recovered(on) | ResourceOutcome::Promoted(on) => {
+            let (nodes, claim) = (node_names(on), claims.recovery_of(&service.id));
+            let is_promoted = matches!(service.fate, ResourceOutcome::Promoted(_));
+            let word = if is_promoted { ClaimWord::PromotedOn(&nodes) } else { ClaimWord::RecoversOn(&nodes) };
+            // The reasons above have the objection.
+            let text =
+                if claim.holds() { claims.say_recovery(&service.id, word) } else { format!("planned on {nodes}") };
+            (Tone::of_claim(&claim), text)
+        }
+        // Only a resource that serves no client can stop in a good case, such as a fence device.
+        ResourceOutcome::Down if answer.outlook == Outlook::Fine => (Tone::Dim, "stops".to_owned()),
+        ResourceOutcome::Down => (Tone::Bad, "stays down".to_owned()),
+        ResourceOutcome::Unknown => (Tone::Dim, "unknown".to_owned()),
+    }
+}
+
+fn put_answer(app: &Session, answer: &Answer, page: &mut PageBuilder) {
+    let claims = app.queries().claims(QueryKind::Matrix, &answer.question);
+    let claim = claims.whole(app.situation());
+    let headline = answer.headline(&claim);
+    page.put(Line::of_claim(&claim, &format!("{}: ", answer.question.title())).then(&headline));
     // The first line is repeated only for its fix.
-    for reason in answer.reasons.iter().filter(|reason| reason.words != answer.headline() || reason.helps.is_some()) {
+    for reason in answer.reasons.iter().filter(|reason| reason.words != headline || reason.helps.is_some()) {
         put_reason(reason, 2, page);
     }
     if !answer.services.is_empty() && answer.revision.is_some() {
         page.heading("Services:");
-        let nodes = |nodes: &BTreeSet<NodeName>| {
-            if nodes.is_empty() { "nowhere".to_owned() } else { units::joined(nodes, ", ") }
-        };
-        let row = |service: &crate::forecast::whatif::ServiceOutcome| {
-            let (tone, then) = match &service.fate {
-                ResourceOutcome::Unchanged => (Tone::Dim, "unchanged".to_owned()),
-                ResourceOutcome::Recovered(on) => (Tone::Good, format!("recovers on {}", nodes(on))),
-                ResourceOutcome::Promoted(on) => (Tone::Good, format!("promoted on {}", nodes(on))),
-                ResourceOutcome::Fewer(on, _) => {
-                    (Tone::Plain, format!("keeps running on {}, redundancy reduced", nodes(on)))
-                }
-                // Only a resource that serves no client can stop in a good case, such as a fence device.
-                ResourceOutcome::Down if answer.outlook == Outlook::Fine => (Tone::Dim, "stops".to_owned()),
-                ResourceOutcome::Down => (Tone::Bad, "stays down".to_owned()),
-                ResourceOutcome::Unknown => (Tone::Dim, "unknown".to_owned()),
-            };
-            vec![(Tone::Plain, service.id.to_string()), (Tone::Dim, nodes(&service.now)), (tone, then)]
+        let row = |service: &ServiceOutcome| {
+            let then = service_cell(service, answer, &claims);
+            vec![(Tone::Plain, service.id.to_string()), (Tone::Dim, node_names(&service.now)), then]
         };
         page.table(2, answer.services.iter().map(row).collect());
     }
@@ -190,6 +238,9 @@ fn put_answer(answer: &Answer, page: &mut PageBuilder) {
     if let Some(budget) = answer.budget.filter(|budget| !budget.is_zero()) {
         page.heading("Time:");
         page.item(2, Line::plain(format!("operation and fencing timeouts on this path: {}", span(budget))));
+    }
+    if page.layout() == CommandLayout::Folded {
+        page.conditions("Conditions:", &claim);
     }
 }
 
@@ -204,8 +255,9 @@ pub(crate) fn put_reason(reason: &AnswerReason, indent: usize, page: &mut PageBu
 }
 
 /// Whether a node is safe to reboot, with the expected downtime, from the last move: `yes; web down about 7 s`.
-pub(crate) fn reboot_verdict(app: &Session, answer: &Answer) -> String {
-    let mut text = answer.outlook.safe().to_owned();
+pub(crate) fn reboot_verdict(app: &Session, answer: &Answer, claim: &Claim) -> String {
+    let mut text =
+        if answer.outlook == Outlook::Fine { claim.say(ClaimWord::Yes) } else { answer.outlook.safe().to_owned() };
     if answer.outlook <= Outlook::Degraded {
         for (id, parts) in interrupted(answer, app.situation()) {
             let downtime = app.last_downtime(&parts);
@@ -218,7 +270,7 @@ pub(crate) fn reboot_verdict(app: &Session, answer: &Answer) -> String {
 
 /// Which nodes are safe to reboot, and why.
 pub(crate) fn reboots(app: &Session, context: &PageContext<'_>, width: usize, layout: CommandLayout) -> Page {
-    let title = "safe to reboot?";
+    let title = &format!("{REBOOT_TITLE}?");
     let Some(query) = app.queries().of(QueryKind::Reboots) else {
         return Page::placeholder(title, "no simulation yet", width);
     };
@@ -231,15 +283,19 @@ pub(crate) fn reboots(app: &Session, context: &PageContext<'_>, width: usize, la
             page.put(Line::of(Tone::Dim, format!("· {node}: no result yet")));
             continue;
         };
-        let (tone, sign) = sign(answer.outlook);
-        page.put(Line::of(tone, format!("{sign} {node}: {}", reboot_verdict(app, answer))));
+        let claim = query.matrix.claims(&row.question).whole(app.situation());
+        page.put(Line::of_claim(&claim, &format!("{node}: {}", reboot_verdict(app, answer, &claim))));
         for reason in &answer.reasons {
             put_reason(reason, 4, &mut page);
         }
-        if answer.outlook == Outlook::Fine {
+        if claim.holds() {
             let next = format!("node standby {node}, reboot it, node online {node}");
             page.hanging(Line::plain("      "), Line::of(Tone::Dim, "next: ").and(Tone::Accent, next));
         }
+    }
+    for row in query.matrix.rows().iter().filter(|row| row.answer.is_some() && layout == CommandLayout::Folded) {
+        let claim = query.matrix.claims(&row.question).whole(app.situation());
+        page.conditions(&format!("If {}:", row.question.title()), &claim);
     }
     if query.matrix.rows().is_empty() {
         page.put(Line::of(Tone::Dim, "no cluster status yet"));

@@ -1,5 +1,6 @@
 //! Rolling maintenance with a command: its preview, its progress and its result, for the page and for the command line.
 
+use crate::model::claim::ClaimWord;
 use crate::model::units::{count, format_seconds, joined, span};
 use crate::model::{Cluster, NodeName};
 use crate::sequence::rolling::itinerary::AnnouncedInterruption;
@@ -216,7 +217,7 @@ pub(crate) fn node_state(patching: &Patching, node: &NodeName) -> (Tone, String)
         (_, NodeStage::Done) => (Tone::Good, if has_rebooted { "done, rebooted" } else { "done" }.to_owned()),
         (PatchPhase::Stopped(_) | PatchPhase::Done, NodeStage::Waiting) => (Tone::Plain, "not touched".to_owned()),
         (_, NodeStage::Waiting) if patching.is_abandoning() => (Tone::Plain, "not touched".to_owned()),
-        (_, NodeStage::Waiting) if moves.is_empty() => (Tone::Plain, "interrupts nothing".to_owned()),
+        (_, NodeStage::Waiting) if moves.is_empty() => (Tone::Plain, patching.without_interruption(node)),
         (_, NodeStage::Waiting) => (Tone::Warn, moves),
         (phase, stage) => {
             let moves = Some(moves).filter(|text| *phase == PatchPhase::Ready && !text.is_empty());
@@ -288,7 +289,9 @@ pub(crate) fn headline(patching: &Patching) -> String {
         },
         PatchPhase::Refused => format!("refused: {}", patching.remarks.first().map_or("", |remark| &remark.text)),
         PatchPhase::Done if patching.is_abandoning() => "done: the run is forgotten".to_owned(),
-        PatchPhase::Done if patching.remaining_gaps.is_empty() => "done: the cluster is whole".to_owned(),
+        PatchPhase::Done if patching.remaining_gaps.is_empty() => patching
+            .final_claim()
+            .map_or_else(|| "done".to_owned(), |claim| format!("done: {}", claim.say(ClaimWord::Whole))),
         PatchPhase::Done => format!("done, but as before: {}", NotWhole::Gaps(patching.remaining_gaps.clone())),
         _ if patching.is_running() => "unfinished: hatui is still at work, or was ended before the run".to_owned(),
         _ => title(patching),

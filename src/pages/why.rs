@@ -4,6 +4,8 @@ use std::collections::BTreeSet;
 
 use crate::forecast::why::answer::{NodeAnswer, PlacementStatus, WhyAnswer};
 use crate::forecast::why::cause::{Cause, Reason};
+use crate::model::Takeover;
+use crate::model::claim::ClaimWord;
 use crate::model::findings::manual_fencing_steps;
 use crate::model::reports::errors::NodeError;
 use crate::model::reports::logs::mentions;
@@ -87,6 +89,14 @@ fn answer(cluster: &Cluster, why: &WhyAnswer, page: &mut PageBuilder) {
         ));
     }
     first_causes(cluster, why, page);
+    for (node, _, takeover) in cluster.readiness().failovers.answers().filter(|(_, id, _)| **id == why.resource) {
+        let claim = takeover.claim();
+        let text = match takeover {
+            Takeover::On(next) => next.say(ClaimWord::CanTakeOver(&next.names())),
+            _ => claim.say(ClaimWord::Spare),
+        };
+        page.put(Line::plain(format!("if {node} is lost: ")).and(Tone::of_claim(&claim), text));
+    }
     let sections = sections(cluster, why);
     let single = sections.iter().filter(|section| section.nodes.len() == 1).flat_map(|section| &section.nodes);
     let widest = single.map(|node| crate::text::builder::columns(node.as_str())).max().unwrap_or(0);
@@ -296,7 +306,7 @@ fn standing(place: &NodeAnswer, why: &WhyAnswer) -> (Tone, String) {
         PlacementStatus::Starts if !place.waits.is_empty() => (Tone::Warn, "would start here, but waits".to_owned()),
         PlacementStatus::Starts => (Tone::Good, "would start here".to_owned()),
         PlacementStatus::Could => (Tone::Plain, "could run here".to_owned()),
-        PlacementStatus::Follows(with) => (Tone::Good, format!("can take over: follows {with} (Promoted)")),
+        PlacementStatus::Follows(with) => (Tone::Plain, format!("is allowed here: follows {with} (Promoted)")),
         PlacementStatus::Away => (Tone::Warn, "cannot run here".to_owned()),
         PlacementStatus::Unknown => (Tone::Dim, "unknown".to_owned()),
     }

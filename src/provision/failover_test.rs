@@ -28,6 +28,7 @@ use super::{Check, Facts, Level, Section, Step, is_recorded};
 use crate::action::intent::Intent;
 use crate::action::{Downtime, Stopwatch};
 use crate::model::NodeName;
+use crate::model::claim::{Claim, ClaimCondition, ClaimKind, ClaimStanding};
 use crate::sequence::drill::engine::{self, DrillCourse};
 use crate::sequence::drill::records::VolumeRecords;
 use crate::situation::{FenceAction, Situation};
@@ -337,13 +338,19 @@ impl FailoverTest {
 
     /// The exit code: 0 passed, 1 passed with warnings, 2 failed or cancelled, 3 unknown.
     pub fn exit_code(&self) -> u8 {
-        match &self.course.outcome {
-            Some(TestOutcome::Proved) => {
-                let has_warning = self.checks.iter().any(|check| check.level == Level::Warning);
-                u8::from(has_warning || self.clients.iter().any(Client::has_failed_to_start))
-            }
-            Some(TestOutcome::Failed(_) | TestOutcome::Cancelled) => 2,
-            Some(TestOutcome::Unknown(_)) | None => 3,
+        self.proof().exit_code()
+    }
+
+    pub(crate) fn proof(&self) -> Claim {
+        let mut evidence = vec![TestOutcome::evidence(self.course.outcome.as_ref())];
+        if self.checks.iter().any(|check| check.level == Level::Warning) {
+            evidence.push(ClaimCondition::Faults.is(ClaimStanding::Flawed, "with warnings"));
         }
+        evidence.push(if self.clients.iter().any(Client::has_failed_to_start) {
+            ClaimCondition::Client.is(ClaimStanding::Flawed, "with warnings").because("a client has failed to start")
+        } else {
+            ClaimCondition::Client.shown("each client that the services allow was started")
+        });
+        Claim::of(ClaimKind::Passed, evidence)
     }
 }

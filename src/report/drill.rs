@@ -6,6 +6,7 @@ use serde_json::{Value, json};
 
 use super::JsonError;
 use super::run_record::{self, ClusterDescription, RecordRow, RecordSection, RunRecord, SummaryRow, row, section};
+use crate::model::claim::{ClaimEvidence, ClaimKind, ClaimWord};
 use crate::model::units::{count, joined, millis, span};
 use crate::model::{NodeName, ResourceId, Text};
 use crate::pages::drill as texts;
@@ -15,7 +16,7 @@ use crate::sequence::drill::measured::{MeasuredFault, Measurements, SwitchTime};
 use crate::sequence::drill::plan::FaultPlan;
 use crate::sequence::drill::records::record_file;
 use crate::sequence::drill::script::Drill;
-use crate::sequence::drill::{ClientEvidence, ClientFigure, DrillFault, FaultResult};
+use crate::sequence::drill::{ClientFigure, DrillFault, FaultResult};
 use crate::session::Session;
 use crate::text::clock::{rfc3339, time};
 use crate::text::{Line, PageBuilder, Tone};
@@ -59,34 +60,17 @@ impl<'a> DrillReport<'a> {
     /// 0: all as forecast, or possible. 1: the same, but a fault was left out or the client proves nothing. 2: refused, a surprise,
     /// or cancelled. 3: unknown.
     pub(crate) fn exit_code(&self) -> u8 {
-        match self.drill.course.outcome {
-            None if !self.drill.is_ready() => 3,
-            None => u8::from(!self.drill.omitted.is_empty()),
-            Some(DrillOutcome::Proved) => u8::from(!self.drill.omitted.is_empty() || self.doubt().is_some()),
-            Some(DrillOutcome::Failed(_) | DrillOutcome::Cancelled) => 2,
-            Some(DrillOutcome::Unknown(_)) => 3,
-        }
-    }
-
-    /// Why faults that went as forecast prove nothing about the service.
-    fn doubt(&self) -> Option<String> {
-        let service = &self.client.service;
-        match ClientEvidence::of(self.client, &self.drill.results) {
-            ClientEvidence::NoClient | ClientEvidence::Shown => None,
-            ClientEvidence::Unanswered => Some("the client had no answer before a fault".to_owned()),
-            ClientEvidence::Unaffected(down) => Some(format!(
-                "the client noticed nothing while {service} was down for {down}, so it does not use {service}"
-            )),
-            ClientEvidence::Untied => Some(format!("no fault has shown that the client uses {service}")),
-        }
+        self.drill.proof(self.client).exit_code()
     }
 
     /// The word for scripts, and the reason.
     fn state(&self) -> (&'static str, Option<String>) {
+        let objection = self.drill.proof(self.client).objection().map(ClaimEvidence::description);
         match &self.drill.course.outcome {
+            _ if objection.is_none() => (ClaimKind::Passed.word(), None),
             None if self.drill.is_ready() => ("previewed", None),
-            None => ("unknown", Some("hatui is still at work, or was ended during a fault".to_owned())),
-            Some(DrillOutcome::Proved) => self.doubt().map_or(("passed", None), |why| ("unproved", Some(why))),
+            None => ("unknown", objection),
+            Some(DrillOutcome::Proved) => ("unproved", objection),
             Some(DrillOutcome::Cancelled) => ("cancelled", None),
             Some(DrillOutcome::Unknown(why)) => ("unknown", Some(why.clone())),
             Some(DrillOutcome::Failed(why)) => match self.drill.refusal() {
@@ -105,20 +89,17 @@ impl<'a> DrillReport<'a> {
         let (state, why) = self.state();
         let cluster = self.app.title().map_or("the cluster", Text::as_str);
         let simulated = if self.app.is_simulated() { " (SIMULATED)" } else { "" };
-        let end = match why {
-            Some(why) => format!(": {why}"),
-            None if self.drill.course.outcome == Some(DrillOutcome::Proved) => {
-                let without = if self.client.target.is_none() { " without a client" } else { "" };
+        let proof = self.drill.proof(self.client);
+        let result = match why {
+            Some(why) => format!("{state}: {why}"),
+            None if proof.holds() => {
                 let limit = self.drill.terms.max_pause.map(|limit| format!(", no pause over {}", span(limit, 0)));
-                format!(
-                    "{without}: {}, no surprise{}",
-                    count(self.drill.results.len(), "fault"),
-                    limit.unwrap_or_default()
-                )
+                let faults = count(self.drill.results.len(), "fault");
+                proof.say_with(ClaimWord::Passed, &format!(": {faults}, no surprise{}", limit.unwrap_or_default()))
             }
-            None => String::new(),
+            None => state.to_owned(),
         };
-        format!("Drill of {} on {cluster}{simulated} {state}{end}", self.client.service)
+        format!("Drill of {} on {cluster}{simulated} {result}", self.client.service)
     }
 
     fn records(&self) -> Option<u64> {
@@ -234,6 +215,7 @@ impl<'a> DrillReport<'a> {
             "operator": self.operator,
             "state": state,
             "why": why,
+            "claim": self.drill.proof(self.client),
             "nodes": self.drill.course.nodes.iter().map(node).collect::<Value>(),
             "client": self.client.target.as_ref().map(ToString::to_string),
             "client_error": self.client.requests.last_result(self.began()).and_then(Result::err),
@@ -267,7 +249,7 @@ fn summary_row(number: usize, result: &FaultResult, service: &ResourceId) -> Sum
     let expected = match &plan.returns_to {
         Some(home) => format!("on {places}, then {home}"),
         None if plan.interrupts => format!("on {places}"),
-        None => "keeps running".to_owned(),
+        None => plan.stay.say(ClaimWord::KeepsRunning),
     };
     let own = match result.down {
         _ if !result.pauses.is_empty() => Some(texts::pauses_text(result)),
@@ -281,7 +263,11 @@ fn summary_row(number: usize, result: &FaultResult, service: &ResourceId) -> Sum
         subject: format!("{number}. {} {target}", plan.fault.word()),
         expected,
         happened: if result.surprise.is_some() { "SURPRISE" } else { "as expected" }.to_owned(),
-        downtime: if downtime.is_empty() { "none".to_owned() } else { downtime },
+        downtime: if downtime.is_empty() {
+            if plan.stay.holds() { "none" } else { "none seen" }.to_owned()
+        } else {
+            downtime
+        },
         is_as_expected: result.surprise.is_none(),
     }
 }

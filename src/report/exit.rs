@@ -4,12 +4,7 @@ use crate::model::Verdict;
 
 /// The exit code of a verdict: 0 healthy, 1 degraded, 2 critical, 3 unknown.
 pub fn exit_code(verdict: Verdict) -> u8 {
-    match verdict {
-        Verdict::Healthy => 0,
-        Verdict::Degraded => 1,
-        Verdict::Critical => 2,
-        Verdict::Unknown => 3,
-    }
+    verdict.standing().exit_code()
 }
 
 #[cfg(test)]

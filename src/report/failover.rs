@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::{Value, json};
 
 use super::folded::MANY_ROWS;
+use crate::model::claim::{Claim, ClaimKind, ClaimStanding, ClaimWord};
 use crate::model::copies::CopyLoss;
 use crate::model::units::{count, joined, list};
 use crate::model::{Cluster, FailoverObstacle, Failovers, Item, NodeName, ResourceId, Takeover};
@@ -17,7 +18,7 @@ pub(super) fn text(cluster: &Cluster, page: &mut PageBuilder) {
         return;
     }
     page.heading("NEXT FAILOVER");
-    let rows: Vec<_> = failovers
+    let mut rows: Vec<_> = failovers
         .answers()
         .map(|(node, service, takeover)| {
             let tone = if matches!(takeover, Takeover::Impossible(_)) { Tone::Bad } else { Tone::Plain };
@@ -28,6 +29,16 @@ pub(super) fn text(cluster: &Cluster, page: &mut PageBuilder) {
             ]
         })
         .collect();
+    // A database can hang although no service moves.
+    for node in cluster.state().nodes.iter().map(|row| &row.name) {
+        if let Some(harm) =
+            cluster.undisturbed_without(node).objection().filter(|own| own.standing == ClaimStanding::Accepted)
+        {
+            rows.push(
+                [format!("{node} lost"), "-".to_owned(), harm.description()].map(|text| (Tone::Plain, text)).into(),
+            );
+        }
+    }
     let summary = match failovers {
         Failovers::Unchecked(why) => format!("not checked: {why}"),
         Failovers::Pending if !cluster.state().has_fresh_status() => "not checked: no current status".to_owned(),
@@ -74,9 +85,14 @@ struct SharedAnswer<'a> {
 /// One line for each answer but a recovery, and the number of the services that recover.
 fn folded(failovers: &Failovers, page: &mut PageBuilder) {
     let mut recovering = BTreeSet::new();
+    let mut claims = Vec::new();
     let mut others: BTreeMap<String, SharedAnswer<'_>> = BTreeMap::new();
     for (node, service, takeover) in failovers.answers() {
-        if let Takeover::On(_, None) = takeover {
+        if let Takeover::On(next) = takeover
+            && next.loss.is_none()
+            && next.claim.holds()
+        {
+            claims.push(next.claim.clone());
             recovering.insert(service);
             continue;
         }
@@ -91,13 +107,17 @@ fn folded(failovers: &Failovers, page: &mut PageBuilder) {
         page.item(2, Line::plain(start).and(if shared.is_impossible { Tone::Bad } else { Tone::Plain }, answer));
     }
     if !recovering.is_empty() {
-        page.item(2, Line::plain(format!("recovery on another node: {}", count(recovering.len(), "service"))));
+        let services = count(recovering.len(), "service");
+        page.item(
+            2,
+            Line::plain(Claim::of_all(ClaimKind::Takeover, claims).say(ClaimWord::RecoverElsewhere(&services))),
+        );
     }
 }
 
 fn description(takeover: &Takeover) -> String {
     match takeover {
-        Takeover::On(nodes, _) => format!("recovers on {}{}", joined(nodes, ", "), takeover.loss_clause()),
+        Takeover::On(next) => next.say(ClaimWord::RecoversOn(&next.names())),
         Takeover::Confined => "stays down: allowed on no other node".to_owned(),
         Takeover::Impossible(obstacle) if obstacle.loses_data() => format!("recovers, but {}", obstacle.description),
         Takeover::Impossible(obstacle) => format!("STAYS DOWN: {}", obstacle.description),
@@ -111,11 +131,13 @@ pub(super) fn json(cluster: &Cluster) -> Value {
     let answers = failovers.answers().map(|(node, service, takeover)| {
         let obstacle = takeover.obstacle();
         let (to, cause) = match takeover {
-            Takeover::On(nodes, _) => (Some(nodes), None),
-            Takeover::NotChecked(why) => (None, Some(why)),
-            Takeover::Confined | Takeover::Impossible(_) => (None, obstacle.map(|obstacle| &obstacle.description)),
+            Takeover::On(next) => {
+                next.claim.objection().map_or((Some(&next.nodes), None), |why| (None, Some(&*why.text)))
+            }
+            Takeover::NotChecked(why) => (None, Some(why.as_str())),
+            Takeover::Confined | Takeover::Impossible(_) => (None, obstacle.map(|own| own.description.as_str())),
         };
-        let loss = if let Takeover::On(_, loss) = takeover { *loss } else { None };
+        let loss = if let Takeover::On(next) = takeover { next.loss } else { None };
         json!({
             "node": node,
             "service": service,
@@ -124,6 +146,7 @@ pub(super) fn json(cluster: &Cluster) -> Value {
             "loss": loss.map(CopyLoss::word),
             "obstacle": obstacle.map(FailoverObstacle::word),
             "cause": cause,
+            "claim": takeover.claim(),
             "fix": obstacle.and_then(|obstacle| obstacle.fix.as_ref()),
         })
     });

@@ -6,6 +6,7 @@ use std::fmt::Write as _;
 use serde_json::{Value, json};
 
 use super::provision::{checks_json, checks_text, clean, level};
+use crate::model::claim::ClaimWord;
 use crate::model::units::{count, millis};
 use crate::provision::failover_test::client::ClientResult;
 use crate::provision::spec::Spec;
@@ -118,10 +119,9 @@ fn result(test: &PassedTest) -> String {
 }
 
 fn headline(failover_test: &FailoverTest) -> String {
-    let passed = if failover_test.has_failed_over() { "failover proved" } else { "tests passed" };
+    let passed = if failover_test.has_failed_over() { ClaimWord::FailoverProved } else { ClaimWord::TestsPassed };
     match failover_test.outcome() {
-        Some(TestOutcome::Proved) if failover_test.exit_code() == 0 => passed.to_owned(),
-        Some(TestOutcome::Proved) => format!("{passed}, with warnings"),
+        Some(TestOutcome::Proved) => failover_test.proof().say(passed),
         Some(TestOutcome::Failed(why)) => format!("failover test failed: {why}"),
         Some(TestOutcome::Unknown(why)) => format!("failover test stopped: {why}"),
         Some(TestOutcome::Cancelled) => "failover test cancelled".to_owned(),
@@ -148,6 +148,7 @@ pub fn failover_test_json(spec: &Spec, failover_test: &FailoverTest, now: Stamp)
     let json = json!({
         "hatui_proof": VERSION,
         "cluster": spec.name,
+        "claim": failover_test.proof(),
         "date": date(now, 0),
         "state": state,
         "why": why,

@@ -53,6 +53,7 @@ fn preview_json(app: &Session, plan: Option<&ActionPlan>, preview: &Preview) -> 
         "then_unknown": preview.then_unknown,
         "stays_down": stays_down,
         "order": preview.order(),
+        "claim": plan.map(|plan| preview.undisturbed(plan, app.situation())),
         "dry_run": preview.dry_run,
         "budget_ms": preview.budget(app.situation()).map(millis),
         "last": last.map(|past| json!({ "took_ms": past.took_ms, "down": past.down, "service": past.service })),

@@ -4,6 +4,7 @@ use serde_json::{Value, json};
 
 use super::JsonError;
 use super::run_record::{self, ClusterDescription, RunRecord, SummaryRow, row, section};
+use crate::model::claim::Claim;
 use crate::model::units::{joined, millis, span};
 use crate::model::{NodeName, Text};
 use crate::pages::patching::{headline, interruption, node_state, title};
@@ -63,7 +64,7 @@ fn summary_row(patching: &Patching, node: &NodeName) -> SummaryRow {
     let (announced, turn) = (joined(announced.map(interruption), "; "), patching.turns.get(node));
     let downtimes = joined(turn.iter().flat_map(|turn| &turn.downtimes).map(run_record::downtime_text), ", ");
     let downtime = or(downtimes, if turn.is_some() && announced.is_empty() { "none" } else { "not measured" });
-    let expected = or(announced, "interrupts nothing");
+    let expected = or(announced, &patching.without_interruption(node));
     SummaryRow { subject: node.to_string(), expected, happened, downtime, is_as_expected: tone == Tone::Good }
 }
 
@@ -87,6 +88,7 @@ pub(crate) fn rolling_json(app: &Session, context: &RollingContext, error: Optio
         "cluster": app.title(),
         "state": state,
         "headline": patching.map(headline),
+        "claim": patching.and_then(Patching::final_claim),
         "exit_code": patching.map_or(3, Patching::exit_code),
         "command": order.map(|order| order.command.shown()),
         "reboot": order.map(|order| order.reboot_policy().word()),
@@ -131,7 +133,7 @@ fn node_json(patching: &Patching, node: &NodeName) -> Value {
 }
 
 /// The answer of a gate. `missing`: `None` if it is open.
-pub(crate) fn gate_json(app: &Session, node: Option<&str>, missing: Option<&NotWhole>, exit_code: u8) -> String {
+pub(crate) fn gate_json(app: &Session, node: Option<&str>, missing: Option<&NotWhole>, claim: &Claim) -> String {
     let json = json!({
         "hatui_gate": VERSION,
         "simulated": app.is_simulated(),
@@ -140,7 +142,8 @@ pub(crate) fn gate_json(app: &Session, node: Option<&str>, missing: Option<&NotW
         "open": missing.is_none(),
         "obstacles": missing.map(NotWhole::texts).unwrap_or_default(),
         "gaps": run_record::gaps_json(missing.map_or(&[], NotWhole::gaps)),
-        "exit_code": exit_code,
+        "claim": claim,
+        "exit_code": claim.exit_code(),
     });
     format!("{json:#}\n")
 }

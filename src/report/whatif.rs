@@ -50,7 +50,8 @@ fn service(service: &ServiceOutcome) -> Value {
     })
 }
 
-fn answer_json(app: &Session, row: &MatrixRow) -> Value {
+fn answer_json(app: &Session, matrix: &Matrix, row: &MatrixRow) -> Value {
+    let claim = matrix.claims(&row.question).whole(app.situation());
     let answer = row.answer.as_ref();
     let all = || answer.into_iter();
     let fences = all().flat_map(|answer| &answer.fences);
@@ -60,7 +61,8 @@ fn answer_json(app: &Session, row: &MatrixRow) -> Value {
         "question": question_json(&row.question),
         "words": row.question.title(),
         "outlook": answer.map_or(Outlook::Unknown, |answer| answer.outlook).word(),
-        "headline": answer.map(Answer::headline),
+        "headline": answer.map(|answer| answer.headline(&claim)),
+        "claim": claim,
         "quorum_kept": answer.and_then(|answer| answer.quorum),
         "fences": fences
             .map(|(node, action, why)| json!({ "node": node, "how": action, "why": why }))
@@ -95,7 +97,7 @@ pub(crate) fn answers_json(app: &Session, kind: Result<QueryKind, JsonError<'_>>
         "cib": matrix.and_then(Matrix::revision).map(|version| version.to_string()),
         "configuration_changed": matrix.is_some_and(Matrix::has_moved),
         "busy": matrix.map(Matrix::busy).unwrap_or_default(),
-        "answers": matrix.into_iter().flat_map(Matrix::rows).map(|row| answer_json(app, row)).collect::<Value>(),
+        "answers": matrix.into_iter().flat_map(|all| all.rows().iter().map(|row| answer_json(app, all, row))).collect::<Value>(),
         "error": kind.err(),
     });
     format!("{json:#}\n")

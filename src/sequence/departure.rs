@@ -1,11 +1,11 @@
 //! What speaks against taking one node away: the cluster needs it, or it could not return.
 
-use crate::forecast::whatif::{Answer, Outlook};
+use crate::forecast::whatif::{Answer, Matrix, Outlook};
 use crate::model::run_mark::RUN_MARK;
 use crate::model::units::joined;
 use crate::model::{NodeName, Problem};
 use crate::situation::Situation;
-use crate::situation::gaps::{ClusterGap, ClusterGaps, GapKind};
+use crate::situation::gaps::{ClusterGap, ClusterGaps, GapKind, GapTolerance, NotWhole, SlowAnswer, WholeCluster};
 
 /// The gaps in the answer to "is this node safe to reboot?". What only repeats a gap of the cluster is left out.
 pub(crate) fn gaps(node: &NodeName, answer: &Answer, situation: Situation<'_>) -> Vec<ClusterGap> {
@@ -27,7 +27,33 @@ pub(crate) fn gaps(node: &NodeName, answer: &Answer, situation: Situation<'_>) -
 }
 
 /// A run may take another node at any moment.
-pub(crate) fn of_run(situation: Situation<'_>) -> Option<ClusterGap> {
+fn of_run(situation: Situation<'_>) -> Option<ClusterGap> {
     let cause = situation.cluster.describe_run(&situation.cluster.run_mark()?, situation.now);
     Some(ClusterGap::new(GapKind::Departure, &[RUN_MARK], cause))
+}
+
+/// Whether a node may go, or without one whether the cluster is whole. `checks`: the what-if of its reboot, once that was asked.
+pub(crate) fn gate(
+    node: Option<&NodeName>,
+    checks: Option<&Matrix>,
+    allowed: &GapTolerance,
+    situation: Situation<'_>,
+) -> Result<WholeCluster, NotWhole> {
+    let mut found = ClusterGaps::of(situation);
+    if let Some((node, checks)) = node.zip(checks) {
+        found.gaps.extend(of_run(situation));
+        match checks.answers().find(|answer| answer.question.lost().contains(node)) {
+            Some(answer) => found.gaps.extend(gaps(node, answer, situation)),
+            None => found.slow = Some(SlowAnswer::Failover),
+        }
+    }
+    found.judge(|gap| {
+        gap.is_minor || allowed.covers(gap) || node.is_some_and(|node| gap.is_due_to_standby(node, situation))
+    })
+}
+
+/// What keeps the gate of a node closed, for the tests that compare it with the other answers.
+#[doc(hidden)]
+pub fn gate_obstacles(node: &NodeName, checks: &Matrix, situation: Situation<'_>) -> Vec<String> {
+    gate(Some(node), Some(checks), &GapTolerance::default(), situation).err().map(|own| own.texts()).unwrap_or_default()
 }

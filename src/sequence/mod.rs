@@ -11,7 +11,8 @@
 //! | `user_command` | can the user's command run at all? |
 //! | `drill`, `rolling` | which step is next? |
 
-pub(crate) mod departure;
+#[doc(hidden)]
+pub mod departure;
 pub(crate) mod downtimes;
 pub mod drill;
 pub(crate) mod follower;

@@ -7,7 +7,7 @@ use super::context::SessionNews;
 use super::effect::NodeJob;
 use super::runs::CommandResult;
 use super::{CheckScope, QueryKind};
-use crate::forecast::whatif::Answer;
+use crate::forecast::whatif::Matrix;
 use crate::model::{NodeName, Text};
 use crate::sequence::follower::ActionFollower;
 use crate::sequence::mark::WRITE_LIMIT;
@@ -109,9 +109,9 @@ impl Session {
         let Some(mut session) = self.patching.take() else { return };
         loop {
             self.follow_patching_action(&mut session);
-            let (before, answers) = (session.script.phase.clone(), self.checked_answers());
+            let (before, checks) = (session.script.phase.clone(), self.checked_answers());
             let (situation, stopwatch) = (self.context.situation(), self.actions.stopwatch());
-            let input = PatchInput { situation, stopwatch, own_host: self.own_host.as_ref(), answers };
+            let input = PatchInput { situation, stopwatch, own_host: self.own_host.as_ref(), checks };
             let orders = session.script.next_orders(&input);
             let begins_action = orders.iter().any(|order| matches!(order, RollingOrder::Act(_)));
             for order in orders {
@@ -126,9 +126,8 @@ impl Session {
     }
 
     /// The answers of the last check; `None`: it is running.
-    fn checked_answers(&self) -> Option<Vec<&Answer>> {
-        let rows = self.queries.of(QueryKind::Check).into_iter().flat_map(|query| query.matrix.rows());
-        self.queries.is_over(QueryKind::Check).then(|| rows.filter_map(|row| row.answer.as_ref()).collect())
+    fn checked_answers(&self) -> Option<&Matrix> {
+        if self.queries.is_over(QueryKind::Check) { Some(&self.queries.of(QueryKind::Check)?.matrix) } else { None }
     }
 
     fn follow_patching_action(&mut self, session: &mut PatchSession) {

@@ -3,8 +3,10 @@
 use core::fmt;
 use std::collections::BTreeSet;
 
+use crate::model::claim::{Claim, ClaimCondition, ClaimEvidence, ClaimKind, ClaimStanding};
 use crate::model::copies::{CopySet, DataCopy};
 use crate::model::units::joined;
+use crate::model::values::phrases::NOT_CHECKED;
 use crate::model::votes::QdeviceFault;
 use crate::model::{
     ConnectionState, DiskState, Failovers, Failure, Feed, HANDLER_PREFIX, LinkState, NodeConnection, NodeName,
@@ -41,6 +43,18 @@ states! {
         Return = "return",
         /// The cluster needs a node.
         Departure = "departure",
+    }
+}
+
+impl GapKind {
+    fn condition(self) -> ClaimCondition {
+        match self {
+            Self::Node | Self::Stack | Self::Return | Self::Departure => ClaimCondition::Nodes,
+            Self::Copy | Self::Data => ClaimCondition::Copies,
+            Self::Vote | Self::Link => ClaimCondition::Quorum,
+            Self::Failure | Self::Instance | Self::Service => ClaimCondition::Services,
+            Self::Failover | Self::Answer => ClaimCondition::Failover,
+        }
     }
 }
 
@@ -90,6 +104,12 @@ impl ClusterGap {
         joined([self.name()].into_iter().chain(self.occasion.clone()), ":")
     }
 
+    /// A node that is to leave may be in standby already, and then no service fails over to it.
+    pub(crate) fn is_due_to_standby(&self, node: &NodeName, situation: Situation<'_>) -> bool {
+        situation.state(node) == Some(NodeState::Standby)
+            && (self.kind == GapKind::Failover || (self.kind == GapKind::Node && self.nodes.contains(node)))
+    }
+
     /// Whether it shows that this node has not fully taken its place.
     pub(crate) fn keeps_out(&self, node: &NodeName) -> bool {
         self.kind <= GapKind::Copy && self.nodes.contains(node)
@@ -99,6 +119,7 @@ impl ClusterGap {
 /// One cause, with the names of the gaps that have it.
 #[derive(Debug)]
 pub(crate) struct GapLine {
+    first: ClusterGap,
     pub(crate) text: String,
     pub(crate) names: Vec<String>,
 }
@@ -125,7 +146,7 @@ fn line(group: &[&ClusterGap]) -> GapLine {
         _ => cause.clone(),
     };
     let names: BTreeSet<String> = group.iter().map(|gap| gap.name()).collect();
-    GapLine { text, names: names.into_iter().collect() }
+    GapLine { first: group[0].clone(), text, names: names.into_iter().collect() }
 }
 
 /// The gaps that a confirmed preview has listed, or that the operator has named. The start of a name covers all that follows.
@@ -176,9 +197,17 @@ pub(crate) enum SlowAnswer {
     Failover,
 }
 
-/// The evidence that no gap is open.
-#[derive(Debug)]
-pub(crate) struct WholeCluster(());
+/// The evidence that no gap is open. Its claim names each one that was tolerated.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct WholeCluster {
+    claim: Claim,
+}
+
+impl WholeCluster {
+    pub(crate) fn claim(&self) -> &Claim {
+        &self.claim
+    }
+}
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum NotWhole {
@@ -187,6 +216,18 @@ pub(crate) enum NotWhole {
 }
 
 impl NotWhole {
+    /// Only without a status is the answer unknown.
+    pub(crate) fn claim(&self) -> Claim {
+        let evidence = match self {
+            Self::Slow(SlowAnswer::Status) => vec![ClaimCondition::Nodes.is(ClaimStanding::Unknown, self.to_string())],
+            Self::Slow(_) => vec![ClaimCondition::Services.refuted(self.to_string())],
+            Self::Gaps(gaps) => {
+                lines(gaps).into_iter().map(|line| line.first.kind.condition().refuted(line.text)).collect()
+            }
+        };
+        Claim::of(ClaimKind::Whole, evidence)
+    }
+
     pub(crate) fn gaps(&self) -> &[ClusterGap] {
         if let Self::Gaps(gaps) = self { gaps } else { &[] }
     }
@@ -249,16 +290,39 @@ impl ClusterGaps {
         Self { gaps, slow }
     }
 
+    /// The evidence if all gaps are tolerated.
+    pub(crate) fn evidence(&self) -> Vec<ClaimEvidence> {
+        let mut evidence = vec![
+            ClaimCondition::Nodes.shown("each is online, with its whole stack"),
+            ClaimCondition::Services.shown("each runs, without a failure"),
+            ClaimCondition::Quorum.shown("no vote and no link is missing"),
+            ClaimCondition::Copies.shown("none is disconnected or behind"),
+            ClaimCondition::Failover.shown("the loss of each node was simulated"),
+        ];
+        for GapLine { first, text, .. } in lines(&self.gaps) {
+            let condition = first.kind.condition();
+            evidence.push(match (first.kind, first.subject.first()) {
+                (GapKind::Data, Some(name)) => ClaimEvidence::of_unchecked_copies(&ResourceId::new(name), text),
+                (GapKind::Answer, _) => condition.not_checked(NOT_CHECKED).because(text),
+                _ => condition.is(ClaimStanding::Accepted, format!("but {text}")),
+            });
+        }
+        let slow = self.slow.clone().map(|slow| NotWhole::Slow(slow).to_string());
+        evidence
+            .extend(slow.map(|why| ClaimCondition::Failover.not_checked(format!("{NOT_CHECKED} yet")).because(why)));
+        evidence
+    }
+
     /// The cluster is whole if each gap is tolerated, and no answer is still to come.
     pub(crate) fn judge(self, is_tolerated: impl Fn(&ClusterGap) -> bool) -> Result<WholeCluster, NotWhole> {
-        let mut open: Vec<ClusterGap> = self.gaps.into_iter().filter(|gap| !is_tolerated(gap)).collect();
+        let mut open: Vec<ClusterGap> = self.gaps.iter().filter(|gap| !is_tolerated(gap)).cloned().collect();
         if open.iter().any(|gap| gap.kind < GapKind::Service) {
             open.retain(|gap| !matches!(gap.kind, GapKind::Failover | GapKind::Answer));
         }
         match self.slow {
             _ if !open.is_empty() => Err(NotWhole::Gaps(open)),
             Some(slow) => Err(NotWhole::Slow(slow)),
-            None => Ok(WholeCluster(())),
+            None => Ok(WholeCluster { claim: Claim::of(ClaimKind::Whole, self.evidence()) }),
         }
     }
 }
@@ -434,7 +498,7 @@ fn failover_gaps(situation: Situation<'_>) -> Vec<ClusterGap> {
         Failovers::Pending | Failovers::Checked(_) => {}
     }
     let gap_of = |(node, id, takeover): (&NodeName, &ResourceId, &Takeover)| match takeover {
-        Takeover::On(_, _) | Takeover::Confined => None,
+        Takeover::On(_) | Takeover::Confined => None,
         Takeover::Impossible(obstacle) => {
             Some(ClusterGap::of_resource(GapKind::Failover, id, obstacle.after_loss_of(node)).at(obstacle.kind.word()))
         }

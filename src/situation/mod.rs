@@ -8,6 +8,8 @@
 //! | `change.rs` | a change of the configuration, for the cluster and for a copy of the CIB |
 //! | `remark.rs` | refusals, dangers, warnings and notes |
 //! | `headline.rs` | the first line, which is selected from the details |
+//! | `gaps.rs` | what keeps the cluster from being whole. Runs, gates and the answer about a reboot ask it |
+//! | `scheduler.rs` | the node whose Pacemaker will plan a change |
 //! | `drbd_quorum.rs` | whether a running DRBD volume keeps its quorum without some copies |
 
 pub(crate) mod change;
@@ -21,6 +23,7 @@ pub(crate) mod names;
 pub mod operands;
 pub(crate) mod options;
 pub mod remark;
+mod scheduler;
 
 pub use command::native;
 pub(crate) use headline::{Detail, WorstFirst};

@@ -57,7 +57,7 @@ pub(crate) enum RemarkKind {
     },
     /// The status shows the temporary constraint of a move.
     PendingMove,
-    /// The copy that is promoted may not follow, or the change of a database is not known to be safe.
+    /// The copy that is promoted may not follow, or the change of a database is not listed as safe.
     UncheckedCopy,
     /// Data is or can be lost. Unlike a consequence, this needs no confirmation of its own.
     LostData,

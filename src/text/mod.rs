@@ -14,6 +14,7 @@
 pub mod ascii;
 pub(crate) mod builder;
 mod cells;
+mod claim_lines;
 pub mod clock;
 mod context;
 pub(crate) mod copy_lines;

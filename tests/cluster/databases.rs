@@ -12,12 +12,11 @@ struct DatabaseScene {
 }
 
 /// Part of each CI run.
-const USUAL: &[DatabaseScene] = &[
-    DatabaseScene { name: "paf: a move, and one to a broken copy", lab: PAF_TRIO, play: |lab| moves(lab, "pgsqld") },
-    DatabaseScene { name: "redis: a move, and one to a broken copy", lab: REDIS_PAIR, play: |lab| moves(lab, "redis") },
-];
+const USUAL: &[DatabaseScene] =
+    &[DatabaseScene { name: "paf: a move, and one to a broken copy", lab: PAF_TRIO, play: |lab| moves(lab, "pgsqld") }];
 
 const FURTHER: &[DatabaseScene] = &[
+    DatabaseScene { name: "redis: a move, and one to a broken copy", lab: REDIS_PAIR, play: |lab| moves(lab, "redis") },
     DatabaseScene { name: "paf: runs", lab: PAF_TRIO, play: runs },
     DatabaseScene { name: "redis: runs", lab: REDIS_PAIR, play: runs },
     DatabaseScene { name: "paf: a crashed primary", lab: PAF_TRIO, play: crashed_primary },

@@ -165,3 +165,39 @@ async fn primary_without_its_synchronous_standby_is_critical() {
     ask(&mut session).await;
     assert!(session.finding("commits-hang").is_some() && session.app.live().verdict() == Verdict::Critical);
 }
+
+/// A session in which a node gives this answer, at the position of the simulated primary.
+async fn with_answers(answers: &'static [(&str, &str)]) -> Session {
+    let mut session = changed("ha-node-3 = 31_744", "").await;
+    session.own_answer = Box::new(|node, argv| {
+        let (_, answer) = answers.iter().find(|(own, _)| *own == node.as_str() && is_question(argv))?;
+        Some(format!("position:{}\n{}\n", 5_u64 << 30, answer.replace('|', "\n")))
+    });
+    ask(&mut session).await;
+    session
+}
+
+#[tokio::test(start_paused = true)]
+async fn standby_that_commits_need_is_not_stopped_without_a_warning() {
+    const ANY_TWO: &str = "role:master|synchronous_commit:on|awaited:ANY 2 (*)|sender:streaming quorum ha-node-2|\
+                           sender:streaming quorum ha-node-3";
+    let mut session = with_answers(&[("ha-node-1", ANY_TWO)]).await;
+    assert_eq!(session.app.live().verdict(), Verdict::Healthy);
+    let plan = previewed(&mut session, "node standby ha-node-3").await;
+    assert!(remarks(&plan).contains("would hang: they need 2 standbys, and have 1"), "{}", remarks(&plan));
+    assert!(!hatui::report::plan_text(&session.app, 200, false).contains("no service interrupted"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn paused_replay_and_an_upstream_are_shown_without_an_alarm() {
+    let mut session = with_answers(&[
+        ("ha-node-1", "role:master|synchronous_commit:on|sender:streaming async ha-node-2"),
+        ("ha-node-2", "role:slave|receiver:streaming|paused:true|replayed:4294967296|sender:streaming async ha-node-3"),
+    ])
+    .await;
+    let copies = &status(&session.app)["copies"][0]["copies"];
+    assert!(copies[1]["state"] == "not-replayed" && copies[1]["lag_bytes"] == 1 << 30, "{copies}");
+    assert!(copies[2]["state"] == "follows" && copies[2]["cause"] == "it streams from ha-node-2", "{copies}");
+    assert_eq!(session.app.live().verdict(), Verdict::Healthy);
+    assert!(remarks(&previewed(&mut session, "resource move db-clone ha-node-2").await).contains("replay paused"));
+}

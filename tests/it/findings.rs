@@ -103,6 +103,7 @@ fn every_rule_fires_in_some_case() {
         "without-pacemaker",
         "link-on-loopback",
         "commits-hang",
+        "copy-awaited",
         "copy-behind",
         "old-primary",
     ];

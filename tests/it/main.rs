@@ -13,6 +13,7 @@ mod causes;
 mod chains;
 mod changes;
 mod cib_model;
+mod claims;
 mod clicks;
 mod command_help;
 mod command_syntax;

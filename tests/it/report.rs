@@ -173,6 +173,8 @@ async fn the_documentation_lists_exactly_the_keys() {
         .filter_map(|line| line.split('`').next())
         .map(ToOwned::to_owned)
         .collect();
+    // `claims.md` has the keys within a claim.
+    written.retain(|path| !path.contains("claim."));
     let missing: Vec<_> = written.difference(&documented).collect();
     assert!(missing.is_empty(), "not in the document: {missing:#?}");
     let stale: Vec<_> = documented.difference(&written).collect();

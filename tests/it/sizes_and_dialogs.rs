@@ -62,7 +62,7 @@ async fn large_screen_has_the_timeline_the_next_failovers_and_charts_with_axes()
     let screen = screen(session, 200, 55);
     assert_shows(
         &screen,
-        &["╭ History", "Next failovers", "no service is interrupted", "latency from", "-2 min", "MiB/s │"],
+        &["╭ History", "Next failovers", "no service interrupted", "latency from", "-2 min", "MiB/s │"],
     );
 }
 

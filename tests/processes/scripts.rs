@@ -109,7 +109,7 @@ const CALLS: &[(&str, i32, &str, &str)] = &[
         "  web must run with store-clone (Promoted), which is on ha-node-1\n    constraint web-with-store",
         "",
     ),
-    ("why|--demo|two-nodes|web", 0, "ha-node-2  can take over: follows store-clone (Promoted)", ""),
+    ("why|--demo|two-nodes|web", 0, "ha-node-2  is allowed here: follows store-clone (Promoted)", ""),
     ("why|--demo|two-nodes|nothing", 64, "", "hatui: no such resource: nothing"),
     (
         "logs|--demo|two-nodes|web-ip",
@@ -251,6 +251,8 @@ fn json_keys_match_documentation() {
         assert_eq!(tops.get_or_insert(top.clone()), &top, "{call}: every key is always there");
         keys(&json, "", &mut written);
     }
+    // `claims.md` has the keys within a claim.
+    written.retain(|path| !path.contains("claim."));
     let documented_keys = documented("docs/reference/json/plan.md");
     let missing: Vec<_> = written.difference(&documented_keys).collect();
     assert!(missing.is_empty(), "not in docs/reference/json/plan.md: {missing:#?}");

@@ -221,9 +221,10 @@ fn check_copies(draft: &mut PlanDraft<'_>, SplitBrain { replica, keep, discard }
             draft.remark(
                 RemarkLevel::Raise,
                 RemarkMessage::lost_data(format!(
-                    "keeping {keep} {}; keeping {} loses nothing",
+                    "keeping {keep} {}; keeping {} {}",
                     choice.loses(),
-                    better.keep
+                    better.keep,
+                    better.loses()
                 )),
                 fix,
             );

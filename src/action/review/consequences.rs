@@ -62,6 +62,7 @@ pub(super) fn remarks(plan: &ActionPlan, forecast: &Forecast, situation: Situati
             remarks.push(Remark::new(RemarkLevel::Note, text));
         }
     }
+    remarks.extend(situation.scheduler_doubt(plan.intent.leaving()).map(|text| Remark::new(RemarkLevel::Warn, text)));
     remarks.extend(forecast.waiting_copies.iter().map(|copy| waiting(copy, situation)));
     remarks.extend(forecast.ended_mounts.iter().map(|text| Remark::new(RemarkLevel::Warn, text.as_str())));
     let killed = forecast.killed_programs.iter().map(|text| Remark::new(RemarkLevel::Warn, text.as_str()));

@@ -99,27 +99,39 @@ fn veto(PlacedPrimitive { resource, node }: &PlacedPrimitive, situation: Situati
     Some(remark.help("wait until its score is positive, or choose another node"))
 }
 
-/// What a plan does to the instances of a database. The scheduler does not plan the start of a node.
+/// What a plan does to the instances of a database. A node that starts probes its copy, whatever the scheduler plans.
 pub(super) fn moves(plan: &ActionPlan, set: &CopySet, situation: Situation<'_>) -> InstanceMoves {
-    let named = match (&plan.intent, &plan.forecast) {
-        (Intent::Stack(StackTask::Start(named)), _) => named,
-        (intent, Some(forecast)) => return forecast.moves_of(set, intent.victim()),
-        (_, None) => return InstanceMoves::default(),
-    };
-    let mut moves = set.stop_of(&[]);
-    for node in situation.nodes() {
-        if (named.is_empty() || named.contains(node)) && !situation.state(node).is_some_and(NodeState::is_up) {
-            moves.started.insert(node.clone());
-            if !set.is_disabled && situation.member(node).is_some_and(|member| member.standby != Some(true)) {
-                moves.running.insert(node.clone());
+    let mut moves =
+        plan.forecast.as_ref().map_or_else(|| set.stop_of(&[]), |own| own.moves_of(set, plan.intent.victim()));
+    if let Intent::Stack(StackTask::Start(named)) = &plan.intent {
+        let absent = situation.nodes().into_iter().filter(|node| !situation.state(node).is_some_and(NodeState::is_up));
+        moves.started.extend(absent.filter(|node| named.is_empty() || named.contains(node)).cloned());
+        // Without quorum there is no forecast.
+        if plan.forecast.is_none() && set.primary().is_none() && !set.is_disabled {
+            for node in situation.nodes() {
+                let is_there = moves.started.contains(node) || situation.state(node) == Some(NodeState::Online);
+                if is_there && situation.member(node).is_some_and(|member| member.standby != Some(true)) {
+                    moves.running.insert(node.clone());
+                }
+            }
+            let offered = moves.running.iter().filter(|node| situation.cluster.published(set, node).may_be_first());
+            moves.promoted.extend(offered.max_by_key(|node| set.last_primary.as_ref() == Some(node)).cloned());
+        }
+    }
+    moves
+}
+
+/// The instances that a plan leaves as old primaries.
+pub(super) fn old_primaries(plan: &ActionPlan, situation: Situation<'_>) -> Vec<PlacedPrimitive> {
+    let mut instances = Vec::new();
+    for set in &situation.cluster.databases.sets {
+        for effect in situation.cluster.data_effects(set, &moves(plan, set, situation)) {
+            if let DataEffectKind::OldPrimary(node) = effect.kind {
+                instances.push(PlacedPrimitive::new(&set.name, &node));
             }
         }
     }
-    if set.primary().is_none() {
-        let offered = moves.running.iter().filter(|node| situation.cluster.published(set, node).may_be_first());
-        moves.promoted.extend(offered.max_by_key(|node| set.last_primary.as_ref() == Some(node)).cloned());
-    }
-    moves
+    instances
 }
 
 fn old_primary(set: &CopySet, copy: &DataCopy, situation: Situation<'_>) -> Option<Remark> {

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::SummaryLevel;
 use crate::action::plan::ActionPlan;
 use crate::forecast::preview::Preview;
+use crate::model::claim::{Claim, ClaimWord};
 use crate::model::{ChangeKind, ResourceId};
 use crate::situation::headline::Detail;
 
@@ -58,7 +59,7 @@ impl ResourceEffect {
 }
 
 impl Preview {
-    pub(super) fn edit_effect(&self, plan: &ActionPlan) -> Detail<SummaryLevel> {
+    pub(super) fn edit_effect(&self, plan: &ActionPlan, undisturbed: &Claim) -> Option<Detail<SummaryLevel>> {
         let mut worst: BTreeMap<&ResourceId, ResourceEffect> = BTreeMap::new();
         for change in self.changes().iter().filter(|change| !change.blocked) {
             let effect = ResourceEffect::of(&change.kind);
@@ -75,10 +76,10 @@ impl Preview {
         let interrupts = by_effect.keys().any(|effect| *effect <= ResourceEffect::Other);
         let mut clauses: Vec<_> = by_effect.into_iter().map(|(effect, ids)| clause(effect, ids, plan)).collect();
         if interrupts {
-            return Detail::new(SummaryLevel::Interruption, clauses.join("; "));
+            return Some(Detail::new(SummaryLevel::Interruption, clauses.join("; ")));
         }
-        clauses.push("interrupts nothing".to_owned());
-        Detail::new(SummaryLevel::NoInterruption, clauses.join("; "))
+        clauses.push(undisturbed.label(ClaimWord::InterruptsNothing)?);
+        Some(Detail::new(SummaryLevel::NoInterruption, clauses.join("; ")))
     }
 }
 

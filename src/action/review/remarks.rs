@@ -242,7 +242,9 @@ impl ActionPlan {
     #[must_use]
     pub fn previewed(self, preview: &Preview, situation: Situation<'_>) -> Self {
         let mut plan = self.with_configuration(&preview.skeleton);
+        let old_primaries = databases::old_primaries(&plan, situation);
         if let Some(mut forecast) = plan.forecast.take() {
+            Arc::make_mut(&mut forecast).old_primaries = old_primaries;
             consequences::complete(Arc::make_mut(&mut forecast), &plan);
             plan.forecast = Some(forecast);
         }

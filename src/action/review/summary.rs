@@ -4,6 +4,7 @@ use crate::action::intent::Intent;
 use crate::action::plan::ActionPlan;
 use crate::forecast::preview::Preview;
 use crate::forecast::settle::interrupted_services;
+use crate::model::claim::{Claim, ClaimCondition, ClaimEvidence, ClaimWord};
 use crate::model::outage::downtime::Downtime;
 use crate::model::{Change, ChangeKind, Item, NodeState, ResourceId, ServiceShape};
 use crate::situation::Situation;
@@ -74,27 +75,20 @@ impl Preview {
     ) -> WorstFirst<SummaryLevel> {
         let mut lines: Vec<_> = plan.remarks.iter().map(|remark| summary_line(remark, situation)).collect();
         lines.extend(deferred_interruption(plan, situation));
+        let claim = self.undisturbed(plan, situation);
         match Headline::of(&lines).map(Headline::level) {
             // Warnings do not matter while the action is refused.
             Some(SummaryLevel::Refusal) => lines.retain(|line| line.level == SummaryLevel::Refusal),
             _ if self.missing.is_some() || self.simulation.is_none() => {}
-            _ if plan.intent.is_edit() => lines.push(self.edit_effect(plan)),
+            _ if plan.intent.is_edit() => lines.extend(self.edit_effect(plan, &claim)),
             // The scheduler may not know the danger, so neither a short downtime nor an undisturbed service is promised.
             Some(level) if level >= SummaryLevel::Danger => {
                 lines.extend(self.interruption(plan, situation, |_| None));
             }
             _ => {
                 lines.extend(self.interruption(plan, situation, last_downtime));
-                lines.extend(self.no_interruption(plan, situation));
+                lines.extend(self.no_interruption(plan, &claim, situation));
             }
-        }
-
-        let is_harmful = plan.forecast.as_ref().is_some_and(|forecast| !forecast.interrupted.is_empty());
-        if is_harmful
-            || lines.iter().any(|line| line.level == SummaryLevel::Interruption)
-            || !plan.consequences().is_empty()
-        {
-            lines.retain(|line| line.level != SummaryLevel::NoInterruption);
         }
         without_repeats(WorstFirst::new(lines))
     }
@@ -144,19 +138,53 @@ impl Preview {
             .then(|| format!("if each instance needs {} only on its own node, set interleave=true on {id}", first.id()))
     }
 
-    /// The line for an action that interrupts no service.
-    fn no_interruption(&self, plan: &ActionPlan, situation: Situation<'_>) -> Option<Detail<SummaryLevel>> {
-        // No forecast knows what the probes will find.
-        if matches!(plan.intent, Intent::Refresh(_)) {
-            return None;
+    /// Whether no client notices an action.
+    pub(crate) fn undisturbed(&self, plan: &ActionPlan, situation: Situation<'_>) -> Claim {
+        let services = self.service_evidence(plan, situation);
+        situation.cluster.undisturbed(services, &|set| super::databases::moves(plan, set, situation))
+    }
+
+    fn service_evidence(&self, plan: &ActionPlan, situation: Situation<'_>) -> ClaimEvidence {
+        let services = ClaimCondition::Services;
+        let is_harm = |remark: &&Remark| {
+            remark.kind == RemarkKind::Outage || remark.consequence().is_some() || remark.level == RemarkLevel::Refuse
+        };
+        if let Some(harm) = plan.remarks.iter().find(is_harm) {
+            return services.refuted(harm.text.clone());
         }
+        let (Some(forecast), Some(_), None) = (&plan.forecast, &self.simulation, &self.missing) else {
+            return services.not_checked("no simulation");
+        };
+        let mut stopped =
+            self.interrupted_services(plan, situation).into_iter().map(Item::id).chain(&forecast.interrupted);
+        let deferred = deferred_interruption(plan, situation).filter(|line| line.level == SummaryLevel::Interruption);
+        if let Some(service) = stopped.next() {
+            services.refuted(format!("{service} will be interrupted"))
+        } else if let Some(line) = deferred {
+            services.refuted(line.words)
+        } else if matches!(plan.intent, Intent::Refresh(_)) {
+            services.not_checked("no forecast knows what the probes will find")
+        } else if let Some(why) = &forecast.unsettled {
+            services.not_checked("further changes unknown").because(why.as_str())
+        } else if let Some(doubt) = situation.scheduler_doubt(plan.intent.leaving()) {
+            services.not_checked(doubt)
+        } else {
+            services.shown("the forecast stops none")
+        }
+    }
+
+    /// The line for an action that interrupts no service.
+    fn no_interruption(
+        &self,
+        plan: &ActionPlan,
+        claim: &Claim,
+        situation: Situation<'_>,
+    ) -> Option<Detail<SummaryLevel>> {
         if plan.intent.emptied().is_empty() {
-            let is_settled = plan.forecast.as_ref().is_some_and(|forecast| forecast.unsettled.is_none());
-            return Some(self.edit_effect(plan))
-                .filter(|line| is_settled && line.level == SummaryLevel::NoInterruption);
+            return self.edit_effect(plan, claim).filter(|line| line.level == SummaryLevel::NoInterruption);
         }
         let empties = plan.intent.emptied().iter().any(|node| situation.state(node).is_some_and(NodeState::is_up));
-        (empties && self.interrupted_services(plan, situation).is_empty())
-            .then(|| Detail::new(SummaryLevel::NoInterruption, "no service interrupted"))
+        (empties && claim.holds())
+            .then(|| Detail::new(SummaryLevel::NoInterruption, claim.say(ClaimWord::NoInterruption)))
     }
 }

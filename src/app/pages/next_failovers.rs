@@ -3,6 +3,7 @@
 use super::service::takeover_line;
 use crate::app::App;
 use crate::model::Failovers;
+use crate::model::claim::ClaimWord;
 use crate::text::{Line, PageBuilder, Tone};
 
 pub(crate) fn lines(app: &App, width: usize) -> Vec<Line> {
@@ -34,7 +35,10 @@ pub(crate) fn lines(app: &App, width: usize) -> Vec<Line> {
         }
         if rows.len() == before {
             let cells = [node.as_str(), "-", "-"].map(|text| (Tone::Plain, text.to_owned()));
-            rows.push(cells.into_iter().chain([(Tone::Good, "● no service is interrupted".to_owned())]).collect());
+            let claim = cluster.undisturbed_without(node);
+            rows.push(
+                cells.into_iter().chain(Line::of_claim(&claim, &claim.say(ClaimWord::NoInterruption)).0).collect(),
+            );
         }
     }
     page.table(0, rows);

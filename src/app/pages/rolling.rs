@@ -3,8 +3,11 @@
 use crate::app::App;
 use crate::forecast::whatif::{Answer, Outlook};
 use crate::model::NodeState;
+use crate::model::claim::REBOOT_TITLE;
+use crate::model::claim::{Claim, ClaimWord};
 use crate::pages::matrix::{put_reason, reboot_verdict};
 use crate::sequence::rolling::by_hand::{Rolling, RollingNodeState, RollingPhase};
+use crate::session::QueryKind;
 use crate::situation::Situation;
 use crate::text::{Line, Page, PageBuilder, Tone, padded};
 
@@ -12,7 +15,7 @@ use crate::text::{Line, Page, PageBuilder, Tone, padded};
 type RollingKeys = &'static [(&'static str, &'static str)];
 
 /// The steps for each node, in order.
-const STEPS: [&str; 6] = ["safe to reboot", "standby", "idle", "your work", "online", "healthy again"];
+const STEPS: [&str; 6] = [REBOOT_TITLE, "standby", "idle", "your work", "online", "healthy again"];
 
 /// The page of rolling maintenance.
 pub(super) fn page(app: &App, width: usize) -> Page {
@@ -26,7 +29,7 @@ pub(super) fn page(app: &App, width: usize) -> Page {
         page.put(next);
         page.blank();
     }
-    nodes(rolling, &mut page);
+    nodes(rolling, app, &mut page);
     let keys = phase(rolling, app, &mut page);
     Page { title: title.to_owned(), lines: page.into_lines(), fixed: 0, keys }
 }
@@ -43,13 +46,13 @@ fn next_step(rolling: &Rolling) -> Option<Line> {
     Some(Line::of(Tone::Key, "▸[ Continue ] ").then(text))
 }
 
-fn nodes(rolling: &Rolling, page: &mut PageBuilder) {
+fn nodes(rolling: &Rolling, app: &App, page: &mut PageBuilder) {
     let widest =
         rolling.stops().iter().map(|stop| crate::text::builder::columns(stop.node.as_str())).max().unwrap_or(0);
     for stop in rolling.stops() {
         let (tone, sign, label) = match stop.state {
             RollingNodeState::Waiting => (Tone::Dim, "·", "waiting".to_owned()),
-            RollingNodeState::Now => (Tone::Accent, "▸", phase_label(rolling.phase()).to_owned()),
+            RollingNodeState::Now => (Tone::Accent, "▸", phase_label(rolling.phase(), app)),
             RollingNodeState::Done => (Tone::Good, "●", "done".to_owned()),
             RollingNodeState::Skipped => (Tone::Dim, "○", format!("skipped: {}", stop.why)),
         };
@@ -58,19 +61,24 @@ fn nodes(rolling: &Rolling, page: &mut PageBuilder) {
     }
 }
 
+fn claim_of(app: &App, answer: &Answer) -> Claim {
+    app.queries().claims(QueryKind::Check, &answer.question).whole(app.situation())
+}
+
 /// The state of the current node.
-fn phase_label(phase: &RollingPhase) -> &'static str {
-    match phase {
+fn phase_label(phase: &RollingPhase, app: &App) -> String {
+    let label = match phase {
         RollingPhase::Checking => "checking",
         RollingPhase::Held(_) => "not safe to reboot now",
         RollingPhase::Ready(answer) if answer.outlook > Outlook::Fine => answer.outlook.safe(),
-        RollingPhase::Ready(_) => "safe to reboot",
+        RollingPhase::Ready(answer) => return claim_of(app, answer).say(ClaimWord::SafeToReboot),
         RollingPhase::Leaving => "standby in progress",
         RollingPhase::Work => "your work",
         RollingPhase::Returning => "coming online",
         RollingPhase::Settling(_) => "not healthy yet",
         RollingPhase::Done | RollingPhase::Aborted(_) => "",
-    }
+    };
+    label.to_owned()
 }
 
 fn phase(rolling: &Rolling, app: &App, page: &mut PageBuilder) -> RollingKeys {
@@ -100,12 +108,12 @@ fn phase(rolling: &Rolling, app: &App, page: &mut PageBuilder) -> RollingKeys {
         }
         RollingPhase::Held(answer) => {
             steps(&node, 0, page);
-            reasons(&format!("Reboot {node}: {}", reboot_verdict(app, answer)), answer, page);
+            reasons(&format!("Reboot {node}: {}", reboot_verdict(app, answer, &claim_of(app, answer))), answer, page);
             &[("Enter", "check again"), ("n", "skip"), ("x", "stop rolling")]
         }
         RollingPhase::Ready(answer) => {
             steps(&node, 1, page);
-            reasons(&format!("Reboot {node}: {}", reboot_verdict(app, answer)), answer, page);
+            reasons(&format!("Reboot {node}: {}", reboot_verdict(app, answer, &claim_of(app, answer))), answer, page);
             &[("Enter", "continue"), ("e", "automate"), ("n", "skip"), ("x", "stop rolling")]
         }
         RollingPhase::Leaving => {

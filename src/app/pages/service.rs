@@ -2,6 +2,7 @@
 
 use crate::app::App;
 use crate::model::chain::VolumeChain;
+use crate::model::claim::ClaimWord;
 use crate::model::units::joined;
 use crate::model::{Item, NodeName, Primitive, ReplicaVolume, Takeover};
 use crate::session::DurationRecord;
@@ -61,9 +62,7 @@ fn place(context: &PageContext<'_>, service: &Item) -> Line {
 
 pub(super) fn takeover_line(node: &NodeName, takeover: &Takeover) -> Line {
     match takeover {
-        Takeover::On(nodes, _) => {
-            Line::of(Tone::Good, format!("● {} can take over", joined(nodes, ", "))).then(takeover.loss_clause())
-        }
+        Takeover::On(next) => Line::of_claim(&next.claim, &next.say(ClaimWord::CanTakeOver(&next.names()))),
         Takeover::Confined => Line::of(Tone::Dim, "· no other node may run it"),
         Takeover::Impossible(obstacle) => {
             let state = if obstacle.loses_data() { format!("if {node} fails") } else { "no failover".to_owned() };

@@ -19,6 +19,7 @@ pub(crate) use recovery::Recovery;
 use super::command::{Command, KeyLabel, KeyPage};
 use super::screen::Overlay;
 use super::{App, Subject};
+use crate::model::claim::Claim;
 use crate::model::pacemaker::tree::ResourcePath;
 use crate::model::{Item, NodeName, Primitive, ReplicaSet, ResourceId, Role, Takeover};
 use crate::session::client::is_service;
@@ -28,6 +29,8 @@ use crate::session::client::is_service;
 pub(crate) struct PlacedService<'a> {
     pub(crate) id: &'a ResourceId,
     pub(crate) presence: Presence,
+    /// The claim that it fails over to this node.
+    pub(crate) takeover: Option<&'a Claim>,
 }
 
 /// The state of a service on one node.
@@ -191,18 +194,18 @@ impl App {
     pub(crate) fn services_on(&self, node: &NodeName) -> Vec<PlacedService<'_>> {
         let cluster = self.cluster();
         let is_known = self.is_known(node);
-        let is_next = |service: &Item| {
-            let takeover = cluster.readiness().failovers.of_service(service);
-            is_known && matches!(takeover, Some(Takeover::On(nodes, _)) if nodes.contains(node))
-        };
         let placed = self.services().filter_map(|service| {
+            let takeover = match cluster.readiness().failovers.of_service(service) {
+                Some(Takeover::On(next)) if is_known && next.nodes.contains(node) => Some(&next.claim),
+                _ => None,
+            };
             let presence = match presence(service, node) {
                 Some(_) if !is_known => Presence::Unknown,
                 Some(presence) => presence,
-                None if is_next(service) => Presence::Next,
+                None if takeover.is_some_and(Claim::holds) => Presence::Next,
                 None => return None,
             };
-            Some(PlacedService { id: service.id(), presence })
+            Some(PlacedService { id: service.id(), presence, takeover })
         });
         let mut placed: Vec<PlacedService<'_>> = placed.collect();
         placed.sort_by_key(|service| service.presence == Presence::Next);

@@ -20,7 +20,7 @@ impl Answer {
         match self.outlook {
             Outlook::Fine if moved.is_empty() => "nothing moves".to_owned(),
             Outlook::Fine => moved.join(", "),
-            _ => self.headline().to_owned(),
+            _ => self.objection().unwrap_or_default().to_owned(),
         }
     }
 }

@@ -9,6 +9,7 @@ use super::Forecast;
 use super::rounds::{Round, delete_attribute, set_score};
 use super::transition::{PlacedPrimitive, Transition, nodes_of, running_on};
 use crate::model::copies::CopySet;
+use crate::model::copies::profiles::Election;
 use crate::model::{NodeName, ResourceId, Role, VolumeCopy};
 use crate::situation::change::PreviewStep;
 use crate::situation::{Situation, is_drbd};
@@ -80,7 +81,8 @@ pub(super) fn scores_after(
         };
         let score_on = |node: &NodeName| situation.cluster.promotion_score(resource, node);
         let Some((high, low)) = score_on(old).zip(score_on(new)) else { continue };
-        if rank(high) <= rank(low) {
+        let set = situation.cluster.databases.of(resource);
+        if rank(high) <= rank(low) || set.is_some_and(|set| set.profile.election == Election::ByStart) {
             continue;
         }
 

@@ -110,6 +110,8 @@ pub(crate) struct Forecast {
     /// The instances of databases that are demoted or stopped on the way, and those that are started.
     pub(crate) left: BTreeSet<PlacedPrimitive>,
     pub(crate) started: BTreeSet<PlacedPrimitive>,
+    /// The instances of databases that fail until they are repaired.
+    pub(crate) old_primaries: Vec<PlacedPrimitive>,
     pub(crate) waiting_copies: Vec<WaitingCopy>,
     /// The mounts by hand that an agent ends, each as a sentence.
     pub(crate) ended_mounts: BTreeSet<String>,
@@ -254,7 +256,7 @@ impl Forecast {
         let mut all = self.failures.iter().map(|failure| &failure.resource).chain(self.endangered.keys());
         // The connection to a Remote node has the name of that node.
         self.fenced.iter().any(|node| node.as_str() == resource.as_str())
-            || self.deprived.keys().any(|instance| instance.resource == *resource)
+            || self.deprived.keys().chain(&self.old_primaries).any(|instance| instance.resource == *resource)
             || all.any(|id| id.as_str() == resource.without_instance())
     }
 

@@ -7,7 +7,7 @@ use std::path::Path;
 use super::failures::Operations;
 use super::transition::{PlacedPrimitive, nodes_of};
 use super::{FailingTask, ForeseenFailure};
-use crate::model::chain::agents::Claim;
+use crate::model::chain::agents::HeldThing;
 use crate::model::chain::{Holding, KilledPrograms};
 use crate::model::drbd::openers::{OpenProgram, ProgramOwner};
 use crate::model::units::joined;
@@ -30,7 +30,7 @@ impl Operations<'_> {
         let mut uses = MountUses::default();
         for Holding { primitive, claim, kills } in &self.present.holdings {
             let spares_programs = *kills == KilledPrograms::None;
-            let Claim::MountPoint(directory) = claim else { continue };
+            let HeldThing::MountPoint(directory) = claim else { continue };
             for node in nodes_of(&self.transition.stopped, primitive) {
                 uses.unchecked_fencings.extend(self.unchecked_programs(node).filter(|_| spares_programs));
                 if self.users(directory, node, *kills).any(|one| one.is_below && one.name.starts_with("pacemaker-")) {

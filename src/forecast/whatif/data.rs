@@ -1,7 +1,15 @@
 //! The copies that remain when nodes are lost. The scheduler does not consider them.
 
+use std::collections::BTreeMap;
+
 use super::super::preview::losses::effect_remark;
+use super::Question;
+use super::claims::Grounds;
 use super::{AnswerReason, Outlook};
+use crate::forecast::settle::Forecast;
+use crate::model::ResourceId;
+use crate::model::claim::{ClaimCondition, ClaimEvidence};
+use crate::model::copies::changes::InstanceMoves;
 use crate::model::copies::profiles::Election;
 use crate::model::copies::{CopyLoss, CopyRole, CopySet, DataCopy};
 use crate::model::{DiskState, NodeName, ReplicaSet, ReplicaVolume};
@@ -12,9 +20,56 @@ use crate::situation::{Situation, is_drbd, progress_suffix};
 
 /// The reasons from the copies if these nodes are lost.
 pub(crate) fn reasons_without(situation: Situation<'_>, lost: &[NodeName], departure: Departure) -> Vec<AnswerReason> {
-    let databases = situation.cluster.databases.sets.iter();
-    let of_databases = databases.flat_map(|set| database_reasons(set, lost, departure, situation));
-    drbd_reasons(situation, lost, departure).into_iter().chain(of_databases).collect()
+    grounds_without(situation, lost, departure).reasons
+}
+
+pub(super) fn grounds_without(situation: Situation<'_>, lost: &[NodeName], departure: Departure) -> Grounds {
+    let mut grounds = Grounds::of(ClaimCondition::Copies, drbd_reasons(situation, lost, departure));
+    if grounds.evidence.is_empty() {
+        grounds.evidence.push(ClaimCondition::Copies.shown("no DRBD copy is lost"));
+    }
+    for reason in
+        situation.cluster.databases.sets.iter().flat_map(|set| database_reasons(set, lost, departure, situation))
+    {
+        // A note on a database shows nothing: `evidence_by_service` does.
+        if reason.level == Outlook::Fine {
+            grounds.reasons.push(reason);
+        } else {
+            grounds.add(ClaimCondition::Copies, [reason]);
+        }
+    }
+    grounds
+}
+
+/// What the databases show for themselves, and for the services that depend on them.
+pub(super) fn evidence_by_service(
+    question: &Question,
+    forecast: &Forecast,
+    situation: Situation<'_>,
+) -> BTreeMap<ResourceId, Vec<ClaimEvidence>> {
+    let mut all: BTreeMap<ResourceId, Vec<ClaimEvidence>> = BTreeMap::new();
+    for set in &situation.cluster.databases.sets {
+        let moves = match question {
+            Question::ResourceFails(id, node) if id.without_instance() == set.name.as_str() => {
+                forecast.moves_of(set, Some(node))
+            }
+            Question::ResourceFails(..) | Question::LinkDown(_) => forecast.moves_of(set, None),
+            Question::NodesDown(lost) => moves_without(set, lost, Departure::Loss, situation),
+            Question::Reboot(_) => moves_without(set, question.lost(), Departure::Stop, situation),
+        };
+        let mut own = BTreeMap::from([(set.service.clone(), situation.cluster.data_evidence(set, &moves))]);
+        situation.add_dependents(&mut own);
+        for (service, evidence) in own {
+            all.entry(service).or_default().extend(evidence);
+        }
+    }
+    all
+}
+
+/// An instance in a bundle goes with its host.
+fn moves_without(set: &CopySet, lost: &[NodeName], departure: Departure, situation: Situation<'_>) -> InstanceMoves {
+    let gone = super::guests::with_guests(situation, lost);
+    if departure == Departure::Stop { set.stop_of(&gone) } else { set.loss_of(&gone) }
 }
 
 fn database_reasons(
@@ -23,14 +78,17 @@ fn database_reasons(
     departure: Departure,
     situation: Situation<'_>,
 ) -> Vec<AnswerReason> {
-    let moves = if departure == Departure::Stop { set.stop_of(lost) } else { set.loss_of(lost) };
+    let moves = moves_without(set, lost, departure, situation);
     let mut reasons = Vec::new();
     for effect in situation.cluster.data_effects(set, &moves) {
         let remark = effect_remark(set, effect);
         let level = if remark.level > RemarkLevel::Warn { Outlook::Down } else { Outlook::Fine };
         reasons.push(AnswerReason::new(level, remark.text).with_fix(remark.fix.as_ref(), situation));
     }
-    let Some(primary) = set.primary().filter(|_| set.profile.election != Election::All) else { return reasons };
+    if set.profile.election == Election::All || set.odd_shape.is_some() {
+        return reasons;
+    }
+    let Some(primary) = set.primary() else { return reasons };
     let (name, is_hit) = (&set.name, lost.contains(&primary.node));
 
     let (gone, left): (Vec<&DataCopy>, Vec<&DataCopy>) =
@@ -39,13 +97,17 @@ fn database_reasons(
     if !is_hit && gone.iter().any(follows) && !left.is_empty() && !left.iter().any(follows) {
         reasons.push(AnswerReason::new(Outlook::Degraded, format!("no standby of {name} that follows would be left")));
     }
-    // Only an agent that compares the copies hands the last commits over.
-    let is_handover = departure == Departure::Stop && set.profile.election == Election::Newest;
     for copy in left.into_iter().filter(|copy| is_hit && copy.veto.is_none()) {
-        let loss = if is_handover && copy.loss() == CopyLoss::LastCommits { CopyLoss::Nothing } else { copy.loss() };
+        let loss = loss_of(set, copy, departure);
         reasons.push(AnswerReason::new(Outlook::Fine, format!("if {name} is promoted on {}: {loss}", copy.node)));
     }
     reasons
+}
+
+/// Only an agent that compares the copies hands the last commits over.
+pub(super) fn loss_of(set: &CopySet, copy: &DataCopy, departure: Departure) -> CopyLoss {
+    let is_handover = departure == Departure::Stop && set.profile.election == Election::Newest;
+    if is_handover && copy.loss() == CopyLoss::LastCommits { CopyLoss::Nothing } else { copy.loss() }
 }
 
 fn drbd_reasons(situation: Situation<'_>, lost: &[NodeName], departure: Departure) -> Vec<AnswerReason> {

@@ -2,18 +2,18 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Answer, AnswerReason, Outlook, Question, takeover, votes};
+use super::{AnswerReason, Assessment, Outlook, Question, takeover, votes};
 use crate::model::{LinkState, NodeName, Remedy, fix};
 use crate::situation::Situation;
 use crate::situation::operands::list;
 
 /// The answer for a link that is down between all nodes.
-pub(super) fn answer(number: u32, situation: Situation<'_>) -> Answer {
+pub(super) fn answer(number: u32, situation: Situation<'_>) -> Assessment {
     let question = Question::LinkDown(number);
     let rows = &situation.cluster.state().links;
     if rows.is_empty() {
         let message = "Corosync links unknown";
-        return Answer::of_reasons(question, situation, vec![AnswerReason::new(Outlook::Unknown, message)]);
+        return Assessment::of_link(question, situation, vec![AnswerReason::new(Outlook::Unknown, message)]);
     }
     let mut left: BTreeMap<(&NodeName, &NodeName), Vec<u32>> = BTreeMap::new();
     for row in rows {
@@ -51,9 +51,9 @@ pub(super) fn answer(number: u32, situation: Situation<'_>) -> Answer {
         reasons.splice(..0, reason);
         kept = quorum;
     }
-    let mut answer = Answer::of_reasons(question, situation, reasons);
-    answer.quorum = kept;
-    answer
+    let mut own = Assessment::of_link(question, situation, reasons);
+    own.answer.quorum = kept;
+    own
 }
 
 /// The groups of nodes that still reach each other.

@@ -1,8 +1,12 @@
 //! A list of what-if questions, asked one at a time: a state machine without I/O.
 
+use std::borrow::Cow;
+use std::collections::BTreeMap;
+
 use super::super::preview::PreviewStep;
 use super::reasons::pending_changes;
 use super::{Answer, AnswerMethod, Outlook, Question};
+use super::{AnswerClaims, Assessment};
 use crate::model::drbd::openers::Openers;
 use crate::model::{CibVersion, PreviewOutput, Skeleton, Text};
 use crate::observe::skeleton_of;
@@ -15,6 +19,13 @@ pub struct MatrixRow {
     pub question: Question,
     /// The answer; `None`: not asked yet.
     pub answer: Option<Answer>,
+}
+
+impl MatrixRow {
+    fn take(&mut self, assessment: Assessment, all: &mut BTreeMap<Question, AnswerClaims>) {
+        self.answer = Some(assessment.answer);
+        all.insert(self.question.clone(), assessment.claims);
+    }
 }
 
 /// The pending question.
@@ -30,6 +41,7 @@ enum PendingQuestion {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Matrix {
     rows: Vec<MatrixRow>,
+    claims: BTreeMap<Question, AnswerClaims>,
     pending: Option<PendingQuestion>,
     skeleton: Option<Skeleton>,
     /// The changes that the cluster is about to make anyway.
@@ -47,6 +59,7 @@ impl Matrix {
     pub fn new(questions: Vec<Question>) -> Self {
         Self {
             rows: questions.into_iter().map(|question| MatrixRow { question, answer: None }).collect(),
+            claims: BTreeMap::new(),
             pending: None,
             skeleton: None,
             busy: Vec::new(),
@@ -75,7 +88,7 @@ impl Matrix {
         };
         for (at, row) in self.rows.iter_mut().enumerate().filter(|(_, row)| row.answer.is_none()) {
             match row.question.method(situation, skeleton) {
-                AnswerMethod::Known(answer) => row.answer = Some(*answer),
+                AnswerMethod::Known(answer) => row.take(*answer, &mut self.claims),
                 AnswerMethod::Simulated(items) => {
                     self.pending = Some(PendingQuestion::Row(at));
                     return Some(items);
@@ -105,8 +118,8 @@ impl Matrix {
                 // The first question can be answered before the initial query.
                 let skeleton = self.skeleton.as_ref().unwrap_or(&previewed.skeleton);
                 if let Some(row) = self.rows.get_mut(at) {
-                    row.answer =
-                        Some(super::build_answer(&row.question, &previewed, skeleton, &self.openers, situation));
+                    let assessment = super::build_answer(&row.question, &previewed, skeleton, &self.openers, situation);
+                    row.take(assessment, &mut self.claims);
                 }
             }
         }
@@ -150,11 +163,12 @@ impl Matrix {
         self.pending = None;
         self.skeleton.get_or_insert_default();
         for row in self.rows.iter_mut().filter(|row| row.answer.is_none()) {
-            row.answer = Some(match &row.question {
+            let assessment = match &row.question {
                 // Needs no node.
                 Question::LinkDown(number) => super::links::answer(*number, situation),
-                question => Answer::unknown(question.clone(), situation, why),
-            });
+                question => Assessment::unknown(question.clone(), situation, why),
+            };
+            row.take(assessment, &mut self.claims);
         }
     }
 
@@ -184,6 +198,14 @@ impl Matrix {
             PendingQuestion::Baseline => None,
             PendingQuestion::Row(at) => self.rows.get(at).map(|row| &row.question),
         }
+    }
+
+    pub(crate) fn answers(&self) -> impl Iterator<Item = &Answer> + Clone {
+        self.rows.iter().filter_map(|row| row.answer.as_ref())
+    }
+
+    pub(crate) fn claims(&self, question: &Question) -> Cow<'_, AnswerClaims> {
+        self.claims.get(question).map_or_else(|| Cow::Owned(AnswerClaims::none(question)), Cow::Borrowed)
     }
 
     /// The questions and answers, in order.

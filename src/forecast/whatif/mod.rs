@@ -4,6 +4,8 @@
 //! A failure without a reaction of the scheduler is unknown, not fine.
 
 mod answer;
+mod assessment;
+mod claims;
 pub(crate) mod data;
 mod departure;
 mod guests;
@@ -17,8 +19,9 @@ mod votes;
 
 use std::collections::BTreeSet;
 
-use answer::Assessment;
 pub use answer::{Answer, AnswerReason, Outlook, ResourceOutcome, ServiceOutcome};
+use assessment::Assessment;
+pub(crate) use claims::AnswerClaims;
 pub(crate) use departure::{loss_steps, shutdown_steps};
 pub use matrix::{Matrix, MatrixRow};
 pub use reboot::interrupted;
@@ -55,7 +58,7 @@ pub(super) enum AnswerMethod {
     /// By the preview program, with this input.
     Simulated(Vec<PreviewStep>),
     /// Without a simulation.
-    Known(Box<Answer>),
+    Known(Box<Assessment>),
 }
 
 impl Question {
@@ -95,7 +98,7 @@ impl Question {
                     AnswerMethod::Simulated(vec![PreviewStep::Plan(vec!["--op-inject".to_owned(), spec])])
                 }
                 Err(reason) => {
-                    AnswerMethod::Known(Box::new(Answer::unnoticed(self.clone(), resource, reason, situation)))
+                    AnswerMethod::Known(Box::new(Assessment::unnoticed(self.clone(), resource, reason, situation)))
                 }
             },
             Self::Reboot(node) => AnswerMethod::Simulated(with_scores(shutdown_steps(situation, node))),
@@ -119,13 +122,18 @@ pub(crate) fn loss_arguments(situation: Situation<'_>, node: &NodeName) -> Vec<S
 /// What becomes of each service if a node is lost, from the output for [`loss_arguments`].
 pub(crate) fn takeovers(situation: Situation<'_>, node: &NodeName, previewed: &PreviewOutput) -> Takeovers {
     Assessment::of(Question::NodesDown(vec![node.clone()]), previewed, &previewed.skeleton, &Openers::new(), situation)
+        .claims
         .takeovers
 }
 
 /// What [`takeovers`] depends on and the CIB does not contain. While it stays the same, so do they.
 pub(crate) fn live_reasons(situation: Situation<'_>, node: &NodeName) -> Vec<AnswerReason> {
     let question = Question::NodesDown(vec![node.clone()]);
-    let mut reasons = reasons::without_scheduler(&question, &Votes::without(situation, question.lost()), situation);
+    let mut reasons =
+        reasons::without_scheduler(&question, &Votes::without(situation, question.lost()), situation).reasons;
+    reasons.extend(situation.scheduler_doubt(question.lost()).map(|doubt| AnswerReason::new(Outlook::Fine, doubt)));
+    let copies = situation.cluster.databases.sets.iter().flat_map(|set| &set.copies);
+    reasons.extend(copies.map(|copy| AnswerReason::new(Outlook::Fine, copy.state.word())));
     let of_drbd = situation.cluster.problems().iter().filter(|problem| problem.subject.drbd().is_some());
     reasons.extend(
         of_drbd.map(|problem| AnswerReason::new(Outlook::Degraded, format!("{} {}", problem.rule, problem.subject))),
@@ -322,8 +330,8 @@ fn build_answer(
     skeleton: &Skeleton,
     openers: &Openers,
     situation: Situation<'_>,
-) -> Answer {
-    let answer = Assessment::of(question.clone(), previewed, skeleton, openers, situation).answer;
+) -> Assessment {
+    let answer = Assessment::of(question.clone(), previewed, skeleton, openers, situation);
     match question {
         Question::Reboot(node) => reboot::add_reasons(answer, node, situation),
         _ => answer,

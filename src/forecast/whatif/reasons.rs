@@ -3,9 +3,12 @@
 use std::collections::BTreeSet;
 
 use super::super::preview::phrase;
+use super::claims::{AnswerClaims, Grounds};
 use super::guests::with_guests;
 use super::outcome::active;
 use super::{AnswerReason, Outlook, Question, ResourceOutcome, ServiceOutcome, Votes, data, takeover};
+use crate::model::claim::ClaimCondition::{Fencing, Quorum};
+use crate::model::claim::{ClaimEvidence, ClaimStanding};
 use crate::model::{
     Change, Fenceability, Fix, Item, NodeName, Placement, Primitive, Remedy, ResourceId, Simulation, Skeleton,
 };
@@ -49,9 +52,9 @@ pub(super) fn fencing(
 }
 
 /// The reasons for the loss of nodes that need no simulation: votes, DRBD copies, and fence devices.
-pub(super) fn without_scheduler(question: &Question, votes: &Votes, situation: Situation<'_>) -> Vec<AnswerReason> {
+pub(super) fn without_scheduler(question: &Question, votes: &Votes, situation: Situation<'_>) -> Grounds {
     if question.lost().is_empty() {
-        return Vec::new();
+        return Grounds { reasons: Vec::new(), evidence: AnswerClaims::without_lost_node().into() };
     }
     let mut of_votes = votes.reason();
     // The services have moved before the vote is gone.
@@ -59,22 +62,38 @@ pub(super) fn without_scheduler(question: &Question, votes: &Votes, situation: S
         of_votes.level = Outlook::Degraded;
         of_votes.words.push_str(": services keep running, but are not recovered");
     }
-    let mut reasons = vec![of_votes];
-    reasons.extend(data::reasons_without(situation, question.lost(), question.departure()));
+    let mut grounds = Grounds::of(Quorum, vec![of_votes]);
+    grounds.append(data::grounds_without(situation, question.lost(), question.departure()));
+    grounds.evidence.push(fencing_evidence(question, situation));
     if let Some(obstacle) = takeover::fence_obstacle(question, situation) {
-        reasons.push(takeover::as_reason(&obstacle, Outlook::Degraded, situation));
+        grounds.add(Fencing, [takeover::as_reason(&obstacle, Outlook::Degraded, situation)]);
     } else if let Some(what) = unchecked_fencing(question, situation).filter(|_| !votes.stops_recovery()) {
         let devices =
             situation.primitives().filter(|primitive| primitive.is_fence_device() && is_broken(primitive, situation));
         let broken: Vec<_> = devices.map(|device| &device.id).collect::<BTreeSet<_>>().into_iter().collect();
         if !broken.is_empty() {
             let message = format!("{} not working: if fencing fails, nothing is recovered", list(&broken));
-            reasons.push(AnswerReason::new(Outlook::Degraded, message).help("repair it first"));
+            grounds.add(Fencing, [AnswerReason::new(Outlook::Degraded, message).help("repair it first")]);
         } else if situation.cluster.readiness().configuration.is_some() {
-            reasons.push(AnswerReason::new(Outlook::Fine, what));
+            grounds.reasons.push(AnswerReason::new(Outlook::Fine, what));
         }
     }
-    reasons
+    grounds
+}
+
+/// An obstacle to the fencing counts only for the services that wait for it.
+fn fencing_evidence(question: &Question, situation: Situation<'_>) -> ClaimEvidence {
+    let Question::NodesDown(lost) = question else { return Fencing.shown("an orderly stop needs none") };
+    if let Some(what) = unchecked_fencing(question, situation) {
+        return Fencing.not_checked("fencing not checked").because(what);
+    }
+    let is_possible =
+        |node: &NodeName| matches!(situation.cluster.fenceability(node, lost), Fenceability::Possible { .. });
+    if lost.iter().all(is_possible) {
+        Fencing.shown(format!("the other nodes can fence {}", list(lost)))
+    } else {
+        Fencing.is(ClaimStanding::Accepted, "without a fencing")
+    }
 }
 
 /// What is unknown about the fencing of the lost nodes.

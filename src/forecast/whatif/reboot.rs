@@ -1,7 +1,11 @@
 //! Whether a node is safe to reboot: the simulated standby of the node, plus the state of the other nodes, votes and DRBD.
+//! These checks decide. Each other gap of the cluster is named beside the answer (`claims.rs`).
 
 use super::super::preview::{self, phrase};
+use super::Assessment;
+use super::claims::Grounds;
 use super::{Answer, AnswerReason, Outlook, Question};
+use crate::model::claim::ClaimCondition::{Copies, Nodes, Services};
 use crate::model::{NodeName, NodeState, ResourceId};
 use crate::situation::operands::list;
 use crate::situation::remark::Remark;
@@ -22,27 +26,36 @@ pub fn interrupted(answer: &Answer, situation: Situation<'_>) -> Vec<(ResourceId
 }
 
 /// The answer with all further reasons against a reboot.
-pub(super) fn add_reasons(answer: Answer, node: &NodeName, situation: Situation<'_>) -> Answer {
-    let mut reasons = Vec::new();
-    check_node(node, situation, &mut reasons);
-    check_other_nodes(node, situation, &mut reasons);
-    check_unmanaged(node, situation, &mut reasons);
-    check_replication(node, situation, &mut reasons);
-    check_next_boot(node, situation, &mut reasons);
-    let answer = answer.with(reasons);
+pub(super) fn add_reasons(simulated: Assessment, node: &NodeName, situation: Situation<'_>) -> Assessment {
+    type RebootCheck = fn(&NodeName, Situation<'_>, &mut Vec<AnswerReason>);
+    let checks: [(_, RebootCheck); 5] = [
+        (Nodes, check_node),
+        (Nodes, check_other_nodes),
+        (Services, check_unmanaged),
+        (Copies, check_replication),
+        (Nodes, check_next_boot),
+    ];
+    let mut grounds = Grounds::default();
+    for (condition, check) in checks {
+        let mut reasons = Vec::new();
+        check(node, situation, &mut reasons);
+        grounds.add(condition, reasons);
+    }
+    let own = simulated.with(grounds);
+    let answer = &own.answer;
     // The scheduler ignores DRBD's state: what it would promote may fail. Its changes are shown only if the reboot is safe.
     if answer.outlook >= Outlook::Unknown {
-        return answer;
+        return own;
     }
     let moved: Vec<String> = answer.changes.iter().map(phrase).collect();
     let services: Vec<_> = preview::interrupted(&answer.changes, situation).into_iter().map(|(id, _)| id).collect();
     let message = match moved.len() {
         0 => "nothing moves".to_owned(),
         1..=MOST_CHANGES => format!("the cluster would {}", moved.join(", ")),
-        steps if services.is_empty() => format!("the cluster would take {steps} steps, and interrupt no service"),
+        steps if services.is_empty() => format!("the cluster would take {steps} steps, and move no service"),
         steps => format!("the cluster would move {} away, in {steps} steps", list(&services)),
     };
-    answer.with(vec![AnswerReason::new(Outlook::Fine, message)])
+    own.with(Grounds::of(Services, vec![AnswerReason::new(Outlook::Fine, message)]))
 }
 
 fn check_node(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<AnswerReason>) {

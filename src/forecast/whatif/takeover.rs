@@ -5,18 +5,23 @@
 //! down for this cause, or it is not checked. DRBD's handlers count too. `why/exclusion.rs` follows the scores to the
 //! first cause. The check of the next failover, what-if, safe to reboot and `adopt` all use this code.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::super::preview::drbd_risks::promotions;
 use super::super::preview::losses::{loss_remark, lost_writes};
 use super::super::settle::{FailingTask, Forecast, ForeseenFailure, PlacedPrimitive};
 use super::super::why::Exclusions;
 use super::super::why::cause::{Cause, Reason};
+use super::claims::{AnswerClaims, Grounds};
 use super::outcome::is_being_stopped;
 use super::{AnswerReason, Outlook, Question, ResourceOutcome, ServiceOutcome, Votes};
+use crate::model::NextPlace;
+use crate::model::claim::{Claim, ClaimCondition, ClaimEvidence, ClaimKind, ClaimStanding};
 use crate::model::copies::profiles::Election;
+use crate::model::copies::{CopyLoss, CopyState};
 use crate::model::copies::{CopySet, DataCopy};
 use crate::model::equipment::LocalData;
+use crate::model::units::joined;
 use crate::model::{
     Change, FailoverObstacle, FenceObstacle, Fenceability, Fix, Item, NodeKind, NodeName, ObstacleKind, PreviewOutput,
     Primitive, ReplicaSet, ReplicaVolume, ResourceId, Rule, Takeover, Takeovers, Text, Topic, VolumeCopy,
@@ -62,21 +67,21 @@ pub(super) fn fence_obstacle(question: &Question, situation: Situation<'_>) -> O
 }
 
 /// A reason for each cause that votes and copies do not name themselves.
-pub(super) fn reasons(takeovers: &Takeovers, situation: Situation<'_>) -> Vec<AnswerReason> {
-    let mut reasons = Vec::new();
+pub(super) fn reasons(takeovers: &Takeovers, situation: Situation<'_>) -> Grounds {
+    let mut grounds = Grounds::default();
     for (service, takeover) in takeovers {
         let reason = match takeover {
             Takeover::Confined => AnswerReason::new(Outlook::Down, format!("{service} is allowed on no other node")),
             Takeover::Impossible(obstacle) if !matches!(obstacle.kind, ObstacleKind::Quorum | ObstacleKind::Copies) => {
                 as_reason(obstacle, Outlook::Down, situation)
             }
-            Takeover::On(_, _) | Takeover::Impossible(_) | Takeover::NotChecked(_) => continue,
+            Takeover::On(_) | Takeover::Impossible(_) | Takeover::NotChecked(_) => continue,
         };
-        if !reasons.contains(&reason) {
-            reasons.push(reason);
+        if !grounds.reasons.contains(&reason) {
+            grounds.add(takeover.obstacle().map_or(ClaimCondition::Services, |own| own.kind.condition()), [reason]);
         }
     }
-    reasons
+    grounds
 }
 
 /// The loss of data, which is worse than all other reasons.
@@ -99,11 +104,18 @@ pub(super) fn as_reason(obstacle: &FailoverObstacle, level: Outlook, situation: 
 
 impl SimulatedLoss<'_> {
     /// The answer for each service that is affected. One that the scheduler would recover in vain is marked as down.
-    /// `missing`: why a recovery is not certain.
-    pub(super) fn judge(&self, services: &mut [ServiceOutcome], missing: Option<&str>) -> Takeovers {
+    /// `shared`: the evidence that is the same for all services.
+    pub(super) fn judge(
+        &self,
+        services: &mut [ServiceOutcome],
+        shared: &[ClaimEvidence],
+        claims: &AnswerClaims,
+    ) -> Takeovers {
         if self.question.lost().is_empty() {
             return Takeovers::new();
         }
+        let unknown = shared.iter().find(|own| own.standing == ClaimStanding::Unknown).map(ClaimEvidence::description);
+        let missing = unknown.or_else(|| super::reasons::unchecked_fencing(self.question, self.situation));
         let mut blocked: Blocked =
             services.iter().filter_map(|service| Some((service.id.clone(), self.lack(service)?))).collect();
         for failure in self.forecast.failures.iter().filter(|failure| failure.task != FailingTask::Stop) {
@@ -173,13 +185,51 @@ impl SimulatedLoss<'_> {
                     Takeover::Impossible(loss)
                 }
                 (ResourceOutcome::Recovered(nodes) | ResourceOutcome::Promoted(nodes), None) if missing.is_none() => {
-                    Takeover::On(nodes.clone(), successor.map(|own| own.copy.loss()))
+                    Takeover::On(self.next_place(&service.id, nodes, successor, shared, claims))
                 }
-                _ => Takeover::NotChecked(Text::new(missing.unwrap_or("no simulation"))),
+                _ => Takeover::NotChecked(Text::new(missing.as_deref().unwrap_or("no simulation"))),
             };
             takeovers.insert(service.id.clone(), takeover);
         }
         takeovers
+    }
+
+    /// The claim for a service against which no obstacle is known. What stands against other services is left out.
+    fn next_place(
+        &self,
+        service: &ResourceId,
+        nodes: &BTreeSet<NodeName>,
+        successor: Option<&Successor<'_>>,
+        shared: &[ClaimEvidence],
+        claims: &AnswerClaims,
+    ) -> NextPlace {
+        let cluster = self.situation.cluster;
+        let loss = successor.map(|own| super::data::loss_of(own.set, own.copy, self.question.departure()));
+        let mut evidence =
+            vec![ClaimCondition::Services.shown(format!("the scheduler places it on {}", joined(nodes, ", ")))];
+        evidence.extend(loss.map(CopyLoss::evidence));
+        evidence.extend(claims.data_of(service));
+        if loss == Some(CopyLoss::NotChecked) {
+            evidence.retain(|own| own.standing != ClaimStanding::NotChecked || own.cause.is_none());
+        }
+        let groups = cluster.databases.sets.iter().filter(|set| set.profile.election == Election::All);
+        for set in groups.filter(|_| claims.data.contains_key(service)) {
+            for copy in nodes.iter().filter_map(|node| set.copy(node)).filter(|copy| copy.state != CopyState::Current) {
+                let standing = if copy.state.is_bad() { ClaimStanding::Accepted } else { ClaimStanding::NotChecked };
+                evidence.push(
+                    ClaimCondition::Copies.is(standing, format!("its copy is {}", copy.state)).because(copy.trouble()),
+                );
+            }
+        }
+        for own in shared {
+            if own.standing <= ClaimStanding::Withheld {
+                evidence.push(own.clone());
+            } else if own.condition == ClaimCondition::Quorum {
+                evidence.push(ClaimEvidence { standing: ClaimStanding::Accepted, ..own.clone() });
+            }
+        }
+        evidence.extend(nodes.iter().map(|node| cluster.equipment_evidence(node, service)));
+        NextPlace { nodes: nodes.clone(), loss, claim: Claim::of(ClaimKind::Takeover, evidence) }
     }
 
     /// The copy that each database goes on with, by its clone. A reboot loses no commit, and so needs no election.
@@ -214,7 +264,7 @@ impl SimulatedLoss<'_> {
     }
 
     /// A reason for each operation that must fail, and for each check that lacks its data.
-    pub(super) fn foreseen_reasons(&self) -> Vec<AnswerReason> {
+    pub(super) fn foreseen_reasons(&self) -> Grounds {
         let failures = self
             .forecast
             .failures
@@ -228,12 +278,16 @@ impl SimulatedLoss<'_> {
         let without_data = left.map(|data| AnswerReason::new(Outlook::Degraded, data.loss()).help(LocalData::FIX));
         let ended = self.forecast.killed_programs.iter().chain(&self.forecast.ended_mounts);
         let unchecked = self.forecast.unchecked.iter().chain(&self.forecast.assumptions);
-        failures
+        let against = failures
             .chain(endangered)
             .chain(ended.map(|text| AnswerReason::new(Outlook::Degraded, text).help(Forecast::SPARE_PROGRAMS)))
-            .chain(without_data)
-            .chain(unchecked.map(|text| AnswerReason::new(Outlook::Fine, text)))
-            .collect()
+            .chain(without_data);
+        let mut grounds = Grounds::of(ClaimCondition::Services, against.collect());
+        grounds.reasons.extend(unchecked.map(|text| AnswerReason::new(Outlook::Fine, text)));
+        for text in &self.forecast.unchecked {
+            grounds.evidence.push(ClaimCondition::Services.not_checked("some operations not checked").because(text));
+        }
+        grounds
     }
 
     fn failure_obstacle(&self, failure: &ForeseenFailure) -> FailoverObstacle {

@@ -24,7 +24,7 @@ pub(crate) const NOT_CONFIGURED: u8 = 6;
 pub(crate) struct AgentProfile<'c> {
     pub(crate) primitive: CibElement<'c>,
     pub(crate) purpose: AgentPurpose,
-    pub(crate) claim: Option<Claim>,
+    pub(crate) claim: Option<HeldThing>,
     /// The block device that it opens.
     pub(crate) device: Option<&'c str>,
     /// The files and folders that it uses.
@@ -47,7 +47,7 @@ pub(crate) enum AgentPurpose {
 
 /// What a primitive holds while it runs. Its probe takes that for its own, whoever has started it, and its stop removes it.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Claim {
+pub(crate) enum HeldThing {
     Address(IpAddr),
     MountPoint(Text),
     Drbd(Text),
@@ -76,7 +76,7 @@ impl<'c> AgentProfile<'c> {
     }
 
     pub(crate) fn directory(&self) -> Option<&Text> {
-        if let Some(Claim::MountPoint(directory)) = &self.claim { Some(directory) } else { None }
+        if let Some(HeldThing::MountPoint(directory)) = &self.claim { Some(directory) } else { None }
     }
 
     pub(crate) fn holding(&self) -> Option<Holding> {
@@ -103,12 +103,12 @@ impl<'c> AgentProfile<'c> {
     /// The path or device that it uses, and that is there only while `provider` runs.
     pub(crate) fn need_of(&self, provider: &AgentProfile<'_>) -> Option<&str> {
         match provider.claim.as_ref().filter(|_| provider.claim != self.claim)? {
-            Claim::MountPoint(directory) => self
+            HeldThing::MountPoint(directory) => self
                 .paths
                 .iter()
                 .map(String::as_str)
                 .find(|path| std::path::Path::new(path).starts_with(directory.as_str())),
-            Claim::Volumes { group, only } => {
+            HeldThing::Volumes { group, only } => {
                 self.device.filter(|device| lvm::has_device(group, only.as_deref(), device))
             }
             _ => None,
@@ -116,7 +116,7 @@ impl<'c> AgentProfile<'c> {
     }
 }
 
-impl fmt::Display for Claim {
+impl fmt::Display for HeldThing {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Address(address) => write!(f, "address {address}"),

@@ -2,7 +2,7 @@
 
 use core::net::IpAddr;
 
-use super::agents::Claim;
+use super::agents::HeldThing;
 use crate::model::{DrbdName, Fix, NodeName, ResourceId, Text};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -19,7 +19,7 @@ pub(crate) enum Hazard {
     ClaimedTwice {
         resource: ResourceId,
         other: ResourceId,
-        claim: Claim,
+        claim: HeldThing,
     },
     /// A file system for one node, in a clone on DRBD.
     ForcedClone {

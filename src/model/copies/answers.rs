@@ -30,7 +30,7 @@ pub(crate) struct RunningInstance {
     pub(crate) position: u64,
     /// Whether a standby receives a log.
     pub(crate) is_linked: bool,
-    /// Whether it fetches all data anew.
+    /// Whether it fetches all data again.
     pub(crate) is_resyncing: bool,
     /// The bytes that it has received, and not applied.
     pub(crate) unapplied: u64,

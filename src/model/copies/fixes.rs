@@ -8,16 +8,22 @@ impl Cluster {
     pub(crate) fn safe_for_copies(&self, fix: Fix) -> Fix {
         for set in &self.databases.sets {
             let starts = |node: &NodeName| fix.names(|remedy| self.starts_instance(remedy, set, node));
-            for copy in set.copies.iter().filter(|copy| copy.state == CopyState::OldPrimary && starts(&copy.node)) {
-                if let Some(first) = set.before_start(copy) {
-                    return first;
-                }
-            }
+            let old = set.copies.iter().find(|copy| copy.state == CopyState::OldPrimary && starts(&copy.node));
             let newest = set.last_primary.as_ref().and_then(|node| set.copy(node));
-            if let Some(newest) = newest.filter(|copy| copy.role == CopyRole::Stopped && !starts(&copy.node))
-                && self.state().nodes.iter().any(|row| starts(&row.name))
-            {
-                return self.way_to_copy(set, &newest.node);
+            let newest = newest.filter(|copy| copy.role == CopyRole::Stopped).map(|copy| &copy.node);
+            let is_online = |node: &NodeName| self.state().node(node).is_some_and(|row| row.state == NodeState::Online);
+            match (old, newest) {
+                // Its repair needs a primary.
+                (Some(old), Some(newest)) if old.node != *newest && is_online(&old.node) => {
+                    let advice = format!("first keep the old primary of {} out: ", set.name);
+                    return fix![advice, own!["node", "standby", old.node]];
+                }
+                (Some(_), Some(newest)) => return self.way_to_copy(set, newest),
+                (Some(old), None) => return set.before_start(old).unwrap_or(fix),
+                (None, Some(newest)) if !starts(newest) && self.state().nodes.iter().any(|row| starts(&row.name)) => {
+                    return self.way_to_copy(set, newest);
+                }
+                (None, _) => {}
             }
         }
         fix
@@ -47,7 +53,7 @@ impl Cluster {
         match words.as_slice() {
             ["resource", "start", id] => is_own(id) && is_online,
             ["cluster", "start", nodes @ ..] => is_among(nodes) && !state.is_up(),
-            _ if set.is_disabled => false,
+            _ if set.is_disabled && set.copy(node).is_none_or(|copy| copy.state != CopyState::OldPrimary) => false,
             ["node", "online" | "ready", nodes @ ..] => is_among(nodes),
             ["resource", "cleanup" | "refresh" | "clear" | "manage", id, nodes @ ..] => {
                 is_own(id) && is_among(nodes) && is_online

@@ -20,6 +20,7 @@ mod sets;
 
 use core::fmt;
 
+use super::claim::{Claim, ClaimKind, ClaimWord};
 use super::units::{count, size};
 use super::{NodeName, ResourceId, Score, Text, states};
 use crate::wire::Stamp;
@@ -179,7 +180,7 @@ impl DataCopy {
     }
 }
 
-fn amount(bytes: u64) -> String {
+pub(super) fn amount(bytes: u64) -> String {
     if bytes < 1024 { format!("{bytes} B") } else { size(bytes / 1024) }
 }
 
@@ -205,15 +206,8 @@ impl CopyLoss {
 }
 
 impl fmt::Display for CopyLoss {
-    /// The clause after "can take over".
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::Nothing => f.write_str("loses nothing"),
-            Self::LastCommits => f.write_str("loses the last commits"),
-            Self::NotChecked => f.write_str("its copy is not checked"),
-            Self::Bytes(bytes) => write!(f, "loses {}", amount(*bytes)),
-            Self::MissedWrites => f.write_str("loses the writes that it has missed"),
-        }
+        f.write_str(&Claim::of(ClaimKind::NoLoss, vec![self.evidence()]).say(ClaimWord::LosesNothing))
     }
 }
 

@@ -57,7 +57,7 @@ pub(crate) struct CopyProfile {
 pub(crate) enum Election {
     /// The scheduler's choice, by scores that outlast a stop or that hatui knows nothing of.
     ByScore,
-    /// The same, but each start sets new scores, which ignore the data.
+    /// The same, but only a start sets a score, which ignores the data.
     ByStart,
     /// The agent passes a promotion on to the standby with the most data.
     Newest,

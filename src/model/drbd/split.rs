@@ -9,6 +9,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::generations::{Generations, Relation, compare};
+use crate::model::claim::{Claim, ClaimCondition, ClaimKind, ClaimWord};
 use crate::model::units::size;
 use crate::model::{
     Cluster, CopyPair, DiskState, DrbdConnection, DrbdName, DrbdResource, DrbdRole, Equality, NodeName, ReplicaSet,
@@ -139,13 +140,18 @@ impl Choice {
     /// What is lost, as a clause.
     pub fn loses(&self) -> String {
         let Self { keep, discard, loss } = self;
-        match loss {
-            Loss::Nothing => format!("loses nothing: {keep} has all the data that {discard} has"),
-            Loss::Changes(kib) => format!("loses {} changed on {discard}", size(*kib)),
-            Loss::Unknown => format!("may lose data: changes on {discard} unknown"),
-            Loss::Unrelated => format!("loses all data of {discard}: the copies never had the same data"),
-            Loss::NoCopy(volume) => format!("loses data: volume {volume} on {keep} is not UpToDate"),
-        }
+        let copies = ClaimCondition::Copies;
+        let evidence = match loss {
+            Loss::Nothing => copies.shown(format!("{keep} has all the data that {discard} has")),
+            Loss::Changes(kib) => copies.refuted(format!("loses {} changed on {discard}", size(*kib))),
+            Loss::Unknown => copies.not_checked(format!("may lose data: changes on {discard} unknown")),
+            Loss::Unrelated => {
+                copies.refuted(format!("loses all data of {discard}: the copies never had the same data"))
+            }
+            Loss::NoCopy(volume) => copies.refuted(format!("loses data: volume {volume} on {keep} is not UpToDate")),
+        };
+        let proof = format!(": {}", evidence.text);
+        Claim::of(ClaimKind::NoLoss, vec![evidence]).say_with(ClaimWord::LosesNothing, &proof)
     }
 }
 

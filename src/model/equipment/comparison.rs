@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use super::{Asset, AssetKind, AssetNeed, AssetState, Equipment, Equipments, ServiceNeeds};
 use crate::model::chain::agents::validates_before_stop;
+use crate::model::claim::{ClaimCondition, ClaimEvidence};
 use crate::model::units::list;
 use crate::model::{
     Cluster, FailoverObstacle, Fix, Item, NodeKind, NodeName, ObstacleKind, PacemakerStatus, ResourceId, Takeover,
@@ -262,7 +263,7 @@ impl StandbyComparison {
     /// Whether the scheduler would choose this standby. Another node may never be meant to run the service.
     pub(crate) fn is_next(&self, cluster: &Cluster) -> bool {
         match cluster.readiness().failovers.after_loss(&self.active, &self.service) {
-            Some(Takeover::On(nodes, _)) => nodes.contains(&self.standby),
+            Some(Takeover::On(next)) => next.nodes.contains(&self.standby),
             Some(Takeover::Impossible(obstacle)) => self.obstacle().as_ref() == Some(obstacle),
             Some(Takeover::Confined | Takeover::NotChecked(_)) | None => false,
         }
@@ -273,6 +274,20 @@ impl Cluster {
     /// How a node differs from the one that runs a top-level resource; `None`: in nothing that is known.
     pub(crate) fn comparison(&self, node: &NodeName, service: &ResourceId) -> Option<&StandbyComparison> {
         self.readiness().inspection.standbys.iter().find(|one| one.standby == *node && one.service == *service)
+    }
+
+    /// Whether a node has the programs and files for a top-level resource.
+    pub(crate) fn equipment_evidence(&self, node: &NodeName, service: &ResourceId) -> ClaimEvidence {
+        let unchecked = ClaimCondition::Equipment.not_checked("files not checked");
+        if let Some(lack) = self.lack_on(node, service) {
+            ClaimCondition::Equipment.refuted(lack.description.to_string())
+        } else if let Some(why) = self.comparison(node, service).and_then(|one| one.omissions.first()) {
+            unchecked.because(why.as_str())
+        } else if self.readiness().inspection.is_compared {
+            ClaimCondition::Equipment.shown(format!("{node} has the programs and files"))
+        } else {
+            unchecked.because("the nodes were not read")
+        }
     }
 
     /// What a node lacks to start a top-level resource.

@@ -147,7 +147,11 @@ impl<'a> CauseSearch<'a> {
         if service.primitives().any(|part| matches!(part.role, Role::Starting | Role::Promoting)) {
             return Vec::new();
         }
-        if let Some(cause) = self.standstill.or_else(|| self.within(service)).or_else(|| self.of_mistake(service)) {
+        let awaited =
+            self.cluster.databases.of(service.id()).and_then(|set| self.find(&[Rule::CopyAwaited], &set.name));
+        if let Some(cause) =
+            self.standstill.or(awaited).or_else(|| self.within(service)).or_else(|| self.of_mistake(service))
+        {
             return vec![cause];
         }
         let tickets = needs::prerequisites(&self.index, service).flat_map(|needs| &needs.tickets);

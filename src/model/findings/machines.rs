@@ -4,7 +4,7 @@ use core::time::Duration;
 
 use super::context::{RuleContext, count, size};
 use super::{RuleOutcome, Severity, critical, info, raise, unknown, warning};
-use crate::model::chain::agents::Claim;
+use crate::model::chain::agents::HeldThing;
 use crate::model::reports::machine::{FillLevel, NodeMachine};
 use crate::model::units::{joined, span};
 use crate::model::{Fix, Problem, Rule, Topic, argv, fix};
@@ -47,7 +47,7 @@ pub(super) fn cards(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     for machine in context.cluster.machines(context.now).filter(|machine| !machine.report.down_cards.is_empty()) {
         for holding in &context.cluster.readiness().inspection.chains.holdings {
             let (id, node) = (&holding.primitive, machine.name);
-            let Claim::Address(address) = &holding.claim else { continue };
+            let HeldThing::Address(address) = &holding.claim else { continue };
             let Some(card) = machine.report.down_cards.get(address) else { continue };
             if !context.primitives().any(|part| part.id == *id && part.on.contains(node)) {
                 continue;

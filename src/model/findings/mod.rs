@@ -10,7 +10,7 @@
 //!   `Remark::citing`.
 //! - **The list of findings is flat; readers get its outline.** `causes.rs` names what each can follow from, and
 //!   `outline.rs` selects one cause for each. The headline, `status` and the pane show those groups.
-//! - **The verdict reads only the list** (`Cluster::verdict`), without the findings of `ignored.rs`. `delays.rs` says
+//! - **The verdict is a claim** (`claim/health.rs`), which names the findings of `ignored.rs`. `delays.rs` says
 //!   how long one answer waits for a finding with a delay.
 //! - **A `Fix` becomes text when its reader is known** (`model/fixes.rs`). Its parts are advice, commands as lists of
 //!   arguments, and hatui's own ways (`Remedy`): a key on the screen, `hatui …` in a shell. A name from a node enters a
@@ -20,8 +20,8 @@ use core::cmp::Reverse;
 use core::time::Duration;
 use std::collections::BTreeMap;
 
+use super::Text;
 use super::values::state_macros::states;
-use super::{ClusterState, ReplicaSet, Text};
 use crate::wire::Stamp;
 
 mod causes;
@@ -76,8 +76,9 @@ pub use rules::names as rule_names;
 pub(crate) use topic::Topic;
 pub(crate) use unfencing::{UNFENCE, Unfencing};
 
+pub use super::claim::health::Verdict;
 pub use super::released::in_findings::*;
-pub(super) use rules::run_rules;
+pub(super) use rules::{named, run_rules};
 
 states! {
     /// The severity of a finding or event.
@@ -185,67 +186,4 @@ pub(super) fn settle(
     // The sort is stable, so the subjects of a rule stay in the order of their keys.
     findings.sort_by_key(|finding| (Reverse(finding.severity), finding.rule));
     RuleResults { findings, unknown, due }
-}
-
-states! {
-    /// The state of the cluster in one word.
-    Verdict {
-        /// No problem found.
-        Healthy = "HEALTHY",
-        /// A problem that has not stopped a service yet.
-        Degraded = "DEGRADED",
-        /// A service is down, or data is at risk.
-        Critical = "CRITICAL",
-        /// Not enough data.
-        Unknown = "UNKNOWN",
-    }
-}
-
-impl Verdict {
-    /// Its place in a list that begins with the worst.
-    pub(crate) fn rank(self) -> u8 {
-        match self {
-            Self::Critical => 0,
-            Self::Unknown => 1,
-            Self::Degraded => 2,
-            Self::Healthy => 3,
-        }
-    }
-
-    /// The verdict for a cluster state with these findings.
-    pub fn of(state: &ClusterState, findings: &[Finding]) -> Self {
-        let worst = findings.iter().map(|finding| finding.severity).max();
-        let rules: Vec<_> = findings.iter().filter_map(|finding| rules::named(finding.key.rule)).collect();
-        Self::with_worst(
-            state,
-            |rule| rules.contains(&rule),
-            worst,
-            state.replicas.iter().find(|replica| !replica.is_in_sync()),
-        )
-    }
-
-    /// The verdict for a cluster state, if only this severity and this DRBD resource count.
-    pub(super) fn with_worst(
-        state: &ClusterState,
-        is_found: impl Fn(Rule) -> bool,
-        worst: Option<Severity>,
-        out_of_sync: Option<&ReplicaSet>,
-    ) -> Self {
-        let fresh = state.has_fresh_status();
-        if is_found(Rule::ClusterDown) {
-            return Self::Critical;
-        }
-        if !fresh && !is_found(Rule::WithoutPacemaker) {
-            return Self::Unknown;
-        }
-        match worst {
-            Some(Severity::Critical) => Self::Critical,
-            Some(Severity::Warning) => Self::Degraded,
-            // A node without data yet may report a problem.
-            Some(Severity::Info) | None if state.awaits_first_data() => Self::Unknown,
-            // A copy that is not connected yet reports UpToDate but may be old: for some seconds without a finding.
-            Some(Severity::Info) | None if out_of_sync.is_some() => Self::Degraded,
-            Some(Severity::Info) | None => Self::Healthy,
-        }
-    }
 }

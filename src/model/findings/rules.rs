@@ -145,7 +145,7 @@ fn monitored() -> impl Iterator<Item = Rule> {
 }
 
 /// The rule with an id that comes from outside.
-pub(super) fn named(id: &str) -> Option<Rule> {
+pub(in crate::model) fn named(id: &str) -> Option<Rule> {
     monitored().find(|rule| rule.id().eq_ignore_ascii_case(id))
 }
 

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::ChainReader;
 use super::ties::TieEnd;
-use crate::model::chain::agents::{AgentProfile, AgentPurpose, Claim, is_cloned};
+use crate::model::chain::agents::{AgentProfile, AgentPurpose, HeldThing, is_cloned};
 use crate::model::chain::{DeviceName, Hazard, MissingTie, VolumeChain};
 use crate::model::cib::{CibElement, parse_bool};
 use crate::observe::setup::constraints_between;
@@ -47,7 +47,7 @@ impl<'c> ChainReader<'c> {
         for profile in &self.profiles {
             let Some(claim) = &profile.claim else { continue };
             let Some(other) = owners.insert(claim, profile.primitive) else { continue };
-            if matches!(claim, Claim::Address(_)) || !self.may_be_apart(profile.primitive, other) {
+            if matches!(claim, HeldThing::Address(_)) || !self.may_be_apart(profile.primitive, other) {
                 hazards.push(Hazard::ClaimedTwice {
                     resource: profile.id().into(),
                     other: other.id().into(),

@@ -6,6 +6,7 @@ use crate::action::plan::ActionPlan;
 use crate::action::review::SummaryLevel;
 use crate::action::{PreviewRequest, TemporaryChange};
 use crate::forecast::preview::Preview;
+use crate::model::claim::ClaimStanding;
 use crate::model::values::phrases::DATA_LOSS;
 use crate::pages::action_edit::put_differences;
 use crate::session::Session;
@@ -44,6 +45,10 @@ impl PreviewPage<'_> {
             self.put_commands_and_time(page);
         } else if self.current.is_unfolded {
             self.put_forecast(page);
+            let claim = self.preview.undisturbed(self.plan, self.app.situation());
+            if claim.standing() != ClaimStanding::Refuted {
+                page.conditions("Checked for interruptions:", &claim);
+            }
         }
     }
 

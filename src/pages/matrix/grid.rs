@@ -1,9 +1,11 @@
 //! The table of the matrix: a column for each service, or else a summary of each case.
 
-use super::sign;
+use crate::forecast::whatif::Matrix;
 use crate::forecast::whatif::{Answer, MatrixRow, Outlook, Question, ResourceOutcome};
 use crate::model::ResourceId;
+use crate::model::claim::ClaimWord;
 use crate::model::units::{count, joined};
+use crate::situation::Situation;
 use crate::text::builder::{columns, cut_middle};
 use crate::text::{Line, Shortener, Tone, first_fitting, padded};
 
@@ -33,6 +35,7 @@ struct ServiceColumn<'a> {
 
 /// The form of the table, and the widths of its columns.
 pub(super) struct Grid<'a> {
+    matrix: &'a Matrix,
     form: GridForm,
     shortener: Shortener<'a>,
     width: usize,
@@ -41,23 +44,23 @@ pub(super) struct Grid<'a> {
 }
 
 impl<'a> Grid<'a> {
-    pub(super) fn fitting(rows: &'a [MatrixRow], shortener: Shortener<'a>, width: usize) -> Self {
+    pub(super) fn fitting(matrix: &'a Matrix, shortener: Shortener<'a>, width: usize) -> Self {
         [GridForm::Full, GridForm::CutHeadings, GridForm::BriefCells, GridForm::ShortNames]
             .into_iter()
-            .map(|form| Self::new(form, rows, shortener, width))
+            .map(|form| Self::new(form, matrix, shortener, width))
             .find(Self::fits)
-            .unwrap_or_else(|| Self::new(GridForm::Summaries, rows, shortener, width))
+            .unwrap_or_else(|| Self::new(GridForm::Summaries, matrix, shortener, width))
     }
 
-    fn new(form: GridForm, rows: &'a [MatrixRow], shortener: Shortener<'a>, width: usize) -> Self {
+    fn new(form: GridForm, matrix: &'a Matrix, shortener: Shortener<'a>, width: usize) -> Self {
         let shortener = if form >= GridForm::ShortNames { shortener } else { Shortener::default() };
-        let mut grid = Self { form, shortener, width, title_width: 0, services: Vec::new() };
-        grid.title_width = rows.iter().map(|row| columns(&grid.title(&row.question))).max().unwrap_or(0);
+        let mut grid = Self { matrix, form, shortener, width, title_width: 0, services: Vec::new() };
+        grid.title_width = matrix.rows().iter().map(|row| columns(&grid.title(&row.question))).max().unwrap_or(0);
         if form == GridForm::Summaries {
             grid.title_width = grid.title_width.min(width / 2);
             return grid;
         }
-        let answers = rows.iter().filter_map(|row| row.answer.as_ref());
+        let answers = matrix.answers();
         let max_heading = if form == GridForm::Full { usize::MAX } else { CUT_HEADING_WIDTH };
         for service in answers.clone().flat_map(|answer| &answer.services).filter(|service| !service.fence_device) {
             if !grid.fits() {
@@ -90,7 +93,7 @@ impl<'a> Grid<'a> {
         line
     }
 
-    pub(super) fn line(&self, row: &MatrixRow, chosen: bool, running: bool) -> Line {
+    pub(super) fn line(&self, row: &MatrixRow, chosen: bool, running: bool, situation: Situation<'_>) -> Line {
         let cursor = if chosen { "▸ " } else { "  " };
         let tone = if chosen { Tone::Title } else { Tone::Plain };
         let title = padded(&cut_middle(&self.title(&row.question), self.title_width), self.title_width);
@@ -98,8 +101,9 @@ impl<'a> Grid<'a> {
         let Some(answer) = &row.answer else {
             return line.and(Tone::Accent, if running { "running …" } else { "" });
         };
-        let (tone, sign) = sign(answer.outlook);
-        let mut line = line.and(tone, padded(&format!("{sign} {}", verdict(answer)), VERDICT_WIDTH));
+        let claim = self.matrix.claims(&row.question).whole(situation);
+        let result = super::result_label(answer.outlook, &claim, ClaimWord::Recovers, objection(answer));
+        let mut line = line.joined(Line::of_claim(&claim, &padded(&result, VERDICT_WIDTH - 2)));
         if self.services.is_empty() {
             let summary = self.summary(answer, self.width.saturating_sub(line.columns() + 1));
             return line.then(" ").then(summary);
@@ -129,11 +133,12 @@ impl<'a> Grid<'a> {
             Some(ResourceOutcome::Recovered(nodes) | ResourceOutcome::Promoted(nodes)) if is_brief => {
                 Line::of(Tone::Accent, format!("on {}", self.shortener.with_short_names(&joined(nodes, "+"))))
             }
-            Some(ResourceOutcome::Recovered(nodes)) => {
-                Line::of(Tone::Accent, format!("recovers on {}", joined(nodes, "+")))
-            }
-            Some(ResourceOutcome::Promoted(nodes)) => {
-                Line::of(Tone::Accent, format!("promoted on {}", joined(nodes, "+")))
+            Some(fate @ (ResourceOutcome::Recovered(nodes) | ResourceOutcome::Promoted(nodes))) => {
+                let nodes = joined(nodes, "+");
+                let is_promoted = matches!(fate, ResourceOutcome::Promoted(_));
+                let word = if is_promoted { ClaimWord::PromotedOn(&nodes) } else { ClaimWord::RecoversOn(&nodes) };
+                let label = self.matrix.claims(&answer.question).recovery_of(id).label(word);
+                Line::of(Tone::Accent, label.unwrap_or_else(|| format!("planned on {nodes}")))
             }
             Some(ResourceOutcome::Fewer(nodes, before)) => {
                 Line::of(Tone::Dim, format!("{} of {before} {}", nodes.len(), if is_brief { "run" } else { "running" }))
@@ -171,7 +176,7 @@ impl<'a> Grid<'a> {
             return named.unwrap_or_else(|| format!("{} down", count(down.len(), "service")));
         }
         match recovered.first() {
-            _ if answer.outlook != Outlook::Fine => self.shortener.fit(answer.headline(), room),
+            _ if let Some(objection) = answer.objection() => self.shortener.fit(objection, room),
             None => "no service moves".to_owned(),
             Some(first) => first_fitting([recovered.join(", "), format!("{first} (+{})", recovered.len() - 1)], room)
                 .unwrap_or_else(|| count(recovered.len(), "service")),
@@ -179,10 +184,9 @@ impl<'a> Grid<'a> {
     }
 }
 
-/// The result of a case in one word.
-fn verdict(answer: &Answer) -> &'static str {
+/// What speaks against a case, in a word or two.
+fn objection(answer: &Answer) -> &'static str {
     match answer.outlook {
-        Outlook::Fine => "recovers",
         Outlook::Down if answer.quorum == Some(false) => "no quorum",
         Outlook::Down if answer.services.iter().all(|one| one.fence_device || one.fate != ResourceOutcome::Down) => {
             "not safe"

@@ -1,7 +1,8 @@
 //! The first lines of the tab "What if": which nodes are safe to reboot, and whether each can be fenced.
 
-use super::sign;
-use crate::forecast::whatif::Question;
+use super::{SameAnswers, by_result, result_label};
+use crate::model::claim::REBOOT_TITLE;
+use crate::model::claim::{ClaimKind, ClaimWord};
 use crate::model::units::list;
 use crate::model::{Cluster, Fenceability, NodeName};
 use crate::session::{QueryKind, Session};
@@ -10,7 +11,7 @@ use crate::text::{Line, PageBuilder, Tone, padded};
 const LABEL_WIDTH: usize = 16;
 
 pub(super) fn put(app: &Session, cluster: &Cluster, page: &mut PageBuilder) {
-    page.verbatim(Line::of(Tone::Title, padded("safe to reboot", LABEL_WIDTH)).joined(reboots(app)));
+    page.verbatim(Line::of(Tone::Title, padded(REBOOT_TITLE, LABEL_WIDTH)).joined(reboots(app)));
     page.verbatim(Line::of(Tone::Title, padded("fencing", LABEL_WIDTH)).joined(fencing(app, cluster)));
     page.blank();
 }
@@ -22,18 +23,12 @@ fn reboots(app: &Session) -> Line {
         return Line::of(Tone::Dim, "no result yet");
     }
 
-    let mut answers: Vec<_> = query.matrix.rows().iter().filter_map(|row| row.answer.as_ref()).collect();
-    answers.sort_by_key(|answer| core::cmp::Reverse(answer.outlook));
     let mut line = Line::default();
-    for same in answers.chunk_by(|one, other| one.outlook == other.outlook) {
-        let nodes = same
-            .iter()
-            .filter_map(|answer| if let Question::Reboot(node) = &answer.question { Some(node) } else { None });
-        let outlook = same[0].outlook;
-        let (tone, sign) = sign(outlook);
-        let limit = if tone == Tone::Good && same.len() > 1 { ", one at a time" } else { "" };
-        line =
-            line.and(tone, format!("{sign} {}{limit}: ", outlook.safe())).then(list(&nodes.collect::<Vec<_>>()) + "  ");
+    for SameAnswers { outlook, claim, questions } in by_result(app, &query.matrix, ClaimKind::Reboot) {
+        let nodes: Vec<&NodeName> = questions.iter().flat_map(|question| question.lost()).collect();
+        let limit = if claim.holds() && nodes.len() > 1 { ", one at a time" } else { "" };
+        let label = result_label(outlook, &claim, ClaimWord::Yes, outlook.safe());
+        line = line.joined(Line::of_claim(&claim, &format!("{label}{limit}: "))).then(list(&nodes) + "  ");
     }
     line
 }

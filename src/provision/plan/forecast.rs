@@ -8,6 +8,7 @@ use crate::action::full_stop::{Daemon, StopStep};
 use crate::forecast::impact::{Impact, full_stop};
 use crate::forecast::preview::{Owner, PreviewStep};
 use crate::forecast::settle::NODE_UP;
+use crate::model::claim::ClaimWord;
 use crate::model::values::phrases::NOT_FORECAST;
 use crate::model::{NodeName, ResourceId};
 use crate::provision::inventory::Inventory;
@@ -122,8 +123,11 @@ fn report_impact(planner: &mut Planner<'_>, impact: &Impact, reach: PlanReach) {
     let unplanned = (reach == PlanReach::UntilBoot).then_some("further steps are planned when all machines run");
     if let Some(why) = impact.unknown.as_deref().or(unplanned) {
         planner.check(Level::Warning, None, format!("{NOT_FORECAST}: {why}"), "");
-    } else if !has_downtime(planner) && !planner.is_refused() {
-        planner.check(Level::Note, None, "no downtime: the services keep running", "");
+    } else if let Some(claim) = &impact.undisturbed
+        && !has_downtime(planner)
+        && !planner.is_refused()
+    {
+        planner.check(Level::Note, None, claim.say(ClaimWord::NoDowntime), "");
     }
 }
 

@@ -33,6 +33,7 @@ pub fn json(cluster: &Cluster, title: Option<&str>, simulated: bool, now: Stamp)
         "verdict": cluster.verdict(),
         "exit_code": exit_code(cluster.verdict()),
         "headline": headline(cluster, now),
+        "claim": cluster.health(),
         "source": source.map(|(key, freshness)| serde_json::json!({ "node": node_name(cluster, key), "freshness": freshness })),
         "cluster": status.map(resources::cluster_state),
         "findings": findings::findings(cluster),

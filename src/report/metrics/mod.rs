@@ -96,10 +96,11 @@ fn add_services(metrics: &mut Exposition<'_>, app: &Session) {
     let down = app.situation().services_down();
     let items = app.live().state().status.iter().flat_map(|status| &status.resources);
     for service in items.filter(|item| !item.primitives().all(Primitive::is_fence_device)) {
+        let is_stalled = app.live().databases.of(service.id()).is_some_and(|set| set.stall.is_some());
         metrics.add_known(
             &families::SERVICE_DOWN,
             [service.id()],
-            down.as_ref().map(|down| down.contains(service.id())),
+            down.as_ref().map(|down| down.contains(service.id()) || is_stalled),
         );
     }
     let failovers = &app.live().readiness().failovers;
@@ -110,10 +111,10 @@ fn add_services(metrics: &mut Exposition<'_>, app: &Session) {
     );
     for (node, service, takeover) in failovers.answers() {
         match takeover {
-            Takeover::On(_, _) => metrics.add(&families::CAN_FAIL_OVER, [service, node], true),
+            Takeover::On(next) if next.claim.holds() => metrics.add(&families::CAN_FAIL_OVER, [service, node], true),
             Takeover::Impossible(_) => metrics.add(&families::CAN_FAIL_OVER, [service, node], false),
             Takeover::Confined => metrics.add(&families::CONFINED, [service, node], 1),
-            Takeover::NotChecked(_) => {}
+            Takeover::On(_) | Takeover::NotChecked(_) => {}
         }
     }
 }

@@ -106,6 +106,7 @@ impl DrillInProgress<'_> {
             surprise: None,
         };
         self.client.writing.iter_mut().for_each(|writing| writing.records.pause = Duration::ZERO);
+        self.drill.whole = None;
         self.drill.course.begin(watched, plan.description.clone(), plan.loss(), situation.now);
         Some(DrillOrder::Cause(Box::new(plan)))
     }
@@ -281,7 +282,8 @@ impl DrillScript for DrillInProgress<'_> {
         self.drill.results.push(result);
     }
 
-    fn begin_next(&mut self, _: WholeCluster, situation: Situation<'_>) -> Option<DrillOrder> {
+    fn begin_next(&mut self, whole: WholeCluster, situation: Situation<'_>) -> Option<DrillOrder> {
+        self.drill.whole = Some(whole);
         let survey = DrillSurvey { measured: self.drill.terms.measured.clone(), ..self.drill.survey.clone()?.1 };
         serving_node(situation, &self.client.service).filter(|node| **node == survey.active)?;
         if !self.drill.is_confirmed {

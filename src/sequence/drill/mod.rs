@@ -18,6 +18,7 @@ pub(crate) mod engine;
 pub(crate) mod guards;
 pub(crate) mod measured;
 pub(crate) mod plan;
+mod proof;
 pub(crate) mod records;
 mod repairs;
 pub(crate) mod requests;

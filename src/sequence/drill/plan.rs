@@ -14,6 +14,7 @@ use crate::action::intent::Intent;
 use crate::action::plan::ActionPlan;
 use crate::forecast::preview::Preview;
 use crate::forecast::whatif::{Answer, Outlook, Question, ResourceOutcome, Votes};
+use crate::model::claim::{Claim, ClaimCondition, ClaimWord};
 use crate::model::{Item, NodeName, Primitive, ResourceId};
 use crate::sequence::downtimes;
 use crate::sequence::surprise::Surprise;
@@ -44,6 +45,8 @@ pub(crate) struct FaultPlan {
     pub(crate) places: BTreeSet<NodeName>,
     /// What happens, as clauses.
     pub(crate) forecast: String,
+    /// Whether its clients notice the fault if it stays on its node.
+    pub(crate) stay: Claim,
     /// Whether the service can be interrupted.
     pub(crate) interrupts: bool,
     /// The node to which the service moves when the victim is back.
@@ -185,6 +188,8 @@ struct FaultPlanner<'a> {
 impl<'a> FaultPlanner<'a> {
     /// A fault on the active node that interrupts nothing.
     fn harmless(self, description: String, caption: String, cause: FaultCause) -> FaultPlan {
+        let members = ClaimCondition::Services.shown("the membership stays the same");
+        let stay = self.situation.cluster.undisturbed(members, &|set| set.loss_of(&[]));
         FaultPlan {
             fault: self.fault,
             description,
@@ -193,7 +198,8 @@ impl<'a> FaultPlanner<'a> {
             target: self.survey.active.clone(),
             victims: Vec::new(),
             places: BTreeSet::from([self.survey.active.clone()]),
-            forecast: format!("{} keeps running", self.survey.service),
+            forecast: self.staying(&stay),
+            stay,
             interrupts: false,
             returns_to: None,
             downtime: None,
@@ -204,6 +210,11 @@ impl<'a> FaultPlanner<'a> {
             killed: None,
             crashed: Vec::new(),
         }
+    }
+
+    fn staying(self, stay: &Claim) -> String {
+        let place = if stay.holds() { "" } else { "does not move; " };
+        format!("{} {place}{}", self.survey.service, stay.say(ClaimWord::KeepsRunning))
     }
 
     fn on_active(self, argv: Argv) -> FaultCause {
@@ -220,10 +231,10 @@ impl<'a> FaultPlanner<'a> {
 
     /// `Err`: a service would stay down or lose data, or that is unknown.
     fn answer(self, question: &Question) -> Result<&'a Answer, String> {
-        let answer = self.survey.answers.iter().find(|answer| answer.question == *question);
+        let answer = self.survey.answers.answers().find(|answer| answer.question == *question);
         let answer = answer.ok_or_else(|| format!("no answer to what happens if {}", question.title()))?;
         if answer.outlook >= Outlook::Unknown {
-            return Err(format!("if {}: {}", question.title(), answer.headline()));
+            return Err(format!("if {}: {}", question.title(), answer.objection().unwrap_or_default()));
         }
         Ok(answer)
     }
@@ -233,7 +244,10 @@ impl<'a> FaultPlanner<'a> {
         let (answer, service) = (self.answer(question)?, &self.survey.service);
         let fenced = answer.fences.iter().map(|(node, ..)| node).filter(|node| self.situation.is_member(node));
         let victims: BTreeSet<&NodeName> = fenced.chain(question.lost()).collect();
-        let mut plan = FaultPlan { victims: victims.into_iter().cloned().collect(), ..plan };
+        let claims = self.survey.answers.claims(question);
+        let stay = claims.stay_of(service);
+        let mut plan =
+            FaultPlan { victims: victims.into_iter().cloned().collect(), forecast: self.staying(&stay), stay, ..plan };
         for outcome in answer.services.iter().filter(|outcome| !outcome.fence_device) {
             let (ResourceOutcome::Recovered(nodes) | ResourceOutcome::Promoted(nodes)) = &outcome.fate else {
                 continue;
@@ -242,7 +256,10 @@ impl<'a> FaultPlanner<'a> {
                 plan.others.extend(has_clients(self.situation, &outcome.id).then(|| outcome.id.clone()));
                 continue;
             }
-            plan.forecast = format!("{service} recovers on {}", list(&nodes.iter().collect::<Vec<_>>()));
+            let names = list(&nodes.iter().collect::<Vec<_>>());
+            let place =
+                if claims.recovery_of(service).holds() { String::new() } else { format!("is planned on {names}; ") };
+            plan.forecast = format!("{service} {place}{}", claims.say_recovery(service, ClaimWord::RecoversOn(&names)));
             plan.interrupts = true;
             plan.places.clone_from(nodes);
         }
@@ -391,11 +408,13 @@ impl<'a> FaultPlanner<'a> {
             return Ok(plan);
         }
         guards::check_race(&others, self.survey, self.situation)?;
+        let claims = self.survey.answers.claims(&Question::NodesDown(vec![active.clone()]));
+        let recovery = claims.say_recovery(service, ClaimWord::RecoversOn(passive));
         let reverse = self.foreseen(plan.clone(), &Question::NodesDown(vec![passive.clone()]))?;
         Ok(FaultPlan {
             victims: vec![active.clone(), passive.clone()],
             places: plan.places.iter().chain([active]).cloned().collect(),
-            forecast: format!("one node is fenced; {service} keeps running, or recovers on {passive}"),
+            forecast: format!("one node is fenced; {}, or {recovery}", self.staying(&reverse.stay)),
             others: reverse.others,
             ..plan
         })

@@ -19,7 +19,7 @@ use crate::sequence::mark::{MarkKeeper, MarkOrder, MarkProgress};
 use crate::sequence::rolling::in_turn;
 use crate::sequence::surprise::Surprise;
 use crate::situation::Situation;
-use crate::situation::gaps::{ClusterGap, ClusterGaps, GapKind, GapTolerance, NotWhole};
+use crate::situation::gaps::{ClusterGap, ClusterGaps, GapKind, GapTolerance, NotWhole, WholeCluster};
 use crate::wire::Stamp;
 
 /// For this time, the survey of the preview also serves the first fault.
@@ -96,6 +96,8 @@ pub(crate) struct Drill {
     /// The gaps that the preview has listed.
     pub(crate) listed: Vec<ClusterGap>,
     pub(super) tolerated: GapTolerance,
+    /// The evidence since the last fault that the cluster is whole.
+    pub(crate) whole: Option<WholeCluster>,
     pub(crate) mark: MarkKeeper,
     /// The fault that begins once the mark names its nodes.
     pub(super) due: Option<FaultPlan>,
@@ -121,6 +123,7 @@ impl Drill {
             listed: Vec::new(),
             tolerated: GapTolerance::default(),
             mark: MarkKeeper::new(mark),
+            whole: None,
             due: None,
             has_released: false,
             results: Vec::new(),
@@ -158,7 +161,7 @@ impl Drill {
         (self.is_confirmed, self.course.since, self.course.missing) = (true, situation.now, String::new());
         if let Some((at, survey)) = self.survey.take().filter(|(at, _)| situation.now.since(*at) < SURVEY_LIFE) {
             let present = situation.cluster.whole_cib().and_then(|cib| cib.version()).map(CibVersion::epochs);
-            if survey.answers.iter().all(|answer| answer.revision.map(CibVersion::epochs) == present) {
+            if survey.answers.answers().all(|answer| answer.revision.map(CibVersion::epochs) == present) {
                 self.surveyed(Ok(survey), at);
             }
         }

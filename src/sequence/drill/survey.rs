@@ -5,7 +5,8 @@ use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::measured::Measurements;
-use crate::forecast::whatif::{Answer, Outlook};
+use crate::forecast::whatif::Matrix;
+use crate::forecast::whatif::Outlook;
 use crate::model::{DrbdName, NodeName, ResourceId, Text};
 use crate::sequence::rolling::itinerary::AnnouncedInterruption;
 use crate::wire::Argv;
@@ -23,7 +24,7 @@ pub(crate) struct DrillSurvey {
     /// The node that would take over.
     pub(crate) passive: NodeName,
     pub(crate) machines: BTreeMap<NodeName, MachineSurvey>,
-    pub(crate) answers: Vec<Answer>,
+    pub(crate) answers: Matrix,
     /// How to cut the power of the active node, or why that is not possible.
     pub(crate) switch: Result<PowerSwitch, String>,
     /// The other services that the move interrupts, or what speaks against the move.
@@ -125,7 +126,7 @@ impl DrillSurvey {
 
     /// Whether a simulation has failed, as on a node that is busy.
     pub(super) fn is_incomplete(&self) -> bool {
-        self.answers.iter().any(|answer| answer.outlook == Outlook::Unknown)
+        self.answers.answers().any(|answer| answer.outlook == Outlook::Unknown)
             || self.returns.values().any(Result::is_err)
     }
 

@@ -7,6 +7,7 @@ use super::record::{CommandState, NodeCall, NodeStage};
 use super::run::{PatchInput, PatchPhase, Patching, RollingOrder};
 use super::{in_turn, itinerary};
 use crate::forecast::whatif::{self, Answer, Outlook, Question};
+use crate::model::claim::ClaimCondition;
 use crate::model::run_mark::RunKind;
 use crate::model::units::joined;
 use crate::model::{NodeName, Rule, fix, own};
@@ -167,6 +168,11 @@ impl Patching {
                 self.remarks.extend(announced.map(|text| Remark::new(RemarkLevel::Warn, text)));
             }
             self.warn_of_own_host(input);
+            for node in &self.run.order.nodes {
+                let planned = ClaimCondition::Services.shown("the scheduler stops none");
+                let claim = situation.cluster.undisturbed(planned, &|set| set.stop_of(core::slice::from_ref(node)));
+                self.undisturbed.insert(node.clone(), claim);
+            }
             self.enter(PatchPhase::Ready, situation.now);
         } else if situation.now.since(self.since) >= PREVIEW_LIMIT {
             return Err(Surprise::unknown("the cluster is busy, or its scheduler gives no answer").help("hatui status"));
@@ -195,9 +201,9 @@ impl Patching {
             self.ask_scheduler(situation);
             return Ok(false);
         }
-        let (None, Some(answers), Some(output)) = (slow, &input.answers, &self.itinerary) else { return Ok(false) };
+        let (None, Some(checks), Some(output)) = (slow, input.checks, &self.itinerary) else { return Ok(false) };
         let interruptions = itinerary::interruptions(&self.remaining_nodes(), output, situation);
-        let is_incomplete = interruptions.is_err() || answers.iter().any(|answer| answer.outlook == Outlook::Unknown);
+        let is_incomplete = interruptions.is_err() || checks.answers().any(|answer| answer.outlook == Outlook::Unknown);
         if is_incomplete && self.tries_preview_again() {
             return Ok(false);
         }
@@ -205,7 +211,7 @@ impl Patching {
         self.run.interruptions =
             interruptions.map_err(|why| Surprise::unknown(format!("no preview from the scheduler: {why}")))?;
         self.judge_open_node(gaps, situation);
-        for answer in answers {
+        for answer in checks.answers() {
             self.read_answer(answer, situation)?;
         }
         if let Some(lost) = self.run.interruptions.iter().find(|one| one.to.is_empty() && !one.is_implied) {

@@ -11,7 +11,9 @@ use super::record::{CommandState, NodeStage, RollingRecord, StoredOrder};
 use super::steps::PatchStep;
 use crate::action::Stopwatch;
 use crate::forecast::preview::PreviewStep;
-use crate::forecast::whatif::{Answer, Question};
+use crate::forecast::whatif::Matrix;
+use crate::forecast::whatif::Question;
+use crate::model::claim::{Claim, ClaimWord};
 use crate::model::run_mark::{RunKind, RunMark};
 use crate::model::{NodeName, PreviewOutput, Text};
 use crate::sequence::downtimes::{self, RunDowntime};
@@ -21,6 +23,7 @@ use crate::sequence::mark::{MarkKeeper, MarkOrder, MarkProgress};
 use crate::sequence::surprise::Surprise;
 use crate::situation::Situation;
 use crate::situation::gaps::ClusterGap;
+use crate::situation::gaps::WholeCluster;
 use crate::situation::remark::Remark;
 use crate::wire::{Argv, NodeKey, Stamp};
 
@@ -49,7 +52,7 @@ pub(crate) enum RollingOrder {
         steps: Vec<PreviewStep>,
         nodes: u32,
     },
-    /// Ask these questions, for [`PatchInput::answers`].
+    /// Ask these questions, for [`PatchInput::checks`].
     Check(Vec<Question>),
     /// Follow this action with [`Patching::objection`], and set [`Patching::action_end`].
     Act(Box<ActionFollower>),
@@ -61,7 +64,7 @@ pub(crate) struct PatchInput<'a> {
     /// The name of the machine that hatui runs on.
     pub(crate) own_host: Option<&'a Text>,
     /// The answers to the last questions; `None`: they are being asked.
-    pub(crate) answers: Option<Vec<&'a Answer>>,
+    pub(crate) checks: Option<&'a Matrix>,
 }
 
 #[derive(Debug)]
@@ -87,6 +90,10 @@ pub(crate) struct Patching {
     pub(crate) listed: Vec<ClusterGap>,
     /// Those that were left after the last node, and on which redundancy depends.
     pub(crate) remaining_gaps: Vec<ClusterGap>,
+    /// The last evidence that the cluster was whole.
+    pub(super) whole: Option<WholeCluster>,
+    /// Whether clients notice the turn of each node, if no service moves.
+    pub(super) undisturbed: BTreeMap<NodeName, Claim>,
     /// The last fencing of each node before the confirmation.
     pub(super) fencings: BTreeMap<NodeName, Option<Text>>,
     /// Whether the cluster has no quorum, so that this resume only brings nodes back.
@@ -176,6 +183,17 @@ impl PatchLog {
 }
 
 impl Patching {
+    pub(crate) fn final_claim(&self) -> Option<&Claim> {
+        if self.phase == PatchPhase::Done { self.whole.as_ref().map(WholeCluster::claim) } else { None }
+    }
+
+    /// What is expected of a node's turn in which no service moves.
+    pub(crate) fn without_interruption(&self, node: &NodeName) -> String {
+        self.undisturbed
+            .get(node)
+            .map_or_else(|| "not previewed".to_owned(), |claim| claim.say(ClaimWord::InterruptsNothing))
+    }
+
     /// `id`: unique among all sessions. `operator`: `USER@HOST`.
     pub(crate) fn new(id: String, order: PatchOrder, operator: &str, now: Stamp) -> Self {
         Self {
@@ -194,6 +212,8 @@ impl Patching {
             remarks: Vec::new(),
             listed: Vec::new(),
             remaining_gaps: Vec::new(),
+            whole: None,
+            undisturbed: BTreeMap::new(),
             fencings: BTreeMap::new(),
             is_rescue: false,
             has_asked: false,

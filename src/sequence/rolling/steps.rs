@@ -10,6 +10,7 @@ use super::standby;
 use crate::action::intent::Intent;
 use crate::action::plan::ActionPlan;
 use crate::forecast::whatif::{Outlook, Question};
+use crate::model::claim::ClaimWord;
 use crate::model::units::{joined, span};
 use crate::model::{NodeName, NodeState, ResourceId, Rule, Text, own, states};
 use crate::sequence::downtimes::{FAILBACK_TIME, RunDowntime};
@@ -369,6 +370,7 @@ impl Patching {
         let missing = match found.judge(|gap| self.tolerates(gap)) {
             Ok(whole) => {
                 self.remaining_gaps = remaining;
+                self.whole = Some(whole.clone());
                 return Ok(Some(whole));
             }
             Err(missing) => missing,
@@ -398,8 +400,8 @@ impl Patching {
             self.orders.push(RollingOrder::Check(vec![question]));
             return Ok(false);
         }
-        let Some(answers) = &input.answers else { return Ok(false) };
-        let answer = answers.iter().find(|answer| answer.question == question);
+        let Some(checks) = input.checks else { return Ok(false) };
+        let answer = checks.answers().find(|answer| answer.question == question);
         if answer.is_none_or(|answer| answer.outlook == Outlook::Unknown) && self.tries_preview_again() {
             self.log.add(node, "the preview is incomplete: trying again", false);
             return Ok(false);
@@ -417,7 +419,11 @@ impl Patching {
             let missing = NotWhole::Gaps(open);
             return Err(stopped_by(&missing, format!("not safe to reboot: {missing}")));
         }
-        self.log.add(node, "safe to reboot", false);
+        self.log.add(
+            node,
+            checks.claims(&question).whole(input.situation).say(ClaimWord::SafeToReboot).as_str(),
+            false,
+        );
         Ok(true)
     }
 

@@ -51,7 +51,11 @@ impl PreviewQueries {
         queries.is_urgent = matches!(plan.intent, Intent::Fence(..));
         if let Some(steps) = plan.forecast_steps(context.situation()) {
             let inputs = plan.forecast_inputs(context.situation());
-            queries.running = Some(ForecastRun::start(plan.asked.0.clone(), steps, inputs, context));
+            let (situation, leaving) = (context.situation(), plan.intent.leaving());
+            let is_wrong = situation.wrong_schedulers(leaving).contains(&&plan.asked.1);
+            let node = if is_wrong { situation.simulation_node(leaving) } else { None };
+            queries.running =
+                Some(ForecastRun::start(node.unwrap_or_else(|| plan.asked.clone()).0, steps, inputs, context));
         }
         queries
     }

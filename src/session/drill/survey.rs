@@ -7,6 +7,8 @@ use std::sync::Arc;
 use crate::action::catalog;
 use crate::action::plan::ActionPlan;
 use crate::forecast::whatif;
+use crate::forecast::whatif::Matrix;
+use crate::model::NextPlace;
 use crate::model::{NodeName, ResourceId, Takeover, Text};
 use crate::observe::stored::read_power;
 use crate::observe::sudo_refused;
@@ -103,7 +105,9 @@ impl Session {
                 "{service} runs on {active}, which is no full member, so it cannot be drilled"
             )));
         }
-        let Some(Takeover::On(successors, _)) = self.live().readiness().failovers.of_service(item) else {
+        let Some(Takeover::On(NextPlace { nodes: successors, .. })) =
+            self.live().readiness().failovers.of_service(item)
+        else {
             return Err(refusal(format!("{service} has no node to fail over to")));
         };
         let passive = successors
@@ -127,7 +131,7 @@ impl Session {
             active: active.clone(),
             passive: passive.clone(),
             machines: BTreeMap::new(),
-            answers: Vec::new(),
+            answers: Matrix::new(Vec::new()),
             moved_too: Err("no preview of the move".to_owned()),
             switch,
             own_identity: own_identity.iter().cloned().chain(self.own_host.clone()).collect(),
@@ -160,8 +164,7 @@ impl Session {
             return Some(Err(missing));
         }
         let Some(node) = run.returning.last() else {
-            let answers = matrix.rows().iter().filter_map(|row| row.answer.clone()).collect();
-            return Some(Ok(DrillSurvey { answers, ..run.survey.clone() }));
+            return Some(Ok(DrillSurvey { answers: matrix.clone(), ..run.survey.clone() }));
         };
         if run.return_preview.is_none() && !self.situation().is_delayed() {
             let Some((key, _)) = whatif::command_node(self.situation()) else {

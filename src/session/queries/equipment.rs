@@ -233,6 +233,7 @@ impl EquipmentQuery {
         let mut inspection = inspect(cluster, &self.reports, DataCheck::of(&self.data, &self.equipments()));
         if let Some(status) = self.status.as_ref().filter(|_| !cluster.is_recorded()) {
             inspection.standbys = compare(status, &self.needs, &self.equipments());
+            inspection.is_compared = true;
         }
         self.validations.add_to(&mut inspection.standbys);
         inspection.problems.extend_from_slice(&self.mistakes);

@@ -180,19 +180,22 @@ impl CheckRound {
         }
     }
 
-    /// A node that runs no simulation. Beside the best one, only those count whose CIB is known to be the same.
+    /// A node for the next simulation that runs none. Beside the best one, only those count whose CIB is known to be the same.
     fn free_node(&self, denied: &DeniedQueries, context: &SessionContext) -> Option<(NodeKey, NodeName)> {
         let busy: Vec<&NodeName> = self.running_losses.values().map(|running| &running.on).collect();
         let has_same_cib = |key: &NodeKey| {
             let header = context.cluster.views().get(key).and_then(|view| view.cib.as_ref());
             header.map(|header| header.value.version) == context.cib()
         };
+        let situation = context.situation();
+        let mut excluded = situation.wrong_schedulers(core::slice::from_ref(self.waiting_losses.last()?));
+        excluded.extend(&denied.helpers);
         // A recorded state has only one node, which is this host and serves no cluster.
         if busy.is_empty() || (context.cluster.is_recorded() && busy.len() < RECORDED_AT_ONCE) {
-            return whatif::command_node(context.situation());
+            return situation.command_node(&excluded).or_else(|| whatif::command_node(situation));
         }
-        let excluded: Vec<&NodeName> = busy.into_iter().chain(&denied.helpers).collect();
-        context.situation().command_node(&excluded).filter(|(key, _)| has_same_cib(key))
+        excluded.extend(busy);
+        situation.command_node(&excluded).filter(|(key, _)| has_same_cib(key))
     }
 
     fn open_queries(&self) -> usize {
@@ -334,6 +337,12 @@ impl NodeQuery for FailoverCheck {
         }
         let situation = context.situation();
         let has_no_node = whatif::command_node(situation).is_none() && !situation.is_delayed();
+        // The parameters of a database, which arrive with the CIB, can change what is simulated.
+        if !context.cluster.databases.sets.is_empty() {
+            let is_outdated = |round: &CheckRound| round.basis.losses != RoundBasis::of(context).losses;
+            self.running.take_if(|round| is_outdated(round));
+            self.last.take_if(|(round, _)| situation.is_cluster_idle() && is_outdated(round));
+        }
         if !situation.is_cluster_idle() || has_no_node {
             self.running = None;
         } else if self.running.is_none() && self.is_due(context) {

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 
 use super::{ModelChange, NO_NODE, NodeQuery, Queries, ShownAnswer};
 use crate::forecast::preview::PreviewStep;
+use crate::forecast::whatif::AnswerClaims;
 use crate::forecast::whatif::{self, Matrix, Question};
 use crate::model::{FindingKey, NodeName, Text};
 use crate::session::Session;
@@ -78,6 +79,11 @@ impl Queries {
         self.series.all.get(&kind)
     }
 
+    /// The claims behind an answer of a series.
+    pub(crate) fn claims(&self, kind: QueryKind, question: &Question) -> AnswerClaims {
+        self.of(kind).map_or_else(|| AnswerClaims::none(question), |query| query.matrix.claims(question).into_owned())
+    }
+
     /// Whether the series of a kind has ended.
     pub fn is_over(&self, kind: QueryKind) -> bool {
         self.of(kind).is_none_or(|query| query.matrix.is_over())
@@ -125,7 +131,8 @@ impl SeriesQuery {
                 continue;
             }
             let Some(items) = query.matrix.next(context.situation()) else { continue };
-            let Some((key, name)) = live.clone() else {
+            let leaving = query.matrix.asking().or(query.matrix.rows().first().map(|row| &row.question));
+            let Some((key, name)) = context.situation().simulation_node(leaving.map_or(&[], Question::lost)) else {
                 query.matrix.give_up(&Text::new(NO_NODE), context.situation());
                 continue;
             };

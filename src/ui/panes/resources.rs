@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use super::widest;
 use crate::app::{Row, Subject};
+use crate::model::claim::ClaimWord;
 use crate::model::pacemaker::tree::{Branch, ResourcePath};
 use crate::model::units::{count, joined};
 use crate::model::{Item, NodeName, NodeState, Primitive, Role, Takeover};
@@ -66,8 +67,7 @@ pub(super) fn line(path: &ResourcePath, row: &Row, columns: &ResourceColumns, ro
         _ => None,
     };
     let (tone, notes) = match takeover {
-        Some(Takeover::On(nodes, _)) => {
-            let note = format!("spare: {}", joined(nodes, " "));
+        Some(Takeover::On(next)) if let Some(note) = next.claim.label(ClaimWord::Spares(&joined(&next.nodes, " "))) => {
             let short = scene.shortener().with_short_names(&note);
             (Tone::Dim, vec![note, short])
         }
@@ -76,7 +76,7 @@ pub(super) fn line(path: &ResourcePath, row: &Row, columns: &ResourceColumns, ro
         }
         Some(Takeover::Impossible(_)) => (Tone::Warn, vec!["no failover".to_owned()]),
         Some(Takeover::Confined) => (Tone::Dim, vec!["only this node".to_owned()]),
-        Some(Takeover::NotChecked(_)) | None => (Tone::Dim, Vec::new()),
+        Some(Takeover::On(_) | Takeover::NotChecked(_)) | None => (Tone::Dim, Vec::new()),
     };
     let gap = if cells.text().ends_with(' ') { 0 } else { 2 };
     match first_fitting(notes, room.saturating_sub(cells.columns() + gap)) {

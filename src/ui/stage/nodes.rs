@@ -6,6 +6,7 @@ use ratatui::style::Modifier;
 
 use super::{at_most, boxes_per_row, lanes, put_centred, stack};
 use crate::app::{NodeTrouble, PlacedService, Presence};
+use crate::model::claim::ClaimWord;
 use crate::model::{Item, NodeRow};
 use crate::text::{Line, Tone, first_fitting};
 use crate::ui::panes::node_label;
@@ -155,7 +156,9 @@ impl ServiceLabel {
             Presence::Partly { running, members } => format!(" {running} of {members}"),
             Presence::Failed => " FAILED".to_owned(),
             Presence::Unknown => " unknown".to_owned(),
-            Presence::Next => " (spare)".to_owned(),
+            Presence::Next => {
+                format!(" ({})", service.takeover.and_then(|claim| claim.label(ClaimWord::Spare)).unwrap_or_default())
+            }
         };
         let name = format!("{sign} {}", service.id);
         Self { tone, text: first_fitting([format!("{name}{note}")], usize::from(room)).unwrap_or(name) }

@@ -5,6 +5,7 @@ use ratatui::layout::Rect;
 
 use super::{large_text, put_centred_lines};
 use crate::app::{Recovery, StageFigure};
+use crate::model::claim::ClaimWord;
 use crate::model::values::phrases::NOT_CHECKED;
 use crate::model::{Item, Takeover, units};
 use crate::pages::drill::span_text;
@@ -79,7 +80,7 @@ fn text_beside(
     room: u16,
     scene: &Scene<'_>,
 ) -> Vec<Line> {
-    let result = result_line(figure.map(|figure| &figure.outage), recovery, room);
+    let result = result_line(figure.map(|figure| &figure.outage), recovery, scene, room);
     let forecast = figure.and_then(|figure| figure.forecast.as_ref());
     let comparison = forecast.map(|forecast| Line::of(Tone::Title, format!("forecast {}", span_text(forecast))));
     let writes = figure.and_then(|figure| figure.has_all_writes).map(|has_all| {
@@ -94,13 +95,14 @@ fn text_beside(
     lines
 }
 
-fn result_line(figure: Option<&OutageFigure>, recovery: Option<&Recovery<'_>>, room: u16) -> Line {
+fn result_line(figure: Option<&OutageFigure>, recovery: Option<&Recovery<'_>>, scene: &Scene<'_>, room: u16) -> Line {
     let named = recovery.map(|recovery| recovery.services.as_slice()).unwrap_or_default();
     let Some(figure) = figure else {
-        return Line::of(
-            Tone::Good,
-            if named.is_empty() { "no service interrupted" } else { "the client has missed no answer" },
-        );
+        if !named.is_empty() {
+            return Line::of(Tone::Good, "the client has missed no answer");
+        }
+        let claim = scene.cluster.undisturbed_so_far();
+        return Line::of(Tone::of_claim(&claim), claim.say(ClaimWord::NoInterruption));
     };
     let services = first_fitting([units::list(named)], usize::from(room / 4)).filter(|_| !named.is_empty());
     let (services, length) = (services.unwrap_or_else(|| figure.service.clone()), figure.length);
@@ -176,8 +178,8 @@ fn outlook(service: &Item, room: u16, scene: &Scene<'_>) -> Option<Line> {
     let node = service.only_node()?;
     let start = Line::of(Tone::Plain, format!("if {node} is lost: "));
     Some(match scene.cluster.readiness().failovers.of_service(service) {
-        Some(Takeover::On(nodes, _)) => {
-            start.and(Tone::Good, format!("{id} recovers on {}", units::joined(nodes, ", ")))
+        Some(Takeover::On(next)) if next.claim.holds() => {
+            start.and(Tone::Good, format!("{id} {}", next.say(ClaimWord::RecoversOn(&next.names()))))
         }
         Some(Takeover::Confined) => start.and(Tone::Plain, format!("{id} stays down, as configured")),
         Some(Takeover::Impossible(obstacle)) if !scene.app.has_stage_details() => {
@@ -190,6 +192,6 @@ fn outlook(service: &Item, room: u16, scene: &Scene<'_>) -> Option<Line> {
             let fate = if obstacle.loses_data() { "recovers, but" } else { "stays down:" };
             start.and(Tone::Bad, scene.shortener().fit(&format!("{id} {fate} {}", obstacle.description), room))
         }
-        Some(Takeover::NotChecked(_)) | None => Line::of(Tone::Dim, format!("{id}: {NOT_CHECKED}")),
+        Some(Takeover::On(_) | Takeover::NotChecked(_)) | None => Line::of(Tone::Dim, format!("{id}: {NOT_CHECKED}")),
     })
 }

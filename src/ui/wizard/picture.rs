@@ -166,7 +166,7 @@ impl PicturePainter<'_> {
         let Some(copy) = &node.copy else { return &["votes for quorum", "votes"] };
         match (self.picture.nodes.iter().find_map(|other| other.service), copy.state) {
             (Some(PartState::Asked | PartState::Answered), _) | (Some(PartState::Ready), PartState::Ready) => {
-                &["○ can fail over here", "○ can take over"]
+                &["○ planned for failover", "○ for failover"]
             }
             _ => &[],
         }

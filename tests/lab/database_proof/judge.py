@@ -1,16 +1,13 @@
 """No acknowledged write is lost, no commit hangs for long, and no instance stays out, unless the confirmed preview said so."""
 
 import re
-import time
-from collections.abc import Callable
 from dataclasses import dataclass, field
 
 from operator_proof.hatui import Json
 
 from . import site
-from .site import Site
+from .site import Site, comes_true
 
-RETURN_SECONDS = 90
 # The longest pause of an action that interrupts no service.
 PAUSE_SECONDS = 8
 
@@ -19,15 +16,6 @@ LOSS = re.compile(r"data (would|may) be lost|loses its last commits")
 OUTAGE = re.compile(r"would hang|stays? down|would still not run|promoted nowhere|waits for")
 REPAIR = re.compile(r"must be [\w ]+ on (ha-node-\d)|on (ha-node-\d): old primary")
 UNDISTURBED = re.compile(r"no service interrupted|interrupts nothing")
-
-
-def comes_true(condition: Callable[[], bool], seconds: float = RETURN_SECONDS) -> bool:
-    deadline = time.monotonic() + seconds
-    while not condition():
-        if time.monotonic() > deadline:
-            return False
-        time.sleep(1)
-    return True
 
 
 @dataclass

@@ -13,8 +13,8 @@ from operator_proof import nodes
 from operator_proof.hatui import Answer, Hatui
 
 from . import site
-from .judge import Judge, comes_true
-from .site import Site
+from .judge import Judge
+from .site import Site, comes_true
 
 SITES = {
     "paf": ("paf:3:0", "paf:3:1", "paf:3:2", "paf:2:0"),
@@ -34,10 +34,14 @@ class Player:
     site: Site
     hatui: Hatui
     judge: Judge
+    # The steps that have changed something.
+    taken: int = 0
 
     def draw(self, dice: random.Random, steps: int) -> Iterator[str]:
         clone = f"{self.site.primitive}-clone"
-        for _ in range(steps):
+        for _ in range(steps * 5):
+            if self.taken >= steps:
+                return
             roles = self.site.roles()
             idle = [node for node in nodes.members() if node not in roles]
             choices = [f"fix {dice.randrange(9)}", f"node online {dice.choice(idle)}"] * 3 if idle else []
@@ -80,6 +84,7 @@ class Player:
         outcome = action.result.document.get("headline") if action.result.has_run else "not run"
         print(f"    {preview.get('headline')} -> {outcome}", flush=True)
         if action.result.has_run:
+            self.taken += 1
             self.judge.after_action(preview, began, has_served=has_served)
 
     def follow_fix(self, number: int) -> bool:

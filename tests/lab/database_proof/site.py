@@ -4,13 +4,16 @@ import os
 import re
 import time
 import xml.etree.ElementTree as ET
+from collections.abc import Callable
 from dataclasses import dataclass
+from itertools import pairwise
 
 from incident_proof import lab
 from operator_proof import nodes
 
-# A row that is no older than this shows that commits return.
-FRESH_SECONDS = 2
+RETURN_SECONDS = 90
+# A row within this time shows that commits return.
+COMMIT_SECONDS = 3
 
 
 @dataclass(frozen=True)
@@ -57,6 +60,15 @@ class Site:
         return {node for node in expected if roles.get(node) != "Promoted" and not (node in roles and follows(node))}
 
 
+def comes_true(condition: Callable[[], bool], seconds: float = RETURN_SECONDS) -> bool:
+    deadline = time.monotonic() + seconds
+    while not condition():
+        if time.monotonic() > deadline:
+            return False
+        time.sleep(0.5)
+    return True
+
+
 def follows(node: str) -> bool:
     try:
         lab.run("copy", node, "follows")
@@ -70,12 +82,13 @@ def acknowledged_times() -> list[float]:
 
 
 def commits_return() -> bool:
-    return time.time() - acknowledged_times()[-1] < FRESH_SECONDS
+    asked = time.time()
+    return comes_true(lambda: acknowledged_times()[-1] > asked, COMMIT_SECONDS)
 
 
 def longest_pause(since: float) -> float:
     times = [since, *(at for at in acknowledged_times() if at > since), time.time()]
-    return max(later - earlier for earlier, later in zip(times, times[1:], strict=False))
+    return max(later - earlier for earlier, later in pairwise(times))
 
 
 def lost_rows() -> int:

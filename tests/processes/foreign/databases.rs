@@ -18,11 +18,27 @@ const CASES: &[[&str; 6]] = &[
     ["heartbeat:galera", "", "", "data-no-grastate=true", "not-following", "no failover"],
     ["heartbeat:mysql", "", "", "master-data=1 readable=0", "not-checked", "not-checked"],
     ["heartbeat:mariadb", "", "", "readable=0", "not-checked", "not-checked"],
-    ["suse:SAPHana", "SID=HA1", "", HANA_ASYNCHRONOUS, "follows", "last-commits"],
-    ["heartbeat:db2", "", "", "master-data=8000", "follows", "last-commits"],
-    ["suse:SAPHana", "SID=HA1", "", "master-data=100 hana_ha1_sync_state=SOK", "follows", "nothing"],
+    ["heartbeat:pgsql", "rep_mode=async", "", ELECTED_LATER, "follows", "last-commits"],
+    [
+        HANA,
+        "SID=HA1",
+        "hana_ha1_site_srHook_east=SWAIT",
+        "master-data=100 hana_ha1_site=east",
+        "not-checked",
+        "not-checked",
+    ],
+    [HANA, "SID=HA1", "", "master-data=-10000", "not-checked", "no failover"],
+    ["heartbeat:db2", "", "", "master-data=8000", "not-checked", "not-checked"],
+    ["suse:SAPHana", "SID=HA1", "", "master-data=100 hana_ha1_sync_state=SOK", "not-checked", "not-checked"],
     ["suse:SAPHana", "SID=HA1", "", "hana_ha1_clone_state=WAITING4REG", "old-primary", "no failover"],
-    [HANA, "SID=HA1", "hana_ha1_site_srHook_east=SOK", "master-data=100 hana_ha1_site=east", "follows", "nothing"],
+    [
+        HANA,
+        "SID=HA1",
+        "hana_ha1_site_srHook_east=SOK",
+        "master-data=100 hana_ha1_site=east",
+        "not-checked",
+        "not-checked",
+    ],
     [
         HANA,
         "SID=HA1",
@@ -34,11 +50,11 @@ const CASES: &[[&str; 6]] = &[
     ["mssql:ag", "", "", "master-data=10", "not-checked", "not-checked"],
     ["mssql:ag", "", "", "master-data=-INFINITY", "not-checked", "no failover"],
     ["heartbeat:db2", "", "", "master-data=800", "not-checked", "not-checked"],
-    ["heartbeat:db2", "", "", "", "not-following", "no failover"],
+    ["heartbeat:db2", "", "", "", "not-checked", "no failover"],
     ["acme:ledger", "", "", "master-data=-5", "not-checked", "no failover"],
 ];
 
-const HANA_ASYNCHRONOUS: &str = "master-data=100 hana_ha1_sync_state=SOK hana_ha1_srmode=async";
+const ELECTED_LATER: &str = "master-data=-INFINITY data-data-status=STREAMING|ASYNC";
 const DEMOTED: &str = r#"name="promotable" value="true"/><nvpair id="role" name="target-role" value="Unpromoted"/>"#;
 const HANA: &str = "suse:SAPHanaController";
 
@@ -137,4 +153,58 @@ fn primary_that_a_standby_does_not_hand_over_is_not_safe_to_reboot() {
         let answer = record.ask("what-if|reboot|a");
         assert!(answer["outlook"] == "down" && answer.to_string().contains(expected), "{answer}");
     }
+}
+
+#[test]
+fn change_that_no_profile_lists_is_not_called_harmless() {
+    for agent in ["acme:ledger", "suse:SAPHana", "mssql:ag", "heartbeat:db2"] {
+        let Some(record) = database(&agent.replace(':', "-"), [agent, "", "", "master-data=100"]) else { return };
+        for action in ["node|standby|b", "node|fence|b"] {
+            let plan = record.ask(&format!("plan|{action}"));
+            assert!(plan["remarks"].to_string().contains("is not checked"), "{plan}");
+            assert!(plan["preview"]["claim"]["holds"] == false && plan["state"] == "ready", "{plan}");
+        }
+    }
+}
+
+#[test]
+fn site_with_several_nodes_gets_no_yes() {
+    let Some(record) = database("site", [HANA, "SID=HA1", "", "master-data=100 hana_ha1_site=east"]) else { return };
+    record.replace(r#"value="10000"/>"#, r#"value="150"/><nvpair id="site" name="hana_ha1_site" value="east"/>"#);
+    assert_eq!(record.ask("status")["failover"][0]["answer"], "not-checked");
+    let reboot = record.ask("what-if|reboot|b");
+    assert!(reboot["exit_code"] == 0 && reboot["answers"][0]["claim"]["holds"] == false, "{reboot}");
+}
+
+#[test]
+fn each_demotion_of_pgsql_beside_a_standby_is_confirmed_by_its_name() {
+    let case = ["heartbeat:pgsql", "", "", "master-data=100 data-data-status=STREAMING|SYNC"];
+    let Some(record) = database("lock", case) else { return };
+    for action in ["resource|restart|db", "resource|stop|db", "resource|move|db|b", "node|standby|a"] {
+        assert_eq!(record.ask(&format!("plan|{action}"))["confirm"], "old-primary:a", "{action}");
+    }
+}
+
+#[test]
+fn no_fix_starts_a_copy_of_redis_before_its_last_primary() {
+    let Some(record) = database("stale", ["heartbeat:redis", "", "data_REPL_INFO=a", "master-data=2"]) else { return };
+    for score in ["10000", "2"] {
+        record.replace(&format!(r#"name="master-data" value="{score}""#), r#"name="standby" value="on""#);
+    }
+    record.advance(&[]);
+    let findings = record.ask("status")["findings"].to_string();
+    assert!(findings.contains("node online a") && !findings.contains("node online b"), "{findings}");
+    assert_eq!(record.ask("plan|node|online|b")["confirm"], "data-loss:data");
+    assert_eq!(record.ask("plan|node|online|a")["state"], "ready");
+}
+
+#[test]
+fn galera_that_waits_for_a_member_names_it() {
+    let Some(record) = database("wait", ["heartbeat:galera", "wsrep_cluster_address=gcomm://a,b", "", ""]) else {
+        return;
+    };
+    record.replace(r#"name="master-data" value="10000""#, r#"name="standby" value="on""#);
+    record.advance(&[]);
+    let status = record.ask("status");
+    assert!(finding(&status, "copy-awaited").unwrap()["help"].to_string().contains("node online a"), "{status}");
 }

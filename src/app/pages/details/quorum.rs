@@ -21,6 +21,7 @@ pub(super) fn write(context: &PageContext<'_>, page: &mut PageBuilder) {
     findings(context, page);
     partitions(context, page);
     reported_by_nodes(context, &[FactKey::Ring, FactKey::Members, FactKey::Quorate, FactKey::Dc], page);
+    page.conditions(&format!("Why the cluster is {}:", context.cluster.verdict()), &context.cluster.health());
 }
 
 /// Writes the page of a partition.

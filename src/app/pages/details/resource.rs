@@ -36,6 +36,10 @@ pub(super) fn write(context: &PageContext<'_>, path: &ResourcePath, cib: &CibRea
     constraints(context, status, &ids.iter().copied().chain(parents).collect(), page);
     let keys: Vec<FactKey> = ids.iter().map(|id| FactKey::Resource((*id).clone())).collect();
     reported_by_nodes(context, &keys, page);
+    let answers = context.cluster.readiness().failovers.answers();
+    for (node, _, takeover) in answers.filter(|(_, service, _)| *service == branch.id()) {
+        page.conditions(&format!("If {node} is lost:"), &takeover.claim());
+    }
 }
 
 /// The explanation of maintenance.

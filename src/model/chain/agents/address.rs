@@ -2,7 +2,7 @@
 
 use core::net::{IpAddr, Ipv4Addr};
 
-use super::{AgentProfile, AgentPurpose, Claim, given, is_on, value};
+use super::{AgentProfile, AgentPurpose, HeldThing, given, is_on, value};
 use crate::model::chain::{AgentFault, Hazard, HostFacts};
 use crate::model::cib::{CibElement, is_true};
 
@@ -13,7 +13,7 @@ pub(super) fn profile<'c>(primitive: CibElement<'c>, facts: &HostFacts) -> Agent
     let address = held_address(primitive);
     let owner = address.and_then(|address| facts.addresses.get_key_value(&address));
     AgentProfile {
-        claim: address.map(Claim::Address),
+        claim: address.map(HeldThing::Address),
         fault: wrong_address(primitive).or_else(|| wrong_option(primitive)).filter(|_| primitive.agent() == "IPaddr2"),
         hazard: owner.map(|(address, node)| Hazard::AddressOfNode {
             resource: primitive.id().into(),

@@ -1,6 +1,6 @@
 //! `ocf:linbit:drbd`. It checks its clone before each operation but a stop (`_drbd_validate_all`).
 
-use super::{AgentProfile, AgentPurpose, Claim, NOT_INSTALLED, given, is_cloned, is_on, value};
+use super::{AgentProfile, AgentPurpose, HeldThing, NOT_INSTALLED, given, is_cloned, is_on, value};
 use crate::model::chain::{AgentFault, HostFacts};
 use crate::model::cib::{CibElement, is_true, parse_bool};
 use crate::model::{Fix, Remedy, argv};
@@ -19,7 +19,7 @@ pub(super) fn profile<'c>(primitive: CibElement<'c>, facts: &HostFacts) -> Agent
         .or_else(|| second_primary(primitive, facts))
         .or_else(|| without_notifications(primitive));
     AgentProfile {
-        claim: given(primitive, "drbd_resource").map(|name| Claim::Drbd(name.into())),
+        claim: given(primitive, "drbd_resource").map(|name| HeldThing::Drbd(name.into())),
         // The old agent of Heartbeat has other checks.
         fault: fault.filter(|_| primitive.provider() == "linbit"),
         ..AgentProfile::new(primitive, AgentPurpose::Drbd)

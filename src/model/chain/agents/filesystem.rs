@@ -1,6 +1,8 @@
 //! `ocf:heartbeat:Filesystem`. Its `validate-all` checks next to nothing, so a mistake shows only at the next start.
 
-use super::{AgentProfile, AgentPurpose, Claim, GENERIC_ERROR, NOT_INSTALLED, given, is_cloned, is_on, unclone, value};
+use super::{
+    AgentProfile, AgentPurpose, GENERIC_ERROR, HeldThing, NOT_INSTALLED, given, is_cloned, is_on, unclone, value,
+};
 use crate::model::chain::{AgentFault, DeviceName, Hazard, HostFacts, KilledPrograms};
 use crate::model::cib::CibElement;
 use crate::model::{Fix, argv};
@@ -16,7 +18,7 @@ pub(super) fn profile<'c>(primitive: CibElement<'c>, facts: &HostFacts) -> Agent
     let fault =
         wrong_place(primitive, facts).or_else(|| refused_clone(primitive)).or_else(|| wrong_type(primitive, facts));
     AgentProfile {
-        claim: directory(primitive).map(|directory| Claim::MountPoint(directory.into())),
+        claim: directory(primitive).map(|directory| HeldThing::MountPoint(directory.into())),
         device,
         // The source of a bind mount, and a mount point within another one.
         paths: device.into_iter().chain(directory(primitive)).map(str::to_owned).collect(),

@@ -1,6 +1,6 @@
 //! `ocf:heartbeat:LVM-activate`, and its predecessor `LVM`. An active volume keeps the devices of its group open.
 
-use super::{AgentProfile, AgentPurpose, Claim, given, value};
+use super::{AgentProfile, AgentPurpose, HeldThing, given, value};
 use crate::model::Text;
 use crate::model::chain::AgentFault;
 use crate::model::cib::CibElement;
@@ -9,7 +9,7 @@ pub(super) fn profile(primitive: CibElement<'_>) -> AgentProfile<'_> {
     let group = given(primitive, "vgname").or_else(|| given(primitive, "volgrpname"));
     let only = primitive.parameter("lvname").filter(|name| !name.is_empty()).map(Text::new);
     AgentProfile {
-        claim: group.map(|group| Claim::Volumes { group: group.into(), only }),
+        claim: group.map(|group| HeldThing::Volumes { group: group.into(), only }),
         fault: fault(primitive).filter(|_| primitive.agent() == "LVM-activate"),
         ..AgentProfile::new(primitive, AgentPurpose::VolumeGroup)
     }

@@ -1,6 +1,6 @@
 //! Units of systemd. Pacemaker passes no parameter to them, and stops a unit on each node where it is not meant to run.
 
-use super::{AgentProfile, AgentPurpose, Claim, GENERIC_ERROR, is_cloned, other};
+use super::{AgentProfile, AgentPurpose, GENERIC_ERROR, HeldThing, is_cloned, other};
 use crate::model::chain::{AgentFault, Hazard};
 use crate::model::cib::CibElement;
 
@@ -17,7 +17,7 @@ pub(super) fn profile(primitive: CibElement<'_>) -> AgentProfile<'_> {
     let opens_devices = WITH_DEVICES.iter().any(|part| unit.contains(part));
     let is_of_node = OF_NODE.contains(&unit) && !is_cloned(primitive);
     AgentProfile {
-        claim: Some(Claim::Unit(unit.into())),
+        claim: Some(HeldThing::Unit(unit.into())),
         paths: other::usual_paths(unit),
         fault: unit.ends_with('@').then(|| {
             let fix = "create the resource again, with the name of an instance after the @";

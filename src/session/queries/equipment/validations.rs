@@ -6,6 +6,7 @@ use core::time::Duration;
 use std::collections::BTreeSet;
 
 use crate::edit::validation::{Validation, ValidationResult};
+use crate::model::NextPlace;
 use crate::model::equipment::{Lack, StandbyComparison};
 use crate::model::{Cluster, NodeName, Primitive, ResourceId, ResourceIndex, Takeover};
 use crate::observe::setup::EquipmentReports;
@@ -44,7 +45,7 @@ impl Validations {
         self.all.clear();
         let index = ResourceIndex::of(cluster);
         for (active, service, takeover) in cluster.readiness().failovers.answers() {
-            let Takeover::On(nodes, _) = takeover else { continue };
+            let Takeover::On(NextPlace { nodes, .. }) = takeover else { continue };
             let Some(standby) = nodes.first() else { continue };
             let is_by_root = matches!(reports.get(standby), Some(Ok(report)) if report.is_by_root);
             let is_conclusive = is_by_root && !has_volume(cluster, active);
