@@ -160,7 +160,10 @@ impl Execution {
             let plan = self.action_plan();
             let is_new = |remark: &Remark| {
                 let is_harm = remark.level >= RemarkLevel::Raise || remark.kind == RemarkKind::UncheckedCopy;
-                is_harm && plan.remarks.iter().all(|own| own.kind != remark.kind)
+                let is_same = |own: &Remark| {
+                    own.kind == remark.kind && (own.kind != RemarkKind::Outage || own.text == remark.text)
+                };
+                is_harm && !plan.remarks.iter().any(is_same)
             };
             if let Some(harm) = databases::remarks(plan, situation).into_iter().find(is_new) {
                 let change =

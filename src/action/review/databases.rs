@@ -137,10 +137,10 @@ pub(super) fn old_primaries(plan: &ActionPlan, situation: Situation<'_>) -> Vec<
 fn old_primary(set: &CopySet, copy: &DataCopy, situation: Situation<'_>) -> Option<Remark> {
     let finding = problem(situation.cluster, set, copy);
     let text = format!("{}. {}", finding.title, set.profile.repair?.harm);
-    Some(
-        Remark::of_consequence(Consequence::OldPrimary(copy.node.clone()), text)
-            .help(Fix::joined(finding.steps.clone())),
-    )
+    // The steps have the paths of the configuration.
+    let steps = situation.cluster.configured_resource(&set.name).map(|_| Fix::joined(finding.steps.clone()));
+    let fix = steps.unwrap_or_else(|| "hatui status shows the steps".into());
+    Some(Remark::of_consequence(Consequence::OldPrimary(copy.node.clone()), text).help(fix))
 }
 
 /// Without a primary nothing shows which copy is old, and the next start can promote it.

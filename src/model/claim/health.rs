@@ -3,6 +3,7 @@
 use super::ClaimCondition::{Copies, Failover, Findings, Status};
 use super::ClaimStanding::{Accepted, Doubted, Unknown};
 use super::{Claim, ClaimEvidence, ClaimKind, ClaimStanding};
+use crate::model::copies::CopyState;
 use crate::model::units::{count, joined};
 use crate::model::values::phrases::NOT_CHECKED;
 use crate::model::{Cluster, ClusterState, Failovers, Finding, Rule, Severity, findings, states};
@@ -134,6 +135,13 @@ impl Cluster {
                     standing: minor,
                     ..ClaimEvidence::of_unchecked_copies(&set.name, copy.trouble())
                 });
+            }
+            if verdict == Verdict::Healthy {
+                evidence.extend(set.lacks_spare().map(|limit| Failover.is(Accepted, limit)));
+                for copy in set.copies.iter().filter(|copy| copy.state == CopyState::Unapplied) {
+                    let text = format!("{} is not replayed on {}", set.name, copy.node);
+                    evidence.push(Copies.is(Accepted, text).because(copy.trouble()));
+                }
             }
             for copy in set.bad_copies().filter(|_| verdict != Verdict::Healthy) {
                 evidence.push(Copies.is(Doubted, format!("{} on {}", set.name, copy.node)).because(copy.trouble()));

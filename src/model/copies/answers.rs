@@ -105,7 +105,10 @@ impl DatabaseAnswers {
             stalls.push(match self.by_node.get(&copy.node) {
                 Some(InstanceAnswer::Running(own)) if own.is_primary => {
                     set.needed = own.needed;
-                    own.needed.filter(|needed| own.present < *needed).map(|needed| shortage(needed, own.present))
+                    let is_stalled =
+                        |copy: &&DataCopy| copy.state == CopyState::Behind && copy.commit_wait == Some(CommitWait::Yes);
+                    let present = own.present.saturating_sub(set.copies.iter().filter(is_stalled).count());
+                    own.needed.filter(|needed| present < *needed).map(|needed| shortage(needed, present))
                 }
                 Some(InstanceAnswer::Member(own)) => {
                     set.needed = set.needed.max(Some(own.group_size));

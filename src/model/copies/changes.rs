@@ -150,15 +150,20 @@ impl CopySet {
     pub(crate) fn effect_on_commits(&self, moves: &InstanceMoves) -> Option<DataEffect> {
         let (name, keeps_primary) = (&self.name, self.keeps_primary(moves));
         let loses_instance = self.running().any(|copy| !moves.running.contains(&copy.node));
-        if !loses_instance || self.primary().is_none() || (!keeps_primary && moves.promoted.is_empty()) {
-            return None;
-        }
         let not_checked = |why: &str| {
             Some(DataEffect::new(DataEffectKind::NotChecked, format!("commits of {name} not checked: {why}")))
         };
+        if self.primary().is_none() {
+            let is_alone = !moves.promoted.is_empty() && moves.running.len() == 1 && self.copies.len() > 1;
+            let can_wait = is_alone && matches!(self.profile.commits, CommitRule::Standbys { .. });
+            return not_checked("they can need a standby, and none would run").filter(|_| can_wait);
+        }
+        if !loses_instance || (!keeps_primary && moves.promoted.is_empty()) {
+            return None;
+        }
         let members = self.needed.unwrap_or_default().max(self.running().count());
         match (self.profile.commits, self.needed) {
-            (CommitRule::Standbys { .. }, None) if keeps_primary => {
+            (CommitRule::Standbys { .. }, None) => {
                 return not_checked("its primary has not reported how many standbys they need");
             }
             (CommitRule::Standbys { setting }, Some(needed)) if self.standbys_left(moves) < needed => {
@@ -167,7 +172,11 @@ impl CopySet {
                     DataEffect::new(DataEffectKind::Hang, format!("the commits of {name} would hang: {shortage}"));
                 return Some(hang.help(format!("add a standby, or lower {setting} on all nodes for that time")));
             }
-            (CommitRule::Majority, _) if moves.lost.len() * 2 >= members => {
+            (CommitRule::Majority, Some(_)) if moves.lost.len() * 2 >= members => {
+                let text = format!("the commits of {name} can hang: the other members would have no majority");
+                return Some(DataEffect::new(DataEffectKind::Hang, text).help("add a member or an arbitrator"));
+            }
+            (CommitRule::Majority, None) if moves.lost.len() * 2 >= members => {
                 return not_checked("the other members would have no majority");
             }
             _ => {}
@@ -177,15 +186,27 @@ impl CopySet {
         Some(DataEffect::new(DataEffectKind::Pause, format!("commits of {name} pause until it drops {}", awaited.node)))
     }
 
-    /// How many standbys can confirm a commit in the end. Redis counts each one that is connected.
+    /// The limit of a database whose commits need each of its instances.
+    pub(crate) fn lacks_spare(&self) -> Option<String> {
+        let hangs = |copy: &&DataCopy| {
+            let effect = self.effect_on_commits(&self.loss_of(core::slice::from_ref(&copy.node)));
+            effect.is_some_and(|effect| effect.kind == DataEffectKind::Hang)
+        };
+        let nodes = joined(self.running().filter(hangs).map(|copy| &copy.node), " or ");
+        (self.stall.is_none() && !nodes.is_empty()).then(|| format!("{} takes no writes without {nodes}", self.name))
+    }
+
+    /// How many standbys can confirm a commit in the end. Redis counts each one that follows.
     fn standbys_left(&self, moves: &InstanceMoves) -> usize {
         let is_named = |copy: &DataCopy| matches!(copy.commit_wait, Some(CommitWait::Yes | CommitWait::Perhaps));
         let counts_all = !self.copies.iter().any(is_named);
         let left = self.running().filter(|copy| moves.running.contains(&copy.node));
-        let able = left.filter(|copy| {
-            copy.role == CopyRole::Primary || is_named(copy) || (counts_all && copy.commit_wait.is_some())
-        });
-        able.count().saturating_sub(1)
+        let is_able = |copy: &&DataCopy| match copy.role {
+            _ if moves.promoted.contains(&copy.node) => false,
+            CopyRole::Primary => moves.touches(&copy.node),
+            _ => is_named(copy) || (counts_all && copy.commit_wait.is_some() && !copy.state.is_bad()),
+        };
+        left.filter(is_able).count()
     }
 }
 
@@ -230,6 +251,17 @@ impl Cluster {
         Some(DataEffect::new(DataEffectKind::OldPrimary(old.clone()), text).help(fix))
     }
 
+    /// Where a start sets the score, any of the copies that start together can win. One in standby can be old.
+    fn effect_of_race(&self, set: &CopySet, moves: &InstanceMoves) -> Option<DataEffect> {
+        let is_open = set.profile.election == Election::ByStart && set.running().next().is_none();
+        let newest = set.last_primary.as_ref().filter(|_| is_open)?;
+        let rivals = moves.running.iter().filter(|node| *node != newest && self.published(set, node).may_be_first());
+        let rival = rivals.max_by_key(|node| self.is_in_standby(node))?;
+        let text = format!("{} can be promoted on {rival}, whose copy can lack the last writes of {newest}", set.name);
+        let kind = if self.is_in_standby(rival) { DataEffectKind::StaleCopy } else { DataEffectKind::NotChecked };
+        Some(DataEffect::new(kind, text).help(format!("let it start on {newest} alone first")))
+    }
+
     /// What follows if the database goes on without the copies that may be the newest.
     fn effect_of_absent_copies(
         &self,
@@ -244,11 +276,19 @@ impl Cluster {
         if let Some(newest) = &set.last_primary
             && let Some(new) = moves.promoted.first().filter(|_| !moves.promoted.contains(newest))
         {
+            let is_source = |copy: &DataCopy| match copy.role {
+                CopyRole::Primary => true,
+                CopyRole::Standby => set.profile.election != Election::ByStart,
+                CopyRole::Stopped => false,
+            };
             let has_followed = set.copy(new).is_some_and(|copy| copy.role == CopyRole::Standby)
-                && set.copy(newest).is_some_and(|copy| copy.role != CopyRole::Stopped);
+                && set.copy(newest).is_some_and(is_source);
             let text = format!("{name} is promoted on {new}, whose copy can lack the last writes of {newest}");
             let effect = DataEffect::new(DataEffectKind::StaleCopy, text);
             return (!has_followed).then(|| effect.help(self.way_to_copy(set, newest)));
+        }
+        if let Some(race) = self.effect_of_race(set, moves) {
+            return Some(race);
         }
         let absent: Vec<&NodeName> = set.awaited().filter(|node| !moves.running.contains(*node)).collect();
         let first = absent.first().filter(|_| change != InstanceChange::LoneStop)?;

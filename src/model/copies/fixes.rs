@@ -31,6 +31,10 @@ impl Cluster {
 
     /// What brings back a copy that the database needs.
     pub(crate) fn way_to_copy(&self, set: &CopySet, node: &NodeName) -> Fix {
+        let is_old = set.copy(node).is_some_and(|copy| copy.state == CopyState::OldPrimary);
+        if is_old && set.last_primary.as_ref() == Some(node) {
+            return Fix::joined(self.published(set, node).repair_steps());
+        }
         if let Some(first) = set.copy(node).and_then(|copy| set.before_start(copy)) {
             return first;
         }
@@ -40,6 +44,11 @@ impl Cluster {
             _ => Remedy::Why(set.service.clone()),
         };
         fix![format!("{} needs its copy on {node} first: ", set.name), way].without_keys()
+    }
+
+    pub(super) fn is_in_standby(&self, node: &NodeName) -> bool {
+        let mut members = self.state().status.iter().flat_map(|status| &status.members);
+        members.any(|member| member.name == *node && member.standby == Some(true))
     }
 
     /// Whether a command of hatui can start the instance on a node.
@@ -52,14 +61,22 @@ impl Cluster {
         let is_online = state == NodeState::Online;
         match words.as_slice() {
             ["resource", "start", id] => is_own(id) && is_online,
-            ["cluster", "start", nodes @ ..] => is_among(nodes) && !state.is_up(),
+            ["cluster", "start", nodes @ ..] => {
+                // The probe of an old primary fails in standby too.
+                is_among(nodes)
+                    && !state.is_up()
+                    && (set.last_primary.as_ref() != Some(node) || !self.is_in_standby(node))
+            }
             _ if set.is_disabled && set.copy(node).is_none_or(|copy| copy.state != CopyState::OldPrimary) => false,
             ["node", "online" | "ready", nodes @ ..] => is_among(nodes),
             ["resource", "cleanup" | "refresh" | "clear" | "manage", id, nodes @ ..] => {
                 is_own(id) && is_among(nodes) && is_online
             }
-            // A ban has both in its id.
-            ["constraint", "remove", id] => id.contains(set.service.as_str()) && id.ends_with(node.as_str()),
+            ["cluster", "maintenance", "off"] => is_online,
+            ["constraint", "remove", id] => match self.whole_cib().and_then(|cib| cib.configuration().find(id)) {
+                Some(ban) => is_own(ban.get("rsc")) && ban.attribute("node").is_none_or(|own| own == node.as_str()),
+                None => id.contains(set.service.as_str()) && id.ends_with(node.as_str()),
+            },
             _ => false,
         }
     }

@@ -13,7 +13,7 @@ PAUSE_SECONDS = 8
 
 # "Not checked" announces none of these.
 LOSS = re.compile(r"data (would|may) be lost|loses its last commits")
-OUTAGE = re.compile(r"would hang|stays? down|would still not run|promoted nowhere|waits for")
+OUTAGE = re.compile(r"(would|can) hang|stays? down|would still not run|promoted nowhere|waits for")
 REPAIR = re.compile(r"must be [\w ]+ on (ha-node-\d)|on (ha-node-\d): old primary")
 UNDISTURBED = re.compile(r"no service interrupted|interrupts nothing")
 
