@@ -8,11 +8,13 @@ use crate::model::cib::{CibAttribute, CibContent, CibDocument, CibPart, SECTIONS
 
 /// Reads the configuration in the output of `cibadmin -Q` or `cibadmin -Q -o configuration`.
 pub fn read_cib(output: &[u8]) -> Result<CibDocument, ParseError> {
+    crate::secrets::known::add_of_cib(output);
     parts(output, &["cib", "configuration"], Extent::WithoutStatus).map(document)
 }
 
 /// Reads all of a CIB, or of a piece of one, whose root is one of `roots`.
 pub fn read_cib_piece(output: &[u8], roots: &[&str]) -> Result<CibDocument, ParseError> {
+    crate::secrets::known::add_of_cib(output);
     parts(output, roots, Extent::Whole).map(document)
 }
 

@@ -1,14 +1,10 @@
 //! What is secret in the configuration: by the name of a value, by the metadata of its agent, and by its text.
 
 use hatui_parsers::agent::{Mark, Parameter};
-use hatui_parsers::cib::is_secret;
 
 use crate::model::Text;
 use crate::model::cib::CibValue;
-use crate::secrets::{HIDDEN_IN_TEXT, public_part};
-
-/// A name with such an end says where a secret is or how it is used. `_script` is none of them, because it is often `echo SECRET`.
-const ABOUT_A_SECRET: [&str; 7] = ["_file", "keyfile", "_url", "_prot", "_backend", "_use_empty", "use_cookies"];
+use crate::secrets::{HIDDEN_IN_TEXT, known, public_part};
 
 /// What the place of a value says about it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -31,9 +27,7 @@ impl Secrecy {
             {
                 Self::Public
             }
-            _ if is_secret(name) && !ABOUT_A_SECRET.iter().any(|end| name.replace('-', "_").ends_with(end)) => {
-                Self::Secret
-            }
+            _ if known::names_secret(name) => Self::Secret,
             _ => Self::FreeText,
         }
     }

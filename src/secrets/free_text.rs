@@ -40,7 +40,14 @@ static HARMLESS: LazyLock<Vec<Regex>> = LazyLock::new(|| {
         r"(?i)\b(?:yes|no|not|none|null|true|false|tcp|udp|failed|error|invalid|missing|expired|required|permission|connection|cannot|unable)\b[).,;:]*",
         // Long options with one hyphen.
         r"-[pP](?:ort|id(?:-?file)?|ath|refix|rint[0f]?|rofile|roto(?:col)?|roxy|lugins?|olicy|arallel|rune|erm)\b(?:=[\w./:-]*)?",
-        r"\b(?:mkdir|cp|scp|rsync|ps|tar|install|netstat|ss|fsck|e2fsck|iptables|journalctl|systemctl show)(?: +-\w+)*? +-[pP](?<harmless> *[\w.,/=-]+)",
+        r"\b(?:mkdir|cp|scp|rsync|ps|tar|install|netstat|ss|fsck|e2fsck|iptables|journalctl|systemctl show|xargs|systemd-run)(?: +-\w+)*? +-[pP](?<harmless> *[\w.,/=-]+)",
+        // These take no password, and run no other program.
+        r"(?:^|[\n\r\x0c(]|-c |sudo ) *(?:/[a-z/]*bin/)?(?:dpkg|rpm|apt|apt-get|aptitude|dnf|yum|zypper|patch|sysctl|grep|pkill|pgrep|make|mktemp|rmdir|df|lsof|cp|mkdir|tar|systemctl)(?: +[\w./=:-]+)*? +-[pP](?<harmless> *[\w.,/=+-]+)",
+        // A switch has no value.
+        r"--(?:(?:allow|no|skip|ignore|disable|without|ask|gpg-auto)-[a-z-]+|[a-z-]+-stdin) +(?<harmless>[a-z/][\w./-]*|-[a-zA-Z]|--[a-z-]+)(?:\s|$)",
+        // A port, and a path with a version.
+        r"://[\w-]+(?:\.[\w-]+)+:\d{2,5}/[\w./-]*@",
+        r"(?i)\bSET PASSWORD FOR\b|authorization: *(?:token|apikey|negotiate) ",
         // The ids of a user and a group.
         r"(?:-u *|--user[ =])\d+:\d+",
         // A unit, an address, an image and a principal of Kerberos.
@@ -89,6 +96,8 @@ fn named_forms() -> Vec<FormText> {
         format!(
             r#"(?i)(?:^|[^\w/.-])(?<name>[\w.-]*(?:{PASSWORD}|(?:api|access|secret)[-_]?key|authorization)):(?:basic |bearer )?(?<secret>"[^"\n]*"?|'[^'\n]*'?|[^\s/:]\S*)"#
         ),
+        r#"(?i)authorization: *(?:token|apikey|negotiate) +(?<secret>[^\s"']+)"#.to_owned(),
+        r#"(?i)\bpassword(?: *\(| FOR \S+ *=) *(?:'|\\?")(?<secret>[^'"\n]+)"#.to_owned(),
         // password 'x', PASSWORD x, and the line of a .netrc
         r#"(?i)\bpass(?:word|wd|phrase) +(?<secret>"[^"\n]*"?|'[^'\n]*'?)"#.to_owned(),
         format!(r"(?:\bPASSWORD|(?:\blogin \S+|mysqladmin.*?) password) +{VALUE}"),
@@ -127,7 +136,7 @@ fn option_forms() -> Vec<FormText> {
         (vec!["htpasswd"], format!(r"htpasswd +-\w*b\w* +\S+ +\S+ +{VALUE}")),
         (
             vec!["echo ", "printf "],
-            r"\b(?:echo|printf)(?: +-\w+)* +(?<secret>[^|\n]+?) *\| *(?:\S*/)?(?:cryptsetup|\w*passwd|kinit|sudo -S|[^|\n]*--password-stdin)"
+            r"\b(?:echo|printf)(?: +-\w+)* +(?<secret>[^|\x0c\n]+?) *[|\x0c] *(?:\S*/)?(?:cryptsetup|\w*passwd|kinit|sudo -S|[^|\x0c\n]*--password-stdin)"
                 .to_owned(),
         ),
         // What a fence agent has typed at a prompt.
@@ -157,6 +166,7 @@ fn login_forms() -> Vec<FormText> {
         (vec![" using "], format!(r"(?i)\b(?:connect|attach) to \S+ user \S+ using +{VALUE}")),
         // -u user:x
         (vec!["_u"], format!(r"{WORD_START}(?:-u *|--(?:proxy-)?user[ =])[^\s:]+:{VALUE}")),
+        (vec!["curl "], format!(r" -[a-zA-Z]+u +[^\s:]+:{VALUE}")),
         (vec!["lftp"], format!(r" -u *[^\s,]+,{VALUE}")),
         // user%x, as Samba takes it
         (vec!["%"], format!(r"{WORD_START}(?:-U)?[A-Za-z](?:[\w.@/\\-]*\w)?%{VALUE}")),

@@ -29,7 +29,7 @@ impl Outgoing {
     pub(crate) fn of(text: &str) -> Self {
         let mut clean = String::with_capacity(text.len());
         for line in text.split_inclusive('\n') {
-            let public = replaced(line.as_bytes(), sure_secrets(line), HIDDEN_IN_TEXT);
+            let public = replaced(line.as_bytes(), covered_parts(line), HIDDEN_IN_TEXT);
             let is_kept = |c: char| matches!(c, '\n' | '\t') || !is_unsafe_char(c);
             clean.extend(String::from_utf8_lossy(&public).chars().map(|c| if is_kept(c) { c } else { '·' }));
         }
@@ -78,7 +78,7 @@ impl Add for Outgoing {
 
 /// The bytes of a row of the screen that must be covered. Its cells cannot hold a control character.
 pub(crate) fn covered_parts(row: &str) -> Vec<Range<usize>> {
-    sure_secrets(row)
+    [sure_secrets(row), super::known::secrets(row)].concat()
 }
 
 /// Whether `c` can move the cursor, hide text or change its direction.

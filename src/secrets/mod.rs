@@ -6,13 +6,16 @@
 //! | `hidden_words`, behind `wire::Argv::shown` | the user's own command |
 //! | `without_secrets`, `cleaned_status`, `redact` | output that hatui parses, where the rule for free text is too eager |
 //! | `public_part`, behind `observe/secrecy.rs` | values of the configuration, where the agent's metadata has a say |
+//! | `known` | the values that hatui has read, in free text and at each writer |
 //! | `Outgoing` | each writer; `Exception` names what stays whole |
 //!
 //! Within hatui, secrets stay in the patch of an edit, in the CIB that it is made from (`CibValue`), and in the command of a rolling run
 //! as the nodes get it (`UserCommand::whole`).
 
+mod command;
 mod free_text;
 mod gate;
+pub(crate) mod known;
 mod xml;
 
 use core::ops::Range;
@@ -20,6 +23,7 @@ use std::borrow::Cow;
 
 use hatui_parsers::cib::is_secret;
 
+pub(crate) use command::hidden_words;
 pub(crate) use gate::{Exception, Outgoing, covered_parts, is_unsafe_char};
 use xml::Attribute;
 
@@ -61,46 +65,13 @@ pub(crate) fn errors_without_secrets(output: Vec<u8>) -> Vec<u8> {
 
 /// A free text without its secrets.
 pub(crate) fn hidden(text: &str) -> String {
-    String::from_utf8_lossy(&replaced(text.as_bytes(), free_text::secrets(text), HIDDEN_IN_TEXT)).into_owned()
+    let secrets = [free_text::secrets(text), known::secrets(text)].concat();
+    String::from_utf8_lossy(&replaced(text.as_bytes(), secrets, HIDDEN_IN_TEXT)).into_owned()
 }
 
 /// Where the first secret of a free text begins.
 pub(crate) fn first_secret(text: &str) -> Option<usize> {
     free_text::secrets(text).iter().map(|secret| secret.start).min()
-}
-
-/// The words of a command without its secrets. One word can name the next, as `--password` does.
-pub(crate) fn hidden_words(words: &[String]) -> Vec<String> {
-    let secrets = free_text::secrets(&words.join(" "));
-    let mut shown = Vec::new();
-    let mut start = 0;
-    for (position, word) in words.iter().enumerate() {
-        let end = start + word.len();
-        // The rule must see the beginning of a script as one. A single word has its meaning from those around it.
-        let mut own = if word.contains(char::is_whitespace) { free_text::secrets(word) } else { Vec::new() };
-        let inside = secrets.iter().filter(|secret| secret.start < end && secret.end > start);
-        own.extend(inside.map(|secret| secret.start.saturating_sub(start)..secret.end.min(end) - start));
-        let is_script = position.checked_sub(1).is_some_and(|before| is_script_option(&words[before]));
-        for secret in &mut own {
-            let (before, value) = (word.get(..secret.start).unwrap_or(""), word.get(secret.clone()).unwrap_or(""));
-            if is_script {
-                // The operator confirms the commands after a secret, so they must be seen.
-                let is_quoted = before.matches(['\'', '"']).count() % 2 == 1 || value.contains(['\'', '"', '\\']);
-                secret.end = value.find(';').filter(|_| !is_quoted).map_or(secret.end, |at| secret.start + at);
-            } else if !before.contains(' ') {
-                // The shell has removed the quotes around a password with spaces.
-                secret.end = word.len();
-            }
-        }
-        shown.push(String::from_utf8_lossy(&replaced(word.as_bytes(), own, HIDDEN_IN_TEXT)).into_owned());
-        start = end + 1;
-    }
-    shown
-}
-
-/// `-c`, also after other options as in `-ec`.
-fn is_script_option(word: &str) -> bool {
-    word.strip_prefix('-').is_some_and(|letters| letters.ends_with('c') && letters.len() <= 4 && !letters.contains('-'))
 }
 
 /// Whether a part of this text may have been hidden, so that logic must not compare it.
@@ -325,27 +296,6 @@ mod tests {
             let clean = [parts[0], hidden.as_str(), parts.get(2).copied().unwrap_or_default()].concat();
             let redacted = without_secrets(parts.concat().into_bytes());
             assert_eq!(String::from_utf8_lossy(&redacted), clean, "{marked}");
-        }
-    }
-
-    #[test]
-    fn secret_of_a_command_is_hidden_in_its_word() {
-        for (command, shown) in [
-            ("mysql|-u|app|-phunter 2|shop", "mysql|-u|app|-p****|shop"),
-            ("tool|--password|hunter 2|-v", "tool|--password|****|-v"),
-            ("env|PGPASSWORD=hunter 2|psql", "env|PGPASSWORD=****|psql"),
-            (
-                "sh|-c|cd / && curl https://a:hunter@b/ && echo done",
-                "sh|-c|cd / && curl https://a:****@b/ && echo done",
-            ),
-            ("sh|-c|PGPASSWORD=hunter2 psql; rm -r /old", "sh|-c|PGPASSWORD=**** psql; rm -r /old"),
-            ("bash|-ec|export PGPASSWORD=hunter2;reboot", "bash|-ec|export PGPASSWORD=****;reboot"),
-            ("sh|-c|PGPASSWORD='hun;ter2' psql", "sh|-c|PGPASSWORD=**** psql"),
-            ("cp|-pr|a|b", "cp|-pr|a|b"),
-            ("sh|-c|mkdir -p /srv/x; apt-get -y upgrade|", "sh|-c|mkdir -p /srv/x; apt-get -y upgrade|"),
-        ] {
-            let words: Vec<String> = command.split('|').map(str::to_owned).collect();
-            assert_eq!(hidden_words(&words).join("|"), shown);
         }
     }
 

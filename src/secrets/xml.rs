@@ -19,6 +19,11 @@ impl Attribute<'_> {
         matches!(self.name, "exit-reason" | "exitreason")
     }
 
+    pub(super) fn unescaped(&self) -> String {
+        let steps = core::iter::successors(first_character(self.value), |(_, rest)| first_character(rest));
+        steps.map(|(character, _)| character).collect()
+    }
+
     /// Searches the unescaped value, and returns positions in the whole text. None of them divides an escape.
     pub(super) fn search(&self, find: fn(&str) -> Vec<Range<usize>>) -> Vec<Range<usize>> {
         let end = self.position().end;

@@ -74,6 +74,7 @@ pub(crate) fn read_secret(secret: &Secret) -> Result<Vec<u8>, String> {
         }
         Secret::Env(name) => (format!("variable {name}"), std::env::var(name).unwrap_or_default().into_bytes()),
     };
+    crate::secrets::known::add(str::from_utf8(&value).unwrap_or_default());
     if value.is_empty() { Err(format!("the {name} has no secret")) } else { Ok(value) }
 }
 
