@@ -100,8 +100,11 @@ apply_patch() {
 }
 # remove XPATH: removes all matches.
 remove() { cibadmin --delete-all --force --xpath "$1"; }
-# address XPATH: prints the path of the match: `/cib/configuration/nodes/node[@id='1']`.
-address() { cibadmin -Q --node-path --xpath "$1" 2>/dev/null; }
+# address XPATH: prints the name and the id of the first match: `/node[@id='1']`.
+address() {
+  cibadmin -Q --xpath "$1" >"$d/match" 2>"$d/match-error" || return
+  sed -nE "/^ *(<xpath-query|<[?]|\$)/d;s/^ *<([a-z_]+)([^>]* id=\"([^\"]*)\")?.*/\/\1[@id='\3']/p;q" "$d/match"
+}
 # attribute OF ID NAME [VALUE]: sets or removes an attribute, like crm_standby, crm_attribute and `crm_resource --meta`. Some versions
 # of those contact the live daemons even if CIB_file is set.
 attribute() {
@@ -128,7 +131,8 @@ attribute() {
     # A remote node has no entry before its first attribute.
     element=node id=$2 with=" id='$2' uname='$2' type='remote'" how=--create
   else
-    echo "$1 $2 not found"
+    address "$owner"
+    if [ $? = 64 ]; then cat "$d/match-error"; else echo "$1 $2 not found"; fi
     return 105
   fi
   case $1 in

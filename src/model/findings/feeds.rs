@@ -306,6 +306,12 @@ pub(super) fn tools(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
         };
         failing.retain(|(feed, _, error)| is_needed(*feed) || error.kind != ConnectionErrorKind::Missing);
         failing.retain(|(.., error)| !context.cluster.is_due_to_stop(error));
+        for (.., error) in failing.extract_if(.., |(_, tool, _)| *tool == "trigger") {
+            let name = context.name_of(key);
+            let title = format!("{name}: crm_mon reports no changes, so hatui asks once a second");
+            let finding = super::info(Rule::ToolFailed, Topic::of_node(name), title);
+            results.push(super::raise(finding.evidence(key, context.now, error.cause.to_string())));
+        }
         let mut by_kind: BTreeMap<&str, Vec<FeedFailure<'_>>> = BTreeMap::new();
         for entry in failing {
             by_kind.entry(entry.2.kind.word()).or_default().push(entry);

@@ -195,7 +195,7 @@ section() {
 # The trigger: crm_mon as a daemon, which prints a document after a change. In the foreground, some versions print XML only once. It
 # stays in this process group, and ends when its output is not read. awk writes the documents to a deleted file, and a line to this
 # shell after each one. `-W interactive`: mawk reads each line at once. The daemon needs a file for its pid: the folder is removed
-# after it is written. If crm_mon cannot run like this, its text output is the trigger.
+# after it is written; newer versions write none. If crm_mon cannot run like this, its text output is the trigger.
 waken() {
   [ "$taken" != 0 ] || streams=
   if [ -n "$streams" ] && mkdir -m 700 "$folder"; then
@@ -203,6 +203,7 @@ waken() {
     taken=0
     {
       crm_mon -d --interval=2 --output-to=/proc/self/fd/1 --pid-file="$folder/pid" $options
+      [ $? != 64 ] || crm_mon -d --interval=2 --output-to=/proc/self/fd/1 $options
       for _ in {1..20}; do [ ! -s "$folder/pid" ] || break; sleep 0.05; done
       rm -r "$folder"
     } 4>&- 5>&- 6>&- 7>&- 8>&- | exec_limited awk -W interactive '
@@ -215,11 +216,21 @@ waken() {
   fi
   waker=$!
 }
+# The version of the CIB is polled meanwhile. Exit code 64: crm_mon has no text output either, so the daemon is tried again later.
+lose_trigger() {
+  wait "$waker"
+  if [ $? = 64 ]; then
+    [ -n "${failed[trigger]}" ] || frame 'fail tool=trigger kind=trigger rc=64' "$(crm_mon -N -1 2>&1 | head -n 1)"
+    failed[trigger]=64 waker_at=$((now + 6000)) streams=1 taken=
+  fi
+  waker= header_at=$header_free
+}
 step() {
   if [ -z "$remote$well" ] && [ "$now" -ge "${remote_at:-0}" ]; then remote_at=$((now + 200)); find_remote; tell_remote; fi
   ! is_left_alone || { dismiss; return; }
   # No permission: the next attempt is in a minute.
   [ "$now" -ge $resting ] || return 0
+  [ -z "$brought" ] || [ -z "${failed[trigger]}" ] || { failed[trigger]=; say 'ok tool=trigger kind=trigger'; }
   [ -z "$brought" ] || take
   [ -z "$wake" ] || { [ -z "$sure" ] || sure= dirty= turn=0; wake=; stir; }
   if [ $pace = document ]; then
@@ -247,7 +258,7 @@ step() {
       config_at=
     fi
     [ -n "$dirty" ] || [ "$now" -lt $moving ] || bustle=
-    [ -z "$waker" ] || kill -0 "$waker" || waker=
+    [ -z "$waker" ] || kill -0 "$waker" || lose_trigger
     if [ -z "$waker$bustle" ] && [ "$sudo$well" = -1 ] && [ "$now" -ge "$waker_at" ]; then
       waker_at=$((now + 500))
       waken

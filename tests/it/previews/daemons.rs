@@ -30,11 +30,11 @@ const TOOLS: [&str; 12] = [
     "pcs",
 ];
 
-/// A stub that records its name, `CIB_file` and its arguments. As `cibadmin` it prints a CIB, or the path of a match.
+/// A stub that records its name, `CIB_file` and its arguments. As `cibadmin` it prints a CIB, or a match.
 const STUB: &str = "#!/bin/sh
 printf '%s|%s|%s\\n' \"${0##*/}\" \"$CIB_file\" \"$*\" >>\"${0%/*}/calls\"
 case ${0##*/}:$* in
-  *--node-path*) echo \"/cib/configuration/nodes/node[@id='1']\" ;;
+  'cibadmin:-Q --xpath '*) echo '<node id=\"1\"/>' ;;
   cibadmin:-Q) echo '<cib admin_epoch=\"0\" epoch=\"7\" num_updates=\"1\">' ;;
   crm_simulate:*) echo '<actions/><revised_cluster_status/>' ;;
 esac

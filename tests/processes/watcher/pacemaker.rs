@@ -202,6 +202,27 @@ fn text_mode_triggers_queries_without_xml_daemon() {
     assert_eq!(node.daemon_starts(), 1, "not tried again");
 }
 
+#[test]
+fn daemon_runs_without_the_option_for_its_pid() {
+    let node = &Node::new();
+    node.put("crm_mon.next", "");
+    let _watcher = node.watch("pacemaker");
+    until("a second start", || node.daemon_starts() == 2);
+    node.trigger("draw");
+    assert_eq!(node.calls(TEXT_MODE), 0);
+}
+
+#[test]
+fn watcher_without_any_trigger_says_so_and_polls() {
+    let node = &Node::new();
+    node.put("crm_mon.old", "");
+    node.put("crm_mon.next", "");
+    let watcher = node.watch("pacemaker");
+    assert!(watcher.nth("fail", 1).text().contains("Unknown option -N"));
+    let polls = node.calls("cibadmin -Q_-n");
+    until("polls", || node.calls("cibadmin -Q_-n") >= polls + 3);
+}
+
 /// Three nodes, of which ha-node-2 is offline; `dc` is the DC.
 fn three_nodes(node: &Node, dc: &str, nodes: u32, what: &str) {
     let rows: String = ["ha-node-1", "ha-node-2", "ha-node-3"]
