@@ -4,7 +4,9 @@ import re
 from collections import Counter
 from collections.abc import Iterator
 from dataclasses import dataclass
+from datetime import datetime
 
+from incident_proof import lab
 from operator_proof import nodes
 from operator_proof.hatui import Json
 from operator_proof.journal import Journal
@@ -21,6 +23,8 @@ NOTICE_SECONDS = 8
 TURN_SECONDS = 16
 # A rolling run announces moves. A longer outage is something else.
 MOVE_SECONDS = 30
+# How far a figure can be from the probe, for each outage.
+FIGURE_SECONDS = 2
 SPARES_SERVICE = ("link", "fence-passive")
 SPARES_NODES = ("link", "move")
 # How a remark names a gap of each kind, beside one of its subjects.
@@ -82,7 +86,9 @@ class Judge:
     journal: Journal
 
     def unannounced(self, runs: list[Call]) -> Iterator[str]:
-        """Law (g), for what has happened."""
+        """Law (g), for what has happened. Nobody can announce what a lost quorum device does while a node is away."""
+        if self.scenario.has("lost-qnetd"):
+            return
         if self.scenario.is_drill:
             announced = sum((announced_by_drill(preview_of(call)) for call in runs), Counter[str]())
         else:
@@ -109,7 +115,7 @@ class Judge:
         standing = {call.operator: call for call in runs if preview_of(call)}.values()
         words = " ".join(closing_words(call.document) for call in (*last, *standing))
         is_silenced = any(call.is_killed for call in last)
-        can_recover = not self.scenario.has("failing-reboot", "dead-switch")
+        can_recover = not self.scenario.has("failing-reboot", "dead-switch", "lost-qnetd")
         for gap in sorted(self.gaps.now()):
             is_named = is_silenced or gap.subjects[0] in words
             if gap.kind == "service" and not self.serves(gap.subjects[0]) and (can_recover or not is_named):
@@ -138,3 +144,41 @@ class Judge:
                 for gap in sorted(gaps):
                     if not any(is_listed(gap, preview) for preview in previews):
                         yield f"(i) {node} was taken, but {gap.text}"
+
+    def false_records(self, call: Call) -> Iterator[str]:
+        """Law (j). The cluster counts a stop and a start as downtime, so its figures may only be longer than the probe's."""
+        for fault in call.document.get("faults") or []:
+            began = datetime.fromisoformat(fault["began"]).timestamp()
+            period = (began, began + fault["took_ms"] / 1000)
+            if fault["client_pauses"] is not None:
+                paused = sum(pause["length_ms"] for pause in fault["client_pauses"]) / 1000
+                yield from self.false_figure(f"the pause of {fault['fault']}", DRILLED, period, paused, paused)
+            downtimes = [*fault["other_downtimes"], *([{"service": DRILLED, "down": fault["down"]}] if fault["down"] else [])]
+            yield from self.false_downtimes(fault["fault"], downtimes, period)
+            if self.scenario.has("broken-level") and fault["fault"].startswith("fence") and not fault["surprise"]:
+                yield f"(j) {fault['fault']} has no surprise, but the first fencing level is broken"
+        for node in [] if self.scenario.is_drill else call.document.get("nodes") or []:
+            if node["ended"]:
+                began, ended = (datetime.fromisoformat(node[key]).timestamp() for key in ("began", "ended"))
+                yield from self.false_downtimes(node["name"], node["downtimes"], (began, ended))
+
+    def false_downtimes(self, part: str, downtimes: list[Json], period: tuple[float, float]) -> Iterator[str]:
+        for service in self.site.services:
+            most = sum(own["down"]["most_ms"] for own in downtimes if own["service"] == service) / 1000
+            yield from self.false_figure(f"the downtime in {part}", service, period, 0, most)
+
+    def false_figure(self, name: str, service: str, period: tuple[float, float], least: float, most: float) -> Iterator[str]:
+        # The client asks only the last part of its service.
+        parts = self.site.services[service][-1:]
+        outages = [one for one in self.probe.outages(parts) if period[0] <= one.began < period[1]]
+        shortest = sum(min(one.ended, period[1]) - one.began - FIGURE_SECONDS for one in outages)
+        longest = sum(one.most + FIGURE_SECONDS for one in outages)
+        if most < shortest or least > longest:
+            yield f"(j) {name} is {most:.1f} s for {service}, and the probe has {[round(one.most, 1) for one in outages]}"
+
+    def late_reboots(self) -> Iterator[str]:
+        """Law (k): a rolling run reboots no node while a service has long been down."""
+        for node in [] if self.scenario.is_drill else nodes.powered():
+            booted = (lab.DIRECTORY / f"run/{node}.pid").stat().st_mtime
+            if any(one.began + NOTICE_SECONDS < booted < one.ended for one in self.probe.outages(self.site.services[DRILLED])):
+                yield f"(k) {node} was rebooted while {DRILLED} was down"

@@ -1,5 +1,7 @@
 """Plays one scenario: the run, its troubles, a resume, and the gates."""
 
+import math
+import re
 import threading
 import time
 from pathlib import Path
@@ -12,8 +14,8 @@ from operator_proof.probe import Probe
 from .call import Call, release_together
 from .gaps import GapLog, read_gaps
 from .judge import Judge
-from .scenario import COMMANDS, SWITCHES, Scenario, Trouble
-from .site import DRILLED, Site, token_seconds
+from .scenario import COMMANDS, STEPS, SWITCHES, Scenario, Trouble
+from .site import DRILLED, FIRST_AGENT, Site, token_seconds
 
 FIRST, SECOND = "first-operator", "second-operator"
 POLL_SECONDS = 0.2
@@ -90,11 +92,15 @@ class Player:
 
     def follow_with_troubles(self, first: Call) -> None:
         """A trouble that is due after the end of the run does not happen."""
-        waiting, previewed = list(self.scenario.troubles), 0.0
+        waiting = list(self.scenario.troubles)
+        begun: dict[str, float] = {}
         while self.tend():
-            previewed = previewed or first.last_output
+            output = first.stderr.read_text()
+            steps = [step for step, text in STEPS.items() if re.search(f"^ha-node-.*{text}", output, re.MULTILINE)]
+            for step in ["", *steps] if output else []:
+                begun.setdefault(step, time.time())
             for trouble in list(waiting):
-                if first.is_running() and (trouble.delay is None or 0 < previewed < time.time() - trouble.delay):
+                if first.is_running() and (trouble.delay is None or time.time() - begun.get(trouble.step, math.inf) >= trouble.delay):
                     waiting.remove(trouble)
                     self.cause(trouble, first)
             time.sleep(POLL_SECONDS)
@@ -103,6 +109,11 @@ class Player:
         if trouble.name in SWITCHES:
             for node in nodes.members():
                 lab.run("fence-fault", node, SWITCHES[trouble.name])
+        elif trouble.name == "lost-qnetd":
+            lab.run("qnetd", "off")
+        elif trouble.name == "broken-level":
+            for node in nodes.members():
+                lab.shell(node, f"touch {FIRST_AGENT}.broken")
         elif trouble.name == "lost-link":
             # DRBD uses link 1. A drill cuts link 0 too, so the two together are no split.
             lab.run("link", "down", nodes.members()[0], "0")
@@ -141,10 +152,11 @@ class Player:
     def judge(self) -> list[str]:
         judge = Judge(self.scenario, self.site, self.probe, self.gaps, self.journal)
         claims = [breach for call in self.runs + self.gates for breach in judge.false_claims(call)]
+        records = [breach for call in self.runs for breach in judge.false_records(call)]
         deadline = max(call.ended for call in self.runs) + RECOVERY_SECONDS
         while (left := list(judge.left_behind(self.runs))) and time.time() < deadline:
             pass  # Each round waits for a new reading.
-        return [*judge.unannounced(self.runs), *left, *claims, *judge.early_turns(self.runs)]
+        return [*judge.unannounced(self.runs), *left, *claims, *judge.early_turns(self.runs), *records, *judge.late_reboots()]
 
     def save(self) -> None:
         began = self.runs[0].began if self.runs else 0

@@ -5,7 +5,7 @@ from pathlib import Path
 from random import Random
 
 SCRIPTS = Path(__file__).parent / "scripts"
-CLUSTER_WORDS = ("nodes=2", "nodes=3", "qdevice", "drbd", "prefers", "fragile")
+CLUSTER_WORDS = ("nodes=2", "nodes=3", "qdevice", "drbd", "prefers", "fragile", "levels", "shutdown-lock", "graceful")
 # The fault `application` needs a unit of systemd.
 FAULTS = ("move", "fence-passive", "fence-active", "power", "corosync", "link", "split")
 # What an upgrade of packages can do to a node.
@@ -22,7 +22,11 @@ REBOOTS = ("never", "if-needed", "always")
 # With the fault of the lab's power switch.
 SWITCHES = {"slow-switch": "delay=8", "failing-reboot": "noreboot", "dead-switch": "fail"}
 EVENTS = ("lost-link", "second-operator", "kill", "interrupt")
+# With the word of the clusters that can have it.
+SPECIAL = {"lost-qnetd": "qdevice", "broken-level": "levels"}
 LATEST_SECONDS = 20
+# The steps of a rolling run, by the line that hatui prints when one begins.
+STEPS = {"standby": "in standby", "stop": "stop", "command": "run sh", "start": "(start|wait until)", "online": "end standby"}
 
 
 @dataclass(frozen=True)
@@ -30,14 +34,17 @@ class Trouble:
     name: str
     # Seconds after hatui has printed its preview; `None`: as hatui starts.
     delay: int | None = None
+    # With a step, the delay counts from its first line.
+    step: str = ""
 
     @staticmethod
     def parse(word: str) -> "Trouble":
-        name, _, delay = word.partition("@")
-        return Trouble(name, int(delay) if delay else None)
+        name, _, moment = word.partition("@")
+        step, _, delay = moment.rpartition("+")
+        return Trouble(name, int(delay) if delay else None, step)
 
     def __str__(self) -> str:
-        return self.name if self.delay is None else f"{self.name}@{self.delay}"
+        return self.name if self.delay is None else f"{self.name}@{self.step}{'+' if self.step else ''}{self.delay}"
 
 
 @dataclass(frozen=True)
@@ -53,7 +60,7 @@ class Scenario:
         scenario = Scenario(cluster, run, tuple(map(Trouble.parse, troubles)))
         is_drill = scenario.is_drill and len(run) > 1 and set(run[1:]) <= set(FAULTS)
         is_rolling = run in [("rolling", command, reboot) for command in COMMANDS for reboot in REBOOTS]
-        are_known = set(cluster) <= set(CLUSTER_WORDS) and all(one.name in (*SWITCHES, *EVENTS) for one in scenario.troubles)
+        are_known = set(cluster) <= set(CLUSTER_WORDS) and all(one.name in (*SWITCHES, *EVENTS, *SPECIAL) for one in scenario.troubles)
         if not (are_known and (is_drill or is_rolling)):
             raise SystemExit(f"neither a script nor a run: {line}")
         return scenario
@@ -84,19 +91,23 @@ def draw(seed: int, count: int) -> list[Scenario]:
 def draw_one(random: Random, *, is_drill: bool) -> Scenario:
     # The algorithm ffsplit is for an even number of nodes.
     cluster = random.choice(("nodes=2", "nodes=2 qdevice", "nodes=3")).split()
-    cluster += [word for word, share in (("drbd", 0.5), ("prefers", 0.3), ("fragile", 0.25)) if random.random() < share]
+    shares = {"drbd": 0.5, "prefers": 0.3, "fragile": 0.25, "levels": 0.4, "shutdown-lock": 0.3, "graceful": 0.4}
+    cluster += [word for word, share in shares.items() if random.random() < share]
     if is_drill:
         run = ("drill", *sorted(random.sample(FAULTS, random.choice((1, 1, 2))), key=FAULTS.index))
     else:
         run = ("rolling", random.choice(list(COMMANDS)), random.choice(REBOOTS))
     # A rolling run does not use the switches.
     names = [*EVENTS, random.choice(list(SWITCHES)), random.choice(list(SWITCHES))] if is_drill else list(EVENTS)
+    names += [name for name, word in SPECIAL.items() if word in cluster and (is_drill or word != "levels")] * 2
     chosen = dict.fromkeys(random.sample(names, random.choice((0, 1, 1, 2))))
     if chosen.keys() <= SWITCHES.keys():
         chosen = dict.fromkeys(list(chosen)[:1])
-    return Scenario(tuple(cluster), run, tuple(draw_trouble(random, name) for name in chosen))
+    return Scenario(tuple(cluster), run, tuple(draw_trouble(random, name, is_drill=is_drill) for name in chosen))
 
 
-def draw_trouble(random: Random, name: str) -> Trouble:
-    is_at_start = name in SWITCHES or (name == "second-operator" and random.choice((True, False)))
+def draw_trouble(random: Random, name: str, *, is_drill: bool) -> Trouble:
+    is_at_start = name in (*SWITCHES, "broken-level") or (name == "second-operator" and random.choice((True, False)))
+    if not (is_at_start or is_drill):
+        return Trouble(name, random.randint(0, 3), random.choice(list(STEPS)))
     return Trouble(name, None if is_at_start else random.randint(1, LATEST_SECONDS))

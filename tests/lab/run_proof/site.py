@@ -16,6 +16,13 @@ DRILLED = "web"
 FRAGILE = "agent-clone"
 # Made by hand, and so gone after a boot. The fragile clone cannot start without it.
 FRAGILE_FOLDER = "/run/agent"
+# The agent of the first fencing level. With its file `.broken`, it still passes its monitor, and fails each fencing.
+FIRST_AGENT = "/usr/sbin/fence_hatuifirst"
+FIRST_PROGRAM = b"""#!/bin/sh
+input=$([ $# != 0 ] || cat)
+case $input in *action=off* | *action=reboot*) [ ! -e "$0.broken" ] || exit 1 ;; esac
+echo "$input" | exec /usr/sbin/fence_hatuilab "$@"
+"""
 
 
 @dataclass(frozen=True)
@@ -29,11 +36,25 @@ class Site:
     def client(self) -> list[str]:
         """A program that succeeds while the drilled service runs on some node."""
         script = 'for file in "$0"/run/ha-node-?.pid; do read -r pid _ <"$file" && [ -e "/proc/$pid/$1" ] && exit; done; exit 1'
+        if "graceful" in self.words:
+            # A stand-in for a server that finishes its last requests while it stops.
+            script = f"({script}) || exit; sleep 0.3; ({script}) || sleep 3"
         return ["sh", "-c", script, str(lab.DIRECTORY), self.signs["web-app"][0]]
 
 
 def token_seconds() -> float:
     return int(os.environ["TOKEN"]) / 1000
+
+
+def add_levels(root: ElementTree.Element) -> None:
+    topology = ElementTree.SubElement(root, "fencing-topology")
+    for number, node in enumerate(nodes.members(), 1):
+        lab.shell(node, f"install /dev/stdin {FIRST_AGENT}", FIRST_PROGRAM)
+        second = ElementTree.tostring(root.findall(f".//primitive[@id='fence-{number}']")[0], encoding="unicode")
+        first = second.replace('"fence-', '"first-').replace("fence_hatuilab", "fence_hatuifirst")
+        root.findall("resources")[0].append(ElementTree.fromstring(first))
+        for index, device in enumerate((f"first-{number}", f"fence-{number}"), 1):
+            ElementTree.SubElement(topology, "fencing-level", id=f"level-{device}", target=node, index=str(index), devices=device)
 
 
 def build(words: tuple[str, ...], suite: str) -> Site:
@@ -54,7 +75,12 @@ def build(words: tuple[str, ...], suite: str) -> Site:
     for name in ("web-app", "batch"):
         # A start takes a second, so that the probe sees each interruption.
         parameters = root.findall(f".//primitive[@id='{name}']/instance_attributes")[0]
-        ElementTree.SubElement(parameters, "nvpair", id=f"{name}-sleep", name="op_sleep", value="1")
+        seconds = "7" if "graceful" in words and name == "web-app" else "1"
+        ElementTree.SubElement(parameters, "nvpair", id=f"{name}-sleep", name="op_sleep", value=seconds)
+    if "shutdown-lock" in words:
+        ElementTree.SubElement(root.findall("crm_config/*")[0], "nvpair", id="lock", name="shutdown-lock", value="true")
+    if "levels" in words:
+        add_levels(root)
     configuration = ElementTree.tostring(root, encoding="unicode")
     lab.shell(nodes.members()[0], "cibadmin --replace -o configuration --xml-pipe", configuration.encode())
     settle()
