@@ -64,4 +64,4 @@ pub use crate::steps::RunTag;
 
 pub use released::*;
 
-pub(crate) use stopwatch::{PhaseHints, PhaseLength};
+pub(crate) use stopwatch::{PhaseHints, PhaseLength, ServiceInterruption};

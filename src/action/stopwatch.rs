@@ -12,6 +12,7 @@ use core::time::Duration;
 
 pub(crate) use phases::{PhaseHints, PhaseLength};
 use timeline::FLAP_TIME;
+pub(crate) use timeline::ServiceInterruption;
 pub use timeline::{OutageTimeline, PhaseMark, ServiceOutage};
 
 use super::evidence;
@@ -108,22 +109,34 @@ impl Stopwatch {
         spans.max_by_key(|down| down.most())
     }
 
-    /// The sum of all downtimes of one service, which was up at `since`. In each outage, its slowest part counts.
-    pub(crate) fn total_down_of(
+    /// The interruptions of one service, which was up at `since`. Those of its parts that overlap are one.
+    pub(crate) fn interruptions_of(
         &self,
         is_part: impl Fn(&ResourceId) -> bool,
         since: Stamp,
         now: Stamp,
-    ) -> Option<Downtime> {
-        let of_outage = |outage: &OutageTimeline| {
-            let parts = outage.down.iter().filter(|(id, _)| is_part(id));
-            let spans = parts.filter_map(|(_, part)| {
-                let back = part.back.map_or(now, |back| back.latest);
-                Some(span_since(outage.began, part, since, now)?.at_most(back.since(since) + STATUS_AGE))
-            });
-            spans.max_by_key(|down| down.most())
-        };
-        self.finished.iter().chain(&self.running).filter_map(of_outage).reduce(|sum, down| sum + down)
+    ) -> Vec<ServiceInterruption> {
+        let services = self.finished.iter().chain(&self.running).flat_map(|outage| &outage.down);
+        let parts = services.filter(|(id, _)| is_part(id)).flat_map(|(_, part)| part.interruptions(now));
+        let mut all: Vec<ServiceInterruption> = parts.filter(|own| own.back.latest > since).collect();
+        all.sort_by_key(|own| own.from.latest);
+        all.dedup_by(|next, own| {
+            let overlaps = next.from.latest <= own.back.latest + FLAP_TIME;
+            if overlaps && next.back.latest > own.back.latest {
+                own.back = next.back;
+            }
+            overlaps
+        });
+        let was_up = since.before(STATUS_AGE);
+        for own in &mut all {
+            own.from = TimeRange::between(own.from.earliest.max(was_up), own.from.latest.max(was_up));
+        }
+        all
+    }
+
+    /// Whether the last loss of a node can still turn out to be none.
+    pub(crate) fn is_suspecting(&self) -> bool {
+        self.before_suspicion.is_some()
     }
 
     /// Starts the outage of an action. All events from now on belong to it.

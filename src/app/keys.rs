@@ -105,8 +105,8 @@ impl App {
     fn suspend(&mut self) {
         if self.session.actions.current_action().is_some_and(|current| current.stage.is_running()) {
             self.session.context.notify("not suspended: action still running (press a)");
-        } else if self.session.drill().is_some_and(|drill| drill.course.current.is_some()) {
-            self.session.context.notify("not suspended: a fault of the drill is still running");
+        } else if self.is_drilling() || self.is_patching() {
+            self.session.context.notify(crate::session::Session::NOT_SUSPENDED);
         } else {
             self.session.context.effects.push(Effect::Suspend);
         }

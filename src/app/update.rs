@@ -36,8 +36,10 @@ impl Session {
 
     /// Takes what the nodes and the runtime report. Other events are for a screen.
     fn take_event(&mut self, event: Event) {
-        let is_in_fault =
-            self.drill().is_some_and(|drill| drill.course.current.is_some() && !drill.course.is_cancelled);
+        // hatui may have to power a node on, and must change its mark, so only a second signal ends it at once.
+        if matches!(event, Event::Terminate) && self.stop_run() {
+            return self.hang_up();
+        }
         let (feeds, context) = (&mut self.feeds, &mut self.context);
         match event {
             Event::Tick => feeds.tick(context),
@@ -56,8 +58,6 @@ impl Session {
             Event::ReadForEdit(question, answer) => self.answer_edit(&EditNeed::Local(question), answer),
             Event::Changes(stored) => self.take_stored_changes(stored),
             Event::Notice(text) => context.notify(text),
-            // hatui may have to power a node on again, so only a second signal leaves a fault.
-            Event::Terminate if is_in_fault => self.hang_up(),
             Event::Terminate => self.actions.terminate(context),
             Event::HangUp => self.hang_up(),
             _ => {}

@@ -2,7 +2,6 @@
 #![expect(clippy::disallowed_methods, reason = "this reads the identity of this host")]
 
 use core::time::Duration;
-use std::path::PathBuf;
 use std::process::ExitCode;
 
 use color_eyre::eyre;
@@ -20,10 +19,10 @@ use crate::model::units::format_seconds;
 use crate::model::{ResourceId, Text};
 use crate::pages::drill::{put_preview, result_summary};
 use crate::report::drill::{DrillReport, abandon_json, drill_error_json, measurements};
-use crate::report::run_record::ClusterDescription;
+use crate::report::run_record::{ClusterDescription, RecordContext};
 use crate::runtime::console::{Console as _, TerminalConsole};
 use crate::runtime::headless::{HeadlessSession, StepResult};
-use crate::runtime::interrupts::Interrupt;
+use crate::runtime::interrupts::refuse_suspension;
 use crate::runtime::stream::{Stream, print_notice};
 use crate::sequence::drill::DrillFault;
 use crate::sequence::drill::client::{ClientChoice, ClientTarget};
@@ -49,7 +48,8 @@ pub(super) async fn drill(context: &Context, args: &DrillArgs) -> eyre::Result<E
     context.client_choice(None, &args.command)?;
     args.report.as_deref().map(check_report_file).transpose()?;
     let mut session = context.session(&args.query, true).await?;
-    let mut call = DrillCall { session: &mut session, context, args, cluster: ClusterDescription::default() };
+    let facts = context.record_context(args.query.demo.as_deref(), &session.app);
+    let mut call = DrillCall { session: &mut session, context, args, facts };
     let outcome = if args.abandon {
         call.abandon().await
     } else {
@@ -60,8 +60,9 @@ pub(super) async fn drill(context: &Context, args: &DrillArgs) -> eyre::Result<E
                 return Box::pin(open_stage(context, args, wanted, terms)).await;
             }
             Ok(Some(_)) => {
-                let files = RecordFiles::new(RunKind::Drill, args.report.as_deref(), &call.session.app);
-                call.follow(&files).await;
+                let mut files =
+                    RecordFiles::new(RunKind::Drill, args.report.as_deref(), call.facts.clone(), &call.session.app);
+                call.follow(&mut files).await;
                 call.report(Some(&files))
             }
             Ok(None) => call.report(None),
@@ -106,7 +107,7 @@ struct DrillCall<'a> {
     session: &'a mut HeadlessSession,
     context: &'a Context,
     args: &'a DrillArgs,
-    cluster: ClusterDescription,
+    facts: RecordContext,
 }
 
 impl DrillCall<'_> {
@@ -179,10 +180,11 @@ impl DrillCall<'_> {
             }
         }
         progress.refresh(&[]);
-        self.cluster = ClusterDescription::of(&self.session.app, |item| Some(item.id()) == wanted.service.as_ref());
+        self.facts.cluster =
+            ClusterDescription::of(&self.session.app, |item| Some(item.id()) == wanted.service.as_ref());
         self.show(|app, page| {
             put_preview(app, page);
-            if let Some(report) = self.record(app) {
+            if let Some(report) = DrillReport::of(app, &self.facts) {
                 report.put_leftovers(page);
             }
         });
@@ -250,25 +252,20 @@ impl DrillCall<'_> {
     }
 
     /// Shows the progress until the drill ends. Without a terminal, or after an interrupt, the present fault is the last.
-    async fn follow(&mut self, files: &RecordFiles) {
+    async fn follow(&mut self, files: &mut RecordFiles) {
+        refuse_suspension();
         self.session.app.confirm_drill();
         self.session.ask_for_logins(self.context.call_on_same_cluster(None));
         let mut progress = self.context.progress_lines();
         progress.print("");
-        let (mut is_cancelled, mut shown_results, mut shown_fault) = (false, 0, None);
-        let (mut recorded, mut has_shown_power) = (None, false);
+        let (mut shown_results, mut shown_surprises, mut shown_fault, mut has_shown_power) = (0, 0, None, false);
         while self.session.app.is_drilling() {
-            match self.session.step().await {
+            match self.session.step_in_run().await {
                 StepResult::Handled => {}
-                StepResult::Interrupted(Interrupt::Gone) => self.session.app.cancel_drill(),
-                StepResult::Interrupted(_) if is_cancelled => self.session.send(Event::Terminate),
-                StepResult::Interrupted(_) => {
-                    is_cancelled = true;
-                    progress.print(CANCELLED);
-                    self.session.app.cancel_drill();
-                }
+                StepResult::Interrupted(_) => progress.print(CANCELLED),
                 StepResult::Ended => break,
             }
+            files.follow(&self.session.app);
             let Some(drill) = self.session.app.drill() else { break };
             for result in drill.results.iter().skip(core::mem::replace(&mut shown_results, drill.results.len())) {
                 progress.print(&format!("  {}", result_summary(result)));
@@ -283,9 +280,9 @@ impl DrillCall<'_> {
             if let Some(node) = restored.filter(|_| !core::mem::replace(&mut has_shown_power, true)) {
                 progress.print(&format!("  hatui has powered {node} on: do not confirm its fencing"));
             }
-            let step = (drill.results.len(), running.map(|own| own.began));
-            if recorded.replace(step) != Some(step) {
-                let _ = self.keep_record(files);
+            let surprises = running.map_or(&[][..], |own| &own.fault.guard.surprises);
+            for seen in surprises.iter().skip(core::mem::replace(&mut shown_surprises, surprises.len())) {
+                progress.print(&format!("  SURPRISE: {}", seen.surprise.cause));
             }
             let waited = format_seconds(self.session.app.now().since(drill.course.since).as_secs());
             progress.status(&if drill.course.missing.is_empty() {
@@ -297,36 +294,20 @@ impl DrillCall<'_> {
         progress.print("");
     }
 
-    /// Returns where the record is; `None`: no fault has begun.
-    fn keep_record(&self, files: &RecordFiles) -> Result<Option<PathBuf>, UserError> {
-        let has_begun = |drill: &Drill| drill.course.current.is_some() || !drill.results.is_empty();
-        let report = self.record(&self.session.app).filter(|_| self.session.app.drill().is_some_and(has_begun));
-        report.map_or(Ok(None), |report| files.write(&report.markdown(), &report.json()))
-    }
-
     /// `files`: `None` if the drill was not confirmed.
     fn report(&self, files: Option<&RecordFiles>) -> Result<ExitCode, UserError> {
-        let Some(report) = self.record(&self.session.app) else { return Ok(ExitCode::from(3)) };
+        let Some(report) = DrillReport::of(&self.session.app, &self.facts) else { return Ok(ExitCode::from(3)) };
         // The files come first: the terminal can be gone.
-        let place = files.map_or(Ok(None), |files| self.keep_record(files));
+        let place = files.map_or(Ok(None), |files| files.keep(&self.session.app));
         if let Some(path) = self.args.report.as_deref().filter(|_| matches!(place, Ok(None))) {
             print_notice(&format!("hatui: {} is not written, because no fault was run", path.display()));
         }
         if self.args.query.json {
             print(&report.json())?;
-        } else if files.is_some() {
-            self.show(|_, page| {
-                report.record().put_text(page);
-                record_files::put_place(place.as_ref().ok().and_then(Option::as_deref), page);
-                report.put_leftovers(page);
-            });
+        } else if let Some(files) = files {
+            self.show(|app, page| files.put_record(app, place.as_ref().ok().and_then(Option::as_deref), page));
         }
         place.map(|_| ExitCode::from(report.exit_code()))
-    }
-
-    fn record<'a>(&'a self, app: &'a Session) -> Option<DrillReport<'a>> {
-        let hatui = self.context.call_on_same_cluster(self.args.query.demo.as_deref()).to_string();
-        DrillReport::of(app, hatui, self.context.operator(app), &self.cluster)
     }
 
     fn show(&self, put: impl FnOnce(&Session, &mut PageBuilder)) {

@@ -6,6 +6,9 @@ use std::path::{Path, PathBuf};
 use super::context::state_folder;
 use crate::error::UserError;
 use crate::model::run_mark::RunKind;
+use crate::report::drill::DrillReport;
+use crate::report::rolling::{rolling_json, rolling_record};
+use crate::report::run_record::RecordContext;
 use crate::runtime::user_file;
 use crate::secrets::Outgoing;
 use crate::session::Session;
@@ -21,6 +24,16 @@ pub(super) struct RecordFiles {
     report: Option<PathBuf>,
     /// The two files in the state directory, without their endings.
     stem: Option<PathBuf>,
+    kind: RunKind,
+    context: RecordContext,
+    written: Option<RunProgress>,
+}
+
+/// The record is written when this changes.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+struct RunProgress {
+    steps: usize,
+    surprises: usize,
 }
 
 fn folder() -> Option<PathBuf> {
@@ -51,17 +64,76 @@ pub(super) fn last_drills(app: &Session) -> Vec<String> {
     last.filter_map(|path| user_file::read_text(path).ok()).collect()
 }
 
+impl super::Context {
+    /// Without the description of the cluster.
+    pub(super) fn record_context(&self, demo: Option<&str>, app: &Session) -> RecordContext {
+        let hatui = self.call_on_same_cluster(demo).to_string();
+        RecordContext { hatui, operator: self.operator(app), ..RecordContext::default() }
+    }
+}
+
 impl RecordFiles {
     /// A simulated run is kept only in the file of `--report`.
-    pub(super) fn new(kind: RunKind, report: Option<&Path>, app: &Session) -> Self {
+    pub(super) fn new(kind: RunKind, report: Option<&Path>, context: RecordContext, app: &Session) -> Self {
         let name = format!("{}-{}", rfc3339(app.now()).replace([':', '.'], ""), kind.word());
         let is_made = |folder: &PathBuf| std::fs::DirBuilder::new().recursive(true).mode(0o700).create(folder).is_ok();
         let stem = folder().filter(|_| !app.is_simulated()).filter(is_made).map(|folder| folder.join(name));
-        Self { report: report.map(Path::to_owned), stem }
+        Self { report: report.map(Path::to_owned), stem, kind, context, written: None }
     }
 
-    /// Returns where the record is. A run does not stop for its record, so only the last write needs to be checked.
-    pub(super) fn write(&self, markdown: &str, json: &str) -> Result<Option<PathBuf>, UserError> {
+    fn progress(&self, app: &Session) -> Option<RunProgress> {
+        let (steps, guard) = if self.kind == RunKind::Drill {
+            let (drill, running) = app.drill().map(|drill| (drill, drill.course.current.as_ref()))?;
+            (drill.results.len() * 2 + usize::from(running.is_some()), running.map(|own| &own.fault.guard))
+        } else {
+            app.patching().filter(|own| !own.turns.is_empty()).map(|own| (own.taken.len(), Some(&own.guard)))?
+        };
+        (steps > 0).then(|| RunProgress { steps, surprises: guard.map_or(0, |guard| guard.surprises.len()) })
+    }
+
+    /// Call it after each event. A run does not stop for its record, so only the last write is checked.
+    pub(super) fn follow(&mut self, app: &Session) {
+        if let Some(progress) = self.progress(app)
+            && self.written.replace(progress) != Some(progress)
+        {
+            let _ = self.keep(app);
+        }
+    }
+
+    pub(super) fn has_record(&self, app: &Session) -> bool {
+        self.written.or(self.progress(app)).is_some()
+    }
+
+    /// Returns where the record is. A run that has touched nothing leaves no file.
+    pub(super) fn keep(&self, app: &Session) -> Result<Option<PathBuf>, UserError> {
+        let context = &self.context;
+        match (self.kind, DrillReport::of(app, context), app.patching()) {
+            _ if !self.has_record(app) => Ok(None),
+            (RunKind::Drill, Some(report), _) => self.write(&report.markdown(), &report.json()),
+            (RunKind::Rolling, _, Some(patching)) => {
+                self.write(&rolling_record(app, patching, context).markdown(), &rolling_json(app, context, None))
+            }
+            _ => Ok(None),
+        }
+    }
+
+    /// The record as text. `place`: where it is kept.
+    pub(super) fn put_record(&self, app: &Session, place: Option<&Path>, page: &mut PageBuilder) {
+        let drill = DrillReport::of(app, &self.context).filter(|_| self.kind == RunKind::Drill);
+        let rolling = || Some(rolling_record(app, app.patching()?, &self.context));
+        if let Some(record) = drill.as_ref().map(DrillReport::record).or_else(rolling) {
+            record.put_text(page);
+        }
+        if let Some(path) = place {
+            page.blank();
+            page.unwrapped(Line::of(Tone::Dim, format!("This record is in {}", path.display())));
+        }
+        if let Some(drill) = drill {
+            drill.put_leftovers(page);
+        }
+    }
+
+    fn write(&self, markdown: &str, json: &str) -> Result<Option<PathBuf>, UserError> {
         let (markdown, json) = (&Outgoing::of(markdown), &Outgoing::of(json));
         let write_own = |stem: &PathBuf| {
             let path = stem.with_added_extension("md");
@@ -75,12 +147,5 @@ impl RecordFiles {
         user_file::replace(report, markdown)
             .map(|()| Some(report.clone()))
             .map_err(|error| cannot_write(report, &error))
-    }
-}
-
-pub(super) fn put_place(record: Option<&Path>, page: &mut PageBuilder) {
-    if let Some(path) = record {
-        page.blank();
-        page.unwrapped(Line::of(Tone::Dim, format!("This record is in {}", path.display())));
     }
 }

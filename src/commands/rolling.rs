@@ -1,7 +1,7 @@
 //! `hatui cluster rolling`: runs a command on one node after the other, as `R` does in the monitor.
 
 use core::time::Duration;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::ExitCode;
 
 use super::output::prose_width;
@@ -13,11 +13,11 @@ use crate::error::UserError;
 use crate::model::NodeName;
 use crate::model::run_mark::RunKind;
 use crate::pages::patching as patching_page;
-use crate::report::rolling::{RollingContext, rolling_json, rolling_record};
-use crate::report::run_record::ClusterDescription;
+use crate::report::rolling::rolling_json;
+use crate::report::run_record::{ClusterDescription, RecordContext};
 use crate::runtime::console::{Console as _, TerminalConsole};
 use crate::runtime::headless::{HeadlessSession, StepResult};
-use crate::runtime::interrupts::Interrupt;
+use crate::runtime::interrupts::refuse_suspension;
 use crate::runtime::stream::Stream;
 use crate::sequence::rolling::order::{Continuation, PatchLimits, PatchOrder, RebootPolicy};
 use crate::sequence::rolling::run::{PatchPhase, Patching};
@@ -32,7 +32,7 @@ pub(super) async fn rolling(context: &Context, args: &RollingArgs) -> Result<Exi
     order.check().map_err(|mistake| UserError::usage(mistake, "hatui cluster rolling -h"))?;
     args.report.as_deref().map(check_report_file).transpose()?;
     let mut session = context.session(&args.query, true).await?;
-    let facts = RollingContext { operator: context.operator(&session.app), ..RollingContext::default() };
+    let facts = context.record_context(args.query.demo.as_deref(), &session.app);
     let mut call = RollingCall { session: &mut session, context, args, printed: 0, facts };
     let outcome = call.run(order).await;
     if let Err(error) = &outcome {
@@ -69,7 +69,7 @@ struct RollingCall<'a> {
     args: &'a RollingArgs,
     /// The number of lines of the log that are shown.
     printed: usize,
-    facts: RollingContext,
+    facts: RecordContext,
 }
 
 impl RollingCall<'_> {
@@ -91,11 +91,12 @@ impl RollingCall<'_> {
             self.session.app.confirm_patching();
             self.session.ask_for_logins(self.context.call_on_same_cluster(None));
             self.write(vec![Line::default()]);
-            let files = RecordFiles::new(RunKind::Rolling, self.args.report.as_deref(), &self.session.app);
-            self.follow(&files).await;
+            let mut files =
+                RecordFiles::new(RunKind::Rolling, self.args.report.as_deref(), self.facts.clone(), &self.session.app);
+            self.follow(&mut files).await;
             // The files come first: the terminal can be gone.
-            let place = self.keep_record(&files);
-            self.show_result(place.as_ref().ok().and_then(Option::as_deref));
+            let place = files.keep(&self.session.app);
+            self.show_result(&files, place.as_ref().ok().and_then(Option::as_deref));
             written = place.map(drop);
         }
         if self.args.query.json && written.is_ok() {
@@ -104,22 +105,14 @@ impl RollingCall<'_> {
         written.map(|()| ExitCode::from(self.session.app.patching().map_or(3, Patching::exit_code)))
     }
 
-    /// Returns where the record is. A run that is abandoned, or that no node has begun, has none.
-    fn keep_record(&self, files: &RecordFiles) -> Result<Option<PathBuf>, UserError> {
-        let (app, facts) = (&self.session.app, &self.facts);
-        let Some(patching) = app.patching().filter(|own| !own.turns.is_empty()) else { return Ok(None) };
-        files.write(&rolling_record(app, patching, facts).markdown(), &rolling_json(app, facts, None))
-    }
-
-    fn show_result(&self, record: Option<&Path>) {
-        let hatui = format!("{} ", self.context.call_on_same_cluster(self.args.query.demo.as_deref()));
+    fn show_result(&self, files: &RecordFiles, place: Option<&Path>) {
+        let hatui = format!("{} ", self.facts.hatui);
         self.write(vec![Line::default()]);
         self.show(|patching, page| {
             if patching.turns.is_empty() {
                 return patching_page::put_result(patching, self.session.app.live(), &hatui, page);
             }
-            rolling_record(&self.session.app, patching, &self.facts).put_text(page);
-            super::record_files::put_place(record, page);
+            files.put_record(&self.session.app, place, page);
             patching_page::put_ending(patching, self.session.app.live(), &hatui, page);
         });
     }
@@ -142,26 +135,19 @@ impl RollingCall<'_> {
         if is_yes { Ok(()) } else { Err(UserError::usage(NOT_CONFIRMED, "")) }
     }
 
-    /// Shows the log until the run ends. The first interrupt lets a running action end; the second one cancels that.
-    async fn follow(&mut self, files: &RecordFiles) {
-        let (mut is_cancelled, mut recorded) = (false, None);
-        while self.session.app.patching().is_some_and(Patching::is_running) {
-            match self.session.step().await {
+    /// Shows the log until the run ends.
+    async fn follow(&mut self, files: &mut RecordFiles) {
+        refuse_suspension();
+        while self.session.app.is_patching() {
+            match self.session.step_in_run().await {
                 StepResult::Handled => {}
-                StepResult::Interrupted(Interrupt::Gone) => self.session.app.stop_patching_after_node(),
-                StepResult::Interrupted(_) if is_cancelled => self.session.send(Event::Terminate),
                 StepResult::Interrupted(_) => {
-                    is_cancelled = true;
                     let message = "interrupted: stopping; a running action ends first, and your command keeps running";
                     self.write(vec![Line::plain(message)]);
-                    self.session.app.cancel_patching();
                 }
                 StepResult::Ended => break,
             }
-            let phase = self.session.app.patching().map(|patching| patching.phase.clone());
-            if core::mem::replace(&mut recorded, phase.clone()) != phase {
-                let _ = self.keep_record(files);
-            }
+            files.follow(&self.session.app);
             let Some(log) = self.session.app.patching().map(|patching| &patching.log) else { break };
             let new = log.lines.iter().skip(log.lines.len().saturating_sub(log.total - self.printed));
             let lines: Vec<_> = new.map(patching_page::log_line).collect();

@@ -92,7 +92,7 @@ pub(super) fn session(
     // A mistake in the client must not keep the monitor from opening.
     let client = super::drill::installed_client(context, &app, &[]).map_err(|mistake| mistake.in_one_line());
     app.prepare_drills(super::drill::own_identity(), client);
-    let recorder = Some(RunRecorder::new(context.call_on_same_cluster(None).to_string(), context.operator(&app)));
+    let recorder = Some(RunRecorder::new(context.record_context(None, &app)));
     let background = Background::new(fleet);
     Ok(MonitorSession {
         app,

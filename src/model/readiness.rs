@@ -19,6 +19,8 @@ pub(crate) struct Readiness {
     pub(crate) listed: BTreeMap<FencePair, BTreeSet<ResourceId>>,
     /// The devices and nodes for which hatui's last check has failed.
     pub(crate) failed_checks: BTreeSet<(ResourceId, NodeName)>,
+    /// By the node that has logged them.
+    pub(crate) fence_attempts: BTreeMap<NodeName, Vec<super::fencing::attempts::FenceAttempt>>,
     pub(crate) inspection: Arc<Inspection>,
     pub(crate) failovers: Failovers,
     /// What `crm_verify` has against the present configuration.

@@ -101,7 +101,11 @@ impl Cluster {
 
     /// `a drill by root@desk, begun at 14:02, is working on ha-node-1`.
     pub(crate) fn describe_run(&self, mark: &RunMark, now: Stamp) -> String {
-        let begun = self.audience.moment(mark.since, now).map(|moment| format!(", begun {moment},"));
+        let begun = self
+            .audience
+            .moment(mark.since, now)
+            .filter(|_| mark.since.secs() > 0)
+            .map(|moment| format!(", begun {moment},"));
         let state = match (mark.has_stopped, joined(&mark.nodes, ", ")) {
             (true, nodes) if nodes.is_empty() => "has stopped".to_owned(),
             (true, nodes) => format!("has stopped at {nodes}"),

@@ -4,10 +4,12 @@ use core::time::Duration;
 
 use hatui_parsers::agent_runs::{self, RunEnd};
 use hatui_parsers::frame::{Bounds, Frame, Item, Nonce, WatchFrames};
+use hatui_parsers::history::meaning::{Meaning, meaning};
 use hatui_parsers::log::{self, Entry, When};
 
 use super::sources::{program, tool_path};
-use crate::model::{LogLevel, LogLine, NodeLog, Text};
+use crate::model::fencing::attempts::FenceAttempt;
+use crate::model::{Cluster, LogLevel, LogLine, NodeLog, NodeName, ResourceId, Text};
 use crate::wire::{Argv, Stamp, civil};
 
 /// The timeout for reading the logs on a node.
@@ -53,6 +55,20 @@ pub fn read_logs(nonce: &str, output: &[u8]) -> NodeLog {
     }
     node_log.lines.sort_by_key(|line| line.at);
     node_log
+}
+
+/// The results of fence agents in the log of a node.
+pub(crate) fn read_fence_attempts(node_log: &NodeLog, node: &NodeName, cluster: &Cluster) -> Vec<FenceAttempt> {
+    let mut attempts = Vec::new();
+    for line in &node_log.lines {
+        let entry =
+            Entry { when: When::Epoch(line.at.micros()), program: &line.program, level: None, text: &line.text };
+        if let Some(Meaning::FenceAgent { target, device, failure }) = meaning(&entry) {
+            let (at, target) = (cluster.by_clock_of(node, line.at.secs()), NodeName::new(target));
+            attempts.push(FenceAttempt::new(at, target, ResourceId::new(device), failure.is_some(), cluster));
+        }
+    }
+    attempts
 }
 
 struct LogPart {

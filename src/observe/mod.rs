@@ -66,6 +66,7 @@ pub use drbd_options::read_drbd_options;
 pub use errors::{connection_error, read_permission_hint, sudo_refused, tool_error};
 pub use fence_setup::read_fence_setup;
 pub use files::{FILES_LIMIT, files_argv, read_files};
+pub(crate) use logs::read_fence_attempts;
 pub use logs::{LOGS_LIMIT, logs_argv, read_logs};
 pub use preview::{PREVIEW_LIMIT, preview_argv, read_preview};
 pub(crate) use sources::root_program;

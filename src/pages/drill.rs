@@ -49,10 +49,7 @@ pub(crate) fn forecast_text(plan: &FaultPlan) -> String {
 
 /// Where the client has paused, that is the downtime.
 pub(crate) fn outcome_text(result: &FaultResult) -> String {
-    let down = result
-        .down
-        .filter(|_| !matches!(result.client, ClientFigure::Paused(_)))
-        .map(|down| format!(", down {}", down.with_bounds()));
+    let down = result.unexplained_downtime().map(|down| format!(", down {}", down.with_bounds()));
     format!("{}{}", result.outcome, down.unwrap_or_default())
 }
 
@@ -89,9 +86,11 @@ pub(crate) fn client_text(result: &FaultResult) -> Option<String> {
 
 pub(crate) fn phases_text(result: &FaultResult) -> Option<String> {
     let events: Vec<_> = result.phases.iter().map(|(phase, after)| (*phase, result.began + *after)).collect();
-    let (end, total) = match result.pauses.first() {
+    let recovery = events.last()?.1;
+    let before = result.pauses.iter().filter(|pause| pause.from <= recovery);
+    let (end, total) = match before.max_by_key(|pause| pause.length(result.ended)) {
         Some(pause) => (pause.until?, pause.length(result.ended)),
-        None => (events.last()?.1, result.down?.as_shown()?),
+        None => (recovery, result.down?.as_shown()?),
     };
     let texts: Vec<String> =
         PhaseLength::all(&events, result.phase_hints, end, total).iter().map(super::phases::text).collect();
@@ -283,6 +282,9 @@ pub(crate) fn confirmation(app: &Session, drill: &Drill, width: usize) -> Vec<Li
 /// The last line of the stage: how far the confirmed fault is.
 pub(crate) fn stage_status(drill: &Drill, has_details: bool) -> Option<Line> {
     let omitted = drill.omitted.first().filter(|_| drill.results.is_empty());
+    if let Some(surprise) = drill.course.current.as_ref().and_then(|running| running.fault.guard.surprise()) {
+        return Some(Line::of(Tone::Bad, format!("surprise: {}", surprise.cause)));
+    }
     Some(match (&drill.course.outcome, omitted) {
         _ if !drill.is_confirmed => return None,
         (Some(_), _) if drill.is_running() => Line::of(Tone::Dim, "waiting: the end of the drill"),

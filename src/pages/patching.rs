@@ -7,6 +7,7 @@ use crate::sequence::rolling::itinerary::AnnouncedInterruption;
 use crate::sequence::rolling::order::{Continuation, PatchOrder, RebootPolicy};
 use crate::sequence::rolling::record::{CommandState, NodeStage, RollingRecord};
 use crate::sequence::rolling::run::{PatchLine, PatchPhase, Patching};
+use crate::sequence::rolling::state::RunCourse;
 use crate::sequence::rolling::steps::PatchStep;
 use crate::sequence::surprise::Surprise;
 use crate::session::Session;
@@ -33,7 +34,7 @@ const USUAL_STEPS: [PatchStep; 7] = [
 pub(crate) fn page(app: &Session, patching: &Patching, record: &[Line], width: usize, height: usize) -> Page {
     let mut page = PageBuilder::new(width);
     let keys: &[(&str, &str)] = match patching.phase {
-        PatchPhase::Reading | PatchPhase::Previewing => {
+        PatchPhase::Reading | PatchPhase::Previewing | PatchPhase::Planning(_) => {
             page.put(Line::of(Tone::Dim, "asking the nodes and the scheduler"));
             &[("x", "cancel")]
         }
@@ -50,6 +51,9 @@ pub(crate) fn page(app: &Session, patching: &Patching, record: &[Line], width: u
         }
         PatchPhase::Beginning | PatchPhase::Working(..) | PatchPhase::Finishing | PatchPhase::Stopping(_) => {
             page.put(Line::of(Tone::Title, title(patching)));
+            if let Some(surprise) = patching.guard.surprise() {
+                page.put(Line::of(Tone::Bad, format!("SURPRISE: {}", surprise.cause)));
+            }
             let present = patching.taken.last().filter(|_| !patching.awaited.is_empty());
             let awaited = present.map(|step| format!("{}: {}", step.node, patching.awaited));
             page.put(Line::of(Tone::Accent, awaited.unwrap_or_else(|| patching.awaited.clone())));
@@ -164,7 +168,7 @@ pub(crate) fn put_preview(patching: &Patching, cluster: &Cluster, page: &mut Pag
         page.blank();
         put_nodes(patching, page);
     }
-    if patching.phase == PatchPhase::Ready && !patching.is_abandoning() && !patching.is_rescue {
+    if patching.phase == PatchPhase::Ready && !patching.is_abandoning() && !patching.is_rescue() {
         page.blank();
         if let Some(limit) = patching.run.order.limits.pause {
             page.put(Line::plain(format!("A service that is down for over {} stops the run.", span(limit, 0))));
@@ -215,8 +219,9 @@ pub(crate) fn node_state(patching: &Patching, node: &NodeName) -> (Tone, String)
             (Tone::Accent, if patching.awaited.is_empty() { step.word().to_owned() } else { patching.awaited.clone() })
         }
         (_, NodeStage::Done) => (Tone::Good, if has_rebooted { "done, rebooted" } else { "done" }.to_owned()),
-        (PatchPhase::Stopped(_) | PatchPhase::Done, NodeStage::Waiting) => (Tone::Plain, "not touched".to_owned()),
-        (_, NodeStage::Waiting) if patching.is_abandoning() => (Tone::Plain, "not touched".to_owned()),
+        (_, NodeStage::Waiting) if patching.confirmed_at.is_some() || patching.is_abandoning() => {
+            (Tone::Plain, "not touched".to_owned())
+        }
         (_, NodeStage::Waiting) if moves.is_empty() => (Tone::Plain, patching.without_interruption(node)),
         (_, NodeStage::Waiting) => (Tone::Warn, moves),
         (phase, stage) => {
@@ -229,13 +234,19 @@ pub(crate) fn node_state(patching: &Patching, node: &NodeName) -> (Tone, String)
 /// How far a node is that has left.
 fn progress(patching: &Patching, node: &NodeName, stage: NodeStage) -> String {
     let decision = match patching.run.order.continuation {
-        _ if patching.is_rescue => "",
+        _ if patching.is_rescue() => "",
         Continuation::Retry if patching.phase == PatchPhase::Ready => ", and runs again",
         Continuation::SkipCommand if patching.phase == PatchPhase::Ready => ", and counts as done",
         _ => "",
     };
+    let has_returned = matches!(patching.course, RunCourse::Retreat(_))
+        && patching.taken.last().is_some_and(|last| last.step == PatchStep::Whole);
     match patching.command_on(node) {
         _ if stage == NodeStage::Worked => "its work is done, and it is not whole again yet".to_owned(),
+        CommandState::NotStarted if has_returned => "back; the command has not run".to_owned(),
+        CommandState::Exited(0) if has_returned => {
+            "in standby; the command has succeeded, and its reboot is due".to_owned()
+        }
         CommandState::NotStarted => "not back; the command has not run".to_owned(),
         CommandState::Running => "not back; the command keeps running, and --resume waits for it".to_owned(),
         CommandState::Exited(0) => "not back; the command has succeeded".to_owned(),

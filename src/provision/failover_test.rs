@@ -31,6 +31,7 @@ use crate::model::NodeName;
 use crate::model::claim::{Claim, ClaimCondition, ClaimKind, ClaimStanding};
 use crate::sequence::drill::engine::{self, DrillCourse};
 use crate::sequence::drill::records::VolumeRecords;
+use crate::sequence::guard::RunGuard;
 use crate::situation::{FenceAction, Situation};
 use crate::wire::Stamp;
 use crate::wire::released::Lent;
@@ -75,6 +76,7 @@ pub(crate) struct RunningTest {
     test: TestCase,
     /// Where the service ran before.
     active: usize,
+    guard: RunGuard,
 }
 
 /// The failover test of a cluster.
@@ -197,7 +199,13 @@ impl FailoverTest {
     /// Returns the next order, if any. Call it after each event, and about once a second.
     #[doc(hidden)]
     pub fn next_order(&mut self, situation: Situation<'_>, stopwatch: &Stopwatch) -> Option<TestOrder> {
+        self.watch(situation, stopwatch);
         engine::next_order(self, situation, stopwatch)
+    }
+
+    /// How the running test has exceeded its budget.
+    pub(crate) fn surprise(&self) -> Option<String> {
+        Some(self.course.current.as_ref()?.fault.guard.surprise()?.cause)
     }
 
     /// The node on which the tested volume is Primary.

@@ -5,7 +5,7 @@ use core::time::Duration;
 use serde_json::{Value, json};
 
 use super::JsonError;
-use super::run_record::{self, ClusterDescription, RecordRow, RecordSection, RunRecord, SummaryRow, row, section};
+use super::run_record::{self, RecordContext, RecordRow, RecordSection, RunRecord, SummaryRow, row, section};
 use crate::model::claim::{ClaimEvidence, ClaimKind, ClaimWord};
 use crate::model::units::{count, joined, millis, span};
 use crate::model::{NodeName, ResourceId, Text};
@@ -15,6 +15,7 @@ use crate::sequence::drill::engine::DrillOutcome;
 use crate::sequence::drill::measured::{MeasuredFault, Measurements, SwitchTime};
 use crate::sequence::drill::plan::FaultPlan;
 use crate::sequence::drill::records::record_file;
+use crate::sequence::drill::requests::REQUEST_INTERVAL;
 use crate::sequence::drill::script::Drill;
 use crate::sequence::drill::{ClientFigure, DrillFault, FaultResult};
 use crate::session::Session;
@@ -31,11 +32,7 @@ pub(crate) struct DrillReport<'a> {
     app: &'a Session,
     drill: &'a Drill,
     client: &'a ServiceClient,
-    /// How hatui is called for this cluster.
-    hatui: String,
-    /// The user and the host.
-    operator: Option<String>,
-    cluster: &'a ClusterDescription,
+    context: &'a RecordContext,
 }
 
 /// What was not tested, and why.
@@ -48,13 +45,8 @@ struct Untested {
 }
 
 impl<'a> DrillReport<'a> {
-    pub(crate) fn of(
-        app: &'a Session,
-        hatui: String,
-        operator: Option<String>,
-        cluster: &'a ClusterDescription,
-    ) -> Option<Self> {
-        Some(Self { app, drill: app.drill()?, client: app.client()?, hatui, operator, cluster })
+    pub(crate) fn of(app: &'a Session, context: &'a RecordContext) -> Option<Self> {
+        Some(Self { app, drill: app.drill()?, client: app.client()?, context })
     }
 
     /// 0: all as forecast, or possible. 1: the same, but a fault was left out or the client proves nothing. 2: refused, a surprise,
@@ -108,7 +100,8 @@ impl<'a> DrillReport<'a> {
 
     /// The rows about the whole drill.
     fn circumstances(&self) -> Vec<RecordRow> {
-        let mut rows = run_record::circumstances(self.app, self.began(), self.operator.as_deref(), &self.drill.listed);
+        let mut rows =
+            run_record::circumstances(self.app, self.began(), self.context.operator.as_deref(), &self.drill.listed);
         rows.push(row("client", texts::client_description(self.app, self.client, self.began()).text()));
         let records = self.records().map(|number| format!(", the last is number {number}"));
         rows.push(row("writes", texts::writes_description(self.client) + &records.unwrap_or_default()));
@@ -120,6 +113,10 @@ impl<'a> DrillReport<'a> {
             "downtime",
             "each pause of the client; for other services and without a client, the sum by the cluster's reports",
         ));
+        if self.client.requests.has_answer() {
+            let limit = self.client.requests.answer_limit().as_secs_f32();
+            rows.push(row("pause", format!("requests fail, or none is answered within {limit:.1} s")));
+        }
         rows.push(row("phases", "the steps of the first interruption; they add up to its length"));
         rows
     }
@@ -151,7 +148,7 @@ impl<'a> DrillReport<'a> {
     }
 
     pub(crate) fn put_leftovers(&self, page: &mut PageBuilder) {
-        for (index, leftover) in self.app.drill_leftovers(&self.hatui).into_iter().enumerate() {
+        for (index, leftover) in self.app.drill_leftovers(&self.context.hatui).into_iter().enumerate() {
             if index == 0 {
                 page.heading("Left over:");
             }
@@ -165,7 +162,7 @@ impl<'a> DrillReport<'a> {
             let began = row("began", time(result.began, self.app.utc_offset_s()));
             section(format!("{number}. {}", result.plan.description), [began].into_iter().chain(rows_of(result)))
         };
-        let mut sections = vec![self.cluster.section(), section("The drill", self.circumstances())];
+        let mut sections = vec![self.context.cluster.section(), section("The drill", self.circumstances())];
         sections.extend((1..).zip(results).map(of_fault));
         sections.push(self.untested_section());
         RunRecord {
@@ -180,7 +177,7 @@ impl<'a> DrillReport<'a> {
     /// On a terminal, a command must not be wrapped, so [`Self::put_leftovers`] prints these.
     pub(crate) fn markdown(&self) -> String {
         let mut record = self.record();
-        let leftovers = self.app.drill_leftovers(&self.hatui).into_iter();
+        let leftovers = self.app.drill_leftovers(&self.context.hatui).into_iter();
         record.sections.push(section("Left over", leftovers.map(|leftover| row("left", leftover))));
         record.markdown()
     }
@@ -212,22 +209,23 @@ impl<'a> DrillReport<'a> {
             "service": self.client.service,
             "began": rfc3339(self.began()),
             "ended": rfc3339(self.app.now()),
-            "operator": self.operator,
+            "operator": self.context.operator,
             "state": state,
             "why": why,
             "claim": self.drill.proof(self.client),
             "nodes": self.drill.course.nodes.iter().map(node).collect::<Value>(),
             "client": self.client.target.as_ref().map(ToString::to_string),
             "client_error": self.client.requests.last_result(self.began()).and_then(Result::err),
+            "answer_limit_ms": millis(self.client.requests.answer_limit()),
             "record_file": self.client.writing.as_ref().map(|writing| record_file(&writing.mount)),
             "records": self.records(),
             "preview": self.drill.preview.iter().flatten().map(plan_json).collect::<Value>(),
             "faults": self.drill.results.iter().map(result_json).collect::<Value>(),
             "not_tested": untested.collect::<Value>(),
-            "left_over": self.app.drill_leftovers(&self.hatui),
+            "left_over": self.app.drill_leftovers(&self.context.hatui),
             "max_pause_ms": self.drill.terms.max_pause.map(millis),
             "known_gaps": run_record::gaps_json(&self.drill.listed),
-            "description": self.cluster.json(),
+            "description": self.context.cluster.json(),
             "exit_code": self.exit_code(),
         });
         format!("{json:#}\n")
@@ -251,9 +249,10 @@ fn summary_row(number: usize, result: &FaultResult, service: &ResourceId) -> Sum
         None if plan.interrupts => format!("on {places}"),
         None => plan.stay.say(ClaimWord::KeepsRunning),
     };
-    let own = match result.down {
-        _ if !result.pauses.is_empty() => Some(texts::pauses_text(result)),
-        Some(down) => Some(down.with_bounds()),
+    let own = match result.unexplained_downtime() {
+        Some(_) if result.pauses.is_empty() => Some(run_record::interruptions_text(&result.interruptions)),
+        Some(down) => Some(format!("{}, but {down} by the cluster's reports", texts::pauses_text(result))),
+        None if !result.pauses.is_empty() => Some(texts::pauses_text(result)),
         None => (plan.fault == DrillFault::Move).then(|| "too short to measure".to_owned()),
     };
     let target = if plan.fault == DrillFault::Move { service.as_str() } else { plan.target.as_str() };
@@ -276,11 +275,19 @@ fn rows_of(result: &FaultResult) -> Vec<RecordRow> {
     let rows = [
         ("forecast", Some(texts::forecast_text(&result.plan))),
         ("outcome", Some(texts::outcome_text(result))),
+        ("fencing", fencing_text(result)),
         ("client", texts::client_text(result)),
         ("phases", texts::phases_text(result)),
     ];
     let rows = rows.into_iter().filter_map(|(name, value)| Some(row(name, value?)));
     rows.chain(result.surprise.iter().map(|why| row("SURPRISE", why).bad())).collect()
+}
+
+fn fencing_text(result: &FaultResult) -> Option<String> {
+    if result.fencing.is_empty() {
+        return (!result.plan.victims.is_empty()).then(|| "no log names the device".to_owned());
+    }
+    Some(joined(&result.fencing, "; "))
 }
 
 fn plan_json(plan: &FaultPlan) -> Value {
@@ -313,6 +320,8 @@ fn result_json(result: &FaultResult) -> Value {
         "outcome": result.outcome,
         "surprise": result.surprise,
         "down": result.down.map(run_record::downtime_json),
+        "each": run_record::interruptions_json(&result.interruptions),
+        "fencing": run_record::fencing_json(&result.fencing),
         "other_downtimes": run_record::downtimes_json(&result.other_downtimes),
         "phases": phases.collect::<Value>(),
         "client_pause_ms": pause_ms,
@@ -335,7 +344,9 @@ pub(crate) fn measurements(records: &[String], app: &Session, service: &Resource
         record["hatui_drill"] == VERSION
             && record["service"] == service.as_str()
             && record["cluster"].as_str() == app.title().map(Text::as_str)
-            && record["nodes"].as_array().is_some_and(|nodes| nodes.iter().all(is_known_node))
+            && record["nodes"]
+                .as_array()
+                .is_some_and(|nodes| nodes.len() == app.fencers().len() && nodes.iter().all(is_known_node))
     };
     let records = records.iter().filter_map(|text| serde_json::from_str::<Value>(text).ok()).filter(is_of_service);
     let faults = records.filter_map(|record| record["faults"].as_array().cloned()).flatten();
@@ -347,6 +358,13 @@ fn measured_fault(fault: &Value) -> Option<MeasuredFault> {
         |value: &Value| value.as_u64().and_then(|ms| u32::try_from(ms).ok()).map(|ms| Duration::from_millis(ms.into()));
     let pause = time(&fault["client_pause_ms"]).filter(|pause| !pause.is_zero()).map(|pause| pause..=pause);
     let down = || Some(time(&fault["down"]["least_ms"])?..=time(&fault["down"]["most_ms"])?);
+    // Release 0.6.0 could record a pause that is too short for its failed requests, and slow answers as a downtime.
+    let is_too_short = |pause: &Value| {
+        let intervals = pause["failed_requests"].as_u64().unwrap_or_default().saturating_sub(2);
+        pause["length_ms"].as_u64() < Some(intervals.saturating_mul(millis(REQUEST_INTERVAL)))
+    };
+    let is_sound = !fault["client_pauses"].as_array().is_some_and(|pauses| pauses.iter().any(is_too_short));
+    let pause = pause.filter(|_| is_sound && (down().is_some() || fault["fault"] == DrillFault::Move.word()));
     let switched = fault["switched"]["node"].as_str().zip(time(&fault["switched"]["took_ms"]));
     Some(MeasuredFault {
         fault: DrillFault::named(fault["fault"].as_str().filter(|_| fault["surprise"].is_null())?)?,
@@ -359,6 +377,21 @@ fn measured_fault(fault: &Value) -> Option<MeasuredFault> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn pause_that_its_evidence_refutes_feeds_no_forecast() {
+        let down_of = |failed: u64, down: Value| {
+            let pauses = json!([{ "length_ms": 3200, "failed_requests": failed }]);
+            let mut fault = json!({ "fault": "split", "took_ms": 1, "client_pause_ms": 3200, "client_pauses": pauses });
+            fault["down"] = down;
+            measured_fault(&fault).unwrap().down.map(|down| down.end().as_secs())
+        };
+        let reported = json!({ "least_ms": 20_000, "most_ms": 21_000 });
+        assert_eq!(
+            [down_of(12, reported.clone()), down_of(84, reported), down_of(0, Value::Null)],
+            [Some(3), Some(21), None]
+        );
+    }
 
     #[test]
     fn times_in_a_record_of_release_0_6_are_read_whole() {

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::JsonError;
-use super::run_record::{self, ClusterDescription, RunRecord, SummaryRow, row, section};
+use super::run_record::{self, RecordContext, RecordSection, RunRecord, SummaryRow, row, section};
 use crate::model::claim::Claim;
 use crate::model::units::{joined, millis, span};
 use crate::model::{NodeName, Text};
@@ -18,15 +18,7 @@ use crate::text::clock::{rfc3339, time};
 
 const VERSION: u32 = 1;
 
-/// What a record has besides the state of the run.
-#[derive(Debug, Default)]
-pub(crate) struct RollingContext {
-    /// The user and the host.
-    pub(crate) operator: Option<String>,
-    pub(crate) cluster: ClusterDescription,
-}
-
-pub(crate) fn rolling_record(app: &Session, patching: &Patching, context: &RollingContext) -> RunRecord {
+pub(crate) fn rolling_record(app: &Session, patching: &Patching, context: &RecordContext) -> RunRecord {
     let began = patching.confirmed_at.unwrap_or(app.now());
     let mut facts = vec![row("order", title(patching))];
     facts.extend(run_record::circumstances(app, began, context.operator.as_deref(), &patching.listed));
@@ -38,23 +30,37 @@ pub(crate) fn rolling_record(app: &Session, patching: &Patching, context: &Rolli
             .pause
             .map(|limit| row("limit", format!("no service is down for over {}", span(limit, 0)))),
     );
-    for (node, turn) in patching.run.order.nodes.iter().filter_map(|node| Some((node, patching.turns.get(node)?))) {
-        let [from, to] = [turn.began, turn.ended.unwrap_or(app.now())].map(|at| time(at, app.utc_offset_s()));
-        facts.push(row(node.as_str(), format!("{from} to {to}")));
-    }
-    facts.push(row(
-        "downtime",
-        "the sum of a service's interruptions, by the cluster's reports; no client has measured it",
-    ));
+    facts.push(row("downtime", "each interruption of a service, by the cluster's reports; no client has measured it"));
     let (cluster, simulated) =
         (app.title().map_or("the cluster", Text::as_str), if app.is_simulated() { " (SIMULATED)" } else { "" });
+    let mut sections = vec![context.cluster.section(), section("The run", facts)];
+    sections.extend(patching.run.order.nodes.iter().map(|node| node_section(app, patching, node)));
     RunRecord {
         verdict: format!("Rolling run on {cluster}{simulated} {}", headline(patching)),
         exit_code: patching.exit_code(),
         subject: "node",
         summary: patching.run.order.nodes.iter().map(|node| summary_row(patching, node)).collect(),
-        sections: vec![context.cluster.section(), section("The run", facts)],
+        sections,
     }
+}
+
+fn node_section(app: &Session, patching: &Patching, node: &NodeName) -> RecordSection {
+    let mut rows = Vec::new();
+    if let Some(turn) = patching.turns.get(node) {
+        let [from, to] = [turn.began, turn.ended.unwrap_or(app.now())].map(|at| time(at, app.utc_offset_s()));
+        rows.push(row("turn", format!("{from} to {to}")));
+        rows.extend(turn.fencing.iter().map(|attempt| row("fencing", attempt.to_string())));
+    }
+    if let Some(record) = patching.records.get(node) {
+        for (name, versions) in [("before", &record.versions_before), ("after", &record.versions_after)] {
+            rows.extend((!versions.is_empty()).then(|| row(name, joined(versions, ", "))));
+        }
+    }
+    if let (CommandState::Exited(code), false) = (patching.command_on(node), patching.run.order.command.is_empty()) {
+        rows.push(row("command", format!("exit code {code}")));
+    }
+    rows.extend(patching.last_lines(node).iter().map(|line| row("output", line.as_str())));
+    section(node.as_str(), rows)
 }
 
 fn summary_row(patching: &Patching, node: &NodeName) -> SummaryRow {
@@ -68,7 +74,7 @@ fn summary_row(patching: &Patching, node: &NodeName) -> SummaryRow {
     SummaryRow { subject: node.to_string(), expected, happened, downtime, is_as_expected: tone == Tone::Good }
 }
 
-pub(crate) fn rolling_json(app: &Session, context: &RollingContext, error: Option<JsonError<'_>>) -> String {
+pub(crate) fn rolling_json(app: &Session, context: &RecordContext, error: Option<JsonError<'_>>) -> String {
     let patching = app.patching();
     let order = patching.map(|patching| &patching.run.order);
     let (state, stop) = match patching.map(|patching| &patching.phase) {
@@ -124,6 +130,10 @@ fn node_json(patching: &Patching, node: &NodeName) -> Value {
         "name": node,
         "stage": patching.stage_of(node).word(),
         "command_exit_code": if let CommandState::Exited(code) = patching.command_on(node) { Some(code) } else { None },
+        "output_end": patching.last_lines(node),
+        "versions_before": patching.records.get(node).map(|record| &record.versions_before),
+        "versions_after": patching.records.get(node).map(|record| &record.versions_after),
+        "fencing": turn.map(|turn| run_record::fencing_json(&turn.fencing)),
         "rebooted": patching.records.get(node).is_some_and(|record| record.has_rebooted),
         "interruptions": interruptions.collect::<Value>(),
         "began": turn.map(|turn| rfc3339(turn.began)),

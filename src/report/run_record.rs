@@ -3,15 +3,16 @@
 use serde_json::{Value, json};
 
 use super::markdown::{MarkdownText, escaped};
-use crate::action::Downtime;
+use crate::action::{Downtime, ServiceInterruption};
 use crate::model::cib::CibElement;
+use crate::model::fencing::attempts::FenceAttempt;
 use crate::model::units::{joined, millis, span};
 use crate::model::{Cluster, Item, NodeName, Text};
 use crate::sequence::downtimes::{RunDowntime, has_clients};
 use crate::sequence::drill::delays::token;
 use crate::session::Session;
 use crate::situation::gaps::{self, ClusterGap};
-use crate::text::clock::{date, time, zone};
+use crate::text::clock::{date, rfc3339, time, zone};
 use crate::text::{Line, PageBuilder, Tone};
 use crate::wire::Stamp;
 
@@ -139,11 +140,35 @@ pub(super) fn downtime_json(down: Downtime) -> Value {
 }
 
 pub(super) fn downtimes_json(downtimes: &[RunDowntime]) -> Value {
-    downtimes.iter().map(|own| json!({ "service": own.service, "down": downtime_json(own.down) })).collect()
+    let of_service = |own: &RunDowntime| {
+        let each = interruptions_json(&own.interruptions);
+        json!({ "service": own.service, "down": downtime_json(own.down), "each": each })
+    };
+    downtimes.iter().map(of_service).collect()
+}
+
+pub(super) fn interruptions_json(all: &[ServiceInterruption]) -> Value {
+    let of = |own: &ServiceInterruption| {
+        let down = downtime_json(Downtime::of(own.from, own.back));
+        json!({ "began": rfc3339(own.from.latest), "down": down })
+    };
+    all.iter().map(of).collect()
+}
+
+pub(super) fn interruptions_text(all: &[ServiceInterruption]) -> String {
+    joined(all.iter().map(|own| Downtime::of(own.from, own.back).with_bounds()), " + ")
+}
+
+pub(super) fn fencing_json(attempts: &[FenceAttempt]) -> Value {
+    let of = |own: &FenceAttempt| {
+        let at = rfc3339(own.at);
+        json!({ "at": at, "node": own.target, "device": own.device, "level": own.level, "failed": own.has_failed })
+    };
+    attempts.iter().map(of).collect()
 }
 
 pub(super) fn downtime_text(own: &RunDowntime) -> String {
-    format!("{} {}", own.service, own.down.with_bounds())
+    format!("{} {}", own.service, interruptions_text(&own.interruptions))
 }
 
 pub(super) fn gaps_json(gaps: &[ClusterGap]) -> Value {
@@ -170,6 +195,16 @@ pub(super) fn circumstances(
 
 pub(super) fn versions_on<'a>(cluster: &'a Cluster, node: &NodeName) -> &'a [(Text, Text)] {
     cluster.views().values().find(|view| view.name() == Some(node)).map_or(&[], |view| &view.versions)
+}
+
+/// What a record has besides the state of its run.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct RecordContext {
+    /// How hatui is called for this cluster.
+    pub(crate) hatui: String,
+    /// The user and the host.
+    pub(crate) operator: Option<String>,
+    pub(crate) cluster: ClusterDescription,
 }
 
 /// The cluster before a run: versions, fence devices, timeouts, and the parts of its services. It has no parameter of an agent.

@@ -84,6 +84,16 @@ pub(crate) enum StepResult {
 }
 
 impl HeadlessSession {
+    /// A step of a drill or a rolling run. Only the signal that begins its stop is returned; the next one ends hatui.
+    pub(crate) async fn step_in_run(&mut self) -> StepResult {
+        match self.step().await {
+            StepResult::Interrupted(Interrupt::Gone) => self.app.finish_run(),
+            StepResult::Interrupted(_) if !self.app.stop_run() => self.send(Event::Terminate),
+            other => return other,
+        }
+        StepResult::Handled
+    }
+
     /// Starts to connect.
     pub(crate) fn start(app: App, nodes: Vec<MonitoredNode>, clock: Clock, state: StateDir) -> Self {
         Self::start_with(app, nodes, clock, state, ReadMode::Watch)

@@ -54,6 +54,16 @@ impl Interrupts {
     }
 }
 
+/// From now on, Ctrl-Z does not stop the process.
+pub(crate) fn refuse_suspension() {
+    let Ok(mut stops) = signal(SignalKind::from_raw(rustix::process::Signal::TSTP.as_raw())) else { return };
+    tokio::spawn(async move {
+        while stops.recv().await.is_some() {
+            super::stream::print_notice(crate::session::Session::NOT_SUSPENDED);
+        }
+    });
+}
+
 /// Whether a process ignores a signal, from its `/proc/PID/status`: a hexadecimal mask, with bit 0 for signal 1.
 fn is_ignored(kind: SignalKind, status: &str) -> bool {
     let mask = status.lines().find_map(|line| line.strip_prefix("SigIgn:"));

@@ -2,7 +2,7 @@
 
 use core::time::Duration;
 
-use crate::action::{Downtime, Stopwatch};
+use crate::action::{Downtime, ServiceInterruption, Stopwatch};
 use crate::model::units::span;
 use crate::model::{Item, ResourceId};
 use crate::situation::Situation;
@@ -16,6 +16,17 @@ pub(crate) struct RunDowntime {
     pub(crate) service: ResourceId,
     /// The sum of its interruptions, as the cluster has reported them.
     pub(crate) down: Downtime,
+    pub(crate) interruptions: Vec<ServiceInterruption>,
+}
+
+impl RunDowntime {
+    /// `None`: the service has not been down since `began`.
+    pub(crate) fn of(item: &Item, began: Stamp, now: Stamp, stopwatch: &Stopwatch) -> Option<Self> {
+        let parts = item.service_parts();
+        let interruptions = stopwatch.interruptions_of(|id| parts.iter().any(|part| part.id == *id), began, now);
+        let down = interruptions.iter().map(|own| Downtime::of(own.from, own.back)).reduce(|sum, own| sum + own)?;
+        Some(Self { service: item.id().clone(), down, interruptions })
+    }
 }
 
 /// A DRBD resource and a fence device have none.
@@ -25,11 +36,7 @@ pub(crate) fn has_clients(item: &Item) -> bool {
 
 /// The services with clients that were down after a moment at which all of them were up.
 pub(crate) fn since(began: Stamp, situation: Situation<'_>, stopwatch: &Stopwatch) -> Vec<RunDowntime> {
-    let of_service = |item: &Item| {
-        let parts = item.service_parts();
-        let down = stopwatch.total_down_of(|id| parts.iter().any(|part| part.id == *id), began, situation.now)?;
-        Some(RunDowntime { service: item.id().clone(), down })
-    };
+    let of_service = |item: &Item| RunDowntime::of(item, began, situation.now, stopwatch);
     let services = situation.status().into_iter().flat_map(|status| &status.resources);
     services.filter(|item| has_clients(item)).filter_map(of_service).collect()
 }

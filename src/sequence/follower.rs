@@ -24,6 +24,8 @@ pub(crate) enum OrderEnd {
     /// Nothing was changed.
     Refused(Surprise),
     Failed(Surprise),
+    /// The operator has cancelled the running action.
+    Cancelled(Surprise),
 }
 
 /// What the session does with the action.
@@ -63,6 +65,8 @@ pub(crate) struct ActionFollower {
     failed_previews: u8,
     /// Whether it ends unless the action runs already.
     pub(crate) is_cancelled: bool,
+    /// Whether the action is only planned.
+    pub(crate) is_trial: bool,
     /// What it waits for.
     pub(crate) progress: String,
 }
@@ -76,7 +80,16 @@ impl Surprise {
 impl ActionFollower {
     pub(crate) fn new(intent: Intent, patience: Duration, now: Stamp) -> Self {
         let progress = String::new();
-        Self { intent, patience, since: now, has_begun: false, failed_previews: 0, is_cancelled: false, progress }
+        Self {
+            intent,
+            patience,
+            since: now,
+            has_begun: false,
+            failed_previews: 0,
+            is_cancelled: false,
+            is_trial: false,
+            progress,
+        }
     }
 
     pub(crate) fn has_begun(&self) -> bool {
@@ -113,6 +126,7 @@ impl ActionFollower {
                     FollowOrder::Begin
                 }
                 Some(surprise) => refused(surprise),
+                None if self.is_trial => FollowOrder::End(OrderEnd::Done(None)),
                 None if waited >= PLANNING_LIMIT => {
                     refused(Surprise::new("the cluster keeps changing").of(&plan.title))
                 }
@@ -154,6 +168,7 @@ fn end_of(verdict: &ActionVerdict) -> OrderEnd {
     match &verdict.outcome {
         Outcome::Done => OrderEnd::Done(None),
         Outcome::DoneWithWarnings => OrderEnd::Done(Some(notes)),
+        Outcome::Cancelled => OrderEnd::Cancelled(Surprise::new(notes).of(Outcome::Cancelled.word())),
         outcome => {
             let surprise = Surprise::new(notes).of(outcome.word());
             OrderEnd::Failed(Surprise { is_unknown: *outcome == Outcome::Unknown, ..surprise })

@@ -44,6 +44,8 @@ enum MarkWrite {
     Create(RunMark),
     Modify(RunMark),
     Delete(Text),
+    /// Deletes the set that is left if someone has deleted the mark as an option.
+    Sweep,
 }
 
 /// What the cluster has of this keeper's mark.
@@ -54,6 +56,8 @@ enum OwnMark {
     Possible {
         exists: bool,
     },
+    /// The set exists without this mark.
+    Blocked,
     Set(RunMark),
 }
 
@@ -65,6 +69,7 @@ pub(crate) struct MarkKeeper {
     own: OwnMark,
     /// Whether the next claim writes even an unchanged mark.
     is_in_doubt: bool,
+    has_swept: bool,
     running: Option<MarkWrite>,
     last_end: Stamp,
     /// Since when writes fail or find no node, and why.
@@ -87,16 +92,16 @@ impl MarkWrite {
         let write = |verb: &str, xml: CibXml| {
             Argv::new("cibadmin").args([verb, "--scope", "crm_config", "--xml-text", &xml.into_line()])
         };
+        let delete = |test: &str| {
+            Argv::new("cibadmin").args(["--delete", "--xpath", &format!("//cluster_property_set[{test}]")])
+        };
         match self {
             Self::Create(mark) => {
                 write("--create", CibXml::with_id("cluster_property_set", RUN_MARK).child(pair(mark)))
             }
             Self::Modify(mark) => write("--modify", pair(mark)),
-            Self::Delete(id) => Argv::new("cibadmin").args([
-                "--delete",
-                "--xpath",
-                &format!("//cluster_property_set[nvpair/@id='{RUN_MARK}-{id}']"),
-            ]),
+            Self::Delete(id) => delete(&format!("nvpair/@id='{RUN_MARK}-{id}'")),
+            Self::Sweep => delete(&format!("@id='{RUN_MARK}' and not(nvpair)")),
         }
     }
 }
@@ -109,6 +114,7 @@ impl MarkKeeper {
             replaces: None,
             own: OwnMark::Absent,
             is_in_doubt: false,
+            has_swept: false,
             running: None,
             last_end,
             trouble: None,
@@ -187,6 +193,7 @@ impl MarkKeeper {
         match (&self.own, wanted) {
             (OwnMark::Absent, None) => None,
             (OwnMark::Absent, Some(mark)) => Some(MarkWrite::Create(mark.clone())),
+            (OwnMark::Blocked, _) => Some(MarkWrite::Sweep),
             (OwnMark::Set(own), Some(mark)) if own == mark && !self.is_in_doubt => None,
             (_, Some(mark)) => Some(MarkWrite::Modify(mark.clone())),
             (_, None) => Some(MarkWrite::Delete(self.template.id.clone())),
@@ -205,13 +212,19 @@ impl MarkKeeper {
             (MarkWrite::Delete(_), Exit::Code(0 | NO_SUCH_ELEMENT)) => {
                 (self.replaces, self.own) = (None, OwnMark::Absent);
             }
+            (MarkWrite::Sweep, _) => (self.own, self.has_swept) = (OwnMark::Absent, true),
+            (MarkWrite::Modify(_), Exit::Code(NO_SUCH_ELEMENT))
+                if self.own == (OwnMark::Possible { exists: true }) && !self.has_swept =>
+            {
+                self.own = OwnMark::Blocked;
+            }
             (MarkWrite::Modify(_), Exit::Code(NO_SUCH_ELEMENT)) => {
                 self.conflict = match core::mem::replace(&mut self.own, OwnMark::Absent) {
                     OwnMark::Set(_) => Some(Surprise::new("another hatui has taken over this run, or ended it")),
                     OwnMark::Possible { exists: true } => {
                         Some(Surprise::new("another drill or rolling run has begun").help("hatui status names it"))
                     }
-                    OwnMark::Possible { exists: false } | OwnMark::Absent => None,
+                    OwnMark::Possible { exists: false } | OwnMark::Absent | OwnMark::Blocked => None,
                 };
                 self.trouble = trouble.filter(|_| self.conflict.is_none());
             }

@@ -6,6 +6,7 @@
 //! |---|---|
 //! | `departure` | what speaks against taking one node away? |
 //! | `follower` | how is an action run to its end without an operator? |
+//! | `guard` | is the cluster within what the preview has announced? |
 //! | `mark` | how does a run keep a second one out? |
 //! | `downtimes` | how long was each service down? |
 //! | `user_command` | can the user's command run at all? |
@@ -16,6 +17,7 @@ pub mod departure;
 pub(crate) mod downtimes;
 pub mod drill;
 pub(crate) mod follower;
+pub(crate) mod guard;
 pub(crate) mod logins;
 pub(crate) mod mark;
 pub(crate) mod released;

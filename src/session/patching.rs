@@ -66,6 +66,7 @@ impl Session {
         if self.is_patching() {
             return self.context.notify("one rolling maintenance at a time: this one is still running");
         }
+        self.cancel_patching();
         self.context.check_scope = CheckScope::Failover;
         let id = self.context.plan_id(self.context.now.micros());
         let script = Patching::new(id, order, &self.operator(), self.context.now);
@@ -80,7 +81,10 @@ impl Session {
 
     /// Stops the run once no action of it is running. The user's command goes on.
     pub(crate) fn cancel_patching(&mut self) {
-        self.patching.take_if(|session| !session.script.is_running());
+        let trial = self.patching.take_if(|session| !session.script.is_running()).and_then(|session| session.follower);
+        if trial.is_some_and(|trial| trial.has_begun() && self.actions.has_intent(&trial.intent)) {
+            self.actions.discard(&mut self.context);
+        }
         self.patching.iter_mut().for_each(|session| session.script.wish = StopWish::AfterAction);
     }
 
@@ -132,7 +136,7 @@ impl Session {
 
     fn follow_patching_action(&mut self, session: &mut PatchSession) {
         let Some(follower) = &mut session.follower else { return };
-        follower.is_cancelled = session.script.wish == StopWish::AfterAction;
+        follower.is_cancelled = session.script.forbids_action();
         // Without a terminal, nobody can close a preview.
         if session.script.wish == StopWish::AfterNode && !follower.has_begun() {
             self.actions.discard(&mut self.context);
@@ -140,7 +144,8 @@ impl Session {
         let end = self.follow(follower, &|plan| session.script.objection(plan));
         session.script.action_progress(&follower.progress);
         if let Some(end) = end {
-            (session.follower, session.script.action_end) = (None, Some(end));
+            session.follower = None;
+            session.script.action_ended(end);
         }
     }
 

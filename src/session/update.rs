@@ -5,9 +5,12 @@ use super::effect::{Effect, NodeJob};
 use super::queries::ModelChange;
 use super::runs::CommandResult;
 use crate::action::intent::Intent;
+use crate::sequence::rolling::run::StopWish;
 use crate::wire::RunId;
 
 impl Session {
+    pub(crate) const NOT_SUSPENDED: &str = "not suspended: a drill or rolling maintenance is still running";
+
     pub(crate) fn take_effects(&mut self) -> Vec<Effect> {
         self.actions.lent.clear();
         self.actions.lent_entries.clear();
@@ -66,7 +69,23 @@ impl Session {
     /// The terminal is gone: what has begun is finished, and then hatui ends.
     pub(crate) fn hang_up(&mut self) {
         self.ends_with_sequence = true;
+        self.finish_run();
+    }
+
+    /// The present fault or node is the last one.
+    pub(crate) fn finish_run(&mut self) {
         self.stop_patching_after_node();
         self.cancel_drill();
+    }
+
+    /// Stops a run as soon as that is safe. `false`: there is none, or it was asked to before.
+    pub(crate) fn stop_run(&mut self) -> bool {
+        let is_first = self.drill().is_some_and(|drill| drill.is_running() && !drill.course.is_cancelled)
+            || self.patching().is_some_and(|own| own.is_running() && own.wish < StopWish::AfterAction);
+        if is_first {
+            self.cancel_patching();
+            self.cancel_drill();
+        }
+        is_first
     }
 }

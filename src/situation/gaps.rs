@@ -95,6 +95,14 @@ impl ClusterGap {
         Self { resource: Some(id.clone()), ..Self::new(kind, &[id], cause) }
     }
 
+    pub(crate) fn of_standby(node: &NodeName) -> Self {
+        Self::of_node(GapKind::Node, node, format!("{node} is in standby, and stays so")).at(NodeState::Standby.word())
+    }
+
+    pub(crate) fn of_vote(node: &NodeName) -> Self {
+        Self::of_node(GapKind::Vote, node, "no vote from the quorum device".to_owned())
+    }
+
     /// `link:0:ha-node-1:ha-node-2`.
     pub(crate) fn name(&self) -> String {
         joined([self.kind.word()].into_iter().chain(self.subject.iter().map(Text::as_str)), ":")
@@ -122,6 +130,18 @@ pub(crate) struct GapLine {
     first: ClusterGap,
     pub(crate) text: String,
     pub(crate) names: Vec<String>,
+}
+
+impl GapLine {
+    pub(crate) fn kind(&self) -> GapKind {
+        self.first.kind
+    }
+}
+
+/// The fix for gaps with these names.
+pub(crate) fn allowing(names: &[String]) -> String {
+    let options = joined(names.iter().map(|name| format!("--allow {name}")), " ");
+    format!("repair it, as hatui status says; or accept it with {options}")
 }
 
 /// The gaps for people: each cause once.
@@ -178,6 +198,10 @@ impl GapTolerance {
 
     pub(crate) fn add(&mut self, gaps: &[ClusterGap]) {
         self.0.extend(gaps.iter().map(ClusterGap::identity));
+    }
+
+    pub(crate) fn has_listed(&self, gap: &ClusterGap) -> bool {
+        self.0.contains(&gap.identity())
     }
 
     pub(crate) fn covers(&self, gap: &ClusterGap) -> bool {
@@ -427,7 +451,7 @@ fn handler_gaps(situation: Situation<'_>, known: &[ClusterGap]) -> Vec<ClusterGa
 fn vote_gaps(situation: Situation<'_>) -> Vec<ClusterGap> {
     let gap_of = |(node, fault): (&NodeName, QdeviceFault)| match fault {
         QdeviceFault::NotRunning => ClusterGap::of_node(GapKind::Stack, node, fault.description(node)),
-        QdeviceFault::NoVote => ClusterGap::of_node(GapKind::Vote, node, "no vote from the quorum device".to_owned()),
+        QdeviceFault::NoVote => ClusterGap::of_vote(node),
     };
     situation.cluster.qdevice_faults().into_iter().filter(|(node, _)| is_up(situation, node)).map(gap_of).collect()
 }
@@ -504,7 +528,14 @@ fn failover_gaps(situation: Situation<'_>) -> Vec<ClusterGap> {
         }
         Takeover::NotChecked(why) => Some(ClusterGap::of_resource(GapKind::Answer, id, why.to_string())),
     };
-    failovers.answers().filter_map(gap_of).collect()
+    let of_commits = |set: &CopySet| {
+        Some(ClusterGap { is_minor: true, ..ClusterGap::of_resource(GapKind::Failover, &set.name, set.lacks_spare()?) })
+    };
+    failovers
+        .answers()
+        .filter_map(gap_of)
+        .chain(situation.cluster.databases.sets.iter().filter_map(of_commits))
+        .collect()
 }
 
 /// Whether a resync is making progress, so that waiting has an end.

@@ -63,8 +63,18 @@ pub(crate) enum RemarkKind {
     LostData,
     /// Services stay down.
     Outage,
+    /// The same, because the scheduler finds no node for these.
+    StaysDown(Vec<crate::model::ResourceId>),
+    /// The resources of a node that stops are not recovered.
+    ShutdownLock,
     /// The action is refused, unless the operator confirms this by its name.
     Consequence(Consequence),
+}
+
+impl RemarkKind {
+    pub(crate) fn is_outage(&self) -> bool {
+        matches!(self, Self::Outage | Self::StaysDown(_))
+    }
 }
 
 /// Harm that an action does without being asked for.

@@ -161,12 +161,69 @@ async fn failed_preview_is_tried_again_before_it_stops_the_run() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn cluster_that_is_not_whole_is_refused() {
+async fn node_in_standby_is_worked_on_and_stays_so() {
     let mut session = Session::start("two-nodes").await;
     session.run_on_first_node(Argv::new("crm_standby").args(["-N", "ha-node-2", "-v", "on"]));
     session.pass(Duration::from_secs(20)).await;
     order(&mut session, UPGRADE);
-    until_shown(&mut session, "refused: the cluster is not whole: ha-node-2 is").await;
+    until_shown(&mut session, "refused: ha-node-1 is not safe to reboot").await;
+    let preview = begin(&mut session, "ha-node-2 -- true").await;
+    assert!(preview.contains("ha-node-2 is in standby, and stays so"), "{preview}");
+    until_shown(&mut session, "done, but as before: ha-node-2 is standby").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn pinned_service_is_accepted_by_the_option_that_its_refusal_names() {
+    let service = r#"<primitive id="batch" class="ocf" provider="pacemaker" type="Dummy"/></resources>"#;
+    let ban = r#"<constraints><rsc_location id="pin" rsc="batch" node="ha-node-1" score="-INFINITY"/>"#;
+    let text = TWO_NODES.replace("</resources>", service).replace("<constraints>", ban);
+    let mut session = Session::start_in(&Scenario::from_toml(&text).unwrap(), |_| ()).await;
+    order(&mut session, "-- true");
+    until_shown(&mut session, "--allow service:batch").await;
+    let preview = begin(&mut session, "--allow service:batch -- true").await;
+    assert!(preview.contains("batch interrupted, stays down"), "{preview}");
+    until_shown(&mut session, "done: the cluster is whole").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn shutdown_lock_stops_no_run() {
+    let mut session = Session::start("two-nodes").await;
+    session.run_on_first_node(Argv::new("crm_attribute").args(["--name", "shutdown-lock", "--update", "true"]));
+    session.pass(Duration::from_secs(20)).await;
+    assert!(session.demo.with_sim(|sim| sim.is_configured(0, "cib-bootstrap-options-shutdown-lock")));
+    begin(&mut session, "-- true").await;
+    until_shown(&mut session, "done: the cluster is whole").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn signal_leaves_the_mark_of_a_stopped_run() {
+    let mut session = Session::start("two-nodes").await;
+    begin(&mut session, UPGRADE).await;
+    until_shown(&mut session, "ha-node-2: run").await;
+    session.press(&[Key::Ctrl('z')]);
+    assert!(screen_text(&painted(&mut session.app, Appearance::default(), 200, 80)).contains("not suspended"));
+    session.handle(Event::Terminate);
+    session.until_quit(LIMIT).await;
+    let session = restarted(session).await;
+    assert!(session.finding("run-in-progress").unwrap().words.contains("has stopped at ha-node-2"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn lost_quorum_device_brings_the_node_back_without_its_reboot() {
+    for moment in ["ha-node-2: put", "ha-node-2: run"] {
+        let mut session = with_qdevice().await;
+        begin(&mut session, UPGRADE).await;
+        until_shown(&mut session, moment).await;
+        session.demo.with_sim(|sim| sim.set_qnetd(false));
+        let result = until_shown(&mut session, "stopped at ha-node-2").await;
+        assert!(result.contains("no vote from the quorum device") && !result.contains("✓ reboot"), "{result}");
+        assert!(session.demo.with_sim(|sim| sim.node_truth(0).has_quorum), "{result}");
+
+        session.demo.with_sim(|sim| sim.set_qnetd(true));
+        session.pass(Duration::from_secs(40)).await;
+        begin(&mut session, "--resume").await;
+        assert_eq!(until_shown(&mut session, "done: the cluster is whole").await.matches("done, rebooted").count(), 2);
+    }
 }
 
 async fn with_qdevice() -> Session {
@@ -285,8 +342,9 @@ async fn downtime_that_the_command_has_caused_stops_the_run() {
         session.run_on_first_node(Argv::new("crm_resource").args(arguments));
         session.pass(Duration::from_secs(3)).await;
     }
-    let result = until_shown(&mut session, "which was not announced").await;
-    assert!(result.contains("web was down") && result.contains("ha-node-1 not touched"), "{result}");
+    until_shown(&mut session, "SURPRISE: web went down, which was not announced").await;
+    let result = until_shown(&mut session, "stopped at ha-node-2 (command)").await;
+    assert!(result.contains("web went down") && result.contains("ha-node-1 not touched"), "{result}");
 }
 
 #[tokio::test(start_paused = true)]

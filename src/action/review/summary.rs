@@ -10,7 +10,7 @@ use crate::model::{Change, ChangeKind, Item, NodeState, ResourceId, ServiceShape
 use crate::situation::Situation;
 use crate::situation::headline::{Detail, Headline, WorstFirst};
 use crate::situation::operands::list;
-use crate::situation::remark::{Remark, RemarkKind, RemarkLevel};
+use crate::situation::remark::{Remark, RemarkLevel};
 
 /// The kind of a line of the summary, from harmless to bad.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -32,8 +32,8 @@ fn summary_line(remark: &Remark, situation: Situation<'_>) -> Detail<SummaryLeve
     let level = match remark.level {
         RemarkLevel::Refuse => SummaryLevel::Refusal,
         _ if remark.loses_data() => SummaryLevel::LostData,
-        RemarkLevel::Raise if remark.kind == RemarkKind::Outage => SummaryLevel::Outage,
-        _ if remark.kind == RemarkKind::Outage => SummaryLevel::Interruption,
+        RemarkLevel::Raise if remark.kind.is_outage() => SummaryLevel::Outage,
+        _ if remark.kind.is_outage() => SummaryLevel::Interruption,
         RemarkLevel::Note => SummaryLevel::Note,
         RemarkLevel::Warn => SummaryLevel::Warning,
         RemarkLevel::Raise if remark.consequence().is_some() => SummaryLevel::Consequence,
@@ -147,7 +147,7 @@ impl Preview {
     fn service_evidence(&self, plan: &ActionPlan, situation: Situation<'_>) -> ClaimEvidence {
         let services = ClaimCondition::Services;
         let is_harm = |remark: &&Remark| {
-            remark.kind == RemarkKind::Outage || remark.consequence().is_some() || remark.level == RemarkLevel::Refuse
+            remark.kind.is_outage() || remark.consequence().is_some() || remark.level == RemarkLevel::Refuse
         };
         if let Some(harm) = plan.remarks.iter().find(is_harm) {
             return services.refuted(harm.text.clone());

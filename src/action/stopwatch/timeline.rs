@@ -37,6 +37,8 @@ pub struct ServiceOutage {
     pub back: Option<TimeRange>,
     /// The total of earlier downtimes.
     pub before: Downtime,
+    /// Each of them.
+    earlier: Vec<ServiceInterruption>,
     /// The lost nodes on which it ran. A lost node that still reports may run it until it is fenced.
     lost: BTreeSet<NodeName>,
     /// Whether it has only vanished from the status, without a stop that a node has reported.
@@ -49,10 +51,32 @@ pub struct ServiceOutage {
     pub(super) noticed: Option<Stamp>,
 }
 
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct ServiceInterruption {
+    pub(crate) from: TimeRange,
+    /// While it lasts, the present.
+    pub(crate) back: TimeRange,
+}
+
 impl ServiceOutage {
+    pub(super) fn interruptions(&self, now: Stamp) -> impl Iterator<Item = ServiceInterruption> {
+        let last = ServiceInterruption { from: self.from, back: self.back.unwrap_or(TimeRange::at(now)) };
+        self.earlier.iter().copied().chain([last])
+    }
+
     pub(super) fn since(from: TimeRange, lost: BTreeSet<NodeName>) -> Self {
         let (before, ran_on) = (Downtime::default(), BTreeSet::new());
-        Self { from, back: None, before, lost, has_vanished: false, ran_on, has_moved: None, noticed: None }
+        Self {
+            from,
+            back: None,
+            before,
+            earlier: Vec::new(),
+            lost,
+            has_vanished: false,
+            ran_on,
+            has_moved: None,
+            noticed: None,
+        }
     }
 
     /// Notes when the cluster acts on the loss of its node, and where it runs again.
@@ -78,6 +102,8 @@ impl ServiceOutage {
             self.back = None;
         } else {
             self.before = self.span(back.latest);
+            self.earlier
+                .extend((self.earlier.len() < MAX_MARKS).then_some(ServiceInterruption { from: self.from, back }));
             self.from = TimeRange { earliest: from.earliest.max(back.latest), ..from };
             (self.back, self.lost) = (None, lost);
         }

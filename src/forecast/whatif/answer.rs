@@ -130,6 +130,11 @@ impl Answer {
         down.map(|service| &service.id).collect()
     }
 
+    pub(crate) fn reason_of_services(&self) -> Option<AnswerReason> {
+        let down = crate::situation::operands::list(&self.services_down());
+        (!self.services_down().is_empty()).then(|| AnswerReason::new(Outlook::Down, format!("stays down: {down}")))
+    }
+
     /// The top-level resources that would stay down.
     pub fn stays_down(&self) -> Vec<&ResourceId> {
         self.services

@@ -22,7 +22,6 @@ use crate::model::drbd::openers::Openers;
 use crate::model::{Item, NodeName, Placement, PreviewOutput, ResourceId, Skeleton};
 use crate::situation::Situation;
 use crate::situation::headline::WorstFirst;
-use crate::situation::operands::list;
 use crate::situation::remark::{Remark, RemarkLevel};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -97,11 +96,7 @@ impl Assessment {
         let Self { answer, claims } = &mut self;
         // The services that stay down come before the causes.
         let mut all = Grounds::default();
-        let down = answer.services_down();
-        all.add(
-            Services,
-            (!down.is_empty()).then(|| AnswerReason::new(Outlook::Down, format!("stays down: {}", list(&down)))),
-        );
+        all.add(Services, answer.reason_of_services());
         all.reasons.append(&mut answer.reasons);
         all.evidence.append(&mut claims.evidence);
         all.append(more);

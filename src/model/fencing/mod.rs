@@ -1,5 +1,6 @@
 //! The fence devices, and whether they can fence a node.
 
+pub(crate) mod attempts;
 pub(super) mod fence_setup;
 pub(super) mod fenceability;
 pub(crate) mod sbd;

@@ -3,14 +3,15 @@
 use super::context::RuleContext;
 use super::{RuleOutcome, info, raise};
 use crate::model::run_mark::{RUN_MARK, RunKind, RunMark};
-use crate::model::{Fix, Problem, Remedy, Rule, Topic, fix};
+use crate::model::{Fix, Problem, Remedy, Rule, Text, Topic, fix};
 
 pub(super) fn marked(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let Some(mark) = context.cluster.run_mark() else { return Vec::new() };
     let finding = info(Rule::RunInProgress, Topic::Cluster, context.cluster.describe_run(&mark, context.now))
         .meaning("No second drill or rolling run begins until it has ended")
         .help(mark.way_on().without_keys());
-    vec![raise(context.with_status_evidence(finding, format!("{RUN_MARK}={mark}")))]
+    let stored = context.cluster.option(RUN_MARK).map_or("", Text::as_str);
+    vec![raise(context.with_status_evidence(finding, format!("{RUN_MARK}={stored}")))]
 }
 
 /// Replaces each fix that would bring back a node which the run has taken away.

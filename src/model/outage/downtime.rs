@@ -66,12 +66,6 @@ impl Downtime {
         Duration::from_millis(self.most_ms)
     }
 
-    /// The part of it that is not above a known limit.
-    pub(crate) fn at_most(self, limit: Duration) -> Self {
-        let limit = crate::model::units::millis(limit);
-        Self { least_ms: self.least_ms.min(limit), most_ms: self.most_ms.min(limit) }
-    }
-
     /// The likeliest value of a measurement.
     pub(crate) fn middle(self) -> Duration {
         Duration::from_millis(self.least_ms.midpoint(self.most_ms))

@@ -10,8 +10,8 @@ use crate::wire::Argv;
 
 const PROGRAM: &str = include_str!("power.sh");
 
-/// These let a node reset itself, or wait for it.
-const WITHOUT_SWITCH: [&str; 4] = ["sbd", "kdump", "watchdog", "heuristics_ping"];
+/// These let a node reset itself, wait for it, or only cut its network.
+const WITHOUT_SWITCH: [&str; 5] = ["sbd", "kdump", "watchdog", "heuristics_ping", "aws_vpc_net"];
 
 /// What a drill wants from a fence device.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -24,6 +24,7 @@ ask() { # NODE PLUG
   # cibsecret can keep the plug too. With `missing_as_off`, an agent would report its placeholder as off.
   [ "$plug" != lrm:// ] || plug=$(cat "$secrets/$device/plug" || cat "$secrets/$device/port")
   ! timeout -k 1 10 "$agent" -o metadata </dev/null | grep -q '<action name="on"[^>]* automatic="1"' || plug=
+  ! printf %s "$parameters" | grep -qiE '^network.fencing=(1|yes|on|true)$' || plug=
   [ -n "$plug" ] &&
     printf '%splug=%s\nport=%s\naction=%s\n' "$parameters" "$plug" "$plug" "$action" | timeout -k 1 "$limit" "$agent" >/dev/null
   echo "$1 $device $?"

@@ -9,14 +9,36 @@ use super::{FailoverTest, PassedTest, RunningTest, TestOutcome, health, steps};
 use crate::action::Stopwatch;
 use crate::sequence::drill::engine::{DrillCourse, DrillScript, DrillWait, EndedFault, ExpectedLoss, POWER_ON_DELAY};
 use crate::sequence::drill::records::VolumeRecords;
+use crate::sequence::guard::{RunBudget, RunGuard};
 use crate::situation::Situation;
-use crate::situation::gaps::WholeCluster;
+use crate::situation::gaps::{ClusterGap, GapKind, WholeCluster};
 use crate::wire::Stamp;
 
 impl FailoverTest {
     /// Since when the network card is cut; `None`: another test runs, or none.
     fn card_cut_since(&self) -> Option<Stamp> {
         self.course.current.as_ref().filter(|current| current.fault.test == TestCase::Card).map(|current| current.began)
+    }
+
+    /// Each service may move away and back.
+    fn budget(&self, loss: &ExpectedLoss, situation: Situation<'_>) -> RunBudget {
+        let services = situation.status().into_iter().flat_map(|status| &status.resources);
+        let victims = match loss {
+            ExpectedLoss::None => Vec::new(),
+            ExpectedLoss::Node(node) => vec![node.clone()],
+            ExpectedLoss::AnyNode => self.course.nodes.clone(),
+        };
+        RunBudget { interruptions: services.map(|item| (item.id().clone(), 2)).collect(), away: None, victims }
+    }
+
+    /// A node may fail until it is fenced, so only [`health::whole`] judges failures.
+    pub(super) fn watch(&mut self, situation: Situation<'_>, stopwatch: &Stopwatch) {
+        let DrillCourse { current: Some(current), nodes, .. } = &mut self.course else { return };
+        let is_cut = current.fault.test == TestCase::Card;
+        let is_accepted = |gap: &ClusterGap| {
+            is_cut || gap.kind == GapKind::Failure || gap.nodes.iter().any(|node| !nodes.contains(node))
+        };
+        current.fault.guard.watch(&is_accepted, situation, stopwatch);
     }
 
     /// The downtime of other services on the target is part of the result, so the description names them.
@@ -69,8 +91,12 @@ impl DrillScript for FailoverTest {
     }
 
     fn conclude(&mut self, ended: EndedFault<RunningTest>, situation: Situation<'_>, stopwatch: &Stopwatch) {
-        let (RunningTest { test, active: before }, description) = (&ended.running.fault, &ended.running.description);
+        let (RunningTest { test, active: before, guard }, description) =
+            (&ended.running.fault, &ended.running.description);
         self.clients.iter_mut().for_each(Client::verify);
+        if let Some(surprise) = guard.surprise() {
+            return self.course.fail(format!("{description}: {}", surprise.cause));
+        }
         match self.active(situation).ok().filter(|active| active != before) {
             None if test.moves() => {
                 return self.course.fail(format!("{description}: the service did not start on another node"));
@@ -127,7 +153,8 @@ impl DrillScript for FailoverTest {
         let power_on = matches!(test, TestCase::Power(_)).then(|| steps::power_on(&self.spec, &self.facts, target));
         self.power_on = power_on.flatten().map(Box::new);
         self.records.pause = Duration::ZERO;
-        self.course.begin(RunningTest { test, active }, description, loss, situation.now);
+        let guard = RunGuard::new(self.budget(&loss, situation), situation);
+        self.course.begin(RunningTest { test, active, guard }, description, loss, situation.now);
         Some(order)
     }
 }

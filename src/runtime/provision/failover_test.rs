@@ -55,6 +55,7 @@ pub(super) async fn test_failover(
     let mut clients: BTreeMap<usize, JoinHandle<()>> = BTreeMap::new();
     let mut follower: Option<ActionFollower> = None;
     let mut shown = [String::new(), String::new()];
+    session.app.context.wanted.is_failover_tested = true;
     while failover_test.outcome().is_none() {
         match session.step().await {
             headless::StepResult::Handled => {}
@@ -120,6 +121,7 @@ fn show(
 ) {
     let (test, since, missing) = failover_test.progress();
     let test = if test.is_empty() { "wait for a healthy cluster" } else { test };
+    let test = &failover_test.surprise().map_or_else(|| test.to_owned(), |why| format!("{test}: SURPRISE: {why}"));
     let waited = format_seconds(now.since(since).as_secs());
     let waiting = (!missing.is_empty()).then(|| format!("  waiting for {waited}: {missing}"));
     view.show(test, waiting, test != last_test.as_str());
@@ -175,7 +177,7 @@ fn advance(session: &mut HeadlessSession<App>, follower: &mut ActionFollower) ->
     session.perform(effects);
     Some(match end? {
         OrderEnd::Done(warning) => Ok(warning.unwrap_or_default()),
-        OrderEnd::Refused(why) | OrderEnd::Failed(why) => Err(why.to_string()),
+        OrderEnd::Refused(why) | OrderEnd::Failed(why) | OrderEnd::Cancelled(why) => Err(why.to_string()),
     })
 }
 

@@ -11,6 +11,7 @@ use super::{DrillFault, FaultResult, repairs, serving_node};
 use crate::action::Stopwatch;
 use crate::model::{Item, NodeName, NodeState};
 use crate::sequence::downtimes::{self, FAILBACK_TIME};
+use crate::sequence::guard::{RunBudget, RunGuard};
 use crate::sequence::logins;
 use crate::sequence::mark::{self, MarkProgress};
 use crate::sequence::surprise::Surprise;
@@ -103,12 +104,20 @@ impl DrillInProgress<'_> {
             whole_since: None,
             repairs: Vec::new(),
             repair_error: None,
-            surprise: None,
+            guard: RunGuard::new(self.budget(&plan), situation),
         };
         self.client.writing.iter_mut().for_each(|writing| writing.records.pause = Duration::ZERO);
         self.drill.whole = None;
         self.drill.course.begin(watched, plan.description.clone(), plan.loss(), situation.now);
         Some(DrillOrder::Cause(Box::new(plan)))
+    }
+
+    /// Another service may move away and back.
+    fn budget(&self, plan: &FaultPlan) -> RunBudget {
+        let others = plan.others.iter().chain(&self.drill.endangered).map(|id| (id.clone(), 2));
+        let own = usize::from(plan.interrupts) + usize::from(plan.returns_to.is_some());
+        let interruptions = others.chain([(self.client.service.clone(), own)]).collect();
+        RunBudget { interruptions, away: None, victims: plan.victims.clone() }
     }
 
     /// How the result of a fault differs from its plan. `places`: where the service has run after the fault.
@@ -119,13 +128,6 @@ impl DrillInProgress<'_> {
         };
         if let Some((_, place)) = places.iter().enumerate().find(|visit| !is_foreseen(visit)) {
             return Some(format!("{service} ran on {place}, against the forecast"));
-        }
-        let own = (!plan.interrupts && result.down.is_some()).then_some(service);
-        let mut others = result.other_downtimes.iter().map(|other| &other.service);
-        if let Some(id) =
-            own.or_else(|| others.find(|id| !plan.others.contains(id) && !self.drill.endangered.contains(id)))
-        {
-            return Some(format!("{id} was interrupted, against the forecast"));
         }
         let own = result.longest_pause().map(|pause| (service, *pause.end()));
         let others = result.other_downtimes.iter().map(|other| (&other.service, other.down.most()));
@@ -216,11 +218,12 @@ impl DrillScript for DrillInProgress<'_> {
                 DrillWait::Cluster(NotWhole::Gaps(_)) => waited >= SETTLING,
                 _ => waited >= PATIENCE,
             },
-            Some(RunningFault { fault: WatchedFault { surprise: Some((_, at)), plan, .. }, .. }) => {
-                let are_back = plan.victims.iter().all(|node| situation.state(node).is_some_and(NodeState::is_up));
-                situation.now.since(*at) >= AFTERMATH && are_back && situation.is_cluster_idle()
-            }
             Some(RunningFault { fault, .. }) => {
+                if let Some(first) = fault.guard.surprises.first() {
+                    let is_back = |node: &NodeName| situation.state(node).is_some_and(NodeState::is_up);
+                    let is_settled = fault.plan.victims.iter().all(is_back) && situation.is_cluster_idle();
+                    return situation.now.since(first.at) >= AFTERMATH && is_settled;
+                }
                 let limit = if matches!(missing, DrillWait::Client(_)) { CLIENT_PATIENCE } else { PATIENCE };
                 fault.whole_since.is_some_and(|since| situation.now.since(since) >= limit)
             }
@@ -262,11 +265,12 @@ impl DrillScript for DrillInProgress<'_> {
         is_due.then(|| format!("the return of {} to {home}", self.client.service))
     }
 
-    fn conclude(&mut self, ended: EndedFault<WatchedFault>, situation: Situation<'_>, stopwatch: &Stopwatch) {
-        let WatchedFault { plan, places, surprise: earlier, .. } = &ended.running.fault;
+    fn conclude(&mut self, mut ended: EndedFault<WatchedFault>, situation: Situation<'_>, stopwatch: &Stopwatch) {
+        ended.running.fault.guard.close(situation, stopwatch);
+        let WatchedFault { plan, places, guard, .. } = &ended.running.fault;
         let has_stray_restart =
             ended.has_extra_restarts() || ended.restarted.iter().any(|node| !plan.victims.contains(node));
-        let earlier = earlier.as_ref().map(|(earlier, _)| earlier.clone());
+        let earlier = guard.surprise().map(|surprise| surprise.cause);
         let surprise = earlier.or_else(|| has_stray_restart.then(|| "a node restarted that should not".to_owned()));
         let places = places[usize::from(places.len() > 1)..].to_vec();
         let result = FaultResult::of(ended.running, &ended.restarted, self.client, situation, stopwatch);

@@ -141,8 +141,9 @@ pub(crate) fn moved_too(
 
 /// The remark for which a drill does not run an action.
 pub(crate) fn objection(plan: &ActionPlan) -> Option<Surprise> {
-    let is_harm =
-        |remark: &Remark| matches!(remark.kind, RemarkKind::LostData | RemarkKind::Outage | RemarkKind::Consequence(_));
+    let is_harm = |remark: &Remark| {
+        remark.kind.is_outage() || matches!(remark.kind, RemarkKind::LostData | RemarkKind::Consequence(_))
+    };
     plan.remarks.iter().find(|remark| remark.level >= RemarkLevel::Raise || is_harm(remark)).map(Surprise::of_remark)
 }
 

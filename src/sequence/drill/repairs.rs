@@ -1,7 +1,5 @@
 //! What ends a fault, if the cluster does not end it by itself.
 
-use core::time::Duration;
-
 use super::engine::{POWER_ON_DELAY, RunningFault};
 use super::guards::stays_off;
 use super::plan::FaultCause;
@@ -12,30 +10,10 @@ use crate::action::full_stop::Daemon;
 use crate::action::intent::Intent;
 use crate::model::copies::CopyRole;
 use crate::model::votes::QdeviceFault;
-use crate::model::{FenceEvent, NodeName, NodeState, ResourceId};
+use crate::model::{NodeName, NodeState, ResourceId};
+use crate::sequence::guard::has_fencing_failed;
 use crate::situation::Situation;
 use crate::situation::operands::{ActionTarget, FenceAction, StackTask};
-use crate::wire::Stamp;
-
-/// The fence history has whole seconds.
-const HISTORY_SLACK: Duration = Duration::from_secs(1);
-
-/// Whether the last fencing of a node has failed after this time.
-pub(super) fn has_fencing_failed(node: &NodeName, since: Stamp, situation: Situation<'_>) -> bool {
-    let failed = situation.status().and_then(|status| status.failed_fencing(node));
-    failed.is_some_and(|event| has_ended_since(event, since, situation))
-}
-
-/// Whether a fencing of a node has succeeded after this time.
-pub(super) fn has_been_fenced(node: &NodeName, since: Stamp, situation: Situation<'_>) -> bool {
-    let events = situation.status().into_iter().flat_map(|status| status.fencing.iter().flatten());
-    let mut done = events.filter(|event| event.target == *node && event.has_fenced());
-    done.any(|event| has_ended_since(event, since, situation))
-}
-
-fn has_ended_since(event: &FenceEvent, since: Stamp, situation: Situation<'_>) -> bool {
-    situation.cluster.time_of_fencing(event).is_some_and(|at| at + HISTORY_SLACK >= since)
-}
 
 /// The repairs that are possible now, the most urgent first.
 pub(super) fn possible(

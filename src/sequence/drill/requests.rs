@@ -18,7 +18,7 @@ pub(crate) const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
 const KEPT_REQUESTS: usize = 7200;
 
 /// An answer is late after this time, and three times that of the fastest one.
-const PATIENCE: Duration = Duration::from_secs(1);
+const PATIENCE: Duration = Duration::from_secs(2);
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct ClientRequest {
@@ -84,8 +84,13 @@ impl RequestLog {
         })
     }
 
+    /// A slower answer counts as a pause.
+    pub(crate) fn answer_limit(&self) -> Duration {
+        PATIENCE + self.fastest.unwrap_or_default() * 3
+    }
+
     pub(crate) fn is_late(&self, wait: Duration) -> bool {
-        wait > PATIENCE + self.fastest.unwrap_or_default() * 3
+        wait > self.answer_limit()
     }
 
     /// The pauses as they were known then, newest first.
@@ -97,17 +102,17 @@ impl RequestLog {
             next_answer = next_answer.into_iter().chain(answer).min();
             let has_failed = matches!(request.end, RequestEnd::Failed(_));
             if has_failed || self.is_late(next_answer.unwrap_or(now).since(request.sent)) {
-                let pause =
-                    open.get_or_insert(ClientPause { from: request.sent, until: next_answer, failed_requests: 0 });
-                // A late answer ends a pause, although later requests still wait.
-                if let Some(answer) = answer.filter(|answer| *answer < pause.from) {
-                    pauses.push(*pause);
-                    *pause = ClientPause { from: request.sent, until: Some(answer), failed_requests: 0 };
-                }
-                (pause.from, pause.until) = (request.sent, next_answer);
+                let own = ClientPause { from: request.sent, until: next_answer, failed_requests: 0 };
+                let overlaps = |later: &mut ClientPause| own.until.is_none_or(|until| until > later.from);
+                // Its end stays that of its last request: the answer to an earlier one shows nothing about the time after it.
+                let pause = open.get_or_insert_with(|| pauses.pop_if(overlaps).unwrap_or(own));
+                pause.from = request.sent;
                 pause.failed_requests += usize::from(has_failed);
-            } else if answer.is_some() {
-                pauses.extend(open.take());
+            } else if let Some(answer) = answer
+                && let Some(pause) = open.take()
+            {
+                let from = answer.clamp(pause.from.before(REQUEST_INTERVAL), pause.from);
+                pauses.push(ClientPause { from, ..pause });
             }
         }
         // What is still open had no answer before it.
@@ -165,16 +170,45 @@ mod tests {
     }
 
     #[test]
-    fn pause_lasts_from_the_first_failed_request_to_the_next_answer() {
-        assert_eq!(pauses("..xxxx..x."), [(2000, Some(2260), 1), (500, Some(1510), 4)]);
-        assert_eq!(pauses("..xx??"), [(500, None, 2)]);
+    fn pause_lasts_from_the_last_answer_to_the_next_one() {
+        assert_eq!(pauses("..xxxx..x."), [(1760, Some(2260), 1), (260, Some(1510), 4)]);
+        assert_eq!(pauses("..xx??"), [(260, None, 2)]);
+    }
+
+    #[test]
+    fn late_answer_from_a_server_that_stops_ends_no_pause() {
+        assert_eq!(pauses("..3xxxxxxxxxxxxxxxxxxxxx."), [(260, Some(6010), 21)]);
     }
 
     #[test]
     fn frozen_service_pauses_without_a_failed_request() {
-        assert_eq!(pauses("..3333333333.."), [(500, Some(3000), 0)]);
-        assert_eq!(pauses("..??????"), [(500, None, 0)]);
-        assert_eq!(pauses("..??"), []);
+        assert_eq!(pauses("..3333333333.."), [(260, Some(3000), 0)]);
+        assert_eq!(pauses("..??????????"), [(260, None, 0)]);
+        assert_eq!(pauses("..222222..??"), []);
+    }
+
+    proptest::proptest! {
+        /// Each request of the outage fails. The others are answered after any time.
+        #[test]
+        fn pause_covers_the_true_outage_and_only_late_answers_beside_it(
+            outage in 1..80_u64,
+            slowest in 20..5000_u64,
+            delays in proptest::collection::vec(0..5000_u64, 160),
+        ) {
+            let (mut log, failing) = (RequestLog::default(), 40..40 + outage);
+            for (number, delay) in (0..).zip(delays) {
+                let answer = RequestEnd::Answered(at(number * 250 + if number == 0 { 0 } else { delay % slowest }));
+                let end = if failing.contains(&number) { RequestEnd::Failed(Text::new("refused")) } else { answer };
+                log.add(ClientRequest { sent: at(number * 250), end });
+            }
+            let (all, from, until) = (log.pauses(at(60_000)), failing.start * 250, failing.end * 250);
+            let pause = all.iter().find(|pause| pause.failed_requests as u64 == outage).unwrap();
+            assert!(pause.from <= at(from) && pause.until >= Some(at(until)));
+            assert!(all.windows(2).all(|pair| pair[1].until <= Some(pair[0].from)));
+            if !log.is_late(Duration::from_millis(slowest)) {
+                assert!(all.len() == 1 && pause.from >= at(from - 250) && pause.until <= Some(at(until + slowest)));
+            }
+        }
     }
 
     #[test]

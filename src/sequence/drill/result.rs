@@ -10,7 +10,8 @@ use super::plan::{FaultCause, FaultPlan};
 use super::requests::ClientPause;
 use super::script::WatchedFault;
 use super::{DrillFault, service_item, serving_node};
-use crate::action::{OutagePhase, PhaseHints, PhaseMark, Stopwatch};
+use crate::action::{OutagePhase, PhaseHints, PhaseMark, ServiceInterruption, Stopwatch};
+use crate::model::fencing::attempts::FenceAttempt;
 use crate::model::outage::downtime::Downtime;
 use crate::model::{Item, NodeName, ResourceId};
 use crate::sequence::downtimes::{self, RunDowntime};
@@ -35,7 +36,8 @@ pub(crate) struct FaultResult {
     pub(crate) surprise: Option<String>,
     /// As the cluster has reported it; `None`: the service was not down.
     pub(crate) down: Option<Downtime>,
-    /// The same for the other services.
+    pub(crate) interruptions: Vec<ServiceInterruption>,
+    pub(crate) fencing: Vec<FenceAttempt>,
     pub(crate) other_downtimes: Vec<RunDowntime>,
     /// The way to the first recovery of the service, counted from the start of the fault.
     pub(crate) phases: Vec<(OutagePhase, Duration)>,
@@ -149,7 +151,14 @@ impl FaultResult {
 
     pub(crate) fn measurement(&self) -> Option<MeasuredFault> {
         let (fault, took, switched) = (self.plan.fault, self.ended.since(self.began), self.switched.clone());
-        self.surprise.is_none().then(|| MeasuredFault { fault, down: self.longest_pause(), took, switched })
+        let down = self.longest_pause().filter(|_| self.down.is_some() || fault == DrillFault::Move);
+        self.surprise.is_none().then_some(MeasuredFault { fault, down, took, switched })
+    }
+
+    /// The cluster's downtime, if the pauses of the client explain less than half of it.
+    pub(crate) fn unexplained_downtime(&self) -> Option<Downtime> {
+        let paused: Duration = self.pauses.iter().map(|pause| pause.length(self.ended)).sum();
+        self.down.filter(|down| self.pauses.is_empty() || down.least() > paused + paused.max(NOTICEABLE))
     }
 
     /// The result of a fault so far. `restarted`: the nodes with a new boot id.
@@ -162,9 +171,8 @@ impl FaultResult {
     ) -> Self {
         let (RunningFault { fault, began, .. }, now, service) = (running, situation.now, &client.service);
         let item = service_item(situation, service);
-        let parts = item.map(Item::service_parts).unwrap_or_default();
-        // Unlike the stopwatch, the drill knows that the service was up until the fault.
-        let down = stopwatch.total_down_of(|id| parts.iter().any(|part| part.id == *id), began, now);
+        let own = item.and_then(|item| RunDowntime::of(item, began, now, stopwatch));
+        let down = own.as_ref().map(|own| own.down);
         let mut other_downtimes = downtimes::since(began, situation, stopwatch);
         other_downtimes.retain(|other| other.service != *service);
         let outages = stopwatch.over().iter().chain(stopwatch.running());
@@ -199,6 +207,8 @@ impl FaultResult {
             outcome,
             surprise: None,
             down,
+            interruptions: own.map(|own| own.interruptions).unwrap_or_default(),
+            fencing: situation.cluster.fence_attempts(began).into_iter().cloned().collect(),
             other_downtimes,
             phases,
             phase_hints,

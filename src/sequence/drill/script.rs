@@ -8,13 +8,13 @@ use super::decisions::DrillInProgress;
 use super::engine::{self, DrillCourse, DrillOutcome, DrillWait};
 use super::measured::Measurements;
 use super::plan::{FaultCause, FaultPlan};
-use super::repairs::{has_been_fenced, has_fencing_failed};
 use super::survey::DrillSurvey;
 use super::{DrillFault, FaultResult, serving_node};
 use crate::action::Stopwatch;
 use crate::model::run_mark::RunMark;
 use crate::model::{CibVersion, NodeName, NodeState, ResourceId, fix, own};
 use crate::sequence::follower::{MOST_FAILED_PREVIEWS, OrderEnd};
+use crate::sequence::guard::{RunGuard, has_been_fenced};
 use crate::sequence::mark::{MarkKeeper, MarkOrder, MarkProgress};
 use crate::sequence::rolling::in_turn;
 use crate::sequence::surprise::Surprise;
@@ -71,13 +71,21 @@ pub(crate) struct WatchedFault {
     pub(super) repairs: Vec<(FaultCause, Stamp)>,
     /// Why the last one has not worked.
     pub(super) repair_error: Option<String>,
-    /// The first one, and when it was seen. The fault is still watched and repaired, but it is the last.
-    pub(super) surprise: Option<(String, Stamp)>,
+    /// After a surprise, the fault is still watched and repaired, but it is the last.
+    pub(crate) guard: RunGuard,
 }
 
 impl WatchedFault {
-    fn note_surprise(&mut self, surprise: String, at: Stamp) {
-        self.surprise.get_or_insert((surprise, at));
+    /// A victim may fail until it is fenced, which deletes its failures. Those after its return count.
+    fn explains(&self, gap: &ClusterGap, situation: Situation<'_>) -> bool {
+        let plan = &self.plan;
+        if gap.kind != GapKind::Failure {
+            return gap.kind == GapKind::Link && plan.has_cut();
+        }
+        let is_dying = !self.is_noticed || !situation.is_cluster_idle();
+        let is_killed = plan.killed.iter().any(|id| is_failure_of(gap, id)) && gap.nodes.contains(&plan.target);
+        let has_crashed = plan.crashed.iter().any(|id| is_failure_of(gap, id));
+        is_killed || ((is_dying || has_crashed) && gap.nodes.iter().any(|node| plan.victims.contains(node)))
     }
 }
 
@@ -199,13 +207,20 @@ impl Drill {
         }
         match end {
             OrderEnd::Done(Some(cause)) | OrderEnd::Failed(Surprise { cause, .. }) if is_cause => {
-                fault.note_surprise(cause, at);
+                fault.guard.note(Surprise::new(cause), at);
             }
+            OrderEnd::Cancelled(why) if is_cause && fault.plan.victims.is_empty() => {
+                self.omitted.push(OmittedFault { fault: fault.plan.fault, reason: why.cause });
+                (self.course.current, self.course.is_cancelled) = (None, true);
+            }
+            OrderEnd::Cancelled(why) if is_cause => fault.guard.note(why, at),
             OrderEnd::Refused(why) if is_cause => {
                 self.omitted.push(OmittedFault { fault: fault.plan.fault, reason: why.to_string() });
                 self.course.current = None;
             }
-            OrderEnd::Refused(why) | OrderEnd::Failed(why) => fault.repair_error = Some(why.to_string()),
+            OrderEnd::Refused(why) | OrderEnd::Failed(why) | OrderEnd::Cancelled(why) => {
+                fault.repair_error = Some(why.to_string());
+            }
             OrderEnd::Done(_) => {
                 fault.repair_error = None;
                 fault.has_restored_power |= matches!(fault.repairs.last(), Some((FaultCause::Switch { .. }, _)));
@@ -223,7 +238,7 @@ impl Drill {
         if self.is_ready() && !self.course.is_cancelled {
             return None;
         }
-        self.watch(client, situation);
+        self.watch(client, situation, stopwatch);
         let mut progress = DrillInProgress { drill: self, client };
         if progress.drill.due.is_none() {
             let order = engine::next_order(&mut progress, situation, stopwatch);
@@ -257,7 +272,7 @@ impl Drill {
         if let Some(DrillOutcome::Failed(why) | DrillOutcome::Unknown(why)) = &mut self.course.outcome
             && let Some(running) = self.course.current.take()
         {
-            let first = running.fault.surprise.as_ref().map(|(first, _)| first.clone());
+            let first = running.fault.guard.surprise().map(|surprise| surprise.cause);
             let first = first.or_else(|| self.course.ended_by.as_ref().map(ToString::to_string)).unwrap_or_default();
             let repair = running.fault.repair_error.as_ref().map(|error| format!("; a repair has failed: {error}"));
             let surprise = format!("{first}{}", repair.unwrap_or_default());
@@ -270,13 +285,9 @@ impl Drill {
     }
 
     /// Follows the running fault, also while an order runs.
-    fn watch(&mut self, client: &ServiceClient, situation: Situation<'_>) {
-        if self.course.current.is_none() {
-            return;
-        }
-        let gaps = ClusterGaps::of(situation).gaps;
-        let failure = self.new_failure(&gaps, situation);
+    fn watch(&mut self, client: &ServiceClient, situation: Situation<'_>, stopwatch: &Stopwatch) {
         let Some(current) = &mut self.course.current else { return };
+        let gaps = ClusterGaps::of(situation).gaps;
         let (fault, began) = (&mut current.fault, current.began);
         if let Some(node) = serving_node(situation, &client.service).filter(|node| fault.places.last() != Some(node)) {
             fault.places.push(node.clone());
@@ -292,30 +303,20 @@ impl Drill {
             fault.fenced_at.get_or_insert(situation.now);
         }
         let loss = client.writing.as_ref().and_then(|writing| writing.loss.clone()).filter(|(at, _)| *at >= began);
-        let unfenced = fault.plan.victims.iter().find(|node| has_fencing_failed(node, began, situation));
-        let unfenced = unfenced.map(|node| format!("the fencing of {node} has failed"));
-        if let Some(why) = loss.map(|(_, why)| why).or(unfenced).or(failure) {
-            fault.note_surprise(why, situation.now);
+        let mut guard = core::mem::take(&mut fault.guard);
+        if let Some((_, why)) = loss {
+            guard.note(Surprise::new(why), situation.now);
         }
+        guard.watch(&|gap| self.tolerated.covers(gap) || fault.explains(gap, situation), situation, stopwatch);
+        fault.guard = guard;
     }
 
-    /// The failures that the preview has not listed, and that the running fault does not explain. A victim may fail until it is
-    /// fenced, which deletes its failures. Those after its return count.
+    /// The failures that the preview has not listed, and that the running fault does not explain.
     pub(super) fn new_failure(&self, gaps: &[ClusterGap], situation: Situation<'_>) -> Option<String> {
         let fault = self.course.current.as_ref().map(|current| &current.fault);
-        let is_explained = |gap: &ClusterGap, fault: &WatchedFault| {
-            let is_dying = !fault.is_noticed || !situation.is_cluster_idle();
-            let is_killed = fault
-                .plan
-                .killed
-                .as_ref()
-                .is_some_and(|id| is_failure_of(gap, id) && gap.nodes.contains(&fault.plan.target));
-            let has_crashed = fault.plan.crashed.iter().any(|id| is_failure_of(gap, id));
-            is_killed || ((is_dying || has_crashed) && gap.nodes.iter().any(|node| fault.plan.victims.contains(node)))
-        };
         let failures = gaps.iter().filter(|gap| gap.kind == GapKind::Failure && !self.tolerated.covers(gap));
         let new: Vec<ClusterGap> =
-            failures.filter(|gap| !fault.is_some_and(|fault| is_explained(gap, fault))).cloned().collect();
+            failures.filter(|gap| !fault.is_some_and(|fault| fault.explains(gap, situation))).cloned().collect();
         (!new.is_empty()).then(|| NotWhole::Gaps(new).to_string())
     }
 }

@@ -20,6 +20,9 @@ const REFUSALS: [u8; 3] = [70, 75, 77];
 /// A line of output is shown at this length, in bytes, even if it has not ended.
 const LONGEST_LINE: usize = 4000;
 
+/// The record has so many lines of the output.
+const LAST_LINES: usize = 10;
+
 #[derive(Debug, Default)]
 pub(super) struct Calls {
     by_node: BTreeMap<NodeName, NodeCalls>,
@@ -36,6 +39,7 @@ struct NodeCalls {
     silence: Option<(Stamp, String)>,
     offset: u64,
     unfinished_line: Vec<u8>,
+    last_lines: Vec<Text>,
 }
 
 #[derive(Debug)]
@@ -45,6 +49,11 @@ struct CallError {
 }
 
 impl Patching {
+    /// The end of the command's output.
+    pub(crate) fn last_lines(&self, node: &NodeName) -> &[Text] {
+        self.calls.by_node.get(node).map_or(&[], |own| &own.last_lines)
+    }
+
     /// Gets a call answered. `true`: the record of the node is that answer. `patience`: how long the node may be silent.
     pub(super) fn call(
         &mut self,
@@ -82,7 +91,7 @@ impl Patching {
             own.is_running = true;
             let node = node.clone();
             self.orders.push(match call {
-                NodeCall::Read => RollingOrder::Read { node, key, argv },
+                NodeCall::Read | NodeCall::Votes => RollingOrder::Read { node, key, argv },
                 _ => RollingOrder::Change { node, key, argv },
             });
         }
@@ -109,23 +118,30 @@ impl Patching {
             if own.call == Some(NodeCall::Finish) {
                 return;
             }
-            // What an earlier run has shown of a node that is done is not shown again.
-            if record.stage < NodeStage::Worked {
-                let skipped = record.output_end.saturating_sub(own.offset + record.output.len() as u64);
-                if skipped > 0 {
-                    own.unfinished_line.clear();
-                    self.log.add(
-                        node,
-                        format!("{} of output is only in {OUTPUT_FILE}", size(skipped.div_ceil(1024))),
-                        false,
-                    );
-                }
-                own.offset = record.output_end;
-                own.unfinished_line.append(&mut record.output);
-                for line in take_lines(&mut own.unfinished_line, record.command != CommandState::Running) {
-                    self.log.add(node, line, true);
-                }
+            if own.call == Some(NodeCall::Votes) {
+                self.records.entry(node.clone()).and_modify(|known| known.lacks_qnetd = record.lacks_qnetd);
+                return;
             }
+            // What an earlier run has shown of a node that is done is not shown again.
+            let is_shown = record.stage < NodeStage::Worked;
+            let skipped = record.output_end.saturating_sub(own.offset + record.output.len() as u64);
+            if skipped > 0 && is_shown {
+                own.unfinished_line.clear();
+                self.log.add(
+                    node,
+                    format!("{} of output is only in {OUTPUT_FILE}", size(skipped.div_ceil(1024))),
+                    false,
+                );
+            }
+            own.offset = record.output_end;
+            own.unfinished_line.append(&mut record.output);
+            for line in take_lines(&mut own.unfinished_line, record.command != CommandState::Running) {
+                if is_shown {
+                    self.log.add(node, line.clone(), true);
+                }
+                own.last_lines.push(line);
+            }
+            own.last_lines.drain(..own.last_lines.len().saturating_sub(LAST_LINES));
             self.records.insert(node.clone(), record);
         }));
     }

@@ -48,9 +48,13 @@ impl AnnouncedInterruption {
 }
 
 /// The steps of the preview program for these nodes.
-pub(crate) fn steps(nodes: &[NodeName], situation: Situation<'_>) -> Vec<PreviewStep> {
+pub(crate) fn steps(
+    nodes: &[NodeName],
+    stays_in_standby: impl Fn(&NodeName) -> bool,
+    situation: Situation<'_>,
+) -> Vec<PreviewStep> {
     let of_node = |node: &NodeName| {
-        let [leave, come_back] = [true, false].map(|on| ConfigChange::standby(node, on).on_copy);
+        let [leave, come_back] = [true, stays_in_standby(node)].map(|on| ConfigChange::standby(node, on).on_copy);
         let plan = || PreviewStep::Plan(Vec::new());
         [leave, plan(), come_back, plan(), plan()]
     };

@@ -6,9 +6,11 @@
 //! | `run` | how far is a run with a command? |
 //! | `order` | what is to be done on each node? |
 //! | `preview`, `itinerary` | may the run begin, and which service is interrupted when? |
-//! | `steps` | is the present step over? |
+//! | `budget` | may the present step be taken? |
+//! | `steps`, `state` | is the present step over? |
 //! | `calls`, `record`, `node.sh` | how far is a node, and what has become of the command? |
 
+mod budget;
 pub mod by_hand;
 mod calls;
 pub(crate) mod itinerary;
@@ -17,6 +19,7 @@ mod preview;
 pub(crate) mod record;
 pub mod request;
 pub(crate) mod run;
+pub(crate) mod state;
 pub(crate) mod steps;
 
 pub(crate) use by_hand::in_turn;

@@ -13,6 +13,29 @@ fields() { [ $# = 0 ] || printf '%s\0' "$@"; }
 
 read_only() { :; }
 
+votes() { [[ ! $(timeout 20 corosync-qdevice-tool -s 2>/dev/null) =~ State:[[:space:]]+([A-Za-z ]+) ]] || echo "qnetd=${BASH_REMATCH[1]}"; }
+
+# The installed programs and the running kernel, as NAME VERSION.
+versions() {
+  [[ ! $(pacemakerd --version 2>/dev/null) =~ Pacemaker\ ([^[:space:]]+) ]] || echo "Pacemaker ${BASH_REMATCH[1]}"
+  [[ ! $(corosync -v 2>/dev/null) =~ version\ \'([^\']+) ]] || echo "Corosync ${BASH_REMATCH[1]}"
+  [[ ! $(drbdadm --version 2>/dev/null) =~ DRBDADM_VERSION=([^[:space:]]+) ]] || echo "drbd-utils ${BASH_REMATCH[1]}"
+  echo "kernel $(uname -r)"
+}
+
+# Prints why a checker refuses its file. One that has done so before the command, on a working node, is no evidence.
+check() { # FILE COMMAND...
+  local said
+  ! grep -qs "^$2 " "$folder/refused" || return 0
+  said=$(timeout 30 "${@:2}" 2>&1) || [ $? = 124 ] || echo "$2 refuses $1: $(tail -n 3 <<<"$said" | tr -s '\n\t ' ' ' | head -c 400)"
+}
+refusals() {
+  check corosync.conf corosync -t
+  check drbd.conf drbdadm sh-nop
+  # crm_verify would also fail for a warning.
+  check 'the CIB' crm_simulate --quiet --xml-file /var/lib/pacemaker/cib/cib.xml
+}
+
 # The second field of an order is the id of its run.
 begin() { # FIELD...
   mkdir -p "$folder" && exec 8>>"$folder/order-lock" && flock --wait 20 8 || return
@@ -36,6 +59,7 @@ start() { # COMMAND...
   [ ! -e "$folder/boot" ] || return 0
   flock --wait 20 9 || return
   [ ! -e "$folder/boot" ] || return 0
+  [ -e "$folder/versions" ] || { rm -f "$folder/refused"; refusals | save refused && versions | save versions; } 9>&- || return
   echo "$boot" | save boot || return
   ! systemd-run --scope --quiet true 2>/dev/null 9>&- || scope=(systemd-run --scope --quiet --description='hatui cluster rolling')
   # systemd-run would expand a dollar sign in its arguments.
@@ -67,9 +91,11 @@ finish() {
   rm -rf "$folder"
 }
 
-# Whether a reboot is due, the feature set of the installed Pacemaker, and the DRBD module of the next boot.
+# The versions and the checkers, whether a reboot is due, the feature set of the installed Pacemaker, and the DRBD module of the next boot.
 inspect() {
   local loaded='' module
+  versions | sed 's/^/after=/'
+  ! grep -qsx taken "$folder/stage" || [ ! -e "$folder/refused" ] || refusals | sed 's/^/refusal=/'
   newest_kernel
   if [ -e /run/reboot-required ] || [ -e /run/reboot-needed ] || [ "${kernel:-$(uname -r)}" != "$(uname -r)" ] ||
     [[ $(timeout 60 dnf --cacheonly needs-restarting -r 2>/dev/null) = *'Reboot is required'* ]]
@@ -82,7 +108,7 @@ inspect() {
   [ -z "$module" ] || [ "${module%%.*}" = "${loaded%%.*}" ] || echo "mismatch=$kernel $loaded ${module%%$'\n'*}"
 }
 
-report() { # OFFSET
+report() { # OFFSET VERB
   local command=none size=0
   if is_running; then command=running
   elif [ -e "$folder/exit" ]; then command=$(<"$folder/exit")
@@ -93,7 +119,8 @@ report() { # OFFSET
   [ ! -e "$folder/driver" ] || echo "driver=$(<"$folder/driver")"
   [ ! -e "$folder/stage" ] || echo "stage=$(<"$folder/stage")"
   [ ! -e "$folder/boot" ] || echo "began=$(<"$folder/boot")"
-  [ "$command" != 0 ] || inspect
+  [ ! -e "$folder/versions" ] || sed 's/^/before=/' "$folder/versions"
+  [ "$command" != 0 ] || [ "$2" = votes ] || inspect
   [ ! -e "$folder/output" ] || size=$(stat -c %s "$folder/output")
   local new=$((size - $1 > 60000 ? 60000 : size - $1))
   printf '%s\n' "end=$size" output
@@ -108,12 +135,12 @@ report() { # OFFSET
   boot=$(</proc/sys/kernel/random/boot_id)
   driver=$3
   case $4 in
-    read-only | begin | resume | finish) ;;
+    read-only | votes | begin | resume | finish) ;;
     mark | start | reset | skip | restart)
       grep -qsxF -- "$driver" "$folder/driver" || fail 75 'another hatui has taken over this run, or abandoned it' ;;
     *) exit 64 ;;
   esac
   ("${4/-/_}" "${@:5}") || case $? in 75) exit 75 ;; *) exit 70 ;; esac
-  report "$2"
+  report "$2" "$4"
   exit
 } </dev/null

@@ -2,20 +2,26 @@
 
 use core::time::Duration;
 
+use super::budget::lost_services;
 use super::order::{Continuation, PatchOrder, RebootPolicy};
 use super::record::{CommandState, NodeCall, NodeStage};
 use super::run::{PatchInput, PatchPhase, Patching, RollingOrder};
+use super::state::RunCourse;
+use super::steps::stopped_by;
 use super::{in_turn, itinerary};
+use crate::action::intent::Intent;
 use crate::forecast::whatif::{self, Answer, Outlook, Question};
 use crate::model::claim::ClaimCondition;
 use crate::model::run_mark::RunKind;
 use crate::model::units::joined;
-use crate::model::{NodeName, Rule, fix, own};
+use crate::model::{NodeName, NodeState, Rule, fix, own};
+use crate::sequence::guard::lacks_quorum;
 use crate::sequence::surprise::Surprise;
-use crate::sequence::{departure, logins, mark};
+use crate::sequence::{logins, mark};
 use crate::situation::gaps::{self, ClusterGap, ClusterGaps, GapKind, NotWhole};
+use crate::situation::operands::StackTask;
 use crate::situation::remark::Remark;
-use crate::situation::{RemarkLevel, Situation};
+use crate::situation::{RemarkLevel, Situation, Switch};
 use crate::wire::Stamp;
 
 /// How long a node may be silent before the run.
@@ -25,11 +31,7 @@ const PATIENCE: Duration = Duration::from_secs(30);
 const PREVIEW_LIMIT: Duration = Duration::from_mins(3);
 
 /// How long a cluster may need to become whole before it is refused.
-const SETTLING: Duration = Duration::from_secs(5);
-
-fn lacks_quorum(situation: Situation<'_>) -> bool {
-    situation.has_quorum() == Some(false) && !situation.cluster.ignores_quorum()
-}
+pub(super) const SETTLING: Duration = Duration::from_secs(5);
 
 impl Patching {
     pub(super) fn refuse(&mut self, surprise: Surprise, now: Stamp) {
@@ -173,9 +175,32 @@ impl Patching {
                 let claim = situation.cluster.undisturbed(planned, &|set| set.stop_of(core::slice::from_ref(node)));
                 self.undisturbed.insert(node.clone(), claim);
             }
-            self.enter(PatchPhase::Ready, situation.now);
+            self.enter(PatchPhase::Planning(self.later_actions(situation)), situation.now);
         } else if situation.now.since(self.since) >= PREVIEW_LIMIT {
             return Err(Surprise::unknown("the cluster is busy, or its scheduler gives no answer").help("hatui status"));
+        }
+        Ok(())
+    }
+
+    /// The actions that take the nodes away, the last one first. While a node is away, the plans of the others would mislead.
+    fn later_actions(&self, situation: Situation<'_>) -> Vec<Intent> {
+        let is_away = |node: &NodeName| situation.state(node) != Some(NodeState::Online);
+        if self.is_abandoning() || self.open_node().is_some_and(is_away) {
+            return Vec::new();
+        }
+        let of_node =
+            |node: NodeName| [Intent::Standby(vec![node.clone()], Switch::On), Intent::Stack(StackTask::Stop(node))];
+        self.remaining_nodes().into_iter().flat_map(of_node).rev().collect()
+    }
+
+    pub(super) fn plan_actions(&mut self, mut intents: Vec<Intent>, now: Stamp) -> Result<(), Surprise> {
+        match intents.pop() {
+            None => self.enter(PatchPhase::Ready, now),
+            Some(intent) => {
+                if self.act(intent, now)? {
+                    self.enter(PatchPhase::Planning(intents), now);
+                }
+            }
         }
         Ok(())
     }
@@ -183,6 +208,11 @@ impl Patching {
     /// `false`: an answer is still to come.
     fn judge_cluster(&mut self, input: &PatchInput<'_>) -> Result<bool, Surprise> {
         let situation = input.situation;
+        let is_in_standby = |node: &&NodeName| {
+            let is_untouched = !self.stage_of(node).is_open() && !self.stays_in_standby(node);
+            is_untouched && situation.state(node) == Some(NodeState::Standby)
+        };
+        self.list(self.run.order.nodes.iter().filter(is_in_standby).map(ClusterGap::of_standby).collect());
         let ClusterGaps { gaps, slow } = ClusterGaps::of(situation);
         let keeps_out = |gap: &&ClusterGap| self.run.order.nodes.iter().any(|node| gap.keeps_out(node));
         let refusing: Vec<ClusterGap> =
@@ -193,32 +223,36 @@ impl Patching {
             return Ok(true);
         }
         if !refusing.is_empty() {
-            let fix = "hatui status names the cause; to wait for a resync: hatui cluster wait";
-            let refusal = Surprise::new(format!("the cluster is not whole: {}", NotWhole::Gaps(refusing))).help(fix);
+            let missing = NotWhole::Gaps(refusing);
+            let mut refusal = stopped_by(&missing, format!("the cluster is not whole: {missing}"));
+            if gaps::is_resyncing(situation) {
+                refusal.fix = refusal.fix.map(|fix| fix!["wait for the resync: hatui cluster wait; or ", fix]);
+            }
             return if situation.now.since(self.since) < SETTLING { Ok(false) } else { Err(refusal) };
         }
-        if !self.has_asked {
+        if !self.state.has_asked() {
             self.ask_scheduler(situation);
             return Ok(false);
         }
         let (None, Some(checks), Some(output)) = (slow, input.checks, &self.itinerary) else { return Ok(false) };
         let interruptions = itinerary::interruptions(&self.remaining_nodes(), output, situation);
         let is_incomplete = interruptions.is_err() || checks.answers().any(|answer| answer.outlook == Outlook::Unknown);
-        if is_incomplete && self.tries_preview_again() {
+        if is_incomplete && self.state.tries_again() {
             return Ok(false);
         }
 
-        self.run.interruptions =
+        let interruptions =
             interruptions.map_err(|why| Surprise::unknown(format!("no preview from the scheduler: {why}")))?;
         self.judge_open_node(gaps, situation);
         for answer in checks.answers() {
             self.read_answer(answer, situation)?;
         }
-        if let Some(lost) = self.run.interruptions.iter().find(|one| one.to.is_empty() && !one.is_implied) {
-            let fix = fix!["let it run elsewhere, or stop it first: ", own!["resource", "stop", lost.service]];
-            let refusal = Surprise::new(format!("{} would stay down without {}", lost.service, lost.node));
-            return Err(refusal.help(fix));
+        let lost =
+            interruptions.iter().find(|one| one.to.is_empty() && !one.is_implied && !self.may_stay_down(&one.service));
+        if let Some(refusal) = lost.and_then(|lost| lost_services(&[&lost.service], &lost.node)) {
+            return Err(refusal);
         }
+        self.run.interruptions = interruptions;
         Ok(true)
     }
 
@@ -226,8 +260,8 @@ impl Patching {
     fn judge_open_node(&mut self, mut gaps: Vec<ClusterGap>, situation: Situation<'_>) {
         gaps.retain(|gap| !self.tolerates(gap));
         let Some(node) = self.open_node().cloned() else { return self.list(gaps) };
-        self.is_rescue = lacks_quorum(situation);
-        if self.is_rescue {
+        if lacks_quorum(situation) {
+            self.course = RunCourse::Rescue;
             let nodes = joined(self.nodes_away(), ", ");
             let warning = format!("the cluster has no quorum, so this only brings {nodes} back");
             return self.remarks.push(Remark::new(RemarkLevel::Warn, warning));
@@ -239,7 +273,7 @@ impl Patching {
         let own: Vec<ClusterGap> = own.into_iter().filter(|gap| gap.kind > GapKind::Stack && !is_away).collect();
         for line in gaps::lines(&own) {
             let warning = Remark::new(RemarkLevel::Warn, format!("{node} is not whole: {}", line.text));
-            self.remarks.push(warning.help(super::steps::allowing(&line.names)));
+            self.remarks.push(warning.help(gaps::allowing(&line.names)));
         }
     }
 
@@ -269,23 +303,23 @@ impl Patching {
         let Some((key, _)) = whatif::command_node(situation) else { return };
         let nodes = self.remaining_nodes();
         let count = u32::try_from(nodes.len()).unwrap_or(1);
-        self.orders.push(RollingOrder::Itinerary { key, steps: itinerary::steps(&nodes, situation), nodes: count });
+        let steps = itinerary::steps(&nodes, |node| self.stays_in_standby(node), situation);
+        self.orders.push(RollingOrder::Itinerary { key, steps, nodes: count });
         self.orders.push(RollingOrder::Check(nodes.into_iter().map(Question::Reboot).collect()));
-        (self.has_asked, self.itinerary) = (true, None);
+        self.itinerary = None;
+        self.state.ask();
     }
 
     /// Lists what reduces the redundancy without a node, and refuses for anything worse.
     fn read_answer(&mut self, answer: &Answer, situation: Situation<'_>) -> Result<(), Surprise> {
         let Question::Reboot(node) = &answer.question else { return Ok(()) };
-        if let Some(reason) = answer.reasons.iter().find(|reason| reason.level > Outlook::Degraded) {
-            let fix = reason.helps.clone().unwrap_or_else(|| format!("hatui what-if reboot {node}"));
-            return Err(Surprise::new(format!("{node} is not safe to reboot: {}", reason.words)).help(fix));
-        }
+        let gaps = self.departure_gaps(node, answer, situation);
+        let gaps = gaps.map_err(|why| why.of(format_args!("{node} is not safe to reboot")))?;
         let too_old = situation.cluster.boot_problems(node).find(|problem| problem.rule == Rule::CannotRejoin);
         if let Some(problem) = too_old.filter(|_| self.run.order.command.is_empty()) {
             return Err(Surprise::new(problem.title.as_str()).help("upgrade it with a command after --"));
         }
-        self.list(departure::gaps(node, answer, situation));
+        self.list(gaps);
         Ok(())
     }
 

@@ -106,6 +106,13 @@ pub(crate) struct RollingRecord {
     pub(crate) kernel_fault: Option<String>,
     /// The feature set of the Pacemaker that is installed.
     pub(crate) feature_set: Option<Text>,
+    /// Why its own checkers do not accept its configuration any more.
+    pub(crate) refusals: Vec<Text>,
+    /// `Pacemaker 2.1.5`, before the command and after its success.
+    pub(crate) versions_before: Vec<Text>,
+    pub(crate) versions_after: Vec<Text>,
+    /// Whether its qdevice had no connection at the last [`NodeCall::Votes`].
+    pub(crate) lacks_qnetd: bool,
     /// The output from the offset of the call on; of a long one, only its end.
     pub(crate) output: Vec<u8>,
     /// The offset for the next call.
@@ -119,8 +126,9 @@ impl RollingRecord {
 
         let split = report.windows(SEPARATOR.len()).position(|part| part == SEPARATOR).ok_or(UNREADABLE)?;
         let head = String::from_utf8_lossy(&report[..split]);
-        let value = |key: &str| head.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix('='));
-        let number = |key: &str| value(key).and_then(|text| text.parse().ok()).ok_or(UNREADABLE);
+        let values = |key: &'static str| head.lines().filter_map(move |line| line.strip_prefix(key)?.strip_prefix('='));
+        let value = |key| values(key).next();
+        let number = |key| value(key).and_then(|text| text.parse().ok()).ok_or(UNREADABLE);
         let boot = value("boot").ok_or(UNREADABLE)?;
         let order =
             value("order").map(|hex| StoredOrder::of_hex(hex).ok_or("its record is from a newer hatui, or damaged"));
@@ -139,6 +147,10 @@ impl RollingRecord {
             needs_reboot: value("needs-reboot").is_some(),
             kernel_fault: value("mismatch").map(|line| kernel_fault(&Text::new(line))),
             feature_set: value("features").map(Text::new),
+            refusals: values("refusal").map(|text| Text::foreign(text.trim())).collect(),
+            versions_before: values("before").map(Text::new).collect(),
+            versions_after: values("after").map(Text::new).collect(),
+            lacks_qnetd: value("qnetd").is_some_and(|state| state != "Connected"),
             output: report[split + SEPARATOR.len()..].to_vec(),
             output_end: number("end")?,
         })
@@ -165,6 +177,8 @@ fn kernel_fault(line: &str) -> String {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum NodeCall {
     Read,
+    /// Asks its qdevice.
+    Votes,
     Begin(StoredOrder),
     /// The same, if the node still has that run.
     Resume(StoredOrder),
@@ -183,6 +197,7 @@ impl NodeCall {
     pub(crate) fn argv(&self, offset: u64, driver: &str) -> Argv {
         let (verb, arguments) = match self {
             Self::Read => ("read-only", Vec::new()),
+            Self::Votes => ("votes", Vec::new()),
             Self::Begin(order) => ("begin", order.fields()),
             Self::Resume(order) => ("resume", order.fields()),
             Self::Mark(stage) => ("mark", vec![stage.word().to_owned()]),
@@ -220,6 +235,7 @@ mod tests {
     fn call_by(driver: &str, folder: &TempFolder, call: &NodeCall) -> Result<RollingRecord, Option<i32>> {
         let own = folder.join("").display().to_string();
         let program = PROGRAM.replace("/var/lib/", &own).replace("/var/log/", &own).replace("\"$EUID\" = 0", "1");
+        let program = program.replace("  PATH=", &format!("  PATH={own}:"));
         let mut command = Command::new("env");
         let mut child = command
             .args(call.argv(0, driver).arguments())
@@ -312,6 +328,20 @@ mod tests {
             let written = std::fs::read(folder.join("hatui-rolling/order")).unwrap();
             assert_eq!(written, std::fs::read(format!("{files}/order")).unwrap());
         }
+    }
+
+    #[test]
+    fn checker_counts_if_it_refuses_only_after_the_command() {
+        let folder = TempFolder::new("rolling-checkers");
+        let (corosync, drbdadm) = (folder.join("corosync"), folder.join("drbdadm"));
+        std::os::unix::fs::symlink("/bin/true", &corosync).unwrap();
+        std::os::unix::fs::symlink("/bin/false", drbdadm).unwrap();
+        call(&folder, &NodeCall::Begin(begun("one"))).unwrap();
+        call(&folder, &NodeCall::Mark(NodeStage::Taken)).unwrap();
+        call(&folder, &shell(&format!("ln -sf /bin/false {}", corosync.display()))).unwrap();
+        let record = ended(&folder);
+        assert_eq!(record.refusals, [Text::new("corosync refuses corosync.conf:")]);
+        assert!(!record.versions_before.is_empty() && record.versions_before == record.versions_after);
     }
 
     #[test]

@@ -8,22 +8,25 @@ use std::collections::{BTreeMap, VecDeque};
 use super::calls::Calls;
 use super::order::{Continuation, PatchOrder};
 use super::record::{CommandState, NodeStage, RollingRecord, StoredOrder};
+use super::state::{RunCourse, StepState};
 use super::steps::PatchStep;
 use crate::action::Stopwatch;
+use crate::action::intent::Intent;
 use crate::forecast::preview::PreviewStep;
 use crate::forecast::whatif::Matrix;
 use crate::forecast::whatif::Question;
 use crate::model::claim::{Claim, ClaimWord};
+use crate::model::fencing::attempts::FenceAttempt;
 use crate::model::run_mark::{RunKind, RunMark};
 use crate::model::{NodeName, PreviewOutput, Text};
 use crate::sequence::downtimes::{self, RunDowntime};
-use crate::sequence::follower::{ActionFollower, MOST_FAILED_PREVIEWS, OrderEnd};
+use crate::sequence::follower::{ActionFollower, OrderEnd};
+use crate::sequence::guard::RunGuard;
 use crate::sequence::logins;
 use crate::sequence::mark::{MarkKeeper, MarkOrder, MarkProgress};
 use crate::sequence::surprise::Surprise;
 use crate::situation::Situation;
-use crate::situation::gaps::ClusterGap;
-use crate::situation::gaps::WholeCluster;
+use crate::situation::gaps::{ClusterGap, WholeCluster};
 use crate::situation::remark::Remark;
 use crate::wire::{Argv, NodeKey, Stamp};
 
@@ -54,7 +57,7 @@ pub(crate) enum RollingOrder {
     },
     /// Ask these questions, for [`PatchInput::checks`].
     Check(Vec<Question>),
-    /// Follow this action with [`Patching::objection`], and set [`Patching::action_end`].
+    /// Follow this action with [`Patching::objection`], and call [`Patching::action_ended`].
     Act(Box<ActionFollower>),
 }
 
@@ -83,7 +86,6 @@ pub(crate) struct Patching {
     pub(crate) mark: MarkKeeper,
     pub(super) orders: Vec<RollingOrder>,
     pub(crate) itinerary: Option<PreviewOutput>,
-    pub(crate) action_end: Option<OrderEnd>,
     /// The refusals and warnings of the preview, and the notes of the run.
     pub(crate) remarks: Vec<Remark>,
     /// The gaps that this preview has listed.
@@ -94,14 +96,10 @@ pub(crate) struct Patching {
     pub(super) whole: Option<WholeCluster>,
     /// Whether clients notice the turn of each node, if no service moves.
     pub(super) undisturbed: BTreeMap<NodeName, Claim>,
-    /// The last fencing of each node before the confirmation.
-    pub(super) fencings: BTreeMap<NodeName, Option<Text>>,
-    /// Whether the cluster has no quorum, so that this resume only brings nodes back.
-    pub(crate) is_rescue: bool,
-    /// Whether the present step has sent its request.
-    pub(super) has_asked: bool,
-    /// How many previews of the present step were incomplete.
-    failed_previews: u8,
+    pub(crate) course: RunCourse,
+    pub(super) state: StepState,
+    /// That of the present turn.
+    pub(crate) guard: RunGuard,
     /// What the present step waits for.
     pub(crate) awaited: String,
     pub(crate) wish: StopWish,
@@ -126,6 +124,7 @@ pub(crate) struct NodeTurn {
     pub(crate) began: Stamp,
     pub(crate) ended: Option<Stamp>,
     pub(crate) downtimes: Vec<RunDowntime>,
+    pub(crate) fencing: Vec<FenceAttempt>,
     /// Whether its stack was started a second time, for a part that had stopped meanwhile.
     pub(super) has_started_again: bool,
 }
@@ -135,6 +134,8 @@ pub(crate) enum PatchPhase {
     /// The nodes are asked for their records.
     Reading,
     Previewing,
+    /// These actions are still to be planned, from the end of the list.
+    Planning(Vec<Intent>),
     Refused,
     Ready,
     /// The cluster gets the mark, and the nodes get the order.
@@ -208,16 +209,14 @@ impl Patching {
             calls: Calls::default(),
             orders: Vec::new(),
             itinerary: None,
-            action_end: None,
             remarks: Vec::new(),
             listed: Vec::new(),
             remaining_gaps: Vec::new(),
             whole: None,
             undisturbed: BTreeMap::new(),
-            fencings: BTreeMap::new(),
-            is_rescue: false,
-            has_asked: false,
-            failed_previews: 0,
+            course: RunCourse::Forward,
+            state: StepState::NEW,
+            guard: RunGuard::default(),
             awaited: String::new(),
             wish: StopWish::No,
             stopped_at: None,
@@ -232,7 +231,7 @@ impl Patching {
     }
 
     pub(crate) fn is_previewing(&self) -> bool {
-        matches!(self.phase, PatchPhase::Reading | PatchPhase::Previewing)
+        matches!(self.phase, PatchPhase::Reading | PatchPhase::Previewing | PatchPhase::Planning(_))
     }
 
     pub(crate) fn is_over(&self) -> bool {
@@ -275,7 +274,6 @@ impl Patching {
         if self.phase != PatchPhase::Ready {
             return;
         }
-        self.fencings = situation.nodes().into_iter().map(|node| (node.clone(), situation.last_fenced(node))).collect();
         self.confirmed_at = Some(situation.now);
         self.remarks.clear();
         if self.is_abandoning() {
@@ -293,10 +291,12 @@ impl Patching {
         let situation = input.situation;
         for turn in self.turns.values_mut().filter(|turn| turn.ended.is_none()) {
             turn.downtimes = downtimes::since(turn.began, situation, input.stopwatch);
+            turn.fencing = situation.cluster.fence_attempts(turn.began).into_iter().cloned().collect();
         }
         let result = match self.phase.clone() {
             PatchPhase::Reading => self.read_records(situation),
             PatchPhase::Previewing => self.judge_order(input),
+            PatchPhase::Planning(intents) => self.plan_actions(intents, situation.now),
             PatchPhase::Beginning => self.begin_run(situation),
             PatchPhase::Working(node, step) => self.take_step(&node, step, input),
             PatchPhase::Finishing => self.finish_run(situation),
@@ -308,7 +308,7 @@ impl Patching {
         };
         match result {
             Err(surprise) if self.is_previewing() => self.refuse(surprise, situation.now),
-            Err(surprise) => self.stop(logins::with_lost_logins(surprise, situation), situation.now),
+            Err(surprise) => self.stop(surprise, situation),
             Ok(()) => {}
         }
         core::mem::take(&mut self.orders)
@@ -321,17 +321,21 @@ impl Patching {
         if let PatchPhase::Working(node, step) = &phase {
             self.taken.push(TakenStep { node: node.clone(), step: *step, began: now, ended: None });
         }
-        (self.phase, self.since, self.has_asked, self.failed_previews) = (phase, now, false, 0);
+        (self.phase, self.since, self.state) = (phase, now, StepState::NEW);
         self.awaited.clear();
     }
 
-    /// Lets the step ask again after an incomplete preview. `false`: it has tried often enough.
-    pub(super) fn tries_preview_again(&mut self) -> bool {
-        if self.failed_previews == MOST_FAILED_PREVIEWS {
-            return false;
-        }
-        (self.failed_previews, self.has_asked) = (self.failed_previews + 1, false);
-        true
+    pub(crate) fn action_ended(&mut self, end: OrderEnd) {
+        self.state = StepState::Acted(end);
+    }
+
+    pub(crate) fn is_rescue(&self) -> bool {
+        self.course == RunCourse::Rescue
+    }
+
+    /// Whether a node was in standby before the run.
+    pub(super) fn stays_in_standby(&self, node: &NodeName) -> bool {
+        self.run.tolerated.has_listed(&ClusterGap::of_standby(node))
     }
 
     /// Whether the mark is as wanted.
@@ -343,10 +347,19 @@ impl Patching {
         is_done
     }
 
-    fn stop(&mut self, surprise: Surprise, now: Stamp) {
+    fn stop(&mut self, surprise: Surprise, situation: Situation<'_>) {
+        let now = situation.now;
         if let PatchPhase::Working(node, step) = &self.phase {
-            self.stopped_at = Some((node.clone(), *step));
+            let step = if let RunCourse::Retreat(first) = self.course { first } else { *step };
+            self.stopped_at = Some((node.clone(), step));
         }
+        let surprise = match self.guard.surprise() {
+            Some(first) if first != surprise => {
+                Surprise { cause: format!("{}; {}", first.cause, surprise.cause), ..surprise }
+            }
+            _ => surprise,
+        };
+        let surprise = logins::with_lost_logins(surprise, situation);
         self.turns.values_mut().for_each(|turn| _ = turn.ended.get_or_insert(now));
         self.enter(PatchPhase::Stopping(surprise), now);
     }

@@ -2,22 +2,25 @@
 
 use core::time::Duration;
 
+use super::budget::StepPermit;
 use super::itinerary::AnnouncedInterruption;
-use super::order::{Continuation, PatchLimits, RebootPolicy};
+use super::order::{Continuation, RebootPolicy};
+use super::preview::SETTLING;
 use super::record::{CommandState, NodeCall, NodeStage, OUTPUT_FILE};
 use super::run::{NodeTurn, PatchInput, PatchPhase, Patching, RollingOrder, StopWish};
 use super::standby;
+use super::state::StepState;
 use crate::action::intent::Intent;
-use crate::action::plan::ActionPlan;
 use crate::forecast::whatif::{Outlook, Question};
 use crate::model::claim::ClaimWord;
 use crate::model::units::{joined, span};
-use crate::model::{NodeName, NodeState, ResourceId, Rule, Text, own, states};
+use crate::model::{NodeName, NodeState, own, states};
+use crate::sequence::downtimes;
 use crate::sequence::downtimes::{FAILBACK_TIME, RunDowntime};
 use crate::sequence::follower::{ActionFollower, OrderEnd};
+use crate::sequence::guard::RunGuard;
 use crate::sequence::surprise::Surprise;
-use crate::sequence::{departure, downtimes};
-use crate::situation::gaps::{self, ClusterGap, ClusterGaps, GapKind, GapTolerance, NotWhole, WholeCluster};
+use crate::situation::gaps::{self, ClusterGap, ClusterGaps, GapKind, NotWhole, WholeCluster};
 use crate::situation::operands::StackTask;
 use crate::situation::remark::Remark;
 use crate::situation::{RemarkLevel, Situation, Switch};
@@ -47,6 +50,8 @@ states! {
         Stop = "stop the stack",
         /// The user's command.
         Command = "command",
+        /// The node's own checkers accept its configuration.
+        Verify = "check its files",
         /// The stop of a stack that a package has started.
         StopAgain = "stop the stack again",
         /// The check of the next kernel, and the reboot.
@@ -77,25 +82,21 @@ pub(super) fn failed_command(node: &NodeName, state: CommandState) -> Surprise {
     surprise.help(format!("find the cause on {node}; the output is in {OUTPUT_FILE}"))
 }
 
-/// The fix for gaps with these names.
-pub(super) fn allowing(names: &[String]) -> String {
-    let options = joined(names.iter().map(|name| format!("--allow {name}")), " ");
-    format!("repair it, as hatui status says; or accept it with {options}")
-}
-
-fn stopped_by(missing: &NotWhole, cause: String) -> Surprise {
+pub(super) fn stopped_by(missing: &NotWhole, cause: String) -> Surprise {
     let names: Vec<String> = gaps::lines(missing.gaps()).into_iter().flat_map(|line| line.names).collect();
-    Surprise::new(cause).help(if names.is_empty() { "hatui status".to_owned() } else { allowing(&names) })
+    Surprise::new(cause).help(if names.is_empty() { "hatui status".to_owned() } else { gaps::allowing(&names) })
 }
 
 impl Patching {
-    fn next_node(&mut self, now: Stamp) {
+    fn next_node(&mut self, situation: Situation<'_>) {
         let waiting = self.run.order.nodes.iter().find(|node| self.stage_of(node) != NodeStage::Done);
         let next = self.open_node().or(waiting).cloned();
-        self.enter(next.map_or(PatchPhase::Finishing, |node| PatchPhase::Working(node, PatchStep::Gate)), now);
+        let Some(node) = next else { return self.enter(PatchPhase::Finishing, situation.now) };
+        self.guard = RunGuard::new(self.budget(&node), situation);
+        self.enter(PatchPhase::Working(node, PatchStep::Gate), situation.now);
     }
 
-    fn is_reboot_due(&self, node: &NodeName) -> bool {
+    pub(super) fn is_reboot_due(&self, node: &NodeName) -> bool {
         let policy = self.run.order.reboot_policy();
         let record = self.records.get(node).filter(|record| !record.has_rebooted);
         record.is_some_and(|record| {
@@ -121,36 +122,6 @@ impl Patching {
         }
     }
 
-    /// What a plan does beyond the first preview.
-    pub(crate) fn objection(&self, plan: &ActionPlan) -> Option<Surprise> {
-        if let Some(remark) = plan.remarks.iter().find(|remark| remark.level >= RemarkLevel::Raise) {
-            return Some(Surprise::of_remark(remark).of(&plan.title));
-        }
-        let announced = self.run.interruptions.iter();
-        let announced = announced.filter(|one| plan.intent == Intent::Standby(vec![one.node.clone()], one.standby));
-        let announced: Vec<_> = announced.map(|one| &one.service).collect();
-        let interrupted = match &plan.forecast {
-            Some(forecast) if forecast.unsettled.is_none() => forecast.interrupted.iter().collect(),
-            None if plan.intent.is_of_stack() => Vec::new(),
-            forecast => {
-                let why = forecast.as_ref().and_then(|forecast| forecast.unsettled.as_deref());
-                let why = why.unwrap_or("no simulation");
-                return Some(Surprise::unknown(format!("{}: no complete preview ({why})", plan.title)));
-            }
-        };
-        let service = interrupted.into_iter().find(|service| !announced.contains(service))?;
-        let surprise = Surprise::new(format!("{} would interrupt {service}, which was not announced", plan.title));
-        Some(surprise.help("if that is wanted, do this step yourself"))
-    }
-
-    /// An upgrade leaves the remaining nodes too old to return, and is their cure. Each is checked after its command.
-    pub(super) fn tolerates(&self, gap: &ClusterGap) -> bool {
-        let PatchLimits { allowed, .. } = &self.run.order.limits;
-        let is_upgraded =
-            || GapTolerance::of([format!("{}:{}", GapKind::Return.word(), Rule::CannotRejoin)]).covers(gap);
-        self.run.tolerated.covers(gap) || allowed.covers(gap) || (!self.run.order.command.is_empty() && is_upgraded())
-    }
-
     /// Sets the mark, gives each node the order, and then acts on the operator's decision about a failed command.
     pub(super) fn begin_run(&mut self, situation: Situation<'_>) -> Result<(), Surprise> {
         if !self.claim(self.open_node().cloned().as_slice(), situation)? || !self.read_missing_records(situation)? {
@@ -174,7 +145,7 @@ impl Patching {
                 _ if record.order.is_none() => NodeCall::Begin(stored),
                 // The answer also replaces a record that is older than the confirmation.
                 _ if record.driver != self.driver => NodeCall::Resume(stored),
-                _ if self.is_rescue => continue,
+                _ if self.is_rescue() => continue,
                 Continuation::Retry if record.has_failed() => NodeCall::Reset,
                 Continuation::SkipCommand if record.has_failed() => NodeCall::Skip,
                 _ => continue,
@@ -190,13 +161,13 @@ impl Patching {
                 Ok(())
             };
         }
-        self.next_node(situation.now);
+        self.next_node(situation);
         Ok(())
     }
 
     /// Gets the mark to name a node. A partition without quorum gets no new configuration.
     fn claim(&mut self, nodes: &[NodeName], situation: Situation<'_>) -> StepResult {
-        if self.is_rescue {
+        if self.is_rescue() {
             return Ok(true);
         }
         let progress = self.mark.claim(nodes, situation)?;
@@ -207,11 +178,11 @@ impl Patching {
     pub(super) fn finish_run(&mut self, situation: Situation<'_>) -> Result<(), Surprise> {
         // A resume can have no node left, and its result needs the same evidence.
         let last = self.run.order.nodes.last().filter(|_| !self.is_abandoning() && self.turns.is_empty()).cloned();
-        if let Some(node) = last.filter(|_| !self.has_asked) {
-            self.has_asked = self.await_whole(&node, situation)?.is_some();
-            if !self.has_asked {
+        if let Some(node) = last.filter(|_| !self.state.has_asked()) {
+            if self.await_whole(&node, situation)?.is_none() {
                 return Ok(());
             }
+            self.state.ask();
         }
         for node in self.run.order.nodes.clone() {
             let has_record = self.records.get(&node).is_some_and(|record| record.order.is_some());
@@ -236,7 +207,7 @@ impl Patching {
         let (situation, now) = (input.situation, input.situation.now);
         let (stage, command) = (self.stage_of(node), self.command_on(node));
         match self.wish {
-            StopWish::AfterAction if !(step.is_action() && self.has_asked) => {
+            StopWish::AfterAction if !(step.is_action() && self.state.has_asked()) => {
                 return Err(Surprise::new("on your request"));
             }
             StopWish::AfterNode if stage == NodeStage::Waiting && step < PatchStep::Take => {
@@ -245,17 +216,28 @@ impl Patching {
             _ => {}
         }
         if step >= PatchStep::Take {
-            let turn = NodeTurn { began: now, ended: None, downtimes: Vec::new(), has_started_again: false };
+            let turn = NodeTurn {
+                began: now,
+                ended: None,
+                downtimes: Vec::new(),
+                fencing: Vec::new(),
+                has_started_again: false,
+            };
             self.turns.entry(node.clone()).or_insert(turn);
         }
 
+        let permit = self.permit(node, step, input)?;
+        if permit == StepPermit::Skip && !self.state.has_asked() {
+            self.taken.pop();
+        }
         let has_left = stage != NodeStage::Waiting && standby(situation, node) == Some(true);
         let leaves = |on| Intent::Standby(vec![node.clone()], on);
         let is_over = match step {
-            PatchStep::Command if self.is_rescue && command == CommandState::Running => {
+            _ if permit != StepPermit::Go => permit == StepPermit::Skip,
+            PatchStep::Command if self.is_rescue() && command == CommandState::Running => {
                 self.run_command(node, situation)?
             }
-            _ if step < PatchStep::Start && (stage >= NodeStage::Worked || self.is_rescue) => true,
+            _ if step < PatchStep::Start && (stage >= NodeStage::Worked || self.is_rescue()) => true,
             PatchStep::Gate | PatchStep::Check if has_left => true,
             PatchStep::Gate => self.await_whole(node, situation)?.is_some(),
             PatchStep::Check => self.check_reboot(node, input)?,
@@ -267,19 +249,26 @@ impl Patching {
             // A package may have started the stack again, and its scripts may still be at work.
             PatchStep::Stop if command != CommandState::NotStarted => true,
             // Its plan refuses if the others need the vote of this node by now.
-            PatchStep::StopAgain if !self.has_asked && !self.would_reboot_stack(node, situation) => true,
+            PatchStep::StopAgain if !self.state.has_asked() && !self.would_reboot_stack(node, situation) => true,
             PatchStep::Stop | PatchStep::StopAgain => self.act(Intent::Stack(StackTask::Stop(node.clone())), now)?,
             PatchStep::Command => self.run_command(node, situation)?,
+            PatchStep::Verify => self.verify(node).map(|()| true)?,
             PatchStep::Reboot => self.reboot(node, input)? && self.mark_stage(node, NodeStage::Worked, situation)?,
-            PatchStep::Start if self.is_rescue => self.act(Intent::Stack(StackTask::Start(self.nodes_away())), now)?,
+            PatchStep::Start if self.is_rescue() => {
+                self.act(Intent::Stack(StackTask::Start(self.nodes_away())), now)?
+            }
             // It has started at boot.
-            PatchStep::Start if !self.has_asked && has_whole_stack(node, situation) => true,
+            PatchStep::Start if !self.state.has_asked() && has_whole_stack(node, situation) => true,
             PatchStep::Start => self.act(Intent::Stack(StackTask::Start(vec![node.clone()])), now)?,
             // Its work is not finished, so it only votes.
-            PatchStep::Online if self.is_rescue && stage < NodeStage::Worked => true,
+            PatchStep::Online
+                if stage < NodeStage::Worked && (self.is_rescue() || command != CommandState::NotStarted) =>
+            {
+                true
+            }
             // Without the node, the preview would lack what returns to it.
-            PatchStep::Online if !self.has_asked && !is_up(node, situation) => self.await_join(node, now)?,
-            PatchStep::Online => self.act(leaves(Switch::Off), now)?,
+            PatchStep::Online if !self.state.has_asked() && !is_up(node, situation) => self.await_join(node, now)?,
+            PatchStep::Online => self.stays_in_standby(node) || self.act(leaves(Switch::Off), now)?,
             PatchStep::Whole => return self.end_turn(node, situation),
         };
         if let Some(next) = PatchStep::ALL.into_iter().find(|next| is_over && *next > step) {
@@ -300,7 +289,7 @@ impl Patching {
 
     fn end_turn(&mut self, node: &NodeName, situation: Situation<'_>) -> Result<(), Surprise> {
         let now = situation.now;
-        if self.is_rescue {
+        if self.is_rescue() {
             let nodes = joined(self.nodes_away(), ", ");
             return Err(Surprise::new(format!("the cluster had no quorum, so this has only brought {nodes} back")));
         }
@@ -320,10 +309,13 @@ impl Patching {
         }
         self.log.add(node, "done", false);
         self.turns.entry(node.clone()).and_modify(|turn| turn.ended = Some(now));
-        if let Some(surprise) = self.turns.get(node).and_then(|turn| self.bad_downtime(node, turn)) {
-            return Err(Surprise::new(surprise));
+        for RunDowntime { service, down, .. } in self.turns.get(node).into_iter().flat_map(|turn| &turn.downtimes) {
+            let limit = self.run.order.limits.pause.filter(|_| !self.stays_down(node).contains(&service));
+            if let Some(excess) = downtimes::excess(service, down.most(), limit) {
+                return Err(Surprise::new(excess));
+            }
         }
-        self.next_node(now);
+        self.next_node(situation);
         Ok(())
     }
 
@@ -340,31 +332,12 @@ impl Patching {
         true
     }
 
-    /// A downtime in a node's turn that the preview has not announced, or that is over the limit.
-    fn bad_downtime(&self, node: &NodeName, turn: &NodeTurn) -> Option<String> {
-        let is_announced = |service: &ResourceId| {
-            self.run.interruptions.iter().any(|one| one.node == *node && one.service == *service)
-                || self.tolerates(&ClusterGap::new(GapKind::Service, &[service], ""))
-        };
-        turn.downtimes.iter().find_map(|RunDowntime { service, down }| {
-            if is_announced(service) {
-                downtimes::excess(service, down.most(), self.run.order.limits.pause)
-            } else {
-                Some(format!("{service} was down for {down}, which was not announced"))
-            }
-        })
-    }
-
     fn mark_stage(&mut self, node: &NodeName, stage: NodeStage, situation: Situation<'_>) -> StepResult {
         Ok(self.stage_of(node) >= stage || self.call(node, &NodeCall::Mark(stage), PATIENCE, situation)?)
     }
 
     /// `None`: it is waited for. Waiting does not end a failure.
     fn await_whole(&mut self, node: &NodeName, situation: Situation<'_>) -> Result<Option<WholeCluster>, Surprise> {
-        let is_fenced = |(node, before): &(&NodeName, &Option<Text>)| situation.is_fenced_since(node, before.as_ref());
-        if let Some((fenced, _)) = self.fencings.iter().find(is_fenced) {
-            return Err(Surprise::new(format!("{fenced} was fenced")).help("hatui status"));
-        }
         let found = ClusterGaps::of(situation);
         let remaining: Vec<ClusterGap> = found.gaps.iter().filter(|gap| !gap.is_minor).cloned().collect();
         let missing = match found.judge(|gap| self.tolerates(gap)) {
@@ -396,55 +369,61 @@ impl Patching {
 
     fn check_reboot(&mut self, node: &NodeName, input: &PatchInput<'_>) -> StepResult {
         let question = Question::Reboot(node.clone());
-        if !core::mem::replace(&mut self.has_asked, true) {
+        if self.state.ask() {
             self.orders.push(RollingOrder::Check(vec![question]));
             return Ok(false);
         }
         let Some(checks) = input.checks else { return Ok(false) };
         let answer = checks.answers().find(|answer| answer.question == question);
-        if answer.is_none_or(|answer| answer.outlook == Outlook::Unknown) && self.tries_preview_again() {
+        if answer.is_none_or(|answer| answer.outlook == Outlook::Unknown) && self.state.tries_again() {
             self.log.add(node, "the preview is incomplete: trying again", false);
             return Ok(false);
         }
         let answer = answer.ok_or_else(|| Surprise::unknown("no simulation"))?;
-        if let Some(reason) = answer.reasons.iter().find(|reason| reason.level > Outlook::Degraded) {
-            return Err(Surprise {
-                fix: reason.helps.clone().map(Into::into),
-                ..Surprise::new(&reason.words).of("not safe to reboot")
-            });
-        }
-        let mut open = departure::gaps(node, answer, input.situation);
+        let mut open =
+            self.departure_gaps(node, answer, input.situation).map_err(|why| why.of("not safe to reboot"))?;
         open.retain(|gap| !self.tolerates(gap));
         if !open.is_empty() {
             let missing = NotWhole::Gaps(open);
             return Err(stopped_by(&missing, format!("not safe to reboot: {missing}")));
         }
-        self.log.add(
-            node,
-            checks.claims(&question).whole(input.situation).say(ClaimWord::SafeToReboot).as_str(),
-            false,
-        );
+        self.log.add(node, checks.claims(&question).whole(input.situation).say(ClaimWord::SafeToReboot), false);
         Ok(true)
     }
 
-    /// Runs an action to its verdict.
-    fn act(&mut self, intent: Intent, now: Stamp) -> StepResult {
-        if !core::mem::replace(&mut self.has_asked, true) {
-            self.orders.push(RollingOrder::Act(Box::new(ActionFollower::new(intent, REFUSAL_LIMIT, now))));
+    /// Runs an action to its verdict. The preview only plans it.
+    pub(super) fn act(&mut self, intent: Intent, now: Stamp) -> StepResult {
+        if self.state.ask() {
+            let is_trial = self.is_previewing();
+            let mut follower = ActionFollower::new(intent, if is_trial { SETTLING } else { REFUSAL_LIMIT }, now);
+            follower.is_trial = is_trial;
+            self.orders.push(RollingOrder::Act(Box::new(follower)));
             return Ok(false);
         }
-        match self.action_end.take() {
-            None => Ok(false),
-            Some(OrderEnd::Done(None)) => Ok(true),
+        let StepState::Acted(end) = self.state.clone() else { return Ok(false) };
+        match end {
+            OrderEnd::Done(None) => Ok(true),
             // A start warns of each service that is down. The last step judges those.
-            Some(OrderEnd::Done(Some(_))) if intent.starts_stack() => Ok(true),
-            Some(OrderEnd::Done(Some(warnings))) => Err(Surprise::new(warnings).of(intent.title())),
-            Some(OrderEnd::Failed(surprise)) => Err(surprise.of(intent.title())),
-            Some(OrderEnd::Refused(surprise)) => Err(surprise),
+            OrderEnd::Done(Some(_)) if intent.starts_stack() => Ok(true),
+            OrderEnd::Done(Some(warnings)) => Err(Surprise::new(warnings).of(intent.title())),
+            OrderEnd::Failed(surprise) | OrderEnd::Cancelled(surprise) => Err(surprise.of(intent.title())),
+            OrderEnd::Refused(surprise) => Err(surprise),
         }
     }
 
-    fn would_reboot_stack(&self, node: &NodeName, situation: Situation<'_>) -> bool {
+    /// An upgrade can bring a program that refuses the old configuration.
+    fn verify(&self, node: &NodeName) -> Result<(), Surprise> {
+        let gap = ClusterGap::new(GapKind::Return, &["files", node], "");
+        match self.records.get(node).map(|record| joined(&record.refusals, "; ")) {
+            Some(refusals) if !refusals.is_empty() && !self.tolerates(&gap) => {
+                Err(Surprise::new(refusals)
+                    .help(format!("correct it on {node}, or accept it with --allow {}", gap.name())))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    pub(super) fn would_reboot_stack(&self, node: &NodeName, situation: Situation<'_>) -> bool {
         let mut voters = situation.cluster.state().quorum.iter().flat_map(|quorum| &quorum.members);
         self.is_reboot_due(node) && (is_up(node, situation) || voters.any(|voter| voter.name == *node))
     }
@@ -476,7 +455,7 @@ impl Patching {
     fn reboot(&mut self, node: &NodeName, input: &PatchInput<'_>) -> StepResult {
         let situation = input.situation;
         let Some(record) = self.records.get(node) else { return Ok(true) };
-        let installed = record.feature_set.as_ref().filter(|_| !self.has_asked && !is_up(node, situation));
+        let installed = record.feature_set.as_ref().filter(|_| !self.state.has_asked() && !is_up(node, situation));
         if let Some(why) = installed.and_then(|set| situation.status()?.join_obstacle(node, set)) {
             return Err(
                 Surprise::new(format!("{node} cannot rejoin: {why}")).help(format!("upgrade Pacemaker on {node}"))
@@ -490,7 +469,7 @@ impl Patching {
             return Err(Surprise::new(format!("{node} would boot without its DRBD: {fault}")).help(fix));
         }
         if !self.is_reboot_due(node) {
-            if record.needs_reboot && !core::mem::replace(&mut self.has_asked, true) {
+            if record.needs_reboot && self.state.ask() {
                 let note = Remark::new(RemarkLevel::Note, format!("{node} needs a reboot"));
                 self.remarks.push(note.help(own!["cluster", "rolling", "--reboot", "always"]));
             }
@@ -505,17 +484,19 @@ impl Patching {
             return Err(surprise.help("look at its console"));
         }
 
-        let call = if self.has_asked { NodeCall::Read } else { NodeCall::Restart(record.boot.clone()) };
-        if !self.has_asked {
+        let call = if self.state.has_asked() { NodeCall::Read } else { NodeCall::Restart(record.boot.clone()) };
+        if !self.state.has_asked() {
             require_standby(node, situation)?;
         }
         self.wait_for(node, "reboot, and wait for a new boot id".to_owned());
-        self.has_asked |= self.call(node, &call, PATIENCE, situation)?;
+        if self.call(node, &call, PATIENCE, situation)? {
+            self.state.ask();
+        }
         Ok(false)
     }
 }
 
-fn is_up(node: &NodeName, situation: Situation<'_>) -> bool {
+pub(super) fn is_up(node: &NodeName, situation: Situation<'_>) -> bool {
     situation.state(node).is_some_and(NodeState::is_up)
 }
 

@@ -27,7 +27,7 @@ impl Session {
             }
             FollowOrder::End(end) => {
                 // One that has failed stays, with its timeline.
-                if !matches!(end, OrderEnd::Failed(_))
+                if !matches!(end, OrderEnd::Failed(_) | OrderEnd::Cancelled(_))
                     && follower.has_begun()
                     && self.actions.has_intent(&follower.intent)
                 {

@@ -170,7 +170,7 @@ impl Session {
             let Some((key, _)) = whatif::command_node(self.situation()) else {
                 return Some(Err("no current status".to_owned().into()));
             };
-            let job = NodeJob::preview(&itinerary::steps(core::slice::from_ref(node), self.situation()));
+            let job = NodeJob::preview(&itinerary::steps(core::slice::from_ref(node), |_| false, self.situation()));
             run.return_preview = Some(self.context.run_check(key, job, self.context.preview_limit()));
         }
         None

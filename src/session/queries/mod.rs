@@ -2,6 +2,7 @@
 
 mod addresses;
 mod agents;
+mod attempts;
 mod cib;
 mod copies;
 mod databases;
@@ -68,6 +69,7 @@ queries! {
     addresses: addresses::AddressQuery,
     drbd: Option<drbd::DrbdOptionsQuery>,
     fencing: fencing::FencingQuery,
+    attempts: attempts::AttemptQuery,
     copies: Option<CopiesQuery>,
     pub(crate) series: series::SeriesQuery,
     why: Option<Explanation>,
@@ -131,6 +133,8 @@ pub(crate) struct WantedAnswers {
     agents: BTreeSet<AgentQuestion>,
     /// Whether a rolling run or a drill needs the next failover checked before its next step.
     pub(super) is_failover_awaited: bool,
+    /// Whether the failover test of a provisioning uses this session.
+    pub(crate) is_failover_tested: bool,
     /// An action needs answers of the databases that are no older than this.
     copies_since: Option<Stamp>,
     pub(crate) shown: ShownAnswer,

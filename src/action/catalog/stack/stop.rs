@@ -10,9 +10,11 @@ use super::{
 };
 use crate::action::full_stop::{self, StopStep};
 use crate::forecast::whatif::shutdown_steps;
+use crate::model::cib::is_true;
 use crate::model::fixes::quoted;
 use crate::model::outage::stored::{STOP_OPTION, StoredCib};
 use crate::model::{NodeName, NodeState, QuorumPolicy, fix, own};
+use crate::situation::remark::RemarkKind;
 use crate::situation::remark::RemarkMessage;
 
 pub(super) fn all(draft: &mut PlanDraft<'_>, members: &Members<'_>, at_stop: ResyncAtStop) {
@@ -81,8 +83,11 @@ pub(super) fn one(draft: &mut PlanDraft<'_>, members: &Members<'_>, node: &NodeN
         if !others_run {
             draft.remark(RemarkLevel::Raise, RemarkMessage::outage("no other node is online: all services stop"), "");
             warn_of_tickets(draft, member.stored.cib.as_ref());
-        } else if situation.cluster.option("shutdown-lock").is_some_and(|value| value != "false") {
-            let message = format!("shutdown-lock: the resources of {node} stay down until it is back");
+        } else if situation.cluster.option("shutdown-lock").is_some_and(|value| is_true(Some(value)))
+            && situation.primitives().any(|part| part.on.contains(node))
+        {
+            let text = format!("shutdown-lock: the resources of {node} stay down until it is back");
+            let message = RemarkMessage { kind: RemarkKind::ShutdownLock, text };
             draft.remark(RemarkLevel::Raise, message, fix!["to move them, first: ", own!["node", "standby", node]]);
         } else {
             draft.request = PreviewRequest::Copy(shutdown_steps(situation, node));

@@ -1,0 +1,59 @@
+//! Which device has fenced a node, and which has failed. Only the fencer's log tells: the fence history has just the last result.
+
+use core::fmt;
+use core::time::Duration;
+
+use super::fence_setup::switches_nothing;
+use crate::model::{Cluster, NodeName, ResourceId};
+use crate::wire::Stamp;
+
+/// The clock of a node is known to about this.
+const CLOCK_SLACK: Duration = Duration::from_secs(2);
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct FenceAttempt {
+    pub(crate) at: Stamp,
+    pub(crate) target: NodeName,
+    pub(crate) device: ResourceId,
+    /// The first level of the target that has the device.
+    pub(crate) level: Option<u8>,
+    pub(crate) has_failed: bool,
+    /// Whether it fails by design, as kdump does for a node that writes no dump.
+    may_fail: bool,
+}
+
+impl FenceAttempt {
+    pub(crate) fn new(at: Stamp, target: NodeName, device: ResourceId, has_failed: bool, cluster: &Cluster) -> Self {
+        let mut attempt = Self { at, target, device, level: None, has_failed, may_fail: false };
+        let methods = cluster.readiness().fence_setup().map(|setup| setup.fence_methods(&attempt.target));
+        for (level, devices) in methods.unwrap_or_default() {
+            if let Some(own) = devices.iter().find(|own| own.id == attempt.device) {
+                (attempt.level, attempt.may_fail) = (level, switches_nothing(&own.agent));
+                break;
+            }
+        }
+        attempt
+    }
+
+    pub(crate) fn is_fault(&self) -> bool {
+        self.has_failed && !self.may_fail
+    }
+}
+
+impl fmt::Display for FenceAttempt {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let level = self.level.map(|level| format!(" (level {level})")).unwrap_or_default();
+        let result = if self.has_failed { "has failed to fence" } else { "has fenced" };
+        write!(f, "{}{level} {result} {}", self.device, self.target)
+    }
+}
+
+impl Cluster {
+    /// Oldest first. They are read only during a run.
+    pub(crate) fn fence_attempts(&self, since: Stamp) -> Vec<&FenceAttempt> {
+        let all = self.readiness().fence_attempts.values().flatten();
+        let mut attempts: Vec<&FenceAttempt> = all.filter(|own| own.at + CLOCK_SLACK >= since).collect();
+        attempts.sort_by_key(|own| own.at);
+        attempts
+    }
+}

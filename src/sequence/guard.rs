@@ -1,0 +1,220 @@
+//! Compares each state of the cluster with what a confirmed preview allows: for drills, rolling runs and the failover test.
+//!
+//! What exceeds the budget is a doubt, and a surprise once it has lasted. A step that takes something away needs a [`Clearance`].
+
+use core::time::Duration;
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::downtimes;
+use super::surprise::Surprise;
+use crate::action::Stopwatch;
+use crate::model::units::count;
+use crate::model::{FenceEvent, NodeName, NodeState, ResourceId, Text};
+use crate::situation::Situation;
+use crate::situation::gaps::{self, ClusterGap, ClusterGaps, GapKind};
+use crate::wire::Stamp;
+
+/// The nodes report a change one after the other.
+const REPORT_TIME: Duration = Duration::from_secs(4);
+
+/// How long they may disagree while one of them is lost, or forms a ring of its own.
+const AGREEMENT_TIME: Duration = Duration::from_secs(45);
+
+/// The fence history has whole seconds.
+const HISTORY_SLACK: Duration = Duration::from_secs(1);
+
+/// What one fault, or the turn of one node, may cost.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct RunBudget {
+    /// How often each service may be down.
+    pub(crate) interruptions: BTreeMap<ResourceId, usize>,
+    /// The node that leaves in an orderly way.
+    pub(crate) away: Option<NodeName>,
+    /// The nodes of which one may be fenced.
+    pub(crate) victims: Vec<NodeName>,
+}
+
+/// The evidence that the present state is within the budget.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct Clearance(());
+
+#[derive(Debug)]
+struct BudgetExcess {
+    /// It stays the same while the excess lasts.
+    name: String,
+    surprise: Surprise,
+    /// How long it is only a doubt.
+    grace: Duration,
+}
+
+#[derive(Debug, Clone)]
+pub(crate) struct SeenSurprise {
+    pub(crate) at: Stamp,
+    pub(crate) surprise: Surprise,
+}
+
+#[derive(Debug, Default)]
+pub(crate) struct RunGuard {
+    budget: RunBudget,
+    began: Stamp,
+    /// The last fencing of each node before that.
+    fencings: BTreeMap<NodeName, Option<Text>>,
+    doubts: BTreeMap<String, Stamp>,
+    reported: BTreeSet<String>,
+    /// Oldest first.
+    pub(crate) surprises: Vec<SeenSurprise>,
+}
+
+impl BudgetExcess {
+    fn new(cause: String, grace: Duration) -> Self {
+        Self { name: cause.clone(), surprise: Surprise::new(cause).help("hatui status"), grace }
+    }
+}
+
+impl RunGuard {
+    pub(crate) fn new(mut budget: RunBudget, situation: Situation<'_>) -> Self {
+        for service in situation.services_down().unwrap_or_default() {
+            *budget.interruptions.entry(service).or_default() += 1;
+        }
+        let fencings = situation.nodes().into_iter().map(|node| (node.clone(), situation.last_fenced(node))).collect();
+        Self { budget, began: situation.now, fencings, ..Self::default() }
+    }
+
+    /// Call it after each event. `is_accepted`: the gaps that the preview has listed, or that the fault explains.
+    pub(crate) fn watch(
+        &mut self,
+        is_accepted: &dyn Fn(&ClusterGap) -> bool,
+        situation: Situation<'_>,
+        stopwatch: &Stopwatch,
+    ) {
+        let mut excesses = self.of_fencings(situation);
+        excesses.extend(self.of_gaps(is_accepted, situation));
+        excesses.extend(self.of_services(is_accepted, situation, stopwatch));
+        self.doubts.retain(|name, _| excesses.iter().any(|excess| excess.name == *name));
+        for excess in excesses {
+            let since = *self.doubts.entry(excess.name.clone()).or_insert(situation.now);
+            if situation.now.since(since) >= excess.grace {
+                self.report(excess, situation.now);
+            }
+        }
+    }
+
+    /// Once the cluster is whole again, each interruption is certain.
+    pub(crate) fn close(&mut self, situation: Situation<'_>, stopwatch: &Stopwatch) {
+        for excess in self.of_services(&|_| false, situation, stopwatch) {
+            if self.doubts.contains_key(&excess.name) {
+                self.report(excess, situation.now);
+            }
+        }
+    }
+
+    /// Adds a surprise that the state of the cluster does not show.
+    pub(crate) fn note(&mut self, surprise: Surprise, at: Stamp) {
+        self.report(BudgetExcess { name: surprise.cause.clone(), surprise, grace: Duration::ZERO }, at);
+    }
+
+    fn report(&mut self, BudgetExcess { name, surprise, .. }: BudgetExcess, at: Stamp) {
+        if self.reported.insert(name) {
+            self.surprises.push(SeenSurprise { at, surprise });
+        }
+    }
+
+    /// All surprises as one, with the fix of the first.
+    pub(crate) fn surprise(&self) -> Option<Surprise> {
+        let causes: Vec<&str> = self.surprises.iter().map(|seen| seen.surprise.cause.as_str()).collect();
+        Some(Surprise { cause: causes.join("; "), ..self.surprises.first()?.surprise.clone() })
+    }
+
+    /// A hatui that is connected to one node only has no status while that node is away.
+    pub(crate) fn clearance(&self, situation: Situation<'_>) -> Option<Clearance> {
+        let is_seen = situation.is_fresh() || situation.cluster.views().len() == 1;
+        (is_seen && self.doubts.is_empty() && self.surprises.is_empty()).then_some(Clearance(()))
+    }
+
+    fn of_fencings(&self, situation: Situation<'_>) -> Vec<BudgetExcess> {
+        let (mut causes, mut has_victim) = (Vec::new(), false);
+        for (node, before) in &self.fencings {
+            if situation.is_fenced_since(node, before.as_ref()) {
+                let is_foreseen = self.budget.victims.contains(node) && !core::mem::replace(&mut has_victim, true);
+                causes.extend((!is_foreseen).then(|| format!("{node} was fenced")));
+            }
+            if has_fencing_failed(node, self.began, situation) {
+                causes.push(format!("the fencing of {node} has failed"));
+            }
+        }
+        let attempts = situation.cluster.fence_attempts(self.began).into_iter();
+        causes.extend(attempts.filter(|attempt| attempt.is_fault()).map(ToString::to_string));
+        causes.into_iter().map(|cause| BudgetExcess::new(cause, Duration::ZERO)).collect()
+    }
+
+    fn of_gaps(&self, is_accepted: &dyn Fn(&ClusterGap) -> bool, situation: Situation<'_>) -> Vec<BudgetExcess> {
+        let RunBudget { away, victims, .. } = &self.budget;
+        let is_agreed = victims.is_empty() && situation.cluster.state().partitions.len() <= 1;
+        let grace = if is_agreed { REPORT_TIME } else { AGREEMENT_TIME };
+        // Each node is pending while a DC is elected.
+        let may_lack = |node: &NodeName| {
+            away.as_ref() == Some(node) || victims.contains(node) || situation.state(node) == Some(NodeState::Pending)
+        };
+        let mut open = ClusterGaps::of(situation).gaps;
+        open.retain(|gap| match gap.kind {
+            _ if is_accepted(gap) => false,
+            GapKind::Node | GapKind::Stack | GapKind::Vote | GapKind::Link => !gap.nodes.iter().any(may_lack),
+            kind => kind == GapKind::Failure,
+        });
+        let mut excesses = Vec::new();
+        for line in gaps::lines(&open) {
+            let grace = if line.kind() == GapKind::Failure { Duration::ZERO } else { grace };
+            let surprise = Surprise::new(&line.text).help(gaps::allowing(&line.names));
+            excesses.push(BudgetExcess { name: line.text, surprise, grace });
+        }
+        let is_announced = away.iter().any(|node| is_accepted(&ClusterGap::new(GapKind::Departure, &[node], "")));
+        if lacks_quorum(situation) && !is_announced {
+            excesses.push(BudgetExcess::new("the cluster has lost its quorum".to_owned(), grace));
+        }
+        excesses
+    }
+
+    fn of_services(
+        &self,
+        is_accepted: &dyn Fn(&ClusterGap) -> bool,
+        situation: Situation<'_>,
+        stopwatch: &Stopwatch,
+    ) -> Vec<BudgetExcess> {
+        let mut excesses = Vec::new();
+        // The stopwatch withdraws an outage that only the losing side of a split has reported.
+        let grace = if stopwatch.is_suspecting() { AGREEMENT_TIME } else { Duration::ZERO };
+        for own in downtimes::since(self.began, situation, stopwatch) {
+            let service = &own.service;
+            let allowed = self.budget.interruptions.get(service).copied().unwrap_or_default();
+            if own.interruptions.len() > allowed && !is_accepted(&ClusterGap::new(GapKind::Service, &[service], "")) {
+                let cause = match allowed {
+                    0 => format!("{service} went down, which was not announced"),
+                    _ => format!("{service} went down again, and the preview has {}", count(allowed, "interruption")),
+                };
+                excesses.push(BudgetExcess::new(cause, grace));
+            }
+        }
+        excesses
+    }
+}
+
+pub(super) fn lacks_quorum(situation: Situation<'_>) -> bool {
+    situation.has_quorum() == Some(false) && !situation.cluster.ignores_quorum()
+}
+
+/// Whether the last fencing of a node has failed after this time.
+pub(super) fn has_fencing_failed(node: &NodeName, since: Stamp, situation: Situation<'_>) -> bool {
+    let failed = situation.status().and_then(|status| status.failed_fencing(node));
+    failed.is_some_and(|event| has_ended_since(event, since, situation))
+}
+
+/// Whether a fencing of a node has succeeded after this time.
+pub(super) fn has_been_fenced(node: &NodeName, since: Stamp, situation: Situation<'_>) -> bool {
+    let events = situation.status().into_iter().flat_map(|status| status.fencing.iter().flatten());
+    let mut done = events.filter(|event| event.target == *node && event.has_fenced());
+    done.any(|event| has_ended_since(event, since, situation))
+}
+
+fn has_ended_since(event: &FenceEvent, since: Stamp, situation: Situation<'_>) -> bool {
+    situation.cluster.time_of_fencing(event).is_some_and(|at| at + HISTORY_SLACK >= since)
+}

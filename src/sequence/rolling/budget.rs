@@ -1,0 +1,221 @@
+//! What the confirmed preview allows a turn, and the proof before each step that takes something away.
+
+use core::time::Duration;
+
+use super::order::PatchLimits;
+use super::record::{CommandState, NodeCall, NodeStage};
+use super::run::{PatchInput, PatchPhase, Patching, StopWish};
+use super::state::{RunCourse, StepState};
+use super::steps::{PatchStep, is_up, stopped_by};
+use crate::action::intent::Intent;
+use crate::action::plan::ActionPlan;
+use crate::forecast::whatif::{Answer, Outlook};
+use crate::model::units::joined;
+use crate::model::{NodeName, ResourceId, Rule, fix, own};
+use crate::sequence::departure;
+use crate::sequence::guard::RunBudget;
+use crate::sequence::surprise::Surprise;
+use crate::situation::gaps::{ClusterGap, GapKind, GapTolerance, NotWhole};
+use crate::situation::remark::{Remark, RemarkKind};
+use crate::situation::{RemarkLevel, Situation};
+
+/// How long a step waits for its proof.
+const PROOF_LIMIT: Duration = Duration::from_mins(3);
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum StepPermit {
+    Go,
+    Wait,
+    Skip,
+}
+
+fn service_gap(service: &ResourceId) -> ClusterGap {
+    ClusterGap::new(GapKind::Service, &[service], "")
+}
+
+/// The refusal for services that no other node can run.
+pub(super) fn lost_services(services: &[&ResourceId], node: &NodeName) -> Option<Surprise> {
+    let options = joined(services.iter().map(|service| format!("--allow {}", service_gap(service).name())), " ");
+    let stop = own!["resource", "stop", services.first()?];
+    let fix = fix![format!("accept that with {options}; or let it run elsewhere, or stop it first: "), stop];
+    Some(Surprise::new(format!("{} would stay down without {node}", joined(services, ", "))).help(fix))
+}
+
+impl Patching {
+    pub(super) fn budget(&self, node: &NodeName) -> RunBudget {
+        let mut budget = RunBudget { away: Some(node.clone()), ..RunBudget::default() };
+        for one in self.run.interruptions.iter().filter(|one| one.node == *node) {
+            *budget.interruptions.entry(one.service.clone()).or_default() += 1;
+        }
+        budget
+    }
+
+    /// The services that are announced to be down for the whole turn of a node.
+    pub(super) fn stays_down(&self, node: &NodeName) -> Vec<&ResourceId> {
+        let lost = self.run.interruptions.iter().filter(|one| one.node == *node && one.to.is_empty());
+        lost.map(|one| &one.service).collect()
+    }
+
+    pub(super) fn may_stay_down(&self, service: &ResourceId) -> bool {
+        self.tolerates(&service_gap(service))
+            || self.run.order.nodes.iter().any(|node| self.stays_down(node).contains(&service))
+    }
+
+    /// What reduces the redundancy without a node. `Err`: anything worse.
+    pub(super) fn departure_gaps(
+        &self,
+        node: &NodeName,
+        answer: &Answer,
+        situation: Situation<'_>,
+    ) -> Result<Vec<ClusterGap>, Surprise> {
+        let mut rest = answer.clone();
+        rest.reasons.retain(|reason| Some(reason) != answer.reason_of_services().as_ref());
+        rest.outlook = rest.reasons.iter().map(|reason| reason.level).max().unwrap_or(Outlook::Fine);
+        if let Some(reason) = rest.reasons.iter().find(|reason| reason.level > Outlook::Degraded) {
+            let fix = reason.helps.clone().unwrap_or_else(|| format!("hatui what-if reboot {node}"));
+            return Err(Surprise::new(&reason.words).help(fix));
+        }
+        let runs = |id: &ResourceId| {
+            situation.find(id).is_some_and(|found| found.root.primitives().any(|part| !part.on.is_empty()))
+        };
+        let mut lost = answer.services_down();
+        lost.retain(|service| runs(service) && !self.may_stay_down(service));
+        lost_services(&lost, node).map_or_else(|| Ok(departure::gaps(node, &rest, situation)), Err)
+    }
+
+    /// What a plan does beyond the first preview.
+    pub(crate) fn objection(&self, plan: &ActionPlan) -> Option<Surprise> {
+        let is_objection = |remark: &&Remark| match &remark.kind {
+            // The standby will have emptied the node.
+            RemarkKind::ShutdownLock if self.is_previewing() => false,
+            RemarkKind::StaysDown(services) => !services.iter().all(|service| self.may_stay_down(service)),
+            _ => true,
+        };
+        if let Some(remark) = plan.remarks.iter().filter(is_objection).find(|own| own.level >= RemarkLevel::Raise) {
+            return Some(Surprise::of_remark(remark).of(&plan.title));
+        }
+        // The services will be elsewhere by then.
+        if self.is_previewing() {
+            return None;
+        }
+        let announced = self.run.interruptions.iter();
+        let announced = announced.filter(|one| plan.intent == Intent::Standby(vec![one.node.clone()], one.standby));
+        let announced: Vec<_> = announced.map(|one| &one.service).collect();
+        let interrupted = match &plan.forecast {
+            Some(forecast) if forecast.unsettled.is_none() => forecast.interrupted.iter().collect(),
+            None if plan.intent.is_of_stack() => Vec::new(),
+            forecast => {
+                let why = forecast.as_ref().and_then(|forecast| forecast.unsettled.as_deref());
+                let why = why.unwrap_or("no simulation");
+                return Some(Surprise::unknown(format!("{}: no complete preview ({why})", plan.title)));
+            }
+        };
+        let service = interrupted.into_iter().find(|service| !announced.contains(service))?;
+        let surprise = Surprise::new(format!("{} would interrupt {service}, which was not announced", plan.title));
+        Some(surprise.help("if that is wanted, do this step yourself"))
+    }
+
+    /// An upgrade leaves the remaining nodes too old to return, and is their cure. Each is checked after its command.
+    pub(super) fn tolerates(&self, gap: &ClusterGap) -> bool {
+        let PatchLimits { allowed, .. } = &self.run.order.limits;
+        let is_upgraded =
+            || GapTolerance::of([format!("{}:{}", GapKind::Return.word(), Rule::CannotRejoin)]).covers(gap);
+        self.run.tolerated.covers(gap) || allowed.covers(gap) || (!self.run.order.command.is_empty() && is_upgraded())
+    }
+
+    /// Whether an action that has not begun is to be left out.
+    pub(crate) fn forbids_action(&self) -> bool {
+        let takes_away = matches!(self.phase, PatchPhase::Working(_, step) if step < PatchStep::Start);
+        self.wish == StopWish::AfterAction || (takes_away && !self.guard.surprises.is_empty())
+    }
+
+    /// Lets the guard see the present state, and decides whether a step is taken.
+    pub(super) fn permit(
+        &mut self,
+        node: &NodeName,
+        step: PatchStep,
+        input: &PatchInput<'_>,
+    ) -> Result<StepPermit, Surprise> {
+        if self.is_rescue() {
+            return Ok(StepPermit::Go);
+        }
+        let situation = input.situation;
+        let mut guard = core::mem::take(&mut self.guard);
+        let known = guard.surprises.len();
+        guard.watch(&|gap| self.tolerates(gap), situation, input.stopwatch);
+        self.guard = guard;
+        let takes_away = self.takes_away(node, step, situation);
+        if takes_away
+            && self.guard.surprises.is_empty()
+            && let Err(surprise) = self.prove(node, situation)
+        {
+            self.guard.note(surprise, situation.now);
+        }
+        for seen in &self.guard.surprises[known..] {
+            self.log.add(node, format!("SURPRISE: {}", seen.surprise.cause), false);
+        }
+
+        let lacks_proof = takes_away && matches!(self.state, StepState::Due { .. } | StepState::Proving { .. });
+        let Some(surprise) = self.guard.surprise() else {
+            return Ok(if lacks_proof { StepPermit::Wait } else { StepPermit::Go });
+        };
+        if step == PatchStep::Whole || (step < PatchStep::Take && self.stage_of(node) == NodeStage::Waiting) {
+            return Err(surprise);
+        }
+        if self.course == RunCourse::Forward {
+            self.course = RunCourse::Retreat(step);
+            self.log.add(node, "taking nothing more away, and bringing the node back", false);
+        }
+        let is_skipped = match step {
+            PatchStep::Gate | PatchStep::Check => true,
+            PatchStep::Standby | PatchStep::Stop | PatchStep::StopAgain => {
+                !matches!(self.state, StepState::Asked { .. })
+            }
+            PatchStep::Reboot if self.command_on(node) == CommandState::NotStarted => true,
+            _ => lacks_proof,
+        };
+        Ok(if is_skipped { StepPermit::Skip } else { StepPermit::Go })
+    }
+
+    fn takes_away(&self, node: &NodeName, step: PatchStep, situation: Situation<'_>) -> bool {
+        match step {
+            _ if self.stage_of(node) >= NodeStage::Worked => false,
+            PatchStep::Standby => super::standby(situation, node) != Some(true),
+            PatchStep::Stop | PatchStep::Command => self.command_on(node) == CommandState::NotStarted,
+            PatchStep::StopAgain => self.would_reboot_stack(node, situation),
+            PatchStep::Reboot => self.is_reboot_due(node),
+            _ => false,
+        }
+    }
+
+    /// Corosync keeps the vote of a quorum device that is gone for a while, so its daemons are asked.
+    fn prove(&mut self, node: &NodeName, situation: Situation<'_>) -> Result<(), Surprise> {
+        let needs_vote = |other: &&NodeName| {
+            let is_there = *other != node && is_up(other, situation) && situation.key_of(other).is_some();
+            is_there && situation.cluster.has_qdevice() && !self.tolerates(&ClusterGap::of_vote(other))
+        };
+        let mut unread = match &self.state {
+            StepState::Due { .. } => self.records.keys().filter(needs_vote).cloned().collect(),
+            StepState::Proving { unread } => unread.clone(),
+            StepState::Cleared(_) | StepState::Asked { .. } | StepState::Acted(_) => return Ok(()),
+        };
+        while let Some(other) = unread.last()
+            && self.call(other, &NodeCall::Votes, PROOF_LIMIT, situation)?
+        {
+            if self.records.get(other).is_some_and(|record| record.lacks_qnetd) {
+                let missing = NotWhole::Gaps(vec![ClusterGap::of_vote(other)]);
+                return Err(stopped_by(&missing, missing.to_string()));
+            }
+            unread.pop();
+        }
+        self.state = match self.guard.clearance(situation) {
+            _ if !unread.is_empty() => StepState::Proving { unread },
+            Some(clearance) => StepState::Cleared(clearance),
+            None if situation.now.since(self.since) >= PROOF_LIMIT => {
+                return Err(Surprise::unknown("no current and steady cluster status").help("hatui status"));
+            }
+            None => StepState::NEW,
+        };
+        Ok(())
+    }
+}
