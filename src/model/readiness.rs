@@ -20,7 +20,7 @@ pub(crate) struct Readiness {
     /// The devices and nodes for which hatui's last check has failed.
     pub(crate) failed_checks: BTreeSet<(ResourceId, NodeName)>,
     /// By the node that has logged them.
-    pub(crate) fence_attempts: BTreeMap<NodeName, Vec<super::fencing::attempts::FenceAttempt>>,
+    pub(crate) fence_attempts: BTreeMap<NodeName, Vec<super::fencing::attempts::DeviceAttempt>>,
     pub(crate) inspection: Arc<Inspection>,
     pub(crate) failovers: Failovers,
     /// What `crm_verify` has against the present configuration.

@@ -8,7 +8,7 @@ use hatui_parsers::history::meaning::{Meaning, meaning};
 use hatui_parsers::log::{self, Entry, When};
 
 use super::sources::{program, tool_path};
-use crate::model::fencing::attempts::FenceAttempt;
+use crate::model::fencing::attempts::DeviceAttempt;
 use crate::model::{Cluster, LogLevel, LogLine, NodeLog, NodeName, ResourceId, Text};
 use crate::wire::{Argv, Stamp, civil};
 
@@ -58,14 +58,14 @@ pub fn read_logs(nonce: &str, output: &[u8]) -> NodeLog {
 }
 
 /// The results of fence agents in the log of a node.
-pub(crate) fn read_fence_attempts(node_log: &NodeLog, node: &NodeName, cluster: &Cluster) -> Vec<FenceAttempt> {
+pub(crate) fn read_fence_attempts(node_log: &NodeLog, node: &NodeName, cluster: &Cluster) -> Vec<DeviceAttempt> {
     let mut attempts = Vec::new();
     for line in &node_log.lines {
         let entry =
             Entry { when: When::Epoch(line.at.micros()), program: &line.program, level: None, text: &line.text };
         if let Some(Meaning::FenceAgent { target, device, failure }) = meaning(&entry) {
             let (at, target) = (cluster.by_clock_of(node, line.at.secs()), NodeName::new(target));
-            attempts.push(FenceAttempt::new(at, target, ResourceId::new(device), failure.is_some(), cluster));
+            attempts.push(DeviceAttempt::new(at, target, ResourceId::new(device), failure.is_some(), cluster));
         }
     }
     attempts

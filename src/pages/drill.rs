@@ -41,7 +41,8 @@ pub(crate) fn forecast_text(plan: &FaultPlan) -> String {
         .as_ref()
         .map(|times| format!(", down {} in earlier drills", span_text(times)))
         .unwrap_or_default();
-    let back = plan.returns_to.as_ref().map(|node| format!("; then it is interrupted for its return to {node}"));
+    let twice = if plan.may_return_twice { ", perhaps twice" } else { "" };
+    let back = plan.returns_to.as_ref().map(|node| format!("; then it is interrupted for its return to {node}{twice}"));
     let start = if plan.interrupts { "; also interrupts" } else { "; but it interrupts" };
     let others = (!plan.others.is_empty()).then(|| format!("{start} {}", joined(&plan.others, ", ")));
     format!("{}{down}{}{}", plan.forecast, back.unwrap_or_default(), others.unwrap_or_default())

@@ -243,6 +243,7 @@ fn progress(patching: &Patching, node: &NodeName, stage: NodeStage) -> String {
         && patching.taken.last().is_some_and(|last| last.step == PatchStep::Whole);
     match patching.command_on(node) {
         _ if stage == NodeStage::Worked => "its work is done, and it is not whole again yet".to_owned(),
+        CommandState::NotStarted if patching.was_worked_on(node) => "not back; the command must run again".to_owned(),
         CommandState::NotStarted if has_returned => "back; the command has not run".to_owned(),
         CommandState::Exited(0) if has_returned => {
             "in standby; the command has succeeded, and its reboot is due".to_owned()
@@ -250,6 +251,7 @@ fn progress(patching: &Patching, node: &NodeName, stage: NodeStage) -> String {
         CommandState::NotStarted => "not back; the command has not run".to_owned(),
         CommandState::Running => "not back; the command keeps running, and --resume waits for it".to_owned(),
         CommandState::Exited(0) => "not back; the command has succeeded".to_owned(),
+        CommandState::Skipped => "not back; the command counts as done".to_owned(),
         CommandState::Exited(_) => format!("not back; the command has failed{decision}"),
         CommandState::Unknown => format!("not back; the command has left no result{decision}"),
     }
@@ -304,9 +306,15 @@ pub(crate) fn headline(patching: &Patching) -> String {
             .final_claim()
             .map_or_else(|| "done".to_owned(), |claim| format!("done: {}", claim.say(ClaimWord::Whole))),
         PatchPhase::Done => format!("done, but as before: {}", NotWhole::Gaps(patching.remaining_gaps.clone())),
-        _ if patching.is_running() => "unfinished: hatui is still at work, or was ended before the run".to_owned(),
+        _ if patching.is_running() => "unfinished: hatui is still at work, or was ended during the run".to_owned(),
         _ => title(patching),
     }
+}
+
+/// What the monitor prints at its end, if its run has left work on the nodes.
+pub(crate) fn exit_message(patching: &Patching) -> Option<String> {
+    let option = patching.confirmed_at.and(patching.way_on())?;
+    Some(format!("rolling maintenance {}; to go on: {} {option}", headline(patching), PatchOrder::VERB))
 }
 
 /// The options that continue a run that has stopped, each with its purpose.

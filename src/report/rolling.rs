@@ -57,7 +57,11 @@ fn node_section(app: &Session, patching: &Patching, node: &NodeName) -> RecordSe
         }
     }
     if let (CommandState::Exited(code), false) = (patching.command_on(node), patching.run.order.command.is_empty()) {
-        rows.push(row("command", format!("exit code {code}")));
+        let origin = if patching.has_started_command(node) { "" } else { "that of the run before this resume; " };
+        rows.push(row("command", format!("{origin}exit code {code}")));
+    }
+    if patching.command_on(node) == CommandState::Skipped {
+        rows.push(row("command", "it did not succeed, and counts as done by --skip-command"));
     }
     rows.extend(patching.last_lines(node).iter().map(|line| row("output", line.as_str())));
     section(node.as_str(), rows)

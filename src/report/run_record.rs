@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use super::markdown::{MarkdownText, escaped};
 use crate::action::{Downtime, ServiceInterruption};
 use crate::model::cib::CibElement;
-use crate::model::fencing::attempts::FenceAttempt;
+use crate::model::fencing::attempts::DeviceAttempt;
 use crate::model::units::{joined, millis, span};
 use crate::model::{Cluster, Item, NodeName, Text};
 use crate::sequence::downtimes::{RunDowntime, has_clients};
@@ -159,8 +159,8 @@ pub(super) fn interruptions_text(all: &[ServiceInterruption]) -> String {
     joined(all.iter().map(|own| Downtime::of(own.from, own.back).with_bounds()), " + ")
 }
 
-pub(super) fn fencing_json(attempts: &[FenceAttempt]) -> Value {
-    let of = |own: &FenceAttempt| {
+pub(super) fn fencing_json(attempts: &[DeviceAttempt]) -> Value {
+    let of = |own: &DeviceAttempt| {
         let at = rfc3339(own.at);
         json!({ "at": at, "node": own.target, "device": own.device, "level": own.level, "failed": own.has_failed })
     };

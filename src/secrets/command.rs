@@ -12,7 +12,7 @@ const WORD_END: u8 = b'\r';
 
 /// The words of a command without its secrets. One word can name the next, as `--password` does.
 pub(crate) fn hidden_words(words: &[String]) -> Vec<String> {
-    let is_script = |position: usize| position.checked_sub(1).is_some_and(|before| is_script_option(&words[before]));
+    let is_script = |position: usize| is_script_next(&words[..position]);
     let plain =
         |(position, word): (usize, &String)| if is_script(position) { without_operators(word) } else { word.clone() };
     let plain: Vec<String> = words.iter().enumerate().map(plain).collect();
@@ -39,29 +39,50 @@ pub(crate) fn hidden_words(words: &[String]) -> Vec<String> {
     shown
 }
 
-/// `-c`, also after other options as in `-ec`.
-fn is_script_option(word: &str) -> bool {
-    word.strip_prefix('-').is_some_and(|letters| letters.ends_with('c') && letters.len() <= 4 && !letters.contains('-'))
+/// Whether the words end with `-c`, also after other options as in `-ec`, of a program that passes it to a shell.
+fn is_script_next(words: &[String]) -> bool {
+    let is_option = |letters: &str| letters.ends_with('c') && letters.len() <= 4 && !letters.contains('-');
+    let is_shell =
+        |name: &str| (name.ends_with("sh") && name.len() <= 4) || matches!(name, "su" | "runuser" | "flock" | "script");
+    words.last().and_then(|word| word.strip_prefix('-')).is_some_and(is_option)
+        && words.iter().filter_map(|word| word.rsplit('/').next()).any(is_shell)
 }
 
-/// A script of the same length. The lines after the start of a here-document stay as they are.
+/// A script of the same length. Comments and here-documents stay as they are.
 fn without_operators(script: &str) -> String {
-    let (bytes, mut plain) = (script.as_bytes(), script.as_bytes().to_vec());
-    let (mut quote, mut is_escaped, mut depth, mut has_document) = (None, false, 0_usize, false);
-    for (at, &byte) in bytes.iter().enumerate() {
-        let before = at.checked_sub(1).map(|at| bytes[at]);
-        let is_doubled = before == Some(byte) || bytes.get(at + 1) == Some(&byte);
-        match byte {
-            _ if core::mem::take(&mut is_escaped) => {}
-            b'\\' if quote != Some(b'\'') => is_escaped = true,
-            _ if quote.is_some() => quote = quote.filter(|open| *open != byte),
-            b'"' | b'\'' => quote = Some(byte),
-            b'\n' if has_document => break,
-            b'(' | b'{' => depth += 1,
-            b')' | b'}' => depth = depth.saturating_sub(1),
-            b'<' | b'>' => (plain[at], has_document) = (WORD_END, has_document || (byte == b'<' && is_doubled)),
-            b'|' if !is_doubled => plain[at] = PIPE,
-            b';' | b'&' | b'|' => plain[at] = if depth == 0 && before != Some(b'>') { COMMAND_END } else { WORD_END },
+    let mut plain = script.as_bytes().to_vec();
+    let (mut quote, mut depth, mut text_end, mut delimiter) = (None, 0_usize, 0, None);
+    for (at, sign) in script.char_indices() {
+        let (before, rest) = script.split_at(at);
+        let word = |text: &str| text.chars().take_while(|c| c.is_alphanumeric() || *c == '_').collect::<String>();
+        let begins_word = before.is_empty() || before.ends_with([' ', '\t', '\n', ';', '&', '|', '(']);
+        match sign {
+            _ if at < text_end => {}
+            '\\' if quote != Some('\'') => text_end = at + 2,
+            _ if quote.is_some() => quote = quote.filter(|open| *open != sign),
+            '"' | '\'' => quote = Some(sign),
+            '#' if begins_word => text_end = at + rest.find('\n').unwrap_or(rest.len()),
+            '\n' => {
+                let is_inside = |line: &&str| delimiter.as_ref().is_some_and(|end| line.trim() != end);
+                text_end = at + rest.split_inclusive('\n').take_while(is_inside).map(str::len).sum::<usize>();
+                delimiter = None;
+            }
+            '(' | '{' => depth += 1,
+            ')' | '}' => depth = depth.saturating_sub(1),
+            '<' | '>' => {
+                plain[at] = WORD_END;
+                if let Some(next) = rest.strip_prefix("<<").filter(|_| !before.ends_with('<')) {
+                    delimiter = Some(word(next.trim_start_matches(['-', ' ', '"', '\'', '\\'])));
+                }
+            }
+            '|' if !before.ends_with('|') && !rest.starts_with("||") => plain[at] = PIPE,
+            ';' | '&' | '|' if depth > 0 || before.ends_with('>') || rest.starts_with("&>") => plain[at] = WORD_END,
+            ';' | '&' | '|' => plain[at] = COMMAND_END,
+            _ if begins_word => match word(rest).as_str() {
+                "do" | "if" | "case" => depth += 1,
+                "done" | "fi" | "esac" => depth = depth.saturating_sub(1),
+                _ => {}
+            },
             _ => {}
         }
     }
@@ -73,7 +94,7 @@ fn printed_parts(script: &str, secret: Range<usize>) -> Vec<Range<usize>> {
     let Some(text) = script.get(secret.clone()) else { return vec![secret] };
     let (mut parts, mut start) = (Vec::new(), secret.start);
     for piece in text.split([char::from(WORD_END), char::from(PIPE)]) {
-        let printed = ["echo ", "printf "].iter().find_map(|program| piece.trim_start().strip_prefix(program));
+        let printed = ["echo ", "printf "].iter().find_map(|program| Some(piece.split_once(program)?.1));
         if let Some(part) = if start == secret.start { Some(piece) } else { printed } {
             let from = start + piece.len() - part.len();
             parts.push(from..from + part.trim_end().len());
@@ -102,6 +123,7 @@ mod tests {
             ("sh|-c|PGPASSWORD=hunter2 psql; rm -r /old", "sh|-c|PGPASSWORD=**** psql; rm -r /old"),
             ("bash|-ec|export PGPASSWORD=hunter2;reboot", "bash|-ec|export PGPASSWORD=****;reboot"),
             ("sh|-c|PGPASSWORD='hun;ter2' psql", "sh|-c|PGPASSWORD=**** psql"),
+            ("snmpset|-v2c|-c|hun&ter2|host", "snmpset|-v2c|-c|****|host"),
             ("cp|-pr|a|b", "cp|-pr|a|b"),
             ("sh|-c|mkdir -p /srv/x; apt-get -y upgrade|", "sh|-c|mkdir -p /srv/x; apt-get -y upgrade|"),
         ] {
@@ -124,6 +146,10 @@ mod tests {
         "mysql -e \"SET PASSWORD FOR app = PASSWORD('§')\"",
         "echo § | chpasswd",
         "{ echo §; rm -r /old; echo §; } | passwd app",
+        "for u in a b; do echo §; done | chpasswd",
+        "if true; then echo §; else /bin/echo §; fi | chpasswd",
+        "mysqladmin &>/dev/null password §",
+        "cat >f <<'E'\n<password>§</password> it's\nE\n# don't\ntrue",
         "echo updating",
         "cat /root/users | chpasswd",
         "sysctl -p",

@@ -3,6 +3,7 @@
 use core::time::Duration;
 
 use crate::action::{Downtime, ServiceInterruption, Stopwatch};
+use crate::model::outage::downtime::TimeRange;
 use crate::model::units::span;
 use crate::model::{Item, ResourceId};
 use crate::situation::Situation;
@@ -24,8 +25,12 @@ impl RunDowntime {
     pub(crate) fn of(item: &Item, began: Stamp, now: Stamp, stopwatch: &Stopwatch) -> Option<Self> {
         let parts = item.service_parts();
         let interruptions = stopwatch.interruptions_of(|id| parts.iter().any(|part| part.id == *id), began, now);
+        Self::sum(item.id().clone(), interruptions)
+    }
+
+    fn sum(service: ResourceId, interruptions: Vec<ServiceInterruption>) -> Option<Self> {
         let down = interruptions.iter().map(|own| Downtime::of(own.from, own.back)).reduce(|sum, own| sum + own)?;
-        Some(Self { service: item.id().clone(), down, interruptions })
+        Some(Self { service, down, interruptions })
     }
 }
 
@@ -39,6 +44,22 @@ pub(crate) fn since(began: Stamp, situation: Situation<'_>, stopwatch: &Stopwatc
     let of_service = |item: &Item| RunDowntime::of(item, began, situation.now, stopwatch);
     let services = situation.status().into_iter().flat_map(|status| &status.resources);
     services.filter(|item| has_clients(item)).filter_map(of_service).collect()
+}
+
+/// Adds the earlier downtimes that the stopwatch has dropped, as it does for a service that someone has stopped on purpose.
+pub(crate) fn keep_dropped(earlier: Vec<RunDowntime>, all: &mut Vec<RunDowntime>, situation: Situation<'_>) {
+    for mut own in earlier {
+        if all.iter().any(|new| new.service == own.service && new.interruptions.len() >= own.interruptions.len()) {
+            continue;
+        }
+        let is_stopped =
+            situation.find(&own.service).is_some_and(|found| found.root.primitives().any(|part| part.on.is_empty()));
+        if let Some(last) = own.interruptions.last_mut().filter(|_| is_stopped) {
+            last.back = TimeRange::at(situation.now);
+        }
+        all.retain(|new| new.service != own.service);
+        all.extend(RunDowntime::sum(own.service, own.interruptions));
+    }
 }
 
 /// Why a pause fails `--max-pause`; `None`: it does not.

@@ -125,6 +125,10 @@ impl RunGuard {
         Some(Surprise { cause: causes.join("; "), ..self.surprises.first()?.surprise.clone() })
     }
 
+    pub(crate) fn has_doubt(&self) -> bool {
+        !self.doubts.is_empty()
+    }
+
     /// A hatui that is connected to one node only has no status while that node is away.
     pub(crate) fn clearance(&self, situation: Situation<'_>) -> Option<Clearance> {
         let is_seen = situation.is_fresh() || situation.cluster.views().len() == 1;

@@ -11,6 +11,7 @@ use crate::forecast::whatif::Matrix;
 use crate::model::{NodeName, Text};
 use crate::sequence::follower::ActionFollower;
 use crate::sequence::mark::WRITE_LIMIT;
+use crate::sequence::rolling::budget::StepPermit;
 use crate::sequence::rolling::order::PatchOrder;
 use crate::sequence::rolling::run::{PatchInput, Patching, RollingOrder, StopWish};
 use crate::session::Session;
@@ -136,7 +137,10 @@ impl Session {
 
     fn follow_patching_action(&mut self, session: &mut PatchSession) {
         let Some(follower) = &mut session.follower else { return };
-        follower.is_cancelled = session.script.forbids_action();
+        match session.script.action_permit() {
+            StepPermit::Wait => return,
+            permit => follower.is_cancelled = permit == StepPermit::Skip,
+        }
         // Without a terminal, nobody can close a preview.
         if session.script.wish == StopWish::AfterNode && !follower.has_begun() {
             self.actions.discard(&mut self.context);

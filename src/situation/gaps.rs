@@ -298,7 +298,7 @@ impl ClusterGaps {
 
         let moving = status.primitives().filter(|part| part.role.is_moving());
         let moving: Vec<ResourceId> = moving.map(|part| part.id.clone()).collect();
-        let slow = if lacks_data(situation) {
+        let slow = if !situation.cluster.is_recorded() && lacks_data(situation) {
             Some(SlowAnswer::NodeData)
         } else if !situation.is_cluster_idle() || situation.cluster.is_about_to_find(Rule::ResourceStopped) {
             Some(SlowAnswer::Transition(moving))

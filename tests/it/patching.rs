@@ -187,10 +187,10 @@ async fn pinned_service_is_accepted_by_the_option_that_its_refusal_names() {
 
 #[tokio::test(start_paused = true)]
 async fn shutdown_lock_stops_no_run() {
-    let mut session = Session::start("two-nodes").await;
-    session.run_on_first_node(Argv::new("crm_attribute").args(["--name", "shutdown-lock", "--update", "true"]));
-    session.pass(Duration::from_secs(20)).await;
-    assert!(session.demo.with_sim(|sim| sim.is_configured(0, "cib-bootstrap-options-shutdown-lock")));
+    let option = r#"<nvpair id="cib-bootstrap-options-stonith-enabled""#;
+    let text = TWO_NODES.replace(option, &format!(r#"<nvpair id="lock" name="shutdown-lock" value="true"/>{option}"#));
+    let mut session = Session::start_in(&Scenario::from_toml(&text).unwrap(), |_| ()).await;
+    assert!(session.demo.with_sim(|sim| sim.is_configured(0, "lock")));
     begin(&mut session, "-- true").await;
     until_shown(&mut session, "done: the cluster is whole").await;
 }
@@ -204,6 +204,7 @@ async fn signal_leaves_the_mark_of_a_stopped_run() {
     assert!(screen_text(&painted(&mut session.app, Appearance::default(), 200, 80)).contains("not suspended"));
     session.handle(Event::Terminate);
     session.until_quit(LIMIT).await;
+    assert!(session.app.exit_messages().concat().contains("cluster rolling --resume"));
     let session = restarted(session).await;
     assert!(session.finding("run-in-progress").unwrap().words.contains("has stopped at ha-node-2"));
 }

@@ -54,6 +54,7 @@ impl App {
 
     /// Messages for the shell after quitting: the result of the action, and what is left over, with its fix.
     pub fn exit_messages(&self) -> Vec<String> {
-        [self.drill_exit_messages(), self.session.exit_messages()].concat()
+        let rolling = self.patching().and_then(crate::pages::patching::exit_message);
+        [self.drill_exit_messages(), Vec::from_iter(rolling), self.session.exit_messages()].concat()
     }
 }

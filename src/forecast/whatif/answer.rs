@@ -53,6 +53,10 @@ impl Outlook {
 pub type AnswerReason = Detail<Outlook>;
 
 impl AnswerReason {
+    pub(super) fn of_confined(service: &ResourceId) -> Self {
+        Self::new(Outlook::Down, format!("{service} is allowed on no other node"))
+    }
+
     /// A released reason has its fix as text, so this is where it is rendered.
     pub(super) fn with_fix(self, fix: Option<&Fix>, situation: Situation<'_>) -> Self {
         Self { helps: fix.map(|fix| situation.cluster.render(fix)), ..self }
@@ -130,7 +134,17 @@ impl Answer {
         down.map(|service| &service.id).collect()
     }
 
-    pub(crate) fn reason_of_services(&self) -> Option<AnswerReason> {
+    /// The answer for an operator who accepts that a service stays down if only the lost node may run it.
+    pub(crate) fn without_confined_services(&self) -> Self {
+        let accepted: Vec<AnswerReason> =
+            self.services_down().into_iter().map(AnswerReason::of_confined).chain(self.reason_of_services()).collect();
+        let mut rest = self.clone();
+        rest.reasons.retain(|reason| !accepted.contains(reason));
+        rest.outlook = rest.reasons.iter().map(|reason| reason.level).max().unwrap_or(Outlook::Fine);
+        rest
+    }
+
+    pub(super) fn reason_of_services(&self) -> Option<AnswerReason> {
         let down = crate::situation::operands::list(&self.services_down());
         (!self.services_down().is_empty()).then(|| AnswerReason::new(Outlook::Down, format!("stays down: {down}")))
     }

@@ -71,7 +71,7 @@ pub(super) fn reasons(takeovers: &Takeovers, situation: Situation<'_>) -> Ground
     let mut grounds = Grounds::default();
     for (service, takeover) in takeovers {
         let reason = match takeover {
-            Takeover::Confined => AnswerReason::new(Outlook::Down, format!("{service} is allowed on no other node")),
+            Takeover::Confined => AnswerReason::of_confined(service),
             Takeover::Impossible(obstacle) if !matches!(obstacle.kind, ObstacleKind::Quorum | ObstacleKind::Copies) => {
                 as_reason(obstacle, Outlook::Down, situation)
             }

@@ -11,7 +11,7 @@ use crate::wire::Stamp;
 const CLOCK_SLACK: Duration = Duration::from_secs(2);
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct FenceAttempt {
+pub(crate) struct DeviceAttempt {
     pub(crate) at: Stamp,
     pub(crate) target: NodeName,
     pub(crate) device: ResourceId,
@@ -22,7 +22,7 @@ pub(crate) struct FenceAttempt {
     may_fail: bool,
 }
 
-impl FenceAttempt {
+impl DeviceAttempt {
     pub(crate) fn new(at: Stamp, target: NodeName, device: ResourceId, has_failed: bool, cluster: &Cluster) -> Self {
         let mut attempt = Self { at, target, device, level: None, has_failed, may_fail: false };
         let methods = cluster.readiness().fence_setup().map(|setup| setup.fence_methods(&attempt.target));
@@ -40,7 +40,7 @@ impl FenceAttempt {
     }
 }
 
-impl fmt::Display for FenceAttempt {
+impl fmt::Display for DeviceAttempt {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let level = self.level.map(|level| format!(" (level {level})")).unwrap_or_default();
         let result = if self.has_failed { "has failed to fence" } else { "has fenced" };
@@ -50,9 +50,9 @@ impl fmt::Display for FenceAttempt {
 
 impl Cluster {
     /// Oldest first. They are read only during a run.
-    pub(crate) fn fence_attempts(&self, since: Stamp) -> Vec<&FenceAttempt> {
+    pub(crate) fn fence_attempts(&self, since: Stamp) -> Vec<&DeviceAttempt> {
         let all = self.readiness().fence_attempts.values().flatten();
-        let mut attempts: Vec<&FenceAttempt> = all.filter(|own| own.at + CLOCK_SLACK >= since).collect();
+        let mut attempts: Vec<&DeviceAttempt> = all.filter(|own| own.at + CLOCK_SLACK >= since).collect();
         attempts.sort_by_key(|own| own.at);
         attempts
     }

@@ -20,7 +20,7 @@ impl FailoverTest {
         self.course.current.as_ref().filter(|current| current.fault.test == TestCase::Card).map(|current| current.began)
     }
 
-    /// Each service may move away and back.
+    /// Each service may move away and back, with one false start of that return.
     fn budget(&self, loss: &ExpectedLoss, situation: Situation<'_>) -> RunBudget {
         let services = situation.status().into_iter().flat_map(|status| &status.resources);
         let victims = match loss {
@@ -28,7 +28,7 @@ impl FailoverTest {
             ExpectedLoss::Node(node) => vec![node.clone()],
             ExpectedLoss::AnyNode => self.course.nodes.clone(),
         };
-        RunBudget { interruptions: services.map(|item| (item.id().clone(), 2)).collect(), away: None, victims }
+        RunBudget { interruptions: services.map(|item| (item.id().clone(), 3)).collect(), away: None, victims }
     }
 
     /// A node may fail until it is fenced, so only [`health::whole`] judges failures.

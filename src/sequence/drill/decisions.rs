@@ -114,8 +114,13 @@ impl DrillInProgress<'_> {
 
     /// Another service may move away and back.
     fn budget(&self, plan: &FaultPlan) -> RunBudget {
-        let others = plan.others.iter().chain(&self.drill.endangered).map(|id| (id.clone(), 2));
-        let own = usize::from(plan.interrupts) + usize::from(plan.returns_to.is_some());
+        let others = plan
+            .others
+            .iter()
+            .chain(&self.drill.endangered)
+            .map(|id| (id.clone(), 2 + usize::from(plan.may_return_twice)));
+        let own =
+            usize::from(plan.interrupts) + usize::from(plan.returns_to.is_some()) + usize::from(plan.may_return_twice);
         let interruptions = others.chain([(self.client.service.clone(), own)]).collect();
         RunBudget { interruptions, away: None, victims: plan.victims.clone() }
     }

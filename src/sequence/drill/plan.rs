@@ -51,6 +51,8 @@ pub(crate) struct FaultPlan {
     pub(crate) interrupts: bool,
     /// The node to which the service moves when the victim is back.
     pub(crate) returns_to: Option<NodeName>,
+    /// Pacemaker can begin that move before the agent of a volume has vetoed it, and then takes it back until the resync is over.
+    pub(crate) may_return_twice: bool,
     /// `None`: the service keeps running, or no such fault was measured.
     pub(crate) downtime: Option<TimeSpan>,
     /// How long such faults have taken until the cluster was whole again.
@@ -203,6 +205,7 @@ impl<'a> FaultPlanner<'a> {
             stay,
             interrupts: false,
             returns_to: None,
+            may_return_twice: false,
             downtime: None,
             length: None,
             switch: None,
@@ -278,6 +281,8 @@ impl<'a> FaultPlanner<'a> {
             for one in interruptions.iter().filter(|one| one.standby == Switch::Off) {
                 if one.service == self.survey.service {
                     (plan.interrupts, plan.returns_to) = (true, one.to.first().cloned());
+                    plan.may_return_twice =
+                        interruptions.iter().any(|own| own.standby == Switch::Off && own.is_implied);
                 } else if has_clients(self.situation, &one.service) && !plan.others.contains(&one.service) {
                     plan.others.push(one.service.clone());
                 }

@@ -11,7 +11,7 @@ use super::requests::ClientPause;
 use super::script::WatchedFault;
 use super::{DrillFault, service_item, serving_node};
 use crate::action::{OutagePhase, PhaseHints, PhaseMark, ServiceInterruption, Stopwatch};
-use crate::model::fencing::attempts::FenceAttempt;
+use crate::model::fencing::attempts::DeviceAttempt;
 use crate::model::outage::downtime::Downtime;
 use crate::model::{Item, NodeName, ResourceId};
 use crate::sequence::downtimes::{self, RunDowntime};
@@ -37,7 +37,7 @@ pub(crate) struct FaultResult {
     /// As the cluster has reported it; `None`: the service was not down.
     pub(crate) down: Option<Downtime>,
     pub(crate) interruptions: Vec<ServiceInterruption>,
-    pub(crate) fencing: Vec<FenceAttempt>,
+    pub(crate) fencing: Vec<DeviceAttempt>,
     pub(crate) other_downtimes: Vec<RunDowntime>,
     /// The way to the first recovery of the service, counted from the start of the fault.
     pub(crate) phases: Vec<(OutagePhase, Duration)>,

@@ -23,7 +23,7 @@ use crate::situation::{RemarkLevel, Situation};
 const PROOF_LIMIT: Duration = Duration::from_mins(3);
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum StepPermit {
+pub(crate) enum StepPermit {
     Go,
     Wait,
     Skip,
@@ -68,9 +68,7 @@ impl Patching {
         answer: &Answer,
         situation: Situation<'_>,
     ) -> Result<Vec<ClusterGap>, Surprise> {
-        let mut rest = answer.clone();
-        rest.reasons.retain(|reason| Some(reason) != answer.reason_of_services().as_ref());
-        rest.outlook = rest.reasons.iter().map(|reason| reason.level).max().unwrap_or(Outlook::Fine);
+        let rest = answer.without_confined_services();
         if let Some(reason) = rest.reasons.iter().find(|reason| reason.level > Outlook::Degraded) {
             let fix = reason.helps.clone().unwrap_or_else(|| format!("hatui what-if reboot {node}"));
             return Err(Surprise::new(&reason.words).help(fix));
@@ -123,10 +121,16 @@ impl Patching {
         self.run.tolerated.covers(gap) || allowed.covers(gap) || (!self.run.order.command.is_empty() && is_upgraded())
     }
 
-    /// Whether an action that has not begun is to be left out.
-    pub(crate) fn forbids_action(&self) -> bool {
+    /// What becomes of an action that is not confirmed yet.
+    pub(crate) fn action_permit(&self) -> StepPermit {
         let takes_away = matches!(self.phase, PatchPhase::Working(_, step) if step < PatchStep::Start);
-        self.wish == StopWish::AfterAction || (takes_away && !self.guard.surprises.is_empty())
+        if self.wish == StopWish::AfterAction || (takes_away && !self.guard.surprises.is_empty()) {
+            StepPermit::Skip
+        } else if takes_away && self.guard.has_doubt() {
+            StepPermit::Wait
+        } else {
+            StepPermit::Go
+        }
     }
 
     /// Lets the guard see the present state, and decides whether a step is taken.

@@ -40,6 +40,7 @@ struct NodeCalls {
     offset: u64,
     unfinished_line: Vec<u8>,
     last_lines: Vec<Text>,
+    has_started_command: bool,
 }
 
 #[derive(Debug)]
@@ -49,6 +50,11 @@ struct CallError {
 }
 
 impl Patching {
+    /// `false`: not this hatui. An earlier one can have had another command.
+    pub(crate) fn has_started_command(&self, node: &NodeName) -> bool {
+        self.calls.by_node.get(node).is_some_and(|own| own.has_started_command)
+    }
+
     /// The end of the command's output.
     pub(crate) fn last_lines(&self, node: &NodeName) -> &[Text] {
         self.calls.by_node.get(node).map_or(&[], |own| &own.last_lines)
@@ -89,6 +95,7 @@ impl Patching {
             let argv = call.argv(own.offset, &self.driver);
             own.call = Some(call.clone());
             own.is_running = true;
+            own.has_started_command |= matches!(call, NodeCall::Start(_));
             let node = node.clone();
             self.orders.push(match call {
                 NodeCall::Read | NodeCall::Votes => RollingOrder::Read { node, key, argv },

@@ -10,7 +10,7 @@
 //! | `steps`, `state` | is the present step over? |
 //! | `calls`, `record`, `node.sh` | how far is a node, and what has become of the command? |
 
-mod budget;
+pub(crate) mod budget;
 pub mod by_hand;
 mod calls;
 pub(crate) mod itinerary;

@@ -13,7 +13,11 @@ fields() { [ $# = 0 ] || printf '%s\0' "$@"; }
 
 read_only() { :; }
 
-votes() { [[ ! $(timeout 20 corosync-qdevice-tool -s 2>/dev/null) =~ State:[[:space:]]+([A-Za-z ]+) ]] || echo "qnetd=${BASH_REMATCH[1]}"; }
+votes() {
+  command -v corosync-qdevice-tool >/dev/null || return 0
+  [[ $(timeout 20 corosync-qdevice-tool -s 2>/dev/null) =~ State:[[:space:]]+([A-Za-z ]+) ]]
+  echo "qnetd=${BASH_REMATCH[1]-}"
+}
 
 # The installed programs and the running kernel, as NAME VERSION.
 versions() {
@@ -75,10 +79,10 @@ RUN
 }
 
 # Lets the command run once more.
-reset() { require_idle && rm -f "$folder/exit" "$folder/boot" && sync "$folder"; }
+reset() { require_idle && rm -f "$folder/skipped" "$folder/exit" "$folder/boot" && sync "$folder"; }
 
 # Takes the work as done by hand.
-skip() { require_idle && echo "$boot" | save boot && echo 0 | save exit; }
+skip() { require_idle && echo yes | save skipped && echo "$boot" | save boot && echo 0 | save exit; }
 
 restart() { # BOOT
   [ "$boot" = "$1" ] && [ ! -e /run/hatui-rolling-reboot ] || return 0
@@ -119,6 +123,7 @@ report() { # OFFSET VERB
   [ ! -e "$folder/driver" ] || echo "driver=$(<"$folder/driver")"
   [ ! -e "$folder/stage" ] || echo "stage=$(<"$folder/stage")"
   [ ! -e "$folder/boot" ] || echo "began=$(<"$folder/boot")"
+  [ ! -e "$folder/skipped" ] || echo skipped=yes
   [ ! -e "$folder/versions" ] || sed 's/^/before=/' "$folder/versions"
   [ "$command" != 0 ] || [ "$2" = votes ] || inspect
   [ ! -e "$folder/output" ] || size=$(stat -c %s "$folder/output")

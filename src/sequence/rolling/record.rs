@@ -44,6 +44,8 @@ pub(crate) enum CommandState {
     NotStarted,
     Running,
     Exited(u8),
+    /// It has failed, and the operator has done its work.
+    Skipped,
     /// It was started, and has left no exit code.
     Unknown,
 }
@@ -141,6 +143,7 @@ impl RollingRecord {
             command: match value("command").ok_or(UNREADABLE)? {
                 "none" => CommandState::NotStarted,
                 "running" => CommandState::Running,
+                "0" if value("skipped").is_some() => CommandState::Skipped,
                 code => code.parse().map_or(CommandState::Unknown, CommandState::Exited),
             },
             has_rebooted: value("began").is_some_and(|began| began != boot),
@@ -382,6 +385,6 @@ mod tests {
         #[expect(clippy::disallowed_methods, reason = "it lets the command go on")]
         std::fs::write(go, "").unwrap();
         assert_eq!(ended(&folder).command, CommandState::Unknown);
-        assert_eq!(call(&folder, &NodeCall::Skip).unwrap().command, CommandState::Exited(0));
+        assert_eq!(call(&folder, &NodeCall::Skip).unwrap().command, CommandState::Skipped);
     }
 }

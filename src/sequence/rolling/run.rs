@@ -16,7 +16,7 @@ use crate::forecast::preview::PreviewStep;
 use crate::forecast::whatif::Matrix;
 use crate::forecast::whatif::Question;
 use crate::model::claim::{Claim, ClaimWord};
-use crate::model::fencing::attempts::FenceAttempt;
+use crate::model::fencing::attempts::DeviceAttempt;
 use crate::model::run_mark::{RunKind, RunMark};
 use crate::model::{NodeName, PreviewOutput, Text};
 use crate::sequence::downtimes::{self, RunDowntime};
@@ -124,7 +124,7 @@ pub(crate) struct NodeTurn {
     pub(crate) began: Stamp,
     pub(crate) ended: Option<Stamp>,
     pub(crate) downtimes: Vec<RunDowntime>,
-    pub(crate) fencing: Vec<FenceAttempt>,
+    pub(crate) fencing: Vec<DeviceAttempt>,
     /// Whether its stack was started a second time, for a part that had stopped meanwhile.
     pub(super) has_started_again: bool,
 }
@@ -250,6 +250,12 @@ impl Patching {
         self.records.get(node).map_or(CommandState::NotStarted, |record| record.command)
     }
 
+    /// Whether the command has begun on a node, also before a retry.
+    pub(crate) fn was_worked_on(&self, node: &NodeName) -> bool {
+        let has_traces = |record: &RollingRecord| !record.versions_before.is_empty() || record.output_end > 0;
+        self.command_on(node) != CommandState::NotStarted || self.records.get(node).is_some_and(has_traces)
+    }
+
     /// The node that has left and is not whole again.
     pub(crate) fn open_node(&self) -> Option<&NodeName> {
         self.run.order.nodes.iter().find(|node| self.stage_of(node).is_open())
@@ -290,7 +296,11 @@ impl Patching {
     pub(crate) fn next_orders(&mut self, input: &PatchInput<'_>) -> Vec<RollingOrder> {
         let situation = input.situation;
         for turn in self.turns.values_mut().filter(|turn| turn.ended.is_none()) {
-            turn.downtimes = downtimes::since(turn.began, situation, input.stopwatch);
+            let earlier =
+                core::mem::replace(&mut turn.downtimes, downtimes::since(turn.began, situation, input.stopwatch));
+            if !self.guard.surprises.is_empty() {
+                downtimes::keep_dropped(earlier, &mut turn.downtimes, situation);
+            }
             turn.fencing = situation.cluster.fence_attempts(turn.began).into_iter().cloned().collect();
         }
         let result = match self.phase.clone() {

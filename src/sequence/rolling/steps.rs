@@ -261,11 +261,7 @@ impl Patching {
             PatchStep::Start if !self.state.has_asked() && has_whole_stack(node, situation) => true,
             PatchStep::Start => self.act(Intent::Stack(StackTask::Start(vec![node.clone()])), now)?,
             // Its work is not finished, so it only votes.
-            PatchStep::Online
-                if stage < NodeStage::Worked && (self.is_rescue() || command != CommandState::NotStarted) =>
-            {
-                true
-            }
+            PatchStep::Online if stage < NodeStage::Worked && (self.is_rescue() || self.was_worked_on(node)) => true,
             // Without the node, the preview would lack what returns to it.
             PatchStep::Online if !self.state.has_asked() && !is_up(node, situation) => self.await_join(node, now)?,
             PatchStep::Online => self.stays_in_standby(node) || self.act(leaves(Switch::Off), now)?,
@@ -428,12 +424,24 @@ impl Patching {
         self.is_reboot_due(node) && (is_up(node, situation) || voters.any(|voter| voter.name == *node))
     }
 
+    /// A call can wait long for its node. After a doubt, that node first tells whether the call has arrived.
+    fn is_still_cleared(&mut self, node: &NodeName, situation: Situation<'_>) -> StepResult {
+        let is_cleared = self.guard.clearance(situation).is_some();
+        if !is_cleared && self.call(node, &NodeCall::Read, PATIENCE, situation)? {
+            self.state = StepState::NEW;
+        }
+        Ok(is_cleared)
+    }
+
     fn run_command(&mut self, node: &NodeName, situation: Situation<'_>) -> StepResult {
         let Some(record) = self.records.get(node) else { return Ok(false) };
         let is_late = |limit: &Duration| situation.now.since(self.since) >= *limit;
         let call = match (record.command, self.run.order.limits.command_time.filter(is_late)) {
             (CommandState::NotStarted, _) => {
                 require_standby(node, situation)?;
+                if !self.is_still_cleared(node, situation)? {
+                    return Ok(false);
+                }
                 NodeCall::Start(self.run.order.command.clone())
             }
             (CommandState::Running, None) => NodeCall::Read,
@@ -442,7 +450,7 @@ impl Patching {
                     Surprise::unknown(format!("the command is still running on {node} after {}", span(limit, 0)));
                 return Err(surprise.help(format!("hatui never kills it; its output is in {OUTPUT_FILE}")));
             }
-            (CommandState::Exited(0), _) => return Ok(true),
+            (CommandState::Exited(0) | CommandState::Skipped, _) => return Ok(true),
             (state, _) => return Err(failed_command(node, state)),
         };
         if let Some(line) = self.run.order.command_line() {
@@ -487,6 +495,9 @@ impl Patching {
         let call = if self.state.has_asked() { NodeCall::Read } else { NodeCall::Restart(record.boot.clone()) };
         if !self.state.has_asked() {
             require_standby(node, situation)?;
+            if !self.is_still_cleared(node, situation)? {
+                return Ok(false);
+            }
         }
         self.wait_for(node, "reboot, and wait for a new boot id".to_owned());
         if self.call(node, &call, PATIENCE, situation)? {

@@ -137,8 +137,9 @@ fn reboot_page_matches_golden() {
 fn reboot_answer_reports_downtime_of_moved_service() {
     let mut app = answered_app(THREE, 'b', (80, 24));
     let assert_contains = |app: &App, expected: &str| {
-        let text =
-            what_if_text(app, QueryKind::Reboots, 200, true).replace("; files not checked; failover not checked", "");
+        let text = what_if_text(app, QueryKind::Reboots, 200, true)
+            .replace("; files not checked", "")
+            .replace("; failover not checked", "");
         assert!(text.contains(expected), "{expected} is not in\n{text}");
     };
     assert_contains(&app, "ha-node-1: yes; web down during the move; db-clone down during the move");

@@ -210,7 +210,9 @@ impl Node {
     pub(crate) fn daemon_pid_files(&self) -> Vec<PathBuf> {
         let calls = fs::read_to_string(self.dir.join("calls")).unwrap();
         let daemons = calls.lines().filter_map(|line| line.strip_prefix("begin crm_mon -d_"));
-        daemons.map(|args| args.split('_').find_map(|word| word.strip_prefix("--pid-file=")).unwrap().into()).collect()
+        daemons
+            .map(|args| args.split('_').find_map(|word| word.strip_prefix("--pid-file=")).unwrap_or_default().into())
+            .collect()
     }
 
     /// Makes `crm_mon` or `corosync-quorumtool -m` print, which wake the watcher.
