@@ -3,8 +3,7 @@
 use core::time::Duration;
 use std::process::ExitCode;
 
-use super::Context;
-use super::send;
+use super::{Context, send};
 use crate::cli::GateArgs;
 use crate::error::UserError;
 use crate::forecast::whatif::{Matrix, Question};

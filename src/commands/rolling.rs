@@ -22,8 +22,7 @@ use crate::runtime::stream::Stream;
 use crate::sequence::rolling::order::{Continuation, PatchLimits, PatchOrder, RebootPolicy};
 use crate::sequence::rolling::run::{PatchPhase, Patching};
 use crate::syntax::help::{HelpTerm, VerbHelp, VerbKind, term};
-use crate::text::Line;
-use crate::text::{CommandLayout, PageBuilder};
+use crate::text::{CommandLayout, Line, PageBuilder};
 
 const NOT_CONFIRMED: &str = "not started: not confirmed";
 

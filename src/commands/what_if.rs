@@ -3,8 +3,7 @@
 use std::process::ExitCode;
 
 use super::output::terminal_width;
-use super::send;
-use super::{Context, print_json_error, require_status};
+use super::{Context, print_json_error, require_status, send};
 use crate::app::Recipient;
 use crate::cli::WhatIf;
 use crate::cli::query::QueryArgs;

@@ -7,10 +7,10 @@ use std::collections::BTreeSet;
 
 use super::action::moves;
 use crate::action::Downtime;
-use crate::forecast::whatif::{Answer, AnswerReason, Outlook, Question, ResourceOutcome, interrupted};
-use crate::forecast::whatif::{AnswerClaims, Matrix, ServiceOutcome};
-use crate::model::claim::REBOOT_TITLE;
-use crate::model::claim::{Claim, ClaimKind, ClaimWord};
+use crate::forecast::whatif::{
+    Answer, AnswerClaims, AnswerReason, Matrix, Outlook, Question, ResourceOutcome, ServiceOutcome, interrupted,
+};
+use crate::model::claim::{Claim, ClaimKind, ClaimWord, REBOOT_TITLE};
 use crate::model::units::count;
 use crate::model::{NodeName, units};
 use crate::session::{Query, QueryKind, Session};

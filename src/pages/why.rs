@@ -4,14 +4,13 @@ use std::collections::BTreeSet;
 
 use crate::forecast::why::answer::{NodeAnswer, PlacementStatus, WhyAnswer};
 use crate::forecast::why::cause::{Cause, Reason};
-use crate::model::Takeover;
 use crate::model::claim::ClaimWord;
 use crate::model::findings::manual_fencing_steps;
 use crate::model::reports::errors::NodeError;
 use crate::model::reports::logs::mentions;
 use crate::model::units::{count, joined};
 use crate::model::values::phrases::FIX;
-use crate::model::{Cluster, FailoverObstacle, Failure, Finding, Item, NodeName, Role, Rule};
+use crate::model::{Cluster, FailoverObstacle, Failure, Finding, Item, NodeName, Role, Rule, Takeover};
 use crate::session::Session;
 use crate::text::clock::{moment, span};
 use crate::text::{CommandLayout, Line, Page, PageBuilder, PageContext, Tone, labels, padded};

@@ -16,7 +16,7 @@ use crate::forecast::settle::apply_changes;
 use crate::model::{Change, ChangeKind, CibVersion, Fix, ResourceId, Role, Score, Text, fix, units};
 use crate::situation::Situation;
 use crate::situation::operands::{Switch, list};
-use crate::situation::remark::{Remark, RemarkLevel};
+use crate::situation::remark::{Remark, RemarkKind, RemarkLevel};
 
 impl Preview {
     /// The remarks that follow from the preview.
@@ -69,9 +69,7 @@ impl Preview {
                 Intent::Stop(_) => format!("this also stops {names}, which would stay down"),
                 _ => format!("{names} would stay down"),
             };
-            let kind = crate::situation::remark::RemarkKind::StaysDown(
-                unintended.iter().map(|id| crate::model::ResourceId::new(id)).collect(),
-            );
+            let kind = RemarkKind::StaysDown(unintended.iter().map(|id| ResourceId::new(id)).collect());
             remarks.push(Remark { kind, ..Remark::new(level, message) });
         }
         let mut demoted = self.stays_demoted(situation);

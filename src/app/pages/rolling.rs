@@ -3,8 +3,7 @@
 use crate::app::App;
 use crate::forecast::whatif::{Answer, Outlook};
 use crate::model::NodeState;
-use crate::model::claim::REBOOT_TITLE;
-use crate::model::claim::{Claim, ClaimWord};
+use crate::model::claim::{Claim, ClaimWord, REBOOT_TITLE};
 use crate::pages::matrix::{put_reason, reboot_verdict};
 use crate::sequence::rolling::by_hand::{Rolling, RollingNodeState, RollingPhase};
 use crate::session::QueryKind;

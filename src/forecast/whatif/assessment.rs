@@ -13,13 +13,11 @@ use super::reasons::{
     without_scheduler,
 };
 use super::takeover::{self, SimulatedLoss};
-use super::{Answer, AnswerReason, Outlook, ResourceOutcome, ServiceOutcome, data};
-use super::{Question, Votes};
-use crate::model::Takeover;
+use super::{Answer, AnswerReason, Outlook, Question, ResourceOutcome, ServiceOutcome, Votes, data};
 use crate::model::claim::ClaimCondition::{Copies, Fencing, Services};
 use crate::model::claim::{ClaimCondition, ClaimEvidence, ClaimStanding};
 use crate::model::drbd::openers::Openers;
-use crate::model::{Item, NodeName, Placement, PreviewOutput, ResourceId, Skeleton};
+use crate::model::{Item, NodeName, Placement, PreviewOutput, ResourceId, Skeleton, Takeover};
 use crate::situation::Situation;
 use crate::situation::headline::WorstFirst;
 use crate::situation::remark::{Remark, RemarkLevel};

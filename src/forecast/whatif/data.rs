@@ -3,16 +3,14 @@
 use std::collections::BTreeMap;
 
 use super::super::preview::losses::effect_remark;
-use super::Question;
 use super::claims::Grounds;
-use super::{AnswerReason, Outlook};
+use super::{AnswerReason, Outlook, Question};
 use crate::forecast::settle::Forecast;
-use crate::model::ResourceId;
 use crate::model::claim::{ClaimCondition, ClaimEvidence};
 use crate::model::copies::changes::InstanceMoves;
 use crate::model::copies::profiles::Election;
 use crate::model::copies::{CopyLoss, CopyRole, CopySet, DataCopy};
-use crate::model::{DiskState, NodeName, ReplicaSet, ReplicaVolume};
+use crate::model::{DiskState, NodeName, ReplicaSet, ReplicaVolume, ResourceId};
 use crate::situation::drbd_quorum::{Departure, LeavingCopies};
 use crate::situation::operands::list;
 use crate::situation::remark::RemarkLevel;

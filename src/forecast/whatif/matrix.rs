@@ -5,8 +5,7 @@ use std::collections::BTreeMap;
 
 use super::super::preview::PreviewStep;
 use super::reasons::pending_changes;
-use super::{Answer, AnswerMethod, Outlook, Question};
-use super::{AnswerClaims, Assessment};
+use super::{Answer, AnswerClaims, AnswerMethod, Assessment, Outlook, Question};
 use crate::model::drbd::openers::Openers;
 use crate::model::{CibVersion, PreviewOutput, Skeleton, Text};
 use crate::observe::skeleton_of;

@@ -2,9 +2,8 @@
 //! These checks decide. Each other gap of the cluster is named beside the answer (`claims.rs`).
 
 use super::super::preview::{self, phrase};
-use super::Assessment;
 use super::claims::Grounds;
-use super::{Answer, AnswerReason, Outlook, Question};
+use super::{Answer, AnswerReason, Assessment, Outlook, Question};
 use crate::model::claim::ClaimCondition::{Copies, Nodes, Services};
 use crate::model::{NodeName, NodeState, ResourceId};
 use crate::situation::operands::list;

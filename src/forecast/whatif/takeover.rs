@@ -18,8 +18,7 @@ use super::{AnswerReason, Outlook, Question, ResourceOutcome, ServiceOutcome, Vo
 use crate::model::NextPlace;
 use crate::model::claim::{Claim, ClaimCondition, ClaimEvidence, ClaimKind, ClaimStanding};
 use crate::model::copies::profiles::Election;
-use crate::model::copies::{CopyLoss, CopyState};
-use crate::model::copies::{CopySet, DataCopy};
+use crate::model::copies::{CopyLoss, CopySet, CopyState, DataCopy};
 use crate::model::equipment::LocalData;
 use crate::model::units::joined;
 use crate::model::{

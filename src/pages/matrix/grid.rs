@@ -1,7 +1,6 @@
 //! The table of the matrix: a column for each service, or else a summary of each case.
 
-use crate::forecast::whatif::Matrix;
-use crate::forecast::whatif::{Answer, MatrixRow, Outlook, Question, ResourceOutcome};
+use crate::forecast::whatif::{Answer, Matrix, MatrixRow, Outlook, Question, ResourceOutcome};
 use crate::model::ResourceId;
 use crate::model::claim::ClaimWord;
 use crate::model::units::{count, joined};

@@ -5,8 +5,7 @@ use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::measured::Measurements;
-use crate::forecast::whatif::Matrix;
-use crate::forecast::whatif::Outlook;
+use crate::forecast::whatif::{Matrix, Outlook};
 use crate::model::{DrbdName, NodeName, ResourceId, Text};
 use crate::sequence::rolling::itinerary::AnnouncedInterruption;
 use crate::wire::Argv;

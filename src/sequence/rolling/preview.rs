@@ -170,6 +170,9 @@ impl Patching {
                 self.remarks.extend(announced.map(|text| Remark::new(RemarkLevel::Warn, text)));
             }
             self.warn_of_own_host(input);
+            for ticket in situation.cluster.problems().iter().filter(|problem| problem.rule == Rule::TicketMissing) {
+                self.remarks.push(Remark::new(RemarkLevel::Note, format!("{}; the run leaves it so", ticket.title)));
+            }
             for node in &self.run.order.nodes {
                 let planned = ClaimCondition::Services.shown("the scheduler stops none");
                 let claim = situation.cluster.undisturbed(planned, &|set| set.stop_of(core::slice::from_ref(node)));

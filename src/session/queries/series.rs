@@ -5,8 +5,7 @@ use std::collections::BTreeMap;
 
 use super::{ModelChange, NO_NODE, NodeQuery, Queries, ShownAnswer};
 use crate::forecast::preview::PreviewStep;
-use crate::forecast::whatif::AnswerClaims;
-use crate::forecast::whatif::{self, Matrix, Question};
+use crate::forecast::whatif::{self, AnswerClaims, Matrix, Question};
 use crate::model::{FindingKey, NodeName, Text};
 use crate::session::Session;
 use crate::session::context::SessionContext;

@@ -195,6 +195,7 @@ fn no_fix_starts_a_copy_of_redis_before_its_last_primary() {
     let findings = record.ask("status")["findings"].to_string();
     assert!(findings.contains("node online a") && !findings.contains("node online b"), "{findings}");
     assert_eq!(record.ask("plan|node|online|b")["confirm"], "data-loss:data");
+    assert_eq!(record.ask("plan|node|online|a|b")["confirm"], "data-loss:data");
     assert_eq!(record.ask("plan|node|online|a")["state"], "ready");
 }
 

@@ -14,8 +14,7 @@ use crate::model::cib::is_true;
 use crate::model::fixes::quoted;
 use crate::model::outage::stored::{STOP_OPTION, StoredCib};
 use crate::model::{NodeName, NodeState, QuorumPolicy, fix, own};
-use crate::situation::remark::RemarkKind;
-use crate::situation::remark::RemarkMessage;
+use crate::situation::remark::{RemarkKind, RemarkMessage};
 
 pub(super) fn all(draft: &mut PlanDraft<'_>, members: &Members<'_>, at_stop: ResyncAtStop) {
     draft.danger = Danger::Name;

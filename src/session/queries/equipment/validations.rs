@@ -6,9 +6,8 @@ use core::time::Duration;
 use std::collections::BTreeSet;
 
 use crate::edit::validation::{Validation, ValidationResult};
-use crate::model::NextPlace;
 use crate::model::equipment::{Lack, StandbyComparison};
-use crate::model::{Cluster, NodeName, Primitive, ResourceId, ResourceIndex, Takeover};
+use crate::model::{Cluster, NextPlace, NodeName, Primitive, ResourceId, ResourceIndex, Takeover};
 use crate::observe::setup::EquipmentReports;
 use crate::session::context::SessionContext;
 use crate::session::effect::NodeJob;
