@@ -284,7 +284,7 @@ pub(crate) fn confirmation(app: &Session, drill: &Drill, width: usize) -> Vec<Li
 pub(crate) fn stage_status(drill: &Drill, has_details: bool) -> Option<Line> {
     let omitted = drill.omitted.first().filter(|_| drill.results.is_empty());
     if let Some(surprise) = drill.course.current.as_ref().and_then(|running| running.fault.guard.surprise()) {
-        return Some(Line::of(Tone::Bad, format!("surprise: {}", surprise.cause)));
+        return Some(Line::of(Tone::Bad, format!("SURPRISE: {}; waiting for the repair", surprise.cause)));
     }
     Some(match (&drill.course.outcome, omitted) {
         _ if !drill.is_confirmed => return None,

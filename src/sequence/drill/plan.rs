@@ -51,7 +51,7 @@ pub(crate) struct FaultPlan {
     pub(crate) interrupts: bool,
     /// The node to which the service moves when the victim is back.
     pub(crate) returns_to: Option<NodeName>,
-    /// Pacemaker can begin that move before the agent of a volume has vetoed it, and then takes it back until the resync is over.
+    /// Pacemaker can begin that move before the agent of a volume has vetoed it, and then undoes it until the resync is over.
     pub(crate) may_return_twice: bool,
     /// `None`: the service keeps running, or no such fault was measured.
     pub(crate) downtime: Option<TimeSpan>,
