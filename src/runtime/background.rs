@@ -27,7 +27,7 @@ pub(crate) struct Background {
     fleet: Option<Fleet>,
     fleet_reading: JoinSet<()>,
     history_reading: JoinSet<()>,
-    pub(super) sender: mpsc::UnboundedSender<Event>,
+    sender: mpsc::UnboundedSender<Event>,
     pub(super) results: mpsc::UnboundedReceiver<Event>,
 }
 

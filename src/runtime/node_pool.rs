@@ -232,7 +232,7 @@ impl NodePool {
     ///
     /// This closes the standard input of the watchers on the nodes, which ends them, and stops the ssh masters.
     #[doc(hidden)]
-    pub async fn close(self, mut receiver: mpsc::Receiver<ClusterEvent>) {
+    pub async fn close<E>(self, mut receiver: mpsc::Receiver<E>) {
         for node_task in self.tasks.values() {
             let _ = node_task.stop.send(true);
         }

@@ -42,15 +42,15 @@ const FRAME: Duration = Duration::from_millis(33);
 /// The longest wait for a recorded state before its screen opens.
 const PAST_WAIT: Duration = Duration::from_secs(2);
 
-/// A session of the monitor.
+/// A session of the monitor. `E` is what its channel carries: that of the released `run` has keys too.
 #[derive(Debug)]
-pub(crate) struct MonitorSession {
+pub(crate) struct MonitorSession<E = ClusterEvent> {
     /// The application state.
     pub(crate) app: App,
     /// The connections to the nodes.
     pub(crate) pool: NodePool,
     /// Their events.
-    pub(crate) events: mpsc::Receiver<ClusterEvent>,
+    pub(crate) events: mpsc::Receiver<E>,
     /// The simulator, if the cluster is simulated.
     pub(crate) demo: Option<SimulatedCluster>,
     /// Colours and symbols.
@@ -69,7 +69,7 @@ pub(crate) struct MonitorSession {
 }
 
 /// Runs a session until the user quits. Returns what the user has switched to.
-pub(crate) async fn run_session(mut session: MonitorSession) -> io::Result<Option<NextScreen>> {
+pub(crate) async fn run_session(mut session: MonitorSession<impl Into<Event>>) -> io::Result<Option<NextScreen>> {
     session.app.set_cluster_names(session.background.cluster_names());
     let mut guard = TerminalGuard::take(session.mouse)?.marking_pastes()?;
     let outcome = show(&mut session, &mut guard).await;
@@ -97,7 +97,7 @@ struct SharedTerminal<'a> {
 type WantedState = Option<(Arc<History>, usize)>;
 
 /// Shows a session, and the recorded states that the user opens from it.
-async fn show(session: &mut MonitorSession, guard: &mut TerminalGuard) -> io::Result<()> {
+async fn show(session: &mut MonitorSession<impl Into<Event>>, guard: &mut TerminalGuard) -> io::Result<()> {
     let mut console = SharedTerminal {
         guard,
         keys: TerminalInput::new(session.asks_background),
@@ -165,7 +165,10 @@ async fn show_past(
     Ok(())
 }
 
-async fn event_loop(session: &mut MonitorSession, console: &mut SharedTerminal<'_>) -> io::Result<WantedState> {
+async fn event_loop(
+    session: &mut MonitorSession<impl Into<Event>>,
+    console: &mut SharedTerminal<'_>,
+) -> io::Result<WantedState> {
     let SharedTerminal { guard, keys, interrupts, is_gone, is_ending } = console;
     let mut continued = signal(SignalKind::from_raw(rustix::process::Signal::CONT.as_raw()))?;
     let mut tick = interval(Duration::from_secs(1));
@@ -261,7 +264,7 @@ fn watch_tick() -> Interval {
     tick
 }
 
-impl MonitorSession {
+impl<E: Into<Event>> MonitorSession<E> {
     /// Leaves the screen for the prompts of ssh and sudo. An action or a run goes on. Returns a signal that came meanwhile.
     async fn log_in(
         &mut self,
@@ -303,9 +306,9 @@ impl MonitorSession {
     }
 
     async fn watch_once(&mut self, tick: &mut Interval) {
-        let event = tokio::select! {
-            Some(event) = self.events.recv() => event,
-            _ = tick.tick() => ClusterEvent::Tick,
+        let event: Event = tokio::select! {
+            Some(event) = self.events.recv() => event.into(),
+            _ = tick.tick() => ClusterEvent::Tick.into(),
         };
         self.send(event);
     }

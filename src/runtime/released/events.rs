@@ -9,7 +9,6 @@ use tokio::sync::{Semaphore, mpsc, watch};
 use tokio::time::timeout_at;
 
 use crate::action::JournalEntry;
-use crate::app::event::Event as WorkingEvent;
 use crate::app::{App, Effect, Event, NodeJob};
 use crate::runtime::clock::{Clock, instant};
 use crate::runtime::node_command::NodeCommand;
@@ -60,18 +59,7 @@ pub struct Session {
 
 /// Runs a session until the user quits.
 pub async fn run(session: Session) -> io::Result<()> {
-    let Session { app, crew: pool, seen, demo, look: appearance, clock, mouse, state } = session;
-    let (sender, events) = mpsc::channel(1);
-    let background = Background::new(None);
-    let for_screen = background.sender.clone();
-    spawn_task(forward(seen, sender, move |event| match WorkingEvent::from(event) {
-        WorkingEvent::Session(event) => Some(event),
-        other => {
-            let _ = for_screen.send(other);
-            None
-        }
-    }));
-
+    let Session { app, crew: pool, seen: events, demo, look: appearance, clock, mouse, state } = session;
     Box::pin(run_session(MonitorSession {
         app,
         pool,
@@ -82,7 +70,7 @@ pub async fn run(session: Session) -> io::Result<()> {
         clock,
         mouse,
         state,
-        background,
+        background: Background::new(None),
         recorder: None,
     }))
     .await
@@ -118,9 +106,7 @@ impl NodePool {
     ///
     /// This closes the standard input of the watchers on the nodes, which ends them, and stops the ssh masters.
     pub async fn stop(self, receiver: mpsc::Receiver<Event>) {
-        // Its task then closes the working channel.
-        drop(receiver);
-        self.close(mpsc::channel(1).1).await;
+        self.close(receiver).await;
     }
 }
 
