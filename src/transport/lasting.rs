@@ -9,7 +9,6 @@ use std::os::unix::fs::DirBuilderExt as _;
 use std::path::{Path, PathBuf};
 use std::process::Stdio;
 
-use sha2::{Digest as _, Sha256};
 use tokio::io::{AsyncBufReadExt as _, BufReader};
 
 use super::folder::private_file;
@@ -18,6 +17,7 @@ use super::master::end_master;
 use super::settings::SshSettings;
 use super::ssh::SshTarget;
 use super::ssh_config::with_prompts;
+use crate::wire::sha256_hex;
 
 /// The settings that decide which machine a login reaches, as whom, and which host keys it trusts.
 const DESTINATION: [&str; 7] =
@@ -83,11 +83,12 @@ impl ControlSockets {
             destination += &target.host;
         }
         // The path of a socket must be short.
-        let number = Sha256::digest(destination).iter().take(5).fold(0, |sum, byte| sum << 8 | u64::from(*byte));
+        let mut name: String = sha256_hex(destination);
+        name.truncate(10);
         let folder = folder(&target.options.runtime);
         Self {
-            asked: folder.join(format!("{number:010x}-{}", std::process::id())),
-            kept: folder.join(format!("{number:010x}")),
+            asked: folder.join(format!("{name}-{}", std::process::id())),
+            kept: folder.join(name),
             borrowed: settings
                 .get("controlpath")
                 .map(PathBuf::from)
