@@ -85,18 +85,18 @@ fn locations(cib: CibElement<'_>) -> SortedMap<Text, LocationRule> {
         cib.in_section("nodes", "node").flat_map(|node| node.resolve_all(SetKind::Instance).into_keys()).collect();
     // Names with `#` are built in: `#uname`, `#kind`.
     let is_variable = |attribute: &&str| !attribute.starts_with('#') && !permanent.contains(attribute);
-    let mut locations = SortedMap::new();
+    let mut locations: Vec<(Text, LocationRule)> = Vec::new();
     for location in cib.all("rsc_location") {
         for part in location.each("rule").chain([location]) {
             let mut attributes = part.all("expression").into_iter().map(|expression| expression.get("attribute"));
             let variable = part.attribute("score-attribute").or_else(|| attributes.find(is_variable)).map(Text::new);
-            locations.insert(
+            locations.push((
                 Text::new(part.id()),
                 LocationRule { constraint: Text::new(location.id()), variable, condition: conditions(part) },
-            );
+            ));
         }
     }
-    locations
+    locations.into_iter().collect()
 }
 
 fn utilization(owner: CibElement<'_>) -> Utilization {

@@ -18,6 +18,7 @@
 
 use core::cmp::Reverse;
 use core::time::Duration;
+use std::collections::BTreeMap;
 
 use super::Text;
 use super::values::state_macros::states;
@@ -150,7 +151,7 @@ pub(super) fn settle(
     old: &[Problem],
     now: Stamp,
 ) -> RuleResults {
-    let mut found: SortedMap<FindingKey, (Problem, Duration)> = SortedMap::new();
+    let mut found: BTreeMap<FindingKey, (Problem, Duration)> = BTreeMap::new();
     let mut unknown = Vec::new();
     for result in results {
         let (finding, after) = match result {
