@@ -5,7 +5,7 @@
 use core::fmt;
 
 use super::units::joined;
-use super::{Cluster, Fix, NodeName, Text, argv, fix, own, states};
+use super::{Cluster, Fix, NodeName, Text, fix, own, shell, states};
 use crate::wire::Stamp;
 
 /// The name of the option, and the id of the set that has nothing else.
@@ -71,7 +71,7 @@ impl RunMark {
     pub(crate) fn way_on(&self) -> Fix {
         let condition = if self.has_stopped { "" } else { "wait for its end; if its hatui has died, " };
         match self.kind {
-            Some(RunKind::Drill) => fix![condition, "end it: ", argv!["hatui", "drill", "--abandon"]],
+            Some(RunKind::Drill) => fix![condition, "end it: ", shell!["drill", "--abandon"]],
             Some(RunKind::Rolling) => fix![
                 condition,
                 "resume it: ",

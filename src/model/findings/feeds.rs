@@ -5,7 +5,7 @@ use super::{RuleOutcome, critical, info, raise, raise_after, warning};
 use crate::model::outage::stored::STOP_MARK;
 use crate::model::{
     ConnectionError, ConnectionErrorKind, Contact, DrbdMode, Feed, Fix, Freshness, NodeConnection, NodeKind,
-    OUTPUT_CUT, Problem, Remedy, Rule, Topic, View, argv, fix,
+    OUTPUT_CUT, Problem, Remedy, Rule, Topic, View, argv, fix, shell,
 };
 use crate::wire::{NodeKey, SortedMap, SudoRefusal};
 
@@ -196,7 +196,7 @@ fn node_finding(context: &RuleContext<'_>, key: &NodeKey, view: &View, no_data_a
             if failure.word() == failure.kind.word() {
                 finding = finding.meaning(format!("Last error: {}", failure.cause));
             }
-            let help = view.access_fix(failure).if_any().unwrap_or_else(|| fix![argv!["hatui", "connect", key]]);
+            let help = view.access_fix(failure).if_any().unwrap_or_else(|| fix![shell!["connect", key]]);
             return Some(raise(finding.help(help)));
         }
         Contact::Lost { .. } | Contact::Connecting | Contact::Connected => {}

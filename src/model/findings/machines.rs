@@ -7,7 +7,7 @@ use super::{RuleOutcome, Severity, critical, info, raise, unknown, warning};
 use crate::model::chain::agents::HeldThing;
 use crate::model::reports::machine::{FillLevel, NodeMachine};
 use crate::model::units::{joined, span};
-use crate::model::{Fix, Problem, Rule, Topic, argv, fix};
+use crate::model::{Fix, Problem, Rule, Topic, argv, fix, own};
 
 /// Pacemaker needs little room, so a large disk that is nearly full is no danger to it.
 const ROOM_OF_STACK_KIB: u64 = 256 * 1024;
@@ -59,7 +59,7 @@ pub(super) fn cards(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
                     "check the cable and the switch port; if the card is turned off: ",
                     Fix::at_prompt(node, argv!["ip", "link", "set", card, "up"])
                 ])
-                .help(fix!["or move the address to another node: ", argv!["hatui", "resource", "ban", id, node]]);
+                .help(fix!["or move the address to another node: ", own!["resource", "ban", id, node]]);
             results.push(raise(finding));
         }
     }
