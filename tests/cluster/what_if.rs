@@ -54,7 +54,7 @@ pub(super) fn node_lost(lab: &Lab) {
 pub(super) fn rolling(lab: &Lab) {
     let mut operator = Operator::on(lab);
     operator.press("R", "the first node safe to reboot", |screen| {
-        screen.contains("rolling maintenance") && screen.contains("✓ 1. safe to reboot")
+        screen.contains("rolling maintenance") && screen.contains("✓ 1. reboot check")
     });
     let screen = operator.terminal.screen();
     let node = NODES.into_iter().find(|node| screen.contains(&format!("▸ {node}  safe to reboot"))).unwrap();
@@ -76,7 +76,7 @@ pub(super) fn rolling(lab: &Lab) {
     operator.verdict(&title, Duration::from_mins(1));
     operator.terminal.keys("\x1b");
     operator.terminal.wait("the next node", Duration::from_mins(1), |screen| {
-        screen.contains(&format!("{node}  done")) && screen.contains("✓ 1. safe to reboot")
+        screen.contains(&format!("{node}  done")) && screen.contains("✓ 1. reboot check")
     });
     // The other nodes are not needed.
     operator.terminal.deliberate_keys("x");

@@ -3,7 +3,7 @@
 use crate::app::App;
 use crate::forecast::whatif::{Answer, Outlook};
 use crate::model::NodeState;
-use crate::model::claim::{Claim, ClaimWord, REBOOT_TITLE};
+use crate::model::claim::{Claim, ClaimWord};
 use crate::pages::matrix::{put_reason, reboot_verdict};
 use crate::sequence::rolling::by_hand::{Rolling, RollingNodeState, RollingPhase};
 use crate::session::QueryKind;
@@ -14,7 +14,7 @@ use crate::text::{Line, Page, PageBuilder, Tone, padded};
 type RollingKeys = &'static [(&'static str, &'static str)];
 
 /// The steps for each node, in order.
-const STEPS: [&str; 6] = [REBOOT_TITLE, "standby", "idle", "your work", "online", "healthy again"];
+const STEPS: [&str; 6] = ["reboot check", "standby", "idle", "your work", "online", "healthy again"];
 
 /// The page of rolling maintenance.
 pub(super) fn page(app: &App, width: usize) -> Page {
