@@ -87,11 +87,14 @@ fn crashed_primary(lab: &Lab) {
     let is_up = || lab.output(&["exec", NODES[0], "true"]).status.success();
     wait_until("the boot", is_up);
     lab.run(&["settle"]);
+    // A DC that notices the loss before it learns of this fencing fences the node again.
+    wait_until("the last boot", is_up);
+    let fencings = lab.fencings();
     expect(lab, "status --wait 60", 1, "pgsqld on ha-node-1: old primary");
     expect(lab, "cluster start --yes --wait 60", 2, "--confirm old-primary:ha-node-1");
 
     lab.run(&["copy", NODES[0], "rebuild"]);
     expect(lab, "cluster start --yes --wait 60", 0, "cluster stop ha-node-1");
     expect(lab, "cluster wait", 0, "");
-    assert_eq!(lab.fencings(), 1);
+    assert_eq!(lab.fencings(), fencings);
 }
