@@ -9,7 +9,7 @@ mod kinds;
 mod random;
 
 use std::path::PathBuf;
-use std::process::Command;
+use std::process::{Command, Output};
 
 use hatui_test_harness::require_command;
 use serde_json::Value;
@@ -127,10 +127,14 @@ impl Record {
         Some(record)
     }
 
-    fn tool(&self, program: &str, arguments: &[&str]) -> String {
+    fn output(&self, program: &str, arguments: &[&str]) -> Output {
         let mut command = Command::new(program);
         command.args(arguments).arg("--output-as=xml").env("TZ", "UTC");
-        let output = command.env("CIB_file", &self.file).env("CIB_shadow_dir", &self.home.0).output().unwrap();
+        command.env("CIB_file", &self.file).env("CIB_shadow_dir", &self.home.0).output().unwrap()
+    }
+
+    fn tool(&self, program: &str, arguments: &[&str]) -> String {
+        let output = self.output(program, arguments);
         let text = String::from_utf8(output.stdout).unwrap();
         assert!(output.status.success(), "{program} {arguments:?}: {text}\n{}", self.text());
         text

@@ -94,9 +94,17 @@ fn a_clone_is_expected_on_as_many_nodes_as_the_scheduler_starts_it_on() {
 
 #[test]
 fn status_findings_and_the_loss_of_a_node_agree_with_pacemaker() {
+    let mut has_compared = false;
     for seed in seeds(case_count(1, 2).into()) {
         let mut generator = Generator::new(seed);
         let Some(record) = Record::new("clusters", &generator.cluster()) else { return };
+        // Pacemaker 2.1.5 aborts if a bundle's rule takes its score from a host's attribute, and there is a Remote node.
+        let errors = record.output("crm_mon", &["-1"]).stderr;
+        if String::from_utf8_lossy(&errors).contains("pe_node_attribute_calculated: Triggered fatal assertion") {
+            eprintln!("seed {seed}: Pacemaker cannot read this CIB");
+            continue;
+        }
+        has_compared = true;
         record.advance(&["--ticket-grant", "granted"]);
         record.advance(&[]);
         let lost = generator.pick(&["a", "b", "c"]);
@@ -118,4 +126,5 @@ fn status_findings_and_the_loss_of_a_node_agree_with_pacemaker() {
             assert_eq!(is_down, goes_down, "seed {seed}, without {lost}: {outcome}\n{}", record.text());
         }
     }
+    assert!(has_compared);
 }
