@@ -5,7 +5,7 @@ from random import Random
 from typing import NamedTuple
 
 from .cib import Cib
-from .judge import Graph, Outcome, is_set, judge, nodes_that_are_up, services
+from .judge import Graph, Outcome, Part, is_set, judge, nodes_that_are_up, services
 
 
 class Case(NamedTuple):
@@ -75,7 +75,10 @@ class Cases:
             cib = cib.with_standby(leaving, "on").after_transition().without_node(leaving)
         node = up[1]
         plan = cib.without_node(node).without_quorum().plan()
-        return Case(cib, ["node", "fence", node], judge(cib.plan().status, plan, {node}), (self.members, up))
+        # If the DC notices the loss before it learns of the fencing, it also fences the Remote nodes that it cannot connect again.
+        early: Graph = Graph(cib.without_quorum().plan(f"--node-fail={node}").graph)
+        victims: set[str] = {node} | (set(early.fencings) - set(self.members))
+        return Case(cib, ["node", "fence", node], judge(cib.plan().status, plan, victims), (self.members, up))
 
     def move(self) -> Case | None:
         """A move has two transitions: with its constraint, and after the removal of that."""
@@ -91,8 +94,15 @@ class Cases:
         service, node = self.random.choice(moves)
         role = {"role": "Master"} if service.is_promoted else {}
         cib = self.cib.with_location({"id": "judge-move", "rsc": service.id, "node": node, "score": "INFINITY", **role})
-        first = judge(self.status, cib.plan(), set())
-        plan = cib.after_transition().without_location("judge-move").plan()
+        plan = cib.plan()
+        first = judge(self.status, plan, set())
+        cib = cib.after_transition().without_location("judge-move")
+        operations: set[tuple[str, Part]] = set(Graph(plan.graph).operations)
+        for task, part in sorted(operations):
+            is_switchover: bool = task == "demote" and ("stop", part) not in operations and ("promote", Part(part.id, node)) in operations
+            if is_switchover and not service.is_disk:
+                cib = cib.with_higher_score(part.id, node, part.node)
+        plan = cib.plan()
         second = judge(plan.status, plan, set())
         interrupted = first.interrupted | second.interrupted & {service.id for service in self.services}
         both = Outcome(interrupted, first.fenced | second.fenced, first.implied | second.implied, first.disks | second.disks)

@@ -92,6 +92,14 @@ class Cib:
         constraints.remove(constraints.findall(f"*[@id='{name}']")[0])
         return copy
 
+    def with_higher_score(self, primitive: str, primary: str, demoted: str) -> "Cib":
+        """Gives the new primary the higher of the two nodes' promotion scores, as most agents do."""
+        copy: Cib = self.copy()
+        new, old = (copy.root.find(f".//*[@uname='{node}']//nvpair[@name='master-{primitive}']") for node in (primary, demoted))
+        if new is not None and old is not None:
+            old.attrib["value"], new.attrib["value"] = sorted((old.attrib["value"], new.attrib["value"]), key=float)
+        return copy
+
     def without_node(self, node: str) -> "Cib":
         """The state that the controller records after a shutdown or a fencing."""
         copy = self.copy()
