@@ -16,7 +16,7 @@ Version: %{hatui_version}
 Release: 1
 Summary: %{hatui_summary}
 # hatui, the crates, the Unicode tables of Rust, and glibc.
-License: MIT AND Apache-2.0 AND Zlib AND Unicode-3.0 AND LGPL-2.1-or-later
+License: MIT AND Apache-2.0 AND Zlib AND bzip2-1.0.6 AND Unicode-3.0 AND LGPL-2.1-or-later
 Group: System/Monitoring
 Packager: %{hatui_maintainer}
 AutoReqProv: no
