@@ -384,7 +384,7 @@ async fn commands_block_nothing_and_end_with_their_connection() {
     sshd.signal_daemon("-CONT");
     assert_eq!(timeout(LIMIT, contacts.recv()).await.unwrap(), Some(Contact::Connected));
     assert_eq!(run("true", Lane::Action, LIMIT).await.unwrap().exit, Exit::Code(0));
-    let (_, closed) = tokio::sync::mpsc::channel(1);
+    let (_, closed) = tokio::sync::mpsc::channel::<()>(1);
     pool.close(closed).await;
     drop(reader);
     until("no ssh master", LIMIT, || sshd.masters() == 0).await;
