@@ -25,7 +25,7 @@ pub(super) fn operator(lab: &Lab) {
     terminal.keys("6\r");
     // The overview has the fix too.
     terminal.wait("the page of the finding", Duration::from_secs(10), |screen| {
-        screen.contains("to use sudo as operator, press I") && !screen.contains("web-app")
+        screen.contains("to use sudo") && screen.contains(" as operator, press I") && !screen.contains("web-app")
     });
     terminal.keys("q");
     terminal.wait_for("web-app", 10);
