@@ -197,8 +197,7 @@ async fn event_loop(
         let due = last_frame.map_or_else(instant, |last| last + FRAME);
         if changed.draw && !*is_gone && instant() >= due {
             session.appearance = keys.adapted(session.appearance);
-            let failed =
-                guard.terminal.draw(|frame| hits = ui::draw_with_hits(frame, &session.app, session.appearance)).err();
+            let failed = guard.draw(|frame| hits = ui::draw_with_hits(frame, &session.app, session.appearance)).err();
             last_frame = Some(instant());
             session.app.frame_drawn();
             changed.draw = false;

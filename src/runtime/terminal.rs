@@ -9,11 +9,13 @@ use std::sync::{Mutex, PoisonError};
 
 use crossterm::cursor::{Hide, Show};
 use crossterm::event::{DisableBracketedPaste, DisableMouseCapture, EnableBracketedPaste, EnableMouseCapture};
-use crossterm::execute;
-use crossterm::terminal::{EnterAlternateScreen, LeaveAlternateScreen, disable_raw_mode, enable_raw_mode};
-use ratatui::Terminal;
+use crossterm::terminal::{
+    EndSynchronizedUpdate, EnterAlternateScreen, LeaveAlternateScreen, disable_raw_mode, enable_raw_mode,
+};
+use crossterm::{SynchronizedUpdate, execute};
 use ratatui::backend::CrosstermBackend;
 use ratatui::layout::Rect;
+use ratatui::{Frame, Terminal};
 
 pub use super::released::in_terminal::*;
 
@@ -46,6 +48,11 @@ impl TerminalGuard {
         self.marks_pastes = true;
         execute!(io::stdout(), EnableBracketedPaste)?;
         Ok(self)
+    }
+
+    /// Draws a frame as synchronized output: a terminal that supports it shows no half frame, however slowly the bytes arrive.
+    pub(super) fn draw(&mut self, render: impl FnOnce(&mut Frame<'_>)) -> io::Result<()> {
+        io::stdout().sync_update(|_| self.terminal.draw(render).map(drop))?
     }
 
     /// Restores the terminal and stops the process like Ctrl-Z in a shell. Sets the terminal up again when continued.
@@ -107,7 +114,15 @@ pub(super) fn ask_for_background() -> io::Result<()> {
 pub fn restore() {
     if TAKEN.swap(false, Ordering::SeqCst) {
         let mut out = io::stdout();
-        let _ = execute!(out, DisableBracketedPaste, DisableMouseCapture, LeaveAlternateScreen, Show);
+        // A panic can have interrupted a frame.
+        let _ = execute!(
+            out,
+            EndSynchronizedUpdate,
+            DisableBracketedPaste,
+            DisableMouseCapture,
+            LeaveAlternateScreen,
+            Show
+        );
         let _ = disable_raw_mode();
         let _ = out.flush();
     }

@@ -8,7 +8,7 @@ use std::time::{Duration, Instant};
 use clap::{CommandFactory as _, Parser as _};
 use hatui::cli::command::Cli;
 use hatui_test_harness::TempFolder;
-use hatui_test_harness::terminal::Terminal;
+use hatui_test_harness::terminal::{FRAME_END, FRAME_START, Terminal, WholeFrames};
 
 const HATUI: &str = env!("CARGO_BIN_EXE_hatui");
 const LIMIT: Duration = Duration::from_mins(1);
@@ -34,9 +34,9 @@ fn assert_restored(mut terminal: Terminal, case: &str) -> (String, String) {
     assert_eq!(settings[0], settings[1], "{case}");
     let bytes = String::from_utf8_lossy(&terminal.bytes()).into_owned();
     let after = bytes.rsplit("\x1b[?1049l").next().unwrap_or_default().to_owned();
-    for mode in ["1000", "1002", "1003", "1006", "2004"] {
+    for mode in ["1000", "1002", "1003", "1006", "2004", "2026"] {
         let (on, off) = (format!("\x1b[?{mode}h"), format!("\x1b[?{mode}l"));
-        assert!(bytes.rfind(&on) <= bytes.rfind(&off), "{case}: reports of mouse or paste are still on ({mode})");
+        assert!(bytes.rfind(&on) <= bytes.rfind(&off), "{case}: mode {mode} of the terminal is still on");
     }
     let code = after.split("exit=").nth(1).and_then(|rest| rest.split_whitespace().next()).unwrap_or_default();
     (code.to_owned(), after)
@@ -223,7 +223,7 @@ fn ctrl_z_suspends_hatui_and_fg_resumes_it() {
     for _ in 0..2 {
         terminal.keys("\x1a");
         terminal.wait("the shell's prompt, hatui stopped", LIMIT, |screen| {
-            screen.contains("Stopped") && !screen.contains("DEMO")
+            screen.contains("Stopped") && !screen.contains("DEMO") && screen.trim_end().ends_with("ready>")
         });
         terminal.keys("fg\r");
         terminal.wait("the whole screen again", LIMIT, |screen| {
@@ -309,4 +309,32 @@ fn late_answer_of_a_light_terminal_selects_the_theme_and_presses_no_key() {
         terminal.wait_for("1 Nodes", 60);
         assert!(!has_asked(&terminal), "{theme}");
     }
+}
+
+#[test]
+fn a_slow_connection_shows_no_half_frame() {
+    for (program, title) in [(&[HATUI, "demo"][..], "HEALTHY"), (&[HATUI, "demo", "provision"], "Where will")] {
+        let terminal = Terminal::start(program, 80, 24, &[]);
+        terminal.wait_for(title, 60);
+        let mut frames = WholeFrames::default();
+        let mut parser = vt100::Parser::default();
+        let mut changes = 0;
+        for byte in terminal.bytes() {
+            let before = parser.screen().contents();
+            let output = frames.push(&[byte]);
+            parser.process(output);
+            if parser.screen().contents() != before {
+                assert!(output.ends_with(FRAME_END.as_bytes()), "{program:?}: {}", parser.screen().contents());
+                changes += 1;
+            }
+        }
+        assert!(changes > 0, "{program:?}");
+    }
+}
+
+#[test]
+fn the_last_output_of_a_killed_program_is_shown() {
+    let mut terminal = Terminal::start(&["printf", &format!("{FRAME_START}half a frame")], 80, 24, &[]);
+    terminal.wait_for_exit(60);
+    assert_eq!(terminal.screen(), "half a frame");
 }

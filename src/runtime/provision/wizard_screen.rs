@@ -54,7 +54,7 @@ async fn event_loop(
                 break;
             }
         }
-        if guard.terminal.draw(|frame| hits = draw_wizard_with_hits(frame, wizard, keys.adapted(appearance))).is_err() {
+        if guard.draw(|frame| hits = draw_wizard_with_hits(frame, wizard, keys.adapted(appearance))).is_err() {
             break;
         }
         event = tokio::select! {

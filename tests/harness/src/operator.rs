@@ -139,8 +139,8 @@ impl Operator {
             let screen = self.terminal.screen();
             if screen.contains(changed) && is_preview(&screen) {
                 self.terminal.wait_for_stable_screen();
-                // Any key removes the notice.
-                self.press("\x0c", "no notice", |screen| !screen.contains(changed));
+                // Any key removes the notice. This one also empties the screen until the next frame.
+                self.press("\x0c", "no notice", |screen| !screen.trim().is_empty() && !screen.contains(changed));
                 continue;
             }
             if screen.contains(previewing) {

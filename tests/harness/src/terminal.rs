@@ -11,7 +11,11 @@ use portable_pty::{Child, CommandBuilder, MasterPty, PtySize, native_pty_system}
 /// Longer than the moment that hatui wants before a key that confirms, cancels or quits, also if it has read the last key late.
 const PAUSE: Duration = Duration::from_millis(1100);
 
-/// A program on a terminal. Dropping it ends the program.
+/// The marks around a frame: synchronized output.
+pub const FRAME_START: &str = "\x1b[?2026h";
+pub const FRAME_END: &str = "\x1b[?2026l";
+
+/// A program on a terminal, which shows a frame only when all of it has arrived. Dropping it ends the program.
 pub struct Terminal {
     master: Box<dyn MasterPty + Send>,
     writer: Box<dyn Write + Send>,
@@ -25,6 +29,35 @@ struct TerminalOutput {
     /// The time of each read, and the total number of bytes after it.
     arrivals: Vec<(Instant, usize)>,
     ended: bool,
+}
+
+/// Holds back the output of a frame until its end.
+#[derive(Default)]
+pub struct WholeFrames {
+    received: Vec<u8>,
+    released: usize,
+    is_in_frame: bool,
+}
+
+impl WholeFrames {
+    /// The bytes that can be shown after this read. An empty read is the end of the output, and releases the rest.
+    pub fn push(&mut self, read: &[u8]) -> &[u8] {
+        let start = self.released;
+        for byte in read {
+            self.received.push(*byte);
+            let mark = if self.is_in_frame { FRAME_END } else { FRAME_START };
+            if self.received.ends_with(mark.as_bytes()) {
+                self.is_in_frame = !self.is_in_frame;
+            }
+            if !self.is_in_frame {
+                self.released = self.received.len();
+            }
+        }
+        if read.is_empty() {
+            self.released = self.received.len();
+        }
+        &self.received[start..self.released]
+    }
 }
 
 fn cells(count: u16) -> NonZeroU16 {
@@ -58,11 +91,13 @@ impl Terminal {
         let reader_shared = Arc::clone(&shared);
         thread::spawn(move || {
             let mut buffer = vec![0; 65536];
+            let mut frames = WholeFrames::default();
             loop {
                 let length = reader.read(&mut buffer).unwrap_or(0);
+                let output = frames.push(&buffer[..length]);
                 let mut shown = reader_shared.0.lock().unwrap_or_else(PoisonError::into_inner);
-                shown.parser.process(&buffer[..length]);
-                shown.bytes.extend_from_slice(&buffer[..length]);
+                shown.parser.process(output);
+                shown.bytes.extend_from_slice(output);
                 let so_far = shown.bytes.len();
                 shown.arrivals.push((Instant::now(), so_far));
                 shown.ended = length == 0;
