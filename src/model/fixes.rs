@@ -286,3 +286,12 @@ impl From<Remedy> for Fix {
         Self::of(FixPart::Own(own))
     }
 }
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_command_for_a_shell_can_change_the_cluster() {
+        assert!(fix!["end it: ", shell!["drill", "--abandon"]].may_change_cluster());
+        assert!(!fix![shell!["status"], " shows the steps"].may_change_cluster());
+    }
+}

@@ -13,7 +13,7 @@ use core::net::IpAddr;
 
 use super::{AgentFault, Hazard, Holding, HostFacts, ProgramLog};
 use crate::model::cib::{CibElement, CibSetting, SetKind};
-use crate::model::{Fix, Remedy, Text, argv};
+use crate::model::{Fix, Remedy, Text, argv, shell};
 
 const GENERIC_ERROR: u8 = 1;
 const NOT_INSTALLED: u8 = 5;
@@ -185,7 +185,7 @@ pub(crate) fn is_cloned(resource: CibElement<'_>) -> bool {
 
 /// The command for a new value. It is no edit that a key could run, because the value is left open.
 pub(in crate::model) fn correction(resource: &str, name: &str) -> Fix {
-    argv!["hatui", "resource", "update", resource, format!("{name}=VALUE")].into()
+    shell!["resource", "update", resource, format!("{name}=VALUE")].into()
 }
 
 fn unclone(primitive: CibElement<'_>) -> Fix {

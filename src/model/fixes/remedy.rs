@@ -88,11 +88,14 @@ impl Remedy {
         }
     }
 
+    /// Of the commands for a shell, only `status` counts as harmless.
     pub(super) fn changes_cluster(&self) -> bool {
+        if let Self::Shell(command) = self {
+            return *command != argv!["status"];
+        }
         !matches!(
             self,
             Self::Pane(_)
-                | Self::Shell(_)
                 | Self::Why(_)
                 | Self::Logs(_)
                 | Self::WhatIfLost(_)
