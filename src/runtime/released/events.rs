@@ -16,16 +16,17 @@ use crate::runtime::node_task::{MonitoredNode, NodeOrder, TaskSetup, run_node};
 use crate::runtime::state::{PendingWrite, StateDir};
 use crate::runtime::{Background, MonitorSession, NodePool, effects, input, once, run_session};
 use crate::secrets::without_secrets;
+use crate::session::ClusterEvent;
 use crate::transport::{SimulatedCluster, spawn_task};
 use crate::ui::Appearance;
 use crate::ui::hits::HitMap;
 use crate::wire::{NodeKey, RunId};
 
 /// Passes events on, until either channel is closed.
-async fn forward<T, U>(mut from: mpsc::Receiver<T>, to: mpsc::Sender<U>, convert: impl Fn(T) -> Option<U>) {
+async fn forward(mut from: mpsc::Receiver<ClusterEvent>, to: EventSender) {
     let passing = async {
         while let Some(event) = from.recv().await {
-            if let Some(event) = convert(event) {
+            if let Some(event) = Event::of(event) {
                 let _ = to.send(event).await;
             }
         }
@@ -82,7 +83,7 @@ impl NodePool {
     pub fn start(nodes: Vec<MonitoredNode>, clock: Clock) -> (Self, mpsc::Sender<Event>, mpsc::Receiver<Event>) {
         let (pool, _, working) = Self::connect(nodes, clock);
         let (sender, receiver) = mpsc::channel(working.max_capacity());
-        spawn_task(forward(working, sender.clone(), Event::of));
+        spawn_task(forward(working, sender.clone()));
         (pool, sender, receiver)
     }
 
@@ -147,7 +148,7 @@ pub async fn node_task(
 ) {
     let (sender, working) = mpsc::channel(1);
     let setup = TaskSetup { connecting, clock, read_again: None };
-    tokio::join!(run_node(watched, sender, orders, stop, setup), forward(working, events, Event::of));
+    tokio::join!(run_node(watched, sender, orders, stop, setup), forward(working, events));
 }
 
 /// Performs an effect. Effects on the terminal or the simulator are returned as `Err`, for the caller.
