@@ -13,8 +13,8 @@
 //! | failed monitors, starts and stops; fencing, `stonith-enabled=false`; standby, maintenance, shutdown, unclean and pending nodes | operations under way, `on-fail`, other exit codes than 0, 1, 7 and 8; a reload: a changed parameter always restarts |
 //! | `no-quorum-policy` stop, freeze, ignore, suicide; `maintenance-mode`; `stop-all-resources`; `start-failure-is-fatal` by fail counts | opt-in clusters, node health, fencing enabled without a fence device |
 //!
-//! Known differences (5 of 2000 generated clusters): the output for groups in which one member is unmanaged or
-//! blocked while another must stop, and the order of instances when a clone leaves two nodes at once. A transition
+//! A few generated clusters differ (`tests/processes/scheduler.rs`). Known causes: the output for groups in which one member
+//! is unmanaged or blocked while another must stop, and the order of instances when a clone leaves two nodes at once. A transition
 //! contains no notifications and no `clear_failcount`, so failures never expire, whatever `failure-timeout` says.
 
 mod actions;
