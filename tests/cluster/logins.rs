@@ -16,7 +16,8 @@ fn refusals(lab: &Lab) -> usize {
 pub(super) fn operator(lab: &Lab) {
     let before = refusals(lab);
     let start = Instant::now();
-    let nodes = NODES.map(|node| format!("{node}.operator"));
+    let user = "operator";
+    let nodes = NODES.map(|node| format!("{node}.{user}"));
     let mut terminal = lab.hatui(&["-n", &nodes[0], "-n", &nodes[1], "-n", &nodes[2]], 160, 60);
     terminal.wait_for("web-app", 20);
     terminal.wait("the refusal by Corosync", Duration::from_secs(20), |screen| {
@@ -25,7 +26,7 @@ pub(super) fn operator(lab: &Lab) {
     terminal.keys("6\r");
     // The overview has the fix too.
     terminal.wait("the page of the finding", Duration::from_secs(10), |screen| {
-        screen.contains("to use sudo") && screen.contains(" as operator, press I") && !screen.contains("web-app")
+        screen.contains(&format!("to use sudo as {user}, press I")) && !screen.contains("web-app")
     });
     terminal.keys("q");
     terminal.wait_for("web-app", 10);

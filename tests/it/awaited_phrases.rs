@@ -4,8 +4,8 @@ use std::path::Path;
 
 use regex::Regex;
 
-/// What those tests have named: resources, volumes, a user, and anything with a digit or a hyphen.
-const NAMES: &str = r"\b(?:web|store|fresh|slow|operator|\w*[\d-][\w-]*)\b";
+/// What those tests have named: resources, volumes, and anything with a digit or a hyphen.
+const NAMES: &str = r"\b(?:web|store|fresh|slow|\w*[\d-][\w-]*)\b";
 
 fn texts(folder: &Path) -> Vec<String> {
     let entries = folder.read_dir().unwrap().map(|entry| entry.unwrap().path());
