@@ -7,7 +7,8 @@ import os
 import sys
 import xml.etree.ElementTree as ET
 from collections import Counter
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
+from functools import partial
 from pathlib import Path
 from random import Random
 from typing import Any
@@ -32,13 +33,13 @@ def parse_arguments() -> argparse.Namespace:
     return parser.parse_intermixed_args()
 
 
-def cibs(arguments: argparse.Namespace) -> Iterator[tuple[str, Cib]]:
+def cibs(arguments: argparse.Namespace) -> Iterator[tuple[str, Callable[[], Cib]]]:
     if not arguments.cibs:
         for seed in range(arguments.first_seed, arguments.first_seed + arguments.seeds):
-            yield f"seed-{seed}", draw(seed)
+            yield f"seed-{seed}", partial(draw, seed)
     files = [file for path in arguments.cibs for file in (sorted(path.glob("*.xml")) if path.is_dir() else [path])]
     for file in files[:: arguments.every]:
-        yield file.stem, Cib(ET.parse(file).getroot())
+        yield file.stem, partial(Cib, ET.parse(file).getroot())
 
 
 def compare(case: Case, plan: dict[str, Any]) -> tuple[str, str]:
@@ -63,12 +64,12 @@ def compare(case: Case, plan: dict[str, Any]) -> tuple[str, str]:
     return DIFFERS, str(said)
 
 
-def results(name: str, cib: Cib, arguments: argparse.Namespace) -> Iterator[str]:
+def results(name: str, make_cib: Callable[[], Cib], arguments: argparse.Namespace) -> Iterator[str]:
     """Yields the result of each case on one CIB, and prints the differences."""
     try:
-        makers = Cases(cib, Random(name)).all()
+        makers = Cases(make_cib(), Random(name)).all()
     except NoAnswerError:
-        yield "CIBs that crm_simulate cannot read"
+        yield "CIBs that crm_simulate cannot run"
         return
     for make in makers:
         try:
@@ -94,7 +95,7 @@ def results(name: str, cib: Cib, arguments: argparse.Namespace) -> Iterator[str]
 
 def main() -> int:
     arguments = parse_arguments()
-    counts = Counter(result for name, cib in cibs(arguments) for result in results(name, cib, arguments))
+    counts = Counter(result for name, make in cibs(arguments) for result in results(name, make, arguments))
     print("previews:", "; ".join(f"{count} {result}" for result, count in counts.most_common()))
     # A run that compares little proves nothing.
     return int(counts[DIFFERS] > 0 or 2 * counts[AGREES] <= counts.total())
