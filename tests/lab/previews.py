@@ -20,6 +20,7 @@ from preview_proof.hatui import preview
 from preview_proof.judge import Outcome
 
 AGREES, DIFFERS, REFUSED = "agree", "differ", "refused without a forecast"
+MISSES_SECOND_PLAN: str = "miss the second transition, a known limit"
 
 
 def parse_arguments() -> argparse.Namespace:
@@ -61,6 +62,8 @@ def compare(case: Case, plan: dict[str, Any]) -> tuple[str, str]:
     has_all = said.interrupted >= case.expected.interrupted and said.fenced >= case.expected.fenced
     if has_all and (forecast["later"] or forecast["failures"]):
         return "announce more, after reactions of agents", str(said)
+    if case.first_plan and compare(case._replace(expected=case.first_plan, first_plan=None), plan)[0] == AGREES:
+        return MISSES_SECOND_PLAN, str(said)
     return DIFFERS, str(said)
 
 
@@ -84,8 +87,8 @@ def results(name: str, make_cib: Callable[[], Cib], arguments: argparse.Namespac
         title = f"{name}-{make.__name__}"
         if result == REFUSED:
             print(f"{title}: {' '.join(case.action)}: refused: {said}", flush=True)
-        if result == DIFFERS:
-            print(f"{title}: {' '.join(case.action)}\n  judge: {case.expected}\n  hatui: {said}", flush=True)
+        if result in (DIFFERS, MISSES_SECOND_PLAN):
+            print(f"{title}: {' '.join(case.action)} ({result})\n  judge: {case.expected}\n  hatui: {said}", flush=True)
             if arguments.out:
                 arguments.out.mkdir(parents=True, exist_ok=True)
                 case.cib.write(arguments.out / f"{title}.xml")

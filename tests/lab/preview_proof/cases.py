@@ -5,7 +5,16 @@ from random import Random
 from typing import NamedTuple
 
 from .cib import Cib
-from .judge import Graph, Outcome, Part, is_set, judge, nodes_that_are_up, services
+from .judge import (
+    Graph,
+    Outcome,
+    Part,
+    is_set,
+    judge,
+    judge_both,
+    nodes_that_are_up,
+    services,
+)
 
 
 class Case(NamedTuple):
@@ -14,6 +23,8 @@ class Case(NamedTuple):
     expected: Outcome
     voters: tuple[list[str], list[str]] | None = None
     """If the action costs the quorum: all nodes, and those that are up. hatui is connected to the first of these."""
+    first_plan: Outcome | None = None
+    """The answer without the second transition, where a documented limit lets hatui miss that."""
 
 
 class Cases:
@@ -49,10 +60,13 @@ class Cases:
         return Case(self.cib, ["node", "standby", node], judge(self.status, plan, set()))
 
     def online(self) -> Case:
+        """A bundle that starts on the node can be promoted only in the second transition."""
         node = self.random.choice(self.active)
         cib = self.cib.with_standby(node, "on").after_transition()
-        plan = cib.with_standby(node, "off").plan()
-        return Case(cib, ["node", "online", node], judge(plan.status, plan, set()))
+        online: Cib = cib.with_standby(node, "off")
+        plan = online.plan()
+        both: Outcome = judge_both(plan.status, plan, online.after_transition().plan())
+        return Case(cib, ["node", "online", node], both, first_plan=judge(plan.status, plan, set()))
 
     def fence(self) -> Case | None:
         """Two nodes are taken to have `two_node`."""
@@ -86,6 +100,8 @@ class Cases:
             (service, node)
             for service in self.services
             if service.shape in ("resource", "group") or (service.shape == "clone" and service.is_promoted)
+            # No constraint can name the connection of a guest node, which is not in the configuration.
+            if self.cib.root.find(f"configuration/resources/*[@id='{service.id}']") is not None
             for node in self.active
             if all(part.node != node for instance in service.instances for part in instance)
         ]
@@ -95,18 +111,13 @@ class Cases:
         role = {"role": "Master"} if service.is_promoted else {}
         cib = self.cib.with_location({"id": "judge-move", "rsc": service.id, "node": node, "score": "INFINITY", **role})
         plan = cib.plan()
-        first = judge(self.status, plan, set())
         cib = cib.after_transition().without_location("judge-move")
         operations: set[tuple[str, Part]] = set(Graph(plan.graph).operations)
         for task, part in sorted(operations):
             is_switchover: bool = task == "demote" and ("stop", part) not in operations and ("promote", Part(part.id, node)) in operations
             if is_switchover and not service.is_disk:
                 cib = cib.with_higher_score(part.id, node, part.node)
-        plan = cib.plan()
-        second = judge(plan.status, plan, set())
-        interrupted = first.interrupted | second.interrupted & {service.id for service in self.services}
-        both = Outcome(interrupted, first.fenced | second.fenced, first.implied | second.implied, first.disks | second.disks)
-        return Case(self.cib, ["resource", "move", service.id, node], both)
+        return Case(self.cib, ["resource", "move", service.id, node], judge_both(self.status, plan, cib.plan()))
 
     def stop(self) -> Case | None:
         if not self.services:

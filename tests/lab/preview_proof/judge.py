@@ -163,3 +163,12 @@ def judge(status: ET.Element, plan: Plan, victims: set[str]) -> Outcome:
     fenced = victims | set(graph.fencings)
     implied = guests(status, fenced)
     return Outcome(frozenset(service.id for service in interrupted), frozenset(fenced - implied), frozenset(implied), disks)
+
+
+def judge_both(status: ET.Element, plan: Plan, next_plan: Plan) -> Outcome:
+    """What two successive plans do to the services that serve in this status."""
+    first: Outcome = judge(status, plan, set())
+    second: Outcome = judge(next_plan.status, next_plan, set())
+    serving: set[str] = {service.id for service in services(status) if service.instances}
+    interrupted: frozenset[str] = first.interrupted | second.interrupted & serving
+    return Outcome(interrupted, first.fenced | second.fenced, first.implied | second.implied, first.disks | second.disks)
