@@ -49,6 +49,9 @@ pub(super) enum OpenQuestion {
 impl App {
     /// Handles a key of the keyboard.
     pub(super) fn type_key(&mut self, key: Key) {
+        if self.guard.absorbs(key, self.session.now()) {
+            return;
+        }
         let is_stray = self.is_stray(key);
         let depth = self.screen_state().overlays.len();
         let was_in_field = self.is_in_field();

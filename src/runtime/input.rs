@@ -30,12 +30,21 @@ pub(super) fn mouse(raw: MouseEvent, hits: &HitMap) -> Option<Mouse> {
     }
 }
 
-/// The key of a terminal event; `None` if it is another event, or hatui does not use the key.
+/// The key of a terminal event; `None` if it is another event, or hatui does not use the key. A key with Alt is Esc.
 pub fn key(raw: &Raw) -> Option<Key> {
     match raw {
+        _ if is_joined_to_esc(raw) => Some(Key::Esc),
         Raw::Key(key) if key.kind != KeyEventKind::Release => key_of(key.code, key.modifiers),
         _ => None,
     }
+}
+
+/// Whether this can be Esc and a further key: a terminal sends that as it sends Alt and the key. Ctrl-C keeps its meaning.
+pub(super) fn is_joined_to_esc(raw: &Raw) -> bool {
+    let Raw::Key(key) = raw else { return false };
+    key.kind != KeyEventKind::Release
+        && key.modifiers.contains(KeyModifiers::ALT)
+        && key_of(key.code, key.modifiers) != Some(Key::Ctrl('c'))
 }
 
 fn key_of(code: KeyCode, modifiers: KeyModifiers) -> Option<Key> {

@@ -6,6 +6,7 @@
 use core::time::Duration;
 
 use super::Key;
+use super::escape_tail::EscapeTail;
 use crate::wire::Stamp;
 
 /// Keys that are closer together than this belong together. A question also needs this long to be seen.
@@ -51,6 +52,7 @@ struct Burst {
     has_text: bool,
     /// The letters outside a field since the last Esc. A repeated one counts once, and `j` and `k` only move.
     letters: Vec<char>,
+    tail: EscapeTail,
 }
 
 impl Burst {
@@ -132,11 +134,26 @@ impl<Q: PartialEq, A> KeyGuard<Q, A> {
         self.requested = Some(GuardedAct { act, kind });
     }
 
-    /// Judges a key of the keyboard, after it was handled and before [`Self::follow`]. Returns a notice.
-    pub(crate) fn judge_key(&mut self, key: Key, role: KeyRole, now: Stamp) -> Option<String> {
-        if self.burst.last.is_none_or(|last| now.since(last) >= self.moment) {
+    /// Sees a key of the keyboard first; `true`: it must not be handled.
+    pub(crate) fn absorbs(&mut self, key: Key, now: Stamp) -> bool {
+        if self.waiting.is_none() && self.burst.last.is_none_or(|last| now.since(last) >= self.moment) {
             self.burst = Burst { began: now, ..Burst::default() };
         }
+        let is_tail = self.burst.tail.take(key);
+        if is_tail {
+            self.burst.last = Some(now);
+            self.waiting = None;
+        }
+        is_tail
+    }
+
+    /// Notes that the last key has not come alone.
+    pub(crate) fn note_joined_key(&mut self) -> Option<String> {
+        self.waiting.take().map(|_| NOT_A_SHELL.to_owned())
+    }
+
+    /// Judges a key of the keyboard, after it was handled and before [`Self::follow`]. Returns a notice.
+    pub(crate) fn judge_key(&mut self, key: Key, role: KeyRole, now: Stamp) -> Option<String> {
         let follows_text = self.burst.has_text;
         self.burst.last = Some(now);
         self.burst.add(key, role);

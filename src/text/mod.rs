@@ -8,7 +8,7 @@
 //! | `context.rs` | the cluster and the time that a page shows |
 //! | `labels.rs`, `copy_lines.rs` | the explanation and the tone of each state |
 //! | `line_edit.rs`, `key.rs` | a field of one line, and the keys that edit it |
-//! | `key_guard.rs` | whether a key is deliberate, or part of a text |
+//! | `key_guard.rs`, `escape_tail.rs` | whether a key is deliberate, or part of a text |
 //! | `clock.rs`, `ascii.rs` | times; replacements for signs |
 
 pub mod ascii;
@@ -18,6 +18,7 @@ mod claim_lines;
 pub mod clock;
 mod context;
 pub(crate) mod copy_lines;
+mod escape_tail;
 mod key;
 mod key_guard;
 pub(crate) mod labels;

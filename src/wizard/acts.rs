@@ -35,6 +35,9 @@ pub(super) enum WizardQuestion {
 impl Wizard {
     /// Handles a key of the keyboard.
     pub(super) fn type_key(&mut self, key: Key) {
+        if self.guard.absorbs(key, self.now) {
+            return self.notice.clear();
+        }
         let has_field = match self.page {
             WizardPage::Run => false,
             WizardPage::Proof => self.failover_test.state == TestPageState::Confirming,
@@ -43,6 +46,14 @@ impl Wizard {
         let role = if has_field && self.dialog.is_none() { KeyRole::Field } else { KeyRole::Command };
         self.press(key);
         if let Some(notice) = self.guard.judge_key(key, role, self.now) {
+            self.notice = notice;
+        }
+    }
+
+    /// Handles an Esc that can also be Alt and a key.
+    pub(super) fn type_joined_esc(&mut self) {
+        self.type_key(Key::Esc);
+        if let Some(notice) = self.guard.note_joined_key() {
             self.notice = notice;
         }
     }

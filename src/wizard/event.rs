@@ -18,6 +18,8 @@ pub type WizardPlanFn = Arc<dyn Fn(&Spec, &Facts, &[Erasure]) -> Plan + Send + S
 pub enum WizardEvent {
     /// A key was pressed. What it starts, overwrites or ends happens at a tick, a moment later.
     Key(Key),
+    /// Esc and a key have arrived together, or a key with Alt. It closes a question, but stops no run.
+    JoinedEsc,
     /// A program has sent a key. It is never part of a text, so it acts at once.
     ScriptedKey(Key),
     /// A click or the wheel.

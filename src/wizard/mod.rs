@@ -246,6 +246,7 @@ impl Wizard {
         self.now = now;
         match event {
             WizardEvent::Key(key) => self.type_key(key),
+            WizardEvent::JoinedEsc => self.type_joined_esc(),
             WizardEvent::ScriptedKey(key) => self.take_scripted_key(key),
             WizardEvent::Mouse(mouse) => {
                 self.mouse(mouse);

@@ -24,6 +24,7 @@ mod golden;
 mod habits;
 mod help;
 mod history;
+mod key_bytes;
 mod large_clusters;
 mod monitoring;
 mod options;

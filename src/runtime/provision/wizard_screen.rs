@@ -72,6 +72,7 @@ async fn event_loop(
                     WizardEvent::Tick
                 }
                 Some(Ok(Raw::Mouse(mouse))) => input::mouse(mouse, &hits).map_or(WizardEvent::Tick, WizardEvent::Mouse),
+                Some(Ok(raw)) if input::is_joined_to_esc(&raw) => WizardEvent::JoinedEsc,
                 Some(Ok(raw)) => input::key(&raw).map_or(WizardEvent::Tick, WizardEvent::Key),
                 Some(Err(_)) | None => break,
             },
