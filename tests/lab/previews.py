@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Compares the interrupted services and the fencings in hatui's previews with the plans of crm_simulate. Exits with 1 if they differ."""
+"""Compares hatui's previews with the plans of crm_simulate. Exits with 1 if they differ."""
 
 import argparse
 import json
@@ -11,16 +11,23 @@ from collections.abc import Callable, Iterator
 from functools import partial
 from pathlib import Path
 from random import Random
-from typing import Any
+from typing import Any, NamedTuple
 
 from preview_proof.cases import Case, Cases
 from preview_proof.cib import Cib, NoAnswerError
+from preview_proof.course import Course, Ending
 from preview_proof.draw import POLICIES, draw
 from preview_proof.hatui import preview
-from preview_proof.judge import Outcome
+from preview_proof.judge import Outcome, base_name, placements
+from preview_proof.known import KNOWN, Result, most_unconfirmed
 
-AGREES, DIFFERS, REFUSED = "agree", "differ", "refused without a forecast"
-MISSES_SECOND_PLAN: str = "miss the second transition, a known limit"
+
+class Source(NamedTuple):
+    name: str
+    make: Callable[[], Cib]
+    known: dict[str, Result]
+    is_drawn: bool = True
+    """`False`: only its known cases are played."""
 
 
 def parse_arguments() -> argparse.Namespace:
@@ -34,74 +41,117 @@ def parse_arguments() -> argparse.Namespace:
     return parser.parse_intermixed_args()
 
 
-def cibs(arguments: argparse.Namespace) -> Iterator[tuple[str, Callable[[], Cib]]]:
+def sources(arguments: argparse.Namespace) -> Iterator[Source]:
     if not arguments.cibs:
-        for seed in range(arguments.first_seed, arguments.first_seed + arguments.seeds):
-            yield f"seed-{seed}", partial(draw, seed)
+        drawn = range(arguments.first_seed, arguments.first_seed + arguments.seeds)
+        for seed in dict.fromkeys([*drawn, *KNOWN]):
+            yield Source(f"seed-{seed}", partial(draw, seed), KNOWN.get(seed, {}), seed in drawn)
     files = [file for path in arguments.cibs for file in (sorted(path.glob("*.xml")) if path.is_dir() else [path])]
     for file in files[:: arguments.every]:
-        yield file.stem, partial(Cib, ET.parse(file).getroot())
+        yield Source(file.stem, partial(Cib, ET.parse(file).getroot()), {})
 
 
-def compare(case: Case, plan: dict[str, Any]) -> tuple[str, str]:
-    """The result of a case, and what hatui has said."""
-    forecast = plan.get("forecast")
-    if forecast is None:
-        if plan.get("state") == "refused":
-            return REFUSED, plan["headline"]
-        if plan.get("state") == "ready" and not plan["commands"]:
-            return "nothing to do", ""
-        return DIFFERS, f"no forecast: {plan.get('error') or plan.get('headline')}"
-    interrupted = frozenset(forecast["interrupted"])
-    if interrupted - case.expected.disks:
-        interrupted |= case.expected.disks
-    said = Outcome(interrupted, frozenset(forecast["fenced"]) - case.expected.implied)
-    if (said.interrupted, said.fenced) == (case.expected.interrupted, case.expected.fenced):
-        return AGREES, str(said)
-    # The judge knows no agents, so hatui may announce more where it foresees their reactions.
-    has_all = said.interrupted >= case.expected.interrupted and said.fenced >= case.expected.fenced
-    if has_all and (forecast["later"] or forecast["failures"]):
-        return "announce more, after reactions of agents", str(said)
-    if case.first_plan and compare(case._replace(expected=case.first_plan, first_plan=None), plan)[0] == AGREES:
-        return MISSES_SECOND_PLAN, str(said)
-    return DIFFERS, str(said)
-
-
-def results(name: str, make_cib: Callable[[], Cib], arguments: argparse.Namespace) -> Iterator[str]:
-    """Yields the result of each case on one CIB, and prints the differences."""
-    try:
-        makers = Cases(make_cib(), Random(name)).all()
-    except NoAnswerError:
-        yield "CIBs that crm_simulate cannot run"
+def differences(case: Case, plan: dict[str, Any]) -> Iterator[str]:
+    # A consequence only asks for a confirmation.
+    is_refused = plan.get("state") == "refused" and not plan["consequences"]
+    if case.course is None:
+        if not is_refused:
+            yield "not refused, although Pacemaker cannot do it"
         return
+    if is_refused and not case.is_futile and case.course.ending is Ending.SETTLED:
+        yield f"refused, although it works: {plan['headline']}"
+    if not is_refused and case.is_futile and case.course.ending is Ending.SETTLED:
+        yield "not refused, although the service does not end on that node"
+    if plan.get("forecast"):
+        yield from false_forecasts(case.course, plan["forecast"])
+        if case.after_reboot:
+            yield from false_return(case.after_reboot, plan["forecast"].get("after_reboot"))
+    elif not (is_refused and case.is_futile):
+        yield f"no forecast: {plan.get('error') or plan.get('headline')}"
+
+
+def with_disks(interrupted: list[str], expected: Outcome) -> frozenset[str]:
+    return frozenset(interrupted) | (expected.disks if set(interrupted) - expected.disks else set())
+
+
+def false_return(course: Course, said: dict[str, Any] | None) -> Iterator[str]:
+    if said and said["failure"]:
+        if course.ending is Ending.SETTLED and not course.outcome.fenced:
+            yield f"the return works; hatui: {said['failure']}"
+    elif with_disks(said["interrupted"] if said else [], course.outcome) != course.outcome.interrupted:
+        yield f"the return {course.ending.value}, and interrupts {sorted(course.outcome.interrupted)}; hatui: {said}"
+
+
+def is_unconfirmed(course: Course, forecast: dict[str, Any]) -> bool:
+    return course.ending is Ending.SETTLED and not course.is_confirmed and not forecast["settled"]
+
+
+def false_forecasts(course: Course, forecast: dict[str, Any]) -> Iterator[str]:
+    expected = course.outcome
+    said = Outcome(with_disks(forecast["interrupted"], expected), frozenset(forecast["fenced"]) - expected.implied)
+    if (said.interrupted, said.fenced) != (expected.interrupted, expected.fenced):
+        yield f"judge: {expected}; hatui: {said}"
+    if is_unconfirmed(course, forecast):
+        return
+    if forecast["settled"] != (course.ending is Ending.SETTLED):
+        yield f"the cluster {course.ending.value}; hatui: settled is {forecast['settled']}"
+    if course.ending is Ending.SETTLED:
+        real = placements(course.status)
+        told = {f"{base_name(place['resource'])} {place['role']} on {place['node']}" for place in forecast["placements"]}
+        if real != told:
+            yield f"in the end, only the judge has {sorted(real - told)}, and only hatui {sorted(told - real)}"
+
+
+def results(source: Source, arguments: argparse.Namespace) -> dict[str, Result]:
+    """The result of each case on one CIB. Prints the differences."""
+    try:
+        makers = Cases(source.make(), Random(source.name)).all()
+    except NoAnswerError as error:
+        print(f"{source.name}: {error}", flush=True)
+        return {"all": Result.NO_ANSWER}
+    found = {}
     for make in makers:
+        name, title = make.__name__, f"{source.name}-{make.__name__}"
         try:
             case = make()
-        except NoAnswerError:
-            yield "without an answer of Pacemaker's tools"
+        except NoAnswerError as error:
+            print(f"{title}: {error}", flush=True)
+            found[name] = Result.NO_ANSWER
             continue
-        if case is None:
+        if case is None or not (source.is_drawn or name in source.known):
             continue
         plan = preview(arguments.hatui.resolve(), case)
-        result, said = compare(case, plan)
-        title = f"{name}-{make.__name__}"
-        if result == REFUSED:
-            print(f"{title}: {' '.join(case.action)}: refused: {said}", flush=True)
-        if result in (DIFFERS, MISSES_SECOND_PLAN):
-            print(f"{title}: {' '.join(case.action)} ({result})\n  judge: {case.expected}\n  hatui: {said}", flush=True)
+        lines = list(differences(case, plan))
+        is_open = case.course and plan.get("forecast") and is_unconfirmed(case.course, plan["forecast"])
+        found[name] = Result.UNCONFIRMED if is_open else Result.AGREES
+        if lines:
+            found[name] = Result.DIFFERS
+            print(f"{title}: {' '.join(case.action)}{' (known)' if name in source.known else ''}", *lines, sep="\n  ", flush=True)
             if arguments.out:
                 arguments.out.mkdir(parents=True, exist_ok=True)
                 case.cib.write(arguments.out / f"{title}.xml")
                 (arguments.out / f"{title}.json").write_text(json.dumps(plan, indent=2))
-        yield result
+    return found
 
 
 def main() -> int:
     arguments = parse_arguments()
-    counts = Counter(result for name, make in cibs(arguments) for result in results(name, make, arguments))
-    print("previews:", "; ".join(f"{count} {result}" for result, count in counts.most_common()))
-    # A run that compares little proves nothing.
-    return int(counts[DIFFERS] > 0 or 2 * counts[AGREES] <= counts.total())
+    counts = Counter[Result]()
+    unexpected = 0
+    for source in sources(arguments):
+        found = results(source, arguments)
+        counts.update(found.values())
+        for name in found | source.known:
+            if name in source.known and found.get(name) is not source.known[name]:
+                print(f"{source.name}-{name}: its entry in preview_proof/known.py is out of date")
+                unexpected += 1
+            elif name not in source.known and found[name] in (Result.DIFFERS, Result.NO_ANSWER):
+                unexpected += 1
+    print("previews:", *(f"{count} {result.value};" for result, count in counts.most_common()), f"{unexpected} unexpected")
+    if counts[Result.UNCONFIRMED] > (most := most_unconfirmed(counts.total())):
+        print(f"at most {most} may {Result.UNCONFIRMED.value}")
+        return 1
+    return int(unexpected > 0 or not counts)
 
 
 if __name__ == "__main__":

@@ -5,26 +5,21 @@ from random import Random
 from typing import NamedTuple
 
 from .cib import Cib
-from .judge import (
-    Graph,
-    Outcome,
-    Part,
-    is_set,
-    judge,
-    judge_both,
-    nodes_that_are_up,
-    services,
-)
+from .course import Course
+from .judge import Graph, is_set, nodes_that_are_up, services
 
 
 class Case(NamedTuple):
     cib: Cib
     action: list[str]
-    expected: Outcome
+    course: Course | None
+    """`None`: Pacemaker cannot take the action."""
+    is_futile: bool = False
+    """Whether it is a move that does not end on its target."""
+    after_reboot: Course | None = None
+    """The return of a fenced node."""
     voters: tuple[list[str], list[str]] | None = None
     """If the action costs the quorum: all nodes, and those that are up. hatui is connected to the first of these."""
-    first_plan: Outcome | None = None
-    """The answer without the second transition, where a documented limit lets hatui miss that."""
 
 
 class Cases:
@@ -56,17 +51,12 @@ class Cases:
 
     def standby(self) -> Case:
         node = self.random.choice(self.active)
-        plan = self.cib.with_standby(node, "on").plan()
-        return Case(self.cib, ["node", "standby", node], judge(self.status, plan, set()))
+        return Case(self.cib, ["node", "standby", node], Course(self.cib).follow(self.cib.with_standby(node, "on")))
 
     def online(self) -> Case:
-        """A bundle that starts on the node can be promoted only in the second transition."""
         node = self.random.choice(self.active)
         cib = self.cib.with_standby(node, "on").after_transition()
-        online: Cib = cib.with_standby(node, "off")
-        plan = online.plan()
-        both: Outcome = judge_both(plan.status, plan, online.after_transition().plan())
-        return Case(cib, ["node", "online", node], both, first_plan=judge(plan.status, plan, set()))
+        return Case(cib, ["node", "online", node], Course(cib).follow(cib.with_standby(node, "off")))
 
     def fence(self) -> Case | None:
         """Two nodes are taken to have `two_node`."""
@@ -75,8 +65,9 @@ class Cases:
         # A CIB stands for a connection to its DC, and hatui fences a node only from another one.
         dc, node = self.random.sample(self.up, 2)
         cib = self.cib.with_dc(self.ids[dc])
-        plan = cib.plan(f"--node-fail={node}")
-        return Case(cib, ["node", "fence", node], judge(self.status, plan, {node}))
+        course = Course(self.cib).follow(cib, f"--node-fail={node}", victims=frozenset({node}))
+        without = course.cib.without_node(node)
+        return Case(cib, ["node", "fence", node], course, after_reboot=Course(without).follow(without, f"--node-up={node}"))
 
     def fence_last_vote(self) -> Case | None:
         """Shuts nodes down until the quorum needs each of the others, and fences one more."""
@@ -88,39 +79,37 @@ class Cases:
         for leaving in sorted(set(self.up) - set(up)):
             cib = cib.with_standby(leaving, "on").after_transition().without_node(leaving)
         node = up[1]
-        plan = cib.without_node(node).without_quorum().plan()
         # If the DC notices the loss before it learns of the fencing, it also fences the Remote nodes that it cannot connect again.
-        early: Graph = Graph(cib.without_quorum().plan(f"--node-fail={node}").graph)
-        victims: set[str] = {node} | (set(early.fencings) - set(self.members))
-        return Case(cib, ["node", "fence", node], judge(cib.plan().status, plan, victims), (self.members, up))
+        early = cib.without_quorum().plan(f"--node-fail={node}")
+        victims = frozenset({node} | (set(Graph(early.graph).fencings) - set(self.members)))
+        course = Course(cib).follow(cib.without_node(node).without_quorum(), victims=victims)
+        course.is_confirmed &= early.after is not None
+        return Case(cib, ["node", "fence", node, "--off"], course, voters=(self.members, up))
 
     def move(self) -> Case | None:
-        """A move has two transitions: with its constraint, and after the removal of that."""
+        """A move has two stages: with its constraint, and after the removal of that."""
         moves = [
             (service, node)
             for service in self.services
             if service.shape in ("resource", "group") or (service.shape == "clone" and service.is_promoted)
-            # No constraint can name the connection of a guest node, which is not in the configuration.
-            if self.cib.root.find(f"configuration/resources/*[@id='{service.id}']") is not None
             for node in self.active
             if all(part.node != node for instance in service.instances for part in instance)
         ]
         if not moves:
             return None
         service, node = self.random.choice(moves)
+        action = ["resource", "move", service.id, node]
+        # No constraint can name the connection of a guest node, which is not in the configuration.
+        if self.cib.root.find(f"configuration/resources/*[@id='{service.id}']") is None:
+            return Case(self.cib, action, None)
         role = {"role": "Master"} if service.is_promoted else {}
         cib = self.cib.with_location({"id": "judge-move", "rsc": service.id, "node": node, "score": "INFINITY", **role})
-        plan = cib.plan()
-        cib = cib.after_transition().without_location("judge-move")
-        operations: set[tuple[str, Part]] = set(Graph(plan.graph).operations)
-        for task, part in sorted(operations):
-            is_switchover: bool = task == "demote" and ("stop", part) not in operations and ("promote", Part(part.id, node)) in operations
-            if is_switchover and not service.is_disk:
-                cib = cib.with_higher_score(part.id, node, part.node)
-        return Case(self.cib, ["resource", "move", service.id, node], judge_both(self.status, plan, cib.plan()))
+        course = Course(self.cib).follow(cib)
+        course.follow(course.cib.without_location("judge-move"))
+        return Case(self.cib, action, course, is_futile=not course.serves_on(service, node))
 
     def stop(self) -> Case | None:
         if not self.services:
             return None
         service = self.random.choice(self.services).id
-        return Case(self.cib, ["resource", "stop", service], judge(self.status, self.cib.with_stop(service).plan(), set()))
+        return Case(self.cib, ["resource", "stop", service], Course(self.cib).follow(self.cib.with_stop(service)))

@@ -9,6 +9,8 @@ from pathlib import Path
 from typing import NamedTuple
 
 TIMEOUT = 60
+# The reasons for a restart that crm_simulate plans again and again, because it does not record their end.
+ECHOES = ("resource definition change", "required stonith")
 
 
 class NoAnswerError(Exception):
@@ -21,6 +23,10 @@ class Plan(NamedTuple):
     status: ET.Element
     """The nodes and resources before it."""
     graph: ET.Element
+    after: "Cib | None"
+    """`None`: crm_simulate cannot run it."""
+    is_echo: bool
+    """Whether it only restarts resources, for one of the ECHOES."""
 
 
 class Cib:
@@ -28,6 +34,7 @@ class Cib:
 
     def __init__(self, root: ET.Element) -> None:
         self.root = root
+        self.plans: dict[tuple[str, ...], Plan] = {}
 
     def copy(self) -> "Cib":
         return Cib(deepcopy(self.root))
@@ -62,12 +69,23 @@ class Cib:
         return Cib(self.run(*argv)[1]["cib"])
 
     def plan(self, *events: str) -> Plan:
-        options = ("--run", "--xml-file=cib.xml", "--save-graph=graph.xml", "--output-as=xml")
-        output, files = self.run("crm_simulate", *options, *events)
-        return Plan(ET.fromstring(output).findall("cluster_status")[0], files["graph"])
+        if events not in self.plans:
+            options = ("--xml-file=cib.xml", "--save-graph=graph.xml", "--output-as=xml", *events)
+            try:
+                output, files = self.run("crm_simulate", "--simulate", "--save-output=next.xml", *options)
+            except NoAnswerError:
+                output, files = self.run("crm_simulate", "--run", *options)
+            result = ET.fromstring(output)
+            actions = [action for action in result.iter("rsc_action") if action.get("blocked") != "true"]
+            only_restarts = all(action.get("action") in ("restart", "re-promote", "reload") for action in actions)
+            is_echo = only_restarts and any(action.get("reason") in ECHOES for action in actions)
+            after = Cib(files["next"]) if "next" in files else None
+            self.plans[events] = Plan(result.findall("cluster_status")[0], files["graph"], after, is_echo)
+        return self.plans[events]
 
     def after_transition(self) -> "Cib":
-        return Cib(self.run("crm_simulate", "--simulate", "--xml-file=cib.xml", "--save-output=next.xml")[1]["next"])
+        """A plan that cannot run changes nothing."""
+        return self.plan().after or self
 
     def with_dc(self, node_id: str) -> "Cib":
         copy = self.copy()

@@ -131,6 +131,10 @@ class Graph:
                 pending += self.inputs.get(number, [])
         return found
 
+    def is_stuck(self) -> bool:
+        """Whether an action waits for itself, or for one that is not planned."""
+        return any(number in self.up_to(inputs) or set(inputs) - self.inputs.keys() for number, inputs in self.inputs.items())
+
     def ends(self, part: Part) -> list[str]:
         """The actions after which a primitive no longer serves. The stop after a live migration only cleans up."""
         if ("migrate_to", part) in self.operations:
@@ -165,10 +169,12 @@ def judge(status: ET.Element, plan: Plan, victims: set[str]) -> Outcome:
     return Outcome(frozenset(service.id for service in interrupted), frozenset(fenced - implied), frozenset(implied), disks)
 
 
-def judge_both(status: ET.Element, plan: Plan, next_plan: Plan) -> Outcome:
-    """What two successive plans do to the services that serve in this status."""
-    first: Outcome = judge(status, plan, set())
-    second: Outcome = judge(next_plan.status, next_plan, set())
-    serving: set[str] = {service.id for service in services(status) if service.instances}
-    interrupted: frozenset[str] = first.interrupted | second.interrupted & serving
-    return Outcome(interrupted, first.fenced | second.fenced, first.implied | second.implied, first.disks | second.disks)
+def placements(status: ET.Element) -> frozenset[str]:
+    """Each primitive that runs, as `ID ROLE on NODE`."""
+    up = {node.attrib["name"] for node in nodes_that_are_up(status)}
+    return frozenset(
+        f"{base_name(part.attrib['id'])} {part.attrib['role']} on {node.attrib['name']}"
+        for part in status.findall("resources//resource")
+        for node in part.findall("node")
+        if node.attrib["name"] in up
+    )

@@ -1,0 +1,20 @@
+"""The previews on random CIBs that do not agree with the judge, each by its seed and case. Any other one fails the run."""
+
+from enum import Enum
+
+
+class Result(Enum):
+    AGREES = "agree"
+    DIFFERS = "differ"
+    UNCONFIRMED = "have an end that crm_simulate cannot show"
+    NO_ANSWER = "have no answer from Pacemaker's tools"
+
+
+# Each run on random CIBs plays these too, and fails if one has another result.
+# A difference is a defect of hatui, and belongs among the limits in docs/reference/actions.md.
+KNOWN: dict[int, dict[str, Result]] = {}
+
+
+def most_unconfirmed(previews: int) -> int:
+    """Even of these previews, the interruptions and the fencings are judged."""
+    return max(2, previews // 8)
