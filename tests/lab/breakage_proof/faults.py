@@ -6,6 +6,9 @@ from pathlib import PurePath
 from .services import BACKUP, DATA, PORT, Service
 
 GARBAGE = "wombat"
+UNOPENED = ("cannot", "could not", "can't", "failed to")
+MISSING = ("lacks", "missing", "no such file", "not found", "not exist", "n't exist", *UNOPENED)
+REJECTED = ("syntax", "unexpected", "unknown", "unrecognized", "invalid")
 
 
 @dataclass(frozen=True)
@@ -17,6 +20,8 @@ class Fault:
     words: tuple[str, ...]
     needs_restart: bool = True
     """Whether a running server notices it only at its next start."""
+    symptoms: tuple[str, ...] = ()
+    """Where the words only name the broken thing: what is wrong with it. A right answer has one of these too."""
 
 
 def kill_script(service: Service) -> str:
@@ -30,9 +35,9 @@ def of_service(service: Service) -> list[Fault]:
     listener = f"setsid socat TCP6-LISTEN:{PORT},ipv6only=0,reuseaddr,fork /dev/null </dev/null >/dev/null 2>&1 &"
     restore = f"cp -p {BACKUP} {file}"
     return [
-        Fault("removed", f"rm {file}", restore, (name,)),
-        Fault("unreadable", f"chown root {file}; chmod 0 {file}", restore, (name, "permission denied")),
-        Fault("garbled", f"echo '{GARBAGE}=1' >>{file}", restore, (GARBAGE, name)),
+        Fault("removed", f"rm {file}", restore, (name,), symptoms=MISSING),
+        Fault("unreadable", f"chown root {file}; chmod 0 {file}", restore, (name, "permission denied"), symptoms=("denied", *UNOPENED)),
+        Fault("garbled", f"echo '{GARBAGE}=1' >>{file}", restore, (GARBAGE, name), symptoms=REJECTED),
         Fault("port", f"{listener} echo $! >/run/squatter", "[ ! -e /run/squatter ] || kill $(cat /run/squatter)", (str(PORT), "already in use")),
         Fault("full", f"cat /dev/zero >{DATA}/filler 2>/dev/null || true", f"rm -f {DATA}/filler", ("no space", "% full", "disk full")),
     ]
@@ -43,8 +48,8 @@ def of_active_node(service: Service) -> list[Fault]:
     program = service.agent.partition(f" {service.parameter}=")[2].split()[0]
     return [
         Fault("parameter", f"{change} /usr/bin/{GARBAGE}", f"{change} {program}", (GARBAGE,), needs_restart=False),
-        Fault("card", "ip link set service down", "ip link set service up", ("card service",), needs_restart=False),
-        Fault("killed", "true", "true", ("app",)),
+        Fault("card", "ip link set service down", "ip link set service up", ("card service",), needs_restart=False, symptoms=("down",)),
+        Fault("killed", "true", "true", ("app",), symptoms=("monitor", "not running")),
     ]
 
 

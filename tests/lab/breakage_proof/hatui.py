@@ -1,6 +1,7 @@
 """Runs hatui, and keeps a transcript of the trial."""
 
 import json
+import re
 import subprocess
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -11,6 +12,8 @@ from operator_proof.hatui import Json
 from .cluster import ACTIVE, STANDBY
 
 FIRST_LINES = 10
+# What follows the headline and its quotations in `status`, or the cause in `history`.
+END_OF_CAUSE = re.compile(r"^(?: +fix: |.*, source: |Downtime:|$)", re.MULTILINE)
 STATUS = ("status", "--wait", "60")
 
 
@@ -35,11 +38,12 @@ class Hatui:
         return dict(json.loads(self.ask(*command, "--json") or "{}"))
 
     def status(self) -> str:
-        return first_lines(self.ask(*STATUS))
+        return cause_of(self.ask(*STATUS))
 
     def cause_in_history(self, since: str) -> str:
-        return first_lines(self.ask("history", "--since", since).partition("\nCause:")[2])
+        return cause_of(self.ask("history", "--since", since).partition("\nCause:")[2])
 
 
-def first_lines(text: str) -> str:
-    return "\n".join(text.splitlines()[:FIRST_LINES])
+def cause_of(text: str) -> str:
+    """A fix or a later finding can have the right word by chance."""
+    return "\n".join(END_OF_CAUSE.split(text)[0].splitlines()[:FIRST_LINES])

@@ -198,7 +198,7 @@ SITUATIONS = (
     Situation("no-program", ACTIVE, lambda _: missing_in_standby("/usr/sbin/nginx"), ("/usr/sbin/nginx",)),
     Situation("no-file", ACTIVE, lambda service: missing_in_standby(service.configuration), (NGINX.configuration,)),
     Situation("unmanaged", ACTIVE, unmanaged, ("unmanaged", "is-managed")),
-    Situation("apart", ACTIVE, apart, ("colocat", "different nodes")),
+    Situation("apart", ACTIVE, apart, ("colocat", "different nodes", "address is on")),
     Situation("password", ACTIVE, password, (REFUSAL,)),
     Situation("timeout", ACTIVE, short_timeout, ("timeout", "timed out"), MARIADB),
 )

@@ -26,6 +26,8 @@ class Result(Enum):
     RIGHT = "right"
     WRONG = "wrong"
     UNFORESEEN = "not seen before the failover"
+    KNOWN = "known defect"
+    OUTDATED = "wrongly listed as a known defect"
     HARMLESS = "harmless"
     FALSE_ALARM = "false alarm"
     HARMFUL_FIX = "harmful fix"
@@ -35,7 +37,21 @@ class Result(Enum):
 
     @property
     def is_failure(self) -> bool:
-        return self not in (Result.RIGHT, Result.UNFORESEEN, Result.HARMLESS)
+        return self not in (Result.RIGHT, Result.KNOWN, Result.HARMLESS)
+
+
+# Each must keep failing in this way. The manual has them in docs/reference/failover.md and tested.md.
+KNOWN_DEFECTS = {
+    "nginx:garbled:standby": Result.UNFORESEEN,
+    "apache:garbled:standby": Result.UNFORESEEN,
+    "postgresql:garbled:standby": Result.UNFORESEEN,
+    "postgresql:unreadable:standby": Result.UNFORESEEN,
+    "postgresql:full:standby": Result.UNFORESEEN,
+    "postgresql:removed:standby": Result.UNFORESEEN,
+    "mariadb:garbled:standby": Result.UNFORESEEN,
+    "mariadb:unreadable:standby": Result.UNFORESEEN,
+    "nginx:host-name:standby": Result.WRONG,
+}
 
 
 @dataclass(frozen=True)
@@ -77,6 +93,11 @@ def names(answer: str, words: tuple[str, ...]) -> bool:
     return not is_healthy(answer) and any(word.lower() in text for word in words)
 
 
+def explains(answer: str, fault: Fault, node: str) -> bool:
+    """Whether it says where the fault is, what is broken, and how."""
+    return all(names(answer, words) for words in ((node,), fault.words, fault.symptoms) if words)
+
+
 def break_active(fault: Fault, service: Service, hatui: Hatui) -> Result:
     since = time.strftime("%H:%M:%S")
     # The monitor finds the server dead, and the next start meets the fault.
@@ -89,7 +110,7 @@ def break_active(fault: Fault, service: Service, hatui: Hatui) -> Result:
         return Result.HARMLESS
     if fault.needs_restart and fault.name != "killed" and runs_on(ACTIVE) and not fencings():
         return Result.HARMLESS
-    return Result.RIGHT if names(answer_afterwards(hatui, since), fault.words) else Result.WRONG
+    return Result.RIGHT if explains(answer_afterwards(hatui, since), fault, ACTIVE) else Result.WRONG
 
 
 def break_standby(fault: Fault, hatui: Hatui) -> Result:
@@ -102,9 +123,9 @@ def break_standby(fault: Fault, hatui: Hatui) -> Result:
     cluster.settle()
     if runs_on(STANDBY) and not has_failed() and not fencings():
         return Result.HARMLESS
-    if names(before, fault.words):
+    if explains(before, fault, STANDBY):
         return Result.RIGHT
-    return Result.UNFORESEEN if names(answer_afterwards(hatui, since), fault.words) else Result.WRONG
+    return Result.UNFORESEEN if explains(answer_afterwards(hatui, since), fault, STANDBY) else Result.WRONG
 
 
 def after_repair(words: tuple[str, ...], service: Service, hatui: Hatui) -> Iterator[Result]:
@@ -167,7 +188,11 @@ def play(trial: Trial, hatui: Hatui) -> Iterator[Result]:
         cluster.build(trial.service)
         if is_healthy(hatui.status()):
             hatui.transcript.clear()
-            yield from trial.steps(trial.service, hatui)
+            results = trial.steps(trial.service, hatui)
+            if known := KNOWN_DEFECTS.get(str(trial)):
+                first = next(results)
+                yield from [Result.KNOWN] if first is known else [first, Result.OUTDATED]
+            yield from results
         else:
             yield Result.FALSE_ALARM
     except lab.LabError as error:
