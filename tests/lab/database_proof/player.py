@@ -3,7 +3,6 @@
 import json
 import random
 import re
-import time
 from collections.abc import Iterable, Iterator
 from dataclasses import asdict, dataclass
 from pathlib import Path
@@ -53,6 +52,8 @@ class Player:
             else:
                 choices += [f"resource start {clone}"] * 2
             yield dice.choice(choices) + dice.choice(("", "!"))
+        if self.taken < steps:
+            self.judge.breach(f"only {self.taken} of {steps * 5} steps have run")
 
     def play(self, steps: Iterable[str]) -> None:
         for step in steps:
@@ -76,7 +77,7 @@ class Player:
         return site.commits_return() and not self.site.missing(set(nodes.members()))
 
     def act(self, command: str, *, insist: bool) -> None:
-        has_served, began = site.commits_return(), time.time()
+        before = self.judge.before_action()
         # Only `plan` prints the first line of the preview.
         self.hatui.result_has_forecast = False
         action = self.hatui.act(command, insist=insist)
@@ -85,7 +86,11 @@ class Player:
         print(f"    {preview.get('headline')} -> {outcome}", flush=True)
         if action.result.has_run:
             self.taken += 1
-            self.judge.after_action(preview, began, has_served=has_served)
+            self.judge.after_action(preview, before)
+        elif insist and preview.get("consequences"):
+            self.judge.breach(f"`{command}` has not run, although it was confirmed")
+        else:
+            self.judge.after_refusal(command, preview, before)
 
     def follow_fix(self, number: int) -> bool:
         """Previews each printed fix, and runs one. Returns whether there was one."""
@@ -97,6 +102,9 @@ class Player:
                 self.judge.breach(f"the fix `{fix}` leads to {plan['consequences']}")
             elif plan.get("state") == "ready":
                 fixes.append(fix)
+            # The cluster can have changed since the status.
+            elif plan.get("state") == "refused" and fix in self.hatui.ask("status").printed_fixes():
+                self.judge.breach(f"the fix `{fix}` is refused: {plan['headline']}")
         if self.repair_old_primary(status):
             return True
         if fixes:
@@ -134,7 +142,9 @@ def play(run: str, program: Path, suite: str, out: Path, seed: int, steps: int) 
     try:
         player.hatui.ask("cluster", "wait")
         player.play(script or player.draw(dice, steps))
-        print(f"  {len(site.acknowledged_times())} rows acknowledged, {player.judge.lost} lost, {len(player.judge.breaches)} breaches")
+        print(f"  {len(site.acknowledged_times())} rows acknowledged, {len(player.judge.lost)} lost, {len(player.judge.breaches)} breaches")
+        for reason, count in player.judge.refusals.items():
+            print(f"  {count} not run: {reason}")
     finally:
         player.hatui.ask("status")
         (out / f"{chosen}-{seed}.json").write_text(json.dumps([asdict(answer) for answer in player.hatui.answers], indent=1))

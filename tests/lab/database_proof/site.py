@@ -54,6 +54,9 @@ class Site:
             return {on.attrib["name"]: instance.attrib["role"] for instance in instances for on in instance.iterfind("node")}
         return {}
 
+    def score(self, node: str) -> float:
+        return float(nodes.ask_cluster(f"crm_attribute -N {node} -l reboot -n master-{self.primitive} -G -q") or "-inf")
+
     def missing(self, expected: set[str]) -> set[str]:
         """Those of these nodes whose instance is neither a primary, nor follows one."""
         roles = self.roles()
@@ -91,5 +94,9 @@ def longest_pause(since: float) -> float:
     return max(later - earlier for earlier, later in pairwise(times))
 
 
-def lost_rows() -> int:
-    return int(lab.run("client", "count").decode().split("lost=")[1].split()[0])
+def lost_rows() -> set[float]:
+    """The times at which they were acknowledged."""
+    lab.run("client", "count")
+    stored = set((lab.DIRECTORY / "run/client.stored").read_text().split())
+    rows = re.findall(r"(\d+) (\d+)\n", (lab.DIRECTORY / "run/client.counted").read_text())
+    return {int(at) / 1000 for number, at in rows if number not in stored}
