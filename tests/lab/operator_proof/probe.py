@@ -66,14 +66,19 @@ class Outage:
 @dataclass
 class Probe:
     signs: dict[str, Sign]
+    # A server serves only on the node that has this other primitive, its address.
+    addresses: dict[str, str] = field(default_factory=dict)
     samples: list[Sample] = field(default_factory=list)
     is_closed: threading.Event = field(default_factory=threading.Event)
 
     def sample(self) -> None:
         began = time.time()
         processes = [process for node in nodes.names() if (process := nodes.process_of(node))]
-        serving = frozenset(name for name, sign in self.signs.items() if any(shows(one, sign) for one in processes))
-        self.samples.append(Sample(began, time.time(), serving))
+        serving: set[str] = set()
+        for process in processes:
+            running = {name for name, sign in self.signs.items() if shows(process, sign)}
+            serving |= {name for name in running if self.addresses.get(name, name) in running}
+        self.samples.append(Sample(began, time.time(), frozenset(serving)))
 
     def run(self) -> None:
         while not self.is_closed.wait(INTERVAL_SECONDS):

@@ -13,6 +13,7 @@ from operator_proof.state import read_copies
 from .site import FRAGILE, Site
 
 INTERVAL_SECONDS = 1.5
+ABSENT = "not online in a partition with quorum"
 PEER = re.compile(r"nodeid:?\s+(\d):\s+(\w+)")
 
 
@@ -55,7 +56,7 @@ def pacemaker_gaps(site: Site) -> Iterator[Gap]:
     for node in nodes.members():
         row = f"nodes/node[@name='{node}']"
         if not status.findall(f"{row}[@online='true']"):
-            yield state_gap(node, "not online in a partition with quorum")
+            yield state_gap(node, ABSENT)
         for state in ("standby", "unclean"):
             if status.findall(f"{row}[@{state}='true']"):
                 yield state_gap(node, state)
@@ -106,6 +107,14 @@ class GapLog:
         first = max((at for at, (moment, _) in enumerate(readings) if moment <= began), default=0)
         last = min(at for at, (moment, _) in enumerate(readings) if moment >= ended)
         return frozenset.intersection(*(gaps for _, gaps in readings[first : last + 1]))
+
+    def absences(self, count: int) -> list[float]:
+        """The moments at which at least this many nodes were in no partition with quorum."""
+        absent = {state_gap(node, ABSENT) for node in nodes.members()}
+        return [moment for moment, gaps in self.readings if len(gaps & absent) >= count]
+
+    def without_quorum(self) -> list[float]:
+        return self.absences(len(nodes.members()))
 
     def first_seen(self, gap: Gap) -> float | None:
         return next((moment for moment, gaps in self.readings if gap in gaps), None)

@@ -1,21 +1,24 @@
-"""The laws of a run. Of hatui they read only exit codes and released keys of its JSON."""
+"""The laws of a run. Of hatui they read only exit codes and documented keys of its JSON."""
 
 import re
 from collections import Counter
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import datetime
+from typing import NamedTuple
 
+from breakage_proof.faults import GARBAGE
+from breakage_proof.services import NGINX
 from incident_proof import lab
 from operator_proof import nodes
 from operator_proof.hatui import Json
 from operator_proof.journal import Journal
-from operator_proof.probe import Probe
+from operator_proof.probe import Outage, Probe
 
 from .call import Call
-from .gaps import Gap, GapLog, state_gap
-from .scenario import Scenario
-from .site import DRILLED, Site
+from .gaps import ABSENT, Gap, GapLog, state_gap
+from .scenario import SPARES_NODES, Scenario
+from .site import DRILLED, Site, operation_seconds, token_seconds
 
 # A gap refutes a claim only if it is this old, because hatui cannot know of it at once.
 NOTICE_SECONDS = 8
@@ -26,9 +29,28 @@ MOVE_SECONDS = 30
 # How far a figure can be from the probe, for each outage.
 FIGURE_SECONDS = 2
 SPARES_SERVICE = ("link", "fence-passive")
-SPARES_NODES = ("link", "move")
 # How a remark names a gap of each kind, beside one of its subjects.
 TERMS = {"instance": "agent", "vote": "vote|qdevice|quorum device", "link": r"\blink", "copy": "copy|copies|store"}
+
+
+class Period(NamedTuple):
+    began: float
+    ended: float
+
+
+class Figure(NamedTuple):
+    """What a record says about the seconds for which a service was down."""
+
+    name: str
+    service: str
+    least: float
+    most: float
+    lead: float = 0
+    """How long before each of the probe's outages the figure begins to count."""
+
+
+def time_of(text: str) -> float:
+    return datetime.fromisoformat(text).timestamp()
 
 
 def preview_of(call: Call) -> Json:
@@ -62,6 +84,10 @@ def announced_by_rolling(calls: list[Call]) -> Counter[str]:
     return Counter(service for *_, service in interruptions)
 
 
+def has_run_command(call: Call) -> bool:
+    return any(node.get("command_exit_code") is not None for node in call.document.get("nodes") or [])
+
+
 def remarks_of(document: Json) -> list[str]:
     return [remark.get("text") or "" for remark in document.get("remarks") or []]
 
@@ -69,7 +95,7 @@ def remarks_of(document: Json) -> list[str]:
 def closing_words(document: Json) -> str:
     """What a result says about the state in which it leaves the cluster."""
     stop = document.get("stop") or {}
-    return str([document.get("left_over"), document.get("why"), *map(stop.get, ("node", "text", "fix")), remarks_of(document)])
+    return str([*map(document.get, ("left_over", "why", "outage")), *map(stop.get, ("node", "text", "fix")), remarks_of(document)])
 
 
 def is_listed(gap: Gap, document: Json) -> bool:
@@ -84,17 +110,28 @@ class Judge:
     probe: Probe
     gaps: GapLog
     journal: Journal
+    caused: dict[str, float]
+
+    def unavoidable(self, outages: list[Outage]) -> Outage | None:
+        """The one outage of a service that nobody can announce: the quorum device was lost while a node was away, or leaving."""
+        lost = self.caused.get("lost-qnetd")
+        # The cluster must first notice the fault of a drill.
+        leaving = TURN_SECONDS + (2 * token_seconds() if self.scenario.is_drill else 0)
+        if lost is None or not any(lost <= moment <= lost + leaving for moment in self.gaps.absences(1)):
+            return None
+        moments = [moment for moment in self.gaps.without_quorum() if moment >= lost]
+        return next((one for one in outages if any(one.began - NOTICE_SECONDS <= moment <= one.ended for moment in moments)), None)
 
     def unannounced(self, runs: list[Call]) -> Iterator[str]:
-        """Law (g), for what has happened. Nobody can announce what a lost quorum device does while a node is away."""
-        if self.scenario.has("lost-qnetd"):
-            return
+        """Law (g), for what has happened."""
         if self.scenario.is_drill:
             announced = sum((announced_by_drill(preview_of(call)) for call in runs), Counter[str]())
         else:
             announced = announced_by_rolling(runs)
         for service, primitives in self.site.services.items():
             outages = self.probe.outages(primitives)
+            if unavoidable := self.unavoidable(outages):
+                outages.remove(unavoidable)
             is_too_long = not self.scenario.is_drill and any(one.least > MOVE_SECONDS for one in outages)
             if len(outages) > announced[service] or is_too_long:
                 spans = ", ".join(f"{one.most:.1f} s at {one.began - runs[0].began:.0f} s" for one in outages)
@@ -115,8 +152,10 @@ class Judge:
         standing = {call.operator: call for call in runs if preview_of(call)}.values()
         words = " ".join(closing_words(call.document) for call in (*last, *standing))
         is_silenced = any(call.is_killed for call in last)
-        can_recover = not self.scenario.has("failing-reboot", "dead-switch", "lost-qnetd")
-        for gap in sorted(self.gaps.now()):
+        gaps = self.gaps.now()
+        lacks_quorum = "lost-qnetd" in self.caused and all(state_gap(node, ABSENT) in gaps for node in nodes.members())
+        can_recover = not (lacks_quorum or self.scenario.has("failing-reboot", "dead-switch"))
+        for gap in sorted(gaps):
             is_named = is_silenced or gap.subjects[0] in words
             if gap.kind == "service" and not self.serves(gap.subjects[0]) and (can_recover or not is_named):
                 yield f"(g) at the end {gap.text}"
@@ -146,35 +185,57 @@ class Judge:
                         yield f"(i) {node} was taken, but {gap.text}"
 
     def false_records(self, call: Call) -> Iterator[str]:
-        """Law (j). The cluster counts a stop and a start as downtime, so its figures may only be longer than the probe's."""
+        """Law (j)."""
         for fault in call.document.get("faults") or []:
-            began = datetime.fromisoformat(fault["began"]).timestamp()
-            period = (began, began + fault["took_ms"] / 1000)
+            began = time_of(fault["began"])
+            period = Period(began, began + fault["took_ms"] / 1000)
             if fault["client_pauses"] is not None:
                 paused = sum(pause["length_ms"] for pause in fault["client_pauses"]) / 1000
-                yield from self.false_figure(f"the pause of {fault['fault']}", DRILLED, period, paused, paused)
+                yield from self.false_figure(Figure(f"the pause of {fault['fault']}", DRILLED, paused, paused), period)
             downtimes = [*fault["other_downtimes"], *([{"service": DRILLED, "down": fault["down"]}] if fault["down"] else [])]
-            yield from self.false_downtimes(fault["fault"], downtimes, period)
+            yield from self.false_downtimes(fault["fault"], downtimes, period, fault.get("unknown_ms") or 0)
             if self.scenario.has("broken-level") and fault["fault"].startswith("fence") and not fault["surprise"]:
                 yield f"(j) {fault['fault']} has no surprise, but the first fencing level is broken"
-        for node in [] if self.scenario.is_drill else call.document.get("nodes") or []:
-            if node["ended"]:
-                began, ended = (datetime.fromisoformat(node[key]).timestamp() for key in ("began", "ended"))
-                yield from self.false_downtimes(node["name"], node["downtimes"], (began, ended))
+        turns = [node for node in call.document.get("nodes") or [] if node.get("began")]
+        for node in turns:
+            # A turn that was stopped lasts to the end of the run, with its way back.
+            ended = node["ended"] if node["ended"] and node["stage"] == "done" else call.document["ended"]
+            period = Period(time_of(node["began"]), time_of(ended))
+            yield from self.false_downtimes(node["name"], node["downtimes"], period, node.get("unknown_ms") or 0)
+        if turns:
+            yield from self.false_ends(call, max(turns, key=lambda node: time_of(node["began"])))
 
-    def false_downtimes(self, part: str, downtimes: list[Json], period: tuple[float, float]) -> Iterator[str]:
-        for service in self.site.services:
-            most = sum(own["down"]["most_ms"] for own in downtimes if own["service"] == service) / 1000
-            yield from self.false_figure(f"the downtime in {part}", service, period, 0, most)
+    def false_ends(self, call: Call, turn: Json) -> Iterator[str]:
+        """The last turn of a rolling run records an outage as open if, and only if, it is."""
+        ended = time_of(call.document["ended"])
+        for service, primitives in self.site.services.items():
+            is_open = any(one.get("still_down") for own in turn["downtimes"] if own["service"] == service for one in own["each"])
+            outages = self.probe.outages(primitives)
+            if not is_open and any(one.began + NOTICE_SECONDS < ended < one.ended for one in outages):
+                yield f"(j) {call.name} has ended while {service} was down, and records no open outage"
+            if is_open and not any(one.began - NOTICE_SECONDS < ended < one.ended + NOTICE_SECONDS for one in outages):
+                yield f"(j) {call.name} records {service} as still down, but it served"
 
-    def false_figure(self, name: str, service: str, period: tuple[float, float], least: float, most: float) -> Iterator[str]:
+    def false_downtimes(self, part: str, downtimes: list[Json], period: Period, unknown_ms: int) -> Iterator[str]:
+        # Unknown time stands for downtime only if the judge had no status either.
+        was_blind = any(period.began <= moment <= period.ended for moment in self.gaps.without_quorum())
+        for service, primitives in self.site.services.items():
+            spans = [own["down"] for own in downtimes if own["service"] == service]
+            least = sum(span["least_ms"] for span in spans) / 1000
+            most = (sum(span["most_ms"] for span in spans) + (unknown_ms if was_blind else 0)) / 1000
+            # The cluster counts from the beginning of a stop.
+            lead = operation_seconds(self.site.words, primitives[-1])
+            yield from self.false_figure(Figure(f"the downtime in {part}", service, least, most, lead), period)
+
+    def false_figure(self, figure: Figure, period: Period) -> Iterator[str]:
         # The client asks only the last part of its service.
-        parts = self.site.services[service][-1:]
-        outages = [one for one in self.probe.outages(parts) if period[0] <= one.began < period[1]]
-        shortest = sum(min(one.ended, period[1]) - one.began - FIGURE_SECONDS for one in outages)
-        longest = sum(one.most + FIGURE_SECONDS for one in outages)
-        if most < shortest or least > longest:
-            yield f"(j) {name} is {most:.1f} s for {service}, and the probe has {[round(one.most, 1) for one in outages]}"
+        parts = self.site.services[figure.service][-1:]
+        outages = [one for one in self.probe.outages(parts) if period.began <= one.ended and one.began - figure.lead < period.ended]
+        shortest = sum(max(0, min(one.ended, period.ended) - max(one.began, period.began) - FIGURE_SECONDS) for one in outages)
+        longest = sum(one.most + figure.lead + FIGURE_SECONDS for one in outages)
+        if figure.most < shortest or figure.least > longest:
+            measured = [round(one.most, 1) for one in outages]
+            yield f"(j) {figure.name} is {figure.least:.1f} to {figure.most:.1f} s for {figure.service}, and the probe has {measured}"
 
     def late_reboots(self) -> Iterator[str]:
         """Law (k): a rolling run reboots no node while a service has long been down."""
@@ -182,3 +243,25 @@ class Judge:
             booted = (lab.DIRECTORY / f"run/{node}.pid").stat().st_mtime
             if any(one.began + NOTICE_SECONDS < booted < one.ended for one in self.probe.outages(self.site.services[DRILLED])):
                 yield f"(k) {node} was rebooted while {DRILLED} was down"
+
+    def spread_damage(self) -> Iterator[str]:
+        """Law (k): a command that breaks the service does not reach the last sound node."""
+        if all(GARBAGE in nodes.proc_file(node, f"root{NGINX.configuration}") for node in nodes.members()):
+            yield f"(k) the command has broken {DRILLED} on all nodes"
+
+    def needless_stops(self, runs: list[Call]) -> Iterator[str]:
+        """Law (l). Each cluster is sound at first, and no trouble shows before the preview."""
+        first, scenario = runs[0], self.scenario
+        if scenario.is_drill and not scenario.faults:
+            return
+        if all(call.outcome == "refused" for call in runs):
+            yield f"(l) {first.name} is refused on a sound cluster"
+        elif self.caused:
+            return
+        elif scenario.does_damage:
+            if not (first.document.get("faults") or has_run_command(first)):
+                yield f"(l) {first.name} is {first.outcome} before its first fault or command"
+        elif left_out := scenario.faults - {fault["fault"] for fault in first.document.get("faults") or []}:
+            yield f"(l) {first.name} has left out {', '.join(sorted(left_out))}"
+        elif first.outcome not in ("done", "passed") and not (first.outcome == "unproved" and scenario.faults < set(scenario.run[1:])):
+            yield f"(l) {first.name} is {first.outcome}, although nothing went wrong"

@@ -34,7 +34,10 @@ class Player:
         self.calls: list[Call] = []
         self.runs: list[Call] = []
         self.gates: list[Call] = []
-        self.probe, self.gaps, self.journal = Probe(site.signs), GapLog(site), Journal()
+        self.probe, self.gaps, self.journal = Probe(site.signs, site.addresses), GapLog(site), Journal()
+        # The troubles that have happened, with their times.
+        self.caused: dict[str, float] = {}
+        self.unavoidable = 0
 
     def play(self) -> list[str]:
         """Returns the breaches."""
@@ -106,6 +109,7 @@ class Player:
             time.sleep(POLL_SECONDS)
 
     def cause(self, trouble: Trouble, first: Call) -> None:
+        self.caused[trouble.name] = time.time()
         if trouble.name in SWITCHES:
             for node in nodes.members():
                 lab.run("fence-fault", node, SWITCHES[trouble.name])
@@ -150,13 +154,15 @@ class Player:
         self.gates.append(self.wait(self.start(FIRST, f"may-go-{node}", ["node", "may-go", node, *options])))
 
     def judge(self) -> list[str]:
-        judge = Judge(self.scenario, self.site, self.probe, self.gaps, self.journal)
+        judge = Judge(self.scenario, self.site, self.probe, self.gaps, self.journal, self.caused)
         claims = [breach for call in self.runs + self.gates for breach in judge.false_claims(call)]
         records = [breach for call in self.runs for breach in judge.false_records(call)]
         deadline = max(call.ended for call in self.runs) + RECOVERY_SECONDS
         while (left := list(judge.left_behind(self.runs))) and time.time() < deadline:
             pass  # Each round waits for a new reading.
-        return [*judge.unannounced(self.runs), *left, *claims, *judge.early_turns(self.runs), *records, *judge.late_reboots()]
+        self.unavoidable = sum(judge.unavoidable(self.probe.outages(parts)) is not None for parts in self.site.services.values())
+        steps = [*judge.early_turns(self.runs), *judge.late_reboots(), *judge.spread_damage(), *judge.needless_stops(self.runs)]
+        return [*judge.unannounced(self.runs), *left, *claims, *records, *steps]
 
     def save(self) -> None:
         began = self.runs[0].began if self.runs else 0

@@ -4,10 +4,21 @@ from dataclasses import dataclass
 from pathlib import Path
 from random import Random
 
+from breakage_proof.faults import GARBAGE
+from breakage_proof.services import NGINX
+
 SCRIPTS = Path(__file__).parent / "scripts"
-CLUSTER_WORDS = ("nodes=2", "nodes=3", "qdevice", "drbd", "prefers", "fragile", "levels", "shutdown-lock", "graceful")
+CLUSTER_WORDS = ("nodes=2", "nodes=3", "qdevice", "drbd", "prefers", "fragile", "levels", "shutdown-lock", "graceful", "nginx")
 # The fault `application` needs a unit of systemd.
 FAULTS = ("move", "fence-passive", "fence-active", "power", "corosync", "link", "split")
+SPARES_NODES = ("link", "move")
+# With the word of the clusters on which a drill must leave it out: see docs/reference/drill.md.
+OBSTACLES = {"move": "prefers", "power": "qdevice"}
+# What an upgrade can do to a server. These commands need a cluster with `nginx`.
+MISHAPS = {
+    "break-service": f"echo '{GARBAGE} on;' >>{NGINX.configuration}",
+    "start-service": f"nginx -c {NGINX.configuration}",
+}
 # What an upgrade of packages can do to a node.
 COMMANDS = {
     "idle": "sleep 4",
@@ -17,6 +28,7 @@ COMMANDS = {
     "start-and-stop": "systemctl start pacemaker; sleep 6; systemctl stop corosync",
     "ask-for-reboot": "touch /run/reboot-required",
     "fail": "exit 1",
+    **MISHAPS,
 }
 REBOOTS = ("never", "if-needed", "always")
 # With the fault of the lab's power switch.
@@ -63,6 +75,8 @@ class Scenario:
         are_known = set(cluster) <= set(CLUSTER_WORDS) and all(one.name in (*SWITCHES, *EVENTS, *SPECIAL) for one in scenario.troubles)
         if not (are_known and (is_drill or is_rolling)):
             raise SystemExit(f"neither a script nor a run: {line}")
+        if (is_drill and "nginx" in cluster) or (run[1] in MISHAPS and "nginx" not in cluster):
+            raise SystemExit(f"`nginx` is only for rolling runs, and {' and '.join(MISHAPS)} need it: {line}")
         return scenario
 
     def __str__(self) -> str:
@@ -71,6 +85,23 @@ class Scenario:
     @property
     def is_drill(self) -> bool:
         return self.run[:1] == ("drill",)
+
+    @property
+    def faults(self) -> set[str]:
+        """Those of a drill that its cluster allows."""
+        return {fault for fault in self.run[1:] if self.is_drill and OBSTACLES.get(fault) not in self.cluster}
+
+    @property
+    def does_damage(self) -> bool:
+        """Whether the run itself breaks something, so that it must stop."""
+        if self.is_drill:
+            return "fragile" in self.cluster and not self.faults <= set(SPARES_NODES)
+        _, command, reboot = self.run
+        if command in ("fail", "break-service"):
+            return True
+        if reboot == "always" or (command, reboot) == ("ask-for-reboot", "if-needed"):
+            return "fragile" in self.cluster
+        return command == "start-service"
 
     def has(self, *troubles: str) -> bool:
         return any(trouble.name in troubles for trouble in self.troubles)
@@ -96,7 +127,9 @@ def draw_one(random: Random, *, is_drill: bool) -> Scenario:
     if is_drill:
         run = ("drill", *sorted(random.sample(FAULTS, random.choice((1, 1, 2))), key=FAULTS.index))
     else:
-        run = ("rolling", random.choice(list(COMMANDS)), random.choice(REBOOTS))
+        run = ("rolling", random.choice([*COMMANDS, *MISHAPS]), random.choice(REBOOTS))
+    if run[1] in MISHAPS:
+        cluster = [*(word for word in cluster if word != "graceful"), "nginx"]
     # A rolling run does not use the switches.
     names = [*EVENTS, random.choice(list(SWITCHES)), random.choice(list(SWITCHES))] if is_drill else list(EVENTS)
     names += [name for name, word in SPECIAL.items() if word in cluster and (is_drill or word != "levels")] * 2

@@ -37,8 +37,7 @@ def play(scenarios: list[Scenario], program: Path, suite: str, out: Path, second
             continue
         verdicts["with a breach" if breaches else "without a breach"] += 1
         outcomes[f"{scenario.run[0]} {player.runs[0].outcome}"] += 1
-        if not scenario.troubles and "fragile" not in scenario.cluster and player.runs[0].outcome in ("refused", "stopped"):
-            outcomes["refusals of a sound cluster"] += 1
+        outcomes["outages by a lost quorum device"] += player.unavoidable
         calls = ", ".join(f"{call.name} {call.outcome}" for call in player.calls)
         lines = [f"  {time.monotonic() - began:.0f} s: {calls}", *(f"  BREACH {breach}" for breach in breaches)]
         (folder / "verdict").write_text("\n".join(lines) + "\n")

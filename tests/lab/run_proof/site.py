@@ -4,10 +4,19 @@ import os
 from dataclasses import dataclass
 from xml.etree import ElementTree
 
+from breakage_proof.services import DATA, NGINX, PORT
 from incident_proof import lab
 from operator_proof import nodes
 from operator_proof.baseline import TOKEN_MS
-from operator_proof.cluster import Cluster, clone, location, primitive, section_of
+from operator_proof.cluster import (
+    Cluster,
+    clone,
+    location,
+    monitor,
+    pairs,
+    primitive,
+    section_of,
+)
 from operator_proof.probe import Sign, signs_of
 from operator_proof.settling import settle
 from operator_proof.state import read_configuration
@@ -16,6 +25,7 @@ DRILLED = "web"
 FRAGILE = "agent-clone"
 # Made by hand, and so gone after a boot. The fragile clone cannot start without it.
 FRAGILE_FOLDER = "/run/agent"
+LISTENER: Sign = ("net/tcp", f":{PORT:04X} 00000000:0000 0A")
 # The agent of the first fencing level. With its file `.broken`, it still passes its monitor, and fails each fencing.
 FIRST_AGENT = "/usr/sbin/fence_hatuifirst"
 FIRST_PROGRAM = b"""#!/bin/sh
@@ -33,6 +43,10 @@ class Site:
     signs: dict[str, Sign]
 
     @property
+    def addresses(self) -> dict[str, str]:
+        return {"web-app": "web-ip"} if "nginx" in self.words else {}
+
+    @property
     def client(self) -> list[str]:
         """A program that succeeds while the drilled service runs on some node."""
         script = 'for file in "$0"/run/ha-node-?.pid; do read -r pid _ <"$file" && [ -e "/proc/$pid/$1" ] && exit; done; exit 1'
@@ -44,6 +58,26 @@ class Site:
 
 def token_seconds() -> float:
     return int(os.environ["TOKEN"]) / 1000
+
+
+def operation_seconds(words: tuple[str, ...], name: str) -> int:
+    """How long the agent of a primitive sleeps in a start or a stop, so that the probe sees each interruption."""
+    return 7 if "graceful" in words and name == "web-app" else 1
+
+
+def real_primitive(name: str, agent: str, **parameters: str) -> ElementTree.Element:
+    inner = f"{pairs(name, 'instance', parameters)}<operations>{monitor(name, '10s')}</operations>"
+    return ElementTree.fromstring(f"<primitive id='{name}' class='ocf' provider='heartbeat' type='{agent}'>{inner}</primitive>")
+
+
+def use_nginx(group: ElementTree.Element) -> None:
+    """Replaces the last member of the group by a real server with an address."""
+    for node in nodes.members():
+        lab.shell(node, f"mkdir -p {DATA}\n{NGINX.set_up}")
+    group.remove(group[-1])
+    if group.find("*[@id='web-ip']") is None:
+        group.append(real_primitive("web-ip", "IPaddr2", ip="10.77.0.100", cidr_netmask="24", nic="mgmt"))
+    group.append(real_primitive("web-app", "nginx", configfile=NGINX.configuration, httpd="/usr/sbin/nginx"))
 
 
 def add_levels(root: ElementTree.Element) -> None:
@@ -73,10 +107,11 @@ def build(words: tuple[str, ...], suite: str) -> Site:
     for part in map(ElementTree.fromstring, parts):
         section_of(root, part).append(part)
     for name in ("web-app", "batch"):
-        # A start takes a second, so that the probe sees each interruption.
         parameters = root.findall(f".//primitive[@id='{name}']/instance_attributes")[0]
-        seconds = "7" if "graceful" in words and name == "web-app" else "1"
+        seconds = str(operation_seconds(words, name))
         ElementTree.SubElement(parameters, "nvpair", id=f"{name}-sleep", name="op_sleep", value=seconds)
+    if "nginx" in words:
+        use_nginx(root.findall(f"resources/group[@id='{DRILLED}']")[0])
     if "shutdown-lock" in words:
         ElementTree.SubElement(root.findall("crm_config/*")[0], "nvpair", id="lock", name="shutdown-lock", value="true")
     if "levels" in words:
@@ -89,4 +124,4 @@ def build(words: tuple[str, ...], suite: str) -> Site:
         for service in root.findall("resources/*")
         if service.attrib["id"] in (DRILLED, "batch", FRAGILE)
     }
-    return Site(words, services, signs_of(configuration))
+    return Site(words, services, signs_of(configuration) | ({"web-app": LISTENER} if "nginx" in words else {}))
