@@ -39,7 +39,7 @@ impl Impact {
             Remark::new(RemarkLevel::Refuse, text.as_str()).help(Fix::advice("end that work, and unmount it first"))
         });
         let services = forecast.interrupted.iter().map(|id| interruption(id, forecast, situation));
-        let planned = match (forecast.interrupted.first(), &forecast.unsettled) {
+        let planned = match (forecast.interrupted.first(), forecast.doubt()) {
             (Some(id), _) => ClaimCondition::Services.refuted(interruption(id, forecast, situation)),
             (None, Some(why)) => ClaimCondition::Services.not_checked(why.to_string()),
             (None, None) => ClaimCondition::Services.shown("the forecast stops none"),

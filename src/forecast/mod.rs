@@ -4,6 +4,7 @@
 //! |---|---|
 //! | `settle` | what do the agents do with the plan of the scheduler, and where does the cluster come to rest? |
 //! | `preview` | what does the scheduler plan after a change, and what does that risk? |
+//! | `returns.rs` | what happens when a node that has left comes back? |
 //! | `impact.rs` | what does a change without an intent interrupt, such as a provisioning plan? |
 //! | `whatif` | what if a node, a link or a resource is lost? `takeover.rs` corrects the scheduler by fencing, votes, DRBD and what the next node lacks |
 //! | `why` | why does a resource not run on a node? The scores decide, the configuration explains them, the transition has the waits |
@@ -15,6 +16,7 @@
 pub mod impact;
 pub mod preview;
 mod released;
+pub(crate) mod returns;
 pub(crate) mod settle;
 pub mod whatif;
 pub mod why;

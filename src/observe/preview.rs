@@ -45,10 +45,32 @@ pub fn read_preview(nonce: &str, output: &[u8], ended: Option<&str>) -> PreviewO
     PreviewReading::of(nonce, output, ended).output
 }
 
+/// Why the scheduler was not followed to an empty plan, from harmless to bad.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum OpenEnd {
+    /// The copy of the CIB lacks the result of a plan, so the next one is unknown.
+    NoResult,
+    Endless,
+    Cyclic,
+}
+
+impl OpenEnd {
+    pub(crate) fn description(self) -> &'static str {
+        match self {
+            Self::NoResult => "crm_simulate gave no complete result of its plan",
+            Self::Endless => "the cluster would not settle, because each plan leads to another one",
+            Self::Cyclic => "Pacemaker cannot run its plan, because operations wait for each other",
+        }
+    }
+}
+
 /// What the frames of the preview program say.
 #[derive(Debug, Default)]
 pub(crate) struct PreviewReading {
     pub(crate) output: PreviewOutput,
+    /// The positions of the simulations that only continue the one before.
+    pub(crate) repeats: Vec<usize>,
+    pub(crate) open_end: Option<OpenEnd>,
     /// The tool that gave no usable answer, if that is why the preview has failed.
     pub(crate) unusable: Option<UnusableTool>,
     /// The version of the tools. The program asks for it only after a failure.
@@ -117,11 +139,24 @@ impl PreviewReading {
                 Err(error) => self.fail_in("crm_mon", &format!("printed unreadable output: {error}")),
             },
             ("plan", 0) if frame.text("how") == Some("none") => self.fail_in(SCHEDULER, "printed no plan"),
-            ("plan", 0) => match read_plan(payload, frame.text("how"), self.state.take()) {
-                Ok(found) => self.output.simulations.push(found),
+            (kind @ ("plan" | "repeat"), 0) => match read_plan(payload, frame.text("how"), self.state.take()) {
+                Ok(found) => {
+                    if kind == "repeat" {
+                        self.repeats.push(self.output.simulations.len());
+                    }
+                    self.output.simulations.push(found);
+                }
                 Err(error) => self.fail_in(SCHEDULER, &format!("printed unreadable output: {error}")),
             },
             ("plan", _) => self.fail_in(SCHEDULER, &format!("failed (exit {rc}): {}", message(payload))),
+            ("open", _) => {
+                let why = match frame.text("why") {
+                    Some("cyclic") => OpenEnd::Cyclic,
+                    Some("endless") => OpenEnd::Endless,
+                    _ => OpenEnd::NoResult,
+                };
+                self.open_end = self.open_end.max(Some(why));
+            }
             ("bye", _) => self.is_done = true,
             _ => {}
         }

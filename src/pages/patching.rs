@@ -1,9 +1,9 @@
 //! Rolling maintenance with a command: its preview, its progress and its result, for the page and for the command line.
 
+use crate::forecast::returns::AnnouncedInterruption;
 use crate::model::claim::ClaimWord;
 use crate::model::units::{count, format_seconds, joined, span};
 use crate::model::{Cluster, NodeName};
-use crate::sequence::rolling::itinerary::AnnouncedInterruption;
 use crate::sequence::rolling::order::{Continuation, PatchOrder, RebootPolicy};
 use crate::sequence::rolling::record::{CommandState, NodeStage, RollingRecord};
 use crate::sequence::rolling::run::{PatchLine, PatchPhase, Patching};
@@ -263,8 +263,7 @@ pub(crate) fn interruption(one: &AnnouncedInterruption, patching: &Patching) -> 
         Switch::Off if one.may_repeat(&patching.run.interruptions) => " on its return, perhaps twice",
         Switch::Off => " on its return",
     };
-    let place = if one.to.is_empty() { "stays down".to_owned() } else { format!("then on {}", joined(&one.to, ", ")) };
-    format!("{} interrupted{when}, {place}", one.service)
+    format!("{} interrupted{when}, {}", one.service, one.end())
 }
 
 /// The result, and the ways on. `hatui`: what stands before a command, with its space.

@@ -69,8 +69,12 @@ fn forecast_json(forecast: &Forecast) -> Value {
         places.iter().map(move |(node, role)| json!({ "resource": id, "node": node, "role": role.word() }))
     });
 
+    let after_reboot = forecast.after_reboot.as_ref().and_then(|answer| answer.as_ref().ok()).map(|itinerary| {
+        let interrupted: Vec<_> = itinerary.at_returns().map(|one| &one.service).collect();
+        json!({ "interrupted": interrupted, "failure": itinerary.failure.as_ref().map(|failure| &failure.cause) })
+    });
     json!({
-        "settled": forecast.unsettled.is_none(),
+        "settled": forecast.doubt().is_none(),
         "later": changes_to_json(&forecast.later),
         "deferred": changes_to_json(forecast.deferred_changes()),
         "interrupted": forecast.interrupted,
@@ -80,6 +84,7 @@ fn forecast_json(forecast: &Forecast) -> Value {
         "endangered": forecast.endangered.keys().collect::<Vec<_>>(),
         "old_copies": old_copies.collect::<Value>(),
         "placements": placements.collect::<Value>(),
+        "after_reboot": after_reboot,
     })
 }
 

@@ -5,6 +5,7 @@ use crate::action::journal::JournalEntry;
 use crate::edit::action_record::ActionRecord;
 use crate::edit::prepare::LocalQuestion;
 use crate::forecast::preview::PreviewStep;
+use crate::forecast::settle::SETTLE;
 use crate::history::{History, Period};
 use crate::model::{DrbdName, NodeName, Text};
 use crate::secrets::without_secrets;
@@ -76,7 +77,7 @@ impl NodeJob {
     }
 
     pub(super) fn preview(steps: &[PreviewStep]) -> Self {
-        let args = steps.iter().flat_map(PreviewStep::args).collect();
+        let args = [SETTLE.to_owned()].into_iter().chain(steps.iter().flat_map(PreviewStep::args)).collect();
         Self::Preview { args, patches: Patches(steps.iter().map(PreviewStep::payload).collect()) }
     }
 

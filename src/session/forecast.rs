@@ -8,16 +8,17 @@ use super::effect::NodeJob;
 use super::openers::OpenerReading;
 use super::runs::CommandResult;
 use crate::forecast::preview::PreviewStep;
+use crate::forecast::returns::{ReturnAnswer, ReturnQuestion};
 use crate::forecast::settle::{ForecastInputs, ForecastNeed, Forecaster, Settled};
-use crate::model::{NodeName, PreviewOutput};
-use crate::observe::{read_cib, stored};
+use crate::model::NodeName;
+use crate::observe::{PreviewReading, read_cib, stored};
 use crate::wire::{NodeKey, RunId, SortedMap, Stamp};
 
 /// The timeout for the configuration, and for the disks.
 const READ_TIMEOUT: Duration = Duration::from_secs(15);
 
-/// The time for all that follows the first answer of the scheduler.
-const FURTHER_LIMIT: Duration = Duration::from_secs(30);
+/// The time for all that follows the first answer of the scheduler, for each pair of stages.
+const FURTHER_LIMIT: Duration = Duration::from_secs(45);
 
 #[derive(Debug)]
 pub(super) struct ForecastRun {
@@ -26,7 +27,7 @@ pub(super) struct ForecastRun {
     inputs: ForecastInputs,
     pub(super) openers: OpenerReading,
     running: SortedMap<RunId, ForecastQuery>,
-    first_output: Option<PreviewOutput>,
+    first_output: Option<PreviewReading>,
     forecaster: Option<Forecaster>,
     deadline: Stamp,
 }
@@ -45,7 +46,8 @@ impl ForecastRun {
         mut inputs: ForecastInputs,
         context: &mut SessionContext,
     ) -> Self {
-        let simulation = context.run_check(node.clone(), NodeJob::preview(&steps), context.preview_limit());
+        let limit = context.preview_limit() * pairs_of_stages(&steps);
+        let simulation = context.run_check(node.clone(), NodeJob::preview(&steps), limit);
         let mut running = SortedMap::from([(simulation, ForecastQuery::Simulation)]);
 
         inputs.cib = context.cluster.whole_cib().filter(|_| context.cluster.cib_store.is_current).cloned();
@@ -54,7 +56,11 @@ impl ForecastRun {
                 .insert(context.run_check(node.clone(), NodeJob::WholeCib, READ_TIMEOUT), ForecastQuery::Configuration);
         }
 
-        let openers = OpenerReading::start(&inputs.victims, context);
+        let openers = if inputs.is_of_returns {
+            OpenerReading::default()
+        } else {
+            OpenerReading::start(&inputs.victims, context)
+        };
         Self { node, steps, inputs, openers, running, first_output: None, forecaster: None, deadline: context.now }
     }
 
@@ -76,7 +82,7 @@ impl ForecastRun {
         if let Some(output) = self.first_output.take() {
             let inputs = ForecastInputs { openers: self.openers.found.clone(), ..core::mem::take(&mut self.inputs) };
             self.forecaster = Some(Forecaster::new(&self.steps, output, inputs, context.situation()));
-            self.deadline = context.now + FURTHER_LIMIT;
+            self.deadline = context.now + FURTHER_LIMIT * pairs_of_stages(&self.steps);
         }
         self.ask_further(context);
         self.forecaster.take_if(|_| self.running.is_empty()).map(|forecaster| forecaster.finish(context.situation()))
@@ -84,8 +90,8 @@ impl ForecastRun {
 
     fn take_answer(&mut self, query: ForecastQuery, ended: &CommandResult) {
         match (query, &mut self.forecaster) {
-            (ForecastQuery::Simulation, Some(forecaster)) => forecaster.answered(ended.preview_output()),
-            (ForecastQuery::Simulation, None) => self.first_output = Some(ended.preview_output()),
+            (ForecastQuery::Simulation, Some(forecaster)) => forecaster.answered(ended.preview_reading()),
+            (ForecastQuery::Simulation, None) => self.first_output = Some(ended.preview_reading()),
             (ForecastQuery::Configuration, _) if ended.exit.success() => {
                 self.inputs.cib = read_cib(&ended.stdout).ok().map(Arc::new);
             }
@@ -106,7 +112,8 @@ impl ForecastRun {
             match need {
                 ForecastNeed::Simulation(_) if context.now >= self.deadline => forecaster.give_up("timed out"),
                 ForecastNeed::Simulation(steps) => {
-                    let limit = self.deadline.since(context.now).min(context.preview_limit());
+                    let limit =
+                        self.deadline.since(context.now).min(context.preview_limit() * pairs_of_stages(&self.steps));
                     let run = context.run_check(self.node.clone(), NodeJob::preview(&steps), limit);
                     self.running.insert(run, ForecastQuery::Simulation);
                 }
@@ -117,6 +124,38 @@ impl ForecastRun {
             }
         }
     }
+}
+
+/// The forecast for nodes that leave and return.
+#[derive(Debug)]
+pub(super) struct ReturnRun {
+    question: ReturnQuestion,
+    run: Box<ForecastRun>,
+}
+
+impl ReturnRun {
+    pub(super) fn start(node: NodeKey, question: ReturnQuestion, context: &mut SessionContext) -> Self {
+        let inputs = ForecastInputs { is_of_returns: true, ..ForecastInputs::default() };
+        let run = ForecastRun::start(node, question.steps(context.situation()), inputs, context);
+        Self { question, run: Box::new(run) }
+    }
+
+    /// Takes the result of a command, if it is one of its own. Returns the answer after the last one.
+    pub(super) fn on_run_ended(
+        &mut self,
+        run: RunId,
+        ended: &CommandResult,
+        context: &mut SessionContext,
+    ) -> Option<ReturnAnswer> {
+        let settled = self.run.on_run_ended(run, ended, context)?;
+        Some(self.question.answer(&settled, context.situation()))
+    }
+}
+
+/// A time limit is that of a move, which has two stages.
+fn pairs_of_stages(steps: &[PreviewStep]) -> u32 {
+    let stages = steps.iter().filter(|step| matches!(step, PreviewStep::Plan(_))).count();
+    u32::try_from(stages / 2).unwrap_or(1).max(1)
 }
 
 fn read_disks(spared: &[NodeName], context: &mut SessionContext) -> SortedMap<RunId, ForecastQuery> {

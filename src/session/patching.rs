@@ -4,6 +4,7 @@ use core::time::Duration;
 
 use super::context::SessionNews;
 use super::effect::NodeJob;
+use super::forecast::ReturnRun;
 use super::runs::CommandResult;
 use super::{CheckScope, QueryKind};
 use crate::forecast::whatif::Matrix;
@@ -26,12 +27,12 @@ pub(crate) struct PatchSession {
     script: Patching,
     running: SortedMap<RunId, PatchJob>,
     follower: Option<ActionFollower>,
+    itinerary: Option<ReturnRun>,
 }
 
 #[derive(Debug)]
 enum PatchJob {
     Call(NodeName),
-    Itinerary,
     Mark,
 }
 
@@ -70,7 +71,8 @@ impl Session {
         self.context.check_scope = CheckScope::Failover;
         let id = self.context.plan_id(self.context.now.micros());
         let script = Patching::new(id, order, &self.operator(), self.context.now);
-        self.patching = Some(Box::new(PatchSession { script, running: SortedMap::new(), follower: None }));
+        self.patching =
+            Some(Box::new(PatchSession { script, running: SortedMap::new(), follower: None, itinerary: None }));
     }
 
     pub(crate) fn confirm_patching(&mut self) {
@@ -98,11 +100,14 @@ impl Session {
     pub(super) fn on_patching_run_ended(&mut self, run: RunId, ended: &CommandResult) {
         let Some(session) = &mut self.patching else { return };
         let (script, now) = (&mut session.script, self.context.now);
+        if let Some(answer) = session.itinerary.as_mut().and_then(|own| own.on_run_ended(run, ended, &mut self.context))
+        {
+            script.itinerary = Some(answer);
+        }
         match session.running.remove(&run) {
             Some(PatchJob::Call(node)) => {
                 script.call_ended(&node, &ended.exit, &ended.stdout, ended.error_message(), now);
             }
-            Some(PatchJob::Itinerary) => script.itinerary = Some(ended.preview_output()),
             Some(PatchJob::Mark) => script.mark.ended(&ended.exit, ended.error_message(), now),
             None => {}
         }
@@ -164,11 +169,11 @@ impl Session {
             RollingOrder::Mark(order) => {
                 (context.run_change(order.node, order.argv, WRITE_LIMIT, AUDITED_AS), PatchJob::Mark)
             }
-            RollingOrder::Itinerary { key, steps, nodes } => {
-                let limit = context.preview_limit() * nodes.max(1);
-                (context.run_check(key, NodeJob::preview(&steps), limit), PatchJob::Itinerary)
+            RollingOrder::Itinerary { key, question } => {
+                session.itinerary = Some(ReturnRun::start(key, question, context));
+                return;
             }
-            RollingOrder::Check(questions) => return self.queries.series.start(QueryKind::Check, questions, context),
+            RollingOrder::Check(questions) => return self.queries.series.check_departures(questions, context),
             RollingOrder::Act(follower) => {
                 session.follower = Some(*follower);
                 return;

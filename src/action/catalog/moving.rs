@@ -14,6 +14,14 @@ use crate::model::{Fix, Location, NodeState, Remedy, Restriction, Role, StartObs
 use crate::situation::command::native;
 use crate::situation::remark::{RemarkKind, RemarkMessage};
 
+/// Pacemaker creates the connection to a guest node by itself, and places it with the guest's machine.
+fn refuse_guest_connection(draft: &mut PlanDraft<'_>, id: &ResourceId) {
+    if let Some(machine) = draft.situation.status().and_then(|status| status.creator_of(id)) {
+        let message = format!("{id} is the connection to a guest node, and runs where {machine} does");
+        draft.refuse(message, Fix::advice(format!("name {machine} instead")));
+    }
+}
+
 /// Moves a resource or group to `to`; of a promotable clone, the promoted role.
 pub(super) fn plan(
     mut draft: PlanDraft<'_>,
@@ -28,6 +36,7 @@ pub(super) fn plan(
     draft.keys = situation.keys(&[&root]);
     draft.name = root.to_string();
     draft.require_working_cluster();
+    refuse_guest_connection(&mut draft, &root);
     if root != *resource {
         draft.note(format!("{resource} is part of {root}: the whole {} moves", kind(&found)));
     }
@@ -256,6 +265,7 @@ pub(super) fn ban(
     draft.keys = situation.keys(&[&root]);
     draft.name = root.to_string();
     draft.require_working_cluster();
+    refuse_guest_connection(&mut draft, &root);
     if root != *resource {
         draft.note(format!("{resource} is part of {root}: bans the whole {}", kind(&found)));
     }

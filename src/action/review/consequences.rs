@@ -11,6 +11,7 @@ use crate::model::chain::Chains;
 use crate::model::equipment::LocalData;
 use crate::model::units::joined;
 use crate::model::{DrbdName, Fix, Location, Rule, fix, own};
+use crate::observe::OpenEnd;
 use crate::situation::Situation;
 use crate::situation::command::native;
 use crate::situation::operands::{ActionTarget, list};
@@ -40,6 +41,10 @@ pub(super) fn remarks(plan: &ActionPlan, forecast: &Forecast, situation: Situati
         let is_reported =
             forecast.fenced.contains(&failure.node) && forecast.cause_of_fencing(&failure.node) == Some(failure);
         let remark = Remark::new(RemarkLevel::Warn, failure.to_string()).help(failure.fix.clone());
+        // `equipment.rs` names a lack.
+        let service = situation.find(&failure.resource);
+        let lack = service.and_then(|found| situation.cluster.lack_on(&failure.node, found.root.id()));
+        let is_reported = is_reported || lack.is_some_and(|lack| lack.description == failure.reason);
         if !is_reported && !has_objection(plan, &remark) && reported.insert((&failure.resource, &failure.reason)) {
             remarks.push(remark);
         }
@@ -116,8 +121,17 @@ pub(super) fn complete(forecast: &mut Forecast, plan: &ActionPlan) {
 
 /// The warning that the cluster may do more than the preview shows.
 pub(super) fn unsettled(plan: &ActionPlan) -> Option<Remark> {
-    let why = plan.forecast.as_ref()?.unsettled.as_ref().filter(|_| matches!(plan.request, PreviewRequest::Copy(_)))?;
-    Some(Remark::new(RemarkLevel::Warn, format!("further changes unknown: {why}")))
+    let forecast = plan.forecast.as_ref().filter(|_| matches!(plan.request, PreviewRequest::Copy(_)))?;
+    let why = forecast.doubt()?;
+    Some(match forecast.open_end {
+        Some(OpenEnd::Cyclic) => {
+            Remark::new(RemarkLevel::Raise, why).help(Fix::advice("look for order constraints that form a loop"))
+        }
+        Some(OpenEnd::Endless) => Remark::new(RemarkLevel::Raise, why)
+            .help(Fix::advice("look for constraints that contradict each other, or set a resource-stickiness")),
+        _ if forecast.unsettled.is_some() => Remark::new(RemarkLevel::Warn, format!("further changes unknown: {why}")),
+        _ => Remark::new(RemarkLevel::Note, format!("further changes not checked: {why}")),
+    })
 }
 
 /// The removal of DRBD's fence constraint has the consequence that it protects from, at once or at the next failover.

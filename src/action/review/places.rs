@@ -103,12 +103,10 @@ impl PlaceComparison<'_> {
 impl Preview {
     /// From now to the end of the forecast; `None`: that end is unknown.
     pub(crate) fn place_changes(&self, plan: &ActionPlan, situation: Situation<'_>) -> Option<Vec<PlaceChange>> {
-        let mut after = self.final_placements(situation)?;
+        let mut after = self.final_placements(situation).filter(|_| !plan.has_no_end())?;
         let mut down = plan.stopped_by_drbd(situation);
         if let Some(forecast) = &plan.forecast {
-            if forecast.deferred.is_some() {
-                after.clone_from(&forecast.placements);
-            }
+            after.clone_from(&forecast.placements);
             down.extend(forecast.down.iter().cloned());
         }
         for id in &down {

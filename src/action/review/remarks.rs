@@ -14,6 +14,7 @@ use crate::forecast::preview::losses::is_healthy;
 use crate::forecast::preview::{Preview, phrase};
 use crate::forecast::settle::apply_changes;
 use crate::model::{Change, ChangeKind, CibVersion, Fix, ResourceId, Role, Score, Text, fix, units};
+use crate::observe::OpenEnd;
 use crate::situation::Situation;
 use crate::situation::operands::{Switch, list};
 use crate::situation::remark::{Remark, RemarkKind, RemarkLevel};
@@ -100,7 +101,7 @@ impl Preview {
                 );
             }
         }
-        if let Some(why) = &self.then_unknown {
+        if let Some(why) = self.then_unknown.as_ref().filter(|_| !plan.has_no_end()) {
             remarks.push(last_step_remark(plan, why));
         } else {
             remarks.extend(consequences::unsettled(plan));
@@ -228,6 +229,11 @@ fn last_step_remark(plan: &ActionPlan, why: &Text) -> Remark {
 }
 
 impl ActionPlan {
+    /// Whether the cluster would get stuck, or never come to rest.
+    pub(super) fn has_no_end(&self) -> bool {
+        self.forecast.as_ref().is_some_and(|forecast| forecast.open_end >= Some(OpenEnd::Endless))
+    }
+
     /// Whether the plan may start a resource.
     fn may_start(&self) -> bool {
         match &self.intent {

@@ -21,6 +21,7 @@ impl ActionPlan {
         ForecastInputs {
             new_chains: self.intent.prepared_edit().map(|edit| edit.chains.clone()),
             connected,
+            checks_equipment: !self.intent.is_edit(),
             assumed: self.assumed_changes(situation),
             victims: match &self.intent {
                 Intent::Fence(node, FenceAction::Reboot | FenceAction::Off) => vec![node.clone()],

@@ -1,5 +1,7 @@
 //! The lines at the top of a preview: its remarks and its effect on the services, in one order.
 
+use std::collections::BTreeSet;
+
 use crate::action::intent::Intent;
 use crate::action::plan::ActionPlan;
 use crate::forecast::preview::Preview;
@@ -7,10 +9,10 @@ use crate::forecast::settle::interrupted_services;
 use crate::model::claim::{Claim, ClaimCondition, ClaimEvidence, ClaimWord};
 use crate::model::outage::downtime::Downtime;
 use crate::model::{Change, ChangeKind, Item, NodeState, ResourceId, ServiceShape};
-use crate::situation::Situation;
 use crate::situation::headline::{Detail, Headline, WorstFirst};
 use crate::situation::operands::list;
 use crate::situation::remark::{Remark, RemarkLevel};
+use crate::situation::{Situation, is_drbd};
 
 /// The kind of a line of the summary, from harmless to bad.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -48,6 +50,22 @@ fn deferred_interruption(plan: &ActionPlan, situation: Situation<'_>) -> Option<
     let effect = forecast.deferred_effect(situation)?;
     let interrupts = forecast.deferred_changes().iter().any(|change| change.kind.interrupts() && !change.blocked);
     Some(Detail::new(if interrupts { SummaryLevel::Interruption } else { SummaryLevel::Note }, effect))
+}
+
+/// What happens when a fenced node is back. The action ends before that, so these are no remarks on its plan.
+fn after_reboot(plan: &ActionPlan, situation: Situation<'_>) -> Vec<Detail<SummaryLevel>> {
+    let itinerary = match plan.forecast.as_ref().and_then(|forecast| forecast.after_reboot.as_ref()) {
+        None => return Vec::new(),
+        Some(Err(why)) => return vec![Detail::new(SummaryLevel::Note, format!("its return is not checked: {why}"))],
+        Some(Ok(itinerary)) => itinerary,
+    };
+    let mut lines: Vec<_> =
+        itinerary.at_returns().map(|one| Detail::new(SummaryLevel::Interruption, one.at_return())).collect();
+    if let Some(failure) = &itinerary.failure {
+        let helps = Some(situation.cluster.render(&failure.fix));
+        lines.push(Detail { helps, ..Detail::new(SummaryLevel::Interruption, failure.cause.clone()) });
+    }
+    lines
 }
 
 /// Each fact and each fix once. Of several outages the first is enough: it is that of all services, with its cause.
@@ -90,6 +108,9 @@ impl Preview {
                 lines.extend(self.no_interruption(plan, &claim, situation));
             }
         }
+        if !plan.refused() {
+            lines.extend(after_reboot(plan, situation));
+        }
         without_repeats(WorstFirst::new(lines))
     }
 
@@ -121,8 +142,18 @@ impl Preview {
     }
 
     fn interrupted_services<'a>(&self, plan: &ActionPlan, situation: Situation<'a>) -> Vec<&'a Item> {
-        let fenced = plan.forecast.as_ref().map(|forecast| forecast.fenced.clone()).unwrap_or_default();
-        interrupted_services(self.changes(), &fenced, situation)
+        let Some(forecast) = &plan.forecast else {
+            return interrupted_services(self.changes(), &BTreeSet::new(), situation);
+        };
+        let mut services = interrupted_services(self.changes(), &forecast.fenced, situation);
+        // A later plan can stop a service on the node to which it has migrated.
+        for change in forecast.later.iter().filter(|change| change.kind.interrupts()) {
+            let root = situation.find(&change.resource).map(|found| found.root);
+            let is_new = |root: &&Item| services.iter().all(|known| known.id() != root.id());
+            let hit = root.filter(|root| forecast.interrupted.contains(root.id()) && !root.primitives().all(is_drbd));
+            services.extend(hit.filter(is_new));
+        }
+        services
     }
 
     /// For a clone that restarts because another clone changes, whose instances it does not pair with its own.
@@ -157,15 +188,16 @@ impl Preview {
         };
         let mut stopped =
             self.interrupted_services(plan, situation).into_iter().map(Item::id).chain(&forecast.interrupted);
-        let deferred = deferred_interruption(plan, situation).filter(|line| line.level == SummaryLevel::Interruption);
+        let mut later = deferred_interruption(plan, situation).into_iter().chain(after_reboot(plan, situation));
+        let deferred = later.find(|line| line.level == SummaryLevel::Interruption);
         if let Some(service) = stopped.next() {
             services.refuted(format!("{service} will be interrupted"))
         } else if let Some(line) = deferred {
             services.refuted(line.words)
         } else if matches!(plan.intent, Intent::Refresh(_)) {
             services.not_checked("no forecast knows what the probes will find")
-        } else if let Some(why) = &forecast.unsettled {
-            services.not_checked("further changes unknown").because(why.as_str())
+        } else if let Some(why) = forecast.doubt() {
+            services.not_checked("further changes unknown").because(why)
         } else if let Some(doubt) = situation.scheduler_doubt(plan.intent.leaving()) {
             services.not_checked(doubt)
         } else {

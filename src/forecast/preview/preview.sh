@@ -1,6 +1,6 @@
 # shellcheck shell=sh disable=SC2317,SC2030,SC2031,SC2024,SC2034,SC2154
 # The preview: copies the CIB, changes the copy, runs crm_simulate. See PROTOCOL.md. Follows prelude.sh and
-# scheduler.sh. Needs POSIX sh, coreutils, sed.
+# scheduler.sh. Needs POSIX sh, coreutils, grep, sed.
 LC_ALL=C TZ=UTC
 export LC_ALL TZ
 refuse() { echo "hatui-preview: $1" >&2; exit 64; }
@@ -200,7 +200,7 @@ frame 'cib rc=0' "$configuration"
 size=$(wc -c <"$d/cib.xml") patched=0
 ! is_large || trim_status
 
-n=0 graph='' brief=''
+n=0 graph='' brief='' settles=''
 while [ $# -gt 0 ]; do
   n=$((n + 1)) item=$1
   shift
@@ -256,6 +256,7 @@ while [ $# -gt 0 ]; do
       ;;
     brief) brief=yes ;;
     graph) graph=yes ;;
+    settle) settles=yes ;;
     plan)
       counted "$@"
       plan "$@"

@@ -44,6 +44,9 @@ attempt() {
   shift
   output=$(run $((count + 1)) scheduler "$@" 2>"$d/err" </dev/null)
   rc=$?
+  if [ -n "$settles" ] && [ "$rc" != 0 ]; then
+    case $output$(cat "$d/err") in *'invalid transition'*) say 'open why=cyclic' ;; esac
+  fi
   case $rc,$format,$how,$output in
     0,xml,simulate,*'<actions'*'<revised_cluster_status'*) ;;
     0,text,simulate,*'Transition Summary'*'Revised '[Cc]'luster '[Ss]'tatus'*) ;;
@@ -69,12 +72,42 @@ send_state() {
     case $state in *'<resources'*) frame state "$state"; return ;; esac
   done
 }
+# Whether the last plan has done anything, a probe or a fencing too.
+has_operations() { case $output in *' op="'* | *'Resource action:'* | *'* Fencing '*) ;; *) return 1 ;; esac; }
+# Whether it has changed a resource. A plan also lists changes that cannot run.
+has_changes() {
+  printf '%s\n' "$output" | grep -qE '(<rsc_action .* op="|Resource action: .* )(start|stop|promote|demote|migrate_to)[" ]'
+}
+# crm_simulate records neither an unfencing, the fencing of a Remote node, nor all new parameters, so it plans these again and again.
+is_echo() { case $output in *'Fence ('* | *'definition change'*) ;; *) return 1 ;; esac; }
+# Plans again from the result of the last plan, as the cluster does, until nothing is left to do.
+settle() {
+  if [ "$how" != simulate ]; then
+    case $output in *'<actions/>'*) ;; *) say 'open why=no-result' ;; esac
+    return
+  fi
+  events=none
+  for _ in 1 2 3 4; do
+    has_operations || return
+    if ! attempt 0 || is_echo; then
+      say 'open why=no-result'
+      return
+    fi
+    has_operations || return
+    mv "$d/next.xml" "$d/cib.xml"
+    if has_changes; then
+      [ "$format" = xml ] || send_state "$d/cib.xml"
+      frame 'repeat how=simulate rc=0' "$output"
+    fi
+  done
+  ! has_changes || say 'open why=endless'
+}
 # plan COUNT WORD... ITEM...
 plan() {
   # `--simulate` also gives the resulting state, but some versions abort on it. `--run` then works.
   modes='simulate run' is_last=no events=wanted
   case $1,${2-} in 0,* | 1,--show-scores) events=none ;; esac
-  if [ $(($1 + 1)) = $# ]; then
+  if [ $(($1 + 1)) = $# ] && { [ -z "$settles" ] || is_large; }; then
     is_last=yes
     if [ -n "$brief" ] || is_large; then modes=brief; fi
     if [ "$brief,$is_as_live" = yes,yes ] && ! is_large && write_open_schema; then modes="trusting $modes"; fi
@@ -98,4 +131,5 @@ plan() {
   frame "plan n=$n how=$how rc=0" "$output"
   [ -z "$graph" ] || frame graph "$(cat "$d/graph")"
   graph=
+  [ -z "$settles" ] || settle
 }

@@ -96,7 +96,7 @@ impl<'a> AgentContext<'a> {
 
     /// Whether the promotion score of an UpToDate copy is still that from before its resync. The next monitor or promotion raises it.
     fn has_low_score(self, id: &ResourceId, node: &NodeName) -> bool {
-        self.has_score(id, node, CopyStanding::CatchingUp)
+        !self.inputs.is_of_returns && self.has_score(id, node, CopyStanding::CatchingUp)
     }
 }
 
@@ -272,7 +272,7 @@ pub(crate) fn score_after_resync(situation: Situation<'_>, agent: &ResourceId, n
 }
 
 /// Gives each running DRBD copy its full promotion score. One that has just returned has a lower one until its next monitor.
-pub(crate) fn full_scores(situation: Situation<'_>) -> Vec<PreviewStep> {
+pub(in crate::forecast) fn full_scores(situation: Situation<'_>) -> Vec<PreviewStep> {
     let inputs = ForecastInputs { cib: situation.cluster.whole_cib().cloned(), ..ForecastInputs::default() };
     let context = AgentContext { volumes: &[], inputs: &inputs, situation };
     let agents = situation.primitives().filter(|part| part.is_drbd());
@@ -281,4 +281,13 @@ pub(crate) fn full_scores(situation: Situation<'_>) -> Vec<PreviewStep> {
         situation.cluster.promotion_score(id, node).is_some() && !context.has_score(id, node, CopyStanding::Complete)
     });
     low.filter_map(|(id, node)| context.set_standing(id, node, CopyStanding::Complete)).collect()
+}
+
+/// An instance of another agent than DRBD's has its high score only while it is promoted. It returns as any new instance does.
+pub(in crate::forecast) fn scores_at_return(node: &NodeName, situation: Situation<'_>) -> Vec<PreviewStep> {
+    let promoted = situation.primitives().filter(|part| part.role == Role::Promoted && part.on.contains(node));
+    promoted
+        .filter(|part| !part.is_drbd())
+        .filter_map(|part| set_score(situation, &part.id, node, LEAST_SCORE))
+        .collect()
 }

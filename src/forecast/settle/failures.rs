@@ -92,7 +92,20 @@ impl Operations<'_> {
                 starts.extend(nodes.filter_map(|node| self.start_on_secondary(volume, holder, node)));
             }
         }
+        if self.inputs.checks_equipment {
+            starts.extend(self.transition.started.iter().filter_map(|instance| self.start_without_equipment(instance)));
+        }
         starts
+    }
+
+    /// A lack is known for a whole service. Its last part is down, whichever one fails.
+    fn start_without_equipment(&self, instance: &PlacedPrimitive) -> Option<FailedStart> {
+        let service = self.situation.find(&instance.resource)?.root;
+        let lack = self.situation.cluster.lack_on(&instance.node, service.id())?;
+        service.primitives().last().filter(|last| last.id == instance.resource)?;
+        let cause = FailureCause { reason: lack.description, fix: lack.fix.unwrap_or_default() };
+        let failure = cause.failing(FailingTask::Start, instance.clone());
+        Some(FailedStart { failure, elsewhere: Elsewhere::MayWork, unpromoted: None })
     }
 
     /// The nodes on which a mount by hand would matter, and is unknown.

@@ -6,17 +6,17 @@ use super::attributes::{AgentContext, Attributes, CatchUp};
 use super::failures::{Elsewhere, FailedStart, Operations};
 use super::measures::Measures;
 use super::roles::{FailedMonitor, ResumedMonitors};
-use super::rounds::{NODE_DOWN, NODE_UP, Round, RoundKind, append, fail_start, set_score};
+use super::rounds::{NODE_DOWN, NODE_UP, Round, RoundKind, append, fail_start, set_score, steps_of, with_repeats};
 use super::transition::{PlacedPrimitive, Transition};
-use super::{Deferred, FailingTask, Forecast, ForecastInputs, handover, interrupted_services};
+use super::{Deferred, FailingTask, Forecast, ForecastInputs, handover, interrupted_in, interrupted_services};
 use crate::model::chain::{Chains, VolumeChain};
 use crate::model::units::joined;
 use crate::model::{NodeKind, NodeName, NodeState, Placement, PreviewOutput, Simulation, Text};
-use crate::observe::chains;
-use crate::situation::Situation;
+use crate::observe::{OpenEnd, PreviewReading, chains};
 use crate::situation::change::PreviewStep;
+use crate::situation::{Situation, is_drbd};
 
-/// The most runs of the preview program after the first one.
+/// The most runs of the preview program after the first one. Each stage after the second adds one.
 const MOST_FURTHER_RUNS: usize = 4;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -36,7 +36,7 @@ pub(crate) struct Forecaster {
     output: PreviewOutput,
     /// The rounds as they should be, by what has been examined.
     wanted: Vec<Round>,
-    further_runs: usize,
+    runs_left: usize,
     /// The number of examined rounds.
     examined: usize,
     /// The placement after these rounds.
@@ -66,7 +66,7 @@ impl Forecast {
         situation: Situation<'_>,
     ) -> Self {
         let mut forecaster =
-            Forecaster::new(&[PreviewStep::Plan(Vec::new())], PreviewOutput::default(), inputs, situation);
+            Forecaster::new(&[PreviewStep::Plan(Vec::new())], PreviewReading::default(), inputs, situation);
         forecaster.lost.extend(lost.iter().cloned());
         forecaster.inputs.disks.get_or_insert_default();
         forecaster.examine(simulation, situation);
@@ -78,7 +78,7 @@ impl Forecaster {
     /// Begins with the output of the preview program for these steps.
     pub(crate) fn new(
         steps: &[PreviewStep],
-        output: PreviewOutput,
+        PreviewReading { output, repeats, open_end, .. }: PreviewReading,
         inputs: ForecastInputs,
         situation: Situation<'_>,
     ) -> Self {
@@ -91,15 +91,16 @@ impl Forecaster {
         let kept: BTreeSet<_> = chains.volumes.iter().map(|volume| volume.primitive.clone()).collect();
         chains.volumes.extend(present.volumes.iter().filter(|volume| !kept.contains(&volume.primitive)).cloned());
 
-        let rounds = Round::requested_by(steps);
+        let stages = Round::requested_by(steps);
+        let rounds = with_repeats(&stages, &repeats);
         let lost = situation.nodes().into_iter().filter(|node| situation.state(node).is_some_and(NodeState::is_gone));
         Self {
-            forecast: Forecast { unsettled: defect(&output, rounds.len()), ..Forecast::default() },
+            forecast: Forecast { unsettled: defect(&output, rounds.len()), open_end, ..Forecast::default() },
             inputs,
             answered: rounds.clone(),
             output,
             wanted: rounds,
-            further_runs: 0,
+            runs_left: MOST_FURTHER_RUNS + stages.len().saturating_sub(2),
             examined: 0,
             placement: situation.placements(),
             lost: lost.filter(|node| situation.is_member(node)).cloned().collect(),
@@ -117,28 +118,31 @@ impl Forecaster {
             if !self.examine(&simulation, situation) {
                 return Some(ForecastNeed::Disks);
             }
-            if self.further_runs == MOST_FURTHER_RUNS && self.wanted != self.answered {
-                self.give_up(format!("still changing after {} rounds", self.answered.len()));
-            }
-            if self.forecast.unsettled.is_some() {
+            let steps = steps_of(&self.wanted);
+            if self.forecast.unsettled.is_some() || steps == steps_of(&self.answered) {
                 self.wanted.clone_from(&self.answered);
-            }
-            if self.wanted != self.answered {
-                self.further_runs += 1;
-                return Some(ForecastNeed::Simulation(self.wanted.iter().flat_map(Round::all_steps).collect()));
+            } else if self.runs_left == 0 {
+                self.give_up(format!("still changing after {} rounds", self.answered.len()));
+            } else {
+                self.runs_left -= 1;
+                return Some(ForecastNeed::Simulation(steps));
             }
         }
         None
     }
 
     /// Takes the output of the run that was asked for. If it is incomplete, the earlier one counts.
-    pub(crate) fn answered(&mut self, output: PreviewOutput) {
-        if let Some(why) = defect(&output, self.wanted.len()) {
+    pub(crate) fn answered(&mut self, PreviewReading { output, repeats, open_end, .. }: PreviewReading) {
+        let rounds = with_repeats(&self.wanted, &repeats);
+        if let Some(why) = defect(&output, rounds.len()) {
+            self.forecast.open_end = self.forecast.open_end.max(open_end);
             return self.give_up(why);
         }
         // The plan stays bound to the first version, for which the earlier rounds were examined.
         self.output.simulations = output.simulations;
-        self.answered.clone_from(&self.wanted);
+        self.forecast.open_end = open_end;
+        self.wanted.clone_from(&rounds);
+        self.answered = rounds;
     }
 
     /// Asks the scheduler no more.
@@ -172,6 +176,9 @@ impl Forecaster {
         });
         let deprived = forecast.deprived.keys().filter_map(|instance| situation.find(&instance.resource));
         forecast.interrupted.extend(deprived.map(|found| found.root.id().clone()));
+        if let Some(end) = forecast.open_end.filter(|end| *end != OpenEnd::NoResult) {
+            forecast.unsettled = Some(Text::new(end.description()));
+        }
         if forecast.unsettled.is_some() {
             forecast.old_copies.extend(self.attributes.offered);
         }
@@ -228,6 +235,11 @@ impl Forecaster {
         self.forecast.assumptions.extend(uses.unchecked);
         self.forecast.unchecked.extend(uses.unchecked_fencings);
 
+        if !stops.is_empty() || !starts.is_empty() || !killed.is_empty() {
+            let begun = self.answered.iter().take(self.examined + 1).filter(|own| own.kind == RoundKind::Requested);
+            self.forecast.first_bad_stage.get_or_insert(begun.count().saturating_sub(1));
+        }
+
         // Nothing of the plan follows a failed stop, so the round is planned again with that failure.
         let is_fencing_on = situation.status().is_some_and(|status| status.options.fencing_enabled != Some(false));
         if self.forecast.unsettled.is_some() && is_fencing_on {
@@ -244,7 +256,7 @@ impl Forecaster {
             return true;
         }
 
-        let kind = if round.kind == RoundKind::Deferred { RoundKind::Deferred } else { RoundKind::Reaction };
+        let kind = round.kind.of_sequel();
         let mut reaction = Round::new(kind, self.attributes.after(&transition, context, &mut self.forecast));
         let end =
             self.output.simulations.last().and_then(|last| Some(last.after.as_ref()?.placements())).unwrap_or_default();
@@ -259,6 +271,7 @@ impl Forecaster {
                 reaction.events.extend([NODE_DOWN.to_owned(), node.to_string()]);
             }
         }
+        self.note_interruptions(simulation, situation);
         self.leave_nodes_open(&killed, &transition, situation);
         self.forecast.ends_quorum |= round.ends_quorum();
         self.add_failed_monitors(&mut reaction, simulation, &transition, situation);
@@ -272,6 +285,18 @@ impl Forecaster {
             self.plan_catch_up(situation);
         }
         true
+    }
+
+    /// A service can migrate in one round, and be restarted on its new node in the next.
+    fn note_interruptions(&mut self, simulation: &Simulation, situation: Situation<'_>) {
+        if self.examined == 0 {
+            return;
+        }
+        for root in interrupted_in(&self.placement, simulation.changes.as_deref().unwrap_or_default(), situation) {
+            if !root.serving_nodes().is_empty() && !root.primitives().all(is_drbd) {
+                self.forecast.interrupted.insert(root.id().clone());
+            }
+        }
     }
 
     /// The resources of a fenced Remote node wait for its connection. They go elsewhere only after that has failed on each member.
@@ -323,6 +348,9 @@ impl Forecaster {
         }
 
         let mut position = self.examined.min(self.wanted.len());
+        while self.wanted.get(position).is_some_and(Round::is_repeat) {
+            position += 1;
+        }
         for mut round in [reaction, then] {
             let so_far = self.wanted.iter().take(position + 1).filter(|own| own.kind == round.kind);
             let known: Vec<_> = so_far.flat_map(|own| &own.steps).collect();

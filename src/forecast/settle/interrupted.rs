@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::model::{Change, Item, NodeName, PacemakerStatus, ResourceId, ServicePart};
+use crate::model::{Change, Item, NodeName, PacemakerStatus, Placement, ResourceId, ServicePart};
 use crate::situation::{Situation, is_drbd};
 use crate::wire::SortedMap;
 
@@ -67,4 +67,31 @@ fn loses_all_instances(
         }
     }
     serves
+}
+
+/// The top-level resources that these changes interrupt in a later placement.
+pub(in crate::forecast) fn interrupted_in<'a>(
+    placement: &Placement,
+    changes: &[Change],
+    situation: Situation<'a>,
+) -> Vec<&'a Item> {
+    let roots = situation.status().into_iter().flat_map(|status| &status.resources);
+    roots.filter(|root| is_interrupted(root, placement, changes)).collect()
+}
+
+fn is_interrupted(root: &Item, placement: &Placement, changes: &[Change]) -> bool {
+    root.service_parts().iter().any(|part| {
+        let is_own =
+            |change: &&Change| part.instances.iter().any(|one| one.id.without_instance() == change.resource.as_str());
+        let stops = changes.iter().filter(|change| change.kind.interrupts() && !change.blocked).filter(is_own);
+        let stopped: BTreeSet<_> =
+            stops.filter_map(|change| change.from.clone().or_else(|| change.to.clone())).collect();
+        let nodes = serving(part, placement);
+        !nodes.is_empty() && nodes.is_subset(&stopped)
+    })
+}
+
+pub(in crate::forecast) fn serving(part: &ServicePart<'_>, placement: &Placement) -> BTreeSet<NodeName> {
+    let places = part.instances.iter().filter_map(|one| placement.get(&ResourceId::new(one.id.without_instance())));
+    places.flatten().filter(|(_, role)| part.shape.serves_as(role)).map(|(node, _)| node.clone()).collect()
 }

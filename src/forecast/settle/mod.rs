@@ -10,7 +10,7 @@
 //!
 //! | file | answers |
 //! |---|---|
-//! | `forecaster` | which round comes next? A state machine without I/O; `app/forecast.rs` runs what it asks for |
+//! | `forecaster` | which round comes next? A state machine without I/O; `session/forecast.rs` runs what it asks for |
 //! | `rounds` | how is a reaction written into the copy of the CIB, and how do rounds become one simulation? |
 //! | `transition` | what does one round start, promote and stop, and where? |
 //! | `failures` | which of these operations must fail? |
@@ -23,6 +23,7 @@
 //!
 //! - **Nothing stays on a node between two runs**, so each run repeats the rounds before. To keep their number low, a run also
 //!   has the rounds that are known to follow.
+//! - **The preview program repeats each round until its plan is empty**, so a second plan costs no further run.
 //! - **The checks of the data need no scheduler.** Without its answer, they judge the changes that the caller assumes.
 //! - **A what-if ends at its first failure**, because that is its answer: see [`Forecast::of_first_round`].
 
@@ -44,6 +45,7 @@ use core::time::Duration;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use super::returns::ReturnAnswer;
 use crate::model::chain::Chains;
 use crate::model::cib::CibDocument;
 use crate::model::copies::CopySet;
@@ -55,20 +57,25 @@ use crate::model::units::joined;
 use crate::model::{
     Change, ChangeKind, DrbdName, Fix, NodeName, Placement, Problem, ResourceId, Rule, Simulation, Text,
 };
+use crate::observe::OpenEnd;
 use crate::situation::Situation;
 use crate::wire::SortedMap;
 
-pub(crate) use attributes::full_scores;
 pub(crate) use attributes::score_after_resync;
+pub(super) use attributes::{full_scores, scores_at_return};
 pub(crate) use forecaster::{ForecastNeed, Forecaster, Settled};
 pub(super) use handover::scores_without;
 pub(crate) use handover::withheld_scores;
 pub use interrupted::interrupted;
 pub(crate) use interrupted::interrupted_services;
+pub(super) use interrupted::{interrupted_in, serving};
 pub(crate) use placement::apply_changes;
 pub(super) use rounds::{NODE_DOWN, NODE_FAIL};
 pub(crate) use rounds::{NODE_UP, QUORUM};
 pub(crate) use transition::PlacedPrimitive;
+
+/// The item of the preview program that has each plan repeated until it is empty.
+pub(crate) const SETTLE: &str = "settle";
 
 /// What a forecast needs beside the state of the cluster.
 #[derive(Debug, Clone, Default)]
@@ -86,6 +93,10 @@ pub(crate) struct ForecastInputs {
     pub(crate) victims: Vec<NodeName>,
     /// What the action probably does, in case the scheduler gives no answer.
     pub(crate) assumed: Vec<Change>,
+    /// Whether a start fails on a node that lacks a program or a file of the present configuration.
+    pub(crate) checks_equipment: bool,
+    /// Whether it answers a `ReturnQuestion`. Then each copy has its full promotion score, and no mount is read.
+    pub(crate) is_of_returns: bool,
 }
 
 /// What happens beyond the plan of the scheduler.
@@ -93,6 +104,12 @@ pub(crate) struct ForecastInputs {
 pub(crate) struct Forecast {
     /// Why the cluster was not followed to its end.
     pub(crate) unsettled: Option<Text>,
+    /// Why the scheduler's last plan was not empty.
+    pub(crate) open_end: Option<OpenEnd>,
+    /// The first requested stage, counted from 0, that leads to a failure or a fencing.
+    pub(crate) first_bad_stage: Option<usize>,
+    /// What happens when the fenced node is back; `None`: the action reboots no online member.
+    pub(crate) after_reboot: Option<ReturnAnswer>,
     /// The changes of the rounds after the first one, without the deferred ones.
     pub(crate) later: Vec<Change>,
     pub(crate) deferred: Option<Deferred>,
@@ -191,6 +208,11 @@ pub(crate) struct WaitingCopy {
 
 impl Forecast {
     pub(crate) const SPARE_PROGRAMS: &str = "end that work first, or wait for its end";
+
+    /// Why more can happen than it says.
+    pub(crate) fn doubt(&self) -> Option<&str> {
+        self.unsettled.as_deref().or(self.open_end.map(OpenEnd::description))
+    }
 
     /// The applications that end on another node than their data.
     pub(crate) fn left_data<'a>(&self, situation: Situation<'a>) -> Vec<&'a LocalData> {

@@ -32,6 +32,13 @@ pub(super) enum RoundKind {
     Deferred,
 }
 
+impl RoundKind {
+    /// The kind of a round that follows from one of this kind.
+    pub(super) fn of_sequel(self) -> Self {
+        if self == Self::Deferred { Self::Deferred } else { Self::Reaction }
+    }
+}
+
 impl Round {
     pub(super) fn new(kind: RoundKind, steps: Vec<PreviewStep>) -> Self {
         Self { kind, steps, events: Vec::new() }
@@ -46,8 +53,9 @@ impl Round {
         rounds.collect()
     }
 
-    pub(super) fn all_steps(&self) -> impl Iterator<Item = PreviewStep> {
-        self.steps.iter().cloned().chain([PreviewStep::Plan(self.events.clone())])
+    /// Whether the preview program runs it unasked, because the plan before was not the last.
+    pub(super) fn is_repeat(&self) -> bool {
+        self.kind != RoundKind::Requested && self.is_empty()
     }
 
     /// The nodes that follow this option among its events.
@@ -68,6 +76,28 @@ impl Round {
     pub(super) fn is_empty(&self) -> bool {
         self.steps.is_empty() && self.events.is_empty()
     }
+}
+
+/// The steps of the preview program for these rounds.
+pub(super) fn steps_of(rounds: &[Round]) -> Vec<PreviewStep> {
+    let mut steps = Vec::new();
+    for round in rounds.iter().filter(|round| !round.is_repeat()) {
+        steps.extend(round.steps.iter().cloned());
+        steps.push(PreviewStep::Plan(round.events.clone()));
+    }
+    steps
+}
+
+/// The rounds that the program has run for those that were asked for. `repeats`: the positions of those that it has added.
+pub(super) fn with_repeats(asked: &[Round], repeats: &[usize]) -> Vec<Round> {
+    let mut rounds = Vec::new();
+    for round in asked.iter().filter(|round| !round.is_repeat()) {
+        rounds.push(round.clone());
+        while repeats.contains(&rounds.len()) {
+            rounds.push(Round::new(round.kind.of_sequel(), Vec::new()));
+        }
+    }
+    rounds
 }
 
 /// Sets a transient attribute of a node; `None`: the status lacks the id of that node.

@@ -5,8 +5,9 @@ use std::borrow::Cow;
 use super::super::preview::PreviewStep;
 use super::reasons::pending_changes;
 use super::{Answer, AnswerClaims, AnswerMethod, Assessment, Outlook, Question};
+use crate::forecast::returns::ReturnAnswer;
 use crate::model::drbd::openers::Openers;
-use crate::model::{CibVersion, PreviewOutput, Skeleton, Text};
+use crate::model::{CibVersion, NodeName, NodeState, PreviewOutput, Skeleton, Text};
 use crate::observe::skeleton_of;
 use crate::situation::Situation;
 use crate::wire::SortedMap;
@@ -42,6 +43,8 @@ pub struct Matrix {
     rows: Vec<MatrixRow>,
     claims: SortedMap<Question, AnswerClaims>,
     pending: Option<PendingQuestion>,
+    /// The answer about a reboot that still lacks the return of its node.
+    held: Option<Box<Assessment>>,
     skeleton: Option<Skeleton>,
     /// The changes that the cluster is about to make anyway.
     busy: Vec<String>,
@@ -60,6 +63,7 @@ impl Matrix {
             rows: questions.into_iter().map(|question| MatrixRow { question, answer: None }).collect(),
             claims: SortedMap::new(),
             pending: None,
+            held: None,
             skeleton: None,
             busy: Vec::new(),
             revision: None,
@@ -124,6 +128,27 @@ impl Matrix {
         }
     }
 
+    /// Holds the yes to the reboot of an online member back until [`Self::return_answered`]; `false`: there is none.
+    pub(crate) fn await_return(&mut self, node: &NodeName, situation: Situation<'_>) -> bool {
+        let question = Question::Reboot(node.clone());
+        let returns = situation.is_member(node) && situation.state(node) == Some(NodeState::Online);
+        let row = self.rows.iter_mut().rfind(|row| returns && row.question == question && row.answer.is_some());
+        let Some(answer) = row.and_then(|row| row.answer.take_if(|answer| answer.outlook < Outlook::Unknown)) else {
+            return false;
+        };
+        let claims = self.claims.remove(&question).unwrap_or_else(|| AnswerClaims::none(&question));
+        self.held = Some(Box::new(Assessment { answer, claims }));
+        true
+    }
+
+    pub(crate) fn return_answered(&mut self, answer: &ReturnAnswer, situation: Situation<'_>) {
+        let Some(held) = self.held.take() else { return };
+        if let Some(row) = self.rows.iter_mut().find(|row| row.question == held.answer.question && row.answer.is_none())
+        {
+            row.take(held.with(super::reboot::of_return(answer, situation)), &mut self.claims);
+        }
+    }
+
     /// The input for the first question while the initial query is pending, by the configuration that the session has read.
     pub(crate) fn first_input(&self, situation: Situation<'_>) -> Option<Vec<PreviewStep>> {
         let first = self.rows.first().filter(|_| self.pending == Some(PendingQuestion::Baseline))?;
@@ -183,7 +208,9 @@ impl Matrix {
 
     /// Whether no question is pending, and none will follow.
     pub fn is_over(&self) -> bool {
-        self.pending.is_none() && (self.cancelled || self.rows.iter().all(|row| row.answer.is_some()))
+        self.pending.is_none()
+            && self.held.is_none()
+            && (self.cancelled || self.rows.iter().all(|row| row.answer.is_some()))
     }
 
     /// The number of answers, and of questions.
@@ -193,6 +220,9 @@ impl Matrix {
 
     /// The pending question; `None`: none, or the initial query.
     pub fn asking(&self) -> Option<&Question> {
+        if let Some(held) = &self.held {
+            return Some(&held.answer.question);
+        }
         match self.pending? {
             PendingQuestion::Baseline => None,
             PendingQuestion::Row(at) => self.rows.get(at).map(|row| &row.question),

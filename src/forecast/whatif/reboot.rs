@@ -4,6 +4,7 @@
 use super::super::preview::{self, phrase};
 use super::claims::Grounds;
 use super::{Answer, AnswerReason, Assessment, Outlook, Question};
+use crate::forecast::returns::ReturnAnswer;
 use crate::model::claim::ClaimCondition::{Copies, Nodes, Services};
 use crate::model::{NodeName, NodeState, ResourceId};
 use crate::situation::operands::list;
@@ -55,6 +56,25 @@ pub(super) fn add_reasons(simulated: Assessment, node: &NodeName, situation: Sit
         steps => format!("the cluster would move {} away, in {steps} steps", list(&services)),
     };
     own.with(Grounds::of(Services, vec![AnswerReason::new(Outlook::Fine, message)]))
+}
+
+/// What the return of the node adds to the answer.
+pub(super) fn of_return(answer: &ReturnAnswer, situation: Situation<'_>) -> Grounds {
+    let mut grounds = Grounds::default();
+    match answer {
+        Err(why) => grounds.evidence.push(Services.not_checked("its return is not checked").because(why.as_str())),
+        Ok(itinerary) => {
+            for one in itinerary.at_returns() {
+                let level = if one.to.is_empty() { Outlook::Down } else { Outlook::Fine };
+                grounds.add(Services, [AnswerReason::new(level, one.at_return())]);
+            }
+            if let Some(failure) = &itinerary.failure {
+                let reason = AnswerReason::new(Outlook::Down, failure.cause.clone());
+                grounds.add(Services, [reason.with_fix(Some(&failure.fix), situation)]);
+            }
+        }
+    }
+    grounds
 }
 
 fn check_node(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<AnswerReason>) {

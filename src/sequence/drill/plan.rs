@@ -13,6 +13,7 @@ use crate::action::catalog;
 use crate::action::intent::Intent;
 use crate::action::plan::ActionPlan;
 use crate::forecast::preview::Preview;
+use crate::forecast::returns::Itinerary;
 use crate::forecast::whatif::{Answer, Outlook, Question, ResourceOutcome, Votes};
 use crate::model::claim::{Claim, ClaimCondition, ClaimWord};
 use crate::model::{Item, NodeName, Primitive, ResourceId};
@@ -266,9 +267,12 @@ impl<'a> FaultPlanner<'a> {
 
     /// Adds what the return of a victim interrupts.
     fn with_returns(self, mut plan: FaultPlan) -> Result<FaultPlan, String> {
-        for (node, interruptions) in self.survey.returns.iter().filter(|(node, _)| plan.victims.contains(node)) {
-            let interruptions =
-                interruptions.as_ref().map_err(|why| format!("no preview of the return of {node}: {why}"))?;
+        for (node, answer) in self.survey.returns.iter().filter(|(node, _)| plan.victims.contains(node)) {
+            let Itinerary { interruptions, failure } =
+                answer.as_ref().map_err(|why| format!("no preview of the return of {node}: {why}"))?;
+            if let Some(failure) = failure {
+                return Err(failure.cause.clone());
+            }
             for one in interruptions.iter().filter(|one| one.standby == Switch::Off) {
                 if one.service == self.survey.service {
                     (plan.interrupts, plan.returns_to) = (true, one.to.first().cloned());

@@ -5,9 +5,9 @@ use core::time::Duration;
 use std::collections::BTreeSet;
 
 use super::measured::Measurements;
+use crate::forecast::returns::ReturnAnswer;
 use crate::forecast::whatif::{Matrix, Outlook};
 use crate::model::{DrbdName, NodeName, ResourceId, Text};
-use crate::sequence::rolling::itinerary::AnnouncedInterruption;
 use crate::wire::{Argv, SortedMap};
 
 /// A call of `node.sh`.
@@ -31,7 +31,7 @@ pub(crate) struct DrillSurvey {
     /// The host name, the boot id and the machine id of the host on which hatui runs.
     pub(crate) own_identity: BTreeSet<Text>,
     /// What the return of the active and of the passive node would interrupt, or why that is unknown.
-    pub(crate) returns: SortedMap<NodeName, Result<Vec<AnnouncedInterruption>, String>>,
+    pub(crate) returns: SortedMap<NodeName, ReturnAnswer>,
     pub(crate) measured: Measurements,
     /// Whether an earlier fault of the drill will show how long the fence devices take.
     pub(crate) will_time_devices: bool,

@@ -5,7 +5,7 @@
 //! | `by_hand` | which step is next, if the operator does the work and confirms each action? |
 //! | `run` | how far is a run with a command? |
 //! | `order` | what is to be done on each node? |
-//! | `preview`, `itinerary` | may the run begin, and which service is interrupted when? |
+//! | `preview` | may the run begin, and which service is interrupted when? |
 //! | `budget` | may the present step be taken? |
 //! | `steps`, `state` | is the present step over? |
 //! | `calls`, `record`, `node.sh` | how far is a node, and what has become of the command? |
@@ -13,7 +13,6 @@
 pub(crate) mod budget;
 pub mod by_hand;
 mod calls;
-pub(crate) mod itinerary;
 pub(crate) mod order;
 mod preview;
 pub(crate) mod record;

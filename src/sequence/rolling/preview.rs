@@ -3,14 +3,15 @@
 use core::time::Duration;
 
 use super::budget::lost_services;
+use super::in_turn;
 use super::order::{Continuation, PatchOrder, RebootPolicy};
 use super::record::{CommandState, NodeCall, NodeStage};
 use super::run::{PatchInput, PatchPhase, Patching, RollingOrder};
 use super::state::RunCourse;
 use super::steps::stopped_by;
-use super::{in_turn, itinerary};
 use crate::action::intent::Intent;
-use crate::forecast::whatif::{self, Answer, Outlook, Question};
+use crate::forecast::returns::{Itinerary, ReturnQuestion};
+use crate::forecast::whatif::{self, Answer, Matrix, Outlook, Question};
 use crate::model::claim::ClaimCondition;
 use crate::model::run_mark::RunKind;
 use crate::model::units::joined;
@@ -241,26 +242,35 @@ impl Patching {
             self.ask_scheduler(situation);
             return Ok(false);
         }
-        let (None, Some(checks), Some(output)) = (slow, input.checks, &self.itinerary) else { return Ok(false) };
-        let interruptions = itinerary::interruptions(&self.remaining_nodes(), output, situation);
-        let is_incomplete = interruptions.is_err() || checks.answers().any(|answer| answer.outlook == Outlook::Unknown);
+        let (None, Some(checks), Some(answer)) = (slow, input.checks, self.itinerary.clone()) else { return Ok(false) };
+        let is_incomplete = answer.is_err() || checks.answers().any(|answer| answer.outlook == Outlook::Unknown);
         if is_incomplete && self.state.tries_again() {
             return Ok(false);
         }
 
-        let interruptions =
-            interruptions.map_err(|why| Surprise::unknown(format!("no preview from the scheduler: {why}")))?;
+        let itinerary = answer.map_err(|why| Surprise::unknown(format!("no preview from the scheduler: {why}")))?;
         self.judge_open_node(gaps, situation);
+        let result = self.judge_turns(&itinerary, checks, situation);
+        // A refused preview shows them too.
+        self.run.interruptions = itinerary.interruptions;
+        result.map(|()| true)
+    }
+
+    fn judge_turns(
+        &mut self,
+        itinerary: &Itinerary,
+        checks: &Matrix,
+        situation: Situation<'_>,
+    ) -> Result<(), Surprise> {
         for answer in checks.answers() {
             self.read_answer(answer, situation)?;
         }
-        let lost =
-            interruptions.iter().find(|one| one.to.is_empty() && !one.is_implied && !self.may_stay_down(&one.service));
-        if let Some(refusal) = lost.and_then(|lost| lost_services(&[&lost.service], &lost.node)) {
-            return Err(refusal);
+        if let Some(failure) = &itinerary.failure {
+            return Err(Surprise::new(&failure.cause).help(failure.fix.clone()));
         }
-        self.run.interruptions = interruptions;
-        Ok(true)
+        let mut all = itinerary.interruptions.iter();
+        let lost = all.find(|one| one.to.is_empty() && !one.is_implied && !self.may_stay_down(&one.service));
+        lost.and_then(|lost| lost_services(&[&lost.service], &lost.node)).map_or(Ok(()), Err)
     }
 
     /// Lists the gaps, but for those that the work on the open node may have caused: the run waits for their repair.
@@ -309,9 +319,9 @@ impl Patching {
     fn ask_scheduler(&mut self, situation: Situation<'_>) {
         let Some((key, _)) = whatif::command_node(situation) else { return };
         let nodes = self.remaining_nodes();
-        let count = u32::try_from(nodes.len()).unwrap_or(1);
-        let steps = itinerary::steps(&nodes, |node| self.stays_in_standby(node), situation);
-        self.orders.push(RollingOrder::Itinerary { key, steps, nodes: count });
+        let in_standby = nodes.iter().filter(|node| self.stays_in_standby(node)).cloned().collect();
+        self.orders
+            .push(RollingOrder::Itinerary { key, question: ReturnQuestion { nodes: nodes.clone(), in_standby } });
         self.orders.push(RollingOrder::Check(nodes.into_iter().map(Question::Reboot).collect()));
         self.itinerary = None;
         self.state.ask();

@@ -2,8 +2,8 @@
 //!
 //! The nodes keep the record, so that any workstation can resume a run.
 
-use super::itinerary::AnnouncedInterruption;
 use super::order::{PatchOrder, RebootPolicy};
+use crate::forecast::returns::AnnouncedInterruption;
 use crate::model::{NodeName, Text, states};
 use crate::sequence::user_command::UserCommand;
 use crate::situation::gaps::GapTolerance;

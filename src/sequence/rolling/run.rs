@@ -12,12 +12,12 @@ use super::state::{RunCourse, StepState};
 use super::steps::PatchStep;
 use crate::action::Stopwatch;
 use crate::action::intent::Intent;
-use crate::forecast::preview::PreviewStep;
+use crate::forecast::returns::{ReturnAnswer, ReturnQuestion};
 use crate::forecast::whatif::{Matrix, Question};
 use crate::model::claim::{Claim, ClaimWord};
 use crate::model::fencing::attempts::DeviceAttempt;
 use crate::model::run_mark::{RunKind, RunMark};
-use crate::model::{NodeName, PreviewOutput, Text};
+use crate::model::{NodeName, Text};
 use crate::sequence::downtimes::{self, RunDowntime};
 use crate::sequence::follower::{ActionFollower, OrderEnd};
 use crate::sequence::guard::RunGuard;
@@ -48,11 +48,10 @@ pub(crate) enum RollingOrder {
         argv: Argv,
     },
     Mark(MarkOrder),
-    /// Run the preview program for this many nodes, and set [`Patching::itinerary`].
+    /// Ask the scheduler, and set [`Patching::itinerary`].
     Itinerary {
         key: NodeKey,
-        steps: Vec<PreviewStep>,
-        nodes: u32,
+        question: ReturnQuestion,
     },
     /// Ask these questions, for [`PatchInput::checks`].
     Check(Vec<Question>),
@@ -84,7 +83,7 @@ pub(crate) struct Patching {
     pub(super) calls: Calls,
     pub(crate) mark: MarkKeeper,
     pub(super) orders: Vec<RollingOrder>,
-    pub(crate) itinerary: Option<PreviewOutput>,
+    pub(crate) itinerary: Option<ReturnAnswer>,
     /// The refusals and warnings of the preview, and the notes of the run.
     pub(crate) remarks: Vec<Remark>,
     /// The gaps that this preview has listed.

@@ -3,7 +3,6 @@
 use core::time::Duration;
 
 use super::budget::StepPermit;
-use super::itinerary::AnnouncedInterruption;
 use super::order::{Continuation, RebootPolicy};
 use super::preview::SETTLING;
 use super::record::{CommandState, NodeCall, NodeStage, OUTPUT_FILE};
@@ -11,6 +10,7 @@ use super::run::{NodeTurn, PatchInput, PatchPhase, Patching, RollingOrder, StopW
 use super::standby;
 use super::state::StepState;
 use crate::action::intent::Intent;
+use crate::forecast::returns::AnnouncedInterruption;
 use crate::forecast::whatif::{Outlook, Question};
 use crate::model::claim::ClaimWord;
 use crate::model::units::{joined, span};

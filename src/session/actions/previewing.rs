@@ -6,15 +6,17 @@ use crate::action::intent::Intent;
 use crate::action::plan::ActionPlan;
 use crate::action::{PreviewRequest, StepNode};
 use crate::forecast::preview::Preview;
+use crate::forecast::returns::ReturnQuestion;
 use crate::forecast::settle::Forecast;
-use crate::model::Text;
 use crate::model::drbd::openers::Openers;
+use crate::model::{NodeState, Text};
 use crate::session::context::SessionContext;
 use crate::session::effect::NodeJob;
-use crate::session::forecast::ForecastRun;
+use crate::session::forecast::{ForecastRun, ReturnRun};
 use crate::session::openers::OpenerReading;
 use crate::session::runs::CommandResult;
 use crate::situation::native;
+use crate::situation::operands::FenceAction;
 use crate::wire::{Argv, RunId, Stamp};
 
 /// The time limit of a dry run.
@@ -23,13 +25,14 @@ const DRY_RUN_TIMEOUT: Duration = Duration::from_secs(10);
 /// How often the mounts are read again while a preview is shown. A mount leaves no trace in the cluster.
 const MOUNT_INTERVAL: Duration = Duration::from_secs(10);
 
-/// How long the preview of a fencing waits for the databases. The node to be fenced may hang.
+/// How long the preview of a fencing waits for the databases, and for the forecast of the return. The node to be fenced may hang.
 const FENCING_PATIENCE: Duration = Duration::from_secs(3);
 
 #[derive(Debug, Default)]
 pub(in crate::session) struct PreviewQueries {
     dry_run: Option<RunId>,
     running: Option<ForecastRun>,
+    returning: Option<ReturnRun>,
     began: Stamp,
     /// Whether it is that of a fencing.
     is_urgent: bool,
@@ -66,8 +69,27 @@ impl PreviewQueries {
 
     /// Whether its own commands have ended, and the databases have answered.
     pub(super) fn is_complete(&self, context: &SessionContext) -> bool {
-        let has_waited = self.is_urgent && context.now.since(self.began) >= FENCING_PATIENCE;
-        !self.is_running() && (has_waited || !context.cluster.databases.await_answers(self.began))
+        let has_all = self.returning.is_none() && !context.cluster.databases.await_answers(self.began);
+        !self.is_running() && (has_all || self.has_waited(context))
+    }
+
+    fn has_waited(&self, context: &SessionContext) -> bool {
+        self.is_urgent && !context.cluster.is_recorded() && context.now.since(self.began) >= FENCING_PATIENCE
+    }
+
+    /// Asks what the return of a member does that is rebooted while it is online, if there is time for that.
+    fn ask_about_return(&mut self, plan: &ActionPlan, context: &mut SessionContext) {
+        let Intent::Fence(node, FenceAction::Reboot) = &plan.intent else { return };
+        let situation = context.situation();
+        if !situation.is_member(node) || situation.state(node) != Some(NodeState::Online) {
+            return;
+        }
+        if situation.is_cluster_idle() && !context.is_large_cluster() && !self.has_waited(context) {
+            self.returning = Some(ReturnRun::start(plan.asked.0.clone(), ReturnQuestion::of(node), context));
+        }
+        if let Some(forecast) = &mut self.forecast {
+            forecast.after_reboot = Some(Err(Text::new("that would delay the fencing")));
+        }
     }
 
     pub(crate) fn on_run_ended(
@@ -82,6 +104,13 @@ impl PreviewQueries {
             self.preview = dry_run(ended);
         }
 
+        if let Some((returning, forecast)) = self.returning.as_mut().zip(self.forecast.as_mut())
+            && let Some(answer) = returning.on_run_ended(run, ended, context)
+        {
+            forecast.after_reboot = Some(answer);
+            self.returning = None;
+        }
+
         let Some(running) = &mut self.running else { return };
         let Some(settled) = running.on_run_ended(run, ended, context) else { return };
         if let PreviewRequest::Copy(_) = plan.request {
@@ -91,6 +120,7 @@ impl PreviewQueries {
         self.last_reading = core::mem::take(&mut running.openers);
         self.openers.clone_from(&self.last_reading.found);
         self.running = None;
+        self.ask_about_return(plan, context);
     }
 
     /// Whether a mount, or the programs that use it, have changed since the forecast. Starts the next reading if it is due.

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use crate::action::catalog;
 use crate::action::plan::ActionPlan;
+use crate::forecast::returns::ReturnQuestion;
 use crate::forecast::whatif;
 use crate::forecast::whatif::Matrix;
 use crate::model::{Fix, NextPlace, NodeName, ResourceId, Takeover, Text};
@@ -15,11 +16,11 @@ use crate::sequence::drill::measured::Measurements;
 use crate::sequence::drill::plan::{move_intent, moved_too, questions, unit_of};
 use crate::sequence::drill::survey::{DrillSurvey, MachineSurvey, node_call};
 use crate::sequence::drill::{devices, service_item, serving_node};
-use crate::sequence::rolling::itinerary;
 use crate::sequence::surprise::Surprise;
 use crate::session::actions::PreviewQueries;
 use crate::session::context::SessionContext;
 use crate::session::effect::NodeJob;
+use crate::session::forecast::ReturnRun;
 use crate::session::runs::CommandResult;
 use crate::session::{QueryKind, Session};
 use crate::wire::{Exit, RunId, SortedMap};
@@ -34,7 +35,7 @@ pub(super) struct SurveyRun {
     moving: Option<(ActionPlan, PreviewQueries)>,
     /// The nodes whose return is still to be simulated. One simulation runs at a time, after all else, to spare a slow node.
     returning: Vec<NodeName>,
-    return_preview: Option<RunId>,
+    return_preview: Option<ReturnRun>,
     error: Option<DrillWait>,
 }
 
@@ -60,12 +61,11 @@ impl SurveyRun {
         {
             self.survey.switch = Err(format!("{} does not report {} as on", switch.device, self.survey.active));
         }
-        if self.return_preview.take_if(|own| *own == run).is_some()
+        if let Some(answer) = self.return_preview.as_mut().and_then(|own| own.on_run_ended(run, ended, context))
             && let Some(node) = self.returning.pop()
         {
-            let interruptions =
-                itinerary::interruptions(core::slice::from_ref(&node), &ended.preview_output(), context.situation());
-            self.survey.returns.insert(node, interruptions);
+            self.return_preview = None;
+            self.survey.returns.insert(node, answer);
         }
         let Some(node) = self.reports.remove(&run) else { return };
         match MachineSurvey::read(&ended.stdout) {
@@ -168,8 +168,7 @@ impl Session {
             let Some((key, _)) = whatif::command_node(self.situation()) else {
                 return Some(Err("no current status".to_owned().into()));
             };
-            let job = NodeJob::preview(&itinerary::steps(core::slice::from_ref(node), |_| false, self.situation()));
-            run.return_preview = Some(self.context.run_check(key, job, self.context.preview_limit()));
+            run.return_preview = Some(ReturnRun::start(key, ReturnQuestion::of(node), &mut self.context));
         }
         None
     }

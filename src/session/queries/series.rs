@@ -4,11 +4,13 @@ use core::time::Duration;
 
 use super::{ModelChange, NO_NODE, NodeQuery, Queries, ShownAnswer};
 use crate::forecast::preview::PreviewStep;
+use crate::forecast::returns::ReturnQuestion;
 use crate::forecast::whatif::{self, AnswerClaims, Matrix, Question};
 use crate::model::{FindingKey, NodeName, Text};
 use crate::session::Session;
 use crate::session::context::SessionContext;
 use crate::session::effect::Effect;
+use crate::session::forecast::ReturnRun;
 use crate::session::openers::OpenerReading;
 use crate::session::runs::CommandResult;
 use crate::wire::{RunId, SortedMap, Stamp};
@@ -38,6 +40,8 @@ pub struct Query {
     pub node: Option<NodeName>,
     /// The findings when it started.
     findings: Vec<FindingKey>,
+    /// Whether the answer about a reboot includes the return of the node.
+    has_returns: bool,
 }
 
 impl Query {
@@ -62,6 +66,8 @@ pub(crate) struct SeriesQuery {
     first: Option<FirstQuestion>,
     /// It runs beside the initial query.
     openers: OpenerReading,
+    /// The second half of the answer about a reboot.
+    returning: Option<(QueryKind, ReturnRun)>,
 }
 
 #[derive(Debug)]
@@ -97,13 +103,35 @@ impl SeriesQuery {
             *running_kind = None;
         }
         self.first.take_if(|first| first.kind == kind);
+        self.returning.take_if(|(own, _)| *own == kind);
         let may_demote = questions.iter().any(|own| matches!(own, Question::Reboot(_) | Question::ResourceFails(..)));
         let (matrix, findings) = (Matrix::new(questions), findings(context));
-        self.all.insert(kind, Query { matrix, since: context.now, node: None, findings });
+        self.all.insert(kind, Query { matrix, since: context.now, node: None, findings, has_returns: true });
         self.start_next(context);
         if may_demote {
             self.openers = OpenerReading::start(&[], context);
             self.pass_openers();
+        }
+    }
+
+    /// The check of a rolling run, which has its own question about all returns.
+    pub(crate) fn check_departures(&mut self, questions: Vec<Question>, context: &mut SessionContext) {
+        self.start(QueryKind::Check, questions, context);
+        self.all.entry(QueryKind::Check).and_modify(|query| query.has_returns = false);
+    }
+
+    /// Asks about the return of a node whose departure has just been answered.
+    fn ask_about_return(&mut self, kind: QueryKind, node: &NodeName, context: &mut SessionContext) {
+        let Some(query) = self.all.get_mut(&kind).filter(|query| query.has_returns) else { return };
+        if !query.matrix.await_return(node, context.situation()) {
+            return;
+        }
+        match context.situation().simulation_node(core::slice::from_ref(node)) {
+            _ if context.is_large_cluster() => {
+                query.matrix.return_answered(&Err(Text::new("the cluster is large")), context.situation());
+            }
+            Some((key, _)) => self.returning = Some((kind, ReturnRun::start(key, ReturnQuestion::of(node), context))),
+            None => query.matrix.return_answered(&Err(Text::new(NO_NODE)), context.situation()),
         }
     }
 
@@ -119,7 +147,8 @@ impl SeriesQuery {
     }
 
     fn start_next(&mut self, context: &mut SessionContext) {
-        if self.running.is_some() || self.first.is_some() || self.openers.is_running() || self.all.is_empty() {
+        let is_simulating = self.running.is_some() || self.first.is_some() || self.returning.is_some();
+        if is_simulating || self.openers.is_running() || self.all.is_empty() {
             return;
         }
         let live = whatif::command_node(context.situation());
@@ -169,12 +198,28 @@ impl NodeQuery for SeriesQuery {
             && let Some(query) = self.all.get_mut(&kind)
         {
             query.matrix.first_answered(steps, ended.preview_output(), context.situation());
+            if let Some(Question::Reboot(node)) = query.matrix.rows().first().map(|row| row.question.clone()) {
+                self.ask_about_return(kind, &node, context);
+            }
+            self.start_next(context);
+            return ModelChange::when(kind == QueryKind::Check);
+        }
+        if let Some(answer) = self.returning.as_mut().and_then(|(_, own)| own.on_run_ended(run, ended, context))
+            && let Some((kind, _)) = self.returning.take()
+        {
+            self.all.entry(kind).and_modify(|query| query.matrix.return_answered(&answer, context.situation()));
             self.start_next(context);
             return ModelChange::when(kind == QueryKind::Check);
         }
         let Some((_, kind)) = self.running.take_if(|(running, _)| *running == run) else { return ModelChange::None };
-        if let Some(query) = kind.and_then(|kind| self.all.get_mut(&kind)) {
+        if let Some(kind) = kind
+            && let Some(query) = self.all.get_mut(&kind)
+        {
+            let question = query.matrix.asking().cloned();
             query.matrix.answered(ended.preview_output(), context.situation());
+            if let Some(Question::Reboot(node)) = question {
+                self.ask_about_return(kind, &node, context);
+            }
         }
         self.start_next(context);
         // Rolling maintenance waits for this answer.

@@ -15,6 +15,8 @@ const STARTUP_MS: u64 = 60;
 const TOOL_MS: u64 = 14;
 const SIMULATION_MS: u64 = 40;
 
+const MOST_REPEATS: usize = 4;
+
 /// A change of the history of a resource on a node.
 type HistoryEdit = fn(&mut Element, &str, &str);
 
@@ -92,7 +94,7 @@ impl World {
         mask_parameters(&mut configuration);
         writer.frame(TOOL_MS, "cib rc=0", &configuration.to_string());
         writer.pause(2);
-        let (mut rest, mut number) = (items, 0);
+        let (mut rest, mut number, mut settles) = (items, 0, false);
         while let Some((item, args)) = rest.split_first() {
             number += 1;
             rest = args;
@@ -141,7 +143,17 @@ impl World {
                 }
                 // The simulated scheduler plans no graph, so the frame is missing.
                 "graph" => false,
-                "plan" => self.run_plan(&mut copy, take_counted(&mut rest)?, number, writer),
+                "settle" => {
+                    settles = true;
+                    false
+                }
+                "plan" => {
+                    let failed = self.run_plan(&mut copy, take_counted(&mut rest)?, number, writer);
+                    if settles && !failed {
+                        self.repeat_plan(&mut copy, writer);
+                    }
+                    failed
+                }
                 _ => return None,
             };
             if failed {
@@ -151,6 +163,25 @@ impl World {
         }
         writer.line(0, "bye why=done");
         Some(())
+    }
+
+    /// Plans again until no resource changes.
+    fn repeat_plan(&self, copy: &mut Element, writer: &mut FrameWriter) {
+        for _ in 0..MOST_REPEATS {
+            writer.pause(SIMULATION_MS);
+            let simulated = policy::simulate(&copy.to_string(), &[], true, self.now.secs()).ok();
+            let next = simulated.as_ref().and_then(|own| Element::parse(own.next.as_ref()?).ok());
+            let Some((simulated, next)) = simulated.filter(|own| !own.out.contains("Fence (")).zip(next) else {
+                return writer.line(0, "open why=no-result");
+            };
+            let has_task = |task: &str| simulated.out.contains(&format!(r#" op="{task}""#));
+            if !["start", "stop", "promote", "demote"].into_iter().any(has_task) {
+                return;
+            }
+            writer.frame(0, "repeat how=simulate rc=0", &simulated.out);
+            *copy = next;
+        }
+        writer.line(0, "open why=endless");
     }
 
     fn run_plan(&self, copy: &mut Element, args: &[String], number: usize, writer: &mut FrameWriter) -> bool {

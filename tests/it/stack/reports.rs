@@ -85,7 +85,7 @@ async fn printed_step_names_its_node_once() {
     enter(&mut session, "cluster stop").await;
     assert_in_order(
         &plan_text(&session.app, 200, false),
-        &["stop all services (command sent to ha-node-", "· stop Pacemaker on ha-node-1:"],
+        &["stop all services (via ha-node-", "· stop Pacemaker on ha-node-1:"],
     );
 }
 

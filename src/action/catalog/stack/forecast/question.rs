@@ -2,6 +2,7 @@
 
 use super::super::lineup::Lineup;
 use super::super::volume::{Decision, StartingVolume};
+use crate::forecast::settle::SETTLE;
 use crate::model::cib::CibXml;
 use crate::model::outage::stored::{ForecastQuestion, STOP_OPTION};
 use crate::model::{NodeName, NodeState};
@@ -18,7 +19,7 @@ pub(super) fn question(
 ) -> ForecastQuestion {
     let cib = lineup.cib();
     let has_status = lineup.leader.member.runs_pacemaker();
-    let mut args = vec!["stored".to_owned()];
+    let mut args = vec!["stored".to_owned(), SETTLE.to_owned()];
     let mut states = Vec::new();
     for (node, member) in &cib.members {
         let is_up = situation.is_fresh() && situation.state(node).is_some_and(NodeState::is_up);
@@ -56,7 +57,7 @@ pub(super) fn question(
     if cib.stop.stops_all && !cib.stop.is_by_operator() {
         steps.push(PreviewStep::Attribute(Owner::Cluster, STOP_OPTION.to_owned(), None));
     }
-    // A promotion score may count only once its instance runs, which takes a second transition.
+    // A promotion score may count only once its instance runs, and on a large copy the last plan is not repeated.
     steps.extend([PreviewStep::Plan(Vec::new()), PreviewStep::Plan(Vec::new())]);
     args.extend(steps.iter().flat_map(PreviewStep::args));
     ForecastQuestion {
