@@ -6,6 +6,7 @@
 mod databases;
 mod generator;
 mod kinds;
+mod plans;
 mod random;
 
 use std::path::PathBuf;

@@ -1,0 +1,43 @@
+//! Previews that the scheduler's first plan does not answer.
+
+use serde_json::json;
+
+use super::{Record, Sections, clone, items, primitive};
+
+#[test]
+fn restart_in_the_second_plan_is_announced() {
+    let constraints = r#"<rsc_order id="base-db" first="base" then="db"/>
+        <rsc_order id="db-web" first="db" first-action="promote" then="web" then-action="start"/>
+        <rsc_colocation id="with" score="INFINITY" rsc="web" with-rsc="db" with-rsc-role="Promoted"/>"#;
+    let cluster = Sections {
+        resources: clone("base", "")
+            + &clone("db", "promotable=true promoted-max=2 clone-max=2")
+            + &primitive("web", ""),
+        constraints: constraints.to_owned(),
+        attributes: ["", "", "standby=on"].map(str::to_owned),
+        ..Sections::default()
+    };
+    let Some(record) = Record::running("second-plan", &cluster) else { return };
+    let forecast = &record.ask("plan|node|online|c")["forecast"];
+    assert!(items(&forecast["interrupted"]).contains(&json!("web")) && forecast["settled"] == true, "{forecast:#}");
+}
+
+#[test]
+fn plan_whose_operations_wait_for_each_other_is_called_so() {
+    let cluster = Sections {
+        resources: primitive("db", "") + &primitive("web", ""),
+        constraints: r#"<rsc_order id="one" first="db" then="web"/>"#.to_owned(),
+        ..Sections::default()
+    };
+    let Some(record) = Record::running("cyclic", &cluster) else { return };
+    record.replace("</constraints>", r#"<rsc_order id="other" first="web" then="db"/></constraints>"#);
+    let plan = record.ask("plan|resource|stop|db");
+    assert!(plan.to_string().contains("wait for each other") && plan["forecast"]["settled"] == false, "{plan:#}");
+}
+
+#[test]
+fn connection_of_a_guest_is_not_moved() {
+    let cluster = Sections { resources: primitive("vm", "remote-node=guest"), ..Sections::default() };
+    let Some(record) = Record::running("connection", &cluster) else { return };
+    assert!(record.ask("plan|resource|move|guest|c").to_string().contains("runs where vm does"));
+}
