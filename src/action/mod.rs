@@ -38,6 +38,7 @@ pub mod intent;
 #[doc(hidden)]
 pub mod journal;
 mod lease;
+pub(crate) mod open_outage;
 #[doc(hidden)]
 pub mod plan;
 mod released;

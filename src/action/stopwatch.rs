@@ -2,6 +2,7 @@
 //!
 //! - **An outage begins when a node falls silent**, not when Pacemaker records its loss.
 //! - **It ends when a node has reported a start.** A status that shows a service by its old start has yet to notice the stop.
+//! - **That of an action lasts until its verdict**, because another service can stop after the first is back.
 //! - **A loss is a suspicion until the cluster acts on it.** If the node turns out to be a member with its services,
 //!   the losing side of a split has reported the loss. All that was noted since then is withdrawn, and never stored.
 
@@ -59,6 +60,8 @@ pub struct Stopwatch {
     confirmed: Stamp,
     /// A gap without reports: the last report before it, and the first after it. Kept until the next status.
     gap: Option<(Stamp, Stamp)>,
+    /// The last periods without a current status.
+    unseen: Vec<TimeRange>,
     running: Option<OutageTimeline>,
     before_suspicion: Option<BeforeSuspicion>,
     /// Whether an action has begun, and has no verdict yet.
@@ -125,6 +128,7 @@ impl Stopwatch {
             if overlaps && next.back.latest > own.back.latest {
                 own.back = next.back;
             }
+            own.is_open |= overlaps && next.is_open;
             overlaps
         });
         let was_up = since.before(STATUS_AGE);
@@ -132,6 +136,12 @@ impl Stopwatch {
             own.from = TimeRange::between(own.from.earliest.max(was_up), own.from.latest.max(was_up));
         }
         all
+    }
+
+    /// For how long no node had a current status since a moment. A service may have been down then.
+    pub(crate) fn unseen_time(&self, since: Stamp) -> Duration {
+        let later = self.unseen.iter().filter(|period| period.latest > since);
+        later.map(|period| period.latest.since(period.earliest.max(since))).sum()
     }
 
     /// Whether the last loss of a node can still turn out to be none.
@@ -165,7 +175,8 @@ impl Stopwatch {
         if self.running.as_ref().is_some_and(|outage| !outage.is_down())
             && let Some(outage) = self.running.take()
         {
-            self.end(outage, at);
+            let healthy = outage.phase(OutagePhase::Healthy).map(|after| outage.began + after);
+            self.end(outage, healthy.unwrap_or(at));
         }
     }
 
@@ -249,7 +260,7 @@ impl Stopwatch {
         let healthy = outage.has(OutagePhase::Healthy);
         let back = outage.last_recovery();
         let waited = back.is_some_and(|back| now.since(back) >= MONITOR_TIMEOUT);
-        let over = !outage.is_down() && !outage.down.is_empty() && (healthy || waited);
+        let over = !self.is_acting && !outage.is_down() && !outage.down.is_empty() && (healthy || waited);
         let nothing = quiet && !outage.by_action && outage.down.is_empty();
         // A node was lost without any service: no outage.
         if nothing {
@@ -286,6 +297,11 @@ impl Stopwatch {
 
     /// Notes a gap without a status from any node.
     fn note_gap(&mut self, situation: Situation<'_>) {
+        if self.before.is_some() && !situation.is_fresh() {
+            self.unseen.pop_if(|period| period.earliest == self.confirmed);
+            self.unseen.drain(..self.unseen.len().saturating_sub(MAX_OUTAGES));
+            self.unseen.push(TimeRange::between(self.confirmed, situation.now));
+        }
         let reports = situation.cluster.views().values().filter_map(View::last_update);
         let Some(report) = reports.max() else { return };
         if self.before.is_some() && report.since(self.reported) > Freshness::SILENT {
@@ -379,6 +395,7 @@ impl Stopwatch {
         for id in snapshot.failed_stops_since(before) {
             outage.retract_stop(id, at, situation);
         }
+        outage.marks.retain(|mark| stopped.is_empty() || mark.phase != OutagePhase::Healthy);
         for DownService { id, from, back, lost } in stopped {
             let service = outage.down.entry(id.clone()).or_insert_with(|| ServiceOutage::since(from, lost.clone()));
             if service.ran_on.is_empty() {
@@ -403,7 +420,7 @@ impl Stopwatch {
         if !(self.is_acting && snapshot.wanted.iter().any(|id| snapshot.is_down(id))) {
             outage.note_health(snapshot, at);
         }
-        let needless = self.running.take_if(|outage| has_dropped && outage.down.is_empty());
+        let needless = self.running.take_if(|outage| has_dropped && !self.is_acting && outage.down.is_empty());
         if let Some(outage) = needless.filter(|outage| outage.by_action) {
             self.end(outage, at);
         }

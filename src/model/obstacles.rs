@@ -242,7 +242,7 @@ impl Cluster {
     /// What keeps a top-level resource off one node besides the state of that node. Only the health can pass by itself.
     pub(crate) fn obstacles_on(&self, root: &Item, node: &NodeName) -> Vec<StartObstacle> {
         let Some(status) = self.state().status.as_deref() else { return Vec::new() };
-        let is_own = |id: &ResourceId| id == root.id() || root.primitives().any(|part| part.id == *id);
+        let is_own = |id: &ResourceId| root.has_part(id);
         let mut found = self.bans(root, node, &is_own);
         let mut counts = status.fail_counts.iter().filter(|entry| entry.node == *node && is_own(&entry.resource));
         found.extend(counts.find(|entry| entry.is_reached()).map(|entry| StartObstacle::FailCount {

@@ -4,7 +4,7 @@
 
 use super::findings::network::NetworkFault;
 use super::tables::{DifferenceKind, PathUse};
-use super::{Cluster, Fix, Member, NodeName, argv};
+use super::{Cluster, Fix, Item, Member, NodeName, NodeState, StartObstacle, argv};
 use crate::wire::Stamp;
 
 /// What the return would lead to, the worst first.
@@ -27,7 +27,28 @@ pub(crate) struct ReturnObstacle {
     pub(crate) fix: Fix,
 }
 
+/// The end of a standby that brings a service back.
+pub(crate) struct WayBack {
+    pub(crate) node: NodeName,
+    pub(crate) fix: Fix,
+}
+
 impl Cluster {
+    /// For a service that no node can run: a node whose only obstacle is its standby.
+    pub(crate) fn way_back(&self, service: &Item, now: Stamp) -> Option<WayBack> {
+        for obstacle in self.obstacles_everywhere(service) {
+            if let StartObstacle::Node { node, state: NodeState::Standby } = &obstacle
+                && self.obstacles_on(service, node).is_empty()
+                && self.locations_allow(service.id(), node, now) != Some(false)
+                && self.lack_on(node, service.id()).is_none()
+                && self.state().replicas.iter().all(|replica| replica.split().is_none())
+            {
+                return Some(WayBack { node: node.clone(), fix: obstacle.fix_in(self) });
+            }
+        }
+        None
+    }
+
     /// The worst first. A node in standby has been probed already.
     pub(crate) fn return_obstacles(&self, node: &NodeName, now: Stamp) -> Vec<ReturnObstacle> {
         let mut found = Vec::new();
@@ -82,7 +103,32 @@ impl Cluster {
                 found.push(ReturnObstacle { harm: ReturnHarm::Restart, cause, fix: self.stray_fix(one, other) });
             }
         }
+        if found.is_empty() {
+            found.extend(self.stray_server(node));
+        }
         found
+    }
+
+    /// A server that listens on a node as it does where the cluster runs it. A package upgrade starts one.
+    fn stray_server(&self, node: &NodeName) -> Option<ReturnObstacle> {
+        let tables = self.tables.nodes.get(node)?;
+        let roots = self.state().status.iter().flat_map(|status| &status.resources);
+        for part in roots.filter(|root| matches!(root, Item::Primitive(_) | Item::Group(_))).flat_map(Item::primitives)
+        {
+            let Some(active) = part.on.first().filter(|active| *active != node) else { continue };
+            let of_active = self.tables.nodes.get(active).into_iter().flat_map(|own| own.listeners_of(&part.agent));
+            let served: Vec<_> = of_active.collect();
+            let is_twin =
+                served.iter().all(|port| tables.listeners_of(&part.agent).any(|own| own.conflicts_with(port)));
+            if let Some(first) = served.first().filter(|_| is_twin) {
+                return Some(ReturnObstacle {
+                    harm: ReturnHarm::Restart,
+                    cause: format!("{node} runs {}, which the cluster runs on {active}", first.program),
+                    fix: Fix::advice(format!("stop {} on {node} by hand", first.program)),
+                });
+            }
+        }
+        None
     }
 
     fn join_fault(&self, node: &NodeName) -> Option<NetworkFault> {

@@ -246,7 +246,8 @@ fn progress(patching: &Patching, node: &NodeName, stage: NodeStage) -> String {
         CommandState::NotStarted if patching.was_worked_on(node) => "not back; the command must run again".to_owned(),
         CommandState::NotStarted if has_returned => "back; the command has not run".to_owned(),
         CommandState::Exited(0) if has_returned => {
-            "in standby; the command has succeeded, and its reboot is due".to_owned()
+            let place = if patching.has_ended_standby { "back" } else { "in standby" };
+            format!("{place}; the command has succeeded, and its reboot is due")
         }
         CommandState::NotStarted => "not back; the command has not run".to_owned(),
         CommandState::Running => "not back; the command keeps running, and --resume waits for it".to_owned(),
@@ -286,6 +287,9 @@ pub(crate) fn put_ending(patching: &Patching, cluster: &Cluster, hatui: &str, pa
         ));
     }
     page.put(Line::of(Tone::Bad, headline(patching)));
+    if let Some(outage) = &patching.outage {
+        page.item(2, Line::fix(cluster.render(&outage.fix)));
+    }
     if let PatchPhase::Stopped(Surprise { fix: Some(fix), .. }) = &patching.phase {
         page.item(2, Line::fix(cluster.render(fix)));
     }
@@ -298,10 +302,11 @@ pub(crate) fn put_ending(patching: &Patching, cluster: &Cluster, hatui: &str, pa
 }
 
 pub(crate) fn headline(patching: &Patching) -> String {
+    let outage = patching.outage.as_ref().map(|outage| format!("{outage}; ")).unwrap_or_default();
     match &patching.phase {
         PatchPhase::Stopped(Surprise { cause, .. }) => match &patching.stopped_at {
-            Some((node, step)) => format!("stopped at {node} ({}): {cause}", step.word()),
-            None => format!("stopped: {cause}"),
+            Some((node, step)) => format!("stopped at {node} ({}): {outage}{cause}", step.word()),
+            None => format!("stopped: {outage}{cause}"),
         },
         PatchPhase::Refused => format!("refused: {}", patching.remarks.first().map_or("", |remark| &remark.text)),
         PatchPhase::Done if patching.is_abandoning() => "done: the run is forgotten".to_owned(),

@@ -261,7 +261,8 @@ fn summary_row(number: usize, result: &FaultResult, service: &ResourceId) -> Sum
         None => (plan.fault == DrillFault::Move).then(|| "too short to measure".to_owned()),
     };
     let target = if plan.fault == DrillFault::Move { service.as_str() } else { plan.target.as_str() };
-    let others = result.other_downtimes.iter().map(run_record::downtime_text);
+    let others =
+        result.other_downtimes.iter().map(run_record::downtime_text).chain(run_record::unseen_text(result.unseen));
     let downtime = joined(own.map(|own| format!("{service} {own}")).into_iter().chain(others), ", ");
     SummaryRow {
         subject: format!("{number}. {} {target}", plan.fault.word()),
@@ -328,6 +329,7 @@ fn result_json(result: &FaultResult) -> Value {
         "each": run_record::interruptions_json(&result.interruptions),
         "fencing": run_record::fencing_json(&result.fencing),
         "other_downtimes": run_record::downtimes_json(&result.other_downtimes),
+        "unknown_ms": millis(result.unseen),
         "phases": phases.collect::<Value>(),
         "client_pause_ms": pause_ms,
         "failed_requests": failed_requests,

@@ -72,8 +72,10 @@ fn summary_row(patching: &Patching, node: &NodeName) -> SummaryRow {
     let announced = patching.run.interruptions.iter().filter(|one| one.node == *node && !one.is_implied);
     let (tone, happened) = node_state(patching, node);
     let (announced, turn) = (joined(announced.map(|one| interruption(one, patching)), "; "), patching.turns.get(node));
-    let downtimes = joined(turn.iter().flat_map(|turn| &turn.downtimes).map(run_record::downtime_text), ", ");
-    let downtime = or(downtimes, if turn.is_some() && announced.is_empty() { "none" } else { "not measured" });
+    let measured = turn.iter().flat_map(|turn| &turn.downtimes).map(run_record::downtime_text);
+    let downtimes = joined(measured.chain(turn.and_then(|turn| run_record::unseen_text(turn.unseen))), ", ");
+    let is_measured = turn.is_some_and(|turn| !turn.began_in_outage);
+    let downtime = or(downtimes, if is_measured && announced.is_empty() { "none" } else { "not measured" });
     let expected = or(announced, &patching.without_interruption(node));
     SummaryRow { subject: node.to_string(), expected, happened, downtime, is_as_expected: tone == Tone::Good }
 }
@@ -91,6 +93,7 @@ pub(crate) fn rolling_json(session: &Session, context: &RecordContext, error: Op
     let nodes =
         patching.iter().flat_map(|patching| patching.run.order.nodes.iter().map(|node| node_json(patching, node)));
     let place = patching.and_then(|patching| patching.stopped_at.as_ref());
+    let outage = patching.and_then(|patching| patching.outage.as_ref());
     let remarks = patching.iter().flat_map(|patching| &patching.remarks);
     let json = json!({
         "hatui_rolling": VERSION,
@@ -118,6 +121,7 @@ pub(crate) fn rolling_json(session: &Session, context: &RecordContext, error: Op
             "text": stop.cause,
             "fix": stop.fix,
         })),
+        "outage": outage.map(|outage| json!({ "services": outage.services, "fix": outage.fix })),
         "error": error,
     });
     format!("{json:#}\n")
@@ -143,6 +147,7 @@ fn node_json(patching: &Patching, node: &NodeName) -> Value {
         "began": turn.map(|turn| rfc3339(turn.began)),
         "ended": turn.and_then(|turn| turn.ended).map(rfc3339),
         "downtimes": turn.map(|turn| run_record::downtimes_json(&turn.downtimes)),
+        "unknown_ms": turn.map(|turn| millis(turn.unseen)),
     })
 }
 

@@ -1,5 +1,7 @@
 //! What the records of a drill and of a rolling run share: their form as text and Markdown, and the description of the cluster.
 
+use core::time::Duration;
+
 use serde_json::{Value, json};
 
 use super::markdown::{MarkdownText, escaped};
@@ -9,7 +11,7 @@ use crate::model::fencing::attempts::DeviceAttempt;
 use crate::model::run_mark::RunKind;
 use crate::model::units::{joined, millis, span};
 use crate::model::{Cluster, Item, NodeName, Text};
-use crate::sequence::downtimes::{RunDowntime, has_clients};
+use crate::sequence::downtimes::RunDowntime;
 use crate::sequence::drill::delays::token;
 use crate::session::Session;
 use crate::situation::gaps::{self, ClusterGap};
@@ -151,13 +153,19 @@ pub(super) fn downtimes_json(downtimes: &[RunDowntime]) -> Value {
 pub(super) fn interruptions_json(all: &[ServiceInterruption]) -> Value {
     let of = |own: &ServiceInterruption| {
         let down = downtime_json(Downtime::of(own.from, own.back));
-        json!({ "began": rfc3339(own.from.latest), "down": down })
+        json!({ "began": rfc3339(own.from.latest), "down": down, "still_down": own.is_open })
     };
     all.iter().map(of).collect()
 }
 
 pub(super) fn interruptions_text(all: &[ServiceInterruption]) -> String {
-    joined(all.iter().map(|own| Downtime::of(own.from, own.back).with_bounds()), " + ")
+    let lengths = joined(all.iter().map(|own| Downtime::of(own.from, own.back).with_bounds()), " + ");
+    if all.iter().any(|own| own.is_open) { format!("{lengths}, and still down") } else { lengths }
+}
+
+/// The time without a status, in the place of a downtime; `None`: there was none.
+pub(super) fn unseen_text(unseen: Duration) -> Option<String> {
+    (!unseen.is_zero()).then(|| format!("unknown for {} s", unseen.as_secs().max(1)))
 }
 
 pub(super) fn fencing_json(attempts: &[DeviceAttempt]) -> Value {
@@ -238,7 +246,7 @@ impl ClusterDescription {
         rows.push(row("timeouts", format!("Corosync's token {token}; fencing {fencing}")));
 
         let services = cluster.state().status.iter().flat_map(|status| &status.resources);
-        for part in services.filter(|item| has_clients(item) && is_wanted(item)).flat_map(Item::primitives) {
+        for part in services.filter(|item| item.has_clients() && is_wanted(item)).flat_map(Item::primitives) {
             let id = part.id.without_instance();
             let element = cluster.whole_cib().and_then(|cib| cib.configuration().find(id));
             let operations = element.into_iter().flat_map(|element| element.all("op")).filter_map(operation_text);

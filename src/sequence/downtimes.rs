@@ -34,16 +34,11 @@ impl RunDowntime {
     }
 }
 
-/// A DRBD resource and a fence device have none.
-pub(crate) fn has_clients(item: &Item) -> bool {
-    item.primitives().any(|part| !part.is_drbd() && !part.is_fence_device())
-}
-
 /// The services with clients that were down after a moment at which all of them were up.
 pub(crate) fn since(began: Stamp, situation: Situation<'_>, stopwatch: &Stopwatch) -> Vec<RunDowntime> {
     let of_service = |item: &Item| RunDowntime::of(item, began, situation.now, stopwatch);
     let services = situation.status().into_iter().flat_map(|status| &status.resources);
-    services.filter(|item| has_clients(item)).filter_map(of_service).collect()
+    services.filter(|item| item.has_clients()).filter_map(of_service).collect()
 }
 
 /// Adds the earlier downtimes that the stopwatch has dropped, as it does for a service that someone has stopped on purpose.

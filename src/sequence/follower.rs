@@ -4,10 +4,11 @@ use core::time::Duration;
 
 use super::surprise::Surprise;
 use crate::action::intent::Intent;
+use crate::action::open_outage::OpenOutage;
 use crate::action::plan::ActionPlan;
 use crate::action::{ActionVerdict, Outcome};
-use crate::situation::Situation;
-use crate::situation::remark::{Refusal, Remark};
+use crate::situation::remark::{Refusal, Remark, RemarkLevel};
+use crate::situation::{Situation, Switch};
 use crate::wire::Stamp;
 
 /// A node that has just booted can be too busy for the scheduler.
@@ -15,6 +16,9 @@ pub(crate) const MOST_FAILED_PREVIEWS: u8 = 2;
 
 /// How long the plan of an action may keep changing.
 const PLANNING_LIMIT: Duration = Duration::from_mins(10);
+
+/// What speaks against a previewed plan.
+pub(crate) type PlanObjection<'a> = dyn Fn(&ActionPlan, Situation<'_>) -> Option<Surprise> + 'a;
 
 /// How an order has ended.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -96,12 +100,12 @@ impl ActionFollower {
         self.has_begun
     }
 
-    /// `objection`: what speaks against a previewed plan. After one that is unknown, the plan is previewed again.
+    /// After an objection that is unknown, the plan is previewed again.
     pub(crate) fn next_order(
         &mut self,
         state: ActionState<'_>,
         situation: Situation<'_>,
-        objection: &dyn Fn(&ActionPlan) -> Option<Surprise>,
+        objection: &PlanObjection<'_>,
     ) -> FollowOrder {
         let refused = |surprise: Surprise| FollowOrder::End(OrderEnd::Refused(surprise));
         let waited = situation.now.since(self.since);
@@ -119,7 +123,7 @@ impl ActionFollower {
             }
             ActionState::Planning => FollowOrder::Wait,
             ActionState::Ready(_) if situation.is_delayed() && waited < PLANNING_LIMIT => FollowOrder::Wait,
-            ActionState::Ready(plan) => match objection(plan) {
+            ActionState::Ready(plan) => match objection_to(plan, objection, situation) {
                 Some(surprise) if surprise.is_unknown && self.failed_previews < MOST_FAILED_PREVIEWS => {
                     self.failed_previews += 1;
                     "the preview is incomplete: trying again".clone_into(&mut self.progress);
@@ -161,6 +165,17 @@ impl ActionFollower {
         self.progress = progress;
         FollowOrder::Wait
     }
+}
+
+/// While all services are down, only a refusal, lost data or a fencing stands against the end of a standby.
+fn objection_to(plan: &ActionPlan, own: &PlanObjection<'_>, situation: Situation<'_>) -> Option<Surprise> {
+    let is_return = matches!(plan.intent, Intent::Standby(_, Switch::Off));
+    if !is_return || !OpenOutage::of(situation).is_some_and(|outage| outage.is_total(situation)) {
+        return own(plan, situation);
+    }
+    let is_harm =
+        |remark: &&Remark| remark.level == RemarkLevel::Refuse || remark.consequence().is_some() || remark.loses_data();
+    plan.remarks.iter().find(is_harm).map(|remark| Surprise::of_remark(remark).of(&plan.title))
 }
 
 fn end_of(verdict: &ActionVerdict) -> OrderEnd {

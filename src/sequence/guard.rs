@@ -8,10 +8,11 @@ use std::collections::BTreeSet;
 use super::downtimes;
 use super::surprise::Surprise;
 use crate::action::Stopwatch;
-use crate::model::units::count;
-use crate::model::{FenceEvent, NodeName, NodeState, ResourceId, Text, shell};
+use crate::action::open_outage::OpenOutage;
+use crate::model::units::{count, joined};
+use crate::model::{FenceEvent, NodeName, NodeState, ResourceId, Text, fix, shell};
 use crate::situation::Situation;
-use crate::situation::gaps::{self, ClusterGap, GapKind};
+use crate::situation::gaps::{self, ClusterGap, GapKind, WholeCluster};
 use crate::wire::{SortedMap, Stamp};
 
 /// The nodes report a change one after the other.
@@ -19,6 +20,12 @@ const REPORT_TIME: Duration = Duration::from_secs(4);
 
 /// How long they may disagree while one of them is lost, or forms a ring of its own.
 const AGREEMENT_TIME: Duration = Duration::from_secs(45);
+
+/// How long the nodes that stay may be without a current status, while the one that is away answers.
+const SILENCE_TIME: Duration = Duration::from_secs(15);
+
+/// How long hatui may need to reach the cluster again, and a copy to follow a new primary.
+const RECONNECTION_TIME: Duration = Duration::from_mins(2);
 
 /// The fence history has whole seconds.
 const HISTORY_SLACK: Duration = Duration::from_secs(1);
@@ -28,6 +35,8 @@ const HISTORY_SLACK: Duration = Duration::from_secs(1);
 pub(crate) struct RunBudget {
     /// How often each service may be down.
     pub(crate) interruptions: SortedMap<ResourceId, usize>,
+    /// The services that may stay down, because the operator has accepted that.
+    pub(crate) accepted_down: Vec<ResourceId>,
     /// The node that leaves in an orderly way.
     pub(crate) away: Option<NodeName>,
     /// The nodes of which one may be fenced.
@@ -37,6 +46,16 @@ pub(crate) struct RunBudget {
 /// The evidence that the present state is within the budget.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Clearance(());
+
+impl Clearance {
+    #[cfg(test)]
+    pub(crate) const OF_TEST: Self = Self(());
+
+    /// A cluster that is whole at this moment is within each budget.
+    pub(crate) fn of_whole(_: &WholeCluster) -> Self {
+        Self(())
+    }
+}
 
 /// What stays the same while an excess lasts.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -48,6 +67,7 @@ pub(crate) enum ExcessKey {
     Gap(String),
     Vote,
     Quorum,
+    Silence,
     Service(ResourceId),
     LostWrite,
     /// An order or a proof of the run itself.
@@ -87,10 +107,7 @@ impl BudgetExcess {
 }
 
 impl RunGuard {
-    pub(crate) fn new(mut budget: RunBudget, situation: Situation<'_>) -> Self {
-        for service in situation.services_down().unwrap_or_default() {
-            *budget.interruptions.entry(service).or_default() += 1;
-        }
+    pub(crate) fn new(budget: RunBudget, situation: Situation<'_>) -> Self {
         let fencings = situation.nodes().into_iter().map(|node| (node.clone(), situation.last_fenced(node))).collect();
         Self { budget, began: situation.now, fencings, ..Self::default() }
     }
@@ -104,6 +121,7 @@ impl RunGuard {
         stopwatch: &Stopwatch,
     ) {
         let mut excesses = self.of_fencings(situation);
+        excesses.extend(self.of_silence(situation));
         excesses.extend(self.of_gaps(gaps, is_accepted, situation));
         excesses.extend(self.of_services(is_accepted, situation, stopwatch));
         self.doubts.retain(|key, _| excesses.iter().any(|excess| excess.key == *key));
@@ -145,10 +163,40 @@ impl RunGuard {
         !self.doubts.is_empty()
     }
 
-    /// A hatui that is connected to one node only has no status while that node is away.
     pub(crate) fn clearance(&self, situation: Situation<'_>) -> Option<Clearance> {
-        let is_seen = situation.is_fresh() || situation.cluster.views().len() == 1;
-        (is_seen && self.doubts.is_empty() && self.surprises.is_empty()).then_some(Clearance(()))
+        let is_calm = self.doubts.is_empty() && self.surprises.is_empty();
+        (is_calm && !is_silent(situation) && self.outage(situation).is_none()).then_some(Clearance(()))
+    }
+
+    /// The services that are down without the operator's consent.
+    pub(crate) fn outage(&self, situation: Situation<'_>) -> Option<OpenOutage> {
+        OpenOutage::beside(&self.budget.accepted_down, situation)
+    }
+
+    /// Whether the node that is away has no cluster to return to.
+    pub(crate) fn is_stranded(&self, situation: Situation<'_>) -> bool {
+        let since = self.doubts.get(&ExcessKey::Silence).filter(|_| self.reaches_away_node(situation));
+        since.is_some_and(|since| situation.now.since(*since) >= SILENCE_TIME)
+    }
+
+    fn reaches_away_node(&self, situation: Situation<'_>) -> bool {
+        let view = self.budget.away.as_ref().and_then(|node| situation.cluster.connected_view(node));
+        // After an outage of hatui's own network, that node can be the first to answer.
+        view.is_some_and(|view| {
+            situation.now.since(view.contact.since) >= SILENCE_TIME
+                && view.last_update().is_some_and(|at| situation.now.since(at) < SILENCE_TIME)
+        })
+    }
+
+    fn of_silence(&self, situation: Situation<'_>) -> Option<BudgetExcess> {
+        if !is_silent(situation) {
+            return None;
+        }
+        let staying = self.fencings.keys().filter(|node| self.budget.away.as_ref() != Some(node));
+        let cause = format!("no data from {}, so the services may be down", joined(staying, ", "));
+        let surprise = Surprise::unknown(cause).help(fix![shell!["status"], " shows the way out"]);
+        let grace = if self.reaches_away_node(situation) { SILENCE_TIME } else { RECONNECTION_TIME };
+        Some(BudgetExcess { key: ExcessKey::Silence, surprise, grace })
     }
 
     fn of_fencings(&self, situation: Situation<'_>) -> Vec<BudgetExcess> {
@@ -189,11 +237,17 @@ impl RunGuard {
         open.retain(|gap| match gap.kind {
             _ if is_accepted(gap) => false,
             GapKind::Node | GapKind::Stack | GapKind::Vote | GapKind::Link => !gap.nodes.iter().any(may_lack),
+            GapKind::Copy => !gap.nodes.is_empty() && !gap.nodes.iter().any(may_lack),
             kind => kind == GapKind::Failure,
         });
         let mut excesses = Vec::new();
         for line in gaps::lines(&open) {
-            let grace = if line.kind() == GapKind::Failure { Duration::ZERO } else { grace };
+            let grace = match line.kind() {
+                GapKind::Failure => Duration::ZERO,
+                GapKind::Copy if gaps::is_resyncing(situation) => Duration::MAX,
+                GapKind::Copy => RECONNECTION_TIME,
+                _ => grace,
+            };
             let surprise = Surprise::new(&line.text).help(gaps::allowing(&line.names));
             let key = if line.kind() == GapKind::Vote { ExcessKey::Vote } else { ExcessKey::Gap(line.first.name()) };
             excesses.push(BudgetExcess { key, surprise, grace });
@@ -227,6 +281,11 @@ impl RunGuard {
         }
         excesses
     }
+}
+
+/// A hatui that is connected to one node only has no status while that node is away.
+fn is_silent(situation: Situation<'_>) -> bool {
+    !situation.is_fresh() && situation.cluster.views().len() > 1
 }
 
 pub(super) fn lacks_quorum(situation: Situation<'_>) -> bool {

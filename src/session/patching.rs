@@ -120,7 +120,13 @@ impl Session {
             self.follow_patching_action(&mut session);
             let (before, checks) = (session.script.phase.clone(), self.checked_answers());
             let (situation, stopwatch) = (self.context.situation(), self.actions.stopwatch());
-            let input = PatchInput { situation, stopwatch, own_host: self.own_host.as_ref(), checks };
+            let input = PatchInput {
+                situation,
+                stopwatch,
+                own_host: self.own_host.as_ref(),
+                checks,
+                tables_read_at: self.tables_read_at(),
+            };
             let orders = session.script.next_orders(&input);
             let begins_action = orders.iter().any(|order| matches!(order, RollingOrder::Act(_)));
             for order in orders {
@@ -131,6 +137,7 @@ impl Session {
             }
             self.changed = true;
         }
+        self.want_tables_since(session.script.wants_tables_since());
         self.patching = Some(session);
     }
 
@@ -149,7 +156,7 @@ impl Session {
         if session.script.wish == StopWish::AfterNode && !follower.has_begun() {
             self.actions.discard(&mut self.context);
         }
-        let end = self.follow(follower, &|plan| session.script.objection(plan));
+        let end = self.follow(follower, &|plan, situation| session.script.objection(plan, situation));
         session.script.action_progress(&follower.progress);
         if let Some(end) = end {
             session.follower = None;

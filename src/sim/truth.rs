@@ -67,6 +67,12 @@ impl Sim {
         self.world.soon(1000, SimEvent::DeviceVote);
     }
 
+    /// Each start of a resource fails on a node from now on, as after a bad upgrade.
+    #[doc(hidden)]
+    pub fn break_configuration(&mut self, node: usize, resource: &str) {
+        self.world.misconfigured.insert((node, resource.to_owned()));
+    }
+
     /// A node loses its power, and nothing powers it on until [`Self::repair_node`].
     pub fn kill_node(&mut self, node: usize) {
         self.world.dead.insert(node);

@@ -182,6 +182,8 @@ pub(super) struct World {
     pub(super) links: BTreeSet<(Ix, Ix, usize)>,
     pub(super) flaps: SortedMap<(Ix, Ix, usize), u32>,
     pub(super) fence_broken: BTreeSet<Ix>,
+    /// The resources that refuse their configuration on a node. Only a start shows that.
+    pub(super) misconfigured: BTreeSet<(Ix, String)>,
     /// What the disks of the nodes have of a rolling maintenance.
     pub(super) rolling: SortedMap<Ix, super::rolling::RollingFiles>,
     pub(super) disks: Vec<SimDrbd>,
@@ -228,6 +230,7 @@ impl World {
             links: BTreeSet::new(),
             flaps: SortedMap::new(),
             fence_broken: BTreeSet::new(),
+            misconfigured: BTreeSet::new(),
             rolling: SortedMap::new(),
             disks: SimDrbd::all(scenario),
             runs: SortedMap::new(),

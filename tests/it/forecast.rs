@@ -3,6 +3,7 @@
 mod departures;
 mod present_state;
 mod previews;
+mod returns;
 mod verdicts;
 mod volumes;
 

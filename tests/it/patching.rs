@@ -413,3 +413,63 @@ async fn form_of_a_stopped_run_proposes_its_way_on() {
     session.press(&[Key::Enter]);
     until_shown(session, "confirms all steps").await;
 }
+
+fn serves(session: &Session, node: usize) -> bool {
+    session.demo.with_sim(|sim| sim.node_truth(node).serves.contains(&"web-app".to_owned()))
+}
+
+/// A run whose command has broken the service on its first node.
+async fn bad_upgrade() -> Session {
+    let mut session = Session::start("two-nodes").await;
+    begin(&mut session, "-- true").await;
+    until_shown(&mut session, "ha-node-2: run").await;
+    session.demo.with_sim(|sim| sim.break_configuration(1, "web-app"));
+    session
+}
+
+#[tokio::test(start_paused = true)]
+async fn bad_upgrade_ends_on_the_sound_node_which_no_resume_takes() {
+    let mut session = bad_upgrade().await;
+    let result = until_shown(&mut session, "stopped at ha-node-1").await;
+    assert!(serves(&session, 0) && result.contains("ha-node-1 back; the command has not run"), "{result}");
+    session.pass(Duration::from_secs(30)).await;
+    order(&mut session, "--resume");
+    until_shown(&mut session, "refused: web-app has failed on ha-node-2").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn resume_during_an_outage_only_brings_the_node_back() {
+    let mut session = bad_upgrade().await;
+    until_shown(&mut session, "SURPRISE").await;
+    let mut session = restarted(session).await;
+    let finding = format!("{:?}", session.finding("resource-failed").unwrap());
+    assert!(!serves(&session, 0) && finding.contains("online ha-node-1"), "{finding}");
+    let preview = begin(&mut session, "--resume").await;
+    assert!(preview.contains("web is down, so this only brings ha-node-1 back"), "{preview}");
+    let result = until_shown(&mut session, "stopped at ha-node-1").await;
+    assert!(serves(&session, 0) && !result.contains("ha-node-1 │"), "{result}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn service_that_is_down_needs_its_name() {
+    let service = r#"<primitive id="batch" class="ocf" provider="pacemaker" type="Dummy"/></resources>"#;
+    let ban = |n: u8| format!(r#"<rsc_location id="ban-{n}" rsc="batch" node="ha-node-{n}" score="-INFINITY"/>"#);
+    let bans = format!("<constraints>{}{}", ban(1), ban(2));
+    let text = TWO_NODES.replace("</resources>", service).replace("<constraints>", &bans);
+    let mut session = Session::start_in(&Scenario::from_toml(&text).unwrap(), |_| ()).await;
+    order(&mut session, "-- true");
+    assert!(until_shown(&mut session, "refused: batch is down").await.contains("--allow service:batch"));
+    begin(&mut session, "--allow service:batch -- true").await;
+    until_shown(&mut session, "done, but as before: batch is down").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn loss_of_the_serving_node_stops_the_run_at_once() {
+    let mut session = Session::start("two-nodes").await;
+    begin(&mut session, "-- true").await;
+    until_shown(&mut session, "ha-node-2 │ (simulated").await;
+    session.demo.with_sim(|sim| sim.kill_node(0));
+    session.pass(Duration::from_secs(45)).await;
+    let result = page(&session.app);
+    assert!(result.contains("stopped at ha-node-2") && result.contains("no data from ha-node-1"), "{result}");
+}

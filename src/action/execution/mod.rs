@@ -21,6 +21,7 @@ use super::catalog::{closing_notes, shortfalls};
 use super::draft::QUICK;
 use super::intent::Intent;
 use super::journal::TemporaryChange;
+use super::open_outage::OpenOutage;
 use super::plan::{ActionPlan, ActionStep, StepNode};
 use super::review::databases;
 use super::verdict::{ActionVerdict, NoteLevel};
@@ -487,7 +488,12 @@ impl Execution {
     fn finish(&mut self, situation: Situation<'_>) {
         let notes =
             if self.run.is_stopped() { self.notes_of_stop(situation) } else { self.notes_of_success(situation) };
-        self.stage = ExecutionStage::Ended(ActionVerdict::of(WorstFirst::new(notes), situation.now.since(self.began)));
+        let mut verdict = ActionVerdict::of(WorstFirst::new(notes), situation.now.since(self.began));
+        // The outcome stays that of the action, which may have nothing to do with that service.
+        if let Some(outage) = OpenOutage::of(situation).filter(|_| !self.action_plan().intent.stops_cluster()) {
+            verdict.notes.insert(0, format!("{outage}; {FIX} {}", situation.cluster.render(&outage.fix)));
+        }
+        self.stage = ExecutionStage::Ended(verdict);
     }
 
     /// The notes on an action that has reached its required result.

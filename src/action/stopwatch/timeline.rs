@@ -56,11 +56,16 @@ pub(crate) struct ServiceInterruption {
     pub(crate) from: TimeRange,
     /// While it lasts, the present.
     pub(crate) back: TimeRange,
+    pub(crate) is_open: bool,
 }
 
 impl ServiceOutage {
     pub(super) fn interruptions(&self, now: Stamp) -> impl Iterator<Item = ServiceInterruption> {
-        let last = ServiceInterruption { from: self.from, back: self.back.unwrap_or(TimeRange::at(now)) };
+        let last = ServiceInterruption {
+            from: self.from,
+            back: self.back.unwrap_or(TimeRange::at(now)),
+            is_open: self.back.is_none(),
+        };
         self.earlier.iter().copied().chain([last])
     }
 
@@ -102,8 +107,11 @@ impl ServiceOutage {
             self.back = None;
         } else {
             self.before = self.span(back.latest);
-            self.earlier
-                .extend((self.earlier.len() < MAX_MARKS).then_some(ServiceInterruption { from: self.from, back }));
+            self.earlier.extend((self.earlier.len() < MAX_MARKS).then_some(ServiceInterruption {
+                from: self.from,
+                back,
+                is_open: false,
+            }));
             self.from = TimeRange { earliest: from.earliest.max(back.latest), ..from };
             (self.back, self.lost) = (None, lost);
         }

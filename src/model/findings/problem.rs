@@ -2,6 +2,7 @@
 
 use super::down_title::{DownState, DownTitle};
 use super::{Evidence, Finding, FindingKey, Rule, Severity, Topic};
+use crate::model::Item;
 use crate::model::pacemaker::quotations::{LineWeight, LoggedLine};
 use crate::model::{Fix, FixReader, Remedy, ResourceId, Text, fix};
 use crate::wire::{Argv, NodeKey, Stamp};
@@ -121,6 +122,10 @@ impl Problem {
 
     pub(crate) fn is_completable(&self) -> bool {
         self.steps.first().is_some_and(|step| step.names(|remedy| *remedy == Remedy::Complete))
+    }
+
+    pub(crate) fn reports_outage_of(&self, service: &Item) -> bool {
+        self.down.iter().flat_map(|title| &title.services).any(|id| service.has_part(id))
     }
 
     pub(crate) fn is(&self, rule: Rule, subject: &Topic) -> bool {

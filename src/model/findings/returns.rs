@@ -1,4 +1,4 @@
-//! No fix brings a node back before what stands against its return.
+//! No fix brings a node back before what stands against its return. But a service that is down comes first.
 
 use super::RuleOutcome;
 use super::context::RuleContext;
@@ -35,6 +35,27 @@ pub(super) fn correct_fixes(context: &RuleContext<'_>, results: &mut [RuleOutcom
             }
             let then = fix!["then: ", problem.steps[position].clone()];
             problem.steps.splice(position..=position, [obstacle.fix.clone(), then]);
+        }
+    }
+}
+
+/// Puts the end of a standby first where that ends an outage, even if a run has that node.
+pub(super) fn offer_ways_back(context: &RuleContext<'_>, results: &mut [RuleOutcome]) {
+    if context.members().iter().all(|member| member.state() != NodeState::Standby) {
+        return;
+    }
+    let absent = context.cluster.absent_nodes(context.now);
+    let services = context.status().into_iter().flat_map(|status| &status.resources);
+    for service in services.filter(|service| service.is_down(&absent)) {
+        let Some(way) = context.cluster.way_back(service, context.now) else { continue };
+        let online = Remedy::Online(way.node.clone());
+        for result in &mut *results {
+            let RuleOutcome::Found(problem, _) = result else { continue };
+            let is_about_it =
+                problem.reports_outage_of(service) || problem.is(Rule::NodeStandby, &Topic::from(&way.node));
+            if is_about_it && !problem.steps.iter().any(|step| *step == way.fix || step.names(|own| *own == online)) {
+                problem.steps.insert(0, way.fix.clone());
+            }
         }
     }
 }

@@ -167,6 +167,7 @@ pub(in crate::model) fn run_rules(cluster: &Cluster, now: Stamp) -> Vec<RuleOutc
     errors::quote(&context, &mut results);
     databases::correct_fixes(&context, &mut results);
     super::returns::correct_fixes(&context, &mut results);
+    super::returns::offer_ways_back(&context, &mut results);
     for result in &mut results {
         if let RuleOutcome::Found(_, delay) = result {
             *delay = super::delays::in_force(*delay, cluster);

@@ -110,6 +110,16 @@ impl Item {
         self.service_parts().iter().any(|part| part.is_down(lost))
     }
 
+    /// A DRBD resource and a fence device have none.
+    pub(crate) fn has_clients(&self) -> bool {
+        self.primitives().any(|part| !part.is_drbd() && !part.is_fence_device())
+    }
+
+    /// Whether this is its own id, or that of one of its primitives.
+    pub(crate) fn has_part(&self, id: &ResourceId) -> bool {
+        id == self.id() || self.primitives().any(|part| part.id == *id)
+    }
+
     /// Whether the `target-role` of a clone or bundle forbids its promotion.
     pub(crate) fn is_kept_unpromoted(&self) -> bool {
         matches!(self, Self::Clone(set) if set.target == Some(Role::Unpromoted))

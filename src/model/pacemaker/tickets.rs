@@ -34,6 +34,10 @@ pub(crate) struct TicketFreeze<'a> {
 }
 
 impl Cluster {
+    pub(crate) fn lacks_ticket(&self, name: &str) -> bool {
+        self.ticket(name).is_some_and(|state| state != TicketState::Granted)
+    }
+
     /// `None`: there is no status. It need not list a ticket that was never granted.
     pub(crate) fn ticket(&self, name: &str) -> Option<TicketState> {
         Some(self.source()?.tickets.as_ref()?.get(name).copied().unwrap_or(TicketState::Revoked))

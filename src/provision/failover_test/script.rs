@@ -9,7 +9,7 @@ use super::{FailoverTest, PassedTest, RunningTest, TestOutcome, health, steps};
 use crate::action::Stopwatch;
 use crate::sequence::drill::engine::{DrillCourse, DrillScript, DrillWait, EndedFault, ExpectedLoss, POWER_ON_DELAY};
 use crate::sequence::drill::records::VolumeRecords;
-use crate::sequence::guard::{RunBudget, RunGuard};
+use crate::sequence::guard::{Clearance, RunBudget, RunGuard};
 use crate::situation::Situation;
 use crate::situation::gaps::{ClusterGap, ClusterGaps, GapKind, WholeCluster};
 use crate::wire::Stamp;
@@ -28,7 +28,11 @@ impl FailoverTest {
             ExpectedLoss::Node(node) => vec![node.clone()],
             ExpectedLoss::AnyNode => self.course.nodes.clone(),
         };
-        RunBudget { interruptions: services.map(|item| (item.id().clone(), 3)).collect(), away: None, victims }
+        RunBudget {
+            interruptions: services.map(|item| (item.id().clone(), 3)).collect(),
+            victims,
+            ..RunBudget::default()
+        }
     }
 
     /// A node may fail until it is fenced, so only [`health::whole`] judges failures.
@@ -114,7 +118,7 @@ impl DrillScript for FailoverTest {
         self.passed.push(PassedTest { words: description.clone(), down, pause, test: *test });
     }
 
-    fn begin_next(&mut self, _: WholeCluster, situation: Situation<'_>) -> Option<TestOrder> {
+    fn begin_next(&mut self, whole: WholeCluster, situation: Situation<'_>) -> Option<TestOrder> {
         let active = self.active(situation).ok()?;
         let Some((volume, test)) = self.remaining.pop_front() else {
             if self.passed.is_empty() {
@@ -154,7 +158,13 @@ impl DrillScript for FailoverTest {
         self.power_on = power_on.flatten().map(Box::new);
         self.records.pause = Duration::ZERO;
         let guard = RunGuard::new(self.budget(&loss, situation), situation);
-        self.course.begin(RunningTest { test, active, guard }, description, loss, situation.now);
+        self.course.begin(
+            Clearance::of_whole(&whole),
+            RunningTest { test, active, guard },
+            description,
+            loss,
+            situation.now,
+        );
         Some(order)
     }
 }

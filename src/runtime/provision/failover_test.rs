@@ -172,7 +172,7 @@ fn objection(plan: &ActionPlan) -> Option<Surprise> {
 
 /// Takes the action a step further. Returns its result once it has ended.
 fn advance(session: &mut HeadlessSession<App>, follower: &mut ActionFollower) -> Option<Result<String, String>> {
-    let end = session.inner.session.follow(follower, &objection);
+    let end = session.inner.session.follow(follower, &|plan, _| objection(plan));
     let effects = session.inner.take_effects();
     session.perform(effects);
     Some(match end? {

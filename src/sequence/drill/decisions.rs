@@ -89,7 +89,9 @@ impl DrillInProgress<'_> {
         let active = serving_node(situation, &self.client.service).filter(|node| Some(*node) == surveyed);
         // The mark is a change of the configuration, so the check of the next failover is running again.
         let has_gap = ClusterGaps::of(situation).gaps.iter().any(|gap| !self.drill.tolerated.covers(gap));
-        let Some(active) = active.filter(|_| marked.is_ok() && !has_gap && !self.drill.course.is_cancelled) else {
+        let guard = RunGuard::new(self.budget(&plan, situation), situation);
+        let is_due = marked.is_ok() && !has_gap && !self.drill.course.is_cancelled;
+        let Some((active, clearance)) = active.zip(guard.clearance(situation)).filter(|_| is_due) else {
             self.drill.remaining.push_front(plan.fault);
             return None;
         };
@@ -104,16 +106,16 @@ impl DrillInProgress<'_> {
             whole_since: None,
             repairs: Vec::new(),
             repair_error: None,
-            guard: RunGuard::new(self.budget(&plan), situation),
+            guard,
         };
         self.client.writing.iter_mut().for_each(|writing| writing.records.pause = Duration::ZERO);
         self.drill.whole = None;
-        self.drill.course.begin(watched, plan.description.clone(), plan.loss(), situation.now);
+        self.drill.course.begin(clearance, watched, plan.description.clone(), plan.loss(), situation.now);
         Some(DrillOrder::Cause(Box::new(plan)))
     }
 
     /// Another service may move away and back.
-    fn budget(&self, plan: &FaultPlan) -> RunBudget {
+    fn budget(&self, plan: &FaultPlan, situation: Situation<'_>) -> RunBudget {
         let others = plan
             .others
             .iter()
@@ -122,7 +124,9 @@ impl DrillInProgress<'_> {
         let own =
             usize::from(plan.interrupts) + usize::from(plan.returns_to.is_some()) + usize::from(plan.may_return_twice);
         let interruptions = others.chain([(self.client.service.clone(), own)]).collect();
-        RunBudget { interruptions, away: None, victims: plan.victims.clone() }
+        let mut accepted_down = situation.services_down().unwrap_or_default();
+        accepted_down.retain(|id| self.drill.tolerated.covers(&ClusterGap::of_service(id)));
+        RunBudget { interruptions, accepted_down, away: None, victims: plan.victims.clone() }
     }
 
     /// How the result of a fault differs from its plan. `places`: where the service has run after the fault.

@@ -5,6 +5,7 @@ use core::time::Duration;
 
 use crate::action::Stopwatch;
 use crate::model::NodeName;
+use crate::sequence::guard::Clearance;
 use crate::sequence::surprise::Surprise;
 use crate::situation::Situation;
 use crate::situation::gaps::{NotWhole, WholeCluster};
@@ -172,7 +173,7 @@ impl<F> DrillCourse<F> {
         }
     }
 
-    pub(crate) fn begin(&mut self, fault: F, description: String, loss: ExpectedLoss, now: Stamp) {
+    pub(crate) fn begin(&mut self, _: Clearance, fault: F, description: String, loss: ExpectedLoss, now: Stamp) {
         self.current = Some(RunningFault { fault, description, loss, began: now, has_acted: false });
         self.stage = CourseStage::Busy;
     }

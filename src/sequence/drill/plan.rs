@@ -17,7 +17,6 @@ use crate::forecast::returns::Itinerary;
 use crate::forecast::whatif::{Answer, Outlook, Question, ResourceOutcome, Votes};
 use crate::model::claim::{Claim, ClaimCondition, ClaimWord};
 use crate::model::{Item, NodeName, Primitive, ResourceId};
-use crate::sequence::downtimes;
 use crate::sequence::surprise::Surprise;
 use crate::situation::operands::{FenceAction, list};
 use crate::situation::remark::{Remark, RemarkKind, RemarkLevel};
@@ -107,7 +106,7 @@ pub(crate) fn unit_of(part: &Primitive) -> Option<&str> {
 }
 
 pub(super) fn has_clients(situation: Situation<'_>, id: &ResourceId) -> bool {
-    service_item(situation, id).is_some_and(downtimes::has_clients)
+    service_item(situation, id).is_some_and(Item::has_clients)
 }
 
 /// The action of the fault `move`.

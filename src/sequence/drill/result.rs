@@ -39,6 +39,8 @@ pub(crate) struct FaultResult {
     pub(crate) interruptions: Vec<ServiceInterruption>,
     pub(crate) fencing: Vec<DeviceAttempt>,
     pub(crate) other_downtimes: Vec<RunDowntime>,
+    /// The time without a status.
+    pub(crate) unseen: Duration,
     /// The way to the first recovery of the service, counted from the start of the fault.
     pub(crate) phases: Vec<(OutagePhase, Duration)>,
     pub(crate) phase_hints: PhaseHints,
@@ -210,6 +212,7 @@ impl FaultResult {
             interruptions: own.map(|own| own.interruptions).unwrap_or_default(),
             fencing: situation.cluster.fence_attempts(began).into_iter().cloned().collect(),
             other_downtimes,
+            unseen: stopwatch.unseen_time(began),
             phases,
             phase_hints,
             client: client_figure,

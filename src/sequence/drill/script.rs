@@ -11,6 +11,7 @@ use super::plan::{FaultCause, FaultPlan};
 use super::survey::DrillSurvey;
 use super::{DrillFault, FaultResult, serving_node};
 use crate::action::Stopwatch;
+use crate::action::open_outage::OpenOutage;
 use crate::model::run_mark::RunMark;
 use crate::model::{CibVersion, NodeName, NodeState, ResourceId, fix, own, shell};
 use crate::sequence::follower::{MOST_FAILED_PREVIEWS, OrderEnd};
@@ -280,6 +281,9 @@ impl Drill {
             let repair = running.fault.repair_error.as_ref().map(|error| format!("; a repair has failed: {error}"));
             let surprise = format!("{first}{}", repair.unwrap_or_default());
             *why = format!("{}: {surprise}", running.description);
+            if let Some(outage) = OpenOutage::of(situation) {
+                *why = format!("{outage} (fix: {}); {why}", situation.cluster.render(&outage.fix));
+            }
             let result = FaultResult::of(running, &[], client, situation, stopwatch);
             self.results.push(FaultResult { surprise: Some(surprise), ..result });
         }

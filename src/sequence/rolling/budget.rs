@@ -3,16 +3,19 @@
 use core::time::Duration;
 
 use super::order::PatchLimits;
+use super::preview::SETTLING;
 use super::record::{CommandState, NodeCall, NodeStage};
 use super::run::{PatchInput, PatchPhase, Patching, StopWish};
 use super::state::{RunCourse, StepState};
 use super::steps::{PatchStep, is_up, stopped_by};
 use crate::action::intent::Intent;
+use crate::action::open_outage::OpenOutage;
 use crate::action::plan::ActionPlan;
 use crate::forecast::whatif::{Answer, Outlook};
 use crate::model::units::joined;
 use crate::model::{Fix, NodeName, ResourceId, Rule, fix, own, shell};
 use crate::sequence::departure;
+use crate::sequence::follower::OrderEnd;
 use crate::sequence::guard::{ExcessKey, RunBudget};
 use crate::sequence::surprise::Surprise;
 use crate::situation::gaps::{ClusterGap, ClusterGaps, GapKind, GapTolerance, NotWhole};
@@ -38,9 +41,16 @@ pub(super) fn lost_services(services: &[&ResourceId], node: &NodeName) -> Option
     Some(Surprise::new(format!("{} would stay down without {node}", joined(services, ", "))).help(fix))
 }
 
+/// It is still true when the way back has ended the outage.
+fn went_down(outage: &OpenOutage, node: &NodeName) -> Surprise {
+    let cause = format!("{} stayed down during the turn of {node}", joined(&outage.services, ", "));
+    Surprise::new(cause).help(shell!["status"])
+}
+
 impl Patching {
-    pub(super) fn budget(&self, node: &NodeName) -> RunBudget {
-        let mut budget = RunBudget { away: Some(node.clone()), ..RunBudget::default() };
+    pub(super) fn budget(&self, node: &NodeName, situation: Situation<'_>) -> RunBudget {
+        let accepted_down = self.accepted_down(Some(node), situation);
+        let mut budget = RunBudget { accepted_down, away: Some(node.clone()), ..RunBudget::default() };
         for one in self.run.interruptions.iter().filter(|one| one.node == *node) {
             *budget.interruptions.entry(one.service.clone()).or_default() +=
                 1 + usize::from(one.may_repeat(&self.run.interruptions));
@@ -83,11 +93,18 @@ impl Patching {
     }
 
     /// What a plan does beyond the first preview.
-    pub(crate) fn objection(&self, plan: &ActionPlan) -> Option<Surprise> {
+    pub(crate) fn objection(&self, plan: &ActionPlan, situation: Situation<'_>) -> Option<Surprise> {
+        // A service that is down cannot be interrupted, so it never stands against the way back.
+        let is_return = matches!(self.phase, PatchPhase::Working(_, step) if step >= PatchStep::Start);
+        let outage = OpenOutage::of(situation).filter(|_| is_return);
+        let is_at_stake = |id: &ResourceId| match outage.as_ref().zip(situation.find(id)) {
+            Some((outage, found)) => found.root.has_clients() && !outage.services.contains(found.root.id()),
+            None => true,
+        };
         let is_objection = |remark: &&Remark| match &remark.kind {
             // The standby will have emptied the node.
             RemarkKind::ShutdownLock if self.is_previewing() => false,
-            RemarkKind::StaysDown(services) => !services.iter().all(|service| self.may_stay_down(service)),
+            RemarkKind::StaysDown(services) => services.iter().any(|id| is_at_stake(id) && !self.may_stay_down(id)),
             _ => true,
         };
         if let Some(remark) = plan.remarks.iter().filter(is_objection).find(|own| own.level >= RemarkLevel::Raise) {
@@ -109,7 +126,7 @@ impl Patching {
                 return Some(Surprise::unknown(format!("{}: no complete preview ({why})", plan.title)));
             }
         };
-        let service = interrupted.into_iter().find(|service| !announced.contains(service))?;
+        let service = interrupted.into_iter().find(|service| is_at_stake(service) && !announced.contains(service))?;
         let surprise = Surprise::new(format!("{} would interrupt {service}, which was not announced", plan.title));
         Some(surprise.help(Fix::advice("if that is wanted, do this step yourself")))
     }
@@ -125,7 +142,8 @@ impl Patching {
     /// What becomes of an action that is not confirmed yet.
     pub(crate) fn action_permit(&self) -> StepPermit {
         let takes_away = matches!(self.phase, PatchPhase::Working(_, step) if step < PatchStep::Start);
-        if self.wish == StopWish::AfterAction || (takes_away && !self.guard.surprises.is_empty()) {
+        let has_stopped = matches!(self.phase, PatchPhase::Stopping(_) | PatchPhase::Stopped(_));
+        if has_stopped || self.wish == StopWish::AfterAction || (takes_away && !self.guard.surprises.is_empty()) {
             StepPermit::Skip
         } else if takes_away && self.guard.has_doubt() {
             StepPermit::Wait
@@ -156,6 +174,14 @@ impl Patching {
         {
             self.guard.note(ExcessKey::Step, surprise, situation.now);
         }
+        let has_gone_wrong = matches!(self.state, StepState::Acted(OrderEnd::Failed(_) | OrderEnd::Done(Some(_))));
+        if step < PatchStep::Start
+            && has_gone_wrong
+            && self.guard.surprises.is_empty()
+            && let Some(outage) = self.guard.outage(situation)
+        {
+            self.guard.note(ExcessKey::Step, went_down(&outage, node), situation.now);
+        }
         for seen in &self.guard.surprises[known..] {
             self.log.add(node, format!("SURPRISE: {}", seen.surprise.cause), false);
         }
@@ -164,7 +190,8 @@ impl Patching {
         let Some(surprise) = self.guard.surprise() else {
             return Ok(if lacks_proof { StepPermit::Wait } else { StepPermit::Go });
         };
-        if step == PatchStep::Whole || (step < PatchStep::Take && self.stage_of(node) == NodeStage::Waiting) {
+        let is_untouched = step < PatchStep::Take && self.stage_of(node) == NodeStage::Waiting;
+        if step == PatchStep::Whole || is_untouched || self.guard.is_stranded(situation) {
             return Err(surprise);
         }
         if self.course == RunCourse::Forward {
@@ -204,6 +231,10 @@ impl Patching {
             StepState::Proving { unread } => unread.clone(),
             StepState::Cleared(_) | StepState::Asked { .. } | StepState::Acted(_) => return Ok(()),
         };
+        let has_settled = situation.is_cluster_idle() && situation.now.since(self.since) >= SETTLING;
+        if let Some(outage) = self.guard.outage(situation).filter(|_| has_settled) {
+            return Err(went_down(&outage, node));
+        }
         while let Some(other) = unread.last()
             && self.call(other, &NodeCall::Votes, PROOF_LIMIT, situation)?
         {

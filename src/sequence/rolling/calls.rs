@@ -94,7 +94,7 @@ impl Patching {
             let argv = call.argv(own.offset, &self.driver);
             own.call = Some(call.clone());
             own.is_running = true;
-            own.has_started_command |= matches!(call, NodeCall::Start(_));
+            own.has_started_command |= matches!(call, NodeCall::Start(..));
             let node = node.clone();
             self.orders.push(match call {
                 NodeCall::Read | NodeCall::Votes => RollingOrder::Read { node, key, argv },

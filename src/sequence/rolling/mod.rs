@@ -7,9 +7,11 @@
 //! | `order` | what is to be done on each node? |
 //! | `preview` | may the run begin, and which service is interrupted when? |
 //! | `budget` | may the present step be taken? |
-//! | `steps`, `state` | is the present step over? |
+//! | `way_back` | what does a run do about a service that is down? |
+//! | `steps`, `actions`, `state` | is the present step over? |
 //! | `calls`, `record`, `node.sh` | how far is a node, and what has become of the command? |
 
+mod actions;
 pub(crate) mod budget;
 pub mod by_hand;
 mod calls;
@@ -20,6 +22,7 @@ pub mod request;
 pub(crate) mod run;
 pub(crate) mod state;
 pub(crate) mod steps;
+mod way_back;
 
 pub(crate) use by_hand::in_turn;
 

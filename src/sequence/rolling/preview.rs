@@ -204,7 +204,7 @@ impl Patching {
         match intents.pop() {
             None => self.enter(PatchPhase::Ready, now),
             Some(intent) => {
-                if self.act(intent, now)? {
+                if self.try_out(intent, now)? {
                     self.enter(PatchPhase::Planning(intents), now);
                 }
             }
@@ -226,7 +226,7 @@ impl Patching {
             gaps.iter().filter(keeps_out).filter(|gap| !self.tolerates(gap)).cloned().collect();
         // The scheduler cannot plan with a node that is away, so what was announced still holds.
         if self.remaining_nodes().is_empty() || (self.open_node().is_some() && !refusing.is_empty()) {
-            self.judge_open_node(gaps, situation);
+            self.judge_gaps(gaps, situation)?;
             return Ok(true);
         }
         if !refusing.is_empty() {
@@ -249,8 +249,7 @@ impl Patching {
         }
 
         let itinerary = answer.map_err(|why| Surprise::unknown(format!("no preview from the scheduler: {why}")))?;
-        self.judge_open_node(gaps, situation);
-        let result = self.judge_turns(&itinerary, checks, situation);
+        let result = self.judge_gaps(gaps, situation).and_then(|()| self.judge_turns(&itinerary, checks, situation));
         // A refused preview shows them too.
         self.run.interruptions = itinerary.interruptions;
         result.map(|()| true)
@@ -273,8 +272,16 @@ impl Patching {
         lost.and_then(|lost| lost_services(&[&lost.service], &lost.node)).map_or(Ok(()), Err)
     }
 
+    fn judge_gaps(&mut self, mut gaps: Vec<ClusterGap>, situation: Situation<'_>) -> Result<(), Surprise> {
+        if let Some(next) = self.remaining_nodes().first() {
+            self.put_services_first(&mut gaps, next, situation)?;
+        }
+        self.list_beside_open_node(gaps, situation);
+        Ok(())
+    }
+
     /// Lists the gaps, but for those that the work on the open node may have caused: the run waits for their repair.
-    fn judge_open_node(&mut self, mut gaps: Vec<ClusterGap>, situation: Situation<'_>) {
+    fn list_beside_open_node(&mut self, mut gaps: Vec<ClusterGap>, situation: Situation<'_>) {
         gaps.retain(|gap| !self.tolerates(gap));
         let Some(node) = self.open_node().cloned() else { return self.list(gaps) };
         if lacks_quorum(situation) {

@@ -5,6 +5,7 @@
 use super::order::{PatchOrder, RebootPolicy};
 use crate::forecast::returns::AnnouncedInterruption;
 use crate::model::{NodeName, Text, states};
+use crate::sequence::guard::Clearance;
 use crate::sequence::user_command::UserCommand;
 use crate::situation::gaps::GapTolerance;
 use crate::wire::Argv;
@@ -187,11 +188,11 @@ pub(crate) enum NodeCall {
     Resume(StoredOrder),
     Mark(NodeStage),
     /// Starts the command, unless that has happened.
-    Start(UserCommand),
+    Start(UserCommand, Clearance),
     Reset,
     Skip,
     /// Reboots the node, if it still has this boot id.
-    Restart(Text),
+    Restart(Text, Clearance),
     Finish,
 }
 
@@ -204,16 +205,16 @@ impl NodeCall {
             Self::Begin(order) => ("begin", order.fields()),
             Self::Resume(order) => ("resume", order.fields()),
             Self::Mark(stage) => ("mark", vec![stage.word().to_owned()]),
-            Self::Start(_) => ("start", Vec::new()),
+            Self::Start(..) => ("start", Vec::new()),
             Self::Reset => ("reset", Vec::new()),
             Self::Skip => ("skip", Vec::new()),
-            Self::Restart(boot) => ("restart", vec![boot.to_string()]),
+            Self::Restart(boot, _) => ("restart", vec![boot.to_string()]),
             Self::Finish => ("finish", Vec::new()),
         };
         let shell = Argv::new("env").args(["bash", "--norc", "-s", "hatui-rolling", &offset.to_string(), driver, verb]);
         let command = match self {
             Self::Begin(stored) | Self::Resume(stored) => stored.order.command.whole(),
-            Self::Start(command) => command.whole(),
+            Self::Start(command, _) => command.whole(),
             _ => &[],
         };
         shell.args(arguments).user_args(command).with_payload(PROGRAM)
@@ -267,7 +268,7 @@ mod tests {
     }
 
     fn shell(script: &str) -> NodeCall {
-        NodeCall::Start(["sh", "-c", script, "$HOME *"].into_iter().map(str::to_owned).collect())
+        NodeCall::Start(["sh", "-c", script, "$HOME *"].into_iter().map(str::to_owned).collect(), Clearance::OF_TEST)
     }
 
     #[test]
@@ -383,7 +384,7 @@ mod tests {
             assert_eq!((record.command, record.output), (CommandState::Exited(100), b"$HOME *\n".to_vec()));
         }
         call(&folder, &NodeCall::Reset).unwrap();
-        call(&folder, &NodeCall::Start(UserCommand::default())).unwrap();
+        call(&folder, &NodeCall::Start(UserCommand::default(), Clearance::OF_TEST)).unwrap();
         assert_eq!(ended(&folder).command, CommandState::Exited(0));
     }
 

@@ -3,6 +3,7 @@
 //! Standby, stop, start and online are ordinary actions. Each is confirmed only if its own preview stays within the first one.
 //! Each step reads from the node's record and from the cluster whether it is due, so a resumed run simply begins again.
 
+use core::time::Duration;
 use std::collections::VecDeque;
 
 use super::calls::Calls;
@@ -12,6 +13,7 @@ use super::state::{RunCourse, StepState};
 use super::steps::PatchStep;
 use crate::action::Stopwatch;
 use crate::action::intent::Intent;
+use crate::action::open_outage::OpenOutage;
 use crate::forecast::returns::{ReturnAnswer, ReturnQuestion};
 use crate::forecast::whatif::{Matrix, Question};
 use crate::model::claim::{Claim, ClaimWord};
@@ -66,6 +68,8 @@ pub(crate) struct PatchInput<'a> {
     pub(crate) own_host: Option<&'a Text>,
     /// The answers to the last questions; `None`: they are being asked.
     pub(crate) checks: Option<&'a Matrix>,
+    /// When the last complete reading of the nodes' tables began.
+    pub(crate) tables_read_at: Option<Stamp>,
 }
 
 #[derive(Debug)]
@@ -105,6 +109,10 @@ pub(crate) struct Patching {
     pub(crate) wish: StopWish,
     /// The node and the step at which the run has stopped; `None`: it was between two nodes.
     pub(crate) stopped_at: Option<(NodeName, PatchStep)>,
+    /// What was down when the run stopped.
+    pub(crate) outage: Option<OpenOutage>,
+    /// Whether the unfinished node was out of standby then.
+    pub(crate) has_ended_standby: bool,
     pub(crate) log: PatchLog,
     /// Each step that this hatui has begun, oldest first.
     pub(crate) taken: Vec<TakenStep>,
@@ -124,6 +132,10 @@ pub(crate) struct NodeTurn {
     pub(crate) began: Stamp,
     pub(crate) ended: Option<Stamp>,
     pub(crate) downtimes: Vec<RunDowntime>,
+    /// The time without a status.
+    pub(crate) unseen: Duration,
+    /// Whether a service was down already, perhaps since before hatui was started.
+    pub(crate) began_in_outage: bool,
     pub(crate) fencing: Vec<DeviceAttempt>,
     /// Whether its stack was started a second time, for a part that had stopped meanwhile.
     pub(super) has_started_again: bool,
@@ -221,6 +233,8 @@ impl Patching {
             awaited_gap: None,
             wish: StopWish::No,
             stopped_at: None,
+            outage: None,
+            has_ended_standby: false,
             log: PatchLog::default(),
             taken: Vec::new(),
         }
@@ -302,6 +316,7 @@ impl Patching {
             if !self.guard.surprises.is_empty() {
                 downtimes::keep_dropped(earlier, &mut turn.downtimes, situation);
             }
+            turn.unseen = input.stopwatch.unseen_time(turn.began);
             turn.fencing = situation.cluster.fence_attempts(turn.began).into_iter().cloned().collect();
         }
         let result = match self.phase.clone() {
@@ -380,7 +395,9 @@ impl Patching {
     fn leave_mark(&mut self, surprise: Surprise, situation: Situation<'_>) {
         let open = Vec::from_iter(self.open_node().cloned());
         let progress = if self.has_records() { self.mark.stop(&open, situation) } else { self.mark.release(situation) };
-        if progress.map_or(true, |progress| self.is_marked(progress)) {
+        if self.guard.is_stranded(situation) || progress.map_or(true, |progress| self.is_marked(progress)) {
+            self.outage = OpenOutage::of(situation);
+            self.has_ended_standby = open.iter().any(|node| super::standby(situation, node) == Some(false));
             self.enter(PatchPhase::Stopped(surprise), situation.now);
         }
     }

@@ -4,7 +4,6 @@ use core::time::Duration;
 
 use super::budget::StepPermit;
 use super::order::{Continuation, RebootPolicy};
-use super::preview::SETTLING;
 use super::record::{CommandState, NodeCall, NodeStage, OUTPUT_FILE};
 use super::run::{NodeTurn, PatchInput, PatchPhase, Patching, RollingOrder, StopWish};
 use super::standby;
@@ -17,8 +16,7 @@ use crate::model::units::{joined, span};
 use crate::model::{Fix, NodeName, NodeState, fix, own, shell, states};
 use crate::sequence::downtimes;
 use crate::sequence::downtimes::{FAILBACK_TIME, RunDowntime};
-use crate::sequence::follower::{ActionFollower, OrderEnd};
-use crate::sequence::guard::RunGuard;
+use crate::sequence::guard::{Clearance, RunGuard, lacks_quorum};
 use crate::sequence::surprise::Surprise;
 use crate::situation::gaps::{self, ClusterGap, ClusterGaps, GapKind, NotWhole, WholeCluster};
 use crate::situation::operands::StackTask;
@@ -32,8 +30,8 @@ const PATIENCE: Duration = Duration::from_mins(20);
 /// How long the cluster may stay incomplete while no resync makes progress.
 const WHOLE_LIMIT: Duration = Duration::from_mins(10);
 
-/// How long an action may be refused, as while a DC is elected.
-const REFUSAL_LIMIT: Duration = Duration::from_mins(2);
+/// How long a return waits for the tables of its node.
+const TABLES_LIMIT: Duration = Duration::from_secs(30);
 
 states! {
     /// A step of the work on a node.
@@ -72,7 +70,7 @@ impl PatchStep {
 }
 
 /// Whether a step is over.
-type StepResult = Result<bool, Surprise>;
+pub(super) type StepResult = Result<bool, Surprise>;
 
 pub(super) fn failed_command(node: &NodeName, state: CommandState) -> Surprise {
     let surprise = match state {
@@ -92,7 +90,7 @@ impl Patching {
         let waiting = self.run.order.nodes.iter().find(|node| self.stage_of(node) != NodeStage::Done);
         let next = self.open_node().or(waiting).cloned();
         let Some(node) = next else { return self.enter(PatchPhase::Finishing, situation.now) };
-        self.guard = RunGuard::new(self.budget(&node), situation);
+        self.guard = RunGuard::new(self.budget(&node, situation), situation);
         self.enter(PatchPhase::Working(node, PatchStep::Gate), situation.now);
     }
 
@@ -226,15 +224,17 @@ impl Patching {
             }
             _ => {}
         }
-        if step >= PatchStep::Take {
+        if step >= PatchStep::Take && !self.turns.contains_key(node) {
             let turn = NodeTurn {
                 began: now,
                 ended: None,
                 downtimes: Vec::new(),
+                unseen: Duration::ZERO,
+                began_in_outage: self.guard.outage(situation).is_some(),
                 fencing: Vec::new(),
                 has_started_again: false,
             };
-            self.turns.entry(node.clone()).or_insert(turn);
+            self.turns.insert(node.clone(), turn);
         }
 
         let permit = self.permit(node, step, input)?;
@@ -256,32 +256,47 @@ impl Patching {
                 self.claim(core::slice::from_ref(node), situation)?
                     && self.mark_stage(node, NodeStage::Taken, situation)?
             }
-            PatchStep::Standby => self.act(leaves(Switch::On), now)?,
+            PatchStep::Standby if has_left && !self.state.has_asked() => true,
+            PatchStep::Standby => self.take_away(leaves(Switch::On), now)?,
             // A package may have started the stack again, and its scripts may still be at work.
             PatchStep::Stop if command != CommandState::NotStarted => true,
             // Its plan refuses if the others need the vote of this node by now.
             PatchStep::StopAgain if !self.state.has_asked() && !self.would_reboot_stack(node, situation) => true,
-            PatchStep::Stop | PatchStep::StopAgain => self.act(Intent::Stack(StackTask::Stop(node.clone())), now)?,
+            PatchStep::Stop | PatchStep::StopAgain => {
+                self.take_away(Intent::Stack(StackTask::Stop(node.clone())), now)?
+            }
             PatchStep::Command => self.run_command(node, situation)?,
             PatchStep::Verify => self.verify(node).map(|()| true)?,
             PatchStep::Reboot => self.reboot(node, input)? && self.mark_stage(node, NodeStage::Worked, situation)?,
             PatchStep::Start if self.is_rescue() => {
-                self.act(Intent::Stack(StackTask::Start(self.nodes_away())), now)?
+                self.bring_back(Intent::Stack(StackTask::Start(self.nodes_away())), now)?
             }
             // It has started at boot.
             PatchStep::Start if !self.state.has_asked() && has_whole_stack(node, situation) => true,
-            PatchStep::Start => self.act(Intent::Stack(StackTask::Start(vec![node.clone()])), now)?,
-            // Its work is not finished, so it only votes.
-            PatchStep::Online if stage < NodeStage::Worked && (self.is_rescue() || self.was_worked_on(node)) => true,
+            PatchStep::Start if self.awaits_tables(input) => false,
+            PatchStep::Start => self.bring_back(Intent::Stack(StackTask::Start(vec![node.clone()])), now)?,
+            PatchStep::Online if !self.state.has_asked() && self.only_votes(node, situation) => true,
             // Without the node, the preview would lack what returns to it.
             PatchStep::Online if !self.state.has_asked() && !is_up(node, situation) => self.await_join(node, now)?,
-            PatchStep::Online => self.stays_in_standby(node) || self.act(leaves(Switch::Off), now)?,
+            PatchStep::Online => self.stays_in_standby(node) || self.bring_back(leaves(Switch::Off), now)?,
             PatchStep::Whole => return self.end_turn(node, situation),
         };
         if let Some(next) = PatchStep::ALL.into_iter().find(|next| is_over && *next > step) {
             self.enter(PatchPhase::Working(node.clone(), next), now);
         }
         Ok(())
+    }
+
+    /// Since when the tables of the nodes must have been read: the command or the boot may have started a server.
+    pub(crate) fn wants_tables_since(&self) -> Option<Stamp> {
+        let is_returning = matches!(self.phase, PatchPhase::Working(_, PatchStep::Start)) && !self.state.has_asked();
+        is_returning.then_some(self.since)
+    }
+
+    fn awaits_tables(&self, input: &PatchInput<'_>) -> bool {
+        let situation = input.situation;
+        let is_urgent = self.guard.outage(situation).is_some() || lacks_quorum(situation);
+        input.tables_read_at < self.wants_tables_since() && situation.now.since(self.since) < TABLES_LIMIT && !is_urgent
     }
 
     fn await_join(&mut self, node: &NodeName, now: Stamp) -> StepResult {
@@ -398,26 +413,6 @@ impl Patching {
         Ok(true)
     }
 
-    /// Runs an action to its verdict. The preview only plans it.
-    pub(super) fn act(&mut self, intent: Intent, now: Stamp) -> StepResult {
-        if self.state.ask() {
-            let is_trial = self.is_previewing();
-            let mut follower = ActionFollower::new(intent, if is_trial { SETTLING } else { REFUSAL_LIMIT }, now);
-            follower.is_trial = is_trial;
-            self.orders.push(RollingOrder::Act(Box::new(follower)));
-            return Ok(false);
-        }
-        let StepState::Acted(end) = self.state.clone() else { return Ok(false) };
-        match end {
-            OrderEnd::Done(None) => Ok(true),
-            // A start warns of each service that is down. The last step judges those.
-            OrderEnd::Done(Some(_)) if intent.starts_stack() => Ok(true),
-            OrderEnd::Done(Some(warnings)) => Err(Surprise::new(warnings).of(intent.title())),
-            OrderEnd::Failed(surprise) | OrderEnd::Cancelled(surprise) => Err(surprise.of(intent.title())),
-            OrderEnd::Refused(surprise) => Err(surprise),
-        }
-    }
-
     /// An upgrade can bring a program that refuses the old configuration.
     fn verify(&self, node: &NodeName) -> Result<(), Surprise> {
         let gap = ClusterGap::new(GapKind::Return, &["files", node], "");
@@ -434,12 +429,13 @@ impl Patching {
     }
 
     /// A call can wait long for its node. After a doubt, that node first tells whether the call has arrived.
-    fn is_still_cleared(&mut self, node: &NodeName, situation: Situation<'_>) -> StepResult {
-        let is_cleared = self.guard.clearance(situation).is_some();
-        if !is_cleared && self.call(node, &NodeCall::Read, PATIENCE, situation)? {
+    fn clearance_for_call(&mut self, node: &NodeName, situation: Situation<'_>) -> Result<Option<Clearance>, Surprise> {
+        require_standby(node, situation)?;
+        let clearance = self.guard.clearance(situation);
+        if clearance.is_none() && self.call(node, &NodeCall::Read, PATIENCE, situation)? {
             self.state = StepState::NEW;
         }
-        Ok(is_cleared)
+        Ok(clearance)
     }
 
     fn run_command(&mut self, node: &NodeName, situation: Situation<'_>) -> StepResult {
@@ -447,11 +443,8 @@ impl Patching {
         let is_late = |limit: &Duration| situation.now.since(self.since) >= *limit;
         let call = match (record.command, self.run.order.limits.command_time.filter(is_late)) {
             (CommandState::NotStarted, _) => {
-                require_standby(node, situation)?;
-                if !self.is_still_cleared(node, situation)? {
-                    return Ok(false);
-                }
-                NodeCall::Start(self.run.order.command.clone())
+                let Some(clearance) = self.clearance_for_call(node, situation)? else { return Ok(false) };
+                NodeCall::Start(self.run.order.command.clone(), clearance)
             }
             (CommandState::Running, None) => NodeCall::Read,
             (CommandState::Running, Some(limit)) => {
@@ -504,13 +497,13 @@ impl Patching {
             return Err(surprise.help(Fix::advice("look at its console")));
         }
 
-        let call = if self.state.has_asked() { NodeCall::Read } else { NodeCall::Restart(record.boot.clone()) };
-        if !self.state.has_asked() {
-            require_standby(node, situation)?;
-            if !self.is_still_cleared(node, situation)? {
-                return Ok(false);
-            }
-        }
+        let call = if self.state.has_asked() {
+            NodeCall::Read
+        } else {
+            let boot = record.boot.clone();
+            let Some(clearance) = self.clearance_for_call(node, situation)? else { return Ok(false) };
+            NodeCall::Restart(boot, clearance)
+        };
         self.wait_for(node, "reboot, and wait for a new boot id".to_owned());
         if self.call(node, &call, PATIENCE, situation)? {
             self.state.ask();

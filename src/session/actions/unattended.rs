@@ -2,19 +2,13 @@
 
 use super::Stage;
 use crate::action::intent::Intent;
-use crate::action::plan::ActionPlan;
-use crate::sequence::follower::{ActionFollower, ActionState, FollowOrder, OrderEnd};
-use crate::sequence::surprise::Surprise;
+use crate::sequence::follower::{ActionFollower, ActionState, FollowOrder, OrderEnd, PlanObjection};
 use crate::session::Session;
 use crate::session::context::SessionNews;
 
 impl Session {
     /// Takes an action a step further. Returns its end. The caller takes the effects.
-    pub(crate) fn follow(
-        &mut self,
-        follower: &mut ActionFollower,
-        objection: &dyn Fn(&ActionPlan) -> Option<Surprise>,
-    ) -> Option<OrderEnd> {
+    pub(crate) fn follow(&mut self, follower: &mut ActionFollower, objection: &PlanObjection<'_>) -> Option<OrderEnd> {
         match follower.next_order(self.action_state(&follower.intent.clone()), self.situation(), objection) {
             FollowOrder::Wait => {}
             FollowOrder::Begin => {

@@ -306,7 +306,7 @@ impl Session {
                 }
             }
             Some(DrillTask::Action(follower)) => {
-                if let Some(end) = self.follow(follower, &objection) {
+                if let Some(end) = self.follow(follower, &|plan, _| objection(plan)) {
                     session.end_order(end, self.context.now);
                 }
             }

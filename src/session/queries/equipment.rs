@@ -60,6 +60,8 @@ pub(super) struct EquipmentQuery {
     tables: tables::TableCheck,
     /// Whether the agents have yet to tell which parameters are private. No value may become an argument before that.
     awaits_agents: bool,
+    /// A round that began before this moment is too old.
+    wanted_since: Option<Stamp>,
 }
 
 /// Which nodes are up, and what runs on them.
@@ -200,6 +202,7 @@ impl EquipmentQuery {
             return false;
         }
         context.now.since(round.began) >= self.interval_after(round, context)
+            || Some(round.began) < self.wanted_since
             || round.nodes != nodes
             || round.assets != self.assets
             || !network_assets(cluster)
@@ -323,6 +326,16 @@ fn connected_nodes(cluster: &Cluster) -> Vec<NodeName> {
 }
 
 impl Session {
+    pub(in crate::session) fn want_tables_since(&mut self, since: Option<Stamp>) {
+        self.queries.equipment.wanted_since = since;
+    }
+
+    /// When the last round began; `None`: it has not ended.
+    pub(in crate::session) fn tables_read_at(&self) -> Option<Stamp> {
+        let query = &self.queries.equipment;
+        query.round.as_ref().filter(|_| !query.is_checking()).map(|round| round.began)
+    }
+
     /// Lets the agents of each service check its next node, by the present answers about the next failover.
     pub(crate) fn validate_standbys(&mut self) -> Vec<Effect> {
         let query = &mut self.queries.equipment;

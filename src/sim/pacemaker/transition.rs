@@ -156,7 +156,10 @@ impl World {
             AgentResult::Done => {
                 let refused = self.device_start_error(&operation.rsc, operation.task);
                 let missing = self.missing_program(node, &operation.rsc).filter(|_| operation.task == AgentTask::Start);
-                let refused = refused.or(missing);
+                let is_misconfigured =
+                    operation.task == AgentTask::Start && self.misconfigured.contains(&(node, operation.rsc.clone()));
+                let refused =
+                    refused.or(missing).or_else(|| is_misconfigured.then(|| "invalid configuration".to_owned()));
                 return self.record_operation(node, operation, refused.as_deref());
             }
             AgentResult::Retries if waited < self.timeout(&operation) => {

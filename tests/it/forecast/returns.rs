@@ -1,0 +1,41 @@
+//! The return of a node has one forecast, and an action tells of each outage until its verdict.
+
+use hatui::forecast::whatif::Question;
+use serde_json::json;
+
+use super::{Pair, WITH_FENCING, assert_has};
+
+const HOME: &str = r#"<constraints><rsc_location id="home" rsc="web" node="ha-node-1" score="2000"/>"#;
+
+#[tokio::test(start_paused = true)]
+async fn fencing_and_reboot_announce_the_move_back() {
+    let mut pair = Pair::changed(WITH_FENCING, &[["<constraints>", HOME]]).await;
+    let line = "web interrupted when ha-node-1 returns, then on ha-node-1";
+    assert_has(&pair.what_if(Question::Reboot("ha-node-1".into())).await, &[line]);
+    assert_has(&pair.preview("node fence ha-node-1").await, &[line]);
+    assert_eq!(pair.json()["forecast"]["after_reboot"]["interrupted"], json!(["web"]));
+    for command in ["node fence ha-node-1 --off", "node fence ha-node-2"] {
+        assert!(!pair.preview(command).await.contains("returns"), "{command}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn result_has_the_outage_that_follows_a_short_one() {
+    let batch = r#"<primitive id="batch" class="ocf" provider="pacemaker" type="Dummy">
+        <operations><op id="batch-monitor" name="monitor" interval="5s"/></operations></primitive></resources>"#;
+    let homes = format!(r#"{HOME}<rsc_location id="batch-home" rsc="batch" node="ha-node-1" score="2000"/>"#);
+    let mut pair = Pair::changed(WITH_FENCING, &[["<constraints>", &homes], ["</resources>", batch]]).await;
+    pair.run("node standby ha-node-1").await;
+    pair.run("node online ha-node-1").await;
+    assert_has(&pair.json()["verdict"]["down"].to_string(), &["batch", "web-app"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn verdict_begins_with_the_service_that_is_down_and_its_way_back() {
+    let mut pair = Pair::start(WITH_FENCING).await;
+    pair.0.demo.with_sim(|sim| sim.break_configuration(1, "web-app"));
+    pair.preview("node standby ha-node-1").await;
+    pair.confirm().await;
+    pair.assert_outcome("failed");
+    assert_has(&pair.json()["verdict"]["notes"][0].to_string(), &["web is down", "node online ha-node-1"]);
+}
