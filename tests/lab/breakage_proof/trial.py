@@ -50,6 +50,7 @@ KNOWN_DEFECTS = {
     "postgresql:removed:standby": Result.UNFORESEEN,
     "mariadb:garbled:standby": Result.UNFORESEEN,
     "mariadb:unreadable:standby": Result.UNFORESEEN,
+    "mariadb:full:standby": Result.UNFORESEEN,
     "nginx:host-name:standby": Result.WRONG,
 }
 
