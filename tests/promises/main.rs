@@ -8,6 +8,7 @@ mod acting;
 mod api;
 mod cluster_file;
 mod command_line;
+mod completion;
 mod edits;
 mod observations;
 mod runs;
@@ -23,6 +24,7 @@ use hatui_test_harness::TempFolder;
 
 use serde_json::Value;
 
+const RELEASE_0_7: &str = "32c340b";
 const RELEASE_0_6: &str = "01fcd7b";
 const RELEASE_0_5: &str = "2855358";
 const RELEASE_0_4: &str = "e616241";

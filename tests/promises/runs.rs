@@ -5,19 +5,20 @@
 use hatui_test_harness::require_command;
 use serde_json::Value;
 
-use crate::{Home, RELEASE_0_6, released, shape};
+use crate::{Home, RELEASE_0_6, RELEASE_0_7, released, shape};
 
 #[test]
-fn marks_of_release_0_6_are_read_whole() {
+fn marks_of_the_releases_are_read_whole() {
     if !require_command(&["crm_mon", "--version"]) {
         return;
     }
     let home = Home::new("marks");
-    for (name, state, fix) in [
-        ("cib-killed-drill.xml", "is working on ha-node-1", "drill --abandon"),
-        ("cib-stopped-rolling.xml", "has stopped at ha-node-2", "cluster rolling --resume"),
+    for (release, name, state, fix) in [
+        (RELEASE_0_6, "cib-killed-drill.xml", "is working on ha-node-1", "drill --abandon"),
+        (RELEASE_0_6, "cib-stopped-rolling.xml", "has stopped at ha-node-2", "cluster rolling --resume"),
+        (RELEASE_0_7, "cib-stopped-rolling.xml", "has stopped at ha-node-2", "cluster rolling --resume"),
     ] {
-        let cib = released(RELEASE_0_6, name);
+        let cib = released(release, name);
         std::fs::write(home.0.join(name), &cib).unwrap();
         let status: Value =
             serde_json::from_slice(&home.hatui(&format!("status --json --from {name}")).stdout).unwrap();

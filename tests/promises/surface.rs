@@ -7,13 +7,13 @@ use regex::Regex;
 use serde_json::Value;
 
 use crate::{
-    EARLIER_RELEASE, Home, RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4, RELEASE_0_5, RELEASE_0_6, released,
-    shape,
+    EARLIER_RELEASE, Home, RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4, RELEASE_0_5, RELEASE_0_6, RELEASE_0_7,
+    released, shape,
 };
 
 /// The lines of all releases, because each release lists only what it has added.
 fn whole_list(name: &str) -> String {
-    [RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4, RELEASE_0_5, RELEASE_0_6]
+    [RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4, RELEASE_0_5, RELEASE_0_6, RELEASE_0_7]
         .map(|release| released(release, name))
         .concat()
 }
@@ -112,6 +112,11 @@ fn assert_calls(release: &str) {
 }
 
 #[test]
+fn calls_of_release_0_7_keep_their_exit_codes_and_json_keys() {
+    assert_calls(RELEASE_0_7);
+}
+
+#[test]
 fn calls_of_release_0_6_keep_their_exit_codes_json_keys_and_metrics() {
     assert_calls(RELEASE_0_6);
 }
@@ -168,6 +173,22 @@ fn documented_metrics_keep_their_names_and_labels() {
     let gone: Vec<&str> =
         promised.lines().filter(|row| !include_str!("../../docs/reference/metrics.md").contains(row)).collect();
     assert!(gone.is_empty() && promised.lines().count() > 40, "gone: {gone:#?}");
+}
+
+/// The nodes keep the rules that a release has printed, so hatui must need no further one.
+#[test]
+fn sudo_rules_of_release_0_7_are_still_enough() {
+    let home = Home::new("sudoers");
+    for sudo in ["sudo", "old-sudo", "sudo-rs"] {
+        for (name, option) in [("watch", ""), ("preview", " --preview"), ("act", " --act"), ("edit", " --edit")] {
+            let installed = released(RELEASE_0_7, &format!("sudoers/{sudo}-{name}.txt"));
+            let today = String::from_utf8(home.hatui(&format!("sudoers --for {sudo}{option}")).stdout).unwrap();
+            assert!(today.contains("NOPASSWD"), "{today}");
+            for rule in today.lines().filter(|line| !line.starts_with('#')) {
+                assert!(installed.lines().any(|line| line == rule), "{sudo}{option}: {rule}");
+            }
+        }
+    }
 }
 
 #[test]

@@ -315,12 +315,16 @@ mod tests {
 
     #[test]
     #[expect(clippy::disallowed_methods, reason = "it gives the node the files of the release")]
-    fn run_that_release_0_6_has_stopped_is_read_whole_from_its_files() {
+    fn runs_that_releases_0_6_and_0_7_have_stopped_are_read_whole_from_their_files() {
         if !hatui_test_harness::require_linux() {
             return;
         }
-        let released = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/promises/released/01fcd7b/rolling");
-        for (node, stage, code) in [("ha-node-3", NodeStage::Done, 0), ("ha-node-2", NodeStage::Taken, 100)] {
+        let released = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/promises/released");
+        for (node, stage, code) in [
+            ("01fcd7b/rolling/ha-node-3", NodeStage::Done, 0),
+            ("01fcd7b/rolling/ha-node-2", NodeStage::Taken, 100),
+            ("32c340b/rolling/ha-node-2", NodeStage::Taken, 100),
+        ] {
             let folder = TempFolder::new("rolling-released");
             let files = format!("{released}/{node}");
             assert!(
