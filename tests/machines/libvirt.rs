@@ -5,6 +5,7 @@ mod classic;
 mod member;
 mod mistakes;
 mod module;
+mod saved;
 mod second_day;
 mod services;
 mod site;

@@ -253,10 +253,12 @@ fn cluster_of_release_0_1_is_upgraded_without_downtime() {
 }
 
 #[test]
-fn cluster_of_release_0_2_needs_no_change() {
+fn cluster_of_release_0_2_needs_only_the_current_fencing_script() {
     let (spec, facts) = built_cluster(RELEASE_0_2, |report| report);
     let plan = plan(&spec, &facts);
-    assert_eq!(plan.exit_code(), 0, "{plan:?}");
+    let [step] = &plan.steps[..] else { panic!("{plan:?}") };
+    assert!(matches!(&step.job, Job::Write { path, .. } if path == "/usr/local/sbin/hatui-fence"), "{step:?}");
+    assert!(plan.exit_code() == 1 && plan.checks.iter().all(|check| check.level != Level::Downtime), "{plan:?}");
 }
 
 #[test]

@@ -39,6 +39,8 @@ pub(crate) struct Outline {
     pub(crate) open: BTreeSet<Part>,
     /// Whether a node has no fence device.
     pub(crate) needs_devices: bool,
+    /// Whether an earlier completion has set up fencing over a libvirt host.
+    pub(crate) has_fence_key: bool,
     /// The volumes whose mounts Pacemaker does not manage yet.
     pub(crate) new_mounts: Vec<String>,
     /// In the order in which they are made.

@@ -302,7 +302,8 @@ fn make(planner: &mut Planner<'_>, node_index: usize, guest: &Guest<'_>) -> Opti
     } else if planner.facts.nodes[node_index].read().is_some() {
         guest.record_identity(planner);
     }
-    (!guest.is_running()).then(|| guest.step(planner, "start the machine", &["start", name]))
+    // A saved machine would go on as Primary, although its peer may have taken over.
+    (!guest.is_running()).then(|| guest.step(planner, "start the machine", &["start", name, "--force-boot"]))
 }
 
 /// Deletes the disk for the first boot, which contains the private host key. Returns the last step.

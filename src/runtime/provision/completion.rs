@@ -37,7 +37,8 @@ impl<'c> RunningCluster<'c> {
 
     /// Proposes fencing over the libvirt of this host, if that runs all nodes.
     pub(crate) async fn find_host(&mut self) -> Result<(), UserError> {
-        if !Outline::of(self.spec()?.as_ref(), &self.facts).needs_devices {
+        let outline = Outline::of(self.spec()?.as_ref(), &self.facts);
+        if !outline.needs_devices && !outline.has_fence_key {
             return Ok(());
         }
         self.draft.completion.get_or_insert_default().libvirt = Some(LOCAL_LIBVIRT.to_owned());

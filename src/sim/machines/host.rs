@@ -192,10 +192,12 @@ impl SimulatedMachines {
                 CommandOutput::ok("Metadata modified\n", 1)
             }
             ("autostart" | "pool-refresh", [_]) => CommandOutput::ok("", 1),
-            ("start" | "destroy" | "undefine", [name]) => match host.domains.get(*name).cloned() {
-                Some(domain) => self.control(at, verb, name, &domain),
-                None => failed(format!("failed to get domain '{name}'")),
-            },
+            ("start" | "destroy" | "undefine", [name] | [name, "--force-boot" | "--managed-save"]) => {
+                match host.domains.get(*name).cloned() {
+                    Some(domain) => self.control(at, verb, name, &domain),
+                    None => failed(format!("failed to get domain '{name}'")),
+                }
+            }
             _ => CommandOutput::unknown("virsh", args),
         }
     }

@@ -7,14 +7,22 @@ use std::process::{Command, Output, Stdio};
 
 const PROGRAM: &str = include_str!("../../../src/provision/plan/machines/fence.sh");
 
+/// Adds the program to the report of a host.
+pub(super) fn install(host: &mut hatui::provision::Host) {
+    let file = hatui::provision::File { text: Some(PROGRAM.to_owned()), ..Default::default() };
+    host.machine.files.insert("/usr/local/sbin/hatui-fence".to_owned(), file);
+}
+
 /// A stub of `virsh` that logs its arguments.
 const VIRSH: &str = r#"#!/bin/bash
 cd "${0%/*}" && shift 2 && echo "$*" >>asked
 case $1 in
   list) printf ' Id   Name        State\n---------\n 1    ha-node-1   running\n 2    other       running\n -    ha-node-2   shut off\n\n' ;;
   domstate) cat "state-$2" ;;
+  dominfo) printf 'State:          %s\nManaged save:   %s\n' "$(cat "state-$2")" "$(cat "saved-$2" 2>/dev/null || echo no)" ;;
   start) echo running >"state-$2" ;;
   destroy) echo 'shut off' >"state-$2" ;;
+  managedsave-remove) [ -e read-only ] || rm -f "saved-$2" ;;
 esac
 "#;
 
@@ -53,6 +61,14 @@ impl Host {
         child.wait_with_output().unwrap()
     }
 
+    fn fence(&self, action: &str, plug: &str) -> Option<i32> {
+        let folder = self.0.display();
+        let input = format!(
+            "action={action}\nplug={plug}\nip=host\nusername=root\nidentity_file={folder}/key\nssh_path={folder}/ssh\nstonith_status_sleep=0\n"
+        );
+        self.run("fence_virsh", &[], &input).status.code()
+    }
+
     fn virsh_calls(&self) -> String {
         read_to_string(self.0.join("asked")).unwrap()
     }
@@ -64,13 +80,7 @@ fn fence_virsh_controls_the_machines_of_its_cluster_only() {
         return;
     }
     let host = Host::new("agent");
-    let fence = |action: &str, plug: &str| {
-        let folder = host.0.display();
-        let input = format!(
-            "action={action}\nplug={plug}\nip=host\nusername=root\nidentity_file={folder}/key\nssh_path={folder}/ssh\n"
-        );
-        host.run("fence_virsh", &[], &input).status.code()
-    };
+    let fence = |action, plug| host.fence(action, plug);
     // 0: on, or done; 2: off.
     assert_eq!(fence("status", "ha-node-1"), Some(0));
     assert_eq!(fence("off", "ha-node-1"), Some(0));
@@ -79,6 +89,28 @@ fn fence_virsh_controls_the_machines_of_its_cluster_only() {
     assert_eq!(fence("monitor", "ha-node-1"), Some(0));
     assert_eq!(fence("off", "other"), Some(1));
     assert!(!host.virsh_calls().contains("other"), "{}", host.virsh_calls());
+}
+
+#[test]
+fn machine_is_off_only_when_its_memory_is_gone() {
+    if !require_file("/usr/sbin/fence_virsh") {
+        return;
+    }
+    let host = Host::new("memory");
+    let (state, saved) = (host.0.join("state-ha-node-1"), host.0.join("saved-ha-node-1"));
+    for word in ["pmsuspended", "in shutdown"] {
+        write(&state, word).unwrap();
+        assert_eq!(host.fence("off", "ha-node-1"), Some(0));
+        assert_eq!(read_to_string(&state).unwrap(), "shut off\n");
+    }
+    write(&saved, "yes").unwrap();
+    assert_eq!((host.fence("off", "ha-node-1"), saved.exists()), (Some(0), false));
+
+    write(&saved, "yes").unwrap();
+    write(host.0.join("read-only"), "").unwrap();
+    assert_eq!(host.fence("off", "ha-node-1"), Some(1));
+    // virsh fails for this machine, without the word "error".
+    assert_eq!(host.fence("off", "ha-node-2"), Some(1));
 }
 
 #[test]

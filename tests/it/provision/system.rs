@@ -231,6 +231,7 @@ fn on_libvirt(spec: &Spec) -> Facts {
         host.volumes.insert(format!("{}-store.qcow2", node.name), 4 << 30);
         host.keys.insert(node.name.clone(), public.clone());
     }
+    super::fencing::install(&mut host);
     let first = &mut machine(&mut facts, 0).files;
     first.insert("/etc/hatui/fence_key".to_owned(), file(&Input::Hidden(vec![1])));
     first.insert("/etc/hatui/fence_key.pub".to_owned(), file(&Input::Text(public)));

@@ -307,6 +307,18 @@ fn transport_of_running_services_changes_only_on_request_and_announces_the_stop(
 }
 
 #[test]
+fn completed_cluster_gets_the_current_fencing_script_and_nothing_else() {
+    const SCRIPT: &str = "/usr/local/sbin/hatui-fence";
+    let site = Site::with(&[]);
+    let mut deployment = assert_completed(&site, site.start());
+    let mut facts = deployment.read();
+    let Probe::Read(host) = &mut facts.hosts[0] else { panic!("no host") };
+    host.machine.files.get_mut(SCRIPT).unwrap().text = Some("an earlier one".to_owned());
+    let steps = plan(&deployment.spec, &facts).steps;
+    assert!(steps.len() == 1 && matches!(&steps[0].job, Job::Write { path, .. } if path == SCRIPT), "{steps:?}");
+}
+
+#[test]
 fn completed_cluster_is_not_destroyed() {
     let site = Site::with(&[]);
     let facts = read(&mut assert_completed(&site, site.start()).world);

@@ -11,7 +11,7 @@ use crate::observe::stored::{SwitchOrder, switch_command};
 use crate::provision::completion::Part;
 use crate::provision::os::Need;
 use crate::provision::plan::fencing::{self, PlannedDevice};
-use crate::provision::plan::machines::fencing::allow_guests;
+use crate::provision::plan::machines::fencing::{allow_guests, has_current_program, install};
 use crate::provision::plan::{Level, adopted, cib};
 use crate::provision::{Input, Job, MachineId, Probe};
 use crate::wire::Argv;
@@ -50,6 +50,9 @@ impl<'a> Completer<'_, 'a> {
                 lacking.push(index);
             }
         }
+        if lacking.is_empty() {
+            self.update_host();
+        }
         let has_race = !setup.has_watchdog && self.setup.pair().is_some_and(|pair| setup.race_guard(pair).is_none());
         let mut change =
             FencingChange { works_already: setup.is_enabled && lacking.is_empty(), ..FencingChange::default() };
@@ -81,6 +84,19 @@ impl<'a> Completer<'_, 'a> {
             self.add_delay(&mut change);
         }
         change
+    }
+
+    /// Replaces the program that an earlier completion has left on the libvirt host.
+    fn update_host(&mut self) {
+        let machines = &self.planner.machines;
+        self.outline.has_fence_key = machines.iter().any(|machine| machine.files.contains_key(fencing::PUBLIC_KEY));
+        let Some(host) = self.planner.facts.host(0) else { return };
+        let is_used =
+            machines.iter().flat_map(|machine| &machine.details.uuid).any(|uuid| host.keys.contains_key(uuid));
+        if is_used && !has_current_program(host) && self.offer(Part::Fencing) {
+            install(self.planner, 0, host);
+            self.record(Part::Fencing, "update the fencing script on the libvirt host", "none is needed", &[]);
+        }
     }
 
     fn fencing_obstacle(&self, lacking: &[usize], keeps_strays: bool) -> Option<String> {

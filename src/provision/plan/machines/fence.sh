@@ -26,7 +26,7 @@ serve() { # NODE...
 }
 list() { # NODE...
   local id name state
-  virsh -c qemu:///system list --all </dev/null 2>&1 | while read -r id name state; do
+  libvirt list --all | while read -r id name state; do
     case " Name $* " in *" $name "*) printf ' %-4s %-32s %s\n' "$id" "$name" "$state" ;; esac
   done
 }
@@ -37,7 +37,7 @@ control() { # LINE NODE...
     for verb in domstate start destroy; do
       [ "$line" = "virsh $verb $name" ] || continue
       [ $verb = domstate ] || note "$verb $name"
-      virsh -c qemu:///system $verb "$name" </dev/null 2>&1
+      $verb "$name"
       return
     done
   done
@@ -46,6 +46,21 @@ control() { # LINE NODE...
   sleep 1
   echo 'error: refused'
 }
+# fence_virsh takes each state that it does not know for off, and sends no `destroy` then.
+# So a machine that can go on with its memory (saved, suspended, in shutdown) is reported as running.
+domstate() { # NODE
+  local answer
+  if ! answer=$(libvirt domstate "$1") || { [[ $answer = *'shut off'* ]] && ! answer=$(libvirt dominfo "$1"); }; then
+    echo "error: $answer"
+  elif [[ $answer =~ State:\ +shut\ off && $answer =~ Managed\ save:\ +no ]]; then
+    echo 'shut off'
+  else
+    echo running
+  fi
+}
+destroy() { libvirt destroy "$1"; libvirt managedsave-remove "$1"; } # NODE
+start() { libvirt start "$1" --force-boot; } # NODE
+libvirt() { virsh -c qemu:///system "$@" </dev/null 2>&1; }
 note() { logger -t hatui-fence -p auth.notice -- "$*" 2>/dev/null; }
 
 allow() { # CLUSTER NODE...

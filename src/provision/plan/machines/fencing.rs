@@ -40,6 +40,7 @@ pub(in crate::provision::plan) fn allow_guests(planner: &mut Planner<'_>, host: 
     super::host::check_login(planner, &spec.nodes[0], host);
     let public = ensure_key(planner, &[]);
     planner.barrier();
+    install(planner, 0, host);
     if uuids.iter().any(|uuid| host.keys.get(*uuid) != Some(&public)) {
         accept_key(planner, 0, host, &public, uuids);
     }
@@ -47,7 +48,6 @@ pub(in crate::provision::plan) fn allow_guests(planner: &mut Planner<'_>, host: 
 }
 
 fn accept_key(planner: &mut Planner<'_>, host_index: usize, host: &Host, public: &str, machines: &[&String]) {
-    install(planner, host_index, host);
     let argv = Argv::new(&host.fence_program()).args(["allow", &planner.spec.name]).args(machines.iter().copied());
     let job = Job::Run(argv, Input::Text(format!("{public}\n")));
     planner.step(MachineId::Host(host_index), "allow the nodes to fence each other, and nothing else", job, 1);
@@ -68,7 +68,10 @@ pub(super) fn allow(planner: &mut Planner<'_>, guests: &[Guest<'_>], booted: &[u
             spec.nodes.iter().filter(|node| node.host == host_index).chain(leaving).map(|node| &node.name).collect();
         if wanted.is_empty() {
             forbid(planner, host_index, host);
-        } else if wanted != host.keys.iter().filter(|(_, key)| **key == public).map(|(name, _)| name).collect() {
+            continue;
+        }
+        install(planner, host_index, host);
+        if wanted != host.keys.iter().filter(|(_, key)| **key == public).map(|(name, _)| name).collect() {
             if let Some(former) = former_user(planner, host_index, host) {
                 let what = format!("fencing will log in to the libvirt host as {}, not as {former}", host.user());
                 let fix = format!(
@@ -131,8 +134,13 @@ pub(super) fn forbid(planner: &mut Planner<'_>, host_index: usize, host: &Host) 
     }
 }
 
-fn install(planner: &mut Planner<'_>, host_index: usize, host: &Host) {
-    if host.machine.text(&host.fence_program()).is_none_or(|installed| installed.trim_end() != PROGRAM.trim_end()) {
+pub(in crate::provision::plan) fn has_current_program(host: &Host) -> bool {
+    host.machine.text(&host.fence_program()).is_some_and(|installed| installed.trim_end() == PROGRAM.trim_end())
+}
+
+/// The file is replaced in one step, so a fencing that is under way ends with the old program.
+pub(in crate::provision::plan) fn install(planner: &mut Planner<'_>, host_index: usize, host: &Host) {
+    if !has_current_program(host) {
         let job = Job::Write { path: host.fence_program(), mode: 0o755, content: Input::Text(PROGRAM.to_owned()) };
         planner.step(MachineId::Host(host_index), "write the fencing script", job, 1);
     }

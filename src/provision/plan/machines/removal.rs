@@ -120,7 +120,7 @@ fn remove(planner: &mut Planner<'_>, guest: &Guest<'_>, data: &[String]) {
         guest.job(planner, "delete the log of its console", Job::Remove(vec![domain::console(name)]));
     }
     // The machine is deleted last: until then, its metadata shows who owns the disks.
-    guest.step(planner, "delete the machine", &["undefine", name]);
+    guest.step(planner, "delete the machine", &["undefine", name, "--managed-save"]);
 }
 
 /// Refuses to take away a volume that another machine needs. Returns whether none does.
