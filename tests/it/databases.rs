@@ -166,12 +166,12 @@ async fn primary_without_its_synchronous_standby_is_critical() {
     assert!(session.finding("commits-hang").is_some() && session.app.live().verdict() == Verdict::Critical);
 }
 
-/// A session in which a node gives this answer, at the position of the simulated primary.
+/// A session in which a node gives this answer. Its position defaults to that of the simulated primary.
 async fn with_answers(answers: &'static [(&str, &str)]) -> Session {
     let mut session = changed("ha-node-3 = 31_744", "").await;
     session.own_answer = Box::new(|node, argv| {
         let (_, answer) = answers.iter().find(|(own, _)| *own == node.as_str() && is_question(argv))?;
-        Some(format!("position:{}\n{}\n", 5_u64 << 30, answer.replace('|', "\n")))
+        Some(format!("{}\nposition:{}\n", answer.replace('|', "\n"), 5_u64 << 30))
     });
     ask(&mut session).await;
     session
@@ -186,6 +186,33 @@ async fn standby_that_commits_need_is_not_stopped_without_a_warning() {
     let plan = previewed(&mut session, "node standby ha-node-3").await;
     assert!(remarks(&plan).contains("would hang: they need 2 standbys, and have 1"), "{}", remarks(&plan));
     assert!(!hatui::report::plan_text(&session.app, 200, false).contains("no service interrupted"));
+}
+
+const ANY_ONE: &str = "role:master|synchronous_commit:on|awaited:ANY 1 (*)|sender:streaming quorum ha-node-2|sender:streaming quorum ha-node-3";
+const STALLED: &str = "role:slave|receiver:streaming|position:5";
+
+#[tokio::test(start_paused = true)]
+async fn standby_that_is_stalled_or_silent_does_not_replace_a_sound_one() {
+    for (answers, remark) in [
+        (&[("ha-node-1", ANY_ONE), ("ha-node-3", STALLED)], "would hang: they need 1 standby, and have 0"),
+        (&[("ha-node-1", ANY_ONE), ("ha-node-3", "no answer")], "commits of db not checked"),
+    ] {
+        let mut session = with_answers(answers).await;
+        assert!(session.finding("commits-hang").is_none());
+        let plan = previewed(&mut session, "node standby ha-node-2").await;
+        assert!(remarks(&plan).contains(remark), "{}", remarks(&plan));
+        assert!(!hatui::report::plan_text(&session.app, 200, false).contains("no service interrupted"));
+        assert!(!remarks(&previewed(&mut session, "node standby ha-node-3").await).contains("commits"));
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn commits_hang_if_the_standbys_that_they_wait_for_are_stalled() {
+    const FIRST: &str = "role:master|synchronous_commit:on|awaited:*|sender:streaming sync ha-node-2|sender:streaming potential ha-node-3";
+    let hangs = async |answers| with_answers(answers).await.finding("commits-hang").is_some();
+    assert!(hangs(&[("ha-node-1", ANY_ONE), ("ha-node-2", STALLED), ("ha-node-3", STALLED)]).await);
+    assert!(hangs(&[("ha-node-1", FIRST), ("ha-node-2", STALLED)]).await);
+    assert!(!hangs(&[("ha-node-1", FIRST), ("ha-node-3", STALLED)]).await);
 }
 
 #[tokio::test(start_paused = true)]

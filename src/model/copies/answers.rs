@@ -64,6 +64,22 @@ pub(crate) struct DatabaseAnswers {
     pub(crate) by_node: SortedMap<NodeName, InstanceAnswer>,
 }
 
+impl RunningInstance {
+    /// Why no commit would return on this primary. It still lists a standby that receives nothing, until that times out.
+    fn shortage(&self, copies: &[DataCopy]) -> Option<String> {
+        let needed = self.needed?;
+        let behind = |wait| {
+            copies.iter().filter(|copy| copy.state == CopyState::Behind && copy.commit_wait == Some(wait)).count()
+        };
+        let present = match behind(CommitWait::Yes) {
+            0 => self.present.saturating_sub(behind(CommitWait::Perhaps)),
+            // No other standby takes the place of one that is still connected.
+            awaited => self.present.min(needed).saturating_sub(awaited),
+        };
+        (present < needed).then(|| shortage(needed, present))
+    }
+}
+
 impl InstanceAnswer {
     pub(crate) fn as_primary(&self) -> Option<&RunningInstance> {
         if let Self::Running(instance) = self { Some(instance).filter(|own| own.is_primary) } else { None }
@@ -103,10 +119,7 @@ impl DatabaseAnswers {
             stalls.push(match self.by_node.get(&copy.node) {
                 Some(InstanceAnswer::Running(own)) if own.is_primary => {
                     set.needed = own.needed;
-                    let is_stalled =
-                        |copy: &&DataCopy| copy.state == CopyState::Behind && copy.commit_wait == Some(CommitWait::Yes);
-                    let present = own.present.saturating_sub(set.copies.iter().filter(is_stalled).count());
-                    own.needed.filter(|needed| present < *needed).map(|needed| shortage(needed, present))
+                    own.shortage(&set.copies)
                 }
                 Some(InstanceAnswer::Member(own)) => {
                     set.needed = set.needed.max(Some(own.group_size));

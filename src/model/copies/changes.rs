@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::profiles::{CommitRule, Election};
-use super::{CommitWait, CopyRole, CopySet, DataCopy};
+use super::{CommitWait, CopyRole, CopySet, CopyState, DataCopy};
 use crate::model::units::joined;
 use crate::model::{Cluster, Fix, NodeName, fix, own, shell, states};
 
@@ -162,17 +162,26 @@ impl CopySet {
             return None;
         }
         let members = self.needed.unwrap_or_default().max(self.running().count());
+        let standbys = self.standbys_left(moves);
         match (self.profile.commits, self.needed) {
             (CommitRule::Standbys { .. }, None) => {
                 return not_checked("its primary has not reported how many standbys they need");
             }
-            (CommitRule::Standbys { setting }, Some(needed)) if self.standbys_left(moves) < needed => {
-                let shortage = super::shortage(needed, self.standbys_left(moves));
+            (CommitRule::Standbys { setting }, Some(needed)) if standbys.len() < needed => {
+                let shortage = super::shortage(needed, standbys.len());
                 let hang =
                     DataEffect::new(DataEffectKind::Hang, format!("the commits of {name} would hang: {shortage}"));
                 return Some(
                     hang.help(Fix::advice(format!("add a standby, or lower {setting} on all nodes for that time"))),
                 );
+            }
+            (CommitRule::Standbys { .. }, Some(needed)) => {
+                if standbys.iter().filter(|copy| copy.state != CopyState::NotChecked).count() < needed {
+                    return not_checked("they would need a standby that has not answered");
+                }
+                if let Some(copy) = self.lagging_substitute(moves) {
+                    return not_checked(&format!("they can then wait for {}, which is behind", copy.node));
+                }
             }
             (CommitRule::Majority, Some(_)) if moves.lost.len() * 2 >= members => {
                 let text = format!("the commits of {name} can hang: the other members would have no majority");
@@ -200,17 +209,24 @@ impl CopySet {
         (self.stall.is_none() && !nodes.is_empty()).then(|| format!("{} takes no writes without {nodes}", self.name))
     }
 
-    /// How many standbys can confirm a commit in the end. Redis counts each one that follows.
-    fn standbys_left(&self, moves: &InstanceMoves) -> usize {
+    /// A standby that is behind, and whose priority can give it the place of a synchronous one that leaves.
+    fn lagging_substitute(&self, moves: &InstanceMoves) -> Option<&DataCopy> {
+        let stays = |copy: &DataCopy| moves.running.contains(&copy.node) && !moves.promoted.contains(&copy.node);
+        self.running().find(|copy| copy.commit_wait == Some(CommitWait::Yes) && !stays(copy))?;
+        self.running().find(|copy| copy.commit_wait == Some(CommitWait::Perhaps) && copy.state.is_bad() && stays(copy))
+    }
+
+    /// The standbys that can confirm a commit in the end. Redis counts each one that follows.
+    fn standbys_left(&self, moves: &InstanceMoves) -> Vec<&DataCopy> {
         let is_named = |copy: &DataCopy| matches!(copy.commit_wait, Some(CommitWait::Yes | CommitWait::Perhaps));
         let counts_all = !self.copies.iter().any(is_named);
         let left = self.running().filter(|copy| moves.running.contains(&copy.node));
         let is_able = |copy: &&DataCopy| match copy.role {
             _ if moves.promoted.contains(&copy.node) => false,
             CopyRole::Primary => moves.touches(&copy.node),
-            _ => is_named(copy) || (counts_all && copy.commit_wait.is_some() && !copy.state.is_bad()),
+            _ => !copy.state.is_bad() && (is_named(copy) || (counts_all && copy.commit_wait.is_some())),
         };
-        left.filter(is_able).count()
+        left.filter(is_able).collect()
     }
 }
 
