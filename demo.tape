@@ -1,7 +1,7 @@
 # The film: a node of a two-node cluster loses power, and its service fails over. The rest is hidden, and only makes pictures.
 #
-# The cluster is simulated. The tape waits for text on the screen, never for a time. The pauses are for viewers, and tell hatui
-# that a key is no part of a text. Play it with `vhs demo.tape`; tests/processes/demo/tape.rs plays it on the built binary;
+# The cluster is simulated. The tape waits for text on the screen, never for a time. The pauses are for viewers, and a preview
+# needs a moment before it can be confirmed. Play it with `vhs demo.tape`; tests/processes/demo/tape.rs plays it on the built binary;
 # packaging/pictures makes the pictures of the README.
 #
 # hatui-player: cols=120 rows=36

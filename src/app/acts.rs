@@ -1,15 +1,17 @@
 //! All that a key can change, cancel or end. A handler only requests it, and the guard of the keys decides (`text/key_guard.rs`).
 
+use core::mem::discriminant;
+
+use super::App;
 use super::command::{Command, KeyPage};
 use super::navigate::delta;
 use super::screen::Overlay;
-use super::{App, FaultOffer};
 use crate::action::Execution;
 use crate::sequence::drill::script::Drill;
 use crate::sequence::rolling::run::PatchPhase;
 use crate::session::actions::Stage;
 use crate::session::effect::Effect;
-use crate::text::{ActKind, Key, KeyGuard, KeyRole};
+use crate::text::{ActKind, DeliberateAct, Key, KeyGuard, KeyRole, KeyRuling};
 use crate::wire::Stamp;
 
 pub(super) type MonitorGuard = KeyGuard<OpenQuestion, Act>;
@@ -26,13 +28,25 @@ pub(super) enum Act {
     RunPatching,
     CancelRolling,
     SkipNode,
-    /// The fault of the demo that has this key.
-    Inject(char),
     SwitchCluster,
     OpenCompletion,
     /// The rest of a text would go to the prompt as a password, and sudo reports a user without the right.
     LogIn,
     Quit,
+}
+
+impl DeliberateAct for Act {
+    fn not_done(self) -> &'static str {
+        match self {
+            Self::SayYes | Self::RunAction | Self::RunDrill | Self::RunPatching => "nothing was run",
+            Self::CancelAction | Self::CancelDrill | Self::CancelRolling => "not cancelled",
+            Self::SkipNode => "node not skipped",
+            Self::SwitchCluster => "not switched",
+            Self::OpenCompletion => "wizard not opened",
+            Self::LogIn => "not logged in",
+            Self::Quit => "did not quit",
+        }
+    }
 }
 
 /// The page on top, if it can be confirmed now or soon. When this value changes, the page must be seen again.
@@ -43,28 +57,50 @@ pub(super) enum OpenQuestion {
     /// The number of the plan.
     Action(u64),
     Run,
-    Faults(Vec<FaultOffer>),
 }
 
 impl App {
     /// Handles a key of the keyboard.
     pub(super) fn type_key(&mut self, key: Key) {
-        if self.guard.absorbs(key, self.session.now()) {
-            return;
-        }
+        let ruling = self.guard.absorb(key, self.session.now()).unwrap_or_else(|| {
+            let role = self.press_for_role(key);
+            self.guard.judge_key(key, role)
+        });
+        self.follow_ruling(ruling);
+    }
+
+    /// Presses a key, and tells by its effect what it was.
+    fn press_for_role(&mut self, key: Key) -> KeyRole {
         let is_stray = self.is_stray(key);
-        let depth = self.screen_state().overlays.len();
         let was_in_field = self.is_in_field();
+        let depth = self.screen.overlays.len();
+        let top = self.screen.overlays.last().map(discriminant);
         self.press(key);
-        let role = if was_in_field || self.is_in_field() {
+        self.follow_news();
+
+        let overlays = &self.screen.overlays;
+        let is_other_page = overlays.last().map(discriminant) != top;
+        let offers_action = self.open_question().is_some() || matches!(overlays.last(), Some(Overlay::Choose { .. }));
+        // Any letter of the menu closes it.
+        let is_page_key = overlays.len() >= depth || matches!(key, Key::Esc | Key::Enter | Key::Char('q' | 'n'));
+        if was_in_field || self.is_in_field() {
             KeyRole::Field
-        } else if is_stray && self.screen_state().overlays.len() == depth {
+        } else if is_stray && overlays.len() == depth {
             KeyRole::Stray
+        } else if Command::of_key(key).is_some_and(only_moves) {
+            KeyRole::Move
+        } else if is_other_page && is_page_key && !offers_action {
+            KeyRole::Page
         } else {
             KeyRole::Command
-        };
-        if let Some(notice) = self.guard.judge_key(key, role, self.session.now()) {
-            self.session.context.notify(notice);
+        }
+    }
+
+    fn follow_ruling(&mut self, ruling: KeyRuling<Act>) {
+        match ruling {
+            KeyRuling::Nothing => {}
+            KeyRuling::Notice(notice) => self.session.context.notify(notice),
+            KeyRuling::Perform(act) => self.perform(act),
         }
     }
 
@@ -83,11 +119,8 @@ impl App {
 
     /// Does what the click that was just handled has requested.
     pub(super) fn finish_click(&mut self) {
-        match self.guard.judge_click(self.session.now()) {
-            Ok(Some(act)) => self.perform(act),
-            Ok(None) => {}
-            Err(notice) => self.session.context.notify(notice),
-        }
+        let ruling = self.guard.judge_click(self.session.now());
+        self.follow_ruling(ruling);
     }
 
     /// When the app needs a tick, because a key takes effect then.
@@ -106,7 +139,20 @@ impl App {
     /// Notes that the present state is on the terminal.
     #[doc(hidden)]
     pub fn frame_drawn(&mut self) {
-        self.guard.mark_drawn(self.session.now());
+        self.frame_sent();
+        self.frame_taken(self.session.now());
+    }
+
+    /// Notes that the present state is on its way to the terminal.
+    #[doc(hidden)]
+    pub fn frame_sent(&mut self) {
+        self.guard.mark_sent();
+    }
+
+    /// Notes that the terminal has taken all frames.
+    #[doc(hidden)]
+    pub fn frame_taken(&mut self, at: Stamp) {
+        self.guard.mark_taken(at);
     }
 
     /// Tells the guard which question is open.
@@ -132,7 +178,6 @@ impl App {
             },
             Overlay::Drill { .. } => of_drill(self.session.drill().filter(|drill| !drill.is_confirmed)?),
             Overlay::Faults if self.session.is_drill_on_stage() => of_drill(self.session.unconfirmed_drill()?),
-            Overlay::Faults => OpenQuestion::Faults(self.faults.clone()),
             _ => return None,
         };
         Some(if screen.is_too_small() { OpenQuestion::Coming } else { question })
@@ -149,7 +194,6 @@ impl App {
         let Key::Char(letter) = key else { return false };
         let page = match (self.open_question(), self.screen_state().overlays.last()) {
             (None, _) => return false,
-            (Some(OpenQuestion::Faults(faults)), _) if faults.iter().any(|offer| offer.key == letter) => return false,
             (_, Some(Overlay::Action { .. })) => KeyPage::Preview,
             (_, Some(Overlay::Rolling { .. })) => KeyPage::Rolling,
             (Some(OpenQuestion::Run | OpenQuestion::Coming), _) if letter == 'y' => return false,
@@ -185,7 +229,6 @@ impl App {
             Act::RunPatching => self.session.confirm_patching(),
             Act::CancelRolling => self.cancel_rolling(),
             Act::SkipNode => self.skip_node(),
-            Act::Inject(key) => self.inject(key),
             Act::SwitchCluster => self.switch_cluster(),
             Act::OpenCompletion => self.open_completion(),
             Act::LogIn => self.session.context.effects.extend(self.login_effect()),
@@ -193,11 +236,20 @@ impl App {
         }
     }
 
-    fn inject(&mut self, key: char) {
+    /// A fault of the demo harms nothing, so it needs no guard.
+    pub(super) fn inject(&mut self, key: char) {
         self.screen.overlays.pop();
         self.session.context.effects.push(Effect::Inject(key));
         if let Some(offer) = self.faults.iter().find(|offer| offer.key == key) {
             self.announce_fault(crate::model::units::capitalized(&offer.words), offer.repairs);
         }
     }
+}
+
+fn only_moves(command: Command) -> bool {
+    delta(command, 1).is_some()
+        || matches!(
+            command,
+            Command::Focus(_) | Command::Overview | Command::NextTab | Command::PreviousTab | Command::Mark
+        )
 }

@@ -7,7 +7,7 @@ use super::screen::Overlay;
 use super::{App, KeyTarget, Subject};
 use crate::model::NodeState;
 use crate::session::effect::Effect;
-use crate::text::{ActKind, Key, LineEdit};
+use crate::text::{Key, LineEdit};
 use crate::wire::NodeKey;
 
 impl App {
@@ -443,9 +443,7 @@ impl App {
 
     fn press_faults(&mut self, key: Key) {
         match key {
-            Key::Char(letter) if self.faults.iter().any(|offer| offer.key == letter) => {
-                self.guard.request(Act::Inject(letter), ActKind::Answer);
-            }
+            Key::Char(letter) if self.faults.iter().any(|offer| offer.key == letter) => self.inject(letter),
             _ if KeyPage::Faults.command(key) == Some(Command::Back) => {
                 self.screen.overlays.pop();
             }

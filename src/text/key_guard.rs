@@ -1,7 +1,8 @@
 //! Tells a deliberate key from a text that was typed into the wrong window.
 //!
-//! The owner of a guard handles each key as usual, but only [requests](KeyGuard::request) what changes, cancels or ends something.
-//! The guard then judges the key, and gives the act back once no other key has followed for a [`MOMENT`].
+//! The owner of a guard handles each key that the guard does not [absorb](KeyGuard::absorb), but only [requests](KeyGuard::request)
+//! what changes, cancels or ends something. The guard then judges the key. It gives the act back, mostly after a [`MOMENT`] without
+//! another key, or it says what was not run.
 
 use core::time::Duration;
 
@@ -15,21 +16,31 @@ pub const MOMENT: Duration = Duration::from_millis(600);
 /// So many letters in a row are a word, such as `ls`. Whatever they open needs a second confirmation.
 const WORD_LETTERS: usize = 2;
 
-/// So many are more than a quick walk through the tabs.
+/// So many are more than a few quick commands.
 const TEXT_LETTERS: usize = 4;
 
-const NOT_A_SHELL: &str = "this is not a shell: text runs nothing; pause, then press one key, or Esc";
-const JUST_CHANGED: &str = "this page just changed, nothing was run: check it, then press again";
-const WAITING: &str = "in a moment, unless another key follows";
+const YES: Key = Key::Char('y');
 
-/// What an act needs, besides that no key follows.
+const NOT_A_SHELL: &str = "this is not a shell: text runs nothing; pause, then press one key, or Esc";
+const WAITING: &str = "in a moment, unless another key follows";
+const SPLIT_KEY: &str = "nothing was run: [ or O right after Esc can be part of an arrow key";
+
+/// What only a deliberate key does.
+pub(crate) trait DeliberateAct: Copy {
+    /// What a notice says if it was withheld, such as "not cancelled".
+    fn not_done(self) -> &'static str;
+}
+
+/// What an act needs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum ActKind {
     /// It cancels or ends something. Its key must be no part of a text.
     Stop,
     /// One key answers a question. The question must also have been seen, and no text may have opened or reached it.
     Answer,
-    /// A typed name answers a question. The question must have been seen before the typing began.
+    /// A typed `yes`, which a shell gets too. The question must have been seen before the typing began.
+    Word,
+    /// A typed name. It acts at once if its question is on the terminal.
     Name,
 }
 
@@ -37,10 +48,40 @@ pub(crate) enum ActKind {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum KeyRole {
     Command,
+    /// It only moves the selection, or scrolls.
+    Move,
+    /// It has only opened or closed a page.
+    Page,
     /// It went into a field, or opened one.
     Field,
     /// The open question has no such key.
     Stray,
+}
+
+/// What the owner does about a key or a click.
+#[derive(Debug)]
+pub(crate) enum KeyRuling<A> {
+    Nothing,
+    Notice(String),
+    Perform(A),
+}
+
+/// Why an act was withheld.
+#[derive(Debug, Clone, Copy)]
+enum KeyDoubt {
+    OtherKeys,
+    Unseen,
+    Text,
+}
+
+/// How much of a text a burst has.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
+enum BurstText {
+    #[default]
+    None,
+    /// A command, or the end of a line. Esc takes that back.
+    Begun,
+    Word,
 }
 
 /// Keys without a pause between them.
@@ -48,34 +89,62 @@ pub(crate) enum KeyRole {
 struct Burst {
     began: Stamp,
     last: Option<Stamp>,
-    /// Whether it has a character outside a field, or the end of a line.
-    has_text: bool,
-    /// The letters outside a field since the last Esc. A repeated one counts once, and `j` and `k` only move.
+    /// The last key that was handled.
+    last_key: Option<Key>,
+    text: BurstText,
+    /// The letters of the text since the last Esc. A repeated one counts once.
     letters: Vec<char>,
+    /// Whether a `y` was meant for the open question.
+    has_yes: bool,
     tail: EscapeTail,
 }
 
 impl Burst {
-    fn add(&mut self, key: Key, role: KeyRole) {
-        match key {
-            Key::Enter => self.has_text = true,
-            Key::Esc => self.letters.clear(),
-            Key::Char(letter) if role != KeyRole::Field => {
-                self.has_text = true;
-                let counts = letter.is_alphabetic() && !matches!(letter, 'j' | 'k');
-                if counts && self.letters.last() != Some(&letter) && self.letters.len() < TEXT_LETTERS {
-                    self.letters.push(letter);
+    fn add(&mut self, key: Key, role: KeyRole, is_answer: bool) {
+        match (key, role) {
+            (Key::Esc, _) => {
+                self.letters.clear();
+                if self.text == BurstText::Begun {
+                    self.text = BurstText::None;
                 }
             }
+            (_, KeyRole::Move) | (Key::Char(_), KeyRole::Field) => {}
+            // `yes` would else be two pages and a preview.
+            (_, KeyRole::Page) if self.text == BurstText::None && key != YES => {}
+            (Key::Char(letter), _) if letter.is_alphabetic() && !is_answer => {
+                if self.letters.last() != Some(&letter) && self.letters.len() < TEXT_LETTERS {
+                    self.letters.push(letter);
+                }
+                let is_word = self.letters.len() >= WORD_LETTERS;
+                self.text = self.text.max(if is_word { BurstText::Word } else { BurstText::Begun });
+            }
+            (Key::Char(_) | Key::Enter, _) => self.text = self.text.max(BurstText::Begun),
             _ => {}
         }
+        self.last_key = Some(key);
     }
 }
 
-#[derive(Debug)]
+#[derive(Debug, Clone, Copy)]
 struct GuardedAct<A> {
     act: A,
     kind: ActKind,
+    /// The key that requests it again; `None`: a click, or a command of the palette.
+    key: Option<Key>,
+}
+
+#[derive(Debug, Clone, Copy)]
+struct WithheldAct<A> {
+    request: GuardedAct<A>,
+    doubt: KeyDoubt,
+}
+
+/// How far the question, as it is now, has come on its way to the operator.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum QuestionFrame {
+    Unsent,
+    Sent,
+    Taken(Stamp),
 }
 
 /// The guard of one screen. `Q` tells its questions apart, and `A` is what a key can do.
@@ -84,27 +153,32 @@ pub(crate) struct KeyGuard<Q, A> {
     moment: Duration,
     burst: Burst,
     question: Option<Q>,
-    /// When the question, as it is now, was first drawn.
-    drawn_at: Option<Stamp>,
+    frame: QuestionFrame,
     /// Whether text has opened the question, or has come since.
     is_disturbed: bool,
+    /// Whether an answer to the question was withheld. Its key may be held down, so a repetition no longer counts as that key.
+    is_in_doubt: bool,
     /// What the key that is being handled asks for.
     requested: Option<GuardedAct<A>>,
     /// What the last key does if no other one follows.
     waiting: Option<GuardedAct<A>>,
+    /// What this burst has not run. Each further key would remove the notice.
+    withheld: Option<WithheldAct<A>>,
 }
 
-impl<Q: PartialEq, A> KeyGuard<Q, A> {
+impl<Q: PartialEq, A: DeliberateAct> KeyGuard<Q, A> {
     /// A guard for a clock that runs `speed` times as fast as real time.
     pub(crate) fn new(speed: u32) -> Self {
         Self {
             moment: MOMENT * speed,
             burst: Burst::default(),
             question: None,
-            drawn_at: None,
+            frame: QuestionFrame::Unsent,
             is_disturbed: false,
+            is_in_doubt: false,
             requested: None,
             waiting: None,
+            withheld: None,
         }
     }
 
@@ -114,83 +188,156 @@ impl<Q: PartialEq, A> KeyGuard<Q, A> {
             return None;
         }
         self.question = question;
-        self.drawn_at = None;
-        self.waiting.take_if(|waiting| waiting.kind != ActKind::Stop).map(|_| JUST_CHANGED.to_owned())
+        self.frame = QuestionFrame::Unsent;
+        self.is_in_doubt = false;
+        let void = self.waiting.take_if(|waiting| waiting.kind != ActKind::Stop)?;
+        // A new preview has "Cancel" chosen again.
+        let key = if void.kind == ActKind::Answer { Some(YES) } else { None };
+        Some(self.withhold(GuardedAct { key, ..void }, KeyDoubt::Unseen))
     }
 
-    /// Notes that the question is on the terminal.
-    pub(crate) fn mark_drawn(&mut self, now: Stamp) {
-        if self.question.is_some() {
-            self.drawn_at.get_or_insert(now);
+    /// Notes that a frame with the question is on its way to the terminal.
+    pub(crate) fn mark_sent(&mut self) {
+        if self.question.is_some() && self.frame == QuestionFrame::Unsent {
+            self.frame = QuestionFrame::Sent;
+        }
+    }
+
+    /// Notes that the terminal has taken all frames.
+    pub(crate) fn mark_taken(&mut self, now: Stamp) {
+        if self.frame == QuestionFrame::Sent {
+            self.frame = QuestionFrame::Taken(now);
         }
     }
 
     pub(crate) fn is_drawn(&self) -> bool {
-        self.drawn_at.is_some()
+        matches!(self.frame, QuestionFrame::Taken(_))
     }
 
     /// Notes what the key that is being handled would do.
     pub(crate) fn request(&mut self, act: A, kind: ActKind) {
-        self.requested = Some(GuardedAct { act, kind });
+        self.requested = Some(GuardedAct { act, kind, key: None });
     }
 
-    /// Sees a key of the keyboard first; `true`: it must not be handled.
-    pub(crate) fn absorbs(&mut self, key: Key, now: Stamp) -> bool {
+    /// Sees a key of the keyboard first. With a ruling, the key belongs to the one before, and must not be handled.
+    pub(crate) fn absorb(&mut self, key: Key, now: Stamp) -> Option<KeyRuling<A>> {
+        // An act that is overdue keeps its burst: a busy machine may have read this key late.
         if self.waiting.is_none() && self.burst.last.is_none_or(|last| now.since(last) >= self.moment) {
             self.burst = Burst { began: now, ..Burst::default() };
+            self.withheld = None;
         }
-        let is_tail = self.burst.tail.take(key);
-        if is_tail {
-            self.burst.last = Some(now);
-            self.waiting = None;
-        }
-        is_tail
-    }
-
-    /// Notes that the last key has not come alone.
-    pub(crate) fn note_joined_key(&mut self) -> Option<String> {
-        self.waiting.take().map(|_| NOT_A_SHELL.to_owned())
-    }
-
-    /// Judges a key of the keyboard, after it was handled and before [`Self::follow`]. Returns a notice.
-    pub(crate) fn judge_key(&mut self, key: Key, role: KeyRole, now: Stamp) -> Option<String> {
-        let follows_text = self.burst.has_text;
         self.burst.last = Some(now);
-        self.burst.add(key, role);
 
-        let is_disturbing = self.burst.letters.len() >= WORD_LETTERS || role == KeyRole::Stray;
-        let is_asking = self.question.is_some();
-        self.is_disturbed = is_disturbing || (is_asking && self.is_disturbed);
-        // Also one that is overdue: a busy machine may have read this key late.
-        let has_stopped_act = self.waiting.take().is_some();
-
-        let Some(request) = self.requested.take() else {
-            let is_text = self.burst.letters.len() >= TEXT_LETTERS || (is_asking && is_disturbing);
-            return (has_stopped_act || (is_text && role != KeyRole::Field)).then(|| NOT_A_SHELL.to_owned());
-        };
-        if request.kind != ActKind::Name && follows_text {
-            return Some(NOT_A_SHELL.to_owned());
+        if self.burst.tail.take(key) {
+            self.waiting = None;
+            return Some(KeyRuling::Notice(SPLIT_KEY.to_owned()));
         }
-        if request.kind != ActKind::Stop && !self.was_seen_at(self.burst.began) {
-            return Some(JUST_CHANGED.to_owned());
-        }
-        if request.kind == ActKind::Answer && self.is_disturbed {
-            // People press Enter again and again at a shell that does not answer, but no single letter.
-            self.is_disturbed = key == Key::Enter;
-            let next = if key == Key::Enter { "y".to_owned() } else { format!("{} again", key.label()) };
-            return Some(format!("nothing was run: text was typed here; check this page, then press {next}"));
-        }
-        self.waiting = Some(request);
-        Some(WAITING.to_owned())
+        let is_repeated = self.waiting.is_some() && self.burst.last_key == Some(key) && !self.is_in_doubt;
+        let ends_yes = key == Key::Enter && self.burst.has_yes && self.question.is_some();
+        (is_repeated || ends_yes).then_some(KeyRuling::Nothing)
     }
 
-    /// Judges a click, after it was handled. No text has one, so it acts at once; the error is a notice.
-    pub(crate) fn judge_click(&mut self, now: Stamp) -> Result<Option<A>, String> {
+    /// Judges a key of the keyboard, after it was handled and before [`Self::follow`].
+    pub(crate) fn judge_key(&mut self, key: Key, role: KeyRole) -> KeyRuling<A> {
+        let is_asking = self.question.is_some();
+        let is_yes = key == YES && is_asking && role != KeyRole::Field;
+        let is_stray = role == KeyRole::Stray && self.burst.last_key != Some(key);
+        // Esc also closes dialogs, so one too many must stop nothing.
+        let is_alone = self.burst.text == BurstText::None && (key != Key::Esc || self.burst.last_key.is_none());
+        self.burst.add(key, role, is_yes);
+
+        let is_disturbing = self.burst.letters.len() >= WORD_LETTERS || is_stray;
+        self.is_disturbed = is_disturbing || (is_asking && self.is_disturbed);
+        let leaves_question = key == Key::Esc || role == KeyRole::Page;
+        self.burst.has_yes = (self.burst.has_yes || (is_yes && !is_disturbing)) && !leaves_question;
+
+        if let Some(request) = self.requested.take() {
+            let is_of_palette = role == KeyRole::Field && request.kind == ActKind::Stop;
+            return self.judge_request(GuardedAct { key: (!is_of_palette).then_some(key), ..request }, is_alone);
+        }
+        let only_scrolls = role == KeyRole::Move && !matches!(key, Key::Char(_));
+        if let Some(void) = self.waiting.take_if(|waiting| !(only_scrolls && waiting.kind == ActKind::Answer)) {
+            self.withhold(void, KeyDoubt::OtherKeys);
+        }
+        if leaves_question && self.withheld.take_if(|own| own.request.kind != ActKind::Stop).is_some() {
+            return KeyRuling::Notice("cancelled: nothing was run".to_owned());
+        }
+
+        let is_text = self.burst.letters.len() >= TEXT_LETTERS;
+        match self.withheld {
+            Some(withheld) if !is_text => KeyRuling::Notice(self.notice(withheld)),
+            _ if role != KeyRole::Field && (is_text || (is_asking && is_disturbing)) => {
+                KeyRuling::Notice(NOT_A_SHELL.to_owned())
+            }
+            _ => KeyRuling::Nothing,
+        }
+    }
+
+    fn judge_request(&mut self, request: GuardedAct<A>, is_alone: bool) -> KeyRuling<A> {
         self.waiting = None;
+        self.withheld = None;
+        let doubt = match request.kind {
+            ActKind::Name if self.is_drawn() => return KeyRuling::Perform(request.act),
+            ActKind::Name => KeyDoubt::Unseen,
+            ActKind::Stop | ActKind::Answer if !is_alone => KeyDoubt::OtherKeys,
+            ActKind::Answer | ActKind::Word if !self.was_seen_at(self.burst.began) => KeyDoubt::Unseen,
+            ActKind::Answer if self.is_disturbed => {
+                // People press Enter again and again at a shell that does not answer, but no single letter.
+                self.is_disturbed = request.key == Some(Key::Enter);
+                KeyDoubt::Text
+            }
+            _ => {
+                self.waiting = Some(request);
+                return KeyRuling::Notice(WAITING.to_owned());
+            }
+        };
+        KeyRuling::Notice(self.withhold(request, doubt))
+    }
+
+    /// Returns the notice.
+    fn withhold(&mut self, request: GuardedAct<A>, doubt: KeyDoubt) -> String {
+        let withheld = WithheldAct { request, doubt };
+        self.withheld = Some(withheld);
+        self.is_in_doubt |= request.kind == ActKind::Answer && self.question.is_some();
+        self.notice(withheld)
+    }
+
+    /// What was not run, why, and which key runs it.
+    fn notice(&self, WithheldAct { request, doubt }: WithheldAct<A>) -> String {
+        let what = request.act.not_done();
+        let why = match doubt {
+            KeyDoubt::OtherKeys => "other keys came with it",
+            KeyDoubt::Unseen => "this page just changed",
+            KeyDoubt::Text => "text was typed here",
+        };
+        match request.key {
+            Some(_) if request.kind == ActKind::Answer && self.is_disturbed => {
+                format!("{what}: text was typed here; press y twice, each after a pause")
+            }
+            Some(key) => format!("{what}: {why}; pause, then press {} once", key.label()),
+            None => format!("{what}: {why}; pause, then try again"),
+        }
+    }
+
+    /// Notes that the last key has not come alone. Returns a notice if its act has become void.
+    pub(crate) fn note_joined_key(&mut self) -> Option<String> {
+        let void = self.waiting.take()?;
+        Some(self.withhold(void, KeyDoubt::OtherKeys))
+    }
+
+    /// Judges a click, after it was handled. No text has one, so it acts at once.
+    pub(crate) fn judge_click(&mut self, now: Stamp) -> KeyRuling<A> {
         self.is_disturbed &= self.question.is_some();
+        let void = self.note_joined_key();
         match self.requested.take() {
-            Some(request) if request.kind != ActKind::Stop && !self.was_seen_at(now) => Err(JUST_CHANGED.to_owned()),
-            request => Ok(request.map(|request| request.act)),
+            Some(request) if request.kind != ActKind::Stop && !self.was_seen_at(now) => {
+                KeyRuling::Notice(self.withhold(request, KeyDoubt::Unseen))
+            }
+            Some(request) => {
+                self.withheld = None;
+                KeyRuling::Perform(request.act)
+            }
+            None => void.map_or(KeyRuling::Nothing, KeyRuling::Notice),
         }
     }
 
@@ -221,6 +368,6 @@ impl<Q: PartialEq, A> KeyGuard<Q, A> {
     }
 
     fn was_seen_at(&self, time: Stamp) -> bool {
-        self.drawn_at.is_some_and(|drawn| time >= drawn + self.moment)
+        matches!(self.frame, QuestionFrame::Taken(taken) if time >= taken + self.moment)
     }
 }

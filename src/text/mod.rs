@@ -32,7 +32,7 @@ pub(crate) use context::PageContext;
 pub use key::Key;
 #[doc(hidden)]
 pub use key_guard::MOMENT;
-pub(crate) use key_guard::{ActKind, KeyGuard, KeyRole};
+pub(crate) use key_guard::{ActKind, DeliberateAct, KeyGuard, KeyRole, KeyRuling};
 pub use line::{Line, Page, Tone};
 pub use line_edit::LineEdit;
 pub(crate) use list::list_lines;

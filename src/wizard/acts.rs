@@ -3,9 +3,8 @@
 use super::event::WizardEffect;
 use super::failover_test::TestPageState;
 use super::{Dialog, Wizard, WizardPage};
-use crate::app::FaultOffer;
 use crate::provision::{ProvisionSession, SessionEvent, SessionStage};
-use crate::text::{Key, KeyGuard, KeyRole};
+use crate::text::{DeliberateAct, Key, KeyGuard, KeyRole, KeyRuling};
 
 pub(super) type WizardGuard = KeyGuard<WizardQuestion, WizardAct>;
 
@@ -15,12 +14,22 @@ pub(super) enum WizardAct {
     Overwrite,
     Build,
     Test,
-    /// The fault of the demo that has this key.
-    Inject(char),
     /// Stops a run or its test; without one, quits.
     Stop,
     Monitor,
     Quit,
+}
+
+impl DeliberateAct for WizardAct {
+    fn not_done(self) -> &'static str {
+        match self {
+            Self::Overwrite => "not saved",
+            Self::Build | Self::Test => "nothing was run",
+            Self::Stop => "not stopped",
+            Self::Monitor => "monitor not opened",
+            Self::Quit => "did not quit",
+        }
+    }
 }
 
 /// What can be confirmed now. When this value changes, the page must be seen again.
@@ -29,24 +38,38 @@ pub(super) enum WizardQuestion {
     Overwrite,
     Plan,
     Test,
-    Faults(Vec<FaultOffer>),
 }
 
 impl Wizard {
     /// Handles a key of the keyboard.
     pub(super) fn type_key(&mut self, key: Key) {
-        if self.guard.absorbs(key, self.now) {
-            return self.notice.clear();
+        if let Some(ruling) = self.guard.absorb(key, self.now) {
+            return self.follow_ruling(ruling);
         }
         let has_field = match self.page {
             WizardPage::Run => false,
             WizardPage::Proof => self.failover_test.state == TestPageState::Confirming,
             _ => true,
         };
-        let role = if has_field && self.dialog.is_none() { KeyRole::Field } else { KeyRole::Command };
+        let had_dialog = self.dialog.is_some();
+        let was_asking = self.dialog == Some(Dialog::Overwrite);
         self.press(key);
-        if let Some(notice) = self.guard.judge_key(key, role, self.now) {
-            self.notice = notice;
+        let role = if was_asking && self.dialog.is_none() {
+            KeyRole::Page
+        } else if has_field && !had_dialog {
+            KeyRole::Field
+        } else {
+            KeyRole::Command
+        };
+        let ruling = self.guard.judge_key(key, role);
+        self.follow_ruling(ruling);
+    }
+
+    fn follow_ruling(&mut self, ruling: KeyRuling<WizardAct>) {
+        match ruling {
+            KeyRuling::Nothing => {}
+            KeyRuling::Notice(notice) => self.notice = notice,
+            KeyRuling::Perform(act) => self.perform(act),
         }
     }
 
@@ -68,11 +91,8 @@ impl Wizard {
 
     /// Does what the click that was just handled has requested.
     pub(super) fn finish_click(&mut self) {
-        match self.guard.judge_click(self.now) {
-            Ok(Some(act)) => self.perform(act),
-            Ok(None) => {}
-            Err(notice) => self.notice = notice,
-        }
+        let ruling = self.guard.judge_click(self.now);
+        self.follow_ruling(ruling);
     }
 
     pub(super) fn perform_due_act(&mut self) {
@@ -87,14 +107,14 @@ impl Wizard {
         if let Some(notice) = self.guard.follow(self.open_question()) {
             self.notice = notice;
         }
-        self.guard.mark_drawn(self.now);
+        self.guard.mark_sent();
+        self.guard.mark_taken(self.now);
     }
 
     fn open_question(&self) -> Option<WizardQuestion> {
         let has_plan = self.session.as_ref().is_some_and(|session| session.stage() == SessionStage::Review);
         match (self.dialog, self.page) {
             (Some(Dialog::Overwrite), _) => Some(WizardQuestion::Overwrite),
-            (Some(Dialog::Faults), _) => Some(WizardQuestion::Faults(self.faults.clone())),
             (None, WizardPage::Review) if has_plan && self.requested.is_none() => Some(WizardQuestion::Plan),
             (None, WizardPage::Proof) if self.failover_test.state == TestPageState::Confirming => {
                 Some(WizardQuestion::Test)
@@ -114,10 +134,6 @@ impl Wizard {
                 if let Some(order) = self.session.as_mut().and_then(ProvisionSession::start_test) {
                     self.obey(order);
                 }
-            }
-            WizardAct::Inject(key) => {
-                self.dialog = None;
-                self.effects.push(WizardEffect::Inject(key));
             }
             WizardAct::Stop => self.quit(),
             WizardAct::Monitor => self.effects.push(WizardEffect::Monitor),

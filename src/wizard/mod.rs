@@ -345,7 +345,8 @@ impl Wizard {
                     format!("{} stays as it is: the answers are not saved", self.file.as_deref().unwrap_or_default());
             }
             (Some(Dialog::Faults), Key::Char(key)) if self.faults.iter().any(|fault| fault.key == key) => {
-                self.guard.request(WizardAct::Inject(key), ActKind::Answer);
+                self.dialog = None;
+                self.effects.push(event::WizardEffect::Inject(key));
             }
             (Some(Dialog::Faults), _) => self.dialog = None,
             (None, Key::Char('!')) if self.is_demo() => self.dialog = Some(Dialog::Faults),

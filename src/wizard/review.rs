@@ -25,7 +25,10 @@ impl Wizard {
             }
             Key::Enter if self.requested.is_some() => {}
             Key::Enter if is_refused => self.request_facts(AfterRead::Stay),
-            Key::Enter if is_right => self.guard.request(WizardAct::Build, ActKind::Name),
+            Key::Enter if is_right => {
+                let kind = if self.line.text().trim() == self.draft.name { ActKind::Name } else { ActKind::Word };
+                self.guard.request(WizardAct::Build, kind);
+            }
             Key::Enter => self.update_session(SessionEvent::Typed(self.line.text().to_owned())),
             key => {
                 self.line.press(key);

@@ -31,6 +31,7 @@ pub(super) fn fence(lab: &Lab) {
     operator.press("\r", "the refusal of no name", |screen| screen.contains("wrong name: nothing was run"));
     assert!(operator.audit().is_empty() && power_log(lab) == before, "a wrong name ran something");
     operator.press(&node, "the name", |screen| screen.contains(&format!("to confirm: {node}")));
+    // A preview that was just refreshed takes no Enter.
     operator.terminal.pause();
     operator.press("\r", "the running action", |screen| !screen.contains("to confirm: "));
     let verdict = operator.verdict(&title, VERDICT_TIMEOUT);

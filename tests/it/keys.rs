@@ -520,19 +520,12 @@ fn palette_keeps_chosen_entry_after_cluster_change() {
 }
 
 #[test]
-fn fault_key_is_ignored_for_a_moment_after_menu_change() {
+fn fault_of_the_demo_acts_at_once() {
     let mut app = demo(LOST);
-    press_keys(&mut app, "!");
-    let start = app.now();
-    let at = |seconds| start + Duration::from_secs(seconds);
     let offer = FaultOffer { key: 'k', words: "power off ha-node-2".into(), repairs: false };
-    app.handle(Event::Faults(vec![offer]), at(1));
-    app.frame_drawn();
-    app.handle(Event::Key(Key::Char('k')), at(1));
-    assert_eq!(app.handle(ClusterEvent::Tick, at(2)), []);
-    assert!(press_keys(&mut app, "").0.contains("this page just changed"));
-    app.handle(Event::Key(Key::Char('k')), at(2));
-    assert_eq!(app.handle(ClusterEvent::Tick, at(3)), [Effect::Inject('k')]);
+    app.handle(Event::Faults(vec![offer]), app.now());
+    app.handle(Event::Key(Key::Char('!')), app.now());
+    assert_eq!(app.handle(Event::Key(Key::Char('k')), app.now()), [Effect::Inject('k')]);
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 use std::time::Duration;
 
+use crossterm::event::{Event as Raw, KeyCode, KeyEvent, KeyModifiers};
 use hatui::action::Outcome;
 use hatui::app::actions::Stage;
 use hatui::app::event::Event;
@@ -10,11 +11,12 @@ use hatui::runtime::fault_offers;
 use hatui::session::ClusterEvent;
 use hatui::text::MOMENT;
 use hatui_test_harness::seeds;
+use proptest::sample::select;
 
 use crate::config_pages::type_keys;
 use crate::navigation::first_screen;
 use crate::support::key_session::{Session, stage};
-use crate::support::texts::{Keystroke, TEXTS, Typist, evenly};
+use crate::support::texts::{Keystroke, TAILS, TEXTS, Typist, evenly};
 use crate::{drill, patching};
 
 const LOOK: Duration = Duration::from_secs(2);
@@ -254,9 +256,7 @@ async fn texts_stop_no_drill() {
 
 #[tokio::test(start_paused = true)]
 async fn deliberate_keys_run_an_action_a_moment_after_the_last_one() {
-    for (opening, confirming) in
-        [("s", "y"), ("1s", "\t\n"), ("M\n", "y"), (":node standby ha-node-2\n", "y"), ("F1", "ha-node-1\n")]
-    {
+    for (opening, confirming) in [("s", "y"), ("1s", "\t\n"), ("M\n", "y"), (":node standby ha-node-2\n", "y")] {
         let session = &mut demo().await;
         type_and_look(session, opening).await;
         type_text(session, &evenly(confirming, 100)).await;
@@ -277,7 +277,7 @@ async fn a_preview_that_text_has_opened_or_reached_needs_a_second_y() {
         for key in ["\t", "\n", "\n", "y"] {
             type_and_look(session, key).await;
         }
-        assert!(notice(session).ends_with("press y again") && session.changes == 0, "{}", notice(session));
+        assert!(notice(session).ends_with("press y once") && session.changes == 0, "{}", notice(session));
         type_text(session, &evenly("y", 700)).await;
         assert!(is_running(&session.app));
     }
@@ -311,4 +311,132 @@ async fn a_single_key_cancels_or_quits_and_ctrl_c_does_not_wait() {
     type_text(session, &evenly("quit", 50)).await;
     session.handle(Event::Key(Key::Ctrl('c')));
     assert!(session.quit);
+}
+
+/// Esc and a key in one read, as the terminal library reports them.
+fn joined_to_esc(code: KeyCode) -> Vec<Keystroke> {
+    let key = hatui::runtime::input::key(&Raw::Key(KeyEvent::new(code, KeyModifiers::ALT))).unwrap();
+    vec![Keystroke { key, gap: Duration::from_millis(100) }]
+}
+
+/// An Esc with a key that is joined to it, or with the tail of a split key.
+fn escape(typist: &mut Typist) -> Vec<Keystroke> {
+    if typist.draw(0..2) == 0 {
+        return joined_to_esc(
+            typist.draw(select(&[KeyCode::Enter, KeyCode::Char('y'), KeyCode::Char('F'), KeyCode::Up][..])),
+        );
+    }
+    let tail = typist.draw(select(&TAILS[..]));
+    typist.quickly(&format!("⎋{tail}"))
+}
+
+#[tokio::test(start_paused = true)]
+async fn texts_with_joined_and_split_keys_change_nothing() {
+    for seed in seeds(1) {
+        let mut typist = Typist::new(seed);
+        let session = &mut demo().await;
+        for way in ["1", "1s", "1s\t", "S"].repeat(5) {
+            let mut text = typist.text();
+            let at = typist.draw(0..=text.len());
+            text.splice(at..at, escape(&mut typist));
+            assert_harmless(session, way, &[evenly("ls ", 100), text].concat()).await;
+        }
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn each_esc_cancels_and_opens_nothing() {
+    for seed in seeds(1) {
+        let mut typist = Typist::new(seed);
+        let session = &mut demo().await;
+        for (way, before) in [("1s", ""), ("1s", "\t"), ("1s", "y"), ("1s", "y\n"), ("1F1", "ha-node-1")].repeat(6) {
+            go(session, way).await;
+            assert!(matches!(stage(&session.app), Some(Stage::Ready { .. })), "{way}");
+            let keys = [typist.quickly(before), escape(&mut typist)].concat();
+            type_text(session, &keys).await;
+            pause_to_read(session).await;
+            assert!(session.changes == 0 && stage(&session.app).is_none(), "{keys:?}");
+            assert_eq!(session.app.screen_state().overlays, [], "{keys:?}");
+        }
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn quick_deliberate_keys_run_an_action() {
+    for seed in seeds(1) {
+        let mut typist = Typist::new(seed);
+        for opening in ["f", "ff", "1jks", "W0eq1gs", "s⎋f"] {
+            for answer in ["y\n", "yy", "jjy\n\n", "\t\n\n"] {
+                let session = &mut demo().await;
+                type_text(session, &typist.quickly(opening)).await;
+                pause_to_read(session).await;
+                type_text(session, &typist.quickly(answer)).await;
+                wait(session, MOMENT).await;
+                assert!(is_running(&session.app), "{opening:?} {answer:?}: {}", notice(session));
+            }
+        }
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn quick_deliberate_keys_quit_or_cancel() {
+    for seed in seeds(1) {
+        let mut typist = Typist::new(seed);
+        for keys in ["qqqq", "2jjq", "eqq", "?⎋q", "f⎋q", "\nqq", "1j:quit\n"] {
+            let session = &mut demo().await;
+            type_text(session, &typist.quickly(keys)).await;
+            wait(session, MOMENT).await;
+            assert!(session.quit, "{keys:?}: {}", notice(session));
+        }
+    }
+    for keys in ["xx", "jx", "⎋ax"] {
+        let session = &mut demo().await;
+        type_and_look(session, "f").await;
+        type_text(session, &[evenly("y", 700), evenly(keys, 50)].concat()).await;
+        wait(session, MOMENT).await;
+        session.until("the verdict", LIMIT, |app| !is_running(app)).await;
+        let Some(Stage::Over { verdict, .. }) = stage(&session.app) else { panic!("{keys}") };
+        assert_eq!(verdict.outcome, Outcome::Cancelled, "{keys}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn withheld_key_says_what_was_not_run_and_works_after_a_pause() {
+    for seed in seeds(1) {
+        let mut typist = Typist::new(seed);
+        for (opening, keys) in [("", "fy"), ("", "fy\n"), ("", "fyyy"), ("f", "yjj"), ("f", "y\t\n"), ("f", "@y")] {
+            let session = &mut demo().await;
+            type_and_look(session, opening).await;
+            type_text(session, &typist.quickly(keys)).await;
+            pause_to_read(session).await;
+            assert!(notice(session).starts_with("nothing was run"), "{keys:?}: {}", notice(session));
+            assert_eq!(session.changes, 0);
+            type_text(session, &evenly("y", 700)).await;
+            assert!(is_running(&session.app), "{keys:?}: {}", notice(session));
+        }
+        let session = &mut demo().await;
+        type_text(session, &typist.quickly("qjk")).await;
+        pause_to_read(session).await;
+        assert_eq!(notice(session), "did not quit: other keys came with it; pause, then press q once");
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn typed_name_acts_at_once_if_the_terminal_has_taken_its_preview() {
+    let session = &mut demo().await;
+    // This frame has no preview yet.
+    session.app.frame_sent();
+    type_keys(session, "F1");
+    session.pass(LOOK).await;
+    session.app.frame_taken(session.clock.now());
+    session.app.frame_sent();
+    session.pass(LOOK).await;
+    for stroke in evenly("ha-node-1\n", 0) {
+        session.handle(Event::Key(stroke.key));
+    }
+    assert!(!is_running(&session.app) && notice(session).starts_with("nothing was run"), "{}", notice(session));
+
+    session.app.frame_taken(session.clock.now());
+    session.handle(Event::Key(Key::Enter));
+    assert!(is_running(&session.app));
 }

@@ -26,9 +26,7 @@ fn signal(name: &str, terminal: &Terminal) {
 #[test]
 fn a_failed_node_is_fenced_and_its_service_is_promoted_elsewhere() {
     let mut terminal = demo(140, 50, &[]);
-    terminal.keys("!");
-    terminal.wait_for("power off ha-node-1", 60);
-    terminal.deliberate_keys("k");
+    terminal.keys("!k");
     terminal.wait_for("UNCLEAN", 60);
     terminal.wait("the promotion on ha-node-2", Duration::from_secs(30), |screen| {
         screen.lines().any(|line| line.contains("Promoted") && line.contains("ha-node-2"))
@@ -44,7 +42,7 @@ fn the_faults_are_known_before_the_first_key() {
     terminal.wait_for("Break or repair", 60);
     assert!(!terminal.screen().contains("no faults available"));
     terminal.wait_for("power off ha-node-1", 60);
-    terminal.deliberate_keys("d");
+    terminal.keys("d");
     terminal.wait_for("StandAlone", 60);
 }
 

@@ -14,12 +14,6 @@ const KEY_TIMEOUT: Duration = Duration::from_secs(40);
 /// The time limit for an action.
 pub const VERDICT_TIMEOUT: Duration = Duration::from_mins(1);
 
-/// The notice while a confirmation waits for further keys.
-const WAITING: &str = "unless another key follows";
-
-/// The notice that a preview needs a second confirmation.
-const TEXT_TYPED: &str = "text was typed here";
-
 thread_local! {
     static FOLDERS: Cell<u32> = const { Cell::new(0) };
 }
@@ -103,8 +97,6 @@ impl Operator {
     /// Opens the menu of an action; returns the number of the entry with this label. Without a menu (empty label), returns
     /// the key itself.
     pub fn open_menu(&mut self, key: &str, label: &str) -> String {
-        // The keys that have selected the row must not make a word with this one.
-        self.terminal.pause();
         if label.is_empty() {
             return key.to_owned();
         }
@@ -154,14 +146,9 @@ impl Operator {
                 self.press("\t", "\"Run it\" selected, or another page", |screen| !screen.contains(cancel));
             }
             self.terminal.pause();
-            let screen = self.terminal.screen();
-            if screen.contains(choice) {
+            if self.terminal.screen().contains(choice) {
                 pressed += 1;
-                // A busy hatui reads the keys that led here together, takes them for a text, and then wants `y`.
-                let wants_letter = screen.contains(TEXT_TYPED);
-                self.press(if wants_letter { "y" } else { "\r" }, "the effect of the confirmation", |screen| {
-                    !screen.contains(choice) || screen.contains(changed) || !wants_letter && screen.contains(TEXT_TYPED)
-                });
+                self.press("\r", "the effect of Enter", |screen| !screen.contains(choice) || screen.contains(changed));
             }
         }
     }
@@ -174,9 +161,8 @@ impl Operator {
         // The preview can be refreshed at any time.
         for _ in 0..10 {
             self.terminal.wait_for_stable_screen();
-            let is_busy = |screen: &str| {
-                ["preview running", "check for changes", WAITING].iter().any(|text| screen.contains(text))
-            };
+            let is_busy =
+                |screen: &str| ["preview running", "check for changes"].iter().any(|text| screen.contains(text));
             self.terminal.wait("the preview, or the first step", VERDICT_TIMEOUT * 2, |screen| !is_busy(screen));
             let screen = self.terminal.screen();
             if !screen.contains(&prompt) || expected != typed && screen.contains("wrong name") {

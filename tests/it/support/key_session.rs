@@ -34,7 +34,7 @@ pub(crate) struct Session {
     pub(crate) state: StateDir,
     /// Whether hatui has quit.
     pub(crate) quit: bool,
-    /// How many changes and faults hatui has asked for.
+    /// How many changes hatui has asked for.
     pub(crate) changes: usize,
     pub(crate) own_answer: OwnAnswer,
     /// After this many runs, the preview program fails.
@@ -153,7 +153,7 @@ impl Session {
     }
 
     pub(crate) fn perform(&mut self, effect: Effect) {
-        self.changes += usize::from(matches!(effect, Effect::Inject(_) | Effect::Run { job: NodeJob::Change(_), .. }));
+        self.changes += usize::from(matches!(effect, Effect::Run { job: NodeJob::Change(_), .. }));
         if let Effect::Run { run, node, job, .. } = &effect
             && let Some(output) = self.own_output(node, job)
         {

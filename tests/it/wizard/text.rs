@@ -10,7 +10,7 @@ use hatui_test_harness::seeds;
 use tokio::time::{Instant, timeout_at};
 
 use super::demo::DemoSession;
-use crate::support::texts::{Keystroke, Typist, evenly};
+use crate::support::texts::{Keystroke, TAILS, Typist, evenly};
 
 impl DemoSession {
     async fn pass(&mut self, time: Duration) -> Option<WizardEnding> {
@@ -27,7 +27,8 @@ impl DemoSession {
     async fn type_text(&mut self, text: &[Keystroke]) -> Option<WizardEnding> {
         let pause = Duration::from_secs(1);
         let mut ending = self.pass(pause).await;
-        for stroke in text {
+        // The menu of faults has no guard.
+        for stroke in text.iter().filter(|stroke| stroke.key != Key::Char('!')) {
             ending = ending.or(self.runner.handle(&mut self.wizard, WizardEvent::Key(stroke.key)));
             ending = ending.or(self.pass(stroke.gap).await);
         }
@@ -67,4 +68,24 @@ async fn texts_stop_neither_the_build_nor_its_test_and_single_keys_do_their_work
     // A `t` has opened the question about another test.
     session.key(Key::Esc);
     assert_eq!(session.type_text(&evenly("q", 100)).await, Some(WizardEnding::Quit));
+}
+
+#[tokio::test(start_paused = true)]
+async fn only_an_esc_that_stands_alone_stops_a_build() {
+    let mut session = DemoSession::start();
+    session.go_to(WizardPage::Review).await;
+    session.wait_for("Type yes to start").await;
+    session.type_text(&evenly("yes\n", 100)).await;
+    session.wait_for("Building the cluster").await;
+    let is_stopped =
+        |session: &DemoSession| ["Ctrl-C leaves now", "cancelled"].iter().any(|text| session.screen().contains(text));
+
+    session.runner.handle(&mut session.wizard, WizardEvent::JoinedEsc);
+    session.assert_shows("not stopped");
+    for keys in [TAILS.map(|tail| format!("⎋{tail}")).concat(), "⎋OF".to_owned(), "a⎋".to_owned()] {
+        session.type_text(&evenly(&keys, 10)).await;
+        assert!(!is_stopped(&session), "{keys}");
+    }
+    session.type_text(&evenly("⎋", 10)).await;
+    assert!(is_stopped(&session));
 }
