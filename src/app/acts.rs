@@ -143,7 +143,7 @@ impl App {
         self.frame_taken(self.session.now());
     }
 
-    /// Notes that the present state is on its way to the terminal.
+    /// Notes that the present state was sent to the terminal.
     #[doc(hidden)]
     pub fn frame_sent(&mut self) {
         self.guard.mark_sent();

@@ -21,7 +21,7 @@ use crate::cli::command::{Cli, CliCommand};
 use crate::cli::{GivenFiles, RecordsNeed};
 use crate::error::UserError;
 use crate::runtime::stream::{Stream, print_notice};
-use crate::runtime::{crash, log_file};
+use crate::runtime::{crash, log_file, output_queue};
 use crate::secrets::Outgoing;
 use crate::transport::Borrowing;
 
@@ -81,7 +81,10 @@ fn execute(
     let outcome = runtime.block_on(dispatch(&context, command));
     // A blocked read of the terminal must not delay the exit.
     runtime.shutdown_timeout(Duration::from_millis(200));
-    outcome
+    let written = output_queue::finish();
+    let code = outcome?;
+    super::printed(written)?;
+    Ok(code)
 }
 
 /// What stays connected or changes the cluster must not depend on a connection that the user can close.

@@ -251,6 +251,7 @@ impl DrillCall<'_> {
 
     /// Shows the progress until the drill ends. Without a terminal, or after an interrupt, the present fault is the last.
     async fn follow(&mut self, files: &mut RecordFiles) {
+        crate::runtime::output_queue::begin();
         refuse_suspension();
         self.session.inner.confirm_drill();
         self.session.ask_for_logins(self.context.call_on_same_cluster(None));

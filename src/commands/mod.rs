@@ -71,7 +71,12 @@ pub fn print(text: &str) -> Result<bool, UserError> {
 
 /// The same for a text that has passed the gate.
 fn send(text: &Outgoing) -> Result<bool, UserError> {
-    match Stream::Output.write(text) {
+    printed(Stream::Output.write(text))
+}
+
+/// The meaning of the result of a write to standard output.
+fn printed(written: std::io::Result<()>) -> Result<bool, UserError> {
+    match written {
         Ok(()) => Ok(true),
         Err(error) if error.kind() == ErrorKind::BrokenPipe => Ok(false),
         Err(error) => {

@@ -232,6 +232,7 @@ impl ActionCall<'_> {
 
     /// Confirms the action, and waits for its end.
     async fn execute(&mut self, name: &str, is_stated: bool) {
+        crate::runtime::output_queue::begin();
         let effects = self.session.inner.confirm_action(name, is_stated);
         self.session.perform(effects);
         let on_progress = |action: &str| {

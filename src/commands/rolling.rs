@@ -86,6 +86,7 @@ impl RollingCall<'_> {
         let mut written = Ok(());
         if !self.args.dry_run && self.session.inner.patching().is_some_and(|own| own.phase == PatchPhase::Ready) {
             self.confirm().await?;
+            crate::runtime::output_queue::begin();
             self.session.inner.confirm_patching();
             self.session.ask_for_logins(self.context.call_on_same_cluster(None));
             self.write(vec![Line::default()]);

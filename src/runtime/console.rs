@@ -38,7 +38,7 @@ impl Console for TerminalConsole {
     }
 
     fn ask(&mut self, question: &str) {
-        let _ = tcflush(stdin(), QueueSelector::IFlush);
+        discard_typed_ahead();
         self.reading.take_if(|reading| reading.is_finished());
         self.show(&Outgoing::of(question));
     }
@@ -48,6 +48,12 @@ impl Console for TerminalConsole {
         self.reading = None;
         line.ok().flatten().map(|line| line.trim().to_owned())
     }
+}
+
+/// Waits until the terminal has taken the preview, and discards what was typed until then. No step may be running.
+pub(crate) fn discard_typed_ahead() {
+    let _ = super::output_queue::finish();
+    let _ = tcflush(stdin(), QueueSelector::IFlush);
 }
 
 /// Text that ends with Ctrl-D in place of Enter is no answer.

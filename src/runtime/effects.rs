@@ -52,6 +52,9 @@ pub fn carry_out(effect: Effect, pool: &mut NodePool, state: &StateDir) -> Resul
             let record =
                 if let NodeJob::Change(argv) = &job { state.record_edit(argv, PatchResult::Unknown) } else { None };
             let first = record.or(first);
+            if matches!(job, NodeJob::Change(_)) {
+                log::info!("{node}: sending a change");
+            }
             pool.run_command(run, &node, pool.command(&node, job, deadline, for_action), first);
             None
         }

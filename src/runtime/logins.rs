@@ -255,6 +255,8 @@ async fn ask_ssh(target: &SshTarget) -> Result<FirstLogin, FailedLogin> {
         return Ok(FirstLogin::Slow);
     }
     show(&format!("{}: logging in", target.host));
+    // ssh writes to the terminal itself.
+    super::output_queue::taken().await;
     let result = target.ask(show).await;
     // What was typed for ssh is no key of hatui.
     let _ = rustix::termios::tcflush(std::io::stdin(), rustix::termios::QueueSelector::IFlush);

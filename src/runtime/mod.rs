@@ -10,6 +10,7 @@
 //! - **An action never waits for a query**: each kind of command has its own ssh channels (`transport/lanes.rs`).
 //! - **Files** are written on another thread (`state/writer.rs`), so that a hanging home directory does not stop the
 //!   screen.
+//! - **No confirmed step waits for the terminal** (`output_queue.rs`). A screen draws its next frame when the last one is taken.
 //! - **A panic in a task** leaves the screen running; its report waits for the end (`crash.rs`).
 
 mod appearance;
@@ -38,6 +39,7 @@ mod node_pool;
 pub mod node_task;
 mod numbered;
 pub mod once;
+pub(crate) mod output_queue;
 pub(crate) mod prompt;
 pub(crate) mod provision;
 pub(crate) mod reader;

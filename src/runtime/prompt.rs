@@ -6,7 +6,9 @@ use std::io::{ErrorKind, Read as _};
 use std::os::unix::fs::OpenOptionsExt as _;
 
 use rustix::fs::OFlags;
-use rustix::termios::{LocalModes, OptionalActions, SpecialCodeIndex, Termios, tcgetattr, tcsetattr};
+use rustix::termios::{
+    LocalModes, OptionalActions, QueueSelector, SpecialCodeIndex, Termios, tcflush, tcgetattr, tcsetattr,
+};
 use tokio::time::sleep;
 
 use super::logins::has_terminal;
@@ -49,6 +51,7 @@ pub(super) fn without_echo() -> Option<ChangedTerminal> {
 
 /// Asks, and returns the line without its end. What was typed before is discarded, because it cannot be meant for this question.
 pub(crate) async fn ask(question: &str, echo: Echo) -> Result<Vec<u8>, NoAnswer> {
+    super::output_queue::taken().await;
     // Ctrl-C ends the line and sends no signal, which would end hatui with the echo off.
     let prompt = ChangedTerminal::open(|modes| {
         modes.local_modes.remove(LocalModes::ISIG);
@@ -100,7 +103,7 @@ impl ChangedTerminal {
         let before = tcgetattr(&terminal).ok()?;
         let mut modes = before.clone();
         change(&mut modes);
-        tcsetattr(&terminal, OptionalActions::Flush, &modes).ok()?;
+        set_modes(&terminal, &modes).ok()?;
         Some(Self { terminal, before, needs_newline: false })
     }
 }
@@ -108,9 +111,15 @@ impl ChangedTerminal {
 impl Drop for ChangedTerminal {
     fn drop(&mut self) {
         // Half a secret must not reach the shell.
-        let _ = tcsetattr(&self.terminal, OptionalActions::Flush, &self.before);
+        let _ = set_modes(&self.terminal, &self.before);
         if self.needs_newline {
             print_notice("");
         }
     }
+}
+
+/// Also discards what was typed. `OptionalActions::Flush` would wait for a terminal that takes no output.
+fn set_modes(terminal: &File, modes: &Termios) -> rustix::io::Result<()> {
+    tcsetattr(terminal, OptionalActions::Now, modes)?;
+    tcflush(terminal, QueueSelector::IFlush)
 }

@@ -19,7 +19,7 @@ use super::logins::{self, AskFor, Asked};
 use super::monitor_records::RunRecorder;
 use super::node_pool::NodePool;
 use super::state::StateDir;
-use super::terminal::TerminalGuard;
+use super::terminal::{self, FullScreen};
 use super::terminal_input::TerminalInput;
 use super::unmarked_paste::AfterEnter;
 use super::{fault_menu, input, unmarked_paste};
@@ -71,7 +71,7 @@ pub(crate) struct MonitorSession<E = ClusterEvent> {
 /// Runs a session until the user quits. Returns what the user has switched to.
 pub(crate) async fn run_session(mut session: MonitorSession<impl Into<Event>>) -> io::Result<Option<NextScreen>> {
     session.app.set_cluster_names(session.background.cluster_names());
-    let mut guard = TerminalGuard::take(session.mouse)?.marking_pastes()?;
+    let mut guard = FullScreen::take(session.mouse)?;
     let outcome = show(&mut session, &mut guard).await;
     drop(guard);
     for message in session.app.exit_messages() {
@@ -84,7 +84,7 @@ pub(crate) async fn run_session(mut session: MonitorSession<impl Into<Event>>) -
 
 /// What the sessions on one terminal share.
 struct SharedTerminal<'a> {
-    guard: &'a mut TerminalGuard,
+    guard: &'a mut FullScreen,
     keys: TerminalInput,
     interrupts: Interrupts,
     /// Without a terminal nothing is drawn, but a running action is still finished.
@@ -97,7 +97,7 @@ struct SharedTerminal<'a> {
 type WantedState = Option<(Arc<History>, usize)>;
 
 /// Shows a session, and the recorded states that the user opens from it.
-async fn show(session: &mut MonitorSession<impl Into<Event>>, guard: &mut TerminalGuard) -> io::Result<()> {
+async fn show(session: &mut MonitorSession<impl Into<Event>>, guard: &mut FullScreen) -> io::Result<()> {
     let mut console = SharedTerminal {
         guard,
         keys: TerminalInput::new(session.asks_background),
@@ -178,13 +178,15 @@ async fn event_loop(
     } else if *is_gone {
         ClusterEvent::HangUp.into()
     } else {
-        let size = guard.terminal.size()?;
+        let size = guard.size()?;
         Event::Resize { columns: size.width, rows: size.height }
     };
     // A menu that is filled after it has opened would refuse the first key.
     session.update_faults();
     let mut changed = session.handle(first, guard);
     let mut last_frame: Option<Instant> = None;
+    // A frame that the terminal has not taken yet.
+    let mut is_sending = false;
     let mut hits = HitMap::default();
     let mut outcome = Ok(None);
     // A signal that has ended a prompt.
@@ -195,11 +197,12 @@ async fn event_loop(
             pending = Box::pin(session.log_in(&wanted, keys, guard, interrupts)).await;
         }
         let due = last_frame.map_or_else(instant, |last| last + FRAME);
-        if changed.draw && !*is_gone && instant() >= due {
+        if changed.draw && !is_sending && !*is_gone && instant() >= due {
             session.appearance = keys.adapted(session.appearance);
             let failed = guard.draw(|frame| hits = ui::draw_with_hits(frame, &session.app, session.appearance)).err();
             last_frame = Some(instant());
-            session.app.frame_drawn();
+            session.app.frame_sent();
+            is_sending = true;
             changed.draw = false;
             if let Some(error) = failed {
                 // A closed terminal fails before its signal arrives.
@@ -220,6 +223,14 @@ async fn event_loop(
                 session.handle(ClusterEvent::Terminate, guard)
             },
             _ = continued.recv() => session.handle(Event::Key(Key::Ctrl('l')), guard),
+            taken = terminal::frame_taken(), if is_sending && !*is_gone => if let Err(error) = taken {
+                (*is_gone, outcome) = (true, Err(error));
+                session.handle(ClusterEvent::HangUp, guard)
+            } else {
+                is_sending = false;
+                session.app.frame_taken(session.clock.now());
+                LoopAction::default()
+            },
             raw = keys.next(), if !*is_gone => if let Some(Ok(raw)) = raw {
                 session.handle_input(raw, keys, &hits, guard).await
             } else {
@@ -228,7 +239,7 @@ async fn event_loop(
             },
             // After the keys: one that waits to be read has followed at once.
             () = sleep(wake_in.unwrap_or_default()), if wake_in.is_some() => session.handle(ClusterEvent::Tick, guard),
-            () = sleep_until(due), if changed.draw && !*is_gone => LoopAction::default(),
+            () = sleep_until(due), if changed.draw && !is_sending && !*is_gone => LoopAction::default(),
             Some(event) = session.background.results.recv() => session.handle(event, guard),
             event = session.events.recv() => match event {
                 Some(event) => session.handle(event, guard),
@@ -269,13 +280,14 @@ impl<E: Into<Event>> MonitorSession<E> {
         &mut self,
         wanted: &Effect,
         keys: &mut TerminalInput,
-        guard: &mut TerminalGuard,
+        guard: &mut FullScreen,
         interrupts: &mut Interrupts,
     ) -> Option<Interrupt> {
         keys.stop_reading();
-        super::terminal::restore();
+        terminal::leave();
         let (nodes, monitored) = (self.pool.transports(), self.pool.nodes());
         let asking = async {
+            super::output_queue::taken().await;
             let Effect::UseSudo(keys) = wanted else { return logins::ask_again(&nodes, AskFor::Refused).await };
             let denied = monitored.into_iter().filter(|node| keys.contains(&node.key));
             logins::use_sudo(&nodes, &denied.map(|node| node.transport).collect::<Vec<_>>()).await
@@ -347,7 +359,7 @@ impl<E: Into<Event>> MonitorSession<E> {
         first: Raw,
         keys: &mut TerminalInput,
         hits: &HitMap,
-        guard: &mut TerminalGuard,
+        guard: &mut FullScreen,
     ) -> LoopAction {
         let ends_line = input::key(&first) == Some(Key::Enter) && self.app.is_typing();
         let ahead =
@@ -370,13 +382,13 @@ impl<E: Into<Event>> MonitorSession<E> {
     }
 
     /// Passes an event to the app and performs all effects. Errors of the terminal are ignored: the next frame fails too.
-    fn handle(&mut self, event: impl Into<Event>, guard: &mut TerminalGuard) -> LoopAction {
+    fn handle(&mut self, event: impl Into<Event>, guard: &mut FullScreen) -> LoopAction {
         let effects = self.send(event);
         for effect in &effects {
             match effect {
                 Effect::Suspend => drop(guard.suspend()),
                 Effect::Redraw => drop(guard.clear()),
-                Effect::Copy(text) => drop(guard.copy(text)),
+                Effect::Copy(text) => drop(terminal::copy(text)),
                 Effect::Inject(key) => self.inject(*key),
                 _ => {}
             }

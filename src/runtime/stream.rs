@@ -6,6 +6,7 @@ use crossterm::cursor::MoveToPreviousLine;
 use crossterm::queue;
 use crossterm::terminal::{Clear, ClearType};
 
+use super::output_queue;
 use crate::secrets::Outgoing;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -28,9 +29,13 @@ impl Stream {
     }
 
     pub(crate) fn write(self, text: &Outgoing) -> io::Result<()> {
+        output_queue::write(self, text.as_bytes())
+    }
+
+    pub(super) fn write_blocking(self, bytes: &[u8]) -> io::Result<()> {
         match self {
-            Self::Output => stdout().write_all(text.as_bytes()),
-            Self::Error => stderr().write_all(text.as_bytes()),
+            Self::Output => stdout().write_all(bytes).and_then(|()| stdout().flush()),
+            Self::Error => stderr().write_all(bytes),
         }
     }
 
@@ -48,6 +53,8 @@ pub(crate) fn print_notice(line: &str) {
 /// Erases the last whole lines of standard error, which must be a terminal.
 pub(crate) fn erase_lines(count: u16) {
     if count > 0 {
-        let _ = queue!(stderr(), MoveToPreviousLine(count), Clear(ClearType::FromCursorDown));
+        let mut bytes = Vec::new();
+        let _ = queue!(bytes, MoveToPreviousLine(count), Clear(ClearType::FromCursorDown));
+        let _ = output_queue::write(Stream::Error, &bytes);
     }
 }

@@ -1,5 +1,6 @@
 //! Sets up the terminal, and always restores it: on quit, errors, panics and signals.
 
+use super::output_queue;
 use crate::runtime::stream::Stream;
 use crate::secrets::Outgoing;
 use core::mem::ManuallyDrop;
@@ -10,11 +11,12 @@ use std::sync::{Mutex, PoisonError};
 use crossterm::cursor::{Hide, Show};
 use crossterm::event::{DisableBracketedPaste, DisableMouseCapture, EnableBracketedPaste, EnableMouseCapture};
 use crossterm::terminal::{
-    EndSynchronizedUpdate, EnterAlternateScreen, LeaveAlternateScreen, disable_raw_mode, enable_raw_mode,
+    BeginSynchronizedUpdate, Clear, ClearType, EndSynchronizedUpdate, EnterAlternateScreen, LeaveAlternateScreen,
+    disable_raw_mode, enable_raw_mode,
 };
-use crossterm::{SynchronizedUpdate, execute};
+use crossterm::{execute, queue};
 use ratatui::backend::CrosstermBackend;
-use ratatui::layout::Rect;
+use ratatui::layout::{Rect, Size};
 use ratatui::{Frame, Terminal};
 
 pub use super::released::in_terminal::*;
@@ -25,14 +27,13 @@ static TAKEN: AtomicBool = AtomicBool::new(false);
 /// The texts that wait for the terminal to be restored.
 static PENDING: Mutex<Vec<Outgoing>> = Mutex::new(Vec::new());
 
-/// The terminal. Dropping the guard restores it.
+/// The terminal, for a program with its own loop: each frame waits until it is written. Dropping the guard restores it.
 #[derive(Debug)]
 pub struct TerminalGuard {
     /// The terminal to draw on. It is not dropped: ratatui would panic if the terminal is closed, and the last lines of the
     /// journal and the audit log would be lost.
     pub terminal: ManuallyDrop<Terminal<CrosstermBackend<Stdout>>>,
     mouse: bool,
-    marks_pastes: bool,
 }
 
 impl TerminalGuard {
@@ -40,49 +41,24 @@ impl TerminalGuard {
     pub fn take(mouse: bool) -> io::Result<Self> {
         enter(mouse)?;
         let terminal = Terminal::new(CrosstermBackend::new(io::stdout())).inspect_err(|_| restore())?;
-        Ok(Self { terminal: ManuallyDrop::new(terminal), mouse, marks_pastes: false })
-    }
-
-    /// Asks the terminal to send a paste as one event, for a loop that handles it.
-    pub(crate) fn marking_pastes(mut self) -> io::Result<Self> {
-        self.marks_pastes = true;
-        execute!(io::stdout(), EnableBracketedPaste)?;
-        Ok(self)
-    }
-
-    /// Draws a frame as synchronized output: a terminal that supports it shows no half frame, however slowly the bytes arrive.
-    pub(super) fn draw(&mut self, render: impl FnOnce(&mut Frame<'_>)) -> io::Result<()> {
-        io::stdout().sync_update(|_| self.terminal.draw(render).map(drop))?
+        Ok(Self { terminal: ManuallyDrop::new(terminal), mouse })
     }
 
     /// Restores the terminal and stops the process like Ctrl-Z in a shell. Sets the terminal up again when continued.
     pub fn suspend(&mut self) -> io::Result<()> {
-        restore();
-        rustix::process::kill_process(rustix::process::getpid(), rustix::process::Signal::TSTP)?;
-        self.take_again()
-    }
-
-    /// Sets the terminal up again after [`restore`].
-    pub(super) fn take_again(&mut self) -> io::Result<()> {
+        stop_process()?;
         enter(self.mouse)?;
-        if self.marks_pastes {
-            execute!(io::stdout(), EnableBracketedPaste)?;
-        }
         self.clear()
     }
 
     /// Copies text to the terminal's clipboard.
     pub fn copy(&mut self, text: &str) -> io::Result<()> {
-        let mut out = io::stdout();
-        out.write_all(super::clipboard::sequence(Outgoing::of(text).as_str()).as_bytes())?;
-        out.flush()
+        copy(text)
     }
 
     /// Clears the terminal, so that the next frame is drawn completely.
     pub fn clear(&mut self) -> io::Result<()> {
-        // `Terminal::clear` requests the cursor position, and fails if the terminal does not answer.
-        let size = self.terminal.size()?;
-        self.terminal.resize(Rect::new(0, 0, size.width, size.height))
+        clear(&mut self.terminal)
     }
 }
 
@@ -92,11 +68,97 @@ impl Drop for TerminalGuard {
     }
 }
 
+/// Collects output for the screen, and passes it to the queue at each flush.
+#[derive(Default)]
+struct ScreenWriter(Vec<u8>);
+
+impl Write for ScreenWriter {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        self.0.write(bytes)
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        output_queue::write(Stream::Output, &core::mem::take(&mut self.0))
+    }
+}
+
+/// The terminal of the monitor or the wizard. No frame waits for it, and a paste arrives as one event. Dropping this restores it.
+pub(super) struct FullScreen {
+    /// It is not dropped, as in [`TerminalGuard`].
+    terminal: ManuallyDrop<Terminal<CrosstermBackend<ScreenWriter>>>,
+    mouse: bool,
+}
+
+impl FullScreen {
+    pub(super) fn take(mouse: bool) -> io::Result<Self> {
+        let terminal = Terminal::new(CrosstermBackend::new(ScreenWriter::default()))?;
+        let mut screen = Self { terminal: ManuallyDrop::new(terminal), mouse };
+        screen.take_again()?;
+        Ok(screen)
+    }
+
+    /// Sets the terminal up, also after [`leave`].
+    pub(super) fn take_again(&mut self) -> io::Result<()> {
+        output_queue::begin();
+        enter(self.mouse)?;
+        execute!(self.terminal.backend_mut(), EnableBracketedPaste)?;
+        self.clear()
+    }
+
+    pub(super) fn size(&self) -> io::Result<Size> {
+        self.terminal.size()
+    }
+
+    /// Sends a frame as synchronized output: a terminal that supports it shows no half frame, however slowly the bytes arrive.
+    pub(super) fn draw(&mut self, render: impl FnOnce(&mut Frame<'_>)) -> io::Result<()> {
+        queue!(self.terminal.backend_mut(), BeginSynchronizedUpdate)?;
+        self.terminal.draw(render)?;
+        execute!(self.terminal.backend_mut(), EndSynchronizedUpdate)
+    }
+
+    pub(super) fn suspend(&mut self) -> io::Result<()> {
+        stop_process()?;
+        self.take_again()
+    }
+
+    pub(super) fn clear(&mut self) -> io::Result<()> {
+        clear(&mut self.terminal)
+    }
+}
+
+impl Drop for FullScreen {
+    fn drop(&mut self) {
+        restore();
+    }
+}
+
+/// Waits until the terminal has taken the frames that were sent.
+pub(super) async fn frame_taken() -> io::Result<()> {
+    output_queue::taken().await;
+    output_queue::take_error().map_or(Ok(()), Err)
+}
+
+pub(super) fn copy(text: &str) -> io::Result<()> {
+    output_queue::write(Stream::Output, super::clipboard::sequence(Outgoing::of(text).as_str()).as_bytes())
+}
+
+fn clear(terminal: &mut Terminal<CrosstermBackend<impl Write>>) -> io::Result<()> {
+    // `Terminal::clear` requests the cursor position, and fails if the terminal does not answer.
+    let size = terminal.size()?;
+    terminal.resize(Rect::new(0, 0, size.width, size.height))
+}
+
+fn stop_process() -> io::Result<()> {
+    restore();
+    Ok(rustix::process::kill_process(rustix::process::getpid(), rustix::process::Signal::TSTP)?)
+}
+
 fn enter(mouse: bool) -> io::Result<()> {
     enable_raw_mode()?;
     TAKEN.store(true, Ordering::SeqCst);
-    let mut out = io::stdout();
-    execute!(out, EnterAlternateScreen, Hide).inspect_err(|_| restore())?;
+    let mut out = ScreenWriter::default();
+    // A terminal without an alternate screen, such as GNU screen by default, still shows the shell's text.
+    execute!(out, EnterAlternateScreen, Clear(ClearType::All), Hide).inspect_err(|_| restore())?;
     if mouse {
         execute!(out, EnableMouseCapture).inspect_err(|_| restore())?;
     }
@@ -105,15 +167,19 @@ fn enter(mouse: bool) -> io::Result<()> {
 
 /// Sends OSC 11. Some terminals answer wrongly if it ends with ST in place of BEL.
 pub(super) fn ask_for_background() -> io::Result<()> {
-    let mut out = io::stdout();
-    out.write_all(b"\x1b]11;?\x07")?;
-    out.flush()
+    output_queue::write(Stream::Output, b"\x1b]11;?\x07")
 }
 
 /// Restores the terminal, if it was set up. Errors are ignored: nothing could show them.
 pub fn restore() {
+    leave();
+    let _ = output_queue::finish();
+}
+
+/// The same without waiting for the terminal, while steps may be running.
+pub(super) fn leave() {
     if TAKEN.swap(false, Ordering::SeqCst) {
-        let mut out = io::stdout();
+        let mut out = ScreenWriter::default();
         // A panic can have interrupted a frame.
         let _ = execute!(
             out,
@@ -124,7 +190,6 @@ pub fn restore() {
             Show
         );
         let _ = disable_raw_mode();
-        let _ = out.flush();
     }
     print_pending();
 }

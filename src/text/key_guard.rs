@@ -139,7 +139,7 @@ struct WithheldAct<A> {
     doubt: KeyDoubt,
 }
 
-/// How far the question, as it is now, has come on its way to the operator.
+/// Whether the question, as it is now, has reached the terminal.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum QuestionFrame {
     Unsent,
@@ -196,7 +196,7 @@ impl<Q: PartialEq, A: DeliberateAct> KeyGuard<Q, A> {
         Some(self.withhold(GuardedAct { key, ..void }, KeyDoubt::Unseen))
     }
 
-    /// Notes that a frame with the question is on its way to the terminal.
+    /// Notes that a frame with the question was sent to the terminal.
     pub(crate) fn mark_sent(&mut self) {
         if self.question.is_some() && self.frame == QuestionFrame::Unsent {
             self.frame = QuestionFrame::Sent;

@@ -102,13 +102,21 @@ impl Wizard {
         }
     }
 
-    /// Tells the guard which question is open. A frame follows each event.
+    /// Tells the guard which question is open.
     pub(super) fn follow_question(&mut self) {
         if let Some(notice) = self.guard.follow(self.open_question()) {
             self.notice = notice;
         }
+        if !self.has_frame_reports {
+            self.guard.mark_sent();
+            self.guard.mark_taken(self.now);
+        }
+    }
+
+    /// Notes that the present state was sent to the terminal.
+    pub(crate) fn frame_sent(&mut self) {
+        self.has_frame_reports = true;
         self.guard.mark_sent();
-        self.guard.mark_taken(self.now);
     }
 
     fn open_question(&self) -> Option<WizardQuestion> {

@@ -26,6 +26,8 @@ pub enum WizardEvent {
     Mouse(Mouse),
     /// The size of the terminal, in cells. The first event.
     Resize { columns: u16, rows: u16 },
+    /// The terminal has taken the frames that were sent.
+    FrameTaken,
     /// Time passed.
     Tick,
     /// What the machines report, after [`WizardEffect::Read`].

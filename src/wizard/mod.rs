@@ -141,6 +141,8 @@ pub struct Wizard {
     failover_test: TestProgress,
     faults: Vec<FaultOffer>,
     guard: WizardGuard,
+    /// Whether the loop reports its frames. If not, a frame follows each event.
+    has_frame_reports: bool,
     size: (u16, u16),
     now: Stamp,
     effects: Vec<event::WizardEffect>,
@@ -216,6 +218,7 @@ impl Wizard {
             failover_test: TestProgress::default(),
             faults: Vec::new(),
             guard,
+            has_frame_reports: false,
             size: (80, 24),
             now: Stamp::default(),
             effects: Vec::new(),
@@ -265,6 +268,7 @@ impl Wizard {
                     self.update_session(SessionEvent::Tested);
                 }
             }
+            WizardEvent::FrameTaken => self.guard.mark_taken(now),
             WizardEvent::Differs => self.dialog = Some(Dialog::Overwrite),
             WizardEvent::Faults(faults) => self.faults = faults,
             WizardEvent::Failed(why) => {

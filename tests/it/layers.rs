@@ -369,9 +369,11 @@ fn only_the_writers_behind_the_gate_write() {
         let is_stream = path.ends_with("runtime/stream.rs") || path.ends_with("runtime/terminal.rs");
         let opens_stream = ["::stdout", "::stderr", " stdout()", " stderr()", "(stdout()", "(stderr()"];
         let writes = code.contains(".write_all(") || code.contains("fs::write(");
+        let skips_gate = code.contains("output_queue::write")
+            || code.contains(".write_blocking(") && !path.ends_with("output_queue.rs");
         // These keep the lines that a file has already, or add host keys to it.
         let is_copy = path.ends_with("runtime/state.rs") || path.ends_with("known_hosts.rs");
-        if !is_stream && opens_stream.iter().any(|call| code.contains(call))
+        if !is_stream && (skips_gate || opens_stream.iter().any(|call| code.contains(call)))
             || writes && !is_copy && !code.contains("Outgoing")
         {
             wrong.push(path.display().to_string());

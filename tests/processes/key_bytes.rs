@@ -1,6 +1,11 @@
-//! Keys as the bytes that a real terminal sends.
+//! Keys as the bytes that a real terminal sends, and a terminal that takes no output.
 
+use std::time::{Duration, Instant};
+
+use hatui_test_harness::TempFolder;
 use hatui_test_harness::terminal::Terminal;
+use rustix::fs::{Mode, OFlags, open};
+use rustix::termios::{Action, tcflow};
 
 const HATUI: &str = env!("CARGO_BIN_EXE_hatui");
 
@@ -51,4 +56,50 @@ fn repeated_q_quits() {
     let mut terminal = demo();
     terminal.keys("qqqq");
     assert_eq!(terminal.wait_for_exit(60), 0);
+}
+
+fn set_flow(terminal: &Terminal, action: Action) {
+    tcflow(open(terminal.device(), OFlags::RDWR | OFlags::NOCTTY, Mode::empty()).unwrap(), action).unwrap();
+}
+
+#[test]
+fn restart_starts_its_service_while_the_terminal_takes_no_output() {
+    for (words, opening, question) in [("", ":resource restart web\r", "Run it"), ("resource restart web", "", "[y/N]")]
+    {
+        let folder = TempFolder::new("stalled");
+        let log = folder.join("log");
+        let line = format!("exec {HATUI} {words} --demo two-nodes --log {}", log.display());
+        let mut terminal = Terminal::start(&["sh", "-c", &line], 120, 60, &[("XDG_CONFIG_HOME", "/nonexistent")]);
+        if !opening.is_empty() {
+            terminal.wait_for("ha-node-2 can take over", 60);
+            terminal.keys(opening);
+            terminal.wait_for(question, 60);
+            terminal.wait_for_stable_screen();
+        }
+        terminal.wait_for(question, 60);
+        set_flow(&terminal, Action::OOff);
+        terminal.deliberate_keys("y\r");
+
+        let began = Instant::now();
+        loop {
+            let text = std::fs::read_to_string(&log).unwrap();
+            if text.matches("sending a change").count() == 2 {
+                break;
+            }
+            assert!(began.elapsed() < Duration::from_mins(1), "web was not started again:\n{text}");
+            std::thread::sleep(Duration::from_millis(50));
+        }
+        set_flow(&terminal, Action::OOn);
+        terminal.wait_for("restart web: done", 60);
+    }
+}
+
+#[test]
+fn old_text_is_cleared_on_a_terminal_without_an_alternate_screen() {
+    let terminal = Terminal::start(&[HATUI, "demo"], 80, 24, &[]);
+    terminal.wait_for("HEALTHY", 60);
+    let mut parser = vt100::Parser::default();
+    parser.process(&[b'Q'; 80 * 24]);
+    parser.process(String::from_utf8_lossy(&terminal.bytes()).replace("\x1b[?1049h", "").as_bytes());
+    assert!(!parser.screen().contents().contains("QQ"), "{}", parser.screen().contents());
 }

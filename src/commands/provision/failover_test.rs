@@ -85,6 +85,7 @@ async fn run(
     options: &TestOptions<'_>,
 ) -> Result<ExitCode, UserError> {
     let ProvisionContext { spec, connections, clock, folder, .. } = provisioning;
+    crate::runtime::output_queue::begin();
     let view = TestView::Terminal { lines: context.progress_lines(), cancel: Cancel::No };
     let run = TestRun { spec: Arc::clone(spec), facts: facts.clone(), clock: *clock, view };
     let EndedTest { test: failover_test, state, errors } =

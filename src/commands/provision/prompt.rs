@@ -5,6 +5,7 @@ use std::io::{IsTerminal as _, stdin};
 use color_eyre::eyre::{self, WrapErr as _};
 
 use crate::error::UserError;
+use crate::runtime::console::discard_typed_ahead;
 use crate::runtime::stream::Stream;
 
 /// Whether `--confirm` was given. It must be the name of the cluster.
@@ -25,6 +26,7 @@ pub(super) fn check_name(confirm: Option<&str>, cluster: &str) -> Result<bool, U
 pub(super) fn ask(word: &str) -> eyre::Result<String> {
     let mut answer = String::new();
     if stdin().is_terminal() && Stream::Error.is_terminal() {
+        discard_typed_ahead();
         Stream::Error.write(&format!("\nType {word} to start: ").into()).wrap_err("cannot ask for the confirmation")?;
         stdin().read_line(&mut answer).wrap_err("cannot read the confirmation")?;
     }

@@ -43,6 +43,7 @@ pub(crate) async fn run_steps(
     log: &Log,
     lines: &mut ProgressLines,
 ) -> std::io::Result<()> {
+    crate::runtime::output_queue::begin();
     let mut interrupts = Interrupts::listen()?;
     let (events, mut receiver) = unbounded_channel();
     let mut tick = interval(Duration::from_millis(500));

@@ -2,6 +2,7 @@
 
 use crossterm::terminal::size;
 
+use crate::runtime::output_queue;
 use crate::runtime::stream::{Stream, erase_lines, print_notice};
 use crate::text::ascii::to_ascii;
 
@@ -29,6 +30,9 @@ impl ProgressLines {
 
     /// Replaces the lines of the last refresh.
     pub(crate) fn refresh(&mut self, lines: &[String]) {
+        if output_queue::is_stalled() {
+            return;
+        }
         self.wipe();
         for line in lines {
             self.write(line);

@@ -9,7 +9,7 @@ use super::{Connections, EffectRunner, WizardEnding};
 use crate::runtime::input;
 use crate::runtime::interrupts::{Interrupt, Interrupts};
 use crate::runtime::logins::{Asked, ask_while_watching};
-use crate::runtime::terminal::{TerminalGuard, restore};
+use crate::runtime::terminal::{FullScreen, frame_taken, leave};
 use crate::runtime::terminal_input::TerminalInput;
 use crate::text::Key;
 use crate::ui::hits::HitMap;
@@ -25,7 +25,7 @@ pub(crate) async fn run_wizard(
     asks_background: bool,
     has_mouse: bool,
 ) -> io::Result<WizardEnding> {
-    let mut guard = TerminalGuard::take(has_mouse)?.marking_pastes()?;
+    let mut guard = FullScreen::take(has_mouse)?;
     let ending = event_loop(wizard, runner, appearance, TerminalInput::new(asks_background), &mut guard).await;
     drop(guard);
     runner.close().await;
@@ -37,13 +37,21 @@ async fn event_loop(
     runner: &mut EffectRunner,
     appearance: Appearance,
     mut keys: TerminalInput,
-    guard: &mut TerminalGuard,
+    guard: &mut FullScreen,
 ) -> io::Result<WizardEnding> {
     let mut interrupts = Interrupts::listen()?;
-    let size = guard.terminal.size()?;
+    let size = guard.size()?;
     let mut event = WizardEvent::Resize { columns: size.width, rows: size.height };
     let mut hits = HitMap::default();
+    // A frame that the terminal has not taken yet.
+    let mut is_sending = false;
+    let mut has_changed = false;
     loop {
+        if matches!(event, WizardEvent::FrameTaken) {
+            is_sending = false;
+        } else {
+            has_changed = true;
+        }
         if let Some(ending) = runner.handle(wizard, event) {
             return Ok(ending);
         }
@@ -54,8 +62,12 @@ async fn event_loop(
                 break;
             }
         }
-        if guard.draw(|frame| hits = draw_wizard_with_hits(frame, wizard, keys.adapted(appearance))).is_err() {
-            break;
+        if has_changed && !is_sending {
+            if guard.draw(|frame| hits = draw_wizard_with_hits(frame, wizard, keys.adapted(appearance))).is_err() {
+                break;
+            }
+            wizard.frame_sent();
+            (is_sending, has_changed) = (true, false);
         }
         event = tokio::select! {
             biased;
@@ -65,6 +77,10 @@ async fn event_loop(
                 }
                 WizardEvent::Key(Key::Ctrl('c'))
             }
+            taken = frame_taken(), if is_sending => match taken {
+                Ok(()) => WizardEvent::FrameTaken,
+                Err(_) => break,
+            },
             raw = keys.next() => match raw {
                 Some(Ok(Raw::Resize(columns, rows))) => WizardEvent::Resize { columns, rows },
                 Some(Ok(Raw::Paste(text))) => {
@@ -91,7 +107,7 @@ async fn log_in(
     runner: &mut EffectRunner,
     interrupts: &mut Interrupts,
 ) -> Asked {
-    restore();
+    leave();
     let watch = async || {
         tokio::select! {
             interrupt = interrupts.next() => return Some(interrupt),

@@ -208,6 +208,11 @@ impl Terminal {
         }
     }
 
+    /// The device of the terminal.
+    pub fn device(&self) -> std::path::PathBuf {
+        self.master.tty_name().unwrap()
+    }
+
     /// The process id.
     pub fn pid(&self) -> u32 {
         self.child.process_id().unwrap()
