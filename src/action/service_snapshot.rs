@@ -244,7 +244,8 @@ impl Situation<'_> {
     pub fn services_down(&self) -> Option<Vec<ResourceId>> {
         let resources = &self.status().filter(|_| self.is_fresh())?.resources;
         let absent = self.cluster.absent_nodes(self.now);
-        Some(resources.iter().filter(|item| item.is_down(&absent)).map(|item| item.id().clone()).collect())
+        let down = resources.iter().filter(|item| item.is_down(&absent) || self.cluster.left_stopped(item).is_some());
+        Some(down.map(|item| item.id().clone()).collect())
     }
 }
 

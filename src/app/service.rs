@@ -75,6 +75,7 @@ impl App {
         if let Some(part) = service.primitives().find(|part| part.on.is_empty()) {
             let stopped = if service.primitives().all(|part| part.on.is_empty()) { id } else { &part.id };
             return match service {
+                _ if cluster.is_stopped_temporarily(&part.id) => vec![format!("{stopped} is stopped temporarily")],
                 _ if part.target == Some(Role::Stopped) => vec![format!("{stopped} is stopped on purpose")],
                 Item::Group(_) | Item::Primitive(_) => vec![format!("{stopped} is not running")],
                 Item::Clone(_) | Item::Bundle(_) => Vec::new(),

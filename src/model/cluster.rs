@@ -602,6 +602,18 @@ impl Cluster {
         self.source().is_some_and(|view| view.temporary_stops.contains(id))
     }
 
+    /// What must be started if a temporary stop keeps this service down: the service, or a member of its group.
+    pub(crate) fn left_stopped<'a>(&self, service: &'a super::Item) -> Option<&'a super::ResourceId> {
+        let marked = || service.primitives().filter(|part| !part.is_enabled() && self.is_stopped_temporarily(&part.id));
+        let first = marked().next()?;
+        // While a part still stops, the action is under way.
+        if marked().any(|part| !part.on.is_empty()) || service.service_parts().is_empty() {
+            return None;
+        }
+        let is_member = matches!(service, super::Item::Group(_)) && !service.is_disabled();
+        Some(if is_member { &first.id } else { service.id() })
+    }
+
     /// The cluster name from the configuration.
     pub fn name(&self) -> Option<&Text> {
         self.source().into_iter().chain(self.views.values()).find_map(cluster_name).map(|(name, _)| name)

@@ -14,7 +14,7 @@ pub const LOST: Duration = Duration::from_secs(90);
 /// The extra time after its deadline before a job without a result counts as timed out.
 pub const GRACE: Duration = Duration::from_secs(10);
 
-/// The number of attempts for a query, or for a job that did not start.
+/// The number of attempts for a query, for a job that did not start, or for an undo that was lost.
 const TRIES: u32 = 3;
 
 /// The pause after `tries` failed attempts: 1 s, 2 s, 4 s, 5 s. A daemon that restarts refuses everything for a moment.
@@ -53,6 +53,8 @@ pub(super) struct TrackedStep<J> {
     held_before: bool,
     /// Failed attempts.
     tries: u32,
+    /// How often an undo step was lost without effect.
+    losses: u32,
     /// Since when an undo step has been looking for a node.
     retrying_since: Option<Stamp>,
 }
@@ -154,7 +156,7 @@ impl StepStage {
 impl<J> TrackedStep<J> {
     pub(super) fn new(step: RunStep<J>) -> Self {
         let (stage, effect) = (StepStage::Due, TookEffect::No);
-        Self { step, stage, effect, needs_undo: false, held_before: false, tries: 0, retrying_since: None }
+        Self { step, stage, effect, needs_undo: false, held_before: false, tries: 0, losses: 0, retrying_since: None }
     }
 
     /// Marks the step as started: from now on it may have taken effect.
@@ -498,6 +500,19 @@ impl<J: Clone> Run<J> {
         self.verify_effect(at, checks);
     }
 
+    /// Starts an undo step again that has had no effect, because a service may be down until it has. Its gate decides again.
+    fn resend_undo(&mut self, at: usize, why: &str, checks: &mut impl Checks<J>) {
+        let part = &mut self.parts[at];
+        let (losses, lost) = (part.losses + 1, format!("{why} during \"{}\"", part.step.words));
+        if losses >= TRIES {
+            return self.give_up(at, &format!("{lost}: it did not take effect in {TRIES} attempts"), checks);
+        }
+        if losses == 1 {
+            self.notes.push(format!("{lost}; the first attempt had no effect"));
+        }
+        *part = TrackedStep { losses, ..TrackedStep::new(part.step.clone()) };
+    }
+
     /// Checks whether a job with a failed or lost result took effect.
     fn verify_effect(&mut self, at: usize, checks: &mut impl Checks<J>) {
         let part = &self.parts[at];
@@ -523,6 +538,7 @@ impl<J: Clone> Run<J> {
         let is_settled = waited >= settled && absent.is_some_and(|absent| now.since(absent) >= NEWS);
         let message = match missed {
             UnsureCause::Failed if is_settled || holds == Some(true) => format!("\"{step}\" failed: {why}"),
+            UnsureCause::Lost if is_settled && undoes => return self.resend_undo(at, &why, checks),
             UnsureCause::Lost if is_settled => {
                 format!("{why} during \"{step}\": it did not take effect, and was not repeated")
             }

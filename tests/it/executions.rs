@@ -48,10 +48,15 @@ fn report_text(report: &Report) -> String {
 /// Asserts the conditions that must hold with any fault.
 fn assert_invariants(action: &str, fault: Fault, step: usize, report: &Report) {
     let what = format!("{action}: {fault:?} at step {}: {:?}", step + 1, report.verdict);
-    // A command that may have run is never run again.
+    // A command that may have run is never run again. Only an undo is, once the status has shown that it was lost.
+    let is_shown_lost =
+        matches!(fault, Fault::LostWithoutEffect | Fault::TimesOut) && report.undo_steps.contains(&step);
     for (at, (number, _)) in report.ran.iter().enumerate() {
         let mut before = report.ran[..at].iter().filter(|(other, _)| other == number);
-        assert!(before.all(|(_, exit)| exit.starts_with("not started")), "run again: {what}");
+        assert!(
+            (is_shown_lost && *number == step) || before.all(|(_, exit)| exit.starts_with("not started")),
+            "run again: {what}"
+        );
     }
     // The action ends.
     assert!(report.verdict.took.as_secs() < 20 * 60, "it takes too long: {what}");

@@ -143,6 +143,26 @@ async fn an_interrupted_restart_gets_its_target_role_back() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn service_that_a_restart_has_left_stopped_is_down_until_either_fix() {
+    for (id, starts) in [("web", true), ("web", false), ("web-app", true)] {
+        let mut session = Session::start("two-nodes").await;
+        let resource = ResourceId::new(id);
+        begin(&mut session, &Intent::Restart(resource.clone())).await;
+        session.until("the stop", MINUTE, |app| target(app, "web-app") == Some(Role::Stopped)).await;
+        let mut next = session.kill_and_restart(StateDir::nowhere());
+        next.pass(MINUTE).await;
+        let finding = format!("{:?}", next.finding("resource-down").unwrap());
+        assert!(finding.contains("Critical") && finding.contains(&format!("resource start {id}")), "{finding}");
+        assert_eq!(next.app.situation().services_down(), Some(vec![web()]));
+
+        begin(&mut next, &if starts { Intent::Start(resource) } else { Intent::Stop(resource) }).await;
+        next.pass(MINUTE).await;
+        assert_eq!(next.finding("resource-down"), None);
+        assert_eq!(runs(&next.app, "web-app", "ha-node-1"), starts);
+    }
+}
+
+#[tokio::test(start_paused = true)]
 async fn the_journal_drops_removed_constraints_and_keeps_those_of_other_clusters() {
     let folder = Folder::new("others");
     let left = TemporaryChange::Constraint { id: Text::new("hatui-move-web") };

@@ -305,6 +305,15 @@ fn every_fault_pair_leads_to_same_result_or_reason() {
 }
 
 #[test]
+fn lost_undo_has_three_attempts() {
+    for (losses, stays) in [(1, false), (2, false), (3, true)] {
+        let mut world = World::new(&vec![(Fault::LostBefore, 4); losses]);
+        let run = world.run_to_end();
+        assert_eq!((world.in_effect.contains(&0), run.is_stopped()), (stays, stays), "{run:?}");
+    }
+}
+
+#[test]
 fn independent_steps_run_in_parallel() {
     let mut world = World::new(&[]);
     let run = world.run_to_end();

@@ -142,6 +142,16 @@ impl StepChecks<'_> {
     }
 }
 
+/// The fix for an undo step that has failed.
+fn undo_by_hand(step: &ActionStep) -> String {
+    match step.effect.as_slice() {
+        [Expect::ToldToStop(id, false)] => {
+            fix![own!["resource", "start", id], format!(", or on a node: {}", step.argv)].to_string()
+        }
+        _ => step.argv.to_string(),
+    }
+}
+
 impl Checks<Argv> for StepChecks<'_> {
     fn now(&self) -> Stamp {
         self.situation.now
@@ -258,7 +268,7 @@ impl Checks<Argv> for StepChecks<'_> {
             Some(lease) => {
                 fix!["it expires in 1 h: repair the cause, then: ", own!["constraint", "remove", lease.id]].to_string()
             }
-            None => self.step(step).map_or_else(String::new, |step| step.argv.to_string()),
+            None => self.step(step).map_or_else(String::new, undo_by_hand),
         };
         // A move is successful even if its constraint stays until it expires. A restart is not if the resource stays stopped.
         let fails = left().any(|left| matches!(left, TemporaryChange::TargetRole { .. }));

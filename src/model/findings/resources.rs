@@ -10,7 +10,7 @@ use super::{RuleOutcome, Severity, critical, info, raise, raise_after, warning};
 use crate::model::obstacles::StartObstacle;
 use crate::model::{
     Failure, Fix, Item, NodeName, NodeState, Primitive, Problem, ResourceId, ResourceIndex, Restriction,
-    RestrictionOrigin, Role, Rule, Task, Topic, argv, fix,
+    RestrictionOrigin, Role, Rule, Task, Topic, argv, fix, own,
 };
 use crate::wire::Orderable as _;
 
@@ -227,6 +227,7 @@ pub(super) fn stopped(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
 
 fn item_stopped(context: &RuleContext<'_>, index: &ResourceIndex<'_>, item: &Item) -> Option<RuleOutcome> {
     let finding = match item {
+        _ if let Some(id) = context.cluster.left_stopped(item) => left_stopped(context, item.id(), id),
         Item::Primitive(primitive) if primitive.is_fence_device() => return None,
         // The guest node has the finding.
         Item::Primitive(part) if part.is_remote_connection() && context.status()?.creator_of(&part.id).is_some() => {
@@ -247,6 +248,15 @@ fn item_stopped(context: &RuleContext<'_>, index: &ResourceIndex<'_>, item: &Ite
         Item::Bundle(bundle) => bundle_stopped(context, item, bundle)?,
     };
     Some(raise_after(since_last_stop(context, finding, item), down_delay(context)))
+}
+
+/// A service that hatui has stopped only for a moment. `stopped`: the resource that has the mark.
+fn left_stopped(context: &RuleContext<'_>, service: &ResourceId, stopped: &ResourceId) -> Problem {
+    let cause = "stopped by an unfinished restart or deletion";
+    let finding = Problem::of_down(Rule::ResourceDown, service, DownState::Stopped, cause)
+        .help(own!["resource", "start", stopped])
+        .help(fix!["to keep it stopped: ", own!["resource", "stop", stopped]]);
+    context.with_status_evidence(finding, format!("target-role {}", crate::model::TEMPORARY_STOP))
 }
 
 /// A service that is down, with the state of its first stopped resource.
@@ -301,6 +311,9 @@ pub(super) fn is_down(context: &RuleContext<'_>, primitive: &Primitive) -> bool 
 pub(super) fn disabled(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let mut results = Vec::new();
     for item in context.status().into_iter().flat_map(|status| &status.resources) {
+        if context.cluster.left_stopped(item).is_some() {
+            continue;
+        }
         let is_whole =
             !matches!(item, Item::Primitive(_)) && item.primitives().map(Primitive::is_enabled).max() == Some(false);
         // The status also shows a clone as disabled if only its promotion is.

@@ -18,6 +18,8 @@ pub(crate) struct Report {
     pub(crate) verdict: ActionVerdict,
     /// The commands that were run: the number of the step, and the exit.
     pub(crate) ran: Vec<(usize, String)>,
+    /// The numbers of the steps that undo a temporary change.
+    pub(crate) undo_steps: Vec<usize>,
     /// The temporary changes that stayed in the journal.
     pub(crate) left: Vec<TemporaryChange>,
     /// Whether the constraint of the move still exists.
@@ -147,7 +149,9 @@ pub(crate) fn drive(action: &ActionCase, fault: Fault, at: usize) -> Report {
     // The constraint of an earlier move does not count.
     let lease_exists =
         !foreign && locations.into_iter().any(|location| own(&location.id) && !location.is_over(world.now));
-    Report { verdict, ran, left, lease_exists, ran_on_fence_target }
+    let steps = &execution.action_plan().steps;
+    let undo_steps = (0..steps.len()).filter(|at| steps[*at].releases).collect();
+    Report { verdict, ran, undo_steps, left, lease_exists, ran_on_fence_target }
 }
 
 impl Run<'_> {
@@ -234,10 +238,10 @@ impl Run<'_> {
     fn run_change(&mut self, tag: RunTag, node: &NodeKey, argv: &Argv) {
         let plan = self.execution.action_plan();
         let same: Vec<usize> = (0..plan.steps.len()).filter(|at| plan.steps[*at].argv == *argv).collect();
-        // Two steps may have the same command: this is the next one.
+        // Two steps may have the same command: this is the next one, or else the last one again.
         let due = self.ran.last().map_or(0, |(last, exit)| last + usize::from(!exit.starts_with("not started")));
         let number =
-            same.iter().find(|at| **at >= due).or(same.first()).copied().expect("a command that is in no step");
+            same.iter().find(|at| **at >= due).or(same.last()).copied().expect("a command that is in no step");
         self.ran_on_fence_target |= plan.not_asked.iter().any(|not| not.as_str() == node.as_str());
         let times = self.ran.iter().filter(|(other, _)| *other == number).count();
         let fault = if number == self.at { self.fault } else { Fault::None };
