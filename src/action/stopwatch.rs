@@ -175,8 +175,7 @@ impl Stopwatch {
         if self.running.as_ref().is_some_and(|outage| !outage.is_down())
             && let Some(outage) = self.running.take()
         {
-            let healthy = outage.phase(OutagePhase::Healthy).map(|after| outage.began + after);
-            self.end(outage, healthy.unwrap_or(at));
+            self.end(outage, at);
         }
     }
 
@@ -260,7 +259,7 @@ impl Stopwatch {
         let healthy = outage.has(OutagePhase::Healthy);
         let back = outage.last_recovery();
         let waited = back.is_some_and(|back| now.since(back) >= MONITOR_TIMEOUT);
-        let over = !self.is_acting && !outage.is_down() && !outage.down.is_empty() && (healthy || waited);
+        let over = !outage.is_down() && !outage.down.is_empty() && (healthy || waited);
         let nothing = quiet && !outage.by_action && outage.down.is_empty();
         // A node was lost without any service: no outage.
         if nothing {
@@ -328,8 +327,10 @@ impl Stopwatch {
             let just = outage.ended.is_some_and(|ended| at.since(ended) <= FLAP_TIME);
             just && stopped.iter().any(|stopped| stopped.lost.is_empty() && outage.down.contains_key(stopped.id))
         };
+        let is_of_action = self.is_acting && !stopped.is_empty();
         if self.running.is_none()
-            && let Some(mut outage) = self.finished.pop_if(is_flap)
+            && let Some(mut outage) =
+                self.finished.pop_if(|outage| (is_of_action && outage.by_action) || is_flap(outage))
         {
             outage.ended = None;
             outage.marks.retain(|mark| mark.phase != OutagePhase::Healthy);
@@ -395,7 +396,6 @@ impl Stopwatch {
         for id in snapshot.failed_stops_since(before) {
             outage.retract_stop(id, at, situation);
         }
-        outage.marks.retain(|mark| stopped.is_empty() || mark.phase != OutagePhase::Healthy);
         for DownService { id, from, back, lost } in stopped {
             let service = outage.down.entry(id.clone()).or_insert_with(|| ServiceOutage::since(from, lost.clone()));
             if service.ran_on.is_empty() {
@@ -420,7 +420,7 @@ impl Stopwatch {
         if !(self.is_acting && snapshot.wanted.iter().any(|id| snapshot.is_down(id))) {
             outage.note_health(snapshot, at);
         }
-        let needless = self.running.take_if(|outage| has_dropped && !self.is_acting && outage.down.is_empty());
+        let needless = self.running.take_if(|outage| has_dropped && outage.down.is_empty());
         if let Some(outage) = needless.filter(|outage| outage.by_action) {
             self.end(outage, at);
         }

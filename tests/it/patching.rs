@@ -420,7 +420,8 @@ fn serves(session: &Session, node: usize) -> bool {
 
 /// A run whose command has broken the service on its first node.
 async fn bad_upgrade() -> Session {
-    let mut session = Session::start("two-nodes").await;
+    let scenario = Scenario::from_toml(&format!("{TWO_NODES}fencing = 'resource-and-stonith'\n")).unwrap();
+    let mut session = Session::start_in(&scenario, |_| ()).await;
     begin(&mut session, "-- true").await;
     until_shown(&mut session, "ha-node-2: run").await;
     session.demo.with_sim(|sim| sim.break_configuration(1, "web-app"));

@@ -184,6 +184,12 @@ fn missing_remark(plan: &ActionPlan, why: &Text) -> Remark {
 
 /// The refusal of a move that would not bring its resource to the target.
 fn no_move_refusal(plan: &ActionPlan, situation: Situation<'_>) -> Remark {
+    if let (Intent::Move { to, .. }, Some(service)) = (&plan.intent, plan.about.first())
+        && let Some(lack) = situation.cluster.lack_on(to, service)
+    {
+        let message = format!("{service} would not start: {}", lack.description);
+        return Remark { fix: lack.fix, ..Remark::new(RemarkLevel::Refuse, message) };
+    }
     if let Some(failure) = plan.forecast.as_ref().and_then(|forecast| forecast.failures.first()) {
         return Remark::new(RemarkLevel::Refuse, failure.to_string()).help(failure.fix.clone());
     }

@@ -45,7 +45,11 @@ attempt() {
   output=$(run $((count + 1)) scheduler "$@" 2>"$d/err" </dev/null)
   rc=$?
   if [ -n "$settles" ] && [ "$rc" != 0 ]; then
-    case $output$(cat "$d/err") in *'invalid transition'*) say 'open why=cyclic' ;; esac
+    case $output$(cat "$d/err") in
+      # That plan waits for a fencing that it may not order.
+      *'unclean="true"'* | *UNCLEAN*) ;;
+      *'invalid transition'*) say 'open why=cyclic' ;;
+    esac
   fi
   case $rc,$format,$how,$output in
     0,xml,simulate,*'<actions'*'<revised_cluster_status'*) ;;
@@ -55,7 +59,12 @@ attempt() {
 }
 has_plan() { case $output in *'<actions'* | *'Transition Summary'*) ;; *) return 1 ;; esac; }
 # Makes the injected events part of the copy, if crm_simulate has got as far as saving them.
-keep_events() { [ "$events" = wanted ] && [ -s "$d/events.xml" ] && mv "$d/events.xml" "$d/cib.xml" && events=saved; }
+keep_events() {
+  [ "$events" = wanted ] && [ -s "$d/events.xml" ] || return
+  # It also saves the connections that it has made up for guest nodes, which would then exist twice.
+  sed -e '/<primitive .*type="remote">/{:more' -e 'N;/<\/primitive>/!bmore' -e '/"internal_rsc"/d;}' "$d/events.xml" >"$d/cib.xml" &&
+    events=saved
+}
 # first_complete_answer COUNT WORD... ITEM...
 first_complete_answer() {
   for format in xml text; do

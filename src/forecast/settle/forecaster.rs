@@ -277,6 +277,11 @@ impl Forecaster {
         self.add_failed_monitors(&mut reaction, simulation, &transition, situation);
         starts.retain(|start| !self.forecast.failures.contains(&start.failure));
         self.forecast.fenced.extend(killed);
+        // A guest node is back with its connection, which has the same name.
+        let has_connection =
+            |node: &NodeName| transition.started.iter().any(|own| own.resource.as_str() == node.as_str());
+        let is_guest = |node: &NodeName| situation.status().and_then(|status| status.resource_of_guest(node)).is_some();
+        self.lost.retain(|node| !(is_guest(node) && has_connection(node)));
         self.placement = transition.after;
         self.examined += 1;
 

@@ -118,6 +118,7 @@ fn program_output(cluster: &str, args: &[String], simulations: &[(&str, &str)]) 
     while let Some(word) = args.next() {
         number += 1;
         let count: usize = match word.as_str() {
+            "settle" => 0,
             "set" => 4,
             "unset" => 3,
             _ => args.next().unwrap().parse().unwrap(),

@@ -74,7 +74,8 @@ fn pending_and_cancelled_matrix_match_golden() {
     let size = (80, 24);
     let mut app = sized_app(THREE, size);
     let mut effects = press(&mut app, Key::Char('W'));
-    for _ in 0..5 {
+    for _ in 0..8 {
+        super::stub_scheduler::answer_side_queries(&mut app, &effects);
         let (run, args) = preview_run(&effects).unwrap();
         let stdout = reply(&app, &args);
         effects = super::stub_scheduler::finish_run(&mut app, run, stdout);

@@ -63,7 +63,7 @@ pub(crate) fn frame(head: &str, payload: &str) -> String {
     format!("@hatui {NONCE} {head} bytes={}\n{payload}\n", payload.len())
 }
 
-/// The output of the program for these arguments. It has only the first round.
+/// The output of the program for these arguments. It has only the first round, but for a return, which changes nothing.
 pub(crate) fn reply(app: &App, args: &[String]) -> Vec<u8> {
     let status = app.live().state().status.clone().expect("a status");
     let mut out = format!("@hatui {NONCE} hello v=1 node=ha-node-1\n");
@@ -80,11 +80,19 @@ pub(crate) fn reply(app: &App, args: &[String]) -> Vec<u8> {
             _ => {}
         }
     }
-    if args[0] == "set" {
+    let has_setting = wanted.standby.is_some();
+    if has_setting {
         out += &frame("tried n=1 rc=0", "");
     }
-    out +=
-        &frame(&format!("plan n={} how=simulate rc=0", usize::from(args[0] == "set") + 1), &wanted.simulate(&status));
+    let plan = wanted.simulate(&status);
+    out += &frame(&format!("plan n={} how=simulate rc=0", usize::from(has_setting) + 1), &plan);
+    if args.windows(2).any(|pair| pair == ["unset", "node"]) {
+        let (head, rest) = plan.split_once("<actions>").unwrap();
+        let empty = format!("{head}<actions/>{}", rest.split_once("</actions>").unwrap().1);
+        for _ in args.iter().filter(|word| *word == "plan").skip(1) {
+            out += &frame("plan how=simulate rc=0", &empty);
+        }
+    }
     let _ = writeln!(out, "@hatui {NONCE} bye why=done");
     out.into_bytes()
 }
