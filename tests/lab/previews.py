@@ -96,7 +96,7 @@ def false_forecasts(course: Course, forecast: dict[str, Any]) -> Iterator[str]:
     if forecast["settled"] != (course.ending is Ending.SETTLED):
         yield f"the cluster {course.ending.value}; hatui: settled is {forecast['settled']}"
     if course.ending is Ending.SETTLED:
-        real = placements(course.status)
+        real = placements(course.status, expected.fenced | expected.implied)
         told = {f"{base_name(place['resource'])} {place['role']} on {place['node']}" for place in forecast["placements"]}
         if real != told:
             yield f"in the end, only the judge has {sorted(real - told)}, and only hatui {sorted(told - real)}"

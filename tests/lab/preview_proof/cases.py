@@ -1,6 +1,7 @@
 """The actions to preview on a CIB, each with the judge's answer."""
 
 from collections.abc import Callable
+from itertools import chain
 from random import Random
 from typing import NamedTuple
 
@@ -67,7 +68,12 @@ class Cases:
         cib = self.cib.with_dc(self.ids[dc])
         course = Course(self.cib).follow(cib, f"--node-fail={node}", victims=frozenset({node}))
         without = course.cib.without_node(node)
-        return Case(cib, ["node", "fence", node], course, after_reboot=Course(without).follow(without, f"--node-up={node}"))
+        # An agent offers an old primary last.
+        for service in self.services:
+            for part in chain.from_iterable(service.instances):
+                if service.is_promoted and not service.is_disk and part.node == node:
+                    without = without.with_least_score(part.id, node)
+        return Case(cib, ["node", "fence", node], course, after_reboot=Course(without).follow(without.with_node(node)))
 
     def fence_last_vote(self) -> Case | None:
         """Shuts nodes down until the quorum needs each of the others, and fences one more."""

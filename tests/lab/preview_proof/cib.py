@@ -118,12 +118,25 @@ class Cib:
             old.attrib["value"], new.attrib["value"] = sorted((old.attrib["value"], new.attrib["value"]), key=float)
         return copy
 
+    def with_least_score(self, primitive: str, node: str) -> "Cib":
+        copy = self.copy()
+        for score in copy.root.findall(f".//*[@uname='{node}']//nvpair[@name='master-{primitive}']"):
+            score.set("value", "1")
+        return copy
+
     def without_node(self, node: str) -> "Cib":
         """The state that the controller records after a shutdown or a fencing."""
         copy = self.copy()
         for state in copy.root.findall(f"status/node_state[@uname='{node}']"):
             state.attrib.update(in_ccm="false", crmd="offline", join="down", expected="down")
             state[:] = []
+        return copy
+
+    def with_node(self, node: str) -> "Cib":
+        """The state after a join. With `--node-up`, crm_simulate would also make full members of the Remote nodes."""
+        copy = self.copy()
+        for state in copy.root.findall(f"status/node_state[@uname='{node}']"):
+            state.attrib.update(in_ccm="true", crmd="online", join="member", expected="member")
         return copy
 
     def without_quorum(self) -> "Cib":

@@ -169,12 +169,12 @@ def judge(status: ET.Element, plan: Plan, victims: set[str]) -> Outcome:
     return Outcome(frozenset(service.id for service in interrupted), frozenset(fenced - implied), frozenset(implied), disks)
 
 
-def placements(status: ET.Element) -> frozenset[str]:
-    """Each primitive that runs, as `ID ROLE on NODE`."""
-    up = {node.attrib["name"] for node in nodes_that_are_up(status)}
+def placements(status: ET.Element, fenced: frozenset[str]) -> frozenset[str]:
+    """Each primitive that runs, as `ID ROLE on NODE`. A lost node keeps its resources until it is fenced."""
+    off = fenced - {node.attrib["name"] for node in nodes_that_are_up(status)}
     return frozenset(
         f"{base_name(part.attrib['id'])} {part.attrib['role']} on {node.attrib['name']}"
         for part in status.findall("resources//resource")
         for node in part.findall("node")
-        if node.attrib["name"] in up
+        if node.attrib["name"] not in off
     )
