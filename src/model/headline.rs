@@ -166,6 +166,10 @@ fn without_findings(cluster: &Cluster, now: Stamp) -> Text {
     if let Some(replica) = cluster.out_of_sync() {
         return Text::from(format!("DRBD {}: not all copies connected and UpToDate", replica.name));
     }
+    // An obstacle to a failover becomes a finding only with the next refresh.
+    if let Some(objection) = cluster.health().objection().filter(|own| own.standing.exit_code() > 0) {
+        return Text::from(objection.description());
+    }
     let Some(status) = &cluster.state().status else {
         let state = cluster.problems().iter().find(|finding| finding.rule == Rule::WithoutPacemaker);
         return state.map_or_else(|| Text::from("cluster status unknown"), |finding| finding.title.clone());

@@ -295,14 +295,17 @@ pub(crate) struct ClusterGaps {
     pub(crate) gaps: Vec<ClusterGap>,
     /// While there is one, the gaps are not complete.
     pub(crate) slow: Option<SlowAnswer>,
+    /// What the checks that had their data show, apart from the gaps.
+    checked: Vec<ClaimEvidence>,
 }
 
 impl ClusterGaps {
     pub(crate) fn of(situation: Situation<'_>) -> Self {
         let Some(status) = situation.status().filter(|_| situation.is_fresh()) else {
-            return Self { gaps: Vec::new(), slow: Some(SlowAnswer::Status) };
+            return Self { gaps: Vec::new(), slow: Some(SlowAnswer::Status), checked: Vec::new() };
         };
         let mut gaps = node_gaps(situation);
+        let mut checked = vec![ClaimCondition::Nodes.shown("each is online, with its whole stack")];
         gaps.extend(situation.cluster.state().replicas.iter().flat_map(|replica| copy_gaps(situation, replica)));
         gaps.extend(handler_gaps(situation, &gaps));
         gaps.extend(vote_gaps(situation));
@@ -322,21 +325,16 @@ impl ClusterGaps {
             gaps.extend(situation.cluster.databases.sets.iter().flat_map(database_gaps));
             gaps.extend(service_gaps(situation));
             gaps.extend(failover_gaps(situation));
+            checked.extend(settled_evidence(situation));
             matches!(situation.cluster.readiness().failovers, Failovers::Pending).then_some(SlowAnswer::Failover)
         };
         gaps.order_by_key(|gap| gap.kind);
-        Self { gaps, slow }
+        Self { gaps, slow, checked }
     }
 
     /// The evidence if all gaps are tolerated.
     pub(crate) fn evidence(&self) -> Vec<ClaimEvidence> {
-        let mut evidence = vec![
-            ClaimCondition::Nodes.shown("each is online, with its whole stack"),
-            ClaimCondition::Services.shown("each runs, without a failure"),
-            ClaimCondition::Quorum.shown("no vote and no link is missing"),
-            ClaimCondition::Copies.shown("none is disconnected or behind"),
-            ClaimCondition::Failover.shown("the loss of each node was simulated"),
-        ];
+        let mut evidence = self.checked.clone();
         for GapLine { first, text, .. } in lines(&self.gaps) {
             let condition = first.kind.condition();
             evidence.push(match (first.kind, first.subject.first()) {
@@ -360,9 +358,24 @@ impl ClusterGaps {
         match self.slow {
             _ if !open.is_empty() => Err(NotWhole::Gaps(open)),
             Some(slow) => Err(NotWhole::Slow(slow)),
-            None => Ok(WholeCluster { claim: Claim::of(ClaimKind::Whole, self.evidence()) }),
+            None => Ok(WholeCluster { claim: Claim::with_open_conditions(ClaimKind::Whole, self.evidence()) }),
         }
     }
+}
+
+/// What the data of an idle cluster shows where it has no gap. A condition whose data is missing gets no evidence.
+fn settled_evidence(situation: Situation<'_>) -> Vec<ClaimEvidence> {
+    let state = situation.cluster.state();
+    let mut evidence = vec![ClaimCondition::Services.shown("each runs, without a failure")];
+    evidence.extend(state.reported_copies());
+    if state.quorum.is_some() {
+        let text = if state.links.is_empty() { "no vote is missing" } else { "no vote and no link is missing" };
+        evidence.push(ClaimCondition::Quorum.shown(text));
+    }
+    if let Failovers::Checked(_) = situation.cluster.readiness().failovers {
+        evidence.push(ClaimCondition::Failover.shown("the loss of each node was simulated"));
+    }
+    evidence
 }
 
 /// What a node lacks because it is away is no gap of its own.

@@ -68,6 +68,23 @@ async fn sound_cluster_shows_each_condition() {
     }
 }
 
+/// Whether the verdict follows from the conditions, and no condition is shown against a finding.
+fn has_true_conditions(status: &Value) -> bool {
+    let conditions = items(&status["claim"]["conditions"]);
+    let is_shown = |name: &str| conditions.iter().any(|own| own["condition"] == name && own["state"] == "shown");
+    let is_found = |rule: &str| items(&status["findings"]).iter().any(|finding| finding["rule"] == rule);
+    let refuting = [
+        ("resource-down", "services"),
+        ("node-silent", "status"),
+        ("copy-behind", "copies"),
+        ("drbd-split-brain", "copies"),
+        ("no-failover", "failover"),
+    ];
+    let is_refuted = conditions.iter().any(|own| own["state"] == "refuted");
+    refuting.iter().all(|(rule, condition)| !(is_found(rule) && is_shown(condition)))
+        && (status["exit_code"] == 3 || is_refuted == (status["exit_code"] != 0))
+}
+
 async fn what_if(session: &mut Session, kind: QueryKind, question: Question) -> Value {
     for effect in session.app.session.simulate(kind, vec![question]) {
         session.perform(effect);
@@ -162,6 +179,8 @@ async fn play(seed: u64) -> usize {
         story.push(session.demo.inject(faults[rng.below(faults.len())].key).unwrap().words);
         for _ in 0..15 + rng.below(45) {
             session.pass(Duration::from_secs(1)).await;
+            let status = status(&session.app);
+            assert!(has_true_conditions(&status), "seed {seed}, after {story:?}: {:#}", status["claim"]);
         }
     }
     compared

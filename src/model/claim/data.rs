@@ -4,7 +4,7 @@ use super::ClaimCondition::{Copies, Services};
 use super::{Claim, ClaimEvidence, ClaimKind, ClaimStanding};
 use crate::model::copies::changes::{DataEffectKind, InstanceMoves};
 use crate::model::copies::{CopyLoss, CopySet, amount};
-use crate::model::{Cluster, Failovers, NodeName, ResourceId};
+use crate::model::{Cluster, ClusterState, Failovers, NodeName, ResourceId};
 
 impl ClaimEvidence {
     pub(crate) fn of_unchecked_copies(name: &ResourceId, why: impl Into<String>) -> Self {
@@ -21,6 +21,15 @@ impl CopyLoss {
             Self::Bytes(bytes) => Copies.refuted(format!("loses {}", amount(bytes))),
             Self::MissedWrites => Copies.refuted("loses the writes that it has missed"),
         }
+    }
+}
+
+impl ClusterState {
+    /// What it shows if no copy is found at fault. `None`: Pacemaker runs DRBD, and no node has reported a copy.
+    pub(crate) fn reported_copies(&self) -> Option<ClaimEvidence> {
+        let mut parts = self.status.iter().flat_map(|status| status.primitives());
+        let is_unread = self.replicas.is_empty() && parts.any(|part| part.is_drbd() && !part.on.is_empty());
+        (!is_unread).then(|| Copies.shown("none is disconnected or behind"))
     }
 }
 

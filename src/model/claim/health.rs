@@ -1,12 +1,14 @@
-//! The verdict of a cluster, and its evidence.
+//! The evidence for the health of a cluster. The worst condition gives the verdict, and no evidence depends on the verdict.
+
+use core::cmp::Reverse;
 
 use super::ClaimCondition::{Copies, Failover, Findings, Services, Status};
-use super::ClaimStanding::{Accepted, Doubted, Unknown};
-use super::{Claim, ClaimEvidence, ClaimKind, ClaimStanding};
+use super::ClaimStanding::{Accepted, Doubted, NotChecked, Refuted, Shown, Unknown, Withheld};
+use super::{Claim, ClaimCondition, ClaimEvidence, ClaimKind, ClaimStanding};
 use crate::model::copies::CopyState;
 use crate::model::units::{count, joined};
 use crate::model::values::phrases::NOT_CHECKED;
-use crate::model::{Cluster, ClusterState, Failovers, Finding, Rule, Severity, findings, states};
+use crate::model::{Cluster, ClusterState, Failovers, Finding, Problem, ReplicaSet, Rule, Severity, findings, states};
 
 states! {
     /// The state of the cluster in one word.
@@ -36,152 +38,203 @@ impl Verdict {
     /// The verdict for a cluster state with these findings.
     pub fn of(state: &ClusterState, findings: &[Finding]) -> Self {
         let rules: Vec<_> = findings.iter().filter_map(|finding| findings::named(finding.key.rule)).collect();
-        let facts = HealthFacts {
-            state,
-            is_found: &|rule| rules.contains(&rule),
-            worst: findings.iter().map(|finding| finding.severity).max(),
-            is_in_sync: state.replicas.iter().all(crate::model::ReplicaSet::is_in_sync),
-            incomplete: None,
+        let evidence = if let Some(missing) = missing_status(state, &|rule| rules.contains(&rule)) {
+            vec![missing]
+        } else {
+            let mut evidence: Vec<_> =
+                findings.iter().map(|finding| Findings.is(finding.severity.standing(), finding.key.rule)).collect();
+            if !state.replicas.iter().all(ReplicaSet::is_in_sync) {
+                evidence.push(Copies.is(Doubted, OUT_OF_SYNC));
+            }
+            evidence.push(status_evidence(state, None, &evidence));
+            evidence
         };
-        Self::of_evidence(&facts.evidence())
-    }
-
-    fn of_evidence(evidence: &[ClaimEvidence]) -> Self {
-        let code = evidence.iter().map(|own| own.standing).max().map(ClaimStanding::exit_code);
-        Self::ALL.into_iter().find(|verdict| Some(verdict.standing().exit_code()) == code).unwrap_or(Self::Unknown)
+        Claim::of(ClaimKind::Healthy, evidence).verdict()
     }
 
     pub(crate) fn standing(self) -> ClaimStanding {
         match self {
-            Self::Healthy => ClaimStanding::Shown,
+            Self::Healthy => Shown,
             Self::Degraded => Doubted,
-            Self::Critical => ClaimStanding::Refuted,
+            Self::Critical => Refuted,
             Self::Unknown => Unknown,
         }
     }
 }
 
-/// What decides the verdict. All other evidence only limits it.
-struct HealthFacts<'a> {
-    state: &'a ClusterState,
-    is_found: &'a dyn Fn(Rule) -> bool,
-    worst: Option<Severity>,
-    is_in_sync: bool,
-    incomplete: Option<String>,
+const OUT_OF_SYNC: &str = "a DRBD copy is not connected, or not UpToDate";
+
+impl Claim {
+    fn verdict(&self) -> Verdict {
+        match self.standing() {
+            Shown | Accepted | NotChecked | Withheld => Verdict::Healthy,
+            ClaimStanding::Flawed | Doubted => Verdict::Degraded,
+            Unknown => Verdict::Unknown,
+            Refuted => Verdict::Critical,
+        }
+    }
 }
 
-impl HealthFacts<'_> {
-    fn evidence(self) -> Vec<ClaimEvidence> {
-        if (self.is_found)(Rule::ClusterDown) {
-            return vec![Status.refuted("Pacemaker runs on no node")];
+impl Severity {
+    fn standing(self) -> ClaimStanding {
+        match self {
+            Self::Info => Shown,
+            Self::Warning => Doubted,
+            Self::Critical => Refuted,
         }
-        if !self.state.has_fresh_status() && !(self.is_found)(Rule::WithoutPacemaker) {
-            return vec![Status.is(Unknown, "no current status")];
-        }
-        let findings = match self.worst {
-            Some(Severity::Critical) => Findings.refuted("a finding is critical"),
-            Some(Severity::Warning) => Findings.is(Doubted, "a finding is a warning"),
-            Some(Severity::Info) | None => Findings.shown("no rule finds a problem"),
+    }
+}
+
+impl Problem {
+    /// Each finding speaks against the condition `findings`, and many against one more.
+    fn refutes(&self, condition: ClaimCondition, state: &ClusterState) -> bool {
+        let has_services = |node| state.status.iter().any(|status| !status.services_only_on(node).is_empty());
+        let own = match self.rule {
+            Rule::ResourceBlocked
+            | Rule::ResourceFailed
+            | Rule::ResourceTwice
+            | Rule::StopAllResources
+            | Rule::ShutdownLock
+            | Rule::CardDown
+            | Rule::CommitsHang => Services,
+            Rule::CopyBehind | Rule::OldPrimary | Rule::CopyAwaited => Copies,
+            Rule::NoFailover
+            | Rule::FailoverHangs
+            | Rule::Unfenceable
+            | Rule::FencingFailed
+            | Rule::FencingDisabled
+            | Rule::NoFenceDevice
+            | Rule::TwoWithoutFencing
+            | Rule::MaintenanceMode => Failover,
+            Rule::SplitCluster | Rule::ViewsDiffer => Status,
+            rule if rule.is_missing_data() => Status,
+            rule if rule.is_stop() || rule.is_of_tables() => Services,
+            rule if rule.is_node_lost() && self.subject.node().is_some_and(has_services) => Services,
+            _ if self.subject.drbd().is_some() => Copies,
+            _ => Findings,
         };
-        // Missing data cannot take a problem back that was found.
-        let lack = if findings.standing == ClaimStanding::Shown { Unknown } else { ClaimStanding::Withheld };
-        let status = match self.incomplete {
-            _ if self.state.awaits_first_data() => Status.is(lack, "a node has not reported yet"),
-            Some(missing) => Status.is(if self.is_in_sync { lack } else { ClaimStanding::Withheld }, missing),
-            None => Status.shown("it is current and complete"),
-        };
-        // A copy that is not connected yet reports UpToDate but may be old: for some seconds without a finding.
-        let copies = if self.is_in_sync {
-            Copies.shown("none is disconnected or behind")
-        } else {
-            Copies.is(Doubted, "a DRBD copy is not connected, or not UpToDate")
-        };
-        vec![status, findings, copies]
+        self.severity > Severity::Info && [own, Findings].contains(&condition)
+    }
+}
+
+/// Without a status, what was found earlier is no evidence for any other condition.
+fn missing_status(state: &ClusterState, is_found: &dyn Fn(Rule) -> bool) -> Option<ClaimEvidence> {
+    if is_found(Rule::ClusterDown) {
+        return Some(Status.refuted("Pacemaker runs on no node"));
+    }
+    (!state.has_fresh_status() && !is_found(Rule::WithoutPacemaker)).then(|| Status.is(Unknown, "no current status"))
+}
+
+/// Missing data does not hide a problem that was `found`. But a copy only seems out of sync until its node has reported.
+fn status_evidence(state: &ClusterState, incomplete: Option<String>, found: &[ClaimEvidence]) -> ClaimEvidence {
+    let mut problems = found.iter().filter(|own| own.standing >= Doubted);
+    let lack = |has_problem| if has_problem { Withheld } else { Unknown };
+    if state.awaits_first_data() {
+        Status.is(lack(problems.any(|own| own.condition == Findings)), "a node has not reported yet")
+    } else if let Some(missing) = incomplete {
+        Status.is(lack(problems.next().is_some()), missing)
+    } else {
+        Status.shown("it is current and complete")
+    }
+}
+
+/// A condition that lacks its data. If another one does too, that clause says enough.
+fn unchecked(condition: ClaimCondition, text: &'static str, others: &[ClaimEvidence]) -> ClaimEvidence {
+    match others.iter().find(|other| matches!(other.standing, NotChecked | Withheld)) {
+        Some(other) => ClaimEvidence { condition, ..other.clone() },
+        None => condition.not_checked(text).minor(),
     }
 }
 
 impl Cluster {
     /// The verdict.
     pub fn verdict(&self) -> Verdict {
-        Verdict::of_evidence(&self.deciding_evidence())
+        self.health().verdict()
     }
 
-    fn deciding_evidence(&self) -> Vec<ClaimEvidence> {
-        let facts = HealthFacts {
-            state: self.state(),
-            is_found: &|rule| self.problems().iter().any(|problem| problem.rule == rule),
-            worst: self.counted_findings().map(|finding| finding.severity).max(),
-            is_in_sync: self.out_of_sync().is_none(),
-            incomplete: self.incomplete_data(),
-        };
-        facts.evidence()
-    }
-
-    /// The verdict with all its conditions.
+    /// The conditions of the verdict.
     pub(crate) fn health(&self) -> Claim {
-        let mut evidence = self.deciding_evidence();
-        let verdict = Verdict::of_evidence(&evidence);
-        // Beside a problem, only the details have what is of little weight.
-        let minor = if verdict == Verdict::Healthy { ClaimStanding::NotChecked } else { ClaimStanding::Withheld };
-        if let ignored @ 1.. = self.ignored_findings().count() {
-            evidence.push(Findings.is(Accepted, format!("{} ignored", count(ignored, "finding"))));
+        let state = self.state();
+        let mut evidence = self.ignored_evidence();
+        if let Some(missing) = missing_status(state, &|rule| self.has_problem(rule)) {
+            evidence.push(missing);
+            return Claim::of(ClaimKind::Healthy, evidence);
         }
-        if self.unlisted_resources() > 0 && verdict != Verdict::Unknown {
-            evidence.push(Status.not_checked("resource list incomplete"));
-        }
-        for set in &self.databases.sets {
-            if let Some(copy) = set.unchecked() {
-                evidence.push(ClaimEvidence {
-                    standing: minor,
-                    ..ClaimEvidence::of_unchecked_copies(&set.name, copy.trouble())
-                });
-            }
-            if verdict == Verdict::Healthy {
-                evidence.extend(set.lacks_spare().map(|limit| Failover.is(Accepted, limit)));
-                for copy in set.copies.iter().filter(|copy| copy.state == CopyState::Unapplied) {
-                    let text = format!("{} is not replayed on {}", set.name, copy.node);
-                    evidence.push(Copies.is(Accepted, text).because(copy.trouble()));
-                }
-            }
-            for copy in set.bad_copies().filter(|_| verdict != Verdict::Healthy) {
-                evidence.push(Copies.is(Doubted, format!("{} on {}", set.name, copy.node)).because(copy.trouble()));
-            }
-        }
-        if self.state().status.is_none() {
-            evidence.push(
-                Failover
-                    .is(if verdict == Verdict::Healthy { ClaimStanding::Shown } else { minor }, "no Pacemaker status"),
-            );
+        evidence.extend(self.finding_evidence());
+        // A copy that is not connected yet reports UpToDate but may be old: for some seconds without a finding.
+        evidence.extend(self.out_of_sync().map(|_| Copies.is(Doubted, OUT_OF_SYNC)));
+        let status = status_evidence(state, self.incomplete_data(), &evidence);
+        let has_unlisted = self.unlisted_resources() > 0 && status.standing != Unknown;
+        evidence.push(status);
+        evidence.extend(has_unlisted.then(|| Status.not_checked("resource list incomplete")));
+        evidence.extend(self.database_limits());
+        if state.status.is_none() {
+            evidence.extend([Services, Failover].map(|own| own.not_checked("no Pacemaker status").implied()));
         } else {
-            evidence.extend(self.unchecked_rules(minor));
-            evidence.push(self.failover_evidence(verdict, minor));
+            evidence.extend(self.unchecked_rules());
+            evidence.extend(self.failover_evidence());
+            evidence.push(self.table_evidence(&evidence));
         }
-        evidence.push(self.table_evidence(&evidence, minor));
+        let unread = || unchecked(Copies, "DRBD not checked", &evidence).because("no node reports a DRBD copy");
+        let copies = state.reported_copies().unwrap_or_else(unread);
+        evidence.push(copies);
         Claim::of(ClaimKind::Healthy, evidence)
     }
 
-    /// Whether the nodes have what the cluster reports. If another check lacks its data too, that clause says enough.
-    fn table_evidence(&self, others: &[ClaimEvidence], minor: ClaimStanding) -> ClaimEvidence {
-        if let Some(problem) = self.counted_problems().find(|problem| problem.rule.is_of_tables()) {
-            return Services.is(Doubted, problem.title.to_string());
+    /// The worst finding against each condition.
+    fn finding_evidence(&self) -> Vec<ClaimEvidence> {
+        let mut evidence = Vec::new();
+        for &condition in ClaimKind::Healthy.conditions() {
+            let against = self.counted_problems().filter(|problem| problem.refutes(condition, self.state()));
+            if let Some(worst) = against.min_by_key(|problem| Reverse(problem.severity)) {
+                evidence.push(condition.is(worst.severity.standing(), worst.title.to_string()));
+            }
         }
-        if self.tables.is_compared {
-            return Services.shown(format!(
-                "addresses, mounts and units were compared on {}",
-                joined(self.tables.nodes.keys(), ", ")
-            ));
+        if evidence.is_empty() {
+            evidence.push(Findings.shown("no rule finds a problem"));
         }
-        let cause = "addresses, mounts and units not compared";
-        match others.iter().find(|other| matches!(other.standing, ClaimStanding::NotChecked | ClaimStanding::Withheld))
-        {
-            Some(other) => Services.is(other.standing, other.text.clone()).because(cause),
-            None if self.state().status.is_none() => Services.shown("the cluster reports none"),
-            None => Services.is(minor, "nodes not compared").because(cause),
+        evidence
+    }
+
+    /// An ignored finding still refutes its condition, but the operator has accepted that.
+    fn ignored_evidence(&self) -> Vec<ClaimEvidence> {
+        let ignored = || self.problems().iter().filter(|problem| problem.is_ignored);
+        let number @ 1.. = ignored().count() else { return Vec::new() };
+        let mut evidence = vec![Findings.is(Accepted, format!("{} ignored", count(number, "finding")))];
+        for condition in [Status, Services, Copies, Failover] {
+            if let Some(problem) = ignored().find(|problem| problem.refutes(condition, self.state())) {
+                evidence.push(condition.is(Accepted, "ignored").because(problem.title.as_str()).implied());
+            }
         }
+        evidence
+    }
+
+    /// What no finding reports about the databases.
+    fn database_limits(&self) -> Vec<ClaimEvidence> {
+        let mut evidence = Vec::new();
+        for set in &self.databases.sets {
+            evidence.extend(set.unchecked().map(|copy| ClaimEvidence::of_unchecked_copies(&set.name, copy.trouble())));
+            evidence.extend(set.lacks_spare().map(|limit| Failover.is(Accepted, limit)));
+            for copy in set.copies.iter().filter(|copy| copy.state == CopyState::Unapplied) {
+                let text = format!("{} is not replayed on {}", set.name, copy.node);
+                evidence.push(Copies.is(Accepted, text).because(copy.trouble()));
+            }
+        }
+        evidence.into_iter().map(ClaimEvidence::minor).collect()
+    }
+
+    /// Whether the nodes were compared with what the cluster reports. A difference is a finding.
+    fn table_evidence(&self, others: &[ClaimEvidence]) -> ClaimEvidence {
+        if !self.tables.is_compared {
+            return unchecked(Services, "nodes not compared", others)
+                .because("addresses, mounts and units not compared");
+        }
+        Services
+            .shown(format!("addresses, mounts and units were compared on {}", joined(self.tables.nodes.keys(), ", ")))
     }
 
     /// The rules that lack their data. While the next failover is not checked, that says enough.
-    fn unchecked_rules(&self, minor: ClaimStanding) -> Option<ClaimEvidence> {
+    fn unchecked_rules(&self) -> Option<ClaimEvidence> {
         if self.is_recorded() {
             return Some(Findings.not_checked("DRBD and Corosync not recorded"));
         }
@@ -192,33 +245,39 @@ impl Cluster {
         causes.dedup();
         let text = match failovers {
             _ if causes.is_empty() => return None,
-            Failovers::NotWanted => return Some(Findings.is(ClaimStanding::Withheld, joined(causes, "; "))),
+            Failovers::NotWanted => return Some(Findings.is(Withheld, joined(causes, "; "))),
             Failovers::Pending => format!("{NOT_CHECKED} yet"),
             _ if failovers.missing().is_some() => NOT_CHECKED.to_owned(),
             _ => "some checks lack their data".to_owned(),
         };
-        Some(Findings.is(minor, text).because(joined(causes, "; ")))
+        Some(Findings.not_checked(text).minor().because(joined(causes, "; ")))
     }
 
-    fn failover_evidence(&self, verdict: Verdict, minor: ClaimStanding) -> ClaimEvidence {
+    fn failover_evidence(&self) -> Vec<ClaimEvidence> {
         let readiness = self.readiness();
         if let Some(tool) = &readiness.unusable_tool {
-            return Failover.not_checked(tool.description());
+            return vec![Failover.not_checked(tool.description())];
         }
-        let obstacle = readiness.failovers.answers().find_map(|(.., takeover)| takeover.obstacle());
-        match (&readiness.failovers, readiness.failovers.missing(), obstacle) {
+        let mut evidence = vec![match (&readiness.failovers, readiness.failovers.missing()) {
             // Such a session shows no verdict.
-            (Failovers::NotWanted, ..) => Failover.is(ClaimStanding::Withheld, NOT_CHECKED),
-            (Failovers::Pending, ..) => Failover.is(minor, format!("{NOT_CHECKED} yet")),
-            (_, Some(why), _) if verdict == Verdict::Degraded && !self.is_recorded() => {
-                Failover.not_checked(NOT_CHECKED).because(why)
-            }
-            (_, Some(why), _) => Failover.is(minor, NOT_CHECKED).because(why),
-            (.., Some(obstacle)) => {
-                let standing = if verdict == Verdict::Healthy { Accepted } else { Doubted };
-                Failover.is(standing, "no failover").because(obstacle.description.as_str())
-            }
-            _ => Failover.shown("the loss of each node was simulated"),
+            (Failovers::NotWanted, _) => Failover.is(Withheld, NOT_CHECKED),
+            (Failovers::Pending, _) => Failover.not_checked(format!("{NOT_CHECKED} yet")).minor(),
+            (_, Some(why)) if self.is_recorded() => Failover.not_checked(NOT_CHECKED).because(why).minor(),
+            (_, Some(why)) => Failover.not_checked(NOT_CHECKED).because(why).named_up_to(Doubted),
+            (_, None) => Failover.shown("the loss of each node was simulated"),
+        }];
+        let mut previous = None;
+        for (node, _, takeover) in readiness.failovers.answers() {
+            let Some(obstacle) = takeover.obstacle().filter(|_| previous != Some(node)) else { continue };
+            previous = Some(node);
+            let is_own = |problem: &&Problem| problem.rule == Rule::NoFailover && problem.subject.node() == Some(node);
+            let standing = match self.problems().iter().find(is_own) {
+                Some(problem) if problem.is_ignored => Accepted,
+                Some(_) => continue,
+                None => Doubted,
+            };
+            evidence.push(Failover.is(standing, "no failover").because(obstacle.description.as_str()).minor());
         }
+        evidence
     }
 }

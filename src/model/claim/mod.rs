@@ -100,6 +100,8 @@ pub(crate) struct ClaimEvidence {
     pub(crate) text: Cow<'static, str>,
     /// What only the details show.
     pub(crate) cause: Option<String>,
+    /// Beside worse evidence than this, only the details have this limit.
+    pub(crate) named_up_to: ClaimStanding,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -151,7 +153,7 @@ impl ClaimStanding {
 
 impl ClaimCondition {
     pub(crate) fn is(self, standing: ClaimStanding, text: impl Into<Cow<'static, str>>) -> ClaimEvidence {
-        ClaimEvidence { condition: self, standing, text: text.into(), cause: None }
+        ClaimEvidence { condition: self, standing, text: text.into(), cause: None, named_up_to: ClaimStanding::Refuted }
     }
 
     pub(crate) fn shown(self, by: impl Into<Cow<'static, str>>) -> ClaimEvidence {
@@ -172,17 +174,40 @@ impl ClaimEvidence {
         Self { cause: Some(cause.into()), ..self }
     }
 
+    fn named_up_to(self, named_up_to: ClaimStanding) -> Self {
+        Self { named_up_to, ..self }
+    }
+
+    /// A limit that is not worth naming beside a problem.
+    fn minor(self) -> Self {
+        self.named_up_to(ClaimStanding::Withheld)
+    }
+
+    /// A limit that the rest of the line implies.
+    fn implied(self) -> Self {
+        self.named_up_to(ClaimStanding::Shown)
+    }
+
     pub(crate) fn description(&self) -> String {
         self.cause.as_ref().map_or_else(|| self.text.to_string(), |cause| format!("{}: {cause}", self.text))
     }
 }
 
 impl Claim {
-    pub(crate) fn of(kind: ClaimKind, mut evidence: Vec<ClaimEvidence>) -> Self {
+    pub(crate) fn of(kind: ClaimKind, evidence: Vec<ClaimEvidence>) -> Self {
+        Self::completed(kind, evidence, ClaimStanding::Withheld)
+    }
+
+    /// A claim whose word is said even if a condition has no evidence, and names that condition.
+    pub(crate) fn with_open_conditions(kind: ClaimKind, evidence: Vec<ClaimEvidence>) -> Self {
+        Self::completed(kind, evidence, ClaimStanding::NotChecked)
+    }
+
+    fn completed(kind: ClaimKind, mut evidence: Vec<ClaimEvidence>, missing: ClaimStanding) -> Self {
         debug_assert!(evidence.iter().all(|own| kind.conditions().contains(&own.condition)), "{kind}: {evidence:?}");
         for condition in kind.conditions() {
             if evidence.iter().all(|own| own.condition != *condition) {
-                evidence.push(condition.is(ClaimStanding::Withheld, format!("{condition} not checked")));
+                evidence.push(condition.is(missing, format!("{condition} not checked")));
             }
         }
         Self { kind, evidence }
@@ -209,7 +234,8 @@ impl Claim {
 
     /// What the word must name.
     pub(crate) fn limits(&self) -> impl Iterator<Item = &ClaimEvidence> {
-        self.evidence.iter().filter(|own| own.standing.is_limit())
+        let worst = self.standing();
+        self.evidence.iter().filter(move |own| own.standing.is_limit() && worst <= own.named_up_to)
     }
 
     /// Each condition with what decides it: all that speaks against it, or else all that shows it.

@@ -220,7 +220,7 @@ impl Patching {
             is_untouched && situation.state(node) == Some(NodeState::Standby)
         };
         self.list(self.run.order.nodes.iter().filter(is_in_standby).map(ClusterGap::of_standby).collect());
-        let ClusterGaps { gaps, slow } = ClusterGaps::of(situation);
+        let ClusterGaps { gaps, slow, .. } = ClusterGaps::of(situation);
         let keeps_out = |gap: &&ClusterGap| self.run.order.nodes.iter().any(|node| gap.keeps_out(node));
         let refusing: Vec<ClusterGap> =
             gaps.iter().filter(keeps_out).filter(|gap| !self.tolerates(gap)).cloned().collect();
