@@ -1,8 +1,8 @@
 //! The secrets that hatui has read. They are hidden by their values, whatever stands around them.
 
-use core::cell::RefCell;
 use core::ops::Range;
 use std::collections::BTreeSet;
+use std::sync::{Mutex, PoisonError};
 
 use hatui_parsers::cib::is_secret;
 
@@ -19,9 +19,16 @@ const SHORTEST_PLAIN: usize = 16;
 /// Each text is searched for all of them.
 const MOST_VALUES: usize = 500;
 
-thread_local! {
-    /// A session reads, draws and prints on one thread.
-    static VALUES: RefCell<BTreeSet<String>> = const { RefCell::new(BTreeSet::new()) };
+/// The values belong to the process, because one thread reads a secret and another one writes a file.
+fn with_values<T>(work: impl FnOnce(&mut BTreeSet<String>) -> T) -> T {
+    static VALUES: Mutex<BTreeSet<String>> = Mutex::new(BTreeSet::new());
+    #[cfg(test)]
+    if let Some(mut own) = tests::OWN_VALUES.take() {
+        let result = work(&mut own);
+        tests::OWN_VALUES.set(Some(own));
+        return result;
+    }
+    work(&mut VALUES.lock().unwrap_or_else(PoisonError::into_inner))
 }
 
 pub(crate) fn names_secret(name: &str) -> bool {
@@ -35,7 +42,7 @@ pub(crate) fn add(value: &str) {
     if value.len() < shortest || value.starts_with(['/', '*', '(', '[', '<']) || value == "lrm://" {
         return;
     }
-    VALUES.with_borrow_mut(|values| {
+    with_values(|values| {
         if values.len() < MOST_VALUES {
             values.extend([value.to_owned(), value.replace('\\', r"\\").replace('"', "\\\"")]);
         }
@@ -67,7 +74,7 @@ pub(crate) fn add_of_cib(cib: &[u8]) {
 }
 
 pub(super) fn secrets(text: &str) -> Vec<Range<usize>> {
-    VALUES.with_borrow(|values| {
+    with_values(|values| {
         let found = values.iter().flat_map(|value| text.match_indices(value.as_str()));
         found.map(|(at, value)| at..at + value.len()).collect()
     })
@@ -75,8 +82,26 @@ pub(super) fn secrets(text: &str) -> Vec<Range<usize>> {
 
 #[cfg(test)]
 mod tests {
+    use core::cell::Cell;
+
     use super::*;
     use crate::secrets::{Outgoing, hidden};
+
+    thread_local! {
+        /// Keeps the secrets of one unit test from the others. `None`: the thread uses those of the process.
+        pub(super) static OWN_VALUES: Cell<Option<BTreeSet<String>>> = const { Cell::new(Some(BTreeSet::new())) };
+    }
+
+    #[test]
+    fn secret_is_hidden_on_every_thread() {
+        OWN_VALUES.set(None);
+        add("Kx4-of-one-thread");
+        let other = std::thread::spawn(|| {
+            OWN_VALUES.set(None);
+            Outgoing::of("app/Kx4-of-one-thread")
+        });
+        assert_eq!(other.join().unwrap().as_str(), "app/****");
+    }
 
     #[test]
     fn words_and_names_are_not_hidden_by_their_values() {
@@ -89,7 +114,7 @@ mod tests {
     proptest::proptest! {
         #[test]
         fn secret_of_the_cib_is_hidden_in_any_text(secret in "Z[0-9][a-zA-Z0-9&!]{6}", around in "[a-f (:]{0,9}") {
-            VALUES.take();
+            with_values(BTreeSet::clear);
             add_of_cib(format!(r#"<nvpair name="db_password" value="{}"/>"#, secret.replace('&', "&amp;")).as_bytes());
             assert_eq!(Outgoing::of(&format!("{around}{secret}{around}")).as_str(), format!("{around}****{around}"));
         }
