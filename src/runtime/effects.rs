@@ -48,7 +48,12 @@ pub fn carry_out(effect: Effect, pool: &mut NodePool, state: &StateDir) -> Resul
             None
         }
         Effect::Run { run, node, job, deadline, for_action, first } => {
-            let first = first.map(|entry| state.write("the journal", move |state| state.add_to_journal(&entry)));
+            let first = first.map(|entry| {
+                // A full disk is a reason to move a service away. The constraint of a move expires, and the status shows it.
+                let is_move = entry.constraint.is_some();
+                let line = state.write("the journal", move |state| state.add_to_journal(&entry));
+                if is_move { line.unless_disk_is_full() } else { line }
+            });
             let record =
                 if let NodeJob::Change(argv) = &job { state.record_edit(argv, PatchResult::Unknown) } else { None };
             let first = record.or(first);

@@ -453,3 +453,14 @@ fn unusable_state_folder_is_an_error() {
     std::fs::write(folder.join("file"), "").unwrap();
     assert!(StateDir::within(&folder.join("file"), "night", "desk").is_err());
 }
+
+#[tokio::test(start_paused = true)]
+async fn full_disk_names_its_fix() {
+    let folder = Folder::new("full");
+    let state = folder.state();
+    let message =
+        async |file| state.write(file, |_| Err(std::io::ErrorKind::StorageFull.into())).wait().await.unwrap_err();
+    let first = message("the journal").await;
+    assert!(first.contains("fix: free some space, or set XDG_STATE_HOME"), "{first}");
+    assert_eq!(message("the audit log").await, first, "the screen shows one message");
+}

@@ -28,18 +28,36 @@ pub struct PendingWrite {
     outcome: oneshot::Receiver<io::Result<()>>,
     /// The file and its directory, for error messages.
     destination: String,
+    directory: String,
+    is_needed_on_full_disk: bool,
 }
 
 impl PendingWrite {
+    /// Lets the write count as done if the disk is full.
+    pub(crate) fn unless_disk_is_full(self) -> Self {
+        Self { is_needed_on_full_disk: false, ..self }
+    }
+
     /// Waits until the line is written, for at most ten seconds. The error is a message for the user.
     pub async fn wait(self) -> Result<(), String> {
         let why = match timeout(WRITE_TIMEOUT, self.outcome).await {
             Ok(Ok(Ok(()))) => return Ok(()),
+            Ok(Ok(Err(error))) if is_full(&error) && !self.is_needed_on_full_disk => return Ok(()),
+            Ok(Ok(Err(error))) if is_full(&error) => return Err(no_space(&self.directory)),
             Ok(Ok(Err(error))) => error.to_string(),
             Ok(Err(_)) | Err(_) => format!("no answer for {} s", WRITE_TIMEOUT.as_secs()),
         };
         Err(format!("cannot write {}: {why}", self.destination))
     }
+}
+
+fn is_full(error: &io::Error) -> bool {
+    matches!(error.kind(), io::ErrorKind::StorageFull | io::ErrorKind::QuotaExceeded)
+}
+
+/// The message is the same for all files, so that the screen shows it once.
+fn no_space(directory: &str) -> String {
+    format!("no space for the journal and the audit log in {directory}; fix: free some space, or set XDG_STATE_HOME")
 }
 
 impl StateDir {
@@ -48,9 +66,17 @@ impl StateDir {
         let destination = format!("{file} in {}", self.place());
         let failure = format!("cannot write {destination}");
         let noting = move |state: &Self| {
-            write(state).inspect_err(|error| drop(state.failure.set(format!("{failure}: {error}"))))
+            write(state).inspect_err(|error| {
+                let message = if is_full(error) { no_space(&state.place()) } else { format!("{failure}: {error}") };
+                let _ = state.failure.set(message);
+            })
         };
-        PendingWrite { outcome: self.in_background(noting), destination }
+        PendingWrite {
+            outcome: self.in_background(noting),
+            destination,
+            directory: self.place(),
+            is_needed_on_full_disk: true,
+        }
     }
 
     /// [`StateDir::read_past`] outside the event loop, without a timeout.

@@ -64,7 +64,7 @@ pub(super) fn small_content(overlay: &Overlay, room: Rect, scene: &Scene<'_>) ->
             let mut lines: Vec<Line> =
                 wrap(message, usize::from(room.width), 10).into_iter().map(Line::plain).collect();
             lines.push(Line::default());
-            lines.push(Line::of(Tone::Dim, "hatui keeps running. The cluster is not affected."));
+            lines.push(Line::of(Tone::Dim, "hatui keeps running."));
             (Line::of(Tone::Bad, format!(" {} Error ", symbols::BAD)), lines)
         }
         _ => return None,
