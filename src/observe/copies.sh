@@ -19,7 +19,7 @@ case $name in ''|-*|all|*/*) refuse name ;; esac
 root() {
   tool=$1
   shift
-  if [ "$sudo" = sudo ]; then sudo -n "/usr/sbin/$tool" "$@"; else "$tool" "$@"; fi
+  if [ "$sudo" = sudo ]; then by_sudo "/usr/sbin/$tool" "$@"; else "$tool" "$@"; fi
 }
 say 'hello v=1'
 events=$(root drbdsetup events2 --now --statistics 2>&1 </dev/null)

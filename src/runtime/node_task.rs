@@ -208,7 +208,11 @@ async fn attempt(
     let key = &watched.key;
     let connect = async {
         let _turn = setup.connecting.acquire().await;
-        Box::pin(watched.transport.connect_for_actions(CONNECT_TIMEOUT)).await
+        let connection = Box::pin(watched.transport.connect_for_actions(CONNECT_TIMEOUT)).await?;
+        if watched.program_options().sudo {
+            connection.learn_sudo_rules().await?;
+        }
+        Ok::<_, crate::transport::ConnectError>(connection)
     };
     let connected = tokio::select! {
         biased;

@@ -21,6 +21,7 @@ mod settings;
 mod simulated;
 mod ssh;
 mod ssh_config;
+mod starter;
 mod streams;
 mod sudo;
 mod task;
@@ -46,7 +47,7 @@ pub use simulated::{NoSuchFault, SimulatedCluster};
 pub use ssh::{SshOptions, SshTarget};
 pub(crate) use ssh_config::is_overridden;
 pub use ssh_config::ssh_config;
-pub(crate) use sudo::{NodeSudo, Password, SudoScope};
+pub(crate) use sudo::{NodeSudo, Password, SudoScope, SudoTrial};
 pub(crate) use task::spawn_task;
 
 use crate::wire::{Argv, Exit, NO_FREE_SESSION, Output};
@@ -97,6 +98,8 @@ pub struct Connection {
     reserved: Option<ReservedSession>,
     /// The sudo through which each program starts; `None`: programs run as the login user.
     sudo: Option<Arc<NodeSudo>>,
+    /// The sudo whose rules limit the calls of `sudo -n`.
+    rules_of: Option<Arc<NodeSudo>>,
     closed: watch::Sender<bool>,
     close_signal: ClosedSignal,
 }
@@ -168,7 +171,7 @@ impl Transport {
         let (closed, close_signal) = ClosedSignal::channel();
         let is_shared = matches!(&kind, ConnectionKind::Ssh(connection) if connection.is_shared());
         let lanes = if is_shared { LaneSizes::SHARED } else { LaneSizes::OWN }.open();
-        Ok(Connection { kind, lanes, reserved: None, sudo: None, closed, close_signal })
+        Ok(Connection { kind, lanes, reserved: None, sudo: None, rules_of: None, closed, close_signal })
     }
 
     /// Leaves a connection on which nothing runs to the next [`Self::connect`], which saves a login.
@@ -200,8 +203,19 @@ impl Connection {
         if let ConnectionKind::Ssh(connection) = &self.kind { connection.is_open() } else { true }
     }
 
+    fn is_local(&self) -> bool {
+        matches!(self.kind, ConnectionKind::Local(_))
+    }
+
     /// Starts a program in a lane. If the lane is full, it waits for at most 8 s.
     pub async fn start(&self, argv: &Argv, lane: Lane) -> Result<Process, Exit> {
+        if let Some(Finished { exit, stderr, .. }) = self.sudo_refusal(argv).await {
+            let (sender, output) = mpsc::channel(2);
+            for piece in [Output::Stderr(stderr), Output::Exit(exit)] {
+                let _ = sender.try_send(piece);
+            }
+            return Ok(Process { output, input: None });
+        }
         let permit = self.lanes.enter(lane, LANE_TIMEOUT, self.close_signal.clone()).await?;
         self.launch(argv, Admission::Permit(lane, permit), IfAbandoned::Close).await
     }
@@ -212,13 +226,16 @@ impl Connection {
         let guarded = (abandoned == IfAbandoned::Kill).then(|| with_lifeline(argv));
         let argv = guarded.as_ref().unwrap_or(argv);
         let Some(sudo) = &self.sudo else {
+            let with_rules = self.with_sudo_rules(argv);
+            let argv = with_rules.as_ref().unwrap_or(argv);
             let (output, input) = self.open_streams(argv, admission, abandoned).await?;
             return Ok(Process { output, input: Some(input) });
         };
         let request = waiting_shell::request(argv)?;
         let turn = sudo.turn().await?;
-        let command = turn.command(matches!(self.kind, ConnectionKind::Local(_)));
-        let (output, input) = turn.answer(self.open_streams(&command, admission, abandoned).await?).await?;
+        let lane = if let Admission::Permit(lane, _) = admission { lane } else { Lane::Action };
+        let streams = self.open_streams(&turn.command(self.is_local()), admission, abandoned).await?;
+        let (output, input) = turn.answer(streams, self.starter(), lane).await?;
         let _ = input.try_send(request);
         Ok(Process { output, input: Some(input) })
     }
@@ -253,7 +270,7 @@ impl Connection {
     /// Runs a command in a lane, and collects its output (up to 16 MiB). `limit` is its timeout. If the lane is full for that
     /// time, or for 8 s, the command is not started.
     pub async fn run(&self, argv: &Argv, lane: Lane, limit: Duration) -> Finished {
-        self.collect(argv, lane, limit, IfAbandoned::Close).await
+        self.collect_if_allowed(argv, lane, limit, IfAbandoned::Close).await
     }
 
     /// Like [`Self::run`], but a query leaves no process after its timeout, or after the end of hatui. A change runs to its end.
@@ -261,7 +278,14 @@ impl Connection {
     pub async fn run_attended(&self, argv: &Argv, lane: Lane, limit: Duration) -> Finished {
         let is_simulated = matches!(self.kind, ConnectionKind::Simulated(_) | ConnectionKind::Machine(_));
         let abandoned = if lane == Lane::Action || is_simulated { IfAbandoned::Close } else { IfAbandoned::Kill };
-        self.collect(argv, lane, limit, abandoned).await
+        self.collect_if_allowed(argv, lane, limit, abandoned).await
+    }
+
+    async fn collect_if_allowed(&self, argv: &Argv, lane: Lane, limit: Duration, abandoned: IfAbandoned) -> Finished {
+        match self.sudo_refusal(argv).await {
+            Some(refusal) => refusal,
+            None => self.collect(argv, lane, limit, abandoned).await,
+        }
     }
 
     async fn collect(&self, argv: &Argv, lane: Lane, limit: Duration, abandoned: IfAbandoned) -> Finished {

@@ -5,25 +5,27 @@
 
 mod call;
 mod password;
+mod rules;
+mod trial;
 
 use core::time::Duration;
 use std::sync::{Arc, LazyLock, Mutex, MutexGuard, PoisonError};
 
 use tokio::sync::{Mutex as AsyncMutex, OwnedMutexGuard, watch};
+use tokio::time::timeout;
 
 pub(crate) use password::Password;
+pub(crate) use trial::SudoTrial;
 
-use super::lifeline::without_comments;
+use super::starter::ProgramStarter;
 use super::streams::Streams;
-use super::{ConnectError, Connection, Lane, Transport, spawn_task};
+use super::{Lane, Transport, spawn_task};
 use crate::wire::{Argv, Exit, SudoRefusal};
 use call::{CallFailure, SudoCall};
+use rules::SudoRules;
 
-/// The timeout of `sudo -n`.
-const PROBE_LIMIT: Duration = Duration::from_secs(15);
-
-/// The timeout of the first call with a password: longer than a trial on another node and its own together.
-const TRIAL_LIMIT: Duration = Duration::from_secs(70);
+/// How long it may take to end a sudo that waits at its prompt.
+const KILL_LIMIT: Duration = Duration::from_secs(3);
 
 static OF_THIS_HOST: LazyLock<Arc<NodeSudo>> = LazyLock::new(Arc::default);
 
@@ -49,6 +51,8 @@ struct SudoFacts {
     /// `None`: the user has not asked for sudo, or nobody can type a password.
     scope: Option<SudoScope>,
     need: SudoNeed,
+    /// `None`: sudo was not asked for them.
+    rules: Option<Arc<SudoRules>>,
     password: Option<Password>,
     is_accepted: bool,
     /// Whether it was enabled once.
@@ -80,6 +84,10 @@ pub(super) struct SudoTurn {
 }
 
 impl SudoFacts {
+    fn is_unlocked(&self) -> bool {
+        self.is_accepted && self.usable_password().is_some()
+    }
+
     fn usable_password(&self) -> Option<&Password> {
         self.password.as_ref().filter(|password| password.may_go(self.is_accepted))
     }
@@ -98,6 +106,10 @@ impl NodeSudo {
         self.facts.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
+    fn need(&self) -> SudoNeed {
+        self.facts().need
+    }
+
     /// Lets the next connection find out what this sudo needs. An earlier refusal is forgotten.
     pub(crate) fn enable(&self, scope: SudoScope) {
         let mut facts = self.facts();
@@ -110,8 +122,12 @@ impl NodeSudo {
     /// Goes back to the rights of the login.
     pub(crate) fn disable(&self) {
         let mut facts = self.facts();
-        *facts =
-            SudoFacts { needs_own_password: facts.needs_own_password, was_asked_for: true, ..SudoFacts::default() };
+        *facts = SudoFacts {
+            needs_own_password: facts.needs_own_password,
+            rules: facts.rules.take(),
+            was_asked_for: true,
+            ..SudoFacts::default()
+        };
         self.renew();
     }
 
@@ -194,26 +210,6 @@ impl NodeSudo {
         Ok(SudoTurn { sudo: Arc::clone(self), call: SudoCall::new(), password, _turn: turn, _trial: trial })
     }
 
-    async fn probe(&self, connection: &Connection) -> Result<(), ConnectError> {
-        let _turn = self.turn.lock().await;
-        let scope = match *self.facts() {
-            SudoFacts { need: SudoNeed::Unknown, scope: Some(SudoScope::Tools), .. } => "tools",
-            SudoFacts { need: SudoNeed::Unknown, scope: Some(SudoScope::Everything), .. } => "everything",
-            _ => return Ok(()),
-        };
-        let probe = Argv::new("sh").args(["-c", &without_comments(include_str!("sudo/probe.sh")), "hatui-sudo", scope]);
-        let finished = connection.run(&probe, Lane::Check, PROBE_LIMIT).await;
-        self.facts().need = match (&finished.exit, SudoRefusal::of(&String::from_utf8_lossy(&finished.stderr))) {
-            (Exit::Lost | Exit::NotStarted(_), _) => return Err(ConnectError(finished.exit.to_string())),
-            (Exit::Code(3), _) => SudoNeed::NoSudo,
-            (Exit::Code(127), _) => SudoNeed::Unusable(SudoRefusal::NotInstalled),
-            (Exit::Code(0), _) | (_, None) => SudoNeed::Nothing,
-            (_, Some(SudoRefusal::Password)) => SudoNeed::Password,
-            (_, Some(refusal)) => SudoNeed::Unusable(refusal),
-        };
-        Ok(())
-    }
-
     /// Notes the end of a call. Returns why its command was not started.
     fn note_failure(&self, failure: &CallFailure, password: &Password) -> String {
         let mut facts = self.facts();
@@ -231,7 +227,7 @@ impl NodeSudo {
             CallFailure::Refused(refusal) => facts.need = SudoNeed::Unusable(*refusal),
             _ => {}
         }
-        if !matches!(failure, CallFailure::Refused(SudoRefusal::NoRule | SudoRefusal::Terminal)) {
+        if !matches!(failure, CallFailure::Refused(SudoRefusal::NoRule | SudoRefusal::Terminal | SudoRefusal::NoExec)) {
             password.mark_refused(facts.is_accepted);
         }
         facts.complaint = Some(complaint.clone());
@@ -246,9 +242,25 @@ impl SudoTurn {
     }
 
     /// Answers the sudo behind these streams. That goes on if the caller stops waiting, because no refusal may be missed.
-    pub(super) async fn answer(self, mut streams: Streams) -> Result<Streams, Exit> {
+    pub(super) async fn answer(
+        mut self,
+        mut streams: Streams,
+        starter: ProgramStarter,
+        lane: Lane,
+    ) -> Result<Streams, Exit> {
         let task = spawn_task(async move {
             if let Err(failure) = self.call.answer(&mut streams, &self.password).await {
+                if let Some(kill) = self.call.kill_command() {
+                    self.password.mark_refused(self.sudo.facts().is_accepted);
+                    // The call itself may fill its lane.
+                    let other_lane = if lane == Lane::Action { Lane::Check } else { Lane::Action };
+                    let end = async {
+                        if let Ok((mut output, _)) = starter.start(&kill, other_lane).await {
+                            while output.recv().await.is_some() {}
+                        }
+                    };
+                    let _ = timeout(KILL_LIMIT, end).await;
+                }
                 return Err(self.sudo.note_failure(&failure, &self.password));
             }
             self.sudo.facts().is_accepted = true;
@@ -268,26 +280,6 @@ impl Transport {
             Self::Local => Some(Arc::clone(&OF_THIS_HOST)),
             Self::Simulated(..) | Self::Machine(..) | Self::Recorded(_) => None,
         }
-    }
-
-    /// Connects with the rights that the user has asked for: as root, where sudo takes a password.
-    pub(crate) async fn connect_with_rights(&self, limit: Duration) -> Result<Connection, ConnectError> {
-        let mut connection = self.connect(limit).await?;
-        let Some(sudo) = self.sudo().filter(|sudo| sudo.is_enabled()) else { return Ok(connection) };
-        sudo.probe(&connection).await?;
-        connection.sudo = sudo.takes_password().then(|| Arc::clone(&sudo));
-
-        let is_untried = sudo.takes_password() && sudo.refusal().is_none() && !sudo.facts().is_accepted;
-        let exit = if is_untried {
-            connection.run(&Argv::new("true"), Lane::Check, TRIAL_LIMIT).await.exit
-        } else {
-            Exit::Code(0)
-        };
-        if let Some(refusal) = sudo.refusal() {
-            self.hand_back(connection);
-            return Err(ConnectError(refusal.cause().to_owned()));
-        }
-        if exit == Exit::Code(0) { Ok(connection) } else { Err(ConnectError(exit.to_string())) }
     }
 }
 

@@ -12,10 +12,13 @@ pub(crate) enum SudoRefusal {
     /// The user may not run the command.
     NoRule,
     NotInstalled,
+    /// `noexec` is set, so the root shell cannot start.
+    NoExec,
 }
 
 impl SudoRefusal {
-    const ALL: [Self; 5] = [Self::Password, Self::SecondPrompt, Self::Terminal, Self::NoRule, Self::NotInstalled];
+    const ALL: [Self; 6] =
+        [Self::Password, Self::SecondPrompt, Self::Terminal, Self::NoRule, Self::NotInstalled, Self::NoExec];
 
     /// Finds a refusal in the error output of a command, or in the text of [`Self::cause`].
     pub(crate) fn of(message: &str) -> Option<Self> {
@@ -33,6 +36,7 @@ impl SudoRefusal {
             Self::Terminal => "sudo has requiretty",
             Self::NoRule => "sudo refuses this user",
             Self::NotInstalled => "sudo not installed",
+            Self::NoExec => "sudo has noexec",
         }
     }
 
@@ -43,6 +47,7 @@ impl SudoRefusal {
                 &["a password is required", "interactive authentication is required", "interaction is required"]
             }
             Self::Terminal => &["must have a tty"],
+            Self::NoExec => &["failed to execute bash: permission denied"],
             Self::NoRule => &[
                 "not allowed to execute",
                 "not in the sudoers file",

@@ -175,7 +175,7 @@ say "hello v=1 node=$host"
 if [ -n "${HATUI_RECORDED-}" ]; then
   cat "$CIB_file" >"$d/cib.xml" 2>"$d/err"
 elif [ "$sudo" = sudo ]; then
-  sudo -n /usr/sbin/cibadmin -Q >"$d/cib.xml" 2>"$d/err" </dev/null
+  by_sudo /usr/sbin/cibadmin -Q >"$d/cib.xml" 2>"$d/err" </dev/null
 else
   cibadmin -Q >"$d/cib.xml" 2>"$d/err" </dev/null
 fi
@@ -186,7 +186,7 @@ if [ "${1-}" = stored ]; then
   shift
   if [ $rc != 0 ]; then
     as_root=
-    [ "$sudo" = - ] || as_root='sudo -n'
+    [ "$sudo" = - ] || as_root=by_sudo
     $as_root cat /var/lib/pacemaker/cib/cib.xml >"$d/cib.xml" 2>"$d/err" </dev/null
     rc=$?
   fi

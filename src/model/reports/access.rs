@@ -24,6 +24,7 @@ pub(crate) fn access_fix(error: &ConnectionError, user: Option<&str>) -> Fix {
             fix!["log in as root, or save the output of `", rules, " --act` there as /etc/sudoers.d/hatui"]
         }
         Some(SudoRefusal::Terminal) => fix![format!("with visudo there, add the line `Defaults:{name} !requiretty`")],
+        Some(SudoRefusal::NoExec) => fix![format!("with visudo there, add the line `Defaults:{name} !noexec`")],
         Some(SudoRefusal::NotInstalled) => fix!["log in as root, or install sudo there"],
     }
 }

@@ -69,13 +69,20 @@ heart() {
   end
 }
 
+# Replaces this subshell with a command. A refused `sudo -n` can count as a failed login, so none is made outside sudo's rules.
+exec_allowed() {
+  [[ $1 != sudo || -z $HATUI_SUDO_RULES || ${*:3} =~ $HATUI_SUDO_RULES ]]
+  [ $? = 1 ] || exec "$@"
+  echo 'sudo: a password is required' >&2
+  exit 1
+}
 # Replaces this subshell with a tool whose output is limited. Without SIGXFSZ, the tool dumps no core. sudo can reset the limit for
 # files, so there `head` cuts the output.
 exec_limited() {
   trap '' XFSZ
   ulimit -S -f $((most_output / 1024)) 2>/dev/null
   [ "$1" != sudo ] || exec > >(exec head -c $most_output)
-  exec "$@"
+  exec_allowed "$@"
 }
 # Sets out. Fails if it has reached the limit. With `-d ''`, bash before 5.2 would read byte by byte.
 read_output() {

@@ -44,7 +44,7 @@ begin() {
   set -- drbdsetup events2 --full --poll
   [ $mode = poll ] || set -- drbdsetup events2 --statistics
   [ "$sudo" = - ] || set -- sudo -n "/usr/sbin/$@"
-  "$@" </proc/self/fd/4 >&5 2>&3 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- &
+  exec_allowed "$@" </proc/self/fd/4 >&5 2>&3 3>&- 4>&- 5>&- 6>&- 7>&- 8>&- &
   stream=$! since=$now due=$((now + 50))
 }
 ended() {

@@ -10,7 +10,7 @@ briefly() {
   [ -z "${hung[$kind]}" ] || [ ! -d "/proc/${hung[$kind]}" ] || return
   clock
   over=$((now + 500))
-  exec 9< <(exec "$@" </dev/null 2>&1 4>&- 5>&- 6>&- 7>&- 8>&-)
+  exec 9< <(exec </dev/null 2>&1 4>&- 5>&- 6>&- 7>&- 8>&-; exec_allowed "$@")
   hung[$kind]=$!
   while IFS= read -r -t 1 -d '' -n 65536 -u 9 part; [ $? -gt 128 ]; do
     out+=$part
