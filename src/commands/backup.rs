@@ -1,7 +1,6 @@
 //! `hatui config backup`: saves the configuration as a CIB without its status.
 
 use std::io::ErrorKind;
-use std::path::Path;
 use std::process::ExitCode;
 
 use super::config::read_configuration;
@@ -14,6 +13,7 @@ use crate::model::run_mark::RUN_MARK;
 use crate::model::units::count;
 use crate::runtime::backup_file;
 use crate::runtime::headless::HeadlessSession;
+use crate::runtime::start_folder;
 use crate::secrets::{Exception, Outgoing};
 use crate::syntax::help::{HelpTerm, VerbHelp, VerbKind, term};
 
@@ -54,7 +54,7 @@ async fn save(
 
     let text = Outgoing::whole(text_of(document)?, Exception::Backup);
     let write = if args.force { backup_file::overwrite } else { backup_file::create };
-    write(Path::new(path), &text).map_err(|error| match error.kind() {
+    write(&start_folder::resolve(path), &text).map_err(|error| match error.kind() {
         ErrorKind::AlreadyExists if !args.force => UserError::usage(
             format!("{NOT_SAVED}: {path} exists"),
             "choose another name, or add --force to overwrite it",

@@ -7,13 +7,14 @@ use std::path::{Path, PathBuf};
 use super::Context;
 use crate::config::file::Config;
 use crate::input::value::expand_home;
+use crate::runtime::start_folder;
 use crate::secrets::{Exception, Outgoing};
 use crate::transport::private_file;
 
 /// `None`: there is no home directory.
 pub(super) fn path(context: &Context) -> Option<PathBuf> {
     let path = context.options.config.as_deref().or(context.paths.clusters_file.as_deref())?;
-    Some(expand_home(path, context.paths.home.as_deref()))
+    Some(start_folder::resolve(expand_home(path, context.paths.home.as_deref())))
 }
 
 /// The text of the file, which may be missing; `None`: lines in UTF-8 would damage it.

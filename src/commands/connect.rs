@@ -13,6 +13,7 @@ use crate::model::units::{count, format_seconds};
 use crate::observe::connection_error;
 use crate::runtime::logins::{has_terminal, show};
 use crate::runtime::select::{ConnectionSettings, SelectedNode, prepare_ssh, requested_nodes, single_node};
+use crate::runtime::start_folder;
 use crate::runtime::stream::print_notice;
 use crate::transport::{LoginFailure, SshTarget, close_all_kept, runtime_directory};
 
@@ -48,7 +49,7 @@ pub async fn connect(context: &Context, nodes: &[String]) -> Result<ExitCode, Us
         }
         let mut command = tokio::process::Command::new("ssh");
         if let Some(file) = &settings.ssh_config {
-            command.arg("-F").arg(file);
+            command.arg("-F").arg(start_folder::resolve(file));
         }
         for (name, value) in &settings.ssh_options {
             command.arg("-o").arg(format!("{name}={value}"));

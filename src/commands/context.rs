@@ -13,6 +13,7 @@ use crate::cli::query::{QueryArgs, WaitOption};
 use crate::cli::{GivenFiles, MonitoringArgs, Options};
 use crate::config::file::Config;
 use crate::error::UserError;
+use crate::model::own_host::OwnHost;
 use crate::observe::FeedOptions;
 use crate::report::run_record::RecordContext;
 use crate::runtime::fleet::Fleet;
@@ -24,7 +25,7 @@ use crate::runtime::reader::ReadMode;
 use crate::runtime::select::{HostPaths, Selection, read_clusters, select_nodes};
 use crate::runtime::state::StateDir;
 use crate::runtime::stream::Stream;
-use crate::runtime::{Clock, Environment, appearance_for, base_folder, clock, home_dir, state_folder};
+use crate::runtime::{Clock, Environment, appearance_for, base_folder, clock, home_dir, start_folder, state_folder};
 use crate::sequence::drill::client::{ClientChoice, ClientTarget};
 use crate::sequence::user_command;
 use crate::session::ClusterKind;
@@ -173,7 +174,9 @@ impl Context {
         const FIX: &str = "write a URL such as http://192.0.2.10/, or HOST:PORT";
         let of_command = |words: &[String]| {
             let (program, arguments) = words.split_first()?;
-            Some(ClientChoice::Given(ClientTarget::Command(Argv::new(program).args(arguments))))
+            let program = if program.contains('/') { start_folder::resolve_word(program) } else { program.clone() };
+            let arguments = arguments.iter().map(|word| start_folder::resolve_word(word));
+            Some(ClientChoice::Given(ClientTarget::Command(Argv::new(&program).args(arguments))))
         };
         user_command::check(command).map_err(|why| UserError::usage(why, "hatui drill -h"))?;
         let given = self.client.as_deref().map(ClientChoice::parse).transpose();
@@ -398,7 +401,8 @@ impl SelectedCluster {
         let mut session = Session::new(source, selection.title.as_deref(), &keys, clock.now())
             .read_only(selection.read_only)
             .utc_offset(clock::utc_offset_seconds());
-        session.set_host(selection.host.as_deref(), &user_name());
+        let host = selection.host.as_deref().map(|name| OwnHost::new(name, start_folder::held_paths()));
+        session.set_host(host.unwrap_or_default(), &user_name());
         Self { session, selection, clock, demo, recorded: None }
     }
 }

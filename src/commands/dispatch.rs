@@ -18,10 +18,11 @@ use super::{
     print, rolling, scenarios, status, test_panic, what_if, why,
 };
 use crate::cli::command::{Cli, CliCommand};
+use crate::cli::provision::Provision;
 use crate::cli::{GivenFiles, RecordsNeed};
 use crate::error::UserError;
 use crate::runtime::stream::{Stream, print_notice};
-use crate::runtime::{crash, log_file, output_queue};
+use crate::runtime::{crash, log_file, output_queue, start_folder};
 use crate::secrets::Outgoing;
 use crate::transport::Borrowing;
 
@@ -75,6 +76,9 @@ fn execute(
         log_file::start(path)?;
     }
     test_panic::at_start();
+    if from.is_empty() && !works_on_files(command.as_ref()) {
+        start_folder::leave_volume();
+    }
     let files = GivenFiles { paths: from, need: RecordsNeed::of(command.as_ref()) };
     let context = Context { files, client, borrowing: borrowing(command.as_ref()), ..Context::new(options) };
     let runtime = runtime.enable_all().build().wrap_err("cannot start the event loop")?;
@@ -85,6 +89,15 @@ fn execute(
     let code = outcome?;
     super::printed(written)?;
     Ok(code)
+}
+
+/// These commands keep their working directory, and stop no volume of this host.
+fn works_on_files(command: Option<&CliCommand>) -> bool {
+    match command {
+        Some(CliCommand::Provision { task }) => !matches!(task, Some(Provision::Complete(_))),
+        Some(CliCommand::History(_) | CliCommand::Demo { .. }) => true,
+        _ => false,
+    }
 }
 
 /// What stays connected or changes the cluster must not depend on a connection that the user can close.

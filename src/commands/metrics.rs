@@ -10,6 +10,7 @@ use crate::error::UserError;
 use crate::report::metrics::{self, FIRST_LINE};
 use crate::runtime::headless::{self, HeadlessSession, StepResult};
 use crate::runtime::reader::ReadMode;
+use crate::runtime::start_folder;
 use crate::runtime::user_file;
 use crate::secrets::Outgoing;
 
@@ -67,6 +68,7 @@ fn check_replaceable(path: &Path) -> Result<(), UserError> {
         let what = format!("the node exporter would not read {}", path.display());
         return Err(UserError::usage(what, "choose a name that ends with .prom"));
     }
+    let path = &start_folder::resolve(path);
     let is_own = |text: Vec<u8>| text.is_empty() || text.starts_with(FIRST_LINE.as_bytes());
     if path.exists() && !(path.is_file() && user_file::read_bytes(path, 64 << 20).is_ok_and(is_own)) {
         let what = format!("{} exists, and has no metrics of hatui", path.display());

@@ -16,6 +16,7 @@ use super::event_log::memberships::Memberships;
 use super::findings::{self, Finding, FindingKey, FindingOutline, FindingPattern};
 use super::outage::planned_stop::{Audience, PlannedStop};
 use super::outage::stored::{Forecasts, StoredReport};
+use super::own_host::OwnHost;
 use super::pacemaker::agents::Agents;
 use super::pacemaker::failure_details::FailureDetails;
 use super::readiness::Readiness;
@@ -99,6 +100,7 @@ pub struct Cluster {
     pub(crate) agents: Agents,
     /// Whether ssh can ask the user for a password.
     pub(crate) has_terminal: bool,
+    pub(crate) own_host: OwnHost,
     pub(crate) databases: Databases,
     pub(crate) tables: ClusterTables,
     pub(crate) failure_details: FailureDetails,

@@ -25,6 +25,7 @@
 //! | what do the location constraints give a resource on a node? | `pacemaker/locations.rs` |
 //! | where are `target-role`, `is-managed` and `maintenance` set? | `pacemaker/restrictions.rs` |
 //! | what stands against the return of a node? | `returns.rs` |
+//! | does a change take away the machine that hatui runs on? | `own_host.rs` |
 //! | can a node be fenced? | `fencing/fenceability.rs` |
 //! | which copies has a service, and what is lost if one takes over? | `copies` |
 //! | which DRBD copies are good; is it a split brain? | `cluster_state/copies.rs` |
@@ -53,6 +54,8 @@ pub(crate) mod headline;
 pub mod listing;
 mod obstacles;
 pub(crate) mod outage;
+#[doc(hidden)]
+pub mod own_host;
 #[doc(hidden)]
 pub mod pacemaker;
 mod readiness;

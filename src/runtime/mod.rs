@@ -48,6 +48,7 @@ mod released;
 pub mod runs;
 mod screen;
 pub mod select;
+pub(crate) mod start_folder;
 pub mod state;
 pub(crate) mod stream;
 mod sudo_password;

@@ -4,6 +4,7 @@ use core::time::Duration;
 use std::os::unix::fs::DirBuilderExt as _;
 use std::path::{Path, PathBuf};
 
+use super::start_folder;
 use super::{state_folder, user_file};
 use crate::error::UserError;
 use crate::model::Item;
@@ -53,6 +54,7 @@ fn cannot_write(path: &Path, error: &std::io::Error) -> UserError {
 
 /// The record of an earlier run is not replaced.
 pub(crate) fn check_report_file(path: &Path) -> Result<(), UserError> {
+    let path = &start_folder::resolve(path);
     let probe = std::fs::File::create_new(path).and_then(|_| std::fs::remove_file(path));
     probe.map_err(|error| cannot_write(path, &error))
 }

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use std::sync::{Arc, Once};
 
 use super::node_task::MonitoredNode;
+use super::start_folder;
 use crate::cli::Options;
 use crate::config::NodeAddress;
 use crate::config::file::{ClusterConfig, Config};
@@ -250,13 +251,13 @@ pub(crate) fn prepare_ssh(
 ) -> Result<SshOptions, UserError> {
     let what = "cannot create the directory for ssh control sockets";
     let hint = "check the permissions of $XDG_RUNTIME_DIR and /tmp";
-    if let Some(path) = config.filter(|path| !path.is_file()) {
+    if let Some(path) = config.filter(|path| !start_folder::resolve(path).is_file()) {
         let message = format!("no such ssh configuration: {}", path.display());
         return Err(UserError::usage(message, "check --ssh-config, or `ssh-config` in clusters.toml"));
     }
     warn_of_overridden(options);
     let config = match config {
-        Some(config) => std::path::absolute(config).ok(),
+        Some(config) => std::path::absolute(start_folder::resolve(config)).ok(),
         None => paths.home.as_ref().map(|home| home.join(".ssh/config")),
     };
     let directory = runtime_directory(paths.xdg_runtime.as_deref())

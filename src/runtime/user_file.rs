@@ -5,6 +5,7 @@ use std::io::{ErrorKind, Read as _, Write as _};
 use std::os::unix::fs::PermissionsExt as _;
 use std::path::Path;
 
+use super::start_folder;
 use crate::input;
 use crate::secrets::Outgoing;
 
@@ -22,13 +23,13 @@ pub(crate) struct FileError {
 /// The content of a file of at most `limit` bytes.
 pub(crate) fn read_bytes(path: &Path, limit: u64) -> Result<Vec<u8>, FileError> {
     let mut bytes = Vec::new();
-    std::fs::File::open(path).and_then(|file| file.take(limit + 1).read_to_end(&mut bytes)).map_err(|error| {
-        FileError {
+    std::fs::File::open(start_folder::resolve(path))
+        .and_then(|file| file.take(limit + 1).read_to_end(&mut bytes))
+        .map_err(|error| FileError {
             cause: error.to_string(),
             fix: "check the path and its permissions",
             is_missing: error.kind() == ErrorKind::NotFound,
-        }
-    })?;
+        })?;
     if bytes.len() as u64 > limit {
         let cause = format!("it is larger than {} KiB", limit >> 10);
         return Err(FileError { cause, fix: "check that this is the right file", is_missing: false });
@@ -52,7 +53,8 @@ pub(super) fn temporary_name(path: &Path) -> std::path::PathBuf {
 
 /// Replaces the text of a file, or creates it. Its permissions and a link to it stay. A crash leaves the old file or the new one.
 pub(crate) fn replace(path: &Path, text: &Outgoing) -> std::io::Result<()> {
-    let path = path.canonicalize().unwrap_or_else(|_| path.to_owned());
+    let path = start_folder::resolve(path);
+    let path = path.canonicalize().unwrap_or(path);
     let new = temporary_name(&path);
     if path.exists() {
         std::fs::copy(&path, &new)?;
@@ -67,6 +69,7 @@ pub(crate) fn replace(path: &Path, text: &Outgoing) -> std::io::Result<()> {
 
 /// Replaces a file that other users read at any moment. Others may write to its directory, so no link is followed.
 pub(crate) fn publish(path: &Path, text: &Outgoing) -> std::io::Result<()> {
+    let path = &start_folder::resolve(path);
     let new = temporary_name(path);
     let _ = std::fs::remove_file(&new);
     let mut file = std::fs::File::create_new(&new)?;

@@ -66,8 +66,6 @@ pub struct Session {
     pub(crate) actions: Actions,
     pub(crate) queries: Box<Queries>,
     pub(crate) patching: Option<Box<patching::PatchSession>>,
-    /// The name of the machine that hatui runs on.
-    own_host: Option<Text>,
     own_user: Option<Text>,
     /// Whether the terminal is gone, and hatui ends with the rolling maintenance or the drill.
     ends_with_sequence: bool,
@@ -103,7 +101,6 @@ impl Session {
             actions: Actions::default(),
             queries: Box::default(),
             patching: None,
-            own_host: None,
             own_user: None,
             ends_with_sequence: false,
             is_gate: false,

@@ -8,6 +8,7 @@ use super::forecast::ReturnRun;
 use super::runs::CommandResult;
 use super::{CheckScope, QueryKind};
 use crate::forecast::whatif::Matrix;
+use crate::model::own_host::OwnHost;
 use crate::model::{NodeName, Text};
 use crate::sequence::follower::ActionFollower;
 use crate::sequence::mark::WRITE_LIMIT;
@@ -47,14 +48,16 @@ impl Session {
         self.patching().is_some_and(Patching::is_running)
     }
 
-    /// Tells the name of the machine that hatui runs on, which it cannot reboot, and that of its user.
-    pub(crate) fn set_host(&mut self, host: Option<&str>, user: &str) {
-        (self.own_host, self.own_user) = (host.map(Text::new), Some(Text::new(user)));
+    /// Sets the machine that hatui runs on, and the name of its user.
+    #[doc(hidden)]
+    pub fn set_host(&mut self, host: OwnHost, user: &str) {
+        (self.context.cluster.own_host, self.own_user) = (host, Some(Text::new(user)));
     }
 
     /// `USER@HOST`, for the mark of a run.
     pub(super) fn operator(&self) -> String {
-        let [user, host] = [&self.own_user, &self.own_host].map(|name| name.as_deref().unwrap_or("unknown"));
+        let [user, host] =
+            [self.own_user.as_deref(), self.live().own_host.name()].map(|name| name.unwrap_or("unknown"));
         format!("{user}@{host}")
     }
 
@@ -120,13 +123,7 @@ impl Session {
             self.follow_patching_action(&mut session);
             let (before, checks) = (session.script.phase.clone(), self.checked_answers());
             let (situation, stopwatch) = (self.context.situation(), self.actions.stopwatch());
-            let input = PatchInput {
-                situation,
-                stopwatch,
-                own_host: self.own_host.as_ref(),
-                checks,
-                tables_read_at: self.tables_read_at(),
-            };
+            let input = PatchInput { situation, stopwatch, checks, tables_read_at: self.tables_read_at() };
             let orders = session.script.next_orders(&input);
             let begins_action = orders.iter().any(|order| matches!(order, RollingOrder::Act(_)));
             for order in orders {

@@ -25,6 +25,7 @@ mod missing_nodes;
 mod monitoring;
 mod moves;
 mod nodes;
+mod on_node;
 mod ordinary_states;
 mod outages;
 mod own_lab;
@@ -143,6 +144,7 @@ fn main() -> ExitCode {
         on_labs("one_name_and_two_passwords_are_enough", first_steps::one_name_and_two_passwords_are_enough),
         on_labs("jump_host_never_blocks_the_user", first_steps::jump_host_never_blocks_the_user),
         on_labs("sudo_with_a_password_works", sudo::all_work),
+        on_labs("move_on_the_serving_node_is_completed", on_node::move_is_completed),
         on_labs("remote_node_is_left_alone", remote_node::is_left_alone),
         test("more_watching", MORE_WATCHING, |_| (), Lab::heal).with_ignored_flag(true),
         test("more_acting", MORE_ACTING, leftovers::assert_no_leftovers, leftovers::heal).with_ignored_flag(true),

@@ -4,7 +4,7 @@
 //! |---|---|
 //! | `request.rs`, `steps.rs` | what does the plan ask of the forecast? |
 //! | `remarks.rs` | which remarks and which confirmation does it get? It asks the next ones |
-//! | `consequences.rs`, `copies.rs`, `databases.rs`, `quorum.rs`, `equipment.rs`, `move_back.rs` | one kind of remark each |
+//! | `consequences.rs`, `copies.rs`, `databases.rs`, `quorum.rs`, `equipment.rs`, `move_back.rs`, `own_host.rs` | one kind of remark each |
 //! | `summary.rs`, `edit_effect.rs`, `places.rs` | what will clients notice, and what moves where? |
 
 mod consequences;
@@ -14,6 +14,7 @@ mod edit_effect;
 mod equipment;
 mod fence_action;
 mod move_back;
+mod own_host;
 pub(crate) mod places;
 mod quorum;
 mod remarks;

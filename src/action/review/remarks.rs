@@ -5,7 +5,7 @@
 
 use std::sync::Arc;
 
-use super::{consequences, copies, databases, equipment, move_back, quorum};
+use super::{consequences, copies, databases, equipment, move_back, own_host, quorum};
 use crate::action::danger::Danger;
 use crate::action::intent::Intent;
 use crate::action::plan::{ActionPlan, PreviewRequest};
@@ -275,6 +275,9 @@ impl ActionPlan {
             plan.forecast.iter().flat_map(|forecast| consequences::remarks(&plan, forecast, situation)).collect();
         let of_databases = databases::remarks(&plan, situation);
         let mut plan = of_databases.into_iter().chain(foreseen).chain(remarks).fold(plan, ActionPlan::with);
+        if let Some(remark) = own_host::remark(&plan, preview, situation.cluster) {
+            plan = plan.with(remark);
+        }
         plan.require_consequences();
         // Keeping the constraint helps only if nothing else refuses the move.
         if plan.remarks.iter().filter(|remark| remark.level == RemarkLevel::Refuse).count() > 1 {

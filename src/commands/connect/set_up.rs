@@ -15,6 +15,7 @@ use crate::runtime::logins::{FirstLogin, show};
 use crate::runtime::node_task::{MonitoredNode, login_error};
 use crate::runtime::prompt;
 use crate::runtime::select::{ConnectionSettings, SelectedNode, prepare_nodes};
+use crate::runtime::start_folder::resolve;
 use crate::runtime::stream::print_notice;
 use crate::transport::{Borrowing, NewHostKeys, SshTarget};
 
@@ -66,6 +67,9 @@ pub(super) async fn set_up(
     if !entry.nodes.is_empty() {
         let name = surveys.iter().map(|survey| survey.cluster_name.as_str()).find(|name| !name.is_empty());
         offer_to_save(context, &config, &entry, name.unwrap_or("cluster"), code == ExitCode::SUCCESS).await;
+    }
+    if selection.nodes.iter().filter_map(|node| node.transport.ssh()).any(SshTarget::needs_prompt) {
+        show("ssh prompts again for each command. To stay logged in, run this again with --keep 8h.");
     }
     Ok(code)
 }
@@ -131,7 +135,7 @@ async fn offer_to_save(context: &Context, config: &Config, entry: &NewEntry, clu
         return show(&format!("Not saved. Open the monitor with: {}", context.call_on_same_cluster(None)));
     }
     let mut lines = format!("[cluster.{name}]\n{}", entry.settings());
-    if let Some(file) = context.options.ssh_config.as_deref().and_then(|file| std::path::absolute(file).ok()) {
+    if let Some(file) = context.options.ssh_config.as_deref().and_then(|file| std::path::absolute(resolve(file)).ok()) {
         let _ = writeln!(lines, "ssh-config = {}", toml::Value::from(file.display().to_string()));
     }
     if clusters_file::append(&path, &lines) {

@@ -30,6 +30,7 @@ use crate::runtime::logins::has_terminal;
 use crate::runtime::node_task::{MonitoredNode, login_error, nonce};
 use crate::runtime::reader::ReadMode;
 use crate::runtime::select::{HostPaths, prepare_ssh};
+use crate::runtime::start_folder::resolve;
 use crate::runtime::state::StateDir;
 use crate::session::ClusterKind;
 use crate::sim::machines::HOST;
@@ -497,7 +498,8 @@ pub(crate) fn proxy_command(spec: &Spec, ssh_config: Option<&Path>) -> Option<St
     let NodeAddress { user, host, port } = NodeAddress::parse(only).ok()?;
     let mut command = "ssh -o BatchMode=yes -W '[%h]:%p'".to_owned();
     // A path in quotes may contain anything but a quote. ssh replaces a percent sign.
-    let config = ssh_config.and_then(|path| std::path::absolute(path).ok()).map(|path| path.display().to_string());
+    let config =
+        ssh_config.and_then(|path| std::path::absolute(resolve(path)).ok()).map(|path| path.display().to_string());
     command.extend(config.filter(|path| !path.contains(['\'', '%', '\n'])).map(|path| format!(" -F '{path}'")));
     command.extend(user.map(|user| format!(" -l {user}")));
     command.extend(port.map(|port| format!(" -p {port}")));

@@ -9,31 +9,18 @@ use super::survey::DrillSurvey;
 use super::{DrillFault, service_item};
 use crate::model::copies::CopySet;
 use crate::model::copies::profiles::Election;
+use crate::model::own_host::{OwnHostLoss, Removal};
 use crate::model::units::span;
-use crate::model::{NodeName, Primitive};
+use crate::model::{Item, NodeName};
 use crate::situation::Situation;
-use crate::wire::without_domain;
 
 /// The least time by which the winner of a split must be ahead.
 const LEAST_LEAD: Duration = Duration::from_secs(2);
 
-/// The agents of virtual machines and system containers.
-const GUEST_AGENTS: [&str; 3] = [":VirtualDomain", ":Xen", ":lxc"];
-
 /// `Err`: why the fault is left out.
 pub(super) fn check(plan: &FaultPlan, survey: &DrillSurvey, situation: Situation<'_>) -> Result<(), String> {
-    let is_moved = |guest: &&Primitive| {
-        let mut services = plan.others.iter().chain([&survey.service]).filter_map(|id| service_item(situation, id));
-        services.any(|item| item.primitives().any(|part| part.id == guest.id))
-    };
-    let is_hit = |guest: &&Primitive| plan.victims.iter().any(|node| guest.on.contains(node));
-    let mut own_guests = situation.primitives().filter(|part| is_own_guest(part, survey, situation));
-    if let Some(guest) = own_guests.find(|guest| is_hit(guest) || plan.fault == DrillFault::Move && is_moved(guest)) {
-        return Err(format!("hatui runs in {}", guest.id));
-    }
-    let target = (plan.fault != DrillFault::Move).then_some(&plan.target);
-    if let Some(own) = plan.victims.iter().chain(target).find(|node| survey.is_own_host(node)) {
-        return Err(format!("hatui runs on {own}"));
+    if let Some(loss) = own_host_loss(plan, survey, situation) {
+        return Err(loss.to_string());
     }
     for node in &plan.victims {
         check_data(node, survey, situation)?;
@@ -48,14 +35,14 @@ pub(super) fn check(plan: &FaultPlan, survey: &DrillSurvey, situation: Situation
     Ok(())
 }
 
-/// Whether a resource runs the host of hatui: as a guest node, or as a machine with the name of the host in its id.
-fn is_own_guest(part: &Primitive, survey: &DrillSurvey, situation: Situation<'_>) -> bool {
-    let mut names = survey.own_identity.iter().map(|own| without_domain(own)).filter(|own| !own.is_empty());
-    let is_machine = GUEST_AGENTS.iter().any(|agent| part.agent.ends_with(agent));
-    names.any(|own| {
-        is_machine && part.id.to_ascii_lowercase().contains(&own.to_ascii_lowercase())
-            || situation.status().and_then(|status| status.resource_of_guest(&NodeName::new(own))) == Some(&part.id)
-    })
+/// Each fault but the move can end in the fencing of its target.
+fn own_host_loss(plan: &FaultPlan, survey: &DrillSurvey, situation: Situation<'_>) -> Option<OwnHostLoss> {
+    let loss = |removal, node| survey.own_host_loss(removal, node, situation.cluster);
+    if plan.fault != DrillFault::Move {
+        return plan.victims.iter().chain([&plan.target]).find_map(|node| loss(Removal::Machine, node));
+    }
+    let services = plan.others.iter().chain([&survey.service]).filter_map(|id| service_item(situation, id));
+    services.flat_map(Item::primitives).find_map(|part| loss(Removal::Resource(&part.id), &survey.active))
 }
 
 fn check_data(node: &NodeName, survey: &DrillSurvey, situation: Situation<'_>) -> Result<(), String> {

@@ -7,7 +7,8 @@ use std::collections::BTreeSet;
 use super::measured::Measurements;
 use crate::forecast::returns::ReturnAnswer;
 use crate::forecast::whatif::{Matrix, Outlook};
-use crate::model::{DrbdName, NodeName, ResourceId, Text};
+use crate::model::own_host::{OwnHost, OwnHostLoss, Removal};
+use crate::model::{Cluster, DrbdName, NodeName, ResourceId};
 use crate::wire::{Argv, SortedMap};
 
 /// A call of `node.sh`.
@@ -28,8 +29,7 @@ pub(crate) struct DrillSurvey {
     pub(crate) switch: Result<PowerSwitch, String>,
     /// The other services that the move interrupts, or what speaks against the move.
     pub(crate) moved_too: Result<Vec<ResourceId>, String>,
-    /// The host name, the boot id and the machine id of the host on which hatui runs.
-    pub(crate) own_identity: BTreeSet<Text>,
+    pub(crate) own_host: OwnHost,
     /// What the return of the active and of the passive node would interrupt, or why that is unknown.
     pub(crate) returns: SortedMap<NodeName, ReturnAnswer>,
     pub(crate) measured: Measurements,
@@ -129,11 +129,14 @@ impl DrillSurvey {
             || self.returns.values().any(Result::is_err)
     }
 
-    /// A container has a name and a machine id of its own, but the boot id of its host.
-    pub(super) fn is_own_host(&self, node: &NodeName) -> bool {
-        let ids = self.machines.get(node).into_iter().flat_map(|own| [own.boot_id.as_str(), own.machine_id.as_str()]);
-        let mut names = ids.chain([node.as_str()]).filter(|id| !id.is_empty());
-        names.any(|id| self.own_identity.iter().any(|own| own.eq_ignore_ascii_case(id)))
+    pub(super) fn own_host_loss(
+        &self,
+        removal: Removal<'_>,
+        node: &NodeName,
+        cluster: &Cluster,
+    ) -> Option<OwnHostLoss> {
+        let ids = self.machines.get(node).map(|own| [own.boot_id.as_str(), own.machine_id.as_str()]);
+        self.own_host.loss(removal, node, &ids.unwrap_or_default(), cluster)
     }
 }
 

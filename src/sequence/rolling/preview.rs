@@ -13,6 +13,7 @@ use crate::action::intent::Intent;
 use crate::forecast::returns::{Itinerary, ReturnQuestion};
 use crate::forecast::whatif::{self, Answer, Matrix, Outlook, Question};
 use crate::model::claim::ClaimCondition;
+use crate::model::own_host::{OwnHostLoss, Removal};
 use crate::model::run_mark::RunKind;
 use crate::model::units::joined;
 use crate::model::{Fix, NodeName, NodeState, Rule, fix, own, shell};
@@ -110,7 +111,8 @@ impl Patching {
 
     /// Whether hatui runs on this node.
     pub(super) fn is_own_host(&self, node: &NodeName, input: &PatchInput<'_>) -> bool {
-        self.records.get(node).is_some_and(|record| input.own_host == Some(&record.host))
+        let (cluster, host) = (input.situation.cluster, self.records.get(node).map(|record| record.host.as_str()));
+        matches!(cluster.own_host.loss(Removal::Machine, node, host.as_slice(), cluster), Some(OwnHostLoss::Node(_)))
     }
 
     /// Reads the records that are missing; `true`: there are none. Any node can have that of another run.

@@ -64,8 +64,6 @@ pub(crate) enum RollingOrder {
 pub(crate) struct PatchInput<'a> {
     pub(crate) situation: Situation<'a>,
     pub(crate) stopwatch: &'a Stopwatch,
-    /// The name of the machine that hatui runs on.
-    pub(crate) own_host: Option<&'a Text>,
     /// The answers to the last questions; `None`: they are being asked.
     pub(crate) checks: Option<&'a Matrix>,
     /// When the last complete reading of the nodes' tables began.

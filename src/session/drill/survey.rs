@@ -132,7 +132,7 @@ impl Session {
             answers: Matrix::new(Vec::new()),
             moved_too: Err("no preview of the move".to_owned()),
             switch,
-            own_identity: own_identity.iter().cloned().chain(self.own_host.clone()).collect(),
+            own_host: situation.cluster.own_host.with_ids(own_identity),
             returns: SortedMap::new(),
             measured: Measurements::default(),
             will_time_devices: false,

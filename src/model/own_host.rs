@@ -1,0 +1,116 @@
+//! The machine that hatui runs on, and whether a change takes it away. Previews, drills and rolling runs ask this.
+
+use core::fmt;
+use std::path::PathBuf;
+
+use super::{Cluster, NodeName, Primitive, ResourceId, Text, View};
+use crate::wire::without_domain;
+
+/// The agents of virtual machines and system containers.
+const GUEST_AGENTS: [&str; 3] = [":VirtualDomain", ":Xen", ":lxc"];
+
+/// The machine that hatui runs on.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct OwnHost {
+    name: Option<Text>,
+    /// Its boot id and machine id. A container has a name and a machine id of its own, but the boot id of its host.
+    ids: Vec<Text>,
+    /// The files and folders that hatui or its shell keeps open.
+    held: Vec<PathBuf>,
+}
+
+/// What a change takes from one node.
+#[derive(Debug, Clone, Copy)]
+pub(crate) enum Removal<'a> {
+    Machine,
+    /// This primitive stops there.
+    Resource(&'a ResourceId),
+}
+
+/// How a change would end hatui.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum OwnHostLoss {
+    Node(NodeName),
+    Guest(ResourceId),
+    /// The unmount of this directory kills the programs that use it.
+    Volume(Text),
+}
+
+impl fmt::Display for OwnHostLoss {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Node(node) => write!(f, "hatui runs on {node}"),
+            Self::Guest(guest) => write!(f, "hatui runs in {guest}"),
+            Self::Volume(directory) => write!(f, "hatui or its shell uses {directory}"),
+        }
+    }
+}
+
+impl OwnHost {
+    /// The machine with this host name, on which hatui keeps these paths open.
+    pub fn new(name: &str, held: Vec<PathBuf>) -> Self {
+        Self { name: Some(Text::new(name)), ids: Vec::new(), held }
+    }
+
+    pub(crate) fn with_ids(&self, ids: &[Text]) -> Self {
+        Self { ids: ids.to_vec(), ..self.clone() }
+    }
+
+    pub(crate) fn name(&self) -> Option<&str> {
+        self.name.as_deref()
+    }
+
+    /// How a removal from `node` would end hatui. `ids`: further names and ids that the caller has read from that node.
+    pub(crate) fn loss(
+        &self,
+        removal: Removal<'_>,
+        node: &NodeName,
+        ids: &[&str],
+        cluster: &Cluster,
+    ) -> Option<OwnHostLoss> {
+        if self.is_node(node, ids, cluster) {
+            return match removal {
+                Removal::Machine => Some(OwnHostLoss::Node(node.clone())),
+                Removal::Resource(id) => self.held_directory(id, cluster).map(OwnHostLoss::Volume),
+            };
+        }
+        let is_removed = |part: &Primitive| match removal {
+            Removal::Machine => part.on.contains(node),
+            Removal::Resource(id) => part.id == *id,
+        };
+        let mut primitives = cluster.state().status.as_ref()?.primitives();
+        let guest = primitives.find(|part| is_removed(part) && self.is_guest(part, cluster))?;
+        Some(OwnHostLoss::Guest(guest.id.clone()))
+    }
+
+    fn identities(&self) -> impl Iterator<Item = &str> {
+        self.name.iter().chain(&self.ids).map(Text::as_str).filter(|own| !own.is_empty())
+    }
+
+    fn is_node(&self, node: &NodeName, ids: &[&str], cluster: &Cluster) -> bool {
+        let hosts = cluster.views().values().filter(|view| view.name() == Some(node)).filter_map(View::host);
+        let mut names = hosts.chain([node]).map(NodeName::as_str).chain(ids.iter().copied());
+        names.any(|name| self.identities().any(|own| own.eq_ignore_ascii_case(name)))
+    }
+
+    /// Whether a resource runs this machine: as a guest node, or as a machine with the host name in its id.
+    fn is_guest(&self, part: &Primitive, cluster: &Cluster) -> bool {
+        let Some(status) = &cluster.state().status else { return false };
+        let is_machine = GUEST_AGENTS.iter().any(|agent| part.agent.ends_with(agent));
+        self.identities().map(without_domain).filter(|own| !own.is_empty()).any(|own| {
+            let as_node = NodeName::new(own);
+            if status.member(&as_node).is_some() {
+                status.resource_of_guest(&as_node) == Some(&part.id)
+            } else {
+                is_machine && part.id.to_ascii_lowercase().contains(&own.to_ascii_lowercase())
+            }
+        })
+    }
+
+    fn held_directory(&self, primitive: &ResourceId, cluster: &Cluster) -> Option<Text> {
+        let element = cluster.whole_cib()?.configuration().lookup("primitive", primitive)?;
+        let directory =
+            element.parameter("directory").filter(|path| element.agent() == "Filesystem" && path.len() > 1)?;
+        self.held.iter().any(|path| path.starts_with(directory)).then(|| Text::new(directory))
+    }
+}
