@@ -84,6 +84,11 @@ def announced_by_rolling(calls: list[Call]) -> Counter[str]:
     return Counter(service for *_, service in interruptions)
 
 
+def lacks_proof(drill: Scenario) -> bool:
+    """Whether a fault must be left out, or none can show that the client uses the service."""
+    return drill.faults < set(drill.run[1:]) or drill.faults <= set(SPARES_SERVICE)
+
+
 def has_run_command(call: Call) -> bool:
     return any(node.get("command_exit_code") is not None for node in call.document.get("nodes") or [])
 
@@ -263,5 +268,5 @@ class Judge:
                 yield f"(l) {first.name} is {first.outcome} before its first fault or command"
         elif left_out := scenario.faults - {fault["fault"] for fault in first.document.get("faults") or []}:
             yield f"(l) {first.name} has left out {', '.join(sorted(left_out))}"
-        elif first.outcome not in ("done", "passed") and not (first.outcome == "unproved" and scenario.faults < set(scenario.run[1:])):
+        elif first.outcome not in ("done", "passed") and not (first.outcome == "unproved" and lacks_proof(scenario)):
             yield f"(l) {first.name} is {first.outcome}, although nothing went wrong"
