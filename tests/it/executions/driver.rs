@@ -240,8 +240,7 @@ impl Run<'_> {
         let same: Vec<usize> = (0..plan.steps.len()).filter(|at| plan.steps[*at].argv == *argv).collect();
         // Two steps may have the same command: this is the next one, or else the last one again.
         let due = self.ran.last().map_or(0, |(last, exit)| last + usize::from(!exit.starts_with("not started")));
-        let number =
-            same.iter().find(|at| **at >= due).or(same.last()).copied().expect("a command that is in no step");
+        let number = same.iter().find(|at| **at >= due).or(same.last()).copied().expect("a command that is in no step");
         self.ran_on_fence_target |= plan.not_asked.iter().any(|not| not.as_str() == node.as_str());
         let times = self.ran.iter().filter(|(other, _)| *other == number).count();
         let fault = if number == self.at { self.fault } else { Fault::None };

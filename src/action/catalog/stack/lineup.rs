@@ -141,7 +141,9 @@ impl<'a> Lineup<'a> {
         let membership = self.membership();
         // A wait needs a step before it, also if Corosync has just started by itself.
         let is_forming = draft.steps.is_empty() && membership.holds(draft.situation) != ExpectResult::Yes;
-        if let Some((node, member)) = nodes.iter().find(|(_, member)| is_forming && !member.runs_pacemaker()) {
+        let lacks_daemon =
+            |member: ConnectedMember<'_>| !member.runs_pacemaker() || super::votes::lacks_qdevice(member);
+        if let Some((node, member)) = nodes.iter().find(|(_, member)| is_forming && lacks_daemon(*member)) {
             draft.switch(Daemon::Corosync, node, *member, true);
         }
         draft.wait_for(&format!("until {}", membership.description()), [membership.clone()]);

@@ -3,6 +3,7 @@
 use core::time::Duration;
 
 use super::lineup::{Lineup, Outset};
+use super::members::ConnectedMember;
 use super::{Daemon, Expect, PlanDraft, RemarkLevel, StackState, list};
 pub(super) use crate::model::outage::stored::OwnQuorum;
 use crate::model::outage::stored::TieRule;
@@ -60,9 +61,7 @@ pub(super) fn restore_qdevice(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>) {
     }
     let first = draft.steps.len();
     for (node, member) in lineup.nodes.iter().filter(|(_, member)| member.runs(Daemon::Corosync) == Some(true)) {
-        // A start of Pacemaker or a restart of Corosync leaves the qdevice stopped.
-        let is_stopped = member.view.quorum.as_ref().is_some_and(|report| !report.value.has_flag("Qdevice"));
-        if let Some(votes) = member.stored.votes.qdevice.filter(|_| is_due || is_stopped) {
+        if let Some(votes) = member.stored.votes.qdevice.filter(|_| is_due || lacks_qdevice(*member)) {
             if has_survived {
                 draft.run_on(node, format!("count the qdevice again on {node}"), set_qdevice_votes(votes));
             }
@@ -70,6 +69,12 @@ pub(super) fn restore_qdevice(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>) {
         }
     }
     draft.guard_from(first, &lineup.membership());
+}
+
+/// A start of Pacemaker or a restart of Corosync leaves the qdevice stopped.
+pub(super) fn lacks_qdevice(member: ConnectedMember<'_>) -> bool {
+    let is_stopped = member.view.quorum.as_ref().is_some_and(|report| !report.value.has_flag("Qdevice"));
+    is_stopped && member.stored.votes.qdevice.is_some()
 }
 
 fn set_qdevice_votes(votes: usize) -> Argv {
