@@ -247,7 +247,8 @@ fn progress(patching: &Patching, node: &NodeName, stage: NodeStage) -> String {
         CommandState::NotStarted if has_returned => "back; the command has not run".to_owned(),
         CommandState::Exited(0) if has_returned => {
             let place = if patching.has_ended_standby { "back" } else { "in standby" };
-            format!("{place}; the command has succeeded, and its reboot is due")
+            let reboot = if patching.is_reboot_due(node) { ", and its reboot is due" } else { "" };
+            format!("{place}; the command has succeeded{reboot}")
         }
         CommandState::NotStarted => "not back; the command has not run".to_owned(),
         CommandState::Running => "not back; the command keeps running, and --resume waits for it".to_owned(),

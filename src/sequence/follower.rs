@@ -7,6 +7,7 @@ use crate::action::intent::Intent;
 use crate::action::open_outage::OpenOutage;
 use crate::action::plan::ActionPlan;
 use crate::action::{ActionVerdict, Outcome};
+use crate::model::Primitive;
 use crate::situation::remark::{Refusal, Remark, RemarkLevel};
 use crate::situation::{Situation, Switch};
 use crate::wire::Stamp;
@@ -170,7 +171,10 @@ impl ActionFollower {
 /// While all services are down, only a refusal, lost data or a fencing stands against the end of a standby.
 fn objection_to(plan: &ActionPlan, own: &PlanObjection<'_>, situation: Situation<'_>) -> Option<Surprise> {
     let is_return = matches!(plan.intent, Intent::Standby(_, Switch::Off));
-    if !is_return || !OpenOutage::of(situation).is_some_and(|outage| outage.is_total(situation)) {
+    // Only a forecast shows whether an old copy would serve.
+    let has_copies = situation.primitives().any(Primitive::is_drbd) || !situation.cluster.databases.sets.is_empty();
+    let is_checked = !has_copies || plan.forecast.as_ref().is_some_and(|forecast| forecast.unsettled.is_none());
+    if !is_return || !is_checked || !OpenOutage::of(situation).is_some_and(|outage| outage.is_total(situation)) {
         return own(plan, situation);
     }
     let is_harm =

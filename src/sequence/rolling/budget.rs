@@ -190,6 +190,9 @@ impl Patching {
         let Some(surprise) = self.guard.surprise() else {
             return Ok(if lacks_proof { StepPermit::Wait } else { StepPermit::Go });
         };
+        if step == PatchStep::Whole && self.course != RunCourse::Forward && self.awaits_recovery(node, situation) {
+            return Ok(StepPermit::Wait);
+        }
         let is_untouched = step < PatchStep::Take && self.stage_of(node) == NodeStage::Waiting;
         if step == PatchStep::Whole || is_untouched || self.guard.is_stranded(situation) {
             return Err(surprise);
@@ -204,6 +207,8 @@ impl Patching {
                 !matches!(self.state, StepState::Asked { .. })
             }
             PatchStep::Reboot if self.command_on(node) == CommandState::NotStarted => true,
+            // What stands against the next boot must not keep the node out now.
+            PatchStep::Reboot if !self.state.has_asked() && self.guard.outage(situation).is_some() => true,
             _ => lacks_proof,
         };
         Ok(if is_skipped { StepPermit::Skip } else { StepPermit::Go })

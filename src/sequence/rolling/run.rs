@@ -97,6 +97,8 @@ pub(crate) struct Patching {
     /// Whether clients notice the turn of each node, if no service moves.
     pub(super) undisturbed: SortedMap<NodeName, Claim>,
     pub(crate) course: RunCourse,
+    /// Why this resume only brings its node back, as its preview has said.
+    pub(super) obstacle: Option<Surprise>,
     pub(super) state: StepState,
     /// That of the present turn.
     pub(crate) guard: RunGuard,
@@ -225,6 +227,7 @@ impl Patching {
             whole: None,
             undisturbed: SortedMap::new(),
             course: RunCourse::Forward,
+            obstacle: None,
             state: StepState::NEW,
             guard: RunGuard::default(),
             awaited: String::new(),

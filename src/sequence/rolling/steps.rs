@@ -16,7 +16,7 @@ use crate::model::units::{joined, span};
 use crate::model::{Fix, NodeName, NodeState, fix, own, shell, states};
 use crate::sequence::downtimes;
 use crate::sequence::downtimes::{FAILBACK_TIME, RunDowntime};
-use crate::sequence::guard::{Clearance, RunGuard, lacks_quorum};
+use crate::sequence::guard::{Clearance, ExcessKey, RunGuard, lacks_quorum};
 use crate::sequence::surprise::Surprise;
 use crate::situation::gaps::{self, ClusterGap, ClusterGaps, GapKind, NotWhole, WholeCluster};
 use crate::situation::operands::StackTask;
@@ -91,10 +91,13 @@ impl Patching {
         let next = self.open_node().or(waiting).cloned();
         let Some(node) = next else { return self.enter(PatchPhase::Finishing, situation.now) };
         self.guard = RunGuard::new(self.budget(&node, situation), situation);
+        if let Some(obstacle) = self.obstacle.take() {
+            self.guard.note(ExcessKey::Step, obstacle, situation.now);
+        }
         self.enter(PatchPhase::Working(node, PatchStep::Gate), situation.now);
     }
 
-    pub(super) fn is_reboot_due(&self, node: &NodeName) -> bool {
+    pub(crate) fn is_reboot_due(&self, node: &NodeName) -> bool {
         let policy = self.run.order.reboot_policy();
         let record = self.records.get(node).filter(|record| !record.has_rebooted);
         record.is_some_and(|record| {
@@ -103,7 +106,7 @@ impl Patching {
     }
 
     /// Logs what a step waits for, once.
-    fn wait_for(&mut self, node: &NodeName, awaited: String) {
+    pub(super) fn wait_for(&mut self, node: &NodeName, awaited: String) {
         if awaited != self.awaited {
             self.log.add(node, awaited.as_str(), false);
         }

@@ -5,7 +5,8 @@ use super::record::{CommandState, NodeStage};
 use super::run::Patching;
 use crate::action::open_outage::OpenOutage;
 use crate::model::units::joined;
-use crate::model::{Item, NodeName, NodeState, ResourceId, fix};
+use crate::model::{Item, NodeName, NodeState, ResourceId, fix, shell};
+use crate::sequence::downtimes::FAILBACK_TIME;
 use crate::sequence::guard::lacks_quorum;
 use crate::sequence::surprise::Surprise;
 use crate::situation::gaps::{self, ClusterGap, GapKind, NotWhole};
@@ -52,7 +53,8 @@ impl Patching {
         let Some(node) = away else { return Err(obstacle) };
         if !lacks_quorum(situation) {
             let warning = format!("{}, so this only brings {node} back", obstacle.cause);
-            self.remarks.insert(0, Remark { fix: obstacle.fix, ..Remark::new(RemarkLevel::Warn, warning) });
+            self.remarks.insert(0, Remark { fix: obstacle.fix.clone(), ..Remark::new(RemarkLevel::Warn, warning) });
+            self.obstacle = Some(obstacle.of("at the resume").help(shell!["status"]));
         }
         Ok(())
     }
@@ -65,6 +67,14 @@ impl Patching {
             && !gap.nodes.contains(leaving)
             && !self.tolerates(gap)
             && service.is_some_and(|found| !found.root.service_parts().is_empty())
+    }
+
+    /// Whether a service that is down may still start on the node that is back, as after a resync. The result then has its end.
+    pub(super) fn awaits_recovery(&mut self, node: &NodeName, situation: Situation<'_>) -> bool {
+        let is_back = situation.state(node) == Some(NodeState::Online);
+        let Some(outage) = self.guard.outage(situation).filter(|_| is_back) else { return false };
+        self.wait_for(node, format!("waiting: {outage}"));
+        situation.now.since(self.since) < FAILBACK_TIME
     }
 
     /// Whether a node that has returned stays in standby, because its work is not finished. A due reboot weighs less than an outage.
