@@ -11,6 +11,9 @@ use crate::situation::change::{ConfigChange, PreviewStep};
 use crate::situation::operands::Switch;
 use crate::situation::{Situation, is_drbd};
 
+/// The limit of a forecast that has not reached an empty plan.
+pub(crate) const NOT_TO_THE_END: &str = "further changes not checked";
+
 /// The nodes that leave and return, in this order.
 #[derive(Debug, Clone)]
 pub(crate) struct ReturnQuestion {
@@ -27,6 +30,8 @@ pub(crate) struct Itinerary {
     /// In their order, until any failure.
     pub(crate) interruptions: Vec<AnnouncedInterruption>,
     pub(crate) failure: Option<ItineraryFailure>,
+    /// Why more can happen than this.
+    pub(crate) doubt: Option<Text>,
 }
 
 /// The first operation that must fail, or the first fencing.
@@ -115,7 +120,7 @@ impl ReturnQuestion {
         if let Some(why) = forecast.unsettled.clone().filter(|_| forecast.first_bad_stage.is_none()) {
             return Err(why);
         }
-        let mut itinerary = Itinerary::default();
+        let mut itinerary = Itinerary { doubt: forecast.doubt().map(Text::new), ..Itinerary::default() };
         let mut placement = situation.placements();
         let stages = self.nodes.iter().flat_map(|node| [(node, Switch::On), (node, Switch::Off)]);
         for (number, (node, standby)) in stages.enumerate() {

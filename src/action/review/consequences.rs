@@ -6,6 +6,7 @@ use crate::action::intent::Intent;
 use crate::action::plan::{ActionPlan, PreviewRequest};
 use crate::forecast::preview::drbd_risks::ways_of_stranded;
 use crate::forecast::preview::losses::{fencing, is_healthy, lost_writes, way_to_newer_copy};
+use crate::forecast::returns::NOT_TO_THE_END;
 use crate::forecast::settle::{Forecast, PlacedPrimitive, WaitingCopy};
 use crate::model::chain::Chains;
 use crate::model::equipment::LocalData;
@@ -130,7 +131,7 @@ pub(super) fn unsettled(plan: &ActionPlan) -> Option<Remark> {
         Some(OpenEnd::Endless) => Remark::new(RemarkLevel::Raise, why)
             .help(Fix::advice("look for constraints that contradict each other, or set a resource-stickiness")),
         _ if forecast.unsettled.is_some() => Remark::new(RemarkLevel::Warn, format!("further changes unknown: {why}")),
-        _ => Remark::new(RemarkLevel::Note, format!("further changes not checked: {why}")),
+        _ => Remark::new(RemarkLevel::Note, format!("{NOT_TO_THE_END}: {why}")),
     })
 }
 

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use crate::action::intent::Intent;
 use crate::action::plan::ActionPlan;
 use crate::forecast::preview::Preview;
+use crate::forecast::returns::NOT_TO_THE_END;
 use crate::forecast::settle::interrupted_services;
 use crate::model::claim::{Claim, ClaimCondition, ClaimEvidence, ClaimWord};
 use crate::model::outage::downtime::Downtime;
@@ -61,6 +62,7 @@ fn after_reboot(plan: &ActionPlan, situation: Situation<'_>) -> Vec<Detail<Summa
     };
     let mut lines: Vec<_> =
         itinerary.at_returns().map(|one| Detail::new(SummaryLevel::Interruption, one.at_return())).collect();
+    lines.extend(itinerary.doubt.iter().map(|why| Detail::new(SummaryLevel::Note, format!("{NOT_TO_THE_END}: {why}"))));
     if let Some(failure) = &itinerary.failure {
         let helps = Some(situation.cluster.render(&failure.fix));
         lines.push(Detail { helps, ..Detail::new(SummaryLevel::Interruption, failure.cause.clone()) });

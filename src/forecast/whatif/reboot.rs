@@ -4,7 +4,7 @@
 use super::super::preview::{self, phrase};
 use super::claims::Grounds;
 use super::{Answer, AnswerReason, Assessment, Outlook, Question};
-use crate::forecast::returns::ReturnAnswer;
+use crate::forecast::returns::{NOT_TO_THE_END, ReturnAnswer};
 use crate::model::claim::ClaimCondition::{Copies, Nodes, Services};
 use crate::model::{NodeName, NodeState, ResourceId};
 use crate::situation::operands::list;
@@ -64,6 +64,9 @@ pub(super) fn of_return(answer: &ReturnAnswer, situation: Situation<'_>) -> Grou
     match answer {
         Err(why) => grounds.evidence.push(Services.not_checked("its return is not checked").because(why.as_str())),
         Ok(itinerary) => {
+            grounds
+                .evidence
+                .extend(itinerary.doubt.as_deref().map(|why| Services.not_checked(NOT_TO_THE_END).because(why)));
             for one in itinerary.at_returns() {
                 let level = if one.to.is_empty() { Outlook::Down } else { Outlook::Fine };
                 grounds.add(Services, [AnswerReason::new(level, one.at_return())]);

@@ -13,7 +13,7 @@ use crate::action::catalog;
 use crate::action::intent::Intent;
 use crate::action::plan::ActionPlan;
 use crate::forecast::preview::Preview;
-use crate::forecast::returns::Itinerary;
+use crate::forecast::returns::{Itinerary, NOT_TO_THE_END};
 use crate::forecast::whatif::{Answer, Outlook, Question, ResourceOutcome, Votes};
 use crate::model::claim::{Claim, ClaimCondition, ClaimWord};
 use crate::model::{Item, NodeName, Primitive, ResourceId};
@@ -267,10 +267,13 @@ impl<'a> FaultPlanner<'a> {
     /// Adds what the return of a victim interrupts.
     fn with_returns(self, mut plan: FaultPlan) -> Result<FaultPlan, String> {
         for (node, answer) in self.survey.returns.iter().filter(|(node, _)| plan.victims.contains(node)) {
-            let Itinerary { interruptions, failure } =
+            let Itinerary { interruptions, failure, doubt } =
                 answer.as_ref().map_err(|why| format!("no preview of the return of {node}: {why}"))?;
             if let Some(failure) = failure {
                 return Err(failure.cause.clone());
+            }
+            if doubt.is_some() {
+                plan.forecast = format!("{}; {NOT_TO_THE_END} for the return of {node}", plan.forecast);
             }
             for one in interruptions.iter().filter(|one| one.standby == Switch::Off) {
                 if one.service == self.survey.service {

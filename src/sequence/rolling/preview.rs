@@ -10,7 +10,7 @@ use super::run::{PatchInput, PatchPhase, Patching, RollingOrder};
 use super::state::RunCourse;
 use super::steps::stopped_by;
 use crate::action::intent::Intent;
-use crate::forecast::returns::{Itinerary, ReturnQuestion};
+use crate::forecast::returns::{Itinerary, NOT_TO_THE_END, ReturnQuestion};
 use crate::forecast::whatif::{self, Answer, Matrix, Outlook, Question};
 use crate::model::claim::ClaimCondition;
 use crate::model::own_host::{OwnHostLoss, Removal};
@@ -177,8 +177,13 @@ impl Patching {
             for ticket in situation.cluster.problems().iter().filter(|problem| problem.rule == Rule::TicketMissing) {
                 self.remarks.push(Remark::new(RemarkLevel::Note, format!("{}; the run leaves it so", ticket.title)));
             }
+            let doubt = self.itinerary.iter().flatten().find_map(|itinerary| itinerary.doubt.as_deref());
+            self.remarks.extend(doubt.map(|why| Remark::new(RemarkLevel::Note, format!("{NOT_TO_THE_END}: {why}"))));
             for node in &self.run.order.nodes {
-                let planned = ClaimCondition::Services.shown("the scheduler stops none");
+                let planned = match doubt {
+                    Some(why) => ClaimCondition::Services.not_checked(NOT_TO_THE_END).because(why),
+                    None => ClaimCondition::Services.shown("the scheduler stops none"),
+                };
                 let claim = situation.cluster.undisturbed(planned, &|set| set.stop_of(core::slice::from_ref(node)));
                 self.undisturbed.insert(node.clone(), claim);
             }

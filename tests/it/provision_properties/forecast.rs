@@ -42,7 +42,9 @@ async fn assert_shown(operator: &mut Operator, session: &mut Session, parts: &[&
 #[tokio::test(start_paused = true)]
 async fn only_an_answer_of_the_scheduler_gives_no_downtime() {
     let mut operator = changed_to("link");
-    let mut session = Session::start("two-nodes").await;
+    // The plan is merged into the demo's configuration, and no id may be there twice.
+    let scenario = include_str!("../../../src/sim/scenarios/two-nodes.toml").replace("store-fs", "web-fs");
+    let mut session = Session::start_in(&Scenario::from_toml(&scenario).unwrap(), |_| ()).await;
     assert_shown(&mut operator, &mut session, &["interrupts:  nothing", "no downtime"]).await;
 
     let mut unconnected = session.kill_and_restart(hatui::runtime::state::StateDir::nowhere());
