@@ -21,7 +21,7 @@ pub(crate) const TEXTS: [&str; 24] = [
     "xxd",
     "ls\n",
     "l\n",
-    "yes\n",
+    "yesterday\n",
     "sl\t\n",
     "fy",
     "unzip x.zip\n",
