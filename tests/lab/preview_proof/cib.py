@@ -124,6 +124,20 @@ class Cib:
             score.set("value", "1")
         return copy
 
+    def with_first_score(self, primitive: str, node: str) -> "Cib":
+        """An agent offers a new instance for promotion. A score that its node has already stays."""
+        name = f"master-{primitive}"
+        if self.root.find(f".//*[@uname='{node}']//nvpair[@name='{name}']") is not None:
+            return self
+        copy = self.copy()
+        for state in copy.root.findall(f"status/node_state[@uname='{node}']"):
+            owner = state.find("transient_attributes")
+            if owner is None:
+                owner = ET.SubElement(state, "transient_attributes", id=state.attrib["id"])
+            pairs = ET.SubElement(owner, "instance_attributes", id=f"judge-{node}-{primitive}")
+            ET.SubElement(pairs, "nvpair", id=f"judge-{node}-{name}", name=name, value="1")
+        return copy
+
     def without_node(self, node: str) -> "Cib":
         """The state that the controller records after a shutdown or a fencing."""
         copy = self.copy()

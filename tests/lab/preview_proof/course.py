@@ -67,9 +67,14 @@ class Course:
 
 
 def with_new_scores(cib: Cib, plan: Plan) -> Cib:
-    """The promotion scores after the switchovers of a plan."""
+    """The promotion scores after the starts and switchovers of a plan."""
     operations = Graph(plan.graph).operations
     disks = {name for service in services(plan.status) if service.is_disk for name in service.primitives}
+    clones = [service for service in services(plan.status) if service.shape == "clone" and service.is_promoted]
+    for task, part in operations:
+        is_new = task == "start" and ("stop", part) not in operations
+        if is_new and part.id not in disks and any(part.id in clone.primitives for clone in clones):
+            cib = cib.with_first_score(part.id, part.node)
     promoted = [part for task, part in sorted(operations) if task == "promote" and ("demote", part) not in operations]
     for task, old in sorted(operations):
         if task == "demote" and old.id not in disks and ("stop", old) not in operations and ("promote", old) not in operations:

@@ -151,6 +151,9 @@ class Graph:
                 if not ways:
                     return False
                 done |= min(ways, key=len)
+        # In a circle, a stop can wait for its own start.
+        if self.is_stuck():
+            return True
         begun = defaultdict(set)
         for (task, part), number in self.operations.items():
             if number in done and task == ("promote" if service.is_promoted else "start"):

@@ -12,7 +12,10 @@ class Result(Enum):
 
 # Each run on random CIBs plays these too, and fails if one has another result.
 # A difference is a defect of hatui, and belongs among the limits in docs/reference/actions.md.
-KNOWN: dict[int, dict[str, Result]] = {}
+KNOWN: dict[int, dict[str, Result]] = {
+    # hatui replaces the permanent promotion score of a new instance by the lowest one, and foresees a move that does not happen.
+    771203403: {"standby": Result.DIFFERS},
+}
 
 
 def most_unconfirmed(previews: int) -> int:
