@@ -198,6 +198,9 @@ fn other_settings_work(lab: &SudoLab) {
         reply(&mut terminal, &format!("[sudo] password for {user} on {FIRST}:"), password);
         assert_has_status(&mut terminal);
     }
+    lab.set_rules(NODES[0], "Defaults listpw=always\\nadmin ALL=(ALL) NOPASSWD: ALL");
+    let (_, text) = lab.lab.run_hatui(&["status", "--sudo", "--wait", "60", "-n", FIRST]);
+    assert!(text.contains("quorum yes"), "a script whose sudo hides its rules: {text}");
 }
 
 /// With these settings, each refused `sudo -n` counts as a failure.
@@ -227,6 +230,7 @@ fn tries_are_spared(lab: &SudoLab, settings: &str, dialect: &str) {
     monitor.wait_for("online", 60);
     lab.set_password(node, OTHER_PASSWORD);
     monitor.keys(&format!(":node standby {node}\r"));
+    wait_until("the refusal", || !lab.shell(node, "cat /run/failures").is_empty());
     assert_eq!(lab.take_failures(node), 1, "{dialect}: a changed password");
     drop(monitor);
     lab.set_password(node, PASSWORD);

@@ -10,7 +10,8 @@ use std::sync::Arc;
 use regex_lite::Regex;
 use tokio::time::Instant;
 
-use super::NodeSudo;
+use super::call::{CallState, SudoCall};
+use super::{NodeSudo, SudoScope};
 use crate::transport::lifeline::IfAbandoned;
 use crate::transport::{ConnectError, Connection, Finished, Lane};
 use crate::wire::{Argv, Exit, SudoRefusal};
@@ -165,9 +166,22 @@ impl Connection {
     /// Prepares for programs that call `sudo -n`. sudo is asked once for a login.
     pub(crate) async fn learn_sudo_rules(&self) -> Result<(), ConnectError> {
         if let Some(sudo) = self.rules_of.as_ref().filter(|_| self.sudo.is_none() && self.sudo_rules().is_none()) {
-            sudo.list_rules(self, None).await?;
+            let rules = sudo.list_rules(self, None).await?;
+            // With `listpw=always`, only the list needs the password.
+            if matches!(*rules, SudoRules::Nothing) && Box::pin(self.runs_tools_without_password()).await {
+                sudo.facts().rules = Some(Arc::new(SudoRules::Any));
+            }
         }
         Ok(())
+    }
+
+    /// A prompt gets no answer, and its sudo is killed, so this costs no try.
+    async fn runs_tools_without_password(&self) -> bool {
+        let mut call = SudoCall::new();
+        let command = call.trial_command(SudoScope::Tools, self.is_local());
+        let Ok(mut streams) = self.starter().start(&command, Lane::Command).await else { return false };
+        matches!(call.next_state(&mut streams, LIST_LIMIT).await, CallState::Ended(Exit::Code(_)))
+            && !call.has_own_error()
     }
 
     /// What sudo would answer, if the command is a `sudo -n` outside the rules.
