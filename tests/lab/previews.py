@@ -64,7 +64,7 @@ def differences(case: Case, plan: dict[str, Any]) -> Iterator[str]:
         yield "not refused, although the service does not end on that node"
     if plan.get("forecast"):
         yield from false_forecasts(case.course, plan["forecast"])
-        if case.after_reboot:
+        if case.after_reboot and case.course.ending is Ending.SETTLED:
             yield from false_return(case.after_reboot, plan["forecast"].get("after_reboot"))
     elif not (is_refused and case.is_futile):
         yield f"no forecast: {plan.get('error') or plan.get('headline')}"
@@ -75,10 +75,13 @@ def with_disks(interrupted: list[str], expected: Outcome) -> frozenset[str]:
 
 
 def false_return(course: Course, said: dict[str, Any] | None) -> Iterator[str]:
-    if said and said["failure"]:
+    if said is None:
+        if course.ending is Ending.SETTLED:
+            yield "no forecast of the return, although it settles"
+    elif said["failure"]:
         if course.ending is Ending.SETTLED and not course.outcome.fenced:
             yield f"the return works; hatui: {said['failure']}"
-    elif with_disks(said["interrupted"] if said else [], course.outcome) != course.outcome.interrupted:
+    elif with_disks(said["interrupted"], course.outcome) != course.outcome.interrupted:
         yield f"the return {course.ending.value}, and interrupts {sorted(course.outcome.interrupted)}; hatui: {said}"
 
 
