@@ -15,6 +15,8 @@ class Result(Enum):
 KNOWN: dict[int, dict[str, Result]] = {
     # hatui replaces the permanent promotion score of a new instance by the lowest one, and foresees a move that does not happen.
     771203403: {"standby": Result.DIFFERS},
+    # hatui derives the return from a standby, whose plan cannot run here. So it does not check the return, which interrupts app.
+    842660120: {"fence": Result.DIFFERS},
 }
 
 
