@@ -4,7 +4,7 @@
 
 use super::findings::network::NetworkFault;
 use super::tables::{DifferenceKind, PathUse};
-use super::{Cluster, Fix, Item, Member, NodeName, NodeState, StartObstacle, argv};
+use super::{Cluster, Fix, Item, Member, NodeName, NodeState, Primitive, StartObstacle, argv};
 use crate::wire::Stamp;
 
 /// What the return would lead to, the worst first.
@@ -34,9 +34,21 @@ pub(crate) struct WayBack {
 }
 
 impl Cluster {
+    /// Whether DRBD or a database keeps copies on several nodes, so that a node can return with old data.
+    pub(crate) fn has_copies(&self) -> bool {
+        let mut parts = self.state().status.iter().flat_map(|status| status.primitives());
+        parts.any(Primitive::is_drbd) || !self.databases.sets.is_empty()
+    }
+
     /// For a service that no node can run: a node whose only obstacle is its standby.
     pub(crate) fn way_back(&self, service: &Item, now: Stamp) -> Option<WayBack> {
-        for obstacle in self.obstacles_everywhere(service) {
+        let obstacles = self.obstacles_everywhere(service);
+        // With several nodes away, any of them can have the newest data.
+        let away = obstacles.iter().filter(|own| matches!(own, StartObstacle::Node { .. }));
+        if away.count() > 1 && self.has_copies() {
+            return None;
+        }
+        for obstacle in obstacles {
             if let StartObstacle::Node { node, state: NodeState::Standby } = &obstacle
                 && self.obstacles_on(service, node).is_empty()
                 && self.locations_allow(service.id(), node, now) != Some(false)

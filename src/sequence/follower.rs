@@ -7,7 +7,6 @@ use crate::action::intent::Intent;
 use crate::action::open_outage::OpenOutage;
 use crate::action::plan::ActionPlan;
 use crate::action::{ActionVerdict, Outcome};
-use crate::model::Primitive;
 use crate::situation::remark::{Refusal, Remark, RemarkLevel};
 use crate::situation::{Situation, Switch};
 use crate::wire::Stamp;
@@ -172,8 +171,8 @@ impl ActionFollower {
 fn objection_to(plan: &ActionPlan, own: &PlanObjection<'_>, situation: Situation<'_>) -> Option<Surprise> {
     let is_return = matches!(plan.intent, Intent::Standby(_, Switch::Off));
     // Only a forecast shows whether an old copy would serve.
-    let has_copies = situation.primitives().any(Primitive::is_drbd) || !situation.cluster.databases.sets.is_empty();
-    let is_checked = !has_copies || plan.forecast.as_ref().is_some_and(|forecast| forecast.unsettled.is_none());
+    let is_checked =
+        !situation.cluster.has_copies() || plan.forecast.as_ref().is_some_and(|forecast| forecast.unsettled.is_none());
     if !is_return || !is_checked || !OpenOutage::of(situation).is_some_and(|outage| outage.is_total(situation)) {
         return own(plan, situation);
     }

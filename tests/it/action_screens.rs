@@ -258,7 +258,8 @@ async fn confirmation_without_quorum_has_a_preview_and_says_that_nothing_recover
     session.press(&[Key::Tab, Key::Enter]);
     expect_verdict(&mut session, &Outcome::DoneWithWarnings).await;
     let Some(Stage::Over { verdict, .. }) = stage(&session.app) else { panic!("no verdict") };
-    assert!(verdict.notes[0].starts_with("no quorum: no service is recovered; fix: "), "{verdict:?}");
+    assert!(verdict.notes[0].contains(" are down; fix: "), "{verdict:?}");
+    assert!(verdict.notes[1].starts_with("no quorum: no service is recovered; fix: "), "{verdict:?}");
 }
 
 #[tokio::test(start_paused = true)]

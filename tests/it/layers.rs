@@ -40,7 +40,7 @@ static CRATES: LazyLock<BTreeSet<String>> = LazyLock::new(|| {
 #[rustfmt::skip]
 const ACTION: &[&str] = &[
     "intent", "full_stop", "lease", "stack_state", "expect", "basis", "danger", "journal", "plan", "evidence", "review", "draft", "catalog",
-    "verdict", "execution", "service_snapshot", "stopwatch",
+    "verdict", "open_outage", "execution", "service_snapshot", "stopwatch",
 ];
 
 /// The place in [`ACTION`] of the module that has a path; `None`: it is none of them.
