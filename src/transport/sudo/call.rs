@@ -161,7 +161,8 @@ impl SudoCall {
 
     /// Whether sudo itself has printed an error since the password.
     pub(super) fn has_own_error(&self) -> bool {
-        ["sudo: ", "sudo-rs: "].iter().any(|name| self.after_password().contains(name))
+        let errors = if self.answered_at.is_some() { self.after_password() } else { &self.stderr };
+        ["sudo: ", "sudo-rs: "].iter().any(|name| errors.contains(name))
     }
 
     fn after_password(&self) -> &str {

@@ -180,8 +180,11 @@ impl Connection {
         let mut call = SudoCall::new();
         let command = call.trial_command(SudoScope::Tools, self.is_local());
         let Ok(mut streams) = self.starter().start(&command, Lane::Command).await else { return false };
-        matches!(call.next_state(&mut streams, LIST_LIMIT).await, CallState::Ended(Exit::Code(_)))
-            && !call.has_own_error()
+        match call.next_state(&mut streams, LIST_LIMIT).await {
+            // The tool itself fails while its daemon is stopped.
+            CallState::Ended(Exit::Code(code)) => code == 0 || !call.has_own_error(),
+            _ => false,
+        }
     }
 
     /// What sudo would answer, if the command is a `sudo -n` outside the rules.
