@@ -55,6 +55,12 @@ impl SudoRules {
                 continue;
             };
             let is_for_root = users.split([' ', ',']).any(|user| matches!(user, "root" | "ALL"));
+            // A group, a number or an alias can stand for root.
+            let is_name = |user: &str| user != "root" && !user.starts_with(|first: char| !first.is_ascii_lowercase());
+            let is_for_others = users.split(':').next().is_some_and(|own| own.split(',').map(str::trim).all(is_name));
+            if is_for_others {
+                continue;
+            }
             let mut is_free = false;
             for entry in commands.split(", ") {
                 let is_command = |word: &&str| word.starts_with(['/', '^', '!']) || *word == "ALL";
@@ -224,6 +230,8 @@ mod tests {
             ("(ALL) ALL\n    (ALL) NOPASSWD: ALL", true),
             ("(ALL) NOPASSWD: ALL\n    (postgres) ALL", true),
             ("(ALL) NOPASSWD: ALL\n    (ALL : ALL) ALL", false),
+            ("(ALL) ALL\n    (postgres, www-data : adm) NOPASSWD: ALL", false),
+            ("(ALL) ALL\n    (postgres, #0) NOPASSWD: ALL", true),
             ("(root) NOPASSWD: /usr/sbin/cibadmin -Q", false),
             ("(root) NOPASSWD: /bin/true, PASSWD: /usr/sbin/cibadmin", false),
         ] {
