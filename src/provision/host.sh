@@ -15,6 +15,7 @@ host() {
   questions="echo @libvirt; uri; capabilities; domcapabilities --virttype kvm; echo @network; net-info $network;"
   questions+=" echo @pool; pool-info $pool; pool-dumpxml $pool; echo @volumes; vol-list $pool;"
   questions+=" echo @names; list --all --name; echo @uuids; list --all --uuid;"
+  questions+=" echo @saved; list --all --with-managed-save --name;"
   for name in $volumes; do questions+=" echo @volume $name; vol-info --bytes $name --pool $pool;"; done
   for name in $names; do
     questions+=" echo @snapshots; snapshot-list --name $name;"
@@ -36,7 +37,7 @@ host() {
       *,@*) about=${line#@} ;;
       domain*,'error: metadata not found'*|*,) ;;
       domain*,error:*|snapshots,error:*) error=$line ;;
-      names,error:*|uuids,error:*) failed=$line ;;
+      names,error:*|uuids,error:*|saved,error:*) failed=$line ;;
       volumes,error:*) [ -z "$active" ] || failed=$line ;;
       libvirt,qemu*) connected=yes ;;
       libvirt,*'<domain>kvm</domain>'*) kvm=yes ;;
@@ -50,6 +51,7 @@ host() {
         [[ " $volumes " != *" ${name%.*} "* || ! $name =~ \.hatui-new$|^hatui_.*\.(new|console|seed|iso|kernel|initrd)$ ]] ||
           say unfinished name="$name" ;;
       names,*) [[ " $names " != *" $line "* ]] || listed+="domain:$line " ;;
+      saved,*) [[ " $names " != *" $line "* ]] || say saved name="$line" ;;
       uuids,*) [[ $line = *[!0-9a-f-]* ]] || uuids+=" $line" ;;
       volume*,Capacity:*)
         value=${line#*: } value=${value// /} answered+="volume:${about#* } "

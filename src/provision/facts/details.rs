@@ -174,6 +174,8 @@ pub struct HostDetails {
     pub(in crate::provision) free: Option<u64>,
     /// By the names of the machines.
     pub(in crate::provision) domains: SortedMap<String, DomainDetails>,
+    /// The machines of this cluster whose memory libvirt has saved.
+    pub(in crate::provision) saved: BTreeSet<String>,
     /// The names of the machines that run, by their UUIDs. They are read only for a completion.
     pub(in crate::provision) guests: BTreeMap<String, String>,
     /// The files of the disks of machines, each disk from its top file to its last backing file.

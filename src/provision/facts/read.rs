@@ -270,6 +270,7 @@ impl Host {
                 };
                 self.details.domains.insert(text(frame, "name"), details);
             }
+            "saved" => drop(self.details.saved.insert(text(frame, "name"))),
             "guest" => drop(self.details.guests.insert(text(frame, "uuid"), line(frame))),
             "layer" => self.details.layers.push(layer(frame)),
             "unreadable-layer" => self.details.unreadable_layers.push(layer(frame)),

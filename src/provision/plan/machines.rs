@@ -28,7 +28,7 @@ pub(super) use ownership::{check_addresses, check_silent, cluster_id};
 pub(super) use removal::{discard, facts_without, remove_all, remove_node};
 pub(super) use set_aside::delete_set_aside;
 
-use super::{Planner, Section, identity};
+use super::{Level, Planner, Section, identity};
 use crate::provision::facts::DomainDetails;
 use crate::provision::os::Os;
 use crate::provision::spec::{Spec, Volume};
@@ -302,8 +302,18 @@ fn make(planner: &mut Planner<'_>, node_index: usize, guest: &Guest<'_>) -> Opti
     } else if planner.facts.nodes[node_index].read().is_some() {
         guest.record_identity(planner);
     }
+    if guest.is_running() {
+        return None;
+    }
+    let mut description = "start the machine";
+    if guest.host.details.saved.contains(name) {
+        description = "discard its saved memory, and boot the machine";
+        let what = "its saved memory is discarded, with any writes that had not reached its disks";
+        let fix = format!("to keep it, and only if no other node has run since: virsh start {name}");
+        planner.check(Level::Warning, Some(name), what, fix);
+    }
     // A saved machine would go on as Primary, although its peer may have taken over.
-    (!guest.is_running()).then(|| guest.step(planner, "start the machine", &["start", name, "--force-boot"]))
+    Some(guest.step(planner, description, &["start", name, "--force-boot"]))
 }
 
 /// Deletes the disk for the first boot, which contains the private host key. Returns the last step.

@@ -50,6 +50,8 @@ fn saved_or_paused_machine_boots_afresh_after_each_fencing_and_is_destroyed() {
     }
 
     virsh("managedsave");
+    let (_, plan) = host.provision(&["plan"]);
+    assert!(plan.contains("its saved memory is discarded"), "{plan}");
     assert_success(host.provision(&["destroy", "--confirm", "my_cluster"]));
     assert_eq!(host.run(&["virsh", "list", "--all", "--name"]).trim(), "");
 }
