@@ -174,9 +174,8 @@ impl Context {
         const FIX: &str = "write a URL such as http://192.0.2.10/, or HOST:PORT";
         let of_command = |words: &[String]| {
             let (program, arguments) = words.split_first()?;
-            let program = if program.contains('/') { start_folder::resolve_word(program) } else { program.clone() };
-            let arguments = arguments.iter().map(|word| start_folder::resolve_word(word));
-            Some(ClientChoice::Given(ClientTarget::Command(Argv::new(&program).args(arguments))))
+            let path = if program.contains('/') { start_folder::resolve(program) } else { program.into() };
+            Some(ClientChoice::Given(ClientTarget::Command(Argv::new(&path.to_string_lossy()).args(arguments))))
         };
         user_command::check(command).map_err(|why| UserError::usage(why, "hatui drill -h"))?;
         let given = self.client.as_deref().map(ClientChoice::parse).transpose();

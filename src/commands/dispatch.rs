@@ -91,9 +91,10 @@ fn execute(
     Ok(code)
 }
 
-/// These commands keep their working directory, and stop no volume of this host.
+/// These commands keep their working directory. A drill does for its client, and leaves out the faults that would unmount it.
 fn works_on_files(command: Option<&CliCommand>) -> bool {
     match command {
+        Some(CliCommand::Drill(args)) => !args.command.is_empty(),
         Some(CliCommand::Provision { task }) => !matches!(task, Some(Provision::Complete(_))),
         Some(CliCommand::History(_) | CliCommand::Demo { .. }) => true,
         _ => false,

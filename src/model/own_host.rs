@@ -3,7 +3,7 @@
 use core::fmt;
 use std::path::PathBuf;
 
-use super::{Cluster, NodeName, Primitive, ResourceId, Text, View};
+use super::{Cluster, NodeName, PacemakerStatus, Primitive, ResourceId, Text, View};
 use crate::wire::without_domain;
 
 /// The agents of virtual machines and system containers.
@@ -31,7 +31,10 @@ pub(crate) enum Removal<'a> {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum OwnHostLoss {
     Node(NodeName),
+    /// It runs the guest node that this machine is.
     Guest(ResourceId),
+    /// A virtual machine has the host name in its id.
+    NamedLikeHost(ResourceId),
     /// The unmount of this directory kills the programs that use it.
     Volume(Text),
 }
@@ -41,6 +44,7 @@ impl fmt::Display for OwnHostLoss {
         match self {
             Self::Node(node) => write!(f, "hatui runs on {node}"),
             Self::Guest(guest) => write!(f, "hatui runs in {guest}"),
+            Self::NamedLikeHost(guest) => write!(f, "hatui may run in {guest}"),
             Self::Volume(directory) => write!(f, "hatui or its shell uses {directory}"),
         }
     }
@@ -78,9 +82,8 @@ impl OwnHost {
             Removal::Machine => part.on.contains(node),
             Removal::Resource(id) => part.id == *id,
         };
-        let mut primitives = cluster.state().status.as_ref()?.primitives();
-        let guest = primitives.find(|part| is_removed(part) && self.is_guest(part, cluster))?;
-        Some(OwnHostLoss::Guest(guest.id.clone()))
+        let status = cluster.state().status.as_ref()?;
+        status.primitives().filter(|part| is_removed(part)).find_map(|part| self.loss_with_guest(part, status))
     }
 
     fn identities(&self) -> impl Iterator<Item = &str> {
@@ -93,18 +96,20 @@ impl OwnHost {
         names.any(|name| self.identities().any(|own| own.eq_ignore_ascii_case(name)))
     }
 
-    /// Whether a resource runs this machine: as a guest node, or as a machine with the host name in its id.
-    fn is_guest(&self, part: &Primitive, cluster: &Cluster) -> bool {
-        let Some(status) = &cluster.state().status else { return false };
+    /// `None`: the resource does not run this machine.
+    fn loss_with_guest(&self, part: &Primitive, status: &PacemakerStatus) -> Option<OwnHostLoss> {
         let is_machine = GUEST_AGENTS.iter().any(|agent| part.agent.ends_with(agent));
-        self.identities().map(without_domain).filter(|own| !own.is_empty()).any(|own| {
+        for own in self.identities().map(without_domain).filter(|own| !own.is_empty()) {
             let as_node = NodeName::new(own);
-            if status.member(&as_node).is_some() {
-                status.resource_of_guest(&as_node) == Some(&part.id)
-            } else {
-                is_machine && part.id.to_ascii_lowercase().contains(&own.to_ascii_lowercase())
+            if status.resource_of_guest(&as_node) == Some(&part.id) {
+                return Some(OwnHostLoss::Guest(part.id.clone()));
             }
-        })
+            let has_name = part.id.to_ascii_lowercase().contains(&own.to_ascii_lowercase());
+            if is_machine && has_name && status.member(&as_node).is_none() {
+                return Some(OwnHostLoss::NamedLikeHost(part.id.clone()));
+            }
+        }
+        None
     }
 
     fn held_directory(&self, primitive: &ResourceId, cluster: &Cluster) -> Option<Text> {

@@ -30,12 +30,6 @@ pub(crate) fn resolve(path: impl AsRef<Path>) -> PathBuf {
     LEFT.get().map_or_else(|| path.as_ref().to_owned(), |folder| folder.join(&path))
 }
 
-/// The same for a word of the user's command, if it names a file.
-pub(crate) fn resolve_word(word: &str) -> String {
-    let path = resolve(word);
-    if path.is_file() { path.display().to_string() } else { word.to_owned() }
-}
-
 /// What hatui cannot let go of: its program, its open files, and the folders of the shells that have started it.
 pub(crate) fn held_paths() -> Vec<PathBuf> {
     let open_files = std::fs::read_dir("/proc/self/fd").into_iter().flatten().flatten();

@@ -4,15 +4,15 @@ use crate::action::intent::Intent;
 use crate::action::plan::ActionPlan;
 use crate::forecast::preview::Preview;
 use crate::model::own_host::{OwnHostLoss, Removal};
-use crate::model::{ChangeKind, Cluster, Fix};
+use crate::model::{ChangeKind, Cluster, Fix, NodeName};
 use crate::situation::operands::FenceAction;
 use crate::situation::remark::{Remark, RemarkLevel};
 
 pub(super) fn remark(plan: &ActionPlan, preview: &Preview, cluster: &Cluster) -> Option<Remark> {
     let loss = loss(plan, preview, cluster)?;
     let (level, fix) = match loss {
-        // A fencing is confirmed by the node's name anyway.
-        OwnHostLoss::Node(_) => (RemarkLevel::Warn, "run hatui on another machine"),
+        // A fencing is confirmed by the node's name anyway, and a guess must not refuse a run.
+        OwnHostLoss::Node(_) | OwnHostLoss::NamedLikeHost(_) => (RemarkLevel::Warn, "run hatui on another machine"),
         OwnHostLoss::Guest(_) => (RemarkLevel::Raise, "run hatui on another machine"),
         OwnHostLoss::Volume(_) => {
             (RemarkLevel::Raise, "quit hatui, leave that folder with `cd /`, and start hatui again")
@@ -30,6 +30,13 @@ fn loss(plan: &ActionPlan, preview: &Preview, cluster: &Cluster) -> Option<OwnHo
     if let Some(forecast) = &plan.forecast {
         removals.extend(forecast.fenced.iter().map(|node| (Removal::Machine, node)));
         changes.extend(&forecast.later);
+    }
+    // The stop of the last nodes has no plan of the scheduler.
+    if preview.simulation.is_none() {
+        for part in cluster.state().status.iter().flat_map(|status| status.primitives()) {
+            let is_left = |node: &&NodeName| plan.intent.stops_cluster() || plan.intent.emptied().contains(node);
+            removals.extend(part.on.iter().filter(is_left).map(|node| (Removal::Resource(&part.id), node)));
+        }
     }
     for change in changes {
         let stops =

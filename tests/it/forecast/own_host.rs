@@ -13,6 +13,7 @@ async fn preview_says_when_it_takes_away_the_host_of_hatui() {
         ("ha-node-1", "/srv/store/www", MOVE, ON_VOLUME),
         ("ha-node-1", "/srv/store", "node standby ha-node-1", ON_VOLUME),
         ("ha-node-1", "/srv/store", "resource restart web", ON_VOLUME),
+        ("ha-node-1", "/srv/store", "cluster stop --all", ON_VOLUME),
         ("ha-node-1", "/srv/store2", MOVE, None),
         ("ha-node-2", "/srv/store", MOVE, None),
         ("ha-node-2", "/", "fence ha-node-2", Some("hatui runs on ha-node-2")),
