@@ -10,7 +10,7 @@ from collections import Counter
 from pathlib import Path
 
 from breakage_proof.hatui import Hatui
-from breakage_proof.trial import Result, all_trials, draw, play
+from breakage_proof.trial import KNOWN_DEFECTS, Result, all_trials, draw, play
 
 
 def main() -> int:
@@ -20,8 +20,11 @@ def main() -> int:
     parser.add_argument("trials", nargs="*", metavar="SERVICE:FAULT:NODE", help="such as nginx:garbled:active; default: random ones")
     parser.add_argument("--first-seed", type=int, default=os.environ.get("HATUI_FIRST_SEED", "0"))
     parser.add_argument("--seeds", type=int, default=os.environ.get("HATUI_SEEDS", "3"))
+    parser.add_argument("--known", action="store_true", help="play the known defects, which must keep failing")
     parser.add_argument("--verbose", action="store_true", help="print the right answers too")
     arguments = parser.parse_intermixed_args()
+    if arguments.known:
+        arguments.trials += KNOWN_DEFECTS
     if unknown := set(arguments.trials) - set(trials):
         parser.error(f"no such trial: {', '.join(unknown)}; there are: {', '.join(trials)}")
 
