@@ -55,6 +55,11 @@ pub(crate) enum OpenEnd {
 }
 
 impl OpenEnd {
+    /// Whether the fault is the cluster's, and not a limit of `crm_simulate`.
+    pub(crate) fn never_settles(self) -> bool {
+        self != Self::NoResult
+    }
+
     pub(crate) fn description(self) -> &'static str {
         match self {
             Self::NoResult => "crm_simulate gave no complete result of its plan",

@@ -12,7 +12,7 @@ use super::{Deferred, FailingTask, Forecast, ForecastInputs, handover, interrupt
 use crate::model::chain::{Chains, VolumeChain};
 use crate::model::units::joined;
 use crate::model::{NodeKind, NodeName, NodeState, Placement, PreviewOutput, Simulation, Text};
-use crate::observe::{OpenEnd, PreviewReading, chains};
+use crate::observe::{PreviewReading, chains};
 use crate::situation::change::PreviewStep;
 use crate::situation::{Situation, is_drbd};
 
@@ -176,7 +176,7 @@ impl Forecaster {
         });
         let deprived = forecast.deprived.keys().filter_map(|instance| situation.find(&instance.resource));
         forecast.interrupted.extend(deprived.map(|found| found.root.id().clone()));
-        if let Some(end) = forecast.open_end.filter(|end| *end != OpenEnd::NoResult) {
+        if let Some(end) = forecast.open_end.filter(|end| end.never_settles()) {
             forecast.unsettled = Some(Text::new(end.description()));
         }
         if forecast.unsettled.is_some() {

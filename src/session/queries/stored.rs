@@ -7,8 +7,8 @@ use super::{ModelChange, NodeQuery};
 use crate::action::intent::Intent;
 use crate::model::outage::stored::{ForecastQuestion, Forecasts, StoredBasis, StoredReport, StoredState};
 use crate::model::{NodeName, Text};
-use crate::observe::stored;
 use crate::observe::stored::StoredOutput;
+use crate::observe::{PreviewReading, stored};
 use crate::session::Session;
 use crate::session::actions::Stage;
 use crate::session::context::SessionContext;
@@ -93,7 +93,11 @@ impl StoredQuery {
 impl NodeQuery for StoredQuery {
     fn on_run_ended(&mut self, run: RunId, ended: &CommandResult, context: &mut SessionContext) -> ModelChange {
         if let Some(question) = self.asking.remove(&run) {
-            context.cluster.forecasts.add(question, ended.preview_output());
+            let PreviewReading { mut output, open_end, .. } = ended.preview_reading();
+            if let Some(end) = open_end.filter(|end| end.never_settles()) {
+                output.failed.get_or_insert_with(|| Text::new(end.description()));
+            }
+            context.cluster.forecasts.add(question, output);
             return ModelChange::Changed;
         }
         let Some(mut reading) = self.running.remove(&run) else { return ModelChange::None };
