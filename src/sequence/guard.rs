@@ -12,7 +12,7 @@ use crate::action::open_outage::OpenOutage;
 use crate::model::units::{count, joined};
 use crate::model::{FenceEvent, NodeName, NodeState, ResourceId, Text, fix, shell};
 use crate::situation::Situation;
-use crate::situation::gaps::{self, ClusterGap, GapKind, WholeCluster};
+use crate::situation::gaps::{self, ClusterGap, GapKind};
 use crate::wire::{SortedMap, Stamp};
 
 /// The nodes report a change one after the other.
@@ -47,14 +47,9 @@ pub(crate) struct RunBudget {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) struct Clearance(());
 
+#[cfg(test)]
 impl Clearance {
-    #[cfg(test)]
     pub(crate) const OF_TEST: Self = Self(());
-
-    /// A cluster that is whole at this moment is within each budget.
-    pub(crate) fn of_whole(_: &WholeCluster) -> Self {
-        Self(())
-    }
 }
 
 /// What stays the same while an excess lasts.

@@ -474,3 +474,18 @@ async fn loss_of_the_serving_node_stops_the_run_at_once() {
     let result = page(&session.app);
     assert!(result.contains("stopped at ha-node-2") && result.contains("no data from ha-node-1"), "{result}");
 }
+
+#[tokio::test(start_paused = true)]
+async fn retry_during_an_outage_names_the_way_back_and_keeps_the_failure() {
+    let mut session = Session::start("two-nodes").await;
+    begin(&mut session, "-- false").await;
+    until_shown(&mut session, "stopped at ha-node-2 (command)").await;
+    session.demo.with_sim(|sim| sim.break_configuration(0, "web-app"));
+    session.demo.with_sim(|sim| sim.inject(&Fault { what: FaultTarget::Resource("web-app".into()), repairs: false }));
+    session.pass(Duration::from_mins(1)).await;
+    order(&mut session, "--retry");
+    assert!(until_shown(&mut session, "refused: web is down").await.contains("--skip-command"));
+    begin(&mut session, "--skip-command").await;
+    let result = until_shown(&mut session, "stopped at ha-node-2").await;
+    assert!(serves(&session, 1), "{result}");
+}

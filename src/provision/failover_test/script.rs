@@ -9,7 +9,7 @@ use super::{FailoverTest, PassedTest, RunningTest, TestOutcome, health, steps};
 use crate::action::Stopwatch;
 use crate::sequence::drill::engine::{DrillCourse, DrillScript, DrillWait, EndedFault, ExpectedLoss, POWER_ON_DELAY};
 use crate::sequence::drill::records::VolumeRecords;
-use crate::sequence::guard::{Clearance, RunBudget, RunGuard};
+use crate::sequence::guard::{RunBudget, RunGuard};
 use crate::situation::Situation;
 use crate::situation::gaps::{ClusterGap, ClusterGaps, GapKind, WholeCluster};
 use crate::wire::Stamp;
@@ -118,7 +118,7 @@ impl DrillScript for FailoverTest {
         self.passed.push(PassedTest { words: description.clone(), down, pause, test: *test });
     }
 
-    fn begin_next(&mut self, whole: WholeCluster, situation: Situation<'_>) -> Option<TestOrder> {
+    fn begin_next(&mut self, _: WholeCluster, situation: Situation<'_>) -> Option<TestOrder> {
         let active = self.active(situation).ok()?;
         let Some((volume, test)) = self.remaining.pop_front() else {
             if self.passed.is_empty() {
@@ -150,6 +150,11 @@ impl DrillScript for FailoverTest {
             TestCase::Links => ExpectedLoss::AnyNode,
             TestCase::Move | TestCase::Card => ExpectedLoss::None,
         };
+        let guard = RunGuard::new(self.budget(&loss, situation), situation);
+        let Some(clearance) = guard.clearance(situation) else {
+            self.course.fail(format!("not begun: {description}"));
+            return None;
+        };
         if loss == ExpectedLoss::AnyNode {
             // Either node can be fenced, so no client is waited for.
             self.clients.iter_mut().for_each(Client::verify);
@@ -157,14 +162,7 @@ impl DrillScript for FailoverTest {
         let power_on = matches!(test, TestCase::Power(_)).then(|| steps::power_on(&self.spec, &self.facts, target));
         self.power_on = power_on.flatten().map(Box::new);
         self.records.pause = Duration::ZERO;
-        let guard = RunGuard::new(self.budget(&loss, situation), situation);
-        self.course.begin(
-            Clearance::of_whole(&whole),
-            RunningTest { test, active, guard },
-            description,
-            loss,
-            situation.now,
-        );
+        self.course.begin(clearance, RunningTest { test, active, guard }, description, loss, situation.now);
         Some(order)
     }
 }

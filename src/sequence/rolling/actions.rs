@@ -7,15 +7,17 @@ use super::run::{Patching, RollingOrder};
 use super::state::StepState;
 use super::steps::StepResult;
 use crate::action::intent::Intent;
+use crate::model::NodeName;
 use crate::sequence::follower::{ActionFollower, OrderEnd};
 use crate::sequence::guard::Clearance;
 use crate::sequence::surprise::Surprise;
+use crate::situation::operands::{StackTask, Switch};
 use crate::wire::Stamp;
 
 /// How long an action may be refused, as while a DC is elected.
 const REFUSAL_LIMIT: Duration = Duration::from_mins(2);
 
-/// Why an action may begin.
+/// Why an action may begin. Only the two actions of a return need no clearance.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum ActionGround {
     /// It is only planned.
@@ -36,8 +38,12 @@ impl Patching {
         }
     }
 
-    pub(super) fn bring_back(&mut self, intent: Intent, now: Stamp) -> StepResult {
-        self.act(intent, ActionGround::Return, now)
+    pub(super) fn start_stack(&mut self, nodes: Vec<NodeName>, now: Stamp) -> StepResult {
+        self.act(Intent::Stack(StackTask::Start(nodes)), ActionGround::Return, now)
+    }
+
+    pub(super) fn end_standby(&mut self, node: &NodeName, now: Stamp) -> StepResult {
+        self.act(Intent::Standby(vec![node.clone()], Switch::Off), ActionGround::Return, now)
     }
 
     fn act(&mut self, intent: Intent, ground: ActionGround, now: Stamp) -> StepResult {

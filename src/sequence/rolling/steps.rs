@@ -245,7 +245,6 @@ impl Patching {
             self.taken.pop();
         }
         let has_left = stage != NodeStage::Waiting && standby(situation, node) == Some(true);
-        let leaves = |on| Intent::Standby(vec![node.clone()], on);
         let is_over = match step {
             _ if permit != StepPermit::Go => permit == StepPermit::Skip,
             PatchStep::Command if self.is_rescue() && command == CommandState::Running => {
@@ -260,7 +259,7 @@ impl Patching {
                     && self.mark_stage(node, NodeStage::Taken, situation)?
             }
             PatchStep::Standby if has_left && !self.state.has_asked() => true,
-            PatchStep::Standby => self.take_away(leaves(Switch::On), now)?,
+            PatchStep::Standby => self.take_away(Intent::Standby(vec![node.clone()], Switch::On), now)?,
             // A package may have started the stack again, and its scripts may still be at work.
             PatchStep::Stop if command != CommandState::NotStarted => true,
             // Its plan refuses if the others need the vote of this node by now.
@@ -271,17 +270,15 @@ impl Patching {
             PatchStep::Command => self.run_command(node, situation)?,
             PatchStep::Verify => self.verify(node).map(|()| true)?,
             PatchStep::Reboot => self.reboot(node, input)? && self.mark_stage(node, NodeStage::Worked, situation)?,
-            PatchStep::Start if self.is_rescue() => {
-                self.bring_back(Intent::Stack(StackTask::Start(self.nodes_away())), now)?
-            }
+            PatchStep::Start if self.is_rescue() => self.start_stack(self.nodes_away(), now)?,
             // It has started at boot.
             PatchStep::Start if !self.state.has_asked() && has_whole_stack(node, situation) => true,
             PatchStep::Start if self.awaits_tables(input) => false,
-            PatchStep::Start => self.bring_back(Intent::Stack(StackTask::Start(vec![node.clone()])), now)?,
+            PatchStep::Start => self.start_stack(vec![node.clone()], now)?,
             PatchStep::Online if !self.state.has_asked() && self.only_votes(node, situation) => true,
             // Without the node, the preview would lack what returns to it.
             PatchStep::Online if !self.state.has_asked() && !is_up(node, situation) => self.await_join(node, now)?,
-            PatchStep::Online => self.stays_in_standby(node) || self.bring_back(leaves(Switch::Off), now)?,
+            PatchStep::Online => self.stays_in_standby(node) || self.end_standby(node, now)?,
             PatchStep::Whole => return self.end_turn(node, situation),
         };
         if let Some(next) = PatchStep::ALL.into_iter().find(|next| is_over && *next > step) {

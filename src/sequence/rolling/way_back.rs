@@ -1,7 +1,7 @@
 //! The service comes before the run: one that is down forbids each step forward, and never the way back.
 
-use super::order::Continuation;
-use super::record::{CommandState, NodeStage};
+use super::order::{Continuation, PatchOrder};
+use super::record::{CommandState, NodeStage, RollingRecord};
 use super::run::Patching;
 use crate::action::open_outage::OpenOutage;
 use crate::model::units::joined;
@@ -52,6 +52,13 @@ impl Patching {
         };
         let Some(node) = away else { return Err(obstacle) };
         if !lacks_quorum(situation) {
+            // The command would not run again, and without its success the node would stay in standby.
+            let has_failed = self.records.get(&node).is_some_and(RollingRecord::has_failed);
+            if has_failed && self.run.order.continuation == Continuation::Retry {
+                let as_it_is = fix![format!("to bring {node} back as it is: "), PatchOrder::with("--skip-command")];
+                let fix = fix![as_it_is, "; before a retry: ", obstacle.fix.clone().unwrap_or_default()];
+                return Err(Surprise::new(obstacle.cause).help(fix));
+            }
             let warning = format!("{}, so this only brings {node} back", obstacle.cause);
             self.remarks.insert(0, Remark { fix: obstacle.fix.clone(), ..Remark::new(RemarkLevel::Warn, warning) });
             self.obstacle = Some(obstacle.of("at the resume").help(shell!["status"]));
