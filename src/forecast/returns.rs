@@ -108,6 +108,10 @@ impl ReturnQuestion {
         for node in &self.nodes {
             steps.extend([ConfigChange::standby(node, true).on_copy, plan.clone()]);
             steps.extend(scores_at_return(node, situation));
+            // Pacemaker forgets the failures of a node that leaves, so a service that has failed there can go back.
+            if situation.status().is_some_and(|status| status.fail_counts.iter().any(|count| count.node == *node)) {
+                steps.push(PreviewStep::Forget(None, Some(node.clone())));
+            }
             steps.extend([ConfigChange::standby(node, self.in_standby.contains(node)).on_copy, plan.clone()]);
         }
         // On a large copy, the last stage is not followed to its end.

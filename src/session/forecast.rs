@@ -135,7 +135,7 @@ pub(super) struct ReturnRun {
 
 impl ReturnRun {
     pub(super) fn start(node: NodeKey, question: ReturnQuestion, context: &mut SessionContext) -> Self {
-        let inputs = ForecastInputs { is_of_returns: true, ..ForecastInputs::default() };
+        let inputs = ForecastInputs { is_of_returns: true, checks_equipment: true, ..ForecastInputs::default() };
         let run = ForecastRun::start(node, question.steps(context.situation()), inputs, context);
         Self { question, run: Box::new(run) }
     }

@@ -73,6 +73,12 @@ impl Sim {
         self.world.misconfigured.insert((node, resource.to_owned()));
     }
 
+    /// A program is deleted on a node. What it has started keeps running.
+    #[doc(hidden)]
+    pub fn remove_program(&mut self, node: usize, path: &str) {
+        self.world.scenario.node[node].lacks.push(path.to_owned());
+    }
+
     /// A node loses its power, and nothing powers it on until [`Self::repair_node`].
     pub fn kill_node(&mut self, node: usize) {
         self.world.dead.insert(node);
