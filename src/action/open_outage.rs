@@ -2,26 +2,34 @@
 
 use core::fmt;
 
-use crate::model::{Fix, Item, ResourceId};
+use crate::model::{Cluster, Fix, Item, ResourceId, Rule};
 use crate::situation::Situation;
 use crate::situation::operands::list;
 use crate::wire::SortedMap;
 
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, serde::Serialize)]
 pub(crate) struct OpenOutage {
     pub(crate) services: Vec<ResourceId>,
     pub(crate) fix: Fix,
 }
 
 impl OpenOutage {
-    /// `None`: no service is known to be down.
+    /// `None`: no service is known to be down. A database is down while its commits hang.
     pub(crate) fn of(situation: Situation<'_>) -> Option<Self> {
         Self::beside(&[], situation)
     }
 
     /// The same without the services that may be down.
     pub(crate) fn beside(accepted: &[ResourceId], situation: Situation<'_>) -> Option<Self> {
-        let mut services = situation.services_down().filter(|down| !down.is_empty())?;
+        let mut services = situation.services_down()?;
+        for set in &situation.cluster.databases.sets {
+            if set.stall.is_some() && !set.is_pending && !services.contains(&set.service) {
+                services.push(set.service.clone());
+            }
+        }
+        if services.is_empty() {
+            return None;
+        }
         let elsewhere = of_other_sites(situation);
         services.retain(|id| {
             let has_clients = situation.find(id).is_some_and(|found| found.root.has_clients());
@@ -29,6 +37,11 @@ impl OpenOutage {
         });
         let first = situation.find(services.first()?)?.root;
         Some(Self { fix: fix_of(first, situation).without_keys(), services })
+    }
+
+    /// `web is down (fix: hatui node online n1)`.
+    pub(crate) fn with_fix(&self, cluster: &Cluster) -> String {
+        format!("{self} (fix: {})", cluster.render(&self.fix))
     }
 
     /// Whether no service with clients is left that an action could interrupt.
@@ -49,7 +62,9 @@ fn fix_of(service: &Item, situation: Situation<'_>) -> Fix {
     if let Some(way) = situation.cluster.way_back(service, situation.now) {
         return way.fix;
     }
-    let finding = situation.cluster.problems().iter().find(|problem| problem.reports_outage_of(service));
+    let is_stalled = situation.cluster.databases.of(service.id()).is_some_and(|set| set.stall.is_some());
+    let mut problems = situation.cluster.problems().iter();
+    let finding = problems.find(|one| one.reports_outage_of(service) || (is_stalled && one.rule == Rule::CommitsHang));
     finding.and_then(|problem| problem.steps.first().cloned()).unwrap_or_else(|| Fix::ask_why(service.id()))
 }
 

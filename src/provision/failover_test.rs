@@ -200,7 +200,9 @@ impl FailoverTest {
     #[doc(hidden)]
     pub fn next_order(&mut self, situation: Situation<'_>, stopwatch: &Stopwatch) -> Option<TestOrder> {
         self.watch(situation, stopwatch);
-        engine::next_order(self, situation, stopwatch)
+        let order = engine::next_order(self, situation, stopwatch);
+        self.course.close(situation);
+        order
     }
 
     /// How the running test has exceeded its budget.

@@ -19,7 +19,7 @@ use crate::sequence::drill::requests::REQUEST_INTERVAL;
 use crate::sequence::drill::script::Drill;
 use crate::sequence::drill::{ClientFigure, DrillFault, FaultResult};
 use crate::session::Session;
-use crate::text::clock::{rfc3339, time};
+use crate::text::clock::{rfc3339, time, unseen_text};
 use crate::text::{Line, PageBuilder, Tone};
 use crate::wire::Stamp;
 
@@ -63,7 +63,9 @@ impl<'a> DrillReport<'a> {
             None if self.drill.is_ready() => ("previewed", None),
             None => ("unknown", objection),
             Some(DrillOutcome::Proved) => ("unproved", objection),
-            Some(DrillOutcome::Cancelled) => ("cancelled", None),
+            Some(DrillOutcome::Cancelled) => {
+                ("cancelled", self.drill.course.outage.as_ref().map(|outage| outage.with_fix(self.session.live())))
+            }
             Some(DrillOutcome::Unknown(why)) => ("unknown", Some(why.clone())),
             Some(DrillOutcome::Failed(why)) => match self.drill.refusal() {
                 Some(refusal) => ("refused", Some(refusal.cause)),
@@ -217,6 +219,7 @@ impl<'a> DrillReport<'a> {
             "operator": self.context.operator,
             "state": state,
             "why": why,
+            "outage": self.drill.course.outage,
             "claim": self.drill.proof(self.client),
             "nodes": self.drill.course.nodes.iter().map(node).collect::<Value>(),
             "client": self.client.target.as_ref().map(ToString::to_string),
@@ -261,8 +264,7 @@ fn summary_row(number: usize, result: &FaultResult, service: &ResourceId) -> Sum
         None => (plan.fault == DrillFault::Move).then(|| "too short to measure".to_owned()),
     };
     let target = if plan.fault == DrillFault::Move { service.as_str() } else { plan.target.as_str() };
-    let others =
-        result.other_downtimes.iter().map(run_record::downtime_text).chain(run_record::unseen_text(result.unseen));
+    let others = result.other_downtimes.iter().map(run_record::downtime_text).chain(unseen_text(result.unseen));
     let downtime = joined(own.map(|own| format!("{service} {own}")).into_iter().chain(others), ", ");
     SummaryRow {
         subject: format!("{number}. {} {target}", plan.fault.word()),

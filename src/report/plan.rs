@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use super::JsonError;
 use crate::action::plan::{ActionPlan, Undo};
 use crate::action::review::SummaryLevel;
-use crate::action::{ActionStep, ActionVerdict, Danger, OutageTimeline, StepNode};
+use crate::action::{ActionStep, Danger, StepNode};
 use crate::forecast::preview::{Preview, phrase};
 use crate::forecast::settle::{Forecast, ForeseenFailure};
 use crate::format::{Document, with_deprecated_keys};
@@ -16,7 +16,7 @@ use crate::model::units::millis;
 use crate::model::values::phrases::DATA_LOSS;
 use crate::model::{Change, Simulation};
 use crate::session::Session;
-use crate::session::actions::Stage;
+use crate::session::actions::{CurrentAction, Stage};
 use crate::situation::RemarkLevel;
 use crate::situation::remark::Remark;
 use crate::text::{Line, Tone};
@@ -88,27 +88,32 @@ fn forecast_json(forecast: &Forecast) -> Value {
     })
 }
 
-fn verdict_json(verdict: &ActionVerdict, outage: Option<&OutageTimeline>) -> Value {
+fn verdict_json(current: &CurrentAction) -> Option<Value> {
+    let Stage::Over { verdict, course, .. } = &current.stage else { return None };
+    let outage = course.as_ref();
     let now = outage.map(|outage| outage.ended.unwrap_or(outage.began + verdict.took)).unwrap_or_default();
     let down = outage.into_iter().flat_map(|outage| &outage.down).map(|(id, downtime)| {
         let down = downtime.span(now.max(downtime.from.latest));
         json!({ "service": id, "least_ms": millis(down.least()), "most_ms": millis(down.most()) })
     });
     let marks = outage.into_iter().flat_map(|outage| outage.marks.iter().map(move |mark| (mark, outage.began)));
-    json!({
+    Some(json!({
         "outcome": verdict.outcome.word(),
         "took_ms": millis(verdict.took),
         "notes": verdict.notes,
         "down": down.collect::<Value>(),
+        "unknown_ms": millis(current.unseen),
+        "outage": current.outage,
         "phases": marks
             .map(|(mark, began)| (mark.phase.word(), &mark.of, millis(mark.at.since(began))))
             .collect::<Vec<_>>(),
-    })
+    }))
 }
 
 /// The current action as JSON, or the error before its plan.
 pub(crate) fn action_json(session: &Session, error: Option<JsonError<'_>>) -> String {
-    let stage = session.actions().current_action().map(|current| &current.stage).filter(|_| error.is_none());
+    let current = session.actions().current_action().filter(|_| error.is_none());
+    let stage = current.map(|current| &current.stage);
     let plan = stage.and_then(Stage::plan);
     let refusal = if let Some(Stage::Refused { refusal, .. }) = stage { Some(refusal) } else { None };
     let remarks = || plan.into_iter().flat_map(|plan| &plan.remarks);
@@ -157,10 +162,7 @@ pub(crate) fn action_json(session: &Session, error: Option<JsonError<'_>>) -> St
             Undo::Words(description) => Some(description.clone()),
             Undo::No(_) => None,
         }),
-        "verdict": match stage {
-            Some(Stage::Over { verdict, course: outage, .. }) => Some(verdict_json(verdict, outage.as_ref())),
-            _ => None,
-        },
+        "verdict": current.and_then(verdict_json),
         "error": error,
     });
     format!("{:#}\n", with_deprecated_keys(Document::Plan, json))

@@ -14,7 +14,7 @@ use crate::session::Session;
 use crate::situation::Switch;
 use crate::situation::gaps::NotWhole;
 use crate::text::Tone;
-use crate::text::clock::{rfc3339, time};
+use crate::text::clock::{rfc3339, time, unseen_text};
 
 const VERSION: u32 = 1;
 
@@ -73,7 +73,7 @@ fn summary_row(patching: &Patching, node: &NodeName) -> SummaryRow {
     let (tone, happened) = node_state(patching, node);
     let (announced, turn) = (joined(announced.map(|one| interruption(one, patching)), "; "), patching.turns.get(node));
     let measured = turn.iter().flat_map(|turn| &turn.downtimes).map(run_record::downtime_text);
-    let downtimes = joined(measured.chain(turn.and_then(|turn| run_record::unseen_text(turn.unseen))), ", ");
+    let downtimes = joined(measured.chain(turn.and_then(|turn| unseen_text(turn.unseen))), ", ");
     let is_measured = turn.is_some_and(|turn| !turn.began_in_outage);
     let downtime = or(downtimes, if is_measured && announced.is_empty() { "none" } else { "not measured" });
     let expected = or(announced, &patching.without_interruption(node));
@@ -121,7 +121,7 @@ pub(crate) fn rolling_json(session: &Session, context: &RecordContext, error: Op
             "text": stop.cause,
             "fix": stop.fix,
         })),
-        "outage": outage.map(|outage| json!({ "services": outage.services, "fix": outage.fix })),
+        "outage": outage,
         "error": error,
     });
     format!("{json:#}\n")

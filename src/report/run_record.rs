@@ -1,7 +1,5 @@
 //! What the records of a drill and of a rolling run share: their form as text and Markdown, and the description of the cluster.
 
-use core::time::Duration;
-
 use serde_json::{Value, json};
 
 use super::markdown::{MarkdownText, escaped};
@@ -161,11 +159,6 @@ pub(super) fn interruptions_json(all: &[ServiceInterruption]) -> Value {
 pub(super) fn interruptions_text(all: &[ServiceInterruption]) -> String {
     let lengths = joined(all.iter().map(|own| Downtime::of(own.from, own.back).with_bounds()), " + ");
     if all.iter().any(|own| own.is_open) { format!("{lengths}, and still down") } else { lengths }
-}
-
-/// The time without a status, in the place of a downtime; `None`: there was none.
-pub(super) fn unseen_text(unseen: Duration) -> Option<String> {
-    (!unseen.is_zero()).then(|| format!("unknown for {} s", unseen.as_secs().max(1)))
 }
 
 pub(super) fn fencing_json(attempts: &[DeviceAttempt]) -> Value {

@@ -7,6 +7,11 @@ use crate::wire::{Stamp, civil};
 /// The largest offset from UTC, in seconds; larger ones are cut to it.
 const MAX_OFFSET_S: i32 = 24 * 3600;
 
+/// The time without a status, in the place of a downtime; `None`: there was none.
+pub(crate) fn unseen_text(unseen: Duration) -> Option<String> {
+    (!unseen.is_zero()).then(|| format!("unknown for {} s", unseen.as_secs().max(1)))
+}
+
 /// Seconds since 1970 in local time.
 fn local_secs(at: Stamp, utc_offset_s: i32) -> u64 {
     at.secs().saturating_add_signed(i64::from(utc_offset_s.clamp(-MAX_OFFSET_S, MAX_OFFSET_S)))

@@ -228,3 +228,13 @@ async fn paused_replay_and_an_upstream_are_shown_without_an_alarm() {
     assert_eq!(session.app.live().verdict(), Verdict::Healthy);
     assert!(remarks(&previewed(&mut session, "resource move db-clone ha-node-2").await).contains("replay paused"));
 }
+
+#[tokio::test(start_paused = true)]
+async fn database_whose_commits_hang_counts_as_down() {
+    let mut session = with_answers(&[("ha-node-1", ANY_ONE), ("ha-node-2", STALLED), ("ha-node-3", STALLED)]).await;
+    previewed(&mut session, "node maintenance ha-node-3").await;
+    session.confirm("the action").await;
+    session.pass(Duration::from_secs(90)).await;
+    let page = hatui::report::plan_text(&session.app, 200, false);
+    assert!(page.contains(" is down; fix: bring a standby back"), "{page}");
+}

@@ -138,6 +138,9 @@ fn status_what_if_and_preview_agree_that_a_split_brain_loses_data() {
 fn preview_of_a_move_names_what_the_next_node_lacks() {
     let mut terminal = shell("hatui plan resource move web --demo not-ready | sed -n 2p");
     assert_ends(&mut terminal, 0, "web would not start: ha-node-2 lacks /usr/sbin/nginx");
+    let output = hatui(&Home::new("doomed"), "plan|resource|move|web|--demo|not-ready");
+    let mut rows = output.out.lines().filter(|line| line.trim_start().starts_with("web  "));
+    assert!(output.code == 2 && !rows.any(|row| row.ends_with("ha-node-2")), "{}", output.out);
 }
 
 #[test]

@@ -485,12 +485,17 @@ impl Execution {
         }
     }
 
+    /// The services that are down, unless the action is meant to stop them all.
+    pub(crate) fn open_outage(&self, situation: Situation<'_>) -> Option<OpenOutage> {
+        OpenOutage::of(situation).filter(|_| !self.action_plan().intent.stops_cluster())
+    }
+
     fn finish(&mut self, situation: Situation<'_>) {
         let notes =
             if self.run.is_stopped() { self.notes_of_stop(situation) } else { self.notes_of_success(situation) };
         let mut verdict = ActionVerdict::of(WorstFirst::new(notes), situation.now.since(self.began));
         // The outcome stays that of the action, which may have nothing to do with that service.
-        if let Some(outage) = OpenOutage::of(situation).filter(|_| !self.action_plan().intent.stops_cluster()) {
+        if let Some(outage) = self.open_outage(situation) {
             verdict.notes.insert(0, format!("{outage}; {FIX} {}", situation.cluster.render(&outage.fix)));
         }
         self.stage = ExecutionStage::Ended(verdict);

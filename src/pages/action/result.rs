@@ -12,7 +12,7 @@ use crate::session::actions::{CurrentAction, Stage};
 use crate::session::outage_figure::OutageFigure;
 use crate::session::undo_list::undo_refusal;
 use crate::syntax::to_command;
-use crate::text::clock::{span, time};
+use crate::text::clock::{span, time, unseen_text};
 use crate::text::{CommandLayout, Line, PageBuilder, Tone, padded};
 use crate::wire::{Argv, Stamp};
 
@@ -27,7 +27,7 @@ pub(super) fn put(
 ) -> ActionKeys {
     let Stage::Over { plan, verdict, course } = &current.stage else { return &[] };
     let outage = outage_now(session, plan, course.as_ref());
-    page.put(verdict_line(plan, verdict, outage, session));
+    page.put(verdict_line(current, plan, verdict, outage, session));
     if let Some(figure) = outage.and_then(|outage| session.figure_of(outage, session.now()))
         && page.layout() == CommandLayout::Folded
     {
@@ -92,7 +92,7 @@ pub(crate) fn result_lines(session: &Session, width: usize, hatui: &Argv) -> Opt
         put_notes(&mut page, verdict);
     }
     page.blank();
-    page.unwrapped(verdict_line(plan, verdict, outage, session));
+    page.unwrapped(verdict_line(current, plan, verdict, outage, session));
     Some(page.into_lines())
 }
 
@@ -110,6 +110,7 @@ fn undo_now(plan: &ActionPlan, session: &Session) -> Undo {
 }
 
 fn verdict_line(
+    current: &CurrentAction,
     plan: &ActionPlan,
     verdict: &ActionVerdict,
     outage: Option<&OutageTimeline>,
@@ -124,13 +125,20 @@ fn verdict_line(
     let is_done = matches!(verdict.outcome, Outcome::Done | Outcome::DoneWithWarnings);
     let mut line = Line::of(tone, format!("{sign} {}: {}", plan.title, verdict.outcome.word()));
     line = line.and(Tone::Plain, format!(" {}", took(is_done, &span(verdict.took))));
-    if let Some(figure) = outage.and_then(|outage| session.figure_of(outage, session.now())) {
-        let OutageFigure { service, length, .. } = &figure;
-        line = if figure.is_running {
+    let figure = outage.and_then(|outage| session.figure_of(outage, session.now()));
+    if let Some(OutageFigure { service, length, is_running, .. }) = &figure {
+        line = if *is_running {
             line.and(Tone::Bad, format!(", {service} still down, {length} so far"))
         } else {
             line.and(Tone::Warn, format!(", {service} down {length}"))
         };
+    }
+    if let Some(unseen) = unseen_text(current.unseen) {
+        line = line.and(Tone::Warn, format!(", downtime {unseen}"));
+    }
+    // The figure has only the services that went down during the action.
+    if let Some(down) = current.outage.as_ref().filter(|_| figure.is_none()) {
+        line = line.and(Tone::Bad, format!("; {down}"));
     }
 
     if let Some(old) = plan.forecast.as_ref().and_then(|forecast| forecast.old_copies.first()).filter(|_| is_done) {

@@ -4,6 +4,7 @@ use core::fmt;
 use core::time::Duration;
 
 use crate::action::Stopwatch;
+use crate::action::open_outage::OpenOutage;
 use crate::model::NodeName;
 use crate::sequence::guard::Clearance;
 use crate::sequence::surprise::Surprise;
@@ -122,6 +123,9 @@ pub(crate) struct DrillCourse<F> {
     pub(crate) outcome: Option<DrillOutcome>,
     /// The wait that has ended it.
     pub(crate) ended_by: Option<DrillWait>,
+    /// The services that were down at its end.
+    pub(crate) outage: Option<OpenOutage>,
+    is_closed: bool,
 }
 
 /// What differs between drills.
@@ -170,6 +174,8 @@ impl<F> DrillCourse<F> {
             is_cancelled: false,
             outcome: None,
             ended_by: None,
+            outage: None,
+            is_closed: false,
         }
     }
 
@@ -194,6 +200,19 @@ impl<F> DrillCourse<F> {
     /// The first outcome stays.
     pub(crate) fn fail(&mut self, why: String) {
         self.outcome.get_or_insert(DrillOutcome::Failed(why));
+    }
+
+    /// Once there is an outcome, begins its reason with the services that are down, and their way back.
+    pub(crate) fn close(&mut self, situation: Situation<'_>) {
+        if self.outcome.is_none() || core::mem::replace(&mut self.is_closed, true) {
+            return;
+        }
+        self.outage = OpenOutage::of(situation);
+        if let (Some(outage), Some(DrillOutcome::Failed(why) | DrillOutcome::Unknown(why))) =
+            (&self.outage, &mut self.outcome)
+        {
+            *why = format!("{}; {why}", outage.with_fix(situation.cluster));
+        }
     }
 
     /// The running fault, once the node that it takes down has restarted. `Err`: what is missing.

@@ -11,7 +11,6 @@ use super::plan::{FaultCause, FaultPlan};
 use super::survey::DrillSurvey;
 use super::{DrillFault, FaultResult, serving_node};
 use crate::action::Stopwatch;
-use crate::action::open_outage::OpenOutage;
 use crate::model::run_mark::RunMark;
 use crate::model::{CibVersion, NodeName, NodeState, ResourceId, fix, own, shell};
 use crate::sequence::follower::{MOST_FAILED_PREVIEWS, OrderEnd};
@@ -281,11 +280,11 @@ impl Drill {
             let repair = running.fault.repair_error.as_ref().map(|error| format!("; a repair has failed: {error}"));
             let surprise = format!("{first}{}", repair.unwrap_or_default());
             *why = format!("{}: {surprise}", running.description);
-            if let Some(outage) = OpenOutage::of(situation) {
-                *why = format!("{outage} (fix: {}); {why}", situation.cluster.render(&outage.fix));
-            }
             let result = FaultResult::of(running, &[], client, situation, stopwatch);
             self.results.push(FaultResult { surprise: Some(surprise), ..result });
+        }
+        if self.is_confirmed {
+            self.course.close(situation);
         }
         let reason = if self.is_confirmed { "the drill stopped before it" } else { "the drill did not begin" };
         self.omitted.extend(self.remaining.drain(..).map(|fault| OmittedFault { fault, reason: reason.to_owned() }));

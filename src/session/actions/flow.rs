@@ -1,5 +1,6 @@
 //! The stages of an action: intent → preview → confirmation → commands → verdict.
 
+use core::time::Duration;
 use std::sync::Arc;
 
 use super::previewing::PreviewQueries;
@@ -77,6 +78,8 @@ impl Actions {
             is_unfolded,
             places_before: Placement::new(),
             place_changes: Vec::new(),
+            unseen: Duration::ZERO,
+            outage: None,
         });
     }
 
@@ -198,6 +201,7 @@ impl Actions {
         let Some(CurrentAction { stage: Stage::Running { execution, .. }, .. }) = &self.current else { return };
         let Some(verdict) = execution.verdict().cloned() else { return };
         self.edits.finish(execution);
+        let open_outage = execution.open_outage(context.situation());
         let (plan, has_begun, started_at) = (execution.action_plan().clone(), execution.has_begun(), execution.began());
         if has_begun && !matches!(verdict.outcome, Outcome::Moved(_)) {
             self.stopwatch.settle(context.now);
@@ -218,6 +222,12 @@ impl Actions {
             }
             self.forget_undone(&plan, &verdict.outcome, context);
             let outage = self.stopwatch.of_action(started_at).cloned();
+            // A cluster that is stopped has no status by design.
+            let has_no_status = plan.intent.stops_cluster() || plan.intent.starts_stack();
+            if let Some(current) = &mut self.current {
+                current.unseen = if has_no_status { Duration::ZERO } else { self.stopwatch.unseen_time(started_at) };
+                current.outage = open_outage;
+            }
             self.set_stage(Stage::Over { plan: Box::new(plan), verdict, course: outage }, context);
             self.store_outcome(context);
         }

@@ -10,11 +10,13 @@ pub(crate) mod quit;
 mod unattended;
 mod undo_list;
 
+use core::time::Duration;
 use std::collections::VecDeque;
 
 use super::effect::Effect;
 use crate::action::intent::Intent;
 use crate::action::journal::JournalEntry;
+use crate::action::open_outage::OpenOutage;
 use crate::action::plan::ActionPlan;
 use crate::action::review::places::PlaceChange;
 use crate::action::{ActionVerdict, Execution, OutageTimeline, RunTag, Stopwatch};
@@ -93,6 +95,10 @@ pub struct CurrentAction {
     places_before: Placement,
     /// What has started, stopped or moved, once it is done.
     pub(crate) place_changes: Vec<PlaceChange>,
+    /// For how long no node had a status while it ran.
+    pub(crate) unseen: Duration,
+    /// The services that were down at its verdict.
+    pub(crate) outage: Option<OpenOutage>,
 }
 
 /// The stage of an action.

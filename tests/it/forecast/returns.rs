@@ -1,9 +1,12 @@
 //! The return of a node has one forecast, and an action tells of each outage until its verdict.
 
+use std::time::Duration;
+
 use hatui::forecast::whatif::Question;
+use hatui::sim::{Fault, FaultTarget};
 use serde_json::json;
 
-use super::{Pair, WITH_FENCING, assert_has};
+use super::{MINUTE, Pair, WITH_FENCING, assert_has};
 
 const HOME: &str = r#"<constraints><rsc_location id="home" rsc="web" node="ha-node-1" score="2000"/>"#;
 
@@ -38,4 +41,43 @@ async fn verdict_begins_with_the_service_that_is_down_and_its_way_back() {
     pair.confirm().await;
     pair.assert_outcome("failed");
     assert_has(&pair.json()["verdict"]["notes"][0].to_string(), &["web is down", "node online ha-node-1"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn return_forgets_a_failure_and_meets_its_cause_again() {
+    let second = r#"<constraints><rsc_location id="home" rsc="web" node="ha-node-2" score="2000"/>"#;
+    let mut pair = Pair::changed(WITH_FENCING, &[["<constraints>", second]]).await;
+    pair.0.pass(MINUTE).await;
+    pair.0.demo.with_sim(|sim| sim.remove_program(1, "/usr/sbin/nginx"));
+    pair.0.demo.with_sim(|sim| sim.inject(&Fault { what: FaultTarget::Resource("web-app".into()), repairs: false }));
+    pair.0.pass(3 * MINUTE).await;
+    assert!(pair.serves(0));
+    let failure = "when ha-node-2 returns, start of web-app fails on ha-node-2";
+    assert_has(&pair.what_if(Question::Reboot("ha-node-2".into())).await, &[failure]);
+    assert_has(&pair.preview("node fence ha-node-2").await, &[failure]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn verdict_names_a_service_that_was_down_before_the_action() {
+    let mut pair = Pair::start(WITH_FENCING).await;
+    pair.0.demo.with_sim(|sim| sim.break_configuration(1, "web-app"));
+    pair.preview("node standby ha-node-1").await;
+    pair.confirm().await;
+    pair.preview("node maintenance ha-node-2").await;
+    let page = pair.confirm().await;
+    assert!(page.lines().next().unwrap().contains("; web is down"), "{page}");
+    assert_eq!(pair.json()["verdict"]["outage"]["services"], json!(["web"]));
+}
+
+#[tokio::test(start_paused = true)]
+async fn time_without_a_status_is_unknown_in_a_verdict() {
+    let mut pair = Pair::start(WITH_FENCING).await;
+    pair.run("node standby ha-node-2").await;
+    assert_eq!(pair.json()["verdict"]["unknown_ms"], 0);
+    pair.preview("node online ha-node-2").await;
+    pair.0.confirm("the action").await;
+    pair.0.pass(Duration::from_secs(1)).await;
+    pair.0.demo.with_sim(|sim| (0..2).for_each(|node| sim.kill_node(node)));
+    assert_has(&pair.verdict().await, &["downtime unknown for "]);
+    assert!(pair.json()["verdict"]["unknown_ms"].as_u64() > Some(10_000));
 }
