@@ -487,5 +487,5 @@ async fn retry_during_an_outage_names_the_way_back_and_keeps_the_failure() {
     assert!(until_shown(&mut session, "refused: web is down").await.contains("--skip-command"));
     begin(&mut session, "--skip-command").await;
     let result = until_shown(&mut session, "stopped at ha-node-2").await;
-    assert!(serves(&session, 1), "{result}");
+    assert!(result.contains("ha-node-2: end standby of ha-node-2"), "{result}");
 }

@@ -43,12 +43,12 @@ attempt() {
   count=$1
   shift
   output=$(run $((count + 1)) scheduler "$@" 2>"$d/err" </dev/null)
-  rc=$?
+  rc=$? is_cyclic=
   if [ -n "$settles" ] && [ "$rc" != 0 ]; then
     case $output$(cat "$d/err") in
       # That plan waits for a fencing that it may not order.
       *'unclean="true"'* | *UNCLEAN*) ;;
-      *'invalid transition'*) say 'open why=cyclic' ;;
+      *'invalid transition'*) say 'open why=cyclic'; is_cyclic=yes ;;
     esac
   fi
   case $rc,$format,$how,$output in
@@ -99,6 +99,8 @@ settle() {
   for _ in 1 2 3 4; do
     has_operations || return
     if ! attempt 0 || is_echo; then
+      # Pacemaker runs such a plan as far as it can, so its stops count.
+      if [ -n "$is_cyclic" ] && ! is_echo && how=run && attempt 0; then frame 'repeat how=run rc=0' "$output"; fi
       say 'open why=no-result'
       return
     fi

@@ -11,7 +11,7 @@ use super::transition::{PlacedPrimitive, Transition};
 use super::{Deferred, FailingTask, Forecast, ForecastInputs, handover, interrupted_in, interrupted_services};
 use crate::model::chain::{Chains, VolumeChain};
 use crate::model::units::joined;
-use crate::model::{NodeKind, NodeName, NodeState, Placement, PreviewOutput, Simulation, Text};
+use crate::model::{ChangeKind, NodeKind, NodeName, NodeState, Placement, PreviewOutput, Simulation, Text};
 use crate::observe::{PreviewReading, chains};
 use crate::situation::change::PreviewStep;
 use crate::situation::{Situation, is_drbd};
@@ -208,7 +208,8 @@ impl Forecaster {
         let killed: BTreeSet<_> = victims.chain(simulation.fenced_nodes()).cloned().collect();
         self.lost.retain(|node| round.nodes_after(NODE_UP).all(|joined| joined != *node));
         self.lost.extend(killed.iter().cloned().chain(round.nodes_after(NODE_DOWN)));
-        let transition = Transition::of(simulation, &self.placement, &self.lost);
+        let recovered = recovered_guests(simulation, &self.lost, situation);
+        let transition = Transition::of(simulation, &self.placement, &self.lost, &recovered);
         let context = AgentContext { volumes: &self.chains.volumes, inputs: &self.inputs, situation };
         if self.inputs.disks.is_none() && context.needs_disks(&transition) {
             return false;
@@ -277,11 +278,7 @@ impl Forecaster {
         self.add_failed_monitors(&mut reaction, simulation, &transition, situation);
         starts.retain(|start| !self.forecast.failures.contains(&start.failure));
         self.forecast.fenced.extend(killed);
-        // A guest node is back with its connection, which has the same name.
-        let has_connection =
-            |node: &NodeName| transition.started.iter().any(|own| own.resource.as_str() == node.as_str());
-        let is_guest = |node: &NodeName| situation.status().and_then(|status| status.resource_of_guest(node)).is_some();
-        self.lost.retain(|node| !(is_guest(node) && has_connection(node)));
+        self.lost.retain(|node| !recovered.contains(node));
         self.placement = transition.after;
         self.examined += 1;
 
@@ -411,4 +408,18 @@ fn volumes_in_status(situation: Situation<'_>) -> Vec<VolumeChain> {
         })
     });
     volumes.collect()
+}
+
+/// The lost guest nodes that a plan brings back. Each returns with its connection, which has the same name.
+fn recovered_guests(
+    simulation: &Simulation,
+    lost: &BTreeSet<NodeName>,
+    situation: Situation<'_>,
+) -> BTreeSet<NodeName> {
+    let is_guest = |node: &NodeName| situation.status().and_then(|status| status.resource_of_guest(node)).is_some();
+    let is_connected = |node: &NodeName| {
+        let mut changes = simulation.changes.iter().flatten().filter(|own| own.resource.as_str() == node.as_str());
+        changes.any(|change| !change.blocked && change.kind != ChangeKind::Stop)
+    };
+    lost.iter().filter(|node| is_guest(node) && is_connected(node)).cloned().collect()
 }

@@ -48,8 +48,14 @@ pub(super) struct Transition {
 }
 
 impl Transition {
-    /// It reads the changes, because a plan that was not carried out has no operations.
-    pub(super) fn of(simulation: &Simulation, before: &Placement, lost: &BTreeSet<NodeName>) -> Self {
+    /// It reads the changes, because a plan that was not carried out has no operations. `recovered`: the lost nodes on which
+    /// agents run again within this plan.
+    pub(super) fn of(
+        simulation: &Simulation,
+        before: &Placement,
+        lost: &BTreeSet<NodeName>,
+        recovered: &BTreeSet<NodeName>,
+    ) -> Self {
         let changes = simulation.changes.as_deref().unwrap_or_default();
         let after =
             simulation.after.as_ref().map_or_else(|| apply_changes(before, changes), SimulatedStatus::placements);
@@ -57,9 +63,14 @@ impl Transition {
             Self { after, monitored: PlacedPrimitive::monitored_in(simulation).collect(), ..Self::default() };
 
         for change in changes.iter().filter(|change| !change.blocked) {
-            for node in change.from.iter().chain(&change.to).filter(|node| !lost.contains(*node)) {
-                transition.add(&PlacedPrimitive::new(&change.resource, node), &change.kind, before);
+            for node in change.from.iter().chain(&change.to) {
+                if !lost.contains(node) || recovered.contains(node) {
+                    transition.add(&PlacedPrimitive::new(&change.resource, node), &change.kind, before);
+                }
             }
+        }
+        for ended in [&mut transition.stopped, &mut transition.demoted] {
+            ended.retain(|instance| !lost.contains(&instance.node));
         }
         transition
     }

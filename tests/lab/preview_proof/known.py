@@ -1,4 +1,4 @@
-"""The previews on random CIBs that do not agree with the judge, each by its seed and case. Any other one fails the run."""
+"""The previews on random CIBs that are played in each run, by seed and case. Any other one that differs fails the run."""
 
 from enum import Enum
 
@@ -15,8 +15,13 @@ class Result(Enum):
 KNOWN: dict[int, dict[str, Result]] = {
     # hatui replaces the permanent promotion score of a new instance by the lowest one, and foresees a move that does not happen.
     771203403: {"standby": Result.DIFFERS},
-    # hatui derives the return from a standby, whose plan cannot run here. So it does not check the return, which interrupts app.
+    # hatui derives the return from a standby, whose plan cannot run here. So it does not check the return, which can interrupt a service.
     842660120: {"fence": Result.DIFFERS},
+    913370018: {"fence": Result.DIFFERS},
+    # A new instance on a guest node that is recovered gets a promotion score.
+    913370029: {"fence_last_vote": Result.AGREES},
+    # The second plan cannot run to its end, but stops a bundle first.
+    913370039: {"stop": Result.AGREES},
 }
 
 
