@@ -105,6 +105,12 @@ impl Spec {
         self.nodes.len() == 2 && self.corosync.qdevice.is_none()
     }
 
+    /// The token timeout with the 650 ms that Corosync adds for each node beyond two.
+    pub(crate) fn token_in_force(&self) -> Duration {
+        let further = u32::try_from(self.nodes.len().saturating_sub(2)).unwrap_or_default();
+        self.corosync.token + Duration::from_millis(650) * further
+    }
+
     /// Whether the nodes have a second link.
     pub(crate) fn has_two_links(&self) -> bool {
         self.nodes.iter().all(|node| node.link.is_some())

@@ -13,6 +13,12 @@ pub(super) const AUTHKEY: &str = "/etc/corosync/authkey";
 /// The longest wait for all nodes. Pacemaker alone waits 20 s for others before its first election.
 pub(super) const JOIN_TIMEOUT: Duration = Duration::from_mins(3);
 
+/// Succeeds if Corosync has the token of the argument, and each knet link a ping timeout of half of it.
+const HAS_TIMERS: &str = r#"corosync-cmapctl runtime.config.totem. | awk -v token="$1" '
+  $1 ~ /totem[.]token$/ { print; has_token = $NF == token }
+  $1 ~ /knet_ping_timeout$/ && $NF != int(token / 2) { print; differs = 1 }
+  END { exit !has_token || differs }'"#;
+
 pub(super) fn steps(planner: &mut Planner<'_>, change: &cib::CibDiff) {
     // A node joins only a cluster that can fence it.
     let is_running =
@@ -111,6 +117,10 @@ fn configure(planner: &mut Planner<'_>, text: &str) {
     let (spec, name) = (planner.spec, "corosync-reload");
     let is_stale = |machine: &Machine| !machine.members.is_empty() && machine.text(COROSYNC_CONF) != Some(text);
     let stale = planner.machines.iter().position(is_stale);
+    // After an interruption, the files no longer show whether the token has changed.
+    let token = spec.corosync.token.as_millis().to_string();
+    let may_have_new_token = spec.node_indexes().any(|index| planner.is_due(index, name))
+        || planner.inventory.corosync_files().any(|file| !is_default_cluster(file) && file.option("token") != token);
     if let Some(index) = stale {
         planner.mark_due(index, name);
     }
@@ -122,12 +132,15 @@ fn configure(planner: &mut Planner<'_>, text: &str) {
     planner.barrier();
     let largest = spec.node_indexes().rev().max_by_key(|index| planner.machines[*index].members.len());
     if let Some(index) = largest.filter(|index| !marked.is_empty() && !planner.machines[*index].members.is_empty()) {
-        planner.step(
-            MachineId::Node(index),
-            "reload the Corosync configuration",
-            Job::run("corosync-cfgtool", &["-R"]),
-            1,
-        );
+        let (place, reload) = (MachineId::Node(index), Job::run("corosync-cfgtool", &["-R"]));
+        planner.step(place, "reload the Corosync configuration", reload.clone(), 1);
+        if may_have_new_token {
+            // Through 3.1.10, a reload derives knet's timers from the token that was in force before it.
+            planner.step(place, "reload it again, so that knet's timers follow the token", reload, 1);
+            let check =
+                Argv::new("sh").args(["-c", HAS_TIMERS, "timers", &spec.token_in_force().as_millis().to_string()]);
+            planner.step(place, "check the timers in force", Job::Await(Duration::from_secs(20), check), 1);
+        }
         planner.barrier();
     }
     for index in marked {

@@ -33,8 +33,7 @@ const SCRIPTS: [(&str, &str); 3] =
 
 /// The time to detect a lost node, in seconds: the token timeout plus the consensus timeout, which is 1.2 times as long.
 pub(super) fn detection_time(spec: &Spec) -> u32 {
-    let token = spec.corosync.token.as_millis() + 650 * spec.nodes.len().saturating_sub(2) as u128;
-    u32::try_from(token * 11 / 5000).unwrap_or_default()
+    u32::try_from(spec.token_in_force().as_millis() * 11 / 5000).unwrap_or_default()
 }
 
 /// The longest delay before a node is fenced, in seconds.

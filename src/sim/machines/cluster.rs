@@ -33,6 +33,9 @@ pub(super) struct Ring {
     /// `wait_for_all`: the first quorum needs all nodes.
     has_seen_all: bool,
     forced: Option<ForcedQuorum>,
+    /// The token timeout in milliseconds, and the one from which knet's timers were derived.
+    pub(super) token: u64,
+    pub(super) token_of_timers: u64,
 }
 
 /// How a node got quorum alone. A reload or a restart of Corosync ends it.
@@ -82,7 +85,10 @@ impl SimMachine {
         }
         let quorum = file.all("quorum").next().filter(|quorum| quorum.get("provider") == "corosync_votequorum");
         let quorum = quorum.ok_or("no quorum provider: Pacemaker cannot start")?;
+        let token = totem.get("token").parse().unwrap_or(3000) + 650 * nodes.len().saturating_sub(2) as u64;
         self.ring = Some(Ring {
+            token,
+            token_of_timers: token,
             since: now,
             number: node.get("nodeid").parse().map_err(|_| "nodeid is required")?,
             name: node.find("name").unwrap_or(&self.name).to_owned(),
@@ -346,8 +352,8 @@ impl SimulatedMachines {
             // Other settings are ignored, as is a file in which a link has another address.
             let new =
                 new.filter(|new| new.nodes.iter().all(|(name, own)| old.nodes.get(name).is_none_or(|was| was == own)));
-            let Ring { nodes, has_two_nodes, .. } = new.unwrap_or_else(|| old.clone());
-            machine.ring = Some(Ring { nodes, has_two_nodes, forced: None, ..old });
+            let Ring { nodes, has_two_nodes, token, .. } = new.unwrap_or_else(|| old.clone());
+            machine.ring = Some(Ring { nodes, has_two_nodes, token, token_of_timers: old.token, forced: None, ..old });
         }
         if members.is_empty() {
             CommandOutput::failed(1, "Could not initialize corosync configuration API error 2\n")

@@ -141,6 +141,12 @@ impl SimulatedMachines {
                     "",
                 )
             }
+            [_, _, "timers", token] => {
+                let ring = self.machines[at].ring.as_ref();
+                let fits =
+                    ring.is_some_and(|ring| token.parse() == Ok(ring.token) && ring.token_of_timers == ring.token);
+                CommandOutput::failed(u8::from(!fits), "")
+            }
             [_, _, "in-sync", name] => CommandOutput::failed(u8::from(self.connection(at, name) != "Connected"), ""),
             _ if has("synced") => {
                 let state = self.disk_state(at, args.last().copied().unwrap_or_default());

@@ -65,7 +65,12 @@ pub(in crate::provision::plan) fn check(planner: &mut Planner<'_>, is_new: bool)
         planner.check(Level::Warning, None, what, fix);
     } else if is_new && spec.has_fence_devices() {
         let what = format!("a lost node is fenced after {detected} to {latest} s, before its service starts elsewhere");
-        planner.check(Level::Note, None, what, "to fence sooner, lower `token` under `[corosync]`");
+        let fix = if spec.is_pair() {
+            "a third vote saves most of that: `qdevice` under `[corosync]`"
+        } else {
+            "a lower `token` fences sooner, but also a node that only stalls"
+        };
+        planner.check(Level::Note, None, what, fix);
     } else if let Some(sbd) = spec.sbd.as_ref().filter(|_| is_new) {
         let what = format!(
             "a lost node is fenced after about {latest} s: SBD alone waits {} s for its reset",
