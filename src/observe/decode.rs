@@ -8,7 +8,7 @@ use hatui_parsers::{ParseError, cfgtool, cib, cmap, crm_mon, events2, proc_drbd,
 use super::{corosync, dependencies, drbd, drbd_json, errors::tool_error, pacemaker, policies::policies, sections};
 use crate::model::bounds::{PEERS, RESOURCES, VOLUMES};
 use crate::model::reports::machine::MachineUpdate;
-use crate::model::reports::observation::{Observation, Observed};
+use crate::model::reports::observation::{Observation, Observed, TotemTimers};
 use crate::model::{
     CibVersion, ConnectionError, ConnectionErrorKind, DrbdMode, DrbdStatus, Feed, Identity, KernelMismatch, LastCib,
     NodeId, NodeName, Text,
@@ -485,9 +485,15 @@ fn kernel_mismatch(payload: &[u8]) -> Option<KernelMismatch> {
 fn units(payload: &[u8]) -> Vec<Observed> {
     let text = String::from_utf8_lossy(payload);
     let output_of = |tool: &str| text.lines().find_map(|line| line.strip_prefix(tool));
-    let token =
-        output_of("token ").and_then(|millis| millis.trim().parse().ok()).map(core::time::Duration::from_millis);
-    let mut facts: Vec<Observed> = token.map(Observed::Token).into_iter().collect();
+    let longest = |name: &str| {
+        let values = text.lines().filter_map(|line| line.strip_prefix(name)?.trim().parse::<u32>().ok());
+        values.max().map(|millis| core::time::Duration::from_millis(millis.into()))
+    };
+    let mut facts = Vec::new();
+    if let Some(token) = longest("token ") {
+        let timers = TotemTimers { consensus: longest("consensus "), ping_timeout: longest("ping-timeout ") };
+        facts.extend([Observed::Token(token), Observed::Timers(timers)]);
+    }
     facts.extend(output_of("systemctl ").map(|word| Observed::DrbdService(Text::new(word))));
     let addresses = cmap::node_addresses(&text);
     if !addresses.is_empty() {

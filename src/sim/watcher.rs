@@ -143,7 +143,7 @@ impl World {
         match feed {
             FeedKind::Pacemaker => {}
             FeedKind::Corosync => {
-                text.extend(watch.frame("units", "rc=0", Some(answers::UNITS.as_bytes())));
+                text.extend(watch.frame("units", "rc=0", Some(answers::units(self).as_bytes())));
                 let policies = answers::drbd_config::policies(self, node);
                 if !policies.is_empty() {
                     text.extend(watch.frame("policies", "rc=0", Some(policies.as_bytes())));

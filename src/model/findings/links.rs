@@ -1,10 +1,12 @@
-//! Corosync links: down, disputed or slow.
+//! Corosync links: down, disputed, slow, or with timers that do not fit the token.
 
 use std::collections::BTreeSet;
 
 use super::context::{RuleContext, count, list};
 use super::{RuleOutcome, critical, raise, raise_after, unknown, warning};
-use crate::model::{Feed, Fix, LinkRow, LinkState, NodeConnection, NodeName, Problem, Rule, Text, Topic, View};
+use crate::model::{
+    Feed, Fix, LinkRow, LinkState, NodeConnection, NodeName, Problem, Rule, Text, Topic, View, argv, fix,
+};
 use crate::wire::{NodeKey, SortedMap};
 
 /// The links between nodes that are up and in one partition: lost nodes and splits have findings of their own.
@@ -179,4 +181,31 @@ pub(super) fn slow(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
         raise(finding)
     });
     results.collect()
+}
+
+/// Nodes on which knet would notice a lost link only when the token is almost gone. By default it takes half of the token.
+pub(super) fn timers(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
+    if context.state.links.iter().map(|row| row.number).collect::<BTreeSet<_>>().len() < 2 {
+        return Vec::new();
+    }
+    for (_, view) in context.fresh(Feed::Corosync) {
+        let (Some(node), Some(token), Some(ping)) = (view.name(), &view.token, view.timers.ping_timeout) else {
+            continue;
+        };
+        if ping * 4 > token.value * 3 {
+            let (ping, token) = (ping.as_millis(), token.value.as_millis());
+            let title = format!("knet's ping timeout of {ping} ms does not fit the token timeout of {token} ms");
+            let finding = warning(Rule::LinkTimers, Topic::Cluster, title)
+                .meaning(
+                    "If one link fails, the token is lost before knet changes to the other, and a node can be fenced",
+                )
+                .help(fix![
+                    "a reload keeps the timers of the token before it, so reload again: ",
+                    Fix::at_prompt(node, argv!["corosync-cfgtool", "-R"])
+                ])
+                .help(Fix::advice("if corosync.conf sets knet_ping_timeout, first make that half of the token"));
+            return vec![raise(finding)];
+        }
+    }
+    Vec::new()
 }

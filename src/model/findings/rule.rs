@@ -94,6 +94,7 @@ rules! {
     LinkDown = "link-down",
     LinkDisputed = "link-disputed",
     LinkSlow = "link-slow",
+    LinkTimers = "link-timers",
     QdeviceNoVote = "qdevice-no-vote",
     QuorumFragile = "quorum-fragile",
     QuorumDisputed = "quorum-disputed",

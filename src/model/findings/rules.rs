@@ -101,6 +101,7 @@ const RULES: &[(&[Rule], RuleRequirement, RuleCheck)] = &[
     (&[Rule::LinksDown, Rule::LinkDown], LINKS, links::down),
     (&[Rule::LinkDisputed], LINKS, links::disputed),
     (&[Rule::LinkSlow], LINKS, links::slow),
+    (&[Rule::LinkTimers], LINKS, links::timers),
     (&[Rule::QdeviceNoVote], QUORUM, quorum::silent_qdevice),
     (&[Rule::QuorumFragile], QUORUM, quorum::fragile),
     (&[Rule::QuorumDisputed], QUORUM, config::quorum_disputed),

@@ -79,6 +79,8 @@ macro_rules! facts {
             ToolWorks(Feed, Text, Text),
             /// Unreadable output: tool and position.
             Unreadable(Feed, Text),
+            /// Corosync's timers beside its token.
+            Timers(TotemTimers),
             /// A part of the report about the machine.
             Machine(super::machine::MachineUpdate),
             /// The copies of a DRBD resource, read on request.
@@ -101,7 +103,7 @@ macro_rules! facts {
                     | Self::ToolWorks(feed, ..)
                     | Self::Unreadable(feed, _) => Some(*feed),
                     Self::Pacemaker(_) | Self::NoPacemaker(_) | Self::Took(_) | Self::Remote => Some(Feed::Pacemaker),
-                    Self::Clock(_) | Self::Versions(_) | Self::Machine(_) => Some(Feed::Corosync),
+                    Self::Clock(_) | Self::Versions(_) | Self::Machine(_) | Self::Timers(_) => Some(Feed::Corosync),
                     Self::DrbdLost | Self::DrbdMode(_) => Some(Feed::Drbd),
                 }
             }
@@ -180,6 +182,16 @@ pub struct KernelMismatch {
     pub loaded: Text,
     /// The version of the module of that kernel; `None`: it has none.
     pub module: Option<Text>,
+}
+
+/// The timers that are in force in Corosync, beside its token.
+#[doc(hidden)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub struct TotemTimers {
+    /// How long the members wait for each other after the token is lost.
+    pub consensus: Option<Duration>,
+    /// After this silence knet gives a link up; the longest of all links. `None` without knet.
+    pub ping_timeout: Option<Duration>,
 }
 
 /// The header of a CIB.

@@ -82,6 +82,7 @@ pub struct View {
     /// The members that have registered no quorum device. It counts only while this node reports one.
     pub(in crate::model) without_qdevice: Vec<NodeId>,
     pub(crate) machine: MachineReport,
+    pub(crate) timers: super::observation::TotemTimers,
     /// How many resources its status counts, but does not list.
     pub(in crate::model) unlisted_resources: usize,
     /// The latest latency averages, oldest first, by peer and link, for a chart.
@@ -285,6 +286,7 @@ impl View {
             Observed::TemporaryStops(ids) => self.temporary_stops.clone_from(ids),
             Observed::UnlistedResources(count) => self.unlisted_resources = *count,
             Observed::Machine(update) => self.machine.add(update),
+            Observed::Timers(timers) => self.timers = *timers,
             Observed::LastCib(cib) => self.last_cib = *cib,
             Observed::Remote => self.is_remote = true,
             Observed::PromptedLogin => self.prompted_login = Some(at),

@@ -5,6 +5,7 @@ start() {
   quorum_at=0 links_at=0 latency_at=0 clock_at=0 policies_at=0 waker= waker_at=0 well= units= policies= snapshots= log= rested_at=0
   mismatch= matched= matched_until=0
   quiet=$((slow * 100)) seldom=$((slow * 600))
+  denial_pause=$seldom
   # Each sudo adds a line to a log.
   [ "$sudo" = - ] || quiet=$((slow * 300))
   units
@@ -28,10 +29,13 @@ units() {
   esac
   # Other users have no permission, and each attempt would add a line to a log.
   if [ "$UID" = 0 ]; then
-    run_optional units corosync-cmapctl runtime.config.totem.token nodelist.node.
+    run_optional units corosync-cmapctl runtime.config.totem.token runtime.config.totem.consensus \
+      runtime.config.totem.interface. nodelist.node.
     while IFS= read -r line; do
       case $line in
         runtime.config.totem.token\ *) text+="token ${line##*= }$nl" ;;
+        runtime.config.totem.consensus\ *) text+="consensus ${line##*= }$nl" ;;
+        *.knet_ping_timeout\ *) text+="ping-timeout ${line##*= }$nl" ;;
         nodelist.node.*.nodeid\ *|nodelist.node.*_addr\ *) text+=$line$nl ;;
       esac
     done </proc/self/fd/8
@@ -65,6 +69,7 @@ woken() {
   [ -n "$well" ] || return
   case $log:$ev in
     :*|/*:*exiting*) links_at=0 quorum_at=0 ;;
+    /*:*'Config reload'*) units_at=0 ;;
     /*:*embers\[*) quorum_at=0 ;;
     /*:*' link: '*' is '*|/*:*FAULTY*|/*:*ecovered\ ring*) links_at=0 ;;
   esac
@@ -73,9 +78,11 @@ links() {
   run_root links corosync-cfgtool -s
   if give; then
     [ -n "$well" ] || quorum_at=0
-    well=1 links_at=$((now + quiet))
+    well=1 links_at=$((now + quiet)) denial_pause=$seldom
   elif denied; then
-    well= links_at=$((now + seldom))
+    # Corosync logs two errors for each attempt, so the pause grows.
+    well= links_at=$((now + denial_pause))
+    denial_pause=$((denial_pause < seldom * 16 ? denial_pause * 4 : denial_pause))
   else
     # The other data is invalid too.
     [ -z "$well" ] || quorum

@@ -42,11 +42,16 @@ impl ToolOutput {
 }
 
 /// The version lines of the watcher's `units` frame.
-pub(super) const UNITS: &str = "corosync Corosync Cluster Engine, version '3.1.7'\n\
+const UNITS: &str = "corosync Corosync Cluster Engine, version '3.1.7'\n\
      pacemakerd Pacemaker 2.1.5-a3f44794f94\n\
      drbdadm DRBDADM_BUILDTAG=GIT-hash:\\ 409097fe02187f83790b88ac3e0d94f3c167adab\\ reproducible\\ build\\,\\ 2023-01-09\\ 14:51:18\n\
-     systemctl disabled\n\
-     token 1000\n";
+     systemctl disabled\n";
+
+/// The payload of that frame, with the timers by which the simulated Corosync works.
+pub(super) fn units(world: &World) -> String {
+    let (token, consensus) = (world.scenario.token_ms, world.scenario.consensus_ms);
+    format!("{UNITS}token {token}\nconsensus {consensus}\nping-timeout {}\n", token / 2)
+}
 
 /// The partition of a node, if its cluster stack runs.
 pub(super) fn pacemaker(world: &World, node: Ix) -> Option<&SimPartition> {

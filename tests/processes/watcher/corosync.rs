@@ -30,8 +30,9 @@ fn each_source_is_sent_on_change() {
     let node = &Node::new();
     healthy(node);
     node.put(
-        "corosync-cmapctl.runtime.config.totem.token_nodelist.node..out",
-        "runtime.config.totem.token (u32) = 1650\n",
+        "corosync-cmapctl.runtime.config.totem.token_runtime.config.totem.consensus_runtime.config.totem.interface._nodelist.node..out",
+        "runtime.config.totem.token (u32) = 1650\nruntime.config.totem.consensus (u32) = 2000\n\
+         runtime.config.totem.interface.0.knet_ping_timeout (u32) = 825\n",
     );
     let watcher = node.watch("corosync");
     let units = watcher.nth("units", 1).text();
@@ -39,7 +40,7 @@ fn each_source_is_sent_on_change() {
     assert!(units.contains("\ndrbdadm DRBDADM_VERSION=9.22.0"), "{units}");
     // The token is queried only as root: other users would be refused.
     let root = std::os::unix::fs::MetadataExt::uid(&std::fs::metadata("/proc/self").unwrap()) == 0;
-    assert_eq!(units.contains("\ntoken 1650"), root, "{units}");
+    assert_eq!(units.contains("\ntoken 1650\nconsensus 2000\nping-timeout 825"), root, "{units}");
     assert_eq!(watcher.nth("links", 1).text(), "LINK ID 0 udp\n");
     assert_eq!(watcher.nth("reach", 1).text(), "nodeid: 2 reachable\n\n");
     assert!(watcher.nth("quorum", 1).text().contains("1.d"));

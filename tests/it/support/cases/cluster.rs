@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
-use hatui::model::reports::observation::{Observation, Observed};
+use hatui::model::reports::observation::{Observation, Observed, TotemTimers};
 use hatui::model::*;
 use hatui::wire::{NodeKey, Stamp};
 
@@ -24,6 +24,7 @@ pub(crate) struct NodeData {
     pub(crate) links: Vec<Link>,
     pub(crate) latency: Latencies,
     pub(crate) token: Option<Duration>,
+    pub(crate) ping_timeout: Option<Duration>,
     pub(crate) drbd: Option<DrbdStatus>,
     pub(crate) versions: BTreeMap<String, String>,
     pub(crate) ahead_ms: Option<i64>,
@@ -130,6 +131,7 @@ fn healthy_node(case: &Case, id: u32, name: &str, nodes: &[(u32, &str)]) -> Node
         links: vec![link(0), link(1)],
         latency: Latencies::new(),
         token: None,
+        ping_timeout: None,
         drbd: two.then(|| healthy_drbd(id, old_drbd)),
         versions: BTreeMap::from([("corosync".to_owned(), "3.1.7".to_owned())]),
         ahead_ms: Some(0),
@@ -207,6 +209,7 @@ impl NodeData {
             observed.push(Observed::Relations(Relations { orders: self.orders.clone(), ..Relations::default() }));
         }
         observed.extend(self.token.map(Observed::Token));
+        observed.push(Observed::Timers(TotemTimers { consensus: None, ping_timeout: self.ping_timeout }));
         observed.extend(self.ahead_ms.map(Observed::Clock));
         observed.extend(self.drbd_service.as_deref().map(|word| Observed::DrbdService(text(word))));
         observed.extend(

@@ -319,6 +319,7 @@ pub(crate) fn corosync(data: &mut NodeData, step: &Step, numbers: &[(u32, &str)]
         }
     }
     data.token = step.token_ms.map(Duration::from_millis).or(data.token);
+    data.ping_timeout = step.ping_timeout_ms.map(Duration::from_millis).or(data.ping_timeout);
 }
 
 /// A feed by its name.

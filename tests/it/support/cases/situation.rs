@@ -116,6 +116,7 @@ pub(crate) struct Step {
     pub(crate) latency: Vec<String>,
     /// Token timeout in milliseconds.
     pub(crate) token_ms: Option<u64>,
+    pub(crate) ping_timeout_ms: Option<u64>,
     /// DRBD by resource.
     pub(crate) drbd: BTreeMap<String, Drbd>,
     /// `connected`, `lost KIND`, `refused KIND`.
