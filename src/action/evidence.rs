@@ -11,6 +11,7 @@ use crate::model::{
     CompletedOperation, DrbdRole, Failure, FenceStatus, Freshness, NodeName, Primitive, ResourceId, Task,
 };
 use crate::situation::Situation;
+use crate::situation::delays::{consensus, token};
 use crate::wire::Stamp;
 
 /// The longest interval between two reports of a node: that of the heartbeats.
@@ -69,10 +70,10 @@ pub(super) fn loss_time(situation: Situation<'_>, nodes: &BTreeSet<NodeName>, at
     }
 
     let cluster = situation.cluster;
-    let token = cluster.views().values().filter_map(|view| Some(view.token.as_ref()?.value)).max();
     let noticed = nodes.iter().filter_map(|node| cluster.unlisted_since(node, situation.now)).fold(at, Stamp::min);
-    // Corosync waits for the token, then 1.2 times as long for consensus.
-    let earliest = noticed.before(token.map_or(DETECTION_DELAY, |token| token * 11 / 5 + ELECTION_DELAY));
+    // By default, the consensus timeout is 1.2 times the token timeout.
+    let detection = token(situation).map(|token| token + consensus(situation).unwrap_or(token * 6 / 5));
+    let earliest = noticed.before(detection.map_or(DETECTION_DELAY, |detection| detection + ELECTION_DELAY));
     match last_report(situation, nodes) {
         Some(report) if report >= earliest => TimeRange::between(report.min(noticed), at.min(report + REPORT_INTERVAL)),
         // hatui was not connected at that time.

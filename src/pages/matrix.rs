@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 
 use super::action::moves;
 use crate::action::Downtime;
+use crate::forecast::whatif::timing::{ExpectedPhase, FailoverTime};
 use crate::forecast::whatif::{
     Answer, AnswerClaims, AnswerReason, Matrix, Outlook, Question, ResourceOutcome, ServiceOutcome, interrupted,
 };
@@ -227,10 +228,15 @@ fn put_answer(session: &Session, answer: &Answer, page: &mut PageBuilder) {
     for reason in answer.reasons.iter().filter(|reason| reason.words != headline || reason.helps.is_some()) {
         put_reason(reason, 2, page);
     }
+    let time = FailoverTime::of(answer, None, session.situation());
     if !answer.services.is_empty() && answer.revision.is_some() {
         page.heading("Services:");
         let row = |service: &ServiceOutcome| {
-            let then = service_cell(service, answer, &claims);
+            let then = if time.as_ref().is_some_and(|time| time.paused.contains(&service.id)) {
+                (Tone::Warn, "stays; writes pause".to_owned())
+            } else {
+                service_cell(service, answer, &claims)
+            };
             vec![(Tone::Plain, service.id.to_string()), (Tone::Dim, node_names(&service.now)), then]
         };
         page.table(2, answer.services.iter().map(row).collect());
@@ -239,8 +245,25 @@ fn put_answer(session: &Session, answer: &Answer, page: &mut PageBuilder) {
         page.heading("The cluster would:");
     }
     moves(page, &answer.fences, &answer.changes);
-    if let Some(budget) = answer.budget.filter(|budget| !budget.is_zero()) {
+    let budget = answer.budget.filter(|budget| !budget.is_zero());
+    if time.is_some() || budget.is_some() {
         page.heading("Time:");
+    }
+    if let Some(time) = &time {
+        page.item(2, Line::plain(time.summary()));
+        let row = |phase: &ExpectedPhase| {
+            vec![
+                (Tone::Plain, phase.kind.to_string()),
+                (Tone::Accent, phase.length_text()),
+                (Tone::Dim, phase.basis.clone()),
+            ]
+        };
+        page.table(4, time.phases.iter().map(row).collect());
+        if let Some(lever) = time.lever() {
+            page.item(2, Line::plain(format!("longest known: {lever}")));
+        }
+    }
+    if let Some(budget) = budget {
         page.item(2, Line::plain(format!("operation and fencing timeouts on this path: {}", span(budget))));
     }
     if page.layout() == CommandLayout::Folded {

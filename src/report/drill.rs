@@ -6,6 +6,7 @@ use serde_json::{Value, json};
 
 use super::JsonError;
 use super::run_record::{self, RecordContext, RecordRow, RecordSection, RunRecord, SummaryRow, row, section};
+use crate::forecast::whatif::timing::FailoverTime;
 use crate::model::claim::{ClaimEvidence, ClaimKind, ClaimWord};
 use crate::model::units::{count, joined, millis, span};
 use crate::model::{NodeName, ResourceId, Text};
@@ -280,15 +281,26 @@ fn summary_row(number: usize, result: &FaultResult, service: &ResourceId) -> Sum
 }
 
 fn rows_of(result: &FaultResult) -> Vec<RecordRow> {
+    // Either node can lose a split, and the settings are those for the loss of the active one.
+    let mut time = result.plan.time.clone().filter(|_| result.down.is_some());
+    if let Some(switched) = &result.switched {
+        time = time.map(|time| time.with_switch(switched.took));
+    }
     let rows = [
         ("forecast", Some(texts::forecast_text(&result.plan))),
         ("outcome", Some(texts::outcome_text(result))),
         ("fencing", fencing_text(result)),
         ("client", texts::client_text(result)),
         ("phases", texts::phases_text(result)),
+        ("settings", time.as_ref().map(settings_text)),
+        ("longest", time.filter(FailoverTime::is_complete).and_then(|time| time.lever())),
     ];
     let rows = rows.into_iter().filter_map(|(name, value)| Some(row(name, value?)));
     rows.chain(result.surprise.iter().map(|why| row("SURPRISE", why).bad())).collect()
+}
+
+fn settings_text(time: &FailoverTime) -> String {
+    joined(time.phases.iter().map(|phase| format!("{} {} ({})", phase.kind, phase.length_text(), phase.basis)), ", ")
 }
 
 fn fencing_text(result: &FaultResult) -> Option<String> {

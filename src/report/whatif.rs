@@ -8,6 +8,7 @@ use serde_json::{Value, json};
 
 use super::JsonError;
 use super::plan::changes_to_json;
+use crate::forecast::whatif::timing::FailoverTime;
 use crate::forecast::whatif::{
     Answer, Matrix, MatrixRow, Outlook, Question, ResourceOutcome, ServiceOutcome, interrupted,
 };
@@ -77,9 +78,23 @@ fn answer_json(session: &Session, matrix: &Matrix, row: &MatrixRow) -> Value {
             .map(|reason| json!({ "weight": reason.level.word(), "words": reason.words, "helps": reason.helps }))
             .collect::<Value>(),
         "changes": changes_to_json(answer.map(|answer| answer.changes.as_slice()).unwrap_or_default()),
+        "time": answer.and_then(|answer| FailoverTime::of(answer, None, session.situation())).as_ref().map(time_json),
         "budget_ms": answer.and_then(|answer| answer.budget).map(millis),
         "cib": answer.and_then(|answer| answer.revision).map(|version| version.to_string()),
     })
+}
+
+fn time_json(time: &FailoverTime) -> Value {
+    let phases = time.phases.iter().map(|phase| {
+        let length = phase.length.as_ref();
+        json!({
+            "phase": phase.kind.to_string(),
+            "least_ms": length.map(|length| millis(*length.start())),
+            "most_ms": length.map(|length| millis(*length.end())),
+            "basis": phase.basis,
+        })
+    });
+    json!({ "text": time.summary(), "phases": phases.collect::<Value>(), "longest": time.lever(), "writes_pause": time.paused })
 }
 
 /// The answers as JSON, or the error before the first question.

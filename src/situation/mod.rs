@@ -14,6 +14,7 @@
 
 pub(crate) mod change;
 pub(crate) mod command;
+pub(crate) mod delays;
 pub(crate) mod dependencies;
 pub(crate) mod drbd_quorum;
 pub(crate) mod gaps;

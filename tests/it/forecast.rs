@@ -5,6 +5,7 @@ mod own_host;
 mod present_state;
 mod previews;
 mod returns;
+mod timing;
 mod verdicts;
 mod volumes;
 

@@ -15,6 +15,7 @@ mod outcome;
 mod reasons;
 mod reboot;
 mod takeover;
+pub(crate) mod timing;
 mod votes;
 
 use std::collections::BTreeSet;

@@ -6,6 +6,7 @@ use super::super::preview::phrase;
 use super::claims::{AnswerClaims, Grounds};
 use super::guests::with_guests;
 use super::outcome::active;
+use super::timing::paused_volumes;
 use super::{AnswerReason, Outlook, Question, ResourceOutcome, ServiceOutcome, Votes, data, takeover};
 use crate::model::claim::ClaimCondition::{Fencing, Quorum};
 use crate::model::claim::{ClaimEvidence, ClaimStanding};
@@ -64,6 +65,12 @@ pub(super) fn without_scheduler(question: &Question, votes: &Votes, situation: S
     }
     let mut grounds = Grounds::of(Quorum, vec![of_votes]);
     grounds.append(data::grounds_without(situation, question.lost(), question.departure()));
+    if let Question::NodesDown(lost) = question {
+        for name in paused_volumes(lost, situation) {
+            let pause = format!("writes to {name} pause until the fencing of {} has ended", list(lost));
+            grounds.reasons.push(AnswerReason::new(Outlook::Fine, pause));
+        }
+    }
     grounds.evidence.push(fencing_evidence(question, situation));
     if let Some(obstacle) = takeover::fence_obstacle(question, situation) {
         grounds.add(Fencing, [takeover::as_reason(&obstacle, Outlook::Degraded, situation)]);

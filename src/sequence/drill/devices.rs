@@ -4,7 +4,7 @@ use core::time::Duration;
 use std::collections::BTreeSet;
 
 use super::survey::PowerSwitch;
-use crate::model::cib::{CibElement, is_true};
+use crate::model::cib::{CibElement, is_true, parse_bool};
 use crate::model::pacemaker::agents::{AgentMetadata, AgentQuestion};
 use crate::model::{FenceDevice, NodeName};
 use crate::observe::read_milliseconds;
@@ -69,6 +69,11 @@ impl<'a> DescribedDevice<'a> {
     /// The time that its agent allows for one switching; `None`: it has no limit.
     pub(super) fn switch_limit(self) -> Option<Duration> {
         Some(self.time("power_timeout")? + self.time("power_wait").unwrap_or_default())
+    }
+
+    /// The same within a fencing. Under Pacemaker, an agent ignores its timeouts unless `disable_timeout` is turned off.
+    pub(super) fn fencing_limit(self) -> Option<Duration> {
+        self.switch_limit().filter(|_| self.element.parameter("disable_timeout").and_then(parse_bool) == Some(false))
     }
 }
 

@@ -2,7 +2,6 @@
 
 use core::time::Duration;
 
-use super::delays::fence_delay;
 use super::devices::{DescribedDevice, first_methods};
 use super::plan::{FaultCause, FaultPlan};
 use super::survey::DrillSurvey;
@@ -13,6 +12,7 @@ use crate::model::own_host::{OwnHostLoss, Removal};
 use crate::model::units::span;
 use crate::model::{Item, NodeName};
 use crate::situation::Situation;
+use crate::situation::delays::fence_delay;
 
 /// The least time by which the winner of a split must be ahead.
 const LEAST_LEAD: Duration = Duration::from_secs(2);
@@ -102,11 +102,11 @@ pub(super) fn check_race(others: &[NodeName], survey: &DrillSurvey, situation: S
 /// The loser of a split must be off before its own fencing of the winner begins.
 fn check_lead(other: &NodeName, survey: &DrillSurvey, situation: Situation<'_>) -> Result<(), String> {
     let delays = fence_delay(situation, &survey.active).zip(fence_delay(situation, other));
-    let Some((own, others)) = delays.filter(|(own, others)| own.lead(*others) >= LEAST_LEAD) else {
+    let Some((own, others)) = delays.filter(|(own, others)| own.lead(others) >= LEAST_LEAD) else {
         return Err(format!("no fence delay gives one of them a certain lead of {}", span(LEAST_LEAD, 0)));
     };
-    let (lead, loser) = (own.lead(others), if own.least < others.least { &survey.active } else { other });
-    let limits = first_methods(loser, situation)?.into_iter().flatten().map(DescribedDevice::switch_limit);
+    let (lead, loser) = (own.lead(&others), if own.least < others.least { &survey.active } else { other });
+    let limits = first_methods(loser, situation)?.into_iter().flatten().map(DescribedDevice::fencing_limit);
     let lead_text = span(lead, 0);
     match (survey.measured.switch_time(loser), limits.sum::<Option<Duration>>()) {
         (Some(took), _) if took >= lead => {

@@ -12,7 +12,6 @@
 pub mod client;
 pub(crate) mod cut;
 mod decisions;
-pub(crate) mod delays;
 pub(crate) mod devices;
 pub(crate) mod engine;
 pub(crate) mod guards;

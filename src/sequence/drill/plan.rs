@@ -4,7 +4,6 @@ use core::time::Duration;
 use std::collections::BTreeSet;
 
 use super::cut::{CutTraffic, corosync_traffic, replication_traffic};
-use super::delays::token;
 use super::engine::ExpectedLoss;
 use super::measured::TimeSpan;
 use super::survey::{DrillSurvey, PowerSwitch, node_call};
@@ -14,10 +13,12 @@ use crate::action::intent::Intent;
 use crate::action::plan::ActionPlan;
 use crate::forecast::preview::Preview;
 use crate::forecast::returns::{Itinerary, NOT_TO_THE_END};
+use crate::forecast::whatif::timing::FailoverTime;
 use crate::forecast::whatif::{Answer, Outlook, Question, ResourceOutcome, Votes};
 use crate::model::claim::{Claim, ClaimCondition, ClaimWord};
 use crate::model::{Item, NodeName, Primitive, ResourceId};
 use crate::sequence::surprise::Surprise;
+use crate::situation::delays::token;
 use crate::situation::operands::{FenceAction, list};
 use crate::situation::remark::{Remark, RemarkKind, RemarkLevel};
 use crate::situation::{Situation, Switch};
@@ -56,6 +57,8 @@ pub(crate) struct FaultPlan {
     pub(crate) downtime: Option<TimeSpan>,
     /// How long such faults have taken until the cluster was whole again.
     pub(crate) length: Option<TimeSpan>,
+    /// The phases that the settings lead to; `None`: the cluster need not detect a lost node.
+    pub(crate) time: Option<FailoverTime>,
     /// The switch with which hatui cuts the power, and restores it.
     pub(crate) switch: Option<PowerSwitch>,
     /// The other services that it interrupts.
@@ -198,6 +201,7 @@ impl<'a> FaultPlanner<'a> {
             may_return_twice: false,
             downtime: None,
             length: None,
+            time: None,
             switch: None,
             others: Vec::new(),
             cut: None,
@@ -257,6 +261,12 @@ impl<'a> FaultPlanner<'a> {
                 format!("{service} {place}{}", claims.recovery_statement(service, ClaimWord::RecoversOn(&names)));
             plan.interrupts = true;
             plan.places.clone_from(nodes);
+        }
+        if let Some(time) = FailoverTime::of(answer, self.survey.measured.switch_time(&plan.target), self.situation) {
+            if time.paused.contains(service) {
+                plan.forecast = format!("{}, but its writes pause", plan.forecast);
+            }
+            plan.time = Some(time).filter(|_| !matches!(plan.cause, FaultCause::Action(_)));
         }
         if !plan.victims.is_empty() && !matches!(plan.cause, FaultCause::Action(_)) {
             plan.forecast = format!("{} is fenced; {}", list(&plan.victims), plan.forecast);

@@ -3,7 +3,6 @@
 use core::time::Duration;
 
 use super::client::ServiceClient;
-use super::delays::device_delay;
 use super::engine::RunningFault;
 use super::measured::{MeasuredFault, SwitchTime};
 use super::plan::{FaultCause, FaultPlan};
@@ -16,6 +15,7 @@ use crate::model::outage::downtime::Downtime;
 use crate::model::{Item, NodeName, ResourceId};
 use crate::sequence::downtimes::{self, RunDowntime};
 use crate::situation::Situation;
+use crate::situation::delays::device_delay;
 use crate::situation::operands::list;
 use crate::wire::{Orderable as _, Stamp};
 

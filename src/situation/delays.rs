@@ -1,27 +1,43 @@
-//! How long the other node waits before it fences a lost one. In a split of two nodes, the difference selects the winner.
+//! How long a cluster waits before it fences a lost node. In a split of two nodes, the difference selects the winner.
 
 use core::time::Duration;
 
 use crate::model::cib::CibElement;
-use crate::model::{NodeName, Role, Text};
+use crate::model::units::span;
+use crate::model::{NodeName, NodeState, Role, Text};
 use crate::observe::read_milliseconds;
 use crate::situation::Situation;
 
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub(super) struct FenceDelay {
-    pub(super) least: Duration,
-    pub(super) most: Duration,
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(crate) struct FenceDelay {
+    pub(crate) least: Duration,
+    pub(crate) most: Duration,
+    /// What it consists of, each with its value: `pcmk_delay_base 2 s`.
+    pub(crate) settings: Vec<String>,
 }
 
 impl FenceDelay {
     /// The time by which one of two is certainly longer.
-    pub(super) fn lead(self, other: Self) -> Duration {
+    pub(crate) fn lead(&self, other: &Self) -> Duration {
         self.least.saturating_sub(other.most).max(other.least.saturating_sub(self.most))
+    }
+
+    fn add(&mut self, name: &str, length: Duration) {
+        if !length.is_zero() {
+            self.least += length;
+            self.most += length;
+            self.settings.push(format!("{name} {}", setting_value(length)));
+        }
     }
 }
 
+/// A configured time: `5 s`, `1.65 s`.
+pub(crate) fn setting_value(length: Duration) -> String {
+    if length < Duration::from_mins(2) { format!("{} s", length.as_millis() as f64 / 1000.0) } else { span(length, 0) }
+}
+
 /// The least time for which the devices of a node wait. A fencing on request has no priority delay.
-pub(super) fn device_delay(situation: Situation<'_>, node: &NodeName) -> Option<Duration> {
+pub(crate) fn device_delay(situation: Situation<'_>, node: &NodeName) -> Option<Duration> {
     let methods = situation.cluster.readiness().fence_setup()?.fence_methods(node);
     let cib = situation.cluster.whole_cib()?.configuration();
     let delays = methods.iter().map(|(_, devices)| Some(of_device(cib.find(&devices.first()?.id)?, node).least));
@@ -33,18 +49,24 @@ fn duration(text: Option<&str>) -> Duration {
 }
 
 /// The delay for a node. `None`: the configuration is unknown, or the node has several ways of fencing without an order.
-pub(super) fn fence_delay(situation: Situation<'_>, node: &NodeName) -> Option<FenceDelay> {
+pub(crate) fn fence_delay(situation: Situation<'_>, node: &NodeName) -> Option<FenceDelay> {
     let (cluster, cib) = (situation.cluster, situation.cluster.whole_cib()?.configuration());
     let option = |name: &str| duration(cluster.option(name).map(Text::as_str));
     let methods = cluster.readiness().fence_setup()?.fence_methods(node);
-    let of_devices = match &methods[..] {
-        [] => FenceDelay { least: option("stonith-watchdog-timeout"), most: option("stonith-watchdog-timeout") },
-        [(Some(_), devices), ..] | [(None, devices)] => of_device(cib.find(&devices.first()?.id)?, node),
+    let mut delay = FenceDelay::default();
+    match &methods[..] {
+        [] => delay.add("stonith-watchdog-timeout", option("stonith-watchdog-timeout")),
+        [(Some(_), devices), ..] | [(None, devices)] => delay = of_device(cib.find(&devices.first()?.id)?, node),
         _ => return None,
-    };
-    let is_preferred = !is_fenced_outside_the_scheduler(situation) && has_highest_priority(situation, cib, node);
-    let priority = if is_preferred { option("priority-fencing-delay") } else { Duration::ZERO };
-    Some(FenceDelay { least: of_devices.least + priority, most: of_devices.most + priority })
+    }
+    // Pacemaker skips this delay while more than half of the members are online.
+    let members: Vec<_> = situation.nodes().into_iter().filter(|own| situation.is_member(own)).collect();
+    let staying = members.iter().filter(|own| **own != node && situation.state(own).is_some_and(NodeState::is_up));
+    let is_tie = staying.count() <= members.len() / 2;
+    if is_tie && !is_fenced_outside_the_scheduler(situation) && has_highest_priority(situation, cib, node) {
+        delay.add("priority-fencing-delay", option("priority-fencing-delay"));
+    }
+    Some(delay)
 }
 
 /// `pcmk_delay_base` can have a value for each node, and `pcmk_delay_max` includes it. `delay` is that of the agent.
@@ -57,12 +79,15 @@ fn of_device(device: CibElement<'_>, node: &NodeName) -> FenceDelay {
             Some(base)
         }
     });
-    let (base, max, own) =
-        (duration(base), duration(device.parameter("pcmk_delay_max")), duration(device.parameter("delay")));
-    if max.is_zero() {
-        return FenceDelay { least: base + own, most: base + own };
+    let (base, max) = (duration(base), duration(device.parameter("pcmk_delay_max")));
+    let mut delay = FenceDelay::default();
+    delay.add("pcmk_delay_base", if max.is_zero() { base } else { base.min(max) });
+    if !max.is_zero() {
+        delay.most = max;
+        delay.settings.push(format!("pcmk_delay_max {}", setting_value(max)));
     }
-    FenceDelay { least: base.min(max) + own, most: max + own }
+    delay.add("delay", duration(device.parameter("delay")));
+    delay
 }
 
 /// DLM, and one handler of DRBD, fence at once.
@@ -88,4 +113,9 @@ fn has_highest_priority(situation: Situation<'_>, cib: CibElement<'_>, node: &No
 /// The token timeout of Corosync.
 pub(crate) fn token(situation: Situation<'_>) -> Option<Duration> {
     situation.cluster.views().values().filter_map(|view| Some(view.token.as_ref()?.value)).max()
+}
+
+/// The consensus timeout of Corosync, which follows the token timeout when a node is lost.
+pub(crate) fn consensus(situation: Situation<'_>) -> Option<Duration> {
+    situation.cluster.views().values().filter_map(|view| view.timers.consensus).max()
 }
