@@ -63,7 +63,8 @@ fn file_text(user: &str, warning: &str, levels: &[Rules], dialect: SudoDialect) 
     let mut text = format!(
         "# sudo rules for hatui with `sudo = true`, user {user}.\n\
          # Check this file with `visudo -cf FILE`, then install it as /etc/sudoers.d/hatui on every node.\n\
-         # Members of the group haclient need only the rules for Corosync and DRBD.\n"
+         # Members of the group haclient need only the rules for Corosync and DRBD.\n\
+         # sudo logs each call, and an open monitor polls Pacemaker every 2 s.\n"
     );
     text.push_str(warning);
     text.push_str(match dialect {
