@@ -2,6 +2,7 @@
 //!
 //! It also has the running commands. Each part recognises its own by their `RunId`.
 
+use super::budget::{ClusterLoad, NodeBudget};
 use super::effect::Effect;
 use super::queries::{CheckScope, WantedAnswers};
 use super::runs::Runs;
@@ -47,6 +48,7 @@ pub(crate) struct SessionContext {
     pub(crate) started_at: Stamp,
     pub(crate) news: Vec<SessionNews>,
     pub(crate) runs: Runs,
+    pub(super) budget: NodeBudget,
     /// What the runtime has to do, in order.
     pub(crate) effects: Vec<Effect>,
     /// The name that the user gave the cluster.
@@ -88,6 +90,19 @@ impl SessionContext {
     /// Whether the configuration has changed since this version.
     pub(crate) fn is_reconfigured(&self, since: Option<CibVersion>) -> bool {
         self.cib().zip(since).is_some_and(|(now, then)| now.epochs() > then.epochs())
+    }
+
+    /// Tells the budget what the nodes report now.
+    pub(super) fn observe_load(&mut self) {
+        let situation = self.situation();
+        let price = self.cluster.views().values().map(|view| view.status_price).max().unwrap_or_default();
+        let has_pending = situation.is_fresh() && !situation.is_cluster_idle();
+        self.budget.observe(ClusterLoad { cib: self.cib(), has_pending, price }, self.now);
+    }
+
+    /// Whether the monitor leaves out what can wait. A command that answers once waits for all its queries, so it defers none.
+    pub(crate) fn defers_checks(&self) -> bool {
+        self.wanted.has_screen && self.budget.gives_way(self.now)
     }
 
     /// Whether nothing may be changed. Shows a notice then.

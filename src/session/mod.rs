@@ -16,6 +16,7 @@
 //! answer in the model.
 
 pub mod actions;
+mod budget;
 pub(crate) mod client;
 pub(crate) mod context;
 pub(crate) mod drill;
@@ -89,6 +90,7 @@ impl Session {
             started_at: now,
             news: Vec::new(),
             runs: runs::Runs::default(),
+            budget: budget::NodeBudget::default(),
             effects: Vec::new(),
             title: title.map(Text::new),
             read_only: false,

@@ -38,7 +38,8 @@ impl App {
         let stopwatch = self.actions().stopwatch();
         let last_end = stopwatch.over().last().and_then(|outage| outage.ended);
         let is_due = self.past.read_at.is_none_or(|at| self.now().since(at) >= REFRESH || last_end > Some(at));
-        if is_due && stopwatch.running().is_none() && self.situation().is_cluster_idle() {
+        let is_busy = !self.situation().is_cluster_idle() || self.session.context.defers_checks();
+        if is_due && stopwatch.running().is_none() && !is_busy {
             self.read_history();
         }
     }

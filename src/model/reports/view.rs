@@ -67,6 +67,8 @@ pub struct View {
     pub looked: Option<Stamp>,
     /// The duration of the query for the next Pacemaker status.
     query_duration: Option<core::time::Duration>,
+    /// How long its last status query took.
+    pub(crate) status_price: core::time::Duration,
     /// The Pacemaker status that is held back while the cluster collects it again, and since when.
     held_status: Option<Stamped<Arc<PacemakerStatus>>>,
     latest: Latest,
@@ -266,7 +268,7 @@ impl View {
                     self.looked = Some(at.before(took));
                 }
             }
-            Observed::Took(took) => self.query_duration = Some(*took),
+            Observed::Took(took) => (self.query_duration, self.status_price) = (Some(*took), *took),
             Observed::NoPacemaker(error) => {
                 self.held_status = None;
                 store(&mut self.pacemaker, Err(error.clone()), at);

@@ -29,6 +29,7 @@ impl AddressQuery {
         match self.last {
             _ if is_whole_coming => false,
             None => true,
+            Some(_) if context.defers_checks() => false,
             Some(last) if self.parameters.is_some() => last.is_outdated(context),
             Some(last) => last.may_retry(context),
         }

@@ -119,7 +119,8 @@ impl CibQuery {
             let as_answered = CibRequest { version: document.version().unwrap_or(last.version), ..last };
             return !self.is_current(context) || as_answered.is_outdated(context);
         }
-        !self.is_current(context) && last.is_outdated(context)
+        let can_wait = demand == CibDemand::Checks && !context.wanted.is_failover_awaited && context.defers_checks();
+        !self.is_current(context) && last.is_outdated(context) && !can_wait
     }
 
     fn are_sections_due(&self, demand: CibDemand, context: &SessionContext) -> bool {

@@ -198,7 +198,8 @@ impl EquipmentQuery {
         let Some(round) = &self.round else { return !nodes.is_empty() && (self.status.is_some() || is_down) };
         // A split and a stop can last, and the nodes may show their cause.
         let is_idle = context.situation().is_cluster_idle();
-        if !is_idle && !is_down && !cluster.state().is_partitioned() {
+        let can_wait = self.wanted_since.is_none() && context.defers_checks();
+        if (!is_idle || can_wait) && !is_down && !cluster.state().is_partitioned() {
             return false;
         }
         context.now.since(round.began) >= self.interval_after(round, context)

@@ -25,8 +25,8 @@ use crate::session::runs::CommandResult;
 use crate::situation::{Situation, native};
 use crate::wire::{NodeKey, RunId, SortedMap, Stamp};
 
-/// How long the CIB must be unchanged before a further round.
-const QUIET: Duration = Duration::from_secs(2);
+/// The pause before a round whose simulation has failed is repeated, while its answer is awaited.
+const SHORT_RETRY: Duration = Duration::from_secs(2);
 
 /// The pause after a round, as a multiple of its duration. There is none while the answer is awaited.
 const PAUSE_FACTOR: u32 = 10;
@@ -69,8 +69,6 @@ pub(super) struct FailoverCheck {
     running: Option<CheckRound>,
     /// The last complete round, and when it ended.
     last: Option<(CheckRound, Stamp)>,
-    /// The version of the CIB, and since when it is that.
-    cib: Option<(CibVersion, Stamp)>,
     /// What was refused once is not asked again: each attempt adds a line to a log of the node.
     denied: DeniedQueries,
     /// The inputs of the present answers besides the simulations; `None`: they must be derived again.
@@ -237,13 +235,12 @@ impl FailoverCheck {
     fn is_due(&self, context: &SessionContext) -> bool {
         let Some((round, ended)) = &self.last else { return true };
         let age = context.now.since(*ended);
-        let is_quiet = self.cib.is_none_or(|(_, since)| context.now.since(since) >= QUIET);
         let is_pausing = !context.wanted.is_failover_awaited && age < ended.since(round.began) * PAUSE_FACTOR;
-        if !is_quiet || is_pausing {
+        if context.budget.gives_way(context.now) || is_pausing {
             return false;
         }
         if self.tries_again(context) {
-            return age >= QUIET;
+            return age >= SHORT_RETRY;
         }
         let is_in_doubt = self.failed_rounds > 0 || round.basis.losses.keys().any(|node| is_unfenceable(context, node));
         age >= if is_in_doubt { RETRY } else { REPEAT } || round.basis != RoundBasis::of(context)
@@ -331,9 +328,6 @@ impl NodeQuery for FailoverCheck {
     fn poll(&mut self, context: &mut SessionContext) -> ModelChange {
         if matches!(context.check_scope, CheckScope::Nothing | CheckScope::Equipment) {
             return ModelChange::None;
-        }
-        if self.cib.map(|(version, _)| version) != context.cib() {
-            self.cib = context.cib().map(|version| (version, context.now));
         }
         let situation = context.situation();
         let has_no_node = whatif::command_node(situation).is_none() && !situation.is_delayed();

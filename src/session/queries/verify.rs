@@ -22,7 +22,7 @@ impl NodeQuery for VerifyQuery {
         // It runs the scheduler, so it belongs to the check that does, and waits for an idle cluster like that.
         let is_wanted = context.check_scope == CheckScope::Failover && !self.is_denied && self.run.is_none();
         if is_wanted
-            && self.last.is_none_or(|last| last.is_outdated(context))
+            && self.last.is_none_or(|last| last.is_outdated(context) && !context.defers_checks())
             && context.cluster.whole_cib().is_some()
             && context.situation().is_cluster_idle()
             && let Some(((node, _), version)) = whatif::command_node(context.situation()).zip(context.cib())
