@@ -371,6 +371,15 @@ impl Context {
             ReadMode::Once => session.gather_and_read_ahead(args.wait.duration()).await,
             ReadMode::Watch => session.gather(args.wait.duration()).await,
         }
+        // A script has its limit, and an action must not wait for a node that it may have to fence.
+        let mut progress = self.progress_lines();
+        if mode == ReadMode::Once && !args.wait.is_given && progress.width().is_some() {
+            let show = |nodes: &[&str]| {
+                progress.status(&format!("waiting for the data of {} {}", nodes.join(", "), self.ellipsis()));
+            };
+            session.await_slow_nodes(show).await;
+            progress.refresh(&[]);
+        }
         Ok(session)
     }
 

@@ -18,18 +18,22 @@ use super::reader::ReadMode;
 use super::state::StateDir;
 use crate::edit::prepare::{LocalAnswer, LocalQuestion};
 use crate::error::UserError;
+use crate::model::Freshness;
 use crate::model::findings::delays::{LONGEST_DELAY, SHORT_WAIT};
 use crate::runtime::stream::print_notice;
 use crate::session::effect::Effect;
 use crate::session::{CheckScope, ClusterEvent, Recipient, Session};
 use crate::transport::{LoginFailure, Transport};
-use crate::wire::Argv;
+use crate::wire::{Argv, NodeKey};
 
 /// The timeout for reading the journal and the times from disk.
 const STATE_READ_TIMEOUT: Duration = Duration::from_secs(2);
 
 /// How often nodes without watchers are read again while another node is late.
 const REREAD_WAITING: Duration = Duration::from_secs(3);
+
+/// The further wait of a person for a slow node.
+const SLOW_NODE_TIMEOUT: Duration = Duration::from_mins(1);
 
 /// How often they are read again while a problem may still pass.
 const REREAD_SETTLING: Duration = Duration::from_millis(500);
@@ -170,6 +174,25 @@ impl<A: Recipient> HeadlessSession<A> {
             self.perform(effects);
         }
         self.gather(end - instant()).await;
+    }
+
+    /// Waits for the nodes whose data is incomplete, as long as they answer. `show` gets their names.
+    pub(crate) async fn await_slow_nodes(&mut self, mut show: impl FnMut(&[&str])) {
+        let end = instant() + SLOW_NODE_TIMEOUT;
+        while instant() < end {
+            let session = self.inner.session();
+            let answers = |node: &&str| {
+                let view = session.live().views().get(&NodeKey::new(node));
+                view.is_some_and(|view| view.freshness(session.now()) <= Freshness::Late)
+            };
+            let nodes: Vec<&str> = session.live().incomplete_nodes().into_iter().filter(answers).collect();
+            if nodes.is_empty() {
+                return;
+            }
+            show(&nodes);
+            self.pool.read_again();
+            self.wait_for_data(REREAD_WAITING).await;
+        }
     }
 
     async fn wait_for_data(&mut self, wait: Duration) {
@@ -392,12 +415,12 @@ async fn next_interrupt(interrupts: &mut Option<Interrupts>) -> Interrupt {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::model::{FencePair, NodeName};
+    use crate::model::{Feed, FencePair, NodeName};
     use crate::observe::FeedOptions;
     use crate::session::ClusterKind;
     use crate::sim::{Scenario, Sim};
     use crate::transport::SimulatedCluster;
-    use crate::wire::{NodeKey, Stamp};
+    use crate::wire::Stamp;
 
     async fn gathered(limit: Option<Duration>) -> HeadlessSession {
         gathered_from("two-nodes", ["ha-node-1", "ha-node-2"], limit).await
@@ -408,6 +431,12 @@ mod tests {
         nodes: [&str; N],
         limit: Option<Duration>,
     ) -> HeadlessSession {
+        let mut session = started(scenario, nodes, limit);
+        session.gather(Duration::from_secs(10)).await;
+        session
+    }
+
+    fn started<const N: usize>(scenario: &str, nodes: [&str; N], limit: Option<Duration>) -> HeadlessSession {
         let clock = Clock::starting_at(Stamp::from_secs(1_800_000_000));
         let scenario = Scenario::named(scenario).unwrap();
         let demo = SimulatedCluster::new(Sim::new(&scenario, 7, clock.now()), move || clock.now());
@@ -419,9 +448,35 @@ mod tests {
             key,
             options: FeedOptions::default(),
         });
-        let mut session = HeadlessSession::start(session, nodes.into(), clock, StateDir::nowhere());
+        HeadlessSession::start(session, nodes.into(), clock, StateDir::nowhere())
+    }
+
+    /// The seconds after which the wait ends, and whether the data is complete, if `feeds` of ha-node-2 are `delay` seconds late.
+    async fn wait_for_late(feeds: &'static [Feed], delay: u64) -> (u64, bool) {
+        let mut session = started("two-nodes", ["ha-node-1", "ha-node-2"], None);
+        let (sender, events) = mpsc::channel(1000);
+        let mut prompt = core::mem::replace(&mut session.events, events);
+        let began = instant();
+        tokio::spawn(async move {
+            let is_late = |event: &ClusterEvent| matches!(event, ClusterEvent::FeedBytes { node, feed, .. } if node.as_str() == "ha-node-2" && feeds.contains(feed));
+            let mut held = Vec::new();
+            while let Some(event) = prompt.recv().await {
+                held.push(event);
+                for event in held.extract_if(.., |event| (instant() - began).as_secs() >= delay || !is_late(event)) {
+                    let _ = sender.try_send(event);
+                }
+            }
+        });
         session.gather(Duration::from_secs(10)).await;
-        session
+        session.await_slow_nodes(|nodes| assert_eq!(nodes, ["ha-node-2"])).await;
+        ((instant() - began).as_secs(), once::is_complete(session.inner.session()))
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn slow_node_is_awaited_while_it_answers_but_not_for_ever() {
+        assert!(matches!(wait_for_late(&[Feed::Corosync], 25).await, (25..28, true)));
+        assert!(matches!(wait_for_late(&[Feed::Corosync], 1000).await, (70..74, false)));
+        assert!(matches!(wait_for_late(&Feed::ALL, 1000).await, (10, false)));
     }
 
     #[tokio::test(start_paused = true)]
