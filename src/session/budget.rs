@@ -76,12 +76,12 @@ mod tests {
     fn checks_wait_through_the_gaps_of_a_slow_node_only() {
         assert_eq!(waiting(&[], 1000), [0_u64; 0]);
         assert_eq!(waiting(&[5, 10], 40), [5, 6, 10, 11]);
-        assert_eq!(waiting(&[5, 10], 1000), Vec::from_iter(5..18));
-        assert_eq!(waiting(&[5], 60_000), Vec::from_iter(5..25));
+        assert_eq!(waiting(&[5, 10], 1000), (5..18).collect::<Vec<_>>());
+        assert_eq!(waiting(&[5], 60_000), (5..25).collect::<Vec<_>>());
     }
 
     #[test]
     fn cluster_that_is_never_quiet_gets_its_checks() {
-        assert_eq!(waiting(&Vec::from_iter(5..400), 40), Vec::from_iter(5..125));
+        assert_eq!(waiting(&(5..400).collect::<Vec<_>>(), 40), (5..125).collect::<Vec<_>>());
     }
 }

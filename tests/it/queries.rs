@@ -62,6 +62,24 @@ async fn checks_addresses_board_and_details_share_one_reading_for_each_epoch() {
     assert_eq!(readings(&session.app), 2);
 }
 
+#[tokio::test(start_paused = true)]
+async fn monitor_repeats_its_check_only_when_the_cib_is_quiet() {
+    let checks = |app: &App| app.commands().filter(|(_, line)| line.words.starts_with("crm_verify")).count();
+    let mut session = Session::start("two-nodes").await;
+    screen(&mut session.app);
+    for effect in session.app.session.check(CheckScope::Failover) {
+        session.perform(effect);
+    }
+    session.until("the first check", MINUTE, |app| checks(app) == 1).await;
+    for rack in 0..40 {
+        let change = Argv::new("crm_attribute").args(["-N", "ha-node-2", "-n", "rack", "-v"]).arg(rack.to_string());
+        session.run_on_first_node(change);
+        pass(&mut session, 1).await;
+    }
+    assert_eq!(checks(&session.app), 1);
+    session.until("the second check", MINUTE, |app| checks(app) == 2).await;
+}
+
 fn stored_text(folder: &Path) -> String {
     let paths = folder.read_dir().unwrap().map(|entry| entry.unwrap().path());
     paths.map(|path| if path.is_dir() { stored_text(&path) } else { std::fs::read_to_string(path).unwrap() }).collect()
