@@ -8,6 +8,7 @@ use super::JsonError;
 use super::run_record::{self, RecordContext, RecordRow, RecordSection, RunRecord, SummaryRow, row, section};
 use crate::forecast::whatif::timing::FailoverTime;
 use crate::model::claim::{ClaimEvidence, ClaimKind, ClaimWord};
+use crate::model::outage::downtime::Downtime;
 use crate::model::units::{count, joined, millis, span};
 use crate::model::{NodeName, ResourceId, Text};
 use crate::pages::drill as texts;
@@ -285,6 +286,9 @@ fn rows_of(result: &FaultResult) -> Vec<RecordRow> {
     let mut time = result.plan.time.clone().filter(|_| result.down.is_some());
     if let Some(switched) = &result.switched {
         time = time.map(|time| time.with_switch(switched.took));
+    }
+    if let Some(downtime) = result.down.and_then(Downtime::as_shown) {
+        time = time.map(|time| time.with_rest_of(downtime));
     }
     let rows = [
         ("forecast", Some(texts::forecast_text(&result.plan))),

@@ -38,6 +38,8 @@ pub(crate) enum PhaseKind {
     FencingDelay,
     Power,
     Operation(Task, ResourceId),
+    /// What a measured downtime has beyond the other phases.
+    Rest,
 }
 
 impl fmt::Display for PhaseKind {
@@ -47,6 +49,7 @@ impl fmt::Display for PhaseKind {
             Self::FencingDelay => f.write_str("fencing delay"),
             Self::Power => f.write_str("power"),
             Self::Operation(task, id) => write!(f, "{} {id}", task.word()),
+            Self::Rest => f.write_str("the rest"),
         }
     }
 }
@@ -113,6 +116,16 @@ impl FailoverTime {
         self
     }
 
+    /// The same with the part of a measured downtime that its phases do not explain.
+    pub(crate) fn with_rest_of(mut self, downtime: Duration) -> Self {
+        let rest = downtime.saturating_sub(*self.known_length().end());
+        if self.is_complete() && rest >= Duration::from_secs(1) {
+            let basis = "no setting".to_owned();
+            self.phases.push(ExpectedPhase { kind: PhaseKind::Rest, length: Some(rest..=rest), basis });
+        }
+        self
+    }
+
     pub(crate) fn is_complete(&self) -> bool {
         self.phases.iter().all(|phase| phase.length.is_some())
     }
@@ -151,7 +164,7 @@ impl FailoverTime {
             }
             PhaseKind::FencingDelay => "It selects the winner of a split in which both sides may fence",
             PhaseKind::Power => "Only a faster fence device shortens it",
-            PhaseKind::Operation(..) => "No setting of the cluster shortens it",
+            PhaseKind::Operation(..) | PhaseKind::Rest => "No setting of the cluster shortens it",
         };
         Some(format!("{}. {lever}", longest.kind))
     }
@@ -251,4 +264,25 @@ fn paused_services(answer: &Answer, node: &NodeName, situation: Situation<'_>) -
     situation.add_dependents(&mut users);
     let staying = answer.services.iter().filter(|own| own.fate == ResourceOutcome::Unchanged && !own.now.is_empty());
     staying.map(|own| own.id.clone()).filter(|id| users.contains_key(id)).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn longest_of(downtime_s: u64) -> String {
+        let length = Duration::from_secs(4);
+        let detection =
+            ExpectedPhase { kind: PhaseKind::Detection, length: Some(length..=length), basis: String::new() };
+        let time =
+            FailoverTime { phases: vec![detection], paused: Vec::new(), has_recovery: true, is_plain_pair: true };
+        time.with_rest_of(Duration::from_secs(downtime_s)).lever().unwrap()
+    }
+
+    #[test]
+    fn no_setting_is_blamed_for_time_that_none_explains() {
+        assert!(longest_of(3).starts_with("detection."));
+        assert!(longest_of(6).starts_with("detection."));
+        assert!(longest_of(9).starts_with("the rest."));
+    }
 }
