@@ -60,6 +60,11 @@ impl App {
         match command {
             Command::Edit if !self.session.is_patching() => self.open_patch_form(),
             Command::Apply if phase == Some(PatchPhase::Ready) => self.guard.request(Act::RunPatching, ActKind::Answer),
+            Command::Apply
+                if matches!(phase, Some(PatchPhase::Reading | PatchPhase::Previewing | PatchPhase::Planning(_))) =>
+            {
+                self.session.context.notify("not run: the preview was not ready; press y again");
+            }
             Command::Apply => self.session.context.notify("no run is previewed: press e"),
             Command::Edit => self.session.context.notify("this rolling maintenance is still running"),
             Command::Open => self.advance_rolling(|rolling, situation, _| rolling.next_step(situation)),
