@@ -250,7 +250,7 @@ mod tests {
         let state = StateDir::within(&folder, "night", "desk").unwrap();
         drop(state.write("audit.jsonl", |_| Err(io::ErrorKind::StorageFull.into())));
         state.finish().await;
-        assert!(state.failure.get().unwrap().starts_with("cannot write audit.jsonl in "));
+        assert!(state.failure.get().unwrap().starts_with("no space for the journal and the audit log in "));
     }
 
     #[test]
