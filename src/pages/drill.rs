@@ -87,15 +87,20 @@ pub(crate) fn client_text(result: &FaultResult) -> Option<String> {
 
 pub(crate) fn phases_text(result: &FaultResult) -> Option<String> {
     let events: Vec<_> = result.phases.iter().map(|(phase, after)| (*phase, result.began + *after)).collect();
-    let recovery = events.last()?.1;
-    let before = result.pauses.iter().filter(|pause| pause.from <= recovery);
-    let (end, total) = match before.max_by_key(|pause| pause.length(result.ended)) {
-        Some(pause) => (pause.until?, pause.length(result.ended)),
-        None => (recovery, result.down?.as_shown()?),
-    };
+    let (end, total) = first_interruption(result)?;
     let texts: Vec<String> =
         PhaseLength::all(&events, result.phase_hints, end, total).iter().map(super::phases::text).collect();
     (!texts.is_empty()).then(|| texts.join(", "))
+}
+
+/// The end and the length of the first interruption: by the client, or else by the cluster's reports.
+pub(crate) fn first_interruption(result: &FaultResult) -> Option<(Stamp, Duration)> {
+    let recovery = result.began + result.phases.last()?.1;
+    let before = result.pauses.iter().filter(|pause| pause.from <= recovery);
+    match before.max_by_key(|pause| pause.length(result.ended)) {
+        Some(pause) => Some((pause.until?, pause.length(result.ended))),
+        None => Some((recovery, result.down?.as_shown()?)),
+    }
 }
 
 /// What a fault has done, in one line.

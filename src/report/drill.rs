@@ -8,7 +8,6 @@ use super::JsonError;
 use super::run_record::{self, RecordContext, RecordRow, RecordSection, RunRecord, SummaryRow, row, section};
 use crate::forecast::whatif::timing::FailoverTime;
 use crate::model::claim::{ClaimEvidence, ClaimKind, ClaimWord};
-use crate::model::outage::downtime::Downtime;
 use crate::model::units::{count, joined, millis, span};
 use crate::model::{NodeName, ResourceId, Text};
 use crate::pages::drill as texts;
@@ -287,7 +286,7 @@ fn rows_of(result: &FaultResult) -> Vec<RecordRow> {
     if let Some(switched) = &result.switched {
         time = time.map(|time| time.with_switch(switched.took));
     }
-    if let Some(downtime) = result.down.and_then(Downtime::as_shown) {
+    if let Some((_, downtime)) = texts::first_interruption(result) {
         time = time.map(|time| time.with_rest_of(downtime));
     }
     let rows = [
