@@ -63,6 +63,22 @@ async fn checks_addresses_board_and_details_share_one_reading_for_each_epoch() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn failed_reading_is_repeated_soon_and_then_seldom() {
+    let mut session = Session::start("two-nodes").await;
+    session.own_cib = Some("<cib".to_owned());
+    for effect in session.app.session.check(CheckScope::Failover) {
+        session.perform(effect);
+    }
+    let before = readings(&session.app);
+    pass(&mut session, 7).await;
+    assert_eq!(readings(&session.app), before + 1);
+    for _ in 0..4 {
+        pass(&mut session, 30).await;
+    }
+    assert_eq!(readings(&session.app), before + 4);
+}
+
+#[tokio::test(start_paused = true)]
 async fn monitor_repeats_its_check_only_when_the_cib_is_quiet() {
     let checks = |app: &App| app.commands().filter(|(_, line)| line.words.starts_with("crm_verify")).count();
     let mut session = Session::start("two-nodes").await;

@@ -25,7 +25,7 @@ pub(super) const TIMEOUT: Duration = Duration::from_secs(10);
 /// The shortest time between two readings for which nobody waits.
 const MIN_INTERVAL: Duration = Duration::from_secs(5);
 
-/// The time before a failed reading is repeated.
+/// The longest time before a failed reading is repeated.
 const RETRY_INTERVAL: Duration = Duration::from_mins(1);
 
 /// The sections that the default rules of sudo allow.
@@ -35,6 +35,8 @@ const OPEN_SECTIONS: [&str; 3] = ["crm_config", "nodes", "constraints"];
 pub(super) struct CibQuery {
     last: Option<CibRequest>,
     whole_run: Option<RunId>,
+    /// How many readings in a row have failed. The pause before the next one doubles with each.
+    failures: u32,
     /// The last refusal. The checks do not ask again after one, because each attempt adds a line to a log of the node.
     refusal: Option<CibRefusal>,
     section_runs: Vec<RunId>,
@@ -111,8 +113,10 @@ impl CibQuery {
         }
         let Some(last) = self.last else { return true };
         let Some(document) = context.cluster.whole_cib() else {
-            return last.may_retry(context)
-                || (demand == CibDemand::Waiting && context.now.since(last.at) >= MIN_INTERVAL);
+            // The node may have been asked just as its Pacemaker stopped.
+            let is_awaited = demand == CibDemand::Waiting || context.wanted.is_failover_awaited;
+            let factor = if is_awaited { 1 } else { 2_u32.saturating_pow(self.failures.saturating_sub(1)) };
+            return context.now.since(last.at) >= (MIN_INTERVAL * factor).min(RETRY_INTERVAL);
         };
         if demand == CibDemand::Waiting {
             // The node that answered can also have been behind.
@@ -205,6 +209,7 @@ impl NodeQuery for CibQuery {
     fn on_run_ended(&mut self, run: RunId, ended: &CommandResult, context: &mut SessionContext) -> ModelChange {
         if self.whole_run.take_if(|own| *own == run).is_some() {
             self.on_whole_ended(ended, context);
+            self.failures = if context.cluster.whole_cib().is_some() { 0 } else { self.failures.saturating_add(1) };
         } else if self.section_runs.contains(&run) {
             self.on_section_ended(run, ended, context);
         } else {
