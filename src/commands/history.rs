@@ -62,7 +62,7 @@ async fn from_nodes(context: &Context, args: &HistoryArgs) -> Result<History, Us
     let (mut progress, mut interrupts) = (context.progress_lines(), Interrupts::listen()?);
     let wait = args.query.wait.duration();
     let history = tokio::select! {
-        history = read_history(&cluster.selection.nodes, period, cluster.clock, wait, show_count(&mut progress)) => history,
+        history = read_history(&cluster.selection.nodes, period, cluster.clock, wait, None, show_count(&mut progress)) => history,
         _ = interrupts.next() => Err(UserError::unknown("interrupted", "", "a shorter period is read faster: --since 2h")),
     };
     progress.refresh(&[]);

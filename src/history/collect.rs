@@ -18,12 +18,14 @@ const MOST_OUTPUT: usize = 256 << 20;
 /// One of these is in each line of an agent whose level is no phrase already.
 const OF_AGENTS: [&str; 3] = ["INFO:", "output [ ", "stderr [ "];
 
-pub(crate) fn argv(nonce: &str, sudo: bool, period: Period) -> Argv {
+/// `known`: the time of the node before which its scheduler inputs are not needed.
+pub(crate) fn argv(nonce: &str, sudo: bool, period: Period, known: Option<Stamp>) -> Argv {
     let times = [period.first_record(), period.last_record()].map(|at| at.secs().to_string());
     let program =
         root_program("hatui-history", concat!(include_str!("../observe/prelude.sh"), include_str!("collect.sh")), sudo);
     let filter = [[meaning::phrases(), OF_AGENTS.to_vec()].concat().join("\n"), meaning::programs().join("|")];
-    program.arg(nonce).args(times).args(filter).arg(SECRET_WORDS.join("|")).arg(secret_pattern())
+    let known = known.map(|at| at.secs().to_string());
+    program.arg(nonce).args(times).args(filter).arg(SECRET_WORDS.join("|")).arg(secret_pattern()).args(known)
 }
 
 /// Reads the output of one node as it arrives.
@@ -64,6 +66,11 @@ impl Collector {
 
     pub(crate) fn is_complete(&self) -> bool {
         matches!(self.part, CollectedPart::End)
+    }
+
+    /// The clock of the node when it began.
+    pub(crate) fn node_time(&self) -> Option<Stamp> {
+        self.hello.now
     }
 
     /// An error: the rest cannot be read.

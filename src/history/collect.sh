@@ -1,7 +1,7 @@
 # shellcheck shell=bash
-# Prints what a node has recorded: hatui-history NONCE SINCE UNTIL PHRASES PROGRAMS SECRETS WITHIN. Writes no files. Needs root.
+# Prints what a node has recorded: hatui-history NONCE SINCE UNTIL PHRASES PROGRAMS SECRETS WITHIN [KNOWN]. Writes no files. Needs root.
 # SINCE and UNTIL are seconds since 1970. A wanted log line contains a line of PHRASES, and PROGRAMS matches its program.
-# SECRETS matches the names of secrets, WITHIN the start of a secret within a text.
+# SECRETS matches the names of secrets, WITHIN the start of a secret within a text. hatui has the scheduler inputs before the time KNOWN.
 #   @hatui NONCE hello SECONDS ZONE    its clock, and its zone in the form of TZ
 #   @hatui NONCE node NAME
 #   @hatui NONCE cib NAME              a CIB. A line is `+TEXT`, or the number of an earlier such line, from 1
@@ -9,7 +9,7 @@
 #   @hatui NONCE fencings              the fence history
 #   @hatui NONCE gap TEXT
 #   @hatui NONCE bye
-nonce=$1 since=$2 until=$3 phrases=$4 programs=$5 secrets=$6 within=$7
+nonce=$1 since=$2 until=$3 phrases=$4 programs=$5 secrets=$6 within=$7 known=${8:-$2}
 exec </dev/null
 renice 10 $$ >/dev/null 2>&1
 [ -z "${SSH_CONNECTION-}" ] || [ "$(cut -d ' ' -f 6 /proc/$$/stat)" != $$ ] || echo 10 2>/dev/null >/proc/self/autogroup
@@ -22,7 +22,7 @@ say "node $node"
 # The inputs of the period, with the one before and the one after it.
 input_names() {
   find . -maxdepth 1 -type f -name 'pe-*.bz2' -printf '%T@ %f\n' | sort -n |
-    awk -v since="$since" -v until="$until" '
+    awk -v since="$known" -v until="$until" '
       $2 !~ /^pe-[a-z]+-[0-9]+\.bz2$/ { next }
       $1 < since { before = $2; next }
       !done { print $2; done = $1 > until }

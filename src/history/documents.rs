@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 use std::sync::Arc;
 
-#[derive(Debug, Default)]
+#[derive(Debug, Default, Clone)]
 pub(super) struct Documents {
     lines: Vec<Arc<str>>,
     numbers: HashMap<Arc<str>, u32>,

@@ -71,6 +71,17 @@ impl Records {
             || self.nodes.values().any(|node| !node.logs.is_empty())
     }
 
+    /// Only the scheduler inputs, which never change, so that a later reading can begin with them.
+    pub(crate) fn inputs(&self) -> Self {
+        let cibs: Vec<SavedCib> = self.cibs.iter().filter(|cib| cib.is_input).cloned().collect();
+        let mut records = Self { documents: self.documents.clone(), members: self.members.clone(), ..Self::default() };
+        for cib in &cibs {
+            records.dates.add(cib.at);
+            records.nodes.entry(cib.source.node.clone()).or_default();
+        }
+        Self { cibs, ..records }
+    }
+
     /// A question about one state needs no logs.
     pub(crate) fn drop_logs(&mut self) {
         self.nodes.values_mut().for_each(|node| node.logs.clear());

@@ -5,11 +5,11 @@ use std::path::PathBuf;
 use std::sync::Arc;
 
 use jiff::tz::TimeZone;
-use tokio::sync::mpsc;
+use tokio::sync::{Mutex, mpsc};
 use tokio::task::JoinSet;
 
 use super::fleet::Fleet;
-use super::history::{files, read_history, save};
+use super::history::{KnownInputs, files, read_history, save};
 use super::node_task::MonitoredNode;
 use super::state::StateDir;
 use super::{Clock, NodePool, edit_input};
@@ -27,6 +27,7 @@ pub(crate) struct Background {
     fleet: Option<Fleet>,
     fleet_reading: JoinSet<()>,
     history_reading: JoinSet<()>,
+    known_inputs: Arc<Mutex<KnownInputs>>,
     sender: mpsc::UnboundedSender<Event>,
     pub(super) results: mpsc::UnboundedReceiver<Event>,
 }
@@ -34,7 +35,8 @@ pub(crate) struct Background {
 impl Background {
     pub(crate) fn new(fleet: Option<Fleet>) -> Self {
         let (sender, results) = mpsc::unbounded_channel();
-        Self { fleet, fleet_reading: JoinSet::new(), history_reading: JoinSet::new(), sender, results }
+        let known_inputs = Arc::default();
+        Self { fleet, fleet_reading: JoinSet::new(), history_reading: JoinSet::new(), known_inputs, sender, results }
     }
 
     pub(super) fn cluster_names(&self) -> &[String] {
@@ -52,11 +54,12 @@ impl Background {
                 self.fleet_reading.spawn(async move { fleet.read(|one| send(Event::ClusterRead(one))).await });
             }
             Effect::ReadHistory(period) => {
-                let nodes = pool.nodes();
+                let (nodes, known) = (pool.nodes(), Arc::clone(&self.known_inputs));
                 self.history_reading = JoinSet::new();
                 self.history_reading.spawn(async move {
                     let progress = |count| send(Event::History(HistoryState::Reading(count)));
-                    send(Event::History(history_state(&nodes, period, clock, progress).await));
+                    let mut known = known.lock().await;
+                    send(Event::History(history_state(&nodes, period, clock, Some(&mut known), progress).await));
                 });
             }
             Effect::CancelHistory => self.history_reading = JoinSet::new(),
@@ -82,9 +85,10 @@ async fn history_state(
     nodes: &[MonitoredNode],
     period: Period,
     clock: Clock,
+    known: Option<&mut KnownInputs>,
     progress: impl FnMut(usize),
 ) -> HistoryState {
-    match read_history(nodes, period, clock, CONNECT_TIMEOUT, progress).await {
+    match read_history(nodes, period, clock, CONNECT_TIMEOUT, known, progress).await {
         Ok(history) => HistoryState::Read(Arc::new(history)),
         Err(error) => HistoryState::Failed(error.in_one_line()),
     }
@@ -116,6 +120,6 @@ pub fn answer_history_from(app: &mut App, path: PathBuf) {
 /// Gives an app that waits for its history the last day of the nodes: for tests that have no terminal.
 #[doc(hidden)]
 pub async fn answer_history_from_nodes(app: &mut App, pool: &NodePool, clock: Clock) {
-    let state = history_state(&pool.nodes(), Period::days_before(clock.now(), 1), clock, |_| ()).await;
+    let state = history_state(&pool.nodes(), Period::days_before(clock.now(), 1), clock, None, |_| ()).await;
     app.handle(Event::History(state), clock.now());
 }

@@ -15,7 +15,7 @@ use crate::observe::{connection_error, sudo_refused};
 use crate::runtime::Clock;
 use crate::runtime::node_task::{MonitoredNode, nonce};
 use crate::transport::{Connection, Lane, Transport};
-use crate::wire::Output;
+use crate::wire::{NodeKey, Output, SortedMap, Stamp};
 
 /// The longest time without output: a search in a large journal is silent.
 const SILENCE: Duration = Duration::from_mins(5);
@@ -28,21 +28,52 @@ struct HistoryReading<Progress> {
     progress: Progress,
 }
 
+/// The scheduler inputs of earlier readings, which are not fetched again.
+#[derive(Debug, Default)]
+pub(crate) struct KnownInputs {
+    records: Records,
+    /// The start of the period of the first of those readings.
+    since: Option<Stamp>,
+    /// The clock of each node at its last whole reading.
+    read_at: SortedMap<NodeKey, Stamp>,
+}
+
+impl KnownInputs {
+    /// They must reach as far back as the period. They are also dropped when they reach twice as far, which bounds their memory.
+    fn serve(&self, period: Period) -> bool {
+        let (Some(known), Some(since), Some(until)) = (self.since, period.since, period.until) else { return false };
+        known <= since && since.since(known) < until.since(since)
+    }
+}
+
 /// `wait` is the timeout for connecting. `progress` gets the number of CIBs that are read.
 pub(crate) async fn read_history(
     nodes: &[MonitoredNode],
     period: Period,
     clock: Clock,
     wait: Duration,
+    known: Option<&mut KnownInputs>,
     progress: impl FnMut(usize),
 ) -> Result<History, UserError> {
-    let reading = Mutex::new(HistoryReading { records: Records::default(), progress });
-    let results = join_all(nodes.iter().map(|node| connect_and_read(node, period, clock, wait, &reading))).await;
+    let mut first = KnownInputs { since: period.since, ..KnownInputs::default() };
+    if let Some(known) = known.as_deref().filter(|known| known.serve(period)) {
+        first = KnownInputs { records: known.records.inputs(), since: known.since, read_at: known.read_at.clone() };
+    }
+    let KnownInputs { records, since, mut read_at } = first;
+    let reading = Mutex::new(HistoryReading { records, progress });
+    let read_node = |node| connect_and_read(node, period, &read_at, clock, wait, &reading);
+    let results = join_all(nodes.iter().map(read_node)).await;
     let mut records = reading.into_inner().records;
     for (node, result) in nodes.iter().zip(results) {
-        if let Err(why) = result {
-            records.add_gap(&format!("cannot read {}: {why}", node.key));
+        match result {
+            Ok(node_time) => read_at.extend(node_time.map(|at| (node.key.clone(), at))),
+            Err(why) => records.add_gap(&format!("cannot read {}: {why}", node.key)),
         }
+    }
+    if let Some(known) = known {
+        // A gap must be told again, and may have closed.
+        let whole = records.gaps().is_empty().then(|| KnownInputs { records: records.inputs(), since, read_at });
+        *known = whole.unwrap_or_default();
     }
     if records.is_empty() {
         let cause = records.gaps().iter().map(Text::as_str).collect::<Vec<_>>().join("; ");
@@ -59,19 +90,21 @@ pub(crate) async fn read_history(
     Ok(history)
 }
 
+/// Returns the clock of the node.
 async fn connect_and_read(
     node: &MonitoredNode,
     period: Period,
+    read_at: &SortedMap<NodeKey, Stamp>,
     clock: Clock,
     wait: Duration,
     reading: &Mutex<HistoryReading<impl FnMut(usize)>>,
-) -> Result<(), String> {
+) -> Result<Option<Stamp>, String> {
     let connection = node
         .transport
         .connect_with_rights(wait)
         .await
         .map_err(|error| connection_error(node.key.as_str(), &error.0).word())?;
-    let result = read(&connection, node, period, clock, reading).await;
+    let result = read(&connection, node, period, read_at.get(&node.key).copied(), clock, reading).await;
     connection.close().await;
     result
 }
@@ -80,12 +113,13 @@ async fn read(
     connection: &Connection,
     node: &MonitoredNode,
     period: Period,
+    known: Option<Stamp>,
     clock: Clock,
     reading: &Mutex<HistoryReading<impl FnMut(usize)>>,
-) -> Result<(), String> {
+) -> Result<Option<Stamp>, String> {
     let nonce = nonce();
     let mut process = connection
-        .start(&argv(&nonce, node.program_options().sudo, period), Lane::Command)
+        .start(&argv(&nonce, node.program_options().sudo, period, known), Lane::Command)
         .await
         .map_err(|exit| exit.to_string())?;
     process.close_input();
@@ -102,5 +136,5 @@ async fn read(
             Output::Exit(exit) => return Err(format!("{exit} {}", String::from_utf8_lossy(&errors).trim())),
         }
     }
-    Ok(())
+    Ok(collector.node_time())
 }

@@ -108,7 +108,10 @@ pub(super) fn answer(world: &World, node: Ix, program: &str, args: &[&str]) -> T
         ("crm_resource", ["--validate", ..]) => equipment::validate(world, node, args),
         ("bash", [_, _, _, "hatui-equipment", needs @ ..]) => equipment::report(world, node, needs),
         ("crm_resource", _) if args.contains(&"--why") => why::answer(world, node, args),
-        ("bash", [.., "hatui-history", nonce, _, _, _, _, _, _]) => world.print_records(node, nonce),
+        (
+            "bash",
+            [.., "hatui-history", nonce, _, _, _, _, _, _] | [.., "hatui-history", nonce, _, _, _, _, _, _, _],
+        ) => world.print_records(node, nonce),
         ("bash", [.., "hatui-agent-log", "daemons", _, _]) => logs::last_lines(world, node),
         ("bash", [.., "hatui-agent-log", "victim", _, _]) => logs::fence_decisions(world, node),
         ("bash", words) if words.contains(&"hatui-agent-log") => ToolOutput::text(String::new(), 15),
