@@ -90,7 +90,7 @@ async fn plan(
     provisioning.connections.add_forecast(&mut facts, &first_plan).await;
     let mut plan = planner(&facts);
     if provisioning.spec.is_adopted && !plan.is_refused() {
-        let node_losses = Box::pin(node_loss::simulate(&provisioning, context.ellipsis())).await;
+        let node_losses = Box::pin(node_loss::simulate(&provisioning, context.progress_lines())).await;
         plan = provisioning.planner(Request { node_losses, ..Request::default() })(&facts);
     }
     send(&if json {

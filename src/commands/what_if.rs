@@ -12,7 +12,7 @@ use crate::model::{NodeName, ResourceId};
 use crate::report;
 use crate::runtime::headless::{HeadlessSession, StepResult};
 use crate::runtime::interrupts::Interrupt;
-use crate::runtime::stream::{Stream, erase_lines, print_notice};
+use crate::runtime::provision::ProgressLines;
 use crate::session::{CheckScope, QueryKind, Recipient, Session};
 use crate::steps::Cancel;
 use crate::text::CommandLayout;
@@ -43,7 +43,7 @@ async fn print_answers(
     }
     let (kind, questions) = questions(&session.inner, question, names)?;
     session.settle().await;
-    let outlook = query(session, kind, questions, context.ellipsis()).await;
+    let outlook = query(session, kind, questions, context.progress_lines()).await;
     let text = if args.json {
         report::answers_json(&session.inner, Ok(kind)).into()
     } else {
@@ -89,26 +89,28 @@ pub(super) async fn query<A: Recipient>(
     session: &mut HeadlessSession<A>,
     kind: QueryKind,
     questions: Vec<Question>,
-    ellipsis: &str,
+    mut progress: ProgressLines,
 ) -> Outlook {
     session.inner.session_mut().ask_databases();
     // The answer about a reboot names each gap, also one in the next failover.
     session.check(if kind == QueryKind::Reboots { CheckScope::Failover } else { CheckScope::Fencing }).await;
     let effects = session.inner.session_mut().simulate(kind, questions);
     session.perform(effects);
-    let mut progress = ProgressLine { is_enabled: Stream::Error.is_terminal(), last_message: String::new() };
+    let mut shown = String::new();
     let mut cancel = Cancel::default();
     while !session.inner.session().queries().is_over(kind) {
-        progress.update(session.inner.session(), kind, ellipsis);
+        if let Some(text) = progress_text(session.inner.session(), kind).filter(|text| *text != shown) {
+            progress.status(&text);
+            shown = text;
+        }
         match session.step().await {
             StepResult::Handled => {}
             StepResult::Interrupted(interrupt) => match cancel.interrupt(interrupt == Interrupt::Key) {
                 Some(Cancel::Waiting) => {
                     session.inner.session_mut().cancel_query(kind);
-                    progress.clear();
                     let message =
                         "hatui: interrupted: waiting for the running simulation (interrupt again to quit now)";
-                    print_notice(message);
+                    progress.print(message);
                 }
                 Some(Cancel::Leaving) => break,
                 Some(Cancel::No) | None => {}
@@ -116,37 +118,16 @@ pub(super) async fn query<A: Recipient>(
             StepResult::Ended => break,
         }
     }
-    progress.clear();
+    progress.refresh(&[]);
     let outlook = session.inner.session().queries().of(kind).map(|query| query.matrix.outlook());
     outlook.unwrap_or(Outlook::Unknown)
 }
 
-/// A progress line that is overwritten in place.
-struct ProgressLine {
-    is_enabled: bool,
-    last_message: String,
-}
-
-impl ProgressLine {
-    fn update(&mut self, session: &Session, kind: QueryKind, ellipsis: &str) {
-        let Some(query) = session.queries().of(kind).filter(|_| self.is_enabled) else { return };
-        let (done, total) = query.matrix.progress();
-        let current = query.matrix.asking().map_or_else(|| "pending actions".to_owned(), Question::title);
-        let message = format!("{done} of {total} done: {current} {ellipsis}");
-        if message != self.last_message {
-            let short: String = message.chars().take(terminal_width().map_or(40, |columns| columns - 2)).collect();
-            self.clear();
-            print_notice(&short);
-            self.last_message = message;
-        }
-    }
-
-    fn clear(&mut self) {
-        if !self.last_message.is_empty() {
-            erase_lines(1);
-            self.last_message.clear();
-        }
-    }
+fn progress_text(session: &Session, kind: QueryKind) -> Option<String> {
+    let matrix = &session.queries().of(kind)?.matrix;
+    let (done, total) = matrix.progress();
+    let current = matrix.asking().map_or_else(|| "pending actions".to_owned(), Question::title);
+    Some(format!("{done} of {total} done: {current} …"))
 }
 
 /// The columns of the text: those of the terminal. In a pipe nothing is folded or cut.

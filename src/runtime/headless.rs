@@ -454,19 +454,8 @@ mod tests {
     /// The seconds after which the wait ends, and whether the data is complete, if `feeds` of ha-node-2 are `delay` seconds late.
     async fn wait_for_late(feeds: &'static [Feed], delay: u64) -> (u64, bool) {
         let mut session = started("two-nodes", ["ha-node-1", "ha-node-2"], None);
-        let (sender, events) = mpsc::channel(1000);
-        let mut prompt = core::mem::replace(&mut session.events, events);
+        session.events = once::tests::delayed(session.events, feeds, Duration::from_secs(delay));
         let began = instant();
-        tokio::spawn(async move {
-            let is_late = |event: &ClusterEvent| matches!(event, ClusterEvent::FeedBytes { node, feed, .. } if node.as_str() == "ha-node-2" && feeds.contains(feed));
-            let mut held = Vec::new();
-            while let Some(event) = prompt.recv().await {
-                held.push(event);
-                for event in held.extract_if(.., |event| (instant() - began).as_secs() >= delay || !is_late(event)) {
-                    let _ = sender.try_send(event);
-                }
-            }
-        });
         session.gather(Duration::from_secs(10)).await;
         session.await_slow_nodes(|nodes| assert_eq!(nodes, ["ha-node-2"])).await;
         ((instant() - began).as_secs(), once::is_complete(session.inner.session()))

@@ -39,7 +39,7 @@ pub(super) fn is_complete(session: &Session) -> bool {
 }
 
 #[cfg(test)]
-mod tests {
+pub(super) mod tests {
     use super::*;
     use crate::app::App;
     use crate::model::{Feed, Verdict};
@@ -54,8 +54,28 @@ mod tests {
 
     const WAIT: Duration = Duration::from_secs(4);
 
-    fn is_slow(event: &ClusterEvent) -> bool {
-        matches!(event, ClusterEvent::FeedBytes { node, feed: Feed::Corosync, .. } if node.as_str() == "ha-node-2")
+    /// The same events, but these feeds of ha-node-2 are held back for a time.
+    pub(in crate::runtime) fn delayed(
+        mut prompt: mpsc::Receiver<ClusterEvent>,
+        feeds: &'static [Feed],
+        delay: Duration,
+    ) -> mpsc::Receiver<ClusterEvent> {
+        let (sender, events) = mpsc::channel(1000);
+        let due = instant() + delay;
+        tokio::spawn(async move {
+            let is_late = |event: &ClusterEvent| match event {
+                ClusterEvent::FeedBytes { node, feed, .. } => node.as_str() == "ha-node-2" && feeds.contains(feed),
+                _ => false,
+            };
+            let mut held = Vec::new();
+            while let Some(event) = prompt.recv().await {
+                held.push(event);
+                for event in held.extract_if(.., |event| instant() >= due || !is_late(event)) {
+                    let _ = sender.try_send(event);
+                }
+            }
+        });
+        events
     }
 
     /// Reads a healthy cluster in which the Corosync watcher of ha-node-2 is late.
@@ -70,18 +90,8 @@ mod tests {
             key,
             options: FeedOptions::default(),
         });
-        let (_pool, _, mut prompt) = NodePool::connect(nodes.into(), clock);
-        let (sender, mut events) = mpsc::channel(1000);
-        let due = instant() + delay;
-        tokio::spawn(async move {
-            let mut held = Vec::new();
-            while let Some(event) = prompt.recv().await {
-                held.push(event);
-                for event in held.extract_if(.., |event| instant() >= due || !is_slow(event)) {
-                    let _ = sender.try_send(event);
-                }
-            }
-        });
+        let (_pool, _, prompt) = NodePool::connect(nodes.into(), clock);
+        let mut events = delayed(prompt, &[Feed::Corosync], delay);
         gather_data(&mut app, &mut events, clock, WAIT, |_| None).await;
         app
     }

@@ -4,15 +4,16 @@ use super::super::what_if::query;
 use super::ProvisionContext;
 use crate::forecast::whatif::{self, Outlook, Question};
 use crate::provision::{Check, Level, Section};
+use crate::runtime::provision::ProgressLines;
 use crate::runtime::state::StateDir;
 use crate::session::QueryKind;
 
 /// A check for each node whose loss would leave a service down.
-pub(super) async fn simulate(provisioning: &ProvisionContext, ellipsis: &str) -> Vec<Check> {
+pub(super) async fn simulate(provisioning: &ProvisionContext, progress: ProgressLines) -> Vec<Check> {
     let mut session = provisioning.connections.monitor(&provisioning.spec.name, StateDir::nowhere()).await;
     let nodes = whatif::members(session.inner.situation());
     let questions = nodes.iter().map(|node| Question::NodesDown(vec![node.clone()])).collect();
-    query(&mut session, QueryKind::Matrix, questions, ellipsis).await;
+    query(&mut session, QueryKind::Matrix, questions, progress).await;
     let mut checks = Vec::new();
     let mut add = |level, what, fix| checks.push(Check { level, section: Section::Service, node: None, what, fix });
     if nodes.is_empty() {
