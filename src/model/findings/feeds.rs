@@ -53,6 +53,8 @@ pub(super) fn no_status(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
             Fix::advice("install Pacemaker with its command line tools, or check that these are the cluster's nodes")
         } else if views().any(|view| view.unreadable.contains_key(&Feed::Pacemaker)) {
             Fix::advice("on a node: crm_mon -1")
+        } else if views().any(|view| view.is_connected() && view.freshness(context.now) <= Freshness::Late) {
+            Fix::advice("a node is connected, but slow: wait, or ask again with --wait 60")
         } else {
             Fix::advice("restore the connection to one node; its own finding shows how")
         };

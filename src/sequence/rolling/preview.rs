@@ -149,7 +149,11 @@ impl Patching {
             self.run.order.nodes = in_turn(situation, &named);
         }
         if let Some(node) = self.run.order.nodes.iter().find(|node| !self.records.contains_key(*node)) {
-            let fix = fix!["wait until it has booted; ", shell!["status"], " shows why it cannot be reached"];
+            let fix = fix![
+                "power it on if it is off, and wait until it has booted; ",
+                shell!["status"],
+                " shows why it cannot be reached"
+            ];
             return Err(Surprise::new(format!("{node} is not connected")).help(fix));
         }
         if self.run.order.nodes.is_empty() {
