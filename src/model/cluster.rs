@@ -59,6 +59,8 @@ pub struct Cluster {
     fact_sources: FactSources,
     current_facts: BTreeMap<FactKey, Reported>,
     differing: SortedMap<FactKey, Stamp>,
+    /// Whether Pacemaker is working. The status of a node that only listens is some seconds behind then.
+    pub(crate) is_working: bool,
     since: SortedMap<FindingKey, Stamp>,
     due: Vec<Stamp>,
     state: ClusterState,
@@ -583,7 +585,8 @@ impl Cluster {
     fn track_differences(&mut self, now: Stamp) {
         let mut differing = differing(&self.facts, &self.views, now);
         differing.retain(|key| !key.is_own());
-        self.differing.retain(|key, _| differing.contains(key));
+        let may_lag = |key: &FactKey| self.is_working && key.feed() == Feed::Pacemaker && !key.is_membership();
+        self.differing.retain(|key, _| differing.contains(key) && !may_lag(key));
         for key in differing {
             self.differing.entry(key).or_insert(now);
         }

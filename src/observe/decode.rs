@@ -155,6 +155,10 @@ impl FeedDecoder {
         let payload = frame.payload.as_deref().unwrap_or_default();
         let code = frame.number("rc");
         let text = |key: &str, otherwise: &str| Text::new(frame.text(key).unwrap_or(otherwise));
+        let time = |key: &str| {
+            let ms = u64::try_from(frame.number(key)?).ok()?;
+            Some(core::time::Duration::from_millis(ms.min(MAX_QUERY_MS)))
+        };
         match frame.kind.as_str() {
             "hello" => {
                 let identity = Identity {
@@ -165,6 +169,7 @@ impl FeedDecoder {
                 emit(self.observation(Observed::Hello(self.feed, identity), at));
             }
             "remote" => emit(self.observation(Observed::Remote, at)),
+            "beat" if let Some(price) = time("cpu") => emit(self.observation(Observed::Price(price), at)),
             "beat" => emit(self.observation(Observed::Beat(self.feed), at)),
             "fail" => {
                 let tool = text("tool", "a tool");
@@ -180,8 +185,8 @@ impl FeedDecoder {
             "stopped" => emit(self.observation(Observed::LastCib(last_cib(frame)), at)),
             "bye" => emit(self.observation(Observed::Ended(self.feed, text("why", "ended")), at)),
             "document" => {
-                if let Some(ms) = frame.number("ms").and_then(|ms| u64::try_from(ms).ok()) {
-                    emit(self.observation(Observed::Took(core::time::Duration::from_millis(ms.min(MAX_QUERY_MS))), at));
+                if let Some(took) = time("ms") {
+                    emit(self.observation(Observed::Took(took), at));
                 }
                 // This comes before the parser, whose errors quote the document.
                 let payload = &cleaned_status(payload);

@@ -72,6 +72,7 @@ pub(crate) use logs::read_fence_attempts;
 pub use logs::{LOGS_LIMIT, logs_argv, read_logs};
 pub(crate) use preview::OpenEnd;
 pub use preview::{PREVIEW_LIMIT, preview_argv, read_preview};
+pub(crate) use sources::WatcherBudget;
 pub(crate) use sources::root_program;
 pub use sources::{FeedOptions, KEEPALIVE, STREAM_DEADLINE, keepalive, node_program, tool_argv, tool_path, watch_argv};
 #[doc(hidden)]

@@ -2,12 +2,12 @@
 //!
 //! `watch/PROTOCOL.md` describes what they do. The reasons:
 //!
-//! Programs for a node are sent over standard input (`Argv::with_input`), so that hatui is at most ten short lines in
+//! Programs for a node are sent over standard input (`Argv::with_input`), so that hatui is at most twelve short lines in
 //! `ps`. A watcher kills everything it started, which needs its own process group. Tools run without a `timeout` of
 //! their own, which would cost 1.6 ms of CPU per call.
 //!
 //! `crm_mon` runs as a daemon, which is as fast as the interactive one. Pacemaker reports the first change at once and
-//! later ones up to two seconds late, so the version of the CIB is polled for a while.
+//! later ones up to two seconds late, so a query follows when its log says that the work is done.
 //!
 //! Corosync's tools run after a message in its log, because polling is expensive: `corosync-cfgtool -s` costs Corosync
 //! more CPU than `crm_mon -1` costs Pacemaker.
@@ -58,7 +58,7 @@ pub struct FeedOptions {
 /// The command that runs a watcher.
 pub fn watch_argv(feed: Feed, nonce: &Nonce, options: FeedOptions) -> Argv {
     let script = match feed {
-        Feed::Pacemaker => watcher!("watch/pacemaker.sh"),
+        Feed::Pacemaker => watcher!("watch/status.sh", "watch/trigger.sh", "watch/pacemaker.sh"),
         Feed::Drbd => watcher!("watch/drbd.sh"),
         Feed::Corosync => watcher!("watch/kernel.sh", "watch/machine.sh", "watch/corosync.sh"),
     };
@@ -119,5 +119,29 @@ pub fn keepalive(feed: Feed) -> (&'static [u8], Duration) {
     match feed {
         Feed::Pacemaker | Feed::Corosync => (b"k\n", KEEPALIVE),
         Feed::Drbd => (b"n\n", Duration::from_secs(2)),
+    }
+}
+
+/// What the watchers of a node may spend. `session/budget.rs` decides it. Its line replaces their keepalive, so a new watcher gets it too.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct WatcherBudget {
+    /// The least time between two queries for the status, and between two for the version of the CIB.
+    pub(crate) pause: Duration,
+    /// While the daemon prints documents, a query waits until nothing has changed for this long.
+    pub(crate) settle: Duration,
+    /// The factor for the intervals of what can wait, such as latencies and logs. With 0 it waits.
+    pub(crate) stretch: u8,
+    /// Whether the daemon may run.
+    pub(crate) may_stream: bool,
+}
+
+impl WatcherBudget {
+    /// That of a watcher which has got none.
+    pub(crate) const FIRST: Self =
+        Self { pause: Duration::from_secs(1), settle: Duration::from_secs(3), stretch: 1, may_stream: true };
+
+    pub(crate) fn line(self) -> String {
+        let [pause, settle] = [self.pause, self.settle].map(|time| time.as_millis() / 10);
+        format!("budget {pause} {settle} {} {}\n", self.stretch, u8::from(self.may_stream))
     }
 }

@@ -38,6 +38,10 @@ pub fn carry_out(effect: Effect, pool: &mut NodePool, state: &StateDir) -> Resul
             pool.order(&node, NodeOrder::Pace(headers_only));
             None
         }
+        Effect::Budget { node, budget } => {
+            pool.set_budget(&node, budget);
+            None
+        }
         Effect::Watch(node) => {
             let watched = pool.watch(&node);
             let message = "no connection settings for this node: add it with --node";

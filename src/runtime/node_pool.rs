@@ -16,6 +16,7 @@ use super::reader::ReadMode;
 use super::runs::RunRequest;
 use super::select::is_local_host;
 use super::state::PendingWrite;
+use crate::observe::WatcherBudget;
 use crate::secrets::errors_without_secrets;
 use crate::sequence::drill::client::ClientTarget;
 use crate::session::ClusterEvent;
@@ -50,6 +51,7 @@ struct NodeTask {
     orders: mpsc::Sender<NodeOrder>,
     node: MonitoredNode,
     stop: watch::Sender<bool>,
+    budget: watch::Sender<WatcherBudget>,
     task: JoinHandle<()>,
 }
 
@@ -75,7 +77,7 @@ impl NodePool {
         let mut pool = Self {
             tasks: SortedMap::new(),
             events: events.clone(),
-            setup: TaskSetup { connecting: Arc::new(Semaphore::new(CONNECTING)), clock, read_again },
+            setup: TaskSetup::new(Arc::new(Semaphore::new(CONNECTING)), clock, read_again),
             priority: QueryPriority::Periodic,
             host: None,
             template,
@@ -100,8 +102,10 @@ impl NodePool {
     fn add(&mut self, node: MonitoredNode) {
         let (orders, receiver) = mpsc::channel(ORDER_QUEUE);
         let (stop, stopped) = watch::channel(false);
-        let task = run_node(node.clone(), self.events.clone(), receiver, stopped, self.setup.clone());
-        self.tasks.insert(node.key.clone(), NodeTask { orders, node, stop, task: spawn_task(task) });
+        let (budget, budgets) = watch::channel(WatcherBudget::FIRST);
+        let task =
+            run_node(node.clone(), self.events.clone(), receiver, stopped, TaskSetup { budgets, ..self.setup.clone() });
+        self.tasks.insert(node.key.clone(), NodeTask { orders, node, stop, budget, task: spawn_task(task) });
     }
 
     /// Connects to a member by its name, with the settings of the other nodes; `false`: there are no such settings.
@@ -131,6 +135,12 @@ impl NodePool {
     /// Sends an order to the task of a node. If that is not possible, a command ends as not started.
     pub fn order(&self, node: &NodeKey, order: NodeOrder) {
         send_order(self.tasks.get(node).map(|node_task| &node_task.orders), order);
+    }
+
+    pub(super) fn set_budget(&self, node: &NodeKey, budget: WatcherBudget) {
+        if let Some(node_task) = self.tasks.get(node) {
+            node_task.budget.send_replace(budget);
+        }
     }
 
     pub(super) fn start_client(&mut self, target: ClientTarget) {

@@ -19,7 +19,7 @@ use super::clock::{Clock, instant};
 use super::reader::NodeReader;
 use super::runs::RunRequest;
 use crate::model::{ConnectionError, ConnectionErrorKind, Contact, Feed, Text, access_fix};
-use crate::observe::{FeedOptions, STREAM_DEADLINE, connection_error, keepalive, watch_argv};
+use crate::observe::{FeedOptions, STREAM_DEADLINE, WatcherBudget, connection_error, keepalive, watch_argv};
 use crate::session::{ClusterEvent, CommandLine};
 use crate::transport::{Connection, Lane, Process, SshTarget, Transport, spawn_task};
 use crate::wire::{Exit, NodeKey, Output, SortedMap};
@@ -101,13 +101,21 @@ pub(crate) fn login_error(transport: &Transport, name: &str, message: &str) -> C
 /// The channel for the events of a node. The receiver adds the time.
 pub(super) type NodeEvents = mpsc::Sender<ClusterEvent>;
 
-/// What the tasks of all nodes share.
+/// What a task gets from its pool.
 #[derive(Debug, Clone)]
 pub(super) struct TaskSetup {
     pub(super) connecting: Arc<Semaphore>,
     pub(super) clock: Clock,
     /// The signal for the readers; `None`: the nodes run watchers.
     pub(super) read_again: Option<Arc<Notify>>,
+    pub(super) budgets: watch::Receiver<WatcherBudget>,
+}
+
+impl TaskSetup {
+    /// With a budget that never changes.
+    pub(super) fn new(connecting: Arc<Semaphore>, clock: Clock, read_again: Option<Arc<Notify>>) -> Self {
+        Self { connecting, clock, read_again, budgets: watch::channel(WatcherBudget::FIRST).1 }
+    }
 }
 
 pub(super) async fn run_node(
@@ -241,6 +249,7 @@ async fn attempt(
         last_data: instant(),
         failures,
         clock: setup.clock,
+        budgets: setup.budgets.clone(),
     };
     let ended = tokio::select! {
         biased;
@@ -283,6 +292,7 @@ struct Watchers<'a> {
     last_data: Instant,
     failures: &'a mut u32,
     clock: Clock,
+    budgets: watch::Receiver<WatcherBudget>,
 }
 
 impl Watchers<'_> {
@@ -317,6 +327,7 @@ impl Watchers<'_> {
                     Some(order) => self.order(order),
                     None => return Disconnect::Closed,
                 },
+                Ok(()) = self.budgets.changed() => self.send_budget(),
                 (feed, output) = next_output(&mut self.running) => {
                     if let Err(ended) = self.output(feed, output).await {
                         return ended;
@@ -377,8 +388,18 @@ impl Watchers<'_> {
             let Some(process) = &running.process else { continue };
             if running.next_keepalive <= now {
                 let (word, interval) = keepalive(*feed);
-                process.write(word);
+                let budget = self.budgets.borrow().line();
+                process.write(if *feed == Feed::Drbd { word } else { budget.as_bytes() });
                 running.next_keepalive = now + self.clock.real(interval);
+            }
+        }
+    }
+
+    fn send_budget(&self) {
+        let budget = self.budgets.borrow().line();
+        for feed in [Feed::Pacemaker, Feed::Corosync] {
+            if let Some(process) = self.running.get(&feed).and_then(|running| running.process.as_ref()) {
+                process.write(budget.as_bytes());
             }
         }
     }

@@ -2,11 +2,11 @@
 //!
 //! It also has the running commands. Each part recognises its own by their `RunId`.
 
-use super::budget::{ClusterLoad, NodeBudget};
+use super::budget::{ClusterLoad, NodeBudget, NodeLoad};
 use super::effect::Effect;
 use super::queries::{CheckScope, WantedAnswers};
 use super::runs::Runs;
-use crate::model::{CibVersion, Cluster, NodeName, Text};
+use crate::model::{CibVersion, Cluster, Feed, Freshness, NodeName, NodeState, Text, View};
 use crate::session::actions::Offer;
 use crate::situation::Situation;
 use crate::wire::Stamp;
@@ -92,12 +92,38 @@ impl SessionContext {
         self.cib().zip(since).is_some_and(|(now, then)| now.epochs() > then.epochs())
     }
 
-    /// Tells the budget what the nodes report now.
-    pub(super) fn observe_load(&mut self) {
+    /// Tells the budget what the nodes report now, and the watchers what follows from it.
+    pub(super) fn observe_load(&mut self, has_action: bool, has_run: bool) {
         let situation = self.situation();
-        let price = self.cluster.views().values().map(|view| view.status_price).max().unwrap_or_default();
+        let query_time = self.cluster.views().values().map(|view| view.status_time).max().unwrap_or_default();
         let has_pending = situation.is_fresh() && !situation.is_cluster_idle();
-        self.budget.observe(ClusterLoad { cib: self.cib(), has_pending, price }, self.now);
+        self.budget.observe(ClusterLoad { cib: self.cib(), has_pending, query_time }, self.now);
+        self.cluster.is_working = self.budget.gives_way(self.now);
+        let is_large = self.is_large_cluster();
+        for (key, view) in self.cluster.views().iter().filter(|(_, view)| view.freshness(self.now) <= Freshness::Late) {
+            // A run takes nodes away, and its guard would take the step back to a listener's status for a second outage.
+            let is_answered_by_dc = !has_run && self.is_answered_by_dc(view);
+            let node =
+                NodeLoad { price: view.status_price, is_answered_by_dc, has_action: has_action || has_run, is_large };
+            if let Some(budget) = self.budget.renew(key, node, self.now) {
+                self.effects.push(Effect::Budget { node: key.clone(), budget });
+            }
+        }
+    }
+
+    /// A split has two truths, and so can a silence. A DC in standby or in its shutdown may be gone in a moment.
+    fn is_answered_by_dc(&self, view: &View) -> bool {
+        let dc_of = |view: &View| view.status()?.dc.name().cloned();
+        let Some(dc) = dc_of(view).filter(|dc| Some(dc) != view.name()) else { return false };
+        let answers = |other: &View| {
+            other.name() == Some(&dc)
+                && dc_of(other).as_ref() == Some(&dc)
+                && other.feed_freshness(Feed::Pacemaker, self.now) == Freshness::Live
+        };
+        let state = self.cluster.state();
+        let member = state.status.as_ref().and_then(|status| status.member(&dc));
+        let stays = member.is_some_and(|member| member.state() == NodeState::Online && member.shutdown != Some(true));
+        stays && !state.is_partitioned() && self.cluster.views().values().any(answers)
     }
 
     /// Whether the monitor leaves out what can wait. A command that answers once waits for all its queries, so it defers none.

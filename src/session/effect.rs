@@ -151,6 +151,8 @@ pub enum Effect {
         /// Whether headers are enough.
         headers_only: bool,
     },
+    /// Tell the watchers of a node what they may spend.
+    Budget { node: NodeKey, budget: crate::observe::WatcherBudget },
     /// Break or repair something in the demo.
     Inject(char),
     /// Monitor a member that was not named by the user.

@@ -30,7 +30,7 @@ impl Session {
     /// Rebuilds the cluster state and lets every part react to it.
     pub(crate) fn refresh(&mut self) {
         self.context.cluster.refresh(self.context.now);
-        self.context.observe_load();
+        self.context.observe_load(self.actions.is_running(), self.is_patching() || self.is_drilling());
         self.context.wanted.is_failover_awaited = self.is_gate
             || self.patching().is_some_and(|own| own.is_running() || own.is_previewing())
             || self.drill().is_some_and(|drill| drill.course.outcome.is_none());

@@ -75,9 +75,12 @@ impl Watch {
         let (epoch, updates) =
             world.partition_of(node).map_or((0, 0), |partition| (partition.loads, partition.updates));
         let state = Some((machine.partition, epoch, updates, machine.pacemaker));
-        if core::mem::replace(&mut self.last_state, state) == state {
+        // `crm_mon` prints the first change at once, and the next ones 2 s later.
+        let is_resting = self.listens && self.printed_at.is_some_and(|at| world.now.since(at).as_secs() < 2);
+        if is_resting || core::mem::replace(&mut self.last_state, state) == state {
             return Vec::new();
         }
+        self.printed_at = Some(world.now);
         let mut text = self.report(source, "cib", "cibadmin", &["-Q", "-n"]);
         if !self.headers_only {
             text.extend(self.last_cib(world, node).unwrap_or_default());

@@ -22,6 +22,9 @@ pub(super) struct Watch {
     pub(super) nonce: String,
     pub(super) feed: FeedKind,
     pub(super) headers_only: bool,
+    /// Whether its budget lets it only listen to `crm_mon`, and when that has last printed.
+    pub(super) listens: bool,
+    pub(super) printed_at: Option<Stamp>,
     pub(super) last_input_at: Stamp,
     /// The time of its first frame.
     pub(super) ready: Stamp,
@@ -187,6 +190,7 @@ impl World {
             match (line.as_slice(), watch.feed) {
                 (b"d", FeedKind::Pacemaker) => (watch.headers_only, watch.last_state) = (false, None),
                 (b"h", FeedKind::Pacemaker) => watch.headers_only = true,
+                ([b'b', ..], _) => watch.listens = line.split(|byte| *byte == b' ').nth(2) != Some(b"0"),
                 (b"w", _) => watch.last_state = None,
                 (b"n", FeedKind::Drbd) => watch.wants_statistics = true,
                 _ => {}

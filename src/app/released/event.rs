@@ -240,6 +240,8 @@ impl App {
         for effect in call(self) {
             match Effect::of(effect) {
                 Ok(effect) => released.push(effect),
+                // They would pile up. The watchers keep their first budget.
+                Err(newer) if matches!(*newer, WorkingEffect::Budget { .. }) => {}
                 Err(newer) => self.session.context.effects.push(*newer),
             }
         }

@@ -46,6 +46,8 @@ macro_rules! facts {
             NoPacemaker(ConnectionError),
             /// The duration of the query for the next Pacemaker status, which is as old as the start of the query.
             Took(Duration),
+            /// The processor time of the last query for the status.
+            Price(Duration),
             /// The tickets in the Pacemaker status.
             Tickets(TicketStates),
             /// The operations in the Pacemaker status that have no result yet.
@@ -102,7 +104,9 @@ macro_rules! facts {
                     | Self::ToolFailed(feed, ..)
                     | Self::ToolWorks(feed, ..)
                     | Self::Unreadable(feed, _) => Some(*feed),
-                    Self::Pacemaker(_) | Self::NoPacemaker(_) | Self::Took(_) | Self::Remote => Some(Feed::Pacemaker),
+                    Self::Pacemaker(_) | Self::NoPacemaker(_) | Self::Took(_) | Self::Price(_) | Self::Remote => {
+                        Some(Feed::Pacemaker)
+                    }
                     Self::Clock(_) | Self::Versions(_) | Self::Machine(_) | Self::Timers(_) => Some(Feed::Corosync),
                     Self::DrbdLost | Self::DrbdMode(_) => Some(Feed::Drbd),
                 }

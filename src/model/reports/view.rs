@@ -68,6 +68,8 @@ pub struct View {
     /// The duration of the query for the next Pacemaker status.
     query_duration: Option<core::time::Duration>,
     /// How long its last status query took.
+    pub(crate) status_time: core::time::Duration,
+    /// The processor time of that query.
     pub(crate) status_price: core::time::Duration,
     /// The Pacemaker status that is held back while the cluster collects it again, and since when.
     held_status: Option<Stamped<Arc<PacemakerStatus>>>,
@@ -268,7 +270,8 @@ impl View {
                     self.looked = Some(at.before(took));
                 }
             }
-            Observed::Took(took) => (self.query_duration, self.status_price) = (Some(*took), *took),
+            Observed::Took(took) => (self.query_duration, self.status_time) = (Some(*took), *took),
+            Observed::Price(price) => self.status_price = *price,
             Observed::NoPacemaker(error) => {
                 self.held_status = None;
                 store(&mut self.pacemaker, Err(error.clone()), at);

@@ -15,7 +15,9 @@ keep=${BASH_REMATCH[1]} limit=${BASH_REMATCH[2]} slow=${BASH_REMATCH[3]}
 nl=$'\n' remote=
 read -r _ _ _ _ group _ </proc/$$/stat || refuse 'no /proc'
 [ "$group" = $$ ] || refuse 'no process group of its own'
-declare -A last failed was_cut
+declare -A last failed was_cut chore_at
+# The budget, until hatui sends another one.
+pause=100 settle=300 stretch=1 may_stream=1
 # The limit for the output of a tool, in bytes. The files are in the memory of the node.
 most_output=16777216
 
@@ -40,6 +42,14 @@ frame() {
 }
 # now: uptime in hundredths of a second
 clock() { read -r now _ </proc/uptime; now=$((10#${now/.})); }
+# Whether this time has come. If not, the main loop wakes for it.
+is_due() { ((now >= $1)) || { due=$(($1 < due ? $1 : due)); return 1; }; }
+# chore NAME INTERVAL: runs the function NAME at once, and then as often as the budget allows.
+chore() {
+  [ -z "${chore_at[$1]}" ] || ((stretch > 0 && now >= ${chore_at[$1]} + $2 * stretch)) || return 0
+  "$1"
+  chore_at[$1]=$now
+}
 # Every 2 s.
 beat() {
   [ "$now" -ge "$beat_at" ] || return 0
@@ -56,7 +66,10 @@ heart() {
     read -r -t $((keep / 4 + 1)) -u 3 word
     rc=$?
     # A word can arrive together with the timeout. The main loop may drop the space.
-    case $word in w|d|h|n) echo " $word" ;; esac
+    case $word in
+      w|d|h|n) echo " $word" ;;
+      budget*) [ "$word" = "$budget" ] || { budget=$word; echo " $word"; } ;;
+    esac
     if [ $rc = 0 ]; then
       clock; missing=$((now + keep * 100))
     elif [ $rc -le 128 ]; then
@@ -164,8 +177,15 @@ handle() {
     h) pace=header ;;
     n) fresh=1 ;;
     w) wake=1 ;;
+    budget*) take_budget ;;
     *) woken ;;
   esac
+}
+take_budget() {
+  local number=' (0|[1-9][0-9]{0,4})'
+  [[ $ev =~ ^budget($number){4}$ ]] || return 0
+  set -- $ev
+  pause=$2 settle=$3 stretch=$4 may_stream=$5
 }
 # For a line of the trigger.
 woken() { wake=1; }

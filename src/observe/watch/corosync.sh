@@ -2,13 +2,13 @@
 # from `corosync-quorumtool -m`, otherwise rarely.
 feed=corosync
 start() {
-  quorum_at=0 links_at=0 latency_at=0 clock_at=0 policies_at=0 waker= waker_at=0 well= units= policies= snapshots= log= rested_at=0
+  quorum_at=0 links_at=0 clock_at=0 waker= waker_at=0 well= units= policies= snapshots= log= rested_at=0
   mismatch= matched= matched_until=0
   quiet=$((slow * 100)) seldom=$((slow * 600))
   denial_pause=$seldom
   # Each sudo adds a line to a log.
   [ "$sudo" = - ] || quiet=$((slow * 300))
-  units
+  chore units 0
 }
 units() {
   text=
@@ -40,7 +40,6 @@ units() {
       esac
     done </proc/self/fd/8
   fi
-  units_at=$((now + slow * 6000))
   [ "$text" = "$units" ] || { units=$text; frame 'units rc=0' "${text%"$nl"}"; }
 }
 # The clock of this node, for a comparison with the others.
@@ -69,7 +68,7 @@ woken() {
   [ -n "$well" ] || return
   case $log:$ev in
     :*|/*:*exiting*) links_at=0 quorum_at=0 ;;
-    /*:*'Config reload'*) units_at=0 ;;
+    /*:*'Config reload'*) chore_at[units]= ;;
     /*:*embers\[*) quorum_at=0 ;;
     /*:*' link: '*' is '*|/*:*FAULTY*|/*:*ecovered\ ring*) links_at=0 ;;
   esac
@@ -137,12 +136,10 @@ latency() {
   done </proc/self/fd/8
   out=${few%"$nl"}
   give
-  # Corosync answers key by key. On a slow node, this is the most costly query of a quiet cluster.
-  latency_at=$((now + slow * (took < 10 ? 300 : 1200)))
 }
 # DRBD's configuration for a lost peer and for split brain. The rest of the output is not sent: it contains secrets.
 policies() {
-  text= policies_at=$((now + slow * 600))
+  text=
   run_optional policies drbdadm -d dump
   # Other users can fail for want of rights.
   case $UID:$rc in 0:0) tell objection 0 '' ;; 0:12[4-7] | 0:153) ;; 0:*) tell objection 0 "$err" ;; esac
@@ -195,18 +192,18 @@ policy_lines() {
 }
 step() {
   if [ -n "$wake" ]; then wake=; [ -z "$well" ] || links_at=0 quorum_at=0; fi
-  # Many messages come at once: a pause after each query, longer if it was slow.
+  # Many messages come at once: a pause after each query.
   if [ "$now" -ge $rested_at ]; then
     looked=$now
     [ "$now" -lt $links_at ] || links
     [ -z "$well" ] || [ "$now" -lt $quorum_at ] || quorum
-    [ "$now" = "$looked" ] || rested_at=$((now + 5 * (now - looked) + 50))
+    [ "$now" = "$looked" ] || rested_at=$((now + (pause > 100 ? pause / 2 : 50)))
   elif [ $links_at = 0 ] || [ $quorum_at = 0 ]; then
     [ $rested_at -ge $due ] || due=$rested_at
   fi
-  [ -z "$well" ] || [ "$now" -lt $latency_at ] || latency
-  [ "$now" -lt $units_at ] || units
-  [ "$now" -lt $policies_at ] || { policies; snapshots; next_kernel; }
+  [ -z "$well" ] || chore latency $((slow * 300))
+  chore units $((slow * 6000))
+  for name in policies snapshots next_kernel; do chore $name $((slow * 600)); done
   machine
   # Last: the frames before it are not sent if they are empty, so this one shows that the first round is complete.
   [ "$now" -lt $clock_at ] || tell_time

@@ -58,7 +58,7 @@ stalls() {
 
 # The warnings of the last hour. Both readers take the same time for a log of any size.
 errors() {
-  how=journal rc=13 out='' took=0 nice=nice
+  how=journal rc=13 out='' nice=nice
   # Someone waits for the rounds of the reader.
   [ -z "$round" ] || nice=''
   if [ -d /run/systemd/journal ] && [ -z "$no_journal" ]; then
@@ -73,8 +73,6 @@ errors() {
     run errors $nice sh -c 'tail -q -c 300000 /var/log/corosync/corosync.log /var/log/cluster/corosync.log /var/log/pacemaker/pacemaker.log |
       grep -aE "$0" | tail -n 200' '(warning|error|crit|alert|emerg|WARNING|ERROR): |corosync (warning|error|crit)'
   fi
-  # On a slow or overloaded node, the pause grows with the time that the reading took.
-  errors_at=$((now + slow * 300 + (took < 500 ? took : 500) * 50))
   # Log files have the local time of the node.
   unset TZ
   printf -v keys 'how=%s %(now=%s zone=%z)T' $how -1
@@ -142,10 +140,8 @@ corosync_file() {
 machine() {
   [ "$now" -lt "${usage_at:-0}" ] || { usage; cards; }
   corosync_file
-  [ "$now" -lt "${errors_at:-0}" ] || errors
-  [ "$now" -ge "${disks_at:-0}" ] || return 0
-  fill_levels
-  stalls
-  disks_at=$((now + slow * 600 + (took < 200 ? took : 200) * 50))
-  sbd_disks
+  chore errors $((slow * 300))
+  chore fill_levels $((slow * 600))
+  chore stalls $((slow * 600))
+  chore sbd_disks $((slow * 600))
 }

@@ -23,16 +23,14 @@ round_pacemaker() {
     ask_status
     give "ms=${took}0"
     # One query replaces four, if sudo and ACLs cannot refuse it, and the status in it is small.
-    if [ "$rc $UID $sudo" = '0 0 -' ] && [ ${#out} -lt "$large" ]; then
+    if [ "$rc $UID $sudo" = '0 0 -' ] && [ ${#out} -lt 100000 ]; then
       run configuration cibadmin -Q
       [ "$rc" != 0 ] || { give; return; }
     fi
   fi
   run_root cib cibadmin -Q -n
   give && [ -n "$changed" ] && [ "$pace" = document ] || return 0
-  section constraints constraints
-  section options crm_config
-  section attributes nodes
+  send_sections
 }
 round_corosync() {
   [ "$round" != 1 ] || start

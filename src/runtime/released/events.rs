@@ -147,7 +147,7 @@ pub async fn node_task(
     clock: Clock,
 ) {
     let (sender, working) = mpsc::channel(1);
-    let setup = TaskSetup { connecting, clock, read_again: None };
+    let setup = TaskSetup::new(connecting, clock, None);
     tokio::join!(run_node(watched, sender, orders, stop, setup), forward(working, events));
 }
 

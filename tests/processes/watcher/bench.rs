@@ -48,7 +48,11 @@ const COMMON: &str = include_str!("../../../src/observe/watch/common.sh");
 fn script(feed: &str) -> String {
     let own = match feed {
         "once" => &hatui::observe::reader::PROGRAM[START.len() + COMMON.len()..],
-        "pacemaker" => include_str!("../../../src/observe/watch/pacemaker.sh"),
+        "pacemaker" => concat!(
+            include_str!("../../../src/observe/watch/status.sh"),
+            include_str!("../../../src/observe/watch/trigger.sh"),
+            include_str!("../../../src/observe/watch/pacemaker.sh")
+        ),
         "corosync" => concat!(
             include_str!("../../../src/observe/watch/kernel.sh"),
             include_str!("../../../src/observe/watch/machine.sh"),
@@ -136,6 +140,8 @@ impl Node {
         }
         let node = Self { dir, shell: shell.to_owned(), settings: Mutex::default() };
         node.replace_limit("most=$limit limit=3", "most=$limit limit=9");
+        // A budget that delays nothing.
+        node.replace_limit("pause=100 settle=300", "pause=10 settle=0");
         node.put("crm_node.out", "ha-node-1\n");
         node.put("calls", "");
         node.set_cib_updates(1);
@@ -408,7 +414,8 @@ impl Watcher {
     }
 
     pub(crate) fn frames_of(&self, kind: &str) -> Vec<Frame> {
-        self.frames().into_iter().filter(|frame| frame.kind == kind).collect()
+        // Tests count beats as time, and one with a price is none of the regular ones.
+        self.frames().into_iter().filter(|frame| frame.kind == kind && !frame.keys.starts_with("cpu=")).collect()
     }
 
     /// The frame number `count` (from 1) of a kind, awaited.

@@ -290,3 +290,19 @@ fn refusal_of_sudo_rs_is_not_retried_soon() {
         assert_eq!(node.calls("corosync-cfgtool -s"), 1, "{refusal}");
     }
 }
+
+#[test]
+fn chores_wait_while_the_budget_says_so_but_links_do_not() {
+    let node = &Node::new();
+    healthy(node);
+    let watcher = node.watch("corosync");
+    watcher.send("budget 10 0 0 1");
+    watcher.nth("latency", 1);
+    node.put("corosync-cmapctl.out", &STATS.replace("100", "200"));
+    node.put("corosync-cfgtool.-s.out", "LINK ID 0 udp disconnected\n");
+    watcher.nth("links", 2);
+    watcher.wait_for_beats(3);
+    assert_eq!(watcher.frames_of("latency").len(), 1);
+    watcher.send("budget 10 0 1 1");
+    watcher.nth("latency", 2);
+}

@@ -30,7 +30,7 @@ fn end_of_the_watcher_removes_no_mount_point() {
 fn hanging_df_blocks_nothing_and_is_not_started_again() {
     let node = &Node::new();
     node.replace_limit("over=$((now + 500))", "over=$now");
-    node.replace_limit("disks_at=$((now + slow * 600 + (took < 200 ? took : 200) * 50))", "disks_at=0");
+    node.replace_limit("chore fill_levels $((slow * 600))", "chore fill_levels 0");
     node.put("df.hang", "");
     let watcher = node.watch("corosync");
     assert_eq!(watcher.nth("fill", 1).text(), "");

@@ -1,7 +1,6 @@
 //! The feed `pacemaker`.
 
 use super::bench::{Node, TIMINGS, Watcher, kill, until};
-use std::time::Duration;
 
 const STATUS: &str = "crm_mon -1_--output-as=xml_-r_-R_--fence-history=3";
 const HEADER: &str = "cibadmin -Q_-n";
@@ -100,31 +99,37 @@ fn daemon_document_is_sent_at_once_without_header_change() {
 }
 
 #[test]
-fn busy_daemon_is_stopped_until_cib_is_stable() {
+fn daemon_rests_while_the_budget_says_so() {
     let node = &Node::new();
-    // Also on a busy machine, the next change comes before the CIB counts as stable.
-    node.replace_limit("moving=$((now + 300))", "moving=$((now + 800))");
     let watcher = node.watch_without_polling("pacemaker");
     until("its first word", || node.calls("brought") == 1);
-    watcher.wait_for_beats(3);
-    let daemon = || node.processes().iter().any(|(_, line)| line.contains("awk ") || line.contains("crm_mon -d"));
-    for (count, what) in (2..).zip(["second", "third"]) {
-        assert!(daemon(), "before the {what}");
-        node.set_document(&format!("{what}\"/>\n{}<x what=\"", "<resource id=\"web\"/>\n".repeat(6000)));
-        node.trigger("draw");
-        assert!(watcher.nth("document", count).text().contains(what));
-    }
+    watcher.send("budget 10 300 0 0");
     until("the end of the daemon", || {
         node.trigger("draw");
-        !daemon()
+        !node.processes().iter().any(|(_, line)| line.contains("awk ") || line.contains("crm_mon -d"))
     });
-    for updates in 2..7 {
-        node.set_cib_updates(updates);
-        watcher.nth("cib", updates as usize);
-        watcher.wait_for_beats(1);
-        assert_eq!(node.daemon_starts(), 1, "while it moves");
-    }
+    node.set_document("second");
+    node.set_cib_updates(2);
+    assert!(watcher.nth("document", 2).text().contains("second"));
+    watcher.wait_for_beats(3);
+    assert_eq!(node.daemon_starts(), 1);
+    watcher.send("budget 10 0 1 1");
     until("another daemon", || node.daemon_starts() == 2);
+}
+
+#[test]
+fn garbled_budget_is_ignored() {
+    let node = &Node::new();
+    let watcher = node.watch_without_polling("pacemaker");
+    watcher.nth("document", 1);
+    for line in ["budget 99999 0 1", "budget 99999 0 1 x[$(crm_node)]", "budget 099999 0 1 1"] {
+        watcher.send(line);
+    }
+    watcher.wait_for_beats(1);
+    node.set_document("second");
+    watcher.send("w");
+    watcher.nth("document", 2);
+    assert_eq!(node.calls("crm_node "), 0);
 }
 
 #[test]
@@ -171,22 +176,6 @@ fn daemon_is_restarted_after_much_output() {
 }
 
 #[test]
-fn daemon_is_restarted_after_large_documents_in_a_row() {
-    let node = &Node::new();
-    node.replace_limit("large=100000", "large=100");
-    let watcher = node.watch_without_polling("pacemaker");
-    until("its first document", || node.calls("brought") == 1);
-    let mut beats = 0;
-    until("another daemon", || {
-        // Two documents in a row after each heartbeat, for as long as the first daemon answers.
-        if std::mem::replace(&mut beats, watcher.frames_of("beat").len()) != beats {
-            node.send("draw", "one\ntwo\n");
-        }
-        node.daemon_starts() >= 2
-    });
-}
-
-#[test]
 fn text_mode_triggers_queries_without_xml_daemon() {
     let node = &Node::new();
     node.put("crm_mon.old", "");
@@ -221,59 +210,6 @@ fn watcher_without_any_trigger_says_so_and_polls() {
     assert!(watcher.nth("fail", 1).text().contains("Unknown option -N"));
     let polls = node.calls("cibadmin -Q_-n");
     until("polls", || node.calls("cibadmin -Q_-n") >= polls + 3);
-}
-
-/// Three nodes, of which ha-node-2 is offline; `dc` is the DC.
-fn three_nodes(node: &Node, dc: &str, nodes: u32, what: &str) {
-    let rows: String = ["ha-node-1", "ha-node-2", "ha-node-3"]
-        .map(|name| format!("<node name=\"{name}\" id=\"1\" online=\"{}\"/>\n", name != "ha-node-2"))
-        .concat();
-    let dc = format!("<current_dc present=\"true\" version=\"2.1.5\" name=\"{dc}\" id=\"2\"/>");
-    let text = format!(
-        "<summary>\n{dc}\n<nodes_configured number=\"{nodes}\"/>\n</summary>\n<nodes>\n{rows}</nodes>\n<x what=\"{what}\"/>\n"
-    );
-    node.put("crm_mon.out", &format!("<pacemaker-result >\n{text}<status code=\"0\"/>\n</pacemaker-result>\n"));
-}
-
-#[test]
-fn dc_delays_query_for_first_other_node() {
-    let node = &Node::new();
-    // This node is the DC: ha-node-3 queries first.
-    three_nodes(node, "ha-node-1", 3, "first");
-    node.put("crm_mon.old", "");
-    let watcher = node.watch_without_polling("pacemaker");
-    until("the waker", || node.calls(TEXT_MODE) == 1);
-    watcher.wait_for_beats(3);
-    three_nodes(node, "ha-node-1", 3, "second");
-    let woken = std::time::Instant::now();
-    node.trigger("draw");
-    let second = watcher.nth("document", 2);
-    assert!(second.text().contains("second"));
-    // Ticks of the clock are of 10 ms.
-    assert!(second.at - woken >= Duration::from_millis(60), "{:?}", second.at - woken);
-}
-
-#[test]
-fn dc_of_more_than_two_nodes_queries_instead_of_forwarding() {
-    for (dc, nodes, sent) in [("ha-node-1", 3, false), ("ha-node-1", 2, true), ("ha-node-3", 3, true)] {
-        let node = Node::new();
-        three_nodes(&node, dc, nodes, "first");
-        let watcher = node.watch_without_polling("pacemaker");
-        until("its first word", || node.calls("brought") == 1);
-        // For 3 s the header is polled: a document of the daemon during a poll triggers a query instead.
-        watcher.wait_for_beats(3);
-        // Status queries hang.
-        node.put(&status_stub_file("hang"), "");
-        let queries = node.calls(STATUS);
-        three_nodes(&node, dc, nodes, "second");
-        node.trigger("draw");
-        if sent {
-            assert!(watcher.nth("document", 2).text().contains("second"));
-        } else {
-            until("a look", || node.calls(STATUS) > queries);
-            assert_eq!(watcher.frames_of("document").len(), 1, "{dc} of {nodes}");
-        }
-    }
 }
 
 #[test]
@@ -428,10 +364,8 @@ fn old_crm_mon_gets_legacy_options() {
 fn change_burst_causes_few_queries_and_last_state_is_sent() {
     let node = &Node::new();
     node.stop_clock();
-    // Each tool takes 50 ms, all of it CPU time.
-    node.replace_limit("took=$((now - began))", "took=5");
-    node.replace_limit("cost=$((${14} + ${15} - used))", "cost=5");
     let watcher = node.watch("pacemaker");
+    watcher.send("budget 40 0 1 1");
     watcher.nth("document", 1);
     node.pass(200);
     until("the first document of the daemon", || node.calls("brought") == 1);
@@ -446,9 +380,9 @@ fn change_burst_causes_few_queries_and_last_state_is_sent() {
         }
         node.pass(2);
     }
-    // Between two queries is a pause of eight times their CPU time, except for a credit of 1 s. The burst took 2 s.
+    // The burst took five times the pause.
     let queries = node.calls(STATUS) - before;
-    assert!(queries <= 8, "{queries} queries");
+    assert!((2..=6).contains(&queries), "{queries} queries");
 
     until("the last change", || {
         node.pass(10);
@@ -462,33 +396,65 @@ fn change_burst_causes_few_queries_and_last_state_is_sent() {
     }
 }
 
-/// Gives each query 0.1 s of CPU or more.
-fn watch_slow_node(node: &Node) -> Watcher {
-    node.put("crm_mon.burn", "250000");
+/// A watcher whose queries wait until nothing has changed for `settle` hundredths of a second.
+fn listening(node: &Node, settle: u32) -> Watcher {
     let watcher = node.watch_without_polling("pacemaker");
+    watcher.send(&format!("budget 10 {settle} 1 1"));
     until("the first document of the daemon", || node.calls("brought") == 1);
     watcher
 }
 
 #[test]
-fn slow_node_uses_daemon_documents_instead_of_queries() {
+fn each_query_tells_its_processor_time() {
+    let node = &Node::new();
+    node.put("crm_mon.burn", "100000");
+    let watcher = node.watch("pacemaker");
+    watcher.nth("document", 1);
+    let prices = watcher.frames().into_iter().filter_map(|frame| frame.keys.strip_prefix("cpu=")?.parse::<u32>().ok());
+    assert!(prices.max() > Some(0));
+}
+
+#[test]
+fn listener_uses_daemon_documents_instead_of_queries() {
     let node = &Node::new();
     // The query after a quiet time is never due, however long the steps of this test take.
-    node.replace_limit("turn=$((now + 400))", "turn=$((now + 40000))");
-    let watcher = watch_slow_node(node);
+    let watcher = listening(node, 40_000);
     for change in 2..8 {
         watcher.wait_for_beats(1);
         node.set_document(&format!("change {change}"));
         node.trigger("draw");
         assert!(watcher.nth("document", change).text().contains(&format!("change {change}")));
     }
-    assert!(node.calls(STATUS) <= 2, "more than the queries for the first status and the first header");
+    assert!(node.calls(STATUS) <= 2, "more than the first query, and one for a document during that");
 }
 
 #[test]
-fn slow_node_finds_a_change_that_the_daemon_does_not_print() {
+fn end_of_the_work_in_the_log_starts_a_query_at_once() {
     let node = &Node::new();
-    let watcher = watch_slow_node(node);
+    node.put("pacemaker.log", "");
+    let watcher = listening(node, 40_000);
+    watcher.wait_for_beats(2);
+    node.set_document("settled");
+    let mut log = std::fs::OpenOptions::new().append(true).open(node.dir.join("pacemaker.log")).unwrap();
+    let mut write = |state: &str| {
+        let line = format!("Jan 03 pacemaker-controld notice: State transition S_IDLE -> {state} | input=I_TE\n");
+        std::io::Write::write_all(&mut log, line.as_bytes()).unwrap();
+    };
+    let queries = node.calls(STATUS);
+    write("S_POLICY_ENGINE");
+    watcher.wait_for_beats(1);
+    assert_eq!(node.calls(STATUS), queries);
+    until("a query", || {
+        write("S_IDLE");
+        node.calls(STATUS) > queries
+    });
+    assert!(watcher.nth("document", 2).text().contains("settled"));
+}
+
+#[test]
+fn listener_finds_a_change_that_the_daemon_does_not_print() {
+    let node = &Node::new();
+    let watcher = listening(node, 300);
     node.put(&status_stub_file("out"), "<pacemaker-result >\n<unprinted/>\n</pacemaker-result>\n");
     node.set_document("printed");
     node.trigger("draw");
@@ -559,7 +525,7 @@ fn assert_idle(watcher: &Watcher) {
 
 /// Gives a test time to act before such a query is due, also on a busy machine. `assert_idle` takes longer.
 fn delay_configuration_queries(node: &Node) {
-    node.replace_limit("config_at:-$((now + 100))", "config_at:-$((now + 600))");
+    node.replace_limit("sections_delay=100", "sections_delay=600");
 }
 
 #[test]
