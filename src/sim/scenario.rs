@@ -23,6 +23,9 @@ pub struct Scenario {
     /// `two_node` of votequorum: one node alone has quorum after it has seen the other.
     #[serde(default)]
     pub(super) two_node: bool,
+    /// `wait_for_all` without `two_node`, and `expected_votes` with the vote of a qdevice.
+    #[serde(default)]
+    pub(super) wait_for_all: bool,
     /// Whether a broken fence device still obeys a direct `off` or `on`.
     #[serde(default)]
     pub(super) only_reboot_breaks: bool,

@@ -12,6 +12,7 @@ use hatui::app::pages::action_to_copy;
 use hatui::app::{App, Key};
 use hatui::model::Verdict;
 use hatui::runtime::state::StateDir;
+use hatui::sim::Scenario;
 use hatui::wire::Argv;
 
 use crate::support::key_session::{Session, is_page_stable, stage};
@@ -80,6 +81,47 @@ async fn stop_and_start_of_two_nodes_can_be_repeated_after_each_step() {
 #[tokio::test(start_paused = true)]
 async fn stop_and_start_of_three_nodes_can_be_repeated_after_each_step() {
     Box::pin(assert_repeatable_after_each_step("three-nodes", 8)).await;
+}
+
+async fn stopped_pair_with_a_third_vote() -> Session {
+    let text = include_str!("../../src/sim/scenarios/two-nodes.toml");
+    let scenario =
+        Scenario::from_toml(&text.replace("two_node = true", "qdevice = true\nwait_for_all = true")).unwrap();
+    let mut session = Session::start_in(&scenario, |_| ()).await;
+    complete(&mut session, "cluster stop").await;
+    session
+}
+
+#[tokio::test(start_paused = true)]
+async fn pair_with_a_third_vote_starts_without_qnetd() {
+    let mut session = stopped_pair_with_a_third_vote().await;
+    session.demo.with_sim(|sim| sim.set_qnetd(false));
+    enter(&mut session, "cluster start").await;
+    session.run_until_verdict("cluster start").await;
+    assert!(
+        session.finding("waits-for-all").is_none() && session.finding("resource-down").is_none(),
+        "{}",
+        shown(&session.app)
+    );
+    session.demo.with_sim(|sim| sim.set_qnetd(true));
+    assert_healthy_without_fencing(&mut session).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn survivor_of_a_pair_keeps_a_third_vote_that_is_there() {
+    for has_qnetd in [true, false] {
+        let mut session = stopped_pair_with_a_third_vote().await;
+        session.demo.with_sim(|sim| {
+            sim.set_qnetd(has_qnetd);
+            sim.kill_node(1);
+        });
+        pass(&mut session, 40).await;
+        enter(&mut session, "cluster survive ha-node-1").await;
+        session.run_until_verdict("cluster survive").await;
+        pass(&mut session, 20).await;
+        let quorum = session.app.live().state().quorum.clone().unwrap();
+        assert_eq!((quorum.quorate, quorum.has_flag("Qdevice")), (Some(true), has_qnetd), "{}", shown(&session.app));
+    }
 }
 
 #[tokio::test(start_paused = true)]

@@ -52,13 +52,13 @@ impl VoteCommand {
 impl World {
     /// `two_node` implies it.
     pub(in crate::sim) const fn waits_for_all(&self) -> bool {
-        self.scenario.two_node
+        self.scenario.two_node || self.scenario.wait_for_all
     }
 
     /// The state of a Corosync that has just started. It expects the vote of a qdevice only when all nodes have joined.
     pub(in crate::sim) fn configured_votes(&self) -> RingVotes {
-        let expected = self.machines.len();
         let device_votes = usize::from(self.scenario.qdevice);
+        let expected = self.machines.len() + if self.scenario.wait_for_all { device_votes } else { 0 };
         let needed = self.majority(expected, 0);
         RingVotes { expected, needed, device_votes, has_device_vote: false, is_waiting: self.waits_for_all() }
     }

@@ -57,6 +57,7 @@ pub(super) fn plan<'a>(draft: &mut PlanDraft<'a>, members: &Members<'a>, named: 
         winner::outrank_absent(draft, lineup.leader, &lineup.absent);
     }
     votes::restore_qdevice(draft, &lineup);
+    votes::spare_wait_for_qdevice(draft, &lineup);
     lineup.release_services(draft);
     prospect.await_services(draft, &lineup, &volumes, &conditions);
     for staying in reunion::after_start(draft, &lineup, &volumes) {

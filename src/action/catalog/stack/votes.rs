@@ -81,6 +81,27 @@ fn set_qdevice_votes(votes: usize) -> Argv {
     Argv::new("corosync-cmapctl").args(["-s", "quorum.device.votes", "u32", &votes.to_string()])
 }
 
+fn cancel_waiting() -> Argv {
+    Argv::new("corosync-cmapctl").args(["-s", "quorum.cancel_wait_for_all", "u8", "1"])
+}
+
+/// `wait_for_all` also waits for the vote of a qdevice. Once all nodes have joined, that protects nothing.
+pub(super) fn spare_wait_for_qdevice(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>) {
+    let votes = lineup.leader.member.stored.votes;
+    let mut reports = lineup.nodes.values().filter_map(|member| member.view.quorum.as_ref());
+    let has_quorum = reports.any(|report| report.value.quorate == Some(true));
+    if votes.waits_for_all && votes.qdevice.is_some() && lineup.absent.is_empty() && !has_quorum {
+        let first = draft.steps.len();
+        draft.ensure(
+            Some(lineup.leader.node),
+            "if there is no quorum yet: stop waiting for qnetd",
+            cancel_waiting(),
+            QUORUM,
+        );
+        draft.guard_from(first, &lineup.membership());
+    }
+}
+
 fn qdevice_unit(verb: &str) -> Argv {
     Argv::new("systemctl").args([verb, "corosync-qdevice"])
 }
@@ -106,8 +127,7 @@ pub(super) fn gain_quorum(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>) {
     // Each write to Corosync's keys `quorum.*` makes it read its configuration again, which would end a quorum that was given.
     let is_missing = !lineup.is_quorate();
     if is_missing && votes.waits_for_all {
-        let cancel = Argv::new("corosync-cmapctl").args(["-s", "quorum.cancel_wait_for_all", "u8", "1"]);
-        draft.ensure(Some(leader), "stop waiting for the other nodes", cancel, QUORUM);
+        draft.ensure(Some(leader), "stop waiting for the other nodes", cancel_waiting(), QUORUM);
     }
     for (node, member) in lineup.nodes.iter().filter(|_| votes.qdevice.is_some()) {
         if is_missing || member.runs(Daemon::Corosync) != Some(true) {
@@ -129,7 +149,19 @@ pub(super) fn gain_quorum(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>) {
 /// Corosync expects the votes of a qdevice even while it gives none, so they are set to 0. An added vote would work too, but only
 /// a loss of quorum removes that again, whereas a node that joins restores these numbers by itself.
 fn go_without_qdevice(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>) {
-    draft.pause("for the vote of the qdevice", QDEVICE_DELAY);
+    if lineup.leader.member.stored.votes.waits_for_all {
+        // Without the vote, Corosync has begun to wait again. The next steps must see the quorum that the second request gives.
+        draft.pause("for the vote of the qdevice", QDEVICE_DELAY / 3);
+        draft.ensure(
+            Some(lineup.leader.node),
+            "if there is no quorum yet: stop waiting again",
+            cancel_waiting(),
+            QUORUM,
+        );
+        draft.pause("for quorum with that vote", QDEVICE_DELAY * 2 / 3);
+    } else {
+        draft.pause("for the vote of the qdevice", QDEVICE_DELAY);
+    }
     for node in lineup.nodes.keys() {
         let description = format!("if there is no quorum yet: stop the qdevice on {node}");
         draft.ensure(Some(node), description, qdevice_unit("stop"), ENOUGH_VOTES);
