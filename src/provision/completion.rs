@@ -39,6 +39,8 @@ states! {
         Boot = "boot",
         /// Corosync and Pacemaker start at boot.
         StartAtBoot = "start-at-boot",
+        /// A qdevice for a pair, and no fencing delays. The cluster does not lack it: an answer names its machine.
+        ThirdVote = "third-vote",
     }
 }
 

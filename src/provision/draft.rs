@@ -268,6 +268,14 @@ pub struct FailoverDraft {
     pub alert: Option<String>,
 }
 
+impl Draft {
+    /// Leaves no empty table.
+    pub(crate) fn set_qdevice(&mut self, address: Option<String>) {
+        self.corosync.get_or_insert_default().qdevice = address;
+        self.corosync.take_if(|corosync| *corosync == CorosyncDraft::default());
+    }
+}
+
 /// Options of Corosync.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "kebab-case")]

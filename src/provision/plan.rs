@@ -12,7 +12,7 @@ mod corosync_conf;
 mod destroy;
 mod disks;
 mod erase;
-pub(super) mod fencing;
+pub(crate) mod fencing;
 mod files;
 mod forecast;
 mod gaps;

@@ -51,7 +51,7 @@ pub(crate) fn undo_lines(changes: &[PlannedChange], is_unfinished: bool) -> Vec<
         put(&mut lines, Tone::Plain, &change.what);
         put(&mut lines, Tone::Dim, &format!("  undo: {}", change.undo));
     }
-    if is_unfinished && changes.iter().any(|change| change.part == Part::Corosync) {
+    if is_unfinished && changes.iter().any(|change| matches!(change.part, Part::Corosync | Part::ThirdVote)) {
         put(
             &mut lines,
             Tone::Title,

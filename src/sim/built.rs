@@ -6,8 +6,16 @@ use super::scenario::{FenceSpec, NodeSpec};
 
 const FENCING_MS: u64 = 3200;
 
-/// The head start of the first node when two nodes fence each other.
-const FENCE_DELAY_MS: u64 = 2000;
+/// The fencing delays of a pair, in seconds.
+#[derive(Debug, Default)]
+pub(crate) struct BuiltDelays {
+    /// `priority-fencing-delay`.
+    pub(crate) priority: u32,
+    /// `pcmk_delay_max` of each device.
+    pub(crate) random: u32,
+    /// `pcmk_delay_base` of the first device.
+    pub(crate) fixed: u32,
+}
 
 #[derive(Debug)]
 pub(crate) struct BuiltNode {
@@ -29,6 +37,9 @@ pub(crate) struct BuiltResource {
 pub(crate) struct BuiltCluster<'a> {
     pub(crate) name: &'a str,
     pub(crate) nodes: Vec<BuiltNode>,
+    pub(crate) token_ms: u64,
+    pub(crate) has_qdevice: bool,
+    pub(crate) delays: BuiltDelays,
     pub(crate) fence_agent: &'a str,
     pub(crate) volume: &'a str,
     pub(crate) group: String,
@@ -43,15 +54,18 @@ pub(crate) struct BuiltCluster<'a> {
 }
 
 impl BuiltCluster<'_> {
-    /// The scenario. Its times are those of `two-nodes`.
+    /// The scenario. Its agents and machines take as long as those of `two-nodes`.
     pub(crate) fn scenario(&self) -> Option<Scenario> {
         let mut scenario = Scenario::named("two-nodes")?;
-        scenario.two_node = self.nodes.len() == 2;
+        scenario.two_node = self.nodes.len() == 2 && !self.has_qdevice;
+        scenario.qdevice = self.has_qdevice;
+        scenario.wait_for_all = self.nodes.len() == 2;
+        (scenario.token_ms, scenario.consensus_ms) = (self.token_ms, self.token_ms * 6 / 5);
         scenario.drbd_84 = self.has_drbd_84;
         scenario.fails_with.clear();
         scenario.node = self.nodes.iter().map(BuiltNode::spec).collect();
         scenario.fence = self.nodes.iter().map(BuiltNode::fence_device).collect();
-        scenario.fence.first_mut()?.delay_ms = FENCE_DELAY_MS;
+        scenario.fence.first_mut()?.delay_ms = u64::from(self.delays.fixed) * 1000;
         let drbd = scenario.drbd.first_mut()?;
         self.volume.clone_into(&mut drbd.name);
         "/dev/vdb".clone_into(&mut drbd.backing);
@@ -61,6 +75,16 @@ impl BuiltCluster<'_> {
         let configuration = &mut scenario.configuration;
         let options = &mut configuration.child_mut("crm_config").child_mut("cluster_property_set").children;
         options.iter_mut().find(|pair| pair.get("name") == Some("cluster-name"))?.set("value", self.name);
+        let priority = format!("{}s", self.delays.priority);
+        options.push(Element::new(
+            "nvpair",
+            &[("id", "priority-delay"), ("name", "priority-fencing-delay"), ("value", &priority)],
+        ));
+        if self.delays.priority > 0 {
+            let defaults =
+                attributes("meta_attributes", "rsc-options", &[("priority", "1"), ("resource-stickiness", "100")]);
+            configuration.child_mut("rsc_defaults").children = vec![defaults];
+        }
         configuration.child_mut("nodes").children = (self.nodes.iter().zip(1_u32..))
             .map(|(node, id)| Element::new("node", &[("id", &id.to_string()), ("uname", &node.name)]))
             .collect();
@@ -76,7 +100,10 @@ impl BuiltCluster<'_> {
 
     fn fence_resource(&self, device: &FenceSpec) -> Element {
         let delay = format!("{}s", device.delay_ms / 1000);
-        let parameters = [("pcmk_host_list", device.target.as_str()), ("pcmk_delay_base", &delay)];
+        let random = format!("{}s", self.delays.random);
+        let mut parameters =
+            vec![("pcmk_host_list", device.target.as_str()), ("pcmk_delay_base", &delay), ("pcmk_delay_max", &random)];
+        parameters.retain(|(_, value)| *value != "0s");
         primitive(&device.device, "stonith", self.fence_agent, &parameters)
     }
 

@@ -30,7 +30,7 @@ mod watcher;
 mod world;
 
 #[doc(hidden)]
-pub(crate) use built::{BuiltCluster, BuiltNode, BuiltResource};
+pub(crate) use built::{BuiltCluster, BuiltDelays, BuiltNode, BuiltResource};
 pub use drbd::data::{Acknowledged, CopyTruth};
 pub use faults::{Fault, FaultMenuEntry, FaultTarget};
 pub(crate) use outage_faults::OutageMenuEntry;

@@ -55,6 +55,7 @@ impl Field {
             Self::Network => machines?.network.clone()?,
             Self::NodeAddress(_) => node?.address.clone(),
             Self::Link(_) => node?.link.clone()?,
+            Self::ThirdVote => draft.corosync.as_ref()?.qdevice.clone()?,
             Self::Cluster => draft.name.clone(),
             Self::Mirror => draft.packages.as_ref()?.mirror.clone()?,
             Self::Proxy => draft.packages.as_ref()?.proxy.clone()?,
@@ -121,6 +122,7 @@ impl Field {
             Self::Network => draft.machines.as_mut()?.network = optional,
             Self::NodeAddress(index) => draft.nodes.get_mut(index)?.address = text,
             Self::Link(index) => draft.nodes.get_mut(index)?.link = optional,
+            Self::ThirdVote => draft.set_qdevice(optional),
             Self::Cluster => draft.name = text,
             Self::Mirror => draft.packages.get_or_insert_default().mirror = optional,
             Self::Proxy => draft.packages.get_or_insert_default().proxy = optional,
@@ -206,6 +208,9 @@ fn set_node_count(draft: &mut Draft, count: usize) {
     for (node, name) in draft.nodes.iter_mut().zip(&names) {
         node.name.clone_from(name);
     }
+    if count % 2 == 1 {
+        draft.set_qdevice(None);
+    }
     for dropped in names.iter().skip(count) {
         for volume in &mut draft.volumes {
             volume.nodes.retain(|name| name != dropped);
@@ -224,6 +229,7 @@ pub(super) fn local_machines() -> MachinesDraft {
 pub(super) fn with_other_kind(draft: &Draft) -> Draft {
     let machines = draft.machines.is_none().then(local_machines);
     let mut other = Draft { machines, nodes: Vec::new(), fencing: None, ..draft.clone() };
+    other.set_qdevice(None);
     for volume in &mut other.volumes {
         *volume = VolumeDraft { size: None, nodes: Vec::new(), tiebreaker: None, ..volume.clone() };
     }

@@ -36,6 +36,7 @@ impl Wizard {
             Field::NodeAddress(_) | Field::ServiceAddress => plain(&self.free_addresses(field)),
             Field::Service => services(),
             Field::Link(index) => self.link_choices(index),
+            Field::ThirdVote => self.vote_choices(),
             Field::Filesystem => plain(&["ext4", "xfs"]),
             Field::Disk(index) => {
                 let mut disks: Vec<_> =
@@ -153,6 +154,18 @@ impl Wizard {
             .take(MAX_ADDRESSES)
             .map(|address| format!("{address}{suffix}"))
             .collect()
+    }
+
+    /// The libvirt host, if it runs all nodes.
+    fn vote_choices(&self) -> Vec<FieldChoice> {
+        let Some(found) = self.found.as_ref().filter(|found| found.spec.hosts().len() == 1) else { return Vec::new() };
+        let of_host = found.facts.host(0).into_iter().flat_map(|host| host.network.iter().copied());
+        let mut networks = self.network().filter(|_| !self.is_completing()).into_iter().chain(of_host);
+        let Some(own) = networks.find(|net| self.node_address(0).is_some_and(|node| net.contains(node))) else {
+            return Vec::new();
+        };
+        let none = FieldChoice { label: "none".to_owned(), ..FieldChoice::default() };
+        vec![none, FieldChoice::new(own.address.to_string(), "the libvirt host")]
     }
 
     /// The addresses of a server outside the network of the first link.

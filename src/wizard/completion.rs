@@ -69,7 +69,10 @@ impl Wizard {
         let nodes = 0..self.draft.nodes.len();
         let mut fields: Vec<Field> = Vec::new();
         match page {
-            WizardPage::Machines => fields.extend(state.outline.open.iter().copied().map(Field::Part)),
+            WizardPage::Machines => {
+                fields.extend(state.outline.open.iter().copied().map(Field::Part));
+                fields.extend(state.outline.may_add_vote.then_some(Field::ThirdVote));
+            }
             _ if !answers.wants(Part::Fencing) => {}
             WizardPage::Service if answers.wants(Part::Drbd) && !self.draft.services.is_empty() => {
                 fields.extend([Field::ServiceAddress, Field::Units]);
@@ -187,6 +190,7 @@ impl Part {
             Self::Drbd => "DRBD failover",
             Self::Boot => "Boot entries off",
             Self::StartAtBoot => "Cluster at boot",
+            Self::ThirdVote => "Third vote",
         }
     }
 
@@ -210,6 +214,9 @@ impl Part {
                 "Disables the units and the lines of /etc/fstab that start at boot what Pacemaker manages. Nothing is stopped."
             }
             Self::StartAtBoot => "A fenced node joins again by itself. Answer no if you want to examine it first.",
+            Self::ThirdVote => {
+                "A qdevice on a third machine about halves the pause after a power cut. But a split can move the service, and a lone node needs that machine."
+            }
         }
     }
 }

@@ -26,6 +26,8 @@ pub(super) enum Field {
     Network,
     NodeAddress(usize),
     Link(usize),
+    /// The machine of a qdevice.
+    ThirdVote,
     Cluster,
     Mirror,
     Proxy,
@@ -61,7 +63,9 @@ impl Wizard {
     pub(super) fn fields(&self) -> Vec<Field> {
         let creates_machines = self.draft.machines.is_some();
         let nodes = 0..self.draft.nodes.len();
-        let site = [Field::Cluster, Field::Mirror, Field::Proxy];
+        let has_even_votes = nodes.len().is_multiple_of(2);
+        let site =
+            [Field::Cluster, Field::Mirror, Field::Proxy].into_iter().chain(has_even_votes.then_some(Field::ThirdVote));
         match self.page {
             page if self.is_completing() => self.completion_fields(page),
             WizardPage::Machines if self.asks_for_kind => vec![Field::Kind],
@@ -195,6 +199,7 @@ impl Field {
             Self::Network => "Network",
             Self::NodeAddress(_) => node,
             Self::Link(_) => return format!("Link 1 of {node}"),
+            Self::ThirdVote => Part::ThirdVote.label(),
             Self::Cluster => "Cluster name",
             Self::Mirror => "Mirror",
             Self::Proxy => "Proxy",
@@ -227,6 +232,7 @@ impl Field {
             Self::NodeAddress(_) | Self::Bmc(_) => "IP address",
             Self::Password => "file:PATH or env:NAME",
             Self::Mirror => "the distribution's own",
+            Self::ThirdVote => "none, or its IP address",
             Self::Disk(_) => "not chosen",
             Self::Clients => "the network of the address",
             _ => "none",
@@ -274,6 +280,7 @@ impl Field {
                 "The address of this node in a second network, if it has one. Corosync then uses both networks, so \
                  that one of them can fail."
             }
+            Self::ThirdVote => Part::ThirdVote.explanation(),
             Self::Cluster => {
                 "The name of the cluster, for Corosync and for `hatui --cluster NAME`. It cannot be changed while \
                  the cluster runs."
@@ -353,6 +360,7 @@ impl Field {
             Self::Network => key == "machines.network",
             Self::NodeAddress(_) => of_node == Some("address"),
             Self::Link(_) => of_node == Some("link"),
+            Self::ThirdVote => key == "corosync.qdevice",
             Self::Cluster => key == "name",
             Self::Mirror => key == "packages.mirror",
             Self::Proxy => key == "packages.proxy",

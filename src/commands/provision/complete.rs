@@ -232,7 +232,8 @@ pub(in crate::commands) async fn in_wizard(
         return Ok(Some(ExitCode::from(2)));
     };
     let plan = provisioning.planner(Request::default())(&found.facts);
-    if plan.steps.is_empty() && Outline::of(&found.spec, &found.facts).open.is_empty() {
+    let outline = Outline::of(&found.spec, &found.facts);
+    if plan.steps.is_empty() && outline.open.is_empty() && !outline.may_add_vote {
         provisioning.connections.close().await;
         return Ok(Some(print_plan(context, &found.spec, &found.facts, &plan, false)?));
     }

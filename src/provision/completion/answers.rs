@@ -32,6 +32,7 @@ const SERVICE: FileValue = FileValue::table(&[
 
 const FIELDS: &[FileKey] = &[
     FileKey::optional("libvirt", FileValue::Text),
+    FileKey::optional("qdevice", FileValue::Text),
     FileKey::optional("changes", CHANGES),
     FileKey::optional("fencing", FENCING),
     FileKey::optional("node", FileValue::Tables(&NODE)),
@@ -42,6 +43,7 @@ const FIELDS: &[FileKey] = &[
 #[serde(default)]
 pub(crate) struct Answers {
     libvirt: Option<String>,
+    qdevice: Option<String>,
     changes: BTreeMap<String, bool>,
     fencing: Option<FencingDraft>,
     node: Vec<NodeAnswers>,
@@ -88,6 +90,7 @@ impl Answers {
         if self.libvirt.is_some() || self.fencing.is_some() {
             completion.libvirt = self.libvirt;
         }
+        draft.set_qdevice(self.qdevice);
         draft.fencing = self.fencing;
         draft.services = self.service;
         Ok(())

@@ -56,7 +56,7 @@ fn start_corosync(planner: &mut Planner<'_>) -> Vec<usize> {
     let (spec, facts) = (planner.spec, planner.facts);
     let with_other_key =
         if spec.corosync.udpu { Vec::new() } else { planner.share(AUTHKEY, 0o400, &facts.fresh.authkey) };
-    configure(planner, &corosync_conf::text(spec, planner.inventory, planner.cluster_os()));
+    configure(planner, &corosync_conf::text(planner));
     let mut started = Vec::new();
     for index in spec.node_indexes() {
         let machine = &planner.machines[index];
@@ -76,6 +76,9 @@ fn start_corosync(planner: &mut Planner<'_>) -> Vec<usize> {
         }
     }
     planner.barrier();
+    if spec.nodes.len() == 2 && !spec.is_pair() && !planner.machines.iter().any(|machine| machine.quorate) {
+        qdevice::spare_wait(planner);
+    }
     if !planner.machines.iter().all(|machine| machine.members.len() >= spec.nodes.len() && machine.quorate) {
         for index in spec.node_indexes() {
             planner.step(
@@ -87,6 +90,14 @@ fn start_corosync(planner: &mut Planner<'_>) -> Vec<usize> {
         }
     }
     started
+}
+
+/// Waits until a line of the quorum's status matches.
+pub(super) fn await_status(pattern: &str) -> Job {
+    Job::Await(
+        JOIN_TIMEOUT,
+        Argv::new("sh").args(["-c", r#"corosync-quorumtool -s | grep -E "$1""#, "quorum", pattern]),
+    )
 }
 
 /// Stops the cluster that Debian's packages start, and deletes its CIB. Otherwise its node would stay in the CIB.

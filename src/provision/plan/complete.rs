@@ -16,7 +16,9 @@ mod handlers;
 mod handover;
 mod preconditions;
 mod text;
+mod vote;
 
+use core::net::IpAddr;
 use std::collections::BTreeSet;
 
 pub(in crate::provision) use boot::owned_units;
@@ -39,6 +41,8 @@ pub(crate) struct Outline {
     pub(crate) open: BTreeSet<Part>,
     /// Whether a node has no fence device.
     pub(crate) needs_devices: bool,
+    /// Whether it is a pair without a qdevice.
+    pub(crate) may_add_vote: bool,
     /// Whether an earlier completion has set up fencing over a libvirt host.
     pub(crate) has_fence_key: bool,
     /// The volumes whose mounts Pacemaker does not manage yet.
@@ -70,6 +74,10 @@ struct Completer<'p, 'a> {
     outline: Outline,
     /// Whether each node can be fenced when the plan has run.
     has_fencing: bool,
+    /// The machine of the third vote that the cluster shall get.
+    vote: Option<IpAddr>,
+    /// Whether the plan so far restarts Corosync.
+    has_restarted: bool,
     /// The findings that the changes end.
     ended: Vec<Rule>,
 }
@@ -78,8 +86,16 @@ pub(super) fn steps(planner: &mut Planner<'_>) -> Outline {
     let Some(cib) = preconditions::check(planner) else { return Outline::default() };
     let devices = fence_setup(cib);
     let setup = &adopted::setup::cluster(planner, cib, &devices);
-    let mut completer =
-        Completer { planner, cib, setup, outline: Outline::default(), has_fencing: false, ended: Vec::new() };
+    let mut completer = Completer {
+        planner,
+        cib,
+        setup,
+        outline: Outline::default(),
+        has_fencing: false,
+        vote: None,
+        has_restarted: false,
+        ended: Vec::new(),
+    };
     completer.plan();
     completer.report_what_is_left();
     completer.outline
@@ -92,7 +108,9 @@ impl Completer<'_, '_> {
 
         // What can fail, and changes nothing in the cluster, comes first.
         self.planner.begin(Phase::System);
+        self.vote = self.wanted_vote();
         let fencing = self.section(Section::Fencing, |completer| completer.prepare_fencing(keeps_strays));
+        self.prepare_vote();
         let handovers = self.section(Section::Service, Self::prepare_handovers);
 
         self.planner.begin(Phase::Cluster);
@@ -104,7 +122,7 @@ impl Completer<'_, '_> {
                 "an earlier run ended while it restarted the cluster; this one continues",
                 "",
             );
-            self.change_transport();
+            self.restart_corosync();
         }
         self.test_devices(&fencing);
         if !keeps_strays {
@@ -121,12 +139,17 @@ impl Completer<'_, '_> {
             self.set_quorum();
         }
         if !is_stopped {
-            self.change_transport();
+            self.restart_corosync();
+        }
+        // With a third vote, the new devices have no delay, so only the quorum decides a split.
+        let has_vote = self.vote.is_some();
+        if !has_quorum_first && has_vote {
+            self.set_quorum();
         }
         if !fencing.works_already {
             self.enable_fencing(&fencing);
         }
-        if !has_quorum_first {
+        if !has_quorum_first && !has_vote {
             self.set_quorum();
         }
 
@@ -138,6 +161,7 @@ impl Completer<'_, '_> {
         self.leave_boot_to_cluster(&handovers);
         self.manage(&handovers);
         self.start_at_boot();
+        self.finish_vote();
     }
 
     fn section<T>(&mut self, section: Section, part: impl FnOnce(&mut Self) -> T) -> T {

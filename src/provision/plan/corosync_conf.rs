@@ -1,11 +1,15 @@
 //! Writes `corosync.conf`.
 
 use core::fmt::Write as _;
+use core::net::IpAddr;
 
-use crate::provision::inventory::{CorosyncConf, Inventory};
-use crate::provision::os::Os;
-use crate::provision::spec::Spec;
+use super::Planner;
+use crate::provision::inventory::CorosyncConf;
 use crate::wire::Orderable as _;
+
+/// Keeps a node with old data that boots alone from serving, in a pair with a qdevice. `wait_for_all` is not enough: after a start,
+/// Corosync expects only the two votes of the nodes, and the qdevice would give the second one.
+pub(super) const WAITING: [(&str, &str); 2] = [("wait_for_all", "1"), ("expected_votes", "3")];
 
 /// The known numbers, and for each unknown one the lowest from `first` on that is neither known nor `taken`.
 pub(super) fn assign_numbers(known: &[Option<u32>], first: u32, taken: &[u32]) -> Vec<u32> {
@@ -14,7 +18,12 @@ pub(super) fn assign_numbers(known: &[Option<u32>], first: u32, taken: &[u32]) -
 }
 
 /// The file for a cluster. Nodes keep their numbers and their order, whatever that of the cluster file is.
-pub(super) fn text(spec: &Spec, inventory: &Inventory<'_>, os: Os) -> String {
+pub(super) fn text(planner: &Planner<'_>) -> String {
+    let (spec, inventory, os) = (planner.spec, planner.inventory, planner.cluster_os());
+    let has_it = inventory.corosync_files().any(|file| file.option("wait_for_all") == "1");
+    // A reload would reset the votes of a survivor.
+    let may_add_it = planner.adds_precautions() && inventory.survival().is_none();
+    let waits_for_all = spec.nodes.len() == 2 && (has_it || may_add_it);
     let transport = if spec.corosync.udpu {
         "transport: udpu"
     } else {
@@ -45,12 +54,20 @@ pub(super) fn text(spec: &Spec, inventory: &Inventory<'_>, os: Os) -> String {
     }
     text.push_str("}\n\nquorum {\n\tprovider: corosync_votequorum\n");
     if let Some(host) = spec.corosync.qdevice {
-        let net = format!("\t\tnet {{\n\t\t\thost: {host}\n\t\t\talgorithm: ffsplit\n\t\t\ttls: required\n\t\t}}\n");
-        let _ = write!(text, "\tdevice {{\n\t\tmodel: net\n\t\tvotes: 1\n{net}\t}}\n");
+        for (key, value) in WAITING.iter().filter(|_| waits_for_all) {
+            let _ = writeln!(text, "\t{key}: {value}");
+        }
+        text.push_str(&device(host));
     } else {
         // A reload does not reset a value that is left out.
         let _ = writeln!(text, "\ttwo_node: {}", u8::from(spec.is_pair()));
     }
     let file = os.corosync_log().map(|path| format!("\tto_logfile: yes\n\tlogfile: {path}\n"));
     format!("{text}}}\n\nlogging {{\n\tto_syslog: yes\n{}}}\n", file.unwrap_or_default())
+}
+
+/// The section of a qdevice, within `quorum`.
+pub(super) fn device(host: IpAddr) -> String {
+    let net = format!("\t\tnet {{\n\t\t\thost: {host}\n\t\t\talgorithm: ffsplit\n\t\t\ttls: required\n\t\t}}\n");
+    format!("\tdevice {{\n\t\tmodel: net\n\t\tvotes: 1\n{net}\t}}\n")
 }

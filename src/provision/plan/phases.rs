@@ -35,7 +35,14 @@ fn steps_on_nodes(planner: &mut Planner<'_>) {
     planner.begin(Phase::System);
     system::steps(planner);
     resource_file::share_secret(planner);
-    qdevice::prepare(planner);
+    planner.section(Section::Network, |planner| {
+        qdevice::prepare(planner);
+        let has_vote =
+            planner.inventory.corosync_files().any(|file| file.votes().waits_for_all && file.votes().qdevice.is_some());
+        if spec.nodes.len() == 2 && !spec.is_pair() && !has_vote && planner.adds_precautions() {
+            qdevice::name_price(planner);
+        }
+    });
     planner.section(Section::Fencing, sbd::prepare);
     planner.section(Section::Network, remove::stop_nodes);
 

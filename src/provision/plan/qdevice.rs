@@ -14,10 +14,27 @@ const CLIENT: &str = "/etc/corosync/qdevice/net/nssdb";
 const SIGNER: &str = "/etc/hatui/qnetd-cacert.crt";
 /// The copy of a certificate or request from the other machine.
 const TRANSFER_FILE: &str = "/etc/hatui/qdevice-certificate";
-const UNIT: &str = "corosync-qdevice";
+pub(super) const UNIT: &str = "corosync-qdevice";
 
 /// Succeeds when the qdevice gives its vote to this node.
 const HAS_VOTE: &str = r#"corosync-quorumtool -s | grep -q " A,V,.*(local)""#;
+
+/// Fails if qnetd serves a cluster of this name. It would take the nodes of both for those of one, and give the new ones no vote.
+const IS_NAME_FREE: &str =
+    r#"! corosync-qnetd-tool -l -c "$1" | grep "Node ID" || { echo "another cluster is called $1"; false; }"#;
+
+const SET_ASIDE: &str = r#"[ ! -e "$1" ] || mv -T --backup=numbered "$1" "$1.before-hatui""#;
+
+pub(super) fn name_price(planner: &mut Planner<'_>) {
+    let what = "with the third vote, a split can move the service. A lone node that loses qnetd stops until its peer is back. \
+                After both were down, the cluster waits for both, and for qnetd";
+    planner.check(
+        Level::Note,
+        None,
+        what,
+        "without qnetd: hatui cluster start; without the peer: hatui cluster survive",
+    );
+}
 
 /// Starts the server, and lets it sign a certificate for each node. No private key leaves its machine.
 pub(super) fn prepare(planner: &mut Planner<'_>) {
@@ -25,7 +42,11 @@ pub(super) fn prepare(planner: &mut Planner<'_>) {
     let Some(address) = spec.corosync.qdevice else { return };
     let Some(server) = facts.machine(MachineId::Qnetd) else {
         let why = if let Some(Probe::Unread(why)) = facts.others.get(&MachineId::Qnetd) { why } else { "no data" };
-        let fix = format!("make sure that this works: ssh root@{address} true");
+        let fix = if facts.host_at(address).is_some() {
+            "on the libvirt host, allow sudo for all commands; or name another machine".to_owned()
+        } else {
+            format!("make sure that this works: ssh root@{address} true")
+        };
         return planner.check(Level::Unread, Some("qnetd"), format!("cannot be read: {why}"), fix);
     };
     let (authority, name) = (format!("{SERVER}/qnetd-cacert.crt"), spec.name.as_str());
@@ -46,6 +67,16 @@ pub(super) fn prepare(planner: &mut Planner<'_>) {
     if !(unit.active && unit.enabled) {
         planner.step(MachineId::Qnetd, "start corosync-qnetd", cluster::enable(&["--now", "corosync-qnetd"]), 2);
     }
+    if unit.active && planner.machines.iter().all(|machine| !machine.files.contains_key(SIGNER)) {
+        let job = Job::run("sh", &["-c", IS_NAME_FREE, "name-is-free", name]);
+        planner.step(MachineId::Qnetd, format!("check that it serves no other cluster called {name}"), job, 1);
+    }
+    // The owner of a cluster that hatui has not made may need them again.
+    let (earlier, clear) = if spec.completion().is_some() {
+        ("set aside earlier certificates for the qdevice", Job::run("sh", &["-c", SET_ASIDE, "certificates", CLIENT]))
+    } else {
+        ("delete earlier certificates for the qdevice", delete_certificates())
+    };
     for index in spec.node_indexes() {
         let signer = planner.machines[index].files.get(SIGNER);
         if signer.zip(server.files.get(&authority)).is_some_and(|(own, wanted)| own.sum == wanted.sum) {
@@ -59,7 +90,7 @@ pub(super) fn prepare(planner: &mut Planner<'_>) {
         for (place, args, job) in [
             (node_place, "connect to TCP 5403 of qnetd", Job::Await(Duration::from_secs(20), probe)),
             (node_place, "copy the certificate of qnetd", pass(MachineId::Qnetd, authority.clone())),
-            (node_place, "delete earlier certificates for the qdevice", delete_certificates()),
+            (node_place, earlier, clear.clone()),
             (node_place, "trust the certificate of qnetd", tool(&["-i", "-c", TRANSFER_FILE])),
             (node_place, "request a certificate", tool(&["-r", "-n", name])),
             (
@@ -109,6 +140,17 @@ pub(super) fn start(planner: &mut Planner<'_>, started: &[usize]) {
     }
 }
 
+/// `wait_for_all` is there for the nodes, but also waits for the qdevice. So it is ended once both nodes have joined.
+pub(super) fn spare_wait(planner: &mut Planner<'_>) {
+    let (place, cancel) = (MachineId::Node(0), ["-s", "quorum.cancel_wait_for_all", "u8", "1"]);
+    planner.step(place, "wait for both nodes in Corosync", cluster::await_status("^Nodes: +2$"), 3);
+    planner.step(place, "let the quorum not wait for qnetd", Job::run("corosync-cmapctl", &cancel), 1);
+}
+
+pub(super) fn await_vote() -> Job {
+    Job::Await(cluster::JOIN_TIMEOUT, Argv::new("sh").args(["-c", HAS_VOTE, "votes"]))
+}
+
 /// Waits for the vote of the qdevice. The services do not wait for it: all nodes together have quorum.
 pub(super) fn wait(planner: &mut Planner<'_>) {
     let spec = planner.spec;
@@ -118,7 +160,6 @@ pub(super) fn wait(planner: &mut Planner<'_>) {
         .filter(|index| !survival::suspends_qdevice(planner, *index))
         .collect();
     for place in lacking.into_iter().map(MachineId::Node) {
-        let job = Job::Await(cluster::JOIN_TIMEOUT, Argv::new("sh").args(["-c", HAS_VOTE, "votes"]));
-        planner.step(place, "wait for the vote of the qdevice", job, 3);
+        planner.step(place, "wait for the vote of the qdevice", await_vote(), 3);
     }
 }

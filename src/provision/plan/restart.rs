@@ -22,7 +22,7 @@ const MODULE: &str = "the DRBD module";
 /// The change that requires the stop: `the address of a node`.
 fn reason(planner: &Planner<'_>) -> Option<&'static str> {
     let spec = planner.spec;
-    let wanted = CorosyncConf::read(&corosync_conf::text(spec, planner.inventory, planner.cluster_os()));
+    let wanted = CorosyncConf::read(&corosync_conf::text(planner));
     // A Primary would lose its DRBD quorum while the addresses change.
     let loses_quorum = |volume: &Volume| volume.members().len() > 2 && resource_file::changes_network(planner, volume);
     let network = spec.volumes.iter().any(loses_quorum).then_some("the network of DRBD");

@@ -40,7 +40,7 @@ pub(super) fn check(planner: &mut Planner<'_>) -> bool {
     for index in absent {
         check_absent(planner, index);
     }
-    let wanted = corosync_conf::text(spec, planner.inventory, planner.cluster_os());
+    let wanted = corosync_conf::text(planner);
     for index in spec.node_indexes() {
         let machine = &planner.machines[index];
         if machine.details.has_added_votes {

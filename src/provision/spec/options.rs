@@ -220,13 +220,16 @@ impl Sbd {
         self.devices.is_empty()
     }
 
+    /// The shortest timeout in seconds. Corosync blocks for up to 30 s while it waits for the qdevice.
+    pub(in crate::provision) const LEAST_WITH_QDEVICE: u32 = 35;
+
     pub(super) fn of(draft: &SbdDraft, has_qdevice: bool, checker: &mut Checker) -> Self {
         if draft.devices.len() > 3 {
             checker.report("sbd.devices", "at most 3 disks");
         }
         let devices: Vec<_> = draft.devices.iter().filter_map(|text| checker.device("sbd.devices", text)).collect();
-        // Corosync blocks for up to 30 s while it waits for the qdevice.
-        let (least, unit) = if has_qdevice { (35, " seconds, with a qdevice") } else { (5, " seconds") };
+        let (least, unit) =
+            if has_qdevice { (Self::LEAST_WITH_QDEVICE, " seconds, with a qdevice") } else { (5, " seconds") };
         let timeout = checker.within("sbd.timeout", draft.timeout, unit, least..=120).unwrap_or(least);
         Self { devices, timeout, softdog: draft.softdog }
     }

@@ -74,6 +74,8 @@ pub(crate) struct Connections {
     /// `None`: a running cluster that no file describes yet.
     spec: Option<Arc<Spec>>,
     targets: BTreeMap<MachineId, Endpoint>,
+    /// The way to qnetd, if it runs on a libvirt host. Its address may be that of another machine here.
+    qnetd_on_host: std::sync::OnceLock<Endpoint>,
     /// Whether steps may run.
     purpose: Purpose,
     /// The names of the nodes.
@@ -133,6 +135,7 @@ impl Connections {
         Self {
             spec: None,
             targets: (0..).map(MachineId::Node).zip(nodes).collect(),
+            qnetd_on_host: std::sync::OnceLock::new(),
             purpose: Purpose::Read,
             names,
             known_hosts: PathBuf::new(),
@@ -187,6 +190,7 @@ impl Connections {
         Some(Self {
             spec: Some(Arc::clone(spec)),
             targets: self.targets.clone(),
+            qnetd_on_host: self.qnetd_on_host.clone(),
             purpose: access.purpose(),
             names: spec.names(),
             known_hosts: self.known_hosts.clone(),
@@ -197,7 +201,7 @@ impl Connections {
         })
     }
 
-    /// The same nodes with their connections, as a description has them, and its libvirt host.
+    /// The same nodes with their connections, as a description has them, with its libvirt host and its new qnetd.
     pub(crate) fn described_by(&self, spec: &Arc<Spec>, purpose: Purpose) -> Result<Self, UserError> {
         let mut targets = self.targets.clone();
         let mut open = self.open.lock().unwrap_or_else(PoisonError::into_inner).clone();
@@ -205,16 +209,24 @@ impl Connections {
             targets.remove(&MachineId::Host(0));
             open.remove(&MachineId::Host(0));
         }
-        if let Some(host) = spec.hosts().first() {
-            let nodes = self.transports();
-            let transport = match (nodes.last(), host, nodes.iter().find_map(Transport::ssh)) {
+        targets.remove(&MachineId::Qnetd);
+        open.remove(&MachineId::Qnetd);
+        let nodes: Vec<Transport> =
+            targets.range(MachineId::Node(0)..).map(|(_, node)| node.transport.clone()).collect();
+        let qnetd =
+            spec.corosync.qdevice.filter(|_| spec.completion().is_some()).map(|address| format!("root@{address}"));
+        let host = spec.hosts().first().map(|host| (MachineId::Host(0), host.as_deref()));
+        for (place, address) in
+            host.into_iter().chain(qnetd.as_deref().map(|address| (MachineId::Qnetd, Some(address))))
+        {
+            let transport = match (nodes.last(), address, nodes.iter().find_map(Transport::ssh)) {
                 (Some(Transport::Machine(machines, _)), ..) => Transport::Machine(machines.clone(), HOST.to_owned()),
                 (_, Some(address), Some(node)) => {
                     Endpoint::ssh(NodeAddress::parse(address)?, &node.options, false).transport
                 }
                 _ => Transport::Local,
             };
-            targets.insert(MachineId::Host(0), Endpoint { transport, sudo: false });
+            targets.insert(place, Endpoint { transport, sudo: false });
         }
         let new_keys =
             if self.is_simulated() { OnceCell::from(new_keys::simulated(&[])) } else { self.new_keys.clone() };
@@ -305,6 +317,12 @@ impl Connections {
             }
         }
         self.write_known_hosts(&facts);
+        if let Some(index) = self.spec.as_ref().and_then(|spec| facts.host_at(spec.corosync.qdevice?))
+            && let Some(host) = self.targets.get(&MachineId::Host(index))
+        {
+            let sudo = facts.host(index).is_some_and(|host| !host.machine.is_root);
+            self.qnetd_on_host.get_or_init(|| Endpoint { transport: host.transport.clone(), sudo });
+        }
         let probes = join_all(others.iter().map(|place| self.read_machine(*place, &facts, waits))).await;
         others.into_iter().zip(probes).for_each(|(place, probes)| facts.add(place, probes));
         facts
@@ -390,13 +408,17 @@ impl Connections {
         }
     }
 
+    fn target(&self, place: MachineId) -> Option<&Endpoint> {
+        self.qnetd_on_host.get().filter(|_| place == MachineId::Qnetd).or_else(|| self.targets.get(&place))
+    }
+
     /// The connection to a machine.
     pub(super) async fn connection(&self, place: MachineId) -> Result<Arc<Connection>, ConnectionError> {
         let known = self.open.lock().unwrap_or_else(PoisonError::into_inner).get(&place).cloned();
         if let Some(connection) = known.filter(|connection| connection.is_open()) {
             return Ok(connection);
         }
-        let transport = &self.targets[&place].transport;
+        let transport = &self.target(place).unwrap_or_else(|| &self.targets[&place]).transport;
         let connection = loop {
             match transport.connect_with_rights(CONNECT_TIMEOUT).await {
                 Ok(connection) => break connection,
@@ -417,7 +439,7 @@ impl Connections {
 
     /// A command with the privileges that the machine needs.
     pub(super) fn as_root(&self, place: MachineId, argv: &Argv) -> Argv {
-        match self.targets.get(&place) {
+        match self.target(place) {
             Some(target) if target.sudo && !target.transport.sudo().is_some_and(|sudo| sudo.takes_password()) => {
                 Argv::new("sudo").arg("-n").args(argv.as_slice().iter().cloned()).with_input(argv.input())
             }

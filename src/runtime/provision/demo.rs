@@ -6,12 +6,13 @@ use super::{Connections, Endpoint};
 use crate::app::FaultOffer;
 use crate::error::UserError;
 use crate::model::Text;
+use crate::provision::plan::fencing::{FIXED_DELAY, PRIORITY_DELAY, RANDOM_DELAY};
 use crate::provision::spec::Spec;
 use crate::provision::{Node, Value};
 use crate::runtime::Clock;
 use crate::runtime::select::HostPaths;
 use crate::sim::machines::{HOST, HandMade, InitialMachine, PriorCluster, SimulatedMachines, StepFault};
-use crate::sim::{BuiltCluster, BuiltNode, BuiltResource, Scenario};
+use crate::sim::{BuiltCluster, BuiltDelays, BuiltNode, BuiltResource, Scenario};
 use crate::transport::{SharedMachines, Transport};
 
 /// The cloud image on the simulated libvirt host.
@@ -90,7 +91,16 @@ impl Demo {
 
 /// Servers with a second network, and with old data on a second spare disk.
 fn existing_machines(spec: &Spec, clock: Clock) -> SimulatedMachines {
-    let servers: Vec<_> = spec.nodes.iter().map(|node| existing_machine(spec, node)).collect();
+    let mut servers: Vec<_> = spec.nodes.iter().map(|node| existing_machine(spec, node)).collect();
+    // The machine of qnetd has the name that the simulated connections give it.
+    if let Some((address, node)) = spec.corosync.qdevice.zip(spec.nodes.first()) {
+        servers.push(InitialMachine {
+            name: HOST.to_owned(),
+            address,
+            bmc: String::new(),
+            ..existing_machine(spec, node)
+        });
+    }
     let mut machines = SimulatedMachines::new(&servers, clock.now());
     for (node, number) in spec.nodes.iter().zip(11..=u8::MAX) {
         machines.add_address(&node.name, IpAddr::from([198, 51, 100, number]));
@@ -136,7 +146,15 @@ fn built_cluster(spec: &Spec) -> Option<BuiltCluster<'_>> {
     });
     let resources = volume.bind_mounts().into_iter();
     let resources = resources.map(|mount| BuiltResource { id: mount.id, parameters: mount.parameters });
+    let delays = match (spec.is_pair(), spec.is_adopted) {
+        (false, _) => BuiltDelays::default(),
+        (true, false) => BuiltDelays { priority: PRIORITY_DELAY, random: RANDOM_DELAY, fixed: 0 },
+        (true, true) => BuiltDelays { fixed: FIXED_DELAY, ..BuiltDelays::default() },
+    };
     Some(BuiltCluster {
+        token_ms: spec.token_in_force().as_millis().try_into().ok()?,
+        has_qdevice: spec.corosync.qdevice.is_some(),
+        delays,
         name: &spec.name,
         nodes: nodes.collect(),
         fence_agent: spec.fencing.as_ref().map_or("fence_virsh", |agent| &agent.name),

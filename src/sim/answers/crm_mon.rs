@@ -91,6 +91,10 @@ impl StatusDocument<'_> {
                 .map(|name| configuration.option(name).unwrap_or("false"));
         let stops_all = configuration.option("stop-all-resources").unwrap_or("false");
         let timeout = timeout.trim_end_matches('s');
+        let priority = configuration
+            .option("priority-fencing-delay")
+            .and_then(|delay| delay.trim_end_matches('s').parse::<u64>().ok());
+        let priority = priority.unwrap_or(0) * 1000;
         format!(
             "<stack type='corosync'/>{dc}<last_update time='{now}'/>\
              <last_change time='{at}' user='root' client='{client}' origin='{origin}'/>\
@@ -98,7 +102,7 @@ impl StatusDocument<'_> {
              <resources_configured number='{number}' disabled='{disabled}' blocked='0'/>\
              <cluster_options stonith-enabled='{fencing}' symmetric-cluster='true' no-quorum-policy='{quorum}' \
              maintenance-mode='{maintenance}' stop-all-resources='{stops_all}' stonith-timeout-ms='{timeout}000' \
-             priority-fencing-delay-ms='0'/>"
+             priority-fencing-delay-ms='{priority}'/>"
         )
     }
 

@@ -30,8 +30,10 @@ pub(super) struct Ring {
     nodes: BTreeMap<String, String>,
     has_device: bool,
     pub(super) has_two_nodes: bool,
-    /// `wait_for_all`: the first quorum needs all nodes.
-    has_seen_all: bool,
+    /// `wait_for_all`: the first quorum needs all votes.
+    is_waiting: bool,
+    /// `expected_votes`, or else those of the nodes. A qdevice is expected only beside all nodes.
+    least_expected: usize,
     forced: Option<ForcedQuorum>,
     /// The token timeout in milliseconds, and the one from which knet's timers were derived.
     pub(super) token: u64,
@@ -100,7 +102,8 @@ impl SimMachine {
                 .collect(),
             has_device: quorum.all("device").next().is_some(),
             has_two_nodes: quorum.get("two_node") == "1",
-            has_seen_all: false,
+            is_waiting: quorum.get("two_node") == "1" || quorum.get("wait_for_all") == "1",
+            least_expected: quorum.get("expected_votes").parse().unwrap_or(nodes.len()),
             forced: None,
             kind: ["cluster_name", "transport"].map(|key| totem.get(key).to_owned()),
             key: if is_encrypted { key } else { Vec::new() },
@@ -128,15 +131,34 @@ impl SimulatedMachines {
 
     pub(super) fn is_quorate(&self, at: usize) -> bool {
         self.ring(at).is_some_and(|ring| {
-            2 * (self.members(at).len() + usize::from(self.has_vote(at)))
-                > ring.nodes.len() + usize::from(ring.has_device)
-                || (ring.has_two_nodes && ring.has_seen_all)
-                || ring.forced.is_some()
+            let (votes, expected) = self.votes(at, ring);
+            let may_begin = !ring.is_waiting || votes >= expected;
+            (may_begin && (2 * votes > expected || ring.has_two_nodes)) || ring.forced.is_some()
         })
+    }
+
+    /// Those that a machine sees, and those that it expects.
+    fn votes(&self, at: usize, ring: &Ring) -> (usize, usize) {
+        let members = self.members(at).len();
+        let expected = ring.least_expected.max(ring.nodes.len()).max(members + usize::from(ring.has_device));
+        (members + usize::from(self.has_vote(at)), expected)
     }
 
     pub(super) fn has_added_vote(&self, at: usize) -> bool {
         self.ring(at).is_some_and(|ring| ring.forced == Some(ForcedQuorum::AddedVote))
+    }
+
+    /// Members without enough votes wait again at once.
+    pub(super) fn cancel_waiting(&mut self, at: usize) -> CommandOutput {
+        let Some((votes, expected)) = self.ring(at).map(|ring| self.votes(at, ring)) else {
+            return CommandOutput::failed(1, "Failed to initialize the cmap API. Error CS_ERR_LIBRARY\n");
+        };
+        for member in self.members(at) {
+            if let Some(ring) = &mut self.machines[member].ring {
+                ring.is_waiting &= 2 * votes <= expected;
+            }
+        }
+        CommandOutput::ok("", 1)
     }
 
     /// `corosync-quorumtool -v 2`.
@@ -164,9 +186,11 @@ impl SimulatedMachines {
     /// Shares the newest configuration among the nodes that are online together.
     pub(super) fn join(&mut self) {
         for at in 0..self.machines.len() {
-            let members = self.members(at).len();
+            let has_all =
+                self.ring(at).map(|ring| self.votes(at, ring)).is_some_and(|(votes, expected)| votes >= expected);
+            let has_quorum = self.members(at).into_iter().any(|other| other != at && self.is_quorate(other));
             if let Some(ring) = &mut self.machines[at].ring {
-                ring.has_seen_all |= members >= ring.nodes.len();
+                ring.is_waiting &= !has_all && !has_quorum;
             }
             let online = self.online(at);
             let cibs = online.iter().rev().filter_map(|at| self.machines[*at].cib.as_ref());

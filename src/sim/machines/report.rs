@@ -115,9 +115,12 @@ impl SimulatedMachines {
             let device = machine.replicas.get(name).map_or("", |up| &up.device);
             report.payload("mount", format!("{device} {directory} ext4 rw,relatime 0 0").as_bytes());
         }
-        for (program, package) in
-            [("fence_virsh", "fence-agents"), ("fence_ipmilan", "fence-agents"), ("fuser", "psmisc")]
-        {
+        for (program, package) in [
+            ("fence_virsh", "fence-agents"),
+            ("fence_ipmilan", "fence-agents"),
+            ("fuser", "psmisc"),
+            ("corosync-qdevice", "corosync-qdevice"),
+        ] {
             if !machine.packages.contains(package) {
                 report.line(&format!("missing name={program}"));
             }

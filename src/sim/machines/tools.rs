@@ -35,6 +35,7 @@ impl SimulatedMachines {
             "crm_attribute" => self.crm_attribute(at, args),
             "corosync-quorumtool" if args == ["-v", "2"] => self.add_vote(at),
             "corosync-quorumtool" => self.quorum(at),
+            "corosync-cmapctl" if has("quorum.cancel_wait_for_all") => self.cancel_waiting(at),
             "cibadmin" => self.cibadmin(at, args, input),
             "corosync-cfgtool" if has("-R") => self.reload(at),
             "crm_resource" if has("--wait") => self.wait_for_cluster(at),
@@ -128,6 +129,11 @@ impl SimulatedMachines {
             _ if has("votes") => CommandOutput::failed(u8::from(!self.has_vote(at)), ""),
             [_, _, "copy-image", image, _, path, size, _] => self.copy_image(at, image, path, size),
             [_, _, "set-aside", from, to, _] => self.rename_volume(at, from, to),
+            [_, _, "name-is-free", _] => CommandOutput::ok("", 0),
+            [_, _, "certificates", folder] => {
+                self.machines[at].files.retain(|path, _| !path.starts_with(folder));
+                CommandOutput::ok("", 0)
+            }
             _ if has("grown") => CommandOutput::ok("", 1),
             _ if has("forget") => self.remove_node(at, &["--remove", args.last().unwrap_or(&"")]),
             [_, _, "reachable", address, _] => {

@@ -85,6 +85,17 @@ impl World {
             Some(device) => device.takes_ms + device.delay_ms,
             None => 1500,
         };
+        let seconds =
+            |text: Option<&str>| text.and_then(|text| text.trim_end_matches('s').parse::<u64>().ok()).unwrap_or(0);
+        let active = |node: Ix| partition.status.nodes.get(&node).map_or(0, super::status::NodeStatus::active);
+        // Also a dead node gets its head start.
+        let has_priority = !partition.members.contains(&target) && active(target) > active(origin);
+        let priority = if has_priority { seconds(partition.configuration.option("priority-fencing-delay")) } else { 0 };
+        let resources = partition.configuration.child("resources").into_iter().flat_map(|all| &all.children);
+        let mut own = resources.filter(|resource| resource.get("id") == device.map(|device| device.device.as_str()));
+        let most_random = seconds(own.next().and_then(|resource| resource.pair("pcmk_delay_max")));
+        let random = if most_random > 0 { self.rng.below(most_random) } else { 0 };
+        let delay = delay + (priority + random) * 1000;
         if let Some(partition) = self.partitions.get_mut(&id) {
             if partition.fences.len() >= HISTORY {
                 partition.fences.remove(0);

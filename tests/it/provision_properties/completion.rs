@@ -306,6 +306,94 @@ fn transport_of_running_services_changes_only_on_request_and_announces_the_stop(
     }
 }
 
+const QNETD: &str = "192.168.122.1";
+
+fn with_vote(site: &Site, mut world: SimulatedMachines) -> Deployment {
+    let mut draft = site.draft(&mut world);
+    draft.corosync.get_or_insert_default().qdevice = Some(QNETD.to_owned());
+    let mut deployment = site.deploy(world);
+    deployment.spec = Spec::from_draft(&draft).unwrap();
+    deployment
+}
+
+fn has_delay(node: &Machine) -> bool {
+    node.cib.as_deref().unwrap().contains(r#"name="pcmk_delay_base" value="10s""#)
+}
+
+#[test]
+fn delays_go_only_after_the_third_vote_has_come_at_each_moment_of_a_run() {
+    let site = Site::with(&["knet", "service"]);
+    let world = assert_completed(&site, site.start()).world;
+    let text = plan_text(&mut with_vote(&site, world.clone()));
+    for part in ["the cluster stops to add the qdevice", "a split can move the service", "set pcmk_delay_base=0"] {
+        assert!(text.contains(part), "{text}");
+    }
+    for step in 0.. {
+        let mut deployment = with_vote(&site, world.clone());
+        let end = deployment.apply(Some((step, Interruption::Killed)));
+        deployment.world.advance(Duration::from_mins(1));
+        let nodes = machines(&mut deployment.world);
+        assert!(has_delay(&nodes[0]) || nodes.iter().all(|node| node.has_vote), "step {step}");
+        // Once a file has the address, the next run needs no answer.
+        let has_begun = nodes.iter().any(|node| node.text(COROSYNC).unwrap().contains(QNETD));
+        let mut next = if has_begun { site.deploy(deployment.world) } else { with_vote(&site, deployment.world) };
+        let text = plan_text(&mut next);
+        let second = next.apply(None);
+        assert_eq!(second, End::Done, "step {step}: {text}");
+        next.world.advance(Duration::from_mins(1));
+        assert!(next.world.service().is_ok() && next.world.violations().is_empty(), "step {step}: {text}");
+        for node in machines(&mut next.world) {
+            let file = node.text(COROSYNC).unwrap();
+            assert!(file.contains("wait_for_all: 1") && !file.contains("two_node: 1"), "{file}");
+            assert!(node.has_vote && node.unit("corosync-qdevice").enabled && !has_delay(&node), "step {step}: {text}");
+            assert!(!node.files.keys().any(|path| path.contains("due-")), "step {step}: {text}");
+        }
+        if end == End::Done {
+            let mut world = next.world.clone();
+            assert!(plan_text(&mut with_vote(&site, next.world)).contains("nothing to do"));
+            HandMade::NODES.into_iter().for_each(|node| world.cut_power(node));
+            world.repair("ha-node-2");
+            world.advance(Duration::from_mins(5));
+            let flags = run(&mut world, "ha-node-2", "corosync-quorumtool -s");
+            assert!(world.is_reachable("ha-node-2") && world.service().is_err(), "a lone node serves: {flags}");
+            return assert!(step > 40);
+        }
+    }
+}
+
+#[test]
+fn third_vote_shares_the_restart_of_knet_and_keeps_a_delay_where_quorum_is_ignored() {
+    for declined in [vec![Part::Drbd], vec![Part::Drbd, Part::Quorum]] {
+        let site = Site { declined, ..Site::with(&["ignore"]) };
+        let mut deployment = with_vote(&site, site.hand_made().build(START));
+        let text = plan_text(&mut deployment);
+        assert_eq!(deployment.apply(None), End::Done, "{text}");
+        assert_eq!(text.matches("stop Corosync").count(), 2, "{text}");
+        let [node, _] = machines(&mut deployment.world);
+        assert!(node.has_vote && node.text(COROSYNC).unwrap().contains("knet"), "{text}");
+        assert_eq!(has_delay(&node), site.declined.contains(&Part::Quorum), "{text}");
+    }
+}
+
+#[test]
+fn third_vote_is_refused_beside_another_tie_rule_or_a_short_watchdog() {
+    let site = Site::with(&[]);
+    let sbd = |settings: &str| {
+        let mut deployment = with_vote(&site, site.hand_made().build(START));
+        let mut facts = deployment.read();
+        let Probe::Read(node) = &mut facts.nodes[1] else { panic!("no node") };
+        node.units.insert("sbd.service".to_owned(), node.unit("corosync"));
+        node.files.entry("/etc/default/sbd".to_owned()).or_default().text = Some(settings.to_owned());
+        provision_text(&deployment.spec, &facts, &plan(&deployment.spec, &facts))
+    };
+    assert!(sbd("SBD_WATCHDOG_TIMEOUT=5\n").contains("no third vote: SBD on ha-node-2"));
+    assert!(sbd("SBD_DEVICE=/dev/sdc\nSBD_WATCHDOG_TIMEOUT=35\n").contains("no third vote: SBD on ha-node-2"));
+    assert!(!sbd("SBD_WATCHDOG_TIMEOUT=\"35\"\n").contains("no third vote"));
+    let mut made = site.hand_made();
+    made.corosync = made.corosync.replace("votequorum", "votequorum\n  auto_tie_breaker: 1");
+    assert!(plan_text(&mut with_vote(&site, made.build(START))).contains("corosync.conf has auto_tie_breaker"));
+}
+
 #[test]
 fn completed_cluster_gets_the_current_fencing_script_and_nothing_else() {
     const SCRIPT: &str = "/usr/local/sbin/hatui-fence";

@@ -223,6 +223,9 @@ impl Deployment {
     /// The machine that answers for a place: a node is reached by its address, whatever its name is.
     fn machine_name(&self, machine: MachineId) -> String {
         let at_address = |node: &Node| self.world.name_at(node.address).unwrap_or("nowhere");
+        if machine == MachineId::Qnetd && self.spec.corosync.qdevice == Some([192, 168, 122, 1].into()) {
+            return HOST.to_owned();
+        }
         machine.node_in(&self.spec).map_or(machine.name_in(&self.spec), at_address).to_owned()
     }
 

@@ -62,3 +62,17 @@ async fn boards_can_fence_in_place_of_libvirt() {
     session.keys("yes\n");
     session.wait_for("The changes are made").await;
 }
+
+#[tokio::test(start_paused = true)]
+async fn libvirt_host_gives_the_third_vote() {
+    let mut session = start().await;
+    session.key(Key::Up);
+    session.assert_shows("about halves the pause");
+    session.keys("192.168.122.1\n");
+    session.go_to(WizardPage::Review).await;
+    session.wait_for("Type yes to start").await;
+    session.keys("yes\n");
+    session.wait_for("The changes are made").await;
+    session.keys("tmy_cluster\n");
+    session.wait_for("The cluster is ready").await;
+}

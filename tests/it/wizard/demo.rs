@@ -159,6 +159,23 @@ async fn three_nodes_are_built_after_a_cancel_and_tested_by_a_key() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn pair_gets_its_third_vote_from_the_libvirt_host_or_from_a_named_server() {
+    for (kind, answer) in [("", " 122.1\n"), ("s", "192.0.2.9")] {
+        let mut session = DemoSession::start();
+        session.keys(kind);
+        session.go_to(WizardPage::Network).await;
+        session.key(Key::Up);
+        session.assert_shows("about halves the pause");
+        assert!(session.wizard.checked_spec().unwrap().is_pair());
+        session.keys(answer);
+        assert!(!session.wizard.checked_spec().unwrap().is_pair(), "{}", session.screen());
+        session.build().await;
+        session.wait_for(if kind.is_empty() { "Testing the failover" } else { "The cluster is built" }).await;
+        session.assert_service_runs();
+    }
+}
+
+#[tokio::test(start_paused = true)]
 async fn build_survives_power_cut_and_lost_connection() {
     for fault in ["!k", "!c"] {
         let mut session = DemoSession::start();

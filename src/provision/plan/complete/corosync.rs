@@ -1,7 +1,7 @@
-//! The quorum of two nodes, and knet with a key.
+//! The quorum of two nodes, and the restart for knet with a key or for a third vote.
 
-use super::Completer;
 use super::text::with_corosync_value;
+use super::{Completer, vote};
 use crate::action::full_stop::Daemon;
 use crate::model::cib::CibElement;
 use crate::model::findings::setup::Voting;
@@ -13,39 +13,53 @@ use crate::provision::completion::Part;
 use crate::provision::inventory::{COROSYNC_CONF, CorosyncConf, Inventory};
 use crate::provision::plan::cluster::{self, AUTHKEY, JOIN_TIMEOUT};
 use crate::provision::plan::files::marker_path;
-use crate::provision::plan::{Level, cib, restart};
+use crate::provision::plan::{Level, cib, qdevice, restart};
 use crate::provision::{Input, Job, Machine, MachineId};
 use crate::wire::Argv;
 
-/// The marker from the stop of the daemons until they run with the new transport.
+/// The marker from the stop of the daemons until they run with the new transport. A third vote has its own.
 const TRANSPORT: &str = "transport";
 const RELOAD: &str = "corosync-reload";
 
 /// Corosync's own check of its file.
 const CHECK: [&str; 2] = ["corosync", "-t"];
 
-/// Succeeds if a line of the quorum's status matches.
-const HAS_STATUS: &str = r#"corosync-quorumtool -s | grep -E "$1""#;
-
 /// Succeeds if all copies of a resource are connected and UpToDate.
 const IS_IN_SYNC: &str = r#"states=$(drbdsetup events2 --now "$1" | grep -oE '(connection|disk):\S+') &&
 ! echo "$states" | grep -vE ':(Connected|UpToDate|Diskless)'"#;
 
-/// Whether a run has stopped the cluster to change its transport, and was interrupted. A marker alone does not tell: the owner may
+/// Whether a run has stopped the cluster to change Corosync, and was interrupted. A marker alone does not tell: the owner may
 /// have started the cluster since.
 pub(in crate::provision) fn is_stopped_midway(inventory: &Inventory<'_>) -> bool {
     if inventory.cib().has_services() {
         return has_marker(inventory, restart::MARKER) && inventory.cib().stop_marks().stops_all;
     }
-    has_marker(inventory, TRANSPORT) && !are_all_online(inventory)
+    (has_marker(inventory, TRANSPORT) || has_marker(inventory, vote::MARKER)) && !are_all_online(inventory)
 }
 
-fn are_all_online(inventory: &Inventory<'_>) -> bool {
+pub(super) fn are_all_online(inventory: &Inventory<'_>) -> bool {
     inventory.nodes().all(|node| node.report.online.len() >= inventory.nodes().count())
 }
 
-fn has_marker(inventory: &Inventory<'_>, name: &str) -> bool {
+pub(super) fn has_marker(inventory: &Inventory<'_>, name: &str) -> bool {
     inventory.nodes().any(|node| node.report.files.contains_key(&marker_path(name)))
+}
+
+/// What a restart changes in `corosync.conf`.
+#[derive(Clone, Copy)]
+struct CorosyncChange {
+    knet: bool,
+    vote: bool,
+}
+
+impl CorosyncChange {
+    fn purpose(self) -> &'static str {
+        match (self.knet, self.vote) {
+            (true, true) => "set knet with a key, and add the qdevice",
+            (true, false) => "set knet with a key",
+            (false, _) => "add the qdevice",
+        }
+    }
 }
 
 impl Completer<'_, '_> {
@@ -54,7 +68,7 @@ impl Completer<'_, '_> {
     }
 
     /// Runs a job on all nodes at once, after all earlier steps and before all later ones.
-    fn on_all_nodes(&mut self, description: &str, job: &Job) {
+    pub(super) fn on_all_nodes(&mut self, description: &str, job: &Job) {
         self.planner.barrier();
         for index in self.planner.spec.node_indexes() {
             self.planner.step(MachineId::Node(index), description, job.clone(), 3);
@@ -63,10 +77,7 @@ impl Completer<'_, '_> {
     }
 
     fn await_status(&mut self, description: &str, pattern: &str) {
-        self.on_all_nodes(
-            description,
-            &Job::Await(JOIN_TIMEOUT, Argv::new("sh").args(["-c", HAS_STATUS, "quorum", pattern])),
-        );
+        self.on_all_nodes(description, &cluster::await_status(pattern));
     }
 
     fn mark(&mut self, name: &str) {
@@ -75,7 +86,7 @@ impl Completer<'_, '_> {
         self.planner.barrier();
     }
 
-    fn clear(&mut self, name: &str) {
+    pub(super) fn clear(&mut self, name: &str) {
         self.planner.barrier();
         for index in self.planner.spec.node_indexes() {
             self.planner.clear_marker(index, name);
@@ -84,7 +95,7 @@ impl Completer<'_, '_> {
     }
 
     /// What differs between the nodes' files, apart from the values of an unfinished change.
-    fn corosync_difference(&self) -> Option<String> {
+    pub(super) fn corosync_difference(&self) -> Option<String> {
         let mut files: Vec<CorosyncConf> = self.planner.machines.iter().filter_map(Machine::corosync_conf).collect();
         for file in &mut files {
             file.options.remove("two_node");
@@ -95,7 +106,8 @@ impl Completer<'_, '_> {
 
     pub(super) fn set_quorum(&mut self) {
         let inventory = self.planner.inventory;
-        let is_pair = self.setup.pair().is_some();
+        let has_two_votes = self.setup.pair().is_some();
+        let is_pair = has_two_votes && self.vote.is_none();
         let lacks_two_node = is_pair && inventory.corosync_files().any(|file| file.voting() == Voting::Majority);
         let needs_reload = lacks_two_node || has_marker(inventory, RELOAD);
         if !needs_reload && !self.setup.ignores_quorum {
@@ -104,11 +116,11 @@ impl Completer<'_, '_> {
         if lacks_two_node && let Some(why) = self.two_node_obstacle() {
             return self.leave_out(Part::Quorum, &why, "");
         }
-        let is_wanted = if is_pair { self.offer_with_fencing(Part::Quorum) } else { self.offer(Part::Quorum) };
+        let is_wanted = if has_two_votes { self.offer_with_fencing(Part::Quorum) } else { self.offer(Part::Quorum) };
         if !is_wanted {
             return;
         }
-        if needs_reload {
+        if needs_reload && self.vote.is_none() {
             self.mark(RELOAD);
             for index in self.planner.spec.node_indexes() {
                 if let Some(text) = with_corosync_value(&self.corosync_text(index), "quorum", 0, "two_node", "1") {
@@ -147,16 +159,25 @@ impl Completer<'_, '_> {
     }
 
     /// Stops the whole cluster, changes all files, and starts it.
-    pub(super) fn change_transport(&mut self) {
+    pub(super) fn restart_corosync(&mut self) {
         let inventory = self.planner.inventory;
+        let is_stopped = is_stopped_midway(inventory);
         let lacks_key = inventory.corosync_files().any(CorosyncConf::lacks_key);
-        let has_begun = has_marker(inventory, TRANSPORT) && is_stopped_midway(inventory);
-        let begins = lacks_key && !has_begun && self.offer_transport();
-        if begins {
-            self.stop_for_transport();
+        let knet_has_begun = is_stopped && has_marker(inventory, TRANSPORT);
+        let vote_has_begun = is_stopped && has_marker(inventory, vote::MARKER);
+        let knet_begins =
+            lacks_key && !knet_has_begun && (!vote_has_begun || are_all_online(inventory)) && self.offer_transport();
+        let change = CorosyncChange { knet: knet_begins || knet_has_begun, vote: self.lacks_vote() };
+        if knet_begins {
+            self.share_key();
         }
-        if begins || (has_begun && (lacks_key || !are_all_online(inventory))) {
-            self.restart_with_knet();
+        let begins = knet_begins || (change.vote && !vote_has_begun);
+        if begins {
+            self.stop_for(change);
+        }
+        let is_unfinished = (knet_has_begun && lacks_key) || change.vote || !are_all_online(inventory);
+        if begins || ((knet_has_begun || vote_has_begun) && is_unfinished) {
+            self.restart_with(change);
         }
         self.clear(TRANSPORT);
         if restart::resume(self.planner) {
@@ -201,13 +222,19 @@ impl Completer<'_, '_> {
                 ));
             }
         }
+        if inventory.corosync_files().any(|file| !file.option("keyfile").is_empty() || !file.option("key").is_empty()) {
+            return Some("corosync.conf names a key of its own".to_owned());
+        }
+        self.stop_obstacle()
+    }
+
+    /// Why the cluster cannot be stopped, and started with new files.
+    pub(super) fn stop_obstacle(&self) -> Option<String> {
+        let inventory = self.planner.inventory;
         if !with_agent(self.cib, "controld").is_empty()
             || self.planner.machines.iter().any(|node| node.unit("dlm").active)
         {
             return Some("DLM runs on this cluster".to_owned());
-        }
-        if inventory.corosync_files().any(|file| !file.option("keyfile").is_empty() || !file.option("key").is_empty()) {
-            return Some("corosync.conf names a key of its own".to_owned());
         }
         // A demotion fails below a mount or a volume group that Pacemaker does not stop.
         for volume in &self.setup.chains.volumes {
@@ -227,7 +254,7 @@ impl Completer<'_, '_> {
         machine.corosync_conf()?.nodes.iter().find(|entry| is_same_node(entry, machine))?.get("nodeid")?.parse().ok()
     }
 
-    fn stop_for_transport(&mut self) {
+    fn share_key(&mut self) {
         // A key that exists is used. The nodes that get another one keep theirs.
         let sums: Vec<Option<String>> = self
             .planner
@@ -246,33 +273,45 @@ impl Completer<'_, '_> {
             }
         }
         self.planner.share(AUTHKEY, 0o400, &self.planner.facts.fresh.authkey);
+    }
+
+    fn stop_for(&mut self, change: CorosyncChange) {
         // Corosync must accept each new file before anything stops.
         for index in self.planner.spec.node_indexes() {
             let job = Job::Run(
                 Argv::new("corosync").args(["-t", "-c", "/dev/stdin"]),
-                Input::Text(self.with_knet(index).unwrap_or_default()),
+                Input::Text(self.changed_text(index, change).unwrap_or_default()),
             );
             self.planner.step(MachineId::Node(index), "check the new corosync.conf", job, 1);
         }
         if self.planner.cib().has_services() {
             let all = self.cib.section("resources").into_iter().flat_map(CibElement::children);
             let services = joined(all.filter(|one| !one.is_fence_device()).map(CibElement::id), ", ");
-            let what =
-                format!("{services} down for about {} s: the cluster stops to change its transport", restart::DOWNTIME);
+            let purpose = if change.vote { change.purpose() } else { "change its transport" };
+            let seconds =
+                restart::DOWNTIME + self.planner.machines.iter().map(vote::sbd_start_delay).max().unwrap_or(0);
+            let what = format!("{services} down for about {seconds} s: the cluster stops to {purpose}");
             self.planner.check(Level::Downtime, None, what, "");
             restart::stop_resources(self.planner);
         }
-        self.mark(TRANSPORT);
+        if change.vote {
+            self.mark(vote::MARKER);
+        }
+        if change.knet {
+            self.mark(TRANSPORT);
+        }
     }
 
-    fn restart_with_knet(&mut self) {
+    fn restart_with(&mut self, change: CorosyncChange) {
         let all: Vec<usize> = self.planner.spec.node_indexes().collect();
+        self.has_restarted = true;
+        self.enable_qdevice();
         for daemon in Daemon::STOP_ORDER {
             self.on_all_nodes(&format!("stop {}", daemon.name()), &Job::Run(daemon.stop(), Input::Empty));
         }
         for &index in &all {
-            match self.with_knet(index) {
-                Some(text) => self.amend(index, COROSYNC_CONF, &text, "set knet with a key", &CHECK),
+            match self.changed_text(index, change) {
+                Some(text) => self.amend(index, COROSYNC_CONF, &text, change.purpose(), &CHECK),
                 None => {
                     self.planner.refuse(index, "corosync.conf has a node that was not read", "compare their files");
                 }
@@ -281,10 +320,19 @@ impl Completer<'_, '_> {
         self.on_all_nodes("start Corosync", &Job::run("systemctl", &["start", "corosync"]));
         // Pacemaker would fence a node that comes late.
         self.await_status("wait for all nodes in Corosync", &format!("^Nodes: +{}$", all.len()));
-        if self.setup.voting == Voting::Qdevice {
-            self.on_all_nodes("start corosync-qdevice", &Job::run("systemctl", &["start", "corosync-qdevice"]));
+        if self.setup.voting == Voting::Qdevice || self.vote.is_some() {
+            self.on_all_nodes("start corosync-qdevice", &Job::run("systemctl", &["start", qdevice::UNIT]));
+        }
+        if self.vote.is_some() {
+            qdevice::spare_wait(self.planner);
         }
         cluster::start_pacemaker(self.planner, &all);
+        if change.vote {
+            self.record_vote();
+        }
+        if !change.knet {
+            return;
+        }
         let undo = "hatui cluster stop; give each corosync.conf the section totem of corosync.conf.before-hatui; hatui cluster start";
         self.record(
             Part::Corosync,
@@ -292,6 +340,10 @@ impl Completer<'_, '_> {
             undo,
             &[Rule::CorosyncWithoutKey, Rule::CorosyncConfDiffers],
         );
+    }
+
+    fn changed_text(&self, index: usize, change: CorosyncChange) -> Option<String> {
+        self.with_vote(if change.knet { self.with_knet(index)? } else { self.corosync_text(index) })
     }
 
     fn with_knet(&self, index: usize) -> Option<String> {

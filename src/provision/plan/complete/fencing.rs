@@ -16,9 +16,6 @@ use crate::provision::plan::{Level, adopted, cib};
 use crate::provision::{Input, Job, MachineId, Probe};
 use crate::wire::Argv;
 
-/// The delay of one of the two devices of a pair. Its node wins if the link between them fails.
-const DELAY: [&str; 2] = ["pcmk_delay_base", "10s"];
-
 /// The findings that end when each node can be fenced.
 const UNFENCED: [Rule; 5] =
     [Rule::TwoWithoutFencing, Rule::FencingDisabled, Rule::NoFenceDevice, Rule::Unfenceable, Rule::FenceAgentMissing];
@@ -53,7 +50,9 @@ impl<'a> Completer<'_, 'a> {
         if lacking.is_empty() {
             self.update_host();
         }
-        let has_race = !setup.has_watchdog && self.setup.pair().is_some_and(|pair| setup.race_guard(pair).is_none());
+        let is_decided = setup.has_watchdog || (self.vote.is_some() && !self.keeps_ignoring_quorum());
+        let pair = self.setup.pair().or_else(|| self.vote.and(<[&NodeName; 2]>::try_from(names.as_slice()).ok()));
+        let has_race = !is_decided && pair.is_some_and(|pair| setup.race_guard(pair).is_none());
         let mut change =
             FencingChange { works_already: setup.is_enabled && lacking.is_empty(), ..FencingChange::default() };
         self.has_fencing = change.works_already && !has_race;
@@ -233,7 +232,7 @@ impl<'a> Completer<'_, 'a> {
         }
         // The order of the nodes on the command line must not decide.
         if let Some(device) = change.devices.iter_mut().min_by_key(|device| device.target) {
-            device.parameters.insert(DELAY[0], DELAY[1].to_owned());
+            device.parameters.insert("pcmk_delay_base", format!("{}s", fencing::FIXED_DELAY));
         } else if let Some(node) = self.setup.nodes.iter().map(|node| &node.name).min() {
             let methods = self.setup.fencing.switching_methods(node);
             change.delayed = methods.iter().flatten().next().map(|device| device.id.to_string());

@@ -41,6 +41,20 @@ pub(super) fn with_corosync_value(text: &str, section: &str, nth: usize, key: &s
     Some(lines.join("\n") + "\n")
 }
 
+/// corosync.conf with an inner section at the end of the first section of a name. `None`: it has no such section.
+pub(super) fn with_corosync_section(text: &str, section: &str, inner: &str) -> Option<String> {
+    let mut lines: Vec<&str> = text.split_terminator('\n').collect();
+    let start = lines.iter().position(|line| opened_section(line) == Some(section))?;
+    let mut depth = 0_usize;
+    let end = (start..lines.len()).find(|index| {
+        depth += usize::from(opened_section(lines[*index]).is_some());
+        depth -= usize::from(lines[*index].trim_start().starts_with('}'));
+        depth == 0
+    })?;
+    lines.insert(end, inner.trim_end());
+    Some(lines.join("\n") + "\n")
+}
+
 fn opened_section(line: &str) -> Option<&str> {
     line.split_once('{').map(|(name, _)| name.trim()).filter(|name| !name.contains([':', '#']))
 }
