@@ -2,7 +2,7 @@
 
 use super::Scenario;
 use super::pacemaker::xml::Element;
-use super::scenario::{FenceSpec, NodeSpec};
+use super::scenario::{DrbdFencing, FenceSpec, NodeSpec};
 
 const FENCING_MS: u64 = 3200;
 
@@ -70,6 +70,7 @@ impl BuiltCluster<'_> {
         self.volume.clone_into(&mut drbd.name);
         "/dev/vdb".clone_into(&mut drbd.backing);
         drbd.nodes = self.nodes.iter().filter(|node| node.has_copy).map(|node| node.name.clone()).collect();
+        drbd.fencing = (drbd.nodes.len() == 2).then_some(DrbdFencing::ResourceAndStonith);
         drbd.size_kib = self.size / 1024;
         drbd.activity_log_kib = drbd.activity_log_kib.min(drbd.size_kib);
         let configuration = &mut scenario.configuration;
