@@ -208,9 +208,6 @@ fn set_node_count(draft: &mut Draft, count: usize) {
     for (node, name) in draft.nodes.iter_mut().zip(&names) {
         node.name.clone_from(name);
     }
-    if count % 2 == 1 {
-        draft.set_qdevice(None);
-    }
     for dropped in names.iter().skip(count) {
         for volume in &mut draft.volumes {
             volume.nodes.retain(|name| name != dropped);

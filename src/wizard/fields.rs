@@ -63,9 +63,9 @@ impl Wizard {
     pub(super) fn fields(&self) -> Vec<Field> {
         let creates_machines = self.draft.machines.is_some();
         let nodes = 0..self.draft.nodes.len();
-        let has_even_votes = nodes.len().is_multiple_of(2);
+        let asks_for_vote = nodes.len().is_multiple_of(2) || !Field::ThirdVote.get(&self.draft).is_empty();
         let site =
-            [Field::Cluster, Field::Mirror, Field::Proxy].into_iter().chain(has_even_votes.then_some(Field::ThirdVote));
+            [Field::Cluster, Field::Mirror, Field::Proxy].into_iter().chain(asks_for_vote.then_some(Field::ThirdVote));
         match self.page {
             page if self.is_completing() => self.completion_fields(page),
             WizardPage::Machines if self.asks_for_kind => vec![Field::Kind],
@@ -395,6 +395,10 @@ impl Field {
             }
             Self::Server(_) if values > 1 && nodes == 2 => "one address only: for a third server, set Nodes to 3",
             Self::Server(_) if values > 1 => "one address only: add further nodes to the cluster file later",
+            Self::ThirdVote if values > 0 && nodes % 2 == 1 => "these nodes need none: clear the field",
+            Self::ThirdVote if errors.iter().any(|error| self.owns(&error.key)) => {
+                "expected: the IP address of a third machine, not that of a node or of the service"
+            }
             Self::Bmc(_) if values != 1 => "expected: one address",
             Self::Password if values == 0 && !Self::User.get(draft).is_empty() => "missing: file:PATH or env:NAME",
             Self::PatchServer if self.get(draft) != "yes" => "this build needs it: answer yes, or pick another DRBD",

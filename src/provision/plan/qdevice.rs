@@ -26,8 +26,11 @@ const IS_NAME_FREE: &str =
 const SET_ASIDE: &str = r#"[ ! -e "$1" ] || mv -T --backup=numbered "$1" "$1.before-hatui""#;
 
 pub(super) fn name_price(planner: &mut Planner<'_>) {
-    let what = "with the third vote, a split can move the service. A lone node that loses qnetd stops until its peer is back. \
-                After both were down, the cluster waits for both, and for qnetd";
+    let Some(address) = planner.spec.corosync.qdevice else { return };
+    let what = format!(
+        "with the third vote from {address}, a split can move the service. A lone node that loses qnetd stops until its peer is back. \
+                After both were down, the cluster waits for both, and for qnetd"
+    );
     planner.check(
         Level::Note,
         None,

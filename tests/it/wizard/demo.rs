@@ -167,6 +167,11 @@ async fn pair_gets_its_third_vote_from_the_libvirt_host_or_from_a_named_server()
         session.key(Key::Up);
         session.assert_shows("about halves the pause");
         assert!(session.wizard.checked_spec().unwrap().is_pair());
+        session.keys("127.0.0.1\n");
+        session.assert_shows("the IP address of a third machine");
+        session.key(Key::Ctrl('u'));
+        session.key(Key::Down);
+        session.key(Key::Up);
         session.keys(answer);
         assert!(!session.wizard.checked_spec().unwrap().is_pair(), "{}", session.screen());
         session.build().await;

@@ -91,6 +91,15 @@ impl Completer<'_, '_> {
         let all: Vec<usize> = self.planner.spec.node_indexes().collect();
         self.install(Part::ThirdVote, Need::Qdevice, &all);
         qdevice::prepare(self.planner);
+        if let Some(address) = self.vote {
+            let undo = format!("on {address}, unless other clusters use it: systemctl disable --now corosync-qnetd");
+            self.record(
+                Part::ThirdVote,
+                format!("run corosync-qnetd on {address}, and install it if necessary"),
+                undo,
+                &[],
+            );
+        }
         qdevice::name_price(self.planner);
     }
 
