@@ -134,8 +134,9 @@ fn operation(xml: &mut String, rsc: &str, node: &str, finished: &FinishedOperati
     let (task, at, reason) = (finished.task.name(), finished.at.secs(), quoted(&finished.reason));
     // Pacemaker stores a failure without its interval.
     let suffix = if kind == "monitor" { *interval_ms } else { 0 };
-    // The expected exit code: 8 for the monitor of a promoted instance.
-    let expected = if finished.task == AgentTask::Monitor && *rc == 8 { 8 } else { 0 };
+    // The expected exit code: 8 for the monitor of a promoted instance, and 7 for a probe.
+    let is_expected = finished.task == AgentTask::Monitor && (*rc == 8 || (*rc == 7 && *interval_ms == 0));
+    let expected = if is_expected { *rc } else { 0 };
     let transition = format!("1:1:{expected}:1b33b4ed-77a7-4618-aba1-893113ed2973");
     let _ = write!(
         xml,

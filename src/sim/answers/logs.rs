@@ -3,7 +3,7 @@
 use core::fmt::Write as _;
 use core::time::Duration;
 
-use super::super::pacemaker::status::{FenceState, Ix};
+use super::super::pacemaker::status::{AgentTask, FenceState, Ix};
 use super::super::world::World;
 use super::ToolOutput;
 use super::crm_mon::rc_text;
@@ -24,8 +24,10 @@ pub(in super::super) fn entries(world: &World, node: Ix) -> Vec<SimLogLine> {
     for (rsc, instance) in &world.machines[node].lrm {
         for finished in [&instance.last, &instance.monitor, &instance.failure].into_iter().flatten() {
             let reason = if finished.reason.is_empty() { String::new() } else { format!(" ({})", finished.reason) };
-            let (level, severity) = if matches!(finished.rc, 0 | 8) { (5, "notice") } else { (4, "warning") };
-            let (task, result) = (finished.task.name(), rc_text(finished.rc));
+            let found_nothing = finished.task == AgentTask::Monitor && finished.interval_ms == 0 && finished.rc == 7;
+            let is_good = found_nothing || matches!(finished.rc, 0 | 8);
+            let (level, severity) = if is_good { (5, "notice") } else { (4, "warning") };
+            let (task, result) = (if found_nothing { "probe" } else { finished.task.name() }, rc_text(finished.rc));
             let text = format!("{severity}: Result of {task} operation for {rsc} on {node_name}: {result}{reason}");
             let ended = finished.at + Duration::from_millis(finished.exec_ms.into());
             // A scenario begins with starts and monitors of the same time, but a monitor is logged after its start.
