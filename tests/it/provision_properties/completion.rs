@@ -351,7 +351,9 @@ fn delays_go_only_after_the_third_vote_has_come_at_each_moment_of_a_run() {
         if end == End::Done {
             let mut world = next.world.clone();
             assert!(plan_text(&mut with_vote(&site, next.world)).contains("nothing to do"));
-            HandMade::NODES.into_iter().for_each(|node| world.cut_power(node));
+            for node in HandMade::NODES {
+                world.cut_power(node);
+            }
             world.repair("ha-node-2");
             world.advance(Duration::from_mins(5));
             let flags = run(&mut world, "ha-node-2", "corosync-quorumtool -s");
