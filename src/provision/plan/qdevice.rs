@@ -35,7 +35,7 @@ pub(super) fn name_price(planner: &mut Planner<'_>) {
         Level::Note,
         None,
         what,
-        "without qnetd: hatui cluster start; without the peer: hatui cluster survive",
+        "without qnetd: hatui cluster start; without the peer: hatui cluster survive NODE",
     );
 }
 
