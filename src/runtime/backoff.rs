@@ -14,6 +14,9 @@ pub fn pause(failures: u32, jitter: f64) -> Duration {
 /// The pause after a refused login: more attempts would only fill the node's logs.
 pub const REFUSED_PAUSE: Duration = Duration::from_mins(5);
 
+/// The pause after a rejected host key, which costs no try of the account. The user may correct it on another terminal.
+pub(super) const HOST_KEY_PAUSE: Duration = Duration::from_secs(15);
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -14,7 +14,7 @@ use std::sync::Arc;
 use tokio::sync::{Notify, Semaphore, mpsc, watch};
 use tokio::time::{Instant, sleep, sleep_until, timeout};
 
-use super::backoff::{REFUSED_PAUSE, pause};
+use super::backoff::{HOST_KEY_PAUSE, REFUSED_PAUSE, pause};
 use super::clock::{Clock, instant};
 use super::reader::NodeReader;
 use super::runs::RunRequest;
@@ -143,6 +143,8 @@ pub(super) async fn run_node(
                 failures += 1;
                 let wait = if is_of_sudo || error.needs_login() {
                     NEVER
+                } else if error.kind == ConnectionErrorKind::HostKey {
+                    HOST_KEY_PAUSE
                 } else if is_refused {
                     REFUSED_PAUSE
                 } else {

@@ -191,6 +191,7 @@ async fn event_loop(
     let mut outcome = Ok(None);
     // A signal that has ended a prompt.
     let mut pending = None;
+    let mut zone = super::clock::utc_offset_seconds();
     while !changed.quit {
         if let Some(wanted) = changed.logs_in.take() {
             changed.draw = true;
@@ -246,6 +247,7 @@ async fn event_loop(
                 None => LoopAction { quit: true, ..LoopAction::default() },
             },
             _ = tick.tick() => {
+                session.follow_zone(&mut zone);
                 session.update_faults();
                 session.handle(ClusterEvent::Tick, guard)
             }
@@ -336,6 +338,15 @@ impl<E: Into<Event>> MonitorSession<E> {
         });
         self.recorder.iter_mut().for_each(|recorder| recorder.follow(&mut self.app));
         left
+    }
+
+    /// Follows the begin and the end of summer time. A recorded state keeps the zone of its own time.
+    fn follow_zone(&mut self, known: &mut i32) {
+        let offset = super::clock::utc_offset_seconds();
+        if core::mem::replace(known, offset) != offset && !self.app.live().is_recorded() {
+            self.app.session.set_utc_offset(offset);
+            self.appearance.clock = offset;
+        }
     }
 
     /// Tells the app which faults of the demo are possible now.

@@ -121,8 +121,12 @@ impl Session {
 
     /// Sets how far local time is ahead of UTC, in seconds.
     pub(crate) fn utc_offset(mut self, seconds: i32) -> Self {
-        self.context.cluster.audience.utc_offset_s = seconds;
+        self.set_utc_offset(seconds);
         self
+    }
+
+    pub(crate) fn set_utc_offset(&mut self, seconds: i32) {
+        self.context.cluster.audience.utc_offset_s = seconds;
     }
 
     /// The name of the cluster: as the user gave it, else `cluster-name` from its configuration.
