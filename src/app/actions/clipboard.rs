@@ -77,7 +77,7 @@ impl App {
     }
 
     fn send_to_clipboard(&mut self, what: &str, text: String) {
-        self.session.context.notify(format!("{what} sent to the terminal's clipboard (OSC 52)"));
+        self.session.context.notify(format!("{what} sent to the terminal's clipboard; tmux needs set-clipboard on"));
         self.session.context.effects.push(Effect::Copy(text));
     }
 }

@@ -49,6 +49,7 @@ pub fn page_keys() -> Vec<KeyLabel> {
 const MOUSE: &[(&str, &str)] = &[
     ("click", "press a key or a button, take a choice, open a tab, select a row"),
     ("wheel", "move the selection, scroll a page"),
+    ("Shift-drag", "select text; or start hatui with --no-mouse"),
 ];
 
 /// Terms that hatui uses everywhere.
