@@ -3,6 +3,7 @@
 use core::ops::Range;
 
 use crate::model::units::joined;
+use crate::model::{old_option_name, option_name_in_force};
 
 const FEATURE_SET: &str = "crm_feature_set=";
 const SCHEMA: &str = "validate-with=";
@@ -50,10 +51,36 @@ fn lower(cib: &mut String, attribute: &str, newest: Option<&Vec<u32>>) {
 /// or raised, because it decides under which names the scheduler looks for fail counts.
 pub(super) fn adapt(cib: &str, tools: &CibVersions) -> String {
     let mut cib: String = cib.split_inclusive('>').map(with_membership_as_words).collect();
+    if CibVersions::of(&cib).is_newer_than(tools) {
+        cib = with_old_option_names(&cib);
+    }
     lower(&mut cib, FEATURE_SET, tools.feature_set.as_ref());
     lower(&mut cib, SCHEMA, tools.schema.as_ref());
     let is_pacemaker_3 = tools.schema.as_ref().and_then(|schema| schema.first()) >= Some(&4);
     if is_pacemaker_3 { with_nodes_of_operations(&cib) } else { cib }
+}
+
+/// Older tools ignore the new name of a cluster option, so its value is also given under the old one.
+fn with_old_option_names(cib: &str) -> String {
+    let (Some(start), Some(end)) = (cib.find("<crm_config"), cib.find("</crm_config>")) else { return cib.to_owned() };
+    let Some(options) = cib.get(start..end) else { return cib.to_owned() };
+    let attribute = |name: &str| format!(" name=\"{name}\"");
+    let mut adapted = String::new();
+    for tag in options.split_inclusive('>') {
+        let name = tag.split_once(" name=\"").and_then(|(_, rest)| rest.split('"').next());
+        let Some(name) = name.filter(|_| tag.ends_with("/>")) else {
+            adapted.push_str(tag);
+            continue;
+        };
+        let old = old_option_name(name);
+        if old != name {
+            adapted.push_str(&tag.replace(&attribute(name), &attribute(old)).replace(" id=\"", " id=\"old-name-"));
+        }
+        if option_name_in_force(old, |name| options.contains(&attribute(name))) == name {
+            adapted.push_str(tag);
+        }
+    }
+    cib.replacen(options, &adapted, 1)
 }
 
 /// Old records lack `on_node`. Pacemaker 3 then cannot order their operations and the simulated ones, and a started resource
@@ -90,6 +117,19 @@ fn with_membership_as_words(tag: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn option_under_its_new_name_decides_for_older_tools() {
+        let pair = |id: &str, name: &str, value: &str| format!(r#"<nvpair id="{id}" name="{name}" value="{value}"/>"#);
+        let cib = |set: &str, pairs: &[String]| {
+            format!(r#"<cib crm_feature_set="{set}"><crm_config>{}</crm_config></cib>"#, pairs.concat())
+        };
+        let (new, other) = (pair("b", "fencing-enabled", "false"), pair("c", "stonith-action", "off"));
+        let recorded = cib("3.20.5", &[pair("a", "stonith-enabled", "true"), new.clone(), other.clone()]);
+        let adapted = cib("3.16.1", &[pair("old-name-b", "stonith-enabled", "false"), new, other]);
+        assert_eq!(adapt(&recorded, &CibVersions::of(&adapted)), adapted);
+        assert_eq!(adapt(&recorded, &CibVersions::of(&recorded)), recorded);
+    }
 
     #[test]
     fn only_a_newer_feature_set_is_changed() {
