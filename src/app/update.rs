@@ -123,9 +123,22 @@ impl App {
         let unchanged = before.len() == now.len() && before.iter().zip(&now).all(same);
         if !unchanged && !before.is_empty() {
             self.screen.turned.insert(KeyTarget::Row, self.session.now());
+            self.tell_removal(&before);
         }
         self.select_awaited_service();
         self.follow_news();
         self.poll_rolling();
+    }
+
+    /// Says so if the keys act on another resource, because the selected one is gone.
+    fn tell_removal(&mut self, before: &[Subject]) {
+        let Some(target) = self.target().filter(|_| self.cluster().state().status.is_some()) else { return };
+        for subject in before {
+            if let Subject::Resource(path) = subject
+                && self.resource_row(&path.id).is_none()
+            {
+                return self.session.context.notify(format!("{} is gone: the keys now act on {target}", path.id));
+            }
+        }
     }
 }
