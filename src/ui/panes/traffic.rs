@@ -26,7 +26,7 @@ fn stack(buffer: &mut Buffer, area: Rect, charts: impl Iterator<Item = TimeChart
 pub(super) fn draw_rates(buffer: &mut Buffer, area: Rect, replica: &ReplicaSet, scene: &Scene<'_>) {
     let resync = replica.resyncs().find(|resync| !resync.verify).map(|resync| {
         let rates = rates(replica, &resync.target, |traffic| traffic.received, scene);
-        rate_chart(&format!("resync to {}", resync.target), Tone::Warn, &rates)
+        rate_chart(&format!("resync of {} to {}", replica.name, resync.target), Tone::Warn, &rates)
     });
     // During a failover no node is Primary, and the survivor shows how the writes have stopped.
     let mut live = replica.roles.keys().filter(|node| !scene.is_silent(node));
