@@ -240,6 +240,12 @@ pub fn parse_line(line: &[u8]) -> Result<Line<'_>, ParseError> {
     Ok(Line::Event(Event { kind, object }))
 }
 
+/// The keys and values of a line, also those that no [`Object`] has.
+#[doc(hidden)]
+pub fn pairs(line: &str) -> impl Iterator<Item = (&str, &str)> {
+    line.split(' ').filter_map(|word| word.split_once(':'))
+}
+
 fn word(input: &str) -> IResult<&str, &str> {
     take_till1(|c: char| c == ' ').parse(input)
 }
@@ -249,11 +255,11 @@ struct Pairs<'a>([(&'a str, &'a str); 32]);
 
 impl<'a> Pairs<'a> {
     fn new(text: &'a str) -> Self {
-        let mut pairs = [("", ""); 32];
-        for (slot, pair) in pairs.iter_mut().zip(text.split(' ').filter_map(|word| word.split_once(':'))) {
+        let mut slots = [("", ""); 32];
+        for (slot, pair) in slots.iter_mut().zip(pairs(text)) {
             *slot = pair;
         }
-        Self(pairs)
+        Self(slots)
     }
 
     fn get(&self, key: &str) -> Option<&'a str> {

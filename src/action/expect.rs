@@ -323,7 +323,7 @@ impl Expect {
                 if resyncs.peek().is_none() {
                     return ExpectResult::of(!*on, || format!("no resync of {name} on {node}"));
                 }
-                ExpectResult::of(resyncs.all(|resync| resync.state.is_paused() == *on), || {
+                ExpectResult::of(resyncs.all(|resync| resync.is_suspended() == *on), || {
                     format!("resync of {name} still {}", if *on { "running" } else { "paused" })
                 })
             }

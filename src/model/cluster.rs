@@ -381,8 +381,9 @@ impl Cluster {
         }
         if matches!(observation.seen, Observed::Quorum(_) | Observed::Pacemaker(_)) {
             let names = self.views.values().flat_map(View::names_by_id).map(|(id, name)| (id, name.clone())).collect();
+            let by_ring: Vec<_> = self.views.values().filter_map(View::pacemaker_names).collect();
             for (key, view) in &mut self.views {
-                if view.name_members(&names) {
+                if view.name_members(&by_ring, &names) {
                     self.facts.remove(key);
                 }
             }
@@ -502,6 +503,9 @@ impl Cluster {
             let twice = parts.filter(|part| !self.state.active_twice(part).is_empty());
             let twice: BTreeSet<ResourceId> = twice.map(|part| part.id.clone()).collect();
             self.log.add_changes(&self.current_facts, &current, &twice, now);
+            if let Some(status) = &self.state.status {
+                self.log.add_removals(&self.current_facts, &current, status, now);
+            }
             self.record_dc_change(&current, now);
             self.current_facts = current;
         }

@@ -5,16 +5,19 @@ use std::sync::Arc;
 use hatui_parsers::frame::{Bounds, Frame, Item, Nonce, WatchFrames};
 use hatui_parsers::{ParseError, cfgtool, cib, cmap, crm_mon, events2, proc_drbd, quorumtool};
 
+use super::corosync::LinkPositions;
+use super::values::{self, drbd::LineValues};
 use super::{corosync, dependencies, drbd, drbd_json, errors::tool_error, pacemaker, policies::policies, sections};
 use crate::model::bounds::{PEERS, RESOURCES, VOLUMES};
 use crate::model::reports::machine::MachineUpdate;
 use crate::model::reports::observation::{Observation, Observed, TotemTimers};
+use crate::model::reports::values::ToolValue;
 use crate::model::{
     CibVersion, ConnectionError, ConnectionErrorKind, DrbdMode, DrbdStatus, Feed, Identity, KernelMismatch, LastCib,
     NodeId, NodeName, Text,
 };
 use crate::secrets::{cleaned_status, errors_without_secrets, redact};
-use crate::wire::{NodeKey, Orderable as _, Stamp};
+use crate::wire::{NodeKey, Stamp};
 
 /// A decoded item.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -52,8 +55,10 @@ pub struct FeedDecoder {
     dumping: bool,
     /// Whether the limits for DRBD resources were exceeded.
     over_limit: bool,
-    /// The node ids, for versions that print only positions.
-    ids: Vec<NodeId>,
+    line_values: LineValues,
+    /// The values that were passed on last.
+    values: Vec<ToolValue>,
+    positions: LinkPositions,
     local: Option<NodeId>,
     /// The last lines of `events2`, for the raw view.
     lines: Vec<u8>,
@@ -93,7 +98,9 @@ impl FeedDecoder {
             drbd: Arc::default(),
             dumping: true,
             over_limit: false,
-            ids: Vec::new(),
+            line_values: LineValues::default(),
+            values: Vec::new(),
+            positions: LinkPositions::default(),
             local: None,
             lines: Vec::new(),
             line_count: 0,
@@ -161,6 +168,7 @@ impl FeedDecoder {
         };
         match frame.kind.as_str() {
             "hello" => {
+                self.values.clear();
                 let identity = Identity {
                     host: text("host", ""),
                     name: frame.text("node").filter(|name| !name.is_empty()).map(NodeName::new),
@@ -173,6 +181,9 @@ impl FeedDecoder {
             "beat" => emit(self.observation(Observed::Beat(self.feed), at)),
             "fail" => {
                 let tool = text("tool", "a tool");
+                if frame.text("kind") == Some("links") {
+                    self.positions.forget_links();
+                }
                 let failure = tool_error(&tool, code, &errors_without_secrets(payload.to_vec()));
                 if tool == "crm_mon" {
                     emit(self.observation(Observed::NoPacemaker(failure.clone()), at));
@@ -262,19 +273,21 @@ impl FeedDecoder {
             "quorum" => {
                 let status = quorumtool::status(payload)?;
                 self.local = Some(NodeId(status.node));
-                self.ids = status.members.iter().map(|member| NodeId(member.node)).collect();
-                self.ids.order();
+                let links = self.positions.take_members(&status);
                 let without_qdevice = quorumtool::members_without_qdevice(payload).into_iter().map(NodeId);
                 let without_qdevice = status.qdevice.map(|_| Observed::WithoutQdevice(without_qdevice.collect()));
-                [Observed::Quorum(corosync::quorum(&status))].into_iter().chain(without_qdevice).collect()
+                [Observed::Quorum(corosync::quorum(&status))].into_iter().chain(without_qdevice).chain(links).collect()
             }
-            "links" => vec![Observed::Links(corosync::links(&cfgtool::status(payload)?, &self.ids))],
+            "links" => self.positions.take_links(cfgtool::status(payload)?),
             "reach" => vec![Observed::Reach(corosync::reach(&cfgtool::neighbours(payload)?))],
             "latency" => vec![Observed::Latency(corosync::latencies(&cmap::parse(payload)?, self.local))],
             "policies" => vec![Observed::DrbdPolicies(policies(payload))],
             "snapshots" => vec![Observed::Snapshots(snapshots(payload))],
             "kernel" => vec![Observed::KernelMismatch(kernel_mismatch(payload))],
-            "units" => units(payload),
+            "units" => {
+                let links = self.positions.take_node_list(&cmap::node_addresses(&String::from_utf8_lossy(payload)));
+                units(payload).into_iter().chain(links).collect()
+            }
             other => vec![Observed::Unreadable(self.feed, Text::from(format!("unknown frame: {other}")))],
         })
     }
@@ -323,6 +336,7 @@ impl FeedDecoder {
                 emit(self.raw("cat /proc/drbd", payload, at));
                 match proc_drbd::parse(payload) {
                     Ok(devices) => {
+                        self.line_values.forget_passing();
                         let update = drbd::progress(&devices, &self.drbd);
                         let fits = Arc::make_mut(&mut self.drbd).update(update);
                         self.drbd_changed(fits, at, emit);
@@ -334,7 +348,7 @@ impl FeedDecoder {
     }
 
     /// A recorded status is shown also without a DC and an active node, because no later one will follow.
-    fn document(&self, payload: &[u8], code: Option<i64>, is_recorded: bool) -> Vec<Observed> {
+    fn document(&mut self, payload: &[u8], code: Option<i64>, is_recorded: bool) -> Vec<Observed> {
         let document = match crm_mon::parse(payload) {
             Ok(document) => document,
             // A tool without standard output has failed. The frame `fail` has its error output.
@@ -346,12 +360,14 @@ impl FeedDecoder {
         if let Some(status) = document.cluster() {
             let running = Observed::RunningOperations(pacemaker::running_operations(status));
             let stops = Observed::TemporaryStops(pacemaker::temporary_stops(status));
+            let values = self.changed_values(values::crm_mon::values(status));
             let status = pacemaker::status(status);
             let observed = match pacemaker::starting(&status).filter(|_| !is_recorded) {
                 Some(failure) => Observed::NoPacemaker(failure),
                 None => Observed::Pacemaker(Arc::new(status)),
             };
-            return vec![running, stops, Observed::UnlistedResources(document.unlisted_resources()), observed];
+            let unlisted = Observed::UnlistedResources(document.unlisted_resources());
+            return values.into_iter().chain([running, stops, unlisted, observed]).collect();
         }
         let status = document.status.as_ref();
         let errors: Vec<_> = status.iter().flat_map(|status| &status.errors).map(AsRef::as_ref).collect();
@@ -373,13 +389,28 @@ impl FeedDecoder {
     /// A dump replaces everything, so that old facts do not survive a lost stream.
     fn begin_dump(&mut self) {
         (self.dumping, self.over_limit) = (true, false);
-        self.drbd = Arc::default();
+        (self.drbd, self.line_values) = Default::default();
+    }
+
+    fn changed_values(&mut self, values: Vec<ToolValue>) -> Option<Observed> {
+        (values != self.values).then(|| {
+            self.values.clone_from(&values);
+            Observed::Values(self.feed, values)
+        })
+    }
+
+    /// The values come first, so that no verdict is made on the status alone.
+    fn emit_drbd(&mut self, at: Stamp, emit: &mut impl FnMut(Decoded)) {
+        let values = self.changed_values(self.line_values.with_those_of(&self.drbd));
+        for observed in values.into_iter().chain([Observed::Drbd(Arc::clone(&self.drbd))]) {
+            emit(self.observation(observed, at));
+        }
     }
 
     fn end_dump(&mut self, at: Stamp, emit: &mut impl FnMut(Decoded)) {
         self.dumping = false;
         emit(self.observation(Observed::ToolWorks(Feed::Drbd, Text::new("drbdsetup"), Text::new("poll")), at));
-        emit(self.observation(Observed::Drbd(Arc::clone(&self.drbd)), at));
+        self.emit_drbd(at, emit);
         if self.over_limit {
             emit(self.limit_exceeded(at));
         }
@@ -392,7 +423,7 @@ impl FeedDecoder {
         if self.dumping {
             return;
         }
-        emit(self.observation(Observed::Drbd(Arc::clone(&self.drbd)), at));
+        self.emit_drbd(at, emit);
         if is_new {
             emit(self.limit_exceeded(at));
         }
@@ -442,6 +473,7 @@ impl FeedDecoder {
                     self.begin_dump();
                 }
                 let fits = drbd::apply(Arc::make_mut(&mut self.drbd), &event);
+                self.line_values.update(line, &event, &self.drbd);
                 self.drbd_changed(fits, at, emit);
             }
         }

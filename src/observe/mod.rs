@@ -55,6 +55,8 @@ pub(crate) mod stored;
 pub(crate) mod survival;
 mod tables;
 mod tickets;
+#[doc(hidden)]
+pub mod values;
 
 pub use crate::secrets::without_secrets;
 #[doc(hidden)]

@@ -254,7 +254,7 @@ pub(super) fn replication(context: &PageContext<'_>, filter: &StatusFilter, page
             let caveat = if replica.split().is_some() { ", but they differ" } else { "" };
             let copies = format!("{} of {} copies UpToDate{caveat}", volume.up_to_date(), volume.wanted());
             page.item(2, Line::plain(format!("{}/{}, {size}: {copies}", replica.name, volume.number)));
-            self::copies(replica, volume, page);
+            self::copies(context, replica, volume, page);
             for resync in &volume.syncs {
                 page.item(4, Line::plain(self::resync(resync)));
             }
@@ -276,11 +276,12 @@ pub(super) fn replication(context: &PageContext<'_>, filter: &StatusFilter, page
     folded::names(Line::of(Tone::Good, "all copies UpToDate"), &in_sync, page);
 }
 
-fn copies(replica: &ReplicaSet, volume: &ReplicaVolume, page: &mut PageBuilder) {
+fn copies(context: &PageContext<'_>, replica: &ReplicaSet, volume: &ReplicaVolume, page: &mut PageBuilder) {
     let rows = volume.copies.iter().map(|copy| {
         let role = replica.roles.get(&copy.node).map_or("role unknown", |role| role.word());
         let disk = copy.disk.as_ref().map_or("disk unknown", |disk| disk.word());
-        let note = if copy.self_reported || copy.disk.is_none() { "" } else { "(reported by a peer)" };
+        let notes = context.cluster.copy_notes(&replica.name, volume.number, &copy.node, context.now).join(", ");
+        let note = if copy.self_reported || copy.disk.is_none() { &notes } else { "(reported by a peer)" };
         row(&[copy.node.as_str(), role], labels::copy_state(replica, copy).0, disk, &[note])
     });
     page.table(4, rows.collect());
@@ -295,8 +296,9 @@ fn resync(resync: &Resync) -> String {
     let end = resync
         .eta_s
         .map_or_else(|| "end unknown".to_owned(), |eta| format!("ends in {}", span(Duration::from_secs(eta))));
+    let pause = if resync.is_paused() { format!("; {}", resync.pause()) } else { String::new() };
     format!(
-        "{what} from {} to {} ({} on {}): {done}, {left}, {rate}, {end}",
+        "{what} from {} to {} ({} on {}): {done}, {left}, {rate}, {end}{pause}",
         resync.source,
         resync.target,
         resync.state.word(),

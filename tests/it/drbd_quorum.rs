@@ -162,6 +162,20 @@ fn what_if_counts_the_quorum_of_drbd() {
     }
 }
 
+#[test]
+fn copy_that_reports_no_quorum_gets_no_promotion_score_in_a_forecast() {
+    for has_quorum in [true, false] {
+        let mut world = World::named("two nodes with DRBD 9, healthy");
+        world.apply(&format!("by = ['ha-node-2']\ndrbd.store = {{ quorum = {has_quorum} }}"));
+        world.status(|status| status.attributes = vec![("ha-node-1".into(), "master-store".into(), "10000".into())]);
+        let question = Question::NodesDown(vec!["ha-node-1".into()]);
+        let mut app = world.app();
+        let effects = app.session.simulate(QueryKind::Matrix, vec![question]);
+        let queries = answer_all(&mut app, effects).concat();
+        assert_eq!(queries.iter().any(|word| word.contains("master-store")), has_quorum, "{queries:?}");
+    }
+}
+
 async fn pass(session: &mut Session, seconds: u64) {
     let end = session.app.now() + Duration::from_secs(seconds);
     session.until("some time", Duration::from_mins(1), |app| app.now() >= end).await;

@@ -18,6 +18,7 @@ use hatui::wire::{NodeKey, Stamp};
 mod first_reading;
 mod mesh;
 mod replay;
+mod values;
 
 const NONCE: &str = "0123456789abcdef";
 

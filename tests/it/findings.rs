@@ -94,7 +94,7 @@ fn every_rule_fires_in_some_case() {
         .chain(crate::chains::shown_rules())
         .chain(crate::machines::RULES.map(str::to_owned))
         .collect();
-    // These need other data than the cases have: see `causes`, `databases`, `hidden_causes`, `failover` and `ordinary_states`.
+    // These need other data than the cases have: see `causes`, `databases`, `feeds`, `hidden_causes`, `failover` and `ordinary_states`.
     let elsewhere = [
         "ticket-missing",
         "unfenceable",
@@ -106,6 +106,7 @@ fn every_rule_fires_in_some_case() {
         "copy-awaited",
         "copy-behind",
         "old-primary",
+        "unsound-state",
     ];
     let rules = hatui::model::findings::rule_names().filter(|rule| !elsewhere.contains(rule));
     let silent: Vec<&str> = rules.filter(|rule| !fired.contains(*rule)).collect();

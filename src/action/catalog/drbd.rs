@@ -297,7 +297,7 @@ fn secondary(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) -
 }
 
 fn pause(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName, pause: bool) -> Undo {
-    let paused = replica.resyncs().any(|resync| resync.is_of(node) && resync.state.is_paused());
+    let paused = replica.resyncs().any(|resync| resync.is_of(node) && resync.is_suspended());
     if !is_resyncing(replica, node) {
         draft.refuse_needless(&format!("no resync of {} on {node}", replica.name));
     } else if pause == paused {

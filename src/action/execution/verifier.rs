@@ -294,7 +294,9 @@ impl Verifier {
             .filter(|_| self.plan.intent.stops_cluster() || self.plan.intent.starts_stack());
         let volumes =
             self.replica(situation).filter(|_| awaits).into_iter().chain(all).flat_map(|replica| &replica.volumes);
-        volumes.flat_map(|volume| &volume.syncs).filter(|resync| resync.stalled(situation.now).is_none()).collect()
+        // A congestion can last for ever.
+        let syncs = volumes.flat_map(|volume| &volume.syncs).filter(|resync| !resync.state.is_congested());
+        syncs.filter(|resync| resync.stalled(situation.now).is_none()).collect()
     }
 
     /// The DRBD resource that the action is about.

@@ -8,7 +8,7 @@ use crate::app::command::Command;
 use crate::app::{App, Pane, Subject};
 use crate::model::{
     DiskState, DrbdConnection, DrbdName, Item, Location, NodeName, NodeState, PacemakerStatus, ReplicaVolume,
-    ResourceId, Role,
+    ResourceId, Resync, Role,
 };
 use crate::session::actions::Offer;
 use crate::situation::{ActionTarget, DrbdTask, FenceAction, Situation, Switch};
@@ -335,7 +335,7 @@ impl App {
         let nodes: BTreeSet<&NodeName> =
             replica.volumes.iter().flat_map(|row| &row.copies).map(|copy| &copy.node).collect();
         let managed = self.is_managed(name);
-        let paused = replica.resyncs().any(|resync| resync.state.is_paused());
+        let paused = replica.resyncs().any(Resync::is_suspended);
         let resyncing = replica.resyncs().next().is_some();
         let standalone = replica.ties.iter().any(DrbdConnection::is_standalone);
         let new = replica.volumes.iter().all(ReplicaVolume::is_new);

@@ -77,6 +77,12 @@ impl<'a> Copies<'a> {
     /// `None`: unknown.
     pub(super) fn standing(&self, node: &NodeName) -> Option<CopyStanding> {
         let peers: Vec<_> = self.running.iter().copied().filter(|peer| self.reaches(node, peer)).collect();
+        // Only a peer that joins can change what a copy reports about its quorum.
+        let lacks_quorum =
+            !self.situation.cluster.volumes_without_quorum(self.name, node, self.situation.now).is_empty();
+        if lacks_quorum && !peers.iter().any(|peer| self.is_new(peer)) {
+            return Some(CopyStanding::Unusable);
+        }
         let absent = self.absent_for(node);
         let source = peers.iter().copied().find(|peer| self.is_behind(node, peer));
 
@@ -119,7 +125,7 @@ impl<'a> Copies<'a> {
 
     /// Whether it is certain that a copy lacks writes of another one; `None`: it has them all.
     fn misses_writes(&self, node: &NodeName, other: &NodeName) -> Option<bool> {
-        if self.replica().is_some_and(|replica| replica.are_connected(node, other)) {
+        if self.replica().is_some_and(|replica| replica.sends_writes(other, node)) {
             return None;
         }
         if self.is_primary(other) {

@@ -23,14 +23,15 @@ pub(crate) struct WithheldScore<'a> {
     score: &'a str,
 }
 
-/// The status is enough to find them, because nothing else leaves an UpToDate peer of the Primary without a score for long.
+/// Nothing else leaves an UpToDate peer of the Primary without a score for long, if it has quorum.
 pub(crate) fn withheld_scores(situation: Situation<'_>) -> Vec<WithheldScore<'_>> {
     let unpromoted = situation.primitives().filter(|part| part.is_drbd() && part.role == Role::Unpromoted);
     let withheld = unpromoted.filter_map(|part| {
         let node = part.on.first().filter(|node| situation.cluster.promotion_score(&part.id, node).is_none())?;
         let replica = situation.replica_of(part)?;
-        let primary = replica.primaries().find(|primary| replica.are_connected(primary, node))?;
-        let is_good = replica.copies_on(node).all(VolumeCopy::is_good) && !part.has_failed();
+        let primary = replica.primaries().find(|primary| replica.sends_writes(primary, node))?;
+        let has_quorum = situation.cluster.volumes_without_quorum(&replica.name, node, situation.now).is_empty();
+        let is_good = replica.copies_on(node).all(VolumeCopy::is_good) && has_quorum && !part.has_failed();
         let score =
             situation.cluster.promotion_score(&part.id, primary).filter(|_| is_good && part.managed != Some(false))?;
         Some(WithheldScore { agent: &part.id, node, primary, score })

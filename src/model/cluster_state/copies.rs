@@ -11,7 +11,7 @@
 use core::time::Duration;
 
 use super::ClusterState;
-use super::replicas::{CopyPair, DrbdConnection, Equality, ReplicaSet, ReplicaVolume, Resync, VolumeCopy};
+use super::replicas::{CopyPair, DrbdConnection, Equality, ReplicaSet, ReplicaVolume, Resync, VolumeCopy, worst};
 use crate::model::units::{joined, list};
 use crate::model::{
     ConnectionState, DiskState, DrbdName, DrbdPolicies, DrbdRole, Fix, FixReader, NodeName, PeerVolume, Remedy,
@@ -74,16 +74,28 @@ impl Resync {
 
     /// Whether it is paused.
     pub fn is_paused(&self) -> bool {
-        self.state.is_paused() || !self.held_back.is_empty()
+        self.state.is_paused() || self.state.is_congested() || !self.held_back.is_empty()
+    }
+
+    /// Whether DRBD reports the pause that `pause-sync` causes. During a congestion, its state does not show that.
+    pub(crate) fn is_suspended(&self) -> bool {
+        self.state.is_paused() || (self.state.is_congested() && !self.paused_on.is_empty())
     }
 
     /// The pause with its cause: `paused by hand on ha-node-1`.
     pub fn pause(&self) -> String {
         match (self.paused_on.as_slice(), self.held_back.as_slice()) {
+            ([], _) if self.state.is_congested() => "link congested".to_owned(),
             ([], []) => "paused".to_owned(),
+            ([], _) if self.waits_for_other_resync() => "waits for another resync".to_owned(),
             ([], reasons) => format!("paused by {}", joined(reasons, ", ")),
             (nodes, _) => format!("paused by hand on {}", list(nodes)),
         }
+    }
+
+    /// Whether `resync-after` or the limit for parallel resyncs holds it back.
+    pub(crate) fn waits_for_other_resync(&self) -> bool {
+        self.held_back.iter().any(|why| matches!(why.as_str(), "dependency" | "max-parallel"))
     }
 
     /// How long it has made no progress, if it is stalled.
@@ -193,7 +205,7 @@ impl ReplicaSet {
 
     /// The worst state of the connections of a node; `None`: no current data.
     pub fn connection(&self, node: &NodeName) -> Option<&ConnectionState> {
-        self.ends(node).filter_map(|end| end.report).min()
+        worst(self.ends(node).filter_map(|end| end.report))
     }
 
     /// Whether all connections of a node are StandAlone, or there are none.
@@ -233,9 +245,19 @@ impl ReplicaSet {
         self.ends(a).any(|end| end.peer == b && end.tie.is_connected())
     }
 
-    /// Whether all nodes are connected and all copies UpToDate.
+    /// Whether the writes of one node reach another one.
+    pub(crate) fn sends_writes(&self, from: &NodeName, to: &NodeName) -> bool {
+        let reports = self.volumes.iter().flat_map(|volume| &volume.pairs).flat_map(CopyPair::reports);
+        let between = reports.filter(|(by, peer, _)| [(from, to), (to, from)].contains(&(by, peer)));
+        let mut states = between.filter_map(|(.., report)| report.replication.as_ref());
+        self.are_connected(from, to) && states.all(|state| state.is_sound() || state.is_resync())
+    }
+
+    /// Whether all nodes are connected and replicate, and all copies are UpToDate.
     pub fn is_in_sync(&self) -> bool {
+        let mut reports = self.volumes.iter().flat_map(|volume| &volume.pairs).flat_map(CopyPair::reports);
         self.ties.iter().all(DrbdConnection::is_connected)
+            && reports.all(|(.., report)| report.replication.as_ref().is_none_or(Replication::is_sound))
             && self.volumes.iter().all(|volume| volume.up_to_date() >= volume.wanted())
     }
 
@@ -245,7 +267,7 @@ impl ReplicaSet {
         // A copy that is not connected to the Primary misses its writes.
         let current = |node: &&NodeName| {
             let mut in_use = lost.iter().filter(|primary| self.is_primary(primary));
-            in_use.all(|primary| self.are_connected(primary, node))
+            in_use.all(|primary| self.sends_writes(primary, node))
         };
         let (current, maybe_old) = good.map(|copy| &copy.node).partition(current);
         RemainingCopies { current, maybe_old }
@@ -302,7 +324,7 @@ impl ReplicaSet {
             }
         }
         let disconnected_primary =
-            || self.primaries().find(|primary| *primary != node && !self.are_connected(primary, node));
+            || self.primaries().find(|primary| *primary != node && !self.sends_writes(primary, node));
         self.split().map(PromotionRisk::Split).or_else(|| disconnected_primary().map(PromotionRisk::Apart))
     }
 
@@ -326,12 +348,12 @@ impl ReplicaSet {
         }
     }
 
-    /// Whether a Secondary may miss writes: it is not connected to the Primary, or without one to its peers.
+    /// Whether a Secondary may miss writes: those of the Primary do not reach it, or without one it is not connected to its peers.
     pub fn may_be_old(&self, node: &NodeName) -> bool {
         if self.primaries().next().is_none() {
             return self.ends(node).any(|end| !end.tie.is_connected());
         }
-        !self.is_primary(node) && !self.primaries().any(|primary| self.are_connected(primary, node))
+        !self.is_primary(node) && !self.primaries().any(|primary| self.sends_writes(primary, node))
     }
 
     /// The commands that connect the StandAlone ends of a connection.

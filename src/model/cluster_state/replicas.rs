@@ -147,13 +147,18 @@ pub struct DrbdConnection {
 impl DrbdConnection {
     /// The worse state of the two ends.
     pub fn state(&self) -> Option<&ConnectionState> {
-        [&self.a_report, &self.b_report].into_iter().flatten().min()
+        worst([&self.a_report, &self.b_report].into_iter().flatten())
     }
 
     /// Whether an end is StandAlone.
     pub fn is_standalone(&self) -> bool {
         [&self.a_report, &self.b_report].into_iter().flatten().any(|state| *state == ConnectionState::StandAlone)
     }
+}
+
+/// An unknown state is worse than Connected.
+pub(super) fn worst<'a>(states: impl Iterator<Item = &'a ConnectionState>) -> Option<&'a ConnectionState> {
+    states.min_by_key(|state| (**state == ConnectionState::Connected, *state))
 }
 
 impl ReplicaVolume {
@@ -377,18 +382,19 @@ impl CopyPair {
     /// Whether the two copies are equal.
     pub(in crate::model) fn is_equal(&self, copies: &[VolumeCopy]) -> bool {
         let good = |node: &NodeName| copies.iter().any(|copy| copy.node == *node && copy.is_good());
-        let replicates = |state: &Replication| *state == Replication::Established || state.is_verify();
         let same = |report: &PeerVolume| {
-            report.out_of_sync_kib.unwrap_or_default() == 0 && report.replication.as_ref().is_some_and(replicates)
+            report.out_of_sync_kib.unwrap_or_default() == 0
+                && report.replication.as_ref().is_some_and(Replication::is_sound)
         };
         good(&self.a) && good(&self.b) && self.reports().all(|(.., report)| same(report))
     }
 
-    /// The resync or verify that any end reports.
+    /// The resync or verify that any end reports. A congestion counts as a resync that waits.
     fn resync(&self, size_kib: Option<u64>) -> Option<Resync> {
-        let is_source = |state: &Replication| state.is_source() || *state == Replication::VerifyS;
+        let is_source =
+            |state: &Replication| state.is_source() || matches!(state, Replication::VerifyS | Replication::Ahead);
         let running = self.reports().filter_map(|(node, peer, end_report)| {
-            let state = end_report.replication.as_ref().filter(|state| state.is_resync() || state.is_verify())?;
+            let state = end_report.replication.as_ref().filter(|state| state.lacks_data() || state.is_verify())?;
             Some((node, peer, end_report, state))
         });
         // The target reports the exact end.
@@ -406,10 +412,18 @@ impl CopyPair {
         let (left_kib, found_kib) = if verify {
             let left = |(done, size): (u16, u64)| size.saturating_mul(10_000_u64.saturating_sub(done.into())) / 10_000;
             (done.zip(size_kib).map(left), out_of_sync.max())
+        } else if state.is_congested() {
+            (self.reports().filter_map(|(.., report)| report.out_of_sync_kib).max(), None)
         } else {
             (out_of_sync.min().or(end_report.out_of_sync_kib), None)
         };
-        let held_back = end_report.resync_suspended.clone().unwrap_or_default();
+        // One end reports `peer`, and the other the reason.
+        let mut held_back = end_report.resync_suspended.clone().unwrap_or_default();
+        for why in self.reports().flat_map(|(.., report)| report.resync_suspended.iter().flatten()) {
+            if !held_back.is_empty() && !held_back.contains(why) && !matches!(why.as_str(), "user" | "peer") {
+                held_back.push(why.clone());
+            }
+        }
         let by_hand =
             self.reports().filter(|(.., report)| report.resync_suspended.iter().flatten().any(|why| *why == "user"));
         Some(Resync {

@@ -208,6 +208,21 @@ impl Replication {
         )
     }
 
+    /// Whether DRBD holds back the writes because the link is congested (`on-congestion pull-ahead`). A resync follows.
+    pub(crate) fn is_congested(&self) -> bool {
+        matches!(self, Self::Ahead | Self::Behind)
+    }
+
+    /// Whether one end lacks data that the other will send.
+    pub(crate) fn lacks_data(&self) -> bool {
+        self.is_resync() || self.is_congested()
+    }
+
+    /// Whether both ends get each write, and have all earlier ones.
+    pub(crate) fn is_sound(&self) -> bool {
+        *self == Self::Established || self.is_verify()
+    }
+
     /// Whether this node is the source of the resync.
     pub fn is_source(&self) -> bool {
         matches!(self, Self::StartingSyncS | Self::WFBitMapS | Self::SyncSource | Self::PausedSyncS)

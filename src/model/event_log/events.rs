@@ -3,7 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use crate::model::Severity::{Critical, Info, Warning};
-use crate::model::{Fact, FactKey, FenceStatus, NodeName, NodeState, Reported, ResourceId, Role, Severity, Text};
+use crate::model::{
+    Fact, FactKey, FenceStatus, NodeName, NodeState, PacemakerStatus, Reported, ResourceId, Role, Severity, Text,
+};
 use crate::wire::{NodeKey, Orderable as _, SortedMap, Stamp};
 
 /// An event.
@@ -91,6 +93,10 @@ impl EventLog {
         let before = |key: &FactKey| old.get(key).map(|old| &old.fact);
         let mut changes: Vec<(&FactKey, &Reported)> =
             new.iter().filter(|(key, reported)| before(key) != Some(&reported.fact)).collect();
+        // Within one ring the members are the same, whatever they are called.
+        if new.get(&FactKey::Ring).is_some_and(|ring| before(&FactKey::Ring) == Some(&ring.fact)) {
+            changes.retain(|(key, _)| **key != FactKey::Members);
+        }
         changes.order_by_key(|(key, reported)| order(key, &reported.fact));
         for (key, reported) in changes {
             if let Some((pair, word)) = pair_state(key, &reported.fact) {
@@ -113,6 +119,24 @@ impl EventLog {
                 self.pair_states.remove(&pair);
             }
             self.push_lines(changed(key, Some(&reported.fact), None), &reported.source, at);
+        }
+    }
+
+    /// Adds an event for each resource that is gone from the status. The fact of a group also ends with its first member.
+    pub(in crate::model) fn add_removals(
+        &mut self,
+        old: &BTreeMap<FactKey, Reported>,
+        new: &BTreeMap<FactKey, Reported>,
+        status: &PacemakerStatus,
+        at: Stamp,
+    ) {
+        for (key, reported) in old.iter().filter(|(key, _)| !new.contains_key(key)) {
+            if let FactKey::Resource(id) = key
+                && id.without_instance() == id.as_str()
+                && !status.resources.iter().any(|item| item.has_part(id))
+            {
+                self.push_lines(vec![line(id, "removed from the cluster", Info)], &reported.source, at);
+            }
         }
     }
 

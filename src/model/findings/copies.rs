@@ -7,7 +7,7 @@ use super::context::{RuleContext, list, percent, size, span};
 use super::{RuleOutcome, Severity, critical, info, raise, raise_after, warning};
 use crate::model::{
     ConnectionState, CopyPair, DiskState, DrbdMode, Feed, Fix, NodeName, NodeState, PeerVolume, Problem, ReplicaSet,
-    ReplicaVolume, Replication, Resync, Rule, Text, Topic, VerifyResult, VolumeCopy, argv, fix,
+    ReplicaVolume, Replication, Resync, Rule, Topic, VerifyResult, VolumeCopy, argv, fix,
 };
 use crate::wire::Orderable as _;
 
@@ -71,6 +71,7 @@ pub(super) fn copies(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &R
             continue;
         };
         covered += 1;
+        let is_connected = replica.replicates(node);
         let (rule, severity, what, help) = match disk {
             DiskState::Diskless | DiskState::Failed => {
                 let help = fix![format!("repair the disk, then on {node}: "), argv!["drbdadm", "attach", name]];
@@ -84,13 +85,23 @@ pub(super) fn copies(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &R
                 };
                 (Rule::DrbdInconsistent, severity_on(node), ", no resync running", help)
             }
+            DiskState::Outdated if is_connected && good > 0 => {
+                (Rule::DrbdOutdated, Severity::Warning, "", reconnect(replica, node))
+            }
+            DiskState::Outdated if is_connected => (
+                Rule::DrbdOutdated,
+                Severity::Warning,
+                "",
+                Fix::advice("first bring back a node with an UpToDate copy"),
+            ),
             DiskState::Outdated => {
                 let help =
                     fix!["reconnect the nodes: the resync starts by itself; state: ", argv!["drbdadm", "status", name]];
                 (Rule::DrbdOutdated, Severity::Warning, "", help)
             }
             _ => {
-                let help = fix!["reconnect the nodes; state: ", argv!["drbdadm", "status", name]];
+                let first = if is_connected { "cause: journalctl -k | grep drbd" } else { "reconnect the nodes" };
+                let help = fix![format!("{first}; state: "), argv!["drbdadm", "status", name]];
                 (Rule::DrbdNotUpToDate, Severity::Warning, ", not UpToDate", help)
             }
         };
@@ -199,15 +210,25 @@ pub(super) fn resync(
         let finding = info(Rule::DrbdVerify, &key, format!("DRBD {id}: online verify{at}"));
         return raise(context.with_evidence(Feed::Drbd, finding, resync_evidence(volume, resync)));
     }
+    if resync.state.is_congested() && !resync.is_suspended() {
+        let by = resync.left_kib.map_or_else(String::new, |left| format!(" by {}", size(left)));
+        let finding = warning(Rule::DrbdBehind, &key, format!("DRBD {id}: {node} Behind{by}: {}", resync.pause()))
+            .meaning(format!(
+                "{} is Ahead, and sends no writes (on-congestion pull-ahead). A resync follows when the link is free",
+                resync.source
+            ))
+            .help(Fix::advice("reduce the writes, or give the link more bandwidth"));
+        return raise(context.with_evidence(Feed::Drbd, finding, resync_evidence(volume, resync)));
+    }
     if resync.is_paused() {
-        let pause_reasons: Vec<&str> = resync.held_back.iter().map(Text::as_str).collect();
         let title = format!("DRBD {id}: resync to {node} {}{at}", resync.pause());
         let on = if resync.paused_on.is_empty() { resync.source.to_string() } else { list(&resync.paused_on) };
         let finding = warning(Rule::DrbdResyncPaused, &key, title)
             .meaning(format!("The copy on {node} cannot be used alone until the resync ends"))
-            .help(match pause_reasons.first() {
-                Some(&"dependency") => Fix::advice("wait: another resync runs first (resync-after)"),
-                _ => fix![format!("on {on}: "), argv!["drbdadm", "resume-sync", replica.name]],
+            .help(if resync.paused_on.is_empty() && resync.waits_for_other_resync() {
+                Fix::advice("wait: another resync runs first (resync-after)")
+            } else {
+                fix![format!("on {on}: "), argv!["drbdadm", "resume-sync", replica.name]]
             });
         return raise(context.with_evidence(Feed::Drbd, finding, resync_evidence(volume, resync)));
     }

@@ -129,7 +129,11 @@ fn faulty(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     }
     let results = by_number.into_iter().map(|(number, reports)| {
         let nodes: Vec<&str> = reports.iter().map(|(key, _)| context.name_of(key)).collect();
-        let title = format!("link {number} FAULTY on {}: redundancy reduced", list(&nodes));
+        let other = reports.iter().map(|(_, state)| state.word()).find(|word| !word.contains("FAULTY"));
+        let title = match other {
+            Some(word) => format!("link {number} on {}: {word}", list(&nodes)),
+            None => format!("link {number} FAULTY on {}: redundancy reduced", list(&nodes)),
+        };
         let finding = warning(Rule::LinkDown, Topic::Link(number), title)
             .help(Fix::advice("repair the network, then: corosync-cfgtool -r"));
         raise(reports.into_iter().fold(finding, |finding, (key, state)| {

@@ -66,6 +66,7 @@ mod tables;
 mod tickets;
 mod topic;
 mod unfencing;
+mod values;
 
 pub(crate) use causes::FAILURES;
 pub(crate) use config::drbd_fence_removal;

@@ -173,16 +173,22 @@ fn suspended(context: &RuleContext<'_>, replica: &ReplicaSet) -> Option<RuleOutc
     let nodes: Vec<&str> = replica.suspended.keys().map(NodeName::as_str).collect();
     let why: Vec<&str> = why.iter().map(Text::as_str).collect();
     let title = format!("DRBD {name}: I/O suspended on {} ({})", list(&nodes), why.join(", "));
-    let help = match why.first() {
-        Some(&"user") => fix![format!("on {first}: "), argv!["drbdadm", "resume-io", name]],
-        Some(&"fencing") => Fix::advice("wait for the fencing of the peer; I/O resumes after it"),
-        Some(&"quorum") => Fix::advice("start the missing peers; I/O resumes with quorum"),
+    // `resume-io` also ends the other suspensions, which protect the data.
+    let reasons = why.iter().filter(|reason| **reason != "user" || why.len() == 1);
+    let steps = reasons.map(|reason| match *reason {
+        "user" => fix![format!("on {first}: "), argv!["drbdadm", "resume-io", name]],
+        "fencing" => Fix::advice("wait for the fencing of the peer; I/O resumes after it"),
+        "quorum" if lacks_peer(replica, first) => Fix::advice("start the missing peers; I/O resumes with quorum"),
         _ => fix![format!("on {first}: "), argv!["drbdadm", "status", name], "; cause: journalctl -k | grep drbd"],
-    };
+    });
     let finding = critical(Rule::DrbdSuspended, name, title)
         .meaning("Processes that use the device hang until I/O resumes")
-        .help(help);
+        .steps(steps);
     Some(raise(context.with_evidence(Feed::Drbd, finding, [(first, format!("suspended: {}", why.join(",")))])))
+}
+
+fn lacks_peer(replica: &ReplicaSet, node: &NodeName) -> bool {
+    replica.connection(node) != Some(&ConnectionState::Connected)
 }
 
 /// DRBD quorum: each node reports it for itself only.
@@ -198,8 +204,14 @@ fn drbd_quorum(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
                 let severity = if primary { Severity::Critical } else { Severity::Warning };
                 let what = if primary { "I/O fails or hangs" } else { "cannot be promoted" };
                 let title = format!("DRBD {name}: no quorum on {me}: {what}");
-                let finding = Problem::new(Rule::DrbdNoQuorum, Topic::from(name).on(me), severity, title)
-                    .help(fix!["start the missing peers; state: ", argv!["drbdadm", "status", name]]);
+                let mut replicas = context.state.replicas.iter().filter(|replica| replica.name == *name);
+                let help = if replicas.all(|replica| lacks_peer(replica, me)) {
+                    fix!["start the missing peers; state: ", argv!["drbdadm", "status", name]]
+                } else {
+                    let show = Fix::at_prompt(me, argv!["drbdsetup", "show", name]);
+                    fix!["all peers are connected, so compare the quorum options with their disks: ", show]
+                };
+                let finding = Problem::new(Rule::DrbdNoQuorum, Topic::from(name).on(me), severity, title).help(help);
                 let evidence = [(me, format!("quorum: no ({})", count(lost, "volume")))];
                 results.push(raise(context.with_evidence(Feed::Drbd, finding, evidence)));
             }

@@ -4,6 +4,7 @@ use super::context::RuleContext;
 use super::{
     RuleOutcome, config, databases, errors, failover, feeds, fencing, hosts, inspection, links, machines, network,
     nodes, operations, quorum, readiness, replication, resources, runs, sbd, survival, tables, tickets, unknown,
+    values,
 };
 use crate::model::{Cluster, DrbdMode, Feed, Rule, Topic};
 use crate::wire::Stamp;
@@ -83,6 +84,7 @@ const RULES: &[(&[Rule], RuleRequirement, RuleCheck)] = &[
             Rule::DrbdNoQuorum,
             Rule::DrbdResyncStalled,
             Rule::DrbdResyncPaused,
+            Rule::DrbdBehind,
             Rule::DrbdResync,
             Rule::DrbdDisconnected,
             Rule::DrbdOutdated,
@@ -123,6 +125,7 @@ const RULES: &[(&[Rule], RuleRequirement, RuleCheck)] = &[
     (&[Rule::DrbdNextKernel], DRBD, hosts::next_kernel),
     (&[Rule::SnapshotKept], DRBD, hosts::snapshots),
     (&[Rule::ClocksApart, Rule::OwnClock], NOTHING, hosts::clocks),
+    (&[Rule::UnsoundState], STATUS, values::unsound),
     (&[Rule::ViewsDiffer], NOTHING, quorum::views_differ),
     (&[Rule::OtherCluster, Rule::NodeRefused, Rule::NodeSilent, Rule::DataStale], NOTHING, feeds::missing_data),
     (&[Rule::NotPermitted, Rule::ToolMissing, Rule::ServiceDown, Rule::ToolFailed], NOTHING, feeds::tools),

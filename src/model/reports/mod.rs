@@ -13,4 +13,6 @@ pub mod machine;
 #[doc(hidden)]
 pub mod observation;
 pub(super) mod status_refresh;
+#[doc(hidden)]
+pub mod values;
 pub(super) mod view;

@@ -58,6 +58,8 @@ macro_rules! facts {
             WithoutQdevice(Vec<crate::model::NodeId>),
             /// How many resources the Pacemaker status counts, but does not list.
             UnlistedResources(usize),
+            /// The states in the next status of a feed that are passing or a trouble.
+            Values(Feed, Vec<super::values::ToolValue>),
             /// The CIB on the disk, while Pacemaker does not run; `None`: the node has none that the user may read.
             LastCib(Option<LastCib>),
             /// Events of DRBD were lost: its status is unknown until the next one.
@@ -95,7 +97,7 @@ macro_rules! facts {
                 match self {
                     $( Self::$fact(_) => Some(Feed::$feed), )+
                     Self::Contact(_) | Self::PromptedLogin | Self::LoginUser(_) => None,
-                    Self::Ended(..) | Self::Copies(..) => None,
+                    Self::Ended(..) | Self::Copies(..) | Self::Values(..) => None,
                     // These come with a status or a failure, which counts as the update.
                     Self::Tickets(_) | Self::RunningOperations(_) | Self::UnlistedResources(_) => None,
                     Self::LastCib(_) | Self::TemporaryStops(_) | Self::WithoutQdevice(_) => None,

@@ -12,7 +12,7 @@ use super::status_refresh::MAX_HOLD;
 use crate::model::bounds::TOOLS;
 use crate::model::{
     ConnectionError, ConnectionErrorKind, Contact, CopyReport, DrbdMode, DrbdName, Feed, Freshness, Identity,
-    Latencies, Latest, NodeId, NodeName, PacemakerStatus, Text,
+    Latencies, Latest, NodeId, NodeName, PacemakerStatus, RingId, Text,
 };
 use crate::wire::{SortedMap, Stamp};
 
@@ -85,6 +85,9 @@ pub struct View {
     pub(in crate::model) temporary_stops: Vec<crate::model::ResourceId>,
     /// The members that have registered no quorum device. It counts only while this node reports one.
     pub(in crate::model) without_qdevice: Vec<NodeId>,
+    pub(in crate::model) values: BTreeMap<Feed, Vec<super::values::ToolValue>>,
+    /// The names that Pacemaker has given to the members of its rings. Corosync prints what an address resolves to.
+    member_names: BTreeMap<NodeId, NodeName>,
     pub(crate) machine: MachineReport,
     pub(crate) timers: super::observation::TotemTimers,
     /// How many resources its status counts, but does not list.
@@ -290,6 +293,7 @@ impl View {
             Observed::WithoutQdevice(ids) => self.without_qdevice.clone_from(ids),
             Observed::TemporaryStops(ids) => self.temporary_stops.clone_from(ids),
             Observed::UnlistedResources(count) => self.unlisted_resources = *count,
+            Observed::Values(feed, values) => drop(self.values.insert(*feed, values.clone())),
             Observed::Machine(update) => self.machine.add(update),
             Observed::Timers(timers) => self.timers = *timers,
             Observed::LastCib(cib) => self.last_cib = *cib,
@@ -358,12 +362,14 @@ impl View {
     fn start_feed(&mut self, feed: Feed, identity: &Identity) {
         self.host = Some(NodeName::new(&identity.host)).filter(|host| !host.is_empty());
         self.ended.remove(&feed);
+        self.values.remove(&feed);
         self.unreadable.remove(&feed);
         // A new watcher reports only the snapshots and the mismatch that exist.
         self.latest.kernel_mismatch.take_if(|_| feed == Feed::Corosync);
         self.latest.snapshots.take_if(|_| feed == Feed::Corosync);
         if feed == Feed::Corosync {
             self.machine = MachineReport::default();
+            self.member_names.clear();
         }
         if feed == Feed::Pacemaker {
             (self.last_cib, self.tickets) = (None, None);
@@ -384,17 +390,44 @@ impl View {
         own.into_iter().chain(members.filter_map(|member| Some((member.id?, &member.name))))
     }
 
-    /// Names the members that have no name in corosync.conf. Returns whether it named any.
-    pub(in crate::model) fn name_members(&mut self, names: &SortedMap<NodeId, NodeName>) -> bool {
-        let voters = self.latest.quorum.iter_mut().flat_map(|quorum| &mut quorum.value.members);
+    /// The names by node id that its Pacemaker reports, with the ring for which they hold.
+    pub(in crate::model) fn pacemaker_names(&self) -> Option<(RingId, BTreeMap<NodeId, NodeName>)> {
+        let quorum = &self.quorum.as_ref()?.value;
+        let own = quorum.local.zip(self.identity.as_ref().and_then(|identity| identity.name.clone()));
+        let members = self.status().into_iter().flat_map(|status| &status.members);
+        let members = members.filter_map(|member| Some((member.id?, member.name.clone())));
+        let members = members.filter(|(_, name)| !name.is_empty());
+        Some((quorum.ring.clone()?, members.chain(own).collect()))
+    }
+
+    /// Names the members as Pacemaker does in the same ring. `others` serve for those that Corosync prints without a name.
+    /// Returns whether it renamed any.
+    pub(in crate::model) fn name_members(
+        &mut self,
+        by_ring: &[(RingId, BTreeMap<NodeId, NodeName>)],
+        others: &SortedMap<NodeId, NodeName>,
+    ) -> bool {
+        // Another cluster can have the same ring id, but does not know this node under its name.
+        let own = self.identity.as_ref().and_then(|identity| identity.name.as_ref()).or(self.host.as_ref());
+        let Some(quorum) = self.latest.quorum.as_mut().map(|quorum| &mut quorum.value) else { return false };
+        let is_own = |(ring, names): &&(RingId, BTreeMap<NodeId, NodeName>)| {
+            Some(ring) == quorum.ring.as_ref() && quorum.local.is_some_and(|id| own.is_some() && names.get(&id) == own)
+        };
+        for (_, names) in by_ring.iter().filter(is_own) {
+            self.member_names.extend(names.clone());
+        }
         let mut has_named = false;
-        for voter in voters {
+        for voter in &mut quorum.members {
             let unknown = NodeName::new(&format!("node {}", voter.id));
-            if voter.name.is_empty() || voter.name == unknown {
-                let name = names.get(&voter.id).cloned().unwrap_or(unknown);
-                has_named |= name != voter.name;
-                voter.name = name;
-            }
+            // The scope of an IPv6 address differs at each call.
+            let is_nameless = voter.name.is_empty() || voter.name == unknown || voter.name.contains('%');
+            let name = match self.member_names.get(&voter.id) {
+                Some(name) => name.clone(),
+                None if is_nameless => others.get(&voter.id).cloned().unwrap_or(unknown),
+                None => continue,
+            };
+            has_named |= name != voter.name;
+            voter.name = name;
         }
         has_named
     }

@@ -102,7 +102,8 @@ quorum() {
     quorum_at=$((now + slow * 50))
   fi
   run_root reach corosync-cfgtool -n
-  give
+  # The option came with 3.1.1.
+  [[ $err = *'invalid option'* ]] || give
 }
 # Adds to link_keys the statistics that hatui reads of each link to a peer. It finds none in the format of older versions.
 name_link_keys() {

@@ -2,6 +2,7 @@
 
 use super::widest;
 use crate::model::reports::machine::MachineUsage;
+use crate::model::reports::values::ValueSubject;
 use crate::model::{Feed, Freshness, NodeConnection, NodeKind, NodeName, NodeRow, NodeState, units};
 use crate::text::{Line, Tone, cut_middle};
 use crate::ui::scene::Scene;
@@ -98,6 +99,10 @@ pub(super) fn line(name: &NodeName, columns: &NodeColumns, scene: &Scene<'_>) ->
     };
     let (tone, connection_text) = connection(row, columns.shows_retry, scene);
     let line = cells.space(columns.gap);
+    let mut values = scene.cluster.tool_values(scene.now).into_iter().map(|(_, value)| value);
+    if let Some(value) = values.find(|value| matches!(&value.subject, ValueSubject::Node(node) if node == name)) {
+        return line.and(tone, connection_text).space(2).and(Tone::Warn, value.to_string());
+    }
     let Some((usage, width)) = usage(name, scene).zip(columns.meter) else { return line.and(tone, connection_text) };
 
     let load = f64::from(usage.load) / 100.0;

@@ -2,7 +2,7 @@
 
 use super::folded;
 use crate::app::Subject;
-use crate::model::{LinkRow, LinkState, NodeName, Partition, QuorumStatus, units};
+use crate::model::{Feed, LinkRow, LinkState, NodeName, Partition, QuorumStatus, units};
 use crate::text::{Line, Tone};
 use crate::ui::scene::Scene;
 use crate::ui::symbols;
@@ -60,7 +60,8 @@ fn votes(quorum: &QuorumStatus, room: usize, scene: &Scene<'_>) -> Vec<Line> {
         first = first.and(Tone::Bad, "  activity blocked");
     }
     let ring = quorum.ring.as_ref().map_or("?", |ring| ring.as_str());
-    let mut second = Line::of(Tone::Dim, format!("ring id {ring}"));
+    let faulty = faulty_link(scene);
+    let mut second = faulty.unwrap_or_else(|| Line::of(Tone::Dim, format!("ring id {ring}")));
     if let Some(device) = quorum.qdevice_votes {
         second = second.and(Tone::Plain, format!("  qdevice {device}"));
     }
@@ -69,6 +70,18 @@ fn votes(quorum: &QuorumStatus, room: usize, scene: &Scene<'_>) -> Vec<Line> {
         second = second.and(Tone::Dim, format!("  {flags}"));
     }
     folded(first, second, fits_one_line(quorum, room + 1), 2)
+}
+
+/// Corosync 2 reports no state for each peer, so its links have no rows.
+fn faulty_link(scene: &Scene<'_>) -> Option<Line> {
+    let views = scene.cluster.views().values().filter(|view| view.is_fresh(Feed::Corosync, scene.now));
+    for link in views.filter_map(|view| view.links.as_ref()).flat_map(|links| &links.value) {
+        if let Some(state) = link.whole.as_ref().filter(|state| **state != LinkState::Connected) {
+            let word = if state.word().contains("FAULTY") { "FAULTY" } else { state.word() };
+            return Some(Line::of(Tone::Warn, format!("{} link {} {word}", symbols::WARN, link.number)));
+        }
+    }
+    None
 }
 
 /// Without a split, another partition than the first is the ring that a lost node reported last.

@@ -80,12 +80,16 @@ pub(super) fn lines(subject: &Subject, columns: &ReplicationColumns, room: usize
         Subject::Copy(name, number, node) => volume(name, *number).and_then(|(replica, volume)| {
             let volume_copy = volume.copies.iter().find(|volume_copy| volume_copy.node == *node)?;
             let line = copy(replica, volume, volume_copy, scene.is_silent(node), columns);
+            let notes = scene.cluster.copy_notes(name, *number, node, scene.now);
+            if !notes.is_empty() {
+                return Some(vec![line.space(1).and(Tone::Warn, notes.join(", "))]);
+            }
             let is_mounted = replica.is_primary(node) && replica.volumes.len() == 1 && !scene.is_silent(node);
             Some(vec![if is_mounted { with_fill_level(line, name, room, scene) } else { line }])
         }),
-        Subject::Sync(name, number, from, to) => volume(name, *number).and_then(|(_, volume)| {
+        Subject::Sync(name, number, from, to) => volume(name, *number).and_then(|(replica, volume)| {
             let found = volume.syncs.iter().find(|resync| resync.source == *from && resync.target == *to)?;
-            Some(resync_lines(found, columns, room, scene))
+            Some(resync_lines(found, (replica.volumes.len() > 1).then_some(*number), columns, room, scene))
         }),
         Subject::Tie(name, a, b) => replica(name).and_then(|replica| {
             let found = replica.ties.iter().find(|connection| connection.a == *a && connection.b == *b)?;
@@ -213,7 +217,14 @@ fn copy(
     cells
 }
 
-fn resync_lines(resync: &Resync, columns: &ReplicationColumns, room: usize, scene: &Scene<'_>) -> Vec<Line> {
+/// `volume` is given if the resource has several.
+fn resync_lines(
+    resync: &Resync,
+    volume: Option<u32>,
+    columns: &ReplicationColumns,
+    room: usize,
+    scene: &Scene<'_>,
+) -> Vec<Line> {
     let (stalled, paused) = (resync.stalled(scene.now), resync.is_paused());
     let tone = if stalled.is_some() || paused { Tone::Warn } else { Tone::Accent };
     let cells = Line::default()
@@ -228,6 +239,7 @@ fn resync_lines(resync: &Resync, columns: &ReplicationColumns, room: usize, scen
             let (full, empty) = bar(done, columns.bar);
             cells.and(tone, full).and(Tone::Dim, empty).space(1).and(tone, units::percent(done))
         }
+        None if resync.state.is_congested() => cells.and(tone, "falls behind"),
         None => cells.and(tone, "progress unknown"),
     };
     let mut parts: Vec<(Tone, String)> = Vec::new();
@@ -245,7 +257,11 @@ fn resync_lines(resync: &Resync, columns: &ReplicationColumns, room: usize, scen
     if let Some(eta) = resync.eta_s.filter(|_| !paused && stalled.is_none()) {
         parts.push((Tone::Accent, format!("done in {}", units::format_seconds(eta))));
     }
-    let mut second = Line::of(Tone::Dim, resync.state.word());
+    if let Some(found) = resync.found_kib.filter(|found| *found > 0) {
+        parts.insert(0, (Tone::Warn, format!("{} differ", units::size(found))));
+    }
+    let volume = volume.map_or_else(String::new, |number| format!("/{number} "));
+    let mut second = Line::of(Tone::Dim, format!("{volume}{}", resync.state.word()));
     for (tone, word) in parts {
         second = second.and(Tone::Plain, "  ").and(tone, word);
     }

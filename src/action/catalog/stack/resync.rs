@@ -7,7 +7,7 @@ use crate::action::stack_state::stored_copies;
 use crate::model::{DiskState, DrbdName, Fix, NodeName, ReplicaSet, VolumeCopy, fix, own};
 
 pub(super) fn before_stop(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, at_stop: ResyncAtStop) {
-    if at_stop == ResyncAtStop::Interrupt && replica.resyncs().next().is_some() {
+    if at_stop == ResyncAtStop::Interrupt && replica.resyncs().any(|resync| !resync.state.is_congested()) {
         interrupt(draft, replica);
     } else {
         wait_for_equal_copies(draft, replica);
@@ -21,7 +21,9 @@ fn wait_for_equal_copies(draft: &mut PlanDraft<'_>, replica: &ReplicaSet) {
     if targets.is_empty() && !replica.is_in_sync() {
         if let Some(primary) = replica.primaries().next() {
             let message = format!("the copies of {name} stay unequal: the next start needs {primary}");
-            draft.remark(RemarkLevel::Raise, message, Fix::advice("connect them, and wait for the resync"));
+            let is_congested = replica.resyncs().any(|resync| resync.state.is_congested());
+            let first = if is_congested { "reduce the writes" } else { "connect them" };
+            draft.remark(RemarkLevel::Raise, message, Fix::advice(format!("{first}, and wait for the resync")));
         }
         return;
     }

@@ -211,10 +211,11 @@ fn notes(context: &PageContext<'_>, replica: &ReplicaSet, connection: &DrbdConne
 fn differences(report: &PeerVolume) -> Option<(u64, &'static str)> {
     let kib = report.out_of_sync_kib.filter(|kib| *kib > 0)?;
     let why = match &report.replication {
-        Some(state) if state.is_resync() => return None,
+        Some(state) if state.lacks_data() => return None,
         Some(state) if state.is_verify() => "found different by the verify so far",
         Some(Replication::Established) => "different, no automatic resync",
-        _ => "changed since the connection was lost",
+        Some(Replication::Off) | None => "changed since the connection was lost",
+        Some(_) => "out of sync",
     };
     Some((kib, why))
 }

@@ -1,0 +1,325 @@
+//! Each word of the tables of the tools, in the output of a sound cluster, down to the pane and the verdict.
+
+use std::collections::BTreeSet;
+use std::path::Path;
+
+use hatui::app::event::Event;
+use hatui::app::{App, ClusterKind};
+use hatui::model::reports::values::Soundness;
+use hatui::model::{Cluster, Feed, Severity, Verdict};
+use hatui::observe::values::{StateField, crm_mon, drbd};
+use hatui::report::{self, TextOptions};
+use hatui::session::ClusterEvent;
+use hatui::text::Key;
+use hatui::ui::{Appearance, Symbols, Theme};
+use hatui::wire::NodeKey;
+
+use super::{NONCE, at, decode, fixture, frame, hello};
+use crate::support::paint;
+
+/// No tool prints it.
+const NEW_WORD: &str = "Sideways";
+
+/// The output of the tools of one node.
+struct Output {
+    crm_mon: String,
+    quorum: String,
+    links: String,
+    drbd: String,
+}
+
+/// Three nodes with one copy each. The first one is Primary.
+fn sound(me: u32) -> Output {
+    let file = |node: u32, name: &str| {
+        String::from_utf8(fixture(&format!("pacemaker-2.1.5/healthy/ha-node-{node}/{name}"))).unwrap()
+    };
+    let role = |node: u32| if node == 1 { "Primary" } else { "Secondary" };
+    let mut lines = vec![
+        format!("resource name:data role:{} suspended:no force-io-failures:no", role(me)),
+        "device name:data volume:0 minor:0 disk:UpToDate client:no quorum:yes size:4194304 blocked:no".to_owned(),
+    ];
+    for peer in (1..=3).filter(|peer| *peer != me) {
+        let key = format!("name:data peer-node-id:{peer} conn-name:ha-node-{peer}");
+        lines.push(format!("connection {key} connection:Connected role:{} congested:no", role(peer)));
+        lines.push(format!(
+            "peer-device {key} volume:0 replication:Established peer-disk:UpToDate peer-client:no resync-suspended:no out-of-sync:0"
+        ));
+    }
+    Output {
+        crm_mon: file(1, "crm_mon.xml"),
+        quorum: file(me, "corosync-quorumtool-s.txt"),
+        links: file(me, "corosync-cfgtool-s.txt"),
+        drbd: lines.iter().flat_map(|line| ["exists ", line, "\n"]).chain(["exists -\n"]).collect(),
+    }
+}
+
+/// The first and the last node are monitored for longer than any finding is delayed. `change` gets the node and the second.
+fn watched(change: impl Fn(u32, u64, &mut Output)) -> App {
+    let mut cluster = Cluster::new(["ha-node-1", "ha-node-3"].map(NodeKey::new), at(10));
+    for second in (10..=24).step_by(2) {
+        for me in [1, 3] {
+            let (node, mut output) = (format!("ha-node-{me}"), sound(me));
+            change(me, second, &mut output);
+            let of = |kind: &str, text: &str| frame(kind, "rc=0", Some(text.as_bytes()));
+            for (feed, frames) in [
+                (Feed::Pacemaker, vec![of("document", &output.crm_mon)]),
+                (Feed::Corosync, vec![of("links", &output.links), of("quorum", &output.quorum)]),
+                (Feed::Drbd, vec![frame("mode", "mode=poll", Some(b"")), output.drbd.into_bytes()]),
+            ] {
+                for mut observation in decode(feed, &node, &[hello(feed, &node), frames.concat()].concat(), 9999).0 {
+                    observation.at = at(second);
+                    cluster.observe(&observation);
+                }
+            }
+        }
+        cluster.refresh(at(second));
+    }
+    App::new(ClusterKind::Real, None, &[], at(24)).with_cluster(cluster)
+}
+
+fn with_output(change: impl Fn(u32, &mut Output)) -> App {
+    watched(|me, _, output| change(me, output))
+}
+
+/// The ids of the findings that count, but for the one that the cluster has anyway: its DRBD is outside Pacemaker.
+fn alarms(app: &App) -> Vec<&'static str> {
+    let counted = app.cluster().findings().iter().filter(|finding| finding.severity > Severity::Info);
+    counted.map(|finding| finding.key.rule).filter(|rule| *rule != "drbd-unmanaged").collect()
+}
+
+/// One pane alone.
+fn pane(app: &mut App, number: char) -> String {
+    let look = Appearance { theme: Theme::NoColor, symbols: Symbols::Unicode, clock: 0 };
+    paint::painted(app, look, 80, 24);
+    for key in [number, 'z'] {
+        app.handle(Event::ScriptedKey(Key::Char(key)), app.now());
+    }
+    // The first line repeats the worst finding.
+    paint::screen_text(&paint::painted(app, look, 80, 24)).split_once('\n').unwrap().1.to_owned()
+}
+
+fn status(app: &App) -> String {
+    report::text(app.cluster(), None, app.now(), &TextOptions { width: 200, ..TextOptions::default() })
+}
+
+/// The words of a field, and one that it lacks.
+fn words(field: &StateField) -> Vec<(Soundness, &'static str)> {
+    let listed = field.words.iter().flat_map(|(kind, words)| words.split(' ').map(|word| (*kind, word)));
+    listed.chain([(Soundness::Trouble, NEW_WORD)]).collect()
+}
+
+/// Replaces the value after the first `start`.
+fn set(text: &mut String, start: &str, ends: &[char], value: &str) {
+    let from = text.find(start).unwrap_or_else(|| panic!("no {start} in {text}")) + start.len();
+    let length = text[from..].find(ends).unwrap();
+    text.replace_range(from..from + length, value);
+}
+
+#[test]
+fn each_state_of_drbd_is_sound_or_shown() {
+    let mut wrong = Vec::new();
+    for field in drbd::TABLE.states {
+        // Only the second node does not report its own disk. A second Primary has a rule of its own.
+        for (kind, word) in words(field).into_iter().filter(|(_, word)| *word != "Primary") {
+            let mut app = with_output(|me, output| {
+                if me == 3 {
+                    let start =
+                        if field.name == "peer-disk" { "ha-node-2 volume:0 replication:Established" } else { "" };
+                    set(&mut output.drbd, &format!("{start} {}:", field.name), &[' ', '\n'], word);
+                }
+                if me == 1 && field.name == "peer-disk" {
+                    set(&mut output.drbd, " peer-disk:", &[' '], word);
+                }
+            });
+            let is_alarm = !alarms(&app).is_empty();
+            let shown = if word == "DUnknown" && field.name == "peer-disk" { "unknown" } else { word };
+            let is_shown = pane(&mut app, '3').contains(shown) && status(&app).contains(shown);
+            let is_right = match kind {
+                // A verify without progress stalls.
+                Soundness::Sound => !is_alarm || word.starts_with("Verify"),
+                Soundness::Passing => !is_alarm && is_shown,
+                Soundness::Trouble | Soundness::Ruled => is_alarm && is_shown,
+            };
+            if !is_right {
+                wrong.push(format!("{}:{word} is {kind:?}; shown: {is_shown}; {:?}", field.name, alarms(&app)));
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn each_state_of_crm_mon_is_sound_or_a_finding() {
+    let usual = with_output(|_, _| {}).cluster().findings().len();
+    let mut wrong = Vec::new();
+    for field in crm_mon::TABLE.states {
+        let (element, attribute) = field.name.split_once(' ').unwrap();
+        for (kind, word) in words(field) {
+            let app = with_output(|_, output| {
+                let fencing = r#"<fence_history><fence_event action="reboot" target="ha-node-2" status="success"/></fence_history>"#;
+                output.crm_mon = output.crm_mon.replace("<status code", &format!("{fencing}<status code"));
+                let start = match element {
+                    "node" => r#"<node name="ha-node-2" id="2" online"#.to_owned(),
+                    "resource" => r#"<resource id="batch""#.to_owned(),
+                    _ => format!("<{element} "),
+                };
+                let mut rest = output.crm_mon.split_off(output.crm_mon.find(&start).unwrap());
+                let (key, end) = (format!(" {attribute}=\""), rest.find('>').unwrap());
+                if rest[..end].contains(&key) {
+                    set(&mut rest, &key, &['"'], word);
+                } else {
+                    rest.insert_str(element.len() + 1, &format!("{key}{word}\""));
+                }
+                output.crm_mon += &rest;
+            });
+            let is_right = match kind {
+                Soundness::Sound | Soundness::Passing => alarms(&app).is_empty(),
+                Soundness::Ruled => app.cluster().findings().len() > usual,
+                // Of a flag, such a word is unreadable.
+                Soundness::Trouble => status(&app).contains(word) || alarms(&app).contains(&"unreadable"),
+            };
+            if !is_right || (kind == Soundness::Trouble && alarms(&app).is_empty()) {
+                wrong.push(format!("{}={word} is {kind:?}: {:?}", field.name, alarms(&app)));
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+/// The texts of the fixtures with this in their names.
+fn fixtures(folder: &Path, part: &str, texts: &mut Vec<String>) {
+    for entry in std::fs::read_dir(folder).unwrap() {
+        let path = entry.unwrap().path();
+        if path.is_dir() {
+            fixtures(&path, part, texts);
+        } else if path.file_name().unwrap().to_string_lossy().contains(part) {
+            texts.push(String::from_utf8_lossy(&std::fs::read(path).unwrap()).into_owned());
+        }
+    }
+}
+
+#[test]
+fn each_field_of_the_fixtures_has_a_row() {
+    for (table, part, start, separator) in
+        [(drbd::TABLE, "events2", "exists ", ":"), (crm_mon::TABLE, "crm_mon.xml", "<", "=\"")]
+    {
+        let mut texts = Vec::new();
+        fixtures(&Path::new(env!("CARGO_MANIFEST_DIR")).join("parsers/fixtures"), part, &mut texts);
+        let lines = texts.iter().flat_map(|text| text.lines()).filter_map(|line| Some(line.split_once(start)?.1));
+        let mut fields: BTreeSet<&str> =
+            lines.flat_map(|line| line.split(' ')).filter_map(|word| Some(word.split_once(separator)?.0)).collect();
+        assert!(fields.len() > 30, "{part}: {fields:?}");
+        // This is part of a path with spaces and colons.
+        fields.remove("of");
+        let states = table.states.iter().map(|field| field.name.rsplit(' ').next().unwrap());
+        for known in states.chain(table.other_fields.split(' ')) {
+            fields.remove(known);
+        }
+        assert!(fields.is_empty(), "{part}: {fields:?}");
+    }
+}
+
+#[test]
+fn fields_of_a_later_version_are_no_alarm() {
+    let app = with_output(|_, output| {
+        output.drbd = output.drbd.replace(" volume:", " mood:gloomy volume:");
+        output.crm_mon = output.crm_mon.replace(" online=", " mood=\"gloomy\" online=");
+    });
+    assert_eq!(alarms(&app), [""; 0]);
+}
+
+#[test]
+fn congestion_names_the_copy_that_is_behind_and_by_how_much() {
+    let mut app = with_output(|me, output| {
+        let line = match me {
+            1 => "peer-node-id:3 conn-name:ha-node-3 volume:0 replication:Ahead peer-disk:Outdated out-of-sync:2097152",
+            _ => "peer-node-id:1 conn-name:ha-node-1 volume:0 replication:Behind out-of-sync:1048576",
+        };
+        output.drbd.extend(["change peer-device name:data ", line, "\n"]);
+        output.drbd += if me == 3 { "change device name:data volume:0 disk:Outdated\n" } else { "" };
+    });
+    assert_eq!(alarms(&app), ["drbd-behind"]);
+    let (pane, status) = (pane(&mut app, '3'), status(&app));
+    assert!(pane.contains("Behind  link congested  2.0 GiB left"), "{pane}");
+    assert!(status.contains("ha-node-3 Behind by 2.0 GiB") && !status.contains("reconnect"), "{status}");
+}
+
+/// The output of Corosync 3.0.1, with this state of link 1 between the last node and the others.
+fn by_position(me: u32, is_connected: bool) -> String {
+    let mut lines = vec![format!("Printing link status.\nLocal node ID {me}")];
+    for link in 0..2 {
+        lines.push(format!("LINK ID {link}\n\taddr\t= 10.77.{link}.{me}\n\tstatus:"));
+        for peer in 1..=3 {
+            let state = u8::from(is_connected || link == 0 || (me == 3) == (peer == 3));
+            lines.push(format!("\t\tnode {}:\tlink enabled:1\tlink connected:{state}", peer - 1));
+        }
+    }
+    lines.join("\n")
+}
+
+#[test]
+fn links_by_position_get_their_nodes_or_are_missing_data() {
+    assert_eq!(alarms(&with_output(|me, output| output.links = by_position(me, true))), [""; 0]);
+
+    let cut = with_output(|me, output| output.links = by_position(me, false));
+    assert!(status(&cut).contains("link 1 down to ha-node-3"), "{}", status(&cut));
+
+    let fourth = "\n\t\tnode 3:\tlink enabled:1\tlink connected:0";
+    let unplaced = with_output(|me, output| output.links = by_position(me, true) + fourth);
+    assert!(status(&unplaced).contains("links to 4 nodes, but 3 known node ids"), "{}", status(&unplaced));
+}
+
+#[test]
+fn each_form_of_a_bad_link_is_a_finding_in_the_words_of_corosync() {
+    for word in ["knet error", "config error", NEW_WORD] {
+        let mut app = with_output(|_, output| output.links = output.links.replace("connected", word));
+        assert!(app.cluster().verdict() != Verdict::Healthy && pane(&mut app, '4').contains(word), "{word}");
+    }
+    for (state, word) in [("Marking ringid 0 interface 10.0.0.1 FAULTY", "FAULTY"), (NEW_WORD, NEW_WORD)] {
+        let mut app = with_output(|me, output| {
+            output.links = format!("Local node ID {me}\nRING ID 0\n\tid\t= 10.0.0.{me}\n\tstatus\t= {state}\n");
+        });
+        assert_eq!(alarms(&app), ["link-down"]);
+        assert!(pane(&mut app, '4').contains(word) && status(&app).contains(word), "{state}");
+    }
+    let app = with_output(|_, output| output.links += "\t\tnodeid:          9:\tdisconnected\n");
+    assert!(status(&app).contains("to node id 9 disconnected"), "{}", status(&app));
+}
+
+#[test]
+fn members_are_the_same_under_any_printed_name() {
+    let app = watched(|me, second, output| {
+        output.quorum = output.quorum.replace("ha-node-2", &format!("fd00::2%{second}"));
+        output.quorum = output.quorum.replace("ha-node-1", if me == 1 { "first.example" } else { "10.0.0.1" });
+    });
+    let cluster = app.cluster();
+    assert_eq!(cluster.log().newest_first().find(|event| event.words.contains("membership")), None);
+    assert_eq!((cluster.disagreements(at(24)).count(), alarms(&app).len()), (0, 0));
+}
+
+#[test]
+fn deleted_resource_has_an_event_and_the_selection_a_notice() {
+    let mut app = with_output(|_, _| {});
+    for key in [Key::Char('2'), Key::Char('g')] {
+        app.handle(Event::ScriptedKey(key), at(24));
+    }
+    for _ in 0..20 {
+        if app.target().as_deref() != Some("batch") {
+            app.handle(Event::ScriptedKey(Key::Down), at(24));
+        }
+    }
+
+    let document = sound(1).crm_mon.replace("\"batch\"", "\"renamed\"");
+    for name in ["ha-node-1", "ha-node-3"] {
+        let (node, feed) = (NodeKey::new(name), Feed::Pacemaker);
+        let bytes = [hello(feed, name), frame("document", "rc=0", Some(document.as_bytes()))].concat();
+        app.handle(ClusterEvent::FeedStarted { node: node.clone(), feed, nonce: NONCE.to_owned() }, at(25));
+        app.handle(ClusterEvent::FeedBytes { node, feed, bytes }, at(25));
+    }
+    app.handle(ClusterEvent::Tick, at(26));
+
+    let removed = app.cluster().log().newest_first().filter(|event| event.words.contains("removed"));
+    assert_eq!(removed.map(|event| event.subject.as_str()).collect::<Vec<_>>(), ["batch"]);
+    let notice = format!("batch is gone: the keys now act on {}", app.target().unwrap());
+    assert_eq!(app.screen_state().notice.as_deref(), Some(notice.as_str()));
+}
