@@ -9,7 +9,7 @@ use hatui::wire::{Exit, NodeKey, Stamp};
 const NONCE: &str = "0123456789abcdef";
 /// 500 instances on four nodes.
 const DOCUMENT: &str = include_str!("../../parsers/fixtures/pacemaker-2.1.5-rendered/500-resources/crm_mon.xml");
-/// Quorum output recorded on other nodes; only its ring id matters here.
+/// Quorum output recorded on other nodes; only its ring id and the node's own id matter here.
 const QUORUM: &str =
     include_str!("../../parsers/fixtures/corosync-3.1.7/node-offline-clean/node-1/corosync-quorumtool_s.txt");
 const NODES: [&str; 4] = ["db-north-1", "db-north-2", "db-south-1", "db-south-2"];
@@ -56,7 +56,9 @@ impl Session {
             self.update(ClusterEvent::FeedStarted { node: NodeKey::new(node), feed, nonce: NONCE.to_owned() });
             self.send_frame(node, feed, &format!("hello v=1 feed={feed} uid=0 host={node} node={node} pid=1"), None);
         }
-        self.send_frame(node, Feed::Corosync, "quorum rc=0", Some(QUORUM));
+        let id = NODES.iter().position(|name| *name == node).expect("a node") + 1;
+        let quorum = QUORUM.replace("Node ID:          1", &format!("Node ID:          {id}"));
+        self.send_frame(node, Feed::Corosync, "quorum rc=0", Some(&quorum));
         self.document(node, DOCUMENT);
     }
 
