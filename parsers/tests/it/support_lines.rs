@@ -15,7 +15,8 @@ pub(crate) fn fixture(path: &str) -> Vec<u8> {
 }
 
 /// The folders with output of Corosync and DRBD; the output of Pacemaker has its own tests.
-const FOLDERS: [&str; 5] = ["corosync-3.1.7", "drbd-8.4.11", "drbd-9.2.18", "drbd-9.2.18-pacemaker", "hand-made"];
+const FOLDERS: [&str; 6] =
+    ["corosync-3.1.7", "drbd-8.4.11", "drbd-9.2.18", "drbd-9.2.18-pacemaker", "drbd-9.3.3", "hand-made"];
 
 /// The fixtures whose path fits, in order; at least one.
 pub(crate) fn fixtures(fits: impl Fn(&str) -> bool) -> Vec<(String, Vec<u8>)> {
