@@ -14,6 +14,8 @@ use crate::ParseError;
 use crate::xml::{self, Element, Fault, Text};
 
 pub use history::{Failure, FenceEvent, Operation, ResourceHistory};
+#[doc(hidden)]
+pub use nodes::PoorConnectivity;
 pub use nodes::{Ban, Node, NodeAttribute};
 pub use resources::Resource;
 pub use time::Time;
@@ -32,6 +34,7 @@ pub struct Document<'a> {
     body: Option<Status<'a>>,
     /// The number of resource instances in the summary.
     counted: Option<usize>,
+    poor_connectivity: Option<Vec<PoorConnectivity<'a>>>,
 }
 
 impl<'a> Document<'a> {
@@ -41,6 +44,11 @@ impl<'a> Document<'a> {
     pub fn cluster(&self) -> Option<&Status<'a>> {
         let failed = self.status.as_ref().is_some_and(ToolStatus::failed);
         self.body.as_ref().filter(|_| !failed)
+    }
+
+    #[doc(hidden)]
+    pub fn poor_connectivity(&self) -> &[PoorConnectivity<'a>] {
+        self.poor_connectivity.as_deref().unwrap_or_default()
     }
 
     /// How many resources the summary counts and the list lacks, as without `--inactive` or with `--group-by-node`.
@@ -149,6 +157,7 @@ pub fn parse(document: &[u8]) -> Result<Document<'_>, ParseError> {
             status: tool_status(root)?,
             body: summary.map(|e| status(root, e)).transpose()?,
             counted: count.and_then(|number| number.parse().ok()),
+            poor_connectivity: root.child("node_attributes").and_then(nodes::poor_connectivity),
         })
     })
 }

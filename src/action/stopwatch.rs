@@ -19,7 +19,7 @@ pub use timeline::{OutageTimeline, PhaseMark, ServiceOutage};
 use super::evidence;
 use super::service_snapshot::{DownService, OutagePhase, ServiceSnapshot, observe};
 use crate::model::outage::downtime::{Downtime, TimeRange};
-use crate::model::{Freshness, NodeState, ResourceId, Text, View};
+use crate::model::{NodeState, ResourceId, Text, View};
 use crate::situation::Situation;
 use crate::wire::{Orderable as _, Stamp};
 
@@ -193,6 +193,11 @@ impl Stopwatch {
         }
     }
 
+    /// Drops a finished outage that the nodes' records tell better.
+    pub(crate) fn forget(&mut self, began: Stamp) {
+        self.finished.retain(|outage| outage.began != began);
+    }
+
     /// The outages that ended since the last call. One is repeated if its first successful monitor came later.
     pub fn take_news(&mut self) -> Vec<OutageTimeline> {
         core::mem::take(&mut self.updates)
@@ -212,7 +217,7 @@ impl Stopwatch {
     pub fn observe(&mut self, situation: Situation<'_>) {
         self.note_gap(situation);
         // A stale status shows no events.
-        if !situation.is_live() {
+        if !situation.is_live() || situation.cluster.is_catching_up(situation.now) {
             return;
         }
         let Some(mut snapshot) = observe(situation, self.before.as_ref()) else { return };
@@ -296,15 +301,17 @@ impl Stopwatch {
 
     /// Notes a gap without a status from any node.
     fn note_gap(&mut self, situation: Situation<'_>) {
-        if self.before.is_some() && !situation.is_fresh() {
+        if self.before.is_some() && (!situation.is_fresh() || situation.cluster.is_catching_up(situation.now)) {
             self.unseen.pop_if(|period| period.earliest == self.confirmed);
             self.unseen.drain(..self.unseen.len().saturating_sub(MAX_OUTAGES));
             self.unseen.push(TimeRange::between(self.confirmed, situation.now));
         }
         let reports = situation.cluster.views().values().filter_map(View::last_update);
         let Some(report) = reports.max() else { return };
-        if self.before.is_some() && report.since(self.reported) > Freshness::SILENT {
-            self.gap = Some((self.reported, report));
+        if let Some(gap) =
+            situation.cluster.last_gap().filter(|gap| self.before.is_some() && gap.latest > self.reported)
+        {
+            self.gap = Some((gap.earliest, gap.latest));
         }
         self.reported = report.max(self.reported);
         // Nodes that answer without Pacemaker, as after a power loss, do not end the gap.

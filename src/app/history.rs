@@ -7,6 +7,7 @@ mod layout;
 mod list;
 mod mouse;
 mod outlook;
+mod readings;
 mod story;
 mod timeline;
 mod unmeasured;
@@ -59,6 +60,8 @@ pub(super) struct HistoryBrowser {
     pub(super) state: Option<HistoryState>,
     /// When the last reading began.
     read_at: Option<Stamp>,
+    /// The start of the newest outage that had only an estimate then.
+    read_for: Option<Stamp>,
     /// The last history that was read. It stays during the next reading.
     last: Option<Arc<History>>,
     /// The position in [`DAYS`].
@@ -200,6 +203,7 @@ impl App {
         if self.past.shown.is_none() && !matches!(self.past.state, Some(HistoryState::Reading(_))) {
             self.past.state = Some(HistoryState::Reading(0));
             self.past.read_at = Some(self.now());
+            self.past.read_for = self.newest_estimate();
             self.session
                 .context
                 .effects
@@ -218,6 +222,7 @@ impl App {
         if let HistoryState::Read(history) = &mut state
             && let Some(history) = Arc::get_mut(history)
         {
+            self.session.forget_estimates(history);
             history.use_measurements(&self.session.measurements());
         }
         if matches!(self.past.state, Some(HistoryState::Reading(_))) {

@@ -4,7 +4,7 @@ use super::folding::Folding;
 use crate::model::copies::CopySet;
 use crate::model::pacemaker::tree::{Branch, ResourcePath};
 use crate::model::{
-    Attention, Cluster, ClusterState, DrbdName, FindingKey, Item, LinkRow, NodeName, ReplicaSet, ReplicaVolume,
+    Attention, Cluster, ClusterState, DrbdName, FindingKey, Item, LinkRow, NodeName, ReplicaSet, ReplicaVolume, Rule,
 };
 use crate::wire::Orderable as _;
 
@@ -152,7 +152,13 @@ fn rank(item: &Item) -> u8 {
 
 /// In a large cluster, the resources that need attention come first, and the branches that show no more than their summary are closed.
 fn resource_rows(cluster: &Cluster, folding: Folding<'_>) -> Vec<Row> {
-    fn walk(branch: Branch<'_>, place: Vec<usize>, closed: &dyn Fn(&ResourcePath) -> bool, rows: &mut Vec<Row>) {
+    fn walk(
+        cluster: &Cluster,
+        branch: Branch<'_>,
+        place: Vec<usize>,
+        closed: &dyn Fn(&ResourcePath) -> bool,
+        rows: &mut Vec<Row>,
+    ) {
         let path = ResourcePath { place, id: branch.id().clone() };
         let children = branch.children();
         let open = (!children.is_empty()).then(|| !closed(&path));
@@ -160,10 +166,11 @@ fn resource_rows(cluster: &Cluster, folding: Folding<'_>) -> Vec<Row> {
         let place = path.place.clone();
         rows.push(Row { subject: Subject::Resource(path), depth, open });
         if open == Some(true) {
-            for (index, child) in children.into_iter().enumerate() {
+            let surplus = cluster.surplus_instances(branch.id());
+            for (index, child) in children.into_iter().enumerate().filter(|(index, _)| !surplus.contains(index)) {
                 let mut place = place.clone();
                 place.push(index);
-                walk(child, place, closed, rows);
+                walk(cluster, child, place, closed, rows);
             }
         }
     }
@@ -177,8 +184,10 @@ fn resource_rows(cluster: &Cluster, folding: Folding<'_>) -> Vec<Row> {
         let is_folded = !matches!(item, Item::Primitive(_))
             && attention.as_ref().is_some_and(|attention| !attention.shows_parts(item))
             && !folding.keeps_open(&ResourcePath { place: vec![index], id: item.id().clone() });
-        walk(Branch::Item(item), vec![index], &|path| is_folded || folding.is_closed(path), &mut rows);
+        walk(cluster, Branch::Item(item), vec![index], &|path| is_folded || folding.is_closed(path), &mut rows);
     }
+    let unlisted = cluster.findings().iter().filter(|finding| finding.key.rule == Rule::ResourceUnlisted.id());
+    rows.extend(unlisted.map(|finding| Row::flat(Subject::Finding(finding.key.clone()))));
     rows
 }
 

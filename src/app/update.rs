@@ -49,8 +49,7 @@ impl App {
         self.follow_news();
         self.poll_config();
         self.poll_changes_page();
-        self.poll_times();
-        self.poll_outlook();
+        self.poll_history();
         self.take_effects()
     }
 

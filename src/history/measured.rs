@@ -37,6 +37,15 @@ fn is_credible(figure: Downtime, recorded: Downtime) -> bool {
 }
 
 impl History {
+    /// Whether it has the length of a downtime in a period. Unless all records were read, it must be that of this resource.
+    pub(crate) fn has_downtime_in(&self, resource: &Text, period: TimeSpan) -> bool {
+        let all = self.incidents.iter().flat_map(|incident| &incident.downtimes);
+        let mut own = all.filter(|down| self.unread.is_empty() || self.ledger.is_part(resource, &down.service));
+        own.any(|down| {
+            down.interruption == Interruption::Down && down.length().is_some() && down.likely.overlaps(period)
+        })
+    }
+
     /// As in the header of the monitor, the longest downtime of its resources is that of a service.
     pub(crate) fn use_measurements(&mut self, measurements: &[MeasuredDowntime]) {
         for measurement in measurements {

@@ -1,8 +1,9 @@
 //! The reducer: it combines observations to one cluster.
 
-use core::cmp::Reverse;
+mod logging;
+
 use core::time::Duration;
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
 use super::cib::CibStore;
@@ -11,9 +12,10 @@ use super::copies::Databases;
 use super::drbd::agents::VolumeAgents;
 use super::drbd::replication_history::ReplicationHistory;
 use super::drbd::traffic::Meters;
-use super::event_log::history;
+use super::event_log::gaps::DataGaps;
 use super::event_log::memberships::Memberships;
 use super::findings::{self, Finding, FindingKey, FindingOutline, FindingPattern};
+use super::outage::downtime::TimeRange;
 use super::outage::planned_stop::{Audience, PlannedStop};
 use super::outage::stored::{Forecasts, StoredReport};
 use super::own_host::OwnHost;
@@ -26,17 +28,14 @@ use super::reports::observation::{Observation, Observed};
 use super::tables::ClusterTables;
 use super::{
     ClusterState, ConnectionErrorKind, Contact, DrbdName, EventLog, Fact, FactKey, Feed, FixReader, Freshness,
-    NodeName, PerNodeView, Problem, ReplicaSet, Reported, ResourceId, Rule, Text, Topic, Traffic, View, facts_of,
-    per_node,
+    NodeName, PacemakerStatus, PerNodeView, Problem, ReplicaSet, Reported, ResourceId, Rule, Text, Topic, Traffic,
+    View, facts_of, per_node,
 };
 use crate::wire::{NodeKey, Orderable as _, SortedMap, Stamp};
 
 /// How long a difference between nodes must last to count as a disagreement: an update takes a moment. Until then the data of
 /// a node that was lost is no longer live.
 const PROPAGATION: Duration = Freshness::LATE;
-
-/// How many DC changes are kept.
-const MAX_DC_CHANGES: usize = 16;
 
 type NodeFacts = Arc<BTreeMap<FactKey, Fact>>;
 
@@ -83,8 +82,13 @@ pub struct Cluster {
     dc_returned: Option<Stamp>,
     log: EventLog,
     memberships: Memberships,
-    /// Whether the log already contains the history.
-    history_loaded: bool,
+    gaps: DataGaps,
+    /// The last status whose events the log has.
+    logged_status: Option<Arc<PacemakerStatus>>,
+    /// The start of a gap whose events the log still lacks.
+    unlogged_since: Option<Stamp>,
+    /// For each clone, the stopped instances that the status lists although no node may run them.
+    surplus_instances: SortedMap<ResourceId, Vec<usize>>,
     readiness: Readiness,
     ignored: Vec<FindingPattern>,
     planned_stop: Option<PlannedStop>,
@@ -294,6 +298,21 @@ impl Cluster {
         &self.log
     }
 
+    /// The last period in which no node reported.
+    pub(crate) fn last_gap(&self) -> Option<TimeRange> {
+        self.gaps.last
+    }
+
+    /// Whether the states that arrive now can be those of a gap that has just ended. They give no event and no downtime.
+    pub(crate) fn is_catching_up(&self, now: Stamp) -> bool {
+        self.gaps.is_catching_up(self.source(), now)
+    }
+
+    /// The positions of the instances of a clone that no node may run. The status lists one for each node.
+    pub(crate) fn surplus_instances(&self, clone: &ResourceId) -> &[usize] {
+        self.surplus_instances.get(clone).map_or(&[], Vec::as_slice)
+    }
+
     /// When a node was last seen to join the cluster.
     pub(super) fn last_join(&self, node: &NodeName) -> Option<Stamp> {
         self.memberships.last_join(node)
@@ -376,6 +395,10 @@ impl Cluster {
             return;
         }
         view.observe(observation);
+        if let Some(gap) = view.last_update().and_then(|at| self.gaps.note_report(at)) {
+            self.log.add_gap(gap, &observation.node);
+            self.unlogged_since.get_or_insert(gap.earliest);
+        }
         if !matches!(observation.seen, Observed::Beat(_)) {
             self.facts.remove(&observation.node);
         }
@@ -406,11 +429,14 @@ impl Cluster {
         self.meters.read(&self.views, now);
         self.first_status = self.first_status.or(self.state.status.as_ref().map(|_| now));
         let sources = self.fact_sources(now);
-        if has_new_facts || sources != self.fact_sources {
+        if has_new_facts || sources != self.fact_sources || self.unlogged_since.is_some() {
             self.fact_sources = sources;
-            self.log_changes(now);
+            if !self.is_catching_up(now) {
+                self.log_changes(now);
+            }
             self.track_differences(now);
         }
+        self.surplus_instances = findings::surplus_instances(self, now);
         let results = findings::run_rules(self, now);
         let settled = findings::settle(results, &mut self.since, &self.problems, now);
         self.problems = settled.findings;
@@ -471,117 +497,6 @@ impl Cluster {
             -1999..=1999 => Stamp::from_secs(second),
             2000.. => Stamp::from_secs(second).before(by),
             _ => Stamp::from_secs(second) + by,
-        }
-    }
-
-    /// Adds the history of the cluster to the log, once, with the first status.
-    fn load_history(&mut self, now: Stamp) {
-        let Some((source, _)) = self.state.source.as_ref().filter(|_| !self.history_loaded) else { return };
-        let Some(status) = &self.state.status else { return };
-        let to_local_time = |node: &NodeName, second: u64| self.by_clock_of(node, second).min(now);
-        let history = history::read(status, source, to_local_time);
-        self.log.prepend(history);
-        // These are in the log now, with their own times, and must not count as changes.
-        for failure in status.failures.iter().filter(|failure| failure.epoch().is_some()) {
-            let reported = Reported { fact: Fact::Word(failure.description().into()), source: source.clone() };
-            self.current_facts.insert(FactKey::Failure(failure.resource.clone(), failure.node.clone()), reported);
-        }
-        self.history_loaded = true;
-    }
-
-    /// Adds the changes of the current facts to the log.
-    fn log_changes(&mut self, now: Stamp) {
-        self.load_history(now);
-        let current = self.best_facts(now);
-        if current != self.current_facts {
-            self.memberships.note_joins(&self.state.nodes, now);
-            for node in self.state.status.iter().flat_map(|status| self.memberships.with_known_fencing(status)) {
-                let key = FactKey::Fencing(node);
-                self.current_facts.extend(current.get(&key).map(|known| (key, known.clone())));
-            }
-            let parts = self.state.status.iter().flat_map(|status| status.primitives());
-            let twice = parts.filter(|part| !self.state.active_twice(part).is_empty());
-            let twice: BTreeSet<ResourceId> = twice.map(|part| part.id.clone()).collect();
-            self.log.add_changes(&self.current_facts, &current, &twice, now);
-            if let Some(status) = &self.state.status {
-                self.log.add_removals(&self.current_facts, &current, status, now);
-            }
-            self.record_dc_change(&current, now);
-            self.current_facts = current;
-        }
-    }
-
-    /// Adds a DC change. An election that returns the same DC is no change.
-    fn record_dc_change(&mut self, facts: &BTreeMap<FactKey, Reported>, now: Stamp) {
-        let Some(Fact::Word(word)) = facts.get(&FactKey::Dc).map(|facts| &facts.fact) else { return };
-        let name = NodeName::new(word);
-        if word == "none" {
-            return;
-        }
-        let Some(before) = self.dc.replace(name.clone()).filter(|before| *before != name) else { return };
-        // A drill or a rolling run takes each node away in turn.
-        if self.run_mark().is_some_and(|mark| !mark.has_stopped) {
-            return;
-        }
-        // A node that joins can be DC for some seconds of the election. If that repeats, it counts.
-        let is_first = self.dc_returned.is_none_or(|at| now.since(at).as_secs() >= 600);
-        let is_same_election = self.dc_changes.back().is_some_and(|(at, _)| now.since(*at).as_secs() < 10);
-        if self.dc_before.take().is_some_and(|earlier| is_first && is_same_election && earlier == name) {
-            self.dc_returned = Some(now);
-            self.dc_changes.pop_back();
-        } else {
-            self.dc_before = Some(before);
-            if self.dc_changes.len() >= MAX_DC_CHANGES {
-                self.dc_changes.pop_front();
-            }
-            self.dc_changes.push_back((now, name));
-        }
-    }
-
-    /// The current facts, each from its best source.
-    ///
-    /// Facts without current data keep their last value, so that missing data alone causes no events.
-    fn best_facts(&self, now: Stamp) -> BTreeMap<FactKey, Reported> {
-        let FactSources { source, shown, .. } = &self.fact_sources;
-        let in_shown = |key: &NodeKey| shown.as_ref().is_none_or(|shown| shown.contains(key));
-        let mut ranked: Vec<&NodeKey> = self.views.keys().collect();
-        ranked.order_by_key(|key| Reverse((source.as_ref() == Some(*key), in_shown(key))));
-        let mut best = BTreeMap::new();
-        for &key in &ranked {
-            let (Some(facts), Some(view)) = (self.facts.get(key), self.views.get(key)) else { continue };
-            let own_name = view.name();
-            for (fact_key, fact) in facts.iter() {
-                if !view.is_fresh(fact_key.feed(), now) {
-                    continue;
-                }
-                let own = matches!(fact_key, FactKey::Disk(_, _, node) | FactKey::DrbdRole(_, node) if Some(node) == own_name);
-                if own || !best.contains_key(fact_key) {
-                    let reported = Reported { fact: fact.clone(), source: key.clone() };
-                    best.insert(fact_key.clone(), reported);
-                }
-            }
-        }
-        for (key, old) in &self.current_facts {
-            if !best.contains_key(key) && !ranked.iter().any(|reporter| self.covers(reporter, key, now)) {
-                best.insert(key.clone(), old.clone());
-            }
-        }
-        best
-    }
-
-    /// Whether a fact is gone if this node does not report it.
-    fn covers(&self, reporter: &NodeKey, key: &FactKey, now: Stamp) -> bool {
-        let Some(view) = self.views.get(reporter).filter(|view| view.is_fresh(key.feed(), now)) else { return false };
-        match key {
-            FactKey::Resource(_) | FactKey::Failure(..) | FactKey::Node(_) | FactKey::Fencing(_) => {
-                self.state.source.as_ref().is_some_and(|(source, _)| source == reporter)
-            }
-            FactKey::DrbdRole(_, node) | FactKey::Disk(_, _, node) => view.name() == Some(node) && view.drbd.is_some(),
-            FactKey::Connection(_, from, _) | FactKey::Replication(_, _, from, _) => {
-                view.name() == Some(from) && view.drbd.is_some()
-            }
-            FactKey::Link(_, from, _) => view.name() == Some(from) && view.links.is_some(),
-            _ => false,
         }
     }
 

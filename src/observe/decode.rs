@@ -360,7 +360,7 @@ impl FeedDecoder {
         if let Some(status) = document.cluster() {
             let running = Observed::RunningOperations(pacemaker::running_operations(status));
             let stops = Observed::TemporaryStops(pacemaker::temporary_stops(status));
-            let values = self.changed_values(values::crm_mon::values(status));
+            let values = self.changed_values(values::crm_mon::values(status, document.poor_connectivity()));
             let status = pacemaker::status(status);
             let observed = match pacemaker::starting(&status).filter(|_| !is_recorded) {
                 Some(failure) => Observed::NoPacemaker(failure),

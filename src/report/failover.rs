@@ -67,7 +67,9 @@ fn without_answers(cluster: &Cluster) -> &'static str {
     let Some(status) = &cluster.state().status else { return "not checked: no current status" };
     let gone = status.gone_nodes();
     let parts: Vec<_> = status.resources.iter().flat_map(Item::service_parts).collect();
-    if parts.iter().all(|part| part.serving_nodes(&gone).is_empty()) {
+    if cluster.unlisted_resources() > 0 {
+        "not checked: resource list incomplete"
+    } else if parts.iter().all(|part| part.serving_nodes(&gone).is_empty()) {
         "no service is running"
     } else if parts.iter().any(|part| part.is_down(&gone)) {
         "no running service depends on a single node"

@@ -45,10 +45,16 @@ impl Session {
 
     /// Lets a rolling run, the client and a drill go on.
     pub(crate) fn poll_sequences(&mut self) {
-        self.poll_patching();
+        // Their guards need the interruptions of a gap, which the stopwatch has yet to see.
+        let is_current = !self.context.cluster.is_catching_up(self.context.now);
+        if is_current {
+            self.poll_patching();
+        }
         self.poll_client();
         self.settle_figure();
-        self.poll_drill();
+        if is_current {
+            self.poll_drill();
+        }
         if self.ends_with_sequence && !self.is_patching() && !self.is_drilling() && !self.ends_after_records() {
             self.ends_with_sequence = false;
             self.actions.hang_up(&mut self.context);

@@ -107,6 +107,7 @@ fn every_rule_fires_in_some_case() {
         "copy-behind",
         "old-primary",
         "unsound-state",
+        "resource-unlisted",
     ];
     let rules = hatui::model::findings::rule_names().filter(|rule| !elsewhere.contains(rule));
     let silent: Vec<&str> = rules.filter(|rule| !fired.contains(*rule)).collect();

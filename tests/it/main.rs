@@ -32,6 +32,7 @@ mod findings;
 mod first_line;
 mod folding;
 mod forecast;
+mod gap_laws;
 mod history_page;
 mod keys;
 mod layers;

@@ -48,6 +48,15 @@ pub struct NodeAttribute<'a> {
     pub value: Option<Text<'a>>,
 }
 
+/// A node that does not reach all hosts of its `ping` resource.
+#[doc(hidden)]
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct PoorConnectivity<'a> {
+    pub node: Text<'a>,
+    /// Whether it reaches none.
+    pub is_lost: bool,
+}
+
 /// `ban`: a location constraint with a negative score.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Ban<'a> {
@@ -90,6 +99,18 @@ pub(super) fn attributes<'a>(e: Element<'_, 'a>) -> Vec<NodeAttribute<'a>> {
         value: e.text("value"),
     };
     e.each("node").flat_map(|node| node.each("attribute").map(move |e| attribute(node, e))).collect()
+}
+
+/// Only the attribute of a `ping` resource has an `expected` value.
+pub(super) fn poor_connectivity<'a>(e: Element<'_, 'a>) -> Option<Vec<PoorConnectivity<'a>>> {
+    let poor = |node: Element<'_, 'a>, e: Element<'_, 'a>| {
+        let number = |name: &'static str| e.text(name)?.parse::<i64>().ok();
+        let (value, expected) = (number("value")?, number("expected")?);
+        (value <= 0 || value < expected).then_some(PoorConnectivity { node: node.text("name")?, is_lost: value <= 0 })
+    };
+    let all: Vec<_> =
+        e.each("node").flat_map(|node| node.each("attribute").filter_map(move |e| poor(node, e))).collect();
+    (!all.is_empty()).then_some(all)
 }
 
 pub(super) fn ban<'a>(e: Element<'_, 'a>) -> Result<Ban<'a>, Fault> {

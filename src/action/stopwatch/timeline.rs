@@ -164,6 +164,12 @@ impl OutageTimeline {
         self.down.values().any(|service| service.back.is_none())
     }
 
+    /// Whether a service can have been down during a period.
+    pub(crate) fn overlaps(&self, period: TimeRange) -> bool {
+        let began = self.down.values().map(|service| service.from.earliest).fold(self.began, Stamp::min);
+        began <= period.latest && self.ended.is_none_or(|ended| ended >= period.earliest)
+    }
+
     pub(super) fn mark(&mut self, phase: OutagePhase, subject: &str, at: Stamp) {
         self.last = self.last.max(at);
         // The first successful monitor is always noted.

@@ -1,6 +1,4 @@
-//! The timeline in the overview of a large screen, and when its records are read.
-
-use core::time::Duration;
+//! The timeline in the overview of a large screen.
 
 use super::HistoryState;
 use super::layout::{HistoryPanel, PanelPlace};
@@ -14,9 +12,6 @@ const MIN_SIZE: (u16, u16) = (160, 48);
 /// The most resources that leave that room. Each takes a row, and so does its group or clone.
 const MAX_RESOURCES: usize = 16;
 
-/// A reading costs the nodes some seconds of CPU time.
-const REFRESH: Duration = Duration::from_hours(1);
-
 impl App {
     /// Whether the overview has the timeline and the next failovers below its panes.
     pub(crate) fn shows_outlook(&self) -> bool {
@@ -28,20 +23,6 @@ impl App {
             && !self.live().is_recorded()
             && !self.cluster().has_many_nodes()
             && status.is_some_and(|status| status.primitives().nth(MAX_RESOURCES).is_none())
-    }
-
-    /// Reads the records when the timeline appears, after each outage, and each hour. A busy cluster is left alone.
-    pub(in crate::app) fn poll_outlook(&mut self) {
-        if !self.screen_state().overlays.is_empty() || !self.shows_outlook() {
-            return;
-        }
-        let stopwatch = self.actions().stopwatch();
-        let last_end = stopwatch.over().last().and_then(|outage| outage.ended);
-        let is_due = self.past.read_at.is_none_or(|at| self.now().since(at) >= REFRESH || last_end > Some(at));
-        let is_busy = !self.situation().is_cluster_idle() || self.session.context.defers_checks();
-        if is_due && stopwatch.running().is_none() && !is_busy {
-            self.read_history();
-        }
     }
 
     pub(crate) fn outlook_timeline(&self, place: PanelPlace) -> PanelView {

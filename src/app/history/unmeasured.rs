@@ -5,7 +5,6 @@ use core::time::Duration;
 use super::HistoryState;
 use crate::action::{Downtime, PhaseLength};
 use crate::app::App;
-use crate::app::screen::Overlay;
 use crate::history::{History, Incident, ServiceDowntime};
 use crate::model::units::{count, millis};
 use crate::pages::history::{IncidentEffect, cause_summary, phases_of};
@@ -65,13 +64,6 @@ impl App {
     pub(in crate::app) fn unmeasured_incidents(&self) -> impl Iterator<Item = &IncidentTime> {
         let unmeasured = self.past.times.iter().filter(|incident| !incident.is_measured);
         unmeasured.filter(|incident| !self.session.measured_times().any(|measured| incident.began_during(measured)))
-    }
-
-    /// Reads the history once the times are shown.
-    pub(in crate::app) fn poll_times(&mut self) {
-        if self.past.state.is_none() && matches!(self.screen_state().overlays.last(), Some(Overlay::Times { .. })) {
-            self.read_history();
-        }
     }
 
     /// Which incidents the times include.

@@ -3,6 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use crate::model::Severity::{Critical, Info, Warning};
+use crate::model::outage::downtime::TimeRange;
+use crate::model::units::format_seconds;
 use crate::model::{
     Fact, FactKey, FenceStatus, NodeName, NodeState, PacemakerStatus, Reported, ResourceId, Role, Severity, Text,
 };
@@ -138,6 +140,15 @@ impl EventLog {
                 self.push_lines(vec![line(id, "removed from the cluster", Info)], &reported.source, at);
             }
         }
+    }
+
+    pub(in crate::model) fn add_gap(&mut self, gap: TimeRange, source: &NodeKey) {
+        let length = format_seconds(gap.latest.since(gap.earliest).as_secs());
+        self.push_lines(
+            vec![line("cluster", format!("no data from any node for {length}"), Info)],
+            source,
+            gap.earliest,
+        );
     }
 
     fn push_lines(&mut self, lines: Vec<EventLine>, source: &NodeKey, at: Stamp) {

@@ -1,10 +1,15 @@
-//! Events from before the start of hatui: the fence history, the failures, and the last operations on each resource.
+//! Events that hatui has not seen: the fence history, the failures, and the last operations on each resource.
+
+use core::time::Duration;
 
 use crate::model::{FenceStatus, LogEvent, NodeName, PacemakerStatus, Severity, Text};
 use crate::wire::{NodeKey, Orderable as _, Stamp};
 
 /// How many events are read from the history at most.
 const MAX_EVENTS: usize = 200;
+
+/// By how much the last status before a gap can be older than that gap.
+const STATUS_DELAY: Duration = Duration::from_mins(1);
 
 /// The events in a status, oldest first. `to_local_time` converts a time by the clock of a node to hatui's clock.
 pub(in crate::model) fn read(
@@ -43,9 +48,22 @@ pub(in crate::model) fn read(
     events.split_off(events.len().saturating_sub(MAX_EVENTS))
 }
 
+/// The events of a gap: those that the last status before it lacks.
+pub(in crate::model) fn read_new(
+    status: &PacemakerStatus,
+    before: &PacemakerStatus,
+    gap_start: Stamp,
+    source: &NodeKey,
+    to_local_time: impl Fn(&NodeName, u64) -> Stamp,
+) -> Vec<LogEvent> {
+    let known = read(before, source, &to_local_time);
+    let mut events = read(status, source, &to_local_time);
+    events.retain(|event| event.at + STATUS_DELAY >= gap_start && !known.contains(event));
+    events
+}
+
 #[cfg(test)]
 mod tests {
-    use core::time::Duration;
     use std::sync::Arc;
 
     use super::*;

@@ -34,6 +34,33 @@ fn never_synced(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &Replic
     raise(context.with_evidence(Feed::Drbd, finding, disk_evidence(volume)))
 }
 
+/// A volume that some nodes lack, although the resource is up there.
+fn one_sided(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &ReplicaVolume) -> Option<RuleOutcome> {
+    let mut lacking: Vec<&NodeName> = Vec::new();
+    for (_, view) in context.fresh(Feed::Drbd) {
+        let resource = view.drbd.as_ref().and_then(|status| status.value.resources.get(&replica.name));
+        // A resource that is coming up has no volume at first.
+        if resource.is_some_and(|own| !own.volumes.is_empty() && !own.volumes.contains_key(&volume.number)) {
+            lacking.extend(view.name());
+        }
+    }
+    if lacking.is_empty() {
+        return None;
+    }
+
+    let (id, name) = (subject(replica, volume), &replica.name);
+    let title = format!("DRBD {id}: volume missing on {}", list(&lacking));
+    let finding = if volume.up_to_date() == 0 {
+        critical(Rule::DrbdNoGoodCopy, &id, title + ", no UpToDate copy")
+    } else {
+        warning(Rule::DrbdCopiesMissing, &id, title)
+    };
+    let finding = finding
+        .meaning("The resource is up there, but without this volume")
+        .help(fix!["compare the resource on all nodes: ", argv!["drbdadm", "dump", name]]);
+    Some(raise_after(context.with_evidence(Feed::Drbd, finding, disk_evidence(volume)), 1))
+}
+
 /// The state of each copy that its own node reports.
 fn disk_evidence(volume: &ReplicaVolume) -> impl Iterator<Item = (&NodeName, String)> {
     let reported = volume.copies.iter().filter(|copy| copy.self_reported);
@@ -43,6 +70,11 @@ fn disk_evidence(volume: &ReplicaVolume) -> impl Iterator<Item = (&NodeName, Str
 /// Copies that are not UpToDate, or whose state is unknown.
 pub(super) fn copies(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &ReplicaVolume) -> Vec<RuleOutcome> {
     let (id, name) = (subject(replica, volume), &replica.name);
+    let mut results = Vec::from_iter(one_sided(context, replica, volume));
+    let is_one_sided = !results.is_empty();
+    if is_one_sided && volume.up_to_date() == 0 {
+        return results;
+    }
     if volume.is_new() {
         return vec![never_synced(context, replica, volume)];
     }
@@ -52,7 +84,6 @@ pub(super) fn copies(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &R
     let severity_on = |node: &NodeName| {
         if replica.is_primary(node) { Severity::Critical } else { Severity::Warning }
     };
-    let mut results = Vec::new();
     let mut covered = 0_usize;
     let mut unknown_nodes: Vec<&NodeName> = Vec::new();
     for copy in volume.copies.iter().filter(|copy| !copy.client && !copy.is_good()) {
@@ -124,7 +155,7 @@ pub(super) fn copies(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &R
             fix!["first start the node with the newest data; then on each node: ", argv!["drbdadm", "status", name]];
         let finding = critical(Rule::DrbdNoGoodCopy, &id, title).meaning("No copy is safe to use").help(help);
         results.push(raise(finding));
-    } else if good + covered < wanted {
+    } else if good + covered < wanted && !is_one_sided {
         let outage = unknown_nodes.iter().map(|node| outage_on(context, replica, node)).min().flatten();
         let cause = match outage {
             Some(DrbdOutage::NoModule) => "module not loaded on",
@@ -211,7 +242,8 @@ pub(super) fn resync(
         return raise(context.with_evidence(Feed::Drbd, finding, resync_evidence(volume, resync)));
     }
     if resync.state.is_congested() && !resync.is_suspended() {
-        let by = resync.left_kib.map_or_else(String::new, |left| format!(" by {}", size(left)));
+        let by =
+            resync.left_kib.filter(|left| *left > 0).map_or_else(String::new, |left| format!(" by {}", size(left)));
         let finding = warning(Rule::DrbdBehind, &key, format!("DRBD {id}: {node} Behind{by}: {}", resync.pause()))
             .meaning(format!(
                 "{} is Ahead, and sends no writes (on-congestion pull-ahead). A resync follows when the link is free",

@@ -1,13 +1,17 @@
-//! Clones and bundles that lack instances, or that are promoted nowhere.
+//! Clones and bundles that lack instances or are promoted nowhere, and where the status lists more or less than can run.
+
+use std::collections::BTreeSet;
 
 use super::context::RuleContext;
 use super::failures::with_failed_probe;
 use super::resources::{down_delay, is_down, should_run};
-use super::{RuleOutcome, Severity, critical, raise_after, warning};
+use super::{RuleOutcome, Severity, critical, info, raise_after, warning};
+use crate::model::cib::CibElement;
 use crate::model::{
-    Bundle, CloneSet, Colocation, Failure, Fix, Item, Member, NodeKind, NodeName, NodeState, PacemakerStatus,
-    Primitive, Problem, ResourceId, Role, Rule, Score,
+    Bundle, CloneSet, Cluster, Colocation, Failure, Fix, Item, Member, NodeKind, NodeName, NodeState, PacemakerStatus,
+    Primitive, Problem, ResourceId, Role, Rule, Score, argv, fix, own,
 };
+use crate::wire::{SortedMap, Stamp};
 
 /// A clone, with what decides about its nodes.
 struct CloneScope<'c, 'a> {
@@ -78,6 +82,60 @@ pub(super) fn clone_stopped(context: &RuleContext<'_>, item: &Item, clone: &Clon
     let delay = if finding.severity == Severity::Critical { down_delay(context) } else { context.delay(&finding, 3) };
     let evidence = format!("{running} of {all} running, {promoted} promoted");
     Some(raise_after(context.with_status_evidence(finding.help(Fix::ask_why(id)), evidence), delay))
+}
+
+/// For each clone, the positions of the stopped instances beyond those that its nodes may run.
+pub(in crate::model) fn surplus_instances(cluster: &Cluster, now: Stamp) -> SortedMap<ResourceId, Vec<usize>> {
+    let mut surplus = SortedMap::new();
+    let Some(status) = cluster.state().status.as_deref() else { return surplus };
+    // Each instance of a unique clone has a number, and is configured for itself.
+    let is_spare = |part: &Primitive| {
+        part.role == Role::Stopped && ![part.failed, part.blocked].contains(&Some(true)) && !part.id.contains(':')
+    };
+    let is_idle = |instance: &Item| instance.primitives().all(is_spare);
+    let mut context = None;
+    for item in &status.resources {
+        let Item::Clone(clone) = item else { continue };
+        let Some(idle) = clone.instances.iter().find(|instance| is_idle(instance)) else { continue };
+        let context = context.get_or_insert_with(|| RuleContext::new(cluster, now));
+        let parts: Vec<&Primitive> = idle.primitives().collect();
+        let listed = clone.instances.len();
+        let wanted = CloneScope { context, status, clone, parts: &parts }.wanted(listed).with_all_nodes;
+        let positions = (0..listed).rev().filter(|position| is_idle(&clone.instances[*position]));
+        surplus.insert(clone.id.clone(), positions.take(listed - wanted).collect());
+    }
+    surplus
+}
+
+/// The configured resources that the status leaves out.
+pub(super) fn unlisted(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
+    let mut results = Vec::new();
+    let (Some(status), Some(Ok(cib))) = (context.status(), context.cluster.current_cib()) else { return results };
+    let listed: BTreeSet<&str> = status.resources.iter().map(|item| item.id().as_str()).collect();
+    for resource in cib.root().section("resources").into_iter().flat_map(CibElement::children) {
+        if !resource.is_resource() || listed.contains(resource.id()) {
+            continue;
+        }
+        let id = ResourceId::new(resource.id());
+        let cause = if resource.meta("clone-max") == Some("0") {
+            Some("clone-max=0")
+        } else if resource.children().any(|inner| inner.attribute("replicas") == Some("0")) {
+            Some("replicas=0")
+        } else {
+            (resource.name() != "bundle" && resource.all("primitive").is_empty()).then_some("no members")
+        };
+        let finding = match cause {
+            Some(cause) => info(Rule::ResourceUnlisted, &id, format!("{id} has no instance: {cause}"))
+                .help(fix!["see its configuration: ", own!["config", &id]]),
+            None => warning(Rule::ResourceUnlisted, &id, format!("{id}: state unknown, crm_mon does not list it"))
+                .meaning("It can run unmanaged on an offline node, or its configuration is invalid")
+                .help(fix!["where it runs: ", argv!["crm_resource", "--locate", "-r", &id]])
+                .help(fix!["errors in the configuration: ", argv!["crm_verify", "--live-check", "-V"]]),
+        };
+        // The status of a new resource comes after its configuration.
+        results.push(raise_after(context.with_status_evidence(finding, "configured, but not listed"), 3));
+    }
+    results
 }
 
 impl CloneScope<'_, '_> {

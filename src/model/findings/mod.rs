@@ -73,6 +73,7 @@ pub(crate) use config::drbd_fence_removal;
 pub(crate) use fencing::{ADD_FENCE_DEVICE, manual_fencing_steps};
 pub use finding::{Evidence, Finding, FindingKey};
 pub(crate) use ignored::{FindingPattern, PatternError};
+pub(super) use instances::surplus_instances;
 pub(crate) use nodes::SHOW_HEALTH;
 pub(crate) use outline::{FindingGroup, FindingOutline, GroupRelation};
 pub(crate) use problem::{Problem, Quote};

@@ -137,6 +137,7 @@ rules! {
     NotMonitored = "not-monitored",
     TicketMissing = "ticket-missing",
     ResourceDisabled = "resource-disabled",
+    ResourceUnlisted = "resource-unlisted",
     SbdStopped = "sbd-stopped",
     FenceLevelBroken = "fence-level-broken",
     FenceAddressShared = "fence-address-shared",

@@ -2,9 +2,9 @@
 
 use super::context::RuleContext;
 use super::{
-    RuleOutcome, config, databases, errors, failover, feeds, fencing, hosts, inspection, links, machines, network,
-    nodes, operations, quorum, readiness, replication, resources, runs, sbd, survival, tables, tickets, unknown,
-    values,
+    RuleOutcome, config, databases, errors, failover, feeds, fencing, hosts, inspection, instances, links, machines,
+    network, nodes, operations, quorum, readiness, replication, resources, runs, sbd, survival, tables, tickets,
+    unknown, values,
 };
 use crate::model::{Cluster, DrbdMode, Feed, Rule, Topic};
 use crate::wire::Stamp;
@@ -133,6 +133,7 @@ const RULES: &[(&[Rule], RuleRequirement, RuleCheck)] = &[
     (&[Rule::Nameless, Rule::NotMonitored], NOTHING, feeds::unknown_nodes),
     (&[Rule::TicketMissing], STATUS, tickets::missing),
     (&[Rule::ResourceDisabled], STATUS, resources::disabled),
+    (&[Rule::ResourceUnlisted], STATUS, instances::unlisted),
     (Rule::OF_SETUP, STATUS, inspection::setup),
     (&[Rule::UnitMissing, Rule::StandbyDiffers], STATUS, inspection::standbys),
     (&[Rule::ConfigRefused], STATUS, errors::objections),

@@ -38,6 +38,7 @@ pub struct ToolFailure {
 
 /// All data of one node. The latest values ([`Latest`]) are accessible as fields.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
+#[expect(clippy::struct_excessive_bools, reason = "independent facts about a node")]
 pub struct View {
     /// The connection, and since when it has this state.
     pub contact: Stamped<Contact>,
@@ -88,6 +89,8 @@ pub struct View {
     pub(in crate::model) values: BTreeMap<Feed, Vec<super::values::ToolValue>>,
     /// The names that Pacemaker has given to the members of its rings. Corosync prints what an address resolves to.
     member_names: BTreeMap<NodeId, NodeName>,
+    /// Whether its status is from a watcher that has ended.
+    pub(in crate::model) awaits_status: bool,
     pub(crate) machine: MachineReport,
     pub(crate) timers: super::observation::TotemTimers,
     /// How many resources its status counts, but does not list.
@@ -239,6 +242,20 @@ impl View {
         true
     }
 
+    fn note_arrival(&mut self, seen: &Observed, at: Stamp) {
+        if let Some(feed) = seen.feed() {
+            self.updated.insert(feed, at);
+            if matches!(seen, Observed::Pacemaker(_) | Observed::Quorum(_)) {
+                self.last_state_at.insert(feed, at);
+            }
+        }
+        match seen {
+            Observed::Hello(Feed::Pacemaker, _) | Observed::Ended(Feed::Pacemaker, _) => self.awaits_status = true,
+            Observed::Pacemaker(_) | Observed::NoPacemaker(_) => self.awaits_status = false,
+            _ => {}
+        }
+    }
+
     /// Applies an observation of this node.
     #[doc(hidden)]
     pub fn observe(&mut self, observation: &Observation) {
@@ -246,12 +263,7 @@ impl View {
         if matches!(observation.seen, Observed::Hello(..)) {
             self.forget_silent(at);
         }
-        if let Some(feed) = observation.seen.feed() {
-            self.updated.insert(feed, at);
-            if matches!(observation.seen, Observed::Pacemaker(_) | Observed::Quorum(_)) {
-                self.last_state_at.insert(feed, at);
-            }
-        }
+        self.note_arrival(&observation.seen, at);
         self.clear_unreadable(&observation.seen, at);
         match &observation.seen {
             Observed::Contact(contact) if self.contact.value == *contact => {}

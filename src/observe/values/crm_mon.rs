@@ -2,12 +2,12 @@
 //!
 //! A field is `ELEMENT ATTRIBUTE`. A flag that is neither true nor false makes the whole document unreadable.
 
-use hatui_parsers::crm_mon::Status;
+use hatui_parsers::crm_mon::{PoorConnectivity, Status};
 
 use super::{StateField, ToolTable};
-use crate::model::reports::values::Soundness::{self, Passing, Ruled, Sound};
+use crate::model::reports::values::Soundness::{self, Passing, Ruled, Sound, Trouble};
 use crate::model::reports::values::{ToolValue, ValueSubject};
-use crate::model::{NodeName, ResourceId};
+use crate::model::{NodeName, ResourceId, Text};
 
 const SOUND_IF_TRUE: &[(Soundness, &str)] = &[(Sound, "true"), (Ruled, "false")];
 const SOUND_IF_FALSE: &[(Soundness, &str)] = &[(Sound, "false"), (Ruled, "true")];
@@ -40,7 +40,7 @@ pub const TABLE: ToolTable = ToolTable {
         StateField::new("fence_event status", &[(Sound, "success"), (Ruled, "pending failed")]),
     ],
     // These are attributes of any element. The flags of a group, clone or bundle follow from those of its resources. Failures,
-    // bans, tickets and quorum count by their own rules, whatever their words are.
+    // bans, tickets, quorum and `expected` count by their own rules, whatever their words are.
     other_fields: "api-version request version code message sys_from state last_updated pacemakerd-state type id name time user \
                    client origin number disabled blocked with_quorum mixed_version symmetric-cluster no-quorum-policy \
                    stonith-timeout-ms fencing-timeout-ms priority-fencing-delay-ms feature_set expected_up is_dc \
@@ -53,7 +53,7 @@ pub const TABLE: ToolTable = ToolTable {
 };
 
 /// The values of the fields that are words. The model has all flags.
-pub(in crate::observe) fn values(status: &Status<'_>) -> Vec<ToolValue> {
+pub(in crate::observe) fn values(status: &Status<'_>, connectivity: &[PoorConnectivity<'_>]) -> Vec<ToolValue> {
     let mut values = Vec::new();
     let mut add_of_node = |node: Option<&str>, field: &str, word: Option<&str>| {
         if let (Some(node), Some(word)) = (node, word.filter(|word| !word.is_empty())) {
@@ -67,6 +67,14 @@ pub(in crate::observe) fn values(status: &Status<'_>) -> Vec<ToolValue> {
     for event in status.fence_history.iter().flatten() {
         add_of_node(event.target.as_deref(), "fence_event status", event.status.as_deref());
     }
+    // The words are those of the text output.
+    values.extend(connectivity.iter().map(|poor| ToolValue {
+        subject: ValueSubject::Node(NodeName::new(&poor.node)),
+        field: "connectivity",
+        word: Text::new(if poor.is_lost { "lost" } else { "degraded" }),
+        soundness: Trouble,
+        meaning: Some("The node does not reach all hosts of its ping resource"),
+    }));
 
     let mut open: Vec<_> = status.resources.iter().flatten().collect();
     while let Some(resource) = open.pop() {

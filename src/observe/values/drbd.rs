@@ -7,7 +7,7 @@ use hatui_parsers::events2::{self, Event, Object};
 use super::{StateField, ToolTable};
 use crate::model::reports::values::Soundness::{Passing, Ruled, Sound, Trouble};
 use crate::model::reports::values::{ToolValue, ValueSubject};
-use crate::model::{ConnectionState, DrbdName, DrbdStatus, Peer, Replication};
+use crate::model::{ConnectionState, DiskState, DrbdName, DrbdStatus, Peer, Replication, Text};
 
 const BAD_DISKS: &str = "Diskless Attaching Detaching Failed Negotiating Inconsistent Outdated DUnknown Consistent";
 const LOST_CONNECTIONS: &str =
@@ -32,12 +32,9 @@ pub const TABLE: ToolTable = ToolTable {
             .meaning("The nodes are connected, but do not replicate this volume. One of them may lack it"),
         StateField::new("peer-disk", &[(Sound, "UpToDate"), (Ruled, BAD_DISKS)]),
         StateField::new("peer-client", &[(Sound, "no yes unknown")]),
-        // During a resync, the rules of that resync judge it.
-        StateField::new(
-            "resync-suspended",
-            &[(Sound, "no"), (Passing, "peer dependency max-parallel"), (Trouble, "user")],
-        )
-        .meaning("The next resync will not run before a drbdadm resume-sync on this node"),
+        // During a resync, the rules of that resync judge it. Two targets of one source suspend the resync between them.
+        StateField::new("resync-suspended", &[(Sound, "no peer dependency max-parallel"), (Trouble, "user")])
+            .meaning("The next resync will not run before a drbdadm resume-sync on this node"),
     ],
     // Of several paths, only one is `established`. `al-suspended` is an optimisation while a whole volume is out of sync.
     other_fields: "name new_name volume minor backing_dev peer-node-id conn-name local peer established helper status open \
@@ -118,10 +115,22 @@ impl LineValues {
 }
 
 fn add_of_peer(name: &DrbdName, peer: &Peer, values: &mut Vec<ToolValue>) {
-    let mut add = |volume: Option<u32>, field: &str, word: &str| {
-        let subject = || ValueSubject::Drbd { name: name.clone(), volume, peer: peer.name.clone() };
-        values.extend(TABLE.judge(field, word, subject));
-    };
+    let subject = |volume: Option<u32>| ValueSubject::Drbd { name: name.clone(), volume, peer: peer.name.clone() };
+    for (&number, volume) in peer.volumes.iter().filter(|(_, own)| own.replication == Some(Replication::Established)) {
+        // These words contradict no other node, so the copy's own UpToDate would hide them.
+        if let Some(disk @ (DiskState::Consistent | DiskState::DUnknown)) = &volume.disk {
+            values.push(ToolValue {
+                subject: subject(Some(number)),
+                field: "peer-disk",
+                word: Text::new(disk.word()),
+                soundness: Trouble,
+                meaning: Some("The nodes replicate, but this one does not count the other copy as UpToDate"),
+            });
+        }
+    }
+
+    let mut add =
+        |volume: Option<u32>, field: &str, word: &str| values.extend(TABLE.judge(field, word, || subject(volume)));
     if let Some(role) = &peer.role {
         add(None, "role", role.word());
     }

@@ -45,7 +45,7 @@ pub struct DurationRecord {
     pub at: u64,
     /// The title of the action, or the first event of the failover.
     pub title: String,
-    /// The kind of action, to compare with others; empty: not by an action.
+    /// The kind of action, to compare with others. Empty: not by an action; `unwatched`: the same, during a gap in the data.
     pub kind: String,
     /// The duration, in milliseconds.
     pub took_ms: u64,
@@ -95,7 +95,15 @@ fn ms(span: Duration) -> u64 {
     u64::try_from(span.as_millis()).unwrap_or(u64::MAX)
 }
 
+/// The kind of an outage during which no node reported for a while.
+const UNWATCHED: &str = "unwatched";
+
 impl DurationRecord {
+    /// Whether it is only an estimate, which gives way to the history.
+    pub(crate) fn is_unwatched(&self) -> bool {
+        self.kind == UNWATCHED
+    }
+
     /// Whether both are the same failover or action; one may be more complete.
     pub fn is_same(&self, other: &Self) -> bool {
         (&self.cluster, self.at, &self.title) == (&other.cluster, other.at, &other.title)
@@ -191,7 +199,13 @@ impl Actions {
     fn store_time(&mut self, outage: &OutageTimeline, context: &mut SessionContext) {
         let stage = self.current.as_ref().map(|current| &current.stage);
         let plan = stage.and_then(Stage::plan).filter(|plan| outage.by_action && *outage.title == *plan.title);
-        let kind = plan.map(|plan| kind(&plan.intent)).unwrap_or_default();
+        let kind = match plan {
+            Some(plan) => kind(&plan.intent),
+            None if !outage.by_action && context.cluster.last_gap().is_some_and(|gap| outage.overlaps(gap)) => {
+                UNWATCHED.to_owned()
+            }
+            None => String::new(),
+        };
         let mut time = DurationRecord::of(&context.name(), &kind, outage);
         if let Some(Stage::Over { verdict, course: Some(finished), .. }) = stage
             && outage.by_action

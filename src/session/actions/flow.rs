@@ -270,6 +270,8 @@ impl Actions {
         let situation = context.situation();
         let Some(current) = &mut self.current else { return };
         let (intent, why) = match &mut current.stage {
+            // The stopwatch has yet to see what happened in the gap.
+            Stage::Running { .. } if situation.cluster.is_catching_up(situation.now) => return,
             Stage::Running { .. } => return self.advance(context, Execution::poll),
             Stage::Previewing { .. } => return self.finish_preview(context),
             Stage::Over { .. } => return,

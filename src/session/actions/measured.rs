@@ -4,7 +4,7 @@ use core::time::Duration;
 
 use super::DurationRecord;
 use crate::action::OutageTimeline;
-use crate::history::{MeasuredDowntime, TimeSpan};
+use crate::history::{History, MeasuredDowntime, TimeSpan};
 use crate::model::Text;
 use crate::session::Session;
 use crate::wire::Stamp;
@@ -16,13 +16,34 @@ impl DurationRecord {
         Some(MeasuredDowntime {
             resource: Text::new(self.service.as_deref()?),
             outage: TimeSpan { from, to: from + Duration::from_millis(self.took_ms) },
-            downtime: self.down.filter(|_| !self.still_down)?,
+            downtime: self.down.filter(|_| !self.still_down && !self.is_unwatched())?,
             phases: Vec::new(),
         })
     }
 }
 
 impl Session {
+    /// Drops the estimates for outages in a gap, where the history has a downtime of that period.
+    pub(crate) fn forget_estimates(&mut self, history: &History) {
+        // A run counts its interruptions by the stopwatch.
+        if self.is_patching() || self.is_drilling() {
+            return;
+        }
+        let (cluster, actions) = (self.context.name(), &mut self.actions);
+        actions.times.retain(|record| {
+            let began = Stamp::from_micros(record.at);
+            let from = began.before(record.down.unwrap_or_default().most());
+            let period = TimeSpan { from, to: began + Duration::from_millis(record.took_ms) };
+            let is_estimate = record.is_unwatched() && record.cluster == cluster && !record.still_down;
+            let resource = record.service.as_deref().filter(|_| is_estimate);
+            let is_replaced = resource.is_some_and(|resource| history.has_downtime_in(&Text::new(resource), period));
+            if is_replaced {
+                actions.stopwatch.forget(began);
+            }
+            !is_replaced
+        });
+    }
+
     fn measurements_of(&self, outage: &OutageTimeline) -> impl Iterator<Item = MeasuredDowntime> {
         let figure = self.figure_of(outage, self.now()).filter(|figure| !figure.is_running);
         outage.down.iter().filter_map(move |(resource, service)| {

@@ -260,7 +260,9 @@ impl Columns {
             (Self::Replication(columns), subject) => replication::lines(subject, columns, room, scene),
             (Self::Quorum, subject) => quorum::lines(subject, room, scene),
             (Self::Events(columns), Subject::Happening(at)) => events::lines(*at, columns, room, max_lines, scene),
-            (Self::Findings, Subject::Finding(key)) => findings::lines(key, row, room, max_lines, scene),
+            (Self::Findings | Self::Resources(_), Subject::Finding(key)) => {
+                findings::lines(key, row, room, max_lines, scene)
+            }
             _ => Vec::new(),
         }
     }

@@ -258,15 +258,10 @@ fn short(state: NodeState) -> &'static str {
 
 /// The summary of a branch; if it is closed, with the numbers and nodes of its resources.
 fn summary(branch: Branch<'_>, closed: bool, scene: &Scene<'_>) -> Vec<(Tone, String)> {
-    let mut primitives = branch.primitives();
-    // The status lists an instance for each node, also for the Remote and guest nodes that are not meant to run the clone.
-    if closed
-        && matches!(branch, Branch::Item(Item::Clone(_)))
-        && scene.cluster.has_many_nodes()
-        && primitives.iter().any(|part| !part.on.is_empty())
-        && scene.cluster.findings_about(|subject| subject.resource() == Some(branch.id())).is_empty()
-    {
-        primitives.retain(|part| !part.on.is_empty());
+    let surplus = scene.cluster.surplus_instances(branch.id());
+    let mut primitives = Vec::new();
+    for (_, child) in branch.children().into_iter().enumerate().filter(|(index, _)| !surplus.contains(index)) {
+        primitives.extend(child.primitives());
     }
     let mut notes = flags(branch);
     let states: Vec<StateLabel> = primitives.iter().map(|primitive| StateLabel::of(primitive, scene)).collect();

@@ -89,13 +89,13 @@ fn alarms(app: &App) -> Vec<&'static str> {
 
 /// One pane alone.
 fn pane(app: &mut App, number: char) -> String {
-    let look = Appearance { theme: Theme::NoColor, symbols: Symbols::Unicode, clock: 0 };
-    paint::painted(app, look, 80, 24);
+    let appearance = Appearance { theme: Theme::NoColor, symbols: Symbols::Unicode, clock: 0 };
+    paint::painted(app, appearance, 80, 24);
     for key in [number, 'z'] {
         app.handle(Event::ScriptedKey(Key::Char(key)), app.now());
     }
     // The first line repeats the worst finding.
-    paint::screen_text(&paint::painted(app, look, 80, 24)).split_once('\n').unwrap().1.to_owned()
+    paint::screen_text(&paint::painted(app, appearance, 80, 24)).split_once('\n').unwrap().1.to_owned()
 }
 
 fn status(app: &App) -> String {
@@ -103,7 +103,7 @@ fn status(app: &App) -> String {
 }
 
 /// The words of a field, and one that it lacks.
-fn words(field: &StateField) -> Vec<(Soundness, &'static str)> {
+fn words_of(field: &StateField) -> Vec<(Soundness, &'static str)> {
     let listed = field.words.iter().flat_map(|(kind, words)| words.split(' ').map(|word| (*kind, word)));
     listed.chain([(Soundness::Trouble, NEW_WORD)]).collect()
 }
@@ -120,7 +120,7 @@ fn each_state_of_drbd_is_sound_or_shown() {
     let mut wrong = Vec::new();
     for field in drbd::TABLE.states {
         // Only the second node does not report its own disk. A second Primary has a rule of its own.
-        for (kind, word) in words(field).into_iter().filter(|(_, word)| *word != "Primary") {
+        for (kind, word) in words_of(field).into_iter().filter(|(_, word)| *word != "Primary") {
             let mut app = with_output(|me, output| {
                 if me == 3 {
                     let start =
@@ -154,7 +154,7 @@ fn each_state_of_crm_mon_is_sound_or_a_finding() {
     let mut wrong = Vec::new();
     for field in crm_mon::TABLE.states {
         let (element, attribute) = field.name.split_once(' ').unwrap();
-        for (kind, word) in words(field) {
+        for (kind, word) in words_of(field) {
             let app = with_output(|_, output| {
                 let fencing = r#"<fence_history><fence_event action="reboot" target="ha-node-2" status="success"/></fence_history>"#;
                 output.crm_mon = output.crm_mon.replace("<status code", &format!("{fencing}<status code"));
@@ -244,6 +244,56 @@ fn congestion_names_the_copy_that_is_behind_and_by_how_much() {
     assert!(status.contains("ha-node-3 Behind by 2.0 GiB") && !status.contains("reconnect"), "{status}");
 }
 
+/// With the output of a real DRBD 9, up to the first line of a node that has this text.
+fn recorded(file: &str, until: &[&str]) -> App {
+    let (folder, name) = file.split_once('/').unwrap();
+    with_output(|me, output| {
+        let text = String::from_utf8(fixture(&format!("drbd-9.3.3/{folder}/node-{me}/{name}"))).unwrap();
+        let last = text.lines().position(|line| until.iter().all(|part| line.contains(part)) && !until.is_empty());
+        output.drbd = text.split_inclusive('\n').take(last.map_or(usize::MAX, |last| last + 1)).collect();
+    })
+}
+
+#[test]
+fn states_of_a_real_drbd_9_are_named() {
+    let waiting = pane(&mut recorded("waiting-resync/events2-now-full.out", &[]), '3');
+    assert!(waiting.contains("waits for another resync  128 MiB left") && !waiting.contains("suspended"), "{waiting}");
+
+    let one_sided = status(&recorded("one-sided-volume/events2-now-full.out", &[]));
+    assert!(
+        one_sided.contains("data/1: volume missing on ha-node-3") && !one_sided.contains("newest data"),
+        "{one_sided}"
+    );
+
+    let congested = status(&recorded("congestion/events2-stream.txt", &["conn-name:ha-node-3", "Ahead", "Outdated"]));
+    assert!(congested.contains("ha-node-2 Behind: link congested"), "{congested}");
+}
+
+#[test]
+fn peer_that_doubts_a_copy_is_not_overruled_by_that_copy() {
+    for word in ["Consistent", "DUnknown"] {
+        let app = with_output(|me, output| {
+            if me == 1 {
+                set(&mut output.drbd, "ha-node-3 volume:0 replication:Established peer-disk:", &[' '], word);
+            }
+        });
+        assert!(alarms(&app) == ["unsound-state"] && status(&app).contains(word), "{}", status(&app));
+    }
+}
+
+#[test]
+fn ping_attribute_below_its_expected_value_is_a_finding() {
+    for (value, word) in [(0, "lost"), (50, "degraded")] {
+        let attribute =
+            format!(r#"<node name="ha-node-2"><attribute name="net" value="{value}" expected="100"/></node>"#);
+        let mut app = with_output(|_, output| {
+            output.crm_mon = output.crm_mon.replace("<node_attributes>", &format!("<node_attributes>{attribute}"));
+        });
+        assert_eq!(alarms(&app), ["unsound-state"]);
+        assert!(pane(&mut app, '1').contains(&format!("connectivity:{word}")), "{word}");
+    }
+}
+
 /// The output of Corosync 3.0.1, with this state of link 1 between the last node and the others.
 fn by_position(me: u32, is_connected: bool) -> String {
     let mut lines = vec![format!("Printing link status.\nLocal node ID {me}")];
@@ -271,7 +321,7 @@ fn links_by_position_get_their_nodes_or_are_missing_data() {
 
 #[test]
 fn each_form_of_a_bad_link_is_a_finding_in_the_words_of_corosync() {
-    for word in ["knet error", "config error", NEW_WORD] {
+    for word in ["knet error", "config error", "can't decode status character 'x'", NEW_WORD] {
         let mut app = with_output(|_, output| output.links = output.links.replace("connected", word));
         assert!(app.cluster().verdict() != Verdict::Healthy && pane(&mut app, '4').contains(word), "{word}");
     }
@@ -284,6 +334,45 @@ fn each_form_of_a_bad_link_is_a_finding_in_the_words_of_corosync() {
     }
     let app = with_output(|_, output| output.links += "\t\tnodeid:          9:\tdisconnected\n");
     assert!(status(&app).contains("to node id 9 disconnected"), "{}", status(&app));
+}
+
+#[test]
+fn each_sound_form_of_corosync_is_no_alarm_and_each_flag_is_shown() {
+    let rings = ["ring 0 active with no faults", "OK"];
+    let rings = rings.map(|state| format!("RING ID 0\n\tid\t= 10.0.0.1\n\tstatus\t= {state}\n"));
+    let peers = ["nodeid  1:", "nodeid:          1:"].map(|start| format!("\t\t{start}\tconnected\n"));
+    let links =
+        peers.map(|peer| format!("LINK ID 0 sctp\n**SCTP is deprecated\n\taddr\t= 10.0.0.1\n\tstatus:\n{peer}"));
+    for form in rings.iter().chain(&links) {
+        let app = with_output(|me, output| output.links = format!("Local node ID {me}\n{form}"));
+        assert_eq!(alarms(&app), [""; 0], "{form}");
+    }
+    for flag in ["WaitForAll", "LastManStanding", "AutoTieBreaker", "AllowDownscale", NEW_WORD] {
+        let mut app =
+            with_output(|_, output| output.quorum = output.quorum.replace(" Quorate ", &format!(" Quorate {flag} ")));
+        assert!(alarms(&app).is_empty() && status(&app).contains(flag) && pane(&mut app, '4').contains(flag), "{flag}");
+    }
+}
+
+#[test]
+fn instance_that_no_node_may_run_is_not_in_the_pane() {
+    let stopped =
+        r#"<resource id="extra" resource_agent="ocf:pacemaker:Dummy" role="Stopped" active="false" failed="false"/>"#;
+    let started = |id: u32| {
+        let on = format!(r#"><node name="ha-node-{id}" id="{id}"/></resource>"#);
+        stopped.replace("Stopped", "Started").replace(r#"active="false""#, r#"active="true""#).replace("/>", &on)
+    };
+    for (running, shown) in [(3, 0), (2, 1)] {
+        let instances = (1..=5).map(|id| if id <= running { started(id) } else { stopped.to_owned() });
+        let clone = format!(r#"<resources><clone id="extra-clone">{}</clone>"#, String::from_iter(instances));
+        let mut app = with_output(|_, output| output.crm_mon = output.crm_mon.replace("<resources>", &clone));
+        let pane = pane(&mut app, '2');
+        assert_eq!(
+            pane.lines().filter(|line| line.contains("extra") && line.contains("Stopped")).count(),
+            shown,
+            "{pane}"
+        );
+    }
 }
 
 #[test]

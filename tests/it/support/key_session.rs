@@ -43,7 +43,18 @@ pub(crate) struct Session {
     pub(crate) held_previews: Option<Vec<Effect>>,
     /// The whole CIB, in place of that of the simulator.
     pub(crate) own_cib: Option<String>,
+    /// Whether hatui waits for [`Self::answer_history`].
+    pub(crate) wants_history: bool,
     corosync_nonces: std::collections::BTreeMap<NodeKey, String>,
+}
+
+fn monitored_nodes(demo: &SimulatedCluster) -> Vec<MonitoredNode> {
+    let nodes = demo.nodes().into_iter().map(|key| MonitoredNode {
+        transport: Transport::Simulated(demo.clone(), key.clone()),
+        key,
+        options: FeedOptions::default(),
+    });
+    nodes.collect()
 }
 
 impl Session {
@@ -65,14 +76,9 @@ impl Session {
 
     /// Starts a session on an existing cluster, with the state of earlier sessions. No node has sent data yet.
     pub(crate) fn on(demo: SimulatedCluster, clock: Clock, state: StateDir) -> Self {
-        let watched = demo.nodes().into_iter().map(|key| MonitoredNode {
-            transport: Transport::Simulated(demo.clone(), key.clone()),
-            key,
-            options: FeedOptions::default(),
-        });
         let source = ClusterKind::Simulated("a test's".to_owned());
         let app = App::new(source, Some("test"), &demo.nodes(), clock.now());
-        let (pool, _, events) = NodePool::connect(watched.collect(), clock);
+        let (pool, _, events) = NodePool::connect(monitored_nodes(&demo), clock);
         let past = state.read_past();
         let mut session = Self {
             app,
@@ -87,6 +93,7 @@ impl Session {
             previews_left: usize::MAX,
             held_previews: None,
             own_cib: None,
+            wants_history: false,
             corosync_nonces: std::collections::BTreeMap::new(),
         };
         if let Some(past) = past {
@@ -154,6 +161,7 @@ impl Session {
 
     pub(crate) fn perform(&mut self, effect: Effect) {
         self.changes += usize::from(matches!(effect, Effect::Run { job: NodeJob::Change(_), .. }));
+        self.wants_history |= matches!(effect, Effect::ReadHistory(..));
         if let Effect::Run { run, node, job, .. } = &effect
             && let Some(output) = self.own_output(node, job)
         {
@@ -188,7 +196,13 @@ impl Session {
         }
     }
 
+    /// Replaces all connections. What the nodes have sent over the old ones is lost.
+    pub(crate) fn reconnect(&mut self) {
+        (self.pool, _, self.events) = NodePool::connect(monitored_nodes(&self.demo), self.clock);
+    }
+
     pub(crate) async fn answer_history(&mut self) {
+        self.wants_history = false;
         hatui::runtime::answer_history_from_nodes(&mut self.app, &self.pool, self.clock).await;
     }
 

@@ -188,3 +188,13 @@ fn dates_in_a_configuration_without_a_status_are_evaluated() {
     let listing = record.ask("config|old").to_string();
     assert!(listing.contains("selects no node"), "{listing}");
 }
+
+#[test]
+fn resources_that_the_status_leaves_out_are_named() {
+    let resources = clone("none", "clone-max=0") + &bundle("box", 0, 0) + &clone("all", "");
+    let Some(record) = Record::running("unlisted", &sections(resources, String::new())) else { return };
+    let status = record.ask("status");
+    assert_eq!(findings(&status, "none"), ["none has no instance: clone-max=0"]);
+    assert_eq!(findings(&status, "box"), ["box has no instance: replicas=0"]);
+    assert!(findings(&status, "all").is_empty(), "{status}");
+}

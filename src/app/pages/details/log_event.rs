@@ -19,7 +19,7 @@ pub(super) fn write(context: &PageContext<'_>, at: usize, page: &mut PageBuilder
     let moment =
         format!("{} {} {}", date(event.at, context.utc_offset_s), context.time(event.at), zone(context.utc_offset_s));
     let meaning = if event.from_history {
-        "from the cluster's history, read at the start of hatui"
+        "from the cluster's history, read at the start of hatui or after a gap in its data"
     } else {
         "this is when hatui saw the event, by this machine's clock"
     };

@@ -109,9 +109,11 @@ impl<'a> Player<'a> {
     /// Plays on, up to and including the second `end`.
     pub(crate) fn until(&mut self, end: u64) -> Outcome {
         let (case, order) = (self.case, self.order);
-        // Long idle times are skipped; the nodes send data again well before the next step.
+        // Long idle times are skipped, which is a gap in the data; the nodes send data again well before the next step.
         let soon = |second: u64| {
-            case.step.iter().any(|step| step.at <= second + 20 && second < step.at + 70) || second + 20 >= end
+            case.step.iter().any(|step| step.at <= second + 20 && second < step.at + 70)
+                || second + 20 >= end
+                || end <= 60
         };
         for second in (self.next_second..=end).filter(|second| soon(*second)) {
             let now = moment(second);

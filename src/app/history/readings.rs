@@ -1,0 +1,50 @@
+//! When the monitor reads the nodes' records by itself.
+
+use core::time::Duration;
+
+use crate::app::App;
+use crate::app::screen::Overlay;
+use crate::wire::Stamp;
+
+/// A reading costs the nodes some seconds of CPU time.
+const REFRESH: Duration = Duration::from_hours(1);
+
+/// A bad link can have a gap each minute.
+const AFTER_GAP: Duration = Duration::from_mins(5);
+
+/// The shortest period that is read.
+const REACH: Duration = Duration::from_hours(24);
+
+impl App {
+    /// Reads them for whatever shows a part of them, and again after a gap. Only the first look at the times disturbs a busy cluster.
+    pub(in crate::app) fn poll_history(&mut self) {
+        let read_at = self.past.read_at;
+        let stopwatch = self.actions().stopwatch();
+        let is_after_gap = self.live().last_gap().map(|gap| gap.latest) > read_at;
+        let is_outdated = match self.screen_state().overlays.last() {
+            Some(Overlay::Times { .. }) if self.past.state.is_none() => return self.read_history(),
+            Some(Overlay::Times { .. }) => is_after_gap,
+            Some(_) => return,
+            None if self.shows_outlook() => {
+                let last_end = stopwatch.over().last().and_then(|outage| outage.ended);
+                let pause = if is_after_gap { AFTER_GAP } else { REFRESH };
+                read_at.is_none_or(|at| self.now().since(at) >= pause || last_end > Some(at))
+            }
+            None => false,
+        };
+        if !is_outdated && self.newest_estimate() <= self.past.read_for {
+            return;
+        }
+
+        let is_busy = !self.situation().is_cluster_idle() || self.session.context.defers_checks();
+        if stopwatch.running().is_none() && !is_busy {
+            self.read_history();
+        }
+    }
+
+    /// The start of the last outage, which the header shows, if hatui has not seen it.
+    pub(super) fn newest_estimate(&self) -> Option<Stamp> {
+        let record = self.session.measured_times().next().filter(|record| record.is_unwatched())?;
+        Some(Stamp::from_micros(record.at)).filter(|began| self.now().since(*began) < REACH)
+    }
+}
