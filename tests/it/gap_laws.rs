@@ -69,7 +69,7 @@ async fn play(seed: u64) -> bool {
     let mut rng = Rng::new(seed);
     let scenario = Scenario::named(["two-nodes", "three-nodes"][rng.below(2)]).unwrap();
     let open = &mut Session::start_in(&scenario, |sim| {
-        *sim = Sim::with_records(&scenario, seed, Stamp::from_secs(1_767_621_600))
+        *sim = Sim::with_records(&scenario, seed, Stamp::from_secs(1_767_621_600));
     })
     .await;
     watch(open, 5).await;

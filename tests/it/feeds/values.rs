@@ -364,7 +364,7 @@ fn instance_that_no_node_may_run_is_not_in_the_pane() {
     };
     for (running, shown) in [(3, 0), (2, 1)] {
         let instances = (1..=5).map(|id| if id <= running { started(id) } else { stopped.to_owned() });
-        let clone = format!(r#"<resources><clone id="extra-clone">{}</clone>"#, String::from_iter(instances));
+        let clone = format!(r#"<resources><clone id="extra-clone">{}</clone>"#, instances.collect::<String>());
         let mut app = with_output(|_, output| output.crm_mon = output.crm_mon.replace("<resources>", &clone));
         let pane = pane(&mut app, '2');
         assert_eq!(
