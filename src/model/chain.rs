@@ -13,7 +13,7 @@ use super::{DrbdName, Fix, NodeName, ResourceId, Text};
 use agents::HeldThing;
 pub(crate) use data::{DataClue, DataLayout, VolumeUser};
 pub(crate) use facts::{DeviceName, HostFacts, PresentMount};
-pub(crate) use hazard::{Hazard, MissingTie};
+pub(crate) use hazard::{Hazard, MissingTie, Omission};
 pub(crate) use known_data::known_data_directory;
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -21,6 +21,7 @@ pub(crate) struct Chains {
     pub(crate) volumes: Vec<VolumeChain>,
     pub(crate) faults: Vec<AgentFault>,
     pub(crate) hazards: Vec<Hazard>,
+    pub(crate) omissions: Vec<Omission>,
     /// The directories of the bind mounts.
     pub(crate) bind_mounts: Vec<Text>,
     pub(crate) holdings: Vec<Holding>,

@@ -7,6 +7,7 @@ mod data;
 mod edit;
 mod hazards;
 mod hosts;
+mod omissions;
 mod ties;
 mod volumes;
 
@@ -52,6 +53,7 @@ impl<'c> ChainReader<'c> {
         Chains {
             faults: self.profiles.iter().filter_map(|profile| profile.fault.clone()).collect(),
             hazards: self.hazards(&volumes),
+            omissions: self.omissions(&volumes),
             volumes,
             bind_mounts: self.bind_mounts().filter_map(AgentProfile::directory).cloned().collect(),
             holdings: self.profiles.iter().filter_map(AgentProfile::holding).collect(),

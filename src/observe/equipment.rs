@@ -29,6 +29,7 @@ pub(crate) struct EquipmentReport {
     pub(crate) is_by_root: bool,
     pub(super) host: super::chain::HostReport,
     pub(super) faults: Vec<NodeFault>,
+    pub(super) has_unfinished_completion: bool,
     /// `None`: unreadable.
     pub(super) corosync: Option<CorosyncConf>,
     /// `None`: a file is unreadable.
@@ -125,6 +126,7 @@ impl EquipmentReport {
             ["node", "uid", id] => self.is_by_root = id == "0",
             ["node", "drbd", version] => self.drbd_version = Some(Text::new(version)),
             ["node", "pacemaker", "disabled"] => self.faults.push(NodeFault::NoPacemakerAtBoot),
+            ["node", "completion", "unfinished"] => self.has_unfinished_completion = true,
             ["node", "sbd", "stopped"] => self.faults.push(NodeFault::NoSbd),
             _ => {}
         }

@@ -319,6 +319,9 @@ stack() {
       stable_names "$text"
     done
   fi
+  for file in /etc/hatui/due-*; do
+    [[ ! -r $file || $(<"$file") != 'hatui provision complete '* ]] || row node completion unfinished
+  done
   [[ -d /run/systemd/system ]] || return
   starts_at_boot pacemaker.service || row node pacemaker disabled
   [[ -L /run/systemd/units/invocation:sbd.service || -e /run/sbd.pid ]] || row node sbd stopped

@@ -55,6 +55,7 @@ fn usage(frame: &Frame) -> Option<MachineUsage> {
         memory_kib: number("memory")?,
         available_kib: number("available")?,
         uptime: Duration::from_secs(number("up")?),
+        init_start: Duration::from_secs(number("init").unwrap_or(0)),
     })
 }
 

@@ -11,10 +11,11 @@ mod placement;
 use std::collections::BTreeSet;
 
 use super::chain::{ChainReader, host_facts};
+use super::stored::node_plugs;
 use super::{fence_setup, locations};
 use crate::model::chain::{Hazard, HostFacts};
 use crate::model::cib::{CibDocument, CibElement, SetKind, is_true};
-use crate::model::findings::setup::{ClusterSetup, ManualChange, NodeFault, NodeSetup, VolumeSetup, Voting};
+use crate::model::findings::setup::{ClusterSetup, ManualChange, NodeFault, NodeSetup, VolumeSetup, Voting, WrongPlug};
 use crate::model::{
     Cluster, FenceSetup, LeftoverKind, MetaAttributes, NodeName, Problem, Restriction, option_name_in_force,
 };
@@ -24,6 +25,14 @@ pub(crate) use corosync_conf::CorosyncConf;
 pub(crate) use drbd_file::ConfiguredResource;
 pub(crate) use inspection::{EquipmentReports, inspect};
 pub(crate) use placement::{constraints_between, mount_of, refers_to, volume_placement, with_agent};
+
+/// How the id of the set ends that keeps a new resource of a completion unmanaged. An interrupted run continues from it.
+pub(crate) const HANDOVER_SET: &str = ".handover";
+
+/// Whether a completion has added a resource, and has not finished its handover.
+pub(crate) fn is_pending(resource: CibElement<'_>) -> bool {
+    resource.children().any(|set| set.id().ends_with(HANDOVER_SET))
+}
 
 /// The problems that a change of the configuration would bring, the worst first.
 pub(crate) fn new_problems(before: &CibDocument, after: &CibDocument, cluster: &Cluster) -> Vec<Problem> {
@@ -41,7 +50,11 @@ pub(crate) fn new_problems(before: &CibDocument, after: &CibDocument, cluster: &
 /// The problems that a configuration has on these nodes.
 fn configuration_problems(document: &CibDocument, facts: &HostFacts) -> Vec<Problem> {
     let cib = document.configuration();
-    let mut problems = configured_setup(cib, &fence_setup(cib), facts).problems();
+    let fencing = fence_setup(cib);
+    let mut setup = configured_setup(cib, &fencing, facts);
+    // A script adds these with its next command.
+    setup.chains.omissions.clear();
+    let mut problems = setup.problems();
     problems.extend(manual_changes(cib, &[]).iter().map(ManualChange::problem));
     problems.extend(placement::confined_services(cib));
     problems
@@ -59,6 +72,7 @@ pub(crate) fn configured_setup<'a>(
         has_drbd: !agents.is_empty(),
         faults: facts.without_sbd.contains(&name).then_some(NodeFault::NoSbd).into_iter().collect(),
         shares_fence_address_with: sharing_outlet(&outlets, &name),
+        wrong_plug: wrong_plug(cib, fencing, &name),
         ..NodeSetup::named(name)
     });
     let chains = ChainReader::new(cib, facts).chains();
@@ -74,6 +88,7 @@ pub(crate) fn configured_setup<'a>(
         ignores_quorum: cib.option("no-quorum-policy") == Some("ignore"),
         voting: Voting::Unknown,
         lacks_corosync_key: false,
+        lone_quorum: None,
         nodes: nodes.collect(),
         volumes: placements.map(VolumeSetup::Configured).collect(),
         chains,
@@ -116,6 +131,19 @@ fn sharing_outlet(outlets: &[FenceOutlet<'_>], node: &NodeName) -> Vec<NodeName>
         outlets.iter().find(|other| other.target < node && other.agent == own.agent && other.address == own.address)
     });
     shared.map(|other| other.target.clone()).collect()
+}
+
+/// A device of a node whose plug has the name of another member.
+fn wrong_plug(cib: CibElement<'_>, fencing: &FenceSetup, node: &NodeName) -> Option<WrongPlug> {
+    for device in fencing.switching_methods(node).concat() {
+        let entries = cib.find(&device.id).map(node_plugs).unwrap_or_default();
+        for plug in entries.iter().filter(|entry| entry.node == node.as_str()).flat_map(|entry| &entry.plugs) {
+            if let Some(other) = members(cib).find(|other| other != node && other.as_str() == *plug) {
+                return Some(WrongPlug { device: device.id.clone(), other });
+            }
+        }
+    }
+    None
 }
 
 /// The settings that hold the cluster back. `in_standby`: the nodes with a standby that is only in the status.

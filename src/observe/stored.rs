@@ -13,6 +13,7 @@ use std::collections::BTreeSet;
 use hatui_parsers::frame::{Bounds, Frame, Item, Nonce, WatchFrames};
 
 pub(crate) use cib::{agent_attribute, stop_marks};
+pub(super) use power::node_plugs;
 pub use power::power_command;
 pub(crate) use power::{SwitchOrder, knows_power, read_power, switch_command};
 

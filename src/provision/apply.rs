@@ -194,10 +194,11 @@ impl Apply {
         }
         self.is_new |= plan.is_new;
         self.planned.clone_from(&plan.steps);
+        let unforeseen = self.consent.iter().flat_map(|consent| consent.unforeseen(&plan)).collect::<Vec<_>>();
         let critical: Vec<_> = plan.checks.into_iter().filter(|check| check.level == Level::Critical).collect();
         match plan.steps.iter().map(|step| step.phase).min() {
-            None if critical.is_empty() => self.end(ApplyOutcome::Done, now),
-            None => self.end(ApplyOutcome::Refused(critical), now),
+            None if critical.is_empty() && unforeseen.is_empty() => self.end(ApplyOutcome::Done, now),
+            None => self.end(ApplyOutcome::Refused([critical, unforeseen].concat()), now),
             Some(phase) => self.start(phase, &plan.steps, facts, now),
         }
     }
@@ -379,6 +380,21 @@ impl Apply {
     /// The result; `None`: the run has not ended.
     pub fn outcome(&self) -> Option<&ApplyOutcome> {
         if let ApplyState::Over(outcome) = &self.state { Some(outcome) } else { None }
+    }
+
+    /// Whether the step with this description has been started.
+    pub(crate) fn has_begun(&self, description: &str) -> bool {
+        self.tries.iter().any(|attempt| attempt.step.words == description)
+            || self.running().iter().any(|current| current.step.words == description)
+    }
+
+    /// What to repair after a failure; `None`: only the output of the step tells.
+    pub(crate) fn failure_fix(&self) -> Option<&'static str> {
+        let failed = self.tries.iter().rfind(|attempt| !attempt.succeeded)?;
+        failed
+            .step
+            .asks_fence_device()
+            .then_some("check the address, the login and the plug of that device, then try again")
     }
 
     /// Whether this run made the cluster: only then a failover test may follow without a question.

@@ -29,12 +29,14 @@ states! {
         StrayNodes = "stray-nodes",
         /// Devices, their delay, and `stonith-enabled`.
         Fencing = "fencing",
-        /// `two_node`, and no `no-quorum-policy=ignore`.
+        /// `two_node` with its wait for the peer, and no `no-quorum-policy=ignore`.
         Quorum = "quorum",
         /// knet with a key.
         Corosync = "corosync",
         /// DRBD and its mount under Pacemaker, with the fence handlers.
         Drbd = "drbd",
+        /// A monitor for each server, and its order after the mount.
+        Servers = "servers",
         /// No unit or line of `/etc/fstab` starts what the cluster owns.
         Boot = "boot",
         /// Corosync and Pacemaker start at boot.

@@ -273,6 +273,18 @@ one_by_one() { # FILE...
     lower_disks drbdadm_on "$file" "$version" || return
   done
 }
+# The files with a resource that drbdadm does not read, such as a copy with another ending.
+unused_files() { # DUMP
+  local file source sources
+  mapfile -t sources < <(sed -n 's/.* conf-file-line="\(.*\):[0-9]*".*/\1/p' <<<"$1")
+  [ ${#sources[@]} != 0 ] || return
+  set +f
+  for file in /etc/drbd.d/*.{res,conf}; do
+    for source in "${sources[@]}"; do [ ! "$file" -ef "$source" ] || continue 2; done
+    ! grep -qs '^\s*resource\s' "$file" || tell "$file" unused-drbd-file
+  done
+  set -f
+}
 drbd() {
   local line name lower meta states=
   first /sys/module/drbd/version
@@ -295,6 +307,7 @@ drbd() {
   # Only the exit code counts: this command checks the whole configuration.
   ask drbdadm dump-xml
   if [ "$code" = 0 ]; then
+    unused_files "$said"
     said=$(lower_disks timeout -k 1 "$limit" drbdadm </dev/null) || { unread drbd 'drbdadm: no list of the disks'; return; }
   else
     line=$said
@@ -407,7 +420,7 @@ files() {
     if [ $((${mode: -1} & 4)) != 0 ] && [ "$size" -lt 1000000 ]; then
       IFS= read -r -d '' text <"$path"
       tell "$text" "$@"
-    elif [[ $path = /etc/drbd.* && $size -lt 1000000 ]]; then
+    elif [[ ($path = /etc/drbd.* || $path = /etc/fstab || $path = */corosync.conf) && $size -lt 1000000 ]]; then
       IFS= read -r -d '' text < <(without_secret "$path")
       tell "$text" "$@"
     else
@@ -415,9 +428,14 @@ files() {
     fi
   done < <(printf '%s\n' "$said")
 }
-# A resource file that only root may read, with a mark in place of each secret.
+# A configuration that only root may read, with a mark in place of each secret.
 without_secret() { # PATH
   local text
+  case $1 in
+    # The line of a share can have a password in many forms, so only those of disks are shown.
+    /etc/fstab) sed -E '\%^\s*(/dev/|(PART)?(UUID|LABEL)=)%!s/.*/# ***/' "$1"; return ;;
+    */corosync.conf) sed -E 's/(\bkey\s*:).*/\1 ***/' "$1"; return ;;
+  esac
   IFS= read -r -d '' text <"$1"
   first "$secret_file"
   [ -z "$said" ] || text=${text//"\"$said\""/"\"$secret_mark\""}
@@ -537,6 +555,12 @@ agent() { # NAME
     say parameter agent="$agent" name="$name" old="$old" required=$required
   done < <(printf '%s\n' "$said")
 }
+# The address of the management board, which shows whose board a fence device names.
+bmc() {
+  [ -n "$agents" ] && [ -c /dev/ipmi0 ] && has ipmitool || return
+  limit=10 ask ipmitool lan print
+  [[ ! $said =~ IP\ Address\ +:\ ([0-9.]+) ]] || say bmc address="${BASH_REMATCH[1]}"
+}
 # The step of an earlier run, if it still runs.
 busy() {
   [ -e "$folder/step" ] && [ -e "$folder/lock" ] || return
@@ -549,7 +573,7 @@ begin() { exec {output}< <(exec 2>/dev/null; "$@"); outputs+=("/dev/fd/$output")
 system
 for name in $addresses; do begin taken "$name"; done
 for name in $names; do begin resolve "$name"; done
-for name in storage units packages files pacemaker corosync clock addresses modules parts selinux firewall busy; do begin $name; done
+for name in storage units packages files pacemaker corosync clock addresses modules parts selinux firewall bmc busy; do begin $name; done
 for name in "${probed[@]}"; do
   case $name in
     local=* | volume=*) begin directory "${name%%=*}" "${name#*=}" ;;

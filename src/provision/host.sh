@@ -43,6 +43,7 @@ host() {
       libvirt,*'<domain>kvm</domain>'*) kvm=yes ;;
       libvirt,'<baselabel '*'>+'[0-9]*) qemu=${line#*>+} qemu=${qemu%%:*} ;;
       network,Bridge:*) bridge=${line##* } ;;
+      network,Autostart:*no) say manual-network ;;
       pool,State:*running) active=yes ;;
       pool,'<path>'*) folder=${line#<path>} folder=${folder%</path>*} ;;
       volumes,*)
@@ -97,6 +98,8 @@ host() {
     ask stat -f -c '%a * %S' -- "$folder"
     [[ $said =~ ^[0-9]+\ \*\ [0-9]+$ ]] && value=$((said)) || value=
     tell "$folder" pool free="$value"
+  else
+    usual_pool
   fi
   # Without these features of the processor, /dev/kvm is paravirtual, and boots no stock kernel.
   [ "$HOSTTYPE" != x86_64 ] || grep -qwE 'vmx|svm' /proc/cpuinfo || kvm=no
@@ -122,6 +125,20 @@ host() {
   ask ip -o addr show dev "$bridge"
   while read -r _ _ _ value _; do
     case $value in fe80:*) ;; */*) say network net="$value" ;; esac
+  done < <(printf '%s\n' "$said")
+}
+# The pool that has libvirt's usual folder. virt-install names it `images`, and no second pool may have that folder.
+usual_pool() {
+  local name line questions='echo @libvirt;'
+  ask virsh -c qemu:///system pool-list --all --name
+  [ $code = 0 ] || return
+  for name in $said; do [[ $name = *[!A-Za-z0-9._-]* ]] || questions+=" echo @pool $name; pool-dumpxml $name;"; done
+  ask virsh -c qemu:///system "$questions echo @end"
+  while read -r line; do
+    case $line in
+      '@pool '*) name=${line#* } ;;
+      '<path>/var/lib/libvirt/images</path>') say usual-pool name="$name" ;;
+    esac
   done < <(printf '%s\n' "$said")
 }
 # For machines that someone else has made: those that run, and each address at which they may reach this host.
@@ -173,14 +190,19 @@ sshd_options() {
 }
 # The room that the image or the ISO takes, and whether it can be read. A volume is read by libvirt.
 source_file() { # PATH [volume]
-  local size readable=yes
+  local size readable=yes capacity='' header
   ask stat -L -c '%b * %B' -- "$1"
   [[ $said =~ ^[0-9]+\ \*\ [0-9]+$ ]] && size=$((said)) || size=
   if is_hidden "$1"; then
     ask virsh -c qemu:///system vol-pool "$1"
     [ "$code${2-}" = 0volume ] || readable=no
   fi
-  tell "$1" source size="$size" readable=$readable
+  if [ -f "$1" ] && [ -r "$1" ]; then
+    # The header of qcow2 begins with its magic number. Its seventh and eighth number are the size of the disk.
+    header=($(timeout -k 1 $limit od -An -v -w32 -tu4 --endian=big -N32 "$1"))
+    [ "${header[0]-}" != 1363560955 ] || capacity=$(((${header[6]:-0} << 32) + ${header[7]:-0}))
+  fi
+  tell "$1" source size="$size" capacity="$capacity" readable=$readable
   [ $readable = yes ]
 }
 # Whether a file is there, or may be, and only root can read it.

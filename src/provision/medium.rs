@@ -142,3 +142,11 @@ pub fn is_image(volume: &str) -> bool {
     let is_iso = volume.rsplit('.').next().is_some_and(|extension| extension.eq_ignore_ascii_case("iso"));
     !is_iso && Medium::named(volume).os().is_some_and(|os| os != Os::Other)
 }
+
+/// The architecture of a medium that is not for x86-64, by its label or else by its file name.
+pub(super) fn other_architecture(path: &str, label: Option<&str>) -> Option<&'static str> {
+    const OTHERS: [&str; 8] = ["arm64", "aarch64", "armhf", "ppc64el", "ppc64le", "riscv64", "s390x", "i386"];
+    let name = format!("{} {}", label.unwrap_or_default(), path.rsplit('/').next()?).to_ascii_lowercase();
+    let mut parts = name.split(|c: char| !c.is_ascii_alphanumeric()).take_while(|part| *part != "amd64");
+    parts.find_map(|part| OTHERS.into_iter().find(|other| *other == part))
+}

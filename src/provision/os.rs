@@ -234,7 +234,6 @@ impl Os {
             (Need::CardMonitor { has_arping: false }, _) => vec!["bc", "iputils-arping"],
             (Need::Sbd, _) => vec!["sbd"],
             (Need::FenceAgent("fence_xvm" | "fence_virt"), _) => vec!["fence-virt"],
-            (Need::FenceAgent(_), Self::Ubuntu(24, 4)) => vec!["fence-agents-base", "fence-agents-extra"],
             // All agents together need 1.5 GB there.
             (Need::FenceAgent(name), Self::Ubuntu(24.., _) | Self::Debian(13..)) => {
                 return vec![own_package(name)];

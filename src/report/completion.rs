@@ -36,12 +36,14 @@ pub(super) fn diff_lines(spec: &Spec, plan: &Plan) -> Vec<Line> {
 /// The last change comes first, because it may rely on the earlier ones.
 pub(crate) fn undo_lines(changes: &[PlannedChange], is_unfinished: bool) -> Vec<Line> {
     let mut lines: Vec<Line> = Vec::new();
-    if !changes.is_empty() {
+    if changes.is_empty() && is_unfinished {
+        put(&mut lines, Tone::Title, "The run has begun no change, so the cluster is unchanged.");
+    } else if !changes.is_empty() {
         put(
             &mut lines,
             Tone::Title,
             if is_unfinished {
-                "The run may have made only some of these changes. To undo those, go from the top:"
+                "The run has begun these changes. To undo them, go from the top:"
             } else {
                 "To undo the changes, go from the top:"
             },

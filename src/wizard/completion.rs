@@ -23,7 +23,9 @@ pub(super) struct CompletionState {
     outline: Outline,
     /// Whether the devices have an agent with other parameters than those of a BMC.
     has_other_agent: bool,
-    /// The changes of all runs that have begun.
+    /// The changes of the last run that it has not begun.
+    waiting: Vec<PlannedChange>,
+    /// The changes that all runs have begun.
     begun: Vec<PlannedChange>,
 }
 
@@ -43,7 +45,12 @@ impl Wizard {
             saved: None,
             asks_for_kind: false,
             found: Some(found),
-            completion: Some(CompletionState { outline, has_other_agent: false, begun: Vec::new() }),
+            completion: Some(CompletionState {
+                outline,
+                has_other_agent: false,
+                waiting: Vec::new(),
+                begun: Vec::new(),
+            }),
             ..Self::with(
                 Draft::default(),
                 [WizardPage::Network, WizardPage::Storage].into(),
@@ -121,9 +128,16 @@ impl Wizard {
     }
 
     /// Remembers the changes of the run that begins.
+    pub(super) fn note_planned_changes(&mut self) {
+        let (Some(state), Some(session)) = (&mut self.completion, &self.session) else { return };
+        state.waiting = Outline::of(session.spec(), session.facts()).changes;
+        self.note_begun_changes();
+    }
+
     pub(super) fn note_begun_changes(&mut self) {
         let (Some(state), Some(session)) = (&mut self.completion, &self.session) else { return };
-        for change in Outline::of(session.spec(), session.facts()).changes {
+        let is_done = session.apply().outcome() == Some(&ApplyOutcome::Done);
+        for change in state.waiting.extract_if(.., |change| is_done || change.has_begun(session.apply())) {
             if state.begun.iter().all(|known| known.what != change.what) {
                 state.begun.push(change);
             }
@@ -137,7 +151,9 @@ impl Wizard {
     /// Whether a run has begun, and has not reached its end.
     pub(crate) fn is_unfinished(&self) -> bool {
         let outcome = self.session.as_ref().and_then(|session| session.apply().outcome());
-        !self.begun_changes().is_empty() && outcome != Some(&ApplyOutcome::Done)
+        let has_run =
+            self.completion.as_ref().is_some_and(|state| !state.waiting.is_empty() || !state.begun.is_empty());
+        has_run && outcome != Some(&ApplyOutcome::Done)
     }
 
     /// Whether the picture fits the cluster. The phases of a completion do not tell which of its parts work.
@@ -188,6 +204,7 @@ impl Part {
             Self::Quorum => "Quorum",
             Self::Corosync => "Corosync with a key",
             Self::Drbd => "DRBD failover",
+            Self::Servers => "Monitors and orders",
             Self::Boot => "Boot entries off",
             Self::StartAtBoot => "Cluster at boot",
             Self::ThirdVote => "Third vote",
@@ -209,6 +226,9 @@ impl Part {
             }
             Self::Drbd => {
                 "Pacemaker promotes and mounts the volume, and DRBD's fence handlers keep an old copy from taking over. The volume stays mounted."
+            }
+            Self::Servers => {
+                "Pacemaker notices when a server has crashed, and starts it only after its volume is mounted. Nothing is restarted."
             }
             Self::Boot => {
                 "Disables the units and the lines of /etc/fstab that start at boot what Pacemaker manages. Nothing is stopped."

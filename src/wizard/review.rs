@@ -63,6 +63,7 @@ impl Wizard {
         for order in session.handle(event, self.now) {
             self.obey(order);
         }
+        self.note_begun_changes();
         let Some(session) = self.session.as_ref().filter(|session| session.stage() != before) else { return };
         self.scroll = 0;
         if before == SessionStage::Applying {
@@ -75,7 +76,7 @@ impl Wizard {
             }
             (SessionStage::Applying | SessionStage::Done, _) if before == SessionStage::Rechecking => {
                 self.page = WizardPage::Run;
-                self.note_begun_changes();
+                self.note_planned_changes();
             }
             _ => {}
         }

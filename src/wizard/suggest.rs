@@ -57,12 +57,16 @@ impl Wizard {
     /// Replaces a default that the host does not have.
     fn suggest_listed(&mut self, page: WizardPage, field: Field) {
         let is_default = field.get(&self.draft) == "default";
-        if is_default
-            && self.is_unanswered(page, field)
-            && !self.is_listed(field)
-            && let Some(first) = self.choices(field).iter().find(|choice| choice.risk == ChoiceRisk::Harmless)
-        {
-            field.set(&mut self.draft, &first.value);
+        if !is_default || !self.is_unanswered(page, field) || self.is_listed(field) {
+            return;
+        }
+        // virt-install also makes a pool of the folder of each ISO.
+        let usual = self.found.as_ref().and_then(|found| found.facts.host(0)?.details.usual_pool.clone());
+        let mut choices = self.choices(field);
+        choices.retain(|choice| choice.risk == ChoiceRisk::Harmless);
+        let of_images = choices.iter().find(|choice| field == Field::Pool && Some(&choice.value) == usual.as_ref());
+        if let Some(choice) = of_images.or(choices.first()) {
+            field.set(&mut self.draft, &choice.value);
         }
     }
 

@@ -34,10 +34,20 @@ fn assert_completed(lab: &Lab, answers: &str) {
 pub(super) fn classic_tutorial() {
     let lab = &made_by("classic");
     let answers = format!("{ANSWERS}[[service]]\nvolume = 'store'\naddress = '10.77.0.100/24'");
-    let files = "cd /etc; cat corosync/corosync.conf$0 drbd.d/store.res$0";
+    // What owners have besides: a copy that DRBD ignores, files for root alone, Latin-1, a link in fstab, and a server without a monitor.
+    let habits = r#"cd /etc; cp drbd.d/store.res drbd.d/store.conf; ln -s /mnt/store /srv/shop
+        printf '# f\374r den Shop\n/dev/drbd0 /srv/shop ext4 defaults 0 0\n' >>fstab
+        sed -i 's/^quorum {/# sp\xe4ter\n&\n  wait_for_all: 0/' corosync/corosync.conf; chmod 600 fstab corosync/corosync.conf
+        printf '#!/bin/sh\ncase $1 in start) touch /run/ledger ;; stop) rm -f /run/ledger ;; status) [ -e /run/ledger ] || exit 3 ;; esac\n' >init.d/ledger
+        chmod 755 init.d/ledger"#;
+    for node in &NODES[..2] {
+        lab.run(&["exec", node, "sh", "-ec", habits]);
+    }
+    let files = "cd /etc; cat corosync/corosync.conf$0 drbd.d/store.res$0 fstab$0 | sha256sum";
     let originals = lab.run(&["exec", NODES[0], "sh", "-c", files, ""]);
     let own = "crm configure property stonith-enabled=false
-        crm configure primitive ShopIP IPaddr2 params ip=10.77.0.100 cidr_netmask=24; crm_resource --wait";
+        crm configure primitive ShopIP IPaddr2 params ip=10.77.0.100 cidr_netmask=24
+        cibadmin -C -o resources -X '<primitive id=\"ledger\" class=\"lsb\" type=\"ledger\"/>'; crm_resource --wait";
     shell(lab, own);
     lab.run(&["exec", NODES[0], "sh", "-c", "setsid tail -f /mnt/store/file >/dev/null 2>&1 </dev/null &"]);
     for (wrong, cause) in
@@ -48,6 +58,18 @@ pub(super) fn classic_tutorial() {
     }
     assert_eq!(hatui(lab, &["provision", "complete", "--yes", "--read-only"]).0, 64);
     assert_eq!(complete(lab, &answers.replace(".100/", ".0/"), "--yes").0, 2);
+    let file = lab.directory.join("unknown-plug.toml");
+    std::fs::write(&file, format!("{ANSWERS}fencing.plug = 'nobody'")).unwrap();
+    let (code, text) = lab.run_hatui(&[
+        "provision",
+        "complete",
+        "--answers",
+        file.to_str().unwrap(),
+        "--yes",
+        "-n",
+        &NODES[..2].join(","),
+    ]);
+    assert!(code == 2 && text.contains("the cluster is unchanged") && !text.contains("stonith delete"), "{text}");
     let (code, plan) = complete(lab, &answers, "--dry-run");
     assert!(code == 1 && plan["checks"].to_string().contains("kills what uses /mnt/store"), "{plan:#}");
     assert_completed(lab, &answers);
@@ -56,6 +78,13 @@ pub(super) fn classic_tutorial() {
     // The lab's file system loses its files with an unmount.
     assert_eq!(lab.run(&["exec", NODES[0], "cat", "/mnt/store/file"]).trim(), "by-hand");
     assert_eq!(lab.run(&["exec", NODES[0], "sh", "-c", files, ".before-hatui"]), originals);
+    let result =
+        shell(lab, "drbdadm dump store; cat -v /etc/fstab /etc/corosync/corosync.conf; cibadmin -Q -o resources");
+    for part in
+        ["fence-peer", "fM-|r den Shop\n# Pacemaker mounts this", "spM-dter", "wait_for_all: 1", "ledger-monitor-30s"]
+    {
+        assert!(result.contains(part), "{part}\n{result}");
+    }
     assert!(shell(lab, "drbdsetup show").contains("resource-and-stonith"));
     let (code, status) = hatui(lab, &["status", "--wait", "120"]);
     assert_eq!(code, 0, "{:#}", status["findings"]);

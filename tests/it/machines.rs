@@ -6,11 +6,13 @@ use hatui::app::{CheckScope, Key};
 use hatui::model::Verdict;
 use hatui::report::{metrics, plan_text};
 use hatui::sim::Scenario;
+use hatui::wire::Argv;
 
 use crate::causes::{status, why};
 use crate::support::key_session::{Session, is_page_stable};
 
-pub(crate) const RULES: [&str; 11] = [
+pub(crate) const RULES: [&str; 12] = [
+    "not-reset",
     "card-down",
     "sbd-disk",
     "sbd-slot",
@@ -72,6 +74,34 @@ async fn sbd(session: &mut Session, node: usize, dump: &str, list: &str) -> Stri
 #[track_caller]
 fn assert_has(text: &str, parts: &[&str]) {
     assert!(parts.iter().all(|part| text.contains(part)), "not all of {parts:?} in\n{text}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn node_that_has_not_rebooted_refutes_its_fence_device() {
+    let cuts_off = ["fence_virsh", "fence_brocade"];
+    for (changes, is_refuted) in [(&[][..], true), (&[cuts_off], false)] {
+        let mut session = cluster(changes).await;
+        session.run_on_first_node(Argv::new("stonith_admin").args(["--reboot", "ha-node-2"]));
+        for _ in 0..120 {
+            session.pass(Duration::from_secs(1)).await;
+            assert!(session.finding("not-reset").is_none(), "{}", status(&session.app));
+        }
+        assert_has(&status(&session.app), &["HEALTHY"]);
+        // A container has the uptime of its host.
+        for (init, is_found) in [(89_990, false), (0, is_refuted)] {
+            let usage =
+                format!("machine load=0.10 load5=0.10 cpus=2 memory=4000000 available=3000000 up=90000 init={init}");
+            for _ in 0..48 {
+                session.send_frame(1, &usage, "");
+                session.pass(Duration::from_millis(250)).await;
+            }
+            assert_eq!(session.finding("not-reset").is_some(), is_found, "{}", status(&session.app));
+        }
+        if is_refuted {
+            let text = status(&session.app);
+            assert!(text.lines().next().unwrap().contains("ha-node-2 was reported as fenced, but has not"), "{text}");
+        }
+    }
 }
 
 #[tokio::test(start_paused = true)]

@@ -282,19 +282,42 @@ stub crm_node 'echo one'"#;
     assert!(output.contains("value=\"10000\"") && !output.contains("hunter2") && output.ends_with("bye\n"), "{output}");
 }
 
-#[test]
-fn question_of_debians_installer_is_found_behind_its_status_bar() {
-    // The end of a recorded console. The machine stops after ten looks.
-    let setup = r#"
-printf '%b\r\n' 'Downloading a file failed:' '  1: Retry [*],  2: Change mirror,      3: Cancel,' "Prompt: '?' for help, default=1> " \
-  '\033[H[   \033[31m (\033[37m1*installer\033[31m)\033[37m  2 shell  3 shell  4- log   \033[32m][\033[34m Dec 27 12:20 ]' >/run/console
-stub virsh 'case $2 in vol-download) cp /run/console "$6" ;; domstate) echo >>/run/looks; [ $(wc -l </run/looks) -lt 10 ] ;; esac'
+/// The output of the installation. Each look adds a line to `/run/looks`, and runs `each_look`. The machine stops at that look.
+fn installation(system: &str, console: &str, each_look: &str, last_look: u32) -> Option<String> {
+    let setup = format!(
+        r#"printf '%b\r\n' {console} >/run/console
+stub virsh 'case $2 in
+  vol-download) cp /run/console "$6" ;;
+  vol-info) cat /run/disk ;;
+  domstate) echo >>/run/looks; n=$(wc -l </run/looks); {each_look}; [ $n -lt {last_look} ] ;;
+esac'
+stub xorriso 'for last; do :; done; touch "$last"'
 stub virt-install :
 stub sleep :
-set -- sh -c '"$@" 2>&1; echo "exit $?"' sh "$@""#;
+set -- sh -c '"$@" 2>&1; echo "exit $?"' sh "$@""#
+    );
     let program = node_program("install-image", include_str!("../../src/provision/plan/machines/install.sh"));
-    let argv = program.args(["/dev/null", "default", "image.qcow2", "1048576", "default", "qemu"]);
-    let Some(output) = output_after(setup, &argv) else { return };
+    output_after(&setup, &program.args(["/dev/null", "default", "image.qcow2", "1048576", "default", "qemu", system]))
+}
+
+#[test]
+fn question_of_debians_installer_is_found_behind_its_status_bar() {
+    // The end of a recorded console.
+    let console = r#"'Downloading a file failed:' '  1: Retry [*],  2: Change mirror,      3: Cancel,' "Prompt: '?' for help, default=1> " \
+  '\033[H[   \033[31m (\033[37m1*installer\033[31m)\033[37m  2 shell  3 shell  4- log   \033[32m][\033[34m Dec 27 12:20 ]'"#;
+    let Some(output) = installation("debian", console, ":", 60) else { return };
     assert!(output.ends_with("the installer asks: Downloading a file failed\nexit 1\n"), "{output}");
     assert!(!output.contains("shell"), "{output}");
+}
+
+#[test]
+fn question_of_ubuntus_installer_counts_only_without_progress() {
+    let question = "'Continue with autoinstall? (yes|no)'";
+    let end = r#"[ $n != 45 ] || printf "hatui-installed\nreboot: Power down\n" >>/run/console"#;
+    let Some(output) = installation("ubuntu", question, end, 45) else { return };
+    assert!(output.ends_with("the installer asks: Continue with autoinstall? (yes|no)\nexit 1\n"), "{output}");
+    for progress in ["echo $n >/run/disk", "[ $n != 3 ] || echo start: subiquity/Install >>/run/console"] {
+        let output = installation("ubuntu", question, &format!("{progress}; {end}"), 45).unwrap();
+        assert!(output.ends_with("exit 0\n"), "{output}");
+    }
 }

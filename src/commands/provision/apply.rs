@@ -191,9 +191,14 @@ fn print_result(provisioning: &ProvisionContext, apply: &Apply, log: &Log) -> Re
             return Ok(ChangeOutcome::Done);
         }
         Some(ApplyOutcome::Refused(checks)) => (2, format!("{name}: stopped\n{}", checks_text(checks))),
-        Some(ApplyOutcome::Failed(why)) => {
-            (2, format!("{name}: failed: {}\n  log: {log}\n  fix: {again}\n", Text::new(why)))
-        }
+        Some(ApplyOutcome::Failed(why)) => (
+            2,
+            format!(
+                "{name}: failed: {}\n  log: {log}\n  fix: {}\n",
+                Text::new(why),
+                apply.failure_fix().unwrap_or(again)
+            ),
+        ),
         Some(ApplyOutcome::Cancelled) => (2, format!("{name}: cancelled\n  fix: {again}\n")),
         Some(ApplyOutcome::Unknown(why)) => {
             return Err(UserError::unknown(format!("{name}: stopped"), Text::new(why).as_str(), again));

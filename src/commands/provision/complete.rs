@@ -201,10 +201,10 @@ async fn in_script(context: &Context, cluster: OpenCluster, args: &CompleteArgs)
     if args.json {
         print(&completion_json(spec, session.facts(), session.plan(), session.apply().outcome()))?;
     } else if session.stage() == SessionStage::Done {
-        send(&context.render_verbatim(&undo_lines(
-            &Outline::of(spec, session.facts()).changes,
-            !matches!(outcome, Ok(ChangeOutcome::Done)),
-        )))?;
+        let mut changes = Outline::of(spec, session.facts()).changes;
+        let is_unfinished = !changes.is_empty() && !matches!(outcome, Ok(ChangeOutcome::Done));
+        changes.retain(|change| !is_unfinished || change.has_begun(session.apply()));
+        send(&context.render_verbatim(&undo_lines(&changes, is_unfinished)))?;
     }
     match outcome? {
         ChangeOutcome::Stopped(code) => return Ok(code),

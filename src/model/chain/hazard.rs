@@ -82,3 +82,18 @@ pub(crate) enum MissingTie {
     Order,
     Colocation,
 }
+
+/// What a server lacks, although it runs.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum Omission {
+    /// A recurring monitor. A promotable resource needs one for each role.
+    Monitor { server: ResourceId, is_promotable: bool },
+    /// An order after the replicated mount beside which it runs.
+    Order { server: ResourceId, mount: ResourceId, directory: Text, missing: MissingTie },
+}
+
+impl Omission {
+    /// The interval and the timeout of a new monitor, in seconds. The timeout is the one that Pacemaker suggests for units.
+    pub(crate) const MONITOR_INTERVAL: u32 = 30;
+    pub(crate) const MONITOR_TIMEOUT: u32 = 100;
+}

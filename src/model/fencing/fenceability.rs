@@ -56,6 +56,8 @@ pub(crate) enum FenceObstacle {
     Sbd(SbdObstacle),
     /// All looks well, but the last real attempt has failed.
     LastFailed,
+    /// Its device has reported a fencing, and the node has kept running.
+    NotReset,
 }
 
 /// A device with a short name for a long one, or the reverse.
@@ -103,6 +105,7 @@ impl FenceObstacle {
             }
             Self::Sbd(obstacle) => obstacle.description(),
             Self::LastFailed => "its last fencing failed, and none has succeeded since".to_owned(),
+            Self::NotReset => "its last fencing did not turn it off".to_owned(),
         }
     }
 
@@ -135,7 +138,7 @@ impl FenceObstacle {
                 "give {target} a fencing level after that of {device}, with a device that cuts the power"
             )),
             Self::Sbd(obstacle) => obstacle.fix(),
-            Self::LastFailed => {
+            Self::LastFailed | Self::NotReset => {
                 let retry = Fix::either(Remedy::Fence(target.clone()), argv!["stonith_admin", "--reboot", target]);
                 fix![format!("repair the fence device, then prove it when {target} may be restarted: "), retry]
                     .without_keys()
@@ -166,6 +169,11 @@ impl Cluster {
                 if is_member && self.standing_fence_failure(target).is_some() =>
             {
                 Fenceability::Impossible(FenceObstacle::LastFailed)
+            }
+            Fenceability::Possible { .. } | Fenceability::Unknown
+                if is_member && self.survived_fencing(target).is_some() =>
+            {
+                Fenceability::Impossible(FenceObstacle::NotReset)
             }
             answer => answer,
         }

@@ -4,4 +4,5 @@ pub(crate) mod attempts;
 pub(super) mod fence_setup;
 pub(super) mod fenceability;
 pub(crate) mod reason;
+mod reset;
 pub(crate) mod sbd;

@@ -120,7 +120,7 @@ impl<'a> CauseSearch<'a> {
             }
             (Rule::ResourceFailed, Topic::Resource(id)) => self.of_failure(id),
             (Rule::NodeOffline | Rule::NodeUnclean, Topic::Node(node)) => {
-                self.find(&[Rule::NodeStray, Rule::SbdSlot], node).or_else(|| self.of_node(node))
+                self.find(&[Rule::NotReset, Rule::NodeStray, Rule::SbdSlot], node).or_else(|| self.of_node(node))
             }
             (Rule::FencingFailed | Rule::FencingPending, Topic::Node(node)) => self.find(&[Rule::NodeStray], node),
             (Rule::Unfenceable, Topic::Node(node)) => match self.cluster.fenceability(node, &[]).device_obstacle() {

@@ -58,7 +58,11 @@ pub(super) fn no_status(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
         } else {
             Fix::advice("restore the connection to one node; its own finding shows how")
         };
-        let finding = critical(Rule::Blind, Topic::Cluster, title).help(help);
+        let may_be_off = |view: &View| matches!(&view.contact.value, Contact::Lost { trouble, .. } if trouble.kind == ConnectionErrorKind::Unreachable);
+        let start =
+            fix!["if the machines are off, start them; for those that hatui has made: ", shell!["provision", "apply"]];
+        let finding =
+            critical(Rule::Blind, Topic::Cluster, title).help(help).steps(views().all(may_be_off).then_some(start));
         let known = !reasons.is_empty() && reasons.len() == context.cluster.views().len();
         return vec![if known { raise(finding) } else { raise_after(finding, FIRST_DATA_GRACE_S) }];
     };

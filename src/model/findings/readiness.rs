@@ -16,7 +16,7 @@ pub(super) fn unfenceable(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     for node in machines.filter(|member| member.state().is_up()).map(|member| &member.name) {
         let Some(obstacle) = context.cluster.fenceability(node, &[]).device_obstacle() else { continue };
         // The failed fencing is a finding itself.
-        if obstacle == FenceObstacle::LastFailed {
+        if matches!(obstacle, FenceObstacle::LastFailed | FenceObstacle::NotReset) {
             continue;
         }
         let has_services = context.status().is_some_and(|status| !status.services_only_on(node).is_empty());

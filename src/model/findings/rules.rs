@@ -40,6 +40,7 @@ type RuleCheck = fn(&RuleContext<'_>) -> Vec<RuleOutcome>;
 /// The rules: the kinds of their findings, the data they need, and the check.
 const RULES: &[(&[Rule], RuleRequirement, RuleCheck)] = &[
     (&[Rule::ClusterDown, Rule::WithoutPacemaker, Rule::Blind], NOTHING, feeds::no_status),
+    (&[Rule::NotReset], STATUS, fencing::not_reset),
     (&[Rule::LinkOnLoopback], LINKS, links::on_loopback),
     (&[Rule::SplitCluster], QUORUM, quorum::partitioned),
     (&[Rule::WaitsForAll, Rule::NoQuorum], QUORUM, quorum::no_quorum),

@@ -17,7 +17,7 @@ use crate::model::chain::Chains;
 use crate::model::{FenceSetup, Fix, NodeName, Remedy, ResourceId, Topic, argv, fix, own};
 
 pub(crate) use manual::ManualChange;
-pub(crate) use nodes::{BootState, CorosyncDifference, NodeFault, NodeSetup, missing_unit};
+pub(crate) use nodes::{BootState, CorosyncDifference, NodeFault, NodeSetup, WrongPlug, missing_unit};
 pub(crate) use placement::{VolumePlacement, confined};
 pub(crate) use volumes::{CopyReadiness, CopySetup, VolumeFile, VolumeSetup};
 
@@ -32,6 +32,8 @@ pub(crate) struct ClusterSetup<'a> {
     pub(crate) voting: Voting,
     /// Whether a corosync.conf was read, and has no knet with a key.
     pub(crate) lacks_corosync_key: bool,
+    /// What gives quorum to one of two nodes that starts alone.
+    pub(crate) lone_quorum: Option<LoneQuorum>,
     pub(crate) nodes: Vec<NodeSetup>,
     pub(crate) volumes: Vec<VolumeSetup>,
     pub(crate) chains: Chains,
@@ -44,6 +46,14 @@ pub(crate) enum Voting {
     TwoNode,
     Qdevice,
     Unknown,
+}
+
+/// A setting of corosync.conf with which a node does not wait for its peer.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct LoneQuorum {
+    pub(crate) key: &'static str,
+    pub(crate) value: &'static str,
+    pub(crate) safe_value: &'static str,
 }
 
 /// Only information: the cluster works until Corosync is upgraded. A cluster with two transports splits, so all nodes change at once.
@@ -66,6 +76,7 @@ impl<'a> ClusterSetup<'a> {
             ignores_quorum: false,
             voting: Voting::Unknown,
             lacks_corosync_key: false,
+            lone_quorum: None,
             nodes: nodes.cloned().map(NodeSetup::named).collect(),
             volumes: Vec::new(),
             chains: Chains::default(),
@@ -91,10 +102,16 @@ impl<'a> ClusterSetup<'a> {
         problems.into_iter().map(behind_node).collect()
     }
 
+    /// A problem with which the fencing does harm.
+    pub(crate) fn fencing_harm(&self) -> Option<Problem> {
+        fencing::check(self).into_iter().map(behind_node).find(is_harm)
+    }
+
     /// Whether a problem that has not stopped a service yet will do so, or will lose data, when a node fails.
     pub(crate) fn is_latent_failure(&self, problem: &Problem) -> bool {
         match problem.rule {
             _ if problem.severity == Severity::Critical => false,
+            Rule::FenceLoop => is_harm(problem),
             // With two votes, that option does what `two_node` does.
             Rule::QuorumIgnored => self.pair().is_none(),
             rule => matches!(
@@ -141,7 +158,8 @@ impl<'a> ClusterSetup<'a> {
             let title = "no fencing delay: after a lost link, both nodes can fence each other";
             problems.push(warning(Rule::FenceRace, Topic::Cluster, title).help(fix));
         }
-        if self.fencing.has_watchdog && self.voting != Voting::Unknown {
+        problems.extend(self.fence_loop());
+        if self.fencing.is_enabled && self.fencing.has_watchdog && self.voting != Voting::Unknown {
             let title = if self.voting == Voting::TwoNode || self.ignores_quorum {
                 "diskless SBD with two votes: a node that is cut off keeps its quorum, but counts as reset"
             } else {
@@ -152,6 +170,43 @@ impl<'a> ClusterSetup<'a> {
         }
         problems
     }
+
+    /// Only information if no node starts the cluster by itself: some operators want a lone node to start, and decide when.
+    fn fence_loop(&self) -> Option<Problem> {
+        let can_fence = self.fencing.is_enabled && !self.fencing.devices.is_empty();
+        let LoneQuorum { key, value, safe_value } = self.lone_quorum.filter(|_| can_fence)?;
+        let problem = if self.nodes.iter().all(|node| node.has(NodeFault::NoPacemakerAtBoot)) {
+            info(
+                Rule::FenceLoop,
+                Topic::Cluster,
+                format!("a node that you start alone fences its peer ({key}: {value})"),
+            )
+        } else {
+            warning(
+                Rule::FenceLoop,
+                Topic::Cluster,
+                format!("after a split, the nodes fence each other in turn ({key}: {value})"),
+            )
+        };
+        let problem = problem.meaning("A fenced node has quorum alone when it starts, and fences the node that serves");
+        Some(
+            problem
+                .help(Fix::advice(format!("in each corosync.conf, under quorum: {key}: {safe_value}")))
+                .completable(),
+        )
+    }
+}
+
+/// Whether a problem can turn off a sound node, or lose data.
+pub(crate) fn is_harm(problem: &Problem) -> bool {
+    problem.severity == Severity::Critical || (problem.rule == Rule::FenceLoop && problem.severity == Severity::Warning)
+}
+
+/// A run of `provision complete` has left something that only its next run finishes.
+pub(crate) fn unfinished_completion() -> Problem {
+    warning(Rule::CompletionUnfinished, Topic::Cluster, "a run of provision complete has not finished")
+        .meaning("Unless it still runs, it was interrupted, and some of its changes are half made")
+        .help(Remedy::Complete)
 }
 
 /// Begins the title with the node that the problem is about.

@@ -1,6 +1,7 @@
 //! The machine below a node: its load, memory and file systems, the stalls of Corosync, and the errors in its logs.
 
 use core::net::IpAddr;
+use core::ops::Range;
 use core::time::Duration;
 
 use crate::model::fencing::sbd::SbdReport;
@@ -28,6 +29,7 @@ pub(crate) enum MachineFact {
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub(crate) struct MachineReport {
     pub(crate) usage: Option<MachineUsage>,
+    usage_at: Stamp,
     pub(crate) file_systems: Option<Result<Vec<FillLevel>, Text>>,
     /// The newest first.
     pub(crate) stalls: Vec<Stall>,
@@ -50,6 +52,8 @@ pub(crate) struct MachineUsage {
     pub(crate) memory_kib: u64,
     pub(crate) available_kib: u64,
     pub(crate) uptime: Duration,
+    /// The uptime at which its first process has started. In a container, that can be long after the boot.
+    pub(crate) init_start: Duration,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -88,9 +92,9 @@ pub(crate) fn percent_of(part: u64, whole: u64) -> u64 {
 }
 
 impl MachineReport {
-    pub(super) fn add(&mut self, MachineUpdate(fact): &MachineUpdate) {
+    pub(super) fn add(&mut self, MachineUpdate(fact): &MachineUpdate, at: Stamp) {
         match fact.clone() {
-            MachineFact::Usage(usage) => self.usage = Some(usage),
+            MachineFact::Usage(usage) => (self.usage, self.usage_at) = (Some(usage), at),
             MachineFact::FileSystems(levels) => self.file_systems = Some(levels),
             MachineFact::Stalls(stalls) => self.stalls = stalls,
             MachineFact::Errors(errors) => self.errors = Some(errors),
@@ -99,6 +103,12 @@ impl MachineReport {
             MachineFact::DownCards(cards) => self.down_cards = cards,
             MachineFact::Sbd(report) => self.sbd = report,
         }
+    }
+
+    /// A period in which the machine has run without a restart.
+    pub(crate) fn running_period(&self) -> Option<Range<Stamp>> {
+        let usage = self.usage?;
+        Some(self.usage_at.before(usage.uptime.saturating_sub(usage.init_start))..self.usage_at)
     }
 }
 

@@ -306,7 +306,7 @@ impl View {
             Observed::TemporaryStops(ids) => self.temporary_stops.clone_from(ids),
             Observed::UnlistedResources(count) => self.unlisted_resources = *count,
             Observed::Values(feed, values) => drop(self.values.insert(*feed, values.clone())),
-            Observed::Machine(update) => self.machine.add(update),
+            Observed::Machine(update) => self.machine.add(update, at),
             Observed::Timers(timers) => self.timers = *timers,
             Observed::LastCib(cib) => self.last_cib = *cib,
             Observed::Remote => self.is_remote = true,

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::model::findings::setup::Voting;
+use crate::model::findings::setup::{LoneQuorum, Voting};
 use crate::model::outage::stored::{StoredVotes, TieRule};
 use crate::model::units::list;
 
@@ -52,6 +52,21 @@ impl CorosyncConf {
             ("", _) => Voting::Majority,
             _ => Voting::Qdevice,
         }
+    }
+
+    /// The settings with which one of two nodes would not wait for the other under `two_node`.
+    pub(crate) fn settings_against_waiting(&self) -> Vec<LoneQuorum> {
+        let all = [
+            LoneQuorum { key: "expected_votes", value: "1", safe_value: "2" },
+            LoneQuorum { key: "wait_for_all", value: "0", safe_value: "1" },
+        ];
+        all.into_iter().filter(|one| digits(self.option(one.key)) == one.value).collect()
+    }
+
+    /// The one of them that takes effect now.
+    pub(crate) fn lone_quorum(&self) -> Option<LoneQuorum> {
+        let mut settings = self.settings_against_waiting().into_iter();
+        settings.find(|one| one.key == "expected_votes" || self.voting() == Voting::TwoNode)
     }
 
     /// Whether it has the section `totem`, and no knet with a key there. `crypto_cipher` overrides `secauth`.

@@ -2,12 +2,15 @@
 
 use std::collections::BTreeSet;
 
-use super::{ConfiguredResource, CorosyncConf, configured_setup, members, mount_of, volume_placement, with_agent};
+use super::{
+    ConfiguredResource, CorosyncConf, configured_setup, is_pending, members, mount_of, volume_placement, with_agent,
+};
 use crate::model::chain::HostFacts;
 use crate::model::cib::CibElement;
 use crate::model::equipment::{Asset, AssetKind, AssetState, DataCheck, Inspection, LocalData, UmbrellaUnit};
 use crate::model::findings::setup::{
     BootState, ClusterSetup, CopyReadiness, CopySetup, CorosyncDifference, NodeSetup, VolumeSetup, Voting, stray_node,
+    unfinished_completion,
 };
 use crate::model::{Cluster, FenceSetup, Item, NodeName, PacemakerStatus, Problem, ResourceId, Rule, Text};
 use crate::observe::chain::reported_facts;
@@ -42,6 +45,10 @@ pub(crate) fn inspect(cluster: &Cluster, reports: &EquipmentReports, data: DataC
     let setup = inspector.setup(&fencing, &hosts);
     let mut problems = setup.problems();
     problems.extend(inspector.stray_nodes());
+    let is_handing_over = cib.is_some_and(|cib| cib.resources().any(is_pending));
+    if is_handing_over || inspector.reports.values().any(|report| report.has_unfinished_completion) {
+        problems.push(unfinished_completion());
+    }
     let umbrellas = inspector.umbrellas();
     problems.extend(umbrellas.iter().map(|(resource, unit)| unit.problem(resource)));
     problems.extend(data.local.iter().map(LocalData::problem));
@@ -95,6 +102,7 @@ impl<'a> Inspector<'a> {
         };
         setup.voting = self.corosync_files().next().map_or(Voting::Unknown, CorosyncConf::voting);
         setup.lacks_corosync_key = self.corosync_files().any(CorosyncConf::lacks_key);
+        setup.lone_quorum = self.corosync_files().find_map(CorosyncConf::lone_quorum);
         for node in &mut setup.nodes {
             self.add_files(node, fencing);
         }

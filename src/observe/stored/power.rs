@@ -81,12 +81,32 @@ fn parameter(setting: CibSetting<'_>) -> Option<String> {
     })
 }
 
-fn questions(device: CibElement<'_>, asking: &str) -> Vec<String> {
-    let own_plugs = ["plug", "port"].into_iter().filter_map(|name| device.parameter(name)).find(|one| !one.is_empty());
+/// What a device switches for one node.
+pub(in crate::observe) struct NodePlugs<'c> {
+    pub(in crate::observe) node: &'c str,
+    pub(in crate::observe) plugs: Vec<&'c str>,
+}
+
+fn fixed_plugs(device: CibElement<'_>) -> Option<&str> {
+    ["plug", "port"].into_iter().filter_map(|name| device.parameter(name)).find(|one| !one.is_empty())
+}
+
+/// The nodes that a device names, with their plugs.
+pub(in crate::observe) fn node_plugs(device: CibElement<'_>) -> Vec<NodePlugs<'_>> {
     let mut entries = entries_of(device.parameter("pcmk_host_map"), &[' ', '\t', ';']);
     if entries.is_empty() {
         entries = entries_of(device.parameter("pcmk_host_list"), &[' ', '\t', ';', ',']);
     }
+    let mut all = Vec::new();
+    for entry in entries {
+        let (node, plugs) = entry.split_once([':', '=']).unwrap_or((entry, fixed_plugs(device).unwrap_or(entry)));
+        all.push(NodePlugs { node, plugs: entries_of(Some(plugs), &[',']) });
+    }
+    all
+}
+
+fn questions(device: CibElement<'_>, asking: &str) -> Vec<String> {
+    let entries = node_plugs(device);
     let settings = device.possible_settings(SetKind::Instance);
     let has_rule = settings.iter().any(|setting| setting.rule.is_some() && parameter_selects_power(setting.name));
     let others = device.in_section("nodes", "node").map(|node| node.get("uname")).filter(|node| *node != asking);
@@ -94,20 +114,19 @@ fn questions(device: CibElement<'_>, asking: &str) -> Vec<String> {
     if settings.iter().copied().any(hides_nodes) || (has_rule && entries.is_empty()) {
         return others.map(|node| format!("unknown {node}")).collect();
     }
-    if entries.is_empty() && own_plugs.is_none() {
+    if entries.is_empty() && fixed_plugs(device).is_none() {
         // Like Pacemaker, ask a device that names no node for its list.
         return vec![format!("find {}", others.collect::<Vec<_>>().join(" "))];
     }
     let mut all = Vec::new();
-    for entry in entries {
-        let (node, plugs) = entry.split_once([':', '=']).unwrap_or((entry, own_plugs.unwrap_or(entry)));
+    for NodePlugs { node, plugs } in entries {
         if node == asking {
             continue;
         }
         if has_rule {
             all.push(format!("unknown {node}"));
         } else {
-            all.extend(plugs.split(',').filter(|plug| !plug.is_empty()).map(|plug| format!("ask {node} {plug}")));
+            all.extend(plugs.iter().map(|plug| format!("ask {node} {plug}")));
         }
     }
     all

@@ -36,8 +36,12 @@ usage() {
   done </proc/meminfo
   if [ -z "$cpus" ]; then
     while read -r name _ && [[ $name == cpu* ]]; do cpus=$((${cpus:--1} + 1)); done </proc/stat
+    # A container has the uptime of its host, so the start of the first process counts. That is field 22.
+    read -r value 2>/dev/null </proc/1/stat
+    set -- ${value##*) }
+    init=$((${20:-0} / 100))
   fi
-  say "machine load=$load load5=$load5 cpus=$cpus memory=$memory available=$available up=$((now / 100))"
+  say "machine load=$load load5=$load5 cpus=$cpus memory=$memory available=$available up=$((now / 100)) init=$init"
 }
 
 # The folders that the stack writes to, and each disk that is mounted for writing.

@@ -5,6 +5,8 @@ use crate::provision::{Check, Job, Level, MachineId, Plan, Section, Step, pool};
 /// What the first plan of a run announced.
 pub(super) struct Consent {
     downtimes: Vec<Check>,
+    /// Its warnings, if it edits a cluster that hatui did not make.
+    warnings: Option<Vec<Check>>,
     /// Its steps that cannot be undone, or that edit what the cluster's owner wrote.
     steps: Vec<Step>,
     /// The paths of the disks that it sets aside, to delete them after the resync.
@@ -15,6 +17,7 @@ impl Consent {
     pub(super) fn of(plan: &Plan) -> Self {
         Self {
             downtimes: downtimes(plan).cloned().collect(),
+            warnings: plan.steps.iter().any(Step::edits_for_owner).then(|| warnings(plan).cloned().collect()),
             steps: plan.steps.iter().filter(|step| step.needs_consent()).cloned().collect(),
             set_aside: plan.steps.iter().filter_map(disk_aside).cloned().collect(),
         }
@@ -40,6 +43,13 @@ impl Consent {
         })
     }
 
+    /// The warnings of the last plan that the first one did not have.
+    pub(super) fn unforeseen(&self, plan: &Plan) -> Vec<Check> {
+        let Some(shown) = &self.warnings else { return Vec::new() };
+        let new = warnings(plan).filter(|check| shown.iter().all(|known| known.what != check.what));
+        new.map(|check| Check { what: format!("not in the plan: {}", check.what), ..check.clone() }).collect()
+    }
+
     fn covers(&self, step: &Step) -> bool {
         if disk_aside(step).is_some_and(|path| self.set_aside.contains(path)) {
             return true;
@@ -51,6 +61,13 @@ impl Consent {
         let may_move = matches!((&step.job, step.place), (Job::Run(..), MachineId::Node(_)));
         self.steps.iter().any(|confirmed| confirmed.job == step.job && (may_move || confirmed.place == step.place))
     }
+}
+
+/// The findings of a completion. Warnings about one reading of a machine come and go.
+fn warnings(plan: &Plan) -> impl Iterator<Item = &Check> {
+    plan.checks
+        .iter()
+        .filter(|check| check.level == Level::Warning && check.section == Section::Storage && check.node.is_none())
 }
 
 fn downtimes(plan: &Plan) -> impl Iterator<Item = &Check> {
@@ -73,6 +90,22 @@ fn disk_aside(step: &Step) -> Option<&String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn completion_is_done_only_without_a_new_warning() {
+        let warning = |what: &str| Check {
+            level: Level::Warning,
+            section: Section::Storage,
+            node: None,
+            what: what.to_owned(),
+            fix: String::new(),
+        };
+        let last = Plan { checks: vec![warning("shown"), warning("new")], ..Plan::default() };
+        let mut consent = Consent::of(&Plan::default());
+        assert_eq!(consent.unforeseen(&last), []);
+        consent.warnings = Some(vec![warning("shown")]);
+        assert_eq!(consent.unforeseen(&last), [warning("not in the plan: new")]);
+    }
 
     #[test]
     fn rest_of_a_confirmed_downtime_needs_no_second_confirmation() {

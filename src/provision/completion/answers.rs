@@ -17,6 +17,7 @@ const CHANGES: FileValue = FileValue::table(&[
     FileKey::optional("quorum", FileValue::Switch),
     FileKey::optional("corosync", FileValue::Switch),
     FileKey::optional("drbd", FileValue::Switch),
+    FileKey::optional("servers", FileValue::Switch),
     FileKey::optional("boot", FileValue::Switch),
     FileKey::optional("start-at-boot", FileValue::Switch),
 ]);

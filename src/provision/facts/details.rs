@@ -57,6 +57,10 @@ pub struct MachineDetails {
     pub(in crate::provision) watchdog_driver: Option<String>,
     /// The UUID in its SMBIOS tables, which under libvirt is that of its machine; `None`: unknown.
     pub(in crate::provision) uuid: Option<String>,
+    /// The address of its management board, as the board reports it through the node; `None`: unknown.
+    pub(in crate::provision) bmc: Option<IpAddr>,
+    /// The files in `/etc/drbd.d` that have a resource, and that drbdadm does not read.
+    pub(in crate::provision) unused_drbd_files: BTreeSet<String>,
     /// The mounted DRBD devices.
     pub(in crate::provision) mounts: Vec<Mount>,
     /// By mount point, the units and programs that have files open there. They are read only for a completion.
@@ -193,6 +197,12 @@ pub struct HostDetails {
     pub(in crate::provision) unfinished: BTreeSet<String>,
     /// The room that the image or the installer takes, in bytes; `None`: unknown.
     pub(in crate::provision) source_size: Option<u64>,
+    /// The size of the disk in that image, in bytes; `None`: unknown.
+    pub(in crate::provision) source_capacity: Option<u64>,
+    /// The pool at libvirt's usual folder. It is read only if the pool of the machines is missing or off.
+    pub(crate) usual_pool: Option<String>,
+    /// Whether the network of the machines stays off after a boot of the host.
+    pub(in crate::provision) has_manual_network: bool,
     /// Its path, if this user has to read it and may not.
     pub(in crate::provision) unreadable_source: Option<String>,
     /// The folders that QEMU needs and may not enter.

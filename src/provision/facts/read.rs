@@ -240,9 +240,12 @@ impl Host {
             "unfinished" => drop(self.details.unfinished.insert(text(frame, "name"))),
             "source" => {
                 self.details.source_size = text(frame, "size").parse().ok();
+                self.details.source_capacity = text(frame, "capacity").parse().ok();
                 self.details.unreadable_source = (!flag(frame, "readable")).then(|| line(frame));
             }
             "closed" => self.details.closed_folders.push(ClosedFolder { path: line(frame), user: text(frame, "user") }),
+            "usual-pool" => self.details.usual_pool = plain(frame, "name", "._-"),
+            "manual-network" => self.details.has_manual_network = true,
             "iso" => self.details.iso_label = Some(text(frame, "label")),
             "installer" => {
                 self.details.installer = Some(match text(frame, "kind").as_str() {
@@ -381,6 +384,10 @@ impl super::MachineDetails {
         match frame.kind.as_str() {
             "emulated" => self.is_emulated = true,
             "smbios" => self.uuid = plain(frame, "uuid", "-").map(|uuid| uuid.to_ascii_lowercase()),
+            "bmc" => {
+                self.bmc = text(frame, "address").parse().ok().filter(|address: &IpAddr| !address.is_unspecified());
+            }
+            "unused-drbd-file" => drop(self.unused_drbd_files.insert(line(frame))),
             "mount" => self.mounts.extend(Mount::parse(&line(frame))),
             "holders" => drop(self.holders.insert(line(frame), list(frame, "names"))),
             "apt-source" => {

@@ -3,14 +3,21 @@
 use hatui_parsers::drbd_config::parse;
 
 pub(in crate::provision) use crate::observe::setup::ConfiguredResource;
-use crate::provision::Machine;
+use crate::provision::{File, Machine};
 
 impl Machine {
+    /// Its files of DRBD, without those that drbdadm is known to ignore.
+    pub(in crate::provision) fn drbd_files(&self) -> impl Iterator<Item = (&String, &File)> {
+        let is_used =
+            |path: &str, file: &File| file.written.is_some() || !self.details.unused_drbd_files.contains(path);
+        self.files.iter().filter(move |(path, file)| path.starts_with("/etc/drbd.") && is_used(path, file))
+    }
+
     /// All its DRBD resources.
     pub(in crate::provision) fn configured_resources(&self) -> Vec<ConfiguredResource> {
-        let files = self.files.iter().filter(|(path, _)| path.starts_with("/etc/drbd."));
-        let files =
-            files.filter_map(|(_, file)| Some((parse(file.text.as_ref()?.as_bytes()).ok()?, file.written.is_some())));
+        let files = self
+            .drbd_files()
+            .filter_map(|(_, file)| Some((parse(file.text.as_ref()?.as_bytes()).ok()?, file.written.is_some())));
         let files: Vec<_> = files.collect();
         ConfiguredResource::in_files(&files)
     }

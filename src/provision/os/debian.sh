@@ -36,7 +36,8 @@ install() { # PACKAGE...
   export DEBIAN_FRONTEND=noninteractive NEEDRESTART_MODE=l
   set -- apt-get -q -y -o DPkg::Lock::Timeout=300 -o Dpkg::Use-Pty=0 -o Dpkg::Options::=--force-confold \
     install --no-install-recommends "$@"
-  "$@" || {
+  # The errors of the first try would alarm the user of a new machine, which has no package lists yet.
+  "$@" 2>/dev/null || {
     # An interrupted installation, or package lists that are missing or old. Another apt may read them at this moment.
     dpkg --force-confold --configure -a
     update_lists

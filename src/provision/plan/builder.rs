@@ -8,6 +8,7 @@ use crate::provision::{Job, MachineId};
 use crate::wire::Orderable as _;
 
 /// A plan in the making. Nothing that was added can be changed, except that a step can wait for more others.
+#[derive(Clone)]
 pub(super) struct PlanBuilder<'a> {
     spec: &'a Spec,
     plan: Plan,

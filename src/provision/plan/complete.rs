@@ -4,6 +4,7 @@
 //!   cluster splits. `two_node`, DRBD's handlers and the handover come after it, because they rely on it.
 //! - **The cluster stays its owner's.** Its files are patched line by line, and are not recorded as hatui's. Its CIB only gains
 //!   elements, or other values in the pairs that are in force (`edits.rs`).
+//! - **The monitor's findings judge the planned cluster** (`review.rs`). A part that would bring harm is left out.
 //! - **The scheduler judges each change of the CIB on the node**, just before it is made (`steps.sh`). A forecast at the time of the
 //!   plan would lack the results of the probes.
 //! - **No step writes to a volume**, or changes which node is Primary.
@@ -15,6 +16,8 @@ mod fencing;
 mod handlers;
 mod handover;
 mod preconditions;
+mod review;
+mod servers;
 mod text;
 mod vote;
 
@@ -23,16 +26,16 @@ use std::collections::BTreeSet;
 
 pub(in crate::provision) use boot::owned_units;
 pub(in crate::provision) use corosync::is_stopped_midway;
+use review::BarredPart;
 
 use super::{Level, Phase, Planner, Request, Section, adopted, remove};
-use crate::model::cib::CibElement;
-use crate::model::findings::setup::{ClusterSetup, failed_start};
-use crate::model::{Fix, NodeName, Problem, ResourceId, Rule, Severity};
-use crate::observe::fence_setup;
+use crate::model::NodeName;
+use crate::model::cib::{CibDocument, CibElement};
+use crate::model::findings::setup::ClusterSetup;
 use crate::provision::completion::Part;
 use crate::provision::os::{Need, parts};
 use crate::provision::spec::Spec;
-use crate::provision::{Facts, Job, MachineId};
+use crate::provision::{Apply, Facts, Job, MachineId};
 
 /// What a completion asks and does, for people.
 #[derive(Debug, Clone, Default)]
@@ -56,6 +59,14 @@ pub(crate) struct PlannedChange {
     pub(crate) part: Part,
     pub(crate) what: String,
     pub(crate) undo: String,
+    /// The descriptions of its steps.
+    steps: Vec<String>,
+}
+
+impl PlannedChange {
+    pub(crate) fn has_begun(&self, apply: &Apply) -> bool {
+        self.steps.iter().any(|step| apply.has_begun(step))
+    }
 }
 
 impl Outline {
@@ -78,27 +89,18 @@ struct Completer<'p, 'a> {
     vote: Option<IpAddr>,
     /// Whether the plan so far restarts Corosync.
     has_restarted: bool,
-    /// The findings that the changes end.
-    ended: Vec<Rule>,
+    /// The configuration after the steps so far; `None`: they leave it as it is.
+    changed_cib: Option<CibDocument>,
+    barred: &'p [BarredPart],
+    /// The first step that belongs to no change yet, and is no test.
+    next_change: usize,
 }
 
 pub(super) fn steps(planner: &mut Planner<'_>) -> Outline {
-    let Some(cib) = preconditions::check(planner) else { return Outline::default() };
-    let devices = fence_setup(cib);
-    let setup = &adopted::setup::cluster(planner, cib, &devices);
-    let mut completer = Completer {
-        planner,
-        cib,
-        setup,
-        outline: Outline::default(),
-        has_fencing: false,
-        vote: None,
-        has_restarted: false,
-        ended: Vec::new(),
-    };
-    completer.plan();
-    completer.report_what_is_left();
-    completer.outline
+    match preconditions::check(planner) {
+        Some(cib) => review::plan_without_harm(planner, cib),
+        None => Outline::default(),
+    }
 }
 
 impl Completer<'_, '_> {
@@ -130,6 +132,7 @@ impl Completer<'_, '_> {
         }
         // The first device starts the resources that wait for one.
         self.add_missing_constraints();
+        self.make_lone_node_wait();
         // Where the quorum needs no new fencing, it comes first: without it, a node that starts alone would fence the others.
         if fencing.works_already {
             self.enable_fencing(&fencing);
@@ -162,6 +165,7 @@ impl Completer<'_, '_> {
         self.manage(&handovers);
         self.start_at_boot();
         self.finish_vote();
+        self.complete_servers();
     }
 
     fn section<T>(&mut self, section: Section, part: impl FnOnce(&mut Self) -> T) -> T {
@@ -173,12 +177,29 @@ impl Completer<'_, '_> {
 
     fn wants(&self, part: Part) -> bool {
         self.planner.spec.completion().is_some_and(|completion| completion.wants(part))
+            && self.barred.iter().all(|barred| barred.part != part)
+    }
+
+    fn planned_cib(&self) -> CibElement<'_> {
+        self.changed_cib.as_ref().map_or(self.cib, CibDocument::configuration)
+    }
+
+    /// Whether quorum is still ignored after the steps so far.
+    fn still_ignores_quorum(&self) -> bool {
+        self.planned_cib().option("no-quorum-policy") == Some("ignore")
     }
 
     /// Notes that the cluster lacks a part, and returns whether it is wanted.
     fn offer(&mut self, part: Part) -> bool {
         if self.outline.open.insert(part) && !self.wants(part) {
-            self.planner.check(Level::Note, None, format!("{part}: left out, because it is not selected"), "");
+            match self.barred.iter().find(|barred| barred.part == part) {
+                Some(BarredPart { harm, .. }) => {
+                    self.leave_out(part, &format!("of this finding: {}", harm.title), &review::way_by_hand(harm));
+                }
+                None => {
+                    self.planner.check(Level::Note, None, format!("{part}: left out, because it is not selected"), "");
+                }
+            }
         }
         self.wants(part)
     }
@@ -201,9 +222,16 @@ impl Completer<'_, '_> {
         }
     }
 
-    fn record(&mut self, part: Part, what: impl Into<String>, undo: impl Into<String>, ends: &[Rule]) {
-        self.outline.changes.push(PlannedChange { part, what: what.into(), undo: undo.into() });
-        self.ended.extend(ends);
+    /// Names the change that the steps since the last one make.
+    fn record(&mut self, part: Part, what: impl Into<String>, undo: impl Into<String>) {
+        let steps = self.planner.plan().steps[self.next_change..].iter().map(|step| step.words.clone()).collect();
+        self.outline.changes.push(PlannedChange { part, what: what.into(), undo: undo.into(), steps });
+        self.begin_change();
+    }
+
+    /// The steps so far are no part of the next change.
+    fn begin_change(&mut self) {
+        self.next_change = self.planner.plan().steps.len();
     }
 
     fn node_names(&self, indexes: &[usize]) -> String {
@@ -238,7 +266,7 @@ impl Completer<'_, '_> {
         }
         if !installed.is_empty() {
             let names = Vec::from_iter(installed).join(" ");
-            self.record(part, format!("install {names}"), format!("apt-get remove {names}"), &[]);
+            self.record(part, format!("install {names}"), format!("apt-get remove {names}"));
         }
     }
 
@@ -246,37 +274,7 @@ impl Completer<'_, '_> {
         for name in strays {
             remove::forget(self.planner, name);
             let what = format!("remove {name}, which only the CIB has");
-            self.record(Part::StrayNodes, what, "none is needed: a node returns when it joins Corosync", &[]);
+            self.record(Part::StrayNodes, what, "none is needed: a node returns when it joins Corosync");
         }
-    }
-
-    /// Reports the findings that no change ends.
-    fn report_what_is_left(&mut self) {
-        if self.planner.is_refused() || is_stopped_midway(self.planner.inventory) {
-            return;
-        }
-        self.planner.enter(Section::Storage);
-        for problem in self.setup.problems() {
-            if !self.ended.contains(&problem.rule) {
-                self.report(if problem.severity == Severity::Info { Level::Note } else { Level::Warning }, problem);
-            }
-        }
-        for id in BTreeSet::from_iter(self.planner.machines[0].failed.clone()) {
-            self.report(Level::Critical, failed_start(&ResourceId::new(&id)));
-        }
-    }
-
-    fn report(&mut self, level: Level, mut problem: Problem) {
-        if problem.is_completable() {
-            problem.steps.remove(0);
-            if !self.has_fencing
-                && [Rule::QuorumFragile, Rule::QuorumIgnored, Rule::DrbdUnmanaged, Rule::DrbdUnfenced]
-                    .contains(&problem.rule)
-            {
-                problem.steps.insert(0, Fix::advice("first make fencing work"));
-            }
-        }
-        let what = format!("{} [{}]", problem.title, problem.rule);
-        self.planner.check(level, None, what, Fix::joined(problem.steps).to_string());
     }
 }

@@ -62,6 +62,11 @@ fn check_answer(planner: &mut Planner<'_>, node_index: usize, due: &[String]) {
     let facts = planner.facts;
     let node = &planner.spec.nodes[node_index];
     let reporter = facts.nodes[node_index].read().or_else(|| facts.machine(MachineId::Host(node.host)));
+    let is_new_ubuntu = facts.nodes[node_index].read().is_none() && planner.machines[node_index].system == "ubuntu";
+    if is_new_ubuntu && node_index == 0 && reporter.is_some_and(|host| host.details.missing.contains("curl")) {
+        let what = "not checked whether this release of Ubuntu still gets packages: the libvirt host has no curl";
+        planner.check(Level::Warning, None, what, "install curl there");
+    }
     let Some(answer) = reporter.and_then(|reporter| reporter.details.mirror.as_ref()) else { return };
     let release = Medium::of_machine(&planner.machines[node_index]).title().unwrap_or_default();
     let own = planner.spec.packages.mirror.as_deref();

@@ -18,6 +18,7 @@ use crate::wire::Argv;
 /// How many times as long an emulated machine computes.
 const EMULATION_FACTOR: u64 = 6;
 
+#[derive(Clone)]
 pub(super) struct Planner<'a> {
     pub(super) spec: &'a Spec,
     pub(super) facts: &'a Facts,

@@ -9,6 +9,7 @@ use crate::provision::spec::Spec;
 use crate::provision::{Disk, DrbdCopy, Facts, File, Machine, MachineId};
 
 /// The machines of the nodes, by index: as read or as hatui will make them, and with the effects of the steps so far.
+#[derive(Clone)]
 pub(super) struct Predicted {
     nodes: Vec<Machine>,
     are_resources_stopped: bool,
@@ -34,6 +35,16 @@ impl Predicted {
     pub(super) fn write_file(&mut self, node_index: usize, path: &str, text: Option<&str>) {
         let file = File { text: text.map(str::to_owned), written: Some(String::new()), sum: String::new() };
         self.nodes[node_index].files.insert(path.to_owned(), file);
+    }
+
+    pub(super) fn set_enabled(&mut self, node_index: usize, unit: &str, is_enabled: bool) {
+        let name = format!("{}.service", unit.trim_end_matches(".service"));
+        self.nodes[node_index].units.entry(name).or_default().enabled = is_enabled;
+    }
+
+    /// The qdevice votes for a node.
+    pub(super) fn give_vote(&mut self, node_index: usize) {
+        self.nodes[node_index].has_vote = true;
     }
 
     /// A node loses the cluster that came with its packages.

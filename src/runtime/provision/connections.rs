@@ -308,7 +308,7 @@ impl Connections {
     async fn read_all(&self, waits: bool) -> Facts {
         let others: Vec<MachineId> = self.targets.range(MachineId::Node(0)..).map(|(place, _)| *place).collect();
         let hosts = self.read_hosts().await;
-        let mut facts = Facts { hosts, fresh: self.new_keys.get().cloned().unwrap_or_default(), ..Facts::default() };
+        let mut facts = Facts { hosts, fresh: self.current_keys().await, ..Facts::default() };
         facts.secrets = self.spec.as_deref().filter(|_| !self.is_simulated()).map(secret_sums).unwrap_or_default();
         let known = KnownHosts::read(&self.known_hosts);
         for host in &mut facts.hosts {
@@ -453,12 +453,22 @@ impl Connections {
             let directory = runtime_directory(self.paths.xdg_runtime.as_deref()).map_err(|error| error.to_string())?;
             new_keys::make(&directory, self.paths.home.as_deref(), &self.names).await
         };
-        let new_keys = self.new_keys.get_or_try_init(|| make).await.map_err(|why| {
+        self.new_keys.get_or_try_init(|| make).await.map_err(|why| {
             UserError::outside("cannot create keys for the new cluster", why, "install the OpenSSH client")
         })?;
-        facts.fresh = new_keys.clone();
+        facts.fresh = self.current_keys().await;
         self.write_known_hosts(facts);
         Ok(())
+    }
+
+    /// Only new machines need the user's own keys.
+    async fn current_keys(&self) -> NewKeys {
+        match self.new_keys.get().cloned() {
+            Some(keys) if self.spec.as_ref().is_some_and(|spec| spec.machines.is_some()) => {
+                new_keys::with_logins(keys, self.paths.home.as_deref()).await
+            }
+            keys => keys.unwrap_or_default(),
+        }
     }
 
     /// Writes the host keys of the machines that hatui makes. Without a report of their host, the file stays as it is.

@@ -36,6 +36,16 @@ pub(super) async fn make(directory: &Path, home: Option<&Path>, names: &[String]
     Ok(NewKeys { logins: logins(&local, home).await, host_keys, fence_key, authkey: Input::Hidden(authkey) })
 }
 
+/// The keys with the user's present ones, if there was none: `ssh-keygen` may have run since.
+pub(super) async fn with_logins(mut keys: NewKeys, home: Option<&Path>) -> NewKeys {
+    if keys.logins.is_empty()
+        && let Ok(local) = Transport::Local.connect(COMMAND_TIMEOUT).await
+    {
+        keys.logins = logins(&local, home).await;
+    }
+    keys
+}
+
 /// Dummy keys, for simulated machines.
 pub(super) fn simulated(names: &[String]) -> NewKeys {
     let pair = |name: &str| KeyPair {
@@ -88,6 +98,15 @@ mod tests {
     use hatui_test_harness::TempFolder;
 
     use super::*;
+
+    #[tokio::test]
+    async fn key_that_the_user_has_made_since_is_found() {
+        let home = TempFolder::new("later");
+        std::fs::create_dir_all(home.join(".ssh")).unwrap();
+        std::fs::write(home.join(".ssh/id.pub"), "ssh-ed25519 AAAA later\n").unwrap();
+        let keys = with_logins(NewKeys::default(), Some(&home.join(""))).await;
+        assert!(keys.logins.contains(&"ssh-ed25519 AAAA later".to_owned()), "{keys:?}");
+    }
 
     #[tokio::test]
     async fn new_keys_are_distinct_and_leave_no_file() {

@@ -4,7 +4,7 @@ use core::time::Duration;
 use std::collections::BTreeSet;
 
 use super::survey::PowerSwitch;
-use crate::model::cib::{CibElement, is_true, parse_bool};
+use crate::model::cib::{CibElement, parse_bool};
 use crate::model::pacemaker::agents::{AgentMetadata, AgentQuestion};
 use crate::model::{FenceDevice, NodeName};
 use crate::observe::read_milliseconds;
@@ -49,9 +49,7 @@ impl<'a> DescribedDevice<'a> {
 
     /// Whether it switches a port or a disk, and leaves the node running.
     pub(super) fn cuts_off_only(self) -> bool {
-        self.element.meta("provides") == Some("unfencing")
-            || self.device.agent == "fence_aws_vpc_net"
-            || ["network-fencing", "network_fencing"].iter().any(|name| is_true(self.element.parameter(name)))
+        self.element.cuts_off_only()
             || self.metadata.actions.iter().any(|action| action.name == "on" && action.is_automatic)
     }
 

@@ -32,8 +32,8 @@ pub(super) struct Ring {
     pub(super) has_two_nodes: bool,
     /// `wait_for_all`: the first quorum needs all votes.
     is_waiting: bool,
-    /// `expected_votes`, or else those of the nodes. A qdevice is expected only beside all nodes.
-    least_expected: usize,
+    /// `expected_votes`; `None`: those of the nodes. A qdevice is expected only beside all nodes.
+    least_expected: Option<usize>,
     forced: Option<ForcedQuorum>,
     /// The token timeout in milliseconds, and the one from which knet's timers were derived.
     pub(super) token: u64,
@@ -102,8 +102,8 @@ impl SimMachine {
                 .collect(),
             has_device: quorum.all("device").next().is_some(),
             has_two_nodes: quorum.get("two_node") == "1",
-            is_waiting: quorum.get("two_node") == "1" || quorum.get("wait_for_all") == "1",
-            least_expected: quorum.get("expected_votes").parse().unwrap_or(nodes.len()),
+            is_waiting: quorum.find("wait_for_all").unwrap_or(quorum.get("two_node")) == "1",
+            least_expected: quorum.get("expected_votes").parse().ok(),
             forced: None,
             kind: ["cluster_name", "transport"].map(|key| totem.get(key).to_owned()),
             key: if is_encrypted { key } else { Vec::new() },
@@ -140,7 +140,7 @@ impl SimulatedMachines {
     /// Those that a machine sees, and those that it expects.
     fn votes(&self, at: usize, ring: &Ring) -> (usize, usize) {
         let members = self.members(at).len();
-        let expected = ring.least_expected.max(ring.nodes.len()).max(members + usize::from(ring.has_device));
+        let expected = ring.least_expected.unwrap_or(ring.nodes.len()).max(members + usize::from(ring.has_device));
         (members + usize::from(self.has_vote(at)), expected)
     }
 

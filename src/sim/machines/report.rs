@@ -61,6 +61,9 @@ impl SimulatedMachines {
         for address in &machine.more_addresses {
             report.line(&format!("address device=eth1 mac=52:54:00:00:01:{at:02x} net={address}/24"));
         }
+        if machine.packages.contains("ipmitool") && !machine.bmc.is_empty() {
+            report.line(&format!("bmc address={}", machine.bmc));
+        }
         if let Some(watchdog) = machine.watchdog {
             report.payload("watchdog", watchdog.as_bytes());
         }
@@ -118,6 +121,7 @@ impl SimulatedMachines {
         for (program, package) in [
             ("fence_virsh", "fence-agents"),
             ("fence_ipmilan", "fence-agents"),
+            ("ipmitool", "ipmitool"),
             ("fuser", "psmisc"),
             ("corosync-qdevice", "corosync-qdevice"),
         ] {

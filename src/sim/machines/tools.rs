@@ -29,6 +29,7 @@ impl SimulatedMachines {
             "systemctl" => self.systemctl(at, args),
             "amend" if let [path, sum, ..] = args => self.machines[at].amend(path, sum, input),
             "is_powered" => self.ask_device(at, input),
+            "is_monitored_well" => CommandOutput::ok("", 1),
             "reconfigure" => self.reconfigure(at, input),
             "mount" if let [device, directory] = args => self.mount(at, device, directory),
             "corosync" if has("-t") => self.machines[at].check_corosync(input),

@@ -89,7 +89,10 @@ impl Wizard {
         let cause = match outcome {
             ApplyOutcome::Done => Vec::new(),
             ApplyOutcome::Refused(checks) => check_lines(checks),
-            ApplyOutcome::Failed(why) => vec![Line::of(Tone::Bad, format!("failed: {why}"))],
+            ApplyOutcome::Failed(why) => {
+                let fix = session.apply().failure_fix().map(|fix| Line::plain(format!("fix: {fix}")));
+                [Line::of(Tone::Bad, format!("failed: {why}"))].into_iter().chain(fix).collect()
+            }
             ApplyOutcome::Unknown(why) => vec![Line::of(Tone::Bad, format!("stopped: {why}"))],
             ApplyOutcome::Cancelled => vec![Line::of(Tone::Warn, "cancelled")],
         };

@@ -69,7 +69,7 @@ const CIB: &str = r#"<configuration>
       <primitive id="p_ip" class="ocf" provider="heartbeat" type="IPaddr2">
         <instance_attributes id="i1"><nvpair id="i2" name="ip" value="192.168.122.230"/></instance_attributes>
       </primitive>
-      <primitive id="p_web" class="systemd" type="nginx"><operations><op id="stop" name="stop" timeout="100s"/></operations></primitive>
+      <primitive id="p_web" class="systemd" type="nginx"><operations><op id="stop" name="stop" timeout="100s"/><op id="watch" name="monitor" interval="30s"/></operations></primitive>
     </group>FENCING
   </resources>
   <constraints>

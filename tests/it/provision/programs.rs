@@ -7,7 +7,7 @@ use std::time::Duration;
 use hatui::provision::facts::{facts_argv, host_argv};
 use hatui::provision::plan::plan;
 use hatui::provision::spec::{Service, Spec};
-use hatui::provision::{ExpectedDisk, Input, Job, Machine, Net, Unit, Value, read_host, read_machine};
+use hatui::provision::{ExpectedDisk, Facts, Input, Job, Machine, Net, Probe, Unit, Value, read_host, read_machine};
 use hatui::wire::{Argv, Stamp};
 use hatui_test_harness::{Sandbox, require_command};
 
@@ -430,6 +430,28 @@ shut off
 TEXT
 END
 chmod 755 /usr/sbin/virsh"#;
+
+#[test]
+fn missing_default_pool_is_answered_with_the_one_at_the_usual_folder() {
+    let Some(sandbox) = Sandbox::start() else { return };
+    sandbox.shell(
+        r"cat >/usr/sbin/virsh <<'END'
+#!/bin/sh
+case $* in
+  *pool-list*) printf 'Downloads\nimages\n' ;;
+  *'pool-dumpxml images'*) printf '@pool Downloads\n<path>/home/a/Downloads</path>\n@pool images\n  <path>/var/lib/libvirt/images</path>\n' ;;
+  *) printf '@libvirt\nqemu:///system\n@end\n' ;;
+esac
+END
+chmod 755 /usr/sbin/virsh",
+    );
+    let spec = libvirt_spec();
+    let (_, output) = sandbox.run(&host_argv(NONCE, &spec), b"");
+    let host = read_host(NONCE, output.as_bytes(), Stamp::from_secs(0), Stamp::from_secs(1)).unwrap();
+    let facts = Facts { nodes: vec![Probe::Absent; 2], hosts: vec![Probe::Read(Box::new(host))], ..Facts::default() };
+    let checks = hatui::provision::plan::plan(&spec, &facts).checks;
+    assert!(checks.iter().any(|check| check.fix.starts_with("use the pool images")), "{checks:?}");
+}
 
 #[test]
 fn a_host_reports_the_machines_of_the_cluster() {

@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use hatui::provision::facts::{facts_argv, host_argv};
 use hatui::provision::plan::plan;
 use hatui::provision::spec::Spec;
-use hatui::provision::{Facts, Input, Job, Level, Machine, MachineId, Plan, Probe, read_host, read_machine};
+use hatui::provision::{Check, Facts, Input, Job, Level, Machine, MachineId, Plan, Probe, read_host, read_machine};
 use hatui::wire::Stamp;
 use hatui_test_harness::{Sandbox, require_command};
 
@@ -185,6 +185,28 @@ pub(super) fn with_installer(path: &str) -> Spec {
     let file = include_str!("../../libvirt/cluster.toml");
     Spec::parse(&file.replace("image = \"debian-12-genericcloud-amd64.qcow2\"", &format!("installer = '{path}'")))
         .unwrap()
+}
+
+#[test]
+fn wrong_medium_or_pool_is_found_in_the_first_plan() {
+    let file = include_str!("../../libvirt/cluster.toml");
+    let with_image = |path: &str| Spec::parse(&file.replace("debian-12-genericcloud-amd64.qcow2", path)).unwrap();
+    let (iso, image) = (with_installer("/srv/ubuntu.iso"), with_image("/srv/noble-server-cloudimg-amd64.img"));
+    let ubuntu = "installer kind=ubuntu";
+    for (spec, frames, level, part) in [
+        (&iso, &[ubuntu, "iso label=Ubuntu_24.04.3_LTS_amd64"][..], Level::Refused, "installs a desktop"),
+        (&iso, &[ubuntu, "iso label=Ubuntu-Server_24.04.3_LTS_arm64"], Level::Refused, "is for arm64"),
+        (&with_image("/srv/noble-server-cloudimg-arm64.img"), &[], Level::Refused, "is for arm64"),
+        (&image, &["source capacity=99000000000 readable=yes|/srv/x"], Level::Refused, "smaller than the image"),
+        (&image, &["manual-network"], Level::Warning, "virsh net-autostart"),
+        (&image, &["missing name=curl"], Level::Warning, "has no curl"),
+    ] {
+        let checks = on_host(spec, frames).checks;
+        let names_it = |check: &Check| check.level == level && format!("{} {}", check.what, check.fix).contains(part);
+        assert!(checks.iter().any(names_it), "{part}: {checks:?}");
+    }
+    assert!(!on_host(&iso, &[ubuntu, "iso label=Ubuntu-Server_24.04.3_LTS_amd64"]).is_refused());
+    assert!(!on_host(&image, &["source capacity=3758096384 readable=yes|/srv/x"]).is_refused());
 }
 
 #[test]

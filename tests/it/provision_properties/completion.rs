@@ -7,7 +7,7 @@ use hatui::provision::draft::{Draft, ServiceDraft};
 use hatui::provision::facts::facts_argv;
 use hatui::provision::plan::{destroy, plan};
 use hatui::provision::spec::Spec;
-use hatui::provision::{Facts, Job, Level, Machine, Probe, describe_cluster, read_machine};
+use hatui::provision::{Facts, FencingDraft, Job, Level, Machine, Probe, describe_cluster, read_machine};
 use hatui::report::provision::provision_text;
 use hatui::sim::machines::{HandMade, SimulatedMachines};
 use hatui::wire::Argv;
@@ -21,7 +21,11 @@ const COROSYNC: &str = "/etc/corosync/corosync.conf";
 const SECRET: &str = "owners-s3cret";
 
 /// What differs from the classic tutorial.
-const TRAITS: [&str; 13] = [
+const TRAITS: [&str; 17] = [
+    "no wait",
+    "one vote",
+    "server",
+    "own handler",
     "knet",
     "two_node",
     "comments",
@@ -70,6 +74,11 @@ impl Site {
                     (&mut made.corosync, "transport: udpu", "transport: knet\n  crypto_cipher: aes256".to_owned())
                 }
                 "two_node" => (&mut made.corosync, "votequorum", "votequorum\n  two_node: 1".to_owned()),
+                "no wait" => (&mut made.corosync, "votequorum", "votequorum\n  wait_for_all: 0".to_owned()),
+                "one vote" => (&mut made.corosync, "votequorum", "votequorum\n  expected_votes: 1".to_owned()),
+                "own handler" => {
+                    (&mut made.resource, "  device", "  handlers { fence-peer \"/bin/own\"; }\n  device".to_owned())
+                }
                 "comments" => (&mut made.corosync, "{\n", "{\n\t# two_node: 0, für später }\n".to_owned()),
                 "handlers" => {
                     (&mut made.resource, "C;", "C; # handlers {\n  handlers { split-brain \"/bin/x\"; }".to_owned())
@@ -105,12 +114,13 @@ impl Site {
             pair("fstype", "ext4")
         );
         format!(
-            "<crm_config><cluster_property_set id='own'>{}{}</cluster_property_set></crm_config><nodes>{}</nodes><resources>{}{}</resources>",
+            "<crm_config><cluster_property_set id='own'>{}{}</cluster_property_set></crm_config><nodes>{}</nodes><resources>{}{}{}</resources>",
             self.part("disabled", &pair("stonith-enabled", "false")),
             self.part("ignore", &pair("no-quorum-policy", "ignore")),
             self.part("stray", "<node id='9' uname='node1'/>"),
             self.part("clone", &clone),
             self.part("mount", &mount),
+            self.part("server", "<primitive id='Ledger' class='lsb' type='ledger'/>"),
         )
     }
 
@@ -174,6 +184,9 @@ fn assert_safe(site: &Site, world: &mut SimulatedMachines) {
             node.text(&format!("/etc/drbd.d/{}.res", site.volume)).unwrap().contains("resource-and-stonith");
         assert!(!fences || (!is_mixed && !cib.contains("\"node1\"") && cib.contains("pcmk_delay")), "{cib}");
         assert!(fences || (!has_handlers && has_two_node == site.traits.contains(&"two_node")), "{cib}");
+        let waits =
+            ["wait_for_all: 0", "expected_votes: 1"].iter().all(|line| !node.text(COROSYNC).unwrap().contains(line));
+        assert!(!fences || waits || site.declined.contains(&Part::Quorum), "{cib}");
         assert!(has_two_node || cib.contains("ignore") == site.traits.contains(&"ignore"), "{cib}");
         if cib.contains(&format!("{}-fs", site.volume)) && !cib.contains(r#"name="is-managed" value="false""#) {
             assert!(
@@ -220,6 +233,22 @@ fn assert_completed(site: &Site, mut deployment: Deployment) -> Deployment {
     again
 }
 
+/// The loser of a split boots while the links are still down. With quorum, it would fence the winner.
+fn assert_loser_waits(world: &SimulatedMachines) {
+    for loser in HandMade::NODES {
+        let mut world = world.clone();
+        let fences = machines(&mut world)[0].cib.as_deref().unwrap().contains("fence_virsh");
+        for node in HandMade::NODES {
+            world.cut_power(node);
+        }
+        world.repair(loser);
+        world.advance(Duration::from_mins(3));
+        let is_running = run(&mut world, loser, "cibadmin -Q").contains("<cib");
+        let quorum = run(&mut world, loser, "corosync-quorumtool -s");
+        assert!(!fences || !is_running || !quorum.contains("Yes"), "{loser}: {quorum}");
+    }
+}
+
 fn assert_files_are_the_owners(site: &Site, world: &mut SimulatedMachines) {
     let made = site.hand_made();
     let resource = format!("/etc/drbd.d/{}.res", site.volume);
@@ -229,10 +258,11 @@ fn assert_files_are_the_owners(site: &Site, world: &mut SimulatedMachines) {
             assert_eq!(node.files[path].written, None);
             assert!(text == original || run(world, &node.name, &format!("cat {path}.before-hatui")) == *original);
             let mut lines = text.lines();
-            for kept in original
-                .lines()
-                .filter(|line| !["udpu", "secauth", "split-brain"].iter().any(|word| line.contains(word)))
-            {
+            for kept in original.lines().filter(|line| {
+                !["udpu", "secauth", "split-brain", "wait_for_all", "expected_votes"]
+                    .iter()
+                    .any(|word| line.contains(word))
+            }) {
                 assert!(lines.any(|line| line.ends_with(kept)), "{kept} is not in\n{text}");
             }
         }
@@ -258,6 +288,7 @@ proptest! {
         }
         let mut world = assert_completed(&site, site.deploy(world)).world;
         assert_files_are_the_owners(&site, &mut world);
+        assert_loser_waits(&world);
         prop_assert!(has_rebooted || (world.outages() == 0 && machines(&mut world)[0].replica(site.volume).is_primary()));
     }
 }
@@ -440,6 +471,81 @@ fn unsafe_states_and_answers_are_refused() {
         let End::Refused(checks) = deployment.apply(None) else { panic!("{refusal}") };
         assert!(checks.iter().any(|check| check.level == Level::Refused && check.what.contains(refusal)), "{checks:?}");
     }
+}
+
+#[test]
+fn part_that_would_arm_a_fencing_loop_is_left_out() {
+    for (traits, part) in [(&["two_node", "no wait"][..], "fencing"), (&["one vote", "manual start"], "start-at-boot")]
+    {
+        let site = Site { declined: vec![Part::Quorum], ..Site::with(traits) };
+        let text = plan_text(&mut site.start());
+        assert!(text.contains(&format!("{part}: left out, because of this finding: after a split")), "{text}");
+        assert_loser_waits(&assert_completed(&site, site.start()).world);
+
+        let site = Site::with(traits);
+        assert!(!plan_text(&mut site.start()).contains("fence-loop"));
+        assert_loser_waits(&assert_completed(&site, site.start()).world);
+    }
+}
+
+#[test]
+fn owners_devices_with_swapped_plugs_are_neither_enabled_nor_relied_on() {
+    for traits in [&["disabled"][..], &[]] {
+        let site = Site::with(traits);
+        let mut made = site.hand_made();
+        let devices = [[1, 2], [2, 1]].map(|[node, plug]| {
+            format!(
+                "<primitive id='pdu{node}' class='stonith' type='fence_apc'><instance_attributes id='s{node}'>\
+                 <nvpair id='h{node}' name='pcmk_host_map' value='ha-node-{node}:ha-node-{plug}'/></instance_attributes></primitive>"
+            )
+        });
+        made.configuration = made.configuration.replace("<resources>", &format!("<resources>{}", devices.concat()));
+        let text = plan_text(&mut site.deploy(made.build(START)));
+        assert!(text.contains("fencing: left out, because of this finding: ha-node-1: pdu1 has the plug"), "{text}");
+        assert!(!text.contains(": set stonith-enabled") && !text.contains(": set two_node in"), "{text}");
+    }
+}
+
+#[test]
+fn answer_that_names_the_other_machine_is_refused_before_fencing_is_enabled() {
+    let site = Site::with(&["disabled"]);
+    // The second UUID has the other byte order.
+    for [name, value] in [
+        ["ip", "203.0.113.12"],
+        ["plug", "ha-node-2"],
+        ["plug", "6F1C52E0-7D3A-4B8E-9C41-000000000002"],
+        ["port", "e0521c6f-3a7d-8e4b-9c41-000000000002"],
+    ] {
+        let mut deployment = site.start();
+        let mut draft = site.draft(&mut deployment.world);
+        draft.completion.as_mut().unwrap().libvirt = None;
+        draft.fencing = Some(FencingDraft { agent: "fence_ipmilan".to_owned(), ..FencingDraft::default() });
+        draft.nodes[1]
+            .fence
+            .extend([(name, "7"), ("ip", "203.0.113.11")].map(|(name, value)| (name.to_owned(), value.to_owned())));
+        draft.nodes[0]
+            .fence
+            .extend([("ip", "203.0.113.99"), (name, value)].map(|(name, value)| (name.to_owned(), value.to_owned())));
+        deployment.spec = Spec::from_draft(&draft).unwrap();
+        let End::Refused(checks) = deployment.apply(None) else { panic!("{value}") };
+        let what = format!("{name}={value} of fence-ha-node-1 belongs to another node, ha-node-2");
+        assert!(checks.iter().any(|check| check.what == what), "{checks:?}");
+        assert!(!machines(&mut deployment.world)[0].cib.as_deref().unwrap().contains("fence_ipmilan"));
+    }
+}
+
+#[test]
+fn server_gets_a_monitor_and_an_order_after_the_mount_that_the_same_run_adds() {
+    let site = Site::with(&["clone", "server"]);
+    let mut made = site.hand_made();
+    made.configuration += "<constraints><rsc_colocation id='own-tie' rsc='Ledger' with-rsc='Disks' with-rsc-role='Promoted' score='INFINITY'/></constraints>";
+    let mut world = assert_completed(&site, site.deploy(made.build(START))).world;
+    let cib = machines(&mut world)[0].cib.clone().unwrap();
+    assert!(cib.contains("Ledger-monitor-30s") && cib.contains("Ledger-after-store-fs"), "{cib}");
+
+    let site = Site { declined: vec![Part::Servers], ..site };
+    let text = plan_text(&mut site.deploy(made.build(START)));
+    assert!(text.contains("[no-monitor]") && text.contains("Ledger can start before /mnt/store is mounted"), "{text}");
 }
 
 #[test]

@@ -64,6 +64,18 @@ async fn boards_can_fence_in_place_of_libvirt() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn failed_test_of_a_device_names_the_answers_to_check() {
+    let mut session = start().await;
+    session.go_to(WizardPage::Fencing).await;
+    session.key(Key::Right);
+    session.keys("\t203.0.113.99\n");
+    session.wait_for("Type yes to start").await;
+    session.keys("yes\n");
+    session.wait_for("failed: ").await;
+    session.assert_shows("check the address, the login and the plug");
+}
+
+#[tokio::test(start_paused = true)]
 async fn libvirt_host_gives_the_third_vote() {
     let mut session = start().await;
     session.key(Key::Up);

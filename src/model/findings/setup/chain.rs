@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::super::{critical, warning};
 use crate::model::chain::agents::correction;
-use crate::model::chain::{AgentFault, Chains, DeviceHolder, Hazard, LinkFlaw, MissingTie, VolumeChain};
+use crate::model::chain::{AgentFault, Chains, DeviceHolder, Hazard, LinkFlaw, MissingTie, Omission, VolumeChain};
 use crate::model::{Fix, Problem, Remedy, ResourceId, Rule, Text, Topic, argv, fix};
 use crate::wire::Argv;
 
@@ -15,6 +15,14 @@ pub(super) fn check(chains: &Chains) -> Vec<Problem> {
         for holder in &volume.holders {
             problems.extend((!holder.is_colocated).then(|| volume.no_colocation(holder)));
             problems.extend((!holder.is_ordered).then(|| volume.no_order(holder)));
+        }
+    }
+    // With a known path, the finding of that path says more.
+    let is_untied =
+        |id: &ResourceId| chains.hazards.iter().any(|one| matches!(one, Hazard::Untied { user, .. } if user == id));
+    for omission in &chains.omissions {
+        if !matches!(omission, Omission::Order { server, .. } if is_untied(server)) {
+            problems.push(omission.problem());
         }
     }
 
@@ -100,6 +108,39 @@ fn replacement(wrong: &Text, right: Argv) -> Fix {
     fix![Remedy::Edit(argv!["constraint", "delete", wrong]), ", then: ", Remedy::Edit(right)].without_keys()
 }
 
+impl MissingTie {
+    fn edit(&self, user: &ResourceId, provider: &ResourceId) -> Remedy {
+        Remedy::Edit(match self {
+            Self::PlaceIn(group) => argv!["resource", "group", "add", group, user, "--after", provider],
+            Self::Order => argv!["constraint", "order", provider, "then", user],
+            Self::Colocation => argv!["constraint", "colocation", "add", user, "with", provider, "INFINITY"],
+        })
+    }
+}
+
+impl Omission {
+    fn problem(&self) -> Problem {
+        match self {
+            Self::Monitor { server, is_promotable } => {
+                let times =
+                    [format!("interval={}s", Self::MONITOR_INTERVAL), format!("timeout={}s", Self::MONITOR_TIMEOUT)];
+                let fix: Fix = if *is_promotable {
+                    Fix::advice("add a monitor for each role, with different intervals")
+                } else {
+                    Remedy::Edit(argv!["resource", "op", "add", server, "monitor"].args(times)).into()
+                };
+                warning(Rule::NoMonitor, server, format!("{server} has no monitor: its failure goes unnoticed"))
+                    .meaning("The cluster reports it as started, and does not restart it, even if it has crashed")
+                    .help(fix)
+            }
+            Self::Order { server, mount, directory, missing } => {
+                warning(Rule::NoOrder, server, format!("{server} can start before {directory} is mounted: no order"))
+                    .help(missing.edit(server, mount))
+            }
+        }
+    }
+}
+
 impl Hazard {
     pub(crate) fn problem(&self) -> Problem {
         match self {
@@ -142,15 +183,8 @@ impl Hazard {
                     .help(Fix::advice("if it has data there, keep it behind that mount"))
             }
             Self::Untied { user, path, provider, missing } => {
-                let edit = match missing {
-                    MissingTie::PlaceIn(group) => argv!["resource", "group", "add", group, user, "--after", provider],
-                    MissingTie::Order => argv!["constraint", "order", provider, "then", user],
-                    MissingTie::Colocation => {
-                        argv!["constraint", "colocation", "add", user, "with", provider, "INFINITY"]
-                    }
-                };
                 let title = format!("{user} uses {path}, but can run without {provider}, which provides it");
-                warning(Rule::PathUntied, user, title).help(Remedy::Edit(edit))
+                warning(Rule::PathUntied, user, title).help(missing.edit(user, provider))
             }
             Self::StopFailureIgnored { resource } => {
                 let title = format!("{resource} has on-fail=ignore for its stop: after a failed stop it runs twice");

@@ -2,7 +2,7 @@
 
 use super::super::fencing::{UnfencedCluster, failed_earlier, failed_now};
 use super::super::readiness::cannot_be_fenced;
-use super::{ClusterSetup, NodeFault, NodeSetup, critical, warning};
+use super::{ClusterSetup, NodeFault, NodeSetup, WrongPlug, critical, warning};
 use crate::model::chain::agents::sbd;
 use crate::model::{FenceDevice, FenceSetup, Fix, NodeName, Problem, Rule, argv, fix};
 
@@ -48,6 +48,12 @@ fn devices(fencing: &FenceSetup, node: &NodeSetup) -> Vec<Problem> {
         problems.push(
             critical(Rule::SbdStopped, name, title)
                 .help(Fix::advice(format!("on {name}: systemctl enable sbd; then reboot it"))),
+        );
+    }
+    if let Some(WrongPlug { device, other }) = &node.wrong_plug {
+        problems.push(
+            critical(Rule::FenceWrongNode, name, format!("{device} has the plug {other}: the wrong node is fenced"))
+                .help(Fix::advice(format!("correct plug or pcmk_host_map of {device}"))),
         );
     }
     // A device that Pacemaker asks for its nodes has one address for all of them.

@@ -1,7 +1,7 @@
 //! What a node needs to take over, and to join again after it was fenced.
 
 use super::super::{hosts, info, quorum, warning};
-use crate::model::{Fix, KernelMismatch, NodeName, Problem, Rule, Text, Topic, argv, fix};
+use crate::model::{Fix, KernelMismatch, NodeName, Problem, ResourceId, Rule, Text, Topic, argv, fix};
 use crate::wire::SortedMap;
 
 pub(crate) struct NodeSetup {
@@ -11,9 +11,17 @@ pub(crate) struct NodeSetup {
     pub(crate) differs_from: Option<CorosyncDifference>,
     pub(crate) kernel_mismatch: Option<KernelMismatch>,
     pub(crate) shares_fence_address_with: Vec<NodeName>,
+    pub(crate) wrong_plug: Option<WrongPlug>,
     pub(crate) missing_fence_agents: Vec<Text>,
     /// The systemd units that Pacemaker may start on this node.
     pub(crate) service_units: SortedMap<Text, BootState>,
+}
+
+/// A fence device that would switch another node.
+#[derive(Clone)]
+pub(crate) struct WrongPlug {
+    pub(crate) device: ResourceId,
+    pub(crate) other: NodeName,
 }
 
 /// A node with another corosync.conf or authkey.
@@ -53,6 +61,7 @@ impl NodeSetup {
             differs_from: None,
             kernel_mismatch: None,
             shares_fence_address_with: Vec::new(),
+            wrong_plug: None,
             missing_fence_agents: Vec::new(),
             service_units: SortedMap::new(),
         }

@@ -1,4 +1,4 @@
-//! Converts the reports of the machines to the facts that `model::findings::setup` checks.
+//! Converts the machines, as the steps so far will leave them, to the facts that `model::findings::setup` checks.
 
 use std::collections::BTreeSet;
 
@@ -24,6 +24,7 @@ pub(in crate::provision::plan) fn cluster<'a>(
     ClusterSetup {
         voting: corosync.voting(),
         lacks_corosync_key: corosync.lacks_key(),
+        lone_quorum: planner.machines.iter().find_map(|machine| machine.corosync_conf()?.lone_quorum()),
         nodes: (0..planner.spec.nodes.len()).map(|index| node(planner, index, &configured.nodes)).collect(),
         volumes: volumes(planner, cib),
         ..configured
@@ -37,9 +38,11 @@ fn node(planner: &Planner<'_>, index: usize, configured: &[NodeSetup]) -> NodeSe
     let first = &planner.machines[0];
     let [file, first_file] = [machine, first].map(|machine| machine.corosync_conf().unwrap_or_default());
     let difference = file.difference(&first_file, authkey(machine) == authkey(first));
-    let configured = configured.iter().filter(|node| node.name.as_str() == name);
+    let configured = configured.iter().find(|node| node.name.as_str() == name);
     let report = planner.facts.nodes[index].read();
-    let missing = spec.agents().filter(|agent| !report.is_some_and(|report| report.agents.contains_key(&agent.name)));
+    // A completion installs the agents of its answers.
+    let agents = spec.agents().filter(|_| spec.completion().is_none());
+    let missing = agents.filter(|agent| !report.is_some_and(|report| report.agents.contains_key(&agent.name)));
     let units = spec.volumes_on(index).flat_map(|volume| &volume.service.units);
     NodeSetup {
         name: NodeName::new(name),
@@ -47,7 +50,8 @@ fn node(planner: &Planner<'_>, index: usize, configured: &[NodeSetup]) -> NodeSe
         faults: faults(planner, index),
         differs_from: difference.map(|part| CorosyncDifference { node: NodeName::new(&first.name), part: part.into() }),
         kernel_mismatch: kernel_mismatch(machine),
-        shares_fence_address_with: configured.flat_map(|node| node.shares_fence_address_with.clone()).collect(),
+        shares_fence_address_with: configured.map(|node| node.shares_fence_address_with.clone()).unwrap_or_default(),
+        wrong_plug: configured.and_then(|node| node.wrong_plug.clone()),
         missing_fence_agents: missing.map(|agent| Text::new(&agent.name)).collect(),
         service_units: units.filter_map(|unit| Some((Text::new(unit), boot_state(machine, unit)?))).collect(),
     }
@@ -101,8 +105,8 @@ fn volumes(planner: &Planner<'_>, cib: CibElement<'_>) -> Vec<VolumeSetup> {
     for agent in with_agent(cib, "drbd") {
         let name = agent.parameter("drbd_resource").unwrap_or_default();
         unmanaged.remove(name);
-        let Some((source, file)) = planner.inventory.nodes().find_map(|node| Some((node.report, node.resource(name)?)))
-        else {
+        let with_file = planner.machines.iter().find_map(|machine| Some((machine, machine.configured_resource(name)?)));
+        let Some((source, file)) = &with_file else {
             volumes.push(VolumeSetup::WithoutFile(name.into()));
             continue;
         };

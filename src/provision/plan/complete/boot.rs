@@ -4,13 +4,14 @@ use std::collections::BTreeSet;
 
 use super::Completer;
 use super::handover::Handover;
+use crate::model::argv;
 use crate::model::cib::CibElement;
 use crate::model::copies::profiles::CopyProfile;
 use crate::model::equipment::{Asset, AssetKind};
-use crate::model::{Rule, argv};
 use crate::observe::setup::mount_of;
 use crate::provision::completion::Part;
 use crate::provision::facts::Mount;
+use crate::provision::inventory::ConfiguredResource;
 use crate::provision::plan::cluster;
 use crate::provision::spec::is_system_unit;
 use crate::provision::{Job, MachineId};
@@ -36,22 +37,24 @@ pub(in crate::provision) fn owned_units(cib: CibElement<'_>) -> Vec<String> {
     units
 }
 
-/// Whether a line of `/etc/fstab` mounts one of these directories without being asked.
-fn mounts_by_itself(line: &str, directories: &[&str]) -> bool {
+/// Whether a line of `/etc/fstab` mounts one of these directories or DRBD resources without being asked.
+fn mounts_by_itself(line: &str, directories: &[&str], files: &[&ConfiguredResource]) -> bool {
     let Some(mount) = Mount::parse(line) else { return false };
     let options: Vec<&str> = mount.options.split(',').collect();
-    directories.contains(&mount.directory.as_str())
+    (directories.contains(&mount.directory.as_str())
+        || files.iter().any(|file| !file.has_several_volumes() && file.has_device(&mount.device)))
         && (!options.contains(&"noauto") || options.contains(&"x-systemd.automount"))
 }
 
 impl Completer<'_, '_> {
     /// Whether the boot of a node starts something of a volume.
     pub(super) fn starts_at_boot(&self, handover: &Handover<'_>) -> bool {
+        let files: Vec<&ConfiguredResource> = self.planner.inventory.resources(&handover.volume.name).collect();
         for machine in self.planner.machines.iter() {
             let mut lines = machine.text(FSTAB).unwrap_or_default().lines();
             if machine.unit(DRBD_UNIT).enabled
                 || handover.units.iter().any(|unit| machine.unit(unit).enabled)
-                || lines.any(|line| mounts_by_itself(line, &[&handover.volume.mount]))
+                || lines.any(|line| mounts_by_itself(line, &[&handover.volume.mount], &files))
             {
                 return true;
             }
@@ -66,8 +69,12 @@ impl Completer<'_, '_> {
         let inventory = self.planner.inventory;
         // drbdadm also knows the resources of files that hatui does not read.
         let mut all: BTreeSet<&String> = inventory.nodes().flat_map(|node| node.report.drbd.replicas.keys()).collect();
+        let mut mounted: Vec<&ConfiguredResource> = Vec::new();
         for file in inventory.distinct_resources() {
             let directory = mount_of(self.cib, file).and_then(|mount| mount.parameter("directory"));
+            if directory.is_some() || handovers.iter().any(|handover| handover.volume.name == file.name) {
+                mounted.push(file);
+            }
             directories.extend(directory.map(|directory| directory.trim_end_matches('/')));
             all.insert(&file.name);
         }
@@ -90,7 +97,7 @@ impl Completer<'_, '_> {
         for unit in &units {
             self.disable(unit);
         }
-        self.comment_out_mounts(&directories);
+        self.comment_out_mounts(&directories, &mounted);
     }
 
     /// The nodes that have a unit, enabled or not.
@@ -119,19 +126,19 @@ impl Completer<'_, '_> {
                 Job::run("systemctl", &["disable", unit]),
                 2,
             );
+            self.planner.machines.set_enabled(index, unit, false);
         }
         let undo = format!("on {}: {}", self.node_names(&nodes), argv!["systemctl", "enable", unit]);
-        let rule = if unit == DRBD_UNIT { Rule::DrbdService } else { Rule::UnitEnabled };
-        self.record(Part::Boot, format!("disable {unit}"), undo, &[rule]);
+        self.record(Part::Boot, format!("disable {unit}"), undo);
     }
 
-    fn comment_out_mounts(&mut self, directories: &[&str]) {
+    fn comment_out_mounts(&mut self, directories: &[&str], files: &[&ConfiguredResource]) {
         let mut nodes: Vec<usize> = Vec::new();
         for index in self.planner.spec.node_indexes() {
             let old = self.planner.machines[index].text(FSTAB).unwrap_or_default();
             let mut new = String::new();
             for line in old.split_inclusive('\n') {
-                new.extend([if mounts_by_itself(line, directories) { COMMENT } else { "" }, line]);
+                new.extend([if mounts_by_itself(line, directories, files) { COMMENT } else { "" }, line]);
             }
             if new != old && self.offer(Part::Boot) {
                 self.amend(index, FSTAB, &new, "comment out the volumes", &[]);
@@ -140,7 +147,7 @@ impl Completer<'_, '_> {
         }
         if !nodes.is_empty() {
             let undo = format!("in {FSTAB} of {}, delete the text `{COMMENT}`", self.node_names(&nodes));
-            self.record(Part::Boot, "comment out the volumes in /etc/fstab", undo, &[Rule::MountInFstab]);
+            self.record(Part::Boot, "comment out the volumes in /etc/fstab", undo);
         }
     }
 
@@ -154,7 +161,7 @@ impl Completer<'_, '_> {
         if nodes.is_empty() || has_database || !self.offer_with_fencing(Part::StartAtBoot) {
             return;
         }
-        if self.setup.ignores_quorum && !self.ended.contains(&Rule::QuorumIgnored) {
+        if self.still_ignores_quorum() {
             return self.leave_out(
                 Part::StartAtBoot,
                 "a node that boots alone would fence the other",
@@ -164,8 +171,9 @@ impl Completer<'_, '_> {
         for &index in &nodes {
             // Its unit requires that of Corosync.
             self.planner.step(MachineId::Node(index), "start the cluster at boot", cluster::enable(&["pacemaker"]), 1);
+            self.planner.machines.set_enabled(index, "pacemaker", true);
         }
         let undo = format!("on {}: systemctl disable pacemaker", self.node_names(&nodes));
-        self.record(Part::StartAtBoot, "start Corosync and Pacemaker at boot", undo, &[Rule::PacemakerNotAtBoot]);
+        self.record(Part::StartAtBoot, "start Corosync and Pacemaker at boot", undo);
     }
 }

@@ -3,10 +3,10 @@
 use super::text::with_corosync_value;
 use super::{Completer, vote};
 use crate::action::full_stop::Daemon;
+use crate::model::Version;
 use crate::model::cib::CibElement;
-use crate::model::findings::setup::Voting;
+use crate::model::findings::setup::{LoneQuorum, Voting};
 use crate::model::units::joined;
-use crate::model::{Rule, Version};
 use crate::observe::setup::with_agent;
 use crate::provision::adopt::describe::is_same_node;
 use crate::provision::completion::Part;
@@ -98,10 +98,39 @@ impl Completer<'_, '_> {
     pub(super) fn corosync_difference(&self) -> Option<String> {
         let mut files: Vec<CorosyncConf> = self.planner.machines.iter().filter_map(Machine::corosync_conf).collect();
         for file in &mut files {
-            file.options.remove("two_node");
+            file.options.retain(|key, _| !["two_node", "wait_for_all", "expected_votes"].contains(&key.as_str()));
         }
         let part = files.iter().find_map(|file| file.difference(&files[0], true))?;
         Some(format!("{part} differs between the nodes"))
+    }
+
+    /// Corosync reads these settings when it starts, as a fenced node does. So they need no reload, and come before the fencing.
+    pub(super) fn make_lone_node_wait(&mut self) {
+        let has_lone_quorum = self.setup.lone_quorum.is_some() || self.two_node_obstacle().is_none();
+        if !self.has_fencing || self.setup.pair().is_none() || self.vote.is_some() || !has_lone_quorum {
+            return;
+        }
+        let mut changed: Vec<LoneQuorum> = Vec::new();
+        for index in self.planner.spec.node_indexes() {
+            let mut text = self.corosync_text(index);
+            let settings = CorosyncConf::read(&text).settings_against_waiting();
+            if settings.is_empty() || !self.offer(Part::Quorum) {
+                continue;
+            }
+            for setting in settings {
+                text = with_corosync_value(&text, "quorum", 0, setting.key, setting.safe_value).unwrap_or(text);
+                changed.extend(Some(setting).filter(|setting| !changed.contains(setting)));
+            }
+            self.amend(index, COROSYNC_CONF, &text, "make a lone node wait for its peer", &CHECK);
+        }
+        if !changed.is_empty() {
+            let new = joined(changed.iter().map(|one| format!("{}: {}", one.key, one.safe_value)), " and ");
+            let old = joined(changed.iter().map(|one| format!("{}: {}", one.key, one.value)), " and ");
+            self.record(Part::Quorum, format!("set {new}"), format!("in each corosync.conf: {old}"));
+            let what = "after both nodes were down, one that starts alone will wait for the other";
+            self.planner.check(Level::Note, None, what, "if the other is lost for good: hatui cluster survive");
+            self.planner.barrier();
+        }
     }
 
     pub(super) fn set_quorum(&mut self) {
@@ -128,7 +157,7 @@ impl Completer<'_, '_> {
                 }
             }
             let undo = "in each corosync.conf: two_node: 0; then on one node: corosync-cfgtool -R";
-            self.record(Part::Quorum, "set two_node: 1", undo, &[Rule::QuorumFragile]);
+            self.record(Part::Quorum, "set two_node: 1", undo);
         }
         // The owner may have written `two_node` without a reload.
         if is_pair {
@@ -142,8 +171,9 @@ impl Completer<'_, '_> {
             self.await_status("wait until two_node is in force", "^Flags:.*2Node");
         }
         self.clear(RELOAD);
+        self.begin_change();
         if self.setup.ignores_quorum {
-            self.change_option(Part::Quorum, "no-quorum-policy", "stop", &[Rule::QuorumIgnored]);
+            self.change_option(Part::Quorum, "no-quorum-policy", "stop");
         }
     }
 
@@ -255,6 +285,7 @@ impl Completer<'_, '_> {
     }
 
     fn share_key(&mut self) {
+        self.begin_change();
         // A key that exists is used. The nodes that get another one keep theirs.
         let sums: Vec<Option<String>> = self
             .planner
@@ -272,7 +303,14 @@ impl Completer<'_, '_> {
                 );
             }
         }
-        self.planner.share(AUTHKEY, 0o400, &self.planner.facts.fresh.authkey);
+        if !self.planner.share(AUTHKEY, 0o400, &self.planner.facts.fresh.authkey).is_empty() {
+            let undo =
+                format!("while Corosync uses no key: remove {AUTHKEY}, or restore it from {AUTHKEY}.before-hatui");
+            self.record(Part::Corosync, "give all nodes the same key for Corosync", undo);
+        }
+        for index in self.planner.spec.node_indexes() {
+            self.planner.machines.write_file(index, AUTHKEY, None);
+        }
     }
 
     fn stop_for(&mut self, change: CorosyncChange) {
@@ -284,6 +322,7 @@ impl Completer<'_, '_> {
             );
             self.planner.step(MachineId::Node(index), "check the new corosync.conf", job, 1);
         }
+        self.begin_change();
         if self.planner.cib().has_services() {
             let all = self.cib.section("resources").into_iter().flat_map(CibElement::children);
             let services = joined(all.filter(|one| !one.is_fence_device()).map(CibElement::id), ", ");
@@ -327,19 +366,17 @@ impl Completer<'_, '_> {
             qdevice::spare_wait(self.planner);
         }
         cluster::start_pacemaker(self.planner, &all);
+        // Both changes have the same steps.
+        let first_step = self.next_change;
         if change.vote {
             self.record_vote();
         }
         if !change.knet {
             return;
         }
+        self.next_change = first_step;
         let undo = "hatui cluster stop; give each corosync.conf the section totem of corosync.conf.before-hatui; hatui cluster start";
-        self.record(
-            Part::Corosync,
-            "restart the cluster with knet and a key",
-            undo,
-            &[Rule::CorosyncWithoutKey, Rule::CorosyncConfDiffers],
-        );
+        self.record(Part::Corosync, "restart the cluster with knet and a key", undo);
     }
 
     fn changed_text(&self, index: usize, change: CorosyncChange) -> Option<String> {

@@ -4,21 +4,17 @@ use core::time::Duration;
 
 use super::Completer;
 use super::edits::{in_place, outline};
+use super::review::way_by_hand;
 use crate::model::cib::{CibXml, SetKind};
-use crate::model::findings::setup::ClusterSetup;
-use crate::model::{FenceSetup, NodeName, Rule, argv};
+use crate::model::{NodeName, argv};
 use crate::observe::stored::{SwitchOrder, switch_command};
 use crate::provision::completion::Part;
 use crate::provision::os::Need;
 use crate::provision::plan::fencing::{self, PlannedDevice};
 use crate::provision::plan::machines::fencing::{allow_guests, has_current_program, install};
-use crate::provision::plan::{Level, adopted, cib};
+use crate::provision::plan::{Level, cib};
 use crate::provision::{Input, Job, MachineId, Probe};
 use crate::wire::Argv;
-
-/// The findings that end when each node can be fenced.
-const UNFENCED: [Rule; 5] =
-    [Rule::TwoWithoutFencing, Rule::FencingDisabled, Rule::NoFenceDevice, Rule::Unfenceable, Rule::FenceAgentMissing];
 
 #[derive(Default)]
 pub(super) struct FencingChange<'a> {
@@ -55,6 +51,10 @@ impl<'a> Completer<'_, 'a> {
         let has_race = !is_decided && pair.is_some_and(|pair| setup.race_guard(pair).is_none());
         let mut change =
             FencingChange { works_already: setup.is_enabled && lacking.is_empty(), ..FencingChange::default() };
+        if let Some(harm) = self.setup.fencing_harm().filter(|_| change.works_already) {
+            self.leave_out(Part::Fencing, &format!("of this finding: {}", harm.title), &way_by_hand(&harm));
+            return change;
+        }
         self.has_fencing = change.works_already && !has_race;
         if self.has_fencing {
             return change;
@@ -94,7 +94,7 @@ impl<'a> Completer<'_, 'a> {
             machines.iter().flat_map(|machine| &machine.details.uuid).any(|uuid| host.keys.contains_key(uuid));
         if is_used && !has_current_program(host) && self.offer(Part::Fencing) {
             install(self.planner, 0, host);
-            self.record(Part::Fencing, "update the fencing script on the libvirt host", "none is needed", &[]);
+            self.record(Part::Fencing, "update the fencing script on the libvirt host", "none is needed");
         }
     }
 
@@ -111,11 +111,7 @@ impl<'a> Completer<'_, 'a> {
                 return Some(format!("the fencing levels of {node} have no device that can fence it"));
             }
         }
-        let enabled = FenceSetup { is_enabled: true, ..setup.clone() };
-        let afterwards: ClusterSetup<'_> = adopted::setup::cluster(self.planner, self.cib, &enabled);
-        let dangers = [Rule::FenceAddressShared, Rule::SbdStopped, Rule::WatchdogTwoVotes, Rule::FenceCutsDisksOnly];
-        let danger = afterwards.problems().into_iter().find(|problem| dangers.contains(&problem.rule))?;
-        Some(format!("of this finding: {}", danger.title))
+        None
     }
 
     /// `None`: a device cannot be asked, so nothing shows that it works.
@@ -216,7 +212,7 @@ impl<'a> Completer<'_, 'a> {
         let what = format!("let the nodes turn the machines {} off and on", machines.join(", "));
         let undo =
             format!("on the libvirt host: {forbid}; on each node: rm /etc/hatui/fence_* {}", fencing::SSH_CONFIG);
-        self.record(Part::Fencing, what, undo, &[]);
+        self.record(Part::Fencing, what, undo);
         self.planner.check(
             Level::Note,
             None,
@@ -250,6 +246,7 @@ impl<'a> Completer<'_, 'a> {
             self.planner.step(MachineId::Node(test.executor), &test.description, test.job.clone(), 5);
         }
         self.planner.barrier();
+        self.begin_change();
     }
 
     pub(super) fn enable_fencing(&mut self, change: &FencingChange<'_>) {
@@ -263,9 +260,9 @@ impl<'a> Completer<'_, 'a> {
             self.create("add the fence devices", resources, bans);
             let ids: Vec<&str> = change.devices.iter().map(|device| device.id.as_str()).collect();
             let what = format!("add {} ({})", ids.join(", "), first.agent);
-            self.record(Part::Fencing, what, argv!["hatui", "stonith", "delete"].args(ids).to_string(), &UNFENCED);
-            self.ended.push(Rule::FenceRace);
+            self.record(Part::Fencing, what, argv!["hatui", "stonith", "delete"].args(ids).to_string());
             cib::wait(self.planner, "the fence devices are running", 15);
+            self.begin_change();
         }
         // The owner's device may serve both nodes, so its delay is random.
         if let Some(device) = change.delayed.as_ref().and_then(|id| self.cib.find(id)) {
@@ -275,10 +272,10 @@ impl<'a> Completer<'_, 'a> {
             let what = format!("delay {} by up to 15 s", device.id());
             self.reconfigure(&what, vec![in_place(device, outline(device).child(set))]);
             let undo = argv!["hatui", "stonith", "update", device.id(), "pcmk_delay_max="];
-            self.record(Part::Fencing, what, undo.to_string(), &[Rule::FenceRace]);
+            self.record(Part::Fencing, what, undo.to_string());
         }
         if self.has_fencing && !self.setup.fencing.is_enabled {
-            self.change_option(Part::Fencing, "stonith-enabled", "true", &UNFENCED);
+            self.change_option(Part::Fencing, "stonith-enabled", "true");
         }
         self.planner.barrier();
     }

@@ -4,7 +4,7 @@ use super::Completer;
 use super::handover::Handover;
 use super::text::{has_drbd_resource, with_drbd_option};
 use crate::model::findings::failover::{FenceHandlers, handler_hangs};
-use crate::model::{DrbdName, Rule, Text, argv};
+use crate::model::{DrbdName, Text, argv};
 use crate::provision::completion::Part;
 use crate::provision::inventory::ConfiguredResource;
 use crate::provision::plan::storage::HANDLER;
@@ -104,8 +104,7 @@ impl Completer<'_, '_> {
                 }
             }
             if let Some(undo) = undo {
-                let ends = [Rule::DrbdUnfenced, Rule::DrbdNoUnfence, Rule::FailoverHangs];
-                self.record(Part::Drbd, format!("add the fence handlers to DRBD {name}"), undo, &ends);
+                self.record(Part::Drbd, format!("add the fence handlers to DRBD {name}"), undo);
             }
         }
     }
@@ -119,7 +118,7 @@ impl Completer<'_, '_> {
         if (options.is_empty() && !self.planner.is_due(index, &marker)) || !self.offer_with_fencing(Part::Drbd) {
             return None;
         }
-        let mut paths = machine.files.keys().filter(|path| path.starts_with("/etc/drbd."));
+        let mut paths = machine.drbd_files().map(|(path, _)| path);
         let path = paths.find(|path| has_drbd_resource(machine.text(path).unwrap_or_default(), name))?;
         let mut text = machine.text(path)?.to_owned();
         let handlers = FenceHandlers::of_module(&machine.drbd.module);
@@ -130,7 +129,9 @@ impl Completer<'_, '_> {
             }
         }
         self.planner.mark_due(index, &marker);
-        self.amend(index, path, &text, &format!("set the fencing of {name}"), &["drbdadm", "dump", name]);
+        let check: Vec<&str> =
+            ["has_drbd_options", name].into_iter().chain(options.iter().map(|one| one.key)).collect();
+        self.amend(index, path, &text, &format!("set the fencing of {name}"), &check);
         // `adjust` would also detach or disconnect, if the owner has changed a disk or an address in the file.
         // The drbdadm of 8.4 passes no option of the file with this verb.
         let load = |policy: &str| {

@@ -7,7 +7,7 @@ mod steps;
 use super::Completer;
 use crate::model::DrbdName;
 use crate::model::cib::CibElement;
-use crate::observe::setup::{constraints_between, mount_of, with_agent};
+use crate::observe::setup::{constraints_between, is_pending, mount_of, with_agent};
 use crate::provision::completion::Part;
 use crate::provision::facts::{Mount, PathContent};
 use crate::provision::inventory::ConfiguredResource;
@@ -16,20 +16,12 @@ use crate::provision::plan::Level;
 use crate::provision::spec::{Volume, is_system_unit, network_flaw};
 use crate::provision::{Job, MachineId, Net};
 
-/// How the id of the set ends that keeps a new resource unmanaged. An interrupted run continues from it.
-pub(super) const HANDOVER_SET: &str = ".handover";
-
 /// The users of a mount that its agent cannot kill: the name in the report, what it is, and the fix.
 const KERNEL_HOLDERS: [[&str; 3]; 3] = [
     ["nfs-server.service", "an NFS export", "name nfs-server as a unit of the volume"],
     ["/dev/loop", "the file of a loop device", "detach it, or configure this volume by hand"],
     ["/proc/mounts", "another mount below it", "unmount that, or configure this volume by hand"],
 ];
-
-/// Whether an interrupted run has added a resource, and has not finished its handover.
-fn is_pending(resource: CibElement<'_>) -> bool {
-    resource.children().any(|set| set.id().ends_with(HANDOVER_SET))
-}
 
 /// What Pacemaker gets of one volume.
 pub(super) struct Handover<'a> {
@@ -182,6 +174,8 @@ impl<'a> Completer<'_, 'a> {
             "is Primary on several nodes"
         } else if is_new_mount && inventory.mounts_of(file).iter().any(|mount| mount.directory != volume.mount) {
             "is mounted in several places"
+        } else if matches!(mount, MountResource::New(mount) if mount.options.split(',').any(|option| option == "ro")) {
+            "is mounted read-only, perhaps after an error"
         } else if clone.is_some_and(|clone| !clone.is_promotable()) {
             "has a resource that is not a promotable clone"
         } else {

@@ -1,10 +1,10 @@
 //! The states in which a cluster is not completed.
 
-use super::handover::HANDOVER_SET;
 use super::is_stopped_midway;
 use crate::model::argv;
 use crate::model::cib::{CibElement, parse_bool};
 use crate::model::run_mark::RUN_MARK;
+use crate::observe::setup::HANDOVER_SET;
 use crate::provision::adoption_obstacle;
 use crate::provision::inventory::{MachineInventory, unmanages};
 use crate::provision::plan::{Level, Planner, checks};

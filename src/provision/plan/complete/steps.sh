@@ -74,3 +74,22 @@ is_powered() { # COMMAND...
   echo "the device does not report its node as on (node, device, exit code): ${answers:-no answer}"
   return 1
 }
+
+# Succeeds if a resource runs elsewhere, or if its agent reports it as running here.
+# Pacemaker refuses to check a unit by hand.
+is_monitored_well() { # ID [UNIT]
+  crm_resource --resource "$1" --locate --quiet 2>/dev/null | grep -qxF "$(crm_node --name)" || return 0
+  [ $# = 2 ] && systemctl --quiet is-active -- "$2" && return
+  crm_resource --resource "$1" --force-check && return
+  echo "a monitor would restart $1, because its agent does not report it as running; repair that, or decline the part servers"
+  return 1
+}
+
+# Succeeds if drbdadm reads these options for a resource.
+has_drbd_options() { # NAME KEY...
+  local dump key
+  dump=$(drbdadm dump "$1") || return
+  for key in "${@:2}"; do
+    grep -qE "^\s*$key\s" <<<"$dump" || { echo "drbdadm dump $1 does not show $key" >&2; return 1; }
+  done
+}

@@ -6,11 +6,11 @@ use core::net::IpAddr;
 
 use super::Completer;
 use super::corosync::{are_all_online, has_marker};
-use super::edits::{in_place, outline};
+use super::edits::with_value;
 use super::text::{with_corosync_section, with_corosync_value};
 use crate::model::cib::{CibElement, SetKind};
 use crate::model::findings::setup::Voting;
-use crate::model::{Rule, argv, is_nonzero};
+use crate::model::{argv, is_nonzero};
 use crate::provision::completion::Part;
 use crate::provision::inventory::CorosyncConf;
 use crate::provision::os::Need;
@@ -93,12 +93,7 @@ impl Completer<'_, '_> {
         qdevice::prepare(self.planner);
         if let Some(address) = self.vote {
             let undo = format!("on {address}, unless other clusters use it: systemctl disable --now corosync-qnetd");
-            self.record(
-                Part::ThirdVote,
-                format!("run corosync-qnetd on {address}, and install it if necessary"),
-                undo,
-                &[],
-            );
+            self.record(Part::ThirdVote, format!("run corosync-qnetd on {address}, and install it if necessary"), undo);
         }
         qdevice::name_price(self.planner);
     }
@@ -129,8 +124,7 @@ impl Completer<'_, '_> {
             old("wait_for_all"),
             old("two_node")
         );
-        let ends = [Rule::QuorumFragile, Rule::FenceRace, Rule::WatchdogTwoVotes, Rule::CorosyncConfDiffers];
-        self.record(Part::ThirdVote, "restart the cluster with a qdevice", undo, &ends);
+        self.record(Part::ThirdVote, "restart the cluster with a qdevice", undo);
     }
 
     /// Whether a node without quorum still fences its peer when the plan has run.
@@ -142,9 +136,9 @@ impl Completer<'_, '_> {
     pub(super) fn enable_qdevice(&mut self) {
         for index in self.planner.spec.node_indexes().filter(|_| self.vote.is_some()) {
             let machine = &self.planner.machines[index];
-            let starts_at_boot = machine.unit("corosync").enabled || machine.unit("pacemaker").enabled;
-            if starts_at_boot && !machine.unit(qdevice::UNIT).enabled {
+            if starts_at_boot(machine) && !machine.unit(qdevice::UNIT).enabled {
                 self.planner.step(MachineId::Node(index), AT_BOOT, cluster::enable(&[qdevice::UNIT]), 1);
+                self.planner.machines.set_enabled(index, qdevice::UNIT, true);
             }
         }
     }
@@ -158,9 +152,7 @@ impl Completer<'_, '_> {
         for index in self.planner.spec.node_indexes() {
             let (machine, place) = (&self.planner.machines[index], MachineId::Node(index));
             let unit = machine.unit(qdevice::UNIT);
-            let is_manual = !machine.unit("corosync").enabled && !machine.unit("pacemaker").enabled;
-            let is_enabled_by_restart = !is_manual && self.has_restarted;
-            if is_manual && !self.ended.contains(&Rule::PacemakerNotAtBoot) {
+            if !starts_at_boot(machine) {
                 let what =
                     "after a boot, the cluster needs corosync-qdevice too, which a start of Pacemaker leaves out";
                 self.planner.check(
@@ -169,7 +161,7 @@ impl Completer<'_, '_> {
                     what,
                     "hatui cluster start",
                 );
-            } else if !unit.enabled && !is_enabled_by_restart {
+            } else if !unit.enabled {
                 self.planner.step(place, AT_BOOT, cluster::enable(&[qdevice::UNIT]), 1);
             }
             if !unit.active && !self.has_restarted {
@@ -179,7 +171,11 @@ impl Completer<'_, '_> {
         if self.has_restarted || !self.planner.machines.iter().all(|machine| machine.has_vote) {
             self.on_all_nodes("wait for the vote of the qdevice", &qdevice::await_vote());
         }
-        if self.setup.ignores_quorum && !self.ended.contains(&Rule::QuorumIgnored) {
+        for index in self.planner.spec.node_indexes() {
+            self.planner.machines.give_vote(index);
+        }
+        self.begin_change();
+        if self.still_ignores_quorum() {
             let what = "the fencing delays stay, because a node without quorum would still fence the other";
             self.planner.check(Level::Warning, None, what, "select the part quorum");
         } else {
@@ -198,15 +194,19 @@ impl Completer<'_, '_> {
             delays.extend(settings.filter(|one| one.text().is_some_and(is_nonzero)).map(|one| (device.id(), one.pair)));
         }
         if has_priority_delay {
-            self.change_option(Part::ThirdVote, "priority-fencing-delay", "0", &[]);
+            self.change_option(Part::ThirdVote, "priority-fencing-delay", "0");
         }
         for (device, pair) in delays {
             let what = format!("set {}=0 for {device}", pair.get("name"));
-            self.reconfigure(&what, vec![in_place(pair, outline(pair).attribute("value", "0"))]);
+            self.reconfigure(&what, vec![with_value(pair, "0")]);
             let old = format!("{}={}", pair.get("name"), pair.get("value"));
-            self.record(Part::ThirdVote, what, argv!["hatui", "stonith", "update", device, old].to_string(), &[]);
+            self.record(Part::ThirdVote, what, argv!["hatui", "stonith", "update", device, old].to_string());
         }
     }
+}
+
+fn starts_at_boot(machine: &Machine) -> bool {
+    machine.unit("corosync").enabled || machine.unit("pacemaker").enabled
 }
 
 fn has_sbd(machine: &Machine) -> bool {

@@ -29,6 +29,7 @@ pub(in crate::provision::plan) fn check_devices(planner: &mut Planner<'_>) {
     for index in spec.node_indexes() {
         for device in devices(spec, planner.facts, index).unwrap_or_default() {
             check_parameters(planner, &device);
+            check_identity(planner, &device);
         }
     }
 }
@@ -119,6 +120,37 @@ fn check_levels(planner: &mut Planner<'_>) {
             "add a [[fence]] for the BMC or PDU of each host, or [sbd]",
         );
     }
+}
+
+/// Refuses a device whose plug or address is known to be that of another node.
+fn check_identity(planner: &mut Planner<'_>, device: &PlannedDevice<'_>) {
+    let spec = planner.spec;
+    let own = spec.node_indexes().find(|index| spec.nodes[*index].name == device.target);
+    for name in ["plug", "port", "ip", "ipaddr"] {
+        let Some(value) = device.parameters.get(name) else { continue };
+        let names_node = |index: usize| {
+            let details = &planner.machines[index].details;
+            if name.starts_with("ip") {
+                return details.bmc.is_some_and(|address| address.to_string() == *value);
+            }
+            spec.nodes[index].name == *value || details.uuid.as_ref().is_some_and(|uuid| is_same_uuid(uuid, value))
+        };
+        if let Some(other) =
+            spec.node_indexes().find(|index| names_node(*index)).filter(|_| !own.is_some_and(names_node))
+        {
+            let what = format!("{name}={value} of {} belongs to another node, {}", device.id, spec.nodes[other].name);
+            planner.check(Level::Refused, Some(device.target), what, "correct it: the wrong node would be fenced");
+        }
+    }
+}
+
+/// Firmware and hypervisors disagree about the byte order of the first three fields.
+fn is_same_uuid(one: &str, other: &str) -> bool {
+    let mut fields: Vec<Vec<u8>> = one.split('-').map(Vec::from).collect();
+    for field in fields.iter_mut().take(3) {
+        *field = field.rchunks(2).flatten().copied().collect();
+    }
+    one.eq_ignore_ascii_case(other) || fields.join(&b'-').eq_ignore_ascii_case(other.as_bytes())
 }
 
 /// Compares a device with the metadata of its agent. Agents ignore unknown parameters.

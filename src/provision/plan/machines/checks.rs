@@ -4,6 +4,7 @@ use core::net::IpAddr;
 
 use super::{Guest, first_new, host, installer, login, storage, unfinished};
 use crate::provision::facts::PathContent;
+use crate::provision::medium::other_architecture;
 use crate::provision::plan::{Level, Planner, Section};
 use crate::provision::spec::{Spec, network_flaw};
 use crate::provision::{MachineId, Machines, Medium, Net, Probe, pool};
@@ -72,10 +73,19 @@ fn check_host(planner: &mut Planner<'_>, guest: &Guest<'_>) {
     let Guest { spec, machines, host, node, .. } = *guest;
     let label = label(spec, node.host);
     let Machines { image, pool, network, disk, .. } = machines;
-    match host.volumes.get(image) {
+    let image_size =
+        if image.starts_with('/') { host.details.source_capacity.as_ref() } else { host.volumes.get(image) };
+    match image_size {
         _ if host.pool.is_empty() => {
             let make = format!("virsh pool-define-as {pool} dir --target /var/lib/libvirt/images");
-            let fix = format!("`virsh pool-start {pool}`; if there is no such pool, first `{make}`");
+            let fix = match &host.details.usual_pool {
+                Some(usual) if usual != pool => {
+                    format!(
+                        "use the pool {usual}, which has /var/lib/libvirt/images: `pool = \"{usual}\"` under [machines]"
+                    )
+                }
+                _ => format!("`virsh pool-start {pool}`; if there is no such pool, first `{make}`"),
+            };
             planner.check(Level::Refused, label, format!("the libvirt pool {pool} is missing or off"), fix);
         }
         _ if host.machine.details.paths.get(image) == Some(&PathContent::Missing) => {
@@ -86,12 +96,12 @@ fn check_host(planner: &mut Planner<'_>, guest: &Guest<'_>) {
                 "correct `image` under [machines]",
             );
         }
-        _ if image.starts_with('/') => {}
         Some(size) if size > disk => {
             let what = format!("the system disk is smaller than the image: {disk} of {size} bytes");
             planner.check(Level::Refused, label, what, "a larger `disk` under `[machines]`");
         }
         Some(_) => {}
+        None if image.starts_with('/') => {}
         None if machines.installer.is_some() => installer::check(planner, guest),
         None => {
             let from = Medium::named(image).download_url(image).map_or_else(String::new, |url| format!(" from {url}"));
@@ -102,6 +112,14 @@ fn check_host(planner: &mut Planner<'_>, guest: &Guest<'_>) {
     if host.network.is_empty() {
         let what = format!("the host has no address in the libvirt network {network}: it is missing or off");
         planner.check(Level::Refused, label, what, format!("`virsh net-start {network}`"));
+    }
+    if host.details.has_manual_network {
+        let what = format!("the libvirt network {network} stays off after a boot of the host, and so do the machines");
+        planner.check(Level::Warning, label, what, format!("`virsh net-autostart {network}`"));
+    }
+    if let Some(architecture) = other_architecture(machines.medium(), host.details.iso_label.as_deref()) {
+        let what = format!("{} is for {architecture}: hatui makes only x86-64 machines", machines.medium());
+        planner.check(Level::Refused, label, what, "use the one for amd64");
     }
     if planner.facts.fresh.logins.is_empty() {
         let what = "you have no ssh key, so that nobody could log in to the machines";

@@ -67,6 +67,12 @@ pub(super) fn check_login(planner: &mut Planner<'_>, node: &Node, host: &Host) {
             format!("{install} && systemctl enable --now {unit}  # if it runs, check ListenAddress in sshd_config");
         planner.check(Level::Refused, label, what, fix);
     }
+    // Unlike the zone of libvirt in firewalld, its default keeps the machines out.
+    if host.machine.unit("ufw").active {
+        let what = format!("ufw runs on the libvirt host: fencing needs its port {port}");
+        let fix = format!("unless a rule allows that: ufw allow from {} to any port {port} proto tcp", net.network());
+        planner.check(Level::Warning, label, what, fix);
+    }
     let user = host.user();
     for obstacle in &host.details.login_obstacles {
         let configure = |setting: &str| format!("in /etc/ssh/sshd_config: {setting}; then reload sshd");

@@ -62,7 +62,7 @@ change vol-create-as "$pool" "$image.console" 0 --format raw
 disk=$(path "$new")
 pools=$(virsh -q pool-list --all --name)
 code=0
-virt-install --name "$name" --transient --virt-type "$kind" --machine pc --memory 2048 --vcpus 1 --osinfo debian11 \
+virt-install --name "$name" --transient --virt-type "$kind" --machine pc --memory 2048 --vcpus $(($(nproc) > 1 ? 2 : 1)) --osinfo debian11 \
   --disk "path=$disk,format=qcow2,bus=virtio,cache=unsafe" --network "network=$network,model=virtio" "${options[@]}" \
   --graphics none --serial "pty,log.file=$(path "$image.console"),log.append=on" --noautoconsole --quiet 2>"$work/errors" || code=$?
 # virt-install defines a pool for the folder of the ISO, and without root one for the kernel. Their files stay.
@@ -92,16 +92,27 @@ no_medium='Unable to find a medium containing a live file system'
 no_answers='Continue in rich mode'
 question='^Continue with autoinstall\?'
 panic='Kernel panic - not syncing'
-limit=5400
-before=
-while is_running && [ $SECONDS -le $limit ]; do
+# On a slow host, Ubuntu's installer prints its question, and goes on without an answer.
+is_asking() {
+  if [ "$system" = ubuntu ]; then
+    [[ $(last "$question|^ *(start|finish): ") =~ $question ]]
+  else
+    [[ $(last .) =~ Prompt:|Press\ enter ]]
+  fi
+}
+# The installer makes progress while its console or its disk changes. The limits count the looks without any, one each 5 s.
+question_limit=36 idle_limit=360
+before='' progress='' idle=0
+while is_running && [ $idle -lt $idle_limit ]; do
   read_console
   if has "$panic"; then break; fi
-  if [ "$system" = ubuntu ] && has "$failed|$no_medium|$no_answers|$question"; then break; fi
+  if [ "$system" = ubuntu ] && has "$failed|$no_medium|$no_answers"; then break; fi
   line=$(last .)
   [ "$line" = "$before" ] || printf '%s\n' "$line"
-  if [[ $system = debian && $line = "$before" && $line =~ Prompt:|Press\ enter ]]; then break; fi
   before=$line
+  state="$(wc -c <"$console") $(virsh -q vol-info --bytes --pool "$pool" "$new" 2>&1 || true)"
+  if [ "$state" = "$progress" ]; then idle=$((idle + 1)); else idle=0 progress=$state; fi
+  if [ $idle -ge $question_limit ] && is_asking; then break; fi
   sleep 5
 done
 is_running && is_off=no || is_off=yes
@@ -127,10 +138,10 @@ reason() {
     echo "the installer did not find its ISO"
   elif has "$no_answers"; then
     echo "the installer did not find its answers"
-  elif has "$question"; then
+  elif [[ $is_off = no && $idle -ge $idle_limit ]]; then
+    echo "no progress for $((idle_limit / 12)) min, at: $(last .)"
+  elif [[ $is_off = no && $system = ubuntu ]]; then
     echo "the installer asks: $(last "$question")"
-  elif [[ $is_off = no && $SECONDS -gt $limit ]]; then
-    echo "timeout $((limit / 60)) min, at: $(last .)"
   elif [ "$is_off" = no ]; then
     echo "the installer asks: $(debian_question)"
   elif ! has 'reboot: Power down' || { [ "$system" = ubuntu ] && ! has '^hatui-installed$'; }; then

@@ -23,6 +23,9 @@ pub(super) fn check(planner: &mut Planner<'_>, guest: &Guest<'_>) {
     } else if host.details.installer == Some(Installer::Other) {
         let fix = "use the netinst ISO of Debian or the live-server ISO of Ubuntu, for amd64; or a cloud image";
         refuse(format!("{iso} is not an installer of Debian or Ubuntu"), fix);
+    } else if host.details.iso_label.as_ref().is_some_and(|label| label.contains("buntu") && !label.contains("Server"))
+    {
+        refuse(format!("{iso} installs a desktop"), "use the live-server ISO of Ubuntu");
     }
     if node.address.is_ipv6() {
         refuse("`installer` works only with IPv4".to_owned(), "use a cloud image");

@@ -1,9 +1,10 @@
 //! The resources and constraints of a handover, and the steps that add and manage them.
 
-use super::{HANDOVER_SET, Handover, MountResource, is_pending};
+use super::{Handover, MountResource};
+use crate::model::argv;
 use crate::model::cib::{CibXml, SetKind};
 use crate::model::units::joined;
-use crate::model::{Rule, argv};
+use crate::observe::setup::{HANDOVER_SET, is_pending};
 use crate::provision::completion::Part;
 use crate::provision::plan::cib;
 use crate::provision::plan::complete::Completer;
@@ -29,15 +30,11 @@ impl Completer<'_, '_> {
     /// Ties the owner's mounts to the owner's clones. A constraint that is wrong stays a finding.
     pub(in crate::provision::plan::complete) fn add_missing_constraints(&mut self) {
         let mut constraints: Vec<CibXml> = Vec::new();
-        let mut ends = vec![Rule::NoColocation, Rule::NoOrder];
         for volume in &self.setup.chains.volumes {
             let leader = Leader::Promoted(&volume.clone);
             for (position, holder) in volume.holders.iter().enumerate() {
                 if volume.holders[..position].iter().any(|earlier| earlier.service == holder.service) {
                     continue;
-                }
-                if holder.colocation_flaw.is_some() || holder.order_flaw.is_some() {
-                    ends.clear();
                 }
                 if !holder.is_colocated && holder.colocation_flaw.is_none() {
                     constraints.push(self.colocation(&holder.service, leader));
@@ -48,15 +45,15 @@ impl Completer<'_, '_> {
             }
         }
         if !constraints.is_empty() && self.offer_with_fencing(Part::Drbd) {
-            self.record_constraints(&constraints, &ends);
-            self.create("add the missing constraints", Vec::new(), constraints);
+            self.add_constraints("add the missing constraints", constraints);
         }
     }
 
-    fn record_constraints(&mut self, constraints: &[CibXml], ends: &[Rule]) {
-        let ids = cib::ids(&cib::part(constraints.to_vec()));
+    fn add_constraints(&mut self, description: &str, constraints: Vec<CibXml>) {
+        let ids = cib::ids(&cib::part(constraints.clone()));
+        self.create(description, Vec::new(), constraints);
         let undo = argv!["hatui", "constraint", "delete"].args(&ids);
-        self.record(Part::Drbd, format!("add the constraints {}", ids.join(", ")), undo.to_string(), ends);
+        self.record(Part::Drbd, format!("add the constraints {}", ids.join(", ")), undo.to_string());
     }
 
     pub(in crate::provision::plan::complete) fn add_unmanaged(&mut self, handovers: &[Handover<'_>]) {
@@ -89,18 +86,17 @@ impl Completer<'_, '_> {
                         "{undo}; on each node: drbdadm up {name}; on one: drbdadm primary {name}, and mount it"
                     );
                 }
-                self.record(Part::Drbd, what, undo, &[Rule::DrbdUnmanaged]);
                 self.create(
                     &format!("add the resources of {}, unmanaged", volume.name),
                     new,
                     self.own_constraints(handover),
                 );
+                self.record(Part::Drbd, what, undo);
             }
             // Before the probes, the scheduler would stop what follows the new resources.
             let ties = self.ties_of_owned(handover);
             if !ties.is_empty() {
-                self.record_constraints(&ties, &[]);
-                self.create(&format!("tie the other resources to {}", volume.name), Vec::new(), ties);
+                self.add_constraints(&format!("tie the other resources to {}", volume.name), ties);
             }
         }
     }
@@ -213,14 +209,8 @@ impl Completer<'_, '_> {
             if self.outline.open.contains(&Part::Boot) && !self.wants(Part::Boot) {
                 return self.leave_out(Part::Drbd, "the boot would start its resources too", "select the part boot");
             }
-            let ids = joined(all.keys(), " ");
-            self.record(
-                Part::Drbd,
-                format!("let Pacemaker manage {ids}"),
-                format!("hatui resource delete {ids}; that stops them"),
-                &[],
-            );
         }
+        let pending = joined(all.keys(), " ");
         for handover in handovers {
             if handover.clone.is_none() {
                 all.insert(handover.clone_id(), CibXml::with_id("clone", &handover.clone_id()));
@@ -240,6 +230,11 @@ impl Completer<'_, '_> {
             self.planner.step(self.planner.leader_place(), format!("remove is-managed from {id}"), job, 1);
         }
         self.planner.barrier();
+        if !pending.is_empty() {
+            let undo = format!("hatui resource delete {pending}; that stops them");
+            self.record(Part::Drbd, format!("let Pacemaker manage {pending}"), undo);
+        }
+        self.begin_change();
     }
 }
 

@@ -1,0 +1,63 @@
+//! What guides often leave out for a server: its monitor, and its order after the mount.
+
+use super::ChainReader;
+use crate::model::chain::agents::{AgentProfile, AgentPurpose, is_cloned};
+use crate::model::chain::{MissingTie, Omission, VolumeChain};
+use crate::model::cib::CibElement;
+use crate::model::is_nonzero;
+
+/// These only keep a state file.
+const WITHOUT_PROGRAM: [&str; 2] = ["Dummy", "Stateful"];
+
+impl<'c> ChainReader<'c> {
+    pub(super) fn omissions(&self, volumes: &[VolumeChain]) -> Vec<Omission> {
+        let holders = volumes.iter().flat_map(|volume| &volume.holders);
+        let mounts: Vec<_> = holders.filter_map(|holder| self.profile(&holder.primitive)).collect();
+        let mut omissions = Vec::new();
+        for server in self.profiles.iter().filter(|one| is_server(one)) {
+            if !has_monitor(server.primitive) {
+                let is_promotable = server.primitive.top_resource().is_promotable();
+                omissions.push(Omission::Monitor { server: server.id().into(), is_promotable });
+            }
+            if !is_cloned(server.primitive) {
+                omissions.extend(self.missing_order(server, &mounts));
+            }
+        }
+        omissions
+    }
+
+    /// Beside several volumes, a server may need only one.
+    fn missing_order(&self, server: &AgentProfile<'c>, mounts: &[&AgentProfile<'c>]) -> Option<Omission> {
+        let mut beside =
+            mounts.iter().filter(|one| one.purpose == AgentPurpose::Mount && self.runs_beside(server, one));
+        let mount = beside.next().filter(|_| !mounts.iter().any(|one| self.waits_for(server, one)))?;
+        let group = server.primitive.top_resource();
+        let missing = if group.is_same(mount.primitive.top_resource()) {
+            MissingTie::PlaceIn(group.id().into())
+        } else if self.waits_for(mount, server) {
+            // The owner wants it first.
+            return None;
+        } else {
+            MissingTie::Order
+        };
+        let directory = mount.directory()?.clone();
+        Some(Omission::Order { server: server.id().into(), mount: mount.id().into(), directory, missing })
+    }
+}
+
+/// An OCF agent that hatui does not know may only set something up.
+fn is_server(profile: &AgentProfile<'_>) -> bool {
+    let primitive = profile.primitive;
+    match profile.purpose {
+        AgentPurpose::Application => !WITHOUT_PROGRAM.contains(&primitive.agent()),
+        AgentPurpose::Unknown => primitive.class() != "ocf",
+        _ => false,
+    }
+}
+
+fn has_monitor(primitive: CibElement<'_>) -> bool {
+    primitive
+        .operations()
+        .into_iter()
+        .any(|operation| matches!(operation.get("name"), "monitor" | "status") && is_nonzero(operation.get("interval")))
+}

@@ -1,0 +1,120 @@
+//! Runs the monitor's findings on the cluster as the plan will leave it.
+//!
+//! Fencing and handlers arm settings that were harmless without them. So no part has a list of dangers: the plan is made, and judged.
+
+use std::collections::BTreeSet;
+
+use super::{Completer, Outline, is_stopped_midway};
+use crate::model::cib::CibElement;
+use crate::model::findings::setup::{failed_start, is_harm};
+use crate::model::{Fix, Problem, ResourceId, Rule, Severity};
+use crate::observe::fence_setup;
+use crate::provision::completion::Part;
+use crate::provision::plan::{Level, Planner, Section, adopted};
+
+/// A part that is left out, because the cluster would have this problem with it.
+#[derive(Clone)]
+pub(super) struct BarredPart {
+    pub(super) part: Part,
+    pub(super) harm: Problem,
+}
+
+struct JudgedPlan {
+    outline: Outline,
+    /// The harm that the cluster does not have now.
+    new_harm: Vec<Problem>,
+}
+
+/// Plans again, each time without one more part, until the plan brings no harm. Later parts go first, because they rely on earlier ones.
+pub(super) fn plan_without_harm<'a>(planner: &mut Planner<'a>, cib: CibElement<'a>) -> Outline {
+    let start = planner.clone();
+    let mut barred: Vec<BarredPart> = Vec::new();
+    loop {
+        let JudgedPlan { outline, new_harm } = plan_without(&barred, planner, cib);
+        let Some(harm) = new_harm.first() else { return outline };
+        let mut parts = outline.changes.iter().rev().map(|change| change.part);
+        let cause = parts.find(|part| {
+            let more = [&barred[..], &[BarredPart { part: *part, harm: harm.clone() }]].concat();
+            plan_without(&more, &mut start.clone(), cib).new_harm.iter().all(|other| other.key() != harm.key())
+        });
+        let Some(part) = cause else {
+            let what = format!("the plan would lead to this finding: {}", harm.title);
+            planner.check(Level::Refused, None, what, way_by_hand(harm));
+            return outline;
+        };
+        barred.push(BarredPart { part, harm: harm.clone() });
+        *planner = start.clone();
+    }
+}
+
+fn plan_without<'a>(barred: &[BarredPart], planner: &mut Planner<'a>, cib: CibElement<'a>) -> JudgedPlan {
+    let devices = fence_setup(cib);
+    let setup = &adopted::setup::cluster(planner, cib, &devices);
+    let mut completer = Completer {
+        planner,
+        cib,
+        setup,
+        outline: Outline::default(),
+        has_fencing: false,
+        vote: None,
+        has_restarted: false,
+        changed_cib: None,
+        barred,
+        next_change: 0,
+    };
+    completer.plan();
+    if completer.planner.is_refused() {
+        return JudgedPlan { outline: completer.outline, new_harm: Vec::new() };
+    }
+    let mut problems = completer.planned_problems();
+    completer.report(&problems);
+    let known: BTreeSet<_> = setup.problems().iter().filter(|one| is_harm(one)).map(Problem::key).collect();
+    problems.retain(|problem| is_harm(problem) && !known.contains(&problem.key()));
+    JudgedPlan { outline: completer.outline, new_harm: problems }
+}
+
+/// The fix of a problem without this command.
+pub(super) fn way_by_hand(problem: &Problem) -> String {
+    Fix::joined(problem.steps[usize::from(problem.is_completable())..].to_vec()).to_string()
+}
+
+impl Completer<'_, '_> {
+    fn planned_problems(&self) -> Vec<Problem> {
+        let cib = self.planned_cib();
+        let mut problems = adopted::setup::cluster(self.planner, cib, &fence_setup(cib)).problems();
+        if is_stopped_midway(self.planner.inventory) {
+            // The plan starts the cluster.
+            problems.retain(|problem| {
+                ![Rule::NodeOffline, Rule::DrbdNotReady, Rule::QdeviceNoVote].contains(&problem.rule)
+            });
+        }
+        problems
+    }
+
+    fn report(&mut self, problems: &[Problem]) {
+        const NEED_FENCING: [Rule; 4] =
+            [Rule::QuorumFragile, Rule::QuorumIgnored, Rule::DrbdUnmanaged, Rule::DrbdUnfenced];
+        self.planner.enter(Section::Storage);
+        for problem in problems {
+            let mut fix = way_by_hand(problem);
+            if problem.is_completable() && !self.has_fencing && NEED_FENCING.contains(&problem.rule) {
+                fix = format!("first make fencing work; {fix}");
+            }
+            self.add_finding(
+                if problem.severity == Severity::Info { Level::Note } else { Level::Warning },
+                problem,
+                fix,
+            );
+        }
+        if !is_stopped_midway(self.planner.inventory) {
+            for id in BTreeSet::from_iter(self.planner.machines[0].failed.clone()) {
+                let problem = failed_start(&ResourceId::new(&id));
+                self.add_finding(Level::Critical, &problem, way_by_hand(&problem));
+            }
+        }
+    }
+
+    fn add_finding(&mut self, level: Level, problem: &Problem, fix: String) {
+        self.planner.check(level, None, format!("{} [{}]", problem.title, problem.rule), fix);
+    }
+}

@@ -1,0 +1,56 @@
+//! A monitor for each server, and its order after the mount. They come last, so that they also see the mounts that this plan adds.
+
+use super::Completer;
+use super::edits::{in_place, outline};
+use crate::model::chain::{MissingTie, Omission};
+use crate::model::cib::CibXml;
+use crate::model::{ResourceId, argv};
+use crate::observe::fence_setup;
+use crate::provision::Job;
+use crate::provision::completion::Part;
+use crate::provision::plan::{adopted, cib};
+
+impl Completer<'_, '_> {
+    /// What would need a restart, or a choice, stays a finding.
+    pub(super) fn complete_servers(&mut self) {
+        let cib = self.planned_cib();
+        let omissions = adopted::setup::cluster(self.planner, cib, &fence_setup(cib)).chains.omissions;
+        for omission in &omissions {
+            self.begin_change();
+            match omission {
+                Omission::Monitor { server, is_promotable: false } => self.add_monitor(server),
+                Omission::Order { server, mount, missing: MissingTie::Order, .. } if self.offer(Part::Servers) => {
+                    let id = format!("{server}-after-{mount}");
+                    let order = CibXml::with_id("rsc_order", &id).attribute("first", mount).attribute("then", server);
+                    let what = format!("start {server} after {mount}");
+                    self.create(&what, Vec::new(), vec![order]);
+                    self.record(Part::Servers, what, argv!["hatui", "constraint", "delete", id].to_string());
+                }
+                _ => {}
+            }
+        }
+    }
+
+    fn add_monitor(&mut self, server: &ResourceId) {
+        let Some(primitive) = self.cib.lookup("primitive", server) else { return };
+        let list = primitive.child("operations");
+        let interval = format!("{}s", Omission::MONITOR_INTERVAL);
+        let monitor = cib::operation(server, "monitor", &interval, Omission::MONITOR_TIMEOUT);
+        // A list that is only a reference belongs to another resource.
+        let is_shared = list.is_some_and(|list| list.attribute("id-ref").is_some());
+        if is_shared || !self.offer(Part::Servers) {
+            return;
+        }
+        // With a status that is wrong, the new monitor would restart a sound server again and again.
+        let mut arguments: Vec<&str> = vec![server];
+        arguments.extend(matches!(primitive.class(), "systemd" | "service").then(|| primitive.agent()));
+        self.on_all_nodes(&format!("test the monitor of {server}"), &Job::run("is_monitored_well", &arguments));
+        self.begin_change();
+        let what = format!("monitor {server} every {} s", Omission::MONITOR_INTERVAL);
+        self.refuse_known_ids(&what, vec![monitor.clone()]);
+        let list = list.map_or_else(|| CibXml::new("operations"), outline).child(monitor);
+        self.reconfigure(&what, vec![in_place(primitive, outline(primitive).child(list))]);
+        let undo = argv!["hatui", "resource", "op", "delete", server, "monitor", format!("interval={interval}")];
+        self.record(Part::Servers, what, undo.to_string());
+    }
+}
