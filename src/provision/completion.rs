@@ -68,6 +68,11 @@ impl Spec {
     pub(crate) fn completion(&self) -> Option<&CompletionChoices> {
         self.origin.completion.as_ref()
     }
+
+    /// Where the user has written it.
+    pub(crate) fn source(&self) -> &'static str {
+        if self.completion().is_some() { "the answers" } else { "the cluster file" }
+    }
 }
 
 /// A running cluster with the default answers.

@@ -52,6 +52,9 @@ system() {
   ! grep -qsm 1 '^model name.*QEMU TCG' /proc/cpuinfo || say emulated
   first /sys/class/dmi/id/product_uuid
   [ -z "$said" ] || say smbios uuid="$said"
+  first /sys/class/dmi/id/sys_vendor; value=$said
+  first /sys/class/dmi/id/bios_vendor
+  say vendors names="$value $said"
   while read -r value; do [[ $value != /dev/drbd* ]] || tell "$value" mount; done 2>/dev/null </proc/self/mounts
   # Opening the device would start it.
   first /sys/class/watchdog/watchdog0/identity

@@ -55,6 +55,7 @@ mod os;
 mod plain_secrets;
 #[doc(hidden)]
 pub mod plan;
+pub(crate) mod platforms;
 mod pool;
 mod released;
 mod session;

@@ -64,7 +64,17 @@ impl World {
         let machine = &mut self.machines[node];
         let SimNode { powered, boot, ssh, frozen, calls, .. } = *machine;
         let lrm = core::mem::take(&mut machine.lrm);
-        *machine = SimNode { powered, boot, ssh, frozen, calls, lrm, leaving: true, ..SimNode::default() };
+        *machine = SimNode {
+            powered,
+            boot,
+            booted_at: machine.booted_at,
+            ssh,
+            frozen,
+            calls,
+            lrm,
+            leaving: true,
+            ..SimNode::default()
+        };
         self.corosync_changes += 1;
         self.soon(60, SimEvent::Membership);
         self.soon(900, SimEvent::Knet);

@@ -4,15 +4,20 @@ use std::collections::BTreeMap;
 
 use super::fields::Field;
 use crate::provision::draft::{Draft, ServiceDraft};
+use crate::provision::platforms::{Platform, PlugKind};
 use crate::provision::spec::ServiceKind;
 use crate::provision::survey::is_iso;
-use crate::provision::{FencingDraft, MachinesDraft, NodeDraft, VolumeDraft};
+use crate::provision::{MachinesDraft, NodeDraft, VolumeDraft};
 
 /// The cloud image that is tested.
 const IMAGE: &str = "debian-12-genericcloud-amd64.qcow2";
 
 /// The parameters of fence devices that have a field of their own.
 pub(super) const LOGIN: [&str; 2] = ["username", "password"];
+
+/// The values of [`Field::Certificate`], and the parameter for the second one.
+pub(super) const CERTIFICATE: [&str; 2] = ["verify", "accept any"];
+const UNVERIFIED: &str = "ssl_insecure";
 
 /// The values of [`Field::Kind`].
 pub(super) const NEW_MACHINES: &str = "new";
@@ -27,6 +32,10 @@ impl Field {
         self.stored(draft).unwrap_or_else(|| self.implied().to_owned())
     }
 
+    pub(super) fn is_set(self, draft: &Draft) -> bool {
+        self.stored(draft).is_some()
+    }
+
     /// The value that a cluster file without its key has.
     fn implied(self) -> &'static str {
         match self {
@@ -35,6 +44,7 @@ impl Field {
             Self::Pool | Self::Network => "default",
             Self::Filesystem => "ext4",
             Self::Service => OWN_UNITS,
+            Self::Certificate => CERTIFICATE[0],
             _ => "",
         }
     }
@@ -73,11 +83,16 @@ impl Field {
             Self::Units => draft.services.first()?.units.join(" "),
             Self::Packages => draft.services.first()?.packages.join(" "),
             Self::Bmc(_) => node?.fence.get("ip")?.clone(),
+            Self::Plug(_) => node?.fence.get("plug")?.clone(),
+            Self::FenceAddress => fencing?.parameters.get("ip")?.clone(),
+            // Agents take any value for a yes, also 0.
+            Self::Certificate => fencing?.parameters.get(UNVERIFIED).map(|_| CERTIFICATE[1].to_owned())?,
             Self::Password => fencing?.parameters.get("password")?.clone(),
             Self::User => fencing?.parameters.get("username")?.clone(),
             Self::Agent => fencing?.agent.clone(),
             Self::Options => {
-                let options = fencing?.parameters.iter().filter(|(name, _)| !LOGIN.contains(&name.as_str()));
+                let options =
+                    fencing?.parameters.iter().filter(|(name, _)| !with_own_field(draft).contains(&name.as_str()));
                 options_text(options)
             }
             Self::Part(part) => if draft.completion.as_ref()?.wants(part) { "yes" } else { "no" }.to_owned(),
@@ -155,12 +170,18 @@ impl Field {
             Self::Units => draft.services.first_mut()?.units = items(value),
             Self::Packages => draft.services.first_mut()?.packages = items(value),
             Self::Bmc(index) => put(&mut draft.nodes.get_mut(index)?.fence, "ip", optional),
+            Self::Plug(index) => put(&mut draft.nodes.get_mut(index)?.fence, "plug", optional),
+            Self::FenceAddress => put(&mut draft.fencing.as_mut()?.parameters, "ip", optional),
+            Self::Certificate => {
+                put(&mut draft.fencing.as_mut()?.parameters, UNVERIFIED, optional.map(|_| "1".to_owned()));
+            }
             Self::Password => put(&mut draft.fencing.as_mut()?.parameters, "password", optional),
             Self::User => put(&mut draft.fencing.as_mut()?.parameters, "username", optional),
             Self::Agent => draft.fencing.as_mut()?.agent = text,
             Self::Options => {
+                let kept = with_own_field(draft);
                 let parameters = &mut draft.fencing.as_mut()?.parameters;
-                parameters.retain(|name, _| LOGIN.contains(&name.as_str()));
+                parameters.retain(|name, _| kept.contains(&name.as_str()));
                 parameters.extend(options(value));
             }
         }
@@ -169,17 +190,27 @@ impl Field {
     }
 }
 
-fn options(text: &str) -> BTreeMap<String, String> {
+pub(super) fn platform_of(draft: &Draft) -> Option<&'static Platform> {
+    Platform::of_agent(&draft.fencing.as_ref()?.agent)
+}
+
+/// The parameters that are not among the options.
+fn with_own_field(draft: &Draft) -> Vec<&'static str> {
+    let mut names = LOGIN.to_vec();
+    if let Some(platform) = platform_of(draft) {
+        names.extend((platform.plug != PlugKind::Board).then_some("ip"));
+        names.extend(platform.uses_https.then_some(UNVERIFIED));
+    }
+    names
+}
+
+pub(super) fn options(text: &str) -> BTreeMap<String, String> {
     let pairs = text.split_whitespace().map(|option| option.split_once('=').unwrap_or((option, "")));
     pairs.map(|(name, value)| (name.to_owned(), value.to_owned())).collect()
 }
 
 fn options_text<'o>(options: impl Iterator<Item = (&'o String, &'o String)>) -> String {
     options.map(|(name, value)| format!("{name}={value}")).collect::<Vec<_>>().join(" ")
-}
-
-pub(super) fn default_fencing() -> FencingDraft {
-    FencingDraft { agent: "fence_ipmilan".to_owned(), parameters: options("lanplus=1 username=admin") }
 }
 
 fn items(list: &str) -> Vec<String> {
@@ -238,9 +269,12 @@ pub(super) fn with_other_kind(draft: &Draft) -> Draft {
 pub(super) fn describe_demo_servers(draft: &mut Draft) {
     let Some(fencing) = &mut draft.fencing else { return };
     fencing.parameters.entry("password".to_owned()).or_insert_with(|| "env:IPMI_PASSWORD".to_owned());
+    let has_boards = Platform::of_agent(&fencing.agent).is_none_or(|platform| platform.plug == PlugKind::Board);
     for (node, number) in draft.nodes.iter_mut().zip(11_u32..) {
         fill(&mut node.address, &format!("192.0.2.{number}"));
-        node.fence.entry("ip".to_owned()).or_insert_with(|| format!("203.0.113.{number}"));
+        if has_boards {
+            node.fence.entry("ip".to_owned()).or_insert_with(|| format!("203.0.113.{number}"));
+        }
     }
 }
 
@@ -280,6 +314,6 @@ pub(super) fn complete(draft: &mut Draft) {
             volume.size.get_or_insert_with(|| "4 GiB".to_owned());
         }
     } else {
-        draft.fencing.get_or_insert_with(default_fencing);
+        draft.fencing.get_or_insert_with(|| Platform::ipmi().draft());
     }
 }

@@ -3,7 +3,8 @@
 use core::net::IpAddr;
 
 use super::Wizard;
-use super::answers::{EXISTING_SERVERS, NEW_MACHINES, OWN_UNITS};
+use super::answers::{CERTIFICATE, EXISTING_SERVERS, NEW_MACHINES, OWN_UNITS};
+use super::fencing::BOARD_AGENTS;
 use super::fields::Field;
 use crate::app::form::{ChoiceRisk, FieldChoice};
 use crate::model::units::{joined, size};
@@ -14,15 +15,6 @@ use crate::wire::Orderable as _;
 
 /// The most addresses in a list.
 const MAX_ADDRESSES: usize = 20;
-
-/// The fence agents that take the same parameters, with their devices.
-const AGENTS: [(&str, &str); 5] = [
-    ("fence_ipmilan", "any board with IPMI"),
-    ("fence_idrac", "Dell iDRAC"),
-    ("fence_ilo4", "HPE iLO 4"),
-    ("fence_ilo5", "HPE iLO 5"),
-    ("fence_imm", "IBM and Lenovo IMM"),
-];
 
 impl Wizard {
     /// The values that a field offers.
@@ -48,8 +40,10 @@ impl Wizard {
                 .map(|way| FieldChoice { explanation: Some(way.explanation), ..FieldChoice::new(way.title, "") })
                 .collect(),
             Field::PatchServer | Field::Part(_) => plain(&["no", "yes"]),
-            Field::FenceWay => super::completion::fence_ways(),
-            Field::Agent => AGENTS.map(|(agent, devices)| FieldChoice::new(agent, devices)).into(),
+            Field::FenceWay => self.fence_ways(),
+            Field::Certificate => plain(&CERTIFICATE),
+            Field::Plug(index) => self.plug_choices(index),
+            Field::Agent => BOARD_AGENTS.map(|(agent, devices)| FieldChoice::new(agent, devices)).into(),
             _ => Vec::new(),
         }
     }
@@ -214,7 +208,7 @@ fn kinds() -> Vec<FieldChoice> {
         FieldChoice {
             label: "Servers you have".to_owned(),
             explanation: Some(
-                "You need ssh, a spare disk and a fence device, such as IPMI, for each server. Nothing is changed before \
+                "You need ssh, a spare disk, and a login that can turn each server off. Nothing is changed before \
                  you confirm the plan.",
             ),
             ..FieldChoice::new(EXISTING_SERVERS, "physical or virtual, with Linux installed")

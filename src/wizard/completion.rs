@@ -1,28 +1,20 @@
 //! The wizard on a cluster that was made by hand: only the questions that are open. Nothing is saved, because the cluster
 //! itself shows what an interrupted run has left to do.
 
-use super::answers::default_fencing;
 use super::event::{Discovery, WizardPlanFn};
 use super::fields::Field;
 use super::{AfterRead, ClusterPicture, PartState, Wizard, WizardPage};
-use crate::app::form::FieldChoice;
-use crate::provision::completion::{LOCAL_LIBVIRT, Part};
+use crate::provision::completion::Part;
 use crate::provision::draft::{Draft, ServiceDraft};
 use crate::provision::plan::complete::{Outline, PlannedChange};
-use crate::provision::{ApplyOutcome, FencingDraft};
+use crate::provision::platforms::Platform;
+use crate::provision::{ApplyOutcome, MachineId};
 use crate::wire::Orderable as _;
-
-/// The values of [`Field::FenceWay`].
-const LIBVIRT: &str = "libvirt";
-const BMC: &str = "BMC";
-const OTHER_AGENT: &str = "other agent";
 
 /// What the wizard knows of a completion.
 pub(super) struct CompletionState {
     /// What the cluster lacked when the wizard opened.
     outline: Outline,
-    /// Whether the devices have an agent with other parameters than those of a BMC.
-    has_other_agent: bool,
     /// The changes of the last run that it has not begun.
     waiting: Vec<PlannedChange>,
     /// The changes that all runs have begun.
@@ -38,19 +30,15 @@ impl Wizard {
             draft.services.push(ServiceDraft { volume: Some(name.clone()), ..ServiceDraft::default() });
         }
         if outline.needs_devices && found.spec.hosts().is_empty() {
-            draft.fencing = Some(default_fencing());
+            draft.fencing =
+                Some(found.facts.machine(MachineId::Node(0)).map_or(Platform::ipmi(), Platform::of_machine).draft());
         }
         let mut wizard = Self {
             draft,
             saved: None,
             asks_for_kind: false,
             found: Some(found),
-            completion: Some(CompletionState {
-                outline,
-                has_other_agent: false,
-                waiting: Vec::new(),
-                begun: Vec::new(),
-            }),
+            completion: Some(CompletionState { outline, waiting: Vec::new(), begun: Vec::new() }),
             ..Self::with(
                 Draft::default(),
                 [WizardPage::Network, WizardPage::Storage].into(),
@@ -73,7 +61,6 @@ impl Wizard {
     /// The fields of a page; none: the page is left out. The page of the machines has the parts.
     pub(super) fn completion_fields(&self, page: WizardPage) -> Vec<Field> {
         let (Some(state), Some(answers)) = (&self.completion, &self.draft.completion) else { return Vec::new() };
-        let nodes = 0..self.draft.nodes.len();
         let mut fields: Vec<Field> = Vec::new();
         match page {
             WizardPage::Machines => {
@@ -84,47 +71,10 @@ impl Wizard {
             WizardPage::Service if answers.wants(Part::Drbd) && !self.draft.services.is_empty() => {
                 fields.extend([Field::ServiceAddress, Field::Units]);
             }
-            WizardPage::Fencing if state.outline.needs_devices => {
-                fields.push(Field::FenceWay);
-                if answers.libvirt.is_some() {
-                    fields.push(Field::FenceHost);
-                } else if state.has_other_agent {
-                    fields.extend([Field::Agent, Field::Options, Field::User, Field::Password]);
-                    fields.extend(nodes.map(Field::DeviceOptions));
-                } else {
-                    fields.extend(nodes.map(Field::Bmc).chain([
-                        Field::Password,
-                        Field::User,
-                        Field::Agent,
-                        Field::Options,
-                    ]));
-                }
-            }
+            WizardPage::Fencing if state.outline.needs_devices => fields = self.fencing_fields(),
             _ => {}
         }
         fields
-    }
-
-    pub(super) fn fence_way(&self) -> &'static str {
-        match &self.completion {
-            _ if self.draft.fencing.is_none() => LIBVIRT,
-            Some(state) if state.has_other_agent => OTHER_AGENT,
-            _ => BMC,
-        }
-    }
-
-    pub(super) fn set_fence_way(&mut self, way: &str) {
-        let (Some(state), Some(answers)) = (&mut self.completion, &mut self.draft.completion) else { return };
-        state.has_other_agent = way == OTHER_AGENT;
-        answers.libvirt = (way == LIBVIRT).then(|| LOCAL_LIBVIRT.to_owned());
-        self.draft.fencing = match way {
-            BMC => Some(default_fencing()),
-            OTHER_AGENT => Some(FencingDraft::default()),
-            _ => None,
-        };
-        for node in &mut self.draft.nodes {
-            node.fence.clear();
-        }
     }
 
     /// Remembers the changes of the run that begins.
@@ -181,19 +131,6 @@ impl Wizard {
             };
         }
     }
-}
-
-pub(super) fn fence_ways() -> Vec<FieldChoice> {
-    let ways = [
-        (
-            LIBVIRT,
-            "The nodes are machines of one libvirt host. They get a key that can turn these machines off and on, and nothing else.",
-        ),
-        (BMC, "Each node is a server with a management board: IPMI, iLO or iDRAC."),
-        (OTHER_AGENT, "Any fence agent, such as fence_pve, fence_vmware_rest or that of a PDU."),
-    ];
-    ways.map(|(value, explanation)| FieldChoice { explanation: Some(explanation), ..FieldChoice::new(value, "") })
-        .into()
 }
 
 impl Part {

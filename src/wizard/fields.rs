@@ -1,12 +1,13 @@
 //! The questions: which page has which fields, what they mean, and when an answer is invalid.
 
-use super::answers::{LOGIN, has_copy};
+use super::answers::{LOGIN, has_copy, platform_of};
 use super::{Wizard, WizardPage};
 use crate::app::form::{ChoiceRisk, FieldInput, FormField};
 use crate::model::units::count;
 use crate::provision::SpecError;
 use crate::provision::completion::Part;
 use crate::provision::draft::Draft;
+use crate::provision::platforms::PlugKind;
 use crate::provision::spec::ServiceKind;
 
 /// A field. An index is that of a node.
@@ -56,6 +57,11 @@ pub(super) enum Field {
     FenceWay,
     FenceHost,
     DeviceOptions(usize),
+    /// The address of a platform that has all machines.
+    FenceAddress,
+    /// Whether its certificate is verified.
+    Certificate,
+    Plug(usize),
 }
 
 impl Wizard {
@@ -84,9 +90,7 @@ impl Wizard {
                 .chain(self.volume_fields())
                 .collect(),
             WizardPage::Service => self.service_fields(),
-            WizardPage::Fencing => {
-                nodes.map(Field::Bmc).chain([Field::Password, Field::User, Field::Agent, Field::Options]).collect()
-            }
+            WizardPage::Fencing => self.fencing_fields(),
             WizardPage::Review | WizardPage::Run | WizardPage::Proof => Vec::new(),
         }
     }
@@ -124,6 +128,7 @@ impl Wizard {
         let value = match field {
             Field::Drbd => self.drbd_title(),
             Field::FenceWay => self.fence_way().to_owned(),
+            Field::Password if let Some(password) = self.typed_password() => password.to_owned(),
             Field::Disk(index) => {
                 self.disk(index).map_or_else(|| field.get(&self.draft), |disk| disk.lasting_name().to_owned())
             }
@@ -136,13 +141,15 @@ impl Wizard {
             | Field::PatchServer
             | Field::Service
             | Field::Part(_)
-            | Field::FenceWay => FieldInput::Switch,
+            | Field::Certificate => FieldInput::Switch,
+            Field::FenceWay => FieldInput::List,
             Field::Drbd | Field::Disk(_) if !choices.is_empty() => FieldInput::List,
             Field::Password if !is_reference(&value) => FieldInput::Masked,
             _ => FieldInput::Text,
         };
         let can_pick = input == FieldInput::List && choices.iter().any(|choice| choice.risk != ChoiceRisk::Unavailable);
         let unpicked = (can_pick && value.is_empty()).then(|| "not chosen: Space opens the list".to_owned());
+        let of_plug = if let Field::Plug(index) = field { self.plug_problem(index) } else { None };
         let of_choice = match field {
             Field::PatchServer => self.drbd_consent(),
             Field::Service | Field::FenceWay => {
@@ -157,14 +164,14 @@ impl Wizard {
             input,
             choices,
             explanation: of_choice.unwrap_or(field.explanation()).to_owned(),
-            problem: field.problem(&self.draft, errors).or(unpicked),
+            problem: of_plug.or_else(|| field.problem(&self.draft, errors)).or(unpicked),
             ..FormField::default()
         }
     }
 }
 
 /// Whether a password is a reference, or the start of one. Any other text is not shown.
-fn is_reference(text: &str) -> bool {
+pub(super) fn is_reference(text: &str) -> bool {
     ["file:", "env:"].iter().any(|start| text.starts_with(start) || start.starts_with(text))
 }
 
@@ -177,6 +184,7 @@ impl Field {
             | Self::Link(index)
             | Self::Disk(index)
             | Self::DeviceOptions(index)
+            | Self::Plug(index)
             | Self::Bmc(index) => Some(index),
             _ => None,
         }
@@ -193,6 +201,8 @@ impl Field {
             Self::Host | Self::FenceHost => "Host",
             Self::Part(part) => part.label(),
             Self::FenceWay => "Fence by",
+            Self::Certificate => "Certificate",
+            Self::Plug(_) => return format!("Machine of {node}"),
             Self::DeviceOptions(_) => return format!("For {node}"),
             Self::Pool => "Pool",
             Self::Server(index) => return format!("Server {}", index + 1),
@@ -212,7 +222,7 @@ impl Field {
             Self::Repository => "Repository",
             Self::PatchServer => "Patch server",
             Self::Service => "Service",
-            Self::ServiceAddress => "Address",
+            Self::ServiceAddress | Self::FenceAddress => "Address",
             Self::Clients => "Clients",
             Self::Data => "Data",
             Self::Units => "systemd units",
@@ -230,7 +240,9 @@ impl Field {
         match self {
             Self::Server(_) => "IP address, or USER@ADDRESS",
             Self::NodeAddress(_) | Self::Bmc(_) => "IP address",
-            Self::Password => "file:PATH or env:NAME",
+            Self::Password => "type it, or file:PATH or env:NAME",
+            Self::FenceAddress => "IP address or name",
+            Self::Plug(_) => "Enter lists the machines",
             Self::Mirror => "the distribution's own",
             Self::ThirdVote => "none, or its IP address",
             Self::Disk(_) => "not chosen",
@@ -245,9 +257,6 @@ impl Field {
             // These are explained by their choices, and by the consent that they ask for.
             Self::Kind | Self::PatchServer | Self::Service | Self::FenceWay => "",
             Self::Part(part) => part.explanation(),
-            Self::DeviceOptions(_) => {
-                "The options that select this node, as NAME=VALUE, such as plug=101. Without a plug, the agent gets the name of the node."
-            }
             Self::System => {
                 "A cloud image is copied to each machine; an ISO is installed once, and then copied. Pick one, or \
                  type its path on the host."
@@ -325,22 +334,7 @@ impl Field {
                 "The data directories of these units, such as /var/lib/mysql. hatui puts them on the volume: data \
                  elsewhere stays behind in a failover."
             }
-            Self::Bmc(_) => {
-                "The address of the management board (IPMI, iLO, iDRAC) of this node. The cluster turns the node off \
-                 with it before another node takes over."
-            }
-            Self::Password => {
-                "Where the password of the fence devices is on this host: file:PATH or env:NAME. The cluster file \
-                 contains no password."
-            }
-            Self::User => "The user of the fence devices. It needs the permission to turn the machine off and on.",
-            Self::Agent => {
-                "The fence agent. Pick one, or type the name of another; its manual page describes its options."
-            }
-            Self::Options => {
-                "More options of the fence agent, as NAME=VALUE, for all nodes. Options for one node are added in \
-                 the cluster file."
-            }
+            _ => self.fencing_explanation(),
         }
     }
 
@@ -348,7 +342,11 @@ impl Field {
     fn owns(self, key: &str) -> bool {
         let of_node = self.node().and_then(|index| key.strip_prefix(&format!("node.{index}.")));
         match self {
-            Self::Kind | Self::NodeCount | Self::PatchServer | Self::Part(_) | Self::FenceWay => false,
+            Self::Kind | Self::NodeCount | Self::PatchServer | Self::Part(_) | Self::FenceWay | Self::Certificate => {
+                false
+            }
+            Self::FenceAddress => key == "fencing.ip",
+            Self::Plug(_) => of_node == Some("fence.plug"),
             Self::FenceHost => key == "libvirt",
             Self::DeviceOptions(_) => of_node.is_some_and(|key| key.starts_with("fence.")),
             Self::System => matches!(key, "machines.image" | "machines.installer"),
@@ -399,8 +397,15 @@ impl Field {
             Self::ThirdVote if errors.iter().any(|error| self.owns(&error.key)) => {
                 "expected: the IP address of a third machine, not that of a node or of the service"
             }
-            Self::Bmc(_) if values != 1 => "expected: one address",
-            Self::Password if values == 0 && !Self::User.get(draft).is_empty() => "missing: file:PATH or env:NAME",
+            Self::Bmc(_) | Self::FenceAddress if values != 1 => "expected: one address",
+            Self::Password if values == 0 && !Self::User.get(draft).is_empty() => {
+                "missing: type it, or file:PATH or env:NAME"
+            }
+            Self::User
+                if values == 0 && platform_of(draft).is_some_and(|platform| platform.plug != PlugKind::Board) =>
+            {
+                "missing"
+            }
             Self::PatchServer if self.get(draft) != "yes" => "this build needs it: answer yes, or pick another DRBD",
             _ => &errors.iter().find(|error| self.owns(&error.key))?.why,
         };

@@ -20,6 +20,7 @@ mod completion;
 #[doc(hidden)]
 pub mod event;
 mod failover_test;
+mod fencing;
 mod fields;
 mod pages;
 mod picture;
@@ -49,6 +50,7 @@ use crate::wire::Stamp;
 use acts::{WizardAct, WizardGuard};
 use answers::{complete, local_machines};
 use failover_test::{TestPageState, TestProgress};
+use fencing::FencingPage;
 use fields::Field;
 use questions::ShelvedAnswers;
 use run::RunOutput;
@@ -109,6 +111,7 @@ pub struct Wizard {
     shelved: Option<ShelvedAnswers>,
     /// `None`: it builds a cluster.
     completion: Option<completion::CompletionState>,
+    fencing: FencingPage,
     /// What was typed for a list that is still being read, from the Space that opens it.
     early_search: String,
     planner: event::WizardPlanFn,
@@ -190,6 +193,7 @@ impl Wizard {
         complete(&mut draft);
         let guard = WizardGuard::new(if file.is_none() { DEMO_SPEED } else { 1 });
         Self {
+            fencing: FencingPage::of(&draft),
             draft,
             answered,
             typed: BTreeSet::new(),
@@ -396,6 +400,10 @@ impl Wizard {
         self.goal = AfterRead::Stay;
         self.session = None;
         self.form = Form::default();
+        // The way to fence is proposed, and its address has no default.
+        if page == WizardPage::Fencing && !self.is_completing() {
+            self.form.select(1);
+        }
     }
 
     /// The description, once every question is answered.

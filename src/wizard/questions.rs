@@ -1,6 +1,7 @@
 //! The way through the pages with questions: answers, reading the machines, next and back.
 
 use core::mem::{discriminant, replace, take};
+use core::net::IpAddr;
 use std::collections::BTreeSet;
 
 use super::answers::{describe_demo_servers, with_other_kind};
@@ -34,6 +35,9 @@ impl Wizard {
         if matches!(key, Key::Char(' ' | ',') | Key::Ctrl('j')) && self.separate_addresses() {
             return;
         }
+        if matches!(key, Key::Enter | Key::Tab | Key::Up | Key::Down) {
+            self.add_prefix_length();
+        }
         let fields = self.form_fields();
         match self.form.press(key, &fields) {
             None => {}
@@ -41,6 +45,17 @@ impl Wizard {
             Some(FormAction::Refuse(why)) => self.notice = why,
             Some(FormAction::Submit) => self.advance(),
             Some(FormAction::Leave) => self.go_back(),
+        }
+    }
+
+    /// Completes the address of the service, if the first node is in its network.
+    fn add_prefix_length(&mut self) {
+        let Ok(address) = Field::ServiceAddress.get(&self.draft).parse::<IpAddr>() else { return };
+        let cards = self.machine(0).into_iter().flat_map(|machine| &machine.addresses);
+        if let Some(net) =
+            self.network().into_iter().chain(cards.map(|card| card.net)).find(|net| net.contains(address))
+        {
+            Field::ServiceAddress.set(&mut self.draft, &format!("{address}/{}", net.prefix));
         }
     }
 
@@ -77,7 +92,7 @@ impl Wizard {
     fn separate_addresses(&mut self) -> bool {
         let fields = self.fields();
         let Some([field, next, ..]) = fields.get(self.form.selected()..) else { return false };
-        let moves = !matches!(field, Field::DeviceOptions(_))
+        let moves = !matches!(field, Field::DeviceOptions(_) | Field::Plug(_))
             && self.form.is_typing()
             && discriminant(field) == discriminant(next)
             && !field.get(&self.draft).is_empty();
@@ -93,7 +108,6 @@ impl Wizard {
         field.set(&mut self.draft, value);
         match field {
             Field::Kind if value != field.get(&self.draft) => self.switch_kind(),
-            Field::FenceWay if value != self.fence_way() => self.set_fence_way(value),
             Field::Host => self.forget_machines(),
             Field::Server(_) => self.forget_servers(),
             Field::Disk(index) => self.permit_erasing(index),
@@ -103,7 +117,7 @@ impl Wizard {
                     self.draft.drbd = way.draft.map(|drbd| DrbdDraft { patch_server: None, ..drbd });
                 }
             }
-            _ => {}
+            _ => self.follow_fencing_answer(field, value),
         }
         if self.is_demo() && matches!(field, Field::Kind | Field::NodeCount | Field::FenceWay) {
             describe_demo_servers(&mut self.draft);
@@ -179,7 +193,9 @@ impl Wizard {
         if self.found.is_none() && self.draft.machines.is_some() && spec.is_some() && self.requested == spec {
             // The answer fills in this page, which would be skipped unseen.
             STILL_READING.clone_into(&mut self.notice);
-        } else if spec.is_some() && (!is_known || self.checks_here().any(|check| check.level <= Level::Refused)) {
+        } else if spec.is_some()
+            && (!is_known || self.needs_machine_list() || self.checks_here().any(|check| check.level <= Level::Refused))
+        {
             self.request_facts(AfterRead::Next);
         } else {
             self.next();

@@ -27,6 +27,7 @@ impl Wizard {
         } else {
             self.take_server_names();
             self.suggest_links();
+            self.suggest_fence_way();
         }
         if proposes_service && let Some(address) = self.free_addresses(Field::ServiceAddress).first() {
             Field::ServiceAddress.set(&mut self.draft, address);

@@ -59,7 +59,8 @@ pub(super) fn classic_tutorial() {
     assert_eq!(hatui(lab, &["provision", "complete", "--yes", "--read-only"]).0, 64);
     assert_eq!(complete(lab, &answers.replace(".100/", ".0/"), "--yes").0, 2);
     let file = lab.directory.join("unknown-plug.toml");
-    std::fs::write(&file, format!("{ANSWERS}fencing.plug = 'nobody'")).unwrap();
+    let plugs = "node = [{ name = 'ha-node-1', fence.plug = 7 }, { name = 'ha-node-2', fence.plug = 8 }]";
+    std::fs::write(&file, format!("{ANSWERS}{plugs}")).unwrap();
     let (code, text) = lab.run_hatui(&[
         "provision",
         "complete",

@@ -30,6 +30,7 @@ mod ordinary_states;
 mod outages;
 mod own_lab;
 mod placement;
+mod platforms;
 mod program;
 mod prompts;
 mod quit;
@@ -167,6 +168,9 @@ fn main() -> ExitCode {
         on_labs("drill_leaves_nothing_after_a_kill", drill::nothing_stays_after_a_kill).with_ignored_flag(true),
         on_labs("completion_keeps_the_mount_of_the_classic_tutorial", complete::classic_tutorial),
         on_labs("completion_of_guides_passes_a_drill", complete::guides_pass_a_drill).with_ignored_flag(true),
+        on_labs("completion_on_vmware_by_the_wizard", platforms::vmware_by_the_wizard),
+        on_labs("completion_on_each_platform_passes_a_drill", platforms::each_agent_passes_a_drill)
+            .with_ignored_flag(true),
         on_labs("completion_refuses_harm", complete::harm_is_refused).with_ignored_flag(true),
         on_labs("some_fixes_work_as_printed", fixes::some_work),
         on_labs("all_fixes_work_as_printed", fixes::all_work).with_ignored_flag(true),

@@ -485,12 +485,10 @@ fn a_password_is_neither_shown_nor_saved() {
     session.text("2");
     session.key(Key::Enter);
     session.text("hunter2");
+    assert!(session.shows("*******") && !session.shows("hunter2"));
     session.key(Key::Enter);
-    assert!(session.shows("*******") && session.shows("a secret does not belong into this file"));
-    assert!(!session.shows("hunter2"));
-    session.key(Key::Enter);
-    assert_eq!(session.wizard.page(), WizardPage::Fencing);
-    assert!(!session.file.contains("hunter2"));
+    assert_eq!(session.wizard.page(), WizardPage::Review);
+    assert!(session.file.contains("password = \"env:HATUI_FENCE_PASSWORD\"") && !session.file.contains("hunter2"));
 }
 
 #[test]
@@ -581,9 +579,9 @@ fn refused_answer_is_not_saved_from_another_page() {
     let mut session = Session::reviewed();
     let before = session.file.clone();
     session.key(Key::Esc);
-    (0..2).for_each(|_| session.key(Key::Tab));
+    (0..5).for_each(|_| session.key(Key::Tab));
     session.key(Key::Ctrl('u'));
-    session.text("hunter2");
+    session.text("passwd=hunter2");
     session.key(Key::Enter);
     assert!(session.shows("a secret does not belong into this file"), "{}", session.screen(80, 24));
     session.key(Key::Esc);

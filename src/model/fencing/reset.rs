@@ -7,9 +7,6 @@ use crate::model::findings::UNFENCE;
 use crate::model::{Cluster, NodeName};
 use crate::wire::Stamp;
 
-/// How long a node may be running again before its device reports success.
-const REPORT_TIME: Duration = Duration::from_secs(30);
-
 /// By how much the clocks may differ, and a report may be late.
 const CLOCK_ERROR: Duration = Duration::from_secs(3);
 
@@ -29,28 +26,34 @@ impl Cluster {
     /// The time of the last fencing that a device has reported, and that the node has survived.
     pub(crate) fn survived_fencing(&self, node: &NodeName) -> Option<Stamp> {
         let view_of = |name: &NodeName| self.views().values().find(|view| view.name() == Some(name));
+        let events = self.state().status.as_ref()?.fencing.as_ref().filter(|events| !events.is_empty())?;
         let running = view_of(node)?.machine.running_period()?;
+        let report_time = self.report_time(node)?;
         let mut last: Option<Stamp> = None;
-        for event in self.state().status.as_ref()?.fencing.iter().flatten().filter(|event| event.target == *node) {
+        for event in events.iter().filter(|event| event.target == *node) {
             if event.action == UNFENCE {
                 return None;
             }
             // The time is that of the delegate's clock. A confirmation by hand has no node as its delegate.
             let has_clock = event.delegate.as_ref().and_then(view_of).is_some_and(|view| view.clock_ahead_ms.is_some());
             let at = self.time_of_fencing(event).filter(|_| has_clock && event.has_fenced());
-            last = last.max(at.filter(|at| running.start + REPORT_TIME < *at && *at + CLOCK_ERROR < running.end));
+            last = last.max(at.filter(|at| running.start + report_time < *at && *at + CLOCK_ERROR < running.end));
         }
-        last.filter(|_| self.is_fenced_by_power(node))
+        last
     }
 
-    /// With SBD, a node resets itself long before its fencing counts as done.
-    fn is_fenced_by_power(&self, node: &NodeName) -> bool {
-        let (Some(setup), Some(cib)) = (self.readiness().fence_setup(), self.whole_cib()) else { return false };
-        let devices = setup.switching_methods(node).concat();
-        let cuts_power = |id: &str| {
-            let device = cib.configuration().find(id);
-            device.is_some_and(|own| !own.cuts_off_only() && !["fence_sbd", "external/sbd"].contains(&own.agent()))
-        };
-        !setup.relies_on_watchdog(node) && !devices.is_empty() && devices.iter().all(|device| cuts_power(&device.id))
+    /// How long a node may be running again before its devices report success: a third of their timeout, which is raised for slow ones.
+    /// `None`: not all of them cut its power. With SBD, a node resets itself long before its fencing counts as done.
+    fn report_time(&self, node: &NodeName) -> Option<Duration> {
+        let setup = self.readiness().fence_setup().filter(|setup| !setup.relies_on_watchdog(node))?;
+        let mut longest: Option<Duration> = None;
+        for device in setup.switching_methods(node).concat() {
+            let element = self.whole_cib()?.configuration().find(&device.id)?;
+            if element.cuts_off_only() || ["fence_sbd", "external/sbd"].contains(&element.agent()) {
+                return None;
+            }
+            longest = longest.max(Some(*self.readiness().timeouts()?.fencings.get(&device.id)?));
+        }
+        Some(longest? / 3)
     }
 }

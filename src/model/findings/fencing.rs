@@ -184,7 +184,7 @@ pub(super) fn not_reset(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
                 .help(Fix::advice(format!("turn {name} off by hand, now")))
                 .help(Fix::advice(repair))
         };
-        let finding = finding.since(at).evidence(key, context.now, "its uptime began before that fencing");
+        let finding = finding.evidence(key, at, "no restart at its fencing");
         // After a sleep, reports from before the fencing arrive late. The node's data is old before this delay ends.
         results.push(raise_after(finding, Freshness::SILENT.as_secs() + 2));
     }

@@ -113,17 +113,14 @@ pub(super) fn unlisted(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let (Some(status), Some(Ok(cib))) = (context.status(), context.cluster.current_cib()) else { return results };
     let listed: BTreeSet<&str> = status.resources.iter().map(|item| item.id().as_str()).collect();
     for resource in cib.root().section("resources").into_iter().flat_map(CibElement::children) {
-        if !resource.is_resource() || listed.contains(resource.id()) {
+        // Some versions list such a clone, as if it had an instance.
+        let zero = (resource.meta("clone-max") == Some("0")).then_some("clone-max=0");
+        if !resource.is_resource() || (listed.contains(resource.id()) && zero.is_none()) {
             continue;
         }
         let id = ResourceId::new(resource.id());
-        let cause = if resource.meta("clone-max") == Some("0") {
-            Some("clone-max=0")
-        } else if resource.children().any(|inner| inner.attribute("replicas") == Some("0")) {
-            Some("replicas=0")
-        } else {
-            (resource.name() != "bundle" && resource.all("primitive").is_empty()).then_some("no members")
-        };
+        let is_empty = resource.name() != "bundle" && resource.all("primitive").is_empty();
+        let cause = zero.or(is_empty.then_some("no members"));
         let finding = match cause {
             Some(cause) => info(Rule::ResourceUnlisted, &id, format!("{id} has no instance: {cause}"))
                 .help(fix!["see its configuration: ", own!["config", &id]]),
@@ -133,7 +130,10 @@ pub(super) fn unlisted(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
                 .help(fix!["errors in the configuration: ", argv!["crm_verify", "--live-check", "-V"]]),
         };
         // The status of a new resource comes after its configuration.
-        results.push(raise_after(context.with_status_evidence(finding, "configured, but not listed"), 3));
+        results.push(raise_after(
+            context.with_status_evidence(finding, "configured, but has no instance in the status"),
+            3,
+        ));
     }
     results
 }

@@ -57,6 +57,8 @@ pub struct MachineDetails {
     pub(in crate::provision) watchdog_driver: Option<String>,
     /// The UUID in its SMBIOS tables, which under libvirt is that of its machine; `None`: unknown.
     pub(in crate::provision) uuid: Option<String>,
+    /// The vendors of its system and of its firmware.
+    pub(in crate::provision) vendors: String,
     /// The address of its management board, as the board reports it through the node; `None`: unknown.
     pub(in crate::provision) bmc: Option<IpAddr>,
     /// The files in `/etc/drbd.d` that have a resource, and that drbdadm does not read.

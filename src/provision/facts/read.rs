@@ -384,6 +384,7 @@ impl super::MachineDetails {
         match frame.kind.as_str() {
             "emulated" => self.is_emulated = true,
             "smbios" => self.uuid = plain(frame, "uuid", "-").map(|uuid| uuid.to_ascii_lowercase()),
+            "vendors" => self.vendors = text(frame, "names"),
             "bmc" => {
                 self.bmc = text(frame, "address").parse().ok().filter(|address: &IpAddr| !address.is_unspecified());
             }

@@ -45,6 +45,6 @@ fn check_secrets(planner: &mut Planner<'_>, workstation: &Workstation) {
     let unreadable = workstation.unreadable_secrets.iter().filter(|(secret, _)| is_undecided || is_needed(secret));
     let level = if is_undecided { Level::Warning } else { Level::Refused };
     for why in unreadable.map(|(_, why)| why).collect::<BTreeSet<_>>() {
-        planner.check(level, None, why, "put the secret there, or change the cluster file");
+        planner.check(level, None, why, format!("put the secret there, or change {}", planner.spec.source()));
     }
 }

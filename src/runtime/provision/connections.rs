@@ -441,7 +441,8 @@ impl Connections {
     pub(super) fn as_root(&self, place: MachineId, argv: &Argv) -> Argv {
         match self.target(place) {
             Some(target) if target.sudo && !target.transport.sudo().is_some_and(|sudo| sudo.takes_password()) => {
-                Argv::new("sudo").arg("-n").args(argv.as_slice().iter().cloned()).with_input(argv.input())
+                let call = Argv::new("sudo").arg("-n").args(argv.as_slice().iter().cloned());
+                call.with_input(argv.input()).with_payload(argv.payload())
             }
             _ => argv.clone(),
         }

@@ -3,8 +3,10 @@
 
 use std::collections::BTreeMap;
 use std::path::Path;
+use std::sync::{Mutex, PoisonError};
 
 use crate::input::value::expand_home;
+use crate::provision::platforms::TYPED_PASSWORD;
 use crate::provision::spec::Spec;
 use crate::provision::{Facts, Plan, Request, Secret, Workstation};
 use crate::runtime::select::is_local_host;
@@ -13,6 +15,13 @@ use crate::wire::sha256_hex;
 
 /// The largest file with a secret, in bytes.
 const MAX_SECRET: u64 = 64 << 10;
+
+/// The password that was typed in the wizard. It stands for a variable, so that it is read wherever a secret is.
+static TYPED: Mutex<Option<String>> = Mutex::new(None);
+
+pub(super) fn set_typed_password(password: Option<&str>) {
+    *TYPED.lock().unwrap_or_else(PoisonError::into_inner) = password.map(str::to_owned);
+}
 
 /// The identity of this host.
 #[derive(Debug, Clone, Default)]
@@ -71,7 +80,10 @@ pub(crate) fn read_secret(secret: &Secret) -> Result<Vec<u8>, String> {
             let bytes = if let Secret::File(_) = secret { password(&bytes, path)? } else { bytes };
             (format!("file {path}"), bytes)
         }
-        Secret::Env(name) => (format!("variable {name}"), std::env::var(name).unwrap_or_default().into_bytes()),
+        Secret::Env(name) => {
+            let typed = TYPED.lock().unwrap_or_else(PoisonError::into_inner).clone().filter(|_| name == TYPED_PASSWORD);
+            (format!("variable {name}"), typed.or_else(|| std::env::var(name).ok()).unwrap_or_default().into_bytes())
+        }
     };
     crate::secrets::known::add(str::from_utf8(&value).unwrap_or_default());
     if value.is_empty() { Err(format!("the {name} has no secret")) } else { Ok(value) }

@@ -3,12 +3,16 @@
 use core::time::Duration;
 
 use super::Connections;
+use super::local_host::read_secret;
 use crate::observe::tool_path;
+use crate::provision::platforms::ListedMachine;
 use crate::provision::survey::{Survey, listed_names};
-use crate::provision::{Facts, MachineId};
+use crate::provision::{Agent, Facts, MachineId, Secret, Value};
 use crate::wire::{Argv, Orderable as _};
 
 const QUERY_TIMEOUT: Duration = Duration::from_secs(20);
+
+const LIST_TIMEOUT: Duration = Duration::from_mins(1);
 
 /// The most pools, and the most networks, that are read. The names of others can be typed.
 const MAX_NAMES: usize = 16;
@@ -31,6 +35,33 @@ pub(super) async fn survey(connections: &Connections, facts: &Facts) -> Option<S
         surveyor.read_networks().await;
     }
     Some(surveyor.survey)
+}
+
+/// The machines that a fence agent lists, asked from the first node. The password is part of the agent's input.
+pub(super) async fn list_machines(
+    connections: &Connections,
+    facts: &Facts,
+    agent: &Agent,
+) -> Result<Vec<ListedMachine>, String> {
+    let node = facts.machine(MachineId::Node(0)).ok_or("the first node cannot be read")?;
+    if !node.agents.contains_key(&agent.name) {
+        return Err(format!("the run will install {}. Type the machines, or install it now", agent.name));
+    }
+    let mut input = String::from("action=list\n");
+    for (name, value) in agent.parameters.iter().filter(|(name, _)| !Agent::ACTION.contains(&name.as_str())) {
+        let text = match value {
+            Value::Plain(text) => text.clone(),
+            Value::Secret(Secret::Key(_)) => return Err(format!("{name} is not on the nodes yet")),
+            Value::Secret(secret) => String::from_utf8_lossy(&read_secret(secret)?).into_owned(),
+        };
+        // A second line would be another action.
+        input.extend([name, "=", text.lines().next().unwrap_or_default(), "\n"]);
+    }
+    let answer =
+        connections.query(MachineId::Node(0), &tool_path(&agent.name).with_payload(&input), LIST_TIMEOUT).await;
+    // The agents are Python programs, whose last line has the error.
+    let output = answer.map_err(|why| why.rsplit('·').next().unwrap_or_default().trim().to_owned())?;
+    Some(ListedMachine::all_in(&output)).filter(|all| !all.is_empty()).ok_or_else(|| "this user sees none".to_owned())
 }
 
 fn virsh(arguments: &[&str]) -> Argv {

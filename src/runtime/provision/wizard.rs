@@ -15,13 +15,15 @@ use tokio::time::{Interval, MissedTickBehavior, interval};
 use super::completion::{RunningCluster, as_adopted};
 use super::demo::Demo;
 use super::driver::{self, log_output, log_start, perform};
-use super::survey::survey;
+use super::local_host::set_typed_password;
+use super::survey::{list_machines, survey};
 use super::{Access, Connections, LocalHost, Log, Purpose, TestRun, TestView, TestedCluster};
 use crate::app::FaultOffer;
 use crate::cli::Options;
 use crate::error::UserError;
 use crate::provision::draft::Draft;
 use crate::provision::plan::plan_erasing;
+use crate::provision::platforms::ListedMachine;
 use crate::provision::spec::Spec;
 use crate::provision::survey::Survey;
 use crate::provision::{ApplyOrder, PlanState, Request, Task, TestPart};
@@ -71,6 +73,7 @@ enum Backend {
 enum LoopEvent {
     Wizard(WizardEvent),
     Surveyed(Box<Discovery>, Survey),
+    Listed(Box<Discovery>, Result<Vec<ListedMachine>, String>),
     Machines(driver::DriverEvent),
 }
 
@@ -216,6 +219,9 @@ impl EffectRunner {
             WizardEffect::Read { spec, is_final } => {
                 // No run is under way, and another hatui may begin one.
                 self.log = None;
+                if matches!(self.backend, Backend::Real(_)) {
+                    set_typed_password(wizard.typed_password());
+                }
                 match self.connections_for(&Arc::new(*spec), is_final) {
                     Ok(connections) => self.read(connections, wizard),
                     Err(error) => self.send(failed(&error)),
@@ -284,6 +290,7 @@ impl EffectRunner {
     fn read(&self, connections: Arc<Connections>, wizard: &Wizard) {
         let events = self.events.clone();
         let needs_survey = wizard.needs_survey();
+        let needs_list = wizard.needs_machine_list();
         let reviewed = connections.spec().filter(|_| wizard.page() == WizardPage::Review);
         let planner = reviewed.map(|spec| wizard.planner_for(Arc::clone(spec)));
         spawn_task(async move {
@@ -294,9 +301,14 @@ impl EffectRunner {
             if let Some(plan) = planner.map(|planner| planner(&facts)) {
                 connections.add_forecast(&mut facts, &plan).await;
             }
+            let list = match spec.fencing.as_ref().filter(|_| needs_list) {
+                Some(agent) => Some(list_machines(&connections, &facts, agent).await),
+                None => None,
+            };
             let found = Box::new(Discovery { spec: Spec::clone(spec), facts, images: Vec::new() });
             let _ = events.send(match (keys, survey) {
                 (Err(error), _) => LoopEvent::Wizard(failed(&error)),
+                (Ok(()), _) if let Some(list) = list => LoopEvent::Listed(found, list),
                 (Ok(()), Some(survey)) => LoopEvent::Surveyed(found, survey),
                 (Ok(()), None) => LoopEvent::Wizard(WizardEvent::Found(found)),
             });
@@ -387,6 +399,10 @@ impl EffectRunner {
             LoopEvent::Wizard(event) => event,
             LoopEvent::Surveyed(found, survey) => {
                 wizard.take_survey(&found.spec, survey);
+                WizardEvent::Found(found)
+            }
+            LoopEvent::Listed(found, list) => {
+                wizard.take_machine_list(&found.spec, list);
                 WizardEvent::Found(found)
             }
             LoopEvent::Machines(driver::DriverEvent::Read(facts)) => WizardEvent::Read(facts),

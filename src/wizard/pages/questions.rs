@@ -124,6 +124,9 @@ impl Wizard {
         if let Some(why) = self.survey.failure.as_ref().filter(|_| self.page <= WizardPage::Network) {
             lines.push(Line::of(Tone::Warn, format!("▲ lists incomplete: {why}")));
         }
+        if let Some(why) = self.list_failure() {
+            lines = wrapped([Line::of(Tone::Warn, format!("▲ no list of machines: {why}"))], self.width());
+        }
         if (1..rows).contains(&lines.len()) {
             lines.insert(0, Line::default());
         }

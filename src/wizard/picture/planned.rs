@@ -53,7 +53,9 @@ impl Wizard {
         let address = self.state_of(if is_new { WizardPage::Network } else { WizardPage::Machines });
         let fencing = match &self.draft.fencing {
             None => self.state_of(WizardPage::Machines).with("libvirt"),
-            Some(_) => self.state_of(WizardPage::Fencing).with(node.fence.get("ip").map_or("BMC", String::as_str)),
+            Some(_) => {
+                self.state_of(WizardPage::Fencing).with(node.fence.get("ip").map_or(self.fence_way(), String::as_str))
+            }
         };
         PictureNode {
             name: if is_named { node.name.clone() } else { format!("server {}", index + 1) },

@@ -37,6 +37,9 @@ pub const MIXED_PAIR: Kind = Kind { up: &["up", "--nodes", "2", "--suite", "book
 pub const EMPTY_PAIR: Kind =
     Kind { check: &["check"], up: &["up", "--nodes", "2", "--set", "empty"], nodes: NODES.first_chunk::<2>().unwrap() };
 pub const EMPTY_TRIO: Kind = Kind { check: &["check"], up: &["up", "--nodes", "3", "--set", "empty"], nodes: &NODES };
+/// With the fence agents of this host.
+pub const EMPTY_PAIR_OF_HOST: Kind =
+    Kind { up: &["up", "--nodes", "2", "--set", "empty", "--suite", "host"], ..EMPTY_PAIR };
 /// With the sshd and the sudo-rs of Debian 13.
 pub const EMPTY_PAIR_OF_DEBIAN_13: Kind =
     Kind { up: &["up", "--nodes", "2", "--set", "empty", "--suite", "trixie"], ..EMPTY_PAIR };

@@ -195,6 +195,6 @@ fn resources_that_the_status_leaves_out_are_named() {
     let Some(record) = Record::running("unlisted", &sections(resources, String::new())) else { return };
     let status = record.ask("status");
     assert_eq!(findings(&status, "none"), ["none has no instance: clone-max=0"]);
-    assert_eq!(findings(&status, "box"), ["box has no instance: replicas=0"]);
-    assert!(findings(&status, "all").is_empty(), "{status}");
+    // Pacemaker gives a bundle at least one replica.
+    assert!(findings(&status, "box").is_empty() && findings(&status, "all").is_empty(), "{status}");
 }

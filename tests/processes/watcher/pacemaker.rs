@@ -372,6 +372,7 @@ fn change_burst_causes_few_queries_and_last_state_is_sent() {
     node.pass(500);
 
     let before = node.calls(STATUS);
+    let mut passed = 200;
     for change in 2..=101 {
         node.set_document(&format!("change {change}"));
         node.set_cib_updates(change);
@@ -379,10 +380,17 @@ fn change_burst_causes_few_queries_and_last_state_is_sent() {
             node.trigger("draw");
         }
         node.pass(2);
+        if change % 40 == 0 {
+            until("a query during the burst", || {
+                node.pass(1);
+                passed += 1;
+                node.calls(STATUS) - before >= change as usize / 40
+            });
+        }
     }
-    // The burst took five times the pause.
+    // At most one in each pause.
     let queries = node.calls(STATUS) - before;
-    assert!((2..=6).contains(&queries), "{queries} queries");
+    assert!(queries <= passed / 40 + 1, "{queries} queries in {passed}");
 
     until("the last change", || {
         node.pass(10);

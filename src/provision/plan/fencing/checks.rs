@@ -2,6 +2,7 @@
 
 use super::{PlannedDevice, SCRIPTS, delay, detection_time, devices, timeout};
 use crate::provision::plan::{Level, Planner};
+use crate::provision::platforms::is_same_uuid;
 use crate::provision::{Agent, Sbd, Secret, Value};
 use crate::wire::SortedMap;
 
@@ -24,7 +25,7 @@ pub(in crate::provision::plan) fn check_devices(planner: &mut Planner<'_>) {
     }
     if spec.fence_parameters().any(|(name, value)| name == "method" && *value == Value::Plain("cycle".to_owned())) {
         let what = "fencing: with method = \"cycle\", the agent can report success before the node is off";
-        planner.check(Level::Warning, None, what, "remove `method` from the cluster file");
+        planner.check(Level::Warning, None, what, format!("remove `method` from {}", spec.source()));
     }
     for index in spec.node_indexes() {
         for device in devices(spec, planner.facts, index).unwrap_or_default() {
@@ -144,22 +145,13 @@ fn check_identity(planner: &mut Planner<'_>, device: &PlannedDevice<'_>) {
     }
 }
 
-/// Firmware and hypervisors disagree about the byte order of the first three fields.
-fn is_same_uuid(one: &str, other: &str) -> bool {
-    let mut fields: Vec<Vec<u8>> = one.split('-').map(Vec::from).collect();
-    for field in fields.iter_mut().take(3) {
-        *field = field.rchunks(2).flatten().copied().collect();
-    }
-    one.eq_ignore_ascii_case(other) || fields.join(&b'-').eq_ignore_ascii_case(other.as_bytes())
-}
-
 /// Compares a device with the metadata of its agent. Agents ignore unknown parameters.
 fn check_parameters(planner: &mut Planner<'_>, PlannedDevice { agent, parameters, target, .. }: &PlannedDevice<'_>) {
     let Some(known) = planner.machines.iter().find_map(|machine| machine.agents.get(*agent)).cloned() else { return };
     let node = Some(*target);
     for name in parameters.keys().filter(|name| !name.starts_with("pcmk_")) {
         if known.iter().all(|parameter| parameter.name != *name) {
-            let fix = format!("correct it in the cluster file; the parameters: man {agent}");
+            let fix = format!("correct it in {}; the parameters: man {agent}", planner.spec.source());
             planner.check(Level::Refused, node, format!("{agent} has no parameter `{name}`"), fix);
         }
     }
@@ -172,6 +164,6 @@ fn check_parameters(planner: &mut Planner<'_>, PlannedDevice { agent, parameters
         known.iter().filter(|parameter| parameter.is_required && !is_set(&parameter.name) && !is_set(&parameter.old))
     {
         let what = format!("{agent} needs the parameter `{}`", missing.name);
-        planner.check(Level::Refused, node, what, "add it under [fencing] in the cluster file");
+        planner.check(Level::Refused, node, what, format!("add it under [fencing] in {}", planner.spec.source()));
     }
 }

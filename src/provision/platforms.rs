@@ -1,0 +1,186 @@
+//! The platforms whose machines the wizards can fence. A platform is only a row: its agent runs as any other.
+
+use super::Machine;
+use crate::model::Text;
+
+/// The variable that a cluster file names for a password that was typed. hatui keeps that password only in its memory.
+pub(crate) const TYPED_PASSWORD: &str = "HATUI_FENCE_PASSWORD";
+
+/// The most machines of a list that are kept.
+const MOST_MACHINES: usize = 5000;
+
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct Platform {
+    pub(crate) title: &'static str,
+    /// It fits into two lines of 76 columns.
+    pub(crate) explanation: &'static str,
+    pub(crate) agent: &'static str,
+    /// The parameters that it begins with, as `NAME=VALUE`.
+    pub(crate) defaults: &'static str,
+    pub(crate) plug: PlugKind,
+    pub(crate) uses_https: bool,
+    /// What a node on it has in the vendors of its firmware, or at the start of a hardware address.
+    signs: &'static [&'static str],
+}
+
+/// How an agent finds the machine of a node.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum PlugKind {
+    /// Each node has a board with an address of its own.
+    Board,
+    /// One address serves all machines. By default, the agent gets the name of the node.
+    Name,
+    /// The same with a number, which has no default.
+    Number,
+}
+
+pub(crate) static PLATFORMS: [Platform; 6] = [
+    Platform {
+        title: "IPMI",
+        explanation: "Each node is a server with a management board (BMC) that speaks IPMI, such as iLO or iDRAC.",
+        agent: "fence_ipmilan",
+        defaults: "lanplus=1 username=admin",
+        plug: PlugKind::Board,
+        uses_https: false,
+        signs: &[],
+    },
+    Platform {
+        title: "Redfish",
+        explanation: "Each node is a server with a management board (BMC) that speaks Redfish over HTTPS.",
+        agent: "fence_redfish",
+        defaults: "username=admin",
+        plug: PlugKind::Board,
+        uses_https: true,
+        signs: &[],
+    },
+    Platform {
+        title: "Proxmox VE",
+        explanation: "The nodes are machines of Proxmox VE. The user needs its realm, as in root@pam.",
+        agent: "fence_pve",
+        defaults: "pve_node_auto=1 vmtype=qemu username=root@pam",
+        plug: PlugKind::Number,
+        uses_https: true,
+        signs: &["proxmox", "bc:24:11:"],
+    },
+    Platform {
+        title: "VMware",
+        explanation: "The nodes are machines under vCenter. Each needs a name that no other machine there has.",
+        agent: "fence_vmware_rest",
+        defaults: "ssl=1 username=administrator@vsphere.local",
+        plug: PlugKind::Name,
+        uses_https: true,
+        signs: &["vmware"],
+    },
+    Platform {
+        title: "VirtualBox",
+        explanation: "The nodes log in to the host by ssh, as the user who owns the machines. On Windows or macOS, change host_os in the options.",
+        agent: "fence_vbox",
+        defaults: "host_os=linux",
+        plug: PlugKind::Name,
+        uses_https: false,
+        signs: &["innotek"],
+    },
+    Platform {
+        title: "libvirt login",
+        explanation: "The nodes log in to their libvirt host by ssh, with a password. That login can do more than turn machines off.",
+        agent: "fence_virsh",
+        defaults: "username=root",
+        plug: PlugKind::Name,
+        uses_https: false,
+        signs: &["qemu"],
+    },
+];
+
+impl Platform {
+    /// The one for servers that show no other.
+    pub(crate) fn ipmi() -> &'static Self {
+        &PLATFORMS[0]
+    }
+
+    pub(crate) fn of_agent(agent: &str) -> Option<&'static Self> {
+        PLATFORMS.iter().find(|platform| platform.agent == agent)
+    }
+
+    pub(crate) fn of_machine(machine: &Machine) -> &'static Self {
+        let vendors = machine.details.vendors.to_ascii_lowercase();
+        let has =
+            |sign: &&str| vendors.contains(sign) || machine.addresses.iter().any(|card| card.mac.starts_with(sign));
+        PLATFORMS.iter().find(|platform| platform.signs.iter().any(has)).unwrap_or(Self::ipmi())
+    }
+}
+
+/// A machine in the list of a fence agent.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct ListedMachine {
+    pub(crate) plug: String,
+    /// Its name if the plug is a number, or else its UUID; empty: none.
+    pub(crate) alias: String,
+}
+
+impl ListedMachine {
+    /// Reads the output of the action `list`.
+    pub(crate) fn all_in(output: &[u8]) -> Vec<Self> {
+        let mut machines = Vec::new();
+        for line in String::from_utf8_lossy(output).lines().take(MOST_MACHINES) {
+            if let Some((plug, alias)) = Text::new(line).rsplit_once(',').filter(|(plug, _)| !plug.is_empty()) {
+                machines.push(Self { plug: plug.to_owned(), alias: alias.to_owned() });
+            }
+        }
+        machines
+    }
+
+    /// The plug of a node, by its UUID or else by its name. `None`: no single machine has either.
+    pub(crate) fn plug_of<'l>(list: &'l [Self], name: &str, node: &Machine) -> Option<&'l str> {
+        let has_uuid =
+            |listed: &&Self| node.details.uuid.as_ref().is_some_and(|uuid| is_same_uuid(uuid, &listed.alias));
+        let mut found: Vec<&Self> = list.iter().filter(has_uuid).collect();
+        if found.is_empty() {
+            found.extend(list.iter().filter(|listed| listed.plug == name || listed.alias == name));
+        }
+        let [only] = found[..] else { return None };
+        // Two machines of VirtualBox can have one name.
+        Some(if has_uuid(&only) { &only.alias } else { &only.plug })
+    }
+}
+
+/// Firmware and hypervisors disagree about the byte order of the first three fields.
+pub(super) fn is_same_uuid(one: &str, other: &str) -> bool {
+    let mut fields: Vec<Vec<u8>> = one.split('-').map(Vec::from).collect();
+    for field in fields.iter_mut().take(3) {
+        *field = field.rchunks(2).flatten().copied().collect();
+    }
+    one.eq_ignore_ascii_case(other) || fields.join(&b'-').eq_ignore_ascii_case(other.as_bytes())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn platform_is_proposed_by_the_firmware() {
+        for (vendors, title) in [
+            ("Dell_Inc._Dell_Inc.", "IPMI"),
+            ("QEMU_Proxmox_distribution_of_EDK_II", "Proxmox VE"),
+            ("QEMU_SeaBIOS", "libvirt login"),
+            ("VMware,_Inc._Phoenix_Technologies_LTD", "VMware"),
+            ("innotek_GmbH_innotek_GmbH", "VirtualBox"),
+        ] {
+            let mut machine = Machine::default();
+            machine.details.vendors = vendors.to_owned();
+            assert_eq!(Platform::of_machine(&machine).title, title);
+        }
+    }
+
+    #[test]
+    fn uuid_outranks_a_name_and_two_namesakes_match_nothing() {
+        let mut node = Machine::default();
+        node.details.uuid = Some("e0521c6f-3a7d-8e4b-9c41-000000000002".to_owned());
+        let plug = |list: &str| {
+            ListedMachine::plug_of(&ListedMachine::all_in(list.as_bytes()), "web", &node).map(str::to_owned)
+        };
+        let uuid = "6f1c52e0-7d3a-4b8e-9c41-000000000002";
+        assert_eq!(plug(&format!("web,1234\nclone of web,{uuid}\n")).as_deref(), Some(uuid));
+        assert_eq!(plug("100,mail\n101,web\nWarning: old\n").as_deref(), Some("101"));
+        assert_eq!(plug("100,web\n101,web\n"), None);
+    }
+}

@@ -1,0 +1,238 @@
+//! The page for fencing, in both wizards: the way, its login, and the machine of each node.
+
+use super::answers::{options, platform_of};
+use super::fields::{Field, is_reference};
+use super::{AfterRead, Wizard, WizardPage};
+use crate::app::form::FieldChoice;
+use crate::provision::FencingDraft;
+use crate::provision::completion::LOCAL_LIBVIRT;
+use crate::provision::draft::Draft;
+use crate::provision::platforms::{ListedMachine, PLATFORMS, Platform, PlugKind, TYPED_PASSWORD};
+use crate::provision::spec::Spec;
+
+/// The values of [`Field::FenceWay`] beside the platforms.
+const LIBVIRT: &str = "libvirt";
+const OTHER_AGENT: &str = "other agent";
+
+/// The fence agents that take the parameters of IPMI, with their devices.
+pub(super) const BOARD_AGENTS: [(&str, &str); 5] = [
+    ("fence_ipmilan", "any board with IPMI"),
+    ("fence_idrac", "Dell iDRAC"),
+    ("fence_ilo4", "HPE iLO 4"),
+    ("fence_ilo5", "HPE iLO 5"),
+    ("fence_imm", "IBM and Lenovo IMM"),
+];
+
+/// What the page knows beyond the cluster file. It has a secret, and so no `Debug`.
+#[derive(Default)]
+pub(super) struct FencingPage {
+    /// Whether an agent without a platform is meant as any agent, and not as another one for IPMI.
+    has_other_agent: bool,
+    /// Empty: the file names where the password is.
+    password: String,
+    /// The answer of the agent to the present login; `None`: not asked.
+    list: Option<Result<Vec<ListedMachine>, String>>,
+}
+
+impl FencingPage {
+    pub(super) fn of(draft: &Draft) -> Self {
+        let is_other = |fencing: &FencingDraft| BOARD_AGENTS.iter().all(|(agent, _)| *agent != fencing.agent);
+        Self { has_other_agent: draft.fencing.as_ref().is_some_and(is_other), ..Self::default() }
+    }
+}
+
+impl Platform {
+    pub(super) fn draft(&self) -> FencingDraft {
+        FencingDraft { agent: self.agent.to_owned(), parameters: options(self.defaults) }
+    }
+}
+
+impl Field {
+    /// Its explanation, if it is a field of this page.
+    pub(super) fn fencing_explanation(self) -> &'static str {
+        match self {
+            Self::DeviceOptions(_) => {
+                "The options that select this node, as NAME=VALUE, such as plug=101. Without a plug, the agent gets the name of the node."
+            }
+            Self::FenceAddress => {
+                "Where the nodes reach the platform: its host, or vCenter. For another port, add ipport=PORT to the options."
+            }
+            Self::Certificate => {
+                "The nodes must trust its certificate, unless you answer accept any. Then anyone between them and the device can read the password."
+            }
+            Self::Plug(_) => {
+                "The machine that is turned off to fence this node. Check it twice: with a wrong one, another machine goes off."
+            }
+            Self::Bmc(_) => {
+                "The address of the management board (IPMI, iLO, iDRAC) of this node. The cluster turns the node off \
+                 with it before another node takes over."
+            }
+            Self::Password => {
+                "Type it, or name its place on this host: file:PATH or env:NAME. It goes only into a file on the nodes that \
+                 only root can read."
+            }
+            Self::User => "The user of the fence devices. It needs the permission to turn the machine off and on.",
+            Self::Agent => {
+                "The fence agent. Pick one, or type the name of another; its manual page describes its options."
+            }
+            Self::Options => {
+                "More options of the fence agent, as NAME=VALUE, for all nodes. Its manual page describes them."
+            }
+            _ => "",
+        }
+    }
+}
+
+impl Wizard {
+    /// `None`: hatui's own fencing over a libvirt host, or another agent.
+    fn platform(&self) -> Option<&'static Platform> {
+        let boards = Some(Platform::ipmi()).filter(|_| self.draft.fencing.is_some() && !self.fencing.has_other_agent);
+        platform_of(&self.draft).filter(|platform| *platform != Platform::ipmi()).or(boards)
+    }
+
+    pub(super) fn fence_way(&self) -> &'static str {
+        match self.platform() {
+            Some(platform) => platform.title,
+            None if self.draft.fencing.is_none() => LIBVIRT,
+            None => OTHER_AGENT,
+        }
+    }
+
+    pub(super) fn fence_ways(&self) -> Vec<FieldChoice> {
+        let own = "The nodes are machines of one libvirt host. They get a key that can turn these machines off and on, and nothing else.";
+        let mut ways = Vec::from_iter(self.is_completing().then_some((LIBVIRT, own)));
+        ways.extend(PLATFORMS.iter().map(|platform| (platform.title, platform.explanation)));
+        ways.push((OTHER_AGENT, "Any fence agent, such as that of a PDU."));
+        let choice =
+            |(value, explanation)| FieldChoice { explanation: Some(explanation), ..FieldChoice::new(value, "") };
+        ways.into_iter().map(choice).collect()
+    }
+
+    pub(super) fn set_fence_way(&mut self, way: &str) {
+        self.fencing = FencingPage { has_other_agent: way == OTHER_AGENT, ..FencingPage::default() };
+        if let Some(answers) = &mut self.draft.completion {
+            answers.libvirt = (way == LIBVIRT).then(|| LOCAL_LIBVIRT.to_owned());
+        }
+        let platform = PLATFORMS.iter().find(|platform| platform.title == way);
+        self.draft.fencing = platform.map(Platform::draft).or_else(|| (way == OTHER_AGENT).then(FencingDraft::default));
+        for node in &mut self.draft.nodes {
+            node.fence.clear();
+        }
+        self.typed.retain(|field| !matches!(field, Field::Plug(_)));
+    }
+
+    pub(super) fn fencing_fields(&self) -> Vec<Field> {
+        let nodes = 0..self.draft.nodes.len();
+        let mut fields = vec![Field::FenceWay];
+        match self.platform() {
+            None if self.draft.fencing.is_none() => fields.push(Field::FenceHost),
+            None => {
+                fields.extend([Field::Agent, Field::Options, Field::User, Field::Password]);
+                fields.extend(nodes.map(Field::DeviceOptions));
+            }
+            Some(platform) if platform.plug == PlugKind::Board => {
+                fields.extend(nodes.map(Field::Bmc).chain([Field::Password, Field::User]));
+                fields.extend([if platform.uses_https { Field::Certificate } else { Field::Agent }, Field::Options]);
+            }
+            Some(platform) => {
+                fields.extend([Field::FenceAddress, Field::User, Field::Password]);
+                fields.extend(platform.uses_https.then_some(Field::Certificate));
+                fields.extend(nodes.map(Field::Plug).chain([Field::Options]));
+            }
+        }
+        fields
+    }
+
+    /// Proposes the platform that the first node runs on, until something on the page is answered.
+    pub(super) fn suggest_fence_way(&mut self) {
+        let is_open = !self.answered.contains(&WizardPage::Fencing)
+            && self.fencing_fields().iter().all(|field| !self.typed.contains(field));
+        if let Some(platform) = self.machine(0).map(Platform::of_machine).filter(|_| is_open)
+            && platform.title != self.fence_way()
+        {
+            self.set_fence_way(platform.title);
+        }
+    }
+
+    /// Adapts what depends on an answer of this page.
+    pub(super) fn follow_fencing_answer(&mut self, field: Field, value: &str) {
+        match field {
+            Field::FenceWay if value != self.fence_way() => self.set_fence_way(value),
+            Field::Agent => {
+                if let Some(platform) = Platform::of_agent(value).filter(|platform| *platform != Platform::ipmi()) {
+                    self.set_fence_way(platform.title);
+                }
+            }
+            Field::Password if is_reference(value) => self.fencing.password.clear(),
+            Field::Password => {
+                value.clone_into(&mut self.fencing.password);
+                field.set(&mut self.draft, &format!("env:{TYPED_PASSWORD}"));
+            }
+            _ => {}
+        }
+        if matches!(field, Field::FenceAddress | Field::User | Field::Password | Field::Certificate | Field::Options) {
+            self.fencing.list = None;
+        }
+    }
+
+    /// The password that stands for the variable [`TYPED_PASSWORD`].
+    pub(crate) fn typed_password(&self) -> Option<&str> {
+        Some(self.fencing.password.as_str()).filter(|password| !password.is_empty())
+    }
+
+    /// Whether the next reading should ask the agent for its machines. Each wrong password can count against the account.
+    pub(crate) fn needs_machine_list(&self) -> bool {
+        self.page == WizardPage::Fencing
+            && self.fencing.list.is_none()
+            && Field::FenceAddress.is_set(&self.draft)
+            && self.platform().is_some_and(|platform| platform.plug != PlugKind::Board)
+    }
+
+    /// Takes the list for the login of a description, and keeps the page open, so that the user sees the matches.
+    pub(crate) fn take_machine_list(&mut self, spec: &Spec, list: Result<Vec<ListedMachine>, String>) {
+        if self.requested.as_ref() != Some(spec) || self.checked_spec().as_ref() != Some(spec) {
+            return;
+        }
+        self.goal = AfterRead::Stay;
+        for index in 0..self.draft.nodes.len() {
+            let listed = list.as_deref().ok().zip(self.machine(index));
+            let plug =
+                listed.and_then(|(list, node)| ListedMachine::plug_of(list, &self.draft.nodes[index].name, node));
+            // A plug from the cluster file stays, and so does one that was typed.
+            if let Some(plug) = plug.filter(|_| !Field::Plug(index).is_set(&self.draft)) {
+                Field::Plug(index).set(&mut self.draft, plug);
+            }
+        }
+        self.fencing.list = Some(list);
+    }
+
+    /// Why the page has no list of machines.
+    pub(super) fn list_failure(&self) -> Option<&String> {
+        self.fencing.list.as_ref()?.as_ref().err().filter(|_| self.page == WizardPage::Fencing)
+    }
+
+    fn listed_machines(&self) -> &[ListedMachine] {
+        self.fencing.list.as_ref().and_then(|list| list.as_deref().ok()).unwrap_or_default()
+    }
+
+    /// A plug that is a UUID stands with the name of its machine.
+    pub(super) fn plug_choices(&self, index: usize) -> Vec<FieldChoice> {
+        let own = Field::Plug(index).get(&self.draft);
+        let choice = |listed: &ListedMachine| match listed {
+            ListedMachine { plug, alias } if *alias == own && !own.is_empty() => FieldChoice::new(alias, plug),
+            ListedMachine { plug, alias } => FieldChoice::new(plug, alias),
+        };
+        self.listed_machines().iter().map(choice).collect()
+    }
+
+    /// Before the agent was asked, no plug is missing: Enter asks it.
+    pub(super) fn plug_problem(&self, index: usize) -> Option<String> {
+        let (list, plug) = (self.fencing.list.as_ref()?, Field::Plug(index).get(&self.draft));
+        if plug.is_empty() {
+            let has_default = list.is_err() && self.platform()?.plug == PlugKind::Name;
+            return (!has_default).then(|| "missing: pick or type its machine".to_owned());
+        }
+        let is_listed = self.plug_choices(index).iter().any(|choice| choice.value == plug);
+        (list.is_ok() && !is_listed).then(|| "no such machine: Space opens the list".to_owned())
+    }
+}
