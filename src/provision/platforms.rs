@@ -15,7 +15,7 @@ pub(crate) struct Platform {
     /// It fits into two lines of 76 columns.
     pub(crate) explanation: &'static str,
     pub(crate) agent: &'static str,
-    /// The parameters that it begins with, as `NAME=VALUE`.
+    /// The parameters that it begins with, as `NAME=VALUE`. Under Pacemaker, an agent has no timeouts unless they say so.
     pub(crate) defaults: &'static str,
     pub(crate) plug: PlugKind,
     pub(crate) uses_https: bool,
@@ -73,9 +73,9 @@ pub(crate) static PLATFORMS: [Platform; 6] = [
     },
     Platform {
         title: "VirtualBox",
-        explanation: "The nodes log in to the host by ssh, as the user who owns the machines. On Windows or macOS, change host_os in the options.",
+        explanation: "The nodes log in to the host by ssh, as the user who owns the machines. On a Mac, set host_os=macos in the options.",
         agent: "fence_vbox",
-        defaults: "host_os=linux",
+        defaults: "host_os=linux disable_timeout=0 login_timeout=60 shell_timeout=60",
         plug: PlugKind::Name,
         uses_https: false,
         signs: &["innotek"],
@@ -84,7 +84,7 @@ pub(crate) static PLATFORMS: [Platform; 6] = [
         title: "libvirt login",
         explanation: "The nodes log in to their libvirt host by ssh, with a password. That login can do more than turn machines off.",
         agent: "fence_virsh",
-        defaults: "username=root",
+        defaults: "username=root disable_timeout=0 login_timeout=60 shell_timeout=60",
         plug: PlugKind::Name,
         uses_https: false,
         signs: &["qemu"],

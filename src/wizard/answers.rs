@@ -182,7 +182,8 @@ impl Field {
                 let kept = with_own_field(draft);
                 let parameters = &mut draft.fencing.as_mut()?.parameters;
                 parameters.retain(|name, _| kept.contains(&name.as_str()));
-                parameters.extend(options(value));
+                parameters.extend(options(value).into_iter().filter(|(name, _)| !kept.contains(&name.as_str())));
+                add_needed_options(draft);
             }
         }
         draft.packages.take_if(|packages| packages.mirror.is_none() && packages.proxy.is_none());
@@ -190,8 +191,19 @@ impl Field {
     }
 }
 
+/// `None`: no platform has its agent, or its nodes are on several hosts.
 pub(super) fn platform_of(draft: &Draft) -> Option<&'static Platform> {
+    let has_own_addresses = draft.nodes.iter().any(|node| node.fence.contains_key("ip"));
     Platform::of_agent(&draft.fencing.as_ref()?.agent)
+        .filter(|platform| platform.plug == PlugKind::Board || !has_own_addresses)
+}
+
+/// The options of a platform can be changed, but not removed: without `ssl`, the password would go out in clear text.
+pub(super) fn add_needed_options(draft: &mut Draft) {
+    let Some(platform) = platform_of(draft).filter(|platform| platform.plug != PlugKind::Board) else { return };
+    for (name, value) in options(platform.defaults) {
+        draft.fencing.get_or_insert_default().parameters.entry(name).or_insert(value);
+    }
 }
 
 /// The parameters that are not among the options.

@@ -1,6 +1,6 @@
 //! The page for fencing, in both wizards: the way, its login, and the machine of each node.
 
-use super::answers::{options, platform_of};
+use super::answers::{add_needed_options, options, platform_of};
 use super::fields::{Field, is_reference};
 use super::{AfterRead, Wizard, WizardPage};
 use crate::app::form::FieldChoice;
@@ -32,6 +32,8 @@ pub(super) struct FencingPage {
     password: String,
     /// The answer of the agent to the present login; `None`: not asked.
     list: Option<Result<Vec<ListedMachine>, String>>,
+    /// The nodes whose plugs were filled in after that answer.
+    matched: Vec<usize>,
 }
 
 impl FencingPage {
@@ -158,11 +160,13 @@ impl Wizard {
     pub(super) fn follow_fencing_answer(&mut self, field: Field, value: &str) {
         match field {
             Field::FenceWay if value != self.fence_way() => self.set_fence_way(value),
-            Field::Agent => {
-                if let Some(platform) = Platform::of_agent(value).filter(|platform| *platform != Platform::ipmi()) {
-                    self.set_fence_way(platform.title);
-                }
+            // The page of that platform takes the place of this one, with the answers so far.
+            Field::Agent if !self.fencing_fields().contains(&Field::Agent) => {
+                add_needed_options(&mut self.draft);
+                self.typed.insert(Field::FenceWay);
+                self.form.select(0);
             }
+            Field::Plug(index) => self.fencing.matched.retain(|other| *other != index),
             Field::Password if is_reference(value) => self.fencing.password.clear(),
             Field::Password => {
                 value.clone_into(&mut self.fencing.password);
@@ -171,7 +175,15 @@ impl Wizard {
             _ => {}
         }
         if matches!(field, Field::FenceAddress | Field::User | Field::Password | Field::Certificate | Field::Options) {
-            self.fencing.list = None;
+            self.forget_machine_list();
+        }
+    }
+
+    /// On another host, or for another server, the same plug is another machine.
+    pub(super) fn forget_machine_list(&mut self) {
+        self.fencing.list = None;
+        for index in core::mem::take(&mut self.fencing.matched) {
+            Field::Plug(index).set(&mut self.draft, "");
         }
     }
 
@@ -195,12 +207,15 @@ impl Wizard {
         }
         self.goal = AfterRead::Stay;
         for index in 0..self.draft.nodes.len() {
-            let listed = list.as_deref().ok().zip(self.machine(index));
-            let plug =
-                listed.and_then(|(list, node)| ListedMachine::plug_of(list, &self.draft.nodes[index].name, node));
+            let name = self.draft.nodes[index].name.clone();
+            let plug = match (&list, self.machine(index)) {
+                (Ok(list), Some(node)) => ListedMachine::plug_of(list, &name, node),
+                _ => self.platform().filter(|platform| platform.plug == PlugKind::Name).map(|_| name.as_str()),
+            };
             // A plug from the cluster file stays, and so does one that was typed.
             if let Some(plug) = plug.filter(|_| !Field::Plug(index).is_set(&self.draft)) {
                 Field::Plug(index).set(&mut self.draft, plug);
+                self.fencing.matched.push(index);
             }
         }
         self.fencing.list = Some(list);
@@ -229,10 +244,11 @@ impl Wizard {
     pub(super) fn plug_problem(&self, index: usize) -> Option<String> {
         let (list, plug) = (self.fencing.list.as_ref()?, Field::Plug(index).get(&self.draft));
         if plug.is_empty() {
-            let has_default = list.is_err() && self.platform()?.plug == PlugKind::Name;
-            return (!has_default).then(|| "missing: pick or type its machine".to_owned());
+            return Some("missing: pick or type its machine".to_owned());
         }
-        let is_listed = self.plug_choices(index).iter().any(|choice| choice.value == plug);
+        // Some agents take a UUID, and list only names.
+        let is_uuid = plug.split('-').map(str::len).eq([8, 4, 4, 4, 12]);
+        let is_listed = is_uuid || self.plug_choices(index).iter().any(|choice| choice.value == plug);
         (list.is_ok() && !is_listed).then(|| "no such machine: Space opens the list".to_owned())
     }
 }

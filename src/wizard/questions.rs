@@ -156,6 +156,7 @@ impl Wizard {
     }
 
     fn forget_servers(&mut self) {
+        self.forget_machine_list();
         self.forget_machines();
         // Servers that reported the same name would keep the description invalid, and so from being read again.
         let names: BTreeSet<_> = self.draft.nodes.iter().map(|node| &node.name).collect();

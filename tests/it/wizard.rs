@@ -492,6 +492,24 @@ fn a_password_is_neither_shown_nor_saved() {
 }
 
 #[test]
+fn options_of_a_platform_keep_its_address_and_its_encryption() {
+    let mut session = Session::new(false);
+    session.text(ADDRESSES);
+    (0..4).for_each(|_| session.key(Key::Enter));
+    session.key(Key::Up);
+    session.text("vm");
+    for (tabs, text) in [(1, "vcenter.example"), (2, "env:SECRET"), (4, "ipport=8443")] {
+        (0..tabs).for_each(|_| session.key(Key::Tab));
+        session.text(text);
+    }
+    let agent = session.wizard.checked_spec().unwrap().fencing.unwrap();
+    assert_eq!(agent.name, "fence_vmware_rest");
+    for (name, value) in [("ip", "vcenter.example"), ("ipport", "8443"), ("ssl", "1")] {
+        assert_eq!(agent.parameters[name], hatui::provision::Value::Plain(value.to_owned()));
+    }
+}
+
+#[test]
 fn foreign_file_is_overwritten_only_after_confirmation() {
     for (answer, is_saved) in [('y', true), ('n', false)] {
         let mut session = Session::new(true);

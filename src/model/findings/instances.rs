@@ -130,9 +130,10 @@ pub(super) fn unlisted(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
                 .help(fix!["errors in the configuration: ", argv!["crm_verify", "--live-check", "-V"]]),
         };
         // The status of a new resource comes after its configuration.
+        let delay = if cause.is_some() { 0 } else { 3 };
         results.push(raise_after(
             context.with_status_evidence(finding, "configured, but has no instance in the status"),
-            3,
+            delay,
         ));
     }
     results

@@ -45,7 +45,7 @@ pub(super) async fn list_machines(
 ) -> Result<Vec<ListedMachine>, String> {
     let node = facts.machine(MachineId::Node(0)).ok_or("the first node cannot be read")?;
     if !node.agents.contains_key(&agent.name) {
-        return Err(format!("the run will install {}. Type the machines, or install it now", agent.name));
+        return Err(format!("{} is not installed yet, so type or check the machines", agent.name));
     }
     let mut input = String::from("action=list\n");
     for (name, value) in agent.parameters.iter().filter(|(name, _)| !Agent::ACTION.contains(&name.as_str())) {
