@@ -34,18 +34,29 @@ class Machine:
     name: str
     # The node of the lab; without one, the machine only remembers its state.
     node: str | None
-    is_on: bool = True
+    remembers_on: bool = True
+    firmware: threading.Timer | None = None
+
+    @property
+    def is_on(self) -> bool:
+        if not self.node:
+            return self.remembers_on
+        is_booting = self.firmware is not None and self.firmware.is_alive()
+        return is_booting or ask_lab(f"status {self.node}") == "on"
 
     def switch(self, on: bool) -> None:
-        action = "on" if on else "off"
-        print(action, self.name, flush=True)
-        self.is_on = on
-        if self.node and on:
-            boot = threading.Timer(BOOT_SECONDS, ask_lab, [f"on {self.node}"])
-            boot.daemon = True
-            boot.start()
-        elif self.node:
+        print("on" if on else "off", self.name, flush=True)
+        if not self.node:
+            self.remembers_on = on
+        elif not on:
+            if self.firmware:
+                self.firmware.cancel()
+                self.firmware.join()
             ask_lab(f"off {self.node}")
+        elif not self.is_on:
+            self.firmware = threading.Timer(BOOT_SECONDS, ask_lab, [f"on {self.node}"])
+            self.firmware.daemon = True
+            self.firmware.start()
 
 
 MACHINES = {
