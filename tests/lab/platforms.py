@@ -1,183 +1,21 @@
-#!/usr/bin/env python3
-"""A stand-in for the APIs of Proxmox VE, vCenter and Redfish, as far as their fence agents use them.
+#!/usr/bin/python3
+"""Stand-ins for the platforms behind real fence agents: Proxmox VE, vCenter, Redfish, IPMI and VirtualBox.
 
-It switches the nodes of a running lab, and a third machine that exists only here. Start it with `lab enter`. It prints `ready`, then
-each switching, and ends with its standard input. Its certificate is self-signed.
+They switch the nodes of a running lab, and a third machine that exists only here. Start it with `lab enter`. It prints `ready`, then
+each switching, and ends with its standard input.
 """
 
-import base64
-import json
-import os
-import socket
-import ssl
-import subprocess
 import sys
-import tempfile
-import threading
-from dataclasses import dataclass
-from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
-from urllib.parse import parse_qs, urlsplit
 
-ADDRESS = "10.77.0.1"
-PASSWORD = "Pl4tform pass!"
-TICKET = "a-ticket"
-# A node of the lab has no firmware. It would be back before its agent has reported the fencing.
-BOOT_SECONDS = 10
-# A board serves one machine, so each has a port.
-BOARD_PORTS = {8441: 101, 8442: 102}
-PORTS = [443, 8006, *BOARD_PORTS]
-
-
-@dataclass
-class Machine:
-    number: int
-    name: str
-    # The node of the lab; without one, the machine only remembers its state.
-    node: str | None
-    remembers_on: bool = True
-    firmware: threading.Timer | None = None
-
-    @property
-    def is_on(self) -> bool:
-        if not self.node:
-            return self.remembers_on
-        is_booting = self.firmware is not None and self.firmware.is_alive()
-        return is_booting or ask_lab(f"status {self.node}") == "on"
-
-    def switch(self, on: bool) -> None:
-        print("on" if on else "off", self.name, flush=True)
-        if not self.node:
-            self.remembers_on = on
-        elif not on:
-            if self.firmware:
-                self.firmware.cancel()
-                self.firmware.join()
-            ask_lab(f"off {self.node}")
-        elif not self.is_on:
-            self.firmware = threading.Timer(BOOT_SECONDS, ask_lab, [f"on {self.node}"])
-            self.firmware.daemon = True
-            self.firmware.start()
-
-
-MACHINES = {
-    100: Machine(100, "mail", None),
-    101: Machine(101, "ha-node-1", "ha-node-1"),
-    102: Machine(102, "second", "ha-node-2"),
-}
-
-
-def ask_lab(request: str) -> str:
-    with socket.socket(socket.AF_UNIX) as power:
-        power.connect(f"{os.environ['HATUI_LAB_DIR']}/power/power.sock")
-        power.sendall(f"{request}\n".encode())
-        return power.makefile().readline().strip()
-
-
-@dataclass
-class Answer:
-    code: int
-    body: object
-
-
-class Api(BaseHTTPRequestHandler):
-    def do_GET(self) -> None:
-        body = self.rfile.read(int(self.headers.get("Content-Length", 0))).decode()
-        path = urlsplit(self.path).path.strip("/").split("/")
-        api = {"api2": self.proxmox, "rest": self.vcenter}.get(path[0], self.redfish)
-        answer = api(path[1:], body)
-        data = json.dumps(answer.body).encode()
-        self.send_response(answer.code)
-        self.send_header("Content-Length", str(len(data)))
-        self.end_headers()
-        self.wfile.write(data)
-
-    do_POST = do_DELETE = do_GET
-
-    def log_message(self, format: str, *args: object) -> None:
-        pass
-
-    def has_password(self) -> bool:
-        login = base64.b64decode(self.headers.get("Authorization", "").removeprefix("Basic ")).decode()
-        return login.partition(":")[2] == PASSWORD
-
-    def proxmox(self, path: list[str], body: str) -> Answer:
-        match path[1:]:
-            case ["access", "ticket"] if parse_qs(body) == {"username": ["root@pam"], "password": [PASSWORD]}:
-                return Answer(200, {"data": {"ticket": TICKET, "CSRFPreventionToken": TICKET}})
-            case _ if TICKET not in self.headers.get("Cookie", ""):
-                return Answer(401, {"data": None})
-            case ["nodes"]:
-                return Answer(200, {"data": [{"node": "pve"}]})
-            case ["nodes", "pve", "qemu"]:
-                return Answer(200, {"data": [proxmox_machine(machine) for machine in MACHINES.values()]})
-            case ["nodes", "pve", "qemu", number, "status", verb] if number.isdigit() and int(number) in MACHINES:
-                machine = MACHINES[int(number)]
-                if verb in ("start", "stop"):
-                    machine.switch(verb == "start")
-                return Answer(200, {"data": proxmox_machine(machine)})
-        return Answer(500, {"data": None})
-
-    def vcenter(self, path: list[str], body: str) -> Answer:
-        match path:
-            case ["com", "vmware", "cis", "session"] if self.has_password():
-                return Answer(200, {"value": TICKET})
-            case _ if self.headers.get("vmware-api-session-id") != TICKET:
-                return Answer(401, {"value": {"messages": [{"default_message": "Authentication required."}]}})
-            case ["vcenter", "vm"]:
-                names = parse_qs(urlsplit(self.path).query).get("filter.names")
-                found = [machine for machine in MACHINES.values() if names is None or machine.name in names]
-                return Answer(200, {"value": [vcenter_machine(machine) for machine in found]})
-            case ["vcenter", "vm", name, "power", verb]:
-                MACHINES[int(name.removeprefix("vm-"))].switch(verb == "start")
-                return Answer(200, {})
-        return Answer(404, {"value": {"messages": [{"default_message": "Not found."}]}})
-
-    def redfish(self, path: list[str], body: str) -> Answer:
-        machine = MACHINES[BOARD_PORTS.get(self.connection.getsockname()[1], 100)]
-        system = "/redfish/v1/Systems/1"
-        match path[1:]:
-            case []:
-                return Answer(200, {"Systems": {"@odata.id": "/redfish/v1/Systems"}})
-            case _ if not self.has_password():
-                return Answer(401, {"error": {"code": "Base.1.0.InsufficientPrivilege"}})
-            case ["Systems"]:
-                return Answer(200, {"Members": [{"@odata.id": system}]})
-            case ["Systems", "1"]:
-                actions = {"#ComputerSystem.Reset": {"target": f"{system}/Actions/ComputerSystem.Reset"}}
-                return Answer(200, {"PowerState": "On" if machine.is_on else "Off", "Actions": actions})
-            case ["Systems", "1", "Actions", "ComputerSystem.Reset"]:
-                machine.switch(json.loads(body)["ResetType"] == "On")
-                return Answer(200, {})
-        return Answer(404, {"error": {"code": "Base.1.0.ResourceMissingAtURI"}})
-
-
-def proxmox_machine(machine: Machine) -> dict[str, object]:
-    return {"vmid": machine.number, "name": machine.name, "status": "running" if machine.is_on else "stopped"}
-
-
-def vcenter_machine(machine: Machine) -> dict[str, object]:
-    state = "POWERED_ON" if machine.is_on else "POWERED_OFF"
-    return {"vm": f"vm-{machine.number}", "name": machine.name, "power_state": state}
-
-
-def self_signed() -> ssl.SSLContext:
-    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-    with tempfile.NamedTemporaryFile() as file:
-        key = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes", "-keyout", file.name]
-        certificate = ["-x509", "-subj", "/CN=stand-in", "-out", file.name]
-        subprocess.run(["openssl", "req", *key, *certificate], check=True, capture_output=True)
-        context.load_cert_chain(file.name)
-    return context
+from stand_ins import https, ipmi, virtualbox
 
 
 def main() -> None:
-    context = self_signed()
-    for port in PORTS:
-        server = ThreadingHTTPServer((ADDRESS, port), Api)
-        server.socket = context.wrap_socket(server.socket, server_side=True)
-        threading.Thread(target=server.serve_forever, daemon=True).start()
-    print("ready", flush=True)
-    sys.stdin.read()
+    https.start()
+    ipmi.start()
+    with virtualbox.host():
+        print("ready", flush=True)
+        sys.stdin.read()
 
 
 if __name__ == "__main__":

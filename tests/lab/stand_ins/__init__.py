@@ -1,0 +1,1 @@
+"""What stands behind the real fence agents in `platforms.py`."""
