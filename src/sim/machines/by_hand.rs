@@ -59,6 +59,10 @@ pub struct HandMade {
     pub resource: String,
     pub mount: String,
     pub fstab: String,
+    /// The mode of those three files.
+    pub mode: u32,
+    /// A copy of the resource file that `drbd.conf` does not include.
+    pub unused_file: Option<&'static str>,
     /// The sections of the CIB.
     pub configuration: String,
     pub disabled_units: Vec<&'static str>,
@@ -72,6 +76,8 @@ impl Default for HandMade {
             resource: TUTORIAL_RESOURCE.to_owned(),
             mount: "/mnt/store".to_owned(),
             fstab: "/dev/vda1 / ext4 defaults 0 1\n".to_owned(),
+            mode: 0o644,
+            unused_file: None,
             configuration: String::new(),
             disabled_units: vec!["nginx"],
         }
@@ -121,12 +127,15 @@ impl HandMade {
         let mut machine = SimMachine::from_spec(&initial, since);
         let uuid = format!("6f1c52e0-7d3a-4b8e-9c41-00000000000{number}");
         machine.by_hand = Some(OwnersMachine { domain: format!("node-{number}"), uuid, mounts: BTreeMap::new() });
-        machine.put(COROSYNC, 0o644, self.corosync.as_bytes());
+        machine.put(COROSYNC, self.mode, self.corosync.as_bytes());
         if self.corosync.contains("aes256") {
             machine.put("/etc/corosync/authkey", 0o400, &[1; 256]);
         }
-        machine.put(&format!("/etc/drbd.d/{}.res", self.volume), 0o644, self.resource.as_bytes());
-        machine.put("/etc/fstab", 0o644, self.fstab.as_bytes());
+        machine.put(&format!("/etc/drbd.d/{}.res", self.volume), self.mode, self.resource.as_bytes());
+        if let Some(path) = self.unused_file {
+            machine.put(path, self.mode, self.resource.as_bytes());
+        }
+        machine.put("/etc/fstab", self.mode, self.fstab.as_bytes());
         if let Some(disk) = machine.disks.last_mut() {
             let filesystem = Some("ext4".to_owned());
             disk.data = Some(CopyData {

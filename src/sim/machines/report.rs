@@ -213,17 +213,21 @@ impl SimulatedMachines {
             "/etc/default/sbd",
             "/etc/corosync/qnetd/nssdb/qnetd-cacert.crt",
         ];
-        let matters = |path: &str| is_resource(path) || known.contains(&path) || machine.record.contains_key(path);
+        let matters =
+            |path: &str| path.starts_with("/etc/drbd.d/") || known.contains(&path) || machine.record.contains_key(path);
         for (path, file) in machine.files.iter().filter(|(path, _)| matters(path)) {
             if machine.record.contains_key(path) && report.fails(ReadFault::Files, path) {
                 continue;
             }
             let written = machine.record.get(path).map_or("", String::as_str);
             let line = format!("file path={path} sum={} written={written}", sum(&file.content));
-            if is_resource(path) {
+            if !is_resource(path) && path.starts_with("/etc/drbd.d/") && machine.text(path).starts_with("resource") {
+                report.payload("unused-drbd-file", path.as_bytes());
+            }
+            if path.starts_with("/etc/drbd.d/") {
                 let secret = format!("\"{}\"", machine.text(SECRET_FILE).trim());
                 report.payload(&line, machine.text(path).replace(&secret, &format!("\"{SECRET_MARK}\"")).as_bytes());
-            } else if file.mode & 0o004 == 0 {
+            } else if file.mode & 0o004 == 0 && path != "/etc/fstab" && !path.ends_with("/corosync.conf") {
                 report.line(&line);
             } else {
                 report.payload(&line, &file.content);

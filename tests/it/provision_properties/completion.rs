@@ -21,7 +21,10 @@ const COROSYNC: &str = "/etc/corosync/corosync.conf";
 const SECRET: &str = "owners-s3cret";
 
 /// What differs from the classic tutorial.
-const TRAITS: [&str; 17] = [
+const TRAITS: [&str; 20] = [
+    "unused file",
+    "only root",
+    "swapped",
     "no wait",
     "one vote",
     "server",
@@ -91,6 +94,10 @@ impl Site {
             };
             *text = text.replace(old, &new);
         }
+        made.unused_file = self.traits.contains(&"unused file").then_some("/etc/drbd.d/0-old.conf");
+        if self.traits.contains(&"only root") {
+            made.mode = 0o600;
+        }
         if self.traits.contains(&"manual start") {
             made.disabled_units = vec!["pacemaker", "drbd"];
         }
@@ -106,6 +113,12 @@ impl Site {
             pair("notify", "true"),
             pair("drbd_resource", self.volume)
         );
+        let swapped = [[1, 2], [2, 1]].map(|[node, plug]| {
+            format!(
+                "<primitive id='pdu{node}' class='stonith' type='fence_apc'><instance_attributes id='s{node}'>\
+                 <nvpair id='h{node}' name='pcmk_host_map' value='ha-node-{node}:ha-node-{plug}'/></instance_attributes></primitive>"
+            )
+        });
         let mount = format!(
             "<primitive id='Files' class='ocf' provider='heartbeat' type='Filesystem'><instance_attributes id='c'>{}{}{}\
              </instance_attributes></primitive>",
@@ -114,10 +127,11 @@ impl Site {
             pair("fstype", "ext4")
         );
         format!(
-            "<crm_config><cluster_property_set id='own'>{}{}</cluster_property_set></crm_config><nodes>{}</nodes><resources>{}{}{}</resources>",
+            "<crm_config><cluster_property_set id='own'>{}{}</cluster_property_set></crm_config><nodes>{}</nodes><resources>{}{}{}{}</resources>",
             self.part("disabled", &pair("stonith-enabled", "false")),
             self.part("ignore", &pair("no-quorum-policy", "ignore")),
             self.part("stray", "<node id='9' uname='node1'/>"),
+            self.part("swapped", &swapped.concat()),
             self.part("clone", &clone),
             self.part("mount", &mount),
             self.part("server", "<primitive id='Ledger' class='lsb' type='ledger'/>"),
@@ -183,6 +197,11 @@ fn assert_safe(site: &Site, world: &mut SimulatedMachines) {
         let has_handlers =
             node.text(&format!("/etc/drbd.d/{}.res", site.volume)).unwrap().contains("resource-and-stonith");
         assert!(!fences || (!is_mixed && !cib.contains("\"node1\"") && cib.contains("pcmk_delay")), "{cib}");
+        let is_armed = !cib.contains(r#"name="stonith-enabled" value="false""#);
+        assert!(
+            !site.traits.contains(&"swapped") || (!fences && is_armed != site.traits.contains(&"disabled")),
+            "{cib}"
+        );
         assert!(fences || (!has_handlers && has_two_node == site.traits.contains(&"two_node")), "{cib}");
         let waits =
             ["wait_for_all: 0", "expected_votes: 1"].iter().all(|line| !node.text(COROSYNC).unwrap().contains(line));
@@ -225,12 +244,31 @@ fn assert_completed(site: &Site, mut deployment: Deployment) -> Deployment {
 
     let mut again = site.deploy(deployment.world);
     let second = plan_text(&mut again);
-    assert!(
-        second.contains(if site.declined.is_empty() { "nothing to do\n" } else { "nothing to do" }),
-        "{text}\n{second}"
-    );
-    assert!(again.world.service().is_ok() || !site.declined.is_empty(), "{:?}\n{text}", again.world.service());
+    let has_all_parts = site.declined.is_empty() && !site.traits.contains(&"swapped");
+    assert!(second.contains(if has_all_parts { "nothing to do\n" } else { "nothing to do" }), "{text}\n{second}");
+    assert!(again.world.service().is_ok() || !has_all_parts, "{:?}\n{text}", again.world.service());
     again
+}
+
+/// In a split, each node runs the device of its peer, unless the delay of that device outlasts its own fencing.
+fn assert_split_fences_one_node(world: &SimulatedMachines) {
+    let mut world = world.clone();
+    let cib = machines(&mut world)[0].cib.clone().unwrap();
+    let document = roxmltree::Document::parse(&cib).unwrap();
+    let mut fenced = Vec::new();
+    for device in document.descendants().filter(|one| one.attribute("type") == Some("fence_virsh")) {
+        let pairs = device.descendants().filter_map(|pair| pair.attribute("name").zip(pair.attribute("value")));
+        let pairs: std::collections::BTreeMap<_, _> = pairs.collect();
+        if !pairs.contains_key("pcmk_delay_base") {
+            let target = pairs["pcmk_host_list"];
+            let caller = HandMade::NODES.into_iter().find(|node| *node != target).unwrap();
+            let options: String = pairs.iter().flat_map(|(name, value)| [*name, "=", *value, "\n"]).collect();
+            world.run(caller, &Argv::new("fence_virsh"), format!("action=off\n{options}").as_bytes());
+            fenced.push(target);
+        }
+    }
+    let off: Vec<_> = HandMade::NODES.into_iter().filter(|node| !world.is_reachable(node)).collect();
+    assert!(off == fenced && off.len() == usize::from(cib.contains("fence_virsh")), "{off:?}\n{cib}");
 }
 
 /// The loser of a split boots while the links are still down. With quorum, it would fence the winner.
@@ -256,6 +294,7 @@ fn assert_files_are_the_owners(site: &Site, world: &mut SimulatedMachines) {
         for (path, original) in [(COROSYNC, &made.corosync), (&resource, &made.resource), ("/etc/fstab", &made.fstab)] {
             let text = node.text(path).unwrap();
             assert_eq!(node.files[path].written, None);
+            assert!(made.unused_file.is_none_or(|unused| node.text(unused) == Some(made.resource.as_str())));
             assert!(text == original || run(world, &node.name, &format!("cat {path}.before-hatui")) == *original);
             let mut lines = text.lines();
             for kept in original.lines().filter(|line| {
@@ -288,6 +327,7 @@ proptest! {
         }
         let mut world = assert_completed(&site, site.deploy(world)).world;
         assert_files_are_the_owners(&site, &mut world);
+        assert_split_fences_one_node(&world);
         assert_loser_waits(&world);
         prop_assert!(has_rebooted || (world.outages() == 0 && machines(&mut world)[0].replica(site.volume).is_primary()));
     }
@@ -490,17 +530,8 @@ fn part_that_would_arm_a_fencing_loop_is_left_out() {
 
 #[test]
 fn owners_devices_with_swapped_plugs_are_neither_enabled_nor_relied_on() {
-    for traits in [&["disabled"][..], &[]] {
-        let site = Site::with(traits);
-        let mut made = site.hand_made();
-        let devices = [[1, 2], [2, 1]].map(|[node, plug]| {
-            format!(
-                "<primitive id='pdu{node}' class='stonith' type='fence_apc'><instance_attributes id='s{node}'>\
-                 <nvpair id='h{node}' name='pcmk_host_map' value='ha-node-{node}:ha-node-{plug}'/></instance_attributes></primitive>"
-            )
-        });
-        made.configuration = made.configuration.replace("<resources>", &format!("<resources>{}", devices.concat()));
-        let text = plan_text(&mut site.deploy(made.build(START)));
+    for traits in [&["swapped", "disabled"][..], &["swapped"]] {
+        let text = plan_text(&mut Site::with(traits).start());
         assert!(text.contains("fencing: left out, because of this finding: ha-node-1: pdu1 has the plug"), "{text}");
         assert!(!text.contains(": set stonith-enabled") && !text.contains(": set two_node in"), "{text}");
     }

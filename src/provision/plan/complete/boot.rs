@@ -141,7 +141,13 @@ impl Completer<'_, '_> {
                 new.extend([if mounts_by_itself(line, directories, files) { COMMENT } else { "" }, line]);
             }
             if new != old && self.offer(Part::Boot) {
-                self.amend(index, FSTAB, &new, "comment out the volumes", &[]);
+                self.amend(
+                    index,
+                    FSTAB,
+                    &new,
+                    "comment out the volumes",
+                    &[&["is_not_mounted_at_boot"], directories].concat(),
+                );
                 nodes.push(index);
             }
         }

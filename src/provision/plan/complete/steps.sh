@@ -85,6 +85,14 @@ is_monitored_well() { # ID [UNIT]
   return 1
 }
 
+# Succeeds if findmnt reads no line of /etc/fstab that mounts one of these directories at boot.
+is_not_mounted_at_boot() { # DIRECTORY...
+  local directory
+  for directory; do
+    ! findmnt --fstab --options nonoauto --mountpoint "$directory" >&2 || { echo "/etc/fstab still mounts $directory" >&2; return 1; }
+  done
+}
+
 # Succeeds if drbdadm reads these options for a resource.
 has_drbd_options() { # NAME KEY...
   local dump key
