@@ -20,6 +20,7 @@ fn key_of(fault: DrillFault) -> char {
         DrillFault::Application => 'a',
         DrillFault::Link => 'l',
         DrillFault::Split => 's',
+        DrillFault::Shutdown => 'v',
     }
 }
 

@@ -7,8 +7,8 @@ use clap::Args;
 use super::query::QueryArgs;
 use super::seconds;
 
-const FAULTS: [&str; 8] =
-    ["move", "fence-passive", "fence-active", "power", "corosync", "application", "link", "split"];
+const FAULTS: [&str; 9] =
+    ["move", "fence-passive", "fence-active", "power", "corosync", "application", "link", "split", "shutdown"];
 
 /// The options of a drill.
 #[derive(Debug, Clone, Args)]
@@ -16,7 +16,7 @@ pub struct DrillArgs {
     /// Service to drill; by default the first one with an address.
     #[arg(value_name = "SERVICE")]
     pub(crate) service: Option<String>,
-    /// Faults to cause; by default all.
+    /// Faults to cause; by default all but shutdown, which verifies the fence devices.
     #[arg(long, value_name = "FAULT", value_delimiter = ',', value_parser = FAULTS)]
     pub(crate) only: Vec<String>,
     /// Also write numbered records to the service's file system, and look for lost ones.

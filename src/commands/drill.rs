@@ -77,8 +77,10 @@ pub(super) async fn drill(context: &Context, args: &DrillArgs) -> eyre::Result<E
 }
 
 fn faults(args: &DrillArgs) -> Vec<DrillFault> {
-    let is_wanted = |fault: &DrillFault| args.only.is_empty() || args.only.iter().any(|word| word == fault.word());
-    DrillFault::ALL.into_iter().filter(is_wanted).collect()
+    if args.only.is_empty() {
+        return DrillFault::usual().collect();
+    }
+    DrillFault::ALL.into_iter().filter(|fault| args.only.iter().any(|word| word == fault.word())).collect()
 }
 
 pub(super) fn own_identity() -> Vec<Text> {

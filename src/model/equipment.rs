@@ -88,6 +88,7 @@ pub(crate) struct Equipment {
     pub(crate) umbrellas: Vec<UmbrellaUnit>,
     pub(crate) data: DataReport,
     pub(crate) tables: super::tables::NodeTables,
+    pub(crate) identity: super::fencing::identity::MachineIdentity,
 }
 
 /// A unit that runs no program itself, and only starts and stops other units.
@@ -120,6 +121,8 @@ pub(crate) struct Inspection {
     pub(crate) hosts: super::chain::HostFacts,
     pub(crate) chains: super::chain::Chains,
     pub(crate) data: DataCheck,
+    /// Also of the nodes that have been lost since their report.
+    pub(crate) identities: SortedMap<NodeName, super::fencing::identity::MachineIdentity>,
     /// The primitives whose unit is one.
     pub(crate) umbrellas: SortedMap<ResourceId, UmbrellaUnit>,
 }

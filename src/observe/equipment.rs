@@ -124,6 +124,8 @@ impl EquipmentReport {
             ["fstab", folder] => self.mounted_at_boot.extend([Text::new(folder)]),
             ["alias", disk, link] => self.stable_names.extend([(Text::new(disk), Text::new(link))]),
             ["node", "uid", id] => self.is_by_root = id == "0",
+            ["node", "uuid", uuid] => equipment.identity.uuid = Some(uuid.to_owned()),
+            ["node", "bmc", address] => equipment.identity.bmc = address.parse().ok(),
             ["node", "drbd", version] => self.drbd_version = Some(Text::new(version)),
             ["node", "pacemaker", "disabled"] => self.faults.push(NodeFault::NoPacemakerAtBoot),
             ["node", "completion", "unfinished"] => self.has_unfinished_completion = true,

@@ -305,6 +305,15 @@ stable_names() {
   done
 }
 
+# What shows whose machine a fence device names.
+identity() {
+  local uuid
+  ! read -r uuid </sys/class/dmi/id/product_uuid || row node uuid "$uuid"
+  if [[ -w /dev/ipmi0 && $(timeout -k 1 5 ipmitool lan print) =~ IP\ Address\ +:\ ([0-9.]+) ]]; then
+    row node bmc "${BASH_REMATCH[1]}"
+  fi
+}
+
 stack() {
   local file version
   row node uid "$EUID"
@@ -339,6 +348,7 @@ IFS= read -r -d '' mounts </proc/mounts
 read_accounts user /etc/passwd "${volumes[0]:-}"
 read_accounts group /etc/group "${volumes[0]:-}"
 stack
+identity
 for need; do examine "${need%%:*}" "${need#*:}"; done
 if ((${#summed[@]})); then
   while read -r sum file; do row sum "$sum" "$file"; done < <(exec sha256sum -- "${summed[@]}")

@@ -7,15 +7,15 @@ mod corosync_conf;
 mod drbd_file;
 mod inspection;
 mod placement;
+pub(crate) mod plugs;
 
 use std::collections::BTreeSet;
 
 use super::chain::{ChainReader, host_facts};
-use super::stored::node_plugs;
 use super::{fence_setup, locations};
 use crate::model::chain::{Hazard, HostFacts};
 use crate::model::cib::{CibDocument, CibElement, SetKind, is_true};
-use crate::model::findings::setup::{ClusterSetup, ManualChange, NodeFault, NodeSetup, VolumeSetup, Voting, WrongPlug};
+use crate::model::findings::setup::{ClusterSetup, ManualChange, NodeFault, NodeSetup, VolumeSetup, Voting};
 use crate::model::{
     Cluster, FenceSetup, LeftoverKind, MetaAttributes, NodeName, Problem, Restriction, option_name_in_force,
 };
@@ -72,7 +72,7 @@ pub(crate) fn configured_setup<'a>(
         has_drbd: !agents.is_empty(),
         faults: facts.without_sbd.contains(&name).then_some(NodeFault::NoSbd).into_iter().collect(),
         shares_fence_address_with: sharing_outlet(&outlets, &name),
-        wrong_plug: wrong_plug(cib, fencing, &name),
+        wrong_plug: plugs::wrong_plug(cib, fencing, &name, &crate::wire::SortedMap::new()),
         ..NodeSetup::named(name)
     });
     let chains = ChainReader::new(cib, facts).chains();
@@ -109,16 +109,17 @@ fn members(cib: CibElement<'_>) -> impl Iterator<Item = NodeName> {
 struct FenceOutlet<'c> {
     target: &'c NodeName,
     agent: &'c str,
-    address: [Option<&'c str>; 6],
+    address: [Option<&'c str>; 7],
 }
 
 fn outlets<'c>(cib: CibElement<'c>, fencing: &'c FenceSetup) -> Vec<FenceOutlet<'c>> {
     let outlets = fencing.devices.iter().filter_map(|device| {
         let [target] = device.targets.as_deref()? else { return None };
         let primitive = cib.find(&device.id).filter(|primitive| primitive.parameter("pcmk_host_map").is_none())?;
-        let address = ["plug", "port", "ip", "ipaddr", "ipport", "target"].map(|name| primitive.parameter(name));
+        let address =
+            ["plug", "port", "ip", "ipaddr", "ipport", "target", "systems_uri"].map(|name| primitive.parameter(name));
         // Other agents get the name of the node as their plug.
-        let is_board = ["ipmi", "ilo", "idrac", "imm"].iter().any(|board| device.agent.contains(board));
+        let is_board = plugs::is_board(&device.agent);
         let is_fixed = address.iter().take(if is_board { 4 } else { 2 }).any(Option::is_some);
         is_fixed.then_some(FenceOutlet { target, agent: device.agent.as_str(), address })
     });
@@ -131,19 +132,6 @@ fn sharing_outlet(outlets: &[FenceOutlet<'_>], node: &NodeName) -> Vec<NodeName>
         outlets.iter().find(|other| other.target < node && other.agent == own.agent && other.address == own.address)
     });
     shared.map(|other| other.target.clone()).collect()
-}
-
-/// A device of a node whose plug has the name of another member.
-fn wrong_plug(cib: CibElement<'_>, fencing: &FenceSetup, node: &NodeName) -> Option<WrongPlug> {
-    for device in fencing.switching_methods(node).concat() {
-        let entries = cib.find(&device.id).map(node_plugs).unwrap_or_default();
-        for plug in entries.iter().filter(|entry| entry.node == node.as_str()).flat_map(|entry| &entry.plugs) {
-            if let Some(other) = members(cib).find(|other| other != node && other.as_str() == *plug) {
-                return Some(WrongPlug { device: device.id.clone(), other });
-            }
-        }
-    }
-    None
 }
 
 /// The settings that hold the cluster back. `in_standby`: the nodes with a standby that is only in the status.

@@ -15,7 +15,7 @@ use crate::sequence::drill::measured::TimeSpan;
 use crate::sequence::drill::plan::FaultPlan;
 use crate::sequence::drill::records::record_file;
 use crate::sequence::drill::script::Drill;
-use crate::sequence::drill::{ClientFigure, FaultResult};
+use crate::sequence::drill::{ClientFigure, DrillFault, FaultResult};
 use crate::sequence::logins;
 use crate::session::Session;
 use crate::situation::gaps;
@@ -204,14 +204,18 @@ pub(crate) fn put_preview(session: &Session, page: &mut PageBuilder) {
             ""
         }),
     );
-    if plans.len() > 1 {
+    if plans.iter().any(|plan| plan.fault == DrillFault::Shutdown) {
+        page.blank();
+        let risk = "If a device does not follow, hatui disables it, and you must start its machine by hand.";
+        page.hanging(Line::of(Tone::Warn, "▲ "), Line::plain(risk));
+    } else if plans.len() > 1 {
         page.blank();
         page.note("The nodes change their roles, so a fault can hit a node other than the one named here.");
     }
-    if plans.iter().any(|plan| !plan.victims.is_empty()) {
+    if plans.iter().any(|plan| !plan.victims.is_empty() && plan.fault != DrillFault::Shutdown) {
         page.note("A node that is fenced loses what it has not written to disk, and is powered on again.");
     }
-    if plans.iter().any(|plan| plan.switch.is_some()) {
+    if plans.iter().any(|plan| plan.fault == DrillFault::Power) {
         page.note(
             "If the fencing after the power cut fails, hatui powers that node on itself: do not confirm that fencing.",
         );

@@ -252,8 +252,13 @@ impl FailoverTest {
         target: usize,
         situation: Situation<'_>,
         active: usize,
-    ) -> Result<TestOrder, &'static str> {
+    ) -> Result<TestOrder, String> {
         let node = NodeName::new(&self.spec.nodes[target].name);
+        for victim in
+            self.course.nodes.iter().filter(|own| test.restarts() && (**own == node || test == TestCase::Links))
+        {
+            crate::observe::setup::plugs::require_verified(situation.cluster, victim)?;
+        }
         Ok(match test {
             TestCase::Move => {
                 let service = health::service(&self.spec, &self.facts, self.tested_volume(), situation, active);

@@ -2,6 +2,7 @@
 
 use super::Machine;
 use crate::model::Text;
+use crate::model::fencing::identity::is_same_uuid;
 
 /// The variable that a cluster file names for a password that was typed. hatui keeps that password only in its memory.
 pub(crate) const TYPED_PASSWORD: &str = "HATUI_FENCE_PASSWORD";
@@ -141,15 +142,6 @@ impl ListedMachine {
         // Two machines of VirtualBox can have one name.
         Some(if has_uuid(&only) { &only.alias } else { &only.plug })
     }
-}
-
-/// Firmware and hypervisors disagree about the byte order of the first three fields.
-pub(super) fn is_same_uuid(one: &str, other: &str) -> bool {
-    let mut fields: Vec<Vec<u8>> = one.split('-').map(Vec::from).collect();
-    for field in fields.iter_mut().take(3) {
-        *field = field.rchunks(2).flatten().copied().collect();
-    }
-    one.eq_ignore_ascii_case(other) || fields.join(&b'-').eq_ignore_ascii_case(other.as_bytes())
 }
 
 #[cfg(test)]

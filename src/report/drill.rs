@@ -142,8 +142,9 @@ impl<'a> DrillReport<'a> {
                 omitted.map(|omitted| omitted.reason.clone()).or(is_open.then(|| "it has no result".to_owned()));
             Untested { fault: Some(fault), subject: fault.label(), reason }
         };
-        let mut all: Vec<Untested> =
-            DrillFault::ALL.into_iter().filter(|fault| !is_run(*fault)).map(of_fault).collect();
+        let mut all: Vec<Untested> = DrillFault::usual().filter(|fault| !is_run(*fault)).map(of_fault).collect();
+        let turns = self.drill.omitted.iter().filter(|omitted| omitted.fault == DrillFault::Shutdown);
+        all.extend(turns.take(1).map(|omitted| of_fault(omitted.fault)));
         let mut add =
             |subject, reason: &str| all.push(Untested { fault: None, subject, reason: Some(reason.to_owned()) });
         if self.client.target.is_none() {

@@ -189,6 +189,7 @@ impl BuiltNode {
             target: self.name.clone(),
             takes_ms: FENCING_MS,
             delay_ms: 0,
+            is_miswired: false,
         }
     }
 

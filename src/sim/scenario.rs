@@ -111,6 +111,9 @@ pub(super) struct FenceSpec {
     /// `pcmk_delay_base`: the head start of this target in a fence race, milliseconds.
     #[serde(default)]
     pub(super) delay_ms: u64,
+    /// Whether its plug is that of a machine outside the cluster, which stays on.
+    #[serde(default)]
+    pub(super) is_miswired: bool,
 }
 
 /// A DRBD resource with one volume.

@@ -17,6 +17,11 @@ impl World {
                 self.stop_stack(node);
                 return None;
             }
+            ["poweroff"] if machine.pacemaker => {
+                machine.is_shutting_down = true;
+                self.stop_stack(node);
+            }
+            ["poweroff"] => self.power_off(node),
             ["stop", "corosync", ..] => self.stop_corosync(node),
             ["stop", "pacemaker"] => machine.starts_pacemaker = false,
             ["start", unit, ..] => {
@@ -85,6 +90,7 @@ impl World {
         self.save_cib(node);
         let machine = &mut self.machines[node];
         let (request, keeps_corosync) = (machine.stop_request.take(), core::mem::take(&mut machine.keeps_corosync));
+        let is_shutting_down = machine.is_shutting_down;
         (machine.pacemaker, machine.has_joined) = (false, false);
         machine.lrm.retain(|_, instance| instance.is_active());
         machine.attributes.clear();
@@ -98,6 +104,9 @@ impl World {
         }
         if !keeps_corosync {
             self.stop_corosync(node);
+        }
+        if is_shutting_down {
+            self.power_off(node);
         }
         if let Some(run) = request {
             self.soon(200, SimEvent::Output(run, Output::Exit(Exit::Code(0))));

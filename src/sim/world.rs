@@ -86,6 +86,8 @@ pub(super) struct SimNode {
     pub(super) leaving: bool,
     /// The `systemctl stop` that waits for the end of Pacemaker, and whether Corosync stays then.
     pub(super) stop_request: Option<RunId>,
+    /// Whether the machine turns off once Pacemaker has ended.
+    pub(super) is_shutting_down: bool,
     pub(super) keeps_corosync: bool,
     /// The votes that `corosync-quorumtool -v` has given it.
     pub(super) votes: Option<usize>,

@@ -46,7 +46,11 @@ pub(crate) async fn until_shown(session: &mut Session, wanted: &str) -> String {
 }
 
 pub(crate) async fn begin_drill(mut session: Session, own_identity: &[&str]) -> Session {
-    session.app.drill_on_stage(own_identity.iter().map(|id| Text::new(id)).collect(), client(), &DrillFault::ALL);
+    session.app.drill_on_stage(
+        own_identity.iter().map(|id| Text::new(id)).collect(),
+        client(),
+        &Vec::from_iter(DrillFault::usual()),
+    );
     session.press(&[Key::Char('S')]);
     until_shown(&mut session, " answered ").await;
     session
@@ -415,8 +419,8 @@ async fn a_drill_from_the_palette_needs_the_name_and_ends_with_its_client() {
 async fn boxes_choose_the_faults_of_the_preview() {
     let session = &mut Session::start("two-nodes").await;
     type_keys(session, "V");
-    assert_eq!(until_shown(session, "choose the faults").await.matches("[x]").count(), DrillFault::ALL.len());
-    for _ in DrillFault::ALL {
+    assert_eq!(until_shown(session, "choose the faults").await.matches("[x]").count(), DrillFault::usual().count());
+    for _ in DrillFault::usual() {
         session.press(&[Key::Char(' '), Key::Down]);
     }
     session.press(&[Key::Enter]);
@@ -425,4 +429,66 @@ async fn boxes_choose_the_faults_of_the_preview() {
     session.press(&[Key::Enter]);
     let preview = until_shown(session, "to confirm").await;
     assert!(preview.contains("has 1 fault, and interrupts web") && preview.contains("move web"), "{preview}");
+}
+
+/// The two nodes with plugs that are mere numbers.
+async fn with_numbered_plugs(second_device: &str) -> Session {
+    let numbered = TWO_NODES.replace(r#"name="plug" value="ha-node-"#, r#"name="plug" value="10"#);
+    let scenario = numbered.replace("takes_ms = 1200", &format!("takes_ms = 1200\n{second_device}"));
+    Session::start_in(&Scenario::from_toml(&scenario).unwrap(), |_| ()).await
+}
+
+async fn confirm_drill(session: &mut Session, faults: &str) -> String {
+    type_keys(session, &format!(":drill --only {faults}\n"));
+    let preview = until_shown(session, "to confirm").await;
+    session.pass(Duration::from_secs(2)).await;
+    type_keys(session, "test\n");
+    preview
+}
+
+fn has_sent(session: &Session, words: &str) -> bool {
+    session.app.commands().any(|(_, command)| command.words.contains(words))
+}
+
+#[tokio::test(start_paused = true)]
+async fn no_fault_ends_in_a_fencing_through_an_unverified_device() {
+    let session = &mut begin_drill(with_numbered_plugs("").await, &[]).await;
+    for key in ['P', 'F', 'k', 'c'] {
+        assert_refused(session, key, "is not verified").await;
+        session.press(&[Key::Esc]);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn each_node_verifies_its_device_while_it_is_passive() {
+    let session = &mut with_numbered_plugs("").await;
+    type_keys(session, ":drill --only fence-passive\n");
+    until_shown(session, "hatui drill --only shutdown").await;
+    type_keys(session, "⎋");
+    session.pass(Duration::from_secs(2)).await;
+    type_keys(session, ":node fence ha-node-2\n");
+    until_shown(session, "fence-ha-node-2 is not verified").await;
+    type_keys(session, "⎋");
+    session.pass(Duration::from_secs(2)).await;
+
+    let preview = confirm_drill(session, "shutdown").await;
+    assert!(preview.contains("1. shut ha-node-2 down") && preview.contains("3. shut ha-node-1 down"), "{preview}");
+    assert!(preview.contains("start its machine by hand"), "{preview}");
+    until_shown(session, "fence-ha-node-1 is verified").await;
+    assert!(!has_sent(session, "--off") && !has_sent(session, "--reboot"));
+    session.pass(Duration::from_secs(30)).await;
+    type_keys(session, "⎋");
+    confirm_drill(session, "fence-passive").await;
+    until_shown(session, "✓ fence ha-node-1").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn device_that_does_not_follow_is_disabled_and_switches_nothing() {
+    let session = &mut with_numbered_plugs("is_miswired = true").await;
+    confirm_drill(session, "shutdown").await;
+    until_shown(session, "does not switch ha-node-2").await;
+    session.pass(Duration::from_secs(30)).await;
+    assert!(has_sent(session, "fence-ha-node-2 --meta -p target-role -v Stopped"));
+    assert!(!has_sent(session, "--off") && !has_sent(session, "--on ") && !has_sent(session, "hatui-verified"));
+    assert_eq!(session.app.commands().filter(|(_, command)| command.words.contains("poweroff")).count(), 1);
 }

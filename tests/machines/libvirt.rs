@@ -185,6 +185,16 @@ impl Host {
         std::fs::write(self.file(), include_str!("../libvirt/existing.toml")).unwrap();
     }
 
+    /// The machines cannot ask their BMCs for an address, so their owner vouches for the devices.
+    fn verify_devices(&self) {
+        for ((name, _), port) in NODES.into_iter().zip(["6231", "6232"]) {
+            self.on(
+                0,
+                &format!("crm_attribute -N {name} -n hatui-verified-fence-{name} -v 192.168.122.1/{port}/{name}"),
+            );
+        }
+    }
+
     /// Gives a machine one more address, also after a reboot.
     fn add_address(&self, at: usize, address: &str) {
         let folder = "/etc/systemd/network/10-netplan-eth0.network.d";
@@ -349,6 +359,7 @@ fn bare_existing_machines_are_provisioned_and_destroyed() {
         ("packages and the cluster", Host::build),
         ("power cuts", |host| {
             assert!(!host.on(0, "cibadmin --query").contains("ipmi-secret"));
+            host.verify_devices();
             host.test_failover(&["test", "--only", "power", "--confirm", "my_cluster"], 2);
         }),
         ("destroy", destroy_on_existing_machines),

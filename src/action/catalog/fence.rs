@@ -10,6 +10,7 @@ use super::{
 use crate::forecast::whatif::{self, Outlook};
 use crate::model::FenceObstacle;
 use crate::model::{FactKey, Feed, FenceStatus, Fenceability, Fix, Freshness, NodeState, Remedy, fix, own};
+use crate::observe::setup::plugs::unverified_devices;
 use crate::situation::change::PreviewStep;
 use crate::situation::command::native;
 use crate::situation::operands::FenceAction;
@@ -45,6 +46,9 @@ pub(super) fn plan(mut draft: PlanDraft<'_>, node: &NodeName, action: FenceActio
         );
     }
     check_devices(&mut draft, node);
+    for device in unverified_devices(situation.cluster, node).unwrap_or_default() {
+        draft.remark(RemarkLevel::Warn, device.description(), device.fix());
+    }
     // The status can show a node as online for a while after it was powered off.
     if action == FenceAction::On && state.is_up() && situation.cluster.standing_fencing(node).is_none() {
         draft.refuse_needless(&format!("{node} is {}: already powered on", state.word()));

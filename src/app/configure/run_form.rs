@@ -53,7 +53,7 @@ impl RunForm {
             }
             (RunKind::Continuation, [way]) => way.value.clone(),
             (_, boxes) => {
-                let ticked = DrillFault::ALL.into_iter().zip(boxes).filter(|(_, field)| field.is_ticked());
+                let ticked = DrillFault::usual().zip(boxes).filter(|(_, field)| field.is_ticked());
                 let faults: Vec<_> = ticked.map(|(fault, _)| fault).collect();
                 return if faults.is_empty() {
                     Err("no fault is ticked".to_owned())
@@ -92,12 +92,12 @@ impl RunForm {
 
 impl App {
     pub(in crate::app) fn open_drill_form(&mut self) {
-        let boxes = DrillFault::ALL.map(|fault| FormField {
+        let boxes = DrillFault::usual().map(|fault| FormField {
             explanation: "The faults run one at a time, from the top. The preview shows what each one interrupts."
                 .to_owned(),
             ..FormField::tick_box(fault.word(), fault.label(), true)
         });
-        self.open_run_form(RunKind::Drill, boxes.into());
+        self.open_run_form(RunKind::Drill, boxes.collect());
     }
 
     /// Asks for the work of a rolling run, or how to go on with one that has stopped.

@@ -13,6 +13,7 @@ use crate::model::claim::{ClaimEvidence, ClaimStanding};
 use crate::model::{
     Change, Fenceability, Fix, Item, NodeName, Placement, Primitive, Remedy, ResourceId, Simulation, Skeleton,
 };
+use crate::observe::setup::plugs::unverified_devices;
 use crate::situation::Situation;
 use crate::situation::operands::list;
 
@@ -69,6 +70,9 @@ pub(super) fn without_scheduler(question: &Question, votes: &Votes, situation: S
         for name in paused_volumes(lost, situation) {
             let pause = format!("writes to {name} pause until the fencing of {} has ended", list(lost));
             grounds.reasons.push(AnswerReason::new(Outlook::Fine, pause));
+        }
+        for device in lost.iter().filter_map(|node| unverified_devices(situation.cluster, node)).flatten() {
+            grounds.reasons.push(AnswerReason::new(Outlook::Fine, device.description()));
         }
     }
     grounds.evidence.push(fencing_evidence(question, situation));

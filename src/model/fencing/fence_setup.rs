@@ -70,6 +70,11 @@ impl FenceDevice {
         !self.is_disabled && !self.banned.contains(user)
     }
 
+    /// Whether it does more than check something.
+    pub(crate) fn switches(&self) -> bool {
+        !switches_nothing(&self.agent)
+    }
+
     /// Whether it is configured for a node; `None`: Pacemaker asks the device.
     pub(in crate::model) fn lists(&self, target: &NodeName) -> Option<bool> {
         Some(self.targets.as_ref()?.iter().any(|name| name.eq_ignore_ascii_case(target)))
@@ -102,7 +107,7 @@ impl FenceSetup {
     /// The devices of those ways that switch something.
     pub(crate) fn switching_methods(&self, target: &NodeName) -> Vec<Vec<&FenceDevice>> {
         let methods = self.fence_methods(target).into_iter().map(|(_, devices)| devices);
-        methods.filter(|devices| devices.iter().any(|device| !switches_nothing(&device.agent))).collect()
+        methods.filter(|devices| devices.iter().any(|device| device.switches())).collect()
     }
 
     /// The levels of a node that name a device that is missing, or that cannot fence it.

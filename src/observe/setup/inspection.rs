@@ -42,7 +42,12 @@ pub(crate) fn inspect(cluster: &Cluster, reports: &EquipmentReports, data: DataC
     }
     let fencing = cib.map(fence_setup).unwrap_or_default();
     let hosts = reported_facts(cluster, &inspector.reports);
-    let setup = inspector.setup(&fencing, &hosts);
+    let mut setup = inspector.setup(&fencing, &hosts);
+    let mut identities = cluster.readiness().inspection.identities.clone();
+    identities.extend(inspector.reports.iter().map(|(node, own)| ((*node).clone(), own.equipment.identity.clone())));
+    for node in &mut setup.nodes {
+        node.wrong_plug = cib.and_then(|cib| super::plugs::wrong_plug(cib, &fencing, &node.name, &identities));
+    }
     let mut problems = setup.problems();
     problems.extend(inspector.stray_nodes());
     let is_handing_over = cib.is_some_and(|cib| cib.resources().any(is_pending));
@@ -82,6 +87,7 @@ pub(crate) fn inspect(cluster: &Cluster, reports: &EquipmentReports, data: DataC
         hosts,
         chains: setup.chains,
         data,
+        identities,
         umbrellas,
     }
 }

@@ -4,9 +4,10 @@ use core::time::Duration;
 
 use super::client::ServiceClient;
 use super::engine::{DrillCourse, DrillOutcome, DrillScript, DrillWait, EndedFault, RunningFault};
-use super::plan::{FaultPlan, has_clients, plan_fault};
+use super::plan::{FaultPlan, has_clients, plan_fault, plan_turn};
 use super::script::{Drill, DrillOrder, OmittedFault, WatchedFault};
 use super::survey::DrillSurvey;
+use super::verification::{self, Verification};
 use super::{DrillFault, FaultResult, repairs, serving_node};
 use crate::action::Stopwatch;
 use crate::model::{Item, NodeName, NodeState, shell};
@@ -59,6 +60,10 @@ impl DrillInProgress<'_> {
         if let Some(other) = drill.mark.foreign(situation).filter(|_| drill.course.current.is_none()) {
             return Err(DrillWait::Refusal(mark::refusal(&other, situation)));
         }
+        let verification = drill.course.current.as_ref().and_then(|current| current.fault.verification.as_ref());
+        if let Some(missing) = verification.and_then(|verification| verification.missing(situation)) {
+            return Err(missing.into());
+        }
         let is_previewed = drill.preview.is_some();
         if let Some(failure) = drill.new_failure(&gaps.gaps, situation).filter(|_| is_previewed) {
             return Err(DrillWait::Refusal(Surprise::new(failure).help(shell!["status"])));
@@ -103,6 +108,7 @@ impl DrillInProgress<'_> {
             cause_took: None,
             fenced_at: None,
             has_restored_power: false,
+            verification: Verification::of(&plan, situation.now),
             whole_since: None,
             repairs: Vec::new(),
             repair_error: None,
@@ -110,6 +116,7 @@ impl DrillInProgress<'_> {
         };
         self.client.writing.iter_mut().for_each(|writing| writing.records.pause = Duration::ZERO);
         self.drill.whole = None;
+        self.drill.turns.retain(|node| plan.fault != DrillFault::Shutdown || *node != plan.target);
         self.drill.course.begin(clearance, watched, plan.description.clone(), plan.loss(), situation.now);
         Some(DrillOrder::Cause(Box::new(plan)))
     }
@@ -146,8 +153,16 @@ impl DrillInProgress<'_> {
     fn make_preview(&mut self, mut survey: DrillSurvey, situation: Situation<'_>) {
         let drill = &mut *self.drill;
         let mut plans = Vec::new();
+        let mut turns = drill.turns.iter();
+        if !drill.turns.is_empty() {
+            drill.remaining = verification::faults(&drill.turns, &survey.active).into();
+        }
         for fault in core::mem::take(&mut drill.remaining) {
-            match plan_fault(fault, &survey, situation) {
+            let plan = match fault {
+                DrillFault::Shutdown => plan_turn(turns.next(), &survey, situation),
+                _ => plan_fault(fault, &survey, situation),
+            };
+            match plan {
                 Ok(plan) => {
                     survey.will_time_devices |=
                         matches!(fault, DrillFault::FencePassive | DrillFault::FenceActive | DrillFault::Power);
@@ -155,6 +170,13 @@ impl DrillInProgress<'_> {
                 }
                 Err(reason) => drill.omitted.push(OmittedFault { fault, reason }),
             }
+        }
+        // A move is only for the turn after it.
+        if !drill.turns.is_empty() && !drill.omitted.is_empty() {
+            plans.truncate(plans.iter().position(|plan| plan.fault == DrillFault::Move).unwrap_or(plans.len()));
+            drill.turns.retain(|node| plans.iter().any(|plan| plan.target == *node));
+            plans.retain(|plan| plan.target != survey.active);
+            drill.turns.retain(|node| *node != survey.active);
         }
         if plans.iter().skip(1).any(|plan| !plan.victims.is_empty()) {
             let single = situation
@@ -181,6 +203,9 @@ impl DrillInProgress<'_> {
     /// The preview is the limit. The first fault is exactly the confirmed one; for the others, the nodes have changed their roles.
     fn plan(&self, fault: DrillFault, survey: &DrillSurvey, situation: Situation<'_>) -> Result<FaultPlan, String> {
         let (plan, previewed) = (plan_fault(fault, survey, situation)?, || self.drill.preview.iter().flatten());
+        if fault == DrillFault::Shutdown && self.drill.turns.first() != Some(&plan.target) {
+            return Err(CHANGED.to_owned());
+        }
         let is_named =
             |other| self.drill.endangered.contains(other) || previewed().any(|own| own.others.contains(other));
         if let Some(other) = plan.others.iter().find(|other| !is_named(other)) {
@@ -228,6 +253,9 @@ impl DrillScript for DrillInProgress<'_> {
                 _ => waited >= PATIENCE,
             },
             Some(RunningFault { fault, .. }) => {
+                if fault.verification.as_ref().is_some_and(Verification::is_refuted) {
+                    return true;
+                }
                 if let Some(first) = fault.guard.surprises.first() {
                     let is_back = |node: &NodeName| situation.state(node).is_some_and(NodeState::is_up);
                     let is_settled = fault.plan.victims.iter().all(is_back) && situation.is_cluster_idle();
@@ -240,6 +268,10 @@ impl DrillScript for DrillInProgress<'_> {
     }
 
     fn repair(&mut self, situation: Situation<'_>) -> Option<DrillOrder> {
+        let verification = self.drill.course.current.as_mut()?.fault.verification.as_mut();
+        if let Some(switch) = verification.and_then(|verification| verification.question(situation)) {
+            return Some(DrillOrder::AskPower(Box::new(switch)));
+        }
         let possible =
             repairs::possible(self.drill.course.current.as_ref()?, &self.drill.survey.as_ref()?.1, situation);
         let tried = &mut self.drill.course.current.as_mut()?.fault.repairs;
@@ -308,6 +340,10 @@ impl DrillScript for DrillInProgress<'_> {
                 Ok(plan) => {
                     self.drill.mark.doubt();
                     self.drill.due = Some(plan);
+                    return None;
+                }
+                Err(reason) if !self.drill.turns.is_empty() => {
+                    self.drill.course.fail(format!("{} is not verified: {reason}", self.drill.turns[0]));
                     return None;
                 }
                 Err(reason) => self.drill.omitted.push(OmittedFault { fault, reason }),

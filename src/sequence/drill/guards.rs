@@ -11,6 +11,7 @@ use crate::model::copies::profiles::Election;
 use crate::model::own_host::{OwnHostLoss, Removal};
 use crate::model::units::span;
 use crate::model::{Item, NodeName};
+use crate::observe::setup::plugs::require_verified;
 use crate::situation::Situation;
 use crate::situation::delays::fence_delay;
 
@@ -25,8 +26,11 @@ pub(super) fn check(plan: &FaultPlan, survey: &DrillSurvey, situation: Situation
     for node in &plan.victims {
         check_data(node, survey, situation)?;
         check_return(node, plan, situation)?;
+        if plan.fault != DrillFault::Shutdown {
+            require_verified(situation.cluster, node)?;
+        }
     }
-    if plan.switch.is_some() && situation.cluster.may_run_alone(&plan.target) != Some(false) {
+    if plan.fault == DrillFault::Power && situation.cluster.may_run_alone(&plan.target) != Some(false) {
         return Err(format!(
             "{} could gain quorum alone, so hatui could not power it on after a failed fencing",
             plan.target

@@ -6,6 +6,7 @@
 //!   adds what the scheduler does not know. The preview shows the same plans for the present state, and is their limit.
 //! - **A fault ends by itself.** Links are cut by `IPsec` policies, because the kernel removes these after a time (`cut.rs`).
 //!   A node that can be left off is in the journal before the fault, and `repairs.rs` brings it back.
+//! - **No fault ends in a fencing through an unverified device.** A shutdown from inside verifies one (`verification.rs`).
 //! - **Only measured times are forecast** (`measured.rs`), and a fence device is known by its metadata (`devices.rs`).
 //! - **The client stands outside** (`client.rs`), and knows nothing of Pacemaker. `records.rs` looks for lost writes.
 
@@ -24,6 +25,7 @@ pub(crate) mod requests;
 mod result;
 pub(crate) mod script;
 pub(crate) mod survey;
+mod verification;
 
 pub(crate) use result::{ClientEvidence, ClientFigure, FaultResult};
 
@@ -49,10 +51,17 @@ states! {
         Link = "link",
         /// All its links are cut.
         Split = "split",
+        /// A passive node shuts itself down, which verifies its fence device.
+        Shutdown = "shutdown",
     }
 }
 
 impl DrillFault {
+    /// Those of a whole drill. A shutdown needs its own confirmation, because its node may have to be started by hand.
+    pub fn usual() -> impl Iterator<Item = Self> {
+        Self::ALL.into_iter().filter(|fault| *fault != Self::Shutdown)
+    }
+
     /// What it does, whichever node is active.
     pub(crate) fn label(self) -> &'static str {
         match self {
@@ -64,6 +73,7 @@ impl DrillFault {
             Self::Application => "kill the application",
             Self::Link => "cut one link",
             Self::Split => "split the cluster",
+            Self::Shutdown => "verify the fence devices",
         }
     }
 }

@@ -7,7 +7,7 @@ use super::cut::{CutTraffic, corosync_traffic, replication_traffic};
 use super::engine::ExpectedLoss;
 use super::measured::TimeSpan;
 use super::survey::{DrillSurvey, PowerSwitch, node_call};
-use super::{DrillFault, guards, service_item};
+use super::{DrillFault, devices, guards, service_item};
 use crate::action::catalog;
 use crate::action::intent::Intent;
 use crate::action::plan::ActionPlan;
@@ -17,6 +17,7 @@ use crate::forecast::whatif::timing::FailoverTime;
 use crate::forecast::whatif::{Answer, Outlook, Question, ResourceOutcome, Votes};
 use crate::model::claim::{Claim, ClaimCondition, ClaimWord};
 use crate::model::{Item, NodeName, Primitive, ResourceId};
+use crate::observe::setup::plugs::unverified_devices;
 use crate::sequence::surprise::Surprise;
 use crate::situation::delays::token;
 use crate::situation::operands::{FenceAction, list};
@@ -147,8 +148,26 @@ pub(crate) fn questions(situation: Situation<'_>, survey: &DrillSurvey) -> Vec<Q
     let parts = service_item(situation, &survey.service).into_iter().flat_map(Item::primitives);
     let units = parts.filter(|part| unit_of(part).is_some() && part.on.contains(&survey.active));
     let failures = units.map(|part| Question::ResourceFails(part.id.clone(), survey.active.clone()));
-    let losses = [&survey.active, &survey.passive].map(|node| Question::NodesDown(vec![node.clone()]));
-    losses.into_iter().chain(failures).collect()
+    let losses = survey.nodes_at_risk().into_iter().map(|node| Question::NodesDown(vec![node]));
+    losses.chain(failures).collect()
+}
+
+/// The shutdown of a node for the preview. That of a later turn is like the first, because the nodes will have changed their roles.
+pub(super) fn plan_turn(
+    node: Option<&NodeName>,
+    survey: &DrillSurvey,
+    situation: Situation<'_>,
+) -> Result<FaultPlan, String> {
+    let node = node.ok_or("it needs its own confirmation, so run it alone")?;
+    let first = plan_fault(DrillFault::Shutdown, survey, situation)?;
+    if first.target == *node {
+        return Ok(first);
+    }
+    let users: Vec<NodeName> = survey.machines.keys().cloned().collect();
+    let planner = FaultPlanner { fault: DrillFault::Shutdown, survey, situation };
+    let later = planner.shutdown_of(node, devices::power_switch(node, &users, situation)?, first)?;
+    guards::check(&later, survey, situation)?;
+    Ok(later)
 }
 
 /// `Err`: why the fault is left out.
@@ -167,6 +186,7 @@ pub(crate) fn plan_fault(
         DrillFault::Application => planner.killed_application(),
         DrillFault::Link => planner.cut_link(),
         DrillFault::Split => planner.split(),
+        DrillFault::Shutdown => planner.shutdown(),
     }?;
     guards::check(&plan, survey, situation)?;
     let plan = planner.with_crashes(planner.with_returns(plan)?)?;
@@ -343,6 +363,36 @@ impl<'a> FaultPlanner<'a> {
         let description = format!("cut the power of {active} with {}", switch.device);
         let plan = self.harmless(description, format!("Power cut on {active}"), cause);
         self.loss_of_active(FaultPlan { switch: Some(switch.clone()), ..plan })
+    }
+
+    fn shutdown(self) -> Result<FaultPlan, String> {
+        let node = self.survey.resting.as_ref().unwrap_or(&self.survey.passive);
+        let plan = self.harmless(String::new(), String::new(), self.on_active(Argv::new("true")));
+        let plan = self.foreseen(plan, &Question::NodesDown(vec![node.clone()]))?;
+        if plan.interrupts {
+            return Err(format!("{} needs {node}", self.survey.service));
+        }
+        self.shutdown_of(node, self.survey.switch.clone()?, plan)
+    }
+
+    /// `like`: a plan with the effects of the loss of a passive node.
+    fn shutdown_of(self, node: &NodeName, switch: PowerSwitch, like: FaultPlan) -> Result<FaultPlan, String> {
+        let (cluster, device) = (self.situation.cluster, switch.device.clone());
+        let unverified = unverified_devices(cluster, node).unwrap_or_default();
+        if let Some(outlet) = unverified.iter().find(|own| own.id == device && own.is_outlet) {
+            return Err(format!("the outlet of {device} would stay on; fix: {}", cluster.render(&outlet.fix())));
+        }
+        Ok(FaultPlan {
+            description: format!("shut {node} down from inside, while it is passive"),
+            caption: format!("{node} shuts down"),
+            cause: FaultCause::Command { node: node.clone(), argv: Argv::new("systemctl").args(["poweroff"]) },
+            target: node.clone(),
+            victims: vec![node.clone()],
+            forecast: format!("{device} must report it as off, and then powers it on; {}", self.staying(&like.stay)),
+            time: None,
+            switch: Some(switch),
+            ..like
+        })
     }
 
     fn killed_corosync(self) -> Result<FaultPlan, String> {

@@ -22,7 +22,10 @@ pub(super) fn possible(
     situation: Situation<'_>,
 ) -> Vec<FaultCause> {
     let plan = &current.fault.plan;
-    let mut repairs = Vec::from_iter(restored_power(current, survey, situation));
+    let mut repairs = Vec::from_iter(match &current.fault.verification {
+        Some(verification) => verification.repair(situation),
+        None => restored_power(current, survey, situation),
+    });
     if !situation.is_cluster_idle() {
         return repairs;
     }

@@ -8,7 +8,8 @@ use super::decisions::DrillInProgress;
 use super::engine::{self, DrillCourse, DrillOutcome, DrillWait};
 use super::measured::Measurements;
 use super::plan::{FaultCause, FaultPlan};
-use super::survey::DrillSurvey;
+use super::survey::{DrillSurvey, PowerSwitch};
+use super::verification::{self, Verification};
 use super::{DrillFault, FaultResult, serving_node};
 use crate::action::Stopwatch;
 use crate::model::run_mark::RunMark;
@@ -33,6 +34,8 @@ pub(crate) enum DrillOrder {
     Cause(Box<FaultPlan>),
     /// End what a fault has left, and call [`Drill::order_ended`].
     Repair(FaultCause),
+    /// Ask a fence device for the power of its node, and call [`Drill::power_reported`].
+    AskPower(Box<PowerSwitch>),
     Mark(MarkOrder),
 }
 
@@ -65,6 +68,7 @@ pub(crate) struct WatchedFault {
     /// When the fence history first showed the fencing of its target.
     pub(super) fenced_at: Option<Stamp>,
     pub(crate) has_restored_power: bool,
+    pub(super) verification: Option<Verification>,
     /// Since when the cluster is whole again.
     pub(super) whole_since: Option<Stamp>,
     /// With the time of each attempt.
@@ -93,6 +97,8 @@ impl WatchedFault {
 pub(crate) struct Drill {
     pub(crate) course: DrillCourse<WatchedFault>,
     pub(super) remaining: VecDeque<DrillFault>,
+    /// The nodes that are still to be shut down, in order.
+    pub(super) turns: Vec<NodeName>,
     /// `None`: it is not made yet.
     pub(crate) preview: Option<Vec<FaultPlan>>,
     /// The other services that the preview names for faults on other nodes.
@@ -122,6 +128,7 @@ impl Drill {
         Self {
             course: DrillCourse::new(nodes, situation.now),
             remaining: faults.iter().copied().collect(),
+            turns: Vec::new(),
             preview: None,
             endangered: Vec::new(),
             is_confirmed: false,
@@ -178,6 +185,21 @@ impl Drill {
         }
     }
 
+    /// The node that the next shutdown is for. The first survey chooses the turns.
+    pub(crate) fn next_turn(&mut self, service: &ResourceId, situation: Situation<'_>) -> Option<NodeName> {
+        if self.preview.is_none() && self.remaining == [DrillFault::Shutdown] {
+            self.turns = verification::turns(&self.course.nodes, serving_node(situation, service), situation);
+        }
+        self.turns.first().cloned()
+    }
+
+    pub(crate) fn power_reported(&mut self, is_on: Option<bool>, at: Stamp) {
+        self.course.order_ended(at);
+        if let Some(verification) = self.course.current.as_mut().and_then(|own| own.fault.verification.as_mut()) {
+            verification.answered(is_on, at);
+        }
+    }
+
     pub(crate) fn surveyed(&mut self, survey: Result<DrillSurvey, DrillWait>, at: Stamp) {
         let boot_ids = survey.as_ref().map_err(DrillWait::clone).and_then(|survey| self.accept(survey));
         self.course.checked(boot_ids);
@@ -227,6 +249,9 @@ impl Drill {
             OrderEnd::Done(_) => {
                 fault.repair_error = None;
                 fault.has_restored_power |= matches!(fault.repairs.last(), Some((FaultCause::Switch { .. }, _)));
+                if let Some(verification) = fault.verification.as_mut().filter(|_| fault.has_restored_power) {
+                    verification.powered_on();
+                }
             }
         }
     }

@@ -23,9 +23,11 @@ pub(crate) struct DrillSurvey {
     pub(crate) active: NodeName,
     /// The node that would take over.
     pub(crate) passive: NodeName,
+    /// The passive node that a shutdown is for; `None`: the drill has none.
+    pub(crate) resting: Option<NodeName>,
     pub(crate) machines: SortedMap<NodeName, MachineSurvey>,
     pub(crate) answers: Matrix,
-    /// How to cut the power of the active node, or why that is not possible.
+    /// The switch of the resting node, or else of the active one, or why that is not possible.
     pub(crate) switch: Result<PowerSwitch, String>,
     /// The other services that the move interrupts, or what speaks against the move.
     pub(crate) moved_too: Result<Vec<ResourceId>, String>,
@@ -37,7 +39,7 @@ pub(crate) struct DrillSurvey {
     pub(crate) will_time_devices: bool,
 }
 
-/// A fence device that has reported the active node as on, and can switch it on again.
+/// A fence device that has reported its node as on, and can switch it on again.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct PowerSwitch {
     pub(crate) device: ResourceId,
@@ -118,6 +120,16 @@ fn replication_paths<'a>(lines: impl Iterator<Item = &'a str>) -> Vec<Replicatio
 }
 
 impl DrillSurvey {
+    /// The nodes that a fault can take down.
+    pub(crate) fn nodes_at_risk(&self) -> Vec<NodeName> {
+        let third = self.resting.iter().filter(|node| **node != self.passive);
+        [&self.active, &self.passive].into_iter().chain(third).cloned().collect()
+    }
+
+    pub(crate) fn switched_node(&self) -> &NodeName {
+        self.resting.as_ref().unwrap_or(&self.active)
+    }
+
     /// Whether the cluster stack of a node is enabled. One that has not reported counts as enabled.
     pub(super) fn starts_at_boot(&self, node: &NodeName) -> bool {
         self.machines.get(node).is_none_or(|machine| machine.starts_at_boot)

@@ -4,9 +4,10 @@ mod survey;
 
 use core::time::Duration;
 
-use self::survey::{SurveyRun, has_switch_succeeded};
+use self::survey::{SurveyRun, has_switch_succeeded, reported_power};
 use super::CheckScope;
 use super::context::SessionNews;
+use super::effect::NodeJob;
 use super::runs::CommandResult;
 use crate::action::journal::JournalEntry;
 use crate::model::run_mark::{RunKind, RunMark};
@@ -51,6 +52,7 @@ enum DrillTask {
     Survey(Box<SurveyRun>),
     Action(Box<ActionFollower>),
     Command { run: RunId, is_switch: bool },
+    AskPower(RunId),
 }
 
 impl Session {
@@ -182,6 +184,9 @@ impl Session {
         }
         let is_switch = match &mut session.task {
             Some(DrillTask::Survey(survey)) => return survey.on_run_ended(run, ended, &mut self.context),
+            Some(DrillTask::AskPower(own)) if *own == run => {
+                return session.end_question(reported_power(ended), self.context.now);
+            }
             Some(DrillTask::Command { run: own, is_switch }) if *own == run => *is_switch,
             _ => return,
         };
@@ -228,6 +233,13 @@ impl Session {
             Some(DrillOrder::Survey) => self.begin_survey(&mut session),
             Some(DrillOrder::Cause(plan)) => self.cause_fault(&mut session, *plan),
             Some(DrillOrder::Repair(cause)) => self.begin_task(&mut session, cause, "drill"),
+            Some(DrillOrder::AskPower(switch)) => match self.situation().key_of(&switch.user) {
+                Some(key) => {
+                    let run = self.context.run_check(key, NodeJob::Ask(switch.check), COMMAND_TIMEOUT);
+                    session.task = Some(DrillTask::AskPower(run));
+                }
+                None => session.end_question(None, self.context.now),
+            },
             Some(DrillOrder::Mark(order)) => {
                 session.mark_write = Some(self.context.run_change(order.node, order.argv, WRITE_LIMIT, (0, "drill")));
             }
@@ -244,7 +256,8 @@ impl Session {
         let (Some(drill), Some(service)) = (&mut session.drill, self.client().map(|own| own.service.clone())) else {
             return;
         };
-        match self.start_survey(&service, &drill.course.nodes, &session.own_identity) {
+        let turn = drill.next_turn(&service, self.context.situation());
+        match self.start_survey(&service, &drill.course.nodes, turn, &session.own_identity) {
             Ok(run) => session.task = Some(DrillTask::Survey(Box::new(run))),
             Err(missing) => drill.surveyed(Err(missing), self.context.now),
         }
@@ -310,12 +323,19 @@ impl Session {
                     session.end_order(end, self.context.now);
                 }
             }
-            Some(DrillTask::Command { .. }) | None => {}
+            Some(DrillTask::Command { .. } | DrillTask::AskPower(_)) | None => {}
         }
     }
 }
 
 impl DrillSession {
+    fn end_question(&mut self, is_on: Option<bool>, at: Stamp) {
+        self.task = None;
+        if let Some(drill) = &mut self.drill {
+            drill.power_reported(is_on, at);
+        }
+    }
+
     fn end_order(&mut self, end: OrderEnd, at: Stamp) {
         self.task = None;
         if let Some(drill) = &mut self.drill {

@@ -39,10 +39,16 @@ pub(super) struct SurveyRun {
     error: Option<DrillWait>,
 }
 
+/// Whether all plugs of a node are on; `None`: the agent has failed, or they differ.
+pub(super) fn reported_power(ended: &CommandResult) -> Option<bool> {
+    let reports = read_power(&ended.stdout);
+    let first = reports.first().filter(|_| ended.exit.success())?.is_on;
+    first.filter(|_| reports.iter().all(|report| report.is_on == first))
+}
+
 /// Whether the fence agent has succeeded for each plug.
 pub(super) fn has_switch_succeeded(ended: &CommandResult) -> bool {
-    let reports = read_power(&ended.stdout);
-    ended.exit.success() && !reports.is_empty() && reports.iter().all(|report| report.is_on == Some(true))
+    reported_power(ended) == Some(true)
 }
 
 impl SurveyRun {
@@ -59,7 +65,8 @@ impl SurveyRun {
             && let Ok(switch) = &self.survey.switch
             && !has_switch_succeeded(ended)
         {
-            self.survey.switch = Err(format!("{} does not report {} as on", switch.device, self.survey.active));
+            self.survey.switch =
+                Err(format!("{} does not report {} as on", switch.device, self.survey.switched_node()));
         }
         if let Some(answer) = self.return_preview.as_mut().and_then(|own| own.on_run_ended(run, ended, context))
             && let Some(node) = self.returning.pop()
@@ -87,8 +94,14 @@ impl Session {
         &mut self,
         service: &ResourceId,
         nodes: &[NodeName],
+        turn: Option<NodeName>,
         own_identity: &[Text],
     ) -> Result<SurveyRun, DrillWait> {
+        if nodes.iter().any(|node| !self.live().readiness().inspection.identities.contains_key(node))
+            && self.tables_read_at().is_none()
+        {
+            return Err("the reports of the machines".to_owned().into());
+        }
         let agents = &self.context.cluster.agents;
         if devices::questions(self.context.situation()).iter().any(|question| !agents.has_answer(question)) {
             return Err("the metadata of the fence agents".to_owned().into());
@@ -120,14 +133,15 @@ impl Session {
             None => Err(refusal(format!("{node} is not connected; --node must name each node"))),
         };
         let keys = nodes.iter().map(key_of).collect::<Result<Vec<_>, _>>()?;
-        let switch = devices::power_switch(active, nodes, situation);
+        let resting = turn.map(|node| if node == *active { passive.clone() } else { node });
+        let switch = devices::power_switch(resting.as_ref().unwrap_or(active), nodes, situation);
         let check =
             switch.as_ref().ok().and_then(|switch| Some((switch.check.clone(), situation.key_of(&switch.user)?)));
-        let returning = vec![active.clone(), passive.clone()];
         let survey = DrillSurvey {
             service: service.clone(),
             active: active.clone(),
             passive: passive.clone(),
+            resting,
             machines: SortedMap::new(),
             answers: Matrix::new(Vec::new()),
             moved_too: Err("no preview of the move".to_owned()),
@@ -138,7 +152,7 @@ impl Session {
             will_time_devices: false,
         };
         let report = node_call("report", item.primitives().filter_map(unit_of).map(str::to_owned));
-        let questions = questions(situation, &survey);
+        let (questions, returning) = (questions(situation, &survey), survey.nodes_at_risk());
 
         let move_plan = catalog::plan(&move_intent(&survey), situation).ok();
 

@@ -39,6 +39,10 @@ pub(super) fn report(world: &World, node: Ix, needs: &[&str]) -> ToolOutput {
             let _ = writeln!(text, "text\tdrbd\t{line}");
         }
     }
+    let device = world.device_of(node).and_then(|id| world.scenario.configuration.primitive(&id));
+    if let Some((_, device)) = device.filter(|(_, device)| device.get("type") == Some("fence_ipmilan")) {
+        text.extend(device.pair("ip").map(|address| format!("node\tbmc\t{address}\n")));
+    }
     if !world.scenario.starts_at_boot {
         text.push_str("node\tpacemaker\tdisabled\n");
     }

@@ -35,7 +35,9 @@ pub(super) fn stored(world: &World, node: Ix, nonce: &str) -> ToolOutput {
 pub(super) fn power(world: &World, node: Ix, devices: &[&str]) -> ToolOutput {
     let mut lines = Vec::new();
     for other in (0..world.machines.len()).filter(|other| *other != node) {
-        let code = if world.fence_broken.contains(&other) { 1 } else { 2 * u8::from(!world.machines[other].powered) };
+        let is_miswired = world.scenario.fence.iter().any(|own| own.is_miswired && own.target == world.name(other));
+        let is_off = !world.machines[other].powered && !is_miswired;
+        let code = if world.fence_broken.contains(&other) { 1 } else { 2 * u8::from(is_off) };
         let device = world.device_of(other).filter(|device| devices.contains(&device.as_str()));
         lines.extend(device.map(|device| format!("{} {device} {code}\n", world.name(other))));
     }

@@ -58,7 +58,7 @@ async fn boards_can_fence_in_place_of_libvirt() {
     session.key(Key::Right);
     session.keys("\n");
     session.wait_for("Type yes to start").await;
-    session.assert_shows("only a real fencing shows");
+    session.assert_shows("a device is not verified");
     session.keys("yes\n");
     session.wait_for("The changes are made").await;
 }

@@ -80,6 +80,7 @@ fn password(host: &Host) {
 
 fn second_level(host: &Host) {
     let (old, bmc) = (host.primary(), "/run/bmc-refuses");
+    host.verify_devices();
     host.run(&["touch", bmc]);
     host.test_failover(&["test", "--only", "fence-primary", "--confirm", "my_cluster"], 1);
     host.on(1 - old, "cd /srv/store && sha256sum --check sum && grep -a 'using fence-ha-node-.-sbd returned 0' /var/log/pacemaker/pacemaker.log");

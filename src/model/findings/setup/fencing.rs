@@ -50,10 +50,12 @@ fn devices(fencing: &FenceSetup, node: &NodeSetup) -> Vec<Problem> {
                 .help(Fix::advice(format!("on {name}: systemctl enable sbd; then reboot it"))),
         );
     }
-    if let Some(WrongPlug { device, other }) = &node.wrong_plug {
+    if let Some(WrongPlug { device, value, other }) = &node.wrong_plug {
+        let what =
+            if value.as_str() == other.as_str() { format!("the plug {other}") } else { format!("{other}'s {value}") };
         problems.push(
-            critical(Rule::FenceWrongNode, name, format!("{device} has the plug {other}: the wrong node is fenced"))
-                .help(Fix::advice(format!("correct plug or pcmk_host_map of {device}"))),
+            critical(Rule::FenceWrongNode, name, format!("{device} has {what}: the wrong node is fenced"))
+                .help(Fix::advice(format!("correct ip, plug or pcmk_host_map of {device}"))),
         );
     }
     // A device that Pacemaker asks for its nodes has one address for all of them.

@@ -21,6 +21,8 @@ pub(crate) struct NodeSetup {
 #[derive(Clone)]
 pub(crate) struct WrongPlug {
     pub(crate) device: ResourceId,
+    /// Its plug or its address.
+    pub(crate) value: Text,
     pub(crate) other: NodeName,
 }
 

@@ -146,8 +146,9 @@ impl<'a> Completer<'_, 'a> {
     }
 
     fn warn_of_identity(&mut self) {
-        let what = "only a real fencing shows that each device turns off the right machine";
-        self.planner.check(Level::Warning, None, what, "compare the addresses and plugs now; afterwards: hatui drill");
+        let what = "a device is not verified, unless it has the name, the UUID or the BMC address of its node";
+        let fix = "compare the addresses and plugs now; afterwards: hatui drill --only shutdown";
+        self.planner.check(Level::Warning, None, what, fix);
     }
 
     fn prepare_devices(&mut self, lacking: &[usize]) -> Vec<PlannedDevice<'a>> {

@@ -1,8 +1,8 @@
 //! What the fence devices cannot do, and how long fencing takes.
 
 use super::{PlannedDevice, SCRIPTS, delay, detection_time, devices, timeout};
+use crate::model::fencing::identity::MachineIdentity;
 use crate::provision::plan::{Level, Planner};
-use crate::provision::platforms::is_same_uuid;
 use crate::provision::{Agent, Sbd, Secret, Value};
 use crate::wire::SortedMap;
 
@@ -131,10 +131,8 @@ fn check_identity(planner: &mut Planner<'_>, device: &PlannedDevice<'_>) {
         let Some(value) = device.parameters.get(name) else { continue };
         let names_node = |index: usize| {
             let details = &planner.machines[index].details;
-            if name.starts_with("ip") {
-                return details.bmc.is_some_and(|address| address.to_string() == *value);
-            }
-            spec.nodes[index].name == *value || details.uuid.as_ref().is_some_and(|uuid| is_same_uuid(uuid, value))
+            let identity = MachineIdentity { uuid: details.uuid.clone(), bmc: details.bmc };
+            identity.has(value) || (!name.starts_with("ip") && spec.nodes[index].name == *value)
         };
         if let Some(other) =
             spec.node_indexes().find(|index| names_node(*index)).filter(|_| !own.is_some_and(names_node))
