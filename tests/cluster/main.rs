@@ -169,7 +169,9 @@ fn main() -> ExitCode {
         on_labs("completion_keeps_the_mount_of_the_classic_tutorial", complete::classic_tutorial),
         on_labs("completion_of_guides_passes_a_drill", complete::guides_pass_a_drill).with_ignored_flag(true),
         on_labs("completion_on_vmware_by_the_wizard", platforms::vmware_by_the_wizard),
-        on_labs("completion_on_each_platform_passes_a_drill", platforms::each_agent_passes_a_drill)
+        on_labs("platform_passes_a_drill_with_each_agent", platforms::each_agent_passes_a_drill)
+            .with_ignored_flag(true),
+        on_labs("platform_never_switches_a_wrong_machine", platforms::wrong_machine_is_never_switched)
             .with_ignored_flag(true),
         on_labs("completion_refuses_harm", complete::harm_is_refused).with_ignored_flag(true),
         on_labs("some_fixes_work_as_printed", fixes::some_work),

@@ -1,9 +1,10 @@
-//! The real fence agents of Proxmox VE, VMware and Redfish, with the stand-in `tests/lab/platforms.py` behind them.
+//! The real fence agents of five platforms, with the stand-ins of `tests/lab/platforms.py` behind them.
 
 use std::io::{BufRead as _, BufReader, Read as _};
 use std::process::{Child, ChildStdout, Command, Stdio};
 
 use hatui_test_harness::lab::{EMPTY_PAIR_OF_HOST, Lab, NODES};
+use serde_json::Value;
 
 use crate::own_lab::{hatui, shell, try_all};
 
@@ -91,46 +92,122 @@ pub(super) fn vmware_by_the_wizard() {
     assert_eq!(site.switched(), "off ha-node-1\non ha-node-1\n");
 }
 
+struct Platform {
+    agent: &'static str,
+    options: &'static str,
+    /// What selects the first node, the second, and a third machine.
+    machines: [&'static str; 3],
+}
+
+const PLATFORMS: [Platform; 5] = [
+    Platform {
+        agent: "fence_pve",
+        options: "username = 'root@pam'\npve_node_auto = 1\nvmtype = 'qemu'\nssl_insecure = 1",
+        machines: ["plug = 101", "plug = 102", "plug = 100"],
+    },
+    Platform {
+        agent: "fence_vmware_rest",
+        options: "username = 'admin'\nssl = 1\nssl_insecure = 1",
+        machines: ["plug = 'ha-node-1'", "plug = 'second'", "plug = 'mail'"],
+    },
+    Platform {
+        agent: "fence_redfish",
+        options: "username = 'admin'\nssl_insecure = 1",
+        machines: ["ipport = 8441", "ipport = 8442", "ipport = 8440"],
+    },
+    Platform {
+        agent: "fence_ipmilan",
+        options: "username = 'admin'\nlanplus = 1",
+        machines: ["ipport = 6231", "ipport = 6232", "ipport = 6230"],
+    },
+    Platform {
+        agent: "fence_vbox",
+        options: "username = 'vbox'\ndisable_timeout = 0\nlogin_timeout = 20\nshell_timeout = 60",
+        machines: [
+            "plug = '6f1c52e0-7d3a-4b8e-9c41-000000000101'",
+            "plug = '6f1c52e0-7d3a-4b8e-9c41-000000000102'",
+            "plug = 'mail'",
+        ],
+    },
+];
+
+impl Site {
+    fn complete(&self, agent: &str, options: &str, [first, second]: [&str; 2], password: &str) -> (i32, Value) {
+        let (secret, answers) = (self.lab.directory.join("password"), self.lab.directory.join("answers.toml"));
+        let text = format!(
+            "node = [{{ name = 'ha-node-1', fence.{first} }}, {{ name = 'ha-node-2', fence.{second} }}]\n[fencing]\nagent = '{agent}'\n\
+             ip = '10.77.0.1'\npassword = 'file:{}'\n{options}",
+            secret.display()
+        );
+        std::fs::write(&secret, password).unwrap();
+        std::fs::write(&answers, text).unwrap();
+        hatui(&self.lab, &["provision", "complete", "--answers", answers.to_str().unwrap(), "--yes"])
+    }
+
+    fn drill(&self, faults: &str) -> (i32, Value) {
+        hatui(&self.lab, &["drill", "--only", faults, "--client", "none", "--confirm", "hatui-lab"])
+    }
+}
+
 pub(super) fn each_agent_passes_a_drill() {
-    let platforms = vec![
-        ["fence_pve", "username = 'root@pam'\npve_node_auto = 1\nvmtype = 'qemu'", "plug = 101", "plug = 102"],
-        ["fence_vmware_rest", "username = 'admin'\nssl = 1", "plug = 'ha-node-1'", "plug = 'second'"],
-        ["fence_redfish", "username = 'admin'", "ipport = 8441", "ipport = 8442"],
-    ];
     try_all(
-        platforms,
-        1,
-        |[agent, ..]| (*agent).to_owned(),
-        |[agent, options, first, second]| {
+        PLATFORMS.iter().collect(),
+        2,
+        |platform| platform.agent.to_owned(),
+        |Platform { agent, options, machines: [first, second, _] }| {
             let mut site = Site::up();
-            let lab = &site.lab;
-            let (secret, answers) = (lab.directory.join("password"), lab.directory.join("answers.toml"));
-            for (password, certificate, expected) in
-                [("wrong", UNVERIFIED, 2), (PASSWORD, "", 2), (PASSWORD, UNVERIFIED, 0)]
+            let verifying = options.replace(UNVERIFIED, "");
+            let mistakes = [(*options, "wrong")].into_iter();
+            for (options, password) in mistakes.chain((verifying != *options).then_some((verifying.as_str(), PASSWORD)))
             {
-                let text = format!(
-                    "node = [{{ name = 'ha-node-1', fence.{first} }}, {{ name = 'ha-node-2', fence.{second} }}]\n[fencing]\nagent = '{agent}'\n\
-                 ip = '10.77.0.1'\npassword = 'file:{}'\n{certificate}\n{options}",
-                    secret.display()
-                );
-                std::fs::write(&secret, password).unwrap();
-                std::fs::write(&answers, text).unwrap();
-                let (code, run) =
-                    hatui(lab, &["provision", "complete", "--answers", answers.to_str().unwrap(), "--yes"]);
-                assert_eq!(code, expected, "{run:#}");
-                assert!(code == 0 || run["result"]["cause"].to_string().contains("test the fence device"), "{run:#}");
+                let (code, run) = site.complete(agent, options, [first, second], password);
+                assert!(code == 2 && run["result"]["cause"].to_string().contains("test the fence device"), "{run:#}");
             }
-            lab.expect_gaps();
-            let (code, record) = hatui(
-                lab,
-                &["drill", "--only", "fence-passive,fence-active", "--client", "none", "--confirm", "hatui-lab"],
-            );
-            assert_eq!(code, 0, "{record:#}");
+            let (code, run) = site.complete(agent, options, [first, second], PASSWORD);
+            assert_eq!(code, 0, "{run:#}");
+            site.lab.expect_gaps();
+            for faults in ["shutdown", "fence-passive,fence-active"] {
+                let (code, record) = site.drill(faults);
+                assert_eq!(code, 0, "{record:#}");
+            }
             let switched = site.switched();
             assert!(
                 switched.contains("off second") && switched.contains("off ha-node-1") && !switched.contains("mail"),
                 "{switched}"
             );
+        },
+    );
+}
+
+/// With swapped machines, and with the third one for the passive node.
+pub(super) fn wrong_machine_is_never_switched() {
+    let mut mistakes = Vec::new();
+    for platform in &PLATFORMS {
+        let [first, second, third] = platform.machines;
+        // A plug with the name of the other node is refused at once.
+        mistakes.extend((!first.contains("ha-node")).then_some((platform, [second, first])));
+        mistakes.push((platform, [third, second]));
+    }
+    try_all(
+        mistakes,
+        3,
+        |(platform, machines)| format!("{}: {}", platform.agent, machines.join(", ")),
+        |(platform, machines)| {
+            let mut site = Site::up();
+            shell(
+                &site.lab,
+                "crm_resource --move -r vip -N ha-node-2; crm_resource --wait; crm_resource --clear -r vip",
+            );
+            let (code, run) = site.complete(platform.agent, platform.options, *machines, PASSWORD);
+            assert_eq!(code, 0, "{run:#}");
+            site.lab.expect_gaps();
+            let (code, record) = site.drill("fence-passive,split");
+            assert!(code == 2 && record.to_string().contains("is not verified"), "{record:#}");
+            let (code, record) = site.drill("shutdown");
+            assert!(code == 2 && record.to_string().contains("does not switch ha-node-1"), "{record:#}");
+            let role =
+                site.lab.run(&["exec", NODES[1], "crm_resource", "-r", "fence-ha-node-1", "-m", "-g", "target-role"]);
+            assert_eq!((role.trim(), site.switched().as_str()), ("Stopped", ""));
         },
     );
 }
