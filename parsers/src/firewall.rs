@@ -206,10 +206,11 @@ impl<'a> PacketWalk<'_, 'a> {
         best
     }
 
-    /// Two ends that send to each other over UDP have an established connection.
+    /// Two ends that send to each other over UDP have an established connection. Another table can exempt a packet from tracking.
     fn has_state(&self, states: &str) -> RuleMatch {
         let states = states.to_ascii_lowercase();
-        if self.protocol == "udp" || (self.firewall.redirects && states.contains("dnat")) {
+        let may_be_untracked = states.contains("untracked") && !states.contains("new");
+        if self.protocol == "udp" || may_be_untracked || (self.firewall.redirects && states.contains("dnat")) {
             return RuleMatch::Maybe;
         }
         RuleMatch::of(states.contains("new"))

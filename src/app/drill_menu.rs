@@ -57,7 +57,7 @@ impl App {
             None if is_back => drop(self.screen.overlays.pop()),
             None => self.session.context.notify("no such key in this menu"),
             Some(_) if self.session.is_drilling() => {
-                self.session.context.notify("one fault at a time: the cluster is not whole yet");
+                self.session.context.notify("one fault at a time: the cluster is not fully redundant yet");
             }
             Some(_) if self.session.client().is_none() => {
                 self.session.context.notify("no service runs on exactly one node");

@@ -225,6 +225,11 @@ impl App {
             self.session.forget_estimates(history);
             history.use_measurements(&self.session.measurements());
         }
+        match &state {
+            HistoryState::Read(history) => self.session.take_history(Ok(history)),
+            HistoryState::Failed(why) => self.session.take_history(Err(why)),
+            HistoryState::Reading(_) => {}
+        }
         if matches!(self.past.state, Some(HistoryState::Reading(_))) {
             if let HistoryState::Read(history) = &state {
                 self.past.times = IncidentTime::all(history, &self.session.context.name());

@@ -179,6 +179,9 @@ pub enum CliCommand {
         /// Primitive, group, clone or bundle.
         #[arg(value_name = "RESOURCE")]
         resource: String,
+        /// Print how the files of a failed operation differ from those on the other node.
+        #[arg(long, conflicts_with = "json")]
+        diff: bool,
         /// Source and output format.
         #[command(flatten)]
         query: QueryArgs,
@@ -266,7 +269,7 @@ pub enum CliCommand {
     /// one follows when the cluster is fully redundant again. It needs root on the nodes. Exit code: 0 done, 2 refused or stopped,
     /// 3 result unknown, 64 not confirmed.
     Rolling(RollingArgs),
-    /// Wait until the cluster is whole; also `cluster wait`.
+    /// Wait until the cluster is fully redundant; also `cluster wait`.
     ///
     /// All nodes are online, all copies are UpToDate, all services run, and the next failover would work.
     /// Exit code: 0 whole, 2 not whole in time, 3 cluster status unknown.

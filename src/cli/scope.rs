@@ -23,7 +23,7 @@ const SCREEN_BUT_THEME: &[&str] = &["no_mouse", "stage"];
 const CLUSTER_AND_SCREEN: &[&str] =
     &["node", "cluster", "sudo", "read_only", "config", "ssh_config", "theme", "ascii", "no_mouse", "stage"];
 
-/// The options that only `--help` lists, so that `-h` fits one screen.
+/// The options that only `hatui --help` lists. The help of a command has its own.
 const RARE: &[&str] = &["config", "ssh_config", "log", "theme", "ascii", "no_mouse"];
 
 const SCOPES: &[Scope] = &[
@@ -84,7 +84,7 @@ fn hide_below(parent: Command, path: &str, globals: &[Arg]) -> Command {
         hidden.extend((!WITH_CLIENT.contains(&path.trim_start())).then_some("client"));
         let copies = globals.iter().map(|option| {
             let id = option.get_id().as_str();
-            option.clone().hide(hidden.contains(&id)).hide_short_help(RARE.contains(&id))
+            option.clone().hide(hidden.contains(&id) || RARE.contains(&id))
         });
         hide_below(command.args(copies), &path, globals)
     })

@@ -10,6 +10,12 @@ pub struct PartArgs {
     /// Print only these resources or nodes.
     #[arg(value_name = "NAME", conflicts_with = "json")]
     pub(crate) names: Vec<String>,
+    /// Print all findings and tables; the default in a pipe.
+    #[arg(long, conflicts_with_all = ["part", "line", "all", "json"])]
+    pub(crate) full: bool,
+    /// Print the short form; the default on a terminal.
+    #[arg(long, conflicts_with_all = ["part", "line", "all", "json", "full"])]
+    pub(crate) short: bool,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]

@@ -79,6 +79,12 @@ impl Arguments {
         Self { typed, lacks_scenario, is_run_implied, tip, help }
     }
 
+    /// The answer if the words are a command of pcs or crmsh that hatui lacks.
+    pub(super) fn lacking_command(&self) -> Option<crate::error::UserError> {
+        let operands = operand_text(&self.typed);
+        super::native::lacking_command(operands.strip_prefix("run ").unwrap_or(&operands))
+    }
+
     pub(super) fn is_check(&self) -> bool {
         Cli::is_check(&self.typed)
     }

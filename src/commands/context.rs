@@ -29,7 +29,7 @@ use crate::runtime::{Clock, Environment, appearance_for, base_folder, clock, hom
 use crate::sequence::drill::client::{ClientChoice, ClientTarget};
 use crate::sequence::user_command;
 use crate::session::ClusterKind;
-use crate::session::Session;
+use crate::session::{CheckScope, Session};
 use crate::sim::{Scenario, Sim};
 use crate::spelling::no_such;
 use crate::transport::{Borrowing, SimulatedCluster, Transport};
@@ -344,6 +344,17 @@ impl Context {
     /// Such a session for one answer: it does not follow the changes of the cluster.
     pub(super) async fn single_reading(&self, args: &QueryArgs) -> Result<HeadlessSession, UserError> {
         self.open_session(args, false, ReadMode::Once).await
+    }
+
+    /// Reads the open incident, if there is one. Meanwhile a terminal shows the headline.
+    pub(super) async fn read_open_incident(&self, session: &mut HeadlessSession, scope: CheckScope) {
+        let (cluster, mut progress) = (session.inner.live(), self.progress_lines());
+        if cluster.newest_trouble().is_some() && progress.width().is_some() {
+            let headline = crate::model::headline(cluster, session.inner.now());
+            progress.status(&format!("reading the history {} {}: {headline}", self.ellipsis(), cluster.verdict()));
+        }
+        session.read_open_incident(scope).await;
+        progress.refresh(&[]);
     }
 
     async fn open_session(

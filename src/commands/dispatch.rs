@@ -45,6 +45,12 @@ pub fn main_with(arguments: Vec<OsString>, runtime: &mut Builder) -> ExitCode {
         Ok(Err(error)) if arguments.is_check() => check::report_error(&UserError::from_report(&error)),
         Ok(Err(error)) => ExitCode::from(crash::report_error(error)),
         Err(usage) if arguments.is_check() => check::report_usage(&usage),
+        Err(usage)
+            if usage.use_stderr()
+                && let Some(native) = arguments.lacking_command() =>
+        {
+            ExitCode::from(crash::report_error(native.into()))
+        }
         Err(usage) if usage.use_stderr() => report_usage(&usage),
         Err(help) => ExitCode::from(Cli::report(&help)),
     }
@@ -135,7 +141,7 @@ async fn dispatch(context: &Context, command: Option<CliCommand>) -> Result<Exit
         Some(CliCommand::WhatIf { question, names, query }) => {
             what_if::what_if(context, question, &names, &query).await?
         }
-        Some(CliCommand::Why { resource, query }) => why::why(context, &resource, &query).await?,
+        Some(CliCommand::Why { resource, diff, query }) => why::why(context, &resource, diff, &query).await?,
         Some(CliCommand::Rolling(args)) => Box::pin(rolling::rolling(context, &args)).await?,
         Some(CliCommand::Drill(args)) => Box::pin(drill::drill(context, &args)).await?,
         Some(CliCommand::Wait(args)) => Box::pin(gates::wait(context, None, &args)).await?,

@@ -137,7 +137,7 @@ impl DrillCall<'_> {
                 let text = if is_ended {
                     "done: the drill has ended; hatui undo --list on its workstation names what is left"
                 } else {
-                    "failed: its mark stays"
+                    "failed: its lock stays"
                 };
                 (is_ended, text.to_owned())
             }
@@ -283,7 +283,7 @@ impl DrillCall<'_> {
             }
             let surprises = running.map_or(&[][..], |own| &own.fault.guard.surprises);
             for seen in surprises.iter().skip(core::mem::replace(&mut shown_surprises, surprises.len())) {
-                progress.print(&format!("  SURPRISE: {}", seen.surprise.cause));
+                progress.print(&format!("  UNEXPECTED: {}", seen.surprise.cause));
             }
             let waited = format_seconds(self.session.inner.now().since(drill.course.since).as_secs());
             progress.status(&if drill.course.missing.is_empty() {

@@ -70,7 +70,8 @@ fn verdict(node: Option<&str>, answer: &GateAnswer) -> Vec<Line> {
         }
         Err(missing) => missing,
     };
-    let closed = node.map_or_else(|| "the cluster is not whole".to_owned(), |node| format!("{node} may not go"));
+    let closed =
+        node.map_or_else(|| "the cluster is not fully redundant".to_owned(), |node| format!("{node} may not go"));
     let names = gaps::lines(missing.gaps()).into_iter().flat_map(|line| line.names);
     let options = joined(names.map(|name| format!("--allow {name}")), " ");
     let hint = (!options.is_empty()).then(|| Line::of(Tone::Dim, format!("  to accept that: {options}")));

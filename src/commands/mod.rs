@@ -28,6 +28,7 @@ mod logins;
 mod logs;
 mod man;
 mod metrics;
+mod native;
 mod near_misses;
 mod output;
 mod period;

@@ -84,9 +84,8 @@ impl ActionCall<'_> {
         }
         let Some(plan) = self.previewed_plan().await? else { return self.print_refusal() };
         if let Some(notice) = unconfirmed_consequences(confirming, &plan) {
-            let refused = self.print_refusal();
-            print_notice(&format!("\n{notice}"));
-            return refused;
+            print_notice(&format!("{notice}\n"));
+            return self.print_refusal();
         }
         let Some(confirming) = confirming else {
             self.print_stage()?;
@@ -98,8 +97,11 @@ impl ActionCall<'_> {
             Some(UserError::usage(NOT_CONFIRMED, "add --yes"))
         };
         if let Some(error) = refused {
-            self.print_stage()?;
-            return Err(error);
+            if self.args.json {
+                self.print_stage()?;
+                return Err(error);
+            }
+            return self.refuse_with_preview(&error);
         }
         // With --yes nobody has seen the preview.
         Stream::Error.show(&self.warnings());
@@ -176,7 +178,11 @@ impl ActionCall<'_> {
             self.session.check(CheckScope::Fencing).await;
         } else if matches!(intent, Intent::Start(_) | Intent::Stack(StackTask::Start(_))) {
             // The status shows neither where a restriction of a stopped resource is set, nor what an offline node has.
-            self.check_equipment().await;
+            self.session.check(CheckScope::Equipment).await;
+            if matches!(intent, Intent::Stack(_)) {
+                self.session.read_open_incident(CheckScope::Equipment).await;
+            }
+            self.session.check(CheckScope::Nothing).await;
         }
         self.session.catch_up().await;
         let effects = self.session.inner.preview_action(&intent);
@@ -246,6 +252,13 @@ impl ActionCall<'_> {
                 print_notice(&format!("hatui: {action}"));
             }
         }
+    }
+
+    /// The missing confirmation comes first, and the preview without its commands after it.
+    fn refuse_with_preview(&self, error: &UserError) -> Result<ExitCode, UserError> {
+        print_notice(&format!("hatui: {error}"));
+        send(&self.context.render(short_preview_lines(&self.session.inner, prose_width())))?;
+        Ok(ExitCode::from(error.exit_code()))
     }
 
     fn print_refusal(&self) -> Result<ExitCode, UserError> {
@@ -325,6 +338,9 @@ pub(super) fn require_action(action: &str) -> Result<(), UserError> {
 
 /// The error for arguments that are not an action, with the usage of the command or of the closest one.
 fn invalid_action_error(error: SyntaxError, command: &str, action: &str) -> UserError {
+    if let (SyntaxError::NoAction, Some(native)) = (&error, super::native::lacking_command(action)) {
+        return native;
+    }
     if let (SyntaxError::NoAction, Some(refusal)) = (&error, crate::syntax::refused_edit(action)) {
         return UserError::usage(refusal, "run this command with pcs or crm on a node");
     }

@@ -215,7 +215,7 @@ pub(super) fn help() -> impl Iterator<Item = VerbHelp> {
             rolling,
             ROLLING,
         ),
-        verb("cluster wait", "", "wait until the cluster is whole", &["--timeout 10min"], GATE),
+        verb("cluster wait", "", "wait until the cluster is fully redundant", &["--timeout 10min"], GATE),
         verb("node may-go", "NODE", "wait until a node may leave the cluster", &["ha-node-1"], GATE),
     ]
     .into_iter()

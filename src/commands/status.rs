@@ -10,6 +10,7 @@ use crate::cli::{PartArgs, StatusPart};
 use crate::error::UserError;
 use crate::model::{Text, Verdict};
 use crate::report::{self, StatusSection, TextOptions};
+use crate::runtime::stream::Stream;
 use crate::session::{CheckScope, ClusterSummary};
 use crate::text::CommandLayout;
 use crate::wire::Orderable as _;
@@ -35,6 +36,9 @@ pub(super) async fn status(
         session.perform(effects);
         session.check(CheckScope::Failover).await;
     }
+    if !args.json && !line && selection.part.is_none() {
+        context.read_open_incident(&mut session, CheckScope::Failover).await;
+    }
     let (inner, cluster) = (&session.inner, session.inner.live());
     let title = inner.title().map(Text::as_str);
     let simulated = args.demo.is_some();
@@ -49,6 +53,9 @@ pub(super) async fn status(
         let lines = match selection.part.map(section) {
             Some(section) => {
                 section.lines(inner, &selection.names, &options).map_err(|error| UserError::usage(error, section.fix))
+            }
+            None if selection.short || (!selection.full && Stream::Output.is_terminal()) => {
+                Ok(report::short_status_lines(cluster, title, inner.now(), &options))
             }
             None => Ok(report::status_lines(cluster, title, inner.now(), &options, CommandLayout::Whole)),
         };

@@ -8,18 +8,43 @@ use super::{Context, print_json_error, require_status};
 use crate::cli::query::QueryArgs;
 use crate::error::UserError;
 use crate::forecast::why::answer::can_explain;
-use crate::model::ResourceId;
+use crate::model::{ResourceId, Rule};
 use crate::report;
 use crate::runtime::headless::{HeadlessSession, StepResult};
 use crate::session::CheckScope;
 use crate::text::CommandLayout;
 
 /// Prints why a resource runs on its node, and why not on the others.
-pub(super) async fn why(context: &Context, resource: &str, args: &QueryArgs) -> Result<ExitCode, UserError> {
+pub(super) async fn why(
+    context: &Context,
+    resource: &str,
+    diff: bool,
+    args: &QueryArgs,
+) -> Result<ExitCode, UserError> {
     let mut session = context.single_reading(args).await?;
-    let outcome = print_explanation(&mut session, context, &ResourceId::new(resource), args).await;
+    let outcome = if diff {
+        print_diffs(&mut session, context).await
+    } else {
+        print_explanation(&mut session, context, &ResourceId::new(resource), args).await
+    };
     session.stop().await;
     outcome
+}
+
+async fn read_trouble(session: &mut HeadlessSession, context: &Context) {
+    session.settle().await;
+    session.check(CheckScope::Equipment).await;
+    context.read_open_incident(session, CheckScope::Equipment).await;
+}
+
+async fn print_diffs(session: &mut HeadlessSession, context: &Context) -> Result<ExitCode, UserError> {
+    if session.inner.live().connected().next().is_none() {
+        require_status(session)?;
+    }
+    session.inner.want_file_texts();
+    read_trouble(session, context).await;
+    send(&context.render(report::file_diff_lines(session.inner.live())))?;
+    Ok(ExitCode::SUCCESS)
 }
 
 async fn print_explanation(
@@ -38,12 +63,19 @@ async fn print_explanation(
         ))
     });
     if let Err(error) = known {
+        if !args.json && session.inner.live().has_problem(Rule::ClusterDown) {
+            read_trouble(session, context).await;
+            send(&context.render(report::trouble_lines(&session.inner, resource, prose_width())))?;
+        }
         print_json_error(args, &error, |failed| report::explanation_json(&session.inner, resource, Some(failed)));
         return Err(error);
     }
     session.settle().await;
     session.inner.ask_databases();
     session.check(CheckScope::Fencing).await;
+    if !args.json {
+        context.read_open_incident(session, CheckScope::Fencing).await;
+    }
     session.catch_up().await;
     let effects = session.inner.explain(resource);
     session.perform(effects);

@@ -51,6 +51,7 @@ mod measured;
 mod membership;
 mod occurrence;
 mod older_tools;
+mod open;
 mod period;
 mod presence;
 mod quotations;
@@ -141,6 +142,7 @@ impl History {
             timeline.services.push((Stamp::from_secs(0), uptime::PastService::all_logged(&timeline)));
         }
         let mut incidents = incidents::find(&timeline);
+        open::mark_repairs(&mut incidents, &timeline.occurrences);
         let recorded = recorded_span(&timeline, &incidents);
         let since = period.since.unwrap_or(recorded.from.min(period.until.unwrap_or(recorded.from)));
         let until = period.until.unwrap_or(recorded.to.max(since));

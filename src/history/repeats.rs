@@ -41,6 +41,10 @@ fn joined(mut first: Incident, mut next: Incident) -> Incident {
     first.cause.clauses.repeats += 1;
     first.story.append(&mut next.story);
     first.downtimes.append(&mut next.downtimes);
+    first.fenced.append(&mut next.fenced);
+    for failure in next.failures {
+        first.keep_failure(failure);
+    }
     first.has_open_plan |= next.has_open_plan;
     if next.redundancy != Redundancy::Kept {
         first.redundancy = next.redundancy;

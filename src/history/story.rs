@@ -24,6 +24,10 @@ pub(crate) struct Incident {
     pub(super) has_open_plan: bool,
     /// The resources and the fencings that have failed in it.
     pub(super) failed: BTreeSet<AgentSubject>,
+    /// The first failed operation of each kind, in order.
+    pub(super) failures: Vec<crate::model::open_incident::PastFailure>,
+    /// Each fencing that has worked, with its time.
+    pub(super) fenced: Vec<(NodeName, Stamp)>,
     pub(crate) redundancy: Redundancy,
     /// The warnings in the logs of its time that the story does not tell.
     pub(crate) warnings: Vec<FoldedWarning>,

@@ -110,6 +110,8 @@ pub struct Cluster {
     pub(crate) databases: Databases,
     pub(crate) tables: ClusterTables,
     pub(crate) failure_details: FailureDetails,
+    /// `None`: the records were not read for the present trouble.
+    pub(crate) past: Option<Arc<super::open_incident::PastIncidents>>,
 }
 
 impl Cluster {
@@ -448,6 +450,9 @@ impl Cluster {
         self.due = settled.due;
         self.render_findings();
         self.outline = FindingOutline::of(self, now);
+        if self.newest_trouble().is_none() && !self.is_settling() {
+            self.past = None;
+        }
     }
 
     /// Collects the facts of the nodes that have sent new data; `false`: none has.

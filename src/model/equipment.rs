@@ -3,10 +3,12 @@
 //! `needs` derives the questions from the configuration, each node answers them with its [`Equipment`], and `comparison` compares
 //! the other nodes with the one that runs the service. A guess about a parameter can be wrong, so a thing counts as missing
 //! only if that node has it. `data` judges from the same answers whether a service keeps its data on its volume.
+//! `trouble` extends the comparison for a node on which something has failed.
 
 mod comparison;
 mod data;
 mod needs;
+mod trouble;
 
 use core::fmt;
 use std::collections::{BTreeMap, BTreeSet};
@@ -17,6 +19,7 @@ use crate::wire::SortedMap;
 pub(crate) use comparison::{Lack, StandbyComparison, compare, have_same_accounts};
 pub(crate) use data::{DataCheck, DataReport, DataTrace, LocalData, TraceKind};
 pub(crate) use needs::ServiceNeeds;
+pub(crate) use trouble::{ChangedFile, MachineDetails, NamedAsset, Suspect, TroubleComparison};
 
 /// One thing that a node can have.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -49,6 +52,12 @@ pub(crate) enum AssetKind {
     Ports,
     /// Whether this address of another node answers a ping.
     Peer,
+    /// An address on one of its cards.
+    Address,
+    /// The packages, the owners of the other assets, and the files that have changed before this time.
+    Trouble,
+    /// The lines of a file.
+    Content,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -88,6 +97,7 @@ pub(crate) struct Equipment {
     pub(crate) umbrellas: Vec<UmbrellaUnit>,
     pub(crate) data: DataReport,
     pub(crate) tables: super::tables::NodeTables,
+    pub(crate) details: MachineDetails,
     pub(crate) identity: super::fencing::identity::MachineIdentity,
 }
 
@@ -109,6 +119,7 @@ pub(crate) struct Inspection {
     pub(crate) unchecked: Vec<(Rule, Text)>,
     /// Only those with something to report.
     pub(crate) standbys: Vec<StandbyComparison>,
+    pub(crate) troubles: Vec<TroubleComparison>,
     /// Whether the standbys were compared at all.
     pub(crate) is_compared: bool,
     /// The resource agents that are not executable.
@@ -128,7 +139,7 @@ pub(crate) struct Inspection {
 }
 
 impl AssetKind {
-    const ALL: [Self; 15] = [
+    const ALL: [Self; 18] = [
         Self::Agent,
         Self::Unit,
         Self::Program,
@@ -144,6 +155,9 @@ impl AssetKind {
         Self::Data,
         Self::Ports,
         Self::Peer,
+        Self::Address,
+        Self::Trouble,
+        Self::Content,
     ];
 
     /// Its name for the program on the nodes.
@@ -164,6 +178,9 @@ impl AssetKind {
             Self::Data => "data",
             Self::Ports => "ports",
             Self::Peer => "peer",
+            Self::Address => "address",
+            Self::Trouble => "trouble",
+            Self::Content => "content",
         }
     }
 

@@ -89,6 +89,10 @@ fn group_line(cluster: &Cluster, group: &FindingGroup) -> HeaderLine {
     if cause.rule.is_node_lost() {
         return lost_line(cluster, &actionable_findings(cluster), cause);
     }
+    if let Some(effect) = group.failed_action(cluster) {
+        let shown = if effect.severity < worst.severity { worst } else { effect };
+        return HeaderLine::of(shown).and(&format!("; probable cause: {}", cause.title));
+    }
     let services: Vec<_> = group.services(cluster).collect();
     match services.as_slice() {
         // Its own title names the resource that it waits for, and nothing more is known about that one.

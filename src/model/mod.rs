@@ -53,6 +53,7 @@ pub(crate) mod headline;
 #[doc(hidden)]
 pub mod listing;
 mod obstacles;
+pub(crate) mod open_incident;
 pub(crate) mod outage;
 #[doc(hidden)]
 pub mod own_host;

@@ -114,7 +114,7 @@ impl StartObstacle {
             Self::NodeHealth(_) => Fix::advice(SHOW_HEALTH),
             Self::Restricted { restriction, origin } => lifting(*restriction, origin),
             Self::HeldByMaintenance { node, .. } => Fix::end_node_maintenance(node),
-            Self::Blocked(resource) => Fix::cleanup(resource).after_repair(),
+            Self::Blocked(resource) => Fix::cleanup(resource).after_repair(Remedy::Logs(resource.clone())),
             Self::Frozen { fix, .. } => fix.clone(),
             Self::Locked { resource, node } => {
                 fix![format!("start {node}, or release the lock: "), Fix::refresh_on(resource, node)]
@@ -133,7 +133,9 @@ impl StartObstacle {
                     None => fix!["if the constraint is not needed: ", removal],
                 }
             }
-            Self::FailCount { resource, node, .. } => Fix::cleanup_on(resource, node).after_repair(),
+            Self::FailCount { resource, node, .. } => {
+                Fix::cleanup_on(resource, node).after_repair(Remedy::Logs(resource.clone()))
+            }
         };
         fix.without_keys()
     }
@@ -154,7 +156,7 @@ fn state_label(state: NodeState) -> &'static str {
 fn node_fix(node: &NodeName, state: NodeState) -> Fix {
     match state {
         NodeState::Standby => Fix::end_standby(node),
-        NodeState::StandbyOnFail => Fix::cleanup_node(node).after_repair(),
+        NodeState::StandbyOnFail => Fix::cleanup_node(node).after_repair_of_node(node),
         NodeState::Maintenance => Fix::end_node_maintenance(node),
         NodeState::Offline | NodeState::OfflineStandby | NodeState::OfflineMaintenance => {
             fix!["once it is up: ", Fix::start_node(node, "corosync pacemaker")]

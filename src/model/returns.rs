@@ -4,7 +4,7 @@
 
 use super::findings::network::NetworkFault;
 use super::tables::{DifferenceKind, PathUse};
-use super::{Cluster, Fix, Item, Member, NodeName, NodeState, Primitive, StartObstacle, argv};
+use super::{Cluster, Fix, Item, Member, NodeName, NodeState, Primitive, Rule, StartObstacle, argv, fix, shell};
 use crate::wire::Stamp;
 
 /// What the return would lead to, the worst first.
@@ -17,6 +17,8 @@ pub(crate) enum ReturnHarm {
     NoJoin,
     /// The node could not run a service.
     NoSpare,
+    /// The operation for which it was fenced would run again.
+    SameFailure,
     /// Nothing shows whether the cause of its fencing is repaired.
     Unknown,
 }
@@ -86,9 +88,8 @@ impl Cluster {
                 found.push(ReturnObstacle { harm: ReturnHarm::NoSpare, cause, fix: lack.fix.unwrap_or_default() });
             }
         }
-        if found.is_empty() {
-            found.extend(self.unchecked_fence_cause(node));
-        }
+        let is_news = |cause: &ReturnObstacle| found.is_empty() || cause.harm == ReturnHarm::SameFailure;
+        found.extend(self.fence_cause(node, now).filter(is_news));
         found
     }
 
@@ -164,14 +165,18 @@ impl Cluster {
         None
     }
 
-    fn unchecked_fence_cause(&self, node: &NodeName) -> Option<ReturnObstacle> {
-        self.state().node(node).filter(|row| row.state.is_gone())?;
-        let failed = self.fence_decision(self.standing_fencing(node)?)?.1.failed.as_ref()?;
-        let cause = format!("{node} was fenced because {failed} failed there");
+    /// The failure for which a node was fenced, until that resource has run there again.
+    fn fence_cause(&self, node: &NodeName, now: Stamp) -> Option<ReturnObstacle> {
+        self.state().node(node).filter(|row| !row.state.is_up() || self.has_problem(Rule::ClusterDown))?;
+        let incident = self.past.as_ref()?.all.iter().rfind(|incident| incident.fenced.contains(node))?;
+        let past = incident.failures.iter().find(|past| past.failure.node == *node && !past.is_repaired)?;
+        let id = &past.failure.resource;
+        // A service that runs elsewhere stays there, so only its probe can fail again.
+        let will_repeat = self.is_down(id, now) || incident.fenced.iter().filter(|own| *own == node).count() > 1;
         Some(ReturnObstacle {
-            harm: ReturnHarm::Unknown,
-            cause,
-            fix: Fix::advice("make sure that the cause of the fencing is repaired"),
+            harm: if will_repeat { ReturnHarm::SameFailure } else { ReturnHarm::Unknown },
+            cause: format!("{node} was fenced because {id} failed there"),
+            fix: fix!["repair what made ", id.as_str(), " fail; the timeline: ", shell!["history"]],
         })
     }
 }

@@ -8,11 +8,11 @@ use super::journal::weight;
 use super::logs::QueryClock;
 use super::messages::{public_message, shape};
 use super::node_program;
+use crate::model::Text;
 use crate::model::chain::ProgramLog;
 use crate::model::fencing::reason::FenceDecision;
 use crate::model::pacemaker::quotations::{AgentLog, AgentRun, AgentSubject, LineWeight, LoggedLine, RunEnd};
-use crate::model::{ResourceId, Text};
-use crate::wire::Argv;
+use crate::wire::{Argv, Stamp};
 
 const DENIED_MARK: &str = "@hatui-denied\n";
 const FILE_MARK: &str = "\n@hatui-file ";
@@ -44,7 +44,10 @@ pub(crate) fn read_agent_log(output: &[u8], subject: &AgentSubject) -> AgentLog 
         AgentSubject::Victim(node) => {
             return AgentLog { decisions: decisions(log, node).unwrap_or_default(), ..AgentLog::default() };
         }
-        AgentSubject::Daemons => agent_runs::of_daemons(log).into_iter().collect(),
+        AgentSubject::Daemons => {
+            let runs = end_of_daemons(log).into_iter().collect();
+            return AgentLog { runs, is_denied: log.starts_with(DENIED_MARK), ..AgentLog::default() };
+        }
     };
     AgentLog {
         runs: runs.iter().map(agent_run).collect(),
@@ -77,44 +80,31 @@ pub(super) fn line(entry: &Entry<'_>) -> Option<LoggedLine> {
     })
 }
 
-/// The scheduler names the failures in the status before what it decides.
-fn decisions(log: &str, victim: &str) -> Option<Vec<FenceDecision>> {
+fn clock(log: &str) -> Option<QueryClock> {
     let (now, zone) = log.lines().find_map(|line| line.strip_prefix(CLOCK_MARK))?.split_once(' ')?;
-    let clock = QueryClock::at(now.parse().ok()?, zone.parse().ok()?);
-    let entries = log::file(log);
+    Some(QueryClock::at(now.parse().ok()?, zone.parse().ok()?))
+}
+
+/// The last lines of Pacemaker can be days old, so each has its own time.
+fn end_of_daemons(log: &str) -> Option<AgentRun> {
+    let (run, clock) = (agent_runs::of_daemons(log)?, clock(log));
+    let dated = |entry: &Entry<'_>| {
+        let epoch = clock.as_ref().and_then(|clock| clock.time_of(entry)).map(Stamp::secs);
+        Some(LoggedLine { epoch, ..line(entry)? })
+    };
+    Some(AgentRun { lines: run.lines.iter().filter_map(dated).collect(), ..agent_run(&run) })
+}
+
+fn decisions(log: &str, victim: &str) -> Option<Vec<FenceDecision>> {
+    let clock = clock(log)?;
     let mut all = Vec::new();
-    for (position, entry) in entries.iter().enumerate() {
-        let Some(Meaning::WillBeFenced { target, reason } | Meaning::FencingPlanned { target, reason: Some(reason) }) =
+    for entry in &log::file(log) {
+        if let Some(Meaning::WillBeFenced { target, reason } | Meaning::FencingPlanned { target, reason: Some(reason) }) =
             meaning(entry)
-        else {
-            continue;
-        };
-        if target != victim {
-            continue;
+            && target == victim
+        {
+            all.push(FenceDecision { epoch: clock.time_of(entry)?.secs(), reason: public_message(reason) });
         }
-        let at = clock.time_of(entry)?;
-        let failed = reason.strip_suffix(" failed there");
-        let mut lines = Vec::new();
-        for earlier in &entries[..position] {
-            if failed.is_some()
-                && at.since(clock.time_of(earlier)?).as_secs() < 2
-                && let Some(Meaning::FailureRecorded { task, resource, node, result, .. }) = meaning(earlier)
-                && failed == Some(resource)
-                && node == victim
-            {
-                lines.push(LoggedLine::new(
-                    &format!("{task} of {resource} on {node}"),
-                    &public_message(result),
-                    LineWeight::Error,
-                ));
-            }
-        }
-        all.push(FenceDecision {
-            epoch: at.secs(),
-            reason: public_message(reason),
-            failed: failed.map(ResourceId::new),
-            lines,
-        });
     }
     Some(all)
 }

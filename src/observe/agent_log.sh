@@ -21,14 +21,15 @@ all_lines() {
   fi
 }
 [ -r $log ] || [ -n "$(journalctl -q --system -n 1)" ] || [ "$UID" = 0 ] || echo @hatui-denied
+# Log files have the local time of the node.
+clock() { unset TZ; printf '@hatui-clock %(%s %z)T\n' -1; }
 if [ "$kind" = daemons ]; then
+  clock
   pgrep -x "$name" >/dev/null || all_lines | grep -a pacemaker | tail -n 400 | tail -c 60000
   exit 0
 elif [ "$kind" = victim ]; then
-  # Log files have the local time of the node.
-  unset TZ
-  printf '@hatui-clock %(%s %z)T\n' -1
-  all_lines | grep -aF -e ' will be fenced' -e '* Fence (' -e ' was recorded for ' -e 'Processing failed ' | grep -aF -- " $name" |
+  clock
+  all_lines | grep -aF -e ' will be fenced' -e '* Fence (' | grep -aF -- " $name" |
     cut -c 1-600 | tail -n 200
   exit 0
 elif [ "$kind" = fencing ]; then

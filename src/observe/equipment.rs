@@ -4,8 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::node_program;
 use super::setup::{ConfiguredResource, CorosyncConf};
+use crate::model::NodeName;
 use crate::model::Text;
-use crate::model::equipment::{Asset, AssetKind, AssetNeed, AssetState, DataTrace, Equipment, TraceKind, UmbrellaUnit};
+use crate::model::equipment::{
+    Asset, AssetKind, AssetNeed, AssetState, ChangedFile, DataTrace, Equipment, NamedAsset, TraceKind, UmbrellaUnit,
+};
 use crate::model::findings::setup::NodeFault;
 use crate::wire::Argv;
 
@@ -13,6 +16,7 @@ const PROGRAM: &str = concat!(
     include_str!("chain/hosts.sh"),
     include_str!("data.sh"),
     include_str!("tables.sh"),
+    include_str!("trouble.sh"),
     include_str!("equipment.sh")
 );
 
@@ -78,6 +82,39 @@ fn file_text(lines: &[&str], program: &str) -> Option<String> {
 }
 
 impl EquipmentReport {
+    /// Notes what the files of Corosync and DRBD name for this node.
+    pub(crate) fn name_stack_assets(&mut self, node: &NodeName) {
+        let details = &mut self.equipment.details;
+        let mut name = |kind: AssetKind, value: &str, origin: String| {
+            details.named.push(NamedAsset { asset: kind.named(value), origin: origin.into() });
+        };
+        for file in self.drbd_files.iter().flatten().filter(|file| file.hosts().any(|host| host == node.as_str())) {
+            for key in ["disk", "meta-disk", "fence-peer", "unfence-peer"] {
+                let path =
+                    file.setting(node, key).or(file.option(key)).and_then(|value| value.split([' ', '[']).next());
+                if let Some(path) = path.filter(|path| path.starts_with('/')) {
+                    name(AssetKind::Path, path, format!("the {key} of DRBD {}", file.name));
+                }
+            }
+            if let Some(address) = file.address(node) {
+                name(AssetKind::Address, &address.to_string(), format!("its address for DRBD {}", file.name));
+            }
+        }
+        let Some(conf) = &self.corosync else { return };
+        if let Some((folder, _)) =
+            conf.option("logfile").rsplit_once('/').filter(|_| conf.option("to_logfile") == "yes")
+        {
+            name(AssetKind::Path, folder, "the folder of the logfile in corosync.conf".to_owned());
+        }
+        if conf.option("keyfile").starts_with('/') {
+            name(AssetKind::Path, conf.option("keyfile"), "the keyfile in corosync.conf".to_owned());
+        }
+        let own = conf.nodes.iter().filter(|own| own.get("name").is_some_and(|name| name == node.as_str()));
+        for (key, value) in own.flatten().filter(|(key, _)| key.ends_with("_addr")) {
+            name(AssetKind::Address, value, format!("its {key} in corosync.conf"));
+        }
+    }
+
     fn add(&mut self, fields: &[&str]) -> Option<()> {
         let equipment = &mut self.equipment;
         match *fields {
@@ -121,6 +158,15 @@ impl EquipmentReport {
             }
             ["host", ref fact @ ..] => self.host.add(fact),
             ["table", ref fact @ ..] => _ = super::tables::add(&mut equipment.tables, fact),
+            ["changed", seconds, path] => {
+                let changed = seconds.parse().ok().map(|epoch| ChangedFile { path: path.into(), epoch });
+                equipment.details.changed.extend(changed);
+            }
+            ["package", name, version] => equipment.details.packages.extend([(name.into(), version.into())]),
+            ["details", path, rights] => equipment.details.rights.extend([(path.into(), rights.into())]),
+            ["content", path, ref line @ ..] => {
+                equipment.details.contents.entry(path.into()).or_default().push(Text::foreign(&line.join("    ")));
+            }
             ["fstab", folder] => self.mounted_at_boot.extend([Text::new(folder)]),
             ["alias", disk, link] => self.stable_names.extend([(Text::new(disk), Text::new(link))]),
             ["node", "uid", id] => self.is_by_root = id == "0",

@@ -16,10 +16,10 @@
 #   node NAME VALUE
 #   text corosync|drbd LINE            `unread corosync|drbd` if a file may not be read
 #   end
-# and the lines of data.sh and tables.sh.
+# and the lines of data.sh, tables.sh and trouble.sh.
 exec </dev/null 2>/dev/null
 shopt -s nullglob
-volumes=() units=() peers=() summed=() with_owners=''
+volumes=() units=() peers=() summed=() present=() with_owners=''
 declare -A ids=() settings=()
 unit_folders=({/etc,/run}/systemd/system /run/systemd/generator {/usr/local/lib,/usr/lib,/lib}/systemd/system /run/systemd/generator.late)
 
@@ -67,6 +67,7 @@ path() { # KIND PATH
   elif [[ $1 = file && -f $2 ]]; then
     if [[ -r $2 ]]; then summed+=("$2"); else state=hidden; fi
   fi
+  if [[ $state != missing && -z $target ]]; then present+=("$2"); fi
   row has "$1" "$state" "$2" "$target"
 }
 
@@ -278,7 +279,7 @@ unit() {
 
 examine() { # KIND NAME
   case $1 in
-    absence | agent | card | data | network | owners | ports | unit) "$1" "$2" ;;
+    absence | agent | card | content | data | network | owners | ports | trouble | unit) "$1" "$2" ;;
     file | path) path "$@" ;;
     program) program "$@" ;;
     user | group) account "$@" ;;
@@ -353,6 +354,7 @@ for need; do examine "${need%%:*}" "${need#*:}"; done
 if ((${#summed[@]})); then
   while read -r sum file; do row sum "$sum" "$file"; done < <(exec sha256sum -- "${summed[@]}")
 fi
+details
 active_units "${units[@]}"
 ((${#peers[@]} == 0)) || (for address in "${peers[@]}"; do peer "$address"; done; wait)
 row end

@@ -99,6 +99,11 @@ fn option_name(cib: CibElement<'_>, old_name: &'static str) -> &'static str {
     option_name_in_force(old_name, |name| cib.resolve(SetKind::Options, name).usual().is_some())
 }
 
+/// Where the programs of a configuration log.
+pub(crate) fn program_logs(cib: CibElement<'_>, facts: &HostFacts) -> Vec<crate::model::chain::ProgramLog> {
+    ChainReader::new(cib, facts).chains().program_logs
+}
+
 /// The nodes that run Corosync.
 fn members(cib: CibElement<'_>) -> impl Iterator<Item = NodeName> {
     let nodes = cib.in_section("nodes", "node").filter(|node| node.get("type") != "remote");

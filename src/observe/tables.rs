@@ -55,6 +55,11 @@ pub(super) fn add(tables: &mut NodeTables, fields: &[&str]) -> Option<()> {
     Some(())
 }
 
+/// Whether a path is spelled as the table of mounts would spell it.
+fn is_normal(path: &str) -> bool {
+    path.split('/').skip(1).all(|part| !matches!(part, "" | "." | ".."))
+}
+
 /// Adds what follows from the other parts of the report.
 pub(super) fn complete(report: &mut EquipmentReport, rules: &str) {
     let firewall = Firewall::read(rules);
@@ -62,7 +67,7 @@ pub(super) fn complete(report: &mut EquipmentReport, rules: &str) {
     let tables = &mut equipment.tables;
     for (asset, state) in equipment.states.iter().filter(|(asset, _)| asset.kind == AssetKind::MountPoint) {
         let is_mounted = equipment.data.devices.contains_key(&asset.name);
-        if is_mounted || (*state == AssetState::Present && !asset.name.contains("//")) {
+        if is_mounted || (*state == AssetState::Present && is_normal(&asset.name)) {
             tables.held.insert(HeldThing::MountPoint(asset.name.clone()), is_mounted);
         }
     }

@@ -105,7 +105,7 @@ pub(crate) fn first_interruption(result: &FaultResult) -> Option<(Stamp, Duratio
 
 /// What a fault has done, in one line.
 pub(crate) fn result_summary(result: &FaultResult) -> String {
-    let surprise = result.surprise.as_ref().map(|why| format!("; SURPRISE: {why}"));
+    let surprise = result.surprise.as_ref().map(|why| format!("; UNEXPECTED: {why}"));
     let client = client_text(result).map(|text| format!("; client: {text}"));
     format!("{}{}{}", outcome_text(result), client.unwrap_or_default(), surprise.unwrap_or_default())
 }
@@ -287,14 +287,14 @@ pub(crate) fn confirmation(session: &Session, drill: &Drill, width: usize) -> Ve
 pub(crate) fn stage_status(drill: &Drill, has_details: bool) -> Option<Line> {
     let omitted = drill.omitted.first().filter(|_| drill.results.is_empty());
     if let Some(surprise) = drill.course.current.as_ref().and_then(|running| running.fault.guard.surprise()) {
-        return Some(Line::of(Tone::Bad, format!("SURPRISE: {}; waiting for the repair", surprise.cause)));
+        return Some(Line::of(Tone::Bad, format!("UNEXPECTED: {}; waiting for the repair", surprise.cause)));
     }
     Some(match (&drill.course.outcome, omitted) {
         _ if !drill.is_confirmed => return None,
         (Some(_), _) if drill.is_running() => Line::of(Tone::Dim, "waiting: the end of the drill"),
         (Some(_), Some(omitted)) => Line::of(Tone::Warn, format!("not run: {}", omitted.reason)),
         (Some(DrillOutcome::Failed(why) | DrillOutcome::Unknown(why)), _) => {
-            Line::of(Tone::Bad, format!("surprise: {why}"))
+            Line::of(Tone::Bad, format!("unexpected: {why}"))
         }
         (Some(_), _) => match &drill.whole {
             Some(whole) => {

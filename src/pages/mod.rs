@@ -11,6 +11,7 @@ pub(crate) mod history;
 pub(crate) mod matrix;
 pub(crate) mod patching;
 pub(crate) mod phases;
+pub(crate) mod trouble;
 pub(crate) mod why;
 
 use crate::session::Session;

@@ -52,7 +52,7 @@ pub(crate) fn page(session: &Session, patching: &Patching, record: &[Line], widt
         PatchPhase::Beginning | PatchPhase::Working(..) | PatchPhase::Finishing | PatchPhase::Stopping(_) => {
             page.put(Line::of(Tone::Title, title(patching)));
             if let Some(surprise) = patching.guard.surprise() {
-                page.put(Line::of(Tone::Bad, format!("SURPRISE: {}", surprise.cause)));
+                page.put(Line::of(Tone::Bad, format!("UNEXPECTED: {}", surprise.cause)));
             }
             let present = patching.taken.last().filter(|_| !patching.awaited.is_empty());
             let awaited = present.map(|step| format!("{}: {}", step.node, patching.awaited));
@@ -242,7 +242,7 @@ fn progress(patching: &Patching, node: &NodeName, stage: NodeStage) -> String {
     let has_returned = matches!(patching.course, RunCourse::Retreat(_))
         && patching.taken.last().is_some_and(|last| last.step == PatchStep::Whole);
     match patching.command_on(node) {
-        _ if stage == NodeStage::Worked => "its work is done, and it is not whole again yet".to_owned(),
+        _ if stage == NodeStage::Worked => "its work is done, and it is not fully back yet".to_owned(),
         CommandState::NotStarted if patching.was_worked_on(node) => "not back; the command must run again".to_owned(),
         CommandState::NotStarted if has_returned => "back; the command has not run".to_owned(),
         CommandState::Exited(0) if has_returned => {

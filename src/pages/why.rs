@@ -9,7 +9,7 @@ use crate::model::findings::manual_fencing_steps;
 use crate::model::reports::errors::NodeError;
 use crate::model::reports::logs::mentions;
 use crate::model::units::{count, joined};
-use crate::model::{Cluster, FailoverObstacle, Failure, Finding, Item, NodeName, Role, Rule, Takeover};
+use crate::model::{Cluster, FailoverObstacle, Failure, Finding, Item, NodeName, ResourceId, Role, Rule, Takeover};
 use crate::session::Session;
 use crate::text::clock::{moment, span};
 use crate::text::{CommandLayout, Line, Page, PageBuilder, PageContext, Tone, labels, padded};
@@ -59,8 +59,11 @@ pub(crate) fn page(session: &Session, context: &PageContext<'_>, width: usize, l
     }
     match &explanation.answer {
         Some(why) => {
+            let is_own = |id: &ResourceId| concerns(context.cluster, why, id, context.now);
+            super::trouble::first_failure(context, &is_own, &mut page);
             answer(context.cluster, why, &mut page);
             failures(context, why, &mut page);
+            super::trouble::comparisons(context.cluster, &why.resource, &is_own, &mut page);
             logged_errors(context, why, &mut page);
         }
         None if explanation.is_over() => {
@@ -76,6 +79,14 @@ pub(crate) fn page(session: &Session, context: &PageContext<'_>, width: usize, l
     }
     let title = format!("why {}", explanation.resource);
     Page { title, lines: page.into_lines(), fixed: 0, keys: &[("r", "refresh")] }
+}
+
+/// Whether a resource is a part of the asked one, or keeps that from a node. Any failure can be why a service is down.
+fn concerns(cluster: &Cluster, why: &WhyAnswer, id: &ResourceId, now: Stamp) -> bool {
+    let mut services = cluster.state().status.iter().flat_map(|status| &status.resources);
+    cluster.is_down(&why.resource, now)
+        || services.any(|service| service.has_part(&why.resource) && service.has_part(id))
+        || why.causes.iter().any(|cause| cause.reason.resource == *id)
 }
 
 fn answer(cluster: &Cluster, why: &WhyAnswer, page: &mut PageBuilder) {
@@ -159,9 +170,6 @@ fn failures(context: &PageContext<'_>, why: &WhyAnswer, page: &mut PageBuilder) 
         if let Some(outlook) = cluster.outlook(failure, context.now) {
             page.item(4, Line::plain(outlook.text));
             page.fix(4, &Vec::from_iter(outlook.fix.map(|fix| cluster.render(&fix.without_keys()).into())));
-        }
-        for difference in cluster.differences_at(failure) {
-            page.item(4, Line::plain(difference));
         }
     }
 }

@@ -271,7 +271,7 @@ fn summary_row(number: usize, result: &FaultResult, service: &ResourceId) -> Sum
     SummaryRow {
         subject: format!("{number}. {} {target}", plan.fault.word()),
         expected,
-        happened: if result.surprise.is_some() { "SURPRISE" } else { "as expected" }.to_owned(),
+        happened: if result.surprise.is_some() { "UNEXPECTED" } else { "as expected" }.to_owned(),
         downtime: if downtime.is_empty() {
             if plan.stay.holds() { "none" } else { "none seen" }.to_owned()
         } else {
@@ -300,7 +300,7 @@ fn rows_of(result: &FaultResult) -> Vec<RecordRow> {
         ("longest", time.filter(FailoverTime::is_complete).and_then(|time| time.lever())),
     ];
     let rows = rows.into_iter().filter_map(|(name, value)| Some(row(name, value?)));
-    rows.chain(result.surprise.iter().map(|why| row("SURPRISE", why).bad())).collect()
+    rows.chain(result.surprise.iter().map(|why| row("UNEXPECTED", why).bad())).collect()
 }
 
 fn settings_text(time: &FailoverTime) -> String {

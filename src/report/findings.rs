@@ -1,8 +1,11 @@
 //! The findings of `hatui status`: each first cause in full, and in short what stands under it.
 
+use std::collections::BTreeSet;
+
 use crate::model::findings::{FAILURES, Quote};
-use crate::model::pacemaker::quotations::{LineWeight, heaviest};
+use crate::model::pacemaker::quotations::heaviest;
 use crate::model::{Failure, Finding, FindingGroup, GroupRelation, Problem, Rule, Severity, Text, headline, units};
+use crate::pages::trouble::{FIRST_QUOTES, first_quotes, put_first_failure, put_quote};
 use crate::text::clock::moment;
 use crate::text::{Line, PageBuilder, PageContext, Tone, labels};
 use crate::wire::Stamp;
@@ -11,11 +14,17 @@ use crate::wire::Stamp;
 const MOST_LINES: usize = 5;
 const MOST_SUBJECTS: usize = 12;
 
-/// The most quoted lines below the headline, so that its fix is among the first ten lines.
-const FIRST_QUOTES: usize = 3;
+/// The most differences between the nodes below the headline. `why` has all.
+const FIRST_DIFFERENCES: usize = 2;
 
 /// A longer fix stays with the meaning of its finding, which can warn of a step.
 const FIRST_STEPS: usize = 3;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum StatusForm {
+    Short,
+    Full,
+}
 
 /// The finding behind the headline.
 fn first_problem<'a>(context: &PageContext<'a>) -> Option<(usize, &'a Problem)> {
@@ -23,31 +32,98 @@ fn first_problem<'a>(context: &PageContext<'a>) -> Option<(usize, &'a Problem)> 
     Some((group.lead, context.cluster.problems().get(group.lead).filter(|problem| !problem.is_ignored)?))
 }
 
-/// A routine line or a warning gives way as soon as another one tells of an error.
-fn first_quotes(problem: &Problem) -> Vec<&Quote> {
-    let best = problem.quotes.iter().map(|quote| quote.weight).max().unwrap_or(LineWeight::Routine);
-    let telling = problem.quotes.iter().filter(|quote| quote.weight >= best.min(LineWeight::Closing));
-    heaviest(telling.collect(), FIRST_QUOTES, |quote| quote.weight)
+/// The first failure, unless the finding behind the headline is that failure.
+fn first_failure<'a>(context: &PageContext<'a>) -> Option<&'a Problem> {
+    let lead = context.cluster.outline().groups.get(1)?.lead;
+    context.cluster.problems().get(lead).filter(|problem| problem.rule == Rule::FirstFailure && !problem.is_ignored)
 }
 
-/// What the cluster has logged about the trouble of the headline, and its fix.
-pub(super) fn first_cause(context: &PageContext<'_>, page: &mut PageBuilder) {
-    let Some((position, problem)) = first_problem(context) else { return };
-    for quote in first_quotes(problem) {
+/// What the cluster has logged about the trouble of the headline. After a first failure, one line is enough for its consequence.
+fn top_quotes<'a>(context: &PageContext<'a>) -> Vec<&'a Quote> {
+    let Some((_, lead)) = first_problem(context) else { return Vec::new() };
+    let action = context.cluster.outline().groups[0].failed_action(context.cluster);
+    let first = first_failure(context).filter(|first| !first.quotes.is_empty());
+    let mut quotes = first_quotes(action.unwrap_or(lead), FIRST_QUOTES);
+    quotes.retain(|quote| first.is_none_or(|first| !first.has_quote(quote)));
+    quotes.truncate(if first.is_some() { 1 } else { FIRST_QUOTES });
+    quotes
+}
+
+/// Why the trouble of the headline came about, and its fix.
+pub(super) fn first_cause(context: &PageContext<'_>, form: StatusForm, page: &mut PageBuilder) {
+    let (cluster, Some((position, problem))) = (context.cluster, first_problem(context)) else { return };
+    if let Some(first) = first_failure(context) {
+        put_first_failure(context, first, 2, page);
+    }
+    for quote in top_quotes(context) {
         put_quote(context, quote, 2, page);
     }
-    match context.cluster.findings().get(position).map_or(&[][..], |finding| &finding.help) {
+    let mut evidence: Vec<&Text> = Vec::new();
+    for line in cluster.readiness().inspection.troubles.iter().flat_map(|one| &one.evidence) {
+        evidence.extend((evidence.len() < FIRST_DIFFERENCES && !evidence.contains(&line)).then_some(line));
+    }
+    for line in evidence {
+        page.item(2, Line::plain(line.as_str()));
+    }
+    let finding = &cluster.findings()[position];
+    match &finding.help[..] {
         steps @ [first, ..] if steps.len() > FIRST_STEPS => {
-            page.fix(2, &[first.clone(), "all steps are under FINDINGS".into()]);
+            let place = if form == StatusForm::Short {
+                "all steps: hatui status --full"
+            } else {
+                "all steps are under FINDINGS"
+            };
+            page.fix(2, &[first.clone(), place.into()]);
         }
         steps => page.fix(2, steps),
     }
+    if form == StatusForm::Short {
+        // The headline of a lost node or of a stopped service can be another text.
+        if !headline(cluster, context.now).contains(problem.title.as_str()) && !problem.rule.is_node_lost() {
+            page.item(2, Line::plain(problem.title.as_str()));
+        }
+        finding.meaning.iter().for_each(|meaning| page.item(2, Line::plain(meaning.to_string())));
+    }
 }
 
-fn put_quote(context: &PageContext<'_>, Quote { line, .. }: &Quote, indent: usize, page: &mut PageBuilder) {
-    let at = moment(line.at, context.now, context.utc_offset_s);
-    let source = Line::of(Tone::Dim, format!("{at} {}:", context.node_name(&line.node)));
-    page.quotation(indent, source.then(format!(" {}", line.words)));
+/// The findings that the top of the short form has not told, each with the first step of its fix.
+pub(super) fn others(context: &PageContext<'_>, page: &mut PageBuilder) {
+    let cluster = context.cluster;
+    let told = first_problem(context).map(|(position, _)| position);
+    let top = headline(cluster, context.now);
+    let mut printed: Vec<&Text> = told.iter().flat_map(|position| &cluster.findings()[*position].help).collect();
+    let mut has_heading = false;
+    for group in &cluster.outline().groups {
+        let is_first = Some(group.lead) == told;
+        let members = group
+            .members
+            .iter()
+            .filter(|position| is_first && has_own_fix(cluster.problems()[**position].rule, group.relation));
+        for position in members.take(MOST_LINES).chain((!is_first).then_some(&group.lead)) {
+            let (finding, rule) = (&cluster.findings()[*position], cluster.problems()[*position].rule);
+            let step = finding.help.first().filter(|step| !printed.contains(step));
+            if rule == Rule::FirstFailure || (top.contains(finding.words.as_str()) && step.is_none()) {
+                continue;
+            }
+            if !core::mem::replace(&mut has_heading, true) {
+                page.heading(if told.is_some() { "OTHER FINDINGS" } else { "FINDINGS" });
+            }
+            let (severity, title) =
+                if is_first { (finding.severity, &finding.words) } else { (group.severity, &group.title) };
+            let title = if top.contains(title.as_str()) { &finding.key.subject } else { title };
+            page.item(2, label(severity).then(format!(" {title} [{}]", finding.key.rule)));
+            page.fix(6, step.map(core::slice::from_ref).unwrap_or_default());
+            printed.extend(step);
+        }
+    }
+}
+
+/// Whether a node's report only has words of the title, such as `OFFLINE`.
+fn repeats_title(report: &str, title: &str) -> bool {
+    let words = |text: &str| -> BTreeSet<String> {
+        text.split([' ', ':', ',', ';', '(', ')']).map(str::to_lowercase).collect()
+    };
+    words(report).iter().all(|word| word.is_empty() || words(title).contains(word))
 }
 
 pub(super) fn text(context: &PageContext<'_>, page: &mut PageBuilder) {
@@ -69,6 +145,7 @@ pub(super) fn text(context: &PageContext<'_>, page: &mut PageBuilder) {
         match problem.rule {
             // The headline has it, and the nodes have its causes.
             Rule::Blind if context.cluster.is_unread() => {}
+            Rule::FirstFailure => {}
             Rule::NotPermitted | Rule::NodeRefused | Rule::NodeSilent => {
                 put_title(context, group, finding, problem, page);
                 finding.meaning.iter().for_each(|meaning| page.item(6, Line::plain(meaning.to_string())));
@@ -103,7 +180,7 @@ fn put_title(
     let since = if is_failure { time_of_failure(context, finding.since) } else { context.since(finding.since) };
     let is_headline = first_problem(context).is_some_and(|(position, _)| position == group.lead)
         && headline(context.cluster, context.now).contains(problem.title.as_str());
-    let title = if is_headline { "see the first line" } else { group.title.as_str() };
+    let title = if is_headline { &finding.key.subject } else { &group.title };
     page.item(2, label(group.severity).then(format!(" {title} [{}], {since}", finding.key.rule)));
 }
 
@@ -113,14 +190,15 @@ fn lead(context: &PageContext<'_>, group: &FindingGroup, page: &mut PageBuilder)
     let is_failure = FAILURES.contains(&problem.rule);
     let is_first = first_problem(context).is_some_and(|(position, _)| position == group.lead);
     put_title(context, group, finding, problem, page);
-    let printed = if is_first { first_quotes(problem) } else { Vec::new() };
+    let printed = if is_first { top_quotes(context) } else { Vec::new() };
     for quote in problem.quotes.iter().filter(|quote| !printed.contains(quote)) {
         put_quote(context, quote, 6, page);
     }
     if let Some(meaning) = &finding.meaning {
         page.item(6, Line::plain(meaning.to_string()));
     }
-    for evidence in finding.evidence.iter().skip(problem.quotes.len()) {
+    let reports = finding.evidence.iter().skip(problem.quotes.len());
+    for evidence in reports.filter(|evidence| !repeats_title(&evidence.words, &problem.title)) {
         let node_name = context.node_name(&evidence.node);
         let since = match evidence.at {
             at if is_failure && at == finding.since => String::new(),

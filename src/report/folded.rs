@@ -46,7 +46,7 @@ pub(super) fn resources(context: &PageContext<'_>, items: &[&Item], page: &mut P
 }
 
 /// `Promoted on a, Unpromoted on b c`.
-fn state(context: &PageContext<'_>, item: &Item, parts: &[&Primitive]) -> String {
+pub(super) fn state(context: &PageContext<'_>, item: &Item, parts: &[&Primitive]) -> String {
     let mut by_role: SortedMap<&str, BTreeSet<String>> = SortedMap::new();
     for part in parts.iter().filter(|part| !part.on.is_empty()) {
         let role = if part.is_arriving() { "Migrating" } else { part.role.word() };

@@ -1,5 +1,6 @@
 //! The cluster status as text.
 
+use super::findings::StatusForm;
 use super::status_filter::StatusFilter;
 use super::{current, failover, findings, folded, lines};
 use crate::model::pacemaker::tree::Branch;
@@ -51,7 +52,7 @@ pub(crate) fn status_lines(
     let mut page = PageBuilder::with_layout(options.width.max(20), layout);
     let all = StatusFilter::default();
     first_line(&context, title, options, &mut page);
-    findings::first_cause(&context, &mut page);
+    findings::first_cause(&context, StatusForm::Full, &mut page);
     source(&context, options, &mut page);
     findings::text(&context, &mut page);
     if cluster.is_unread() {
@@ -88,7 +89,12 @@ pub(super) fn head(context: &PageContext<'_>, title: Option<&str>, options: &Tex
     source(context, options, page);
 }
 
-fn first_line(context: &PageContext<'_>, title: Option<&str>, options: &TextOptions, page: &mut PageBuilder) {
+pub(super) fn first_line(
+    context: &PageContext<'_>,
+    title: Option<&str>,
+    options: &TextOptions,
+    page: &mut PageBuilder,
+) {
     let cluster = context.cluster;
     let simulated = if options.simulated { " (SIMULATED)" } else { "" };
     let name = title.unwrap_or("cluster");
@@ -97,6 +103,17 @@ fn first_line(context: &PageContext<'_>, title: Option<&str>, options: &TextOpti
 }
 
 fn source(context: &PageContext<'_>, options: &TextOptions, page: &mut PageBuilder) {
+    time_and_source(context, options, page);
+    age_warning(context, page);
+    if let Some(status) = &context.cluster.state().status {
+        let dc = status.dc.name().map_or("none or unknown", NodeName::as_str);
+        let version = status.version.as_ref().map_or("unknown", |version| version.as_str());
+        let fencing = labels::yes_no(status.options.fencing_enabled);
+        page.put(Line::plain(format!("DC {dc}, Pacemaker {version}, fencing enabled: {fencing}")));
+    }
+}
+
+pub(super) fn time_and_source(context: &PageContext<'_>, options: &TextOptions, page: &mut PageBuilder) {
     let cluster = context.cluster;
     let now = cluster.first_status().filter(|_| cluster.is_recorded()).unwrap_or(context.now);
     let moment = format!(
@@ -111,6 +128,10 @@ fn source(context: &PageContext<'_>, options: &TextOptions, page: &mut PageBuild
         None => "none".to_owned(),
     };
     page.put(Line::plain(format!("{moment}, source: {source}")));
+}
+
+pub(super) fn age_warning(context: &PageContext<'_>, page: &mut PageBuilder) {
+    let cluster = context.cluster;
     if let Some((key, _)) = cluster.state().source.as_ref().filter(|(_, freshness)| *freshness > Freshness::Late) {
         let last_update = cluster.views().get(key).and_then(|view| view.updated.get(&Feed::Pacemaker));
         let ago = last_update.map_or_else(
@@ -119,12 +140,6 @@ fn source(context: &PageContext<'_>, options: &TextOptions, page: &mut PageBuild
         );
         let node_name = context.node_name(key);
         page.put(Line::of(Tone::Bad, format!("NO CURRENT STATUS: last update from {node_name} {ago}")));
-    }
-    if let Some(status) = &cluster.state().status {
-        let dc = status.dc.name().map_or("none or unknown", NodeName::as_str);
-        let version = status.version.as_ref().map_or("unknown", |version| version.as_str());
-        let fencing = labels::yes_no(status.options.fencing_enabled);
-        page.put(Line::plain(format!("DC {dc}, Pacemaker {version}, fencing enabled: {fencing}")));
     }
 }
 
@@ -170,9 +185,6 @@ fn last_fencing(context: &PageContext<'_>, node: &NodeName, page: &mut PageBuild
     let at = moment(cluster.time_of_fencing(event).unwrap_or(context.now), context.now, context.utc_offset_s);
     let reason = cluster.fence_reason(event).unwrap_or_else(|| "see hatui history".to_owned());
     page.item(2, Line::plain(format!("{node} was fenced at {at}: {reason}")));
-    if let Some(first) = decision.and_then(|(_, decision)| decision.lines.first()) {
-        page.quotation(4, Line::plain(first.quote()));
-    }
 }
 
 pub(super) fn resources(context: &PageContext<'_>, page: &mut PageBuilder) {

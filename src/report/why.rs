@@ -1,14 +1,17 @@
 //! The explanation of `hatui why`, as JSON (`docs/reference/json/why.md`) and text.
 
+use std::collections::BTreeSet;
+
 use serde_json::{Value, json};
 
 use super::JsonError;
 use crate::forecast::why::answer::{NodeAnswer, PlacementStatus};
 use crate::forecast::why::cause::{ChainLink, Reason};
 use crate::model::{Cluster, Finding, NodeName, ResourceId};
+use crate::pages::trouble;
 use crate::pages::why::{errors_about, lack_of, split_brains};
 use crate::session::Session;
-use crate::text::{CommandLayout, Line};
+use crate::text::{CommandLayout, Line, PageBuilder, Tone};
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
 pub const WHY_VERSION: u32 = 1;
@@ -92,4 +95,42 @@ pub(crate) fn why_lines(session: &Session, width: usize, layout: CommandLayout) 
         .map(|_| crate::pages::why::page(session, &crate::pages::context(session), width, layout))
         .unwrap_or_default()
         .lines
+}
+
+/// What is known without a status: the first failure, and the nodes in trouble.
+pub(crate) fn trouble_lines(session: &Session, resource: &ResourceId, width: usize) -> Vec<Line> {
+    let mut page = PageBuilder::with_layout(width, CommandLayout::Whole);
+    trouble::first_failure(&crate::pages::context(session), &|_| true, &mut page);
+    trouble::comparisons(session.live(), resource, &|_| true, &mut page);
+    page.into_lines()
+}
+
+/// The files that differ between each node in trouble and its peer.
+pub(crate) fn file_diff_lines(cluster: &Cluster) -> Vec<Line> {
+    let mut lines = Vec::new();
+    let mut shown = BTreeSet::new();
+    for one in &cluster.readiness().inspection.troubles {
+        let (node, Some(peer)) = (&one.suspect.node, &one.peer) else { continue };
+        for file in one.files.iter().filter(|file| shown.insert(&file.path)) {
+            lines.extend([
+                Line::of(Tone::Title, format!("--- {peer}:{}", file.path)),
+                Line::of(Tone::Title, format!("+++ {node}:{}", file.path)),
+            ]);
+            let Some(sides) = &file.lines else {
+                lines.push(Line::of(Tone::Dim, "not shown: it is no text that every user may read"));
+                continue;
+            };
+            let [old, new] =
+                sides.each_ref().map(|side| side.iter().flat_map(|line| [line.as_str(), "\n"]).collect::<String>());
+            let diff = similar::TextDiff::from_lines(&old, &new).unified_diff().to_string();
+            lines.extend(diff.is_empty().then(|| Line::of(Tone::Dim, "only secrets or white space differ")));
+            lines.extend(diff.lines().map(|line| match line.as_bytes().first() {
+                Some(b'-') => Line::of(Tone::Bad, line),
+                Some(b'+') => Line::of(Tone::Good, line),
+                _ => Line::plain(line),
+            }));
+        }
+    }
+    lines.extend(lines.is_empty().then(|| Line::plain("no file of a failed operation differs between the nodes")));
+    lines
 }

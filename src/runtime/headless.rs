@@ -1,5 +1,6 @@
 //! A session without a screen, for the subcommands.
 
+use core::pin::pin;
 use core::time::Duration;
 
 use tokio::sync::mpsc;
@@ -8,6 +9,7 @@ use tokio::time::{Instant, Interval, MissedTickBehavior, interval, sleep_until, 
 
 use super::clock::{Clock, instant};
 use super::effects::carry_out;
+use super::history::read_history;
 use super::interrupts::{Interrupt, Interrupts};
 use super::logins::{self, AskFor, Asked, FailedLogin};
 use super::node_command::QueryPriority;
@@ -18,8 +20,9 @@ use super::reader::ReadMode;
 use super::state::StateDir;
 use crate::edit::prepare::{LocalAnswer, LocalQuestion};
 use crate::error::UserError;
-use crate::model::Freshness;
+use crate::history::Period;
 use crate::model::findings::delays::{LONGEST_DELAY, SHORT_WAIT};
+use crate::model::{Freshness, View};
 use crate::runtime::stream::print_notice;
 use crate::session::effect::Effect;
 use crate::session::{CheckScope, ClusterEvent, Recipient, Session};
@@ -247,6 +250,33 @@ impl<A: Recipient> HeadlessSession<A> {
                 return self.time_out_check(limit);
             }
         }
+    }
+
+    /// In trouble, reads the history of the connected nodes, and then what its open incident makes worth checking.
+    pub(crate) async fn read_open_incident(&mut self, scope: CheckScope) {
+        let session = self.inner.session();
+        if session.live().newest_trouble().is_none() {
+            return;
+        }
+        let mut nodes = self.pool.nodes();
+        nodes.retain(|node| session.live().views().get(&node.key).is_some_and(View::is_connected));
+        let (period, limit) = (Period::days_before(session.now(), 1), session.query_limit().unwrap_or(CHECK_TIMEOUT));
+        let mut reading = pin!(timeout(limit, read_history(&nodes, period, self.clock, limit, None, |_| ())));
+        let history = loop {
+            tokio::select! {
+                result = &mut reading => break result,
+                Some(event) = self.events.recv() => self.send(event),
+            }
+        };
+        let history = match history {
+            Ok(result) => result.map_err(|error| error.in_one_line()),
+            Err(_) => Err(format!("no answer within {} s; see `hatui history`", limit.as_secs())),
+        };
+        // A node without watchers has sent nothing meanwhile.
+        self.pool.read_again();
+        self.wait_for_data(REREAD_WAITING).await;
+        self.inner.session_mut().take_history(history.as_ref().map_err(String::as_str));
+        self.check(scope).await;
     }
 
     fn time_out_check(&mut self, limit: Duration) {

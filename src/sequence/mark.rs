@@ -173,7 +173,7 @@ impl MarkKeeper {
             return Ok(if is_reported { MarkProgress::Done } else { MarkProgress::Waiting });
         };
         if let Some((_, why)) = self.trouble.take_if(|(since, _)| now.since(*since) >= WRITE_LIMIT) {
-            return Err(Surprise::unknown(format!("the mark of the run cannot be written: {why}")));
+            return Err(Surprise::unknown(format!("the lock of the run cannot be written: {why}")));
         }
         let Some((node, _)) = situation.command_node(&[]) else {
             self.trouble.get_or_insert_with(|| (now, "no current Pacemaker status".to_owned()));

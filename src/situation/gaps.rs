@@ -456,7 +456,7 @@ fn copy_gaps(situation: Situation<'_>, replica: &ReplicaSet) -> Vec<ClusterGap> 
 fn database_gaps(set: &CopySet) -> Vec<ClusterGap> {
     let name = &set.name;
     let bad = set.bad_copies().map(|copy| {
-        let cause = format!("{name} on {} does not follow: {}", copy.node, copy.trouble());
+        let cause = format!("{name} on {} is not replicating: {}", copy.node, copy.trouble());
         ClusterGap::new(GapKind::Copy, &[name, &copy.node], cause).on(&copy.node)
     });
     let unchecked = set.unchecked().map(DataCopy::trouble).or(set.limit().map(str::to_owned)).map(|why| {

@@ -58,10 +58,12 @@ fn is_in_maintenance(scene: &Scene<'_>) -> bool {
 
 /// Whether maintenance mode is all that keeps the cluster from being healthy.
 fn is_only_in_maintenance(scene: &Scene<'_>) -> bool {
-    let mut troubles = scene.cluster.counted_findings().filter(|finding| finding.severity > Severity::Info);
+    // What follows from the maintenance, such as the lack of a failover, is no trouble of its own.
+    let groups = scene.cluster.outline().groups.iter().filter(|group| group.severity > Severity::Info);
+    let mut causes = groups.map(|group| &scene.cluster.problems()[group.lead]).filter(|cause| !cause.is_ignored);
     is_in_maintenance(scene)
         && scene.cluster.verdict() == Verdict::Degraded
-        && troubles.all(|finding| finding.key.rule == Rule::MaintenanceMode.id())
+        && causes.all(|cause| cause.rule == Rule::MaintenanceMode)
 }
 
 /// Labels for a cluster that is simulated, paused, read-only, in maintenance or in a drill.

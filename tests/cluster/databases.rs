@@ -64,19 +64,19 @@ fn moves(lab: &Lab, name: &str) {
     expect(lab, "cluster wait", 0, "");
 
     lab.run(&["copy", NODES[0], "break"]);
-    expect(lab, "status --wait 60", 1, &format!("{name} on ha-node-1 does not follow: not connected"));
+    expect(lab, "status --wait 60", 1, &format!("{name} on ha-node-1 is not replicating: not connected"));
     expect(lab, &format!("resource move {name}-clone ha-node-1 --yes --wait 60"), 2, &format!("data-loss:{name}"));
     assert_no_lost_row(lab);
 }
 
 fn runs(lab: &Lab) {
-    expect(lab, "cluster rolling --yes -- true", 0, "the cluster is whole");
+    expect(lab, "cluster rolling --yes -- true", 0, "the cluster is fully redundant");
     expect(lab, "drill --only move,link --confirm hatui-lab", 0, "moved to");
     let standby =
         if lab.run(&["exec", NODES[0], "ip", "address"]).contains("10.77.0.100") { NODES[1] } else { NODES[0] };
     lab.run(&["copy", standby, "break"]);
-    expect(lab, "cluster rolling --yes -- true", 2, "does not follow");
-    expect(lab, "drill --confirm hatui-lab", 2, "does not follow");
+    expect(lab, "cluster rolling --yes -- true", 2, "is not replicating");
+    expect(lab, "drill --confirm hatui-lab", 2, "is not replicating");
     assert_no_lost_row(lab);
 }
 

@@ -486,7 +486,7 @@ async fn each_node_verifies_its_device_while_it_is_passive() {
 async fn device_that_does_not_follow_is_disabled_and_switches_nothing() {
     let session = &mut with_numbered_plugs("is_miswired = true").await;
     confirm_drill(session, "shutdown").await;
-    until_shown(session, "does not switch ha-node-2").await;
+    until_shown(session, "fence-ha-node-2 still reports").await;
     session.pass(Duration::from_secs(30)).await;
     assert!(has_sent(session, "fence-ha-node-2 --meta -p target-role -v Stopped"));
     assert!(!has_sent(session, "--off") && !has_sent(session, "--on ") && !has_sent(session, "hatui-verified"));

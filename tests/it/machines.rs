@@ -220,7 +220,7 @@ async fn start_is_advised_only_after_the_repair_of_what_ended_corosync() {
     session.press(&":cluster stop ha-node-2".chars().map(Key::Char).chain([Key::Enter]).collect::<Vec<_>>());
     session.run_action("the stop").await;
     let text = log(&mut session, "corosync", "[MAIN  ] failed to parse bindnet address 'ring'", &[1]).await;
-    assert_has(&text, &["failed to parse bindnet", "fix: repair the cause, then: `hatui cluster start`"]);
+    assert_has(&text, &["failed to parse bindnet", "after the repair: `hatui cluster start`"]);
 }
 
 #[tokio::test(start_paused = true)]

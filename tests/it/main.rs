@@ -44,6 +44,7 @@ mod navigation;
 mod node_identity;
 mod node_programs;
 mod obstacles;
+mod open_incident;
 mod ordinary_states;
 mod outage_laws;
 mod pages;

@@ -62,7 +62,7 @@ async fn passive_node_goes_first_and_the_service_moves_once() {
     let preview = begin(&mut session, UPGRADE).await;
     let order = "1. ha-node-2 interrupts nothing 2. ha-node-1 web interrupted, then on ha-node-2";
     assert!(preview.contains(order), "{preview}");
-    let result = until_shown(&mut session, "done: the cluster is whole").await;
+    let result = until_shown(&mut session, "done: the cluster is fully redundant").await;
     assert!(result.contains("1. ha-node-2 done, rebooted 2. ha-node-1 done, rebooted"), "{result}");
     assert_eq!(result.matches("(simulated: /root/upgrade.sh").count(), 2, "{result}");
 }
@@ -74,7 +74,7 @@ async fn return_to_a_preferred_node_is_announced() {
     let mut session = Session::start_in(&Scenario::from_toml(&text).unwrap(), |_| ()).await;
     let preview = begin(&mut session, "-- true").await;
     assert!(preview.contains("web interrupted on its return, perhaps twice, then on ha-node-1"), "{preview}");
-    let result = until_shown(&mut session, "done: the cluster is whole").await;
+    let result = until_shown(&mut session, "done: the cluster is fully redundant").await;
     assert!(result.contains("ha-node-1 needs a reboot") && !result.contains("rebooted"), "{result}");
 }
 
@@ -90,7 +90,7 @@ async fn failed_command_leaves_the_next_node_alone_and_is_repeated_only_on_reque
         until_shown(&mut session, refusal).await;
     }
     begin(&mut session, "--retry -- true").await;
-    until_shown(&mut session, "done: the cluster is whole").await;
+    until_shown(&mut session, "done: the cluster is fully redundant").await;
     order(&mut session, "--resume");
     until_shown(&mut session, "no rolling maintenance has begun").await;
 }
@@ -103,7 +103,7 @@ async fn killed_run_is_resumed_without_a_second_command() {
         until_shown(&mut session, moment).await;
         let mut session = restarted(session).await;
         begin(&mut session, "--resume").await;
-        let result = until_shown(&mut session, "done: the cluster is whole").await;
+        let result = until_shown(&mut session, "done: the cluster is fully redundant").await;
         assert!(result.matches("ha-node-2 │ (simulated").count() <= 1, "{moment}: {result}");
         assert_eq!(result.matches("done, rebooted").count(), 2, "{moment}: {result}");
     }
@@ -183,7 +183,7 @@ async fn pinned_service_is_accepted_by_the_option_that_its_refusal_names() {
     until_shown(&mut session, "--allow service:batch").await;
     let preview = begin(&mut session, "--allow service:batch -- true").await;
     assert!(preview.contains("batch interrupted, stays down"), "{preview}");
-    until_shown(&mut session, "done: the cluster is whole").await;
+    until_shown(&mut session, "done: the cluster is fully redundant").await;
 }
 
 #[tokio::test(start_paused = true)]
@@ -193,7 +193,7 @@ async fn shutdown_lock_stops_no_run() {
     let mut session = Session::start_in(&Scenario::from_toml(&text).unwrap(), |_| ()).await;
     assert!(session.demo.with_sim(|sim| sim.is_configured(0, "lock")));
     begin(&mut session, "-- true").await;
-    until_shown(&mut session, "done: the cluster is whole").await;
+    until_shown(&mut session, "done: the cluster is fully redundant").await;
 }
 
 #[tokio::test(start_paused = true)]
@@ -224,7 +224,10 @@ async fn lost_quorum_device_brings_the_node_back_without_its_reboot() {
         session.demo.with_sim(|sim| sim.set_qnetd(true));
         session.pass(Duration::from_secs(40)).await;
         begin(&mut session, "--resume").await;
-        assert_eq!(until_shown(&mut session, "done: the cluster is whole").await.matches("done, rebooted").count(), 2);
+        assert_eq!(
+            until_shown(&mut session, "done: the cluster is fully redundant").await.matches("done, rebooted").count(),
+            2
+        );
     }
 }
 
@@ -245,7 +248,7 @@ async fn qdevice_is_started_after_a_command_that_has_started_only_pacemaker() {
     session.run_on(1, Argv::new("systemctl").args(["start", "pacemaker"]));
     until_shown(&mut session, "ha-node-2 done").await;
     assert!(session.demo.with_sim(|sim| sim.node_truth(1).votes_as_configured));
-    until_shown(&mut session, "done: the cluster is whole").await;
+    until_shown(&mut session, "done: the cluster is fully redundant").await;
     assert!(!has_mark(&session));
 }
 
@@ -257,7 +260,8 @@ async fn node_without_its_qdevice_refuses_a_run() {
     session.pass(Duration::from_secs(20)).await;
     assert!(session.finding("qdevice-no-vote").is_some(), "{:#?}", session.app.live().findings());
     order(&mut session, UPGRADE);
-    until_shown(&mut session, "refused: the cluster is not whole: ha-node-2 does not run corosync-qdevice").await;
+    until_shown(&mut session, "refused: the cluster is not fully redundant: ha-node-2 does not run corosync-qdevice")
+        .await;
 }
 
 #[tokio::test(start_paused = true)]
@@ -322,7 +326,7 @@ async fn run_stops_waiting_for_a_slow_command_and_is_resumed() {
     begin(&mut session, "--command-timeout 1s -- true").await;
     until_shown(&mut session, "the command is still running on ha-node-2 after 1 s").await;
     begin(&mut session, "--resume").await;
-    let result = until_shown(&mut session, "done: the cluster is whole").await;
+    let result = until_shown(&mut session, "done: the cluster is fully redundant").await;
     assert!(result.matches("ha-node-2 │ (simulated").count() <= 1, "{result}");
 }
 
@@ -344,7 +348,7 @@ async fn downtime_that_the_command_has_caused_stops_the_run() {
         session.run_on_first_node(Argv::new("crm_resource").args(arguments));
         session.pass(Duration::from_secs(3)).await;
     }
-    until_shown(&mut session, "SURPRISE: web went down, which was not announced").await;
+    until_shown(&mut session, "UNEXPECTED: web went down, which was not announced").await;
     let result = until_shown(&mut session, "stopped at ha-node-2 (command)").await;
     assert!(result.contains("web went down") && result.contains("ha-node-1 not touched"), "{result}");
 }
@@ -380,7 +384,7 @@ async fn run_is_done_only_after_the_announced_return() {
     let scenario = Scenario::from_toml(&TWO_NODES.replace("<constraints>", preference)).unwrap();
     let mut session = Session::start_in(&scenario, |_| ()).await;
     begin(&mut session, "--reboot always").await;
-    until_shown(&mut session, "done: the cluster is whole").await;
+    until_shown(&mut session, "done: the cluster is fully redundant").await;
     assert!(session.demo.with_sim(|sim| sim.node_truth(0).serves.contains(&"web-app".to_owned())));
 }
 
@@ -441,7 +445,7 @@ async fn bad_upgrade_ends_on_the_sound_node_which_no_resume_takes() {
 #[tokio::test(start_paused = true)]
 async fn resume_during_an_outage_only_brings_the_node_back() {
     let mut session = bad_upgrade().await;
-    until_shown(&mut session, "SURPRISE").await;
+    until_shown(&mut session, "UNEXPECTED").await;
     let mut session = restarted(session).await;
     let finding = format!("{:?}", session.finding("resource-failed").unwrap());
     assert!(!serves(&session, 0) && finding.contains("online ha-node-1"), "{finding}");

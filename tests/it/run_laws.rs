@@ -218,7 +218,7 @@ impl Play {
                 .any(|words| screen.contains(words));
             self.require(is_back || is_named, "no node stays off unnamed");
         }
-        if screen.contains("the cluster is whole") || screen.contains(drill::WHOLE) {
+        if screen.contains("the cluster is fully redundant") || screen.contains(drill::WHOLE) {
             let is_whole = |node: &NodeTruth| node.runs_pacemaker && node.has_quorum && node.votes_as_configured;
             let lacks_link = self.has_misbehaved && self.case.mishap == Mishap::LinkLost;
             self.require(nodes.iter().all(is_whole) && self.was_serving && !lacks_link, "whole is true");

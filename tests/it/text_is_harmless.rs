@@ -217,7 +217,7 @@ async fn texts_stop_no_rolling_run() {
             }
             page = patching::page(&session.app);
         }
-        assert!(page.contains("done: the cluster is whole") && !session.quit, "{page}");
+        assert!(page.contains("done: the cluster is fully redundant") && !session.quit, "{page}");
     }
 }
 

@@ -39,7 +39,7 @@ pub(super) fn standby(mut draft: PlanDraft<'_>, nodes: &[NodeName], on: Switch) 
         let state = member.state();
         if !enable && member.standby_on_fail == Some(true) {
             let message = format!("{node} is in standby after a failure (on-fail=standby)");
-            draft.refuse(message, Fix::cleanup_node(node).after_repair());
+            draft.refuse(message, Fix::cleanup_node(node).after_repair_of_node(node));
         } else if enable == (member.standby == Some(true)) {
             draft.skip_operand(format!("{node} is {} in standby", if enable { "already" } else { "not" }));
             continue;
@@ -144,7 +144,7 @@ fn warn_of_staying_resources(draft: &mut PlanDraft<'_>, node: &NodeName) {
     let cluster_maintenance = draft.situation.status().and_then(|status| status.options.maintenance_mode) == Some(true);
     if let Some(first) = blocked.first() {
         let message = format!("blocked, and would stay on {node}: {}", crate::situation::operands::list(&blocked));
-        draft.remark(RemarkLevel::Warn, message, Fix::cleanup(first).after_repair());
+        draft.remark(RemarkLevel::Warn, message, Fix::cleanup_after_repair(first));
     }
     if let Some(first) = unmanaged.first()
         && !cluster_maintenance

@@ -22,6 +22,10 @@ impl PlanDraft<'_> {
                 }
                 ReturnHarm::NoJoin => Remark::new(RemarkLevel::Raise, format!("{node} would not join: {cause}")),
                 ReturnHarm::NoSpare => Remark::new(RemarkLevel::Warn, cause),
+                ReturnHarm::SameFailure => Remark::of_consequence(
+                    Consequence::Fencing(node.clone()),
+                    format!("{cause}; unless that is repaired, it is fenced again"),
+                ),
                 ReturnHarm::Unknown => {
                     Remark::new(RemarkLevel::Warn, format!("{cause}; unknown whether that is repaired"))
                 }

@@ -215,7 +215,7 @@ pub(super) fn restart(mut draft: PlanDraft<'_>, resource: &ResourceId) -> Result
     if stopped {
         draft.refuse(format!("{id} is disabled (target-role=Stopped)"), own!["resource", "start", id]);
     } else if Expect::Stopped(id.clone()).holds(situation) == ExpectResult::Yes {
-        draft.refuse(format!("{id} does not run"), Fix::cleanup(&id).after_repair());
+        draft.refuse(format!("{id} does not run"), Fix::cleanup_after_repair(&id));
     }
     let is_stopped = Expect::Stopped(id.clone());
     let runs = Expect::Runs(id.clone());

@@ -266,7 +266,8 @@ impl Checks<Argv> for StepChecks<'_> {
         let leftovers = list(&left().map(TemporaryChange::description).collect::<Vec<_>>());
         let by_hand = match self.verifier.lease().filter(|_| self.verifier.release_harm().is_some()) {
             Some(lease) => {
-                fix!["it expires in 1 h: repair the cause, then: ", own!["constraint", "remove", lease.id]].to_string()
+                fix!["it expires in 1 h; to end it sooner, after the repair: ", own!["constraint", "remove", lease.id]]
+                    .to_string()
             }
             None => self.step(step).map_or_else(String::new, undo_by_hand),
         };

@@ -152,7 +152,8 @@ fn forgotten_state(forecast: &Forecast, set: &CopySet) -> Option<Remark> {
         let instance = PlacedPrimitive::new(name, &copy.node);
         instance.is_promoted_in(&forecast.placements) || forecast.promoted.contains_key(&instance)
     };
-    let cause = format!("later, {name} can be promoted on {}, whose copy does not follow: {}", bad.node, bad.trouble());
+    let cause =
+        format!("later, {name} can be promoted on {}, whose copy is not replicating: {}", bad.node, bad.trouble());
     (!set.copies.iter().any(is_promoted)).then(|| Remark::lost_writes(name, false, &cause))
 }
 

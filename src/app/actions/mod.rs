@@ -48,7 +48,7 @@ impl App {
         let standby_node = self.rolling.as_ref().and_then(|rolling| rolling.in_standby(situation)).cloned();
         let patched = self.session.patching().filter(|own| own.is_running()).and_then(|own| own.open_node()).cloned();
         let of_rolling = standby_node.or(patched).map(|node| format!("rolling maintenance: {node} stays in standby"));
-        let of_drill = self.session.is_drilling().then(|| "drill: the cluster is not whole yet".to_owned());
+        let of_drill = self.session.is_drilling().then(|| "drill: the cluster is not fully redundant yet".to_owned());
         self.session.actions.request_quit(of_rolling.or(of_drill), &mut self.session.context);
     }
 

@@ -12,12 +12,18 @@ const REFRESH: Duration = Duration::from_hours(1);
 /// A bad link can have a gap each minute.
 const AFTER_GAP: Duration = Duration::from_mins(5);
 
+/// The least time between two readings for a trouble, and the longest that a working cluster delays one.
+const IN_TROUBLE: Duration = Duration::from_mins(1);
+
 /// The shortest period that is read.
 const REACH: Duration = Duration::from_hours(24);
 
 impl App {
     /// Reads them for whatever shows a part of them, and again after a gap. Only the first look at the times disturbs a busy cluster.
     pub(in crate::app) fn poll_history(&mut self) {
+        if self.needs_open_incident() {
+            return self.read_history();
+        }
         let read_at = self.past.read_at;
         let stopwatch = self.actions().stopwatch();
         let is_after_gap = self.live().last_gap().map(|gap| gap.latest) > read_at;
@@ -40,6 +46,22 @@ impl App {
         if stopwatch.running().is_none() && !is_busy {
             self.read_history();
         }
+    }
+
+    /// Whether a trouble has begun since the last reading, and the cluster has dealt with it or takes long to.
+    fn needs_open_incident(&self) -> bool {
+        let (now, read_at) = (self.now(), self.past.read_at);
+        let Some(began) = self.live().newest_trouble() else { return false };
+        let is_known = self.live().past.is_some() && read_at >= Some(began);
+        let is_shown = matches!(self.screen_state().overlays.last(), None | Some(Overlay::Why { .. }));
+        let is_working = self.situation().is_fresh() && !self.situation().is_cluster_idle();
+        let is_busy = self.session.context.defers_checks() || self.session.is_drilling() || self.session.is_patching();
+        self.session.context.wanted.has_screen
+            && !is_known
+            && is_shown
+            && !is_busy
+            && (!is_working || now.since(began) >= IN_TROUBLE)
+            && read_at.is_none_or(|at| now.since(at) >= IN_TROUBLE)
     }
 
     /// The start of the last outage, which the header shows, if hatui has not seen it.

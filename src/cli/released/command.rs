@@ -187,7 +187,7 @@ impl CliCommand {
             WorkingCommand::WhatIf { question, names, query } => {
                 Self::WhatIf { question, names, how: QueryArgs::of(query) }
             }
-            WorkingCommand::Why { resource, query } => Self::Why { resource, how: QueryArgs::of(query) },
+            WorkingCommand::Why { resource, query, .. } => Self::Why { resource, how: QueryArgs::of(query) },
             WorkingCommand::Logs { name, query } => Self::Logs { name, how: QueryArgs::of(query) },
             WorkingCommand::History(args) => Self::History(args),
             WorkingCommand::Provision { task: None } => Self::Provision { task: None },
@@ -221,7 +221,7 @@ impl CliCommand {
             Self::Plan { action, how } => WorkingCommand::Plan { action, query: how.working() },
             Self::Run { action, confirming, how } => WorkingCommand::Run { action, confirming, query: how.working() },
             Self::WhatIf { question, names, how } => WorkingCommand::WhatIf { question, names, query: how.working() },
-            Self::Why { resource, how } => WorkingCommand::Why { resource, query: how.working() },
+            Self::Why { resource, how } => WorkingCommand::Why { resource, diff: false, query: how.working() },
             Self::Logs { name, how } => WorkingCommand::Logs { name, query: how.working() },
             Self::History(args) => WorkingCommand::History(args),
             Self::Provision { task } => WorkingCommand::Provision { task: task.as_ref().map(Provision::working) },

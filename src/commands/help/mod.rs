@@ -62,7 +62,7 @@ impl HelpRequest {
         // The reader can quit before the end.
         let _ = match self {
             Self::Summary => print_styled(pages::first_screen(&root)),
-            Self::Whole => pages::with_tasks(root).print_long_help(),
+            Self::Whole => pages::with_tasks(root).print_help(),
             Self::Topic(name) => print_styled(pages::topic(&root, name)),
             Self::MissingVerb(name) => {
                 Stream::Error.write(&StyledStr::from(pages::topic(&root, name)).to_string().into())

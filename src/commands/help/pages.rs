@@ -12,6 +12,7 @@ use crate::wire::Orderable as _;
 
 const STYLES: Styles = Styles::styled();
 const USAGE: &str = "hatui [OPTIONS] [COMMAND]    (no command: the full-screen monitor)";
+const GLOBAL_OPTIONS: &str = "Global options: hatui --help";
 
 /// In a list of verbs, further spellings stand beside the first one if all fit these columns.
 const SPELLINGS_WIDTH: usize = 22;
@@ -52,7 +53,11 @@ pub(super) fn with_tasks(root: Command) -> Command {
         block("Examples", &examples.map(str::to_owned)),
         "{all-args}".to_owned(),
     ]);
-    root.help_template(template).disable_help_subcommand(true).mut_subcommands(|command| command.hide(true))
+    let about = root.get_long_about().or(root.get_about()).cloned().unwrap_or_default();
+    root.about(about)
+        .help_template(template)
+        .disable_help_subcommand(true)
+        .mut_subcommands(|command| command.hide(true))
 }
 
 fn commands(root: &Command, names: impl Fn(&CommandGroup) -> Vec<&'static str>) -> String {
@@ -128,9 +133,9 @@ pub(in crate::commands) fn with_examples(root: Command) -> Command {
 fn with_examples_below(parent: Command, path: &str) -> Command {
     parent.mut_subcommands(|command| {
         let path = format!("{path} {}", command.get_name());
-        let examples = block("Examples", &table::examples(path.trim_start()));
+        let examples = paragraphs([block("Examples", &table::examples(path.trim_start())), GLOBAL_OPTIONS.to_owned()]);
         if super::takes_action(&command) {
-            let short = format!("{examples}\n\nAll actions: hatui{path} --help");
+            let short = format!("{examples}. All actions: hatui{path} --help");
             return command.after_help(short).after_long_help(paragraphs([examples, all_actions()]));
         }
         with_examples_below(command.after_help(examples), &path)

@@ -290,7 +290,7 @@ impl Operations<'_> {
         let fix = if is_in_maintenance {
             fix!["first: ", own!["resource", "maintenance", service, "off"]]
         } else if parts.iter().any(|part| part.blocked == Some(true) && part.has_failed()) {
-            Fix::cleanup(service).after_repair()
+            Fix::cleanup_after_repair(service)
         } else {
             fix!["first: ", own!["resource", "manage", service]]
         };

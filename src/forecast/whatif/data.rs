@@ -92,7 +92,8 @@ fn database_reasons(
         set.copies.iter().filter(|copy| copy.role == CopyRole::Standby).partition(|copy| lost.contains(&copy.node));
     let follows = |copy: &&DataCopy| !copy.state.is_bad();
     if !is_hit && gone.iter().any(follows) && !left.is_empty() && !left.iter().any(follows) {
-        reasons.push(AnswerReason::new(Outlook::Degraded, format!("no standby of {name} that follows would be left")));
+        reasons
+            .push(AnswerReason::new(Outlook::Degraded, format!("no standby of {name} that replicates would be left")));
     }
     for copy in left.into_iter().filter(|copy| is_hit && copy.veto.is_none()) {
         let loss = loss_of(set, copy, departure);

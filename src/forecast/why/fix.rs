@@ -82,11 +82,13 @@ impl Reason {
             return Some(obstacle.fix());
         }
         Some(match &self.cause {
-            Cause::OnFail { .. } => Fix::cleanup(id).after_repair(),
+            Cause::OnFail { .. } => Fix::cleanup(id).after_repair(Remedy::Logs(id.clone())),
             // The same failure on any other node would still exclude all.
-            Cause::HardFailure(failure) if failure.code == Some(FATAL_CODE) => Fix::refresh(id).after_repair(),
+            Cause::HardFailure(failure) if failure.code == Some(FATAL_CODE) => {
+                Fix::refresh(id).after_repair(Remedy::Logs(id.clone()))
+            }
             // Only a refresh repeats a probe.
-            Cause::HardFailure(failure) => Fix::refresh_on(id, &failure.node).after_repair(),
+            Cause::HardFailure(failure) => Fix::refresh_on(id, &failure.node).after_repair(Remedy::Logs(id.clone())),
             Cause::ActiveTwice(nodes) if nodes.contains(node) => {
                 let others: Vec<_> = nodes.iter().filter(|other| *other != node).map(NodeName::as_str).collect();
                 let others = others.join(" and ");
@@ -109,7 +111,9 @@ impl Reason {
             Cause::AwaitsResult { resource, .. } => fix!["if it does not end, see: ", Remedy::Logs(resource.clone())],
             Cause::Misconfigured { fix, .. } => fix.clone(),
             Cause::Circle => fix!["delete one of the constraints: ", argv!["crm_resource", "--stack", "-r", id]],
-            Cause::InnerFailures { inner, .. } => Fix::cleanup_on(inner, node).after_repair(),
+            Cause::InnerFailures { inner, .. } => {
+                Fix::cleanup_on(inner, node).after_repair(Remedy::Logs(inner.clone()))
+            }
             Cause::Promotion(cause) => return reason(id, (**cause).clone()).way_out(node),
             Cause::Follower { because, .. } => return because.way_out(node),
             Cause::With { with: other, .. }

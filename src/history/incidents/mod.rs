@@ -172,6 +172,8 @@ impl<'a> Narrator<'a> {
             downtimes: Vec::new(),
             has_open_plan: false,
             failed: BTreeSet::new(),
+            failures: Vec::new(),
+            fenced: Vec::new(),
             redundancy: Redundancy::Kept,
             warnings: Vec::new(),
         });
@@ -242,7 +244,10 @@ impl<'a> Narrator<'a> {
     }
 
     fn note_failure(&mut self, id: IncidentId, occurrence: &Occurrence) {
-        let Incident { failed, cause, .. } = &mut self.incidents[id];
+        if let Some(call) = occurrence.agent_call().filter(|call| call.is_failure()) {
+            self.incidents[id].add_failure(occurrence, call);
+        }
+        let Incident { failed, cause, fenced, .. } = &mut self.incidents[id];
         match &occurrence.what {
             OccurrenceKind::Operation(call) if call.is_failure() => {
                 failed.insert(AgentSubject::Resource(ResourceId::new(&call.resource)));
@@ -252,6 +257,10 @@ impl<'a> Narrator<'a> {
             }
             OccurrenceKind::Node(node, NodeNews::Fenced { is_done: true, .. }) => {
                 cause.clauses.unfenced.remove(node);
+                // Each node reports the same fencing.
+                if fenced.iter().all(|(own, at)| own != node || occurrence.at.since(*at) > AT_ONCE) {
+                    fenced.push((node.clone(), occurrence.at));
+                }
             }
             OccurrenceKind::Node(node, NodeNews::Fenced { .. }) => {
                 let mut logged = self.timeline.fence_failures.iter().filter(|failure| failure.target == *node);

@@ -57,7 +57,7 @@ impl ClaimWord<'_> {
             (NoInterruption, Self::NoDowntime) => "no downtime: the services keep running".to_owned(),
             (NoInterruption, Self::KeepsRunning) => "keeps running".to_owned(),
             (NoLoss, Self::LosesNothing) => "loses nothing".to_owned(),
-            (Whole, Self::Whole) => "the cluster is whole".to_owned(),
+            (Whole, Self::Whole) => "the cluster is fully redundant".to_owned(),
             (Whole, Self::WholeAgain) => "the cluster is fully redundant again".to_owned(),
             (Whole, Self::MayGo(node)) => format!("{node} may go"),
             (Passed, Self::Passed) => "passed".to_owned(),

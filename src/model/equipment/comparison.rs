@@ -86,6 +86,15 @@ pub(crate) fn compare(status: &PacemakerStatus, needs: &ServiceNeeds, all: &Equi
     comparisons
 }
 
+impl StandbyComparison {
+    /// Compares what one resource needs, wherever it runs.
+    pub(super) fn add_resource(&mut self, needs: &ServiceNeeds, [active, standby]: [&Equipment; 2]) {
+        let own = needs.by_resource.get(&self.service).into_iter().flatten();
+        let mut comparer = Comparer { needs, active, standby, result: self };
+        own.for_each(|need| comparer.need(need));
+    }
+}
+
 fn equipment_of<'a>(node: &NodeName, all: &Equipments<'a>) -> Result<&'a Equipment, Text> {
     let why = match all.get(node) {
         Some(Ok(equipment)) => return Ok(equipment),
@@ -280,12 +289,6 @@ impl StandbyComparison {
         })
     }
 
-    /// Each lack and each difference, as a clause about the standby.
-    pub(in crate::model) fn descriptions(&self) -> impl Iterator<Item = String> {
-        let lacks = self.lacks.iter().map(|lack| format!("{} lacks {}", self.standby, lack.description()));
-        lacks.chain(self.differences.iter().map(ToString::to_string))
-    }
-
     /// Whether the scheduler would choose this standby. Another node may never be meant to run the service.
     pub(crate) fn is_next(&self, cluster: &Cluster) -> bool {
         match cluster.readiness().failovers.after_loss(&self.active, &self.service) {
@@ -329,7 +332,7 @@ impl Lack {
     }
 
     /// The object of "lacks".
-    fn description(&self) -> String {
+    pub(super) fn description(&self) -> String {
         match self {
             Self::Missing(asset) => asset.to_string(),
             Self::Unusable(asset) => match asset.kind {
@@ -373,7 +376,7 @@ impl Lack {
             }
             Self::Port { program, .. } => Fix::advice(format!("stop and disable {program}, or give it another port")),
             Self::Invalid { resource, .. } => {
-                fix!["repair the cause; check with: ", argv!["crm_resource", "--validate", "-r", resource]]
+                fix!["its agent tells more: ", argv!["crm_resource", "--validate", "-r", resource]]
             }
         }
     }

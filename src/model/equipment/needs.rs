@@ -3,7 +3,7 @@
 use core::net::Ipv4Addr;
 use std::collections::BTreeSet;
 
-use super::{Asset, AssetKind, AssetNeed, Equipment};
+use super::{Asset, AssetKind, AssetNeed, Equipment, NamedAsset};
 use crate::model::cib::{CibElement, CibValue, SetKind};
 use crate::model::{ResourceId, Text};
 use crate::wire::SortedMap;
@@ -68,6 +68,8 @@ const DEFAULTS: &[AgentDefault] = &[
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub(crate) struct ServiceNeeds {
     pub(super) by_resource: SortedMap<ResourceId, BTreeSet<AssetNeed>>,
+    /// What its parameters name, and the file of its agent. Only in trouble is it worth knowing whether no node has these.
+    pub(super) named: SortedMap<ResourceId, Vec<NamedAsset>>,
     /// The parameters that a rule decides about. Each node can have another value.
     pub(super) conditional: SortedMap<ResourceId, Vec<Text>>,
     /// The mount points and links that the cluster itself provides.
@@ -75,6 +77,7 @@ pub(crate) struct ServiceNeeds {
     /// Whether it also mounts in places that the configuration does not name.
     has_unnamed_mounts: bool,
     creates_cards: bool,
+    creates_devices: bool,
 }
 
 impl ServiceNeeds {
@@ -118,6 +121,8 @@ impl ServiceNeeds {
         let agent = primitive.agent();
         self.has_unnamed_mounts |= agent == "ZFS" || agent.rsplit('.').next() == Some("mount");
         self.creates_cards |= agent.starts_with("iface-") || agent.starts_with("wg-quick") || agent.contains("vpn");
+        self.creates_devices |=
+            ["LVM", "iscsi", "crypt", "aid", "rbd"].iter().any(|part| agent.contains(part)) && agent != "drbd";
         let path = match agent {
             "Filesystem" => primitive.parameter("directory"),
             "symlink" => primitive.parameter("link"),
@@ -136,15 +141,42 @@ impl ServiceNeeds {
         for (name, resolution) in primitive.resolve_all(SetKind::Instance) {
             let setting = resolution.unconditional.or(resolution.conditional.first().copied());
             let Some(CibValue::Plain(value)) = setting.map(|setting| setting.value) else { continue };
-            let Some(need) = self.of_parameter(&name.to_ascii_lowercase(), value) else { continue };
+            let need = self.of_parameter(&name.to_ascii_lowercase(), value);
+            if resolution.conditional.is_empty() {
+                let named = self.named_by(&id, name, value, need.as_ref());
+                self.named.entry(id.clone()).or_default().extend(named);
+            }
+            let Some(need) = need else { continue };
             if resolution.conditional.is_empty() {
                 needs.insert(need);
             } else {
                 self.conditional.entry(id.clone()).or_default().push(Text::new(name));
             }
         }
+        if primitive.class() == "ocf" {
+            let file = format!("/usr/lib/ocf/resource.d/{}/{}", primitive.provider(), primitive.agent());
+            let agent = NamedAsset { asset: AssetKind::File.named(&file), origin: format!("the agent of {id}").into() };
+            self.named.entry(id.clone()).or_default().push(agent);
+        }
         needs.retain(|need| need.asset.kind == AssetKind::MountPoint || !self.is_transient(&need.asset.name));
         self.by_resource.insert(id, needs);
+    }
+
+    /// A program creates its output, but rarely the folder for it.
+    fn named_by(&self, id: &ResourceId, name: &str, value: &str, need: Option<&AssetNeed>) -> Option<NamedAsset> {
+        let is_device = value.starts_with("/dev/") && !value.starts_with("/dev/drbd") && !self.creates_devices;
+        let (asset, part) = match need {
+            Some(need) if is_device || (need.is_required && !value.starts_with("/dev/")) => (need.asset.clone(), ""),
+            None if value.starts_with('/') && !value.contains(' ') => {
+                let is_folder = mentions(name, &FOLDER_NAMES);
+                let folder = if is_folder { value } else { value.rsplit_once('/')?.0 };
+                (AssetKind::Path.named(folder_name(folder)?), if is_folder { "" } else { "folder of the " })
+            }
+            _ => return None,
+        };
+        let is_provided = self.provided.iter().any(|folder| is_within(&asset.name, folder));
+        (!is_provided && !self.has_unnamed_mounts)
+            .then(|| NamedAsset { asset, origin: format!("the {part}{name} of {id}").into() })
     }
 
     fn of_agent(&self, primitive: CibElement<'_>) -> Vec<Asset> {

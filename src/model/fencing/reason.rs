@@ -2,8 +2,8 @@
 
 use core::time::Duration;
 
-use crate::model::pacemaker::quotations::{AgentSubject, LoggedLine};
-use crate::model::{Cluster, FenceEvent, NodeName, ResourceId, Text};
+use crate::model::pacemaker::quotations::AgentSubject;
+use crate::model::{Cluster, FenceEvent, NodeName, Text};
 use crate::wire::Stamp;
 
 /// How long a fencing is explained after its node has returned.
@@ -18,10 +18,6 @@ pub(crate) struct FenceDecision {
     pub(crate) epoch: u64,
     /// In the scheduler's words.
     pub(crate) reason: Text,
-    /// The resource whose failure has led to it.
-    pub(crate) failed: Option<ResourceId>,
-    /// What the scheduler has logged of that failure.
-    pub(crate) lines: Vec<LoggedLine>,
 }
 
 impl Cluster {

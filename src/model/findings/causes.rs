@@ -8,8 +8,8 @@ use super::{Problem, Rule, Severity, Topic};
 use crate::model::drbd::stranded::StrandedVolume;
 use crate::model::fencing::sbd::SbdObstacle;
 use crate::model::{
-    Cluster, DrbdName, FailoverObstacle, FenceObstacle, Item, Member, NodeKind, NodeName, NodeState, ObstacleKind,
-    PacemakerStatus, ResourceId, ResourceIndex, Role, Score,
+    Cluster, DrbdName, FailoverObstacle, Failure, FenceObstacle, Item, Member, NodeKind, NodeName, NodeState,
+    ObstacleKind, PacemakerStatus, ResourceId, ResourceIndex, Role, Score,
 };
 use crate::wire::{SortedMap, Stamp};
 
@@ -25,6 +25,17 @@ const KEEP_DOWN: [Rule; 6] = [
 
 /// The findings about failed operations.
 pub(crate) const FAILURES: [Rule; 3] = [Rule::ResourceBlocked, Rule::ResourceFailed, Rule::FenceDeviceFailed];
+
+/// The faults in the set-up of a resource that can make its actions fail.
+pub(super) const SPOIL_ACTIONS: [Rule; 7] = [
+    Rule::AgentRefuses,
+    Rule::ConfigMistake,
+    Rule::NoColocation,
+    Rule::NoOrder,
+    Rule::PathUntied,
+    Rule::UnitUmbrella,
+    Rule::ManagedTwice,
+];
 
 const NODE_OUT: [Rule; 7] = [
     Rule::NodeUnclean,
@@ -101,6 +112,9 @@ impl<'a> CauseSearch<'a> {
         if let Some(cause) = self.of_stranded(problem) {
             return vec![cause];
         }
+        if let Some(cause) = self.of_set_up(problem) {
+            return vec![cause];
+        }
         let cause = match (problem.rule, &problem.subject) {
             (Rule::ResourceDown | Rule::ResourceStopped, Topic::Resource(id)) => {
                 return self.index.root(id).map(|service| self.of_service(service, problem)).unwrap_or_default();
@@ -143,9 +157,18 @@ impl<'a> CauseSearch<'a> {
         cause.into_iter().collect()
     }
 
+    /// A standing finding about a resource whose action has failed, or hangs. A failed monitor can have any cause.
+    fn of_set_up(&self, problem: &Problem) -> Option<usize> {
+        let id = problem.subject.resource()?;
+        let is_action = |failure: &&Failure| failure.is_of(id) && failure.task.as_deref() != Some("monitor");
+        let has_failed = FAILURES.contains(&problem.rule) && self.status.failures.iter().any(|own| is_action(&own));
+        (has_failed || problem.rule == Rule::OperationSlow).then(|| self.find(&SPOIL_ACTIONS, id))?
+    }
+
     fn of_service(&self, service: &Item, problem: &Problem) -> Vec<usize> {
-        if service.primitives().any(|part| matches!(part.role, Role::Starting | Role::Promoting)) {
-            return Vec::new();
+        if let Some(part) = service.primitives().find(|part| matches!(part.role, Role::Starting | Role::Promoting)) {
+            let hang = self.find(&[Rule::OperationSlow], &part.id);
+            return hang.and_then(|_| self.find(&SPOIL_ACTIONS, &part.id)).into_iter().collect();
         }
         let awaited =
             self.cluster.databases.of(service.id()).and_then(|set| self.find(&[Rule::CopyAwaited], &set.name));

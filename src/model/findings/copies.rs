@@ -199,7 +199,7 @@ fn how_to_bring_up(context: &RuleContext<'_>, replica: &ReplicaSet, node: &NodeN
                 refresh
             ]
         } else {
-            refresh.after_repair()
+            refresh.after_repair_of_node(node)
         };
     }
 

@@ -70,12 +70,12 @@ pub(crate) fn problem(cluster: &Cluster, set: &CopySet, copy: &DataCopy) -> Prob
             .steps(cluster.published(set, node).repair_steps());
     }
     let program = set.profile.program;
-    warning(Rule::CopyBehind, subject, format!("{name} on {node} does not follow: {}", copy.trouble()))
+    warning(Rule::CopyBehind, subject, format!("{name} on {node} is not replicating: {}", copy.trouble()))
         .meaning(match set.profile.election {
             Election::All => "Its clients can wait, or read old rows".to_owned(),
             _ => format!("If it takes over, the service {}", copy.loss()),
         })
-        .help(Fix::advice(format!("find the cause in the log of {program} on {node}, and wait until it follows")))
+        .help(Fix::advice(format!("find the cause in the log of {program} on {node}, and wait until it replicates")))
 }
 
 /// No fix starts an old primary before its repair, or another copy before the newest one.

@@ -103,9 +103,9 @@ fn quote_first_errors(context: &RuleContext<'_>, problem: &mut Problem, mut erro
         error.logged.program.as_str() == "corosync"
             && context.cluster.return_obstacles(error.node, context.now).is_empty()
     };
-    if STACK_DOWN.contains(&problem.rule) && series.iter().any(is_unexplained) {
+    if let Some(error) = series.iter().find(|error| STACK_DOWN.contains(&problem.rule) && is_unexplained(error)) {
         // The start that the fix asks for would fail in the same way.
-        problem.steps.iter_mut().take(1).for_each(|step| *step = step.clone().after_repair());
+        problem.steps.iter_mut().take(1).for_each(|step| *step = step.clone().after_repair_of_node(error.node));
     }
     for error in heaviest(series, MOST_QUOTES, |error| error.logged.line().weight) {
         add_quote(problem, &error);
@@ -129,7 +129,10 @@ fn quote_last_lines(context: &RuleContext<'_>, results: &mut [RuleOutcome]) {
     for machine in cluster.machines(context.now).filter(|machine| cluster.standing_fencing(machine.name).is_none()) {
         let lines = cluster.end_of_daemons(machine.name).map(|run| run.unusual_lines([].iter())).unwrap_or_default();
         for problem in about_stopped_stack(results, machine.name) {
-            problem.add_quotes(machine.key, context.now, lines.iter().cloned());
+            for line in &lines {
+                let at = line.epoch.map_or(context.now, |epoch| cluster.by_clock_of(machine.name, epoch));
+                problem.add_quotes(machine.key, at, [line.clone()]);
+            }
         }
     }
 }

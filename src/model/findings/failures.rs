@@ -3,7 +3,7 @@
 use super::context::RuleContext;
 use crate::model::pacemaker::quotations::{LineWeight, LoggedLine};
 use crate::model::{Failure, Fix, NodeName, Problem, ResourceId, Severity, argv, fix};
-use crate::wire::{Orderable as _, Stamp};
+use crate::wire::{NodeKey, Orderable as _, Stamp};
 
 /// The title of the finding names the first of the failures. `state` is the state of the resource in the status.
 pub(super) fn with_failures(
@@ -79,10 +79,10 @@ pub(super) fn with_quotes(
     at: Stamp,
     lines: Vec<LoggedLine>,
 ) -> Problem {
-    if let Some(key) = context.state.node(node).and_then(|row| row.key.as_ref()) {
-        for line in lines {
-            finding.add_quotes(key, line.epoch.map_or(at, |epoch| context.cluster.by_clock_of(node, epoch)), [line]);
-        }
+    // A quotation from the records can be of a node that hatui does not reach.
+    let key = context.state.node(node).and_then(|row| row.key.clone()).unwrap_or_else(|| NodeKey::new(node.as_str()));
+    for line in lines {
+        finding.add_quotes(&key, line.epoch.map_or(at, |epoch| context.cluster.by_clock_of(node, epoch)), [line]);
     }
     finding
 }
@@ -104,9 +104,11 @@ pub(super) fn with_failed_probe(
     let id = ResourceId::new(probe.resource.without_instance());
     if finding.severity == Severity::Critical {
         // The service can have run on another node long after this probe, or have failed probes on all nodes.
-        return finding.help(Fix::refresh(&id).after_repair());
+        return finding.help(Fix::refresh(&id).after_repair(crate::model::Remedy::Why(id.clone())));
     }
-    finding.since(time_of(context, probe)).help(Fix::refresh_on(&id, &probe.node).after_repair())
+    finding
+        .since(time_of(context, probe))
+        .help(Fix::refresh_on(&id, &probe.node).after_repair(crate::model::Remedy::Why(id.clone())))
 }
 
 fn time_of(context: &RuleContext<'_>, failure: &Failure) -> Stamp {

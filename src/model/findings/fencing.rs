@@ -118,7 +118,7 @@ pub(super) fn devices(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
             let what = failure.map_or_else(String::new, |failure| format!(": {}", failure.summary()));
             let finding = warning(Rule::FenceDeviceFailed, id, format!("fence device {id} failed{what}"))
                 .meaning("Fencing with this device may fail")
-                .help(Fix::cleanup(id).after_repair());
+                .help(Fix::cleanup_after_repair(id));
             (finding, if has_failed { format!("{} failed", device.role) } else { device.role.to_string() })
         } else if let Some(failure) = failure {
             let what = failure.task.as_deref().unwrap_or("operation");

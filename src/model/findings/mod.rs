@@ -37,6 +37,7 @@ mod failures;
 mod feeds;
 mod fencing;
 mod finding;
+mod first_failure;
 mod hosts;
 mod ignored;
 mod inspection;

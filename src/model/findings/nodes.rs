@@ -13,7 +13,7 @@ use crate::wire::{NodeKey, SortedMap};
 
 /// `crm_mon` does not show the `#health` attributes.
 pub(crate) const SHOW_HEALTH: &str =
-    "repair the cause; check with: cibadmin -Q --xpath \"//nvpair[starts-with(@name,'#health')]\"";
+    "find the attribute that is not green: cibadmin -Q --xpath \"//nvpair[starts-with(@name,'#health')]\"";
 
 /// Nodes that are not online, or that run no resources.
 pub(super) fn states(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
@@ -85,7 +85,7 @@ fn state(context: &RuleContext<'_>, member: &Member) -> Option<RuleOutcome> {
         NodeState::StandbyOnFail => {
             warning(Rule::NodeStandbyOnFail, name, format!("{name} in standby (on-fail): an operation failed there"))
                 .meaning("The node runs no resources until the failure is cleaned up")
-                .help(Fix::cleanup_node(name).after_repair())
+                .help(Fix::cleanup_node(name).after_repair_of_node(name))
         }
         NodeState::Standby => in_standby(name),
         NodeState::Maintenance => in_maintenance(name),
@@ -100,8 +100,7 @@ fn with_fence_reason(context: &RuleContext<'_>, finding: Problem, name: &NodeNam
         return finding;
     };
     let Some((node, decision)) = cluster.fence_decision(event) else { return finding };
-    let mut lines = decision.lines.clone();
-    lines.push(LoggedLine::new(&format!("{name} will be fenced"), &decision.reason, LineWeight::Error));
+    let lines = vec![LoggedLine::new(&format!("{name} will be fenced"), &decision.reason, LineWeight::Error)];
     with_quotes(context, finding, node, cluster.by_clock_of(node, decision.epoch), lines)
 }
 
@@ -265,7 +264,7 @@ fn stack_state(context: &RuleContext<'_>, name: &NodeName) -> Option<(&'static s
         }
         ConnectionErrorKind::Failed if view.runs_corosync() == Some(false) => {
             let restart = Fix::at_prompt(name, argv!["systemctl", "restart", "corosync", "pacemaker"]);
-            Some(("Corosync has ended", fix!["repair the cause, then: ", restart]))
+            Some(("Corosync has ended", restart.after_repair_of_node(name)))
         }
         ConnectionErrorKind::NotRunning if view.quorum.is_some() => {
             Some(("Pacemaker not running", Fix::start_node(name, "pacemaker")))

@@ -34,7 +34,11 @@ pub(super) fn fail_counts(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
         };
         let threshold = entry.threshold.map_or_else(|| "unknown".to_owned(), |threshold| threshold.to_string());
         // After a cleanup, the cluster can try that node again.
-        let cleanup = if is_reached { Fix::cleanup_on(id, node).after_repair() } else { Fix::cleanup_on(id, node) };
+        let cleanup = if is_reached {
+            Fix::cleanup_on(id, node).after_repair(crate::model::Remedy::Why(id.clone()))
+        } else {
+            Fix::cleanup_on(id, node)
+        };
         let finding = Problem::new(rule, Topic::from(id).on(node), severity, title).help(cleanup);
         let last = entry.last_failure.as_deref().and_then(printed_time).filter(|second| *second > 0);
         let finding = finding.since(last.map_or(context.now, |second| context.cluster.by_clock_of(node, second)));

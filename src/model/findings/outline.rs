@@ -5,7 +5,7 @@
 use core::cmp::Reverse;
 use std::collections::VecDeque;
 
-use super::causes::direct_causes;
+use super::causes::{FAILURES, SPOIL_ACTIONS, direct_causes};
 use super::{Finding, Problem, Rule, Severity};
 use crate::model::units::count;
 use crate::model::{Cluster, Text};
@@ -69,7 +69,15 @@ impl FindingOutline {
             let rule = if is_standing { Rule::NoWatchdog } else { rule };
             (worst.is_ignored, Reverse(group.severity), rule, Reverse(group.services(cluster).count()), group.worst())
         });
-        Self { groups: join_alike(&groups, problems), links }
+        let mut groups = join_alike(&groups, problems);
+        // The first failure follows the worst finding at once, unless that is the same failure.
+        if let Some(place) = groups.iter().position(|group| problems[group.lead].rule == Rule::FirstFailure) {
+            let first = groups.remove(place);
+            if groups.first().is_some_and(|worst| !is_same_failure(&problems[worst.lead], &problems[first.lead])) {
+                groups.insert(1, first);
+            }
+        }
+        Self { groups, links }
     }
 
     pub(crate) fn link(&self, position: usize) -> Option<CauseLink> {
@@ -121,6 +129,14 @@ impl FindingGroup {
         problems.filter(|problem| problem.rule.is_stop() && problem.severity == Severity::Critical)
     }
 
+    /// The failed or hanging action, if the lead is only its probable cause.
+    pub(crate) fn failed_action<'a>(&self, cluster: &'a Cluster) -> Option<&'a Problem> {
+        let lead = &cluster.problems()[self.lead];
+        let mut members = self.members.iter().map(|position| &cluster.problems()[*position]);
+        let effect = members.find(|one| FAILURES.contains(&one.rule) || one.rule == Rule::OperationSlow);
+        effect.filter(|_| SPOIL_ACTIONS.contains(&lead.rule) && self.relation == GroupRelation::Consequences)
+    }
+
     /// The number of first causes in it.
     pub(crate) fn causes(&self) -> usize {
         match self.relation {
@@ -128,6 +144,15 @@ impl FindingGroup {
             GroupRelation::Alike => 1 + self.members.len(),
         }
     }
+}
+
+fn is_same_failure(worst: &Problem, first: &Problem) -> bool {
+    const ROUNDING: u64 = 3;
+    let is_same_time = worst.began().secs().abs_diff(first.began().secs()) <= ROUNDING;
+    let has_no_news = first.quotes.iter().all(|quote| worst.has_quote(quote));
+    FAILURES.contains(&worst.rule)
+        && worst.subject.resource() == first.subject.resource()
+        && (is_same_time || has_no_news && worst.subject.resource().is_some() && !first.quotes.is_empty())
 }
 
 fn join_alike(groups: &[FindingGroup], problems: &[Problem]) -> Vec<FindingGroup> {

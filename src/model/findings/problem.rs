@@ -89,6 +89,10 @@ impl Problem {
         }
     }
 
+    pub(crate) fn has_quote(&self, quote: &Quote) -> bool {
+        self.quotes.iter().any(|own| own.shape == quote.shape)
+    }
+
     /// The quotes, and then the other evidence.
     pub(super) fn all_evidence(&self) -> impl Iterator<Item = &Evidence> {
         self.quotes.iter().map(|quote| &quote.line).chain(&self.evidence)
@@ -118,6 +122,10 @@ impl Problem {
         let mut by_hand = core::mem::take(&mut self.steps).into_iter().map(Fix::without_keys);
         let first = by_hand.next().map(|step| fix!["by hand, ", step]);
         self.help(Remedy::Complete).steps(first).steps(by_hand)
+    }
+
+    pub(crate) fn began(&self) -> Stamp {
+        self.since
     }
 
     pub(crate) fn is_completable(&self) -> bool {

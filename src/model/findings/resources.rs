@@ -115,7 +115,7 @@ pub(super) fn failed(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
             };
             (warning(Rule::ResourceFailed, id, title), "failure not cleaned up")
         };
-        let help = Fix::cleanup(id).after_repair();
+        let help = Fix::cleanup_after_repair(id);
         results.push(raise(with_failures(context, finding.help(help), evidence, &own_failures)));
     }
     results

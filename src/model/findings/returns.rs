@@ -25,7 +25,7 @@ pub(super) fn correct_fixes(context: &RuleContext<'_>, results: &mut [RuleOutcom
             if problem.steps.contains(&obstacle.fix) && problem.subject == Topic::Cluster {
                 continue;
             }
-            if is_about_it && obstacle.harm != ReturnHarm::Unknown {
+            if is_about_it && obstacle.harm < ReturnHarm::SameFailure {
                 problem.extend_title(&obstacle.cause);
             }
             // After another step, the return is worded as a later one already.

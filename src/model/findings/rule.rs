@@ -187,6 +187,7 @@ rules! {
     CorosyncStalled = "corosync-stalled",
     LoadHigh = "load-high",
     LoggedError = "logged-error",
+    FirstFailure = "first-failure",
     // Only in the plan of an adopted cluster. The monitor has the state of each copy, and lists a missing file as not checked.
     DrbdFileMissing = "drbd-file-missing",
     DrbdNotReady = "drbd-not-ready",

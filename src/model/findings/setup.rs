@@ -223,7 +223,7 @@ pub(crate) fn failed_start(id: &ResourceId) -> Problem {
         "see ",
         Remedy::Logs(id.clone()),
         "; ",
-        Fix::cleanup(id).after_repair()
+        Fix::cleanup_after_repair(id)
     ])
 }
 

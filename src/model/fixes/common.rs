@@ -27,8 +27,17 @@ impl Fix {
         argv!["crm_resource", "--refresh", "-r", resource, "-N", node].into()
     }
 
-    pub(crate) fn after_repair(self) -> Self {
-        fix!["repair the cause, then: ", self]
+    /// `more`: what shows the cause that must be repaired first.
+    pub(crate) fn after_repair(self, more: Remedy) -> Self {
+        fix!["find the cause: ", more, "; after the repair: ", self]
+    }
+
+    pub(crate) fn cleanup_after_repair(resource: &ResourceId) -> Self {
+        Self::cleanup(resource).after_repair(Remedy::Why(resource.clone()))
+    }
+
+    pub(crate) fn after_repair_of_node(self, node: &NodeName) -> Self {
+        self.after_repair(Remedy::Logs(ResourceId::new(node)))
     }
 
     pub(crate) fn end_standby(node: &NodeName) -> Self {

@@ -3,9 +3,9 @@
 use core::ops::RangeInclusive;
 
 use super::quotations::{AgentLog, LineWeight, LogKey, LoggedLine};
-use crate::model::equipment::{StandbyComparison, UmbrellaUnit};
+use crate::model::equipment::UmbrellaUnit;
 use crate::model::findings::UNFENCE;
-use crate::model::{Cluster, DrbdName, Failure, FenceEvent, NodeName, Primitive, ResourceId, Text};
+use crate::model::{Cluster, DrbdName, Failure, FenceEvent, NodeName, ResourceId, Text};
 use crate::wire::{SortedMap, Stamp};
 
 /// The seconds before and after an operation that count as its time.
@@ -76,24 +76,6 @@ impl Cluster {
         let recorded = self.failure_details.operations.exit_reasons.get(&failure.key());
         let recorded = recorded.filter(|_| failure.task.as_deref() == Some("probe"));
         Failure { reason: failure.reason.as_ref().or(recorded).cloned(), ..failure.clone() }
-    }
-
-    /// What differs between the node of a failure and one where the resource runs.
-    pub(crate) fn differences_at(&self, failure: &Failure) -> Vec<String> {
-        let Some(status) = self.state().status.as_deref() else { return Vec::new() };
-        let works =
-            |part: &&Primitive| failure.is_of(&part.id) && !part.has_failed() && !part.on.contains(&failure.node);
-        let running = status.resources.iter().find_map(|item| Some((item, item.primitives().find(works)?.on.first()?)));
-        let Some((service, other)) = running else { return Vec::new() };
-        let node = &failure.node;
-        let comparison = self.comparison(node, service.id());
-        let mut lines: Vec<_> = comparison.into_iter().flat_map(StandbyComparison::descriptions).collect();
-        for component in ["pacemaker", "drbd", "drbd-utils"] {
-            let versions = self.version_on(node, component).zip(self.version_on(other, component));
-            let differing = versions.filter(|(own, theirs)| own != theirs);
-            lines.extend(differing.map(|(own, theirs)| format!("{component} is {own}, not {theirs}")));
-        }
-        lines.into_iter().map(|line| format!("unlike on {other}, where it runs: {line}")).collect()
     }
 
     /// The unit of a failed resource, if it is only an umbrella.

@@ -9,6 +9,8 @@
   done </proc/mounts
   while read -r _ card family address rest; do
     [[ $family != inet || $rest != *'scope global'* ]] || printf 'host\taddress\t%s\t%s\n' "$card" "${address%/*}"
+    # A card without ARP does not announce its addresses, as the loopback does not.
+    read -r flags <"/sys/class/net/$card/flags" && ((flags & 0x80 && !(flags & 0x10))) && card=lo
     printf 'table\taddress\t%s\t%s\n' "$card" "${address%/*}"
   done < <(exec ip -o address show)
 } </dev/null 2>/dev/null

@@ -98,7 +98,7 @@ impl ConfiguredResource {
     }
 
     /// What is set for one of its nodes, or for all.
-    fn setting(&self, node: &str, key: &str) -> Option<&str> {
+    pub(in crate::observe) fn setting(&self, node: &str, key: &str) -> Option<&str> {
         let host = blocks_of_kind(&self.block, "on").find(|host| host.head[1..].iter().any(|name| name == node))?;
         [host, &self.block]
             .into_iter()

@@ -82,6 +82,7 @@ pub(crate) fn inspect(cluster: &Cluster, reports: &EquipmentReports, data: DataC
         mount_points: BTreeSet::new(),
         unchecked: inspector.unchecked,
         standbys: Vec::new(),
+        troubles: Vec::new(),
         is_compared: false,
         has_qdevice,
         hosts,

@@ -121,7 +121,7 @@ fn show(
 ) {
     let (test, since, missing) = failover_test.progress();
     let test = if test.is_empty() { "wait for a healthy cluster" } else { test };
-    let test = &failover_test.surprise().map_or_else(|| test.to_owned(), |why| format!("{test}: SURPRISE: {why}"));
+    let test = &failover_test.surprise().map_or_else(|| test.to_owned(), |why| format!("{test}: UNEXPECTED: {why}"));
     let waited = format_seconds(now.since(since).as_secs());
     let waiting = (!missing.is_empty()).then(|| format!("  waiting for {waited}: {missing}"));
     view.show(test, waiting, test != last_test.as_str());

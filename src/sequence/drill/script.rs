@@ -154,7 +154,7 @@ impl Drill {
         self.results.is_empty().then(|| match &self.course.ended_by {
             Some(DrillWait::Refusal(surprise)) => surprise.clone(),
             Some(DrillWait::Cluster(missing @ NotWhole::Gaps(_))) => Surprise::new(missing.to_string()).help(fix![
-                "make the cluster whole first; `",
+                "restore the redundancy first; `",
                 shell!["status"],
                 "` has the cause and its fix"
             ]),

@@ -183,7 +183,7 @@ impl Patching {
             self.guard.note(ExcessKey::Step, went_down(&outage, node), situation.now);
         }
         for seen in &self.guard.surprises[known..] {
-            self.log.add(node, format!("SURPRISE: {}", seen.surprise.cause), false);
+            self.log.add(node, format!("UNEXPECTED: {}", seen.surprise.cause), false);
         }
 
         let lacks_proof = takes_away && matches!(self.state, StepState::Due { .. } | StepState::Proving { .. });

@@ -242,7 +242,7 @@ impl Patching {
         }
         if !refusing.is_empty() {
             let missing = NotWhole::Gaps(refusing);
-            let mut refusal = stopped_by(&missing, format!("the cluster is not whole: {missing}"));
+            let mut refusal = stopped_by(&missing, format!("the cluster is not fully redundant: {missing}"));
             if gaps::is_resyncing(situation) {
                 refusal.fix =
                     refusal.fix.map(|fix| fix!["wait for the resync: ", shell!["cluster", "wait"], "; or ", fix]);
@@ -307,7 +307,7 @@ impl Patching {
         let is_away = own.iter().any(|gap| gap.kind == GapKind::Node);
         let own: Vec<ClusterGap> = own.into_iter().filter(|gap| gap.kind > GapKind::Stack && !is_away).collect();
         for line in gaps::lines(&own) {
-            let warning = Remark::new(RemarkLevel::Warn, format!("{node} is not whole: {}", line.text));
+            let warning = Remark::new(RemarkLevel::Warn, format!("{node} is not ready: {}", line.text));
             self.remarks.push(warning.help(gaps::allowing(&line.names)));
         }
     }

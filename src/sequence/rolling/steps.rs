@@ -382,7 +382,7 @@ impl Patching {
         if situation.now.since(self.since) >= WHOLE_LIMIT {
             return Err(stopped_by(
                 &missing,
-                format!("the cluster is not whole after {}: {missing}", span(WHOLE_LIMIT, 0)),
+                format!("the cluster is not fully redundant after {}: {missing}", span(WHOLE_LIMIT, 0)),
             ));
         }
         self.wait_for_gaps(node, &missing);

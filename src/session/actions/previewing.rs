@@ -25,7 +25,7 @@ const DRY_RUN_TIMEOUT: Duration = Duration::from_secs(10);
 /// How often the mounts are read again while a preview is shown. A mount leaves no trace in the cluster.
 const MOUNT_INTERVAL: Duration = Duration::from_secs(10);
 
-/// How long the preview of a fencing waits for the databases, and for the forecast of the return. The node to be fenced may hang.
+/// How long the preview of a fencing waits for the databases, and in trouble for the forecast of the return. The node to be fenced may hang.
 const FENCING_PATIENCE: Duration = Duration::from_secs(3);
 
 #[derive(Debug, Default)]
@@ -69,8 +69,14 @@ impl PreviewQueries {
 
     /// Whether its own commands have ended, and the databases have answered.
     pub(super) fn is_complete(&self, context: &SessionContext) -> bool {
-        let has_all = self.returning.is_none() && !context.cluster.databases.await_answers(self.began);
-        !self.is_running() && (has_all || self.has_waited(context))
+        let has_copies = !context.cluster.databases.await_answers(self.began) || self.has_waited(context);
+        !self.is_running() && has_copies && (self.returning.is_none() || !self.has_time_for_return(context))
+    }
+
+    /// Nothing is urgent while no service or node is in trouble, and each node reports.
+    fn has_time_for_return(&self, context: &SessionContext) -> bool {
+        let all_report = context.cluster.state().nodes.iter().all(|row| row.sight.is_fresh());
+        !self.has_waited(context) || (all_report && context.cluster.newest_trouble().is_none())
     }
 
     fn has_waited(&self, context: &SessionContext) -> bool {
@@ -84,7 +90,7 @@ impl PreviewQueries {
         if !situation.is_member(node) || situation.state(node) != Some(NodeState::Online) {
             return;
         }
-        if situation.is_cluster_idle() && !context.is_large_cluster() && !self.has_waited(context) {
+        if situation.is_cluster_idle() && !context.is_large_cluster() && self.has_time_for_return(context) {
             self.returning = Some(ReturnRun::start(plan.asked.0.clone(), ReturnQuestion::of(node), context));
         }
         if let Some(forecast) = &mut self.forecast {

@@ -169,7 +169,7 @@ impl Session {
         let file = writing.filter(|own| own.records.has_writer() && !own.is_removed).map(|own| record_file(&own.mount));
         let file = file.map(|file| format!("{file}; fix: remove it on the node with the service"));
         let mark = self.drill().filter(|drill| drill.mark.is_held());
-        let mark = mark.map(|_| format!("the mark of this drill in the cluster; fix: {hatui} drill --abandon"));
+        let mark = mark.map(|_| format!("the lock of this drill in the cluster; fix: {hatui} drill --abandon"));
         running.into_iter().chain(mark).chain(of_cluster).chain(file).collect()
     }
 

@@ -15,12 +15,14 @@ use crate::edit::apply::mistakes;
 use crate::forecast::whatif;
 use crate::model::chain::DataLayout;
 use crate::model::cib::CibDocument;
-use crate::model::equipment::{Asset, AssetKind, DataCheck, Equipments, ServiceNeeds, compare, have_same_accounts};
+use crate::model::equipment::{
+    Asset, AssetKind, DataCheck, Equipments, ServiceNeeds, Suspect, TroubleComparison, compare, have_same_accounts,
+};
 use crate::model::tables::programs_of;
 use crate::model::{
     Cluster, NodeName, NodeState, PacemakerStatus, Placement, Problem, ReplicaSet, Rule, Severity, Text, placements_of,
 };
-use crate::observe::setup::{EquipmentReports, inspect};
+use crate::observe::setup::{EquipmentReports, inspect, program_logs};
 use crate::observe::{data_layout, equipment_argv, read_equipment};
 use crate::session::Session;
 use crate::session::context::SessionContext;
@@ -42,6 +44,9 @@ const PAUSE: Duration = Duration::from_secs(10);
 /// How often a doubt makes the nodes be read sooner, while nothing changes.
 const EARLY_ROUNDS: u32 = 5;
 
+/// A trouble asks for the changed files, then for their checksums, then for their lines.
+const MOST_FOLLOW_UPS: u32 = 4;
+
 #[derive(Debug, Default)]
 pub(super) struct EquipmentQuery {
     document: Option<Arc<CibDocument>>,
@@ -53,6 +58,7 @@ pub(super) struct EquipmentQuery {
     layout: ServiceLayout,
     /// What the configuration and the status make worth asking for.
     assets: BTreeSet<Asset>,
+    suspects: Vec<Suspect>,
     round: Option<EquipmentRound>,
     /// Those of the last complete round.
     reports: EquipmentReports,
@@ -80,6 +86,9 @@ struct EquipmentRound {
     assets: BTreeSet<Asset>,
     /// What only a trouble of that moment has made worth asking for.
     of_network: BTreeSet<Asset>,
+    of_trouble: BTreeSet<Asset>,
+    /// How many rounds in a row the answers about a trouble have raised.
+    follow_ups: u32,
     /// The status when it began, if the cluster was idle.
     idle_status: Option<Arc<PacemakerStatus>>,
     has_owners: bool,
@@ -115,6 +124,8 @@ impl NodeQuery for EquipmentQuery {
                 self.assets.insert(AssetKind::Ports.named("all"));
             }
         }
+        let suspects = context.cluster.suspects(context.now);
+        is_changed |= core::mem::replace(&mut self.suspects, suspects) != self.suspects;
         if !context.cluster.is_recorded() && self.is_due(context) {
             self.start_round(context);
             is_changed |= self.finish_round();
@@ -132,8 +143,11 @@ impl NodeQuery for EquipmentQuery {
         }
         let Some(round) = &mut self.round else { return ModelChange::None };
         let Some(node) = round.running.remove(&run) else { return ModelChange::None };
-        let report =
+        let mut report =
             if ended.exit.success() { read_equipment(&ended.stdout) } else { Err(ended.error_message().into()) };
+        if let Ok(report) = &mut report {
+            report.name_stack_assets(&node);
+        }
         round.reports.insert(node, report);
         let idle_status = round.idle_status.clone();
         if !self.finish_round() {
@@ -159,13 +173,16 @@ impl NodeQuery for EquipmentQuery {
 impl EquipmentQuery {
     fn follow_configuration(&mut self, cluster: &Cluster) -> bool {
         let document =
-            cluster.whole_cib().filter(|_| cluster.cib_store.awaited_agents.is_empty() || cluster.is_recorded());
+            cluster.last_known_cib().filter(|_| cluster.cib_store.awaited_agents.is_empty() || cluster.is_recorded());
         if document.map(Arc::as_ptr) == self.document.as_ref().map(Arc::as_ptr) {
             return false;
         }
         self.needs = document.map(|document| ServiceNeeds::of(document.configuration())).unwrap_or_default();
         self.data = document.map(|document| data_layout(document.configuration(), cluster)).unwrap_or_default();
-        self.mistakes = document.map(|document| mistakes(document, &cluster.agents)).unwrap_or_default();
+        self.mistakes = document
+            .filter(|_| cluster.whole_cib().is_some())
+            .map(|document| mistakes(document, &cluster.agents))
+            .unwrap_or_default();
         self.document = document.cloned();
         true
     }
@@ -199,6 +216,11 @@ impl EquipmentQuery {
         // A split and a stop can last, and the nodes may show their cause.
         let is_idle = context.situation().is_cluster_idle();
         let can_wait = self.wanted_since.is_none() && context.defers_checks();
+        // One answer cannot wait for the end of a fencing loop.
+        let is_awaited = !context.wanted.has_screen && cluster.past.is_some();
+        if is_awaited && self.lacks_trouble_assets(round, context) {
+            return true;
+        }
         if (!is_idle || can_wait) && !is_down && !cluster.state().is_partitioned() {
             return false;
         }
@@ -206,10 +228,27 @@ impl EquipmentQuery {
             || Some(round.began) < self.wanted_since
             || round.nodes != nodes
             || round.assets != self.assets
+            || self.lacks_trouble_assets(round, context)
             || !network_assets(cluster)
                 .iter()
                 .all(|asset| round.of_network.contains(asset) || round.assets.contains(asset))
             || (!round.has_owners && self.wants_owners(context))
+    }
+
+    /// The history is read only where someone looks at a trouble, and only that is worth these questions.
+    fn trouble_assets(&self, context: &SessionContext) -> BTreeSet<Asset> {
+        if context.cluster.past.is_none() {
+            return BTreeSet::new();
+        }
+        let mut assets = Suspect::assets(&self.suspects, &self.needs, &self.equipments());
+        let comparisons = context.cluster.readiness().inspection.troubles.iter();
+        assets.extend(comparisons.filter(|_| context.wanted.file_texts).flat_map(TroubleComparison::content_assets));
+        assets
+    }
+
+    /// A node whose files keep changing must not keep the rounds going.
+    fn lacks_trouble_assets(&self, round: &EquipmentRound, context: &SessionContext) -> bool {
+        round.follow_ups < MOST_FOLLOW_UPS && !self.trouble_assets(context).is_subset(&round.of_trouble)
     }
 
     fn interval_after(&self, round: &EquipmentRound, context: &SessionContext) -> Duration {
@@ -258,6 +297,12 @@ impl EquipmentQuery {
             nodes: connected_nodes(&context.cluster),
             assets: self.assets.clone(),
             of_network,
+            of_trouble: self.trouble_assets(context),
+            follow_ups: self
+                .round
+                .as_ref()
+                .filter(|last| self.lacks_trouble_assets(last, context))
+                .map_or(0, |last| last.follow_ups + 1),
             idle_status: if context.situation().is_cluster_idle() { self.status.clone() } else { None },
             has_owners: self.wants_owners(context),
             is_outdated: false,
@@ -266,7 +311,9 @@ impl EquipmentQuery {
         };
         let volumes = self.assets.iter().filter(|asset| round.has_owners && asset.kind == AssetKind::MountPoint);
         let owners = volumes.map(|volume| AssetKind::Owners.named(&volume.name));
-        let command = equipment_argv(&self.assets.iter().chain(&round.of_network).cloned().chain(owners).collect());
+        let command = equipment_argv(
+            &self.assets.iter().chain(&round.of_network).chain(&round.of_trouble).cloned().chain(owners).collect(),
+        );
         for node in &round.nodes {
             let key = context.situation().key_of(node).ok_or_else(|| Text::new("no connection"));
             match key.and_then(|key| Ok(context.run_query(key, NodeJob::Ask(command.clone()?), TIMEOUT))) {
@@ -293,6 +340,12 @@ impl EquipmentQuery {
         if let Some(status) = self.status.as_ref().filter(|_| !cluster.is_recorded()) {
             inspection.standbys = compare(status, &self.needs, &self.equipments());
             inspection.is_compared = true;
+        }
+        let compare =
+            |suspect: &Suspect| TroubleComparison::of(suspect.clone(), &self.needs, &self.equipments(), cluster);
+        inspection.troubles = self.suspects.iter().filter_map(compare).collect();
+        if let Some(recorded) = self.document.as_ref().filter(|_| cluster.whole_cib().is_none()) {
+            inspection.chains.program_logs = program_logs(recorded.configuration(), &inspection.hosts);
         }
         self.validations.add_to(&mut inspection.standbys);
         inspection.problems.extend_from_slice(&self.mistakes);

@@ -8,6 +8,7 @@ use super::{CheckScope, ModelChange, NodeQuery};
 use crate::forecast::whatif;
 use crate::model::chain::ProgramLog;
 use crate::model::equipment::{Asset, AssetKind};
+use crate::model::open_incident::PastIncident;
 use crate::model::pacemaker::failure_details::UnitJournal;
 use crate::model::pacemaker::quotations::{AgentLog, AgentSubject, LogKey};
 use crate::model::{Cluster, ConnectionErrorKind, Failure, Feed, NodeName, PacemakerStatus, ResourceId, Rule};
@@ -132,6 +133,10 @@ impl FailureQuery {
         let now = context.now;
         let status = context.cluster.state().status.as_deref();
         let mut wanted = status.map(|status| wanted_logs(status, &context.cluster, now)).unwrap_or_default();
+        for past in context.cluster.open_incident(now).map(PastIncident::first_failures).unwrap_or_default() {
+            let log = log_of(&past.failure, &context.cluster);
+            wanted.extend(log.filter(|log| wanted.iter().all(|known| known.key != log.key)));
+        }
         wanted.extend(logs_of_ended_daemons(&context.cluster, now).take(MOST_LOGS.saturating_sub(wanted.len())));
         self.logs.retain(|key, request| {
             let new = wanted.iter().find(|new| new.key == *key);
@@ -169,8 +174,7 @@ fn wanted_logs(status: &PacemakerStatus, cluster: &Cluster, now: Stamp) -> Vec<W
         let key = |node: &NodeName| LogKey { subject: AgentSubject::Fencing(event.target.clone()), node: node.clone() };
         wanted.extend(event.delegate.iter().map(|node| plain(key(node), event.completed_epoch.unwrap_or(0))));
     }
-    let mut of_failures: Vec<_> =
-        status.failures.iter().filter_map(|failure| log_of(failure, status, cluster)).collect();
+    let mut of_failures: Vec<_> = status.failures.iter().filter_map(|failure| log_of(failure, cluster)).collect();
     // A node on which the resource runs shows what a good start writes.
     let of_good_runs: Vec<_> = of_failures.iter().filter_map(|failed| log_of_good_run(failed, status)).collect();
     for slow in cluster.problems().iter().filter(|problem| problem.rule == Rule::OperationSlow) {
@@ -229,8 +233,8 @@ fn program_log(id: &ResourceId, cluster: &Cluster) -> Option<ProgramLog> {
         .cloned()
 }
 
-fn log_of(failure: &Failure, status: &PacemakerStatus, cluster: &Cluster) -> Option<WantedLog> {
-    let source = match unit_of(failure, status) {
+fn log_of(failure: &Failure, cluster: &Cluster) -> Option<WantedLog> {
+    let source = match unit_of(failure, cluster) {
         Some(unit) => LogSource::Unit(journal_argv(&unit.name, failure)?),
         None => LogSource::Agent(program_log(&failure.resource, cluster)),
     };
@@ -258,7 +262,11 @@ impl StatusGaps {
     }
 }
 
-fn unit_of(failure: &Failure, status: &PacemakerStatus) -> Option<Asset> {
-    let part = status.primitives().find(|part| failure.is_of(&part.id))?;
-    Asset::of_agent(&part.agent).filter(|agent| agent.kind == AssetKind::Unit)
+fn unit_of(failure: &Failure, cluster: &Cluster) -> Option<Asset> {
+    let mut parts = cluster.state().status.iter().flat_map(|status| status.primitives());
+    let agent = match parts.find(|part| failure.is_of(&part.id)) {
+        Some(part) => part.agent.to_string(),
+        None => cluster.last_known_cib()?.configuration().find(&failure.resource)?.agent_name(),
+    };
+    Asset::of_agent(&agent).filter(|agent| agent.kind == AssetKind::Unit)
 }

@@ -20,9 +20,12 @@ mod verify;
 mod why;
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use super::context::SessionContext;
 use super::runs::CommandResult;
+use crate::history::History;
+use crate::model::open_incident::PastIncidents;
 use crate::model::pacemaker::agents::AgentQuestion;
 use crate::model::{DrbdName, FindingKey};
 use crate::session::Session;
@@ -130,6 +133,7 @@ pub(crate) enum ShownAnswer {
 #[expect(clippy::struct_excessive_bools, reason = "wishes that are independent of each other")]
 pub(crate) struct WantedAnswers {
     cib: bool,
+    file_texts: bool,
     agents: BTreeSet<AgentQuestion>,
     /// Whether a rolling run or a drill needs the next failover checked before its next step.
     pub(super) is_failover_awaited: bool,
@@ -190,6 +194,22 @@ impl Session {
     /// The state of all queries.
     pub fn queries(&self) -> &Queries {
         &self.queries
+    }
+
+    /// Takes the history for the present trouble, or why there is none.
+    pub(crate) fn take_history(&mut self, history: Result<&History, &str>) {
+        if self.live().newest_trouble().is_none() {
+            return;
+        }
+        let unread =
+            |why| PastIncidents { unread: Some(format!("history not read: {why}").into()), ..PastIncidents::default() };
+        self.context.cluster.past = Some(Arc::new(history.map_or_else(unread, History::past_incidents)));
+        self.refresh();
+    }
+
+    /// Lets the comparison of a node with its peer fetch the files that differ.
+    pub(crate) fn want_file_texts(&mut self) {
+        self.context.wanted.file_texts = true;
     }
 
     /// Whether a query of the checks runs.

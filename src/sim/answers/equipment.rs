@@ -52,6 +52,7 @@ pub(super) fn report(world: &World, node: Ix, needs: &[&str]) -> ToolOutput {
     for (kind, name) in needs.iter().filter_map(|need| need.split_once(':')) {
         match (kind, name) {
             ("data", question) => text.extend(data_line(question)),
+            ("trouble" | "content", _) => {}
             _ => text.push_str(&state_line(world, node, kind, name)),
         }
         if name == UMBRELLA {
@@ -69,6 +70,9 @@ pub(super) fn report(world: &World, node: Ix, needs: &[&str]) -> ToolOutput {
 /// The addresses, mounts and units of the resources that run on a node, whether or not its Pacemaker does.
 fn tables(world: &World, node: Ix) -> String {
     let mut text = "table\taddress\tlo\t127.0.0.1\n".to_owned();
+    for (link, address) in world.scenario.node[node].addresses.iter().enumerate() {
+        let _ = writeln!(text, "table\taddress\teth{link}\t{address}");
+    }
     for member in world.scenario.configuration.resources().iter().flat_map(Element::members) {
         let runs = world.machines[node].lrm.get(member.id()).is_some_and(|instance| instance.role != SimRole::Stopped);
         let value = |name: &str| member.pair(name).unwrap_or_default();

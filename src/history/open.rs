@@ -1,0 +1,100 @@
+//! The incidents as the model takes them, so that the present trouble can begin with its first failure.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use super::occurrence::{AgentCall, CallResult, CallTask, Occurrence};
+use super::story::{Incident, IncidentKind, Redundancy};
+use super::{History, period};
+use crate::model::open_incident::{PastFailure, PastIncident, PastIncidents, PastLine};
+use crate::model::units::millis;
+use crate::model::{Failure, NodeName, ResourceId, Text};
+use crate::observe::read_cib;
+use crate::wire::Stamp;
+
+/// The most kinds of failures that an incident keeps.
+const MOST_FAILURES: usize = 20;
+
+const NOT_RUNNING: u32 = 7;
+
+impl Incident {
+    pub(super) fn add_failure(&mut self, occurrence: &Occurrence, call: &AgentCall) {
+        let began = occurrence.earliest.filter(|_| call.task != CallTask::Monitor).unwrap_or(occurrence.at);
+        let failure = Failure {
+            resource: ResourceId::new(&call.resource),
+            task: Some(Text::new(call.task.word())),
+            interval_ms: None,
+            node: call.node.clone(),
+            code: (call.result == CallResult::NotRunning).then_some(NOT_RUNNING),
+            code_words: None,
+            status: None,
+            reason: if let CallResult::Failed(reason) = &call.result { Some(reason.clone()) } else { None },
+            last_change: Some(period::timestamp(began).strftime("%F %T +00:00").to_string().into()),
+            exec_ms: Some(millis(occurrence.at.since(began))),
+        };
+        let (description, at) = (occurrence.sentence().text, occurrence.at);
+        self.keep_failure(PastFailure { failure, description, began, ended: at, last: at, is_repaired: false });
+    }
+
+    pub(super) fn keep_failure(&mut self, new: PastFailure) {
+        let is_alike =
+            |own: &&mut PastFailure| own.failure.key() == new.failure.key() && own.failure.task == new.failure.task;
+        if let Some(known) = self.failures.iter_mut().find(is_alike) {
+            (known.last, known.is_repaired) = (new.last, new.is_repaired);
+        } else if self.failures.len() < MOST_FAILURES {
+            self.failures.push(new);
+        }
+    }
+
+    fn in_short(&self) -> PastIncident {
+        use IncidentKind::{AllNodesLost, Fenced, FencedOnRequest, NodeJoined, NodeLost, NodeShutdown, Unknown};
+        let (kind, quotes) = (self.cause.kind, &self.cause.quotes);
+        let is_plain =
+            matches!(kind, NodeLost | AllNodesLost | NodeShutdown | NodeJoined | Fenced | FencedOnRequest | Unknown);
+        let quotes =
+            quotes.iter().map(|own| PastLine { at: own.at, node: own.source.node.clone(), line: own.line.clone() });
+        let open = self.downtimes.iter().filter(|downtime| downtime.back.is_none());
+        PastIncident {
+            began: self.began,
+            cause: (!is_plain || quotes.len() > 0).then(|| self.cause.text().into()),
+            is_fault: (kind.is_fault() && kind != NodeShutdown) || !self.failures.is_empty(),
+            failures: self.failures.clone(),
+            quotes: quotes.collect(),
+            fenced: self.fenced.iter().map(|(node, _)| node.clone()).collect(),
+            missing_node: self
+                .cause
+                .subject
+                .as_deref()
+                .filter(|_| self.redundancy == Redundancy::Unknown)
+                .map(NodeName::new),
+            down: open.map(|downtime| ResourceId::new(&downtime.service)).collect(),
+        }
+    }
+}
+
+/// Marks the failures after which their resource was started on that node, or promoted if that is what had failed.
+pub(super) fn mark_repairs(incidents: &mut [Incident], occurrences: &[Occurrence]) {
+    let mut last_good: BTreeMap<(&str, &NodeName, CallTask), Stamp> = BTreeMap::new();
+    for occurrence in occurrences {
+        if let Some(call) = occurrence.agent_call().filter(|call| !call.is_failure()) {
+            last_good.insert((&call.resource, &call.node, call.task), occurrence.at);
+        }
+    }
+    for past in incidents.iter_mut().flat_map(|incident| &mut incident.failures) {
+        let Failure { resource, node, task, .. } = &past.failure;
+        let proof = if task.as_deref() == Some(CallTask::Promote.word()) { CallTask::Promote } else { CallTask::Start };
+        past.is_repaired = last_good.get(&(resource.as_str(), node, proof)).is_some_and(|at| *at > past.last);
+    }
+}
+
+impl History {
+    pub(crate) fn past_incidents(&self) -> PastIncidents {
+        let last = self.states.iter().rfind(|state| state.has_configuration);
+        let cib = last.and_then(|state| read_cib(self.documents.text(&state.document).as_bytes()).ok());
+        PastIncidents {
+            all: self.incidents.iter().map(Incident::in_short).collect(),
+            unread: self.unread.first().map(|why| format!("history incomplete: {why}").into()),
+            last_cib: cib.map(Arc::new),
+        }
+    }
+}

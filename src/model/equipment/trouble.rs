@@ -1,0 +1,292 @@
+//! A node in trouble: what the configuration names and it lacks, and how it differs from its peer.
+//!
+//! A difference is evidence, and is never called the cause.
+
+use core::time::Duration;
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::{Asset, AssetKind, AssetState, Equipment, Equipments, Lack, ServiceNeeds, StandbyComparison};
+use crate::model::units::{format_seconds, joined};
+use crate::model::{Cluster, NodeName, ResourceId, Rule, Text};
+use crate::wire::{Orderable as _, Stamp};
+
+const MOST_SUSPECTS: usize = 4;
+const MOST_PACKAGES: usize = 6;
+const MOST_CONTENTS: usize = 5;
+
+/// A change that all nodes have got is mentioned only within this time before the trouble.
+const JUST_BEFORE: Duration = Duration::from_mins(15);
+
+/// What a node reports only in trouble.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub(crate) struct MachineDetails {
+    /// What the files of Corosync and DRBD name for it.
+    pub(crate) named: Vec<NamedAsset>,
+    /// The newest first.
+    pub(crate) changed: Vec<ChangedFile>,
+    pub(crate) packages: BTreeMap<Text, Text>,
+    /// The owner and the mode of each path.
+    pub(crate) rights: BTreeMap<Text, Text>,
+    pub(crate) contents: BTreeMap<Text, Vec<Text>>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct NamedAsset {
+    pub(crate) asset: Asset,
+    /// Where it is named: `the disk of DRBD store`.
+    pub(crate) origin: Text,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct ChangedFile {
+    pub(crate) path: Text,
+    /// By the clock of its node.
+    pub(crate) epoch: u64,
+}
+
+/// A node on which something has failed or hangs, or whose stack does not run.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Suspect {
+    pub(crate) node: NodeName,
+    pub(crate) resource: Option<ResourceId>,
+    /// When its trouble began, to the second.
+    since: Stamp,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct TroubleComparison {
+    pub(crate) suspect: Suspect,
+    pub(crate) peer: Option<NodeName>,
+    /// The most telling first. Each names its node.
+    pub(crate) evidence: Vec<Text>,
+    /// What differs on most pairs of nodes, or has changed on both.
+    pub(crate) background: Vec<Text>,
+    pub(crate) files: Vec<DifferingFile>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct DifferingFile {
+    pub(crate) path: Text,
+    /// On the peer and on the node; `None`: not asked for, or not every user may read it.
+    pub(crate) lines: Option<[Vec<Text>; 2]>,
+}
+
+impl Cluster {
+    /// The node of the first failure comes first.
+    pub(crate) fn suspects(&self, now: Stamp) -> Vec<Suspect> {
+        let mut all: Vec<Suspect> = Vec::new();
+        let mut add = |node: &NodeName, id: Option<&ResourceId>, since: Stamp| {
+            let resource = id.map(|id| ResourceId::new(id.without_instance()));
+            if all.iter().all(|known| known.node != *node || (resource.is_some() && known.resource != resource)) {
+                all.push(Suspect { node: node.clone(), resource, since: Stamp::from_secs(since.secs()) });
+            }
+        };
+        for past in self.open_incident(now).into_iter().flat_map(|incident| incident.first_failures()) {
+            add(&past.failure.node, Some(&past.failure.resource), past.ended);
+        }
+        let Some(newest) = self.newest_trouble() else { return Vec::new() };
+        if let Some(status) = self.state().status.as_deref() {
+            for failure in &status.failures {
+                add(&failure.node, Some(&failure.resource), self.time_of_failure(failure).unwrap_or(newest));
+            }
+            for slow in self.problems().iter().filter(|problem| problem.rule == Rule::OperationSlow) {
+                for part in status.primitives().filter(|part| slow.subject.resource() == Some(&part.id)) {
+                    part.on
+                        .iter()
+                        .filter(|_| part.role.is_moving())
+                        .for_each(|node| add(node, Some(&part.id), slow.began()));
+                }
+            }
+            for probe in status.failed_probes.iter().filter(|probe| self.is_down(&probe.resource, now)) {
+                add(&probe.node, Some(&probe.resource), self.time_of_failure(probe).unwrap_or(newest));
+            }
+        }
+        for (node, _) in self.connected().filter(|(_, view)| view.runs_pacemaker() == Some(false)) {
+            add(node, None, newest);
+        }
+        all.truncate(MOST_SUSPECTS);
+        all
+    }
+}
+
+impl Suspect {
+    fn named<'a>(&self, needs: &'a ServiceNeeds, own: &'a Equipment) -> impl Iterator<Item = &'a NamedAsset> + use<'a> {
+        let of_resource = self.resource.as_ref().and_then(|id| needs.named.get(id));
+        of_resource.into_iter().flatten().chain(&own.details.named)
+    }
+
+    /// What to ask all nodes. The answers raise the next questions.
+    pub(crate) fn assets(suspects: &[Self], needs: &ServiceNeeds, all: &Equipments<'_>) -> BTreeSet<Asset> {
+        let first = suspects.first().map(|first| AssetKind::Trouble.named(&first.since.secs().to_string()));
+        let mut assets = BTreeSet::from_iter(first);
+        for suspect in suspects {
+            let Some(Ok(own)) = all.get(&suspect.node) else { continue };
+            let named = suspect.named(needs, own).map(|named| named.asset.clone());
+            assets.extend(named.filter(|asset| asset.kind != AssetKind::Address));
+            assets.extend(own.details.changed.iter().map(|file| AssetKind::File.named(&file.path)));
+        }
+        assets
+    }
+}
+
+impl TroubleComparison {
+    /// `None`: its node has sent no report.
+    pub(crate) fn of(suspect: Suspect, needs: &ServiceNeeds, all: &Equipments<'_>, cluster: &Cluster) -> Option<Self> {
+        let own = *all.get(&suspect.node)?.as_ref().ok()?;
+        let mut peers: Vec<(&NodeName, &Equipment)> = Vec::new();
+        for (node, report) in all.iter().filter(|(node, _)| ***node != suspect.node) {
+            peers.extend(report.as_ref().ok().map(|equipment| (*node, *equipment)));
+        }
+        let parts = || cluster.state().status.iter().flat_map(|status| status.primitives());
+        let runs_on =
+            |node: &NodeName| parts().any(|part| Some(&part.id) == suspect.resource.as_ref() && part.on.contains(node));
+        let peer = peers.iter().find(|(node, _)| runs_on(node)).or(peers.first()).copied();
+        let mut result = Self {
+            suspect,
+            peer: peer.map(|(node, _)| node.clone()),
+            evidence: Vec::new(),
+            background: Vec::new(),
+            files: Vec::new(),
+        };
+        let missing = result.add_missing(needs, own, peer.map(|(_, other)| other));
+        if let Some((name, other)) = peer {
+            let sides = Sides { own, other, peer: name };
+            result.add_needs(needs, &missing, sides);
+            result.add_changes(sides, cluster);
+            result.add_packages(sides, cluster);
+        }
+        Some(result)
+    }
+
+    /// The questions for the lines of the files that differ.
+    pub(crate) fn content_assets(&self) -> impl Iterator<Item = Asset> {
+        self.files.iter().take(MOST_CONTENTS).map(|file| AssetKind::Content.named(&file.path))
+    }
+
+    fn add_missing(&mut self, needs: &ServiceNeeds, own: &Equipment, other: Option<&Equipment>) -> BTreeSet<Asset> {
+        let lacks = |equipment: &Equipment, asset: &Asset| match asset.name.parse() {
+            Ok(address) if asset.kind == AssetKind::Address => {
+                let known = &equipment.tables.addresses;
+                known.keys().any(|own| !own.is_loopback()) && !known.contains_key(&address)
+            }
+            _ => equipment.state(asset) == Some(AssetState::Missing),
+        };
+        let mut missing = BTreeSet::new();
+        for NamedAsset { asset, origin } in self.suspect.named(needs, own) {
+            if lacks(own, asset) && missing.insert(asset.clone()) {
+                let is_shared = asset.kind != AssetKind::Address && other.is_some_and(|other| lacks(other, asset));
+                let peer = self.peer.as_ref().filter(|_| is_shared).map(|peer| format!("; so does {peer}"));
+                self.evidence
+                    .push(format!("{} lacks {asset}, {origin}{}", self.suspect.node, peer.unwrap_or_default()).into());
+            }
+        }
+        missing
+    }
+
+    fn add_needs(&mut self, needs: &ServiceNeeds, missing: &BTreeSet<Asset>, sides: Sides<'_>) {
+        let Sides { own, other, peer } = sides;
+        let Suspect { node, resource: Some(id), .. } = self.suspect.clone() else { return };
+        let mut comparison = StandbyComparison::new(&id, peer, &node);
+        comparison.add_resource(needs, [other, own]);
+        for lack in
+            comparison.lacks.iter().filter(|lack| !matches!(lack, Lack::Missing(asset) if missing.contains(asset)))
+        {
+            self.evidence.push(format!("{node} lacks {}, unlike {peer}", lack.description()).into());
+        }
+        let needed = needs.by_resource.get(&id).into_iter().flatten().map(|need| &need.asset);
+        let of_units =
+            needed.clone().filter_map(|unit| own.unit_needs.get(&unit.name)).flatten().map(|need| &need.asset);
+        let named = needs.named.get(&id).into_iter().flatten().map(|named| &named.asset);
+        for asset in needed.chain(of_units).chain(named).collect::<BTreeSet<_>>() {
+            let ids = own.accounts.get(asset).zip(other.accounts.get(asset));
+            if let Some((own, others)) = ids.filter(|(own, others)| own != others) {
+                self.evidence.push(format!("{asset} has id {own} on {node}, and {others} on {peer}").into());
+            }
+            if let Some(difference) = self.file_difference(&asset.name, sides) {
+                self.evidence.push(format!("{asset} on {node} {difference}").into());
+            }
+        }
+        // The others were told above, with both sides.
+        let further = comparison
+            .differences
+            .iter()
+            .filter(|text| self.files.iter().all(|file| !text.starts_with(file.path.as_str())));
+        self.background.extend(further.map(|text| Text::from(format!("on {node}, unlike on {peer}: {text}"))));
+    }
+
+    /// A clause about a path of the node.
+    fn file_difference(&mut self, path: &Text, Sides { own, other, peer }: Sides<'_>) -> Option<String> {
+        let rights = own.details.rights.get(path).zip(other.details.rights.get(path));
+        let mut clauses = Vec::new();
+        if let Some((own, others)) = rights.filter(|(own, others)| own != others) {
+            clauses.push(format!("has owner and mode {own}, not {others} as on {peer}"));
+        }
+        if own.checksums.get(path).zip(other.checksums.get(path)).is_some_and(|(own, others)| own != others) {
+            clauses.push(format!("differs from that on {peer}"));
+            if self.files.iter().all(|file| file.path != *path) {
+                let lines = other.details.contents.get(path).zip(own.details.contents.get(path));
+                self.files.push(DifferingFile {
+                    path: path.clone(),
+                    lines: lines.map(|(old, new)| [old.clone(), new.clone()]),
+                });
+            }
+        }
+        (!clauses.is_empty()).then(|| clauses.join(", and "))
+    }
+
+    fn add_changes(&mut self, sides: Sides<'_>, cluster: &Cluster) {
+        let (node, since) = (self.suspect.node.clone(), self.suspect.since);
+        for ChangedFile { path, epoch } in &sides.own.details.changed {
+            let before = since.since(cluster.by_clock_of(&node, *epoch));
+            let change = format!("changed {} before", format_seconds(before.as_secs()));
+            let told = format!("{path} on {node} ");
+            let is_own = sides.other.state(&AssetKind::File.named(path)) == Some(AssetState::Missing);
+            let difference =
+                if is_own { Some(format!("is not on {}", sides.peer)) } else { self.file_difference(path, sides) };
+            if let Some(line) = self.evidence.iter_mut().find(|line| line.starts_with(&told)) {
+                *line = format!("{line}; it {change}").into();
+            } else if let Some(difference) = difference {
+                let list = if before <= JUST_BEFORE { &mut self.evidence } else { &mut self.background };
+                list.push(format!("{told}{change}, and {difference}").into());
+            } else if before <= JUST_BEFORE {
+                self.background.push(format!("{told}{change}, and is the same on {}", sides.peer).into());
+            }
+        }
+    }
+
+    fn add_packages(&mut self, Sides { own, other, peer }: Sides<'_>, cluster: &Cluster) {
+        let node = &self.suspect.node;
+        let [own, others] = [(own, node), (other, peer)].map(|(equipment, node)| {
+            let mut all: BTreeMap<&str, &str> =
+                equipment.details.packages.iter().map(|(name, version)| (name.as_str(), version.as_str())).collect();
+            for component in ["pacemaker", "drbd", "drbd-utils"] {
+                if let Some(version) = cluster.version_on(node, component) {
+                    all.entry(component).or_insert(version);
+                }
+            }
+            all
+        });
+        let has_lists = own.len() > 3 && others.len() > 3;
+        let mut names: Vec<&str> = BTreeSet::from_iter(own.keys().chain(others.keys()).copied()).into_iter().collect();
+        names.retain(|name| {
+            own.get(name) != others.get(name) && (has_lists || (own.contains_key(name) && others.contains_key(name)))
+        });
+        names.order_by_key(|name| !["pacemaker", "corosync", "drbd", "agents"].iter().any(|part| name.contains(part)));
+        let describe = |name: &&str| {
+            format!("{name} {}, not {}", own.get(name).unwrap_or(&"missing"), others.get(name).unwrap_or(&"missing"))
+        };
+        let more = names.len().checked_sub(MOST_PACKAGES).filter(|more| *more > 0).map(|more| format!("; {more} more"));
+        if !names.is_empty() {
+            let list = joined(names.iter().take(MOST_PACKAGES).map(describe), "; ");
+            self.background
+                .push(format!("packages on {node}, unlike on {peer}: {list}{}", more.unwrap_or_default()).into());
+        }
+    }
+}
+
+#[derive(Clone, Copy)]
+struct Sides<'a> {
+    own: &'a Equipment,
+    other: &'a Equipment,
+    peer: &'a NodeName,
+}

@@ -1,0 +1,167 @@
+//! The incident behind the present trouble. The history finds each first failure; this file only selects the one that is still open.
+
+use core::time::Duration;
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use super::cib::CibDocument;
+use super::findings::FAILURES;
+use super::pacemaker::quotations::LoggedLine;
+use super::{Cluster, Failure, NodeName, Problem, ResourceId, Rule, Severity, Text};
+use crate::wire::Stamp;
+
+/// By how much the status and a log can differ in the time of one failure, beyond the time that its operation took.
+const SAME_MOMENT: Duration = Duration::from_secs(3);
+
+/// What the nodes' records tell of the last day.
+#[derive(Debug, Default)]
+pub(crate) struct PastIncidents {
+    /// Oldest first.
+    pub(crate) all: Vec<PastIncident>,
+    /// Why some records, or all, were not read.
+    pub(crate) unread: Option<Text>,
+    /// It names what the services need while no node runs Pacemaker.
+    pub(crate) last_cib: Option<Arc<CibDocument>>,
+}
+
+#[derive(Debug)]
+pub(crate) struct PastIncident {
+    pub(crate) began: Stamp,
+    /// `None`: it tells no more than the status, as when a node has left.
+    pub(crate) cause: Option<Text>,
+    /// Whether it began with a fault, and not with something that an operator wanted.
+    pub(crate) is_fault: bool,
+    /// The first of each kind, in order.
+    pub(crate) failures: Vec<PastFailure>,
+    pub(crate) quotes: Vec<PastLine>,
+    /// A node is listed for each of its fencings.
+    pub(crate) fenced: Vec<NodeName>,
+    /// The node that it began with, if that is not back when the records end.
+    pub(crate) missing_node: Option<NodeName>,
+    /// The services that are still down then.
+    pub(crate) down: BTreeSet<ResourceId>,
+}
+
+#[derive(Debug, Clone)]
+pub(crate) struct PastFailure {
+    /// As the status would have it, so that its logs are read in the same way.
+    pub(crate) failure: Failure,
+    pub(crate) description: Text,
+    /// When the first of this kind began and ended, and when the last one ended.
+    pub(crate) began: Stamp,
+    pub(crate) ended: Stamp,
+    pub(crate) last: Stamp,
+    /// Whether the resource has been started or promoted on that node since.
+    pub(crate) is_repaired: bool,
+}
+
+#[derive(Debug)]
+pub(crate) struct PastLine {
+    pub(crate) at: Stamp,
+    pub(crate) node: NodeName,
+    pub(crate) line: LoggedLine,
+}
+
+/// Why an incident is open, the best reason first.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum OpenReason {
+    FaultKeepsServiceDown,
+    FailureOfDownService,
+    ChangeKeepsServiceDown,
+    Failure,
+    NodeOut,
+}
+
+impl PastFailure {
+    pub(crate) fn is_at(&self, at: Stamp) -> bool {
+        (self.began.before(SAME_MOMENT)..=self.last + SAME_MOMENT).contains(&at)
+    }
+}
+
+impl PastIncident {
+    /// The first failure, and the next one if the first was only a monitor that missed its resource.
+    pub(crate) fn first_failures(&self) -> &[PastFailure] {
+        let is_symptom = self.failures.first().is_some_and(|first| first.failure.task.as_deref() == Some("monitor"));
+        &self.failures[..self.failures.len().min(1 + usize::from(is_symptom))]
+    }
+}
+
+impl Problem {
+    /// Whether a service is down, a resource has failed or hangs, or a node is out.
+    fn is_trouble(&self) -> bool {
+        use Rule::{ClusterDown, NoPacemaker, NodeOffline, NodeStandbyOnFail, OperationSlow};
+        (self.rule.is_stop() && self.severity == Severity::Critical)
+            || FAILURES.contains(&self.rule)
+            || self.rule.is_node_lost()
+            || matches!(self.rule, ClusterDown | NodeOffline | NodeStandbyOnFail | NoPacemaker | OperationSlow)
+    }
+}
+
+impl Cluster {
+    /// When the newest trouble began; `None`: there is none.
+    pub(crate) fn newest_trouble(&self) -> Option<Stamp> {
+        let troubles = self.counted_problems().filter(|problem| problem.is_trouble() && !self.is_recorded());
+        troubles.map(Problem::began).max()
+    }
+
+    /// The configuration in force, or else the last one in the records.
+    pub(crate) fn last_known_cib(&self) -> Option<&Arc<CibDocument>> {
+        let recorded = self.past.as_ref().filter(|_| self.has_problem(Rule::ClusterDown));
+        self.whole_cib().or_else(|| recorded?.last_cib.as_ref())
+    }
+
+    /// Of those with the best reason, the newest.
+    pub(crate) fn open_incident(&self, now: Stamp) -> Option<&PastIncident> {
+        let mut best: Option<(OpenReason, &PastIncident)> = None;
+        let mut down_since: Option<Stamp> = None;
+        for incident in &self.past.as_ref()?.all {
+            if incident.down.iter().any(|service| self.is_down(service, now)) {
+                down_since.get_or_insert(incident.began);
+            }
+            if let Some(reason) = self.open_reason(incident, down_since, now)
+                && best.is_none_or(|(known, _)| reason <= known)
+            {
+                best = Some((reason, incident));
+            }
+        }
+        best.map(|(_, incident)| incident)
+    }
+
+    /// `down_since`: when this or an earlier incident took down a service that is still down.
+    fn open_reason(&self, incident: &PastIncident, down_since: Option<Stamp>, now: Stamp) -> Option<OpenReason> {
+        let keeps_down = incident.down.iter().any(|service| self.is_down(service, now));
+        let mut unrepaired = incident.failures.iter().filter(|past| !past.is_repaired);
+        // A stop of all nodes erases the failures, and their causes stay.
+        let may_keep_down = down_since.is_some() || self.has_problem(Rule::ClusterDown);
+        let status_failures = || self.state().status.iter().flat_map(|status| &status.failures);
+        let stands = |past: &PastFailure| {
+            let mut same = status_failures().filter(|own| own.key() == past.failure.key());
+            same.any(|own| self.time_of_failure(own).is_some_and(|at| past.is_at(at)))
+        };
+        Some(if keeps_down && incident.is_fault {
+            OpenReason::FaultKeepsServiceDown
+        } else if may_keep_down && unrepaired.clone().any(|past| self.is_down(&past.failure.resource, now)) {
+            OpenReason::FailureOfDownService
+        } else if keeps_down {
+            OpenReason::ChangeKeepsServiceDown
+        } else if incident.failures.iter().any(stands)
+            || unrepaired.any(|past| incident.fenced.contains(&past.failure.node) && self.is_out(&past.failure.node))
+        {
+            OpenReason::Failure
+        } else {
+            incident.missing_node.as_ref().filter(|node| self.is_out(node))?;
+            OpenReason::NodeOut
+        })
+    }
+
+    /// Whether the service with this id, or with this part, is down.
+    pub(crate) fn is_down(&self, id: &ResourceId, now: Stamp) -> bool {
+        let mut services = self.state().status.iter().flat_map(|status| &status.resources);
+        self.has_problem(Rule::ClusterDown)
+            || services.any(|service| service.has_part(id) && service.is_down(&self.absent_nodes(now)))
+    }
+
+    fn is_out(&self, node: &NodeName) -> bool {
+        self.has_problem(Rule::ClusterDown) || self.state().node(node).is_some_and(|row| !row.state.is_up())
+    }
+}

@@ -1,0 +1,33 @@
+# shellcheck shell=bash disable=SC2154 # equipment.sh collects the present paths.
+# The functions of equipment.sh for a node in trouble, and for its peer. They only read.
+#   changed SECONDS PATH            a file that has changed in the day before the trouble
+#   package NAME VERSION
+#   details PATH USER:GROUP MODE    of each path that was asked for
+#   content PATH LINE               of a file that any user may read
+
+# These differ on all nodes, or are rewritten in normal use.
+own_files='.*/(hostname|machine-id|ssh_host_.*|g?shadow|.*-|mtab|adjtime|ld.so.cache|\.pwd.lock|lvm/(archive|backup)/.*)|.*[[:cntrl:]].*'
+
+trouble() { # SECONDS
+  local time file
+  in_trouble=1
+  while read -r time file; do row changed "${time%.*}" "$file"; done < <(
+    timeout 3 find /etc /usr/local/{bin,sbin} /usr/lib/ocf -xdev -regextype posix-extended -type f -size -1000k \
+      -newerct "@$(($1 - 86400))" ! -newerct "@$(($1 + 2))" ! -regex "$own_files" -printf '%C@ %p\n' | sort -rn | head -n 20
+  )
+  # shellcheck disable=SC2016
+  timeout 3 dpkg-query -W -f '${db:Status-Status} package\t${Package}\t${Version}\n' | sed -n 's/^installed //p'
+  [[ -e /var/lib/dpkg/status ]] || timeout 3 rpm -qa --qf 'package\t%{NAME}\t%{VERSION}-%{RELEASE}\n'
+}
+
+details() {
+  [[ -z ${in_trouble:-} || ${#present[@]} = 0 ]] || timeout 3 stat -L --printf 'details\t%n\t%U:%G %a\n' -- "${present[@]}"
+}
+
+# A file that only some users may read counts as a secret.
+content() { # PATH
+  local line reader=(head -c 100000 -- "$1")
+  [[ $(find -L "$1" -maxdepth 0 -type f -perm -o=r) ]] && grep -qI '' -- "$1" && ! grep -q 'PRIVATE KEY' -- "$1" || return
+  ((EUID != 0)) || reader=(setpriv --reuid=65534 --regid=65534 --clear-groups "${reader[@]}")
+  "${reader[@]}" | while IFS= read -r line || [[ $line ]]; do row content "$1" "$line"; done
+}

@@ -1,0 +1,73 @@
+//! The first failure of the open incident, and the node in trouble beside its peer. `status` and `why` share them.
+
+use crate::model::findings::Quote;
+use crate::model::pacemaker::quotations::{LineWeight, heaviest};
+use crate::model::{Cluster, Problem, ResourceId, Rule, shell};
+use crate::text::clock::moment;
+use crate::text::{Line, PageBuilder, PageContext, Tone};
+
+/// The most quoted lines of a failure, so that its fix is among the first ten lines.
+pub(crate) const FIRST_QUOTES: usize = 3;
+
+/// A routine line or a warning gives way as soon as another one tells of an error.
+pub(crate) fn first_quotes(problem: &Problem, most: usize) -> Vec<&Quote> {
+    let best = problem.quotes.iter().map(|quote| quote.weight).max().unwrap_or(LineWeight::Routine);
+    let telling = problem.quotes.iter().filter(|quote| quote.weight >= best.min(LineWeight::Closing));
+    heaviest(telling.collect(), most, |quote| quote.weight)
+}
+
+pub(crate) fn put_quote(context: &PageContext<'_>, Quote { line, .. }: &Quote, indent: usize, page: &mut PageBuilder) {
+    let at = moment(line.at, context.now, context.utc_offset_s);
+    let source = Line::of(Tone::Dim, format!("{at} {}:", context.node_name(&line.node)));
+    page.quotation(indent, source.then(format!(" {}", line.words)));
+}
+
+pub(crate) fn put_first_failure(context: &PageContext<'_>, first: &Problem, indent: usize, page: &mut PageBuilder) {
+    let at = moment(first.began(), context.now, context.utc_offset_s);
+    page.item(indent, Line::of(Tone::Dim, format!("{at} ")).and(Tone::Bad, first.title.as_str()));
+    for quote in first_quotes(first, FIRST_QUOTES) {
+        put_quote(context, quote, 2, page);
+    }
+}
+
+/// `is_own`: whether a resource concerns the page.
+pub(crate) fn first_failure(context: &PageContext<'_>, is_own: &dyn Fn(&ResourceId) -> bool, page: &mut PageBuilder) {
+    let first = context.cluster.problems().iter().find(|problem| problem.rule == Rule::FirstFailure);
+    if let Some(first) = first.filter(|first| first.subject.resource().is_none_or(is_own)) {
+        put_first_failure(context, first, 0, page);
+    }
+    if let Some(why) = context.cluster.past.as_ref().and_then(|past| past.unread.as_ref()) {
+        page.put(Line::of(Tone::Warn, why.as_str()));
+    }
+}
+
+pub(crate) fn comparisons(
+    cluster: &Cluster,
+    asked: &ResourceId,
+    is_own: &dyn Fn(&ResourceId) -> bool,
+    page: &mut PageBuilder,
+) {
+    let mut told = std::collections::BTreeSet::new();
+    for one in
+        cluster.readiness().inspection.troubles.iter().filter(|one| one.suspect.resource.as_ref().is_none_or(is_own))
+    {
+        let lines: Vec<_> = one.evidence.iter().chain(&one.background).filter(|line| told.insert(*line)).collect();
+        if lines.is_empty() {
+            continue;
+        }
+        let peer = one.peer.as_ref().map(|peer| format!(", compared with {peer}")).unwrap_or_default();
+        page.heading(&format!("on {}{peer}", one.suspect.node));
+        for line in lines {
+            page.item(2, Line::plain(line.as_str()));
+        }
+        if !one.files.is_empty() {
+            page.item(
+                2,
+                Line::of(
+                    Tone::Dim,
+                    format!("the lines that differ: {}", cluster.render(&shell!["why", asked, "--diff"].into())),
+                ),
+            );
+        }
+    }
+}
