@@ -180,7 +180,7 @@ impl ActionCall<'_> {
             // The status shows neither where a restriction of a stopped resource is set, nor what an offline node has.
             self.session.check(CheckScope::Equipment).await;
             if matches!(intent, Intent::Stack(_)) {
-                self.session.read_open_incident(CheckScope::Equipment).await;
+                self.session.read_open_incident(CheckScope::Nothing).await;
             }
             self.session.check(CheckScope::Nothing).await;
         }

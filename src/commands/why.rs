@@ -43,7 +43,7 @@ async fn print_diffs(session: &mut HeadlessSession, context: &Context) -> Result
     }
     session.inner.want_file_texts();
     read_trouble(session, context).await;
-    send(&context.render(report::file_diff_lines(session.inner.live())))?;
+    send(&context.render(report::file_diff_lines(session.inner.live(), session.inner.now())))?;
     Ok(ExitCode::SUCCESS)
 }
 

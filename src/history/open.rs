@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::occurrence::{AgentCall, CallResult, CallTask, Occurrence};
+use super::occurrence::{AgentCall, CallResult, CallTask, NodeNews, Occurrence, OccurrenceKind};
 use super::story::{Incident, IncidentKind, Redundancy};
 use super::{History, period};
 use crate::model::open_incident::{PastFailure, PastIncident, PastIncidents, PastLine};
@@ -61,6 +61,7 @@ impl Incident {
             failures: self.failures.clone(),
             quotes: quotes.collect(),
             fenced: self.fenced.iter().map(|(node, _)| node.clone()).collect(),
+            returned: self.returned.clone(),
             missing_node: self
                 .cause
                 .subject
@@ -72,13 +73,23 @@ impl Incident {
     }
 }
 
-/// Marks the failures after which their resource was started on that node, or promoted if that is what had failed.
+/// Marks the failures after which their resource was started on that node, or promoted if that is what had failed,
+/// and the fenced nodes that have returned.
 pub(super) fn mark_repairs(incidents: &mut [Incident], occurrences: &[Occurrence]) {
     let mut last_good: BTreeMap<(&str, &NodeName, CallTask), Stamp> = BTreeMap::new();
+    let mut last_join: BTreeMap<&NodeName, Stamp> = BTreeMap::new();
     for occurrence in occurrences {
+        if let OccurrenceKind::Node(node, NodeNews::Joined) = &occurrence.what {
+            last_join.insert(node, occurrence.at);
+        }
         if let Some(call) = occurrence.agent_call().filter(|call| !call.is_failure()) {
             last_good.insert((&call.resource, &call.node, call.task), occurrence.at);
         }
+    }
+    for incident in &mut *incidents {
+        let last_fencings: BTreeMap<&NodeName, &Stamp> = incident.fenced.iter().map(|(node, at)| (node, at)).collect();
+        let returned = last_fencings.into_iter().filter(|(node, fenced)| last_join.get(node) > Some(fenced));
+        incident.returned = returned.map(|(node, _)| node.clone()).collect();
     }
     for past in incidents.iter_mut().flat_map(|incident| &mut incident.failures) {
         let Failure { resource, node, task, .. } = &past.failure;

@@ -41,6 +41,8 @@ fn joined(mut first: Incident, mut next: Incident) -> Incident {
     first.cause.clauses.repeats += 1;
     first.story.append(&mut next.story);
     first.downtimes.append(&mut next.downtimes);
+    first.returned.retain(|node| next.fenced.iter().all(|(own, _)| own != node));
+    first.returned.append(&mut next.returned);
     first.fenced.append(&mut next.fenced);
     for failure in next.failures {
         first.keep_failure(failure);

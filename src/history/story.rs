@@ -28,6 +28,8 @@ pub(crate) struct Incident {
     pub(super) failures: Vec<crate::model::open_incident::PastFailure>,
     /// Each fencing that has worked, with its time.
     pub(super) fenced: Vec<(NodeName, Stamp)>,
+    /// Those nodes that have joined since their last fencing.
+    pub(super) returned: Vec<NodeName>,
     pub(crate) redundancy: Redundancy,
     /// The warnings in the logs of its time that the story does not tell.
     pub(crate) warnings: Vec<FoldedWarning>,

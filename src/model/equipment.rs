@@ -19,7 +19,7 @@ use crate::wire::SortedMap;
 pub(crate) use comparison::{Lack, StandbyComparison, compare, have_same_accounts};
 pub(crate) use data::{DataCheck, DataReport, DataTrace, LocalData, TraceKind};
 pub(crate) use needs::ServiceNeeds;
-pub(crate) use trouble::{ChangedFile, MachineDetails, NamedAsset, Suspect, TroubleComparison};
+pub(crate) use trouble::{ChangedFile, NamedAsset, NodeInventory, TroubleComparison, TroubledNode};
 
 /// One thing that a node can have.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -97,7 +97,7 @@ pub(crate) struct Equipment {
     pub(crate) umbrellas: Vec<UmbrellaUnit>,
     pub(crate) data: DataReport,
     pub(crate) tables: super::tables::NodeTables,
-    pub(crate) details: MachineDetails,
+    pub(crate) details: NodeInventory,
     pub(crate) identity: super::fencing::identity::MachineIdentity,
 }
 

@@ -36,6 +36,8 @@ pub(crate) struct PastIncident {
     pub(crate) quotes: Vec<PastLine>,
     /// A node is listed for each of its fencings.
     pub(crate) fenced: Vec<NodeName>,
+    /// Those of them that have joined since their last fencing.
+    pub(crate) returned: Vec<NodeName>,
     /// The node that it began with, if that is not back when the records end.
     pub(crate) missing_node: Option<NodeName>,
     /// The services that are still down then.

@@ -169,13 +169,15 @@ impl Cluster {
     fn fence_cause(&self, node: &NodeName, now: Stamp) -> Option<ReturnObstacle> {
         self.state().node(node).filter(|row| !row.state.is_up() || self.has_problem(Rule::ClusterDown))?;
         let incident = self.past.as_ref()?.all.iter().rfind(|incident| incident.fenced.contains(node))?;
-        let past = incident.failures.iter().find(|past| past.failure.node == *node && !past.is_repaired)?;
-        let id = &past.failure.resource;
-        // A service that runs elsewhere stays there, so only its probe can fail again.
-        let will_repeat = self.is_down(id, now) || incident.fenced.iter().filter(|own| *own == node).count() > 1;
+        let unrepaired = || incident.failures.iter().filter(|past| past.failure.node == *node && !past.is_repaired);
+        let stop = unrepaired().find(|past| past.failure.task.as_deref() == Some("stop"));
+        let id = &stop.or(unrepaired().next())?.failure.resource;
+        // A service that runs elsewhere stays there, and a node that has joined since has passed its probes.
+        let is_loop = incident.fenced.iter().filter(|own| *own == node).count() > 1;
+        let will_repeat = (is_loop || (stop.is_some() && self.is_down(id, now))) && !incident.returned.contains(node);
         Some(ReturnObstacle {
             harm: if will_repeat { ReturnHarm::SameFailure } else { ReturnHarm::Unknown },
-            cause: format!("{node} was fenced because {id} failed there"),
+            cause: format!("{node} was fenced {} {id} failed there", if stop.is_some() { "because" } else { "after" }),
             fix: fix!["repair what made ", id.as_str(), " fail; the timeline: ", shell!["history"]],
         })
     }

@@ -2,6 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use hatui_parsers::cib::SECRET_WORDS;
+
 use super::node_program;
 use super::setup::{ConfiguredResource, CorosyncConf};
 use crate::model::NodeName;
@@ -22,6 +24,9 @@ const PROGRAM: &str = concat!(
 
 /// The most bytes of arguments. ssh passes a command as one argument of a shell, which Linux limits to 128 KiB.
 const MOST_BYTES: usize = 100_000;
+
+/// The most changed files of a node.
+const MOST_CHANGED: usize = 20;
 
 /// The most lines of a report.
 const MOST_LINES: usize = 50_000;
@@ -96,7 +101,7 @@ impl EquipmentReport {
                     name(AssetKind::Path, path, format!("the {key} of DRBD {}", file.name));
                 }
             }
-            if let Some(address) = file.address(node) {
+            if let Some(address) = file.address(node).filter(|address| !address.is_unspecified()) {
                 name(AssetKind::Address, &address.to_string(), format!("its address for DRBD {}", file.name));
             }
         }
@@ -160,12 +165,16 @@ impl EquipmentReport {
             ["table", ref fact @ ..] => _ = super::tables::add(&mut equipment.tables, fact),
             ["changed", seconds, path] => {
                 let changed = seconds.parse().ok().map(|epoch| ChangedFile { path: path.into(), epoch });
-                equipment.details.changed.extend(changed);
+                // The peer is asked for these files, so a node must not name others.
+                let is_searched = ["/etc/", "/usr/local/", "/usr/lib/ocf/"].iter().any(|root| path.starts_with(root));
+                let is_wanted = is_searched && !path.contains("/..") && path.len() < 300;
+                let has_room = equipment.details.changed.len() < MOST_CHANGED;
+                equipment.details.changed.extend(changed.filter(|_| is_wanted && has_room));
             }
             ["package", name, version] => equipment.details.packages.extend([(name.into(), version.into())]),
             ["details", path, rights] => equipment.details.rights.extend([(path.into(), rights.into())]),
             ["content", path, ref line @ ..] => {
-                equipment.details.contents.entry(path.into()).or_default().push(Text::foreign(&line.join("    ")));
+                equipment.details.contents.entry(path.into()).or_default().push(configuration_line(&line.join("    ")));
             }
             ["fstab", folder] => self.mounted_at_boot.extend([Text::new(folder)]),
             ["alias", disk, link] => self.stable_names.extend([(Text::new(disk), Text::new(link))]),
@@ -204,4 +213,30 @@ fn asset_state(keyword: &str) -> Option<AssetState> {
         "hidden" => AssetState::Hidden,
         _ => return None,
     })
+}
+
+/// A file can have any syntax, so all is hidden after a word that may introduce a secret.
+fn configuration_line(line: &str) -> Text {
+    let lower = line.to_ascii_lowercase();
+    let signs = SECRET_WORDS.iter().chain(&["auth", "community", "key", "token", "credential"]);
+    let Some(start) = signs.filter_map(|sign| lower.find(sign)).min() else { return Text::foreign(line) };
+    let is_in_word = |c: char| c.is_ascii_alphabetic() || matches!(c, '_' | '-');
+    let end = lower[start..].find(|c| !is_in_word(c)).map_or(line.len(), |length| start + length);
+    Text::foreign(&format!("{}{}", &line[..end], if end < line.len() { " ****" } else { "" }))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn lines_of_a_file_lose_their_secrets_and_changed_files_are_only_the_searched_ones() {
+        let lines = ["stats auth admin:s3cret", "user a insecure-password s3cret", "rocommunity s3cret", "listen 81;"];
+        let rows: String = lines.iter().flat_map(|line| ["content\t/etc/a\t", line, "\n"]).collect();
+        let output = format!("{rows}changed\t1\t/proc/kcore\nchanged\t1\t/etc/../dev/sda\nchanged\t1\t/etc/a\nend\n");
+        let details = read_equipment(output.as_bytes()).unwrap().equipment.details;
+        let shown = format!("{:?}", details.contents);
+        assert!(!shown.contains("s3cret") && shown.contains("listen 81;"), "{shown}");
+        assert_eq!(details.changed, [ChangedFile { path: "/etc/a".into(), epoch: 1 }]);
+    }
 }

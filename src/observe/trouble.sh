@@ -3,7 +3,7 @@
 #   changed SECONDS PATH            a file that has changed in the day before the trouble
 #   package NAME VERSION
 #   details PATH USER:GROUP MODE    of each path that was asked for
-#   content PATH LINE               of a file that any user may read
+#   content PATH LINE               of a small text that any user may read
 
 # These differ on all nodes, or are rewritten in normal use.
 own_files='.*/(hostname|machine-id|ssh_host_.*|g?shadow|.*-|mtab|adjtime|ld.so.cache|\.pwd.lock|lvm/(archive|backup)/.*)|.*[[:cntrl:]].*'
@@ -27,7 +27,7 @@ details() {
 # A file that only some users may read counts as a secret.
 content() { # PATH
   local line reader=(head -c 100000 -- "$1")
-  [[ $(find -L "$1" -maxdepth 0 -type f -perm -o=r) ]] && grep -qI '' -- "$1" && ! grep -q 'PRIVATE KEY' -- "$1" || return
+  [[ $(find -L "$1" -maxdepth 0 -type f -perm -o=r -size -97k) ]] && grep -qI '' -- "$1" && ! grep -q 'PRIVATE KEY' -- "$1" || return
   ((EUID != 0)) || reader=(setpriv --reuid=65534 --regid=65534 --clear-groups "${reader[@]}")
   "${reader[@]}" | while IFS= read -r line || [[ $line ]]; do row content "$1" "$line"; done
 }

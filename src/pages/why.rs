@@ -6,6 +6,7 @@ use crate::forecast::why::answer::{NodeAnswer, PlacementStatus, WhyAnswer};
 use crate::forecast::why::cause::{Cause, Reason};
 use crate::model::claim::ClaimWord;
 use crate::model::findings::manual_fencing_steps;
+use crate::model::open_incident::{PastFailure, PastIncident};
 use crate::model::reports::errors::NodeError;
 use crate::model::reports::logs::mentions;
 use crate::model::units::{count, joined};
@@ -155,13 +156,24 @@ fn failures(context: &PageContext<'_>, why: &WhyAnswer, page: &mut PageBuilder) 
         page.heading("failed operations");
     }
     for failure in shown {
-        let is_described = ends.iter().any(|end| end.failure().map(Failure::key) == Some(failure.key()));
+        // The page has begun with these.
+        let first = cluster.open_incident(context.now).map(PastIncident::first_failures).unwrap_or_default();
+        let is_same = |past: &PastFailure| past.failure.key() == failure.key() && past.failure.task == failure.task;
+        let is_first = first.iter().any(is_same);
+        let is_described = is_first || ends.iter().any(|end| end.failure().map(Failure::key) == Some(failure.key()));
         let result =
             if is_described { String::new() } else { format!(": {}", cluster.with_exit_reason(failure).description()) };
         let at = cluster.time_of_failure(failure).map(|at| moment(at, context.now, context.utc_offset_s));
         let at = at.map_or_else(String::new, |at| format!(", at {at}"));
         page.item(2, Line::plain(format!("{} on {}{at}{result}", failure.resource, failure.node)));
-        for line in cluster.quotation_of(failure) {
+        let top = cluster.problems().iter().find(|problem| is_first && problem.rule == Rule::FirstFailure);
+        let top =
+            top.map(|problem| super::trouble::first_quotes(problem, super::trouble::FIRST_QUOTES)).unwrap_or_default();
+        for line in cluster
+            .quotation_of(failure)
+            .iter()
+            .filter(|line| top.iter().all(|quote| *quote.line.words != line.quote()))
+        {
             page.item(4, Line::plain(line.quote()));
         }
         if let Some(umbrella) = cluster.umbrella_of(failure) {

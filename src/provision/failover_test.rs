@@ -254,9 +254,8 @@ impl FailoverTest {
         active: usize,
     ) -> Result<TestOrder, String> {
         let node = NodeName::new(&self.spec.nodes[target].name);
-        for victim in
-            self.course.nodes.iter().filter(|own| test.restarts() && (**own == node || test == TestCase::Links))
-        {
+        let is_cut = matches!(test, TestCase::Links | TestCase::Card);
+        for victim in self.course.nodes.iter().filter(|own| is_cut || (test.restarts() && **own == node)) {
             crate::observe::setup::plugs::require_verified(situation.cluster, victim)?;
         }
         Ok(match test {

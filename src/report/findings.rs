@@ -38,14 +38,14 @@ fn first_failure<'a>(context: &PageContext<'a>) -> Option<&'a Problem> {
     context.cluster.problems().get(lead).filter(|problem| problem.rule == Rule::FirstFailure && !problem.is_ignored)
 }
 
-/// What the cluster has logged about the trouble of the headline. After a first failure, one line is enough for its consequence.
+/// What the cluster has logged about the trouble of the headline. After a first failure, only a later failure gets a line.
 fn top_quotes<'a>(context: &PageContext<'a>) -> Vec<&'a Quote> {
     let Some((_, lead)) = first_problem(context) else { return Vec::new() };
     let action = context.cluster.outline().groups[0].failed_action(context.cluster);
     let first = first_failure(context).filter(|first| !first.quotes.is_empty());
     let mut quotes = first_quotes(action.unwrap_or(lead), FIRST_QUOTES);
     quotes.retain(|quote| first.is_none_or(|first| !first.has_quote(quote)));
-    quotes.truncate(if first.is_some() { 1 } else { FIRST_QUOTES });
+    quotes.truncate(if first.is_some() { usize::from(FAILURES.contains(&lead.rule)) } else { FIRST_QUOTES });
     quotes
 }
 

@@ -5,7 +5,7 @@ use super::status_filter::StatusFilter;
 use super::{TextOptions, current, failover, folded, text};
 use crate::model::pacemaker::tree::Branch;
 use crate::model::units::{count, joined};
-use crate::model::{Attention, Cluster, Item, Primitive, ReplicaSet};
+use crate::model::{Attention, Cluster, Item, Primitive, ReplicaSet, Rule};
 use crate::text::{CommandLayout, Line, PageBuilder, PageContext, Tone, labels};
 use crate::wire::Stamp;
 
@@ -28,7 +28,13 @@ pub(crate) fn short_status_lines(
             failover::text(cluster, &mut page);
         }
         redundancy(&context, &mut page);
-        text::missing_data(&context, true, &mut page);
+        // Without the stack, it is no news that its tools give no data.
+        if !cluster.has_problem(Rule::ClusterDown) {
+            text::missing_data(&context, true, &mut page);
+        } else if let Some(why) = cluster.past.as_ref().and_then(|past| past.unread.as_ref()) {
+            page.blank();
+            page.put(Line::of(Tone::Warn, why.as_str()));
+        }
     }
     page.blank();
     text::time_and_source(&context, options, &mut page);

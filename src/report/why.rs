@@ -12,6 +12,7 @@ use crate::pages::trouble;
 use crate::pages::why::{errors_about, lack_of, split_brains};
 use crate::session::Session;
 use crate::text::{CommandLayout, Line, PageBuilder, Tone};
+use crate::wire::Stamp;
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
 pub const WHY_VERSION: u32 = 1;
@@ -106,23 +107,33 @@ pub(crate) fn trouble_lines(session: &Session, resource: &ResourceId, width: usi
 }
 
 /// The files that differ between each node in trouble and its peer.
-pub(crate) fn file_diff_lines(cluster: &Cluster) -> Vec<Line> {
+pub(crate) fn file_diff_lines(cluster: &Cluster, now: Stamp) -> Vec<Line> {
     let mut lines = Vec::new();
+    let troubles = &cluster.readiness().inspection.troubles;
+    let troubled_nodes = cluster.troubled_nodes(now);
+    for node in BTreeSet::from_iter(troubled_nodes.iter().map(|troubled| &troubled.node)) {
+        if !troubles.iter().any(|one| one.troubled.node == *node && one.peer.is_some()) {
+            lines.push(Line::of(Tone::Warn, format!("{node} not compared: no report from it, or from another node")));
+        }
+    }
+    lines.extend(
+        troubled_nodes.is_empty().then(|| Line::plain("nothing to compare: no operation has failed on a node")),
+    );
     let mut shown = BTreeSet::new();
-    for one in &cluster.readiness().inspection.troubles {
-        let (node, Some(peer)) = (&one.suspect.node, &one.peer) else { continue };
+    for one in troubles {
+        let (node, Some(peer)) = (&one.troubled.node, &one.peer) else { continue };
         for file in one.files.iter().filter(|file| shown.insert(&file.path)) {
             lines.extend([
                 Line::of(Tone::Title, format!("--- {peer}:{}", file.path)),
                 Line::of(Tone::Title, format!("+++ {node}:{}", file.path)),
             ]);
             let Some(sides) = &file.lines else {
-                lines.push(Line::of(Tone::Dim, "not shown: it is no text that every user may read"));
+                lines.push(Line::of(Tone::Dim, "not shown: it is no small text that every user may read"));
                 continue;
             };
             let [old, new] =
                 sides.each_ref().map(|side| side.iter().flat_map(|line| [line.as_str(), "\n"]).collect::<String>());
-            let diff = similar::TextDiff::from_lines(&old, &new).unified_diff().to_string();
+            let diff = similar::TextDiff::from_lines(&old, &new).unified_diff().context_radius(0).to_string();
             lines.extend(diff.is_empty().then(|| Line::of(Tone::Dim, "only secrets or white space differ")));
             lines.extend(diff.lines().map(|line| match line.as_bytes().first() {
                 Some(b'-') => Line::of(Tone::Bad, line),

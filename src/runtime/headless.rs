@@ -44,6 +44,9 @@ const REREAD_SETTLING: Duration = Duration::from_millis(500);
 /// The longest wait for the next answer in the check of fencing and failover.
 const CHECK_TIMEOUT: Duration = Duration::from_secs(30);
 
+/// The longest that a start waits for the history, because a service may be waiting for that start.
+const HISTORY_BEFORE_START: Duration = Duration::from_secs(10);
+
 /// The longest wait for a node whose status is late.
 const DELAY_TIMEOUT: Duration = Duration::from_secs(5);
 
@@ -260,7 +263,10 @@ impl<A: Recipient> HeadlessSession<A> {
         }
         let mut nodes = self.pool.nodes();
         nodes.retain(|node| session.live().views().get(&node.key).is_some_and(View::is_connected));
-        let (period, limit) = (Period::days_before(session.now(), 1), session.query_limit().unwrap_or(CHECK_TIMEOUT));
+        let usual = if scope == CheckScope::Nothing { HISTORY_BEFORE_START } else { CHECK_TIMEOUT };
+        let (period, limit) = (Period::days_before(session.now(), 1), session.query_limit().unwrap_or(usual));
+        let effects = self.inner.session_mut().check(scope);
+        self.perform(effects);
         let mut reading = pin!(timeout(limit, read_history(&nodes, period, self.clock, limit, None, |_| ())));
         let history = loop {
             tokio::select! {

@@ -245,7 +245,7 @@ async fn foreign_failure_is_a_surprise() {
     let mut session = two_nodes().await;
     cause(&mut session, 'l').await;
     session.demo.inject('a').unwrap();
-    until_shown(&mut session, "surprise: cut link 0 of ha-node-1 for 15 s: web-app has failed").await;
+    until_shown(&mut session, "unexpected: cut link 0 of ha-node-1 for 15 s: web-app has failed").await;
 }
 
 #[tokio::test(start_paused = true)]
@@ -317,7 +317,7 @@ async fn fence_device_that_fails_to_cut_the_power_is_a_surprise() {
     assert!(ask(&mut session, 'k').await.contains("y do it"));
     session.demo.inject('1').unwrap();
     session.press(&[Key::Char('y')]);
-    let screen = until_shown(&mut session, "surprise: cut the power of ha-node-1 with fence-ha-node-1: ").await;
+    let screen = until_shown(&mut session, "unexpected: cut the power of ha-node-1 with fence-ha-node-1: ").await;
     assert!(screen.contains("has failed") && session.demo.with_sim(|sim| sim.node_truth(0).is_powered), "{screen}");
 }
 
@@ -349,7 +349,7 @@ async fn power_is_restored_although_the_fencing_fails() {
     session.until("the power cut", Duration::from_secs(20), |_| !is_powered()).await;
     demo.with_sim(|sim| sim.inject(&Fault { what: FaultTarget::Fencing(0), repairs: false }));
     session.until("the power", Duration::from_mins(3), |_| is_powered()).await;
-    until_shown(&mut session, "surprise: cut the power of ha-node-1").await;
+    until_shown(&mut session, "unexpected: cut the power of ha-node-1").await;
     assert!(session.app.commands().all(|(_, command)| !command.words.contains("--confirm")));
 }
 
@@ -453,7 +453,7 @@ fn has_sent(session: &Session, words: &str) -> bool {
 #[tokio::test(start_paused = true)]
 async fn no_fault_ends_in_a_fencing_through_an_unverified_device() {
     let session = &mut begin_drill(with_numbered_plugs("").await, &[]).await;
-    for key in ['P', 'F', 'k', 'c'] {
+    for key in ['P', 'F', 'k', 'c', 'a', 'l'] {
         assert_refused(session, key, "is not verified").await;
         session.press(&[Key::Esc]);
     }

@@ -94,7 +94,8 @@ fn every_rule_fires_in_some_case() {
         .chain(crate::chains::shown_rules())
         .chain(crate::machines::RULES.map(str::to_owned))
         .collect();
-    // These need other data than the cases have: see `causes`, `databases`, `feeds`, `hidden_causes`, `failover` and `ordinary_states`.
+    // These need other data than the cases have: see `causes`, `databases`, `feeds`, `hidden_causes`, `failover`, `open_incident`
+    // and `ordinary_states`.
     let elsewhere = [
         "ticket-missing",
         "unfenceable",
@@ -108,6 +109,7 @@ fn every_rule_fires_in_some_case() {
         "old-primary",
         "unsound-state",
         "resource-unlisted",
+        "first-failure",
     ];
     let rules = hatui::model::findings::rule_names().filter(|rule| !elsewhere.contains(rule));
     let silent: Vec<&str> = rules.filter(|rule| !fired.contains(*rule)).collect();

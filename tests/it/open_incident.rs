@@ -20,7 +20,7 @@ async fn after_failed_start() -> Session {
     let mut session = Session::start("not-ready").await;
     session.app = session.app.checking(CheckScope::Failover);
     run(&mut session, 0, "crm_attribute -N ha-node-1 -n standby -v on").await;
-    until_shown(&mut session, "DOWN").await;
+    until_shown(&mut session, "web down").await;
     session
 }
 

@@ -8,6 +8,12 @@ impl PlanDraft<'_> {
     pub(super) fn check_return(&mut self, node: &NodeName) {
         let situation = self.situation;
         let is_fencing_off = situation.status().is_some_and(|status| status.options.fencing_enabled == Some(false));
+        if let Some(why) =
+            situation.cluster.past.as_ref().filter(|past| past.all.is_empty()).and_then(|past| past.unread.as_ref())
+        {
+            let note = Remark::new(RemarkLevel::Note, format!("earlier fencings not checked: {why}"));
+            self.remarks.extend((!self.remarks.contains(&note)).then_some(note));
+        }
         for ReturnObstacle { harm, cause, fix } in situation.cluster.return_obstacles(node, situation.now) {
             let remark = match harm {
                 ReturnHarm::FailedStop if is_fencing_off => {

@@ -174,6 +174,7 @@ impl<'a> Narrator<'a> {
             failed: BTreeSet::new(),
             failures: Vec::new(),
             fenced: Vec::new(),
+            returned: Vec::new(),
             redundancy: Redundancy::Kept,
             warnings: Vec::new(),
         });

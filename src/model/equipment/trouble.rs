@@ -12,14 +12,13 @@ use crate::wire::{Orderable as _, Stamp};
 
 const MOST_SUSPECTS: usize = 4;
 const MOST_PACKAGES: usize = 6;
-const MOST_CONTENTS: usize = 5;
 
 /// A change that all nodes have got is mentioned only within this time before the trouble.
 const JUST_BEFORE: Duration = Duration::from_mins(15);
 
 /// What a node reports only in trouble.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(crate) struct MachineDetails {
+pub(crate) struct NodeInventory {
     /// What the files of Corosync and DRBD name for it.
     pub(crate) named: Vec<NamedAsset>,
     /// The newest first.
@@ -46,7 +45,7 @@ pub(crate) struct ChangedFile {
 
 /// A node on which something has failed or hangs, or whose stack does not run.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Suspect {
+pub(crate) struct TroubledNode {
     pub(crate) node: NodeName,
     pub(crate) resource: Option<ResourceId>,
     /// When its trouble began, to the second.
@@ -55,7 +54,7 @@ pub(crate) struct Suspect {
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct TroubleComparison {
-    pub(crate) suspect: Suspect,
+    pub(crate) troubled: TroubledNode,
     pub(crate) peer: Option<NodeName>,
     /// The most telling first. Each names its node.
     pub(crate) evidence: Vec<Text>,
@@ -67,18 +66,18 @@ pub(crate) struct TroubleComparison {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct DifferingFile {
     pub(crate) path: Text,
-    /// On the peer and on the node; `None`: not asked for, or not every user may read it.
+    /// On the peer and on the node; `None`: not asked for, or no small text that every user may read.
     pub(crate) lines: Option<[Vec<Text>; 2]>,
 }
 
 impl Cluster {
     /// The node of the first failure comes first.
-    pub(crate) fn suspects(&self, now: Stamp) -> Vec<Suspect> {
-        let mut all: Vec<Suspect> = Vec::new();
+    pub(crate) fn troubled_nodes(&self, now: Stamp) -> Vec<TroubledNode> {
+        let mut all: Vec<TroubledNode> = Vec::new();
         let mut add = |node: &NodeName, id: Option<&ResourceId>, since: Stamp| {
             let resource = id.map(|id| ResourceId::new(id.without_instance()));
             if all.iter().all(|known| known.node != *node || (resource.is_some() && known.resource != resource)) {
-                all.push(Suspect { node: node.clone(), resource, since: Stamp::from_secs(since.secs()) });
+                all.push(TroubledNode { node: node.clone(), resource, since: Stamp::from_secs(since.secs()) });
             }
         };
         for past in self.open_incident(now).into_iter().flat_map(|incident| incident.first_failures()) {
@@ -109,19 +108,19 @@ impl Cluster {
     }
 }
 
-impl Suspect {
+impl TroubledNode {
     fn named<'a>(&self, needs: &'a ServiceNeeds, own: &'a Equipment) -> impl Iterator<Item = &'a NamedAsset> + use<'a> {
         let of_resource = self.resource.as_ref().and_then(|id| needs.named.get(id));
         of_resource.into_iter().flatten().chain(&own.details.named)
     }
 
     /// What to ask all nodes. The answers raise the next questions.
-    pub(crate) fn assets(suspects: &[Self], needs: &ServiceNeeds, all: &Equipments<'_>) -> BTreeSet<Asset> {
-        let first = suspects.first().map(|first| AssetKind::Trouble.named(&first.since.secs().to_string()));
+    pub(crate) fn assets(troubled_nodes: &[Self], needs: &ServiceNeeds, all: &Equipments<'_>) -> BTreeSet<Asset> {
+        let first = troubled_nodes.first().map(|first| AssetKind::Trouble.named(&first.since.secs().to_string()));
         let mut assets = BTreeSet::from_iter(first);
-        for suspect in suspects {
-            let Some(Ok(own)) = all.get(&suspect.node) else { continue };
-            let named = suspect.named(needs, own).map(|named| named.asset.clone());
+        for troubled in troubled_nodes {
+            let Some(Ok(own)) = all.get(&troubled.node) else { continue };
+            let named = troubled.named(needs, own).map(|named| named.asset.clone());
             assets.extend(named.filter(|asset| asset.kind != AssetKind::Address));
             assets.extend(own.details.changed.iter().map(|file| AssetKind::File.named(&file.path)));
         }
@@ -131,18 +130,24 @@ impl Suspect {
 
 impl TroubleComparison {
     /// `None`: its node has sent no report.
-    pub(crate) fn of(suspect: Suspect, needs: &ServiceNeeds, all: &Equipments<'_>, cluster: &Cluster) -> Option<Self> {
-        let own = *all.get(&suspect.node)?.as_ref().ok()?;
+    pub(crate) fn of(
+        troubled: TroubledNode,
+        needs: &ServiceNeeds,
+        all: &Equipments<'_>,
+        cluster: &Cluster,
+    ) -> Option<Self> {
+        let own = *all.get(&troubled.node)?.as_ref().ok()?;
         let mut peers: Vec<(&NodeName, &Equipment)> = Vec::new();
-        for (node, report) in all.iter().filter(|(node, _)| ***node != suspect.node) {
+        for (node, report) in all.iter().filter(|(node, _)| ***node != troubled.node) {
             peers.extend(report.as_ref().ok().map(|equipment| (*node, *equipment)));
         }
         let parts = || cluster.state().status.iter().flat_map(|status| status.primitives());
-        let runs_on =
-            |node: &NodeName| parts().any(|part| Some(&part.id) == suspect.resource.as_ref() && part.on.contains(node));
+        let runs_on = |node: &NodeName| {
+            parts().any(|part| Some(&part.id) == troubled.resource.as_ref() && part.on.contains(node))
+        };
         let peer = peers.iter().find(|(node, _)| runs_on(node)).or(peers.first()).copied();
         let mut result = Self {
-            suspect,
+            troubled,
             peer: peer.map(|(node, _)| node.clone()),
             evidence: Vec::new(),
             background: Vec::new(),
@@ -160,7 +165,7 @@ impl TroubleComparison {
 
     /// The questions for the lines of the files that differ.
     pub(crate) fn content_assets(&self) -> impl Iterator<Item = Asset> {
-        self.files.iter().take(MOST_CONTENTS).map(|file| AssetKind::Content.named(&file.path))
+        self.files.iter().map(|file| AssetKind::Content.named(&file.path))
     }
 
     fn add_missing(&mut self, needs: &ServiceNeeds, own: &Equipment, other: Option<&Equipment>) -> BTreeSet<Asset> {
@@ -172,12 +177,12 @@ impl TroubleComparison {
             _ => equipment.state(asset) == Some(AssetState::Missing),
         };
         let mut missing = BTreeSet::new();
-        for NamedAsset { asset, origin } in self.suspect.named(needs, own) {
+        for NamedAsset { asset, origin } in self.troubled.named(needs, own) {
             if lacks(own, asset) && missing.insert(asset.clone()) {
                 let is_shared = asset.kind != AssetKind::Address && other.is_some_and(|other| lacks(other, asset));
                 let peer = self.peer.as_ref().filter(|_| is_shared).map(|peer| format!("; so does {peer}"));
                 self.evidence
-                    .push(format!("{} lacks {asset}, {origin}{}", self.suspect.node, peer.unwrap_or_default()).into());
+                    .push(format!("{} lacks {asset}, {origin}{}", self.troubled.node, peer.unwrap_or_default()).into());
             }
         }
         missing
@@ -185,7 +190,7 @@ impl TroubleComparison {
 
     fn add_needs(&mut self, needs: &ServiceNeeds, missing: &BTreeSet<Asset>, sides: Sides<'_>) {
         let Sides { own, other, peer } = sides;
-        let Suspect { node, resource: Some(id), .. } = self.suspect.clone() else { return };
+        let TroubledNode { node, resource: Some(id), .. } = self.troubled.clone() else { return };
         let mut comparison = StandbyComparison::new(&id, peer, &node);
         comparison.add_resource(needs, [other, own]);
         for lack in
@@ -235,7 +240,7 @@ impl TroubleComparison {
     }
 
     fn add_changes(&mut self, sides: Sides<'_>, cluster: &Cluster) {
-        let (node, since) = (self.suspect.node.clone(), self.suspect.since);
+        let (node, since) = (self.troubled.node.clone(), self.troubled.since);
         for ChangedFile { path, epoch } in &sides.own.details.changed {
             let before = since.since(cluster.by_clock_of(&node, *epoch));
             let change = format!("changed {} before", format_seconds(before.as_secs()));
@@ -249,13 +254,15 @@ impl TroubleComparison {
                 let list = if before <= JUST_BEFORE { &mut self.evidence } else { &mut self.background };
                 list.push(format!("{told}{change}, and {difference}").into());
             } else if before <= JUST_BEFORE {
-                self.background.push(format!("{told}{change}, and is the same on {}", sides.peer).into());
+                let is_compared = [sides.own, sides.other].iter().all(|side| side.checksums.contains_key(path));
+                let result = if is_compared { "is the same on" } else { "was not compared with" };
+                self.background.push(format!("{told}{change}, and {result} {}", sides.peer).into());
             }
         }
     }
 
     fn add_packages(&mut self, Sides { own, other, peer }: Sides<'_>, cluster: &Cluster) {
-        let node = &self.suspect.node;
+        let node = &self.troubled.node;
         let [own, others] = [(own, node), (other, peer)].map(|(equipment, node)| {
             let mut all: BTreeMap<&str, &str> =
                 equipment.details.packages.iter().map(|(name, version)| (name.as_str(), version.as_str())).collect();

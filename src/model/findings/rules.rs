@@ -141,7 +141,7 @@ const RULES: &[(&[Rule], RuleRequirement, RuleCheck)] = &[
     (&[Rule::DiskFull, Rule::MemoryLow, Rule::CorosyncStalled, Rule::LoadHigh], MACHINES, machines::check),
     // It needs the results of all other rules.
     (&[Rule::LoggedError], MACHINES, |_| Vec::new()),
-    (&[Rule::FirstFailure], NOTHING, super::first_failure::check),
+    (&[Rule::FirstFailure], MACHINES, super::first_failure::check),
 ];
 
 /// The names of all possible findings, causes first.

@@ -5,7 +5,7 @@ use crate::model::cib::{CibElement, SetKind};
 use crate::model::fencing::identity::MachineIdentity;
 use crate::model::findings::setup::WrongPlug;
 use crate::model::{Cluster, FenceSetup, Fix, NodeName, ResourceId, Text, argv, fix, shell};
-use crate::observe::stored::node_plugs;
+use crate::observe::stored::{knows_power, node_plugs};
 use crate::wire::{Argv, SortedMap, without_domain};
 
 /// The parameters that select a machine beside its plug.
@@ -15,10 +15,11 @@ const ADDRESS_PARAMETERS: [&str; 7] = ["ip", "ipaddr", "ipport", "systems_uri", 
 const BOARDS: [&str; 9] = ["ipmi", "ilo", "drac", "imm", "redfish", "amt", "rsa", "rsb", "alom"];
 
 /// The same for agents that find a machine by the name of its node, if they have no plug.
-const HYPERVISORS: [&str; 6] = ["virsh", "virt", "xvm", "vbox", "vmware", "rhevm"];
+const BY_NAME: [&str; 9] = ["virsh", "virt", "xvm", "vbox", "vmware", "rhevm", "sbd", "watchdog", "ssh"];
 
 /// The same for power outlets, which stay on while their machine is off.
-const OUTLETS: [&str; 9] = ["apc", "wti", "eaton", "cyberpower", "raritan", "netio", "pdu", "tripplite", "emerson"];
+const OUTLETS: [&str; 11] =
+    ["apc", "wti", "eaton", "cyberpower", "raritan", "netio", "pdu", "tripplite", "emerson", "eps", "powerman"];
 
 type Identities = SortedMap<NodeName, MachineIdentity>;
 
@@ -26,12 +27,18 @@ pub(super) fn is_board(agent: &str) -> bool {
     BOARDS.iter().any(|part| agent.contains(part))
 }
 
+/// Whether a device reports a machine as off that has shut itself down.
+pub(crate) fn shows_shutdown(device: CibElement<'_>) -> bool {
+    knows_power(device.agent()) && !OUTLETS.iter().any(|part| device.agent().contains(part))
+}
+
 /// A device that nothing shows to switch the machine of its node.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct UnverifiedDevice {
     pub(crate) id: ResourceId,
     pub(crate) node: NodeName,
-    pub(crate) is_outlet: bool,
+    /// Whether a shutdown can verify it. That asks only the device that Pacemaker would use first.
+    pub(crate) can_follow: bool,
     /// The value of the node attribute that verifies it. It names the machine, so a changed device is unverified again.
     machine: String,
 }
@@ -48,8 +55,8 @@ impl UnverifiedDevice {
     pub(crate) fn fix(&self) -> Fix {
         let setting = format!("{}={}", attribute_name(&self.id), self.machine);
         let by_hand = Fix::edit(argv!["node", "attribute", self.node, setting], self.verification());
-        if self.is_outlet {
-            return fix!["check its cable, then: ", by_hand];
+        if !self.can_follow {
+            return fix!["check by hand which machine it switches, then: ", by_hand];
         }
         fix![shell!["drill", "--only", "shutdown"], "; or if you have tested it: ", by_hand]
     }
@@ -75,23 +82,35 @@ impl<'c> DeviceTarget<'c> {
         let has_plug = ["plug", "port", "pcmk_host_map"].iter().any(|name| device.parameter(name).is_some());
         let has_choice = has_plug || entries.len() != 1;
         let own = entries.into_iter().find(|entry| entry.node.eq_ignore_ascii_case(node));
-        let fixed = || device.parameter("plug").or(device.parameter("port")).unwrap_or(node);
+        let mut plugs = own.map(|entry| entry.plugs).unwrap_or_default();
+        // Pacemaker prefers a fixed plug to the map.
+        let fixed = device.parameter("plug").or(device.parameter("port"));
+        let further = fixed.or(plugs.is_empty().then_some(node.as_str())).filter(|plug| !plugs.join(",").eq(plug));
+        plugs.extend(further);
         let address = ADDRESS_PARAMETERS.iter().filter_map(|name| device.parameter(name)).collect();
-        Self { device, plugs: own.map_or_else(|| vec![fixed()], |entry| entry.plugs), address, has_choice }
+        Self { device, plugs, address, has_choice }
     }
 
-    /// The plug or the address that belongs to a node.
-    fn value_of(&self, node: &NodeName, identities: &Identities) -> Option<&'c str> {
+    /// Its plugs and addresses that belong to a node.
+    fn values_of(&self, node: &NodeName, identities: &Identities) -> Vec<&'c str> {
         let is_reported = |value: &str| identities.get(node).is_some_and(|identity| identity.has(value));
-        let reported = self.plugs.iter().chain(&self.address).find(|value| is_reported(value));
-        let named = self.plugs.iter().find(|plug| is_name_of(plug, node)).filter(|_| self.follows_plug());
-        reported.or(named).copied()
+        let plugs =
+            self.plugs.iter().filter(|plug| is_reported(plug) || (is_name_of(plug, node) && self.follows_plug()));
+        plugs.chain(self.address.iter().filter(|value| is_reported(value))).copied().collect()
+    }
+
+    /// Whether its address is the board of a node, or each of its plugs is that node. Clones can have one UUID.
+    fn is_shown_to_switch(&self, node: &NodeName, identities: &Identities) -> bool {
+        let mut own = self.values_of(node, identities);
+        own.retain(|value| identities.iter().all(|(other, identity)| other == node || !identity.has(value)));
+        self.address.iter().any(|address| own.contains(address)) || self.plugs.iter().all(|plug| own.contains(plug))
     }
 
     fn follows_plug(&self) -> bool {
         let agent = self.device.agent();
-        let is_hypervisor = HYPERVISORS.iter().any(|part| agent.contains(part));
-        self.address.is_empty() || (!is_board(agent) && (self.has_choice || is_hypervisor))
+        let settings = self.device.usual_settings(SetKind::Instance);
+        let has_no_selector = settings.iter().all(|setting| setting.name.starts_with("pcmk_"));
+        has_no_selector || (!is_board(agent) && (self.has_choice || BY_NAME.iter().any(|part| agent.contains(part))))
     }
 
     fn machine(&self) -> String {
@@ -123,10 +142,9 @@ pub(super) fn wrong_plug(
     identities: &Identities,
 ) -> Option<WrongPlug> {
     for target in targets(cib, fencing, node) {
-        // Clones can have one UUID.
         let is_own = |value: &str| is_name_of(value, node) || identities.get(node).is_some_and(|own| own.has(value));
         for other in members(cib).filter(|other| other != node) {
-            if let Some(value) = target.value_of(&other, identities).filter(|value| !is_own(value)) {
+            if let Some(value) = target.values_of(&other, identities).into_iter().find(|value| !is_own(value)) {
                 return Some(WrongPlug { device: ResourceId::new(target.device.id()), value: Text::new(value), other });
             }
         }
@@ -141,21 +159,28 @@ pub(crate) fn unverified_devices(cluster: &Cluster, node: &NodeName) -> Option<V
     fencing.devices.retain(|device| !device.is_disabled);
     let entry = cib.in_section("nodes", "node").find(|entry| entry.get("uname").eq_ignore_ascii_case(node));
     let attributes = entry.map(|entry| entry.usual_settings(SetKind::Instance)).unwrap_or_default();
+    let methods = fencing.switching_methods(node);
+    let first = methods.first().filter(|devices| devices.len() == 1).map(|devices| &devices[0].id);
     let mut unverified = Vec::new();
     for target in targets(cib, &fencing, node) {
         let (name, machine) = (attribute_name(target.device.id()), target.machine());
         let is_recorded = attributes.iter().any(|setting| setting.name == name && setting.text() == Some(&machine));
-        let has_twin = |value: &str| identities.iter().any(|(other, identity)| other != node && identity.has(value));
-        if !is_recorded && target.value_of(node, identities).is_none_or(has_twin) {
+        if !is_recorded && !target.is_shown_to_switch(node, identities) {
             unverified.push(UnverifiedDevice {
                 id: ResourceId::new(target.device.id()),
                 node: node.clone(),
-                is_outlet: OUTLETS.iter().any(|part| target.device.agent().contains(part)),
+                can_follow: first.is_some_and(|id| id.as_str() == target.device.id()) && shows_shutdown(target.device),
                 machine,
             });
         }
     }
     Some(unverified)
+}
+
+/// Whether all is read that can verify the devices of a node.
+pub(crate) fn is_judged(cluster: &Cluster, node: &NodeName) -> bool {
+    let has_reported = cluster.readiness().inspection.identities.contains_key(node);
+    unverified_devices(cluster, node).is_some_and(|devices| devices.is_empty() || has_reported)
 }
 
 /// `Err`: why hatui's own tests must not get this node fenced.

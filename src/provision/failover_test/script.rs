@@ -7,6 +7,7 @@ use super::order::TestOrder;
 use super::parts::TestCase;
 use super::{FailoverTest, PassedTest, RunningTest, TestOutcome, health, steps};
 use crate::action::Stopwatch;
+use crate::observe::setup::plugs::is_judged;
 use crate::sequence::drill::engine::{DrillCourse, DrillScript, DrillWait, EndedFault, ExpectedLoss, POWER_ON_DELAY};
 use crate::sequence::drill::records::VolumeRecords;
 use crate::sequence::guard::{RunBudget, RunGuard};
@@ -82,6 +83,9 @@ impl DrillScript for FailoverTest {
     }
 
     fn ready_clients(&mut self, situation: Situation<'_>) -> Result<Option<TestOrder>, DrillWait> {
+        if self.course.current.is_none() && !self.course.nodes.iter().all(|node| is_judged(situation.cluster, node)) {
+            return Err("the configuration and the reports of the machines".to_owned().into());
+        }
         let (active, mount) = (self.active(situation)?, &self.spec.volumes[self.volume].mount);
         if self.records.needs_writer(&self.course.nodes[active], mount, situation.now)? {
             return Ok(Some(TestOrder::Write(active)));

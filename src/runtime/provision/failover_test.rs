@@ -56,6 +56,7 @@ pub(super) async fn test_failover(
     let mut follower: Option<ActionFollower> = None;
     let mut shown = [String::new(), String::new()];
     session.inner.session.context.wanted.is_failover_tested = true;
+    session.inner.session.context.check_scope = crate::session::CheckScope::Equipment;
     while failover_test.outcome().is_none() {
         match session.step().await {
             headless::StepResult::Handled => {}

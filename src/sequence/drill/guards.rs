@@ -26,9 +26,12 @@ pub(super) fn check(plan: &FaultPlan, survey: &DrillSurvey, situation: Situation
     for node in &plan.victims {
         check_data(node, survey, situation)?;
         check_return(node, plan, situation)?;
-        if plan.fault != DrillFault::Shutdown {
-            require_verified(situation.cluster, node)?;
-        }
+    }
+    // A stop that fails, or a second link that does not hold, ends in a fencing too.
+    let at_risk =
+        survey.machines.keys().filter(|node| plan.has_cut() || **node == plan.target || plan.victims.contains(node));
+    for node in at_risk.filter(|_| !matches!(plan.fault, DrillFault::Move | DrillFault::Shutdown)) {
+        require_verified(situation.cluster, node)?;
     }
     if plan.fault == DrillFault::Power && situation.cluster.may_run_alone(&plan.target) != Some(false) {
         return Err(format!(

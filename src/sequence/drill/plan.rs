@@ -17,7 +17,7 @@ use crate::forecast::whatif::timing::FailoverTime;
 use crate::forecast::whatif::{Answer, Outlook, Question, ResourceOutcome, Votes};
 use crate::model::claim::{Claim, ClaimCondition, ClaimWord};
 use crate::model::{Item, NodeName, Primitive, ResourceId};
-use crate::observe::setup::plugs::unverified_devices;
+use crate::observe::setup::plugs::{shows_shutdown, unverified_devices};
 use crate::sequence::surprise::Surprise;
 use crate::situation::delays::token;
 use crate::situation::operands::{FenceAction, list};
@@ -379,8 +379,11 @@ impl<'a> FaultPlanner<'a> {
     fn shutdown_of(self, node: &NodeName, switch: PowerSwitch, like: FaultPlan) -> Result<FaultPlan, String> {
         let (cluster, device) = (self.situation.cluster, switch.device.clone());
         let unverified = unverified_devices(cluster, node).unwrap_or_default();
-        if let Some(outlet) = unverified.iter().find(|own| own.id == device && own.is_outlet) {
-            return Err(format!("the outlet of {device} would stay on; fix: {}", cluster.render(&outlet.fix())));
+        if let Some(other) = unverified.first().filter(|_| unverified.iter().all(|own| !own.can_follow)) {
+            return Err(format!("a shutdown cannot verify {}; fix: {}", other.id, cluster.render(&other.fix())));
+        }
+        if !cluster.whole_cib().and_then(|cib| cib.configuration().find(&device)).is_some_and(shows_shutdown) {
+            return Err(format!("the outlet of {device} would stay on"));
         }
         Ok(FaultPlan {
             description: format!("shut {node} down from inside, while it is passive"),

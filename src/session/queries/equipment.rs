@@ -16,7 +16,7 @@ use crate::forecast::whatif;
 use crate::model::chain::DataLayout;
 use crate::model::cib::CibDocument;
 use crate::model::equipment::{
-    Asset, AssetKind, DataCheck, Equipments, ServiceNeeds, Suspect, TroubleComparison, compare, have_same_accounts,
+    Asset, AssetKind, DataCheck, Equipments, ServiceNeeds, TroubleComparison, TroubledNode, compare, have_same_accounts,
 };
 use crate::model::tables::programs_of;
 use crate::model::{
@@ -58,7 +58,7 @@ pub(super) struct EquipmentQuery {
     layout: ServiceLayout,
     /// What the configuration and the status make worth asking for.
     assets: BTreeSet<Asset>,
-    suspects: Vec<Suspect>,
+    troubled_nodes: Vec<TroubledNode>,
     round: Option<EquipmentRound>,
     /// Those of the last complete round.
     reports: EquipmentReports,
@@ -124,8 +124,8 @@ impl NodeQuery for EquipmentQuery {
                 self.assets.insert(AssetKind::Ports.named("all"));
             }
         }
-        let suspects = context.cluster.suspects(context.now);
-        is_changed |= core::mem::replace(&mut self.suspects, suspects) != self.suspects;
+        let troubled_nodes = context.cluster.troubled_nodes(context.now);
+        is_changed |= core::mem::replace(&mut self.troubled_nodes, troubled_nodes) != self.troubled_nodes;
         if !context.cluster.is_recorded() && self.is_due(context) {
             self.start_round(context);
             is_changed |= self.finish_round();
@@ -240,7 +240,7 @@ impl EquipmentQuery {
         if context.cluster.past.is_none() {
             return BTreeSet::new();
         }
-        let mut assets = Suspect::assets(&self.suspects, &self.needs, &self.equipments());
+        let mut assets = TroubledNode::assets(&self.troubled_nodes, &self.needs, &self.equipments());
         let comparisons = context.cluster.readiness().inspection.troubles.iter();
         assets.extend(comparisons.filter(|_| context.wanted.file_texts).flat_map(TroubleComparison::content_assets));
         assets
@@ -342,8 +342,8 @@ impl EquipmentQuery {
             inspection.is_compared = true;
         }
         let compare =
-            |suspect: &Suspect| TroubleComparison::of(suspect.clone(), &self.needs, &self.equipments(), cluster);
-        inspection.troubles = self.suspects.iter().filter_map(compare).collect();
+            |troubled: &TroubledNode| TroubleComparison::of(troubled.clone(), &self.needs, &self.equipments(), cluster);
+        inspection.troubles = self.troubled_nodes.iter().filter_map(compare).collect();
         if let Some(recorded) = self.document.as_ref().filter(|_| cluster.whole_cib().is_none()) {
             inspection.chains.program_logs = program_logs(recorded.configuration(), &inspection.hosts);
         }

@@ -70,7 +70,8 @@ pub(super) fn report(world: &World, node: Ix, needs: &[&str]) -> ToolOutput {
 /// The addresses, mounts and units of the resources that run on a node, whether or not its Pacemaker does.
 fn tables(world: &World, node: Ix) -> String {
     let mut text = "table\taddress\tlo\t127.0.0.1\n".to_owned();
-    for (link, address) in world.scenario.node[node].addresses.iter().enumerate() {
+    let spec = &world.scenario.node[node];
+    for (link, address) in spec.addresses.iter().chain([&spec.replication]).enumerate() {
         let _ = writeln!(text, "table\taddress\teth{link}\t{address}");
     }
     for member in world.scenario.configuration.resources().iter().flat_map(Element::members) {

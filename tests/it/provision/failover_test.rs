@@ -26,6 +26,12 @@ fn failover_test(parts: &[TestPart], now: Stamp) -> FailoverTest {
     FailoverTest::with_parts(&spec, facts, parts, now)
 }
 
+async fn two_nodes() -> Session {
+    let mut session = Session::start("two-nodes").await;
+    session.app = session.app.checking(hatui::session::CheckScope::Equipment);
+    session
+}
+
 /// Performs the orders of a failover test on a simulated cluster. Returns the steps.
 async fn run_test(session: &mut Session, test: &mut FailoverTest) -> Vec<Step> {
     run_test_with(session, test, |boots| boots.to_string(), Some).await
@@ -124,7 +130,7 @@ async fn run_test_with(
 
 #[tokio::test(start_paused = true)]
 async fn simulated_cluster_passes_failover_test() {
-    let mut session = Session::start("two-nodes").await;
+    let mut session = two_nodes().await;
     let mut test = failover_test(
         &[TestPart::Move, TestPart::FenceSecondary, TestPart::FencePrimary, TestPart::Power],
         session.clock.now(),
@@ -148,7 +154,7 @@ async fn report_with_client(network: &str, found: impl FnMut(u64) -> Option<u64>
     let facts = facts(super::storage::with_files(&spec, [blank(&spec, 0), blank(&spec, 1)]));
     spec.volumes[0].service.kind = Some(ServiceKind::Postgresql);
     spec.volumes[0].service.clients = hatui::provision::Net::parse(network).into_iter().collect();
-    let mut session = Session::start("two-nodes").await;
+    let mut session = two_nodes().await;
     let mut test = FailoverTest::with_parts(&spec, facts, &[TestPart::Move], session.clock.now());
     run_test_with(&mut session, &mut test, |boots| boots.to_string(), found).await;
     failover_test_text(&spec, &test, session.clock.now(), false)
@@ -191,7 +197,7 @@ async fn report_without_a_client_says_that_only_the_volume_was_proved() {
 
 #[tokio::test(start_paused = true)]
 async fn fencing_with_unchanged_boot_id_fails_test() {
-    let mut session = Session::start("two-nodes").await;
+    let mut session = two_nodes().await;
     let mut test = failover_test(&[TestPart::FenceSecondary], session.clock.now());
     run_test_with(&mut session, &mut test, |_| "same".to_owned(), Some).await;
     let Some(TestOutcome::Failed(why)) = test.outcome() else { panic!("{:?}", test.outcome()) };
@@ -208,7 +214,7 @@ fn sbd_alone_has_no_tested_device() {
 
 #[tokio::test(start_paused = true)]
 async fn cut_links_are_restored_and_the_fenced_node_returns() {
-    let mut session = Session::start("two-nodes").await;
+    let mut session = two_nodes().await;
     let mut test = failover_test(&[TestPart::Links], session.clock.now());
     let steps = run_test(&mut session, &mut test).await;
     let text = failover_test_text(&existing(), &test, session.clock.now(), false);
@@ -238,7 +244,7 @@ fn assert_rules(step: &Step) {
 
 #[tokio::test(start_paused = true)]
 async fn nothing_is_tested_on_a_cluster_that_is_not_healthy() {
-    let mut session = Session::start("two-nodes").await;
+    let mut session = two_nodes().await;
     session.demo.inject('d').unwrap();
     let mut test = failover_test(&[TestPart::Move], session.clock.now());
     assert!(run_test(&mut session, &mut test).await.is_empty());
@@ -249,7 +255,7 @@ async fn nothing_is_tested_on_a_cluster_that_is_not_healthy() {
 
 #[tokio::test(start_paused = true)]
 async fn failed_operation_ends_failover_test_at_once() {
-    let mut session = Session::start("two-nodes").await;
+    let mut session = two_nodes().await;
     session.demo.inject('a').unwrap();
     let has_failed = |app: &hatui::app::App| !app.live().state().status.as_ref().unwrap().failures.is_empty();
     session.until("the failure", Duration::from_mins(1), has_failed).await;
@@ -262,7 +268,7 @@ async fn failed_operation_ends_failover_test_at_once() {
 
 #[tokio::test(start_paused = true)]
 async fn cancelled_failover_test_runs_nothing() {
-    let mut session = Session::start("two-nodes").await;
+    let mut session = two_nodes().await;
     let mut test = failover_test(&TestPart::ALL, session.clock.now());
     test.cancel();
     run_test(&mut session, &mut test).await;
