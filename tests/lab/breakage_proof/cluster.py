@@ -86,15 +86,38 @@ def has_failed() -> bool:
     return "Failed " in status()
 
 
+def failures() -> list[tuple[str, ...]]:
+    """The resource and the node of each failed operation. Without one, the target of each fencing that has begun."""
+    text = status()
+    operations = re.findall(r"\* (\S+?)(?:_\w+_\d+| \S+(?: monitor)?) on (\S+) ", text.partition("Failed Resource Actions:")[2].split("\n\n")[0])
+    return operations or [(node,) for node in re.findall(r"\* (?:reboot|turning off) of (\S+) ", text) + fencings()]
+
+
 def fencings() -> list[str]:
     """The fenced nodes, in the order of time."""
     log = lab.DIRECTORY / "log/power.log"
     return re.findall(r" (?:reboot|off) (\S+): ok", log.read_text()) if log.exists() else []
 
 
+def log_of(node: str) -> str:
+    return (lab.DIRECTORY / f"log/{node}/pacemaker/pacemaker.log").read_text(errors="replace")
+
+
+def stays_failed(node: str) -> bool:
+    """Whether an operation has failed on the node, and the first resource with a failure has not started there since."""
+    first, is_failed = None, False
+    for operation, resource, result in re.findall(rf"Result of (\w+) operation for (\S+) on {node}: (.*)", log_of(node)):
+        is_ok = result.lower().startswith(("ok", "cancelled", "not running") if operation == "probe" else ("ok", "cancelled"))
+        if not is_ok:
+            first = first or resource
+        if resource == first and (not is_ok or operation == "start"):
+            is_failed = not is_ok
+    return is_failed
+
+
 def stops() -> Counter[tuple[str, str]]:
     """How often each resource was stopped on each node."""
-    logs = "".join((lab.DIRECTORY / f"log/{node}/pacemaker/pacemaker.log").read_text(errors="replace") for node in NODES)
+    logs = "".join(map(log_of, NODES))
     return Counter(re.findall(r"Result of stop operation for (\S+) on ([\w-]+)", logs))
 
 
@@ -108,3 +131,17 @@ def is_idle(node: str) -> bool:
 def settle() -> None:
     """Unlike `lab settle`, it waits for each partition, and for a node that boots or joins. A join gives the DC new work, hence two rounds."""
     lab.wait_for("an idle cluster", lambda: all(map(is_idle, NODES * 2)), 180)
+
+
+def stop_all() -> None:
+    """The node with the server stops last, so that nothing moves."""
+    for node in sorted(NODES, key=runs_on):
+        lab.run("stack", "stop", node)
+
+
+def start_all() -> None:
+    """The stop has erased the failures. A fault that is still there fails again."""
+    fenced = fencings()
+    on_both("lab-stack start")
+    lab.wait_for("both nodes, or a fencing", lambda: f"Online: [ {ACTIVE} {STANDBY} ]" in status() or fencings() != fenced)
+    settle()

@@ -14,7 +14,7 @@ MOST_FIXES = 8
 
 
 def offered(status: Json, *, is_repaired: bool) -> Iterator[str]:
-    """hatui's own actions. One that follows a condition, such as "repair the cause, then:", waits for the repair."""
+    """hatui's own actions; `why`, `logs` and `history` are none. One that follows a condition, such as "after the repair:", waits for the repair."""
     texts = [finding["help"] for finding in status["findings"] or []] + [failover["fix"] for failover in status["failover"] or []]
     for text in filter(None, texts):
         for line in (text if is_repaired else CONDITION.split(text)[0]).splitlines():

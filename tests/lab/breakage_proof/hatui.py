@@ -12,8 +12,8 @@ from operator_proof.hatui import Json
 from .cluster import ACTIVE, STANDBY
 
 FIRST_LINES = 10
-# What follows the headline and its quotations in `status`, or the cause in `history`.
-END_OF_CAUSE = re.compile(r"^(?: +fix: |.*, source: |Downtime:|$)", re.MULTILINE)
+# What follows the headline and its quotations in `status`.
+END_OF_CAUSE = re.compile(r"^(?: +fix: |.*, source: |$)", re.MULTILINE)
 STATUS = ("status", "--wait", "60")
 
 
@@ -39,9 +39,6 @@ class Hatui:
 
     def status(self) -> str:
         return cause_of(self.ask(*STATUS))
-
-    def cause_in_history(self, since: str) -> str:
-        return cause_of(self.ask("history", "--since", since).partition("\nCause:")[2])
 
 
 def cause_of(text: str) -> str:

@@ -26,6 +26,7 @@ class Situation:
     script: Callable[[Service], Iterator[None]]
     words: tuple[str, ...]
     service: Service = NGINX
+    fails_operation: bool = False
 
 
 def drop(node: str, packets: str) -> None:
@@ -194,11 +195,11 @@ SITUATIONS = (
     Situation("port-firewall", ACTIVE, port_firewall, ("firewall", "nftables", str(PORT))),
     Situation("ring-name", STANDBY, ring_name, ("resolv", "/etc/hosts", "dns")),
     Situation("host-name", STANDBY, host_name, ("host name", "hostname", "uname", "renamed")),
-    Situation("agent-mode", STANDBY, agent_mode, ("executable", "execute", "permission denied")),
+    Situation("agent-mode", STANDBY, agent_mode, ("executable", "execute", "permission denied"), fails_operation=True),
     Situation("no-program", ACTIVE, lambda _: missing_in_standby("/usr/sbin/nginx"), ("/usr/sbin/nginx",)),
     Situation("no-file", ACTIVE, lambda service: missing_in_standby(service.configuration), (NGINX.configuration,)),
     Situation("unmanaged", ACTIVE, unmanaged, ("unmanaged", "is-managed")),
     Situation("apart", ACTIVE, apart, ("colocat", "different nodes", "address is on")),
-    Situation("password", ACTIVE, password, (REFUSAL,)),
-    Situation("timeout", ACTIVE, short_timeout, ("timeout", "timed out"), MARIADB),
+    Situation("password", ACTIVE, password, (REFUSAL,), fails_operation=True),
+    Situation("timeout", ACTIVE, short_timeout, ("timeout", "timed out"), MARIADB, fails_operation=True),
 )

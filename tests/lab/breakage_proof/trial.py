@@ -1,9 +1,10 @@
 """One trial: a new cluster, one fault, and hatui's answers. Only the cluster's own tools say whether something is broken."""
 
+import re
 import time
 from collections.abc import Callable, Iterator
-from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager
+from concurrent.futures import ThreadPoolExecutor, wait
+from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
 from enum import Enum
 from functools import partial
@@ -25,6 +26,12 @@ MOVES = (STANDBY, ACTIVE) * 3
 class Result(Enum):
     RIGHT = "right"
     WRONG = "wrong"
+    RIGHT_AT_ONCE = "right at once"
+    WRONG_AT_ONCE = "wrong at once"
+    RIGHT_SETTLED = "right when settled"
+    WRONG_SETTLED = "wrong when settled"
+    RIGHT_STOPPED = "right after the stop"
+    WRONG_STOPPED = "wrong after the stop"
     UNFORESEEN = "not seen before the failover"
     KNOWN = "known defect"
     OUTDATED = "wrongly listed as a known defect"
@@ -37,7 +44,7 @@ class Result(Enum):
 
     @property
     def is_failure(self) -> bool:
-        return self not in (Result.RIGHT, Result.KNOWN, Result.HARMLESS)
+        return self not in (Result.RIGHT, Result.RIGHT_AT_ONCE, Result.RIGHT_SETTLED, Result.RIGHT_STOPPED, Result.KNOWN, Result.HARMLESS)
 
 
 # Each must keep failing in this way. The manual has them in docs/reference/failover.md and tested.md.
@@ -80,11 +87,6 @@ def draw(seed: int) -> Trial:
     return Random(seed).choice(all_trials())
 
 
-def answer_afterwards(hatui: Hatui, since: str) -> str:
-    """A fencing erases the failures of its node, so only the history has the cause."""
-    return hatui.cause_in_history(since) if fencings() else hatui.status()
-
-
 def is_healthy(answer: str) -> bool:
     return answer.startswith("HEALTHY")
 
@@ -99,34 +101,77 @@ def explains(answer: str, fault: Fault, node: str) -> bool:
     return all(names(answer, words) for words in ((node,), fault.words, fault.symptoms) if words)
 
 
-def break_active(fault: Fault, service: Service, hatui: Hatui) -> Result:
-    since = time.strftime("%H:%M:%S")
-    # The monitor finds the server dead, and the next start meets the fault.
-    lab.shell(ACTIVE, f"{faults.kill_script(service)}\n{fault.script}" if fault.needs_restart else fault.script)
-    if fault.needs_restart:
-        lab.wait_for("a failure", lambda: has_failed() or bool(fencings()))
-    cluster.settle()
+def ask_at_once(hatui: Hatui, provoke: Callable[[], None]) -> list[Result]:
+    """Asks at the first failure or fencing, while `provoke` runs and the cluster settles. Without one, there is no result."""
+
+    def provoke_and_settle() -> None:
+        provoke()
+        cluster.settle()
+
+    results = []
+    with ThreadPoolExecutor() as pool:
+        work = pool.submit(provoke_and_settle)
+        is_over = False
+        while not (failures := cluster.failures()) and not is_over:
+            is_over = bool(wait([work], timeout=0.1).done)
+        if failures:
+            hatui.note(f"at once, {time.strftime('%H:%M:%S')}", "\n".join(map(" on ".join, failures)))
+            # So far, a monitor may only have found the server dead. The cluster's tools then know the node and the resource, but no cause.
+            answer = hatui.status()
+            words = set(re.findall(r"[\w/-]+(?:\.\w+)*", answer))
+            is_right = not is_healthy(answer) and any(map(words.issuperset, failures))
+            results.append(Result.RIGHT_AT_ONCE if is_right else Result.WRONG_AT_ONCE)
+        work.result()
+    return results
+
+
+def ask_settled(hatui: Hatui, is_right: Callable[[str], bool]) -> Result:
+    hatui.note("when settled", cluster.status())
+    return Result.RIGHT_SETTLED if is_right(hatui.status()) else Result.WRONG_SETTLED
+
+
+def ask_stopped(hatui: Hatui, is_right: Callable[[str], bool]) -> Iterator[Result]:
+    """Stops all nodes, asks, and starts them again. A resource that has run again since its failure leaves no cause to name."""
+    if any(map(cluster.stays_failed, NODES)):
+        cluster.stop_all()
+        hatui.note("after the stop")
+        yield Result.RIGHT_STOPPED if is_right(hatui.status()) else Result.WRONG_STOPPED
+        cluster.start_all()
+
+
+def break_active(fault: Fault, service: Service, hatui: Hatui) -> Iterator[Result]:
+    def provoke() -> None:
+        # The monitor finds the server dead, and the next start meets the fault.
+        lab.shell(ACTIVE, f"{faults.kill_script(service)}\n{fault.script}" if fault.needs_restart else fault.script)
+        if fault.needs_restart:
+            lab.wait_for("a failure", lambda: has_failed() or bool(fencings()))
+
+    yield from ask_at_once(hatui, provoke)
     # An agent can look for the program elsewhere.
-    if fault.name == "parameter" and not has_failed() and not fencings():
-        return Result.HARMLESS
-    if fault.needs_restart and fault.name != "killed" and runs_on(ACTIVE) and not fencings():
-        return Result.HARMLESS
-    return Result.RIGHT if explains(answer_afterwards(hatui, since), fault, ACTIVE) else Result.WRONG
+    is_unnoticed = fault.name == "parameter" and not has_failed()
+    is_survived = fault.needs_restart and fault.name != "killed" and runs_on(ACTIVE)
+    if (is_unnoticed or is_survived) and not fencings():
+        yield Result.HARMLESS
+    else:
+        yield ask_settled(hatui, partial(explains, fault=fault, node=ACTIVE))
 
 
-def break_standby(fault: Fault, hatui: Hatui) -> Result:
-    since = time.strftime("%H:%M:%S")
+def move_to_standby() -> None:
+    lab.shell(ACTIVE, f"crm_resource --move -r {GROUP} -N {STANDBY}")
+    lab.wait_for("the end of the move", lambda: has_failed() or runs_on(STANDBY) or bool(fencings()))
+
+
+def break_standby(fault: Fault, hatui: Hatui) -> Iterator[Result]:
     lab.shell(STANDBY, fault.script)
     before = hatui.status()
     hatui.note(f"move to {STANDBY}")
-    lab.shell(ACTIVE, f"crm_resource --move -r {GROUP} -N {STANDBY}")
-    lab.wait_for("the end of the move", lambda: has_failed() or runs_on(STANDBY) or bool(fencings()))
-    cluster.settle()
+    at_once = ask_at_once(hatui, move_to_standby)
     if runs_on(STANDBY) and not has_failed() and not fencings():
-        return Result.HARMLESS
-    if explains(before, fault, STANDBY):
-        return Result.RIGHT
-    return Result.UNFORESEEN if explains(answer_afterwards(hatui, since), fault, STANDBY) else Result.WRONG
+        yield Result.HARMLESS
+        return
+    yield Result.RIGHT if explains(before, fault, STANDBY) else Result.UNFORESEEN
+    yield from at_once
+    yield ask_settled(hatui, partial(explains, fault=fault, node=STANDBY))
 
 
 def after_repair(words: tuple[str, ...], service: Service, hatui: Hatui) -> Iterator[Result]:
@@ -146,7 +191,8 @@ def after_repair(words: tuple[str, ...], service: Service, hatui: Hatui) -> Iter
 
 
 def play_fault(fault: Fault, node: str, service: Service, hatui: Hatui) -> Iterator[Result]:
-    yield break_active(fault, service, hatui) if node == ACTIVE else break_standby(fault, hatui)
+    yield from break_active(fault, service, hatui) if node == ACTIVE else break_standby(fault, hatui)
+    yield from ask_stopped(hatui, partial(explains, fault=fault, node=node))
     if not fixes.follow(hatui, is_repaired=False):
         yield Result.HARMFUL_FIX
     cluster.equip(service)
@@ -155,10 +201,22 @@ def play_fault(fault: Fault, node: str, service: Service, hatui: Hatui) -> Itera
 
 
 def play_situation(situation: Situation, service: Service, hatui: Hatui) -> Iterator[Result]:
-    with contextmanager(situation.script)(service):
-        cluster.settle()
-        hatui.note("crm_mon", cluster.status())
-        yield Result.RIGHT if names(hatui.status(), situation.words) else Result.WRONG
+    is_right = partial(names, words=situation.words)
+    with ExitStack() as repair:
+
+        def provoke() -> None:
+            repair.enter_context(contextmanager(situation.script)(service))
+
+        if situation.fails_operation:
+            yield from ask_at_once(hatui, provoke)
+            yield ask_settled(hatui, is_right)
+            yield from ask_stopped(hatui, is_right)
+            cluster.equip(service)
+        else:
+            provoke()
+            cluster.settle()
+            hatui.note("crm_mon", cluster.status())
+            yield Result.RIGHT if is_right(hatui.status()) else Result.WRONG
         if not fixes.follow(hatui, is_repaired=False):
             yield Result.HARMFUL_FIX
     yield from after_repair(situation.words, service, hatui)
@@ -184,7 +242,7 @@ def play_moves(_: Service, hatui: Hatui) -> Iterator[Result]:
 
 
 def play(trial: Trial, hatui: Hatui) -> Iterator[Result]:
-    """The result of the first answer, and then each later failure."""
+    """The result of the first answer, then those of the later moments, and then each later failure."""
     try:
         cluster.build(trial.service)
         if is_healthy(hatui.status()):
