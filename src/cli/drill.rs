@@ -16,10 +16,14 @@ pub struct DrillArgs {
     /// Service to drill; by default the first one with an address.
     #[arg(value_name = "SERVICE")]
     pub(crate) service: Option<String>,
-    /// Faults to cause; by default all but shutdown, which verifies the fence devices.
+    /// Faults to cause.
+    ///
+    /// By default all but shutdown, which verifies the fence devices.
     #[arg(long, value_name = "FAULT", value_delimiter = ',', value_parser = FAULTS)]
     pub(crate) only: Vec<String>,
-    /// Also write numbered records to the service's file system, and look for lost ones.
+    /// Also write records, and look for lost ones.
+    ///
+    /// They are numbered, and go to the service's file system.
     #[arg(long)]
     pub(crate) write: bool,
     /// Write the record as Markdown to this file.
@@ -28,7 +32,9 @@ pub struct DrillArgs {
     /// Fail if a service pauses for longer: 30, 2min.
     #[arg(long, value_name = "SECONDS", value_parser = seconds::within(1..=86_400))]
     pub(crate) max_pause: Option<u64>,
-    /// End the drill of a hatui that has died, and leave the nodes as they are.
+    /// End the drill of a hatui that has died.
+    ///
+    /// The nodes stay as they are.
     #[arg(long, conflicts_with_all = ["service", "only", "write", "report", "max_pause", "dry_run", "command"])]
     pub(crate) abandon: bool,
     /// Only show the preview.

@@ -11,7 +11,7 @@ pub struct PartArgs {
     #[arg(value_name = "NAME", conflicts_with = "json")]
     pub(crate) names: Vec<String>,
     /// Print all findings and tables; the default in a pipe.
-    #[arg(long, conflicts_with_all = ["part", "line", "all", "json"])]
+    #[arg(long)]
     pub(crate) full: bool,
     /// Print the short form; the default on a terminal.
     #[arg(long, conflicts_with_all = ["part", "line", "all", "json", "full"])]

@@ -206,8 +206,9 @@ fn translate_reading_verb(typed: &mut Vec<OsString>) {
     for position in positions.into_iter().rev() {
         typed.remove(position);
     }
+    let has_full_form = command == ["status"];
     typed.splice(first..first, command.into_iter().map(OsString::from));
-    typed.retain(|argument| argument != "--full");
+    typed.retain(|argument| has_full_form || argument != "--full");
 }
 
 fn is_action_at(typed: &[OsString], position: usize) -> bool {

@@ -140,7 +140,8 @@ impl Cluster {
             let mut same = status_failures().filter(|own| own.key() == past.failure.key());
             same.any(|own| self.time_of_failure(own).is_some_and(|at| past.is_at(at)))
         };
-        Some(if keeps_down && incident.is_fault {
+        let has_news = incident.cause.is_some() || !incident.failures.is_empty();
+        Some(if keeps_down && incident.is_fault && has_news {
             OpenReason::FaultKeepsServiceDown
         } else if may_keep_down && unrepaired.clone().any(|past| self.is_down(&past.failure.resource, now)) {
             OpenReason::FailureOfDownService

@@ -3,7 +3,8 @@
 use std::time::Duration;
 
 use hatui::session::CheckScope;
-use hatui::wire::Argv;
+use hatui::sim::{Scenario, Sim};
+use hatui::wire::{Argv, Stamp};
 
 use crate::drill::{text, until_shown};
 use crate::support::key_session::Session;
@@ -17,7 +18,9 @@ async fn run(session: &mut Session, node: usize, line: &str) {
 }
 
 async fn after_failed_start() -> Session {
-    let mut session = Session::start("not-ready").await;
+    let scenario = Scenario::named("not-ready").unwrap();
+    let with_records = |sim: &mut Sim| *sim = Sim::with_records(&scenario, 1, Stamp::from_secs(1_767_621_600));
+    let mut session = Session::start_in(&scenario, with_records).await;
     session.app = session.app.checking(CheckScope::Failover);
     run(&mut session, 0, "crm_attribute -N ha-node-1 -n standby -v on").await;
     until_shown(&mut session, "web down").await;
@@ -41,7 +44,7 @@ async fn incident_that_is_over_does_not_lead() {
     let session = &mut after_failed_start().await;
     session.answer_history().await;
     session.pass(Duration::from_secs(1)).await;
-    assert!(session.finding("first-failure").is_some());
+    assert!(session.finding("first-failure").unwrap().words.starts_with("first failure: the start of web-app"));
     run(session, 0, "crm_attribute -N ha-node-1 -n standby -v off").await;
     run(session, 0, "crm_resource --cleanup").await;
     run(session, 1, "systemctl stop corosync").await;

@@ -244,9 +244,9 @@ fn help_lists_only_options_with_an_effect() {
         help.lines().any(|line| line.split([' ', ',']).filter(|word| !word.is_empty()).take(2).any(|it| it == option))
     };
     assert!(
-        lists("provision destroy", "--read-only") && lists("provision adopt", "--node") && lists("demo", "--theme")
+        lists("provision destroy", "--read-only") && lists("provision adopt", "--node") && lists("demo", "--stage")
     );
-    assert!(!lists("provision", "--node") && !lists("check", "--theme") && !lists("man", "--cluster"));
+    assert!(!lists("provision", "--node") && !lists("check", "--stage") && !lists("man", "--cluster"));
     // A shell alias may add them to every command.
     assert_eq!(workstation.hatui("--theme dark --no-mouse status --demo two-nodes").code, 0);
     assert_eq!(workstation.hatui("--read-only --sudo -c shop sudoers").code, 0);

@@ -59,7 +59,7 @@ const CALLS: &[(&str, i32, &str, &str)] = &[
     (
         "run|--demo|split-brain|--yes|--confirm|ha-node-1|drbd resolve store --keep ha-node-1",
         64,
-        "drbdadm connect --discard-my-data store",
+        "keeping ha-node-1 loses",
         "the action affects ha-node-2, but --confirm names ha-node-1",
     ),
     (
@@ -130,19 +130,19 @@ const CALLS: &[(&str, i32, &str, &str)] = &[
     (
         "run|--demo|two-nodes|node standby ha-node-2",
         64,
-        "stop store on ha-node-2",
+        "Preview: standby ha-node-2",
         "not started: not confirmed\n  fix:   add --yes",
     ),
     (
         "run|--demo|two-nodes|--yes|node fence ha-node-2",
         64,
-        "  fence ha-node-2 (reboot)",
+        "Preview: fence ha-node-2 (reboot)",
         "fix:   add --confirm ha-node-2",
     ),
     (
         "run|--demo|two-nodes|--yes|--confirm|ha-node-1|node fence ha-node-2",
         64,
-        "  fence ha-node-2 (reboot)",
+        "Preview: fence ha-node-2 (reboot)",
         "the action affects ha-node-2, but --confirm names ha-node-1",
     ),
     (

@@ -171,7 +171,7 @@ fn text_has_colours_only_on_a_terminal_that_wants_them() {
 #[test]
 fn copy_that_may_be_old_is_not_green() {
     let [in_sync, split] = ["two-nodes", "split-brain"].map(|scenario| {
-        let mut terminal = shell(&format!("hatui --demo {scenario} status --theme 16"));
+        let mut terminal = shell(&format!("hatui --demo {scenario} status --full --theme 16"));
         terminal.wait_for_exit(40);
         let output = String::from_utf8_lossy(&terminal.bytes()).into_owned();
         let row = output

@@ -10,7 +10,7 @@ use crate::model::units::{format_seconds, joined};
 use crate::model::{Cluster, NodeName, ResourceId, Rule, Text};
 use crate::wire::{Orderable as _, Stamp};
 
-const MOST_SUSPECTS: usize = 4;
+const MOST_TROUBLED: usize = 4;
 const MOST_PACKAGES: usize = 6;
 
 /// A change that all nodes have got is mentioned only within this time before the trouble.
@@ -103,7 +103,7 @@ impl Cluster {
         for (node, _) in self.connected().filter(|(_, view)| view.runs_pacemaker() == Some(false)) {
             add(node, None, newest);
         }
-        all.truncate(MOST_SUSPECTS);
+        all.truncate(MOST_TROUBLED);
         all
     }
 }
@@ -132,6 +132,7 @@ impl TroubleComparison {
     /// `None`: its node has sent no report.
     pub(crate) fn of(
         troubled: TroubledNode,
+        earlier: &[Self],
         needs: &ServiceNeeds,
         all: &Equipments<'_>,
         cluster: &Cluster,
@@ -153,11 +154,11 @@ impl TroubleComparison {
             background: Vec::new(),
             files: Vec::new(),
         };
-        let missing = result.add_missing(needs, own, peer.map(|(_, other)| other));
+        let missing = result.add_missing(needs, own, peer.map(|(_, other)| other), earlier);
         if let Some((name, other)) = peer {
             let sides = Sides { own, other, peer: name };
             result.add_needs(needs, &missing, sides);
-            result.add_changes(sides, cluster);
+            result.add_changes(sides, earlier, cluster);
             result.add_packages(sides, cluster);
         }
         Some(result)
@@ -168,7 +169,19 @@ impl TroubleComparison {
         self.files.iter().map(|file| AssetKind::Content.named(&file.path))
     }
 
-    fn add_missing(&mut self, needs: &ServiceNeeds, own: &Equipment, other: Option<&Equipment>) -> BTreeSet<Asset> {
+    fn mirrors(&self, other: &Self) -> bool {
+        self.peer.as_ref() == Some(&other.troubled.node)
+            && other.peer.as_ref() == Some(&self.troubled.node)
+            && self.troubled.resource == other.troubled.resource
+    }
+
+    fn add_missing(
+        &mut self,
+        needs: &ServiceNeeds,
+        own: &Equipment,
+        other: Option<&Equipment>,
+        earlier: &[Self],
+    ) -> BTreeSet<Asset> {
         let lacks = |equipment: &Equipment, asset: &Asset| match asset.name.parse() {
             Ok(address) if asset.kind == AssetKind::Address => {
                 let known = &equipment.tables.addresses;
@@ -180,6 +193,9 @@ impl TroubleComparison {
         for NamedAsset { asset, origin } in self.troubled.named(needs, own) {
             if lacks(own, asset) && missing.insert(asset.clone()) {
                 let is_shared = asset.kind != AssetKind::Address && other.is_some_and(|other| lacks(other, asset));
+                if is_shared && earlier.iter().any(|one| one.mirrors(self)) {
+                    continue;
+                }
                 let peer = self.peer.as_ref().filter(|_| is_shared).map(|peer| format!("; so does {peer}"));
                 self.evidence
                     .push(format!("{} lacks {asset}, {origin}{}", self.troubled.node, peer.unwrap_or_default()).into());
@@ -239,9 +255,15 @@ impl TroubleComparison {
         (!clauses.is_empty()).then(|| clauses.join(", and "))
     }
 
-    fn add_changes(&mut self, sides: Sides<'_>, cluster: &Cluster) {
+    fn add_changes(&mut self, sides: Sides<'_>, earlier: &[Self], cluster: &Cluster) {
         let (node, since) = (self.troubled.node.clone(), self.troubled.since);
+        let mut same: Vec<&str> = Vec::new();
         for ChangedFile { path, epoch } in &sides.own.details.changed {
+            // A node that is only stopped does not mirror the difference of a node with a failure.
+            let mut failed = earlier.iter().filter(|one| one.troubled.resource.is_some());
+            if self.troubled.resource.is_none() && failed.any(|one| one.files.iter().any(|file| file.path == *path)) {
+                continue;
+            }
             let before = since.since(cluster.by_clock_of(&node, *epoch));
             let change = format!("changed {} before", format_seconds(before.as_secs()));
             let told = format!("{path} on {node} ");
@@ -254,10 +276,16 @@ impl TroubleComparison {
                 let list = if before <= JUST_BEFORE { &mut self.evidence } else { &mut self.background };
                 list.push(format!("{told}{change}, and {difference}").into());
             } else if before <= JUST_BEFORE {
-                let is_compared = [sides.own, sides.other].iter().all(|side| side.checksums.contains_key(path));
-                let result = if is_compared { "is the same on" } else { "was not compared with" };
-                self.background.push(format!("{told}{change}, and {result} {}", sides.peer).into());
+                if [sides.own, sides.other].iter().all(|side| side.checksums.contains_key(path)) {
+                    same.push(path);
+                } else {
+                    self.background.push(format!("{told}{change}, and was not compared with {}", sides.peer).into());
+                }
             }
+        }
+        if !same.is_empty() {
+            let (peer, paths) = (sides.peer, same.join(", "));
+            self.background.push(format!("changed shortly before on {node}, and the same on {peer}: {paths}").into());
         }
     }
 

@@ -66,7 +66,9 @@ fn with_search(context: &RuleContext<'_>, mut finding: Problem, failure: &Failur
     let own = log.of_program.as_ref().map_or_else(String::new, |own| format!(" or in {}", own.path));
     let Some(period) = failure.period() else { return finding };
     let journal = argv!["journalctl", format!("--since=@{}", period.start()), format!("--until=@{}", period.end())];
-    let search = fix![format!("no cause in the agent's output{own}; look at "), Fix::at_prompt(&failure.node, journal)];
+    let lead =
+        if finding.quotes.is_empty() { format!("no cause in the agent's output{own};") } else { "for more,".into() };
+    let search = fix![format!("{lead} look at "), Fix::at_prompt(&failure.node, journal)];
     finding.steps.insert(finding.steps.len().min(1), search);
     finding
 }

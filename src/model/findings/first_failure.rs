@@ -23,7 +23,7 @@ fn of_incident(context: &RuleContext<'_>, incident: &PastIncident) -> Option<Pro
             .since(first.ended)
             .help(fix!["more: ", Remedy::Why(first.failure.resource.clone())])
     } else {
-        info(Rule::FirstFailure, Topic::Cluster, format!("it began when {}", incident.cause.as_ref()?))
+        info(Rule::FirstFailure, Topic::Cluster, format!("how it began: {}", incident.cause.as_ref()?))
             .since(incident.began)
     };
     let mut fencings: SortedMap<_, usize> = SortedMap::new();

@@ -149,9 +149,13 @@ impl Cluster {
 
     pub(crate) fn log_key(&self, failure: &Failure) -> LogKey {
         let mut parts = self.state().status.iter().flat_map(|status| status.primitives());
+        let recorded = || self.last_known_cib()?.configuration().find(&failure.resource);
         match parts.find(|part| part.is_fence_device() && failure.is_of(&part.id)) {
             Some(device) => {
                 LogKey { subject: AgentSubject::FenceDevice(device.id.clone()), node: failure.node.clone() }
+            }
+            None if recorded().is_some_and(crate::model::cib::CibElement::is_fence_device) => {
+                LogKey { subject: AgentSubject::FenceDevice(failure.resource.clone()), node: failure.node.clone() }
             }
             None => failure.key(),
         }

@@ -341,9 +341,11 @@ impl EquipmentQuery {
             inspection.standbys = compare(status, &self.needs, &self.equipments());
             inspection.is_compared = true;
         }
-        let compare =
-            |troubled: &TroubledNode| TroubleComparison::of(troubled.clone(), &self.needs, &self.equipments(), cluster);
-        inspection.troubles = self.troubled_nodes.iter().filter_map(compare).collect();
+        for troubled in &self.troubled_nodes {
+            let earlier = &inspection.troubles;
+            let comparison = TroubleComparison::of(troubled.clone(), earlier, &self.needs, &self.equipments(), cluster);
+            inspection.troubles.extend(comparison);
+        }
         if let Some(recorded) = self.document.as_ref().filter(|_| cluster.whole_cib().is_none()) {
             inspection.chains.program_logs = program_logs(recorded.configuration(), &inspection.hosts);
         }
