@@ -74,7 +74,7 @@ fn with_one_state(mut row: Vec<(Tone, String)>) -> Vec<(Tone, String)> {
     if let Some((_, notes)) = row.pop()
         && let Some((_, state)) = row.last_mut()
     {
-        *state = format!("{state} {notes}").trim_end().to_owned();
+        *state = String::from(format!("{state} {notes}").trim_end());
     }
     row
 }

@@ -111,7 +111,8 @@ pub(crate) fn file_diff_lines(cluster: &Cluster, now: Stamp) -> Vec<Line> {
     let mut lines = Vec::new();
     let troubles = &cluster.readiness().inspection.troubles;
     let troubled_nodes = cluster.troubled_nodes(now);
-    for node in BTreeSet::from_iter(troubled_nodes.iter().map(|troubled| &troubled.node)) {
+    let nodes: BTreeSet<_> = troubled_nodes.iter().map(|troubled| &troubled.node).collect();
+    for node in nodes {
         if !troubles.iter().any(|one| one.troubled.node == *node && one.peer.is_some()) {
             lines.push(Line::of(Tone::Warn, format!("{node} not compared: no report from it, or from another node")));
         }

@@ -6,6 +6,7 @@ use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Asset, AssetKind, AssetState, Equipment, Equipments, Lack, ServiceNeeds, StandbyComparison};
+use crate::model::open_incident::PastIncident;
 use crate::model::units::{format_seconds, joined};
 use crate::model::{Cluster, NodeName, ResourceId, Rule, Text};
 use crate::wire::{Orderable as _, Stamp};
@@ -80,7 +81,7 @@ impl Cluster {
                 all.push(TroubledNode { node: node.clone(), resource, since: Stamp::from_secs(since.secs()) });
             }
         };
-        for past in self.open_incident(now).into_iter().flat_map(|incident| incident.first_failures()) {
+        for past in self.open_incident(now).into_iter().flat_map(PastIncident::first_failures) {
             add(&past.failure.node, Some(&past.failure.resource), past.ended);
         }
         let Some(newest) = self.newest_trouble() else { return Vec::new() };
@@ -266,20 +267,20 @@ impl TroubleComparison {
             }
             let before = since.since(cluster.by_clock_of(&node, *epoch));
             let change = format!("changed {} before", format_seconds(before.as_secs()));
-            let told = format!("{path} on {node} ");
+            let prefix = format!("{path} on {node} ");
             let is_own = sides.other.state(&AssetKind::File.named(path)) == Some(AssetState::Missing);
             let difference =
                 if is_own { Some(format!("is not on {}", sides.peer)) } else { self.file_difference(path, sides) };
-            if let Some(line) = self.evidence.iter_mut().find(|line| line.starts_with(&told)) {
+            if let Some(line) = self.evidence.iter_mut().find(|line| line.starts_with(&prefix)) {
                 *line = format!("{line}; it {change}").into();
             } else if let Some(difference) = difference {
                 let list = if before <= JUST_BEFORE { &mut self.evidence } else { &mut self.background };
-                list.push(format!("{told}{change}, and {difference}").into());
+                list.push(format!("{prefix}{change}, and {difference}").into());
             } else if before <= JUST_BEFORE {
                 if [sides.own, sides.other].iter().all(|side| side.checksums.contains_key(path)) {
                     same.push(path);
                 } else {
-                    self.background.push(format!("{told}{change}, and was not compared with {}", sides.peer).into());
+                    self.background.push(format!("{prefix}{change}, and was not compared with {}", sides.peer).into());
                 }
             }
         }
@@ -302,7 +303,8 @@ impl TroubleComparison {
             all
         });
         let has_lists = own.len() > 3 && others.len() > 3;
-        let mut names: Vec<&str> = BTreeSet::from_iter(own.keys().chain(others.keys()).copied()).into_iter().collect();
+        let all: BTreeSet<&str> = own.keys().chain(others.keys()).copied().collect();
+        let mut names: Vec<&str> = all.into_iter().collect();
         names.retain(|name| {
             own.get(name) != others.get(name) && (has_lists || (own.contains_key(name) && others.contains_key(name)))
         });
