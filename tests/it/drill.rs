@@ -49,7 +49,7 @@ pub(crate) async fn begin_drill(mut session: Session, own_identity: &[&str]) -> 
     session.app.drill_on_stage(
         own_identity.iter().map(|id| Text::new(id)).collect(),
         client(),
-        &Vec::from_iter(DrillFault::usual()),
+        &DrillFault::usual().collect::<Vec<_>>(),
     );
     session.press(&[Key::Char('S')]);
     until_shown(&mut session, " answered ").await;
