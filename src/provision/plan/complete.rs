@@ -37,6 +37,9 @@ use crate::provision::os::{Need, parts};
 use crate::provision::spec::Spec;
 use crate::provision::{Apply, Facts, Job, MachineId};
 
+/// The fix of a part that is left out for a reason which the user can remove.
+const REPAIR_FIRST: &str = "repair that, then run this command again";
+
 /// What a completion asks and does, for people.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Outline {
@@ -165,7 +168,7 @@ impl Completer<'_, '_> {
         self.manage(&handovers);
         self.start_at_boot();
         self.finish_vote();
-        self.complete_servers();
+        self.complete_servers(keeps_strays);
     }
 
     fn section<T>(&mut self, section: Section, part: impl FnOnce(&mut Self) -> T) -> T {

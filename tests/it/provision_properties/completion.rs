@@ -580,6 +580,14 @@ fn server_gets_a_monitor_and_an_order_after_the_mount_that_the_same_run_adds() {
 }
 
 #[test]
+fn server_is_left_alone_while_a_stray_node_stays() {
+    let site = Site { declined: vec![Part::StrayNodes], ..Site::with(&["server", "stray"]) };
+    let text = plan_text(&mut site.start());
+    assert!(text.contains("servers: left out, because the CIB has a node that Corosync lacks"), "{text}");
+    assert_completed(&site, site.start());
+}
+
+#[test]
 fn node_id_that_knet_cannot_use_keeps_the_transport() {
     let made = HandMade {
         corosync: HandMade::default().corosync.replace("nodeid: ", "nodeid: 323226697"),

@@ -60,7 +60,7 @@ impl<'a> Completer<'_, 'a> {
             return change;
         }
         if let Some(why) = self.fencing_obstacle(&lacking, keeps_strays) {
-            self.leave_out(Part::Fencing, &why, "repair that, then run this command again");
+            self.leave_out(Part::Fencing, &why, super::REPAIR_FIRST);
             return change;
         }
         self.outline.needs_devices = !lacking.is_empty();

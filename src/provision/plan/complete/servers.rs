@@ -1,7 +1,7 @@
 //! A monitor for each server, and its order after the mount. They come last, so that they also see the mounts that this plan adds.
 
-use super::Completer;
 use super::edits::{in_place, outline};
+use super::{Completer, REPAIR_FIRST};
 use crate::model::chain::{MissingTie, Omission};
 use crate::model::cib::CibXml;
 use crate::model::{ResourceId, argv};
@@ -12,12 +12,20 @@ use crate::provision::plan::{adopted, cib};
 
 impl Completer<'_, '_> {
     /// What would need a restart, or a choice, stays a finding.
-    pub(super) fn complete_servers(&mut self) {
+    pub(super) fn complete_servers(&mut self, keeps_strays: bool) {
         let cib = self.planned_cib();
         let omissions = adopted::setup::cluster(self.planner, cib, &fence_setup(cib)).chains.omissions;
         for omission in &omissions {
             self.begin_change();
             match omission {
+                // Pacemaker can be waiting to fence that node, and each change of a completion waits for an idle cluster.
+                Omission::Monitor { is_promotable: false, .. } | Omission::Order { missing: MissingTie::Order, .. }
+                    if keeps_strays =>
+                {
+                    if self.offer(Part::Servers) {
+                        self.leave_out(Part::Servers, "the CIB has a node that Corosync lacks", REPAIR_FIRST);
+                    }
+                }
                 Omission::Monitor { server, is_promotable: false } => self.add_monitor(server),
                 Omission::Order { server, mount, missing: MissingTie::Order, .. } if self.offer(Part::Servers) => {
                     let id = format!("{server}-after-{mount}");
