@@ -76,7 +76,9 @@ pub(super) fn survive(lab: &Lab) {
     cables("up");
 
     let (code, text) = run(lab, &["cluster survive", NODES[0]]);
-    assert!(code == 64 && text.contains("stonith_admin --fence ha-node-3"), "exit {code}\n{text}");
+    assert!(code == 64 && text.contains("fence-3 reports that ha-node-3 is off"), "exit {code}\n{text}");
+    let (_, text) = lab.run_hatui(&["plan", "-n", ALL, "cluster survive", NODES[0]]);
+    assert!(text.contains("stonith_admin --fence ha-node-3"), "{text}");
     let (code, text) = survive(&[]);
     assert_eq!(code, 0, "{text}");
     assert_serving(lab);

@@ -248,7 +248,7 @@ async fn play(case: Case) -> bool {
     let ends = if let Run::Rolling(_) = run {
         &patching::ENDS[..]
     } else {
-        &[drill::WHOLE, "surprise", "not run: ", ": failed: "]
+        &[drill::WHOLE, "unexpected: ", "not run: ", ": failed: "]
     };
     loop {
         let passed = play.session.clock.now().since(began);
