@@ -75,7 +75,7 @@ impl SudoLab {
     }
 
     fn status_of_first(&self) -> Terminal {
-        self.start(&["--sudo", "status", "--wait", "60", "-n", FIRST])
+        self.start(&["--sudo", "status", "--full", "--wait", "60", "-n", FIRST])
     }
 
     fn start(&self, arguments: &[&str]) -> Terminal {
@@ -83,7 +83,7 @@ impl SudoLab {
     }
 
     fn status(&self) -> Terminal {
-        self.start(&["--sudo", "status", "--wait", "60", "-n", BOTH])
+        self.start(&["--sudo", "status", "--full", "--wait", "60", "-n", BOTH])
     }
 }
 
