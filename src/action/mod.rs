@@ -65,4 +65,4 @@ pub use crate::steps::RunTag;
 
 pub use released::*;
 
-pub(crate) use stopwatch::{PhaseHints, PhaseLength, ServiceInterruption};
+pub(crate) use stopwatch::{PhaseHints, PhaseLength, ServiceInterruption, phase_lengths, stored_phase_lengths};

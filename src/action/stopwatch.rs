@@ -11,7 +11,7 @@ mod timeline;
 
 use core::time::Duration;
 
-pub(crate) use phases::{PhaseHints, PhaseLength};
+pub(crate) use phases::{PhaseHints, PhaseLength, phase_lengths, stored_phase_lengths};
 use timeline::FLAP_TIME;
 pub(crate) use timeline::ServiceInterruption;
 pub use timeline::{OutageTimeline, PhaseMark, ServiceOutage};

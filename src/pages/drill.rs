@@ -4,7 +4,7 @@ use core::time::Duration;
 use std::collections::BTreeSet;
 
 use super::action::exact_span;
-use crate::action::PhaseLength;
+use crate::action::phase_lengths;
 use crate::model::claim::ClaimWord;
 use crate::model::copies::{CopyLoss, CopyRole, DataCopy};
 use crate::model::units::{capitalized, count, format_seconds, joined, span};
@@ -89,7 +89,7 @@ pub(crate) fn phases_text(result: &FaultResult) -> Option<String> {
     let events: Vec<_> = result.phases.iter().map(|(phase, after)| (*phase, result.began + *after)).collect();
     let (end, total) = first_interruption(result)?;
     let texts: Vec<String> =
-        PhaseLength::all(&events, result.phase_hints, end, total).iter().map(super::phases::text).collect();
+        phase_lengths(&events, result.phase_hints, end, total).iter().map(super::phases::text).collect();
     (!texts.is_empty()).then(|| texts.join(", "))
 }
 

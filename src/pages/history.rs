@@ -2,7 +2,7 @@
 
 use core::cmp::Reverse;
 
-use crate::action::PhaseLength;
+use crate::action::{PhaseLength, stored_phase_lengths};
 use crate::history::{
     CauseCertainty, FoldedWarning, History, Incident, PastQuote, Sentence, ServiceDowntime, ServiceTotal,
 };
@@ -182,7 +182,7 @@ pub(crate) fn phases_of(incident: &Incident) -> Vec<PhaseLength> {
         return worst.measured_phases.clone();
     }
     let total = incident.worst_downtime().and_then(ServiceDowntime::shown_length);
-    total.map(|total| PhaseLength::of_stored(&incident.phase_times(), total)).unwrap_or_default()
+    total.map(|total| stored_phase_lengths(&incident.phase_times(), total)).unwrap_or_default()
 }
 
 fn quote_text(quote: &PastQuote) -> String {

@@ -6,7 +6,7 @@ use core::time::Duration;
 
 use super::client::is_service;
 use super::{DurationRecord, Session};
-use crate::action::{Downtime, OutageTimeline, PhaseLength, ServiceOutage, TimeRange};
+use crate::action::{Downtime, OutageTimeline, PhaseLength, ServiceOutage, TimeRange, stored_phase_lengths};
 use crate::model::ResourceId;
 use crate::model::units::millis;
 use crate::sequence::drill::client::ServiceClient;
@@ -47,7 +47,7 @@ fn downtime(service: &ServiceOutage, now: Stamp) -> Downtime {
 /// `end`: `None` while it runs.
 fn phases(outage: &OutageTimeline, end: Option<Stamp>, length: Downtime) -> Vec<PhaseLength> {
     let total = end.and(length.as_shown());
-    total.map(|total| PhaseLength::of_stored(&outage.stored_phases(end), total)).unwrap_or_default()
+    total.map(|total| stored_phase_lengths(&outage.stored_phases(end), total)).unwrap_or_default()
 }
 
 impl OutageFigure {
@@ -121,7 +121,7 @@ impl Session {
             service: record.service.as_deref().map_or("service", |part| self.service_name(part)).to_owned(),
             is_of_client: false,
             is_running: record.still_down,
-            phases: total.map(|total| PhaseLength::of_stored(&record.phases, total)).unwrap_or_default(),
+            phases: total.map(|total| stored_phase_lengths(&record.phases, total)).unwrap_or_default(),
         })
     }
 

@@ -53,28 +53,24 @@ pub(crate) fn asks_for_list(command: &str) -> bool {
     command.split_whitespace().eq(["undo", "--list"])
 }
 
-impl ChangeResult {
-    pub(crate) fn of(outcome: &Outcome) -> Self {
-        match outcome {
-            Outcome::Done => Self::Done,
-            Outcome::DoneWithWarnings => Self::DoneWithWarnings,
-            Outcome::NotDone | Outcome::Moved(_) => Self::Failed,
-            Outcome::Cancelled => Self::Cancelled,
-            Outcome::Unknown => Self::Unknown,
-        }
+pub(crate) fn change_result(outcome: &Outcome) -> ChangeResult {
+    match outcome {
+        Outcome::Done => ChangeResult::Done,
+        Outcome::DoneWithWarnings => ChangeResult::DoneWithWarnings,
+        Outcome::NotDone | Outcome::Moved(_) => ChangeResult::Failed,
+        Outcome::Cancelled => ChangeResult::Cancelled,
+        Outcome::Unknown => ChangeResult::Unknown,
     }
 }
 
-impl RecordedUndo {
-    pub(crate) fn of(plan: &ActionPlan, situation: Situation<'_>) -> Self {
-        match &plan.undo {
-            _ if plan.intent.is_edit() => Self::Edit,
-            Undo::By(intent) => {
-                to_command(intent, situation).map_or_else(|| Self::Advice(intent.title()), Self::Command)
-            }
-            Undo::Words(advice) => Self::Advice(advice.clone()),
-            Undo::No(why) => Self::Impossible(why.clone()),
+pub(crate) fn recorded_undo(plan: &ActionPlan, situation: Situation<'_>) -> RecordedUndo {
+    match &plan.undo {
+        _ if plan.intent.is_edit() => RecordedUndo::Edit,
+        Undo::By(intent) => {
+            to_command(intent, situation).map_or_else(|| RecordedUndo::Advice(intent.title()), RecordedUndo::Command)
         }
+        Undo::Words(advice) => RecordedUndo::Advice(advice.clone()),
+        Undo::No(why) => RecordedUndo::Impossible(why.clone()),
     }
 }
 

@@ -2,7 +2,7 @@
 
 mod edit;
 pub mod help;
-pub(super) mod request;
+pub(crate) mod request;
 mod to_command;
 mod verbs;
 
@@ -92,7 +92,7 @@ fn verb<'a>(tokens: &'a [&'a str]) -> Option<(ActionVerb, &'a [&'a str])> {
     best.max_by_key(|(length, ..)| *length).map(|(_, entry, rest)| (entry, rest))
 }
 
-pub(super) fn begins_with_verb(tokens: &[&str]) -> bool {
+pub(crate) fn begins_with_verb(tokens: &[&str]) -> bool {
     verb(tokens).is_some()
 }
 
@@ -129,7 +129,7 @@ pub(crate) fn usage_with(word: &str) -> Option<String> {
 }
 
 /// Whether these words are those of an action with steps of its own.
-pub(super) fn is_verb(name: &str) -> bool {
+pub(crate) fn is_verb(name: &str) -> bool {
     action_verbs().any(|verb| verb.name == name)
 }
 

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use super::fencing::default_fencing;
 use super::fields::Field;
 use crate::provision::draft::{Draft, ServiceDraft};
 use crate::provision::platforms::{Platform, PlugKind};
@@ -326,6 +327,6 @@ pub(super) fn complete(draft: &mut Draft) {
             volume.size.get_or_insert_with(|| "4 GiB".to_owned());
         }
     } else {
-        draft.fencing.get_or_insert_with(|| Platform::ipmi().draft());
+        draft.fencing.get_or_insert_with(|| default_fencing(Platform::ipmi()));
     }
 }

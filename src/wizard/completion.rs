@@ -2,6 +2,7 @@
 //! itself shows what an interrupted run has left to do.
 
 use super::event::{Discovery, WizardPlanFn};
+use super::fencing::default_fencing;
 use super::fields::Field;
 use super::{AfterRead, ClusterPicture, PartState, Wizard, WizardPage};
 use crate::provision::completion::Part;
@@ -30,8 +31,9 @@ impl Wizard {
             draft.services.push(ServiceDraft { volume: Some(name.clone()), ..ServiceDraft::default() });
         }
         if outline.needs_devices && found.spec.hosts().is_empty() {
-            draft.fencing =
-                Some(found.facts.machine(MachineId::Node(0)).map_or(Platform::ipmi(), Platform::of_machine).draft());
+            draft.fencing = Some(default_fencing(
+                found.facts.machine(MachineId::Node(0)).map_or(Platform::ipmi(), Platform::of_machine),
+            ));
         }
         let mut wizard = Self {
             draft,
@@ -133,47 +135,45 @@ impl Wizard {
     }
 }
 
-impl Part {
-    pub(super) fn label(self) -> &'static str {
-        match self {
-            Self::StrayNodes => "Remove stray nodes",
-            Self::Fencing => "Fencing",
-            Self::Quorum => "Quorum",
-            Self::Corosync => "Corosync with a key",
-            Self::Drbd => "DRBD failover",
-            Self::Servers => "Monitors and orders",
-            Self::Boot => "Boot entries off",
-            Self::StartAtBoot => "Cluster at boot",
-            Self::ThirdVote => "Third vote",
-        }
+pub(super) fn part_label(part: Part) -> &'static str {
+    match part {
+        Part::StrayNodes => "Remove stray nodes",
+        Part::Fencing => "Fencing",
+        Part::Quorum => "Quorum",
+        Part::Corosync => "Corosync with a key",
+        Part::Drbd => "DRBD failover",
+        Part::Servers => "Monitors and orders",
+        Part::Boot => "Boot entries off",
+        Part::StartAtBoot => "Cluster at boot",
+        Part::ThirdVote => "Third vote",
     }
+}
 
-    /// It fits into two lines of 76 columns.
-    pub(super) fn explanation(self) -> &'static str {
-        match self {
-            Self::StrayNodes => {
-                "The CIB has a node that corosync.conf lacks, such as Debian's node1. With fencing, all services would wait for it."
-            }
-            Self::Fencing => {
-                "The cluster turns a lost node off before another one takes over. Quorum for two nodes and the DRBD failover are safe only with it."
-            }
-            Self::Quorum => "With two_node, one of two nodes can continue alone. It replaces no-quorum-policy=ignore.",
-            Self::Corosync => {
-                "knet with a key, which Corosync demands after 3.1.10. The cluster restarts for it, so the services that Pacemaker runs are interrupted."
-            }
-            Self::Drbd => {
-                "Pacemaker promotes and mounts the volume, and DRBD's fence handlers keep an old copy from taking over. The volume stays mounted."
-            }
-            Self::Servers => {
-                "Pacemaker notices when a server has crashed, and starts it only after its volume is mounted. Nothing is restarted."
-            }
-            Self::Boot => {
-                "Disables the units and the lines of /etc/fstab that start at boot what Pacemaker manages. Nothing is stopped."
-            }
-            Self::StartAtBoot => "A fenced node joins again by itself. Answer no if you want to examine it first.",
-            Self::ThirdVote => {
-                "A qdevice on a third machine about halves the pause after a power cut. But a split can move the service, and a lone node needs that machine."
-            }
+/// It fits into two lines of 76 columns.
+pub(super) fn part_explanation(part: Part) -> &'static str {
+    match part {
+        Part::StrayNodes => {
+            "The CIB has a node that corosync.conf lacks, such as Debian's node1. With fencing, all services would wait for it."
+        }
+        Part::Fencing => {
+            "The cluster turns a lost node off before another one takes over. Quorum for two nodes and the DRBD failover are safe only with it."
+        }
+        Part::Quorum => "With two_node, one of two nodes can continue alone. It replaces no-quorum-policy=ignore.",
+        Part::Corosync => {
+            "knet with a key, which Corosync demands after 3.1.10. The cluster restarts for it, so the services that Pacemaker runs are interrupted."
+        }
+        Part::Drbd => {
+            "Pacemaker promotes and mounts the volume, and DRBD's fence handlers keep an old copy from taking over. The volume stays mounted."
+        }
+        Part::Servers => {
+            "Pacemaker notices when a server has crashed, and starts it only after its volume is mounted. Nothing is restarted."
+        }
+        Part::Boot => {
+            "Disables the units and the lines of /etc/fstab that start at boot what Pacemaker manages. Nothing is stopped."
+        }
+        Part::StartAtBoot => "A fenced node joins again by itself. Answer no if you want to examine it first.",
+        Part::ThirdVote => {
+            "A qdevice on a third machine about halves the pause after a power cut. But a split can move the service, and a lone node needs that machine."
         }
     }
 }

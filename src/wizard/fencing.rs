@@ -43,10 +43,8 @@ impl FencingPage {
     }
 }
 
-impl Platform {
-    pub(super) fn draft(&self) -> FencingDraft {
-        FencingDraft { agent: self.agent.to_owned(), parameters: options(self.defaults) }
-    }
+pub(super) fn default_fencing(platform: &Platform) -> FencingDraft {
+    FencingDraft { agent: platform.agent.to_owned(), parameters: options(platform.defaults) }
 }
 
 impl Field {
@@ -116,7 +114,7 @@ impl Wizard {
             answers.libvirt = (way == LIBVIRT).then(|| LOCAL_LIBVIRT.to_owned());
         }
         let platform = PLATFORMS.iter().find(|platform| platform.title == way);
-        self.draft.fencing = platform.map(Platform::draft).or_else(|| (way == OTHER_AGENT).then(FencingDraft::default));
+        self.draft.fencing = platform.map(default_fencing).or_else(|| (way == OTHER_AGENT).then(FencingDraft::default));
         for node in &mut self.draft.nodes {
             node.fence.clear();
         }

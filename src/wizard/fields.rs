@@ -1,6 +1,7 @@
 //! The questions: which page has which fields, what they mean, and when an answer is invalid.
 
 use super::answers::{LOGIN, has_copy, platform_of};
+use super::completion::{part_explanation, part_label};
 use super::{Wizard, WizardPage};
 use crate::app::form::{ChoiceRisk, FieldInput, FormField};
 use crate::model::units::count;
@@ -199,7 +200,7 @@ impl Field {
             Self::Names => "Names",
             Self::Memory => "Memory",
             Self::Host | Self::FenceHost => "Host",
-            Self::Part(part) => part.label(),
+            Self::Part(part) => part_label(part),
             Self::FenceWay => "Fence by",
             Self::Certificate => "Certificate",
             Self::Plug(_) => return format!("Machine of {node}"),
@@ -209,7 +210,7 @@ impl Field {
             Self::Network => "Network",
             Self::NodeAddress(_) => node,
             Self::Link(_) => return format!("Link 1 of {node}"),
-            Self::ThirdVote => Part::ThirdVote.label(),
+            Self::ThirdVote => part_label(Part::ThirdVote),
             Self::Cluster => "Cluster name",
             Self::Mirror => "Mirror",
             Self::Proxy => "Proxy",
@@ -256,7 +257,7 @@ impl Field {
         match self {
             // These are explained by their choices, and by the consent that they ask for.
             Self::Kind | Self::PatchServer | Self::Service | Self::FenceWay => "",
-            Self::Part(part) => part.explanation(),
+            Self::Part(part) => part_explanation(part),
             Self::System => {
                 "A cloud image is copied to each machine; an ISO is installed once, and then copied. Pick one, or \
                  type its path on the host."
@@ -289,7 +290,7 @@ impl Field {
                 "The address of this node in a second network, if it has one. Corosync then uses both networks, so \
                  that one of them can fail."
             }
-            Self::ThirdVote => Part::ThirdVote.explanation(),
+            Self::ThirdVote => part_explanation(Part::ThirdVote),
             Self::Cluster => {
                 "The name of the cluster, for Corosync and for `hatui --cluster NAME`. It cannot be changed while \
                  the cluster runs."

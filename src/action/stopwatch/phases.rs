@@ -80,31 +80,34 @@ fn phase_ends(events: &[(OutagePhase, Stamp)], hints: PhaseHints, end: Stamp) ->
     ends
 }
 
-impl PhaseLength {
-    /// Divides the time of `total` before `end` at these events. What follows the last one is the start of the service.
-    pub(crate) fn all(events: &[(OutagePhase, Stamp)], hints: PhaseHints, end: Stamp, total: Duration) -> Vec<Self> {
-        let mut ends = phase_ends(events, hints, end);
-        ends.push(("starting", end));
-        let (began, mut before) = (end.before(total), Duration::ZERO);
-        let lengths = ends.into_iter().map(|(name, at)| {
-            let offset = in_tenths(at.since(began));
-            Self { name, length: offset.saturating_sub(core::mem::replace(&mut before, offset)) }
-        });
-        lengths.filter(|phase| !phase.length.is_zero()).collect()
-    }
+/// Divides the time of `total` before `end` at these events. What follows the last one is the start of the service.
+pub(crate) fn phase_lengths(
+    events: &[(OutagePhase, Stamp)],
+    hints: PhaseHints,
+    end: Stamp,
+    total: Duration,
+) -> Vec<PhaseLength> {
+    let mut ends = phase_ends(events, hints, end);
+    ends.push(("starting", end));
+    let (began, mut before) = (end.before(total), Duration::ZERO);
+    let lengths = ends.into_iter().map(|(name, at)| {
+        let offset = in_tenths(at.since(began));
+        PhaseLength { name, length: offset.saturating_sub(core::mem::replace(&mut before, offset)) }
+    });
+    lengths.filter(|phase| !phase.length.is_zero()).collect()
+}
 
-    /// From the stored form. The screen uses it for a new outage too, so that it shows the same phases in a later session.
-    pub(crate) fn of_stored(phases: &[(String, u64)], total: Duration) -> Vec<Self> {
-        // Any time serves as the beginning that leaves room before it.
-        let at = |ms: u64| Stamp::default() + total + Duration::from_millis(ms);
-        let time_of = |wanted: &str| phases.iter().find(|(word, _)| word == wanted).map(|(_, ms)| at(*ms));
-        let steps = phases.iter().filter(|(word, _)| word != OutagePhase::Healthy.word());
-        let known = |word: &str| OutagePhase::ALL.iter().copied().find(|phase| phase.word() == word);
-        let events: Vec<_> = steps.clone().filter_map(|(word, ms)| Some((known(word)?, at(*ms)))).collect();
-        let hints = PhaseHints { noticed: time_of(NOTICED), is_in_place: time_of(SAME_NODE).is_some() };
-        let end = time_of(BACK).or_else(|| steps.map(|(_, ms)| at(*ms)).max());
-        end.map(|end| Self::all(&events, hints, end, total)).unwrap_or_default()
-    }
+/// From the stored form. The screen uses it for a new outage too, so that it shows the same phases in a later session.
+pub(crate) fn stored_phase_lengths(phases: &[(String, u64)], total: Duration) -> Vec<PhaseLength> {
+    // Any time serves as the beginning that leaves room before it.
+    let at = |ms: u64| Stamp::default() + total + Duration::from_millis(ms);
+    let time_of = |wanted: &str| phases.iter().find(|(word, _)| word == wanted).map(|(_, ms)| at(*ms));
+    let steps = phases.iter().filter(|(word, _)| word != OutagePhase::Healthy.word());
+    let known = |word: &str| OutagePhase::ALL.iter().copied().find(|phase| phase.word() == word);
+    let events: Vec<_> = steps.clone().filter_map(|(word, ms)| Some((known(word)?, at(*ms)))).collect();
+    let hints = PhaseHints { noticed: time_of(NOTICED), is_in_place: time_of(SAME_NODE).is_some() };
+    let end = time_of(BACK).or_else(|| steps.map(|(_, ms)| at(*ms)).max());
+    end.map(|end| phase_lengths(&events, hints, end, total)).unwrap_or_default()
 }
 
 #[cfg(test)]
@@ -113,7 +116,7 @@ mod tests {
 
     fn divided(stored: &[(&str, u64)], total_ms: u64) -> Vec<(&'static str, u64)> {
         let stored: Vec<_> = stored.iter().map(|(word, ms)| ((*word).to_owned(), *ms)).collect();
-        let phases = PhaseLength::of_stored(&stored, Duration::from_millis(total_ms));
+        let phases = stored_phase_lengths(&stored, Duration::from_millis(total_ms));
         phases.iter().map(|phase| (phase.name, millis(phase.length))).collect()
     }
 

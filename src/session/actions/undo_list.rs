@@ -5,13 +5,13 @@ use core::time::Duration;
 use super::Actions;
 use crate::action::Outcome;
 use crate::action::plan::ActionPlan;
-use crate::edit::action_record::{ActionRecord, ChangeResult, RecordedCluster, RecordedUndo};
+use crate::edit::action_record::{ActionRecord, RecordedCluster};
 use crate::edit::prepare::{EditRequest, StoredChanges};
 use crate::session::Session;
 use crate::session::context::SessionContext;
 use crate::session::effect::Effect;
 use crate::session::queries::ShownAnswer;
-use crate::session::undo_list::{ChangeSources, ListedChange, UndoStart, UndoWay};
+use crate::session::undo_list::{ChangeSources, ListedChange, UndoStart, UndoWay, change_result, recorded_undo};
 use crate::wire::Stamp;
 
 /// How long the rows are shown before each undo is checked again. That is too slow for each frame.
@@ -46,8 +46,8 @@ impl Actions {
             at: began.micros(),
             place: RecordedCluster::of(&context.cluster, context.title.as_deref()),
             title: plan.title.clone(),
-            result: ChangeResult::of(outcome),
-            undo: RecordedUndo::of(plan, context.situation()),
+            result: change_result(outcome),
+            undo: recorded_undo(plan, context.situation()),
         };
         self.edits.records.add_action(record.clone());
         self.undo_list.listed_at = None;
