@@ -6,44 +6,44 @@ use core::fmt;
 
 use serde::Deserialize;
 
-pub(crate) use deprecated::{Document, with_deprecated_keys};
+pub use deprecated::{Document, with_deprecated_keys};
 
 /// A stored format.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Format {
+pub struct Format {
     /// The newest version that this release reads, and the one that it writes.
-    pub(crate) version: u64,
+    pub version: u64,
 }
 
 /// `clusters.toml`.
-pub(crate) const CONFIGURATION: Format = Format { version: 1 };
+pub const CONFIGURATION: Format = Format { version: 1 };
 /// `cluster.toml`.
-pub(crate) const CLUSTER_FILE: Format = Format { version: 1 };
+pub const CLUSTER_FILE: Format = Format { version: 1 };
 /// The answers for `hatui provision complete`.
-pub(crate) const ANSWERS_FILE: Format = Format { version: 1 };
+pub const ANSWERS_FILE: Format = Format { version: 1 };
 /// `/etc/hatui` on a node; the version is in `cluster.json`.
-pub(crate) const NODE_RECORD: Format = Format { version: 1 };
+pub const NODE_RECORD: Format = Format { version: 1 };
 /// hatui's metadata of a libvirt machine.
-pub(crate) const MACHINE_METADATA: Format = Format { version: 1 };
+pub const MACHINE_METADATA: Format = Format { version: 1 };
 /// A line of `journal.jsonl`.
-pub(crate) const JOURNAL: Format = Format { version: 1 };
+pub const JOURNAL: Format = Format { version: 1 };
 /// A line of `edits.jsonl`.
-pub(crate) const EDITS: Format = Format { version: 1 };
+pub const EDITS: Format = Format { version: 1 };
 /// A line of `times.jsonl`.
-pub(crate) const TIMES: Format = Format { version: 2 };
+pub const TIMES: Format = Format { version: 2 };
 /// A line of `audit.jsonl`.
-pub(crate) const AUDIT: Format = Format { version: 2 };
+pub const AUDIT: Format = Format { version: 2 };
 
 /// Data in a format of a later release. It is neither read nor overwritten.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct NewerFormat {
+pub struct NewerFormat {
     found: u64,
     supported: u64,
 }
 
 impl NewerFormat {
     /// What helps.
-    pub(crate) const FIX: &str = "upgrade hatui";
+    pub const FIX: &str = "upgrade hatui";
 }
 
 impl fmt::Display for NewerFormat {
@@ -62,12 +62,12 @@ struct Head {
 
 impl Format {
     /// Fails for a version of a later release.
-    pub(crate) fn check(self, version: u64) -> Result<(), NewerFormat> {
+    pub fn check(self, version: u64) -> Result<(), NewerFormat> {
         if version > self.version { Err(NewerFormat { found: version, supported: self.version }) } else { Ok(()) }
     }
 
     /// Fails for a JSON object of a later release. Damaged text has no version.
-    pub(crate) fn check_json(self, json: &[u8]) -> Result<(), NewerFormat> {
+    pub fn check_json(self, json: &[u8]) -> Result<(), NewerFormat> {
         serde_json::from_slice(json).map_or(Ok(()), |Head { version }| self.check(version))
     }
 }

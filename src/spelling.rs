@@ -1,11 +1,11 @@
 //! Suggestions for mistyped names.
 
 /// The start of the message for an unknown name.
-pub(crate) const NO_SUCH: &str = "no such ";
+pub const NO_SUCH: &str = "no such ";
 
 /// The known name that was probably meant. `None`: none is similar, or several are equally so. A guess among them could make
 /// the operator act on the wrong node.
-pub(crate) fn closest<'a>(typed: &str, known: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
+pub fn closest<'a>(typed: &str, known: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
     let typed = typed.to_lowercase();
     let mut similar: Vec<_> = known.into_iter().filter_map(|name| Some((mistakes(&typed, name)?, name))).collect();
     similar.sort_unstable();
@@ -27,12 +27,12 @@ fn mistakes(typed: &str, name: &str) -> Option<usize> {
 }
 
 /// The message for an unknown name: `no such resource: wbe; did you mean web?`.
-pub(crate) fn no_such<'a>(kind: &str, typed: &str, known: impl IntoIterator<Item = &'a str>) -> String {
+pub fn no_such<'a>(kind: &str, typed: &str, known: impl IntoIterator<Item = &'a str>) -> String {
     format!("{NO_SUCH}{kind}: {typed}{}", suggestion(typed, known))
 }
 
 /// The end of such a message; empty if the name is known, or no other one is similar.
-pub(crate) fn suggestion<'a>(typed: &str, known: impl IntoIterator<Item = &'a str>) -> String {
+pub fn suggestion<'a>(typed: &str, known: impl IntoIterator<Item = &'a str>) -> String {
     closest(typed, known)
         .filter(|meant| *meant != typed)
         .map(|meant| format!("; did you mean {meant}?"))

@@ -10,7 +10,7 @@ use crate::wire::Argv;
 
 /// One change of the cluster options.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum StopStep {
+pub enum StopStep {
     Mark,
     StopServices,
     /// Removes the option that provisioning set up to release 0.2.0.
@@ -20,7 +20,7 @@ pub(crate) enum StopStep {
 }
 
 impl StopStep {
-    pub(crate) fn description(self) -> &'static str {
+    pub fn description(self) -> &'static str {
         match self {
             Self::Mark => "set a stop marker for the next start",
             Self::StopServices => "stop all services",
@@ -30,7 +30,7 @@ impl StopStep {
         }
     }
 
-    pub(crate) fn argv(self) -> Argv {
+    pub fn argv(self) -> Argv {
         match self {
             Self::Mark => native::cluster_switch(STOP_MARK, true),
             Self::StopServices => native::cluster_switch(STOP_OPTION, true),
@@ -44,7 +44,7 @@ impl StopStep {
 }
 
 /// The steps that stop all services.
-pub(crate) fn stopping(marks: StopMarks) -> Vec<StopStep> {
+pub fn stopping(marks: StopMarks) -> Vec<StopStep> {
     if marks.is_by_operator() {
         vec![StopStep::StopServices]
     } else if marks.has_provisioning_stop && !marks.stops_all {
@@ -56,7 +56,7 @@ pub(crate) fn stopping(marks: StopMarks) -> Vec<StopStep> {
 }
 
 /// The steps that end hatui's stop; none if there is no such stop.
-pub(crate) fn releasing(marks: StopMarks) -> Vec<StopStep> {
+pub fn releasing(marks: StopMarks) -> Vec<StopStep> {
     let mut steps = Vec::from_iter(marks.has_provisioning_stop.then_some(StopStep::EndProvisioningStop));
     if marks.is_marked {
         steps.extend([StopStep::ReleaseServices, StopStep::Unmark]);
@@ -66,34 +66,34 @@ pub(crate) fn releasing(marks: StopMarks) -> Vec<StopStep> {
 
 /// A daemon of the cluster stack.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Daemon {
+pub enum Daemon {
     Pacemaker,
     Corosync,
 }
 
 impl Daemon {
     /// Each stops on all nodes before the next one does, so that quorum lasts as long as any Pacemaker runs.
-    pub(crate) const STOP_ORDER: [Self; 2] = [Self::Pacemaker, Self::Corosync];
+    pub const STOP_ORDER: [Self; 2] = [Self::Pacemaker, Self::Corosync];
 
-    pub(crate) fn name(self) -> &'static str {
+    pub fn name(self) -> &'static str {
         match self {
             Self::Pacemaker => "Pacemaker",
             Self::Corosync => "Corosync",
         }
     }
 
-    pub(crate) fn unit(self) -> &'static str {
+    pub fn unit(self) -> &'static str {
         match self {
             Self::Pacemaker => "pacemaker",
             Self::Corosync => "corosync",
         }
     }
 
-    pub(crate) fn start(self) -> Argv {
+    pub fn start(self) -> Argv {
         Argv::new("systemctl").args(["start", self.unit()])
     }
 
-    pub(crate) fn stop(self) -> Argv {
+    pub fn stop(self) -> Argv {
         Argv::new("systemctl").args(["stop", self.unit()])
     }
 }

@@ -95,17 +95,17 @@ impl Intent {
         }
     }
 
-    pub(crate) fn is_edit(&self) -> bool {
+    pub fn is_edit(&self) -> bool {
         matches!(self, Self::Edit(_))
     }
 
     /// The patches of an edit; `None`: it is another action, or they are not prepared yet.
-    pub(crate) fn prepared_edit(&self) -> Option<&PreparedEdit> {
+    pub fn prepared_edit(&self) -> Option<&PreparedEdit> {
         if let Self::Edit(edit) = self { edit.prepared.as_deref().ok() } else { None }
     }
 
     /// Whether it is `cluster start` or `cluster survive`.
-    pub(crate) fn starts_stack(&self) -> bool {
+    pub fn starts_stack(&self) -> bool {
         matches!(self, Self::Stack(StackTask::Start(_) | StackTask::Survive(_)))
     }
 
@@ -116,15 +116,15 @@ impl Intent {
     }
 
     /// Whether it lets the cluster manage something again.
-    pub(crate) fn resumes(&self) -> bool {
+    pub fn resumes(&self) -> bool {
         matches!(self, Self::Maintenance(_, Switch::Off) | Self::Manage(_, Switch::On))
     }
 
-    pub(crate) fn is_of_stack(&self) -> bool {
+    pub fn is_of_stack(&self) -> bool {
         matches!(self, Self::Stack(_))
     }
 
-    pub(crate) fn stops_cluster(&self) -> bool {
+    pub fn stops_cluster(&self) -> bool {
         matches!(self, Self::Stack(StackTask::StopAll(_)))
     }
 
@@ -183,7 +183,7 @@ impl Intent {
     }
 
     /// The node that is no member afterwards.
-    pub(crate) fn leaving(&self) -> &[NodeName] {
+    pub fn leaving(&self) -> &[NodeName] {
         let node = if let Self::Stack(StackTask::Stop(node)) = self { Some(node) } else { self.victim() };
         node.map_or(&[], core::slice::from_ref)
     }

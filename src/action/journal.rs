@@ -45,7 +45,8 @@ impl TemporaryChange {
     }
 
     /// The action that undoes it after its own action has ended.
-    pub(crate) fn undo_intent(&self) -> Intent {
+    #[doc(hidden)]
+    pub fn undo_intent(&self) -> Intent {
         match self.clone() {
             Self::Constraint { id } => Intent::Clear(vec![id]),
             Self::TargetRole { resource, before } => Intent::PutBack { resource, role: before },
@@ -102,9 +103,9 @@ pub struct JournalEntry {
 
 /// What a fault of a drill has left.
 #[derive(Debug)]
-pub(crate) struct FaultRemain {
-    pub(crate) description: String,
-    pub(crate) way_back: Intent,
+pub struct FaultRemain {
+    pub description: String,
+    pub way_back: Intent,
 }
 
 impl JournalEntry {
@@ -122,12 +123,12 @@ impl JournalEntry {
     }
 
     /// A line without a change.
-    pub(crate) fn blank((cluster, nodes): (&str, Vec<String>), title: &str, at: u64) -> Self {
+    pub fn blank((cluster, nodes): (&str, Vec<String>), title: &str, at: u64) -> Self {
         Self { cluster: cluster.to_owned(), nodes, title: title.to_owned(), at, ..Self::default() }
     }
 
     /// The nodes that its fault has left down, and the failure that it has left in the status.
-    pub(crate) fn remains(&self, situation: Situation<'_>) -> Vec<FaultRemain> {
+    pub fn remains(&self, situation: Situation<'_>) -> Vec<FaultRemain> {
         let nodes = self.nodes_off.iter().map(|node| NodeName::new(node));
         let down = nodes.filter(|node| situation.state(node).is_some_and(|state| !state.is_up()));
         let of_node = |node: NodeName| FaultRemain {
@@ -148,7 +149,7 @@ impl JournalEntry {
     }
 
     /// Whether it is of a fault that is over, and has left nothing.
-    pub(crate) fn is_past_fault(&self, situation: Situation<'_>) -> bool {
+    pub fn is_past_fault(&self, situation: Situation<'_>) -> bool {
         let is_of_fault = !self.nodes_off.is_empty() || self.killed.is_some();
         let is_over = situation.now.since(Stamp::from_micros(self.at)) >= FAULT_TIME;
         is_of_fault && is_over && situation.is_fresh() && self.remains(situation).is_empty()

@@ -32,17 +32,20 @@ mod draft;
 mod evidence;
 mod execution;
 pub(crate) mod expect;
-pub(crate) mod full_stop;
+#[doc(hidden)]
+pub mod full_stop;
 #[doc(hidden)]
 pub mod intent;
 #[doc(hidden)]
 pub mod journal;
 mod lease;
-pub(crate) mod open_outage;
+#[doc(hidden)]
+pub mod open_outage;
 #[doc(hidden)]
 pub mod plan;
 mod released;
-pub(crate) mod review;
+#[doc(hidden)]
+pub mod review;
 mod service_snapshot;
 mod stack_state;
 mod stopwatch;
@@ -65,4 +68,5 @@ pub use crate::steps::RunTag;
 
 pub use released::*;
 
-pub(crate) use stopwatch::{PhaseHints, PhaseLength, ServiceInterruption, phase_lengths, stored_phase_lengths};
+#[doc(hidden)]
+pub use stopwatch::{PhaseHints, PhaseLength, ServiceInterruption, phase_lengths, stored_phase_lengths};

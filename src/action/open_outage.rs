@@ -8,9 +8,9 @@ use crate::situation::operands::list;
 use crate::wire::SortedMap;
 
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize)]
-pub(crate) struct OpenOutage {
+pub struct OpenOutage {
     pub(crate) services: Vec<ResourceId>,
-    pub(crate) fix: Fix,
+    pub fix: Fix,
 }
 
 impl OpenOutage {
@@ -40,7 +40,7 @@ impl OpenOutage {
     }
 
     /// `web is down (fix: hatui node online n1)`.
-    pub(crate) fn with_fix(&self, cluster: &Cluster) -> String {
+    pub fn with_fix(&self, cluster: &Cluster) -> String {
         format!("{self} (fix: {})", cluster.render(&self.fix))
     }
 

@@ -45,7 +45,7 @@ pub struct ActionPlan {
     /// The nodes that must not run the commands.
     pub not_asked: Vec<NodeName>,
     /// What the operator confirms, and the verdict compares the cluster with; `None`: there is none yet.
-    pub(crate) forecast: Option<Arc<Forecast>>,
+    pub forecast: Option<Arc<Forecast>>,
 }
 
 /// How to get a preview.
@@ -101,7 +101,8 @@ impl ActionStep {
     }
 
     /// The purpose with the node that runs the command, unless it names that node already.
-    pub(crate) fn description_on(&self, node: &NodeName) -> String {
+    #[doc(hidden)]
+    pub fn description_on(&self, node: &NodeName) -> String {
         let is_named = format!("{} ", self.words).contains(&format!(" on {node} "));
         if is_named { self.words.clone() } else { format!("{} (via {node})", self.words) }
     }
@@ -155,12 +156,12 @@ impl ActionPlan {
     }
 
     /// The names of the consequences that the operator must confirm.
-    pub(crate) fn consequences(&self) -> BTreeSet<String> {
+    pub fn consequences(&self) -> BTreeSet<String> {
         self.remarks.iter().filter_map(Remark::consequence).map(ToString::to_string).collect()
     }
 
     /// What the name to type stands for, if the title has another: that of the copy to keep after a split brain.
-    pub(crate) fn meaning_of_name(&self) -> Option<String> {
+    pub fn meaning_of_name(&self) -> Option<String> {
         if !self.consequences().is_empty() {
             return Some("runs only if you type the name of this consequence".to_owned());
         }

@@ -11,9 +11,9 @@ mod timeline;
 
 use core::time::Duration;
 
-pub(crate) use phases::{PhaseHints, PhaseLength, phase_lengths, stored_phase_lengths};
+pub use phases::{PhaseHints, PhaseLength, phase_lengths, stored_phase_lengths};
 use timeline::FLAP_TIME;
-pub(crate) use timeline::ServiceInterruption;
+pub use timeline::ServiceInterruption;
 pub use timeline::{OutageTimeline, PhaseMark, ServiceOutage};
 
 use super::evidence;
@@ -139,7 +139,8 @@ impl Stopwatch {
     }
 
     /// For how long no node had a current status since a moment. A service may have been down then.
-    pub(crate) fn unseen_time(&self, since: Stamp) -> Duration {
+    #[doc(hidden)]
+    pub fn unseen_time(&self, since: Stamp) -> Duration {
         let later = self.unseen.iter().filter(|period| period.latest > since);
         later.map(|period| period.latest.since(period.earliest.max(since))).sum()
     }
@@ -194,7 +195,8 @@ impl Stopwatch {
     }
 
     /// Drops a finished outage that the nodes' records tell better.
-    pub(crate) fn forget(&mut self, began: Stamp) {
+    #[doc(hidden)]
+    pub fn forget(&mut self, began: Stamp) {
         self.finished.retain(|outage| outage.began != began);
     }
 

@@ -45,7 +45,8 @@ impl ActionVerdict {
     }
 
     /// The outcome with the first note.
-    pub(crate) fn headline(&self) -> String {
+    #[doc(hidden)]
+    pub fn headline(&self) -> String {
         let word = self.outcome.word();
         self.notes.first().map_or_else(|| word.to_owned(), |note| format!("{word}: {note}"))
     }

@@ -23,7 +23,7 @@ pub(super) struct ClusterList {
 
 /// What opens after a session.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum NextScreen {
+pub enum NextScreen {
     Cluster(String),
     /// The wizard of `hatui provision complete`.
     Completion,
@@ -44,16 +44,19 @@ impl ClusterList {
 }
 
 impl App {
-    pub(crate) fn set_cluster_names(&mut self, names: &[String]) {
+    #[doc(hidden)]
+    pub fn set_cluster_names(&mut self, names: &[String]) {
         self.clusters.names = names.to_vec();
     }
 
-    pub(crate) fn allow_completion(&mut self) {
+    #[doc(hidden)]
+    pub fn allow_completion(&mut self) {
         self.clusters.can_complete = true;
     }
 
     /// What the user has switched to.
-    pub(crate) fn next_screen(&self) -> Option<&NextScreen> {
+    #[doc(hidden)]
+    pub fn next_screen(&self) -> Option<&NextScreen> {
         self.clusters.next.as_ref()
     }
 

@@ -289,7 +289,7 @@ impl Command {
     }
 
     /// Its usual key, with a purpose.
-    pub(crate) fn label(self, label: &'static str) -> KeyLabel {
+    pub fn label(self, label: &'static str) -> KeyLabel {
         KeyPage::Any.label(&[self], label)
     }
 
@@ -329,7 +329,8 @@ pub(super) fn remedy_key(remedy: &Remedy) -> Option<String> {
 
 impl Key {
     /// The key that is written so.
-    pub(crate) fn of_label(label: &str) -> Option<Self> {
+    #[doc(hidden)]
+    pub fn of_label(label: &str) -> Option<Self> {
         use Key::{BackTab, Backspace, Delete, Down, End, Enter, Esc, Home, Left, PageDown, PageUp, Right, Tab, Up};
         let last = label.chars().next_back()?;
         let named = [Enter, Esc, Tab, BackTab, Backspace, Delete, Up, Down, Left, Right, PageUp, PageDown, Home, End];

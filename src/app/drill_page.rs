@@ -37,23 +37,27 @@ pub(super) fn faults_in(input: &str) -> Option<Result<Vec<DrillFault>, String>> 
 
 impl App {
     /// Tells what a drill needs to know of this host and of `clusters.toml`.
-    pub(crate) fn prepare_drills(&mut self, own_identity: Vec<Text>, client: Result<ClientChoice, String>) {
+    #[doc(hidden)]
+    pub fn prepare_drills(&mut self, own_identity: Vec<Text>, client: Result<ClientChoice, String>) {
         self.drill_page = DrillPage { own_identity, client: Some(client), ..DrillPage::default() };
     }
 
     /// Shows the record of the drill or the rolling run that has ended.
-    pub(crate) fn show_record(&mut self, lines: Vec<Line>) {
+    #[doc(hidden)]
+    pub fn show_record(&mut self, lines: Vec<Line>) {
         self.run_record = lines;
         self.session.changed = true;
     }
 
     /// The columns for the lines of that record.
-    pub(crate) fn record_width(&self) -> usize {
+    #[doc(hidden)]
+    pub fn record_width(&self) -> usize {
         self.screen_state().page_width()
     }
 
     /// Whether a drill is asked for, and its preview has not begun.
-    pub(crate) fn awaits_drill(&self) -> bool {
+    #[doc(hidden)]
+    pub fn awaits_drill(&self) -> bool {
         self.drill_page.wanted.is_some()
     }
 

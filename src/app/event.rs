@@ -14,7 +14,6 @@ pub use crate::session::effect::{Effect, NodeJob};
 
 /// An event: a key, a change of the terminal, or an event of the session.
 #[derive(Debug, Clone)]
-#[expect(private_interfaces, reason = "the type is public only for tests")]
 pub enum Event {
     /// A key was pressed. What it confirms, cancels or ends happens at the tick that `App::wake_at` asks for.
     Key(Key),
@@ -78,19 +77,19 @@ pub enum Hit {
 
 /// A part of some lines that takes a click.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct LineHit {
-    pub(crate) line: usize,
-    pub(crate) columns: Range<usize>,
-    pub(crate) hit: Hit,
+pub struct LineHit {
+    pub line: usize,
+    pub columns: Range<usize>,
+    pub hit: Hit,
 }
 
 impl LineHit {
-    pub(crate) fn whole(line: usize, hit: Hit) -> Self {
+    pub fn whole(line: usize, hit: Hit) -> Self {
         Self { line, columns: 0..usize::MAX, hit }
     }
 
     /// The same, after so many lines were put above it.
-    pub(crate) fn below(self, lines: usize) -> Self {
+    pub fn below(self, lines: usize) -> Self {
         Self { line: self.line + lines, ..self }
     }
 }

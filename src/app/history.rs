@@ -17,9 +17,9 @@ use std::sync::Arc;
 
 use lanes::TimeLane;
 pub use layout::HistoryPanel;
-pub(crate) use layout::PanelPlace;
+pub use layout::PanelPlace;
 use unmeasured::IncidentTime;
-pub(crate) use view::PanelView;
+pub use view::PanelView;
 pub(super) use view::listed;
 
 use super::App;
@@ -33,7 +33,7 @@ use crate::wire::Stamp;
 const DAYS: [u32; 3] = [1, 7, 30];
 
 #[derive(Debug, Clone)]
-pub(crate) enum HistoryState {
+pub enum HistoryState {
     /// This many CIBs are read so far.
     Reading(usize),
     Failed(String),
@@ -104,7 +104,8 @@ impl HistoryBrowser {
 
 impl App {
     /// Makes this the app of a recorded state.
-    pub(crate) fn show_recorded(&mut self, history: Arc<History>, position: usize) {
+    #[doc(hidden)]
+    pub fn show_recorded(&mut self, history: Arc<History>, position: usize) {
         let second = history.states.get(position).and_then(|state| state.at).map(Stamp::secs);
         let incident = history
             .incidents
@@ -123,7 +124,8 @@ impl App {
         }
     }
 
-    pub(crate) fn set_nested(&mut self) {
+    #[doc(hidden)]
+    pub fn set_nested(&mut self) {
         self.past.is_nested = true;
     }
 
@@ -156,22 +158,26 @@ impl App {
     }
 
     /// The time of the recorded state; `None`: the cluster is live.
-    pub(crate) fn recorded_moment(&self) -> Option<String> {
+    #[doc(hidden)]
+    pub fn recorded_moment(&self) -> Option<String> {
         self.recorded()
             .map(|(history, state)| state.at.map_or_else(|| "time unknown".to_owned(), |at| history.moment(at)))
     }
 
     /// Whether the records are logs without any state of the cluster.
-    pub(crate) fn has_only_logs(&self) -> bool {
+    #[doc(hidden)]
+    pub fn has_only_logs(&self) -> bool {
         self.past.shown.is_some() && self.recorded().is_none()
     }
 
     /// The file of the recorded state.
-    pub(crate) fn recorded_file(&self) -> Option<String> {
+    #[doc(hidden)]
+    pub fn recorded_file(&self) -> Option<String> {
         self.recorded().map(|(_, state)| state.source.file.to_string())
     }
 
-    pub(crate) fn take_wanted_state(&mut self) -> Option<(Arc<History>, usize)> {
+    #[doc(hidden)]
+    pub fn take_wanted_state(&mut self) -> Option<(Arc<History>, usize)> {
         let position = self.past.wanted.take()?;
         Some((Arc::clone(self.past.history()?), position))
     }
@@ -199,7 +205,8 @@ impl App {
     }
 
     /// Starts to read the records of the nodes.
-    pub(crate) fn read_history(&mut self) {
+    #[doc(hidden)]
+    pub fn read_history(&mut self) {
         if self.past.shown.is_none() && !matches!(self.past.state, Some(HistoryState::Reading(_))) {
             self.past.state = Some(HistoryState::Reading(0));
             self.past.read_at = Some(self.now());

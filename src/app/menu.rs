@@ -16,34 +16,34 @@ use crate::wire::Orderable as _;
 /// The open menu.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Menu {
-    pub(crate) entries: Vec<MenuEntry>,
-    pub(crate) chosen: usize,
+    pub entries: Vec<MenuEntry>,
+    pub chosen: usize,
     /// The search that is being typed.
     search: Option<LineEdit>,
     all: Vec<MenuEntry>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct MenuEntry {
+pub struct MenuEntry {
     /// The heading above it, if it is the first of a section.
-    pub(crate) heading: Option<String>,
+    pub heading: Option<String>,
     /// Whether the menu has it without a search.
     is_listed: bool,
     key: Key,
     /// Its digit in the list that its key opens; `None`: the key alone does it.
     pick: Option<Key>,
-    pub(crate) label: String,
+    pub label: String,
     /// What else the action means; may be empty.
-    pub(crate) note: String,
+    pub note: String,
     /// Why it is not possible now.
-    pub(crate) obstacle: Option<String>,
+    pub obstacle: Option<String>,
     /// `None`: it presses its key.
     intent: Option<Intent>,
 }
 
 impl MenuEntry {
     /// The keys that do the same without the menu.
-    pub(crate) fn keys_label(&self) -> String {
+    pub fn keys_label(&self) -> String {
         let key = self.key.label();
         self.pick.map_or_else(|| key.clone(), |digit| format!("{key} {}", digit.label()))
     }
@@ -62,7 +62,7 @@ impl Menu {
         self.chosen = self.chosen.saturating_add_signed(rows).min(self.entries.len().saturating_sub(1));
     }
 
-    pub(crate) fn search_text(&self) -> Option<&str> {
+    pub fn search_text(&self) -> Option<&str> {
         self.search.as_ref().map(LineEdit::text)
     }
 
@@ -90,7 +90,7 @@ impl Menu {
     }
 
     /// How many entries only a search finds; none during one.
-    pub(crate) fn unlisted(&self) -> usize {
+    pub fn unlisted(&self) -> usize {
         if self.search.is_some() { 0 } else { self.all.len() - self.entries.len() }
     }
 

@@ -33,10 +33,12 @@ pub mod event;
 mod filter_text;
 mod folding;
 mod footer;
-pub(crate) mod form;
+#[doc(hidden)]
+pub mod form;
 mod history;
 mod keys;
-pub(crate) mod menu;
+#[doc(hidden)]
+pub mod menu;
 mod mouse;
 mod navigate;
 mod news;
@@ -52,20 +54,23 @@ pub mod screen;
 mod service;
 mod stage;
 mod subject;
-pub(crate) mod tabs;
+#[doc(hidden)]
+pub mod tabs;
 mod update;
 
 pub use actions::StatusLine;
-pub(crate) use clusters::NextScreen;
-pub(crate) use configure::{ConfigView, DETAIL_OPTIONS, shown_by};
+#[doc(hidden)]
+pub use clusters::NextScreen;
+#[doc(hidden)]
+pub use configure::{ConfigView, DETAIL_OPTIONS, shown_by};
 pub use event::FaultOffer;
-pub(crate) use history::{HistoryState, PanelPlace, PanelView};
+#[doc(hidden)]
+pub use history::{HistoryState, PanelPlace, PanelView};
 pub use pages::action_to_copy;
 pub use palette::{Completion, MAX_COMPLETIONS, completions};
 pub use screen::{KeyTarget, MIN_SIZE};
-pub(crate) use stage::{
-    ClientPicture, NodeTrouble, PlacedService, Presence, Recovery, RequestSign, StackPart, StageFigure,
-};
+#[doc(hidden)]
+pub use stage::{ClientPicture, NodeTrouble, PlacedService, Presence, Recovery, RequestSign, StackPart, StageFigure};
 pub use subject::{Pane, Row, Subject};
 
 use crate::model::{Cluster, Text};
@@ -111,7 +116,8 @@ impl App {
     }
 
     /// A screen for a session.
-    pub(crate) fn showing(session: Session) -> Self {
+    #[doc(hidden)]
+    pub fn showing(session: Session) -> Self {
         Self {
             session: Box::new(session),
             screen: screen::Screen { size: (80, 24), ..screen::Screen::default() }.into(),

@@ -36,7 +36,8 @@ impl App {
     }
 
     /// What prevents a command, whatever is selected.
-    pub(crate) fn obstacle(&self, command: Command) -> Option<&'static str> {
+    #[doc(hidden)]
+    pub fn obstacle(&self, command: Command) -> Option<&'static str> {
         Some(match command {
             _ if self.is_read_only() && command.changes_cluster() => "read-only: nothing can be changed",
             _ if self.live().is_recorded() && !self.has_command(command) => "this needs a live cluster",

@@ -7,7 +7,8 @@ use crate::text::{Key, LineEdit};
 
 impl App {
     /// Whether a letter is text now, and no command.
-    pub(crate) fn is_typing(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_typing(&self) -> bool {
         match self.screen.overlays.last() {
             _ if self.screen.is_too_small() => false,
             Some(Overlay::Palette { .. } | Overlay::FilterInput { .. }) => true,

@@ -21,7 +21,7 @@ use crate::wire::{NodeKey, Stamp};
 pub const MIN_SIZE: (u16, u16) = (60, 16);
 
 /// The rows of the verdict, the tabs and the facts.
-pub(crate) const HEADER_HEIGHT: u16 = 3;
+pub const HEADER_HEIGHT: u16 = 3;
 
 const MAX_DIALOG_WIDTH: usize = 100;
 
@@ -94,7 +94,7 @@ impl Screen {
     }
 
     /// The columns for the text of an overlay. A dialog has short lines also on a wide screen.
-    pub(crate) fn text_width(&self, overlay: &Overlay) -> usize {
+    pub fn text_width(&self, overlay: &Overlay) -> usize {
         let most = if matches!(overlay, Overlay::Action { .. }) { MAX_DIALOG_WIDTH } else { usize::MAX };
         self.page_width().min(most)
     }
@@ -285,7 +285,7 @@ pub enum Overlay {
 
 impl Overlay {
     /// Whether it hides all that is below it. The others are boxes over the cluster, or over a page.
-    pub(crate) fn is_page(&self) -> bool {
+    pub fn is_page(&self) -> bool {
         !matches!(
             self,
             Self::FilterInput { .. }

@@ -39,7 +39,8 @@ impl App {
     }
 
     /// The service of the selected row. For a node that is online, one that runs there, or else the first one.
-    pub(crate) fn shown_service(&self) -> Option<&Item> {
+    #[doc(hidden)]
+    pub fn shown_service(&self) -> Option<&Item> {
         match self.selected()? {
             Subject::Node(node) if self.is_online(&node) => {
                 self.services().min_by_key(|service| service.only_node() != Some(&node))
@@ -49,7 +50,8 @@ impl App {
     }
 
     /// The headline of a healthy cluster about its first service, the longest form first. Empty if the usual headline has more to say.
-    pub(crate) fn service_headlines(&self) -> Vec<String> {
+    #[doc(hidden)]
+    pub fn service_headlines(&self) -> Vec<String> {
         let cluster = self.cluster();
         let failovers = &cluster.readiness().failovers;
         let Some(service) = self.services().next().filter(|_| self.services().nth(FEW_SERVICES).is_none()) else {

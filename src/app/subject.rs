@@ -86,7 +86,8 @@ impl Subject {
     }
 
     /// The database that it is, or is a copy of.
-    pub(crate) fn database<'a>(&self, cluster: &'a Cluster) -> Option<&'a CopySet> {
+    #[doc(hidden)]
+    pub fn database<'a>(&self, cluster: &'a Cluster) -> Option<&'a CopySet> {
         let name = self.replica()?;
         cluster.databases.sets.iter().find(|set| set.service.as_str() == name.as_str())
     }

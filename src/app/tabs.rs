@@ -7,23 +7,23 @@ use crate::model::claim::REBOOT_TITLE;
 
 /// A tab or a view, with the command that opens it.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct TabLabel {
-    pub(crate) command: Command,
-    pub(crate) title: &'static str,
+pub struct TabLabel {
+    pub command: Command,
+    pub title: &'static str,
 }
 
 #[derive(Debug)]
-pub(crate) struct Tab {
-    pub(crate) label: TabLabel,
+pub struct Tab {
+    pub label: TabLabel,
     /// Empty if the tab has only one view.
-    pub(crate) views: &'static [TabLabel],
+    pub views: &'static [TabLabel],
 }
 
 const fn label(command: Command, title: &'static str) -> TabLabel {
     TabLabel { command, title }
 }
 
-pub(crate) const TABS: [Tab; 6] = [
+pub const TABS: [Tab; 6] = [
     Tab { label: label(Command::Overview, "Overview"), views: &[] },
     Tab { label: label(Command::Stage, "Stage"), views: &[] },
     Tab {
@@ -57,7 +57,7 @@ pub(crate) const TABS: [Tab; 6] = [
 ];
 
 impl Tab {
-    pub(crate) fn has(&self, view: Command) -> bool {
+    pub fn has(&self, view: Command) -> bool {
         self.label.command == view || self.views.iter().any(|own| own.command == view)
     }
 }
@@ -87,13 +87,15 @@ impl Overlay {
 
 impl App {
     /// The command of the view that is shown.
-    pub(crate) fn current_view(&self) -> Command {
+    #[doc(hidden)]
+    pub fn current_view(&self) -> Command {
         let mut views = self.screen_state().overlays.iter().rev().filter_map(Overlay::view);
         views.find(|view| *view != Command::Config || !self.shows_run_form()).unwrap_or(Command::Overview)
     }
 
     /// Whether the tabs and the menu work now. A preview, a form and a box must be answered or closed first.
-    pub(crate) fn can_navigate(&self) -> bool {
+    #[doc(hidden)]
+    pub fn can_navigate(&self) -> bool {
         match self.screen_state().overlays.last() {
             Some(Overlay::Config) => self.is_on_config_list(),
             // Until then, letters are the name that confirms it.

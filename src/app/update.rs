@@ -103,7 +103,8 @@ impl App {
         }
     }
 
-    pub(crate) fn take_effects(&mut self) -> Vec<Effect> {
+    #[doc(hidden)]
+    pub fn take_effects(&mut self) -> Vec<Effect> {
         self.follow_news();
         self.follow_question();
         self.session.take_effects()

@@ -7,32 +7,32 @@ use crate::wire::NodeKey;
 
 /// One action that has sent a command.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct ActionRecord {
+pub struct ActionRecord {
     /// Its id in the audit log.
-    pub(crate) plan: String,
+    pub plan: String,
     /// When it was confirmed, in microseconds since 1970. The record of an edit has the same time.
-    pub(crate) at: u64,
+    pub at: u64,
     #[serde(flatten)]
-    pub(crate) place: RecordedCluster,
-    pub(crate) title: String,
-    pub(crate) result: ChangeResult,
-    pub(crate) undo: RecordedUndo,
+    pub place: RecordedCluster,
+    pub title: String,
+    pub result: ChangeResult,
+    pub undo: RecordedUndo,
 }
 
 /// The cluster of a record.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct RecordedCluster {
+pub struct RecordedCluster {
     /// The option `cluster-name`; empty: unknown. The audit log prefers the name in `clusters.toml`.
-    pub(crate) cluster: String,
+    pub cluster: String,
     /// The nodes, since many clusters have the same name.
-    pub(crate) nodes: Vec<String>,
+    pub nodes: Vec<String>,
     /// The name in `clusters.toml`, which tells a cluster from its copy; `None`: it was opened without one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(crate) entry: Option<String>,
+    pub entry: Option<String>,
 }
 
 impl RecordedCluster {
-    pub(crate) fn of(cluster: &Cluster, title: Option<&str>) -> Self {
+    pub fn of(cluster: &Cluster, title: Option<&str>) -> Self {
         Self {
             entry: title.map(str::to_owned),
             cluster: cluster.name().map(Text::to_string).unwrap_or_default(),
@@ -41,7 +41,7 @@ impl RecordedCluster {
     }
 
     /// `title`: the name in `clusters.toml`. A stopped cluster reports no name, so then the nodes decide.
-    pub(crate) fn is(&self, cluster: &Cluster, title: Option<&str>) -> bool {
+    pub fn is(&self, cluster: &Cluster, title: Option<&str>) -> bool {
         if self.entry.as_deref().zip(title).is_some_and(|(own, present)| own != present) {
             return false;
         }
@@ -58,7 +58,7 @@ impl RecordedCluster {
 /// How a change ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub(crate) enum ChangeResult {
+pub enum ChangeResult {
     Done,
     DoneWithWarnings,
     Failed,
@@ -71,7 +71,7 @@ pub(crate) enum ChangeResult {
 }
 
 impl ChangeResult {
-    pub(crate) fn word(self) -> &'static str {
+    pub fn word(self) -> &'static str {
         match self {
             Self::Done => "done",
             Self::DoneWithWarnings => "done, with warnings",
@@ -87,7 +87,7 @@ impl ChangeResult {
 /// The undo of an action, as its plan had it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub(crate) enum RecordedUndo {
+pub enum RecordedUndo {
     /// A command of hatui. It is parsed and planned like a typed one, so nothing stored is ever run as it is.
     Command(String),
     /// What to do by hand.

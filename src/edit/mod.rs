@@ -13,7 +13,7 @@
 //! - **A change is stored before it is sent** (`edits.jsonl`), without secrets. If its result is lost, the configuration tells it.
 //! - `session/actions/edit` gets what a request still needs: the CIB, metadata, a file, a secret.
 
-pub(crate) mod action_record;
+pub mod action_record;
 pub mod apply;
-pub(crate) mod prepare;
-pub(crate) mod validation;
+pub mod prepare;
+pub mod validation;

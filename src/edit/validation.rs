@@ -9,14 +9,14 @@ use crate::wire::Argv;
 
 /// The check of one primitive, for any node.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Validation {
+pub struct Validation {
     resource: ResourceId,
     command: Argv,
 }
 
 /// Why a primitive is not checked.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum NotValidated {
+pub enum NotValidated {
     NoOcfAgent,
     Secret,
     Rule,
@@ -25,7 +25,7 @@ pub(crate) enum NotValidated {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum ValidationResult {
+pub enum ValidationResult {
     Valid,
     Invalid(Text),
     NotChecked(Text),
@@ -51,7 +51,7 @@ impl Validation {
     }
 
     /// For a primitive as the cluster has it. `crm_resource` reads its parameters, and passes them in the environment.
-    pub(crate) fn of_configured(primitive: CibElement<'_>) -> Result<Self, NotValidated> {
+    pub fn of_configured(primitive: CibElement<'_>) -> Result<Self, NotValidated> {
         let mut validation = Self::start(primitive)?;
         validation.command = validation.command.args(["--resource", primitive.id()]);
         Ok(validation)
@@ -69,15 +69,15 @@ impl Validation {
         Ok(Self { resource: primitive.id().into(), command: argv!["crm_resource", "--validate"] })
     }
 
-    pub(crate) fn resource(&self) -> &ResourceId {
+    pub fn resource(&self) -> &ResourceId {
         &self.resource
     }
 
-    pub(crate) fn command(&self) -> Argv {
+    pub fn command(&self) -> Argv {
         self.command.clone()
     }
 
-    pub(crate) fn read(&self, stdout: &[u8], stderr: &[u8]) -> ValidationResult {
+    pub fn read(&self, stdout: &[u8], stderr: &[u8]) -> ValidationResult {
         let stdout = String::from_utf8_lossy(stdout);
         let stderr = String::from_utf8_lossy(stderr);
         let summary = stdout.lines().chain(stderr.lines()).find(|line| line.starts_with("Operation validate"));

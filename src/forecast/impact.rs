@@ -15,23 +15,23 @@ use crate::situation::remark::{Remark, RemarkLevel};
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Impact {
     /// One sentence for each interrupted service, and for each program that is killed.
-    pub(crate) interruptions: Vec<String>,
+    pub interruptions: Vec<String>,
     /// Fencings, lost writes and ended mounts, each with the safe way.
-    pub(crate) dangers: Vec<Remark>,
+    pub dangers: Vec<Remark>,
     /// The checks that lack their data.
-    pub(crate) unchecked: Vec<String>,
+    pub unchecked: Vec<String>,
     /// Why more can happen than this.
-    pub(crate) unknown: Option<Text>,
+    pub unknown: Option<Text>,
     /// Whether no client notices it.
-    pub(crate) undisturbed: Option<Claim>,
+    pub undisturbed: Option<Claim>,
 }
 
 impl Impact {
-    pub(crate) fn unknown(why: &str) -> Self {
+    pub fn unknown(why: &str) -> Self {
         Self { unknown: Some(Text::new(why)), ..Self::default() }
     }
 
-    pub(crate) fn of(forecast: &Forecast, situation: Situation<'_>) -> Self {
+    pub fn of(forecast: &Forecast, situation: Situation<'_>) -> Self {
         let fenced = forecast.fenced.iter().filter(|node| is_healthy(node, situation));
         let fencings = fenced.map(|node| fencing(node, forecast, situation));
         let losses = forecast.old_copies.iter().map(|old| lost_writes(old, situation));
@@ -55,12 +55,12 @@ impl Impact {
 }
 
 /// The step that stops all services.
-pub(crate) fn full_stop() -> PreviewStep {
+pub fn full_stop() -> PreviewStep {
     ConfigChange::cluster_switch(STOP_OPTION, true).on_copy
 }
 
 /// A stop of all services is checked for mounts by hand also without an answer of the scheduler.
-pub(crate) fn inputs(steps: &[PreviewStep], situation: Situation<'_>) -> ForecastInputs {
+pub fn inputs(steps: &[PreviewStep], situation: Situation<'_>) -> ForecastInputs {
     let stops_all = steps.contains(&full_stop());
     let stopped = situation.primitives().filter(|part| stops_all && part.managed != Some(false));
     let assumed = stopped.flat_map(|part| part.on.iter().map(move |node| change(ChangeKind::Stop, part, node)));

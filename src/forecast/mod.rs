@@ -16,7 +16,7 @@
 pub mod impact;
 pub mod preview;
 mod released;
-pub(crate) mod returns;
-pub(crate) mod settle;
+pub mod returns;
+pub mod settle;
 pub mod whatif;
 pub mod why;

@@ -16,54 +16,54 @@ pub(crate) const NOT_TO_THE_END: &str = "further changes not checked";
 
 /// The nodes that leave and return, in this order.
 #[derive(Debug, Clone)]
-pub(crate) struct ReturnQuestion {
+pub struct ReturnQuestion {
     pub(crate) nodes: Vec<NodeName>,
     /// Those of them that stay in standby.
     pub(crate) in_standby: Vec<NodeName>,
 }
 
 /// `Err`: why it is unknown.
-pub(crate) type ReturnAnswer = Result<Itinerary, Text>;
+pub type ReturnAnswer = Result<Itinerary, Text>;
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(crate) struct Itinerary {
+pub struct Itinerary {
     /// In their order, until any failure.
     pub(crate) interruptions: Vec<AnnouncedInterruption>,
-    pub(crate) failure: Option<ItineraryFailure>,
+    pub failure: Option<ItineraryFailure>,
     /// Why more can happen than this.
     pub(crate) doubt: Option<Text>,
 }
 
 /// The first operation that must fail, or the first fencing.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct ItineraryFailure {
-    pub(crate) cause: String,
+pub struct ItineraryFailure {
+    pub cause: String,
     pub(crate) fix: Fix,
 }
 
 impl Itinerary {
     /// The interruptions that clients notice when a node returns.
-    pub(crate) fn at_returns(&self) -> impl Iterator<Item = &AnnouncedInterruption> {
+    pub fn at_returns(&self) -> impl Iterator<Item = &AnnouncedInterruption> {
         self.interruptions.iter().filter(|one| one.standby == Switch::Off && !one.is_implied)
     }
 }
 
 /// An interruption of a service.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct AnnouncedInterruption {
-    pub(crate) node: NodeName,
+pub struct AnnouncedInterruption {
+    pub node: NodeName,
     /// Whether the standby of that node causes it, or its end.
-    pub(crate) standby: Switch,
-    pub(crate) service: ResourceId,
+    pub standby: Switch,
+    pub service: ResourceId,
     /// Where it serves afterwards; empty: nowhere.
-    pub(crate) to: BTreeSet<NodeName>,
+    pub to: BTreeSet<NodeName>,
     /// Whether it is the volume of another service that is interrupted with it.
-    pub(crate) is_implied: bool,
+    pub is_implied: bool,
 }
 
 impl AnnouncedInterruption {
     /// Pacemaker can begin a return before the agent of a volume has vetoed it, and then undoes it until the resync is over.
-    pub(crate) fn may_repeat(&self, all: &[Self]) -> bool {
+    pub fn may_repeat(&self, all: &[Self]) -> bool {
         self.standby == Switch::Off
             && all.iter().any(|own| own.node == self.node && own.standby == Switch::Off && own.is_implied)
     }
@@ -73,7 +73,7 @@ impl AnnouncedInterruption {
         format!("{} interrupted when {} returns, {}", self.service, self.node, self.end())
     }
 
-    pub(crate) fn end(&self) -> String {
+    pub fn end(&self) -> String {
         if self.to.is_empty() { "stays down".to_owned() } else { format!("then on {}", joined(&self.to, ", ")) }
     }
 
@@ -97,12 +97,12 @@ impl AnnouncedInterruption {
 }
 
 impl ReturnQuestion {
-    pub(crate) fn of(node: &NodeName) -> Self {
+    pub fn of(node: &NodeName) -> Self {
         Self { nodes: vec![node.clone()], in_standby: Vec::new() }
     }
 
     /// The steps of the preview program: two stages for each node.
-    pub(crate) fn steps(&self, situation: Situation<'_>) -> Vec<PreviewStep> {
+    pub fn steps(&self, situation: Situation<'_>) -> Vec<PreviewStep> {
         let plan = PreviewStep::Plan(Vec::new());
         let mut steps = full_scores(situation);
         for node in &self.nodes {
@@ -120,7 +120,7 @@ impl ReturnQuestion {
     }
 
     /// Reads the forecast for these steps.
-    pub(crate) fn answer(&self, Settled { output, forecast }: &Settled, situation: Situation<'_>) -> ReturnAnswer {
+    pub fn answer(&self, Settled { output, forecast }: &Settled, situation: Situation<'_>) -> ReturnAnswer {
         if let Some(why) = forecast.unsettled.clone().filter(|_| forecast.first_bad_stage.is_none()) {
             return Err(why);
         }

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 /// A JSON document that had other keys.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Document {
+pub enum Document {
     /// `hatui status --json`.
     Status,
     /// `hatui plan --json` and `hatui run --json`.
@@ -60,7 +60,7 @@ fn services_with_longest(downtimes: &Value) -> Value {
 }
 
 /// A document with its deprecated keys.
-pub(crate) fn with_deprecated_keys(document: Document, mut value: Value) -> Value {
+pub fn with_deprecated_keys(document: Document, mut value: Value) -> Value {
     for key in KEYS.iter().filter(|key| key.document == document) {
         add(key, key.path, &mut value);
     }

@@ -12,7 +12,7 @@ const WEEKDAYS: [&str; 7] = ["monday", "tuesday", "wednesday", "thursday", "frid
 
 /// Why a text is no time.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum TimeMistake {
+pub enum TimeMistake {
     Invalid,
     /// With what to write instead.
     Ambiguous(String),
@@ -20,13 +20,13 @@ pub(crate) enum TimeMistake {
 
 /// Completes a time that lacks its date or its year.
 #[derive(Debug, Clone, Copy)]
-pub(crate) enum Nearest {
+pub enum Nearest {
     Before(Stamp),
     After(Stamp),
 }
 
 #[derive(Debug, Clone)]
-pub(crate) enum AskedTime {
+pub enum AskedTime {
     Exact(Stamp),
     /// Counted back from now.
     Ago(Stamp),
@@ -35,7 +35,7 @@ pub(crate) enum AskedTime {
 
 /// The parts that are written, in any order.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct TimeParts {
+pub struct TimeParts {
     year: Option<i16>,
     month: Option<i8>,
     day: Option<i8>,
@@ -51,7 +51,7 @@ fn ambiguous<T>(fix: impl Into<String>) -> Result<T, TimeMistake> {
 }
 
 impl AskedTime {
-    pub(crate) fn parse(text: &str, now: Stamp, zone: &TimeZone) -> Result<Self, TimeMistake> {
+    pub fn parse(text: &str, now: Stamp, zone: &TimeZone) -> Result<Self, TimeMistake> {
         let text = text.trim().trim_matches(['\'', '"']);
         let lower = text.to_lowercase();
         let now = timestamp(now).to_zoned_datetime(zone.clone());
@@ -83,15 +83,15 @@ impl AskedTime {
     }
 
     /// Whether its date or its year must come from another time.
-    pub(crate) fn is_partial(&self) -> bool {
+    pub fn is_partial(&self) -> bool {
         matches!(self, Self::Calendar(parts) if parts.year.is_none())
     }
 
-    pub(crate) fn has_date(&self) -> bool {
+    pub fn has_date(&self) -> bool {
         !matches!(self, Self::Calendar(parts) if parts.day.is_none())
     }
 
-    pub(crate) fn resolve(&self, nearest: Nearest, zone: &TimeZone) -> Result<Stamp, TimeMistake> {
+    pub fn resolve(&self, nearest: Nearest, zone: &TimeZone) -> Result<Stamp, TimeMistake> {
         match self {
             Self::Exact(at) | Self::Ago(at) => Ok(*at),
             Self::Calendar(parts) => {

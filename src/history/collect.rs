@@ -19,7 +19,7 @@ const MOST_OUTPUT: usize = 256 << 20;
 const OF_AGENTS: [&str; 3] = ["INFO:", "output [ ", "stderr [ "];
 
 /// `known`: the time of the node before which its scheduler inputs are not needed.
-pub(crate) fn argv(nonce: &str, sudo: bool, period: Period, known: Option<Stamp>) -> Argv {
+pub fn argv(nonce: &str, sudo: bool, period: Period, known: Option<Stamp>) -> Argv {
     let times = [period.first_record(), period.last_record()].map(|at| at.secs().to_string());
     let program =
         root_program("hatui-history", concat!(include_str!("../observe/prelude.sh"), include_str!("collect.sh")), sudo);
@@ -29,7 +29,7 @@ pub(crate) fn argv(nonce: &str, sudo: bool, period: Period, known: Option<Stamp>
 }
 
 /// Reads the output of one node as it arrives.
-pub(crate) struct Collector {
+pub struct Collector {
     mark: String,
     node: NodeName,
     hello: NodeRecords,
@@ -51,7 +51,7 @@ enum CollectedPart {
 
 impl Collector {
     /// `name` stands for the node until it tells its own.
-    pub(crate) fn new(nonce: &str, name: &str) -> Self {
+    pub fn new(nonce: &str, name: &str) -> Self {
         Self {
             mark: format!("@hatui {nonce} "),
             node: NodeName::new(name),
@@ -64,17 +64,17 @@ impl Collector {
         }
     }
 
-    pub(crate) fn is_complete(&self) -> bool {
+    pub fn is_complete(&self) -> bool {
         matches!(self.part, CollectedPart::End)
     }
 
     /// The clock of the node when it began.
-    pub(crate) fn node_time(&self) -> Option<Stamp> {
+    pub fn node_time(&self) -> Option<Stamp> {
         self.hello.now
     }
 
     /// An error: the rest cannot be read.
-    pub(crate) fn push(&mut self, bytes: &[u8], now: Stamp, records: &mut Records) -> Result<(), String> {
+    pub fn push(&mut self, bytes: &[u8], now: Stamp, records: &mut Records) -> Result<(), String> {
         for piece in bytes.split_inclusive(|byte| *byte == b'\n') {
             self.received += piece.len();
             self.unfinished.extend_from_slice(piece);

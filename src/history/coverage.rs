@@ -18,11 +18,11 @@ use crate::wire::Stamp;
 const SHORTEST_GAP: Duration = Duration::from_secs(5);
 
 #[derive(Debug, Default)]
-pub(crate) struct Coverage {
+pub struct Coverage {
     /// The times of which no node has records, oldest first.
-    pub(crate) missing: Vec<TimeSpan>,
+    pub missing: Vec<TimeSpan>,
     /// The nodes that have no log, or whose logs lack much of the remaining time.
-    pub(crate) unlogged: Vec<NodeName>,
+    pub unlogged: Vec<NodeName>,
     lacks_nodes: bool,
     /// Whether a file or a node could not be read.
     has_unread: bool,
@@ -42,7 +42,7 @@ impl Coverage {
         }
     }
 
-    pub(crate) fn is_complete(&self) -> bool {
+    pub fn is_complete(&self) -> bool {
         self.missing.is_empty() && self.unlogged.is_empty() && !self.lacks_nodes
     }
 
@@ -50,11 +50,11 @@ impl Coverage {
         self.missing.iter().map(|span| span.length()).sum()
     }
 
-    pub(crate) fn percent(&self) -> f64 {
+    pub fn percent(&self) -> f64 {
         percent_without(self.missing_time(), self.length).unwrap_or(100.0)
     }
 
-    pub(crate) fn sentence(&self) -> String {
+    pub fn sentence(&self) -> String {
         let nodes = list(&self.unlogged.iter().map(NodeName::as_str).collect::<Vec<_>>());
         let nodes = if nodes.is_empty() && self.lacks_nodes { "the other nodes".to_owned() } else { nodes };
         if self.is_complete() {

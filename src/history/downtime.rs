@@ -21,9 +21,9 @@ const ROUNDING: Duration = Duration::from_secs(2);
 pub(super) const NEVER: Stamp = Stamp::from_secs(1 << 36);
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct TimeSpan {
-    pub(crate) from: Stamp,
-    pub(crate) to: Stamp,
+pub struct TimeSpan {
+    pub from: Stamp,
+    pub to: Stamp,
 }
 
 impl TimeSpan {
@@ -102,12 +102,12 @@ impl MissingRecord {
 }
 
 #[derive(Debug, Clone)]
-pub(crate) struct ServiceDowntime {
-    pub(crate) service: Text,
-    pub(crate) from_node: NodeName,
+pub struct ServiceDowntime {
+    pub service: Text,
+    pub from_node: NodeName,
     pub(crate) began: TimeRange,
     /// When and where it ran again; `None`: not within the records.
-    pub(crate) back: Option<(TimeRange, NodeName)>,
+    pub back: Option<(TimeRange, NodeName)>,
     pub(super) interruption: Interruption,
     pub(super) onset: DowntimeOnset,
     /// The last start before it, or 0 if the records have none.
@@ -116,7 +116,7 @@ pub(crate) struct ServiceDowntime {
     pub(super) likely: TimeSpan,
     /// The figure of hatui's own stopwatch.
     pub(super) measured: Option<Downtime>,
-    pub(crate) measured_phases: Vec<crate::model::outage::downtime::PhaseLength>,
+    pub measured_phases: Vec<crate::model::outage::downtime::PhaseLength>,
     kind: ServiceShape,
 }
 
@@ -157,16 +157,16 @@ impl ServiceDowntime {
         }
     }
 
-    pub(crate) fn is_frozen(&self) -> bool {
+    pub fn is_frozen(&self) -> bool {
         matches!(self.interruption, Interruption::Frozen | Interruption::FrozenUntilDown)
     }
 
-    pub(crate) fn is_measured(&self) -> bool {
+    pub fn is_measured(&self) -> bool {
         self.measured.is_some()
     }
 
     /// From its likeliest beginning to its likeliest end.
-    pub(crate) fn span(&self) -> TimeSpan {
+    pub fn span(&self) -> TimeSpan {
         let from = self.measured.map_or(self.likely.from, |measured| self.likely.to.before(measured.middle()));
         TimeSpan { from, ..self.likely }
     }
@@ -177,24 +177,24 @@ impl ServiceDowntime {
     }
 
     /// The lower bound of its length.
-    pub(crate) fn least(&self) -> Duration {
+    pub fn least(&self) -> Duration {
         self.length().map(Downtime::least).or(self.recorded_span().map(TimeSpan::length)).unwrap_or_default()
     }
 
     /// The upper bound of its length, which also some interruptions of unknown length have.
-    pub(crate) fn most(&self) -> Option<Duration> {
+    pub fn most(&self) -> Option<Duration> {
         match self.missing {
             Some(MissingRecord::End(end)) if end.latest < NEVER => Some(end.latest.since(self.began.earliest)),
             _ => self.length().map(Downtime::most),
         }
     }
 
-    pub(crate) fn likeliest(&self) -> Option<Duration> {
+    pub fn likeliest(&self) -> Option<Duration> {
         self.length().map(|bounds| self.span().length().max(bounds.least()).min(bounds.most()))
     }
 
     /// The figure as [`Self::short`] writes it, rounded down.
-    pub(crate) fn shown_length(&self) -> Option<Duration> {
+    pub fn shown_length(&self) -> Option<Duration> {
         let of_records = || {
             self.figure()
                 .map(|length| if length.as_secs() < 10 { length } else { Duration::from_secs(length.as_secs()) })
@@ -214,7 +214,7 @@ impl ServiceDowntime {
     }
 
     /// `web down 12 s`.
-    pub(crate) fn short(&self) -> String {
+    pub fn short(&self) -> String {
         let state = if self.is_frozen() { "frozen" } else { "down" };
         let length = match (self.measured, self.figure(), self.most()) {
             (Some(measured), ..) => measured.to_string(),
@@ -279,7 +279,7 @@ impl ServiceDowntime {
 }
 
 /// `4.2 s`, `627 s`, `2 h 10 min`. Below an hour all figures and totals are seconds, so that they can be compared and added.
-pub(crate) fn length_text(length: Duration) -> String {
+pub fn length_text(length: Duration) -> String {
     match length.as_secs() {
         seconds @ 0..10 => format!("{seconds}.{} s", length.subsec_millis() / 100),
         seconds @ 10..3600 => format!("{seconds} s"),
@@ -320,16 +320,16 @@ impl Incident {
     }
 
     /// Whether services were most likely down, though the records show no downtime.
-    pub(crate) fn has_unknown_downtime(&self) -> bool {
+    pub fn has_unknown_downtime(&self) -> bool {
         self.downtimes.is_empty() && (self.has_open_plan || self.cause.kind == IncidentKind::AllNodesLost)
     }
 
-    pub(crate) fn worst_downtime(&self) -> Option<&ServiceDowntime> {
+    pub fn worst_downtime(&self) -> Option<&ServiceDowntime> {
         self.downtimes.iter().max_by_key(|down| down.gravity())
     }
 
     /// The worst downtime, and how many other services were interrupted.
-    pub(crate) fn downtime_summary(&self) -> Option<String> {
+    pub fn downtime_summary(&self) -> Option<String> {
         let worst = self.worst_downtime()?;
         let services: BTreeSet<_> = self.downtimes.iter().map(|down| &down.service).collect();
         Some(match services.len() - 1 {

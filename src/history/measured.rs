@@ -18,13 +18,13 @@ const POLLING_ERROR: Duration = Duration::from_secs(3);
 
 /// The downtime of one resource by the stopwatch.
 #[derive(Debug)]
-pub(crate) struct MeasuredDowntime {
-    pub(crate) resource: Text,
+pub struct MeasuredDowntime {
+    pub resource: Text,
     /// The outage in which it was measured.
-    pub(crate) outage: TimeSpan,
-    pub(crate) downtime: Downtime,
+    pub outage: TimeSpan,
+    pub downtime: Downtime,
     /// As the monitor shows them; none if it does not.
-    pub(crate) phases: Vec<PhaseLength>,
+    pub phases: Vec<PhaseLength>,
 }
 
 fn width(downtime: Downtime) -> Duration {
@@ -38,7 +38,7 @@ fn is_credible(figure: Downtime, recorded: Downtime) -> bool {
 
 impl History {
     /// Whether it has the length of a downtime in a period. Unless all records were read, it must be that of this resource.
-    pub(crate) fn has_downtime_in(&self, resource: &Text, period: TimeSpan) -> bool {
+    pub fn has_downtime_in(&self, resource: &Text, period: TimeSpan) -> bool {
         let all = self.incidents.iter().flat_map(|incident| &incident.downtimes);
         let mut own = all.filter(|down| self.unread.is_empty() || self.ledger.is_part(resource, &down.service));
         own.any(|down| {
@@ -47,7 +47,7 @@ impl History {
     }
 
     /// As in the header of the monitor, the longest downtime of its resources is that of a service.
-    pub(crate) fn use_measurements(&mut self, measurements: &[MeasuredDowntime]) {
+    pub fn use_measurements(&mut self, measurements: &[MeasuredDowntime]) {
         for measurement in measurements {
             let figure = measurement.downtime;
             let margin = CLOCK_MARGINS.into_iter().find(|margin| !self.downtimes_in(measurement, *margin).is_empty());

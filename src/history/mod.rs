@@ -34,7 +34,7 @@ mod calendar;
 mod causes;
 mod changes;
 mod clocks;
-pub(crate) mod collect;
+pub mod collect;
 mod coverage;
 mod documents;
 mod doubts;
@@ -72,48 +72,48 @@ mod warnings;
 
 use jiff::tz::TimeZone;
 
-pub(crate) use asked_time::{AskedTime, Nearest, TimeMistake};
+pub use asked_time::{AskedTime, Nearest, TimeMistake};
 pub(crate) use coverage::Coverage;
-pub(crate) use downtime::{ServiceDowntime, TimeSpan, length_text};
-pub(crate) use intake::{
+pub use downtime::{ServiceDowntime, TimeSpan, length_text};
+pub use intake::{
     FileOrigin, IntakeSummary, LineDamage, LogFile, PastedLine, Unusable, WrapMargin, begins_log_line, read_pasted,
 };
-pub(crate) use measured::MeasuredDowntime;
-pub(crate) use older_tools::CibVersions;
-pub(crate) use period::{Period, moment};
-pub(crate) use presence::{AwayReason, TimeAway};
-pub(crate) use recorded_time::TimeShift;
-pub(crate) use records::{Records, SavedCib};
-pub(crate) use story::{CauseCertainty, Incident, PastQuote, Redundancy, Sentence};
-pub(crate) use totals::{LaneState, ServiceTotal};
-pub(crate) use warnings::FoldedWarning;
+pub use measured::MeasuredDowntime;
+pub use older_tools::CibVersions;
+pub use period::{Period, moment};
+pub use presence::{AwayReason, TimeAway};
+pub use recorded_time::TimeShift;
+pub use records::{Records, SavedCib};
+pub use story::{CauseCertainty, Incident, PastQuote, Redundancy, Sentence};
+pub use totals::{LaneState, ServiceTotal};
+pub use warnings::FoldedWarning;
 
 use crate::model::{NodeName, Text};
 use crate::wire::{SortedMap, Stamp};
 
 /// The incidents of a period, and the states that the cluster went through.
 #[derive(Debug)]
-pub(crate) struct History {
-    pub(crate) cluster: Option<Text>,
-    pub(crate) is_simulated: bool,
-    pub(crate) since: Stamp,
-    pub(crate) until: Stamp,
+pub struct History {
+    pub cluster: Option<Text>,
+    pub is_simulated: bool,
+    pub since: Stamp,
+    pub until: Stamp,
     /// Oldest first.
-    pub(crate) incidents: Vec<Incident>,
+    pub incidents: Vec<Incident>,
     /// The warnings and errors in the logs that belong to no incident.
-    pub(crate) warnings: Vec<FoldedWarning>,
+    pub warnings: Vec<FoldedWarning>,
     /// Each node, with the times in which it was out of the cluster.
-    pub(crate) absences: SortedMap<NodeName, Vec<TimeAway>>,
+    pub absences: SortedMap<NodeName, Vec<TimeAway>>,
     /// Each service of the period, by name.
-    pub(crate) services: Vec<ServiceTotal>,
-    pub(crate) coverage: Coverage,
+    pub services: Vec<ServiceTotal>,
+    pub coverage: Coverage,
     /// What the records lack.
-    pub(crate) gaps: Vec<Text>,
+    pub gaps: Vec<Text>,
     /// The part of that which could not be read.
-    pub(crate) unread: Vec<Text>,
-    pub(crate) intake: IntakeSummary,
+    pub unread: Vec<Text>,
+    pub intake: IntakeSummary,
     /// Oldest first.
-    pub(crate) states: Vec<SavedCib>,
+    pub states: Vec<SavedCib>,
     documents: documents::Documents,
     ledger: totals::ServiceLedger,
     zone: TimeZone,
@@ -135,7 +135,7 @@ fn recorded_span(timeline: &timeline::Timeline, incidents: &[Incident]) -> TimeS
 
 impl History {
     /// Times are shown in `zone`.
-    pub(crate) fn of(mut records: Records, period: Period, zone: TimeZone) -> Self {
+    pub fn of(mut records: Records, period: Period, zone: TimeZone) -> Self {
         records.put_in_order(period);
         let mut timeline = timeline::Timeline::of(&mut records, period, &zone);
         if timeline.services.is_empty() {
@@ -183,22 +183,22 @@ impl History {
     }
 
     /// The text of a state, for tools with these versions.
-    pub(crate) fn document(&self, state: &SavedCib, tools: &CibVersions) -> String {
+    pub fn document(&self, state: &SavedCib, tools: &CibVersions) -> String {
         older_tools::adapt(&self.documents.text(&state.document), tools)
     }
 
     /// The position of the first state that can show what happened at a time.
-    pub(crate) fn state_at(&self, at: Stamp) -> Option<usize> {
+    pub fn state_at(&self, at: Stamp) -> Option<usize> {
         let next = self.states.iter().position(|state| state.at.is_some_and(|saved| saved.secs() >= at.secs()));
         next.or(self.states.len().checked_sub(1))
     }
 
-    pub(crate) fn period(&self) -> String {
+    pub fn period(&self) -> String {
         format!("{} to {}", self.moment(self.since), self.time(self.until, self.since))
     }
 
     /// What an incident comes to, with a label for each line.
-    pub(crate) fn results(&self, incident: &Incident) -> Vec<(&'static str, String)> {
+    pub fn results(&self, incident: &Incident) -> Vec<(&'static str, String)> {
         let mut lines: Vec<_> = repeats::downtime_texts(incident).map(|text| ("Downtime", text)).collect();
         if incident.has_unknown_downtime() {
             let reason = if incident.has_open_plan {
@@ -226,22 +226,22 @@ impl History {
     }
 
     /// `2026-10-25 02:30:00 CEST`.
-    pub(crate) fn moment(&self, at: Stamp) -> String {
+    pub fn moment(&self, at: Stamp) -> String {
         moment(at, &self.zone)
     }
 
     /// The time of day; with date and zone where one of them is not that of `reference`.
-    pub(crate) fn time(&self, at: Stamp, reference: Stamp) -> String {
+    pub fn time(&self, at: Stamp, reference: Stamp) -> String {
         let is_alike = self.format(at, "%F %z") == self.format(reference, "%F %z");
         if is_alike { self.format(at, "%H:%M:%S") } else { self.moment(at) }
     }
 
-    pub(crate) fn utc_offset_s(&self, at: Stamp) -> i32 {
+    pub fn utc_offset_s(&self, at: Stamp) -> i32 {
         self.zone.to_offset(period::timestamp(at)).seconds()
     }
 
     /// A time as `strftime` prints it.
-    pub(crate) fn format(&self, at: Stamp, format: &str) -> String {
+    pub fn format(&self, at: Stamp, format: &str) -> String {
         period::timestamp(at).to_zoned_datetime(self.zone.clone()).strftime(format).to_string()
     }
 }

@@ -13,9 +13,9 @@ use crate::wire::Stamp;
 
 /// A file or log of a node.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct RecordName {
-    pub(crate) node: NodeName,
-    pub(crate) file: Text,
+pub struct RecordName {
+    pub node: NodeName,
+    pub file: Text,
 }
 
 #[derive(Debug, Clone)]

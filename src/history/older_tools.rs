@@ -10,17 +10,17 @@ const SCHEMA: &str = "validate-with=";
 
 /// The versions of a CIB, or the newest ones that the tools support. The default is unknown.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct CibVersions {
+pub struct CibVersions {
     feature_set: Option<Vec<u32>>,
     schema: Option<Vec<u32>>,
 }
 
 impl CibVersions {
-    pub(crate) fn of(cib: &str) -> Self {
+    pub fn of(cib: &str) -> Self {
         Self { feature_set: version(cib, FEATURE_SET), schema: version(cib, SCHEMA) }
     }
 
-    pub(crate) fn is_newer_than(&self, tools: &Self) -> bool {
+    pub fn is_newer_than(&self, tools: &Self) -> bool {
         self.schema > tools.schema || self.feature_set > tools.feature_set
     }
 }

@@ -99,7 +99,7 @@ pub(super) fn mark_repairs(incidents: &mut [Incident], occurrences: &[Occurrence
 }
 
 impl History {
-    pub(crate) fn past_incidents(&self) -> PastIncidents {
+    pub fn past_incidents(&self) -> PastIncidents {
         let last = self.states.iter().rfind(|state| state.has_configuration);
         let cib = last.and_then(|state| read_cib(self.documents.text(&state.document).as_bytes()).ok());
         PastIncidents {

@@ -12,13 +12,13 @@ const MARGIN: Duration = Duration::from_hours(1);
 
 /// `None`: as far as the records go.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub(crate) struct Period {
-    pub(crate) since: Option<Stamp>,
-    pub(crate) until: Option<Stamp>,
+pub struct Period {
+    pub since: Option<Stamp>,
+    pub until: Option<Stamp>,
 }
 
 impl Period {
-    pub(crate) fn days_before(until: Stamp, days: u32) -> Self {
+    pub fn days_before(until: Stamp, days: u32) -> Self {
         Self { since: Some(until.before(Duration::from_hours(24) * days)), until: Some(until) }
     }
 
@@ -43,6 +43,6 @@ pub(super) fn stamp(at: Timestamp) -> Option<Stamp> {
 }
 
 /// `2026-10-25 02:30:00 CEST`.
-pub(crate) fn moment(at: Stamp, zone: &TimeZone) -> String {
+pub fn moment(at: Stamp, zone: &TimeZone) -> String {
     timestamp(at).to_zoned_datetime(zone.clone()).strftime("%Y-%m-%d %H:%M:%S %Z").to_string()
 }

@@ -13,7 +13,7 @@ use crate::wire::{SortedMap, Stamp};
 const ONE_RETURN: Duration = Duration::from_mins(1);
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum AwayReason {
+pub enum AwayReason {
     /// It was lost or fenced.
     Lost,
     Shutdown,
@@ -22,9 +22,9 @@ pub(crate) enum AwayReason {
 }
 
 #[derive(Debug)]
-pub(crate) struct TimeAway {
-    pub(crate) time: Range<Stamp>,
-    pub(crate) reason: AwayReason,
+pub struct TimeAway {
+    pub time: Range<Stamp>,
+    pub reason: AwayReason,
 }
 
 #[derive(Default)]

@@ -15,14 +15,14 @@ use crate::wire::Stamp;
 
 /// The distance from a record to the present.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct TimeShift {
-    pub(crate) recorded: Stamp,
-    pub(crate) present: Stamp,
+pub struct TimeShift {
+    pub recorded: Stamp,
+    pub present: Stamp,
 }
 
 impl TimeShift {
     /// Only a scheduler input has its time already. The oldest schema has no place for it.
-    pub(crate) fn dated(self, cib: &str) -> String {
+    pub fn dated(self, cib: &str) -> String {
         let Some((before, rest)) = cib.split_once("<cib") else { return cib.to_owned() };
         let header = rest.split('>').next().unwrap_or_default();
         if value(header, "execution-date").is_some() || value(header, "validate-with") == Some("pacemaker-1.0") {
@@ -32,7 +32,7 @@ impl TimeShift {
     }
 
     /// The CIB for the tools that use the clock.
-    pub(crate) fn to_present(self, cib: &str) -> String {
+    pub fn to_present(self, cib: &str) -> String {
         let document = cib.contains("<date_expression").then(|| read_cib(cib.as_bytes()).ok()).flatten();
         let mut moved = String::with_capacity(cib.len());
         let mut tags = cib.split_inclusive('>');
@@ -50,7 +50,7 @@ impl TimeShift {
     }
 
     /// What `crm_mon` has printed for that CIB, with the times of the record.
-    pub(crate) fn to_past(self, status: &str) -> String {
+    pub fn to_past(self, status: &str) -> String {
         let mut moved = String::with_capacity(status.len());
         for tag in status.split_inclusive('>') {
             let attribute = if tag.contains("<resource_history") { "last-failure" } else { "last-rc-change" };

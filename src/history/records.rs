@@ -20,7 +20,7 @@ use crate::wire::{Orderable as _, SortedMap, Stamp};
 const MOST_BYTES: usize = 256 << 20;
 
 #[derive(Debug, Default)]
-pub(crate) struct Records {
+pub struct Records {
     pub(super) nodes: SortedMap<NodeName, NodeRecords>,
     pub(super) cibs: Vec<SavedCib>,
     pub(super) documents: Documents,
@@ -48,31 +48,31 @@ pub(super) struct NodeRecords {
 
 /// A scheduler input, or the CIB at the time of reading.
 #[derive(Debug, Clone)]
-pub(crate) struct SavedCib {
-    pub(crate) source: RecordName,
+pub struct SavedCib {
+    pub source: RecordName,
     /// `None`: the file does not tell it.
-    pub(crate) at: Option<Stamp>,
-    pub(crate) has_status: bool,
+    pub at: Option<Stamp>,
+    pub has_status: bool,
     /// The XML of `crm_mon` has none.
-    pub(crate) has_configuration: bool,
+    pub has_configuration: bool,
     pub(super) is_input: bool,
     pub(super) version: [u64; 3],
     pub(super) document: PackedDocument,
 }
 
 impl Records {
-    pub(crate) fn is_empty(&self) -> bool {
+    pub fn is_empty(&self) -> bool {
         self.cibs.is_empty() && self.nodes.values().all(|node| node.logs.values().all(|log| log.lines.is_empty()))
     }
 
     /// Whether anything tells what has happened.
-    pub(crate) fn has_past(&self) -> bool {
+    pub fn has_past(&self) -> bool {
         self.cibs.iter().any(|cib| cib.has_status || cib.is_input)
             || self.nodes.values().any(|node| !node.logs.is_empty())
     }
 
     /// Only the scheduler inputs, which never change, so that a later reading can begin with them.
-    pub(crate) fn inputs(&self) -> Self {
+    pub fn inputs(&self) -> Self {
         let cibs: Vec<SavedCib> = self.cibs.iter().filter(|cib| cib.is_input).cloned().collect();
         let mut records = Self { documents: self.documents.clone(), members: self.members.clone(), ..Self::default() };
         for cib in &cibs {
@@ -83,12 +83,12 @@ impl Records {
     }
 
     /// A question about one state needs no logs.
-    pub(crate) fn drop_logs(&mut self) {
+    pub fn drop_logs(&mut self) {
         self.nodes.values_mut().for_each(|node| node.logs.clear());
     }
 
     /// From the first input or line to the last.
-    pub(crate) fn span(&self, zone: &TimeZone) -> Option<TimeSpan> {
+    pub fn span(&self, zone: &TimeZone) -> Option<TimeSpan> {
         let dated = DatedLogs::of(self, zone);
         let lines = dated.logs.iter().flat_map(|log| &log.lines).map(|line| line.at);
         let times = self.cibs.iter().filter(|cib| cib.is_input).filter_map(|cib| cib.at).chain(lines);
@@ -103,21 +103,21 @@ impl Records {
         self.cibs
     }
 
-    pub(crate) fn cib_count(&self) -> usize {
+    pub fn cib_count(&self) -> usize {
         self.cibs.len()
     }
 
-    pub(crate) fn gaps(&self) -> &[Text] {
+    pub fn gaps(&self) -> &[Text] {
         &self.gaps
     }
 
     /// An error if no more may be added.
-    pub(crate) fn check_room(&self) -> Result<(), String> {
+    pub fn check_room(&self) -> Result<(), String> {
         let bytes = self.documents.bytes + self.log_bytes + (self.cibs.len() + self.gaps.len()) * 256;
         if bytes < MOST_BYTES { Ok(()) } else { Err(format!("more than {} MiB of records", MOST_BYTES >> 20)) }
     }
 
-    pub(crate) fn add_gap(&mut self, text: &str) {
+    pub fn add_gap(&mut self, text: &str) {
         self.gaps.push(Text::foreign(text));
     }
 

@@ -34,7 +34,7 @@ impl Occurrence {
 }
 
 impl FirstCause {
-    pub(crate) fn text(&self) -> String {
+    pub fn text(&self) -> String {
         let clauses = &self.clauses;
         let mut text = match clauses.asked_to_stop.len() {
             0 => self.statement.to_string(),

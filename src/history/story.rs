@@ -11,13 +11,13 @@ use crate::wire::{SortedMap, Stamp};
 
 /// A cause with all that followed from it.
 #[derive(Debug, Clone)]
-pub(crate) struct Incident {
-    pub(crate) began: Stamp,
-    pub(crate) cause: FirstCause,
+pub struct Incident {
+    pub began: Stamp,
+    pub cause: FirstCause,
     /// The changes of the configuration shortly before it.
-    pub(crate) changes_before: Vec<Sentence>,
-    pub(crate) story: Vec<Sentence>,
-    pub(crate) downtimes: Vec<ServiceDowntime>,
+    pub changes_before: Vec<Sentence>,
+    pub story: Vec<Sentence>,
+    pub downtimes: Vec<ServiceDowntime>,
     /// The steps of the recovery, each with the word of its phase and its first time.
     pub(crate) phases: Vec<(&'static str, Stamp)>,
     /// Whether the scheduler decided to interrupt a service, and the records lack the result.
@@ -30,32 +30,32 @@ pub(crate) struct Incident {
     pub(super) fenced: Vec<(NodeName, Stamp)>,
     /// Those nodes that have joined since their last fencing.
     pub(super) returned: Vec<NodeName>,
-    pub(crate) redundancy: Redundancy,
+    pub redundancy: Redundancy,
     /// The warnings in the logs of its time that the story does not tell.
-    pub(crate) warnings: Vec<FoldedWarning>,
+    pub warnings: Vec<FoldedWarning>,
 }
 
 #[derive(Debug, Clone)]
-pub(crate) struct FirstCause {
-    pub(crate) kind: IncidentKind,
+pub struct FirstCause {
+    pub kind: IncidentKind,
     /// The node or resource.
-    pub(crate) subject: Option<Text>,
+    pub subject: Option<Text>,
     /// What happened first.
     pub(super) statement: Text,
     pub(super) clauses: CauseClauses,
-    pub(crate) certainty: CauseCertainty,
+    pub certainty: CauseCertainty,
     /// What shows the cause, or why it is not certain; `None`: a line of the story states it.
-    pub(crate) evidence: Option<Text>,
+    pub evidence: Option<Text>,
     /// What the agents wrote in the operations that failed or were interrupted.
-    pub(crate) quotes: Vec<PastQuote>,
+    pub quotes: Vec<PastQuote>,
 }
 
 #[derive(Debug, Clone)]
-pub(crate) struct PastQuote {
+pub struct PastQuote {
     /// When its operation began.
-    pub(crate) at: Stamp,
-    pub(crate) line: LoggedLine,
-    pub(crate) source: RecordName,
+    pub at: Stamp,
+    pub line: LoggedLine,
+    pub source: RecordName,
 }
 
 /// What further records add to a cause. [`FirstCause::text`] words it.
@@ -82,7 +82,7 @@ pub(super) struct CauseClauses {
 /// How well the records support a cause, the weakest first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, serde::Serialize)]
 #[serde(rename_all = "kebab-case")]
-pub(crate) enum CauseCertainty {
+pub enum CauseCertainty {
     /// The records have no cause.
     Unknown,
     /// It fits the time, but the records allow another cause.
@@ -93,7 +93,7 @@ pub(crate) enum CauseCertainty {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, serde::Serialize)]
 #[serde(rename_all = "kebab-case")]
-pub(crate) enum IncidentKind {
+pub enum IncidentKind {
     NodeLost,
     AllNodesLost,
     ClusterSplit,
@@ -122,7 +122,7 @@ pub(crate) enum IncidentKind {
 
 /// Whether the nodes and copies that an incident took away are back.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Redundancy {
+pub enum Redundancy {
     Kept,
     /// The nodes have joined; no resync has ended since.
     NodesBack(Stamp),
@@ -133,10 +133,10 @@ pub(crate) enum Redundancy {
 }
 
 #[derive(Debug, Clone)]
-pub(crate) struct Sentence {
-    pub(crate) at: Stamp,
-    pub(crate) text: Text,
-    pub(crate) source: RecordName,
+pub struct Sentence {
+    pub at: Stamp,
+    pub text: Text,
+    pub source: RecordName,
 }
 
 /// Several nodes tell the same within this time.
@@ -147,12 +147,12 @@ impl Incident {
         self.ended() >= *period.start() && self.began <= *period.end()
     }
 
-    pub(crate) fn ended(&self) -> Stamp {
+    pub fn ended(&self) -> Stamp {
         self.story.last().map_or(self.began, |sentence| sentence.at)
     }
 
     /// The phases of its longest downtime, in milliseconds since that began.
-    pub(crate) fn phase_times(&self) -> Vec<(String, u64)> {
+    pub fn phase_times(&self) -> Vec<(String, u64)> {
         let Some(down) = self.worst_downtime().filter(|down| down.back.is_some()) else { return Vec::new() };
         let span = down.span();
         let steps = self.phases.iter().copied().filter(|(_, at)| (span.from..span.to).contains(at));

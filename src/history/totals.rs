@@ -18,7 +18,7 @@ const SHORTEST_SAMPLE: Duration = Duration::from_mins(5);
 
 /// Where two states claim the same time, the later one of these counts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum LaneState {
+pub enum LaneState {
     Up,
     /// The records do not show it, or the service did not exist.
     Unknown,
@@ -27,25 +27,25 @@ pub(crate) enum LaneState {
 }
 
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct LaneSpan {
-    pub(crate) span: TimeSpan,
-    pub(crate) state: LaneState,
+pub struct LaneSpan {
+    pub span: TimeSpan,
+    pub state: LaneState,
 }
 
 #[derive(Debug)]
-pub(crate) struct ServiceTotal {
-    pub(crate) service: Text,
+pub struct ServiceTotal {
+    pub service: Text,
     /// How often it was down or frozen. A freeze that ends in a downtime counts once.
-    pub(crate) outages: usize,
+    pub outages: usize,
     /// How many of these have an unknown length.
-    pub(crate) unknown_outages: usize,
-    pub(crate) down: Duration,
-    pub(crate) frozen: Duration,
+    pub unknown_outages: usize,
+    pub down: Duration,
+    pub frozen: Duration,
     /// The percentage of the time with a known state in which it ran and could write; `None`: that time is too short,
     /// or an outage has an unknown length.
-    pub(crate) availability: Option<f64>,
+    pub availability: Option<f64>,
     /// The whole period, oldest first.
-    pub(crate) lane: Vec<LaneSpan>,
+    pub lane: Vec<LaneSpan>,
 }
 
 /// What the totals need beside the incidents of the period.
@@ -221,7 +221,7 @@ impl ServiceTotal {
     }
 
     /// `down 74 s, frozen 40 s`.
-    pub(crate) fn downtime_text(&self) -> String {
+    pub fn downtime_text(&self) -> String {
         let times = [("down", self.down), ("frozen", self.frozen)].into_iter().filter(|(_, time)| !time.is_zero());
         let bound = if self.unknown_outages > 0 { "at least " } else { "" };
         let parts: Vec<_> = times.map(|(state, time)| format!("{state} {bound}{}", length_text(time))).collect();
@@ -242,7 +242,7 @@ impl ServiceTotal {
     }
 
     /// `99.982 %`. Only figures close to 100 need all their digits.
-    pub(crate) fn availability_text(&self) -> String {
+    pub fn availability_text(&self) -> String {
         match self.availability {
             None => "unknown".to_owned(),
             Some(percent) if percent < 99.0 => format!("{:.1} %", (percent * 10.0).floor() / 10.0),

@@ -39,25 +39,25 @@ pub(super) struct LoggedWarning {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, serde::Serialize)]
 #[serde(rename_all = "kebab-case")]
-pub(crate) enum WarningLevel {
+pub enum WarningLevel {
     Warning,
     Error,
 }
 
 /// The lines of one program that differ only in their numbers.
 #[derive(Debug, Clone)]
-pub(crate) struct FoldedWarning {
-    pub(crate) first: Stamp,
-    pub(crate) last: Stamp,
-    pub(crate) count: usize,
-    pub(crate) nodes: Vec<NodeName>,
-    pub(crate) program: Text,
-    pub(crate) level: WarningLevel,
+pub struct FoldedWarning {
+    pub first: Stamp,
+    pub last: Stamp,
+    pub count: usize,
+    pub nodes: Vec<NodeName>,
+    pub program: Text,
+    pub level: WarningLevel,
     /// What a trouble below the cluster is about; `None`: any other warning.
-    pub(crate) topic: Option<&'static str>,
+    pub topic: Option<&'static str>,
     /// The first of the lines, without secrets, and its log.
-    pub(crate) text: Text,
-    pub(crate) source: RecordName,
+    pub text: Text,
+    pub source: RecordName,
 }
 
 impl LoggedWarning {
@@ -122,7 +122,7 @@ impl LoggedWarning {
 
 impl FoldedWarning {
     /// `corosync on a, b: network: link 0 is down (3 times)`.
-    pub(crate) fn line(&self) -> String {
+    pub fn line(&self) -> String {
         let label = self.topic.unwrap_or(if self.level == WarningLevel::Error { "error" } else { "warning" });
         let nodes = match self.nodes.len() {
             ..=3 => self.nodes.iter().map(NodeName::as_str).collect::<Vec<_>>().join(", "),

@@ -1,7 +1,7 @@
 //! The text of a file as editors save it: UTF-8 with or without a byte order mark, UTF-16 or UTF-32.
 
 /// The text of these bytes. The error says where they are none, and what to do.
-pub(crate) fn decode(bytes: &[u8]) -> Result<String, String> {
+pub fn decode(bytes: &[u8]) -> Result<String, String> {
     let text = match bytes {
         [0xff, 0xfe, 0, 0, rest @ ..] => utf32(rest, u32::from_le_bytes)?,
         [0, 0, 0xfe, 0xff, rest @ ..] => utf32(rest, u32::from_be_bytes)?,

@@ -7,7 +7,7 @@ use annotate_snippets::{AnnotationKind, Level, Renderer, Snippet};
 use crate::secrets::first_secret;
 
 /// The most mistakes that are shown.
-pub(crate) const MAX_SHOWN: usize = 10;
+pub const MAX_SHOWN: usize = 10;
 
 /// The most characters that are shown of a value, and of a line on each side of the mark.
 const MAX_CHARS: usize = 60;
@@ -16,28 +16,28 @@ const HIDDEN: &str = "***";
 
 /// What is wrong at one place of a file.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Mistake {
+pub struct Mistake {
     /// What is wrong, and what to write.
-    pub(crate) message: String,
+    pub message: String,
     /// The bytes of the file to mark; `None`: it is about the whole file.
-    pub(crate) span: Option<Range<usize>>,
+    pub span: Option<Range<usize>>,
 }
 
 /// Whether a key is that of a secret, or `password` with a typing error.
-pub(crate) fn is_secret(key: &str) -> bool {
+pub fn is_secret(key: &str) -> bool {
     hatui_parsers::cib::is_secret(key) || (key.len() < 12 && strsim::damerau_levenshtein(key, "password") <= 2)
 }
 
 /// Whether the cluster file must give the value of a key by `file:` or `env:`. Releases 0.2.0 and 0.3.0 accepted some secrets as
 /// plain text, and their files must still open.
-pub(crate) fn needs_reference(key: &str) -> bool {
+pub fn needs_reference(key: &str) -> bool {
     const ONCE_ACCEPTED: [&str; 5] = ["cookie", "bindpw", "psk", "hexadecimal_kg", "hexadecimal-kg"];
     let rest = ONCE_ACCEPTED.iter().fold(key.to_ascii_lowercase(), |rest, part| rest.replace(part, "x"));
     is_secret(key) && is_secret(&rest.replace("pwd", "pass").replace("pw", "x"))
 }
 
 /// A value for a message.
-pub(crate) fn quoted(value: &str) -> String {
+pub fn quoted(value: &str) -> String {
     let shown = secret_start(value).map_or_else(|| value.to_owned(), |start| format!("{}{HIDDEN}", &value[..start]));
     let escape = |c: char| if is_invisible(c) { c.escape_default().to_string() } else { c.to_string() };
     let more = if shown.chars().nth(MAX_CHARS).is_some() { "..." } else { "" };
@@ -73,7 +73,7 @@ fn secret_start(line: &str) -> Option<usize> {
 }
 
 /// The mistakes in the text of the file `name`, each with its line.
-pub(crate) fn render(mistakes: &[Mistake], text: &str, name: &str) -> String {
+pub fn render(mistakes: &[Mistake], text: &str, name: &str) -> String {
     let mut parts: Vec<_> = mistakes.iter().take(MAX_SHOWN).map(|mistake| mistake.render(text, name)).collect();
     parts.extend((mistakes.len() > MAX_SHOWN).then(|| format!("and {} more", mistakes.len() - MAX_SHOWN)));
     parts.join("\n")

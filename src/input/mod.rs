@@ -3,8 +3,8 @@
 mod encoding;
 mod mistake;
 mod schema;
-pub(crate) mod value;
+pub mod value;
 
-pub(crate) use encoding::decode;
-pub(crate) use mistake::{MAX_SHOWN, Mistake, is_secret, needs_reference, quoted, render};
-pub(crate) use schema::{FileKey, FileValue, ReadError, locate, read};
+pub use encoding::decode;
+pub use mistake::{MAX_SHOWN, Mistake, is_secret, needs_reference, quoted, render};
+pub use schema::{FileKey, FileValue, ReadError, locate, read};

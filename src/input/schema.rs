@@ -16,25 +16,25 @@ const MAX_ITEMS: usize = 256;
 
 /// A key of a file.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct FileKey {
-    pub(crate) key: &'static str,
-    pub(crate) kind: FileValue,
+pub struct FileKey {
+    pub key: &'static str,
+    pub kind: FileValue,
     pub(crate) is_required: bool,
 }
 
 impl FileKey {
-    pub(crate) const fn required(key: &'static str, kind: FileValue) -> Self {
+    pub const fn required(key: &'static str, kind: FileValue) -> Self {
         Self { key, kind, is_required: true }
     }
 
-    pub(crate) const fn optional(key: &'static str, kind: FileValue) -> Self {
+    pub const fn optional(key: &'static str, kind: FileValue) -> Self {
         Self { key, kind, is_required: false }
     }
 }
 
 /// What a key holds.
 #[derive(Debug, Clone, Copy)]
-pub(crate) enum FileValue {
+pub enum FileValue {
     /// A text; a number counts as its digits.
     Text,
     /// One of these words.
@@ -61,15 +61,15 @@ pub(crate) enum FileValue {
 }
 
 impl FileValue {
-    pub(crate) const SECONDS: Self = Self::Duration { unit: Duration::from_secs(1), most: u32::MAX };
+    pub const SECONDS: Self = Self::Duration { unit: Duration::from_secs(1), most: u32::MAX };
 
     /// A table with these keys only.
-    pub(crate) const fn table(fields: &'static [FileKey]) -> Self {
+    pub const fn table(fields: &'static [FileKey]) -> Self {
         Self::Table { fields, others: None }
     }
 
     /// A table whose keys the user chooses.
-    pub(crate) const fn map(values: &'static Self) -> Self {
+    pub const fn map(values: &'static Self) -> Self {
         Self::Table { fields: &[], others: Some(values) }
     }
 
@@ -90,17 +90,13 @@ impl FileValue {
 
 /// Why a file cannot be read.
 #[derive(Debug)]
-pub(crate) enum ReadError {
+pub enum ReadError {
     Newer(NewerFormat),
     Invalid(Vec<Mistake>),
 }
 
 /// Reads a file that may begin with `version = NUMBER`. `T` does not see that key.
-pub(crate) fn read<T: DeserializeOwned>(
-    text: &str,
-    format: Format,
-    fields: &'static [FileKey],
-) -> Result<T, ReadError> {
+pub fn read<T: DeserializeOwned>(text: &str, format: Format, fields: &'static [FileKey]) -> Result<T, ReadError> {
     let mut root =
         DeTable::parse(text).map_err(|error| ReadError::Invalid(vec![syntax_mistake(text, &error)]))?.into_inner();
     let mut reader = SchemaReader { mistakes: Vec::new() };
@@ -252,7 +248,7 @@ fn nearest(typed: &str, fields: &[FileKey]) -> Option<&'static str> {
 
 /// The bytes of a valid file for a key such as `node.1.address`: its value, or the table that lacks it. In a list, it is the
 /// item that `is_meant`.
-pub(crate) fn locate(text: &str, key: &str, is_meant: impl Fn(&str) -> bool) -> Option<Range<usize>> {
+pub fn locate(text: &str, key: &str, is_meant: impl Fn(&str) -> bool) -> Option<Range<usize>> {
     let root = DeTable::parse(text).ok()?.into_inner();
     let (mut value, mut rest) = child(&root, key)?;
     loop {

@@ -15,7 +15,7 @@ fn split_number(text: &str) -> Option<(f64, &str)> {
 }
 
 /// A size in bytes: `4 GiB`, `4G`, `4Gi`, `1.5 TB`. All units are powers of 1024.
-pub(crate) fn size(text: &str) -> Read<u64> {
+pub fn size(text: &str) -> Read<u64> {
     let no_size = || "not a size: write for example `4 GiB`".to_owned();
     let (number, unit) = split_number(text.trim()).ok_or_else(no_size)?;
     let unit = unit.to_ascii_lowercase();
@@ -36,7 +36,7 @@ pub(crate) fn size(text: &str) -> Read<u64> {
 }
 
 /// A duration, as systemd and Pacemaker write it: `30s`, `5 min`, `1h 30min`. A bare number counts `unit`.
-pub(crate) fn duration(text: &str, unit: Duration) -> Read<Duration> {
+pub fn duration(text: &str, unit: Duration) -> Read<Duration> {
     let no_duration = || "not a duration: write for example `30s` or `5min`".to_owned();
     let mut rest = text.trim();
     let mut sum = Duration::ZERO;
@@ -70,13 +70,13 @@ pub(crate) fn switch(text: &str) -> Read<bool> {
 }
 
 /// One of some words, in any case.
-pub(crate) fn choice(text: &str, words: &[&'static str]) -> Read<&'static str> {
+pub fn choice(text: &str, words: &[&'static str]) -> Read<&'static str> {
     let found = words.iter().find(|word| word.eq_ignore_ascii_case(text.trim()));
     found.copied().ok_or_else(|| format!("unknown: write one of {}", words.join(", ")))
 }
 
 /// An IP address with its prefix length, if it has one: `10.0.0.1`, `[fd00::1]`, `10.0.0.1/24`, `10.0.0.1/255.255.255.0`.
-pub(crate) fn address_with_prefix(text: &str) -> Read<(IpAddr, Option<u8>)> {
+pub fn address_with_prefix(text: &str) -> Read<(IpAddr, Option<u8>)> {
     let (host, prefix) = text.trim().split_once('/').map_or((text.trim(), None), |(host, prefix)| (host, Some(prefix)));
     let host = host.strip_prefix('[').and_then(|host| host.strip_suffix(']')).unwrap_or(host);
     let address: IpAddr =
@@ -92,12 +92,12 @@ pub(crate) fn address_with_prefix(text: &str) -> Read<(IpAddr, Option<u8>)> {
 }
 
 /// An IP address. A prefix length is dropped.
-pub(crate) fn address(text: &str) -> Read<IpAddr> {
+pub fn address(text: &str) -> Read<IpAddr> {
     address_with_prefix(text).map(|(address, _)| address)
 }
 
 /// Fails for the first character that is neither an ASCII letter or digit, nor in `more`.
-pub(crate) fn plain(text: &str, more: &str) -> Read<String> {
+pub fn plain(text: &str, more: &str) -> Read<String> {
     let allowed = || more.chars().flat_map(|c| [' ', c]).collect::<String>();
     match text.chars().find(|c| !c.is_ascii_alphanumeric() && !more.contains(*c)) {
         Some(' ') => Err(format!("contains a space: use letters, digits and{}", allowed())),
@@ -107,7 +107,7 @@ pub(crate) fn plain(text: &str, more: &str) -> Read<String> {
 }
 
 /// A URL for HTTP or HTTPS, without a final slash. A URL that names no scheme gets `http://`.
-pub(crate) fn http_url(text: &str) -> Read<String> {
+pub fn http_url(text: &str) -> Read<String> {
     if text.contains('@') {
         return Err("a login would appear in the plan and in the list of processes: write a URL without one".to_owned());
     }
@@ -129,17 +129,17 @@ fn word(text: &str, more: &str, longest: usize) -> Read<String> {
 }
 
 /// A name for files, DRBD and Pacemaker.
-pub(crate) fn name(text: &str) -> Read<String> {
+pub fn name(text: &str) -> Read<String> {
     word(text, "-_", 32)
 }
 
 /// The name of a network or a pool in libvirt.
-pub(crate) fn libvirt_name(text: &str) -> Read<String> {
+pub fn libvirt_name(text: &str) -> Read<String> {
     word(text, "-_.", 64)
 }
 
 /// A host name.
-pub(crate) fn host_name(text: &str) -> Read<String> {
+pub fn host_name(text: &str) -> Read<String> {
     let is_label = |label: &str| !label.is_empty() && label.trim_matches('-') == label;
     let text = word(text, "-.", 64)?;
     if text.split('.').all(is_label) {
@@ -150,13 +150,13 @@ pub(crate) fn host_name(text: &str) -> Read<String> {
 }
 
 /// The name of a user.
-pub(crate) fn user(text: &str) -> Read<String> {
+pub fn user(text: &str) -> Read<String> {
     let text = plain(text, "-_.")?;
     if text.is_empty() || text.starts_with(['-', '.']) { Err("not the name of a user".to_owned()) } else { Ok(text) }
 }
 
 /// A systemd service, with its suffix. Like `systemctl`, it adds a missing one.
-pub(crate) fn unit(text: &str) -> Read<String> {
+pub fn unit(text: &str) -> Read<String> {
     let text = plain(text, "-_.@:\\")?;
     let other_types = ["socket", "timer", "mount", "automount", "path", "target", "slice", "scope", "swap", "device"];
     match text.rsplit_once('.') {
@@ -170,7 +170,7 @@ pub(crate) fn unit(text: &str) -> Read<String> {
 }
 
 /// An absolute path on another machine, without doubled and final slashes.
-pub(crate) fn path(text: &str) -> Read<String> {
+pub fn path(text: &str) -> Read<String> {
     let parts: Vec<&str> = text.split('/').filter(|part| !matches!(*part, "" | ".")).collect();
     if text.starts_with('~') {
         Err("on another machine, where `~` is unknown: write the whole path".to_owned())
@@ -184,12 +184,12 @@ pub(crate) fn path(text: &str) -> Read<String> {
 }
 
 /// A [`path`] that needs no quotes in the configuration of DRBD and Pacemaker.
-pub(crate) fn plain_path(text: &str) -> Read<String> {
+pub fn plain_path(text: &str) -> Read<String> {
     plain(&path(text)?, "-_./:+@=")
 }
 
 /// A path on this host, with `home` in place of a leading `~`.
-pub(crate) fn expand_home(path: &Path, home: Option<&Path>) -> PathBuf {
+pub fn expand_home(path: &Path, home: Option<&Path>) -> PathBuf {
     path.strip_prefix("~").ok().zip(home).map_or_else(|| path.to_owned(), |(below, home)| home.join(below))
 }
 

@@ -9,11 +9,11 @@ const MANY_PRIMITIVES: usize = 30;
 const MANY_NODES: usize = 8;
 
 /// The resources that warnings and critical findings are about, with the rank of the first such finding.
-pub(crate) struct Attention<'a>(SortedMap<&'a ResourceId, usize>);
+pub struct Attention<'a>(SortedMap<&'a ResourceId, usize>);
 
 impl<'a> Attention<'a> {
     /// `None`: the cluster is small enough to be shown whole, in its own order.
-    pub(crate) fn of(cluster: &'a Cluster) -> Option<Self> {
+    pub fn of(cluster: &'a Cluster) -> Option<Self> {
         cluster.state().status.as_ref()?.primitives().nth(MANY_PRIMITIVES)?;
         let groups = cluster.outline().groups.iter().filter(|group| group.severity > Severity::Info);
         let problems = groups.flat_map(super::FindingGroup::positions).filter_map(|at| cluster.problems().get(at));
@@ -34,13 +34,13 @@ impl<'a> Attention<'a> {
     }
 
     /// The place of a top-level resource among those that need attention; `None`: it needs none.
-    pub(crate) fn rank(&self, item: &Item) -> Option<usize> {
+    pub fn rank(&self, item: &Item) -> Option<usize> {
         let ids = item.primitives().map(|part| &part.id).chain([item.id()]);
         ids.filter_map(|id| self.0.get(id).copied()).min()
     }
 
     /// Whether its parts tell more than its summary: one has failed, or a group has stopped halfway.
-    pub(crate) fn shows_parts(&self, item: &Item) -> bool {
+    pub fn shows_parts(&self, item: &Item) -> bool {
         let is_halfway = matches!(item, Item::Group(_))
             && item.primitives().any(|part| part.on.is_empty())
             && item.primitives().any(|part| !part.on.is_empty());
@@ -53,12 +53,14 @@ fn is_broken(part: &Primitive) -> bool {
 }
 
 impl Cluster {
-    pub(crate) fn has_many_nodes(&self) -> bool {
+    #[doc(hidden)]
+    pub fn has_many_nodes(&self) -> bool {
         self.state().nodes.len() > MANY_NODES
     }
 
     /// The nodes in their own order. Of many, those that are not online come first, and guest nodes last.
-    pub(crate) fn nodes_by_attention(&self) -> Vec<&NodeRow> {
+    #[doc(hidden)]
+    pub fn nodes_by_attention(&self) -> Vec<&NodeRow> {
         let mut rows: Vec<&NodeRow> = self.state().nodes.iter().collect();
         if self.has_many_nodes() {
             rows.order_by_key(|row| {

@@ -59,7 +59,8 @@ pub struct Cluster {
     current_facts: BTreeMap<FactKey, Reported>,
     differing: SortedMap<FactKey, Stamp>,
     /// Whether Pacemaker is working. The status of a node that only listens is some seconds behind then.
-    pub(crate) is_working: bool,
+    #[doc(hidden)]
+    pub is_working: bool,
     since: SortedMap<FindingKey, Stamp>,
     due: Vec<Stamp>,
     state: ClusterState,
@@ -92,26 +93,39 @@ pub struct Cluster {
     readiness: Readiness,
     ignored: Vec<FindingPattern>,
     planned_stop: Option<PlannedStop>,
-    pub(crate) audience: Audience,
+    #[doc(hidden)]
+    pub audience: Audience,
     is_recorded: bool,
     /// Whether it counts as healthy only with all data of the connected nodes. A screen corrects itself; a printed verdict stays.
-    pub(crate) needs_complete_data: bool,
+    #[doc(hidden)]
+    pub needs_complete_data: bool,
     /// Whether a command must answer now, although a finding may still be due.
-    pub(crate) is_out_of_time: bool,
+    #[doc(hidden)]
+    pub is_out_of_time: bool,
     /// Also those that are no longer valid.
-    pub(crate) stored: SortedMap<NodeName, StoredReport>,
+    #[doc(hidden)]
+    pub stored: SortedMap<NodeName, StoredReport>,
     /// The scheduler's answers for the start that is being planned.
-    pub(crate) forecasts: Forecasts,
-    pub(crate) cib_store: CibStore,
-    pub(crate) agents: Agents,
+    #[doc(hidden)]
+    pub forecasts: Forecasts,
+    #[doc(hidden)]
+    pub cib_store: CibStore,
+    #[doc(hidden)]
+    pub agents: Agents,
     /// Whether ssh can ask the user for a password.
-    pub(crate) has_terminal: bool,
-    pub(crate) own_host: OwnHost,
-    pub(crate) databases: Databases,
-    pub(crate) tables: ClusterTables,
-    pub(crate) failure_details: FailureDetails,
+    #[doc(hidden)]
+    pub has_terminal: bool,
+    #[doc(hidden)]
+    pub own_host: OwnHost,
+    #[doc(hidden)]
+    pub databases: Databases,
+    #[doc(hidden)]
+    pub tables: ClusterTables,
+    #[doc(hidden)]
+    pub failure_details: FailureDetails,
     /// `None`: the records were not read for the present trouble.
-    pub(crate) past: Option<Arc<super::open_incident::PastIncidents>>,
+    #[doc(hidden)]
+    pub past: Option<Arc<super::open_incident::PastIncidents>>,
 }
 
 impl Cluster {
@@ -139,17 +153,20 @@ impl Cluster {
         &self.state
     }
 
-    pub(crate) fn volume_agents(&self) -> &VolumeAgents {
+    #[doc(hidden)]
+    pub fn volume_agents(&self) -> &VolumeAgents {
         &self.volume_agents
     }
 
     /// What is known about the next failover.
-    pub(crate) fn readiness(&self) -> &Readiness {
+    #[doc(hidden)]
+    pub fn readiness(&self) -> &Readiness {
         &self.readiness
     }
 
     /// The answers about the next failover, to add to. The findings change with the next [`refresh`](Self::refresh).
-    pub(crate) fn readiness_mut(&mut self) -> &mut Readiness {
+    #[doc(hidden)]
+    pub fn readiness_mut(&mut self) -> &mut Readiness {
         &mut self.readiness
     }
 
@@ -159,13 +176,15 @@ impl Cluster {
     }
 
     /// When the last points of the trail of a link were measured, oldest first.
-    pub(crate) fn latency_times(&self, link: &super::LinkRow) -> &[Stamp] {
+    #[doc(hidden)]
+    pub fn latency_times(&self, link: &super::LinkRow) -> &[Stamp] {
         let source = self.views.values().find(|view| view.latency_trail.values().any(|trail| *trail == link.trail));
         source.map_or(&[], |view| &view.latency_times)
     }
 
     /// Continues the charts of an earlier observer of the same nodes.
-    pub(crate) fn continue_charts(&mut self, earlier: Self) {
+    #[doc(hidden)]
+    pub fn continue_charts(&mut self, earlier: Self) {
         self.meters = earlier.meters;
         for (key, old) in earlier.views {
             if let Some(view) = self.views.get_mut(&key) {
@@ -185,72 +204,87 @@ impl Cluster {
     }
 
     /// The findings with their types, in the same order.
-    pub(crate) fn problems(&self) -> &[Problem] {
+    #[doc(hidden)]
+    pub fn problems(&self) -> &[Problem] {
         &self.problems
     }
 
     /// The findings by their causes.
-    pub(crate) fn outline(&self) -> &FindingOutline {
+    #[doc(hidden)]
+    pub fn outline(&self) -> &FindingOutline {
         &self.outline
     }
 
     /// The findings in the order of the outline: each cause before what follows from it.
-    pub(crate) fn findings_by_cause(&self) -> impl Iterator<Item = &Finding> {
+    #[doc(hidden)]
+    pub fn findings_by_cause(&self) -> impl Iterator<Item = &Finding> {
         self.outline.groups.iter().flat_map(findings::FindingGroup::positions).filter_map(|at| self.findings.get(at))
     }
 
-    pub(crate) fn counted_problems(&self) -> impl Iterator<Item = &Problem> {
+    #[doc(hidden)]
+    pub fn counted_problems(&self) -> impl Iterator<Item = &Problem> {
         self.problems.iter().filter(|problem| !problem.is_ignored)
     }
 
     /// The problem behind a finding that is shown.
-    pub(crate) fn problem(&self, key: &FindingKey) -> Option<&Problem> {
+    #[doc(hidden)]
+    pub fn problem(&self, key: &FindingKey) -> Option<&Problem> {
         self.problems.get(self.findings.iter().position(|finding| finding.key == *key)?)
     }
 
     /// What stands against the return of a node after a reboot, ignored or not.
-    pub(crate) fn boot_problems<'a>(&'a self, node: &'a NodeName) -> impl Iterator<Item = &'a Problem> {
+    #[doc(hidden)]
+    pub fn boot_problems<'a>(&'a self, node: &'a NodeName) -> impl Iterator<Item = &'a Problem> {
         self.problems.iter().filter(move |problem| problem.rule.shows_at_boot() && problem.subject.host() == Some(node))
     }
 
-    pub(crate) fn has_problem(&self, rule: Rule) -> bool {
+    #[doc(hidden)]
+    pub fn has_problem(&self, rule: Rule) -> bool {
         self.problems.iter().any(|problem| problem.rule == rule)
     }
 
-    pub(crate) fn findings_about(&self, is_wanted: impl Fn(&Topic) -> bool) -> Vec<&Finding> {
+    #[doc(hidden)]
+    pub fn findings_about(&self, is_wanted: impl Fn(&Topic) -> bool) -> Vec<&Finding> {
         let wanted = self.problems.iter().zip(&self.findings).filter(|(problem, _)| is_wanted(&problem.subject));
         wanted.map(|(_, finding)| finding).collect()
     }
 
     /// Leaves these findings out of the verdict.
-    pub(crate) fn ignore(&mut self, patterns: Vec<FindingPattern>) {
+    #[doc(hidden)]
+    pub fn ignore(&mut self, patterns: Vec<FindingPattern>) {
         self.ignored.extend(patterns);
     }
 
-    pub(crate) fn mark_recorded(&mut self) {
+    #[doc(hidden)]
+    pub fn mark_recorded(&mut self) {
         self.is_recorded = true;
     }
 
     /// Whether this is one CIB of the past, without data of Corosync and DRBD.
-    pub(crate) fn is_recorded(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_recorded(&self) -> bool {
         self.is_recorded
     }
 
     /// The patterns of ignored findings that match none of the current ones.
-    pub(crate) fn unmatched_patterns(&self) -> impl Iterator<Item = &FindingPattern> {
+    #[doc(hidden)]
+    pub fn unmatched_patterns(&self) -> impl Iterator<Item = &FindingPattern> {
         self.ignored.iter().filter(|pattern| !self.findings.iter().any(|finding| pattern.matches(&finding.key)))
     }
 
-    pub(crate) fn is_ignored(&self, finding: &Finding) -> bool {
+    #[doc(hidden)]
+    pub fn is_ignored(&self, finding: &Finding) -> bool {
         self.ignored.iter().any(|pattern| pattern.matches(&finding.key))
     }
 
     /// The findings that are not ignored, worst first.
-    pub(crate) fn counted_findings(&self) -> impl Iterator<Item = &Finding> {
+    #[doc(hidden)]
+    pub fn counted_findings(&self) -> impl Iterator<Item = &Finding> {
         self.findings.iter().filter(|finding| !self.is_ignored(finding))
     }
 
-    pub(crate) fn ignored_findings(&self) -> impl Iterator<Item = &Finding> {
+    #[doc(hidden)]
+    pub fn ignored_findings(&self) -> impl Iterator<Item = &Finding> {
         self.findings.iter().filter(|finding| self.is_ignored(finding))
     }
 
@@ -269,7 +303,8 @@ impl Cluster {
     }
 
     /// Whether a problem of this kind was found that is no finding yet.
-    pub(crate) fn is_about_to_find(&self, rule: Rule) -> bool {
+    #[doc(hidden)]
+    pub fn is_about_to_find(&self, rule: Rule) -> bool {
         let shown = self.problems.iter().filter(|problem| problem.rule == rule).count();
         self.since.keys().filter(|key| key.rule == rule.id()).count() > shown
     }
@@ -301,17 +336,20 @@ impl Cluster {
     }
 
     /// The last period in which no node reported.
-    pub(crate) fn last_gap(&self) -> Option<TimeRange> {
+    #[doc(hidden)]
+    pub fn last_gap(&self) -> Option<TimeRange> {
         self.gaps.last
     }
 
     /// Whether the states that arrive now can be those of a gap that has just ended. They give no event and no downtime.
-    pub(crate) fn is_catching_up(&self, now: Stamp) -> bool {
+    #[doc(hidden)]
+    pub fn is_catching_up(&self, now: Stamp) -> bool {
         self.gaps.is_catching_up(self.source(), now)
     }
 
     /// The positions of the instances of a clone that no node may run. The status lists one for each node.
-    pub(crate) fn surplus_instances(&self, clone: &ResourceId) -> &[usize] {
+    #[doc(hidden)]
+    pub fn surplus_instances(&self, clone: &ResourceId) -> &[usize] {
         self.surplus_instances.get(clone).map_or(&[], Vec::as_slice)
     }
 
@@ -321,7 +359,8 @@ impl Cluster {
     }
 
     /// Whether Pacemaker is known to run on no node: it is stopped, or not installed.
-    pub(crate) fn is_without_pacemaker(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_without_pacemaker(&self) -> bool {
         let is_absent = |view: &View| {
             matches!(view.no_status(), Some(ConnectionErrorKind::NotRunning | ConnectionErrorKind::Missing))
         };
@@ -354,7 +393,8 @@ impl Cluster {
     }
 
     /// The per-node view with only these facts.
-    pub(crate) fn per_node_of(&self, keys: &[FactKey], now: Stamp) -> PerNodeView {
+    #[doc(hidden)]
+    pub fn per_node_of(&self, keys: &[FactKey], now: Stamp) -> PerNodeView {
         let is_reported = |key: &&FactKey| self.facts.values().any(|facts| facts.contains_key(*key));
         side_by_side(keys.iter().filter(is_reported).collect(), &self.facts, &self.views, now)
     }
@@ -374,7 +414,8 @@ impl Cluster {
     }
 
     /// The stop by hatui that the cluster is in, as of the last [`refresh`](Self::refresh).
-    pub(crate) fn planned_stop(&self) -> Option<&PlannedStop> {
+    #[doc(hidden)]
+    pub fn planned_stop(&self) -> Option<&PlannedStop> {
         self.planned_stop.as_ref()
     }
 
@@ -476,7 +517,8 @@ impl Cluster {
         }
     }
 
-    pub(crate) fn set_reader(&mut self, reader: FixReader) {
+    #[doc(hidden)]
+    pub fn set_reader(&mut self, reader: FixReader) {
         if core::mem::discriminant(&self.audience.reader) != core::mem::discriminant(&reader) {
             self.audience.reader = reader;
             self.render_findings();
@@ -488,7 +530,8 @@ impl Cluster {
     }
 
     /// The version of a component on a node.
-    pub(crate) fn version_on(&self, node: &NodeName, component: &str) -> Option<&Text> {
+    #[doc(hidden)]
+    pub fn version_on(&self, node: &NodeName, component: &str) -> Option<&Text> {
         self.views.values().find(|view| view.name() == Some(node))?.version_of(component)
     }
 
@@ -522,17 +565,20 @@ impl Cluster {
     }
 
     /// Whether the status has a start, a stop, a probe or another single operation without a result.
-    pub(crate) fn has_running_operations(&self) -> bool {
+    #[doc(hidden)]
+    pub fn has_running_operations(&self) -> bool {
         self.source().is_some_and(|view| !view.running_operations.is_empty())
     }
 
     /// Whether a primitive is stopped only for a restart or a deletion, by any session of hatui.
-    pub(crate) fn is_stopped_temporarily(&self, id: &super::ResourceId) -> bool {
+    #[doc(hidden)]
+    pub fn is_stopped_temporarily(&self, id: &super::ResourceId) -> bool {
         self.source().is_some_and(|view| view.temporary_stops.contains(id))
     }
 
     /// What must be started if a temporary stop keeps this service down: the service, or a member of its group.
-    pub(crate) fn left_stopped<'a>(&self, service: &'a super::Item) -> Option<&'a super::ResourceId> {
+    #[doc(hidden)]
+    pub fn left_stopped<'a>(&self, service: &'a super::Item) -> Option<&'a super::ResourceId> {
         let marked = || service.primitives().filter(|part| !part.is_enabled() && self.is_stopped_temporarily(&part.id));
         let first = marked().next()?;
         // While a part still stops, the action is under way.
@@ -554,7 +600,8 @@ impl Cluster {
     }
 
     /// Whether any node reports its votes now. The watcher of a stopped Corosync is current too, but reports none.
-    pub(crate) fn has_current_quorum(&self, now: Stamp) -> bool {
+    #[doc(hidden)]
+    pub fn has_current_quorum(&self, now: Stamp) -> bool {
         self.views.values().any(|view| view.is_fresh(Feed::Corosync, now) && view.quorum.is_some())
     }
 

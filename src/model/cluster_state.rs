@@ -153,7 +153,8 @@ impl LinkRow {
 impl ClusterState {
     /// Whether all DRBD copies are connected and UpToDate, among them those that this constraint of DRBD's handler protects. A
     /// DRBD resource that is down on all nodes has no entry.
-    pub(crate) fn is_in_sync_for(&self, fence_constraint: &super::Location) -> bool {
+    #[doc(hidden)]
+    pub fn is_in_sync_for(&self, fence_constraint: &super::Location) -> bool {
         let protected = fence_constraint.fenced_drbd();
         self.replicas.iter().any(|replica| Some(replica.name.as_str()) == protected)
             && self.replicas.iter().all(ReplicaSet::is_in_sync)
@@ -165,7 +166,8 @@ impl ClusterState {
     }
 
     /// Whether the Pacemaker status is current, or only a little late.
-    pub(crate) fn has_fresh_status(&self) -> bool {
+    #[doc(hidden)]
+    pub fn has_fresh_status(&self) -> bool {
         self.source.as_ref().is_some_and(|(_, freshness)| *freshness <= Freshness::Late)
     }
 

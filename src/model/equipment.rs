@@ -16,20 +16,22 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::{NodeName, Problem, ResourceId, Rule, Text};
 use crate::wire::SortedMap;
 
-pub(crate) use comparison::{Lack, StandbyComparison, compare, have_same_accounts};
-pub(crate) use data::{DataCheck, DataReport, DataTrace, LocalData, TraceKind};
-pub(crate) use needs::ServiceNeeds;
-pub(crate) use trouble::{ChangedFile, NamedAsset, NodeInventory, TroubleComparison, TroubledNode};
+pub use comparison::{Lack, StandbyComparison, compare, have_same_accounts};
+pub use data::{DataCheck, LocalData};
+pub(crate) use data::{DataReport, DataTrace, TraceKind};
+pub use needs::ServiceNeeds;
+pub(crate) use trouble::{ChangedFile, NamedAsset, NodeInventory};
+pub use trouble::{TroubleComparison, TroubledNode};
 
 /// One thing that a node can have.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Asset {
-    pub(crate) kind: AssetKind,
-    pub(crate) name: Text,
+pub struct Asset {
+    pub kind: AssetKind,
+    pub name: Text,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum AssetKind {
+pub enum AssetKind {
     Agent,
     Unit,
     Program,
@@ -81,7 +83,7 @@ pub(crate) enum AssetState {
 
 /// What one node has.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(crate) struct Equipment {
+pub struct Equipment {
     pub(crate) states: SortedMap<Asset, AssetState>,
     /// Where the symbolic links in a path lead.
     pub(crate) link_targets: BTreeMap<Text, Text>,
@@ -96,44 +98,44 @@ pub(crate) struct Equipment {
     pub(crate) unit_users: SortedMap<Text, BTreeSet<Asset>>,
     pub(crate) umbrellas: Vec<UmbrellaUnit>,
     pub(crate) data: DataReport,
-    pub(crate) tables: super::tables::NodeTables,
+    pub tables: super::tables::NodeTables,
     pub(crate) details: NodeInventory,
     pub(crate) identity: super::fencing::identity::MachineIdentity,
 }
 
 /// A unit that runs no program itself, and only starts and stops other units.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct UmbrellaUnit {
+pub struct UmbrellaUnit {
     pub(crate) name: Text,
     pub(crate) members: Vec<Text>,
 }
 
 /// The equipment of each node that was asked, or why it is unknown.
-pub(crate) type Equipments<'a> = SortedMap<&'a NodeName, Result<&'a Equipment, &'a Text>>;
+pub type Equipments<'a> = SortedMap<&'a NodeName, Result<&'a Equipment, &'a Text>>;
 
 /// What follows from the configuration and from the files of the nodes.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(crate) struct Inspection {
-    pub(crate) problems: Vec<Problem>,
+pub struct Inspection {
+    pub problems: Vec<Problem>,
     /// The checks that lack their data, each with what is missing.
     pub(crate) unchecked: Vec<(Rule, Text)>,
     /// Only those with something to report.
-    pub(crate) standbys: Vec<StandbyComparison>,
-    pub(crate) troubles: Vec<TroubleComparison>,
+    pub standbys: Vec<StandbyComparison>,
+    pub troubles: Vec<TroubleComparison>,
     /// Whether the standbys were compared at all.
-    pub(crate) is_compared: bool,
+    pub is_compared: bool,
     /// The resource agents that are not executable.
     pub(crate) unusable_agents: SortedMap<NodeName, Vec<Asset>>,
     pub(crate) has_qdevice: bool,
     /// The names in the node lists of all `corosync.conf`; `None`: a file is unread, or has a node without a name.
     pub(crate) corosync_nodes: Option<BTreeSet<NodeName>>,
     /// Where the resources mount their file systems.
-    pub(crate) mount_points: BTreeSet<Text>,
-    pub(crate) hosts: super::chain::HostFacts,
-    pub(crate) chains: super::chain::Chains,
-    pub(crate) data: DataCheck,
+    pub mount_points: BTreeSet<Text>,
+    pub hosts: super::chain::HostFacts,
+    pub chains: super::chain::Chains,
+    pub data: DataCheck,
     /// Also of the nodes that have been lost since their report.
-    pub(crate) identities: SortedMap<NodeName, super::fencing::identity::MachineIdentity>,
+    pub identities: SortedMap<NodeName, super::fencing::identity::MachineIdentity>,
     /// The primitives whose unit is one.
     pub(crate) umbrellas: SortedMap<ResourceId, UmbrellaUnit>,
 }
@@ -188,14 +190,14 @@ impl AssetKind {
         Self::ALL.into_iter().find(|kind| kind.keyword() == keyword)
     }
 
-    pub(crate) fn named(self, name: &str) -> Asset {
+    pub fn named(self, name: &str) -> Asset {
         Asset { kind: self, name: Text::new(name) }
     }
 }
 
 impl Asset {
     /// The agent or unit behind a name such as `ocf:heartbeat:nginx`; `None`: its class has no file to look for.
-    pub(crate) fn of_agent(agent: &str) -> Option<Self> {
+    pub fn of_agent(agent: &str) -> Option<Self> {
         const UNIT_TYPES: [&str; 6] = ["service", "socket", "mount", "timer", "path", "target"];
         let (class, name) = agent.split_once(':')?;
         let has_type = name.rsplit_once('.').is_some_and(|(_, end)| UNIT_TYPES.contains(&end));
@@ -232,13 +234,13 @@ impl fmt::Display for Asset {
 }
 
 impl UmbrellaUnit {
-    pub(crate) fn description(&self) -> String {
+    pub fn description(&self) -> String {
         format!("{} is only an umbrella unit for {}", self.name, super::units::joined(&self.members, ", "))
     }
 }
 
 impl Equipment {
-    pub(crate) fn umbrella(&self, unit: &Asset) -> Option<&UmbrellaUnit> {
+    pub fn umbrella(&self, unit: &Asset) -> Option<&UmbrellaUnit> {
         self.umbrellas.iter().find(|umbrella| unit.kind == AssetKind::Unit && umbrella.name == unit.name)
     }
 

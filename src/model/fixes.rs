@@ -13,31 +13,39 @@ use serde::{Serialize, Serializer};
 use super::{Cluster, NodeName};
 use crate::wire::Argv;
 
-pub(crate) use remedy::Remedy;
+pub use remedy::Remedy;
 
 /// Joins advice, commands and other fixes to one line: `fix!["repair the disk, then: ", argv!["drbdadm", "attach", name]]`.
+#[doc(hidden)]
+#[macro_export]
 macro_rules! fix {
     ($($part:expr),+ $(,)?) => { $crate::model::Fix::default()$(.and($part))+ };
 }
 
 /// A command. Each value is one argument, whatever it contains.
+#[doc(hidden)]
+#[macro_export]
 macro_rules! argv {
     ($program:expr $(, $argument:expr)* $(,)?) => { $crate::model::fixes::command($program, &[$(&$argument),*]) };
 }
 
 /// An action of hatui: `own!["node", "online", node]`. The shell shows `hatui node online …`, and the screen `:node online …`.
+#[doc(hidden)]
+#[macro_export]
 macro_rules! own {
     ($($word:expr),+ $(,)?) => { $crate::model::Remedy::Action($crate::model::argv![$($word),+]) };
 }
 
 /// A command of hatui that is typed into a shell, also by the reader of a screen: `shell!["sudoers", "--act"]`.
+#[doc(hidden)]
+#[macro_export]
 macro_rules! shell {
     ($($word:expr),+ $(,)?) => { $crate::model::Remedy::Shell($crate::model::argv![$($word),+]) };
 }
 
-pub(crate) use {argv, fix, own, shell};
+pub use {argv, fix, own, shell};
 
-pub(crate) fn command(program: &str, arguments: &[&dyn Display]) -> Argv {
+pub fn command(program: &str, arguments: &[&dyn Display]) -> Argv {
     Argv::new(program).args(arguments.iter().map(ToString::to_string))
 }
 
@@ -46,7 +54,7 @@ pub(crate) type RemedyKey = fn(&Remedy) -> Option<String>;
 
 /// Where a fix is read.
 #[derive(Debug, Clone, Copy, Default)]
-pub(crate) enum FixReader {
+pub enum FixReader {
     /// In the text or JSON of a command.
     #[default]
     Shell,
@@ -85,7 +93,7 @@ impl Fix {
     }
 
     /// Words to a person. A command of hatui belongs in `own![…]` or `shell![…]`.
-    pub(crate) fn advice(text: impl Into<String>) -> Self {
+    pub fn advice(text: impl Into<String>) -> Self {
         let text: String = text.into();
         if text.is_empty() { Self::default() } else { Self::of(FixPart::Advice(text)) }
     }
@@ -96,7 +104,7 @@ impl Fix {
     }
 
     /// hatui's own way, and the command of the cluster's tools that does the same.
-    pub(crate) fn either(own: Remedy, command: Argv) -> Self {
+    pub fn either(own: Remedy, command: Argv) -> Self {
         Self::of(FixPart::Either { own, command })
     }
 
@@ -126,7 +134,7 @@ impl Fix {
         self.parts.iter().any(|part| matches!(part, FixPart::Own(own) | FixPart::Either { own, .. } if is_wanted(own)))
     }
 
-    pub(crate) fn and(mut self, next: impl FixPiece) -> Self {
+    pub fn and(mut self, next: impl FixPiece) -> Self {
         let next = next.into_fix();
         self.parts.extend(next.parts);
         self.avoids_keys |= next.avoids_keys;
@@ -134,22 +142,22 @@ impl Fix {
     }
 
     /// Several steps in one line.
-    pub(crate) fn joined(steps: impl IntoIterator<Item = Self>) -> Self {
+    pub fn joined(steps: impl IntoIterator<Item = Self>) -> Self {
         steps.into_iter().reduce(|all, next| fix![all, "; ", next]).unwrap_or_default()
     }
 
     /// `None`: it has no part.
-    pub(crate) fn if_any(self) -> Option<Self> {
+    pub fn if_any(self) -> Option<Self> {
         (!self.parts.is_empty()).then_some(self)
     }
 
     /// Names commands of the palette instead of keys that act on the selection.
-    pub(crate) fn without_keys(self) -> Self {
+    pub fn without_keys(self) -> Self {
         Self { avoids_keys: true, ..self }
     }
 
     /// Leaves out hatui's own way wherever the cluster's tools have one.
-    pub(crate) fn with_tools_only(mut self) -> Self {
+    pub fn with_tools_only(mut self) -> Self {
         for part in &mut self.parts {
             if let FixPart::Either { command, .. } = part {
                 *part = FixPart::Command(command.clone());
@@ -158,7 +166,7 @@ impl Fix {
         self
     }
 
-    pub(crate) fn render(&self, reader: FixReader) -> String {
+    pub fn render(&self, reader: FixReader) -> String {
         let mut line = String::new();
         for (index, part) in self.parts.iter().enumerate() {
             let text = match part {
@@ -201,12 +209,12 @@ impl Fix {
 }
 
 /// A command as it is typed into a shell.
-pub(crate) fn shell_line(command: &Argv) -> String {
+pub fn shell_line(command: &Argv) -> String {
     command.as_slice().iter().map(|argument| quoted(argument)).collect::<Vec<_>>().join(" ")
 }
 
 /// Single quotes within an argument are easier to read between double quotes, which are safe if a shell expands nothing there.
-pub(crate) fn quoted(argument: &str) -> String {
+pub fn quoted(argument: &str) -> String {
     if argument.contains('\'') && !argument.contains(['"', '$', '`', '\\', '!']) {
         format!("\"{argument}\"")
     } else {
@@ -216,7 +224,8 @@ pub(crate) fn quoted(argument: &str) -> String {
 
 impl Cluster {
     /// A fix as text for the reader of this session.
-    pub(crate) fn render(&self, fix: &Fix) -> String {
+    #[doc(hidden)]
+    pub fn render(&self, fix: &Fix) -> String {
         fix.render(self.audience.reader)
     }
 }
@@ -235,7 +244,7 @@ impl Serialize for Fix {
 }
 
 /// What `fix![…]` joins. Text is advice there; it has no other implicit conversion to a fix.
-pub(crate) trait FixPiece {
+pub trait FixPiece {
     fn into_fix(self) -> Fix;
 }
 

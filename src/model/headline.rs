@@ -35,7 +35,7 @@ pub fn headline(cluster: &Cluster, now: Stamp) -> Text {
 
 /// The line beside the verdict, before it becomes text.
 #[derive(Debug)]
-pub(crate) enum HeaderLine {
+pub enum HeaderLine {
     Down(DownTitle),
     Other(String),
 }
@@ -56,7 +56,7 @@ impl HeaderLine {
         self
     }
 
-    pub(crate) fn text(&self) -> Text {
+    pub fn text(&self) -> Text {
         match self {
             Self::Down(title) => Text::from(title.to_string()),
             Self::Other(text) => Text::new(text),
@@ -64,7 +64,7 @@ impl HeaderLine {
     }
 }
 
-pub(crate) fn header_line(cluster: &Cluster, now: Stamp) -> HeaderLine {
+pub fn header_line(cluster: &Cluster, now: Stamp) -> HeaderLine {
     summary(cluster, now).and(&cluster.health().clauses())
 }
 

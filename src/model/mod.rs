@@ -36,25 +36,35 @@
 //! | how long was a service down? | `outage/downtime.rs`, with the times of `action/stopwatch.rs` or `history/uptime.rs` |
 
 mod attention;
-pub(crate) mod chain;
+#[doc(hidden)]
+pub mod chain;
 #[doc(hidden)]
 pub mod cib;
-pub(crate) mod claim;
+#[doc(hidden)]
+pub mod claim;
 mod cluster;
 mod cluster_state;
-pub(crate) mod copies;
-pub(crate) mod drbd;
-pub(crate) mod equipment;
+#[doc(hidden)]
+pub mod copies;
+#[doc(hidden)]
+pub mod drbd;
+#[doc(hidden)]
+pub mod equipment;
 mod event_log;
-pub(crate) mod fencing;
+#[doc(hidden)]
+pub mod fencing;
 pub mod findings;
-pub(crate) mod fixes;
-pub(crate) mod headline;
+#[doc(hidden)]
+pub mod fixes;
+#[doc(hidden)]
+pub mod headline;
 #[doc(hidden)]
 pub mod listing;
 mod obstacles;
-pub(crate) mod open_incident;
-pub(crate) mod outage;
+#[doc(hidden)]
+pub mod open_incident;
+#[doc(hidden)]
+pub mod outage;
 #[doc(hidden)]
 pub mod own_host;
 #[doc(hidden)]
@@ -63,11 +73,16 @@ mod readiness;
 mod released;
 #[doc(hidden)]
 pub mod reports;
-pub(crate) mod returns;
-pub(crate) mod run_mark;
-pub(crate) mod tables;
-pub(crate) mod values;
-pub(crate) mod votes;
+#[doc(hidden)]
+pub mod returns;
+#[doc(hidden)]
+pub mod run_mark;
+#[doc(hidden)]
+pub mod tables;
+#[doc(hidden)]
+pub mod values;
+#[doc(hidden)]
+pub mod votes;
 
 pub use cluster::Cluster;
 pub use cluster_state::*;
@@ -76,7 +91,8 @@ pub use drbd::generations::{Generations, Relation};
 pub use drbd::options::*;
 pub use drbd::replication::*;
 pub use drbd::split::*;
-pub(crate) use drbd::traffic::TRAFFIC_STEP;
+#[doc(hidden)]
+pub use drbd::traffic::TRAFFIC_STEP;
 pub use drbd::traffic::Traffic;
 pub use event_log::events::{EventLog, LogEvent};
 pub use fencing::fence_setup::{FenceDevice, FenceLevel, FenceSetup, is_nonzero};
@@ -89,7 +105,8 @@ pub use pacemaker::member::*;
 pub use pacemaker::resource::*;
 pub use pacemaker::simulation::*;
 pub use pacemaker::status::*;
-pub(crate) use reports::access::access_fix;
+#[doc(hidden)]
+pub use reports::access::access_fix;
 pub use reports::cluster_identity::cluster_mismatch;
 pub use reports::connection::*;
 pub use reports::corosync::*;
@@ -101,29 +118,48 @@ pub use values::ids::*;
 pub use values::text::Text;
 pub use values::{bounds, units};
 
-pub(crate) use attention::Attention;
-pub(crate) use fencing::fenceability::{FenceObstacle, Fenceability, QuorumPolicy};
-pub(crate) use findings::{FindingGroup, GroupRelation};
-pub(crate) use findings::{Problem, Rule, Topic};
+#[doc(hidden)]
+pub use attention::Attention;
+#[doc(hidden)]
+pub use fencing::fenceability::{FenceObstacle, Fenceability, QuorumPolicy};
+#[doc(hidden)]
+pub use findings::{FindingGroup, GroupRelation};
+#[doc(hidden)]
+pub use findings::{Problem, Rule, Topic};
 #[doc(hidden)]
 pub use fixes::Fix;
-pub(crate) use fixes::{FixReader, Remedy, argv, fix, own, shell};
-pub(crate) use obstacles::StartObstacle;
+#[doc(hidden)]
+pub use fixes::{FixReader, Remedy, argv, fix, own, shell};
+#[doc(hidden)]
+pub use obstacles::StartObstacle;
 pub(crate) use outage::planned_stop::LastCib;
-pub(crate) use pacemaker::options::{old_option_name, option_name_in_force, option_names};
-pub(crate) use pacemaker::placement_rules::{
-    AttributeColocation, Dependencies, LocationRule, PlacementRules, TicketRule, Utilization,
-};
-pub(crate) use pacemaker::resource_index::{Prerequisites, ResourceIndex};
-pub(crate) use pacemaker::restrictions::{MetaAttributes, Restriction, RestrictionOrigin};
-pub(crate) use pacemaker::serving::{ServicePart, ServiceShape};
-pub(crate) use pacemaker::status::exit_code_label;
-pub(crate) use pacemaker::tickets::{TicketState, TicketStates};
-pub(crate) use pacemaker::transition::{PlannedAction, TransitionGraph};
-pub(crate) use readiness::{
-    Configuration, ConfiguredTimes, FailoverObstacle, Failovers, FencePair, NextPlace, ObstacleKind, Takeover,
-    Takeovers, UnusableTool,
+#[doc(hidden)]
+pub use pacemaker::options::{old_option_name, option_name_in_force, option_names};
+pub(crate) use pacemaker::placement_rules::TicketRule;
+#[doc(hidden)]
+pub use pacemaker::placement_rules::{AttributeColocation, Dependencies, LocationRule, PlacementRules, Utilization};
+#[doc(hidden)]
+pub use pacemaker::resource_index::{Prerequisites, ResourceIndex};
+pub(crate) use pacemaker::restrictions::MetaAttributes;
+#[doc(hidden)]
+pub use pacemaker::restrictions::{Restriction, RestrictionOrigin};
+#[doc(hidden)]
+pub use pacemaker::serving::{ServicePart, ServiceShape};
+#[doc(hidden)]
+pub use pacemaker::status::exit_code_label;
+#[doc(hidden)]
+pub use pacemaker::tickets::TicketState;
+pub(crate) use pacemaker::tickets::TicketStates;
+pub(crate) use pacemaker::transition::PlannedAction;
+#[doc(hidden)]
+pub use pacemaker::transition::TransitionGraph;
+pub(crate) use readiness::ConfiguredTimes;
+#[doc(hidden)]
+pub use readiness::{
+    Configuration, FailoverObstacle, Failovers, FencePair, NextPlace, ObstacleKind, Takeover, Takeovers, UnusableTool,
 };
 pub use released::*;
-pub(crate) use values::state_macros::states;
-pub(crate) use values::version::Version;
+#[doc(hidden)]
+pub use values::state_macros::states;
+#[doc(hidden)]
+pub use values::version::Version;

@@ -9,7 +9,7 @@ use super::{
 };
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum StartObstacle {
+pub enum StartObstacle {
     MaintenanceMode,
     StopAll,
     NoQuorum,
@@ -53,7 +53,7 @@ pub(crate) enum StartObstacle {
 }
 
 impl StartObstacle {
-    pub(crate) fn description(&self) -> String {
+    pub fn description(&self) -> String {
         match self {
             Self::MaintenanceMode => "the cluster is in maintenance mode: it moves nothing".to_owned(),
             Self::StopAll => "all resources are stopped (stop-all-resources=true)".to_owned(),
@@ -91,7 +91,7 @@ impl StartObstacle {
 
     /// The fix of the finding about the same obstacle, where that knows more: who has stopped the cluster, which votes are missing,
     /// and what kind of node is offline.
-    pub(crate) fn fix_in(&self, cluster: &Cluster) -> Fix {
+    pub fn fix_in(&self, cluster: &Cluster) -> Fix {
         let (rule, subject) = match self {
             Self::StopAll => (Rule::StopAllResources, Topic::Cluster),
             Self::NoQuorum => (Rule::NoQuorum, Topic::Cluster),
@@ -104,7 +104,7 @@ impl StartObstacle {
     }
 
     /// It names no key, because a key would act on the selection, and the obstacle can be elsewhere.
-    pub(crate) fn fix(&self) -> Fix {
+    pub fn fix(&self) -> Fix {
         let fix = match self {
             Self::MaintenanceMode => Fix::end_cluster_maintenance(),
             Self::StopAll => Fix::unset_option("stop-all-resources"),
@@ -181,7 +181,8 @@ fn lifting(restriction: Restriction, origin: &RestrictionOrigin) -> Fix {
 
 impl Cluster {
     /// `None`: the node can run resources, or is not in the cluster.
-    pub(crate) fn node_obstacle(&self, node: &NodeName) -> Option<StartObstacle> {
+    #[doc(hidden)]
+    pub fn node_obstacle(&self, node: &NodeName) -> Option<StartObstacle> {
         let row = self.state().node(node)?;
         if row.state.is_up() && row.member.as_ref().is_some_and(|member| member.shutdown == Some(true)) {
             return Some(StartObstacle::ShuttingDown(node.clone()));
@@ -190,12 +191,8 @@ impl Cluster {
     }
 
     /// Why the cluster neither starts nor stops these parts of the resource `id`. Its own maintenance mode is left to the caller.
-    pub(crate) fn management_obstacle(
-        &self,
-        root: &Item,
-        id: &ResourceId,
-        parts: &[&Primitive],
-    ) -> Option<StartObstacle> {
+    #[doc(hidden)]
+    pub fn management_obstacle(&self, root: &Item, id: &ResourceId, parts: &[&Primitive]) -> Option<StartObstacle> {
         // The status shows a blocked resource as unmanaged too.
         if let Some(blocked) = self.blocked(parts) {
             return Some(blocked);
@@ -233,7 +230,8 @@ impl Cluster {
     }
 
     /// A restriction of a part, with the place where it is set. Without the configuration, that is taken to be `owner`.
-    pub(crate) fn restricted(&self, restriction: Restriction, part: &Primitive, owner: &ResourceId) -> StartObstacle {
+    #[doc(hidden)]
+    pub fn restricted(&self, restriction: Restriction, part: &Primitive, owner: &ResourceId) -> StartObstacle {
         let origin = match self.meta().and_then(|meta| meta.origin(&part.id, restriction)) {
             Some(origin) => origin,
             None => RestrictionOrigin::Resource(owner.clone()),
@@ -242,7 +240,8 @@ impl Cluster {
     }
 
     /// What keeps a top-level resource off one node besides the state of that node. Only the health can pass by itself.
-    pub(crate) fn obstacles_on(&self, root: &Item, node: &NodeName) -> Vec<StartObstacle> {
+    #[doc(hidden)]
+    pub fn obstacles_on(&self, root: &Item, node: &NodeName) -> Vec<StartObstacle> {
         let Some(status) = self.state().status.as_deref() else { return Vec::new() };
         let is_own = |id: &ResourceId| root.has_part(id);
         let mut found = self.bans(root, node, &is_own);
@@ -263,7 +262,8 @@ impl Cluster {
     }
 
     /// The first obstacle of each node; empty if a node has none.
-    pub(crate) fn obstacles_everywhere(&self, root: &Item) -> Vec<StartObstacle> {
+    #[doc(hidden)]
+    pub fn obstacles_everywhere(&self, root: &Item) -> Vec<StartObstacle> {
         let first =
             |node: &NodeName| self.node_obstacle(node).or_else(|| self.obstacles_on(root, node).into_iter().next());
         let members = self.state().status.iter().flat_map(|status| &status.members);
@@ -304,7 +304,8 @@ impl Cluster {
     }
 
     /// Whether this is a fence constraint of DRBD that its handler should have removed. That of a survival has its own way out.
-    pub(crate) fn is_obsolete_drbd_fence(&self, location: &super::Location) -> bool {
+    #[doc(hidden)]
+    pub fn is_obsolete_drbd_fence(&self, location: &super::Location) -> bool {
         self.state().is_in_sync_for(location)
             && self.problems().iter().all(|problem| problem.rule != super::Rule::Survived)
     }

@@ -15,53 +15,53 @@ const SAME_MOMENT: Duration = Duration::from_secs(3);
 
 /// What the nodes' records tell of the last day.
 #[derive(Debug, Default)]
-pub(crate) struct PastIncidents {
+pub struct PastIncidents {
     /// Oldest first.
-    pub(crate) all: Vec<PastIncident>,
+    pub all: Vec<PastIncident>,
     /// Why some records, or all, were not read.
-    pub(crate) unread: Option<Text>,
+    pub unread: Option<Text>,
     /// It names what the services need while no node runs Pacemaker.
-    pub(crate) last_cib: Option<Arc<CibDocument>>,
+    pub last_cib: Option<Arc<CibDocument>>,
 }
 
 #[derive(Debug)]
-pub(crate) struct PastIncident {
-    pub(crate) began: Stamp,
+pub struct PastIncident {
+    pub began: Stamp,
     /// `None`: it tells no more than the status, as when a node has left.
-    pub(crate) cause: Option<Text>,
+    pub cause: Option<Text>,
     /// Whether it began with a fault, and not with something that an operator wanted.
-    pub(crate) is_fault: bool,
+    pub is_fault: bool,
     /// The first of each kind, in order.
-    pub(crate) failures: Vec<PastFailure>,
-    pub(crate) quotes: Vec<PastLine>,
+    pub failures: Vec<PastFailure>,
+    pub quotes: Vec<PastLine>,
     /// A node is listed for each of its fencings.
-    pub(crate) fenced: Vec<NodeName>,
+    pub fenced: Vec<NodeName>,
     /// Those of them that have joined since their last fencing.
-    pub(crate) returned: Vec<NodeName>,
+    pub returned: Vec<NodeName>,
     /// The node that it began with, if that is not back when the records end.
-    pub(crate) missing_node: Option<NodeName>,
+    pub missing_node: Option<NodeName>,
     /// The services that are still down then.
-    pub(crate) down: BTreeSet<ResourceId>,
+    pub down: BTreeSet<ResourceId>,
 }
 
 #[derive(Debug, Clone)]
-pub(crate) struct PastFailure {
+pub struct PastFailure {
     /// As the status would have it, so that its logs are read in the same way.
-    pub(crate) failure: Failure,
-    pub(crate) description: Text,
+    pub failure: Failure,
+    pub description: Text,
     /// When the first of this kind began and ended, and when the last one ended.
-    pub(crate) began: Stamp,
-    pub(crate) ended: Stamp,
-    pub(crate) last: Stamp,
+    pub began: Stamp,
+    pub ended: Stamp,
+    pub last: Stamp,
     /// Whether the resource has been started or promoted on that node since.
-    pub(crate) is_repaired: bool,
+    pub is_repaired: bool,
 }
 
 #[derive(Debug)]
-pub(crate) struct PastLine {
-    pub(crate) at: Stamp,
-    pub(crate) node: NodeName,
-    pub(crate) line: LoggedLine,
+pub struct PastLine {
+    pub at: Stamp,
+    pub node: NodeName,
+    pub line: LoggedLine,
 }
 
 /// Why an incident is open, the best reason first.
@@ -82,7 +82,7 @@ impl PastFailure {
 
 impl PastIncident {
     /// The first failure, and the next one if the first was only a monitor that missed its resource.
-    pub(crate) fn first_failures(&self) -> &[PastFailure] {
+    pub fn first_failures(&self) -> &[PastFailure] {
         let is_symptom = self.failures.first().is_some_and(|first| first.failure.task.as_deref() == Some("monitor"));
         &self.failures[..self.failures.len().min(1 + usize::from(is_symptom))]
     }
@@ -101,19 +101,22 @@ impl Problem {
 
 impl Cluster {
     /// When the newest trouble began; `None`: there is none.
-    pub(crate) fn newest_trouble(&self) -> Option<Stamp> {
+    #[doc(hidden)]
+    pub fn newest_trouble(&self) -> Option<Stamp> {
         let troubles = self.counted_problems().filter(|problem| problem.is_trouble() && !self.is_recorded());
         troubles.map(Problem::began).max()
     }
 
     /// The configuration in force, or else the last one in the records.
-    pub(crate) fn last_known_cib(&self) -> Option<&Arc<CibDocument>> {
+    #[doc(hidden)]
+    pub fn last_known_cib(&self) -> Option<&Arc<CibDocument>> {
         let recorded = self.past.as_ref().filter(|_| self.has_problem(Rule::ClusterDown));
         self.whole_cib().or_else(|| recorded?.last_cib.as_ref())
     }
 
     /// Of those with the best reason, the newest.
-    pub(crate) fn open_incident(&self, now: Stamp) -> Option<&PastIncident> {
+    #[doc(hidden)]
+    pub fn open_incident(&self, now: Stamp) -> Option<&PastIncident> {
         let mut best: Option<(OpenReason, &PastIncident)> = None;
         let mut down_since: Option<Stamp> = None;
         for incident in &self.past.as_ref()?.all {
@@ -158,7 +161,8 @@ impl Cluster {
     }
 
     /// Whether the service with this id, or with this part, is down.
-    pub(crate) fn is_down(&self, id: &ResourceId, now: Stamp) -> bool {
+    #[doc(hidden)]
+    pub fn is_down(&self, id: &ResourceId, now: Stamp) -> bool {
         let mut services = self.state().status.iter().flat_map(|status| &status.resources);
         self.has_problem(Rule::ClusterDown)
             || services.any(|service| service.has_part(id) && service.is_down(&self.absent_nodes(now)))

@@ -21,7 +21,7 @@ pub struct OwnHost {
 
 /// What a change takes from one node.
 #[derive(Debug, Clone, Copy)]
-pub(crate) enum Removal<'a> {
+pub enum Removal<'a> {
     Machine,
     /// This primitive stops there.
     Resource(&'a ResourceId),
@@ -29,7 +29,7 @@ pub(crate) enum Removal<'a> {
 
 /// How a change would end hatui.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum OwnHostLoss {
+pub enum OwnHostLoss {
     Node(NodeName),
     /// It runs the guest node that this machine is.
     Guest(ResourceId),
@@ -56,22 +56,16 @@ impl OwnHost {
         Self { name: Some(Text::new(name)), ids: Vec::new(), held }
     }
 
-    pub(crate) fn with_ids(&self, ids: &[Text]) -> Self {
+    pub fn with_ids(&self, ids: &[Text]) -> Self {
         Self { ids: ids.to_vec(), ..self.clone() }
     }
 
-    pub(crate) fn name(&self) -> Option<&str> {
+    pub fn name(&self) -> Option<&str> {
         self.name.as_deref()
     }
 
     /// How a removal from `node` would end hatui. `ids`: further names and ids that the caller has read from that node.
-    pub(crate) fn loss(
-        &self,
-        removal: Removal<'_>,
-        node: &NodeName,
-        ids: &[&str],
-        cluster: &Cluster,
-    ) -> Option<OwnHostLoss> {
+    pub fn loss(&self, removal: Removal<'_>, node: &NodeName, ids: &[&str], cluster: &Cluster) -> Option<OwnHostLoss> {
         if self.is_node(node, ids, cluster) {
             return match removal {
                 Removal::Machine => Some(OwnHostLoss::Node(node.clone())),

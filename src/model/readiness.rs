@@ -13,28 +13,28 @@ use crate::wire::{SortedMap, Stepwise};
 
 /// The results of the queries about the next failover.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Readiness {
+pub struct Readiness {
     /// `None`: not read, or not permitted.
-    pub(crate) configuration: Option<Arc<Configuration>>,
+    pub configuration: Option<Arc<Configuration>>,
     /// The devices that the fencer of one node lists for another node.
-    pub(crate) listed: SortedMap<FencePair, BTreeSet<ResourceId>>,
+    pub listed: SortedMap<FencePair, BTreeSet<ResourceId>>,
     /// The devices and nodes for which hatui's last check has failed.
-    pub(crate) failed_checks: BTreeSet<(ResourceId, NodeName)>,
+    pub failed_checks: BTreeSet<(ResourceId, NodeName)>,
     /// By the node that has logged them.
-    pub(crate) fence_attempts: SortedMap<NodeName, Vec<super::fencing::attempts::DeviceAttempt>>,
-    pub(crate) inspection: Arc<Inspection>,
-    pub(crate) failovers: Failovers,
+    pub fence_attempts: SortedMap<NodeName, Vec<super::fencing::attempts::DeviceAttempt>>,
+    pub inspection: Arc<Inspection>,
+    pub failovers: Failovers,
     /// What `crm_verify` has against the present configuration.
-    pub(crate) verify_errors: Vec<Text>,
+    pub verify_errors: Vec<Text>,
     /// The tool that gave the last check no usable answer.
-    pub(crate) unusable_tool: Option<UnusableTool>,
+    pub unusable_tool: Option<UnusableTool>,
 }
 
 /// A tool that has failed, or whose answer hatui does not understand.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct UnusableTool {
-    pub(crate) name: &'static str,
-    pub(crate) version: Option<Text>,
+pub struct UnusableTool {
+    pub name: &'static str,
+    pub version: Option<Text>,
 }
 
 impl core::fmt::Display for UnusableTool {
@@ -45,14 +45,14 @@ impl core::fmt::Display for UnusableTool {
 }
 
 impl UnusableTool {
-    pub(crate) fn description(&self) -> String {
+    pub fn description(&self) -> String {
         format!("{NOT_CHECKED}: no usable answer from {self}")
     }
 }
 
 /// What only the whole CIB contains.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(crate) struct Configuration {
+pub struct Configuration {
     pub(crate) fencing: FenceSetup,
     pub(crate) rules: PlacementRules,
     pub(crate) timeouts: ConfiguredTimes,
@@ -78,17 +78,17 @@ impl ConfiguredTimes {
 
 /// A node that would fence another one.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct FencePair {
-    pub(crate) user: NodeName,
-    pub(crate) target: NodeName,
+pub struct FencePair {
+    pub user: NodeName,
+    pub target: NodeName,
 }
 
 /// What becomes of the services if a node is lost, by their top-level resources. Those that keep running are left out.
-pub(crate) type Takeovers = SortedMap<ResourceId, Takeover>;
+pub type Takeovers = SortedMap<ResourceId, Takeover>;
 
 /// The answers for all nodes.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(crate) enum Failovers {
+pub enum Failovers {
     /// This session does not check them.
     #[default]
     NotWanted,
@@ -101,7 +101,7 @@ pub(crate) enum Failovers {
 
 /// The answer for one service and one lost node.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum Takeover {
+pub enum Takeover {
     /// The scheduler has another place for it, and nothing is known against that.
     On(NextPlace),
     /// It stays down, because the configuration allows it no other node.
@@ -112,20 +112,20 @@ pub(crate) enum Takeover {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct NextPlace {
-    pub(crate) nodes: BTreeSet<NodeName>,
+pub struct NextPlace {
+    pub nodes: BTreeSet<NodeName>,
     /// `None`: no database keeps its data.
-    pub(crate) loss: Option<CopyLoss>,
-    pub(crate) claim: Claim,
+    pub loss: Option<CopyLoss>,
+    pub claim: Claim,
 }
 
 impl NextPlace {
-    pub(crate) fn names(&self) -> String {
+    pub fn names(&self) -> String {
         super::units::joined(&self.nodes, ", ")
     }
 
     /// The claim. For a database, it is also worth saying if no commit is lost.
-    pub(crate) fn statement(&self, word: ClaimWord<'_>) -> String {
+    pub fn statement(&self, word: ClaimWord<'_>) -> String {
         let kept = self.loss.filter(|loss| *loss == CopyLoss::Nothing).map(|loss| format!("; {loss}"));
         self.claim.statement_with(word, &kept.unwrap_or_default())
     }
@@ -133,14 +133,14 @@ impl NextPlace {
 
 /// Why a service would stay down, or lose data.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct FailoverObstacle {
-    pub(crate) kind: ObstacleKind,
-    pub(crate) description: Text,
-    pub(crate) fix: Option<Fix>,
+pub struct FailoverObstacle {
+    pub kind: ObstacleKind,
+    pub description: Text,
+    pub fix: Option<Fix>,
     /// The resource, if the obstacle is that it is disabled.
-    pub(crate) disabled: Option<ResourceId>,
+    pub disabled: Option<ResourceId>,
     /// The primitive, if the obstacle is that it must fail.
-    pub(crate) failing: Option<ResourceId>,
+    pub failing: Option<ResourceId>,
 }
 
 states! {
@@ -168,7 +168,7 @@ states! {
 }
 
 impl ObstacleKind {
-    pub(crate) fn condition(self) -> ClaimCondition {
+    pub fn condition(self) -> ClaimCondition {
         match self {
             Self::Fencing => ClaimCondition::Fencing,
             Self::Quorum => ClaimCondition::Quorum,
@@ -181,24 +181,24 @@ impl ObstacleKind {
 
 impl FailoverObstacle {
     /// Its description beside the present state, in which the cluster still has its quorum.
-    pub(crate) fn after_loss_of(&self, node: &NodeName) -> String {
+    pub fn after_loss_of(&self, node: &NodeName) -> String {
         let condition = if self.kind == ObstacleKind::Quorum { format!("without {node}, ") } else { String::new() };
         format!("{condition}{}", self.description)
     }
 
     /// The value in JSON, which has one word for all obstacles in the data.
-    pub(crate) fn word(&self) -> &'static str {
+    pub fn word(&self) -> &'static str {
         if self.loses_data() { ObstacleKind::Copies } else { self.kind }.word()
     }
 
-    pub(crate) fn loses_data(&self) -> bool {
+    pub fn loses_data(&self) -> bool {
         matches!(self.kind, ObstacleKind::OldCopy | ObstacleKind::LocalData)
     }
 }
 
 impl Takeover {
     /// The value in JSON.
-    pub(crate) fn word(&self) -> &'static str {
+    pub fn word(&self) -> &'static str {
         match self {
             Self::On(next) if next.claim.holds() => "yes",
             Self::Confined => "confined",
@@ -207,7 +207,7 @@ impl Takeover {
         }
     }
 
-    pub(crate) fn claim(&self) -> Claim {
+    pub fn claim(&self) -> Claim {
         let evidence = match self {
             Self::On(next) => return next.claim.clone(),
             Self::Confined => ClaimCondition::Services.refuted("allowed on no other node"),
@@ -219,14 +219,14 @@ impl Takeover {
         Claim::of(ClaimKind::Takeover, vec![evidence])
     }
 
-    pub(crate) fn obstacle(&self) -> Option<&FailoverObstacle> {
+    pub fn obstacle(&self) -> Option<&FailoverObstacle> {
         if let Self::Impossible(obstacle) = self { Some(obstacle) } else { None }
     }
 }
 
 impl Failovers {
     /// Each answer, with the lost node and the service.
-    pub(crate) fn answers(&self) -> impl Iterator<Item = (&NodeName, &ResourceId, &Takeover)> {
+    pub fn answers(&self) -> impl Iterator<Item = (&NodeName, &ResourceId, &Takeover)> {
         let by_node = if let Self::Checked(by_node) = self { Some(by_node) } else { None };
         let nodes = by_node.into_iter().flatten();
         Stepwise(
@@ -237,17 +237,17 @@ impl Failovers {
     }
 
     /// The answer for a service if the one node on which it runs is lost.
-    pub(crate) fn of_service(&self, service: &Item) -> Option<&Takeover> {
+    pub fn of_service(&self, service: &Item) -> Option<&Takeover> {
         self.after_loss(service.only_node()?, service.id())
     }
 
-    pub(crate) fn after_loss(&self, node: &NodeName, service: &ResourceId) -> Option<&Takeover> {
+    pub fn after_loss(&self, node: &NodeName, service: &ResourceId) -> Option<&Takeover> {
         let Self::Checked(by_node) = self else { return None };
         by_node.get(node)?.get(service)
     }
 
     /// Why some answers are missing for longer than a moment.
-    pub(crate) fn missing(&self) -> Option<&str> {
+    pub fn missing(&self) -> Option<&str> {
         if let Self::Unchecked(why) = self {
             return Some(why);
         }
@@ -260,13 +260,13 @@ impl Failovers {
 }
 
 impl Readiness {
-    pub(crate) fn fence_setup(&self) -> Option<&FenceSetup> {
+    pub fn fence_setup(&self) -> Option<&FenceSetup> {
         self.configuration.as_deref().map(|configuration| &configuration.fencing)
     }
 
     /// Whether a fencer would only repeat another one: the configuration gives both the same devices for the target, and both have
     /// so far listed what it says.
-    pub(crate) fn is_list_known(&self, pair: &FencePair) -> bool {
+    pub fn is_list_known(&self, pair: &FencePair) -> bool {
         let configured = |pair: &FencePair| self.fence_setup()?.devices_for(&pair.user, &pair.target);
         let answers = |is_related: &dyn Fn(&FencePair) -> bool| -> Vec<(&FencePair, &BTreeSet<ResourceId>)> {
             self.listed.iter().filter(|(asked, _)| is_related(asked)).collect()
@@ -283,7 +283,7 @@ impl Readiness {
         self.configuration.as_deref().map(|configuration| &configuration.timeouts)
     }
 
-    pub(crate) fn rules(&self) -> Option<&PlacementRules> {
+    pub fn rules(&self) -> Option<&PlacementRules> {
         self.configuration.as_deref().map(|configuration| &configuration.rules)
     }
 }

@@ -9,7 +9,7 @@ use crate::wire::Stamp;
 
 /// What the return would lead to, the worst first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum ReturnHarm {
+pub enum ReturnHarm {
     /// A probe fails, and then the stop.
     FailedStop,
     /// A probe finds a resource active twice.
@@ -23,27 +23,29 @@ pub(crate) enum ReturnHarm {
     Unknown,
 }
 
-pub(crate) struct ReturnObstacle {
-    pub(crate) harm: ReturnHarm,
-    pub(crate) cause: String,
-    pub(crate) fix: Fix,
+pub struct ReturnObstacle {
+    pub harm: ReturnHarm,
+    pub cause: String,
+    pub fix: Fix,
 }
 
 /// The end of a standby that brings a service back.
-pub(crate) struct WayBack {
+pub struct WayBack {
     pub(crate) node: NodeName,
-    pub(crate) fix: Fix,
+    pub fix: Fix,
 }
 
 impl Cluster {
     /// Whether DRBD or a database keeps copies on several nodes, so that a node can return with old data.
-    pub(crate) fn has_copies(&self) -> bool {
+    #[doc(hidden)]
+    pub fn has_copies(&self) -> bool {
         let mut parts = self.state().status.iter().flat_map(|status| status.primitives());
         parts.any(Primitive::is_drbd) || !self.databases.sets.is_empty()
     }
 
     /// For a service that no node can run: a node whose only obstacle is its standby.
-    pub(crate) fn way_back(&self, service: &Item, now: Stamp) -> Option<WayBack> {
+    #[doc(hidden)]
+    pub fn way_back(&self, service: &Item, now: Stamp) -> Option<WayBack> {
         let obstacles = self.obstacles_everywhere(service);
         // With several nodes away, any of them can have the newest data.
         let away = obstacles.iter().filter(|own| matches!(own, StartObstacle::Node { .. }));
@@ -64,7 +66,8 @@ impl Cluster {
     }
 
     /// The worst first. A node in standby has been probed already.
-    pub(crate) fn return_obstacles(&self, node: &NodeName, now: Stamp) -> Vec<ReturnObstacle> {
+    #[doc(hidden)]
+    pub fn return_obstacles(&self, node: &NodeName, now: Stamp) -> Vec<ReturnObstacle> {
         let mut found = Vec::new();
         let member = self.state().status.as_ref().and_then(|status| status.member(node));
         if self.connected_view(node).is_some_and(|view| view.runs_pacemaker() != Some(true))

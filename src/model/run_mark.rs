@@ -9,7 +9,7 @@ use super::{Cluster, Fix, NodeName, Text, fix, own, shell, states};
 use crate::wire::Stamp;
 
 /// The name of the option, and the id of the set that has nothing else.
-pub(crate) const RUN_MARK: &str = "hatui-run";
+pub const RUN_MARK: &str = "hatui-run";
 
 const VERSION: &str = "1";
 
@@ -24,21 +24,21 @@ states! {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct RunMark {
+pub struct RunMark {
     /// `None`: the mark is from a newer hatui, or damaged.
-    pub(crate) kind: Option<RunKind>,
-    pub(crate) id: Text,
+    pub kind: Option<RunKind>,
+    pub id: Text,
     /// `USER@HOST`.
-    pub(crate) by: Text,
-    pub(crate) since: Stamp,
+    pub by: Text,
+    pub since: Stamp,
     /// The nodes that the run is working on.
-    pub(crate) nodes: Vec<NodeName>,
+    pub nodes: Vec<NodeName>,
     /// Whether its hatui has stopped it. A killed one cannot say so.
-    pub(crate) has_stopped: bool,
+    pub has_stopped: bool,
 }
 
 impl RunMark {
-    pub(crate) fn new(kind: RunKind, id: &str, by: &str, since: Stamp) -> Self {
+    pub fn new(kind: RunKind, id: &str, by: &str, since: Stamp) -> Self {
         let (id, by) = (Text::new(id), Text::new(&by.replace(char::is_whitespace, "_")));
         Self { kind: Some(kind), id, by, since: Stamp::from_secs(since.secs()), nodes: Vec::new(), has_stopped: false }
     }
@@ -68,7 +68,7 @@ impl RunMark {
     }
 
     /// How to go on without the hatui that has set it.
-    pub(crate) fn way_on(&self) -> Fix {
+    pub fn way_on(&self) -> Fix {
         let condition = if self.has_stopped { "" } else { "wait for its end; if its hatui has died, " };
         match self.kind {
             Some(RunKind::Drill) => fix![condition, "end it: ", shell!["drill", "--abandon"]],
@@ -95,12 +95,14 @@ impl fmt::Display for RunMark {
 }
 
 impl Cluster {
-    pub(crate) fn run_mark(&self) -> Option<RunMark> {
+    #[doc(hidden)]
+    pub fn run_mark(&self) -> Option<RunMark> {
         self.option(RUN_MARK).map(|value| RunMark::parse(value))
     }
 
     /// `a drill by root@desk, begun at 14:02, is working on ha-node-1`.
-    pub(crate) fn describe_run(&self, mark: &RunMark, now: Stamp) -> String {
+    #[doc(hidden)]
+    pub fn describe_run(&self, mark: &RunMark, now: Stamp) -> String {
         let begun = self
             .audience
             .moment(mark.since, now)

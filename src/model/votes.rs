@@ -4,7 +4,7 @@ use super::{Cluster, Fix, NodeKind, NodeName, QuorumStatus, View, Voter, own};
 
 /// Why a node has no vote from the quorum device.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum QdeviceFault {
+pub enum QdeviceFault {
     /// `corosync-qdevice` does not run there.
     NotRunning,
     /// It runs, and gets no vote from its server.
@@ -12,7 +12,7 @@ pub(crate) enum QdeviceFault {
 }
 
 impl QdeviceFault {
-    pub(crate) fn description(self, node: &NodeName) -> String {
+    pub fn description(self, node: &NodeName) -> String {
         match self {
             Self::NotRunning => format!("{node} does not run corosync-qdevice"),
             Self::NoVote => format!("{node} has no vote from the quorum device"),
@@ -56,18 +56,21 @@ impl Cluster {
     }
 
     /// The lowest total that one of these members counts; `None`: there is none, or their votes are unknown.
-    pub(crate) fn least_total<'v>(&self, voters: impl IntoIterator<Item = &'v Voter>) -> Option<u32> {
+    #[doc(hidden)]
+    pub fn least_total<'v>(&self, voters: impl IntoIterator<Item = &'v Voter>) -> Option<u32> {
         voters.into_iter().map(|voter| self.total_of(voter)).min().flatten()
     }
 
     /// Corosync may not list a quorum device whose daemon has never run.
-    pub(crate) fn has_qdevice(&self) -> bool {
+    #[doc(hidden)]
+    pub fn has_qdevice(&self) -> bool {
         let mut reports = self.views().values().filter_map(|view| view.quorum.as_ref());
         self.readiness().inspection.has_qdevice || reports.any(|report| report.value.qdevice_votes.is_some())
     }
 
     /// The members of the shown ring that have no vote from a configured quorum device.
-    pub(crate) fn qdevice_faults(&self) -> Vec<(&NodeName, QdeviceFault)> {
+    #[doc(hidden)]
+    pub fn qdevice_faults(&self) -> Vec<(&NodeName, QdeviceFault)> {
         let Some(shown) = self.state().quorum.as_ref().filter(|_| self.has_qdevice()) else { return Vec::new() };
         let fault_of = |voter: &Voter| {
             let report = match self.own_report(voter) {
@@ -85,7 +88,8 @@ impl Cluster {
         shown.members.iter().filter_map(|voter| Some((&voter.name, fault_of(voter)?))).collect()
     }
 
-    pub(crate) fn qdevice_fix(&self) -> Fix {
+    #[doc(hidden)]
+    pub fn qdevice_fix(&self) -> Fix {
         match self.qdevice_faults()[..] {
             [(node, fault)] => fault.fix(node),
             _ => Fix::repair_qdevice(),
@@ -93,7 +97,8 @@ impl Cluster {
     }
 
     /// Whether all nodes vote, and one of them lacks the vote of the quorum device.
-    pub(crate) fn lacks_only_qdevice(&self) -> bool {
+    #[doc(hidden)]
+    pub fn lacks_only_qdevice(&self) -> bool {
         let members = self.state().status.iter().flat_map(|status| &status.members);
         let nodes = members.filter(|member| member.kind == NodeKind::Member).count();
         let are_all_there = self.state().quorum.as_ref().is_some_and(|quorum| quorum.members.len() >= nodes);
@@ -101,7 +106,8 @@ impl Cluster {
     }
 
     /// Whether a node that boots and finds no other one can run services; `None`: its votes are unknown.
-    pub(crate) fn may_run_alone(&self, node: &NodeName) -> Option<bool> {
+    #[doc(hidden)]
+    pub fn may_run_alone(&self, node: &NodeName) -> Option<bool> {
         if self.ignores_quorum() {
             return Some(true);
         }

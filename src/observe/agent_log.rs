@@ -19,7 +19,7 @@ const FILE_MARK: &str = "\n@hatui-file ";
 const CLOCK_MARK: &str = "@hatui-clock ";
 
 /// `from`: when the operation began at the earliest, in seconds since 1970 by the clock of its node.
-pub(crate) fn agent_log_argv(subject: &AgentSubject, from: u64, own_log: Option<&ProgramLog>) -> Argv {
+pub fn agent_log_argv(subject: &AgentSubject, from: u64, own_log: Option<&ProgramLog>) -> Argv {
     let selection = match subject {
         AgentSubject::Resource(id) => ["resource", id.without_instance()],
         AgentSubject::Fencing(target) => ["fencing", target.as_str()],
@@ -32,7 +32,7 @@ pub(crate) fn agent_log_argv(subject: &AgentSubject, from: u64, own_log: Option<
     program.args([log.user.as_str(), log.key, &log.configuration]).args(&log.paths)
 }
 
-pub(crate) fn read_agent_log(output: &[u8], subject: &AgentSubject) -> AgentLog {
+pub fn read_agent_log(output: &[u8], subject: &AgentSubject) -> AgentLog {
     let output = String::from_utf8_lossy(output);
     let (log, file) = output.split_once(FILE_MARK).unwrap_or((&output, ""));
     let runs = match subject {
@@ -57,7 +57,7 @@ pub(crate) fn read_agent_log(output: &[u8], subject: &AgentSubject) -> AgentLog 
     }
 }
 
-pub(crate) fn agent_run(run: &Run<'_>) -> AgentRun {
+pub fn agent_run(run: &Run<'_>) -> AgentRun {
     let end = match run.end {
         agent_runs::RunEnd::Good => RunEnd::Good,
         agent_runs::RunEnd::Failed => RunEnd::Failed,

@@ -12,17 +12,17 @@ use crate::model::Text;
 use crate::model::pacemaker::agents::{AdvisedAction, AgentMetadata, AgentParameter, AgentQuestion, ParameterKind};
 use crate::wire::Argv;
 
-pub(crate) const PROGRAM: &str = include_str!("agents.sh");
+pub const PROGRAM: &str = include_str!("agents.sh");
 
-pub(crate) const LIMIT: Duration = Duration::from_secs(20);
+pub const LIMIT: Duration = Duration::from_secs(20);
 
 /// The exit code for an agent that the node does not have.
-pub(crate) const NOT_INSTALLED: u8 = 105;
+pub const NOT_INSTALLED: u8 = 105;
 
 /// The most parameters of one agent. Each is compared with all others, and real agents have fewer than 100.
 const MOST_PARAMETERS: usize = 1000;
 
-pub(crate) fn argv(question: &AgentQuestion) -> Argv {
+pub fn argv(question: &AgentQuestion) -> Argv {
     let program = node_program("hatui-agents", PROGRAM);
     match question {
         AgentQuestion::Metadata(agent) => program.arg("metadata").arg(agent),
@@ -32,7 +32,7 @@ pub(crate) fn argv(question: &AgentQuestion) -> Argv {
 }
 
 /// Reads the full names of the agents, one on each line.
-pub(crate) fn read_installed(output: &[u8]) -> Arc<[Text]> {
+pub fn read_installed(output: &[u8]) -> Arc<[Text]> {
     let text = String::from_utf8_lossy(output);
     let names: BTreeSet<_> = text.lines().filter(|line| line.contains(':') && !line.contains(' ')).collect();
     names.into_iter().map(Text::new).collect()

@@ -14,12 +14,12 @@ pub fn read_revision(output: &[u8]) -> Option<CibVersion> {
 }
 
 /// The status in the output of `crm_mon`; `None`: there is none.
-pub(crate) fn read_status(output: &[u8]) -> Option<PacemakerStatus> {
+pub fn read_status(output: &[u8]) -> Option<PacemakerStatus> {
     crm_mon::parse(output).ok()?.cluster().map(pacemaker::status)
 }
 
 /// Whether the output of `crmadmin -S` shows an idle controller; `None`: it has no state.
-pub(crate) fn read_is_idle(output: &[u8]) -> Option<bool> {
+pub fn read_is_idle(output: &[u8]) -> Option<bool> {
     let mut words = output.split(|byte| byte.is_ascii_whitespace() || *byte == b':');
     words.rfind(|word| word.starts_with(b"S_")).map(|state| state == b"S_IDLE")
 }
@@ -36,7 +36,7 @@ pub fn read_parameters(output: &[u8]) -> Result<Parameters, Text> {
 }
 
 /// The parameters of the primitives among these resources.
-pub(crate) fn parameters_of<'c>(resources: impl Iterator<Item = CibElement<'c>>) -> Parameters {
+pub fn parameters_of<'c>(resources: impl Iterator<Item = CibElement<'c>>) -> Parameters {
     let mut all = Parameters::new();
     for primitive in resources.filter(|resource| resource.name() == "primitive") {
         let settings = primitive.possible_settings(SetKind::Instance);
@@ -47,7 +47,7 @@ pub(crate) fn parameters_of<'c>(resources: impl Iterator<Item = CibElement<'c>>)
 }
 
 /// The devices in the output of `stonith_admin --list NODE`: one on each line, and a sentence with their number.
-pub(crate) fn read_fence_devices(output: &[u8]) -> BTreeSet<ResourceId> {
+pub fn read_fence_devices(output: &[u8]) -> BTreeSet<ResourceId> {
     let text = String::from_utf8_lossy(output);
     text.lines().map(str::trim).filter(|line| !line.is_empty() && !line.contains(' ')).map(ResourceId::new).collect()
 }

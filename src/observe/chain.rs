@@ -19,7 +19,7 @@ use crate::model::cib::CibElement;
 use crate::model::{Cluster, LeftoverKind, Text};
 use ties::TieGraphs;
 
-pub(crate) use hosts::facts_of_files;
+pub use hosts::facts_of_files;
 pub(super) use hosts::{HostReport, host_facts, reported_facts};
 
 /// The primitives of a configuration, with what ties them together.
@@ -31,11 +31,11 @@ pub(super) struct ChainReader<'c> {
     ties: OnceCell<TieGraphs<'c>>,
 }
 
-pub(crate) fn chains(cib: CibElement<'_>, cluster: &Cluster) -> Chains {
+pub fn chains(cib: CibElement<'_>, cluster: &Cluster) -> Chains {
     ChainReader::new(cib, &host_facts(cluster)).chains()
 }
 
-pub(crate) fn data_layout(cib: CibElement<'_>, cluster: &Cluster) -> DataLayout {
+pub fn data_layout(cib: CibElement<'_>, cluster: &Cluster) -> DataLayout {
     ChainReader::new(cib, &host_facts(cluster)).data_layout()
 }
 

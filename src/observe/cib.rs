@@ -19,7 +19,7 @@ pub fn read_cib_piece(output: &[u8], roots: &[&str]) -> Result<CibDocument, Pars
 }
 
 /// Joins the outputs of `cibadmin -Q -o SECTION` to one configuration, without those that are unreadable.
-pub(crate) fn read_cib_sections<'o>(outputs: impl Iterator<Item = &'o Vec<u8>>) -> CibDocument {
+pub fn read_cib_sections<'o>(outputs: impl Iterator<Item = &'o Vec<u8>>) -> CibDocument {
     let content = PartContent::Element { name: "configuration".to_owned(), attributes: Vec::new() };
     let mut all = vec![Part { parent: None, end: 1, content }];
     for section in outputs.filter_map(|output| parts(output, &SECTIONS, Extent::Whole).ok()) {

@@ -14,7 +14,7 @@ use crate::model::{
 };
 use crate::wire::SortedMap;
 
-pub(crate) fn configuration_of(document: &CibDocument) -> Configuration {
+pub fn configuration_of(document: &CibDocument) -> Configuration {
     let cib = document.configuration();
     Configuration { fencing: fence_setup(cib), rules: placement_rules(cib), timeouts: timeouts(cib) }
 }

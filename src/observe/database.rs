@@ -20,12 +20,12 @@ const PASSING: [&str; 5] =
     ["too many clients", "connection slots", "database system is", "closed the connection", "terminating connection"];
 
 /// `wanted`: the position of the primary, which a standby gets a moment to reach.
-pub(crate) fn argv(question: Vec<String>, wanted: u64) -> Argv {
+pub fn argv(question: Vec<String>, wanted: u64) -> Argv {
     let shell = Argv::new("env").args(["bash", "--norc", "-s", "hatui-database"]);
     shell.arg(wanted.to_string()).args(question).with_payload(concat!("shift\n", include_str!("database.sh")))
 }
 
-pub(crate) fn read(exit: &Exit, stdout: &[u8], stderr: &[u8]) -> InstanceAnswer {
+pub fn read(exit: &Exit, stdout: &[u8], stderr: &[u8]) -> InstanceAnswer {
     let (output, errors) = (String::from_utf8_lossy(stdout), String::from_utf8_lossy(stderr));
     let mut lines = errors.lines().chain(output.lines()).map(str::trim).filter(|line| !line.is_empty());
     let first = lines.clone().next().unwrap_or("no output");

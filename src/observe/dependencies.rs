@@ -115,7 +115,7 @@ fn is_plain(colocation: CibElement<'_>) -> bool {
 /// For each resource, those that a mandatory constraint ties to it.
 pub(crate) type Followers = SortedMap<ResourceId, BTreeSet<ResourceId>>;
 
-pub(crate) fn followers(cib: CibElement<'_>) -> Followers {
+pub fn followers(cib: CibElement<'_>) -> Followers {
     let mut colocations: Vec<_> = all_colocations(cib).filter_map(pair).collect();
     let mut orders: Vec<_> = mandatory_orders(cib).filter_map(|order| order_pair(order, "start")).collect();
     for more in [of_sets(cib), of_promotions(cib)] {
@@ -133,7 +133,7 @@ pub(crate) fn followers(cib: CibElement<'_>) -> Followers {
 }
 
 /// The orders that each `start` or `promote` must wait for. Those of which one among several is enough are left out.
-pub(crate) fn required_orders(cib: CibElement<'_>, action: &str) -> Vec<StartOrder> {
+pub fn required_orders(cib: CibElement<'_>, action: &str) -> Vec<StartOrder> {
     let all =
         mandatory_orders(cib).flat_map(|rule| order_pairs(rule, action).into_iter().chain(set_orders(rule, action)));
     all.filter(|choices| choices.len() == 1).flatten().collect()

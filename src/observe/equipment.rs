@@ -33,9 +33,9 @@ const MOST_LINES: usize = 50_000;
 
 /// The answer of one node.
 #[derive(Debug, Default)]
-pub(crate) struct EquipmentReport {
-    pub(crate) equipment: Equipment,
-    pub(crate) is_by_root: bool,
+pub struct EquipmentReport {
+    pub equipment: Equipment,
+    pub is_by_root: bool,
     pub(super) host: super::chain::HostReport,
     pub(super) faults: Vec<NodeFault>,
     pub(super) has_unfinished_completion: bool,
@@ -51,7 +51,7 @@ pub(crate) struct EquipmentReport {
 }
 
 /// The command that examines these assets, and the files of Corosync and DRBD.
-pub(crate) fn equipment_argv(assets: &BTreeSet<Asset>) -> Result<Argv, Text> {
+pub fn equipment_argv(assets: &BTreeSet<Asset>) -> Result<Argv, Text> {
     let arguments: Vec<_> = assets.iter().map(|asset| format!("{}:{}", asset.kind.keyword(), asset.name)).collect();
     if arguments.iter().map(|argument| argument.len() + 3).sum::<usize>() > MOST_BYTES {
         return Err(Text::new("too many paths for one command"));
@@ -59,7 +59,7 @@ pub(crate) fn equipment_argv(assets: &BTreeSet<Asset>) -> Result<Argv, Text> {
     Ok(node_program("hatui-equipment", PROGRAM).args(arguments))
 }
 
-pub(crate) fn read_equipment(output: &[u8]) -> Result<EquipmentReport, Text> {
+pub fn read_equipment(output: &[u8]) -> Result<EquipmentReport, Text> {
     let output = String::from_utf8_lossy(output);
     let lines: Vec<_> = output.lines().take(MOST_LINES).collect();
     if !lines.contains(&"end") {
@@ -88,7 +88,7 @@ fn file_text(lines: &[&str], program: &str) -> Option<String> {
 
 impl EquipmentReport {
     /// Notes what the files of Corosync and DRBD name for this node.
-    pub(crate) fn name_stack_assets(&mut self, node: &NodeName) {
+    pub fn name_stack_assets(&mut self, node: &NodeName) {
         let details = &mut self.equipment.details;
         let mut name = |kind: AssetKind, value: &str, origin: String| {
             details.named.push(NamedAsset { asset: kind.named(value), origin: origin.into() });

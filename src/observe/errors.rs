@@ -71,7 +71,7 @@ fn tool_hint(tool: &str, kind: ConnectionErrorKind) -> Fix {
 }
 
 /// Whether this error output of a tool means that the user may not run it.
-pub(crate) fn is_denied(stderr: &[u8]) -> bool {
+pub fn is_denied(stderr: &[u8]) -> bool {
     tool_error("", None, stderr).kind == ConnectionErrorKind::Denied
 }
 

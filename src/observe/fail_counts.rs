@@ -6,7 +6,7 @@ use crate::model::{Count, FailCount, NodeName, ResourceId, Score};
 use crate::wire::SortedMap;
 
 /// Reads the output of `cibadmin -Q`; empty if it is unreadable.
-pub(crate) fn read_fail_counts(output: &[u8]) -> Vec<FailCount> {
+pub fn read_fail_counts(output: &[u8]) -> Vec<FailCount> {
     // The status is most of a large CIB, and usually has none.
     if !String::from_utf8_lossy(output).contains("fail-count-") {
         return Vec::new();

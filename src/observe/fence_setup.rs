@@ -18,7 +18,7 @@ pub fn read_fence_setup(output: &[u8]) -> Result<FenceSetup, Text> {
     Ok(fence_setup(document.configuration()))
 }
 
-pub(crate) fn fence_setup(cib: CibElement<'_>) -> FenceSetup {
+pub fn fence_setup(cib: CibElement<'_>) -> FenceSetup {
     let is_ranked =
         cib.all("nvpair").iter().any(|pair| pair.get("name") == "priority" && is_nonzero(pair.get("value")));
     let devices = cib.all("primitive").into_iter().filter(|primitive| primitive.is_fence_device());

@@ -31,7 +31,7 @@ const CLOSING_WORDS: [&str; 5] =
     ["failed to start", "failed with result", "] aborting", "contains errors", "test failed"];
 
 /// `None`: the time of the failure is unknown.
-pub(crate) fn journal_argv(unit: &str, failure: &Failure) -> Option<Argv> {
+pub fn journal_argv(unit: &str, failure: &Failure) -> Option<Argv> {
     let period = failure.period()?;
     let program = node_program("hatui-journal", include_str!("journal.sh")).arg(unit);
     Some(program.args([period.start(), period.end()].map(ToString::to_string)))
@@ -41,7 +41,7 @@ fn shown(line: &str) -> String {
     Text::foreign(line.trim().trim_end_matches('.')).chars().take(MOST_CHARACTERS).collect()
 }
 
-pub(crate) fn read_journal(output: &[u8]) -> UnitJournal {
+pub fn read_journal(output: &[u8]) -> UnitJournal {
     let output = String::from_utf8_lossy(output);
     if output.trim() == "denied" {
         return UnitJournal::Unread(Text::new("the login is not in the group systemd-journal"));

@@ -6,7 +6,7 @@ use crate::model::cib::CibElement;
 use crate::model::pacemaker::locations::{LocationIndex, LocationUse};
 use crate::model::{ResourceId, Role, Score, Text};
 
-pub(crate) fn location_index(cib: CibElement<'_>) -> LocationIndex {
+pub fn location_index(cib: CibElement<'_>) -> LocationIndex {
     let mut index = LocationIndex::default();
     for constraint in cib.in_section("constraints", "rsc_location") {
         for id in constraint.attribute("rsc").into_iter().flat_map(|id| cib.resources_named(id)) {

@@ -58,7 +58,7 @@ pub fn read_logs(nonce: &str, output: &[u8]) -> NodeLog {
 }
 
 /// The results of fence agents in the log of a node.
-pub(crate) fn read_fence_attempts(node_log: &NodeLog, node: &NodeName, cluster: &Cluster) -> Vec<DeviceAttempt> {
+pub fn read_fence_attempts(node_log: &NodeLog, node: &NodeName, cluster: &Cluster) -> Vec<DeviceAttempt> {
     let mut attempts = Vec::new();
     for line in &node_log.lines {
         let entry =

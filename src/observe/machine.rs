@@ -131,7 +131,7 @@ fn errors(frame: &Frame, lines: &str) -> Vec<LoggedError> {
 }
 
 /// The errors in the output of `crm_verify -V`, without those that are about the status or have a finding of their own.
-pub(crate) fn read_verify_errors(output: &[u8]) -> Vec<Text> {
+pub fn read_verify_errors(output: &[u8]) -> Vec<Text> {
     let output = String::from_utf8_lossy(output);
     // Pacemaker 3.0 ends each list of errors with this line, also about a valid CIB.
     let mut seen = BTreeSet::from([shape("", "CIB did not pass schema validation")]);

@@ -11,32 +11,32 @@ use crate::wire::{Argv, without_domain};
 /// The most members that are proposed. Corosync allows 32.
 const MOST_MEMBERS: usize = 32;
 
-pub(crate) fn argv() -> Argv {
+pub fn argv() -> Argv {
     node_program("hatui-members", include_str!("members.sh"))
 }
 
 /// The answer of one machine.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(crate) struct MemberSurvey {
-    pub(crate) host: String,
-    pub(crate) is_root: bool,
+pub struct MemberSurvey {
+    pub host: String,
+    pub is_root: bool,
     addresses: Vec<IpAddr>,
-    pub(crate) cluster_name: String,
+    pub cluster_name: String,
     /// Itself too; none if it cannot read `corosync.conf`. Remote and guest nodes are not in that file.
-    pub(crate) members: Vec<ListedMember>,
+    pub members: Vec<ListedMember>,
 }
 
 /// A node of `corosync.conf`.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(crate) struct ListedMember {
+pub struct ListedMember {
     /// Its name in the file, or else that of its first ring address.
-    pub(crate) name: Option<String>,
+    pub name: Option<String>,
     pub(crate) addresses: Vec<IpAddr>,
 }
 
 /// Whether a machine is a member.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum MemberMatch {
+pub enum MemberMatch {
     /// It has the member's host name, and a ring address of it.
     Proved,
     /// It has one of them, and the other is unknown or another name.
@@ -58,7 +58,7 @@ fn is_host_name(name: &str) -> bool {
 }
 
 impl MemberSurvey {
-    pub(crate) fn read(output: &[u8]) -> Self {
+    pub fn read(output: &[u8]) -> Self {
         let output = String::from_utf8_lossy(output);
         let mut survey = Self::default();
         let mut conf = String::new();
@@ -103,7 +103,7 @@ impl MemberSurvey {
         survey
     }
 
-    pub(crate) fn compare(&self, member: &ListedMember) -> MemberMatch {
+    pub fn compare(&self, member: &ListedMember) -> MemberMatch {
         let has_address = member.routable().any(|address| self.addresses.contains(address));
         let host = without_domain(&self.host);
         let has_name = member.name.as_deref().is_some_and(|name| without_domain(name).eq_ignore_ascii_case(host));
@@ -124,13 +124,13 @@ impl ListedMember {
     }
 
     /// The hosts under which ssh may reach it: its name first.
-    pub(crate) fn hosts(&self) -> Vec<String> {
+    pub fn hosts(&self) -> Vec<String> {
         self.name.iter().cloned().chain(self.routable().map(IpAddr::to_string)).collect()
     }
 }
 
 /// The members that the first machine lists, and that are none of these machines. A machine that is not in its own list has none.
-pub(crate) fn missing_members(surveys: &[MemberSurvey]) -> Vec<ListedMember> {
+pub fn missing_members(surveys: &[MemberSurvey]) -> Vec<ListedMember> {
     let Some(source) = surveys.iter().find(|survey| !survey.members.is_empty()) else { return Vec::new() };
     let is_among = |member: &ListedMember| surveys.iter().any(|own| own.compare(member) != MemberMatch::Other);
     if source.members.iter().all(|member| source.compare(member) == MemberMatch::Other) {

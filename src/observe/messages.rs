@@ -3,11 +3,11 @@
 use crate::model::Text;
 
 /// The most characters of a message that are searched for secrets, and that are shown.
-pub(crate) const MOST_READ: usize = 1000;
+pub const MOST_READ: usize = 1000;
 const MOST_SHOWN: usize = 240;
 
 /// What is equal in the repetitions of a message: all but times, sizes, sequence numbers and process ids.
-pub(crate) fn shape(program: &str, text: &str) -> String {
+pub fn shape(program: &str, text: &str) -> String {
     // The numbers of this list are hexadecimal, so they can look like names.
     let text = text.split_inclusive("Retransmit List").next().unwrap_or_default();
     let terms = text.split(|letter: char| !letter.is_alphanumeric() && !matches!(letter, '-' | '_'));
@@ -31,12 +31,12 @@ fn is_number(term: &str) -> bool {
     (has_value && (is_hex || unit.len() <= 3)) || (is_hex && digits.len() >= 8) || term.starts_with("qb-")
 }
 
-pub(crate) fn first_characters(text: &str, most: usize) -> &str {
+pub fn first_characters(text: &str, most: usize) -> &str {
     text.char_indices().nth(most).and_then(|(end, _)| text.get(..end)).unwrap_or(text)
 }
 
 /// A message of any wording, without secrets. Pacemaker quotes the CIB in errors, so the message ends where XML begins.
-pub(crate) fn public_message(message: &str) -> Text {
+pub fn public_message(message: &str) -> Text {
     let message = first_characters(message, MOST_READ);
     let first_value = message.find("=\"").filter(|value| message.find('<').is_some_and(|tag| tag < *value));
     let end = [first_value, message.find("value=\""), message.find("value='"), message.find("@value=")]

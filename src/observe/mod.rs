@@ -10,14 +10,16 @@
 //!   uses none.
 
 mod agent_log;
-pub(crate) mod agents;
+#[doc(hidden)]
+pub mod agents;
 mod answers;
 mod chain;
 mod cib;
 mod configuration;
 mod copies;
 mod corosync;
-pub(crate) mod database;
+#[doc(hidden)]
+pub mod database;
 #[doc(hidden)]
 pub mod decode;
 mod dependencies;
@@ -33,11 +35,14 @@ mod journal;
 mod location_index;
 mod logs;
 mod machine;
-pub(crate) mod members;
-pub(crate) mod messages;
+#[doc(hidden)]
+pub mod members;
+#[doc(hidden)]
+pub mod messages;
 mod migration;
 mod needs;
-pub(crate) mod openers;
+#[doc(hidden)]
+pub mod openers;
 mod pacemaker;
 mod policies;
 mod preview;
@@ -48,11 +53,14 @@ mod recorded_operations;
 mod released;
 mod secrecy;
 mod sections;
-pub(crate) mod setup;
+#[doc(hidden)]
+pub mod setup;
 mod skeleton;
 mod sources;
-pub(crate) mod stored;
-pub(crate) mod survival;
+#[doc(hidden)]
+pub mod stored;
+#[doc(hidden)]
+pub mod survival;
 mod tables;
 mod tickets;
 #[doc(hidden)]
@@ -70,37 +78,63 @@ pub use drbd_options::read_drbd_options;
 pub use errors::{connection_error, read_permission_hint, sudo_refused, tool_error};
 pub use fence_setup::read_fence_setup;
 pub use files::{FILES_LIMIT, files_argv, read_files};
-pub(crate) use logs::read_fence_attempts;
+#[doc(hidden)]
+pub use logs::read_fence_attempts;
 pub use logs::{LOGS_LIMIT, logs_argv, read_logs};
-pub(crate) use preview::OpenEnd;
+#[doc(hidden)]
+pub use preview::OpenEnd;
 pub use preview::{PREVIEW_LIMIT, preview_argv, read_preview};
-pub(crate) use sources::WatcherBudget;
-pub(crate) use sources::root_program;
+#[doc(hidden)]
+pub use sources::WatcherBudget;
+#[doc(hidden)]
+pub use sources::root_program;
 pub use sources::{FeedOptions, KEEPALIVE, STREAM_DEADLINE, keepalive, node_program, tool_argv, tool_path, watch_argv};
 #[doc(hidden)]
 pub use stored::power_command;
 
-pub(crate) use agent_log::{agent_log_argv, agent_run, read_agent_log};
-pub(crate) use answers::{parameters_of, read_fence_devices, read_is_idle, read_status};
-pub(crate) use chain::{chains, data_layout, facts_of_files};
-pub(crate) use cib::read_cib_sections;
-pub(crate) use configuration::configuration_of;
-pub(crate) use dependencies::{followers, required_orders};
-pub(crate) use equipment::{EquipmentReport, equipment_argv, read_equipment};
-pub(crate) use errors::is_denied;
-pub(crate) use fail_counts::read_fail_counts;
-pub(crate) use fence_setup::fence_setup;
-pub(crate) use hatui_parsers::skeleton::milliseconds as read_milliseconds;
-pub(crate) use journal::{journal_argv, read_journal};
-pub(crate) use location_index::location_index;
-pub(crate) use machine::read_verify_errors;
-pub(crate) use needs::resource_needs;
-pub(crate) use preview::graph::read_graph;
-pub(crate) use preview::{PreviewReading, preview_argv_within};
-pub(crate) use recorded_operations::read_recorded_operations;
-pub(crate) use secrecy::{is_mask, public_value, shown_value};
+#[doc(hidden)]
+pub use agent_log::{agent_log_argv, agent_run, read_agent_log};
+#[doc(hidden)]
+pub use answers::{parameters_of, read_fence_devices, read_is_idle, read_status};
+#[doc(hidden)]
+pub use chain::{chains, data_layout, facts_of_files};
+#[doc(hidden)]
+pub use cib::read_cib_sections;
+#[doc(hidden)]
+pub use configuration::configuration_of;
+#[doc(hidden)]
+pub use dependencies::{followers, required_orders};
+pub(crate) use equipment::EquipmentReport;
+#[doc(hidden)]
+pub use equipment::{equipment_argv, read_equipment};
+#[doc(hidden)]
+pub use errors::is_denied;
+#[doc(hidden)]
+pub use fail_counts::read_fail_counts;
+#[doc(hidden)]
+pub use fence_setup::fence_setup;
+#[doc(hidden)]
+pub use hatui_parsers::skeleton::milliseconds as read_milliseconds;
+#[doc(hidden)]
+pub use journal::{journal_argv, read_journal};
+#[doc(hidden)]
+pub use location_index::location_index;
+#[doc(hidden)]
+pub use machine::read_verify_errors;
+#[doc(hidden)]
+pub use needs::resource_needs;
+#[doc(hidden)]
+pub use preview::graph::read_graph;
+#[doc(hidden)]
+pub use preview::{PreviewReading, preview_argv_within};
+#[doc(hidden)]
+pub use recorded_operations::read_recorded_operations;
+#[doc(hidden)]
+pub use secrecy::{is_mask, public_value, shown_value};
 pub(crate) use sections::locations;
-pub(crate) use setup::new_problems;
-pub(crate) use skeleton::of as skeleton_of;
+#[doc(hidden)]
+pub use setup::new_problems;
+#[doc(hidden)]
+pub use skeleton::of as skeleton_of;
 
 pub use released::*;

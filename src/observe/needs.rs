@@ -7,7 +7,7 @@ use crate::model::{Colocation, Dependencies, Role, Score, StartOrder, Text};
 
 const FOR_PROMOTION: &str = " for the promotion";
 
-pub(crate) fn resource_needs(cib: CibElement<'_>) -> Vec<ResourceNeed> {
+pub fn resource_needs(cib: CibElement<'_>) -> Vec<ResourceNeed> {
     let plain = relations(cib);
     let of_pairs = Dependencies::new(plain.colocations, plain.orders.into_iter().map(|order| vec![order]).collect());
     let mut needs = [&of_pairs, &of_sets(cib)].map(of_dependencies).concat();

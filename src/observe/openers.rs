@@ -17,12 +17,12 @@ const DELEGATED: [(&str, &[&str]); 5] = [
     ("lxc", &["lxc"]),
 ];
 
-pub(crate) fn argv() -> Argv {
+pub fn argv() -> Argv {
     node_program("hatui-openers", include_str!("openers.sh"))
 }
 
 /// The openers in the output of a node. Its view has the resource of each minor number.
-pub(crate) fn read(output: &[u8], view: &View, running: &[&Primitive]) -> NodeOpeners {
+pub fn read(output: &[u8], view: &View, running: &[&Primitive]) -> NodeOpeners {
     let resources = view.drbd.iter().flat_map(|status| &status.value.resources);
     let minors =
         resources.flat_map(|(name, own)| own.volumes.values().filter_map(move |volume| Some((volume.minor?, name))));

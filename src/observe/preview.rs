@@ -26,13 +26,7 @@ pub fn preview_argv(text: &'static str, nonce: &str, sudo: bool, items: &[String
 }
 
 /// That command with another timeout. The node needs its own, because it may not notice a lost connection.
-pub(crate) fn preview_argv_within(
-    limit: Duration,
-    text: &'static str,
-    nonce: &str,
-    sudo: bool,
-    items: &[String],
-) -> Argv {
+pub fn preview_argv_within(limit: Duration, text: &'static str, nonce: &str, sudo: bool, items: &[String]) -> Argv {
     let sudo = if sudo { "sudo" } else { "-" };
     let limit = limit.as_secs().max(1).to_string();
     let shell = tool_path("timeout").arg(limit).arg("sh");
@@ -47,7 +41,7 @@ pub fn read_preview(nonce: &str, output: &[u8], ended: Option<&str>) -> PreviewO
 
 /// Why the scheduler was not followed to an empty plan, from harmless to bad.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum OpenEnd {
+pub enum OpenEnd {
     /// The copy of the CIB lacks the result of a plan, so the next one is unknown.
     NoResult,
     Endless,
@@ -56,11 +50,11 @@ pub(crate) enum OpenEnd {
 
 impl OpenEnd {
     /// Whether the fault is the cluster's, and not a limit of `crm_simulate`.
-    pub(crate) fn never_settles(self) -> bool {
+    pub fn never_settles(self) -> bool {
         self != Self::NoResult
     }
 
-    pub(crate) fn description(self) -> &'static str {
+    pub fn description(self) -> &'static str {
         match self {
             Self::NoResult => "crm_simulate gave no complete result of its plan",
             Self::Endless => "the cluster would not settle, because each plan leads to another one",
@@ -71,13 +65,13 @@ impl OpenEnd {
 
 /// What the frames of the preview program say.
 #[derive(Debug, Default)]
-pub(crate) struct PreviewReading {
-    pub(crate) output: PreviewOutput,
+pub struct PreviewReading {
+    pub output: PreviewOutput,
     /// The positions of the simulations that only continue the one before.
-    pub(crate) repeats: Vec<usize>,
-    pub(crate) open_end: Option<OpenEnd>,
+    pub repeats: Vec<usize>,
+    pub open_end: Option<OpenEnd>,
     /// The tool that gave no usable answer, if that is why the preview has failed.
-    pub(crate) unusable: Option<UnusableTool>,
+    pub unusable: Option<UnusableTool>,
     /// The version of the tools. The program asks for it only after a failure.
     version: Option<Text>,
     /// The state that belongs to the next plan, if that plan is text.
@@ -86,7 +80,7 @@ pub(crate) struct PreviewReading {
 }
 
 impl PreviewReading {
-    pub(crate) fn of(nonce: &str, output: &[u8], ended: Option<&str>) -> Self {
+    pub fn of(nonce: &str, output: &[u8], ended: Option<&str>) -> Self {
         let mut reading = Self::default();
         let Ok(nonce) = Nonce::new(nonce) else {
             reading.fail(ended.unwrap_or("not started"));

@@ -27,14 +27,14 @@ pub const PROGRAM: &str = concat!(
 );
 
 /// The command that runs the reader.
-pub(crate) fn reader_argv(nonce: &Nonce, options: FeedOptions) -> Argv {
+pub fn reader_argv(nonce: &Nonce, options: FeedOptions) -> Argv {
     feed_program(PROGRAM, "once", nonce, options)
 }
 
 /// The line that lets the reader run a tool; `None`: the command needs a channel of its own.
 ///
 /// The reader splits the line at spaces, and evaluates nothing in it.
-pub(crate) fn request_line(id: u32, argv: &Argv, limit: Duration) -> Option<String> {
+pub fn request_line(id: u32, argv: &Argv, limit: Duration) -> Option<String> {
     let any_tool = tool_path("");
     let (_, environment) = any_tool.as_slice().split_last()?;
     let command = argv.as_slice().strip_prefix(environment)?;
@@ -48,7 +48,7 @@ fn is_one_word(text: &str) -> bool {
 
 /// What the reader sends.
 #[derive(Debug, PartialEq, Eq)]
-pub(crate) enum ReaderItem {
+pub enum ReaderItem {
     /// Output as from the watcher of a feed.
     Part(Feed, Vec<u8>),
     /// The end of a request.
@@ -57,18 +57,18 @@ pub(crate) enum ReaderItem {
 
 /// Splits the output of the reader.
 #[derive(Debug)]
-pub(crate) struct ReaderDecoder(WatchFrames);
+pub struct ReaderDecoder(WatchFrames);
 
 impl ReaderDecoder {
     /// A decoder for the reader with this nonce.
-    pub(crate) fn new(nonce: &Nonce) -> Self {
+    pub fn new(nonce: &Nonce) -> Self {
         let bounds = Bounds::default();
         // A part has the output of several tools.
         Self(WatchFrames::new(nonce, Bounds { payload: 2 * bounds.payload, ..bounds }))
     }
 
     /// The items that these bytes complete. After a broken frame the data of the node stays incomplete, which the verdict shows.
-    pub(crate) fn push(&mut self, bytes: &[u8]) -> Vec<ReaderItem> {
+    pub fn push(&mut self, bytes: &[u8]) -> Vec<ReaderItem> {
         self.0.push(bytes);
         let mut items = Vec::new();
         while let Some(next) = self.0.next() {

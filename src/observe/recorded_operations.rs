@@ -6,7 +6,7 @@ use crate::model::pacemaker::quotations::LogKey;
 use crate::model::{NodeName, ResourceId, Text};
 
 /// Reads the output of `cibadmin -Q`; `None`: it is unreadable.
-pub(crate) fn read_recorded_operations(output: &[u8]) -> Option<RecordedOperations> {
+pub fn read_recorded_operations(output: &[u8]) -> Option<RecordedOperations> {
     let document = read_cib_piece(output, &["cib"]).ok()?;
     let mut recorded = RecordedOperations::default();
     for state in document.root().all("node_state") {

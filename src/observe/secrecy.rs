@@ -57,7 +57,7 @@ fn is_stars(text: &str) -> bool {
 }
 
 /// Whether a text is what reports and people write in place of a secret: stars, `[REDACTED]` and the like.
-pub(crate) fn is_mask(text: &str) -> bool {
+pub fn is_mask(text: &str) -> bool {
     const WORDS: [&str; 5] = ["hidden", "masked", "redacted", "removed", "removed by supportconfig"];
     let word = text.trim_matches(['*', '(', ')', '[', ']', '<', '>']);
     is_stars(text) || (word != text && WORDS.iter().any(|known| word.eq_ignore_ascii_case(known)))
@@ -69,11 +69,11 @@ fn has_masked_secret(text: &str, public: &str) -> bool {
 }
 
 /// What may be shown of a pair with this name and value.
-pub(crate) fn public_value(name: &str, text: &str) -> Option<String> {
+pub fn public_value(name: &str, text: &str) -> Option<String> {
     Secrecy::of_parameter(name, None).value(text.to_owned()).public().map(str::to_owned)
 }
 
 /// The same as text, with stars for a value that is secret as a whole.
-pub(crate) fn shown_value(name: &str, text: &str) -> Text {
+pub fn shown_value(name: &str, text: &str) -> Text {
     Text::new(public_value(name, text).as_deref().unwrap_or(HIDDEN_IN_TEXT))
 }

@@ -7,7 +7,7 @@ mod corosync_conf;
 mod drbd_file;
 mod inspection;
 mod placement;
-pub(crate) mod plugs;
+pub mod plugs;
 
 use std::collections::BTreeSet;
 
@@ -21,21 +21,22 @@ use crate::model::{
 };
 use crate::wire::Orderable as _;
 
-pub(crate) use corosync_conf::CorosyncConf;
-pub(crate) use drbd_file::ConfiguredResource;
-pub(crate) use inspection::{EquipmentReports, inspect};
-pub(crate) use placement::{constraints_between, mount_of, refers_to, volume_placement, with_agent};
+pub use corosync_conf::CorosyncConf;
+pub use drbd_file::ConfiguredResource;
+pub use inspection::{EquipmentReports, inspect};
+pub(crate) use placement::refers_to;
+pub use placement::{constraints_between, mount_of, volume_placement, with_agent};
 
 /// How the id of the set ends that keeps a new resource of a completion unmanaged. An interrupted run continues from it.
-pub(crate) const HANDOVER_SET: &str = ".handover";
+pub const HANDOVER_SET: &str = ".handover";
 
 /// Whether a completion has added a resource, and has not finished its handover.
-pub(crate) fn is_pending(resource: CibElement<'_>) -> bool {
+pub fn is_pending(resource: CibElement<'_>) -> bool {
     resource.children().any(|set| set.id().ends_with(HANDOVER_SET))
 }
 
 /// The problems that a change of the configuration would bring, the worst first.
-pub(crate) fn new_problems(before: &CibDocument, after: &CibDocument, cluster: &Cluster) -> Vec<Problem> {
+pub fn new_problems(before: &CibDocument, after: &CibDocument, cluster: &Cluster) -> Vec<Problem> {
     let facts = host_facts(cluster);
     let [old, new] = [before, after].map(|document| ChainReader::new(document.configuration(), &facts));
     let mut problems: Vec<_> = new.hazards_since(&old).iter().map(Hazard::problem).collect();
@@ -61,11 +62,7 @@ fn configuration_problems(document: &CibDocument, facts: &HostFacts) -> Vec<Prob
 }
 
 /// The set-up as far as the configuration shows it.
-pub(crate) fn configured_setup<'a>(
-    cib: CibElement<'_>,
-    fencing: &'a FenceSetup,
-    facts: &HostFacts,
-) -> ClusterSetup<'a> {
+pub fn configured_setup<'a>(cib: CibElement<'_>, fencing: &'a FenceSetup, facts: &HostFacts) -> ClusterSetup<'a> {
     let agents = with_agent(cib, "drbd");
     let outlets = outlets(cib, fencing);
     let nodes = members(cib).map(|name| NodeSetup {
@@ -100,7 +97,7 @@ fn option_name(cib: CibElement<'_>, old_name: &'static str) -> &'static str {
 }
 
 /// Where the programs of a configuration log.
-pub(crate) fn program_logs(cib: CibElement<'_>, facts: &HostFacts) -> Vec<crate::model::chain::ProgramLog> {
+pub fn program_logs(cib: CibElement<'_>, facts: &HostFacts) -> Vec<crate::model::chain::ProgramLog> {
     ChainReader::new(cib, facts).chains().program_logs
 }
 
@@ -140,7 +137,7 @@ fn sharing_outlet(outlets: &[FenceOutlet<'_>], node: &NodeName) -> Vec<NodeName>
 }
 
 /// The settings that hold the cluster back. `in_standby`: the nodes with a standby that is only in the status.
-pub(crate) fn manual_changes(cib: CibElement<'_>, in_standby: &[&str]) -> Vec<ManualChange> {
+pub fn manual_changes(cib: CibElement<'_>, in_standby: &[&str]) -> Vec<ManualChange> {
     let mut changes = Vec::new();
     if is_true(cib.option("maintenance-mode")) {
         changes.push(ManualChange::MaintenanceMode);

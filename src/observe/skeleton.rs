@@ -18,7 +18,7 @@ pub(super) fn read(extract: &[u8]) -> Result<Skeleton, ParseError> {
     Ok(of(document.configuration()))
 }
 
-pub(crate) fn of(cib: CibElement<'_>) -> Skeleton {
+pub fn of(cib: CibElement<'_>) -> Skeleton {
     let resources = cib.resources().map(|resource| (ResourceId::new(resource.id()), configured(resource)));
     Skeleton { resources: resources.collect() }
 }

@@ -88,7 +88,7 @@ pub fn node_program(name: &str, text: &'static str) -> Argv {
 }
 
 /// A [`node_program`] that needs root. With `sudo`, that takes a rule for all commands.
-pub(crate) fn root_program(name: &str, text: &'static str, sudo: bool) -> Argv {
+pub fn root_program(name: &str, text: &'static str, sudo: bool) -> Argv {
     let program = node_program(name, text);
     if sudo { tool_path("sudo").arg("-n").args(program.as_slice()).with_input(text) } else { program }
 }
@@ -124,23 +124,23 @@ pub fn keepalive(feed: Feed) -> (&'static [u8], Duration) {
 
 /// What the watchers of a node may spend. `session/budget.rs` decides it. Its line replaces their keepalive, so a new watcher gets it too.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct WatcherBudget {
+pub struct WatcherBudget {
     /// The least time between two queries for the status, and between two for the version of the CIB.
-    pub(crate) pause: Duration,
+    pub pause: Duration,
     /// While the daemon prints documents, a query waits until nothing has changed for this long.
-    pub(crate) settle: Duration,
+    pub settle: Duration,
     /// The factor for the intervals of what can wait, such as latencies and logs. With 0 it waits.
-    pub(crate) stretch: u8,
+    pub stretch: u8,
     /// Whether the daemon may run.
-    pub(crate) may_stream: bool,
+    pub may_stream: bool,
 }
 
 impl WatcherBudget {
     /// That of a watcher which has got none.
-    pub(crate) const FIRST: Self =
+    pub const FIRST: Self =
         Self { pause: Duration::from_secs(1), settle: Duration::from_secs(3), stretch: 1, may_stream: true };
 
-    pub(crate) fn line(self) -> String {
+    pub fn line(self) -> String {
         let [pause, settle] = [self.pause, self.settle].map(|time| time.as_millis() / 10);
         format!("budget {pause} {settle} {} {}\n", self.stretch, u8::from(self.may_stream))
     }

@@ -12,10 +12,10 @@ use std::collections::BTreeSet;
 
 use hatui_parsers::frame::{Bounds, Frame, Item, Nonce, WatchFrames};
 
-pub(crate) use cib::{agent_attribute, stop_marks};
+pub use cib::{agent_attribute, stop_marks};
 pub(super) use power::node_plugs;
 pub use power::power_command;
-pub(crate) use power::{SwitchOrder, knows_power, read_power, switch_command};
+pub use power::{SwitchOrder, knows_power, read_power, switch_command};
 
 use self::layout::{Layout, SetKey};
 use super::policies::policies;
@@ -29,22 +29,22 @@ use crate::secrets::errors_without_secrets;
 use crate::wire::{Argv, SortedMap, Stamp};
 
 /// The timeout of the program.
-pub(crate) const LIMIT: Duration = Duration::from_secs(90);
+pub const LIMIT: Duration = Duration::from_secs(90);
 
-pub(crate) fn argv(nonce: &str, sudo: bool, with_peers: bool) -> Argv {
+pub fn argv(nonce: &str, sudo: bool, with_peers: bool) -> Argv {
     root_program("hatui-stored", concat!(include_str!("prelude.sh"), include_str!("stored.sh")), sudo)
         .arg(nonce)
         .args(with_peers.then_some("peers"))
 }
 
-pub(crate) struct StoredOutput {
+pub struct StoredOutput {
     /// It lacks the power of the other nodes, for which the devices in the CIB must be asked.
-    pub(crate) state: StoredState,
-    pub(crate) cib: Option<CibDocument>,
+    pub state: StoredState,
+    pub cib: Option<CibDocument>,
 }
 
 /// The output still has its secrets.
-pub(crate) fn read(nonce: &str, output: &[u8], with_peers: bool) -> Result<StoredOutput, Text> {
+pub fn read(nonce: &str, output: &[u8], with_peers: bool) -> Result<StoredOutput, Text> {
     let mut frames = WatchFrames::new(&Nonce::new(nonce).map_err(|_| "not started")?, Bounds::default());
     frames.push(output);
     let mut report = PartialReport::default();

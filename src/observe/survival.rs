@@ -5,7 +5,7 @@ use crate::model::cib::CibElement;
 use crate::model::outage::survival::{SURVIVAL_OPTION, Survival};
 
 /// `root` is the element `configuration`. An unknown `admin_epoch` counts as raised.
-pub(crate) fn read(root: CibElement<'_>, admin_epoch: Option<u64>) -> Option<Survival> {
+pub fn read(root: CibElement<'_>, admin_epoch: Option<u64>) -> Option<Survival> {
     root.option(SURVIVAL_OPTION).map(Survival::parse).or_else(|| unrecorded(root, admin_epoch))
 }
 

@@ -23,8 +23,8 @@ use crate::text::{CommandLayout, Line, Page, PageBuilder, Tone};
 
 pub(crate) use confirmation::name_prompt;
 pub(crate) use operations::{clear_preview, moves};
-pub(crate) use preview::short_preview_lines;
-pub(crate) use result::result_lines;
+pub use preview::short_preview_lines;
+pub use result::result_lines;
 pub(crate) use result::{exact_span, timeline, took};
 
 /// A key of the page, with its label.
@@ -35,7 +35,7 @@ const COMMANDS: ActionKey = ("@", "commands");
 const COPY: ActionKey = ("Y", "copy");
 
 /// The page of the current action. With [`CommandLayout::Whole`] a preview has its commands at the end.
-pub(crate) fn page(session: &Session, width: usize, layout: CommandLayout, is_in_rolling: bool) -> Page {
+pub fn page(session: &Session, width: usize, layout: CommandLayout, is_in_rolling: bool) -> Page {
     let Some(current) = session.actions().current_action() else {
         return Page::placeholder("action", "no action running", width);
     };

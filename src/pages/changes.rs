@@ -50,7 +50,7 @@ fn undo_title(row: &ListedChange) -> String {
     }
 }
 
-pub(crate) fn result_suffix(result: ChangeResult) -> Line {
+pub fn result_suffix(result: ChangeResult) -> Line {
     let tone = match result {
         ChangeResult::Done => Tone::Good,
         ChangeResult::Sent => Tone::Plain,
@@ -61,7 +61,7 @@ pub(crate) fn result_suffix(result: ChangeResult) -> Line {
 }
 
 /// How a change is undone, or why not. `describe` gives the text for the arguments of a command.
-pub(crate) fn undo_line(row: &ListedChange, describe: impl Fn(&str) -> String) -> Line {
+pub fn undo_line(row: &ListedChange, describe: impl Fn(&str) -> String) -> Line {
     match &row.undo {
         UndoWay::Command(command) => Line::of(Tone::Dim, "undo: ").and(Tone::Accent, describe(command)),
         UndoWay::Advice(advice) => Line::of(Tone::Dim, format!("undo by hand: {advice}")),
@@ -70,7 +70,7 @@ pub(crate) fn undo_line(row: &ListedChange, describe: impl Fn(&str) -> String) -
 }
 
 /// What the list lacks.
-pub(crate) fn closing_note(session: &Session) -> Option<Line> {
+pub fn closing_note(session: &Session) -> Option<Line> {
     let list = session.undo_list();
     let text = match list.reading {
         StoreReading::Pending => "reading the earlier changes",

@@ -12,23 +12,23 @@ use crate::observe::{location_index, resource_needs};
 use crate::spelling::no_such;
 use crate::wire::Stamp;
 
-pub(crate) struct ConfigListing {
-    pub(crate) document: Arc<CibDocument>,
-    pub(crate) entries: Vec<ConfigEntry>,
-    pub(crate) denied: Option<DeniedSections>,
+pub struct ConfigListing {
+    pub document: Arc<CibDocument>,
+    pub entries: Vec<ConfigEntry>,
+    pub denied: Option<DeniedSections>,
     needs: Vec<ResourceNeed>,
     /// The time for which the rules are evaluated.
     pub(crate) at: Stamp,
 }
 
 /// The sections of the CIB that the user may not read.
-pub(crate) struct DeniedSections {
-    pub(crate) names: Vec<&'static str>,
-    pub(crate) why: Text,
+pub struct DeniedSections {
+    pub names: Vec<&'static str>,
+    pub why: Text,
 }
 
 impl ConfigListing {
-    pub(crate) fn new(document: Arc<CibDocument>, cluster: &Cluster, at: Stamp) -> Self {
+    pub fn new(document: Arc<CibDocument>, cluster: &Cluster, at: Stamp) -> Self {
         let top = document.configuration();
         let scope = RuleScope::new(top, cluster.state().status.as_deref(), (!cluster.is_recorded()).then_some(at));
         let denied = match cluster.cib() {
@@ -53,13 +53,13 @@ impl ConfigListing {
     }
 
     /// The entries with this id. The status names an instance of a clone `ID:NUMBER`.
-    pub(crate) fn named(&self, name: &str) -> Vec<&ConfigEntry> {
+    pub fn named(&self, name: &str) -> Vec<&ConfigEntry> {
         let id = name.split(':').next().unwrap_or(name);
         self.entries.iter().filter(|entry| entry.key.id == name || entry.key.id == id).collect()
     }
 
     /// The entries that a section such as `fencing`, or a kind of constraint, selects; `None`: the name is neither.
-    pub(crate) fn section(&self, name: &str) -> Option<Vec<&ConfigEntry>> {
+    pub fn section(&self, name: &str) -> Option<Vec<&ConfigEntry>> {
         if let Some(heading) = ConfigHeading::named(name) {
             return Some(self.entries.iter().filter(|entry| entry.heading == heading).collect());
         }
@@ -68,7 +68,7 @@ impl ConfigListing {
     }
 
     /// Why a name selects nothing; `None`: it is an id or a section.
-    pub(crate) fn unknown(&self, name: &str) -> Option<String> {
+    pub fn unknown(&self, name: &str) -> Option<String> {
         if self.section(name).is_some() || !self.named(name).is_empty() {
             return None;
         }
@@ -80,7 +80,7 @@ impl ConfigListing {
     }
 
     /// An entry, and all entries within it.
-    pub(crate) fn with_members<'l>(&'l self, entry: &'l ConfigEntry) -> impl Iterator<Item = &'l ConfigEntry> {
+    pub fn with_members<'l>(&'l self, entry: &'l ConfigEntry) -> impl Iterator<Item = &'l ConfigEntry> {
         let following = self.entries.iter().skip_while(|other| other.key != entry.key).skip(1);
         [entry].into_iter().chain(following.take_while(|inner| inner.depth > entry.depth))
     }
@@ -91,7 +91,7 @@ impl ConfigListing {
     }
 
     /// The entries that name this one, a member or a resource around it: directly, or by a tag, a template or a pattern.
-    pub(crate) fn referring(&self, entry: &ConfigEntry) -> Vec<&ConfigEntry> {
+    pub fn referring(&self, entry: &ConfigEntry) -> Vec<&ConfigEntry> {
         let family: Vec<&ConfigEntry> = self.with_members(entry).chain(self.outer(entry)).collect();
         let ids: BTreeSet<&Text> = family.iter().map(|one| &one.key.id).collect();
         let tags = self.entries.iter().filter(|tag| tag.key.kind == ConfigKind::Tag && names_any(tag, &ids));
@@ -108,7 +108,7 @@ impl ConfigListing {
         referring.collect()
     }
 
-    pub(crate) fn graph(&self, direction: NeedDirection) -> NeedGraph<'_> {
+    pub fn graph(&self, direction: NeedDirection) -> NeedGraph<'_> {
         NeedGraph::new(&self.entries, &self.needs, direction)
     }
 }

@@ -20,7 +20,7 @@ const DEEPEST_BRANCH: usize = 10;
 
 /// One row, which can take several lines.
 #[derive(Clone, Default)]
-pub(crate) struct ConfigRow {
+pub struct ConfigRow {
     /// The body is wrapped beside it.
     start: Line,
     body: Line,
@@ -38,13 +38,13 @@ pub(crate) struct RowTarget {
 
 /// Which rows are listed.
 #[derive(Clone, Default)]
-pub(crate) struct RowSelection {
+pub struct RowSelection {
     /// Ids and sections; none: everything.
-    pub(crate) names: Vec<String>,
+    pub names: Vec<String>,
     /// Each of its words must occur in an entry, or in a value or its entry.
-    pub(crate) search: String,
+    pub search: String,
     /// Whether values are left out while there is no search.
-    pub(crate) is_outline: bool,
+    pub is_outline: bool,
 }
 
 impl RowSelection {
@@ -63,7 +63,7 @@ impl ConfigRow {
         Self { body: Line::of(tone, text), ..Self::default() }
     }
 
-    pub(crate) fn lines(&self, width: usize) -> Vec<Line> {
+    pub fn lines(&self, width: usize) -> Vec<Line> {
         let mut page = PageBuilder::new(width);
         if self.start.columns() <= width / 2 {
             page.hanging(self.start.clone(), self.body.clone());
@@ -105,7 +105,7 @@ impl ConfigRow {
 }
 
 impl ConfigListing {
-    pub(crate) fn rows(&self, selection: &RowSelection) -> Vec<ConfigRow> {
+    pub fn rows(&self, selection: &RowSelection) -> Vec<ConfigRow> {
         let search = selection.search.to_lowercase();
         let mut list =
             RowList { listing: self, search, is_outline: selection.hides_values(), heading: None, rows: Vec::new() };

@@ -29,13 +29,13 @@ const SHORT: Duration = Duration::from_secs(2);
 const MOST_PAUSES: usize = 3;
 
 /// `11 to 13 s`, `2 to 4 min`.
-pub(crate) fn span_text(times: &TimeSpan) -> String {
+pub fn span_text(times: &TimeSpan) -> String {
     let (least, most) = (times.start().as_secs(), times.end().as_secs() + 1);
     if least < 120 { format!("{least} to {most} s") } else { format!("{} to {} min", least / 60, most.div_ceil(60)) }
 }
 
 /// `web recovers on ha-node-2, down 11 to 13 s`.
-pub(crate) fn forecast_text(plan: &FaultPlan) -> String {
+pub fn forecast_text(plan: &FaultPlan) -> String {
     let down = plan
         .downtime
         .as_ref()
@@ -49,13 +49,13 @@ pub(crate) fn forecast_text(plan: &FaultPlan) -> String {
 }
 
 /// Where the client has paused, that is the downtime.
-pub(crate) fn outcome_text(result: &FaultResult) -> String {
+pub fn outcome_text(result: &FaultResult) -> String {
     let down = result.unexplained_downtime().map(|down| format!(", down {}", down.with_bounds()));
     format!("{}{}", result.outcome, down.unwrap_or_default())
 }
 
 /// `24.2 s + 11.3 s`; of many pauses, their number and their sum.
-pub(crate) fn pauses_text(result: &FaultResult) -> String {
+pub fn pauses_text(result: &FaultResult) -> String {
     let lengths = || result.pauses.iter().map(|pause| pause.length(result.ended));
     match result.pauses.len() {
         ..=MOST_PAUSES => joined(lengths().map(exact_span), " + "),
@@ -67,7 +67,7 @@ pub(crate) fn pauses_text(result: &FaultResult) -> String {
 }
 
 /// What the client and the writer have seen; `None`: neither has a figure.
-pub(crate) fn client_text(result: &FaultResult) -> Option<String> {
+pub fn client_text(result: &FaultResult) -> Option<String> {
     let of_requests = match result.client {
         ClientFigure::Unknown => None,
         ClientFigure::Uninterrupted => Some("no failed or late request".to_owned()),
@@ -85,7 +85,7 @@ pub(crate) fn client_text(result: &FaultResult) -> Option<String> {
     (!parts.is_empty()).then(|| parts.join("; "))
 }
 
-pub(crate) fn phases_text(result: &FaultResult) -> Option<String> {
+pub fn phases_text(result: &FaultResult) -> Option<String> {
     let events: Vec<_> = result.phases.iter().map(|(phase, after)| (*phase, result.began + *after)).collect();
     let (end, total) = first_interruption(result)?;
     let texts: Vec<String> =
@@ -94,7 +94,7 @@ pub(crate) fn phases_text(result: &FaultResult) -> Option<String> {
 }
 
 /// The end and the length of the first interruption: by the client, or else by the cluster's reports.
-pub(crate) fn first_interruption(result: &FaultResult) -> Option<(Stamp, Duration)> {
+pub fn first_interruption(result: &FaultResult) -> Option<(Stamp, Duration)> {
     let recovery = result.began + result.phases.last()?.1;
     let before = result.pauses.iter().filter(|pause| pause.from <= recovery);
     match before.max_by_key(|pause| pause.length(result.ended)) {
@@ -104,14 +104,14 @@ pub(crate) fn first_interruption(result: &FaultResult) -> Option<(Stamp, Duratio
 }
 
 /// What a fault has done, in one line.
-pub(crate) fn result_summary(result: &FaultResult) -> String {
+pub fn result_summary(result: &FaultResult) -> String {
     let surprise = result.surprise.as_ref().map(|why| format!("; UNEXPECTED: {why}"));
     let client = client_text(result).map(|text| format!("; client: {text}"));
     format!("{}{}{}", outcome_text(result), client.unwrap_or_default(), surprise.unwrap_or_default())
 }
 
 /// What the client asks, and whether that works.
-pub(crate) fn client_description(session: &Session, client: &ServiceClient, now: Stamp) -> Line {
+pub fn client_description(session: &Session, client: &ServiceClient, now: Stamp) -> Line {
     let Some(target) = &client.target else {
         return Line::of(Tone::Warn, "none, so no pause is measured; name one with --client, or a command after --");
     };
@@ -132,7 +132,7 @@ pub(crate) fn client_description(session: &Session, client: &ServiceClient, now:
     }
 }
 
-pub(crate) fn writes_description(client: &ServiceClient) -> String {
+pub fn writes_description(client: &ServiceClient) -> String {
     match (&client.writing, &client.target) {
         (Some(writing), _) => {
             format!("numbered records to {}", record_file(&writing.mount))
@@ -155,7 +155,7 @@ fn length_text(plans: &[FaultPlan]) -> String {
     format!("not measured yet; depends on how fast {slowest}; at most {limit}")
 }
 
-pub(crate) fn put_preview(session: &Session, page: &mut PageBuilder) {
+pub fn put_preview(session: &Session, page: &mut PageBuilder) {
     let (Some(drill), Some(client)) = (session.drill(), session.client()) else { return };
     let plans = drill.preview.as_deref().unwrap_or_default();
     let own = plans.iter().any(|plan| plan.interrupts).then_some(&client.service);
@@ -263,7 +263,7 @@ pub(crate) fn put_omitted(drill: &Drill, heading: &str, page: &mut PageBuilder) 
 }
 
 /// The question before one fault on the stage.
-pub(crate) fn confirmation(session: &Session, drill: &Drill, width: usize) -> Vec<Line> {
+pub fn confirmation(session: &Session, drill: &Drill, width: usize) -> Vec<Line> {
     let mut page = PageBuilder::new(width);
     let mut keys = Line::of(Tone::Key, "Esc").then(" cancel");
     let reason = drill.omitted.first().filter(|_| drill.preview.is_some()).map(|omitted| omitted.reason.clone());
@@ -284,7 +284,7 @@ pub(crate) fn confirmation(session: &Session, drill: &Drill, width: usize) -> Ve
 }
 
 /// The last line of the stage: how far the confirmed fault is.
-pub(crate) fn stage_status(drill: &Drill, has_details: bool) -> Option<Line> {
+pub fn stage_status(drill: &Drill, has_details: bool) -> Option<Line> {
     let omitted = drill.omitted.first().filter(|_| drill.results.is_empty());
     if let Some(surprise) = drill.course.current.as_ref().and_then(|running| running.fault.guard.surprise()) {
         return Some(Line::of(Tone::Bad, format!("UNEXPECTED: {}; waiting for the repair", surprise.cause)));

@@ -8,7 +8,7 @@ use crate::text::clock::moment;
 use crate::text::{Line, PageBuilder, PageContext, Tone};
 
 /// Failed operations and fail counts under a heading, if any; `label_of` returns the label of each, or `None` to leave it out.
-pub(crate) fn failures(
+pub fn failures(
     heading: &str,
     status: &PacemakerStatus,
     label_of: impl Fn(&ResourceId, &NodeName) -> Option<String>,
@@ -68,7 +68,7 @@ fn fail_count(count: &FailCount, label: &str, page: &mut PageBuilder) {
 }
 
 /// A fencing action in one line.
-pub(crate) fn fence(event: &FenceEvent) -> (Tone, String) {
+pub fn fence(event: &FenceEvent) -> (Tone, String) {
     let (tone, done) = match &event.status {
         FenceStatus::Pending => (Tone::Warn, "pending".to_owned()),
         FenceStatus::Success => (Tone::Good, "done".to_owned()),
@@ -89,7 +89,7 @@ pub(crate) fn fence(event: &FenceEvent) -> (Tone, String) {
 }
 
 /// Puts each error with the time of its last line, and its node.
-pub(crate) fn put_errors(context: &PageContext<'_>, errors: &[NodeError<'_>], page: &mut PageBuilder) {
+pub fn put_errors(context: &PageContext<'_>, errors: &[NodeError<'_>], page: &mut PageBuilder) {
     for error in errors {
         let at = moment(error.last, context.now, context.utc_offset_s);
         page.item(2, Line::of(Tone::Dim, format!("{at} {}:", error.node)).then(format!(" {}", error.logged.quote())));
@@ -97,7 +97,7 @@ pub(crate) fn put_errors(context: &PageContext<'_>, errors: &[NodeError<'_>], pa
 }
 
 /// The source of an event, and whether it comes from the cluster's history.
-pub(crate) fn source_note(context: &PageContext<'_>, event: &LogEvent) -> String {
+pub fn source_note(context: &PageContext<'_>, event: &LogEvent) -> String {
     let name = context.node_name(&event.source);
     if event.from_history { format!(" (history, source: {name})") } else { format!(" (source: {name})") }
 }

@@ -17,7 +17,7 @@ const MOST_WARNINGS: usize = 20;
 /// The columns of a source that stands beside its sentence.
 const SOURCE_WIDTH: usize = 30;
 
-pub(crate) enum ReportRow<'a> {
+pub enum ReportRow<'a> {
     Heading(&'static str),
     Field {
         label: &'static str,
@@ -126,7 +126,7 @@ impl ReportRow<'_> {
 }
 
 /// Puts rows as the text of a report.
-pub(crate) fn put_rows(history: &History, rows: &[ReportRow<'_>], page: &mut PageBuilder) {
+pub fn put_rows(history: &History, rows: &[ReportRow<'_>], page: &mut PageBuilder) {
     for row in rows {
         row.put(history, SourcePlace::Brackets, page);
     }
@@ -152,7 +152,7 @@ fn warning_rows<'a>(heading: &'static str, warnings: &[FoldedWarning], day: Stam
     section(heading, rows.chain((more > 0).then_some(ReportRow::Item { tone: Tone::Dim, text })))
 }
 
-pub(crate) fn incident_rows<'a>(history: &History, incident: &'a Incident) -> Vec<ReportRow<'a>> {
+pub fn incident_rows<'a>(history: &History, incident: &'a Incident) -> Vec<ReportRow<'a>> {
     let day = incident.began;
     let mut rows = vec![ReportRow::Field { label: "Cause", tone: Tone::Title, text: cause_summary(incident) }];
     let quotes = &incident.cause.quotes;
@@ -189,17 +189,17 @@ fn quote_text(quote: &PastQuote) -> String {
     format!("{} on {}: {}", quote.line.writer, quote.source.node, quote.line.text)
 }
 
-pub(crate) fn gap_rows(history: &History) -> Vec<ReportRow<'_>> {
+pub fn gap_rows(history: &History) -> Vec<ReportRow<'_>> {
     items("Gaps in the records", Tone::Warn, &history.gaps)
 }
 
-pub(crate) fn file_rows(history: &History) -> Vec<ReportRow<'_>> {
+pub fn file_rows(history: &History) -> Vec<ReportRow<'_>> {
     let mut rows = items("Read", Tone::Plain, &history.intake.found);
     rows.extend(items("Skipped", Tone::Plain, &history.intake.passed_over));
     rows
 }
 
-pub(crate) fn stray_warning_rows(history: &History) -> Vec<ReportRow<'_>> {
+pub fn stray_warning_rows(history: &History) -> Vec<ReportRow<'_>> {
     // In a period of several days, each time needs its date.
     let is_one_day = history.format(history.since, "%F") == history.format(history.until, "%F");
     let day = if is_one_day { history.until } else { Stamp::default() };
@@ -213,7 +213,7 @@ pub(crate) fn worst_first(history: &History) -> Vec<&ServiceTotal> {
     services
 }
 
-pub(crate) fn total_rows(history: &History) -> Vec<ReportRow<'_>> {
+pub fn total_rows(history: &History) -> Vec<ReportRow<'_>> {
     let name_width = history.services.iter().map(|total| columns(&total.service)).max().unwrap_or(0);
     let totals = worst_first(history).into_iter().map(|total| ReportRow::Total { total, name_width });
     let tone = if history.coverage.is_complete() { Tone::Dim } else { Tone::Warn };
@@ -238,13 +238,13 @@ pub(crate) fn period_summary(history: &History) -> Line {
 }
 
 /// The cause. A doubt stands first, so that it is never cut off.
-pub(crate) fn cause_summary(incident: &Incident) -> String {
+pub fn cause_summary(incident: &Incident) -> String {
     let doubt = if incident.cause.certainty == CauseCertainty::Inferred { "probably: " } else { "" };
     format!("{doubt}{}", incident.cause.text())
 }
 
 /// What an incident did to the services.
-pub(crate) struct IncidentEffect {
+pub struct IncidentEffect {
     pub(crate) tone: Tone,
     pub(crate) sign: char,
     /// Its texts, the longest first.
@@ -252,7 +252,7 @@ pub(crate) struct IncidentEffect {
 }
 
 impl IncidentEffect {
-    pub(crate) fn of(incident: &Incident) -> Self {
+    pub fn of(incident: &Incident) -> Self {
         let Some(summary) = incident.downtime_summary() else {
             let effect = if incident.has_unknown_downtime() { "downtime unknown" } else { "no downtime found" };
             let forms = [effect, ""].map(str::to_owned).to_vec();
@@ -272,13 +272,13 @@ impl IncidentEffect {
         }
     }
 
-    pub(crate) fn text(self) -> String {
+    pub fn text(self) -> String {
         self.forms.into_iter().next().unwrap_or_default()
     }
 }
 
 /// The row of an incident in a table.
-pub(crate) fn cells(history: &History, incident: &Incident) -> Vec<(Tone, String)> {
+pub fn cells(history: &History, incident: &Incident) -> Vec<(Tone, String)> {
     let effect = IncidentEffect::of(incident);
     vec![
         (Tone::Dim, history.format(incident.began, "%b %d %H:%M:%S")),

@@ -34,7 +34,7 @@ fn sign(outlook: Outlook) -> (Tone, &'static str) {
 
 /// Where the matrix is shown. The default is for a shell.
 #[derive(Debug, Clone, Copy, Default)]
-pub(crate) struct MatrixPlace {
+pub struct MatrixPlace {
     pub(crate) chosen: Option<usize>,
     /// The rows of the page.
     pub(crate) height: usize,
@@ -43,7 +43,7 @@ pub(crate) struct MatrixPlace {
 }
 
 /// The matrix: a row for each case, a column for each service. If the columns do not fit, each row has a summary.
-pub(crate) fn page(session: &Session, context: &PageContext<'_>, place: MatrixPlace, width: usize) -> Page {
+pub fn page(session: &Session, context: &PageContext<'_>, place: MatrixPlace, width: usize) -> Page {
     let MatrixPlace { chosen, height, is_tab } = place;
     let title = "what if: nodes lost, resources failed";
     let Some(query) = session.queries().of(QueryKind::Matrix) else {
@@ -175,7 +175,7 @@ fn totals(session: &Session, matrix: &Matrix) -> Line {
 }
 
 /// One case of the matrix in detail.
-pub(crate) fn answer(session: &Session, row: usize, width: usize, layout: CommandLayout) -> Page {
+pub fn answer(session: &Session, row: usize, width: usize, layout: CommandLayout) -> Page {
     let row = session.queries().of(QueryKind::Matrix).and_then(|query| query.matrix.rows().get(row));
     let Some(row) = row else { return Page::placeholder("what if", "this case no longer exists", width) };
     let title = format!("what if {}", row.question.title());
@@ -299,7 +299,7 @@ pub(crate) fn reboot_verdict(session: &Session, answer: &Answer, claim: &Claim) 
 }
 
 /// Which nodes are safe to reboot, and why.
-pub(crate) fn reboots(session: &Session, context: &PageContext<'_>, width: usize, layout: CommandLayout) -> Page {
+pub fn reboots(session: &Session, context: &PageContext<'_>, width: usize, layout: CommandLayout) -> Page {
     let title = &format!("{REBOOT_TITLE}?");
     let Some(query) = session.queries().of(QueryKind::Reboots) else {
         return Page::placeholder(title, "no simulation yet", width);

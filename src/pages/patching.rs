@@ -134,7 +134,7 @@ fn step_line(patching: &Patching, node: &NodeName, step: PatchStep, now: Stamp) 
     Some(sign.then(name).and(Tone::Dim, format!("{:>8}", format_seconds(length.as_secs()))))
 }
 
-pub(crate) fn log_line(line: &PatchLine) -> Line {
+pub fn log_line(line: &PatchLine) -> Line {
     let PatchLine { node, text, is_output } = line;
     if *is_output {
         Line::of(Tone::Dim, format!("{node} │ ")).then(text.as_str())
@@ -144,7 +144,7 @@ pub(crate) fn log_line(line: &PatchLine) -> Line {
 }
 
 /// `run /root/upgrade.sh on 2 nodes, and reboot if needed`.
-pub(crate) fn title(patching: &Patching) -> String {
+pub fn title(patching: &Patching) -> String {
     let order = &patching.run.order;
     let nodes = if order.nodes.is_empty() { "each node".to_owned() } else { count(order.nodes.len(), "node") };
     let reboot = match order.reboot_policy() {
@@ -162,7 +162,7 @@ pub(crate) fn title(patching: &Patching) -> String {
     }
 }
 
-pub(crate) fn put_preview(patching: &Patching, cluster: &Cluster, page: &mut PageBuilder) {
+pub fn put_preview(patching: &Patching, cluster: &Cluster, page: &mut PageBuilder) {
     if patching.phase == PatchPhase::Ready {
         page.put(Line::of(Tone::Title, title(patching)));
         page.blank();
@@ -209,7 +209,7 @@ fn put_nodes(patching: &Patching, page: &mut PageBuilder) {
     }
 }
 
-pub(crate) fn node_state(patching: &Patching, node: &NodeName) -> (Tone, String) {
+pub fn node_state(patching: &Patching, node: &NodeName) -> (Tone, String) {
     let has_rebooted = patching.records.get(node).is_some_and(|record| record.has_rebooted);
     let moves = patching.run.interruptions.iter().filter(|one| one.node == *node && !one.is_implied);
     let moves = moves.filter(|one| one.standby == Switch::Off || patching.command_on(node) == CommandState::NotStarted);
@@ -259,7 +259,7 @@ fn progress(patching: &Patching, node: &NodeName, stage: NodeStage) -> String {
     }
 }
 
-pub(crate) fn interruption(one: &AnnouncedInterruption, patching: &Patching) -> String {
+pub fn interruption(one: &AnnouncedInterruption, patching: &Patching) -> String {
     let when = match one.standby {
         Switch::On => "",
         Switch::Off if one.may_repeat(&patching.run.interruptions) => " on its return, perhaps twice",
@@ -269,13 +269,13 @@ pub(crate) fn interruption(one: &AnnouncedInterruption, patching: &Patching) -> 
 }
 
 /// The result, and the ways on. `hatui`: what stands before a command, with its space.
-pub(crate) fn put_result(patching: &Patching, cluster: &Cluster, hatui: &str, page: &mut PageBuilder) {
+pub fn put_result(patching: &Patching, cluster: &Cluster, hatui: &str, page: &mut PageBuilder) {
     put_nodes(patching, page);
     put_ending(patching, cluster, hatui, page);
 }
 
 /// The notes, the verdict and the ways on.
-pub(crate) fn put_ending(patching: &Patching, cluster: &Cluster, hatui: &str, page: &mut PageBuilder) {
+pub fn put_ending(patching: &Patching, cluster: &Cluster, hatui: &str, page: &mut PageBuilder) {
     put_remarks(patching, cluster, page);
     page.blank();
     if patching.phase == PatchPhase::Done {
@@ -302,7 +302,7 @@ pub(crate) fn put_ending(patching: &Patching, cluster: &Cluster, hatui: &str, pa
     }
 }
 
-pub(crate) fn headline(patching: &Patching) -> String {
+pub fn headline(patching: &Patching) -> String {
     let outage = patching.outage.as_ref().map(|outage| format!("{outage}; ")).unwrap_or_default();
     match &patching.phase {
         PatchPhase::Stopped(Surprise { cause, .. }) => match &patching.stopped_at {

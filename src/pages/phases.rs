@@ -15,7 +15,7 @@ pub(crate) fn text(phase: &PhaseLength) -> String {
 }
 
 /// The bar of an outage, and its legend.
-pub(crate) fn lines(phases: &[PhaseLength], width: usize) -> Vec<Line> {
+pub fn lines(phases: &[PhaseLength], width: usize) -> Vec<Line> {
     let mut page = PageBuilder::new(width);
     put(&mut page, 0, phases);
     page.into_lines()

@@ -10,7 +10,7 @@ use crate::text::{Line, PageBuilder, PageContext, Tone};
 use crate::wire::Orderable as _;
 
 /// The most quoted lines of a failure, so that its fix is among the first ten lines.
-pub(crate) const FIRST_QUOTES: usize = 3;
+pub const FIRST_QUOTES: usize = 3;
 
 /// How the C library words the errors of system calls. Such a line has a reason, where its neighbours often only report the failure.
 const SYSTEM_ERRORS: [&str; 10] = [
@@ -27,7 +27,7 @@ const SYSTEM_ERRORS: [&str; 10] = [
 ];
 
 /// A routine line or a warning gives way as soon as another one tells of an error. The server's log leaves one line to its agent.
-pub(crate) fn first_quotes(problem: &Problem, most: usize) -> Vec<&Quote> {
+pub fn first_quotes(problem: &Problem, most: usize) -> Vec<&Quote> {
     let best = problem.quotes.iter().map(|quote| quote.weight).max().unwrap_or(LineWeight::Routine);
     let mut telling: Vec<&Quote> = problem.quotes.iter().collect();
     telling.retain(|quote| quote.weight >= best.min(LineWeight::Closing));
@@ -41,13 +41,13 @@ pub(crate) fn first_quotes(problem: &Problem, most: usize) -> Vec<&Quote> {
     numbered.into_iter().map(|(_, quote)| quote).collect()
 }
 
-pub(crate) fn put_quote(context: &PageContext<'_>, Quote { line, .. }: &Quote, indent: usize, page: &mut PageBuilder) {
+pub fn put_quote(context: &PageContext<'_>, Quote { line, .. }: &Quote, indent: usize, page: &mut PageBuilder) {
     let at = moment(line.at, context.now, context.utc_offset_s);
     let source = Line::of(Tone::Dim, format!("{at} {}:", context.node_name(&line.node)));
     page.quotation(indent, source.then(format!(" {}", line.words)));
 }
 
-pub(crate) fn put_first_failure(context: &PageContext<'_>, first: &Problem, indent: usize, page: &mut PageBuilder) {
+pub fn put_first_failure(context: &PageContext<'_>, first: &Problem, indent: usize, page: &mut PageBuilder) {
     let at = moment(first.began(), context.now, context.utc_offset_s);
     page.item(indent, Line::of(Tone::Dim, format!("{at} ")).and(Tone::Bad, first.title.as_str()));
     for quote in first_quotes(first, FIRST_QUOTES) {
@@ -56,7 +56,7 @@ pub(crate) fn put_first_failure(context: &PageContext<'_>, first: &Problem, inde
 }
 
 /// `is_own`: whether a resource concerns the page.
-pub(crate) fn first_failure(context: &PageContext<'_>, is_own: &dyn Fn(&ResourceId) -> bool, page: &mut PageBuilder) {
+pub fn first_failure(context: &PageContext<'_>, is_own: &dyn Fn(&ResourceId) -> bool, page: &mut PageBuilder) {
     let first = context.cluster.problems().iter().find(|problem| problem.rule == Rule::FirstFailure);
     if let Some(first) = first.filter(|first| first.subject.resource().is_none_or(is_own)) {
         put_first_failure(context, first, 0, page);
@@ -66,7 +66,7 @@ pub(crate) fn first_failure(context: &PageContext<'_>, is_own: &dyn Fn(&Resource
     }
 }
 
-pub(crate) fn comparisons(
+pub fn comparisons(
     cluster: &Cluster,
     asked: &ResourceId,
     is_own: &dyn Fn(&ResourceId) -> bool,

@@ -49,7 +49,7 @@ impl IndentedLine {
 }
 
 /// The why page.
-pub(crate) fn page(session: &Session, context: &PageContext<'_>, width: usize, layout: CommandLayout) -> Page {
+pub fn page(session: &Session, context: &PageContext<'_>, width: usize, layout: CommandLayout) -> Page {
     let Some(explanation) = session.explanation() else {
         return Page::placeholder("why", "no resource selected", width);
     };
@@ -196,7 +196,7 @@ fn logged_errors(context: &PageContext<'_>, why: &WhyAnswer, page: &mut PageBuil
 }
 
 /// What the nodes have logged about the resource, its parts, and those that it waits for.
-pub(crate) fn errors_about<'a>(cluster: &'a Cluster, why: &WhyAnswer, now: Stamp) -> Vec<NodeError<'a>> {
+pub fn errors_about<'a>(cluster: &'a Cluster, why: &WhyAnswer, now: Stamp) -> Vec<NodeError<'a>> {
     let items = cluster.state().status.iter().flat_map(|status| &status.resources);
     let parts = items.filter(|item| *item.id() == why.resource).flat_map(Item::primitives).map(|part| &part.id);
     let ids: Vec<_> =
@@ -269,13 +269,13 @@ fn sections<'a>(cluster: &Cluster, why: &'a WhyAnswer) -> Vec<NodeSection<'a>> {
 }
 
 /// The scores do not show a split brain, and would suggest to force the promotion.
-pub(crate) fn split_brains(cluster: &Cluster) -> impl Iterator<Item = &Finding> {
+pub fn split_brains(cluster: &Cluster) -> impl Iterator<Item = &Finding> {
     let findings = cluster.findings().iter();
     findings.filter(|finding| cluster.problem(&finding.key).is_some_and(|problem| problem.rule == Rule::DrbdSplitBrain))
 }
 
 /// What a node lacks on which the scheduler would start the service.
-pub(crate) fn lack_of(cluster: &Cluster, place: &NodeAnswer) -> Option<FailoverObstacle> {
+pub fn lack_of(cluster: &Cluster, place: &NodeAnswer) -> Option<FailoverObstacle> {
     let is_allowed =
         matches!(place.standing, PlacementStatus::Starts | PlacementStatus::Could | PlacementStatus::Follows(_));
     let mut services = cluster.state().status.as_ref().filter(|_| is_allowed)?.resources.iter();

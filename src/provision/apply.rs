@@ -389,7 +389,8 @@ impl Apply {
     }
 
     /// What to repair after a failure; `None`: only the output of the step tells.
-    pub(crate) fn failure_fix(&self) -> Option<&'static str> {
+    #[doc(hidden)]
+    pub fn failure_fix(&self) -> Option<&'static str> {
         let failed = self.tries.iter().rfind(|attempt| !attempt.succeeded)?;
         failed
             .step
@@ -415,12 +416,14 @@ impl Apply {
     }
 
     /// How long a step is expected to take, by the speed of the machines so far.
-    pub(crate) fn expected(&self, step: &Step) -> Duration {
+    #[doc(hidden)]
+    pub fn expected(&self, step: &Step) -> Duration {
         self.pace.expected(step)
     }
 
     /// How long the steps that are left are expected to take.
-    pub(crate) fn remaining(&self, now: Stamp) -> Duration {
+    #[doc(hidden)]
+    pub fn remaining(&self, now: Stamp) -> Duration {
         let running = self.running();
         pace::total(&self.planned, |step| {
             let current = running.iter().find(|current| current.step.words == step.words);

@@ -7,7 +7,7 @@ mod answers;
 
 use std::collections::BTreeMap;
 
-pub(crate) use answers::Answers;
+pub use answers::Answers;
 
 use super::adopt::describe::is_same_node;
 use super::draft::Draft;
@@ -20,7 +20,7 @@ use crate::model::states;
 use crate::observe::setup::mount_of;
 
 /// libvirt on the host of hatui.
-pub(crate) const LOCAL_LIBVIRT: &str = "qemu:///system";
+pub const LOCAL_LIBVIRT: &str = "qemu:///system";
 
 states! {
     /// A part of the completion that can be declined.
@@ -58,14 +58,14 @@ pub struct CompletionChoices {
 }
 
 impl CompletionChoices {
-    pub(crate) fn wants(&self, part: Part) -> bool {
+    pub fn wants(&self, part: Part) -> bool {
         self.choices.get(&part) != Some(&false)
     }
 }
 
 impl Spec {
     /// `None`: it describes a whole cluster, and not what one lacks.
-    pub(crate) fn completion(&self) -> Option<&CompletionChoices> {
+    pub fn completion(&self) -> Option<&CompletionChoices> {
         self.origin.completion.as_ref()
     }
 
@@ -135,7 +135,7 @@ fn volume(inventory: &Inventory<'_>, nodes: &[NodeDraft], file: &ConfiguredResou
 }
 
 /// Whether the libvirt host that was read runs the machines of all nodes.
-pub(crate) fn is_on_host(facts: &Facts) -> bool {
+pub fn is_on_host(facts: &Facts) -> bool {
     let Some(host) = facts.host(0) else { return false };
     let mut uuids = facts.nodes.iter().map(|node| node.read()?.details.uuid.as_ref());
     uuids.all(|uuid| uuid.is_some_and(|uuid| host.details.guests.contains_key(uuid)))

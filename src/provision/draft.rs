@@ -76,7 +76,7 @@ impl Draft {
     }
 
     /// [`Self::parse`], with the places of the mistakes.
-    pub(crate) fn read(text: &str) -> Result<Self, ReadError> {
+    pub fn read(text: &str) -> Result<Self, ReadError> {
         input::read(text, CLUSTER_FILE, fields::FIELDS)
     }
 
@@ -270,7 +270,7 @@ pub struct FailoverDraft {
 
 impl Draft {
     /// Leaves no empty table.
-    pub(crate) fn set_qdevice(&mut self, address: Option<String>) {
+    pub fn set_qdevice(&mut self, address: Option<String>) {
         self.corosync.get_or_insert_default().qdevice = address;
         self.corosync.take_if(|corosync| *corosync == CorosyncDraft::default());
     }

@@ -11,18 +11,18 @@ const PATCH_SERVER_CONSENT: &str = "Each build sends the kernel's features to sp
 
 /// A way to get the DRBD module.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct DrbdWay {
-    pub(crate) title: String,
-    pub(crate) explanation: &'static str,
+pub struct DrbdWay {
+    pub title: String,
+    pub explanation: &'static str,
     /// What the user must agree to first; `None`: nothing.
-    pub(crate) consent: Option<&'static str>,
+    pub consent: Option<&'static str>,
     /// The table `[drbd]` of the cluster file.
-    pub(crate) draft: Option<DrbdDraft>,
+    pub draft: Option<DrbdDraft>,
 }
 
 impl Medium {
     /// The ways that work on this system, the default first.
-    pub(crate) fn drbd_ways(&self) -> Vec<DrbdWay> {
+    pub fn drbd_ways(&self) -> Vec<DrbdWay> {
         vec![self.packaged_drbd(), self.drbd_from_git()]
     }
 

@@ -5,7 +5,7 @@ use crate::wire::Argv;
 
 /// The effect of a step on disks and machines.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum StepEffect {
+pub enum StepEffect {
     /// It writes to a blank disk.
     Formats,
     /// It loses nothing, but cannot be undone.
@@ -16,7 +16,8 @@ pub(crate) enum StepEffect {
 
 impl Step {
     /// `None`: another plan can undo it.
-    pub(crate) fn effect(&self) -> Option<StepEffect> {
+    #[doc(hidden)]
+    pub fn effect(&self) -> Option<StepEffect> {
         match &self.job {
             Job::Erase(disk, _) if disk.signatures.is_empty() => Some(StepEffect::Formats),
             Job::Erase(disk, _) if disk.is_kept => Some(StepEffect::Irreversible),
@@ -45,7 +46,8 @@ fn effect_of(argv: &Argv) -> Option<StepEffect> {
 
 impl Plan {
     /// Whether a step deletes or overwrites something.
-    pub(crate) fn destroys(&self) -> bool {
+    #[doc(hidden)]
+    pub fn destroys(&self) -> bool {
         self.steps.iter().any(|step| step.effect() == Some(StepEffect::Destroys))
     }
 }

@@ -37,7 +37,7 @@ use crate::wire::released::Lent;
 use crate::wire::{Orderable as _, Stamp};
 
 pub use crate::sequence::drill::engine::DrillOutcome as TestOutcome;
-pub(crate) use estimate::failover_test_estimate;
+pub use estimate::failover_test_estimate;
 use improvements::improvements;
 use parts::TestCase;
 pub use parts::TestPart;
@@ -72,7 +72,7 @@ pub struct PassedTest {
 
 /// The running test.
 #[derive(Debug)]
-pub(crate) struct RunningTest {
+pub struct RunningTest {
     test: TestCase,
     /// Where the service ran before.
     active: usize,
@@ -136,7 +136,8 @@ impl FailoverTest {
     }
 
     /// The volume that is tested.
-    pub(crate) fn tested_volume(&self) -> &Volume {
+    #[doc(hidden)]
+    pub fn tested_volume(&self) -> &Volume {
         &self.spec.volumes[self.volume]
     }
 
@@ -206,7 +207,8 @@ impl FailoverTest {
     }
 
     /// How the running test has exceeded its budget.
-    pub(crate) fn surprise(&self) -> Option<String> {
+    #[doc(hidden)]
+    pub fn surprise(&self) -> Option<String> {
         Some(self.course.current.as_ref()?.fault.guard.surprise()?.cause)
     }
 
@@ -293,7 +295,8 @@ impl FailoverTest {
     }
 
     /// When the running test began; `None`: no test runs.
-    pub(crate) fn began(&self) -> Option<Stamp> {
+    #[doc(hidden)]
+    pub fn began(&self) -> Option<Stamp> {
         self.course.current.as_ref().map(|current| current.began)
     }
 
@@ -333,7 +336,8 @@ impl FailoverTest {
     }
 
     /// What the clients have shown, each with the name of its volume.
-    pub(crate) fn client_results(&self) -> impl Iterator<Item = (&str, ClientResult)> {
+    #[doc(hidden)]
+    pub fn client_results(&self) -> impl Iterator<Item = (&str, ClientResult)> {
         self.clients.iter().map(|client| (self.spec.volumes[client.volume].name.as_str(), client.result(&self.spec)))
     }
 
@@ -355,7 +359,8 @@ impl FailoverTest {
         self.proof().exit_code()
     }
 
-    pub(crate) fn proof(&self) -> Claim {
+    #[doc(hidden)]
+    pub fn proof(&self) -> Claim {
         let mut evidence = vec![TestOutcome::evidence(self.course.outcome.as_ref())];
         if self.checks.iter().any(|check| check.level == Level::Warning) {
             evidence.push(ClaimCondition::Faults.is(ClaimStanding::Flawed, "with warnings"));

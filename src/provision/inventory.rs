@@ -181,7 +181,8 @@ impl<'a> MachineInventory<'a> {
 
 impl Facts {
     /// Whether Pacemaker manages a volume.
-    pub(crate) fn manages(&self, volume: &str) -> bool {
+    #[doc(hidden)]
+    pub fn manages(&self, volume: &str) -> bool {
         Inventory::of(self).cib().manages(volume)
     }
 }

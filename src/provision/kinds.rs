@@ -183,12 +183,12 @@ impl ServiceKind {
     }
 
     /// Whether the ready services are written for the system of a machine.
-    pub(crate) fn runs_on(machine: &Machine) -> bool {
+    pub fn runs_on(machine: &Machine) -> bool {
         SYSTEMS.contains(&machine.os())
     }
 
     /// Whether it admits only the networks of `clients`.
-    pub(crate) fn restricts_clients(self) -> bool {
+    pub fn restricts_clients(self) -> bool {
         self.get().restricts_clients()
     }
 }
@@ -199,7 +199,7 @@ impl Service {
     }
 
     /// The units that Pacemaker starts, that of its kind first.
-    pub(crate) fn all_units(&self) -> impl Iterator<Item = &str> {
+    pub fn all_units(&self) -> impl Iterator<Item = &str> {
         self.ready().map(Kind::unit).into_iter().chain(self.units.iter().map(String::as_str))
     }
 
@@ -229,7 +229,7 @@ impl Service {
     }
 
     /// Its kind in a few words: `PostgreSQL for 10.0.0.0/24`.
-    pub(crate) fn summary(&self) -> Option<String> {
+    pub fn summary(&self) -> Option<String> {
         let title = self.ready()?.title();
         Some(if self.clients.is_empty() { title.to_owned() } else { format!("{title} for {}", self.client_list()) })
     }
@@ -264,18 +264,18 @@ impl DataDirectory {
 }
 
 /// The `Filesystem` resource of a directory on the volume.
-pub(crate) struct BindMount {
-    pub(crate) id: String,
-    pub(crate) parameters: Vec<(&'static str, String)>,
+pub struct BindMount {
+    pub id: String,
+    pub parameters: Vec<(&'static str, String)>,
 }
 
 impl Volume {
     /// The id of the group with its file system and its service.
-    pub(crate) fn group_id(&self) -> String {
+    pub fn group_id(&self) -> String {
         self.service.name.clone().unwrap_or_else(|| format!("{}-group", self.name))
     }
 
-    pub(crate) fn bind_mounts(&self) -> Vec<BindMount> {
+    pub fn bind_mounts(&self) -> Vec<BindMount> {
         let mount = |directory: DataDirectory| {
             let parameters = directory.bind_parameters().map(|(name, value)| (name, value.to_owned())).into();
             BindMount { id: directory.id, parameters }
@@ -289,7 +289,7 @@ impl Volume {
     }
 
     /// How to connect to its ready service.
-    pub(crate) fn connection(&self) -> Option<String> {
+    pub fn connection(&self) -> Option<String> {
         Some(self.service.ready()?.connection(self.service.address?.address, &self.kind_directory()?))
     }
 

@@ -39,7 +39,7 @@ static RELEASES: [NamedRelease; 10] = [
 
 /// The system on a medium. The default is an unknown system.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(crate) struct Medium {
+pub struct Medium {
     /// `ID` and `VERSION_ID`, as a machine will report them.
     pub(super) system: String,
     pub(super) version: String,
@@ -47,7 +47,7 @@ pub(crate) struct Medium {
 
 impl Medium {
     /// The system that a file name or a label names. The folders of a path do not count.
-    pub(crate) fn named(name: &str) -> Self {
+    pub fn named(name: &str) -> Self {
         let name = name.rsplit('/').next().unwrap_or_default().to_ascii_lowercase();
         Self::by_number(&name).or_else(|| Self::by_codename(&name)).unwrap_or_default()
     }
@@ -70,12 +70,12 @@ impl Medium {
     }
 
     /// The system of a machine that was read.
-    pub(crate) fn of_machine(machine: &Machine) -> Self {
+    pub fn of_machine(machine: &Machine) -> Self {
         Self { system: machine.system.clone(), version: machine.version.clone() }
     }
 
     /// The system of the nodes: that of the medium for new machines, or else that of a node that was read.
-    pub(crate) fn of(spec: &Spec, facts: &Facts) -> Self {
+    pub fn of(spec: &Spec, facts: &Facts) -> Self {
         let host = facts.hosts.iter().find_map(Probe::read);
         let medium = spec.machines.as_ref().map(|machines| Self::on_host(machines, host)).filter(Self::is_known);
         medium.or_else(|| facts.nodes.iter().find_map(Probe::read).map(Self::of_machine)).unwrap_or_default()
@@ -99,7 +99,7 @@ impl Medium {
     }
 
     /// `Ubuntu 24.10`; `None`: unknown.
-    pub(crate) fn title(&self) -> Option<String> {
+    pub fn title(&self) -> Option<String> {
         let known = DISTRIBUTIONS.iter().find(|(id, _)| *id == self.system);
         let name = known.map_or(self.system.as_str(), |(_, title)| title);
         self.is_known().then(|| format!("{name} {}", self.version))

@@ -55,14 +55,17 @@ mod os;
 mod plain_secrets;
 #[doc(hidden)]
 pub mod plan;
-pub(crate) mod platforms;
+#[doc(hidden)]
+pub mod platforms;
 mod pool;
 mod released;
 mod session;
-pub(crate) mod signature;
+#[doc(hidden)]
+pub mod signature;
 #[doc(hidden)]
 pub mod spec;
-pub(crate) mod survey;
+#[doc(hidden)]
+pub mod survey;
 
 pub use adopt::adoption_obstacle;
 #[doc(hidden)]
@@ -72,23 +75,31 @@ pub(crate) use draft::PackagesDraft;
 pub use draft::{
     CorosyncDraft, DrbdDraft, FailoverDraft, FenceDraft, FencingDraft, MachinesDraft, NodeDraft, SbdDraft, VolumeDraft,
 };
-pub(crate) use drbd_ways::DrbdWay;
-pub(crate) use effect::StepEffect;
+#[doc(hidden)]
+pub use drbd_ways::DrbdWay;
+#[doc(hidden)]
+pub use effect::StepEffect;
 pub use erase::Erasure;
 pub use facts::{
     Address, Disk, Domain, Drbd, DrbdCopy, Facts, File, Host, HostDetails, KeyPair, Machine, MachineDetails, NewKeys,
     Parameter, Probe, Unit, read_host, read_machine,
 };
-pub(crate) use failover_test::failover_test_estimate;
+#[doc(hidden)]
+pub use failover_test::failover_test_estimate;
 pub use failover_test::{FailoverTest, PassedTest, TestEvent, TestOutcome, TestPart, writer_argv};
 pub use job::{ExpectedDisk, Input, Job, MachineId, step_argv};
-pub(crate) use medium::Medium;
+#[doc(hidden)]
+pub use medium::Medium;
 pub use medium::is_image;
-pub(crate) use os::install_hint;
-pub(crate) use plain_secrets::without_plain_secrets;
+#[doc(hidden)]
+pub use os::install_hint;
+#[doc(hidden)]
+pub use plain_secrets::without_plain_secrets;
 pub use plan::{Check, Level, Phase, Plan, PlanState, Section, Step, is_recorded, is_tested};
-pub(crate) use plan::{Request, Task, Workstation, refused_values};
-pub(crate) use session::{ProvisionSession, SessionEvent, SessionGoal, SessionOrder, SessionStage};
+#[doc(hidden)]
+pub use plan::{Request, Task, Workstation, refused_values};
+#[doc(hidden)]
+pub use session::{ProvisionSession, SessionEvent, SessionGoal, SessionOrder, SessionStage};
 pub use spec::{
     Agent, Corosync, Failover, Fence, Filesystem, Machines, Module, ModuleSource, Net, Node, Sbd, Secret, SpecError,
     Value, size,

@@ -345,7 +345,7 @@ pub(super) fn purge(packages: &[&str]) -> Argv {
 }
 
 /// How a user installs packages.
-pub(crate) fn install_hint(packages: &[impl AsRef<str>]) -> String {
+pub fn install_hint(packages: &[impl AsRef<str>]) -> String {
     packages.iter().fold("apt-get install".to_owned(), |line, name| format!("{line} {}", name.as_ref()))
 }
 

@@ -7,7 +7,7 @@ use crate::input::{is_secret, needs_reference};
 const HIDDEN: &str = "****";
 
 /// A part of the CIB, its diff, or the input of a fence agent, without these secrets. Each has one parameter in a line.
-pub(crate) fn without_plain_secrets(text: &str) -> String {
+pub fn without_plain_secrets(text: &str) -> String {
     let lines = text
         .split('\n')
         .map(|line| masked_pair(line).or_else(|| masked_assignment(line)).unwrap_or_else(|| line.to_owned()));

@@ -5,28 +5,28 @@ use crate::model::Text;
 use crate::model::fencing::identity::is_same_uuid;
 
 /// The variable that a cluster file names for a password that was typed. hatui keeps that password only in its memory.
-pub(crate) const TYPED_PASSWORD: &str = "HATUI_FENCE_PASSWORD";
+pub const TYPED_PASSWORD: &str = "HATUI_FENCE_PASSWORD";
 
 /// The most machines of a list that are kept.
 const MOST_MACHINES: usize = 5000;
 
 #[derive(Debug, PartialEq, Eq)]
-pub(crate) struct Platform {
-    pub(crate) title: &'static str,
+pub struct Platform {
+    pub title: &'static str,
     /// It fits into two lines of 76 columns.
-    pub(crate) explanation: &'static str,
-    pub(crate) agent: &'static str,
+    pub explanation: &'static str,
+    pub agent: &'static str,
     /// The parameters that it begins with, as `NAME=VALUE`. Under Pacemaker, an agent has no timeouts unless they say so.
-    pub(crate) defaults: &'static str,
-    pub(crate) plug: PlugKind,
-    pub(crate) uses_https: bool,
+    pub defaults: &'static str,
+    pub plug: PlugKind,
+    pub uses_https: bool,
     /// What a node on it has in the vendors of its firmware, or at the start of a hardware address.
     signs: &'static [&'static str],
 }
 
 /// How an agent finds the machine of a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum PlugKind {
+pub enum PlugKind {
     /// Each node has a board with an address of its own.
     Board,
     /// One address serves all machines. By default, the agent gets the name of the node.
@@ -35,7 +35,7 @@ pub(crate) enum PlugKind {
     Number,
 }
 
-pub(crate) static PLATFORMS: [Platform; 6] = [
+pub static PLATFORMS: [Platform; 6] = [
     Platform {
         title: "IPMI",
         explanation: "Each node is a server with a management board (BMC) that speaks IPMI, such as iLO or iDRAC.",
@@ -94,15 +94,15 @@ pub(crate) static PLATFORMS: [Platform; 6] = [
 
 impl Platform {
     /// The one for servers that show no other.
-    pub(crate) fn ipmi() -> &'static Self {
+    pub fn ipmi() -> &'static Self {
         &PLATFORMS[0]
     }
 
-    pub(crate) fn of_agent(agent: &str) -> Option<&'static Self> {
+    pub fn of_agent(agent: &str) -> Option<&'static Self> {
         PLATFORMS.iter().find(|platform| platform.agent == agent)
     }
 
-    pub(crate) fn of_machine(machine: &Machine) -> &'static Self {
+    pub fn of_machine(machine: &Machine) -> &'static Self {
         let vendors = machine.details.vendors.to_ascii_lowercase();
         let has =
             |sign: &&str| vendors.contains(sign) || machine.addresses.iter().any(|card| card.mac.starts_with(sign));
@@ -112,15 +112,15 @@ impl Platform {
 
 /// A machine in the list of a fence agent.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct ListedMachine {
-    pub(crate) plug: String,
+pub struct ListedMachine {
+    pub plug: String,
     /// Its name if the plug is a number, or else its UUID; empty: none.
-    pub(crate) alias: String,
+    pub alias: String,
 }
 
 impl ListedMachine {
     /// Reads the output of the action `list`.
-    pub(crate) fn all_in(output: &[u8]) -> Vec<Self> {
+    pub fn all_in(output: &[u8]) -> Vec<Self> {
         let mut machines = Vec::new();
         for line in String::from_utf8_lossy(output).lines().take(MOST_MACHINES) {
             if let Some((plug, alias)) = Text::new(line).rsplit_once(',').filter(|(plug, _)| !plug.is_empty()) {
@@ -131,7 +131,7 @@ impl ListedMachine {
     }
 
     /// The plug of a node, by its UUID or else by its name. `None`: no single machine has either.
-    pub(crate) fn plug_of<'l>(list: &'l [Self], name: &str, node: &Machine) -> Option<&'l str> {
+    pub fn plug_of<'l>(list: &'l [Self], name: &str, node: &Machine) -> Option<&'l str> {
         let has_uuid =
             |listed: &&Self| node.details.uuid.as_ref().is_some_and(|uuid| is_same_uuid(uuid, &listed.alias));
         let mut found: Vec<&Self> = list.iter().filter(has_uuid).collect();

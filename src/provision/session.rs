@@ -11,7 +11,7 @@ use crate::wire::{Exit, Stamp};
 
 /// Where a session is.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum SessionStage {
+pub enum SessionStage {
     /// The plan waits for its confirmation.
     Review,
     /// The machines are read again: they may have changed while the user read the plan.
@@ -25,7 +25,7 @@ pub(crate) enum SessionStage {
 
 /// What a session is for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum SessionGoal {
+pub enum SessionGoal {
     /// Apply the cluster file, and test the failover of a cluster that is new.
     ApplyAndTest,
     Apply,
@@ -34,7 +34,7 @@ pub(crate) enum SessionGoal {
 
 /// An event for a session.
 #[derive(Debug)]
-pub(crate) enum SessionEvent {
+pub enum SessionEvent {
     /// The user typed this, perhaps after a long time.
     Typed(String),
     /// An option of the command line confirms whatever the plan is.
@@ -59,7 +59,7 @@ pub(crate) enum SessionEvent {
 
 /// An order of a session.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum SessionOrder {
+pub enum SessionOrder {
     /// Read the machines for the second look at the plan.
     Recheck,
     /// The plan is another one now: show it, and ask again.
@@ -76,7 +76,7 @@ pub(crate) enum SessionOrder {
 }
 
 /// A change of the machines.
-pub(crate) struct ProvisionSession {
+pub struct ProvisionSession {
     spec: Arc<Spec>,
     planner: PlanFn,
     goal: SessionGoal,
@@ -90,53 +90,53 @@ pub(crate) struct ProvisionSession {
 
 impl ProvisionSession {
     /// Begins with the review of the plan for these facts.
-    pub(crate) fn new(spec: Arc<Spec>, planner: PlanFn, goal: SessionGoal, facts: Facts) -> Self {
+    pub fn new(spec: Arc<Spec>, planner: PlanFn, goal: SessionGoal, facts: Facts) -> Self {
         let (plan, apply) = (planner(&facts), Apply::new(spec.names(), PlanFn::clone(&planner)));
         Self { spec, planner, goal, stage: SessionStage::Review, plan, facts, apply, cancel: Cancel::No }
     }
 
-    pub(crate) fn spec(&self) -> &Spec {
+    pub fn spec(&self) -> &Spec {
         &self.spec
     }
 
-    pub(crate) fn stage(&self) -> SessionStage {
+    pub fn stage(&self) -> SessionStage {
         self.stage
     }
 
-    pub(crate) fn plan(&self) -> &Plan {
+    pub fn plan(&self) -> &Plan {
         &self.plan
     }
 
-    pub(crate) fn facts(&self) -> &Facts {
+    pub fn facts(&self) -> &Facts {
         &self.facts
     }
 
     /// The plan for a new reading, which still lacks its forecast; `None`: the cluster is to go anyway.
-    pub(crate) fn plan_to_forecast(&self, facts: &Facts) -> Option<Plan> {
+    pub fn plan_to_forecast(&self, facts: &Facts) -> Option<Plan> {
         (self.goal != SessionGoal::Destroy).then(|| (self.planner)(facts))
     }
 
     /// The run.
-    pub(crate) fn apply(&self) -> &Apply {
+    pub fn apply(&self) -> &Apply {
         &self.apply
     }
 
-    pub(crate) fn cancel(&self) -> Cancel {
+    pub fn cancel(&self) -> Cancel {
         self.cancel
     }
 
     /// Whether the failover test follows the steps.
-    pub(crate) fn tests_failover(&self) -> bool {
+    pub fn tests_failover(&self) -> bool {
         self.goal == SessionGoal::ApplyAndTest && self.plan.is_new
     }
 
     /// What the user must type: the name of the cluster if something is destroyed.
-    pub(crate) fn confirmation(&self) -> &str {
+    pub fn confirmation(&self) -> &str {
         if self.goal == SessionGoal::Destroy || self.plan.destroys() { &self.spec.name } else { "yes" }
     }
 
     /// Takes an event, and returns the orders.
-    pub(crate) fn handle(&mut self, event: SessionEvent, now: Stamp) -> Vec<SessionOrder> {
+    pub fn handle(&mut self, event: SessionEvent, now: Stamp) -> Vec<SessionOrder> {
         let orders = match (self.stage, event) {
             (_, SessionEvent::Interrupt { is_key }) => return self.interrupt(is_key, now),
             (SessionStage::Review, _) if self.plan.is_refused() => Vec::new(),
@@ -170,7 +170,7 @@ impl ProvisionSession {
     }
 
     /// Starts the failover test on the user's request; `None`: the run has not succeeded, or a test is running.
-    pub(crate) fn start_test(&mut self) -> Option<SessionOrder> {
+    pub fn start_test(&mut self) -> Option<SessionOrder> {
         if self.stage != SessionStage::Done || self.apply.outcome() != Some(&ApplyOutcome::Done) {
             return None;
         }

@@ -11,7 +11,7 @@ pub(crate) fn kind(signature: &str) -> &str {
 }
 
 /// The kinds of these signatures.
-pub(crate) fn kinds(signatures: &[String]) -> Vec<&str> {
+pub fn kinds(signatures: &[String]) -> Vec<&str> {
     signatures.iter().map(|signature| kind(signature)).collect()
 }
 

@@ -106,13 +106,13 @@ impl Spec {
     }
 
     /// The token timeout with the 650 ms that Corosync adds for each node beyond two.
-    pub(crate) fn token_in_force(&self) -> Duration {
+    pub fn token_in_force(&self) -> Duration {
         let further = u32::try_from(self.nodes.len().saturating_sub(2)).unwrap_or_default();
         self.corosync.token + Duration::from_millis(650) * further
     }
 
     /// Whether the nodes have a second link.
-    pub(crate) fn has_two_links(&self) -> bool {
+    pub fn has_two_links(&self) -> bool {
         self.nodes.iter().all(|node| node.link.is_some())
     }
 
@@ -454,7 +454,8 @@ impl Net {
     }
 
     /// The network itself: `10.0.0.0/24` for `10.0.0.1/24`.
-    pub(crate) fn network(self) -> Self {
+    #[doc(hidden)]
+    pub fn network(self) -> Self {
         let prefix = u32::from(self.prefix);
         let address = match self.address {
             IpAddr::V4(own) => IpAddr::V4((own.to_bits() & !u32::MAX.checked_shr(prefix).unwrap_or(0)).into()),
@@ -494,7 +495,8 @@ pub struct SpecError {
 
 impl SpecError {
     /// This error as a mistake in the text of its file.
-    pub(crate) fn located(&self, text: &str) -> Mistake {
+    #[doc(hidden)]
+    pub fn located(&self, text: &str) -> Mistake {
         let key = self.key.rsplit('.').next().unwrap_or_default();
         let span = input::locate(text, &self.key, |item| self.why.starts_with(&input::quoted(item.trim())));
         Mistake { message: format!("{}: {}", input::quoted(key).trim_matches('`'), self.why), span }

@@ -12,47 +12,47 @@ use crate::wire::Orderable as _;
 
 /// What a libvirt host, or the first of the existing servers, reports.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(crate) struct Survey {
+pub struct Survey {
     /// The active storage pools.
-    pub(crate) pools: Vec<String>,
-    pub(crate) media: Vec<PoolMedium>,
+    pub pools: Vec<String>,
+    pub media: Vec<PoolMedium>,
     /// The active libvirt networks.
-    pub(crate) networks: Vec<HostNetwork>,
+    pub networks: Vec<HostNetwork>,
     /// The addresses of neighbours, and those that DHCP has leased or reserved.
     pub(crate) used_addresses: BTreeSet<IpAddr>,
     /// Why a part is missing.
-    pub(crate) failure: Option<String>,
+    pub failure: Option<String>,
 }
 
 /// A cloud image or an ISO in a pool.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(crate) struct PoolMedium {
-    pub(crate) pool: String,
-    pub(crate) name: String,
-    pub(crate) path: String,
+pub struct PoolMedium {
+    pub pool: String,
+    pub name: String,
+    pub path: String,
 }
 
 /// A libvirt network.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct HostNetwork {
-    pub(crate) name: String,
+pub struct HostNetwork {
+    pub name: String,
     /// The addresses of the host in this network.
-    pub(crate) addresses: Vec<Net>,
+    pub addresses: Vec<Net>,
 }
 
 /// Whether a file is an ISO, by its name.
-pub(crate) fn is_iso(name: &str) -> bool {
+pub fn is_iso(name: &str) -> bool {
     name.rsplit_once('.').is_some_and(|(_, ending)| ending.eq_ignore_ascii_case("iso"))
 }
 
 /// The names in the output of `virsh pool-list --name` or `net-list --name`.
-pub(crate) fn listed_names(output: &str) -> Vec<String> {
+pub fn listed_names(output: &str) -> Vec<String> {
     output.lines().map(str::trim).filter(|name| !name.is_empty()).map(|name| Text::new(name).to_string()).collect()
 }
 
 impl Survey {
     /// Adds a pool with the output of `virsh vol-list`. The disks of machines, and what hatui made, are no media.
-    pub(crate) fn add_pool(&mut self, pool: &str, volumes: &str) {
+    pub fn add_pool(&mut self, pool: &str, volumes: &str) {
         self.pools.push(pool.to_owned());
         for (name, path) in volumes.lines().filter_map(|line| line.split_once(" /")) {
             let name = Text::new(name.trim()).to_string();
@@ -66,7 +66,7 @@ impl Survey {
     }
 
     /// Adds a network with the output of `virsh net-dumpxml`, and that of `ip -o addr show` for its bridge.
-    pub(crate) fn add_network(&mut self, name: &str, definition: &str, cards: &str) {
+    pub fn add_network(&mut self, name: &str, definition: &str, cards: &str) {
         let bridge = definition.split_once("<bridge name='").and_then(|(_, rest)| rest.split('\'').next());
         let addresses = cards
             .lines()
@@ -80,19 +80,19 @@ impl Survey {
     }
 
     /// Adds the output of `ip neigh show`. An entry without a hardware address is a question that no machine answered.
-    pub(crate) fn add_neighbours(&mut self, output: &str) {
+    pub fn add_neighbours(&mut self, output: &str) {
         for neighbour in output.lines().filter(|line| line.contains(" lladdr ")) {
             self.add_used(neighbour);
         }
     }
 
     /// Marks each address in a text as used, such as those of `virsh net-dhcp-leases`.
-    pub(crate) fn add_used(&mut self, text: &str) {
+    pub fn add_used(&mut self, text: &str) {
         self.used_addresses.extend(text.split([' ', '\n', '/', '\'']).filter_map(|token| token.parse::<IpAddr>().ok()));
     }
 
     /// The unused addresses of an IPv4 network, from `start` upwards and then from its beginning.
-    pub(crate) fn free_addresses(&self, network: Net, start: IpAddr) -> impl Iterator<Item = IpAddr> {
+    pub fn free_addresses(&self, network: Net, start: IpAddr) -> impl Iterator<Item = IpAddr> {
         let hosts = match network.network().address {
             // The first address is usually that of a router, and the last one is for broadcasts.
             IpAddr::V4(base) => {

@@ -35,7 +35,7 @@ fn operations(metadata: &AgentMetadata) -> impl Iterator<Item = &AdvisedAction> 
 }
 
 /// The description of an agent, with its required parameters first.
-pub(crate) fn description_lines(name: &str, metadata: &AgentMetadata, width: usize) -> Vec<Line> {
+pub fn description_lines(name: &str, metadata: &AgentMetadata, width: usize) -> Vec<Line> {
     let mut page = PageBuilder::new(width);
     let summary = if metadata.summary.is_empty() { String::new() } else { format!(" - {}", metadata.summary) };
     page.put(Line::of(Tone::Title, name).then(summary));
@@ -121,15 +121,15 @@ fn document(session: &Session, agents: &Value, agent: &Value, error: Option<Json
     format!("{json:#}\n")
 }
 
-pub(crate) fn agents_json(session: &Session, names: &[&str]) -> String {
+pub fn agents_json(session: &Session, names: &[&str]) -> String {
     document(session, &json!(names), &Value::Null, None)
 }
 
-pub(crate) fn error_json(session: &Session, error: JsonError<'_>) -> String {
+pub fn error_json(session: &Session, error: JsonError<'_>) -> String {
     document(session, &Value::Null, &Value::Null, Some(error))
 }
 
-pub(crate) fn description_json(session: &Session, name: &str, metadata: &AgentMetadata) -> String {
+pub fn description_json(session: &Session, name: &str, metadata: &AgentMetadata) -> String {
     let operations = operations(metadata).map(|action| {
         json!({ "name": action.name, "interval": action.interval, "timeout": action.timeout, "role": action.role })
     });

@@ -44,7 +44,7 @@ pub fn progress_lines(spec: &Spec, apply: &Apply, now: Stamp, width: usize) -> V
 }
 
 /// A bar for the whole run, with the time that is left; `None`: no step has run yet, or the run has ended.
-pub(crate) fn progress_bar(apply: &Apply, now: Stamp) -> Option<String> {
+pub fn progress_bar(apply: &Apply, now: Stamp) -> Option<String> {
     const COLUMNS: u32 = 30;
     let times = apply.times(now);
     if times.is_empty() || apply.outcome().is_some() {

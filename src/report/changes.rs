@@ -14,7 +14,7 @@ use crate::wire::Argv;
 const VERSION: u32 = 1;
 
 /// `hatui`: the program with the options that select this cluster.
-pub(crate) fn change_lines(session: &Session, hatui: &Argv) -> Vec<Line> {
+pub fn change_lines(session: &Session, hatui: &Argv) -> Vec<Line> {
     let offset = session.utc_offset_s();
     let mut lines = Vec::new();
     for row in &session.undo_list().rows {
@@ -26,7 +26,7 @@ pub(crate) fn change_lines(session: &Session, hatui: &Argv) -> Vec<Line> {
     lines
 }
 
-pub(crate) fn changes_json(session: &Session, hatui: &Argv, error: Option<JsonError<'_>>) -> String {
+pub fn changes_json(session: &Session, hatui: &Argv, error: Option<JsonError<'_>>) -> String {
     let rows = session.undo_list().rows.iter().map(|row| change_json(row, hatui));
     let json = json!({
         "hatui_changes": VERSION,

@@ -13,20 +13,20 @@ const FIRST_LINE: usize = 110;
 /// The most findings that are listed: Nagios reads 8 KiB.
 const LISTED: usize = 30;
 
-pub(crate) struct CheckOptions {
-    pub(crate) if_unreachable: Verdict,
-    pub(crate) with_fixes: bool,
-    pub(crate) ascii: bool,
-    pub(crate) took: Duration,
-    pub(crate) timeout: Duration,
+pub struct CheckOptions {
+    pub if_unreachable: Verdict,
+    pub with_fixes: bool,
+    pub ascii: bool,
+    pub took: Duration,
+    pub timeout: Duration,
 }
 
-pub(crate) struct CheckResult {
-    pub(crate) verdict: Verdict,
-    pub(crate) text: String,
+pub struct CheckResult {
+    pub verdict: Verdict,
+    pub text: String,
 }
 
-pub(crate) fn result(session: &Session, options: &CheckOptions) -> CheckResult {
+pub fn result(session: &Session, options: &CheckOptions) -> CheckResult {
     let (cluster, headline) = (session.live(), final_headline(session));
     let (verdict, headline) = match cluster.verdict() {
         Verdict::Unknown if is_unreachable(cluster) => (options.if_unreachable, headline.to_string()),
@@ -57,7 +57,7 @@ pub(crate) fn result(session: &Session, options: &CheckOptions) -> CheckResult {
 }
 
 /// The output for an error of the plugin itself.
-pub(crate) fn failure(message: &str) -> String {
+pub fn failure(message: &str) -> String {
     let message = lines::plain(message.lines().map(|line| Line::plain(Text::new(line).as_str())), false);
     format!("HATUI UNKNOWN: {}", without_separator(&message))
 }

@@ -34,7 +34,7 @@ pub(super) fn diff_lines(spec: &Spec, plan: &Plan) -> Vec<Line> {
 }
 
 /// The last change comes first, because it may rely on the earlier ones.
-pub(crate) fn undo_lines(changes: &[PlannedChange], is_unfinished: bool) -> Vec<Line> {
+pub fn undo_lines(changes: &[PlannedChange], is_unfinished: bool) -> Vec<Line> {
     let mut lines: Vec<Line> = Vec::new();
     if changes.is_empty() && is_unfinished {
         put(&mut lines, Tone::Title, "The run has begun no change, so the cluster is unchanged.");
@@ -64,7 +64,7 @@ pub(crate) fn undo_lines(changes: &[PlannedChange], is_unfinished: bool) -> Vec<
 }
 
 /// The JSON of a plan, with its changes. `outcome`: `None` if it has not run.
-pub(crate) fn completion_json(spec: &Spec, facts: &Facts, plan: &Plan, outcome: Option<&ApplyOutcome>) -> String {
+pub fn completion_json(spec: &Spec, facts: &Facts, plan: &Plan, outcome: Option<&ApplyOutcome>) -> String {
     let mut json = plan_json(spec, facts, plan);
     let changes = Outline::of(spec, facts).changes.into_iter();
     json["changes"] =

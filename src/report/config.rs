@@ -15,16 +15,12 @@ use crate::text::Line;
 /// The version of the format; it rises when a key is removed or changes its meaning.
 const CONFIG_VERSION: u32 = 1;
 
-pub(crate) fn config_lines(listing: &ConfigListing, names: &[String], width: usize) -> Vec<Line> {
+pub fn config_lines(listing: &ConfigListing, names: &[String], width: usize) -> Vec<Line> {
     let rows = listing.rows(&RowSelection { names: names.to_vec(), ..RowSelection::default() });
     rows.iter().flat_map(|row| row.lines(width)).collect()
 }
 
-pub(crate) fn config_json(
-    session: &Session,
-    reading: Result<&ConfigListing, JsonError<'_>>,
-    names: &[String],
-) -> String {
+pub fn config_json(session: &Session, reading: Result<&ConfigListing, JsonError<'_>>, names: &[String]) -> String {
     let listing = reading.ok();
     let denied = listing.and_then(|listing| listing.denied.as_ref());
     let json = json!({

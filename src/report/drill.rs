@@ -29,7 +29,7 @@ const VERSION: u32 = 1;
 
 const NOT_ASKED: &str = "not asked for";
 
-pub(crate) struct DrillReport<'a> {
+pub struct DrillReport<'a> {
     session: &'a Session,
     drill: &'a Drill,
     client: &'a ServiceClient,
@@ -46,13 +46,13 @@ struct Untested {
 }
 
 impl<'a> DrillReport<'a> {
-    pub(crate) fn of(session: &'a Session, context: &'a RecordContext) -> Option<Self> {
+    pub fn of(session: &'a Session, context: &'a RecordContext) -> Option<Self> {
         Some(Self { session, drill: session.drill()?, client: session.client()?, context })
     }
 
     /// 0: all as forecast, or possible. 1: the same, but a fault was left out or the client proves nothing. 2: refused, a surprise,
     /// or cancelled. 3: unknown.
-    pub(crate) fn exit_code(&self) -> u8 {
+    pub fn exit_code(&self) -> u8 {
         self.drill.proof(self.client).exit_code()
     }
 
@@ -156,7 +156,7 @@ impl<'a> DrillReport<'a> {
         all
     }
 
-    pub(crate) fn put_leftovers(&self, page: &mut PageBuilder) {
+    pub fn put_leftovers(&self, page: &mut PageBuilder) {
         for (index, leftover) in self.session.drill_leftovers(&self.context.hatui).into_iter().enumerate() {
             if index == 0 {
                 page.heading("Left over:");
@@ -165,7 +165,7 @@ impl<'a> DrillReport<'a> {
         }
     }
 
-    pub(crate) fn record(&self) -> RunRecord {
+    pub fn record(&self) -> RunRecord {
         let (service, results) = (&self.client.service, &self.drill.results);
         let of_fault = |(number, result): (usize, &FaultResult)| {
             let began = row("began", time(result.began, self.session.utc_offset_s()));
@@ -184,7 +184,7 @@ impl<'a> DrillReport<'a> {
     }
 
     /// On a terminal, a command must not be wrapped, so [`Self::put_leftovers`] prints these.
-    pub(crate) fn markdown(&self) -> String {
+    pub fn markdown(&self) -> String {
         let mut record = self.record();
         let leftovers = self.session.drill_leftovers(&self.context.hatui).into_iter();
         record.sections.push(section("Left over", leftovers.map(|leftover| row("left", leftover))));
@@ -199,7 +199,7 @@ impl<'a> DrillReport<'a> {
         section("Not tested", rows.chain(unasked.map(|words| row(NOT_ASKED, words))))
     }
 
-    pub(crate) fn json(&self) -> String {
+    pub fn json(&self) -> String {
         let node = |name: &NodeName| {
             let versions = run_record::versions_on(self.session.live(), name)
                 .iter()
@@ -242,11 +242,11 @@ impl<'a> DrillReport<'a> {
     }
 }
 
-pub(crate) fn drill_error_json(error: JsonError<'_>) -> String {
+pub fn drill_error_json(error: JsonError<'_>) -> String {
     format!("{:#}\n", json!({ "hatui_drill": VERSION, "error": error }))
 }
 
-pub(crate) fn abandon_json(text: &str, exit_code: u8) -> String {
+pub fn abandon_json(text: &str, exit_code: u8) -> String {
     let state = if exit_code == 0 { "cancelled" } else { "refused" };
     format!("{:#}\n", json!({ "hatui_drill": VERSION, "state": state, "why": text, "exit_code": exit_code }))
 }
@@ -361,7 +361,7 @@ fn result_json(result: &FaultResult) -> Value {
 }
 
 /// The times in the JSON of earlier drills of the same service on the same nodes. What cannot be read has none.
-pub(crate) fn measurements(records: &[String], session: &Session, service: &ResourceId) -> Measurements {
+pub fn measurements(records: &[String], session: &Session, service: &ResourceId) -> Measurements {
     let is_known_node = |node: &Value| {
         node["name"].as_str().is_some_and(|name| session.live().state().node(&NodeName::new(name)).is_some())
     };

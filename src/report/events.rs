@@ -26,12 +26,12 @@ struct JsonEvent<'a> {
 }
 
 /// The events from number `from` on, oldest first, one JSON object per line.
-pub(crate) fn events_json(session: &Session, from: usize) -> String {
+pub fn events_json(session: &Session, from: usize) -> String {
     let context = context(session);
     plain(events_from(session, from).map(|event| Line::plain(json_line(&context, event))), false)
 }
 
-pub(crate) fn event_lines(session: &Session, from: usize) -> Vec<Line> {
+pub fn event_lines(session: &Session, from: usize) -> Vec<Line> {
     let context = context(session);
     events_from(session, from).map(|event| text_line(&context, event)).collect()
 }

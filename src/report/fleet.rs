@@ -8,15 +8,15 @@ use crate::session::ClusterSummary;
 use crate::text::clock::rfc3339;
 use crate::text::{Line, list_lines};
 
-pub(crate) fn worst(summaries: &[ClusterSummary]) -> Verdict {
+pub fn worst(summaries: &[ClusterSummary]) -> Verdict {
     summaries.first().map_or(Verdict::Unknown, |summary| summary.verdict)
 }
 
-pub(crate) fn lines(summaries: &[ClusterSummary]) -> Vec<Line> {
+pub fn lines(summaries: &[ClusterSummary]) -> Vec<Line> {
     list_lines(summaries.iter().map(ClusterSummary::cells).collect(), usize::MAX)
 }
 
-pub(crate) fn json(summaries: &[ClusterSummary]) -> String {
+pub fn json(summaries: &[ClusterSummary]) -> String {
     let cluster = |summary: &ClusterSummary| {
         json!({
             "name": summary.name,

@@ -15,7 +15,7 @@ const WIDTH: usize = 100;
 const ABOUT_SECRETS: &str = "No rule finds every secret in free text: read this report before you pass it on.";
 
 /// The report about some or all incidents of a history.
-pub(crate) fn report(history: &History, incidents: &[Incident], format: ReportFormat, ascii: bool) -> String {
+pub fn report(history: &History, incidents: &[Incident], format: ReportFormat, ascii: bool) -> String {
     let body = match format {
         ReportFormat::Text => lines(history, incidents, WIDTH, None),
         ReportFormat::Markdown => markdown::lines(history, incidents).into_iter().map(Line::plain).collect(),
@@ -37,7 +37,7 @@ fn title(history: &History, incidents: &[Incident]) -> String {
 }
 
 /// `screen_width` cuts the rows of the summary. A pipe or a file has none, and gets whole rows.
-pub(crate) fn lines(history: &History, incidents: &[Incident], width: usize, screen_width: Option<usize>) -> Vec<Line> {
+pub fn lines(history: &History, incidents: &[Incident], width: usize, screen_width: Option<usize>) -> Vec<Line> {
     let mut page = PageBuilder::new(width);
     page.put(Line::plain(title(history, incidents)));
     for row in list_lines(

@@ -4,7 +4,7 @@ use crate::text::Line;
 use crate::text::ascii::to_ascii;
 
 /// The text of the lines, without trailing spaces.
-pub(crate) fn plain(lines: impl IntoIterator<Item = Line>, ascii: bool) -> String {
+pub fn plain(lines: impl IntoIterator<Item = Line>, ascii: bool) -> String {
     let mut text = String::new();
     for line in lines {
         let content = line.text();

@@ -12,11 +12,11 @@ use crate::text::{Line, Tone, labels};
 const VERSION: u32 = 1;
 
 /// The lines, oldest first, as JSON (`docs/reference/json/logs.md`).
-pub(crate) fn logs_json(logs: &Logs) -> String {
+pub fn logs_json(logs: &Logs) -> String {
     plain(logs.lines.iter().map(|(node, line)| Line::plain(json_line(node, line))), false)
 }
 
-pub(crate) fn log_lines(session: &Session, logs: &Logs) -> Vec<Line> {
+pub fn log_lines(session: &Session, logs: &Logs) -> Vec<Line> {
     logs.lines.iter().map(|(node, line)| text_line(node, line, session.utc_offset_s())).collect()
 }
 

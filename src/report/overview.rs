@@ -25,7 +25,7 @@ pub fn overview_text(spec: &Spec, facts: &Facts, plan: &Plan, tests_failover: bo
 }
 
 /// The consequences of a plan, the worst first, and then its checks. `tests_failover`: whether the failover test follows.
-pub(crate) fn overview_lines(spec: &Spec, facts: &Facts, plan: &Plan, tests_failover: bool) -> Vec<Line> {
+pub fn overview_lines(spec: &Spec, facts: &Facts, plan: &Plan, tests_failover: bool) -> Vec<Line> {
     let mut lines = vec![headline(spec, plan, tests_failover.then(|| failover_test_estimate(spec, facts)))];
     let mut checks = plan.checks.clone();
     if !plan.is_refused() && !plan.steps.is_empty() {
@@ -70,7 +70,7 @@ pub(crate) fn overview_lines(spec: &Spec, facts: &Facts, plan: &Plan, tests_fail
 }
 
 /// How to reach each ready service.
-pub(crate) fn connection_lines(spec: &Spec) -> Vec<String> {
+pub fn connection_lines(spec: &Spec) -> Vec<String> {
     spec.volumes.iter().filter_map(Volume::connection).collect()
 }
 

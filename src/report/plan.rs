@@ -111,7 +111,7 @@ fn verdict_json(current: &CurrentAction) -> Option<Value> {
 }
 
 /// The current action as JSON, or the error before its plan.
-pub(crate) fn action_json(session: &Session, error: Option<JsonError<'_>>) -> String {
+pub fn action_json(session: &Session, error: Option<JsonError<'_>>) -> String {
     let current = session.actions().current_action().filter(|_| error.is_none());
     let stage = current.map(|current| &current.stage);
     let plan = stage.and_then(Stage::plan);
@@ -192,7 +192,7 @@ fn command(plan: &ActionPlan, step: &ActionStep) -> Value {
 }
 
 /// The current action as lines of at most `width` columns. Commands and fixes are not wrapped.
-pub(crate) fn plan_lines(session: &Session, width: usize) -> Vec<Line> {
+pub fn plan_lines(session: &Session, width: usize) -> Vec<Line> {
     let page = crate::pages::action::page(session, width, crate::text::CommandLayout::Whole, false);
     // A refusal and a verdict begin with the action; a preview has it only in the frame of the page.
     let is_preview =
@@ -204,7 +204,7 @@ pub(crate) fn plan_lines(session: &Session, width: usize) -> Vec<Line> {
 }
 
 /// The dangers, interruptions and warnings of the current preview, the worst first.
-pub(crate) fn warning_lines(session: &Session) -> Vec<Line> {
+pub fn warning_lines(session: &Session) -> Vec<Line> {
     let Some(Stage::Ready { plan, preview }) = session.actions().current_action().map(|current| &current.stage) else {
         return Vec::new();
     };

@@ -45,7 +45,7 @@ pub fn provision_lines(spec: &Spec, facts: &Facts, plan: &Plan, details: bool) -
 }
 
 /// The steps of each phase by machine.
-pub(crate) fn step_lines(spec: &Spec, facts: &Facts, plan: &Plan, details: bool) -> Vec<Line> {
+pub fn step_lines(spec: &Spec, facts: &Facts, plan: &Plan, details: bool) -> Vec<Line> {
     let mut lines = Vec::new();
     for phase in Phase::ALL {
         let of_phase = || plan.steps.iter().filter(move |step| step.phase == phase);

@@ -18,7 +18,7 @@ use crate::text::clock::{rfc3339, time, unseen_text};
 
 const VERSION: u32 = 1;
 
-pub(crate) fn rolling_record(session: &Session, patching: &Patching, context: &RecordContext) -> RunRecord {
+pub fn rolling_record(session: &Session, patching: &Patching, context: &RecordContext) -> RunRecord {
     let began = patching.confirmed_at.unwrap_or(session.now());
     let mut facts = vec![row("order", title(patching))];
     facts.extend(run_record::circumstances(session, began, context.operator.as_deref(), &patching.listed));
@@ -80,7 +80,7 @@ fn summary_row(patching: &Patching, node: &NodeName) -> SummaryRow {
     SummaryRow { subject: node.to_string(), expected, happened, downtime, is_as_expected: tone == Tone::Good }
 }
 
-pub(crate) fn rolling_json(session: &Session, context: &RecordContext, error: Option<JsonError<'_>>) -> String {
+pub fn rolling_json(session: &Session, context: &RecordContext, error: Option<JsonError<'_>>) -> String {
     let patching = session.patching();
     let order = patching.map(|patching| &patching.run.order);
     let (state, stop) = match patching.map(|patching| &patching.phase) {
@@ -152,7 +152,7 @@ fn node_json(patching: &Patching, node: &NodeName) -> Value {
 }
 
 /// The answer of a gate. `missing`: `None` if it is open.
-pub(crate) fn gate_json(session: &Session, node: Option<&str>, missing: Option<&NotWhole>, claim: &Claim) -> String {
+pub fn gate_json(session: &Session, node: Option<&str>, missing: Option<&NotWhole>, claim: &Claim) -> String {
     let json = json!({
         "hatui_gate": VERSION,
         "simulated": session.is_simulated(),

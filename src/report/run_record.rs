@@ -56,7 +56,7 @@ pub(super) fn section(title: impl Into<String>, rows: impl IntoIterator<Item = R
 }
 
 #[derive(Debug)]
-pub(crate) struct RunRecord {
+pub struct RunRecord {
     pub(super) verdict: String,
     pub(super) exit_code: u8,
     /// The head of the first column.
@@ -75,7 +75,7 @@ impl RunRecord {
         self.sections.iter().filter(|section| !section.rows.is_empty())
     }
 
-    pub(crate) fn put_text(&self, page: &mut PageBuilder) {
+    pub fn put_text(&self, page: &mut PageBuilder) {
         let tone = [Tone::Good, Tone::Warn].get(usize::from(self.exit_code)).copied().unwrap_or(Tone::Bad);
         page.put(Line::of(tone, &self.verdict));
         if !self.summary.is_empty() {
@@ -105,7 +105,7 @@ impl RunRecord {
         }
     }
 
-    pub(crate) fn markdown(&self) -> String {
+    pub fn markdown(&self) -> String {
         let mut text = MarkdownText::default();
         text.heading(1, &self.verdict);
         for row in &self.summary {
@@ -201,21 +201,21 @@ pub(super) fn versions_on<'a>(cluster: &'a Cluster, node: &NodeName) -> &'a [(Te
 
 /// What a record has besides the state of its run.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct RecordContext {
+pub struct RecordContext {
     /// How hatui is called for this cluster.
-    pub(crate) hatui: String,
+    pub hatui: String,
     /// The user and the host.
-    pub(crate) operator: Option<String>,
-    pub(crate) cluster: ClusterDescription,
+    pub operator: Option<String>,
+    pub cluster: ClusterDescription,
 }
 
 /// The cluster before a run: versions, fence devices, timeouts, and the parts of its services. It has no parameter of an agent.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct ClusterDescription(Vec<RecordRow>);
+pub struct ClusterDescription(Vec<RecordRow>);
 
 impl ClusterDescription {
     /// A drill lists only the parts of its client's service.
-    pub(crate) fn of(session: &Session, kind: RunKind) -> Self {
+    pub fn of(session: &Session, kind: RunKind) -> Self {
         let client = if kind == RunKind::Drill { session.client() } else { None };
         let is_wanted = |item: &Item| client.is_none_or(|client| *item.id() == client.service);
         let cluster = session.live();

@@ -13,41 +13,33 @@ const NONE: &str = "none";
 const UNKNOWN: &str = "unknown: no data";
 
 /// A part of the status that can be printed alone.
-pub(crate) struct StatusSection {
+pub struct StatusSection {
     write: fn(&PageContext<'_>, &StatusFilter, &mut PageBuilder),
     narrowed_by: &'static [OperandKind],
     /// The fix for a wrong name.
-    pub(crate) fix: &'static str,
+    pub fix: &'static str,
 }
 
 const RESOURCE_OR_NODE: &[OperandKind] = &[OperandKind::Resource, OperandKind::Node];
 
 impl StatusSection {
-    pub(crate) const NODES: Self =
-        Self { write: text::nodes, narrowed_by: &[OperandKind::Node], fix: "hatui node status" };
-    pub(crate) const RESOURCES: Self =
-        Self { write: resources, narrowed_by: RESOURCE_OR_NODE, fix: "hatui resource status" };
-    pub(crate) const FAILURES: Self = Self {
+    pub const NODES: Self = Self { write: text::nodes, narrowed_by: &[OperandKind::Node], fix: "hatui node status" };
+    pub const RESOURCES: Self = Self { write: resources, narrowed_by: RESOURCE_OR_NODE, fix: "hatui resource status" };
+    pub const FAILURES: Self = Self {
         write: failures,
         narrowed_by: RESOURCE_OR_NODE,
         fix: "`hatui resource failcount` prints all; `hatui resource cleanup` resets them",
     };
-    pub(crate) const DRBD: Self =
-        Self { write: replication, narrowed_by: &[OperandKind::Drbd], fix: "hatui drbd status" };
-    pub(crate) const QUORUM: Self =
+    pub const DRBD: Self = Self { write: replication, narrowed_by: &[OperandKind::Drbd], fix: "hatui drbd status" };
+    pub const QUORUM: Self =
         Self { write: |context, _, page| text::quorum(context, page), narrowed_by: &[], fix: "hatui quorum status" };
-    pub(crate) const FENCE_DEVICES: Self =
+    pub const FENCE_DEVICES: Self =
         Self { write: fence_devices, narrowed_by: RESOURCE_OR_NODE, fix: "hatui stonith status" };
-    pub(crate) const FENCE_HISTORY: Self =
+    pub const FENCE_HISTORY: Self =
         Self { write: fence_history, narrowed_by: &[OperandKind::Node], fix: "hatui stonith history" };
 
     /// The text for these resources and nodes, or for all. The error is the message for a wrong name.
-    pub(crate) fn lines(
-        &self,
-        session: &Session,
-        names: &[String],
-        options: &TextOptions,
-    ) -> Result<Vec<Line>, String> {
+    pub fn lines(&self, session: &Session, names: &[String], options: &TextOptions) -> Result<Vec<Line>, String> {
         let filter = StatusFilter::of(names, self.narrowed_by, session.situation())?;
         let context =
             PageContext { cluster: session.live(), now: session.now(), utc_offset_s: options.utc_offset_s, filter: "" };

@@ -9,12 +9,7 @@ use crate::model::{Attention, Cluster, Item, Primitive, ReplicaSet, Rule};
 use crate::text::{CommandLayout, Line, PageBuilder, PageContext, Tone, labels};
 use crate::wire::Stamp;
 
-pub(crate) fn short_status_lines(
-    cluster: &Cluster,
-    title: Option<&str>,
-    now: Stamp,
-    options: &TextOptions,
-) -> Vec<Line> {
+pub fn short_status_lines(cluster: &Cluster, title: Option<&str>, now: Stamp, options: &TextOptions) -> Vec<Line> {
     let context = PageContext { cluster, now, utc_offset_s: options.utc_offset_s, filter: "" };
     let mut page = PageBuilder::with_layout(options.width.max(20), CommandLayout::Whole);
     text::first_line(&context, title, options, &mut page);

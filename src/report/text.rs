@@ -41,7 +41,7 @@ pub fn text(cluster: &Cluster, title: Option<&str>, now: Stamp, options: &TextOp
     lines::plain(status_lines(cluster, title, now, options, CommandLayout::Folded), options.ascii)
 }
 
-pub(crate) fn status_lines(
+pub fn status_lines(
     cluster: &Cluster,
     title: Option<&str>,
     now: Stamp,

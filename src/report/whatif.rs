@@ -98,7 +98,7 @@ fn time_json(time: &FailoverTime) -> Value {
 }
 
 /// The answers as JSON, or the error before the first question.
-pub(crate) fn answers_json(session: &Session, kind: Result<QueryKind, JsonError<'_>>) -> String {
+pub fn answers_json(session: &Session, kind: Result<QueryKind, JsonError<'_>>) -> String {
     let query = kind.ok().and_then(|kind| session.queries().of(kind));
     let matrix = query.map(|query| &query.matrix);
     let outlook = matrix.map_or(Outlook::Unknown, Matrix::outlook);
@@ -122,7 +122,7 @@ pub(crate) fn answers_json(session: &Session, kind: Result<QueryKind, JsonError<
 /// The answers as text of at most `width` columns; empty if no such question was asked.
 ///
 /// A few answers are printed in full, the worst first. Many are printed as a table, with the reasons of those that are not fine.
-pub(crate) fn what_if_lines(session: &Session, kind: QueryKind, width: usize, layout: CommandLayout) -> Vec<Line> {
+pub fn what_if_lines(session: &Session, kind: QueryKind, width: usize, layout: CommandLayout) -> Vec<Line> {
     let Some(query) = session.queries().of(kind) else { return Vec::new() };
     let rows = query.matrix.rows();
     let is_grid = kind == QueryKind::Matrix && rows.len() > FEW;

@@ -67,7 +67,7 @@ fn on_node(cluster: &Cluster, place: &NodeAnswer) -> Value {
 }
 
 /// The explanation for `resource` as JSON, or the error before it.
-pub(crate) fn explanation_json(session: &Session, resource: &ResourceId, error: Option<JsonError<'_>>) -> String {
+pub fn explanation_json(session: &Session, resource: &ResourceId, error: Option<JsonError<'_>>) -> String {
     let explanation = session.explanation().filter(|_| error.is_none());
     let why = explanation.and_then(|explanation| explanation.answer.as_ref());
     let json = json!({
@@ -90,7 +90,7 @@ pub(crate) fn explanation_json(session: &Session, resource: &ResourceId, error: 
 }
 
 /// The explanation as text of at most `width` columns; empty if there is none.
-pub(crate) fn why_lines(session: &Session, width: usize, layout: CommandLayout) -> Vec<Line> {
+pub fn why_lines(session: &Session, width: usize, layout: CommandLayout) -> Vec<Line> {
     session
         .explanation()
         .map(|_| crate::pages::why::page(session, &crate::pages::context(session), width, layout))
@@ -99,7 +99,7 @@ pub(crate) fn why_lines(session: &Session, width: usize, layout: CommandLayout) 
 }
 
 /// What is known without a status: the first failure, and the nodes in trouble.
-pub(crate) fn trouble_lines(session: &Session, resource: &ResourceId, width: usize) -> Vec<Line> {
+pub fn trouble_lines(session: &Session, resource: &ResourceId, width: usize) -> Vec<Line> {
     let mut page = PageBuilder::with_layout(width, CommandLayout::Whole);
     trouble::first_failure(&crate::pages::context(session), &|_| true, &mut page);
     trouble::comparisons(session.live(), resource, &|_| true, &mut page);
@@ -107,7 +107,7 @@ pub(crate) fn trouble_lines(session: &Session, resource: &ResourceId, width: usi
 }
 
 /// The files that differ between each node in trouble and its peer.
-pub(crate) fn file_diff_lines(cluster: &Cluster, now: Stamp) -> Vec<Line> {
+pub fn file_diff_lines(cluster: &Cluster, now: Stamp) -> Vec<Line> {
     let mut lines = Vec::new();
     let troubles = &cluster.readiness().inspection.troubles;
     let troubled_nodes = cluster.troubled_nodes(now);

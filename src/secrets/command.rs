@@ -11,7 +11,7 @@ const PIPE: u8 = b'\x0c';
 const WORD_END: u8 = b'\r';
 
 /// The words of a command without its secrets. One word can name the next, as `--password` does.
-pub(crate) fn hidden_words(words: &[String]) -> Vec<String> {
+pub fn hidden_words(words: &[String]) -> Vec<String> {
     let is_script = |position: usize| is_script_next(&words[..position]);
     let plain =
         |(position, word): (usize, &String)| if is_script(position) { without_operators(word) } else { word.clone() };

@@ -10,11 +10,11 @@ use super::{HIDDEN_IN_TEXT, replaced};
 
 /// A text that has passed the gate. The writers take nothing else.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(crate) struct Outgoing(String);
+pub struct Outgoing(String);
 
 /// What must stay whole to work.
 #[derive(Debug, Clone, Copy)]
-pub(crate) enum Exception {
+pub enum Exception {
     Backup,
     /// The journal and the stored edits, from which a change is undone.
     Undo,
@@ -26,7 +26,7 @@ pub(crate) enum Exception {
 
 impl Outgoing {
     /// Hides secrets, and replaces each control character but tabs and line ends. JSON and metrics stay valid.
-    pub(crate) fn of(text: &str) -> Self {
+    pub fn of(text: &str) -> Self {
         let mut clean = String::with_capacity(text.len());
         for line in text.split_inclusive('\n') {
             let public = replaced(line.as_bytes(), covered_parts(line), HIDDEN_IN_TEXT);
@@ -37,7 +37,7 @@ impl Outgoing {
     }
 
     /// The same for a text that hatui has coloured: the sequences that select a style stay.
-    pub(crate) fn coloured(text: &str) -> Self {
+    pub fn coloured(text: &str) -> Self {
         const START: &str = "\x1b[";
         let mut parts = text.split(START);
         let mut clean = Self::of(parts.next().unwrap_or_default()).0;
@@ -49,15 +49,15 @@ impl Outgoing {
         Self(clean)
     }
 
-    pub(crate) fn whole(text: impl Into<String>, _: Exception) -> Self {
+    pub fn whole(text: impl Into<String>, _: Exception) -> Self {
         Self(text.into())
     }
 
-    pub(crate) fn as_str(&self) -> &str {
+    pub fn as_str(&self) -> &str {
         &self.0
     }
 
-    pub(crate) fn as_bytes(&self) -> &[u8] {
+    pub fn as_bytes(&self) -> &[u8] {
         self.0.as_bytes()
     }
 }
@@ -77,12 +77,12 @@ impl Add for Outgoing {
 }
 
 /// The bytes of a row of the screen that must be covered. Its cells cannot hold a control character.
-pub(crate) fn covered_parts(row: &str) -> Vec<Range<usize>> {
+pub fn covered_parts(row: &str) -> Vec<Range<usize>> {
     [sure_secrets(row), super::known::secrets(row)].concat()
 }
 
 /// Whether `c` can move the cursor, hide text or change its direction.
-pub(crate) fn is_unsafe_char(c: char) -> bool {
+pub fn is_unsafe_char(c: char) -> bool {
     c.is_control()
         || matches!(c, '\u{061C}' | '\u{200B}'..='\u{200F}' | '\u{2028}'..='\u{202E}' | '\u{2060}'..='\u{206F}' | '\u{FEFF}' | '\u{FFF9}'..='\u{FFFB}' | '\u{E0000}'..='\u{E007F}')
 }

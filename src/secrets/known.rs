@@ -31,11 +31,11 @@ fn with_values<T>(work: impl FnOnce(&mut BTreeSet<String>) -> T) -> T {
     work(&mut VALUES.lock().unwrap_or_else(PoisonError::into_inner))
 }
 
-pub(crate) fn names_secret(name: &str) -> bool {
+pub fn names_secret(name: &str) -> bool {
     is_secret(name) && !ABOUT_A_SECRET.iter().any(|end| name.replace('-', "_").ends_with(end))
 }
 
-pub(crate) fn add(value: &str) {
+pub fn add(value: &str) {
     let is_word = value.chars().skip(1).all(|c| c.is_ascii_lowercase() || " -_".contains(c));
     let shortest = if is_word || !value.contains(char::is_alphabetic) { SHORTEST_PLAIN } else { SHORTEST };
     // A path, or what stands for a secret.
@@ -50,7 +50,7 @@ pub(crate) fn add(value: &str) {
 }
 
 /// Adds the secrets of a CIB, but for those that are also part of a name in it.
-pub(crate) fn add_of_cib(cib: &[u8]) {
+pub fn add_of_cib(cib: &[u8]) {
     let text = String::from_utf8_lossy(cib);
     let configuration = text.split("</configuration>").next().unwrap_or_default();
     let (mut found, mut names) = (BTreeSet::new(), Vec::new());

@@ -15,7 +15,7 @@
 mod command;
 mod free_text;
 mod gate;
-pub(crate) mod known;
+pub mod known;
 mod xml;
 
 use core::ops::Range;
@@ -23,12 +23,12 @@ use std::borrow::Cow;
 
 use hatui_parsers::cib::is_secret;
 
-pub(crate) use command::hidden_words;
-pub(crate) use gate::{Exception, Outgoing, covered_parts, is_unsafe_char};
+pub use command::hidden_words;
+pub use gate::{Exception, Outgoing, covered_parts, is_unsafe_char};
 use xml::Attribute;
 
 /// The placeholder for a secret within a text. It does not tell the length.
-pub(crate) const HIDDEN_IN_TEXT: &str = "****";
+pub const HIDDEN_IN_TEXT: &str = "****";
 
 /// The placeholder for a whole value.
 const HIDDEN: &str = "•••";
@@ -57,14 +57,14 @@ pub fn without_secrets(output: Vec<u8>) -> Vec<u8> {
 }
 
 /// Masks the secrets in error output, which is free text: the tools quote exit reasons there.
-pub(crate) fn errors_without_secrets(output: Vec<u8>) -> Vec<u8> {
+pub fn errors_without_secrets(output: Vec<u8>) -> Vec<u8> {
     let output = without_secrets(output);
     let secrets = free_text::secrets(&to_ascii(&output));
     masked(output, secrets)
 }
 
 /// A free text without its secrets.
-pub(crate) fn hidden(text: &str) -> String {
+pub fn hidden(text: &str) -> String {
     let secrets = [free_text::secrets(text), known::secrets(text)].concat();
     String::from_utf8_lossy(&replaced(text.as_bytes(), secrets, HIDDEN_IN_TEXT)).into_owned()
 }
@@ -75,12 +75,12 @@ pub(crate) fn first_secret(text: &str) -> Option<usize> {
 }
 
 /// Whether a part of this text may have been hidden, so that logic must not compare it.
-pub(crate) fn has_hidden_part(text: &str) -> bool {
+pub fn has_hidden_part(text: &str) -> bool {
     text.contains(HIDDEN_IN_TEXT)
 }
 
 /// A value of the configuration without the secrets in it; `None`: it contains none.
-pub(crate) fn public_part(value: &str) -> Option<String> {
+pub fn public_part(value: &str) -> Option<String> {
     // Most values are one name, number or path, and are spared the search. A token is longer.
     let is_simple = value.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'-' | b'_' | b'.' | b'/'));
     if is_simple && !value.starts_with('-') && (value.len() < 19 || value.starts_with('/')) {
@@ -96,7 +96,7 @@ pub(crate) fn public_part(value: &str) -> Option<String> {
 }
 
 /// A document of `crm_mon` without the secrets in the exit reasons of its operations and fencings.
-pub(crate) fn cleaned_status(document: &[u8]) -> Cow<'_, [u8]> {
+pub fn cleaned_status(document: &[u8]) -> Cow<'_, [u8]> {
     if str::from_utf8(document).is_ok_and(|text| !text.contains("reason=")) {
         return Cow::Borrowed(document);
     }
@@ -107,7 +107,7 @@ pub(crate) fn cleaned_status(document: &[u8]) -> Cow<'_, [u8]> {
 }
 
 /// XML for the raw view, without the values that have a secret name.
-pub(crate) fn redact(text: &str) -> String {
+pub fn redact(text: &str) -> String {
     let secrets = xml::tags(text).flat_map(|tag| named_secrets(&tag)).collect();
     String::from_utf8_lossy(&replaced(text.as_bytes(), secrets, HIDDEN)).into_owned()
 }

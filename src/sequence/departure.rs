@@ -35,7 +35,7 @@ fn of_run(situation: Situation<'_>) -> Option<ClusterGap> {
 }
 
 /// Whether a node may go, or without one whether the cluster is whole. `checks`: the what-if of its reboot, once that was asked.
-pub(crate) fn gate(
+pub fn gate(
     node: Option<&NodeName>,
     checks: Option<&Matrix>,
     allowed: &GapTolerance,

@@ -13,11 +13,11 @@ use crate::wire::Stamp;
 pub(crate) const FAILBACK_TIME: Duration = Duration::from_secs(90);
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct RunDowntime {
-    pub(crate) service: ResourceId,
+pub struct RunDowntime {
+    pub service: ResourceId,
     /// The sum of its interruptions, as the cluster has reported them.
-    pub(crate) down: Downtime,
-    pub(crate) interruptions: Vec<ServiceInterruption>,
+    pub down: Downtime,
+    pub interruptions: Vec<ServiceInterruption>,
 }
 
 impl RunDowntime {

@@ -12,17 +12,17 @@ use crate::situation::{Situation, Switch};
 use crate::wire::Stamp;
 
 /// A node that has just booted can be too busy for the scheduler.
-pub(crate) const MOST_FAILED_PREVIEWS: u8 = 2;
+pub const MOST_FAILED_PREVIEWS: u8 = 2;
 
 /// How long the plan of an action may keep changing.
 const PLANNING_LIMIT: Duration = Duration::from_mins(10);
 
 /// What speaks against a previewed plan.
-pub(crate) type PlanObjection<'a> = dyn Fn(&ActionPlan, Situation<'_>) -> Option<Surprise> + 'a;
+pub type PlanObjection<'a> = dyn Fn(&ActionPlan, Situation<'_>) -> Option<Surprise> + 'a;
 
 /// How an order has ended.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum OrderEnd {
+pub enum OrderEnd {
     /// With what was not as expected.
     Done(Option<String>),
     /// Nothing was changed.
@@ -34,7 +34,7 @@ pub(crate) enum OrderEnd {
 
 /// What the session does with the action.
 #[derive(Debug)]
-pub(crate) enum ActionState<'a> {
+pub enum ActionState<'a> {
     /// It has none.
     Absent,
     /// It has another one.
@@ -50,7 +50,7 @@ pub(crate) enum ActionState<'a> {
 }
 
 #[derive(Debug)]
-pub(crate) enum FollowOrder {
+pub enum FollowOrder {
     Wait,
     /// Plan the action, in place of any other.
     Begin,
@@ -60,19 +60,19 @@ pub(crate) enum FollowOrder {
 }
 
 #[derive(Debug)]
-pub(crate) struct ActionFollower {
-    pub(crate) intent: Intent,
+pub struct ActionFollower {
+    pub intent: Intent,
     /// How long the action may be refused, as while a DC is elected. It waits five times as long for an idle cluster.
     patience: Duration,
     since: Stamp,
     has_begun: bool,
     failed_previews: u8,
     /// Whether it ends unless the action runs already.
-    pub(crate) is_cancelled: bool,
+    pub is_cancelled: bool,
     /// Whether the action is only planned.
     pub(crate) is_trial: bool,
     /// What it waits for.
-    pub(crate) progress: String,
+    pub progress: String,
 }
 
 impl Surprise {
@@ -82,7 +82,7 @@ impl Surprise {
 }
 
 impl ActionFollower {
-    pub(crate) fn new(intent: Intent, patience: Duration, now: Stamp) -> Self {
+    pub fn new(intent: Intent, patience: Duration, now: Stamp) -> Self {
         let progress = String::new();
         Self {
             intent,
@@ -96,12 +96,12 @@ impl ActionFollower {
         }
     }
 
-    pub(crate) fn has_begun(&self) -> bool {
+    pub fn has_begun(&self) -> bool {
         self.has_begun
     }
 
     /// After an objection that is unknown, the plan is previewed again.
-    pub(crate) fn next_order(
+    pub fn next_order(
         &mut self,
         state: ActionState<'_>,
         situation: Situation<'_>,

@@ -32,20 +32,20 @@ const HISTORY_SLACK: Duration = Duration::from_secs(1);
 
 /// What one fault, or the turn of one node, may cost.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct RunBudget {
+pub struct RunBudget {
     /// How often each service may be down.
-    pub(crate) interruptions: SortedMap<ResourceId, usize>,
+    pub interruptions: SortedMap<ResourceId, usize>,
     /// The services that may stay down, because the operator has accepted that.
-    pub(crate) accepted_down: Vec<ResourceId>,
+    pub accepted_down: Vec<ResourceId>,
     /// The node that leaves in an orderly way.
-    pub(crate) away: Option<NodeName>,
+    pub away: Option<NodeName>,
     /// The nodes of which one may be fenced.
-    pub(crate) victims: Vec<NodeName>,
+    pub victims: Vec<NodeName>,
 }
 
 /// The evidence that the present state is within the budget.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Clearance(());
+pub struct Clearance(());
 
 #[cfg(test)]
 impl Clearance {
@@ -78,13 +78,13 @@ struct BudgetExcess {
 }
 
 #[derive(Debug, Clone)]
-pub(crate) struct SeenSurprise {
+pub struct SeenSurprise {
     pub(crate) at: Stamp,
-    pub(crate) surprise: Surprise,
+    pub surprise: Surprise,
 }
 
 #[derive(Debug, Default)]
-pub(crate) struct RunGuard {
+pub struct RunGuard {
     budget: RunBudget,
     began: Stamp,
     /// The last fencing of each node before that.
@@ -92,7 +92,7 @@ pub(crate) struct RunGuard {
     doubts: SortedMap<ExcessKey, Stamp>,
     reported: BTreeSet<ExcessKey>,
     /// Oldest first.
-    pub(crate) surprises: Vec<SeenSurprise>,
+    pub surprises: Vec<SeenSurprise>,
 }
 
 impl BudgetExcess {
@@ -102,13 +102,13 @@ impl BudgetExcess {
 }
 
 impl RunGuard {
-    pub(crate) fn new(budget: RunBudget, situation: Situation<'_>) -> Self {
+    pub fn new(budget: RunBudget, situation: Situation<'_>) -> Self {
         let fencings = situation.nodes().into_iter().map(|node| (node.clone(), situation.last_fenced(node))).collect();
         Self { budget, began: situation.now, fencings, ..Self::default() }
     }
 
     /// Call it after each event. `is_accepted`: the gaps that the preview has listed, or that the fault explains.
-    pub(crate) fn watch(
+    pub fn watch(
         &mut self,
         gaps: Vec<ClusterGap>,
         is_accepted: &dyn Fn(&ClusterGap) -> bool,
@@ -149,7 +149,7 @@ impl RunGuard {
     }
 
     /// All surprises as one, with the fix of the first.
-    pub(crate) fn surprise(&self) -> Option<Surprise> {
+    pub fn surprise(&self) -> Option<Surprise> {
         let causes: Vec<&str> = self.surprises.iter().map(|seen| seen.surprise.cause.as_str()).collect();
         Some(Surprise { cause: causes.join("; "), ..self.surprises.first()?.surprise.clone() })
     }
@@ -158,7 +158,7 @@ impl RunGuard {
         !self.doubts.is_empty()
     }
 
-    pub(crate) fn clearance(&self, situation: Situation<'_>) -> Option<Clearance> {
+    pub fn clearance(&self, situation: Situation<'_>) -> Option<Clearance> {
         let is_calm = self.doubts.is_empty() && self.surprises.is_empty();
         (is_calm && !is_silent(situation) && self.outage(situation).is_none()).then_some(Clearance(()))
     }

@@ -24,7 +24,7 @@ pub(crate) fn announcement(situation: Situation<'_>, may_reboot: &[NodeName]) ->
 }
 
 /// The same for a drill. Its nodes change their roles, so each can be fenced.
-pub(crate) fn of_faults(plans: &[FaultPlan], situation: Situation<'_>) -> Result<Option<String>, Surprise> {
+pub fn of_faults(plans: &[FaultPlan], situation: Situation<'_>) -> Result<Option<String>, Surprise> {
     let fences = plans.iter().any(|plan| !plan.victims.is_empty());
     announcement(situation, &if fences { whatif::members(situation) } else { Vec::new() })
 }

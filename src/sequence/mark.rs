@@ -13,7 +13,7 @@ use crate::situation::Situation;
 use crate::wire::{Argv, Exit, NodeKey, Stamp};
 
 /// The timeout of one write, and the time after which no further one is tried.
-pub(crate) const WRITE_LIMIT: Duration = Duration::from_secs(45);
+pub const WRITE_LIMIT: Duration = Duration::from_secs(45);
 
 /// The pause after a write that has failed.
 const PAUSE: Duration = Duration::from_secs(1);
@@ -27,9 +27,9 @@ const EXISTS: u8 = 108;
 
 /// A command for a node. Its end goes to [`MarkKeeper::ended`].
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct MarkOrder {
-    pub(crate) node: NodeKey,
-    pub(crate) argv: Argv,
+pub struct MarkOrder {
+    pub node: NodeKey,
+    pub argv: Argv,
 }
 
 #[derive(Debug)]
@@ -62,7 +62,7 @@ enum OwnMark {
 }
 
 #[derive(Debug)]
-pub(crate) struct MarkKeeper {
+pub struct MarkKeeper {
     template: RunMark,
     /// The id of a mark that is taken over or ended, until it is deleted.
     replaces: Option<Text>,
@@ -78,7 +78,7 @@ pub(crate) struct MarkKeeper {
 }
 
 /// The refusal of a run beside another one.
-pub(crate) fn refusal(mark: &RunMark, situation: Situation<'_>) -> Surprise {
+pub fn refusal(mark: &RunMark, situation: Situation<'_>) -> Surprise {
     let fix = mark.way_on().without_keys();
     Surprise::new(situation.cluster.describe_run(mark, situation.now)).help(fix)
 }
@@ -123,7 +123,7 @@ impl MarkKeeper {
     }
 
     /// Lets the first write delete the mark of an earlier hatui. The run keeps its start.
-    pub(crate) fn take_over(&mut self, earlier: &RunMark) {
+    pub fn take_over(&mut self, earlier: &RunMark) {
         (self.replaces, self.template.since) = (Some(earlier.id.clone()), earlier.since);
     }
 
@@ -138,7 +138,7 @@ impl MarkKeeper {
     }
 
     /// Whether the cluster may have a mark that this keeper is to remove.
-    pub(crate) fn is_held(&self) -> bool {
+    pub fn is_held(&self) -> bool {
         self.own != OwnMark::Absent || self.running.is_some() || self.replaces.is_some()
     }
 
@@ -201,7 +201,7 @@ impl MarkKeeper {
     }
 
     /// `error`: the exit status and the error output.
-    pub(crate) fn ended(&mut self, exit: &Exit, error: String, now: Stamp) {
+    pub fn ended(&mut self, exit: &Exit, error: String, now: Stamp) {
         let Some(write) = self.running.take() else { return };
         self.last_end = now;
         let trouble = self.trouble.take();

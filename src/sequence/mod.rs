@@ -14,13 +14,13 @@
 
 #[doc(hidden)]
 pub mod departure;
-pub(crate) mod downtimes;
+pub mod downtimes;
 pub mod drill;
-pub(crate) mod follower;
-pub(crate) mod guard;
-pub(crate) mod logins;
-pub(crate) mod mark;
+pub mod follower;
+pub mod guard;
+pub mod logins;
+pub mod mark;
 pub(crate) mod released;
 pub mod rolling;
-pub(crate) mod surprise;
-pub(crate) mod user_command;
+pub mod surprise;
+pub mod user_command;

@@ -5,16 +5,16 @@ use core::fmt;
 use crate::model::Fix;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Surprise {
-    pub(crate) cause: String,
+pub struct Surprise {
+    pub cause: String,
     /// What must happen before the sequence can go on.
-    pub(crate) fix: Option<Fix>,
+    pub fix: Option<Fix>,
     /// Whether hatui does not know what has happened.
     pub(crate) is_unknown: bool,
 }
 
 impl Surprise {
-    pub(crate) fn new(cause: impl Into<String>) -> Self {
+    pub fn new(cause: impl Into<String>) -> Self {
         Self { cause: cause.into(), fix: None, is_unknown: false }
     }
 
@@ -22,7 +22,7 @@ impl Surprise {
         Self { is_unknown: true, ..Self::new(cause) }
     }
 
-    pub(crate) fn help(self, fix: impl Into<Fix>) -> Self {
+    pub fn help(self, fix: impl Into<Fix>) -> Self {
         Self { fix: Some(fix.into()), ..self }
     }
 

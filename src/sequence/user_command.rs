@@ -7,14 +7,14 @@ use crate::wire::shell_word;
 
 /// A program with its arguments, which can hold a password. It prints without its secrets.
 #[derive(Clone, PartialEq, Eq, Default)]
-pub(crate) struct UserCommand(Vec<String>);
+pub struct UserCommand(Vec<String>);
 
 impl UserCommand {
-    pub(crate) fn is_empty(&self) -> bool {
+    pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    pub(crate) fn shown(&self) -> Vec<String> {
+    pub fn shown(&self) -> Vec<String> {
         hidden_words(&self.0)
     }
 
@@ -43,7 +43,7 @@ impl fmt::Debug for UserCommand {
 }
 
 /// Fails if the words are no program with its arguments. The message quotes none of them, because they can hold a password.
-pub(crate) fn check(words: &[String]) -> Result<(), &'static str> {
+pub fn check(words: &[String]) -> Result<(), &'static str> {
     match words.first() {
         Some(program) if program.trim().is_empty() => Err("the command is empty: name a program after --"),
         Some(program) if program.contains('=') => {

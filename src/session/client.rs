@@ -61,21 +61,21 @@ impl Session {
         self.context.effects.push(Effect::StopClient);
     }
 
-    pub(crate) fn send_no_requests(&mut self) {
+    pub fn send_no_requests(&mut self) {
         self.client.is_dry_run = true;
     }
 
-    pub(crate) fn client(&self) -> Option<&ServiceClient> {
+    pub fn client(&self) -> Option<&ServiceClient> {
         self.client.running.as_ref()
     }
 
     /// Whether the client waits only for the configuration.
-    pub(crate) fn is_client_starting(&self) -> bool {
+    pub fn is_client_starting(&self) -> bool {
         self.client.wanted.is_some() && self.wanted_service().is_ok()
     }
 
     /// `Err`: why there is no such service.
-    pub(crate) fn wanted_service(&self) -> Result<&Item, String> {
+    pub fn wanted_service(&self) -> Result<&Item, String> {
         let resources = self.live().state().status.iter().flat_map(|status| &status.resources);
         let mut services = resources.filter(|item| is_service(item));
         if let Some(id) = self.client.wanted.as_ref().and_then(|wanted| wanted.service.as_ref()) {

@@ -40,8 +40,8 @@ pub(crate) enum SessionNews {
 
 /// The state shared by all parts of a session. Each part owns the rest of its state.
 #[derive(Debug)]
-pub(crate) struct SessionContext {
-    pub(crate) cluster: Cluster,
+pub struct SessionContext {
+    pub cluster: Cluster,
     /// The time of the last event.
     pub(crate) now: Stamp,
     /// When the session began.
@@ -54,8 +54,8 @@ pub(crate) struct SessionContext {
     /// The name that the user gave the cluster.
     pub(crate) title: Option<Text>,
     pub(crate) read_only: bool,
-    pub(crate) check_scope: CheckScope,
-    pub(crate) wanted: WantedAnswers,
+    pub check_scope: CheckScope,
+    pub wanted: WantedAnswers,
 }
 
 impl SessionContext {

@@ -58,7 +58,7 @@ pub enum NodeJob {
 
 /// Patches of the CIB. They can contain secrets, so `Debug` prints nothing of them.
 #[derive(Clone, Default, PartialEq, Eq)]
-pub struct Patches(pub(crate) String);
+pub struct Patches(pub String);
 
 impl core::fmt::Debug for Patches {
     fn fmt(&self, f: &mut core::fmt::Formatter<'_>) -> core::fmt::Result {
@@ -69,7 +69,7 @@ impl core::fmt::Debug for Patches {
 impl NodeJob {
     /// What removes the secrets from its standard output. A whole CIB keeps them, because an undo and a fence agent need them; its
     /// reader stores them in a type that cannot be printed. The metadata of agents only names secrets.
-    pub(crate) fn cleaner(&self) -> fn(Vec<u8>) -> Vec<u8> {
+    pub fn cleaner(&self) -> fn(Vec<u8>) -> Vec<u8> {
         match self {
             Self::WholeCib | Self::Agents(_) | Self::Stored { .. } => core::convert::identity,
             _ => without_secrets,
@@ -82,7 +82,7 @@ impl NodeJob {
     }
 
     /// A preview without patches.
-    pub(crate) fn preview_of(args: Vec<String>) -> Self {
+    pub fn preview_of(args: Vec<String>) -> Self {
         Self::Preview { args, patches: Patches::default() }
     }
 }
@@ -110,7 +110,6 @@ impl core::fmt::Display for NodeJob {
 
 /// An effect: something that the runtime has to do.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[expect(private_interfaces, reason = "the type is public only for tests")]
 pub enum Effect {
     /// End hatui.
     Quit,
@@ -179,10 +178,10 @@ pub enum Effect {
 
 /// A report to save: of one incident, or of all.
 #[derive(Debug, Clone)]
-pub(crate) struct ReportRequest {
-    pub(crate) history: Arc<History>,
-    pub(crate) incident: Option<usize>,
-    pub(crate) format: ReportFormat,
+pub struct ReportRequest {
+    pub history: Arc<History>,
+    pub incident: Option<usize>,
+    pub format: ReportFormat,
 }
 
 impl PartialEq for ReportRequest {
@@ -195,7 +194,7 @@ impl PartialEq for ReportRequest {
 impl Eq for ReportRequest {}
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum ReportFormat {
+pub enum ReportFormat {
     Text,
     Markdown,
     Json,

@@ -10,7 +10,6 @@ use crate::wire::{Exit, NodeKey, RunId};
 
 /// Data from a node, the end of a command, a signal, or the passing of time.
 #[derive(Debug, Clone)]
-#[expect(private_interfaces, reason = "the type is public only for tests")]
 pub enum ClusterEvent {
     /// Time passed.
     Tick,

@@ -31,7 +31,7 @@ impl Session {
     }
 
     /// Takes what the nodes and the runtime report.
-    pub(crate) fn take_event(&mut self, event: ClusterEvent) {
+    pub fn take_event(&mut self, event: ClusterEvent) {
         // hatui may have to power a node on, and must change its mark, so only a second signal ends it at once.
         if matches!(event, ClusterEvent::Terminate) && self.stop_run() {
             return self.hang_up();

@@ -26,23 +26,23 @@ pub(crate) mod feeds;
 mod forecast;
 mod intake;
 mod openers;
-pub(crate) mod outage_figure;
+pub mod outage_figure;
 mod patching;
 pub(crate) mod queries;
 mod released;
 pub(crate) mod runs;
 mod summary;
-pub(crate) mod undo_list;
+pub mod undo_list;
 mod update;
 
 pub use actions::{Actions, Audit, DurationRecord};
 pub use client::WantedClient;
 pub use effect::CommandLine;
-pub(crate) use effect::ReportFormat;
+pub use effect::ReportFormat;
 pub use event::ClusterEvent;
 pub use intake::Recipient;
 pub use queries::{CheckScope, CopiesQuery, Explanation, LogSubject, Logs, Queries, Query, QueryKind};
-pub(crate) use summary::{ClusterFigures, ClusterSummary, final_headline, is_unreachable};
+pub use summary::{ClusterFigures, ClusterSummary, final_headline, is_unreachable};
 
 use crate::model::findings::FindingPattern;
 use crate::model::{Cluster, Text};
@@ -62,7 +62,7 @@ pub enum ClusterKind {
 /// All that hatui knows of a cluster, and does to it.
 #[derive(Debug)]
 pub struct Session {
-    pub(crate) context: SessionContext,
+    pub context: SessionContext,
     pub(crate) feeds: Box<feeds::Feeds>,
     pub(crate) actions: Actions,
     pub(crate) queries: Box<Queries>,
@@ -81,7 +81,7 @@ pub struct Session {
 
 impl Session {
     /// A new session at `now`, for the nodes with these keys.
-    pub(crate) fn new(source: ClusterKind, title: Option<&str>, nodes: &[NodeKey], now: Stamp) -> Self {
+    pub fn new(source: ClusterKind, title: Option<&str>, nodes: &[NodeKey], now: Stamp) -> Self {
         let mut cluster = Cluster::new(nodes.iter().cloned(), now);
         cluster.refresh(now);
         let context = SessionContext {
@@ -114,23 +114,23 @@ impl Session {
     }
 
     /// Sets read-only mode: no action is possible.
-    pub(crate) fn read_only(mut self, read_only: bool) -> Self {
+    pub fn read_only(mut self, read_only: bool) -> Self {
         self.context.read_only = read_only;
         self
     }
 
     /// Sets how far local time is ahead of UTC, in seconds.
-    pub(crate) fn utc_offset(mut self, seconds: i32) -> Self {
+    pub fn utc_offset(mut self, seconds: i32) -> Self {
         self.set_utc_offset(seconds);
         self
     }
 
-    pub(crate) fn set_utc_offset(&mut self, seconds: i32) {
+    pub fn set_utc_offset(&mut self, seconds: i32) {
         self.context.cluster.audience.utc_offset_s = seconds;
     }
 
     /// The name of the cluster: as the user gave it, else `cluster-name` from its configuration.
-    pub(crate) fn title(&self) -> Option<&Text> {
+    pub fn title(&self) -> Option<&Text> {
         self.given_title().or_else(|| self.live().name())
     }
 
@@ -165,17 +165,17 @@ impl Session {
     }
 
     /// The name that the user gave the cluster.
-    pub(crate) fn given_title(&self) -> Option<&Text> {
+    pub fn given_title(&self) -> Option<&Text> {
         self.context.title.as_ref()
     }
 
     /// Leaves these findings out of the verdict.
-    pub(crate) fn ignore(&mut self, patterns: Vec<FindingPattern>) {
+    pub fn ignore(&mut self, patterns: Vec<FindingPattern>) {
         self.context.cluster.ignore(patterns);
     }
 
     /// Begins the charts with what another observer of the nodes has measured until now.
-    pub(crate) fn continue_charts(&mut self, earlier: Cluster) {
+    pub fn continue_charts(&mut self, earlier: Cluster) {
         self.context.cluster.continue_charts(earlier);
     }
 

@@ -19,13 +19,13 @@ const SETTLING_TIME: Duration = Duration::from_mins(5);
 const MOST_SETTLED: usize = 500;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct OutageFigure {
-    pub(crate) length: Downtime,
-    pub(crate) service: String,
-    pub(crate) is_of_client: bool,
-    pub(crate) is_running: bool,
+pub struct OutageFigure {
+    pub length: Downtime,
+    pub service: String,
+    pub is_of_client: bool,
+    pub is_running: bool,
     /// They add up to the length; none while it runs.
-    pub(crate) phases: Vec<PhaseLength>,
+    pub phases: Vec<PhaseLength>,
 }
 
 /// The figures for which there was a client, by the beginning of their outages. `None`: it was answered throughout.
@@ -106,7 +106,7 @@ impl Session {
     }
 
     /// The figure of a record, which can be of an earlier session.
-    pub(crate) fn figure_of_record(&self, record: &DurationRecord) -> Option<OutageFigure> {
+    pub fn figure_of_record(&self, record: &DurationRecord) -> Option<OutageFigure> {
         let (stopwatch, began) = (self.actions().stopwatch(), Stamp::from_micros(record.at));
         if let Some(outage) = stopwatch.over().iter().rfind(|outage| outage.began == began && !record.still_down) {
             return self.figure_of(outage, self.now());
@@ -126,7 +126,7 @@ impl Session {
     }
 
     /// The figure that is running, also before the cluster has noticed anything.
-    pub(crate) fn running_figure(&self, now: Stamp) -> Option<OutageFigure> {
+    pub fn running_figure(&self, now: Stamp) -> Option<OutageFigure> {
         let known = self.actions().stopwatch().latest().and_then(|outage| self.figure_of(outage, now));
         let known = known.filter(|figure| figure.is_running);
         let unnoticed = || {

@@ -39,7 +39,7 @@ enum PatchJob {
 
 impl Session {
     /// The running or last rolling maintenance with a command.
-    pub(crate) fn patching(&self) -> Option<&Patching> {
+    pub fn patching(&self) -> Option<&Patching> {
         self.patching.as_ref().map(|session| &session.script)
     }
 
@@ -62,7 +62,7 @@ impl Session {
     }
 
     /// Begins the preview of an order.
-    pub(crate) fn preview_patching(&mut self, order: PatchOrder) {
+    pub fn preview_patching(&mut self, order: PatchOrder) {
         if self.context.refuse_read_only() {
             return;
         }
@@ -78,7 +78,7 @@ impl Session {
             Some(Box::new(PatchSession { script, running: SortedMap::new(), follower: None, itinerary: None }));
     }
 
-    pub(crate) fn confirm_patching(&mut self) {
+    pub fn confirm_patching(&mut self) {
         if let Some(session) = &mut self.patching {
             session.script.confirm(self.context.situation());
         }

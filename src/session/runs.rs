@@ -75,25 +75,25 @@ impl CommandResult {
 
 impl Session {
     /// Replaces the timeouts of queries and previews.
-    pub(crate) fn limit_queries(&mut self, limit: Option<Duration>) {
+    pub fn limit_queries(&mut self, limit: Option<Duration>) {
         self.context.runs.query_limit = limit;
     }
 
     /// Shortens the delays, for a command that must answer before all findings are due; or ends that.
-    pub(crate) fn set_out_of_time(&mut self, is_out_of_time: bool) {
+    pub fn set_out_of_time(&mut self, is_out_of_time: bool) {
         self.context.cluster.is_out_of_time = is_out_of_time;
     }
 
     /// Tells that ssh can ask the user for a password.
-    pub(crate) fn set_terminal(&mut self) {
+    pub fn set_terminal(&mut self) {
         self.context.cluster.has_terminal = true;
     }
 
-    pub(crate) fn query_limit(&self) -> Option<Duration> {
+    pub fn query_limit(&self) -> Option<Duration> {
         self.context.runs.query_limit
     }
 
-    pub(crate) fn has_running_commands(&self) -> bool {
+    pub fn has_running_commands(&self) -> bool {
         !self.context.runs.running.is_empty()
     }
 }
@@ -200,7 +200,7 @@ impl SessionContext {
     }
 
     /// Ends hatui now. Running commands go into the audit without an exit.
-    pub(crate) fn quit(&mut self) {
+    pub fn quit(&mut self) {
         for RunningCommand { at, audit, .. } in core::mem::take(&mut self.runs.running).into_values() {
             let took = self.now.since(at);
             self.effects.extend(audit.map(|audit| Effect::Audit(Audit { took, ..audit })));

@@ -9,29 +9,29 @@ use crate::wire::Stamp;
 
 /// A cluster at one moment.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct ClusterSummary {
+pub struct ClusterSummary {
     /// Its name in `clusters.toml`.
-    pub(crate) name: String,
-    pub(crate) verdict: Verdict,
-    pub(crate) headline: Text,
-    pub(crate) figures: ClusterFigures,
+    pub name: String,
+    pub verdict: Verdict,
+    pub headline: Text,
+    pub figures: ClusterFigures,
     /// When it was read; `None`: its entry is invalid.
-    pub(crate) at: Option<Stamp>,
+    pub at: Option<Stamp>,
 }
 
 /// Each is `None` without current data.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, serde::Serialize)]
-pub(crate) struct ClusterFigures {
-    pub(crate) nodes: Option<usize>,
-    pub(crate) nodes_online: Option<usize>,
-    pub(crate) quorum: Option<bool>,
-    pub(crate) services_down: Option<usize>,
+pub struct ClusterFigures {
+    pub nodes: Option<usize>,
+    pub nodes_online: Option<usize>,
+    pub quorum: Option<bool>,
+    pub services_down: Option<usize>,
     /// The services that would stay down after the loss of one node.
-    pub(crate) no_failover: Option<usize>,
+    pub no_failover: Option<usize>,
 }
 
 impl ClusterFigures {
-    pub(crate) fn of(session: &Session) -> Self {
+    pub fn of(session: &Session) -> Self {
         let (situation, state) = (session.situation(), session.live().state());
         let Some(down) = situation.services_down() else { return Self::default() };
         let failovers = &session.live().readiness().failovers;
@@ -49,7 +49,7 @@ impl ClusterFigures {
 }
 
 /// Whether no node answers on the network. A refused login is an answer.
-pub(crate) fn is_unreachable(cluster: &Cluster) -> bool {
+pub fn is_unreachable(cluster: &Cluster) -> bool {
     use ConnectionErrorKind::{Broken, Jump, Name, TimedOut, Unreachable};
     cluster.views().values().all(|view| match &view.contact.value {
         Contact::Connecting | Contact::NotMonitored => true,
@@ -60,13 +60,13 @@ pub(crate) fn is_unreachable(cluster: &Cluster) -> bool {
 
 impl Session {
     /// From now on, the cluster is not healthy while data of a connected node is still to come.
-    pub(crate) fn require_complete_data(&mut self) {
+    pub fn require_complete_data(&mut self) {
         self.context.cluster.needs_complete_data = true;
     }
 }
 
 /// The headline when the wait for data is over.
-pub(crate) fn final_headline(session: &Session) -> Text {
+pub fn final_headline(session: &Session) -> Text {
     let is_silent = session.live().views().values().all(|view| view.contact.value == Contact::Connecting);
     if is_silent {
         Text::new("cluster status unknown: no node answers")
@@ -76,13 +76,13 @@ pub(crate) fn final_headline(session: &Session) -> Text {
 }
 
 impl ClusterSummary {
-    pub(crate) fn of(name: &str, session: &Session) -> Self {
+    pub fn of(name: &str, session: &Session) -> Self {
         let (verdict, figures) = (session.live().verdict(), ClusterFigures::of(session));
         Self { name: name.to_owned(), verdict, headline: final_headline(session), figures, at: Some(session.now()) }
     }
 
     /// A cluster that cannot be opened.
-    pub(crate) fn invalid(name: &str, what: &str, cause: &str) -> Self {
+    pub fn invalid(name: &str, what: &str, cause: &str) -> Self {
         let headline = Text::from(if cause.is_empty() { what.to_owned() } else { format!("{what}: {cause}") });
         Self {
             name: name.to_owned(),
@@ -93,12 +93,12 @@ impl ClusterSummary {
         }
     }
 
-    pub(crate) fn worst_first(&self, other: &Self) -> Ordering {
+    pub fn worst_first(&self, other: &Self) -> Ordering {
         (self.verdict.rank(), &self.name).cmp(&(other.verdict.rank(), &other.name))
     }
 
     /// Its row in the list.
-    pub(crate) fn cells(&self) -> Vec<(Tone, String)> {
+    pub fn cells(&self) -> Vec<(Tone, String)> {
         let nodes = self.figures.nodes_online.zip(self.figures.nodes);
         vec![
             (Tone::Title, Text::new(&self.name).to_string()),

@@ -21,13 +21,13 @@ const NOT_MADE: &str = "the change was not made";
 
 /// A row of the list.
 #[derive(Debug, Clone)]
-pub(crate) struct ListedChange {
-    pub(crate) at: Stamp,
-    pub(crate) title: Text,
-    pub(crate) result: ChangeResult,
+pub struct ListedChange {
+    pub at: Stamp,
+    pub title: Text,
+    pub result: ChangeResult,
     /// What the preview of its undo starts from. A refused undo has one too, so that all reasons can be shown.
     pub(crate) start: Option<UndoStart>,
-    pub(crate) undo: UndoWay,
+    pub undo: UndoWay,
 }
 
 #[derive(Debug, Clone)]
@@ -39,7 +39,7 @@ pub(crate) enum UndoStart {
 
 /// How a change is undone now.
 #[derive(Debug, Clone)]
-pub(crate) enum UndoWay {
+pub enum UndoWay {
     /// The arguments of `hatui`.
     Command(Text),
     /// What to do by hand.
@@ -49,7 +49,7 @@ pub(crate) enum UndoWay {
 }
 
 /// Whether a typed command asks for the list.
-pub(crate) fn asks_for_list(command: &str) -> bool {
+pub fn asks_for_list(command: &str) -> bool {
     command.split_whitespace().eq(["undo", "--list"])
 }
 

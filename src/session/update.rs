@@ -8,9 +8,9 @@ use crate::sequence::rolling::run::StopWish;
 use crate::wire::RunId;
 
 impl Session {
-    pub(crate) const NOT_SUSPENDED: &str = "not suspended: a drill or rolling maintenance is still running";
+    pub const NOT_SUSPENDED: &str = "not suspended: a drill or rolling maintenance is still running";
 
-    pub(crate) fn take_effects(&mut self) -> Vec<Effect> {
+    pub fn take_effects(&mut self) -> Vec<Effect> {
         self.actions.lent.clear();
         self.actions.lent_entries.clear();
         self.queries.start_wanted(&mut self.context);
@@ -68,13 +68,13 @@ impl Session {
     }
 
     /// The present fault or node is the last one.
-    pub(crate) fn finish_run(&mut self) {
+    pub fn finish_run(&mut self) {
         self.stop_patching_after_node();
         self.cancel_drill();
     }
 
     /// Stops a run as soon as that is safe. `false`: there is none, or it was asked to before.
-    pub(crate) fn stop_run(&mut self) -> bool {
+    pub fn stop_run(&mut self) -> bool {
         let is_first = self.drill().is_some_and(|drill| drill.is_running() && !drill.course.is_cancelled)
             || self.patching().is_some_and(|own| own.is_running() && own.wish < StopWish::AfterAction);
         if is_first {

@@ -8,54 +8,54 @@ const FENCING_MS: u64 = 3200;
 
 /// The fencing delays of a pair, in seconds.
 #[derive(Debug, Default)]
-pub(crate) struct BuiltDelays {
+pub struct BuiltDelays {
     /// `priority-fencing-delay`.
-    pub(crate) priority: u32,
+    pub priority: u32,
     /// `pcmk_delay_max` of each device.
-    pub(crate) random: u32,
+    pub random: u32,
     /// `pcmk_delay_base` of the first device.
-    pub(crate) fixed: u32,
+    pub fixed: u32,
 }
 
 #[derive(Debug)]
-pub(crate) struct BuiltNode {
-    pub(crate) name: String,
+pub struct BuiltNode {
+    pub name: String,
     /// One address for each link.
-    pub(crate) addresses: Vec<String>,
-    pub(crate) has_copy: bool,
+    pub addresses: Vec<String>,
+    pub has_copy: bool,
 }
 
 /// A further `Filesystem` resource.
 #[derive(Debug)]
-pub(crate) struct BuiltResource {
-    pub(crate) id: String,
-    pub(crate) parameters: Vec<(&'static str, String)>,
+pub struct BuiltResource {
+    pub id: String,
+    pub parameters: Vec<(&'static str, String)>,
 }
 
 /// A cluster with one volume.
 #[derive(Debug)]
-pub(crate) struct BuiltCluster<'a> {
-    pub(crate) name: &'a str,
-    pub(crate) nodes: Vec<BuiltNode>,
-    pub(crate) token_ms: u64,
-    pub(crate) has_qdevice: bool,
-    pub(crate) delays: BuiltDelays,
-    pub(crate) fence_agent: &'a str,
-    pub(crate) volume: &'a str,
-    pub(crate) group: String,
-    pub(crate) size: u64,
-    pub(crate) mount: &'a str,
-    pub(crate) filesystem: &'a str,
-    pub(crate) has_drbd_84: bool,
-    pub(crate) address: Option<String>,
+pub struct BuiltCluster<'a> {
+    pub name: &'a str,
+    pub nodes: Vec<BuiltNode>,
+    pub token_ms: u64,
+    pub has_qdevice: bool,
+    pub delays: BuiltDelays,
+    pub fence_agent: &'a str,
+    pub volume: &'a str,
+    pub group: String,
+    pub size: u64,
+    pub mount: &'a str,
+    pub filesystem: &'a str,
+    pub has_drbd_84: bool,
+    pub address: Option<String>,
     /// What stands between the address and the units.
-    pub(crate) resources: Vec<BuiltResource>,
-    pub(crate) units: Vec<&'a str>,
+    pub resources: Vec<BuiltResource>,
+    pub units: Vec<&'a str>,
 }
 
 impl BuiltCluster<'_> {
     /// The scenario. Its agents and machines take as long as those of `two-nodes`.
-    pub(crate) fn scenario(&self) -> Option<Scenario> {
+    pub fn scenario(&self) -> Option<Scenario> {
         let mut scenario = Scenario::named("two-nodes")?;
         scenario.two_node = self.nodes.len() == 2 && !self.has_qdevice;
         scenario.qdevice = self.has_qdevice;

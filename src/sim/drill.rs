@@ -16,7 +16,8 @@ const COROSYNC_PORT: usize = 5405;
 
 impl Sim {
     /// Whether a request to the address of the service is answered now.
-    pub(crate) fn answers_client(&self) -> bool {
+    #[doc(hidden)]
+    pub fn answers_client(&self) -> bool {
         self.world.answers_client()
     }
 }

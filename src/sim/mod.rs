@@ -30,10 +30,11 @@ mod watcher;
 mod world;
 
 #[doc(hidden)]
-pub(crate) use built::{BuiltCluster, BuiltDelays, BuiltNode, BuiltResource};
+pub use built::{BuiltCluster, BuiltDelays, BuiltNode, BuiltResource};
 pub use drbd::data::{Acknowledged, CopyTruth};
 pub use faults::{Fault, FaultMenuEntry, FaultTarget};
-pub(crate) use outage_faults::OutageMenuEntry;
+#[doc(hidden)]
+pub use outage_faults::OutageMenuEntry;
 pub use policy::{SimulateOutput, Unsupported, simulate};
 pub use scenario::{Scenario, ScenarioError};
 #[doc(hidden)]

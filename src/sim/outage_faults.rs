@@ -19,21 +19,22 @@ enum OutageFault {
 
 /// An entry in the menu of faults.
 #[derive(Debug, Clone)]
-pub(crate) struct OutageMenuEntry {
-    pub(crate) key: char,
-    pub(crate) label: String,
+pub struct OutageMenuEntry {
+    pub key: char,
+    pub label: String,
     fault: OutageFault,
 }
 
 impl OutageMenuEntry {
-    pub(crate) const fn repairs(&self) -> bool {
+    pub const fn repairs(&self) -> bool {
         matches!(self.fault, OutageFault::PowerOn(_) | OutageFault::Unmount(_))
     }
 }
 
 impl Sim {
     /// The entries that follow those of [`Self::faults`].
-    pub(crate) fn outage_faults(&self) -> Vec<OutageMenuEntry> {
+    #[doc(hidden)]
+    pub fn outage_faults(&self) -> Vec<OutageMenuEntry> {
         let world = &self.world;
         let mut menu = Vec::new();
         if !world.scenario.rehearses_outage {
@@ -64,7 +65,8 @@ impl Sim {
     }
 
     /// Returns whether [`Self::outage_faults`] has this key.
-    pub(crate) fn inject_outage(&mut self, key: char) -> bool {
+    #[doc(hidden)]
+    pub fn inject_outage(&mut self, key: char) -> bool {
         let Some(entry) = self.outage_faults().into_iter().find(|entry| entry.key == key) else { return false };
         let world = &mut self.world;
         let nodes = 0..world.machines.len();

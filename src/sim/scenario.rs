@@ -196,7 +196,8 @@ impl core::error::Error for ScenarioError {}
 
 impl Scenario {
     /// The scenario of `hatui demo` without a name.
-    pub(crate) const DEFAULT: &str = "recovered";
+    #[doc(hidden)]
+    pub const DEFAULT: &str = "recovered";
 
     /// The names of the scenarios that come with hatui.
     pub const fn names() -> &'static [&'static str] {

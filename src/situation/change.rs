@@ -98,7 +98,8 @@ pub enum Owner {
 
 impl PreviewStep {
     /// What the preview program reads from its standard input for this step.
-    pub(crate) fn payload(&self) -> &str {
+    #[doc(hidden)]
+    pub fn payload(&self) -> &str {
         if let Self::Try(argv) = self { argv.payload() } else { "" }
     }
 

@@ -209,7 +209,8 @@ pub mod native {
     }
 
     /// Queries the status as the watchers do, so that their sudo rule allows it.
-    pub(crate) fn status() -> Argv {
+    #[doc(hidden)]
+    pub fn status() -> Argv {
         tool("crm_mon", &["-1", "--output-as=xml", "-r", "-R", "--fence-history=3"])
     }
 
@@ -229,7 +230,8 @@ pub mod native {
     }
 
     /// Asks the fencer of a node for the devices with which it can fence another one.
-    pub(crate) fn fence_devices(target: &NodeName) -> Argv {
+    #[doc(hidden)]
+    pub fn fence_devices(target: &NodeName) -> Argv {
         tool("stonith_admin", &["--list", target.as_str()])
     }
 

@@ -111,7 +111,7 @@ fn has_highest_priority(situation: Situation<'_>, cib: CibElement<'_>, node: &No
 }
 
 /// The token timeout of Corosync.
-pub(crate) fn token(situation: Situation<'_>) -> Option<Duration> {
+pub fn token(situation: Situation<'_>) -> Option<Duration> {
     situation.cluster.views().values().filter_map(|view| Some(view.token.as_ref()?.value)).max()
 }
 

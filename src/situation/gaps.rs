@@ -60,13 +60,13 @@ impl GapKind {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct ClusterGap {
-    pub(crate) kind: GapKind,
+pub struct ClusterGap {
+    pub kind: GapKind,
     /// The parts of its name after the kind, the most general first. They stay the same when a service moves.
     subject: Vec<Text>,
     /// What tells it from a later gap with the same name.
     occasion: Option<String>,
-    pub(crate) nodes: Vec<NodeName>,
+    pub nodes: Vec<NodeName>,
     pub(crate) resource: Option<ResourceId>,
     /// Whether it changes no exit code: a failure that is over, or a copy that cannot be checked.
     pub(crate) is_minor: bool,
@@ -140,10 +140,10 @@ impl ClusterGap {
 
 /// One cause, with the names of the gaps that have it.
 #[derive(Debug)]
-pub(crate) struct GapLine {
+pub struct GapLine {
     pub(crate) first: ClusterGap,
-    pub(crate) text: String,
-    pub(crate) names: Vec<String>,
+    pub text: String,
+    pub names: Vec<String>,
 }
 
 impl GapLine {
@@ -159,7 +159,7 @@ pub(crate) fn allowing(names: &[String]) -> Fix {
 }
 
 /// The gaps for people: each cause once.
-pub(crate) fn lines(gaps: &[ClusterGap]) -> Vec<GapLine> {
+pub fn lines(gaps: &[ClusterGap]) -> Vec<GapLine> {
     let mut groups: Vec<Vec<&ClusterGap>> = Vec::new();
     for gap in gaps {
         match groups.iter_mut().find(|group| (group[0].kind, &group[0].cause) == (gap.kind, &gap.cause)) {
@@ -185,18 +185,18 @@ fn line(group: &[&ClusterGap]) -> GapLine {
 
 /// The gaps that a confirmed preview has listed, or that the operator has named. The start of a name covers all that follows.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(crate) struct GapTolerance(BTreeSet<String>);
+pub struct GapTolerance(BTreeSet<String>);
 
 impl GapTolerance {
     /// Checks a name from the command line.
-    pub(crate) fn check_name(name: &str) -> Result<String, String> {
+    pub fn check_name(name: &str) -> Result<String, String> {
         let kinds = || joined(GapKind::ALL.map(GapKind::word), ", ");
         let kind = name.split(':').next().and_then(GapKind::named);
         kind.map(|_| name.to_owned()).ok_or_else(|| format!("the name of a gap begins with one of: {}", kinds()))
     }
 
     /// Also reads the keys that release 0.5.0 has stored. Its sentences are kept, and cover nothing.
-    pub(crate) fn of(names: impl IntoIterator<Item = impl AsRef<str>>) -> Self {
+    pub fn of(names: impl IntoIterator<Item = impl AsRef<str>>) -> Self {
         let migrated = |name: &str| match name.split(' ').collect::<Vec<_>>()[..] {
             ["down", id] => vec![format!("service:{id}")],
             ["failover", id] => vec![format!("failover:{id}"), format!("answer:{id}")],
@@ -227,7 +227,7 @@ impl GapTolerance {
 
 /// An answer that is still to come. It is waited for, and is no gap.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum SlowAnswer {
+pub enum SlowAnswer {
     Status,
     NodeData,
     Transition(Vec<ResourceId>),
@@ -237,25 +237,25 @@ pub(crate) enum SlowAnswer {
 
 /// The evidence that no gap is open. Its claim names each one that was tolerated.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct WholeCluster {
+pub struct WholeCluster {
     claim: Claim,
 }
 
 impl WholeCluster {
-    pub(crate) fn claim(&self) -> &Claim {
+    pub fn claim(&self) -> &Claim {
         &self.claim
     }
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum NotWhole {
+pub enum NotWhole {
     Slow(SlowAnswer),
     Gaps(Vec<ClusterGap>),
 }
 
 impl NotWhole {
     /// Only without a status is the answer unknown.
-    pub(crate) fn claim(&self) -> Claim {
+    pub fn claim(&self) -> Claim {
         let evidence = match self {
             Self::Slow(SlowAnswer::Status) => vec![ClaimCondition::Nodes.is(ClaimStanding::Unknown, self.to_string())],
             Self::Slow(_) => vec![ClaimCondition::Services.refuted(self.to_string())],
@@ -266,11 +266,11 @@ impl NotWhole {
         Claim::of(ClaimKind::Whole, evidence)
     }
 
-    pub(crate) fn gaps(&self) -> &[ClusterGap] {
+    pub fn gaps(&self) -> &[ClusterGap] {
         if let Self::Gaps(gaps) = self { gaps } else { &[] }
     }
 
-    pub(crate) fn texts(&self) -> Vec<String> {
+    pub fn texts(&self) -> Vec<String> {
         let text = match self {
             Self::Gaps(gaps) => return lines(gaps).into_iter().map(|line| line.text).collect(),
             Self::Slow(SlowAnswer::Status) => "no current Pacemaker status".to_owned(),
@@ -291,16 +291,16 @@ impl fmt::Display for NotWhole {
 }
 
 #[derive(Debug)]
-pub(crate) struct ClusterGaps {
-    pub(crate) gaps: Vec<ClusterGap>,
+pub struct ClusterGaps {
+    pub gaps: Vec<ClusterGap>,
     /// While there is one, the gaps are not complete.
-    pub(crate) slow: Option<SlowAnswer>,
+    pub slow: Option<SlowAnswer>,
     /// What the checks that had their data show, apart from the gaps.
     checked: Vec<ClaimEvidence>,
 }
 
 impl ClusterGaps {
-    pub(crate) fn of(situation: Situation<'_>) -> Self {
+    pub fn of(situation: Situation<'_>) -> Self {
         let Some(status) = situation.status().filter(|_| situation.is_fresh()) else {
             return Self { gaps: Vec::new(), slow: Some(SlowAnswer::Status), checked: Vec::new() };
         };
@@ -350,7 +350,7 @@ impl ClusterGaps {
     }
 
     /// The cluster is whole if each gap is tolerated, and no answer is still to come.
-    pub(crate) fn judge(self, is_tolerated: impl Fn(&ClusterGap) -> bool) -> Result<WholeCluster, NotWhole> {
+    pub fn judge(self, is_tolerated: impl Fn(&ClusterGap) -> bool) -> Result<WholeCluster, NotWhole> {
         let mut open: Vec<ClusterGap> = self.gaps.iter().filter(|gap| !is_tolerated(gap)).cloned().collect();
         if open.iter().any(|gap| gap.kind < GapKind::Service) {
             open.retain(|gap| !matches!(gap.kind, GapKind::Failover | GapKind::Answer));

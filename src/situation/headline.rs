@@ -32,11 +32,11 @@ impl<L> Detail<L> {
 
 /// Details, the worst first. Those of one level keep their order.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct WorstFirst<L>(Vec<Detail<L>>);
+pub struct WorstFirst<L>(Vec<Detail<L>>);
 
 /// The worst of some details.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Headline<'a, L>(&'a Detail<L>);
+pub struct Headline<'a, L>(&'a Detail<L>);
 
 impl<'a, L: Ord + Copy> Headline<'a, L> {
     /// The first of the worst details; `None`: there are no details.
@@ -48,7 +48,7 @@ impl<'a, L: Ord + Copy> Headline<'a, L> {
         self.0.level
     }
 
-    pub(crate) fn text(self) -> &'a str {
+    pub fn text(self) -> &'a str {
         &self.0.words
     }
 }
@@ -59,12 +59,12 @@ impl<L: Ord + Copy> WorstFirst<L> {
         Self(details)
     }
 
-    pub(crate) fn headline(&self) -> Option<Headline<'_, L>> {
+    pub fn headline(&self) -> Option<Headline<'_, L>> {
         Headline::of(&self.0)
     }
 
     /// All details, beginning with the headline.
-    pub(crate) fn into_lines(self) -> Vec<Detail<L>> {
+    pub fn into_lines(self) -> Vec<Detail<L>> {
         self.0
     }
 }

@@ -14,20 +14,20 @@
 
 pub(crate) mod change;
 pub(crate) mod command;
-pub(crate) mod delays;
+pub mod delays;
 pub(crate) mod dependencies;
 pub(crate) mod drbd_quorum;
-pub(crate) mod gaps;
+pub mod gaps;
 pub(crate) mod headline;
 mod moment;
-pub(crate) mod names;
+pub mod names;
 pub mod operands;
 pub(crate) mod options;
 pub mod remark;
 mod scheduler;
 
 pub use command::native;
-pub(crate) use headline::{Detail, WorstFirst};
+pub use headline::{Detail, WorstFirst};
 pub(crate) use moment::{FoundResource, is_drbd, progress_suffix};
 pub use moment::{RemainingResource, Situation};
 pub use operands::{ActionTarget, DrbdTask, FenceAction, Switch};

@@ -21,9 +21,9 @@ pub struct Situation<'a> {
 
 /// A resource in the resource tree.
 #[derive(Debug, Clone)]
-pub(crate) struct FoundResource<'a> {
+pub struct FoundResource<'a> {
     /// The top-level resource, which gets constraints and meta attributes.
-    pub(crate) root: &'a Item,
+    pub root: &'a Item,
     /// The primitive, if the resource is one.
     pub(crate) member: Option<&'a Primitive>,
     /// The primitives of the resource: of a top-level one all in it, of a cloned one every instance.
@@ -86,12 +86,14 @@ pub struct RemainingResource<'a> {
 
 impl<'a> Situation<'a> {
     /// The Pacemaker status of the source node, possibly stale.
-    pub(crate) fn status(&self) -> Option<&'a PacemakerStatus> {
+    #[doc(hidden)]
+    pub fn status(&self) -> Option<&'a PacemakerStatus> {
         self.cluster.state().status.as_deref()
     }
 
     /// Whether the Pacemaker status is current.
-    pub(crate) fn is_fresh(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_fresh(&self) -> bool {
         self.cluster.state().has_fresh_status()
     }
 
@@ -106,12 +108,14 @@ impl<'a> Situation<'a> {
     }
 
     /// The state of a node; `None`: no such node.
-    pub(crate) fn state(&self, node: &NodeName) -> Option<NodeState> {
+    #[doc(hidden)]
+    pub fn state(&self, node: &NodeName) -> Option<NodeState> {
         self.member(node).map(Member::state)
     }
 
     /// All nodes, in order.
-    pub(crate) fn nodes(&self) -> Vec<&'a NodeName> {
+    #[doc(hidden)]
+    pub fn nodes(&self) -> Vec<&'a NodeName> {
         self.status().into_iter().flat_map(|status| &status.members).map(|member| &member.name).collect()
     }
 
@@ -129,7 +133,8 @@ impl<'a> Situation<'a> {
     }
 
     /// The nodes with pending fencing.
-    pub(crate) fn being_fenced(&self) -> Vec<&'a NodeName> {
+    #[doc(hidden)]
+    pub fn being_fenced(&self) -> Vec<&'a NodeName> {
         let events = self.status().and_then(|status| status.fencing.as_ref()).into_iter().flatten();
         events.filter(|event| event.status == FenceStatus::Pending).map(|event| &event.target).collect()
     }
@@ -149,7 +154,8 @@ impl<'a> Situation<'a> {
     }
 
     /// A resource by its id: top-level, a member of a group, or a primitive or group in a clone.
-    pub(crate) fn find(&self, id: &ResourceId) -> Option<FoundResource<'a>> {
+    #[doc(hidden)]
+    pub fn find(&self, id: &ResourceId) -> Option<FoundResource<'a>> {
         let roots = &self.status()?.resources;
         if let Some(root) = roots.iter().find(|root| root.id() == id) {
             let member = if let Item::Primitive(primitive) = root { Some(primitive) } else { None };
@@ -171,13 +177,15 @@ impl<'a> Situation<'a> {
     }
 
     /// Whether the status of a node is a moment late. No command goes to that node, but its next beat changes that.
-    pub(crate) fn is_delayed(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_delayed(&self) -> bool {
         let mut with_status = self.cluster.views().values().filter(|view| view.status().is_some());
         with_status.any(|view| view.feed_freshness(Feed::Pacemaker, self.now) == Freshness::Late)
     }
 
     /// The best node for commands: with current data, as far as known in the partition with quorum, and not in `excluded`.
-    pub(crate) fn command_node(&self, excluded: &[&NodeName]) -> Option<(NodeKey, NodeName)> {
+    #[doc(hidden)]
+    pub fn command_node(&self, excluded: &[&NodeName]) -> Option<(NodeKey, NodeName)> {
         // Only nodes of the shown partition: others would change another partition. If the ring of a node is unknown, its
         // own quorum state decides.
         let partitions = &self.cluster.state().partitions;
@@ -214,7 +222,8 @@ impl<'a> Situation<'a> {
     }
 
     /// The key of a node, if it is connected.
-    pub(crate) fn key_of(&self, node: &NodeName) -> Option<NodeKey> {
+    #[doc(hidden)]
+    pub fn key_of(&self, node: &NodeName) -> Option<NodeKey> {
         let row = self.cluster.state().node(node)?;
         row.key.clone().filter(|_| row.sight.is_fresh())
     }
@@ -257,7 +266,8 @@ impl<'a> Situation<'a> {
     }
 
     /// Whether the status is current, and shows no election, no fencing and no running operation.
-    pub(crate) fn is_cluster_idle(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_cluster_idle(&self) -> bool {
         let is_busy =
             |part: &Primitive| part.role.is_moving() || part.pending.as_ref().is_some_and(|task| task != "Monitoring");
         self.is_fresh()
@@ -424,7 +434,8 @@ impl<'a> Situation<'a> {
     }
 
     /// The placements of all primitives.
-    pub(crate) fn placements(&self) -> crate::model::Placement {
+    #[doc(hidden)]
+    pub fn placements(&self) -> crate::model::Placement {
         self.status().map(|status| placements_of(&status.resources)).unwrap_or_default()
     }
 
@@ -453,7 +464,8 @@ impl<'a> Situation<'a> {
     }
 
     /// Whether a node runs Corosync. Remote and guest nodes do not, and have no vote.
-    pub(crate) fn is_member(&self, node: &NodeName) -> bool {
+    #[doc(hidden)]
+    pub fn is_member(&self, node: &NodeName) -> bool {
         self.member(node).is_some_and(Member::is_cluster_node)
     }
 }

@@ -6,7 +6,7 @@ use crate::spelling::no_such;
 
 /// What a typed name can stand for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum OperandKind {
+pub enum OperandKind {
     Resource,
     Node,
     Drbd,
@@ -46,11 +46,13 @@ impl<'a> Situation<'a> {
     }
 
     /// The names of nodes, resources and DRBD resources.
-    pub(crate) fn all_names(&self) -> Vec<&'a str> {
+    #[doc(hidden)]
+    pub fn all_names(&self) -> Vec<&'a str> {
         [self.node_names(), self.resource_names(), self.drbd_names()].concat()
     }
 
-    pub(crate) fn names_of(&self, kind: OperandKind) -> Vec<&'a str> {
+    #[doc(hidden)]
+    pub fn names_of(&self, kind: OperandKind) -> Vec<&'a str> {
         match kind {
             OperandKind::Resource => self.resource_names(),
             OperandKind::Node => self.node_names(),
@@ -58,12 +60,14 @@ impl<'a> Situation<'a> {
         }
     }
 
-    pub(crate) fn no_such_operand(&self, kinds: &[OperandKind], typed: &str) -> String {
+    #[doc(hidden)]
+    pub fn no_such_operand(&self, kinds: &[OperandKind], typed: &str) -> String {
         let label = joined(kinds.iter().map(|kind| kind.label()), " or ");
         no_such(&label, typed, kinds.iter().flat_map(|kind| self.names_of(*kind)))
     }
 
-    pub(crate) fn no_such_resource(&self, typed: &str) -> String {
+    #[doc(hidden)]
+    pub fn no_such_resource(&self, typed: &str) -> String {
         self.no_such_operand(&[OperandKind::Resource], typed)
     }
 
@@ -71,7 +75,8 @@ impl<'a> Situation<'a> {
         self.no_such_operand(&[OperandKind::Node], typed)
     }
 
-    pub(crate) fn no_such_node_or_resource(&self, typed: &str) -> String {
+    #[doc(hidden)]
+    pub fn no_such_node_or_resource(&self, typed: &str) -> String {
         no_such("node or resource", typed, self.all_names())
     }
 }

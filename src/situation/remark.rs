@@ -34,7 +34,7 @@ impl RemarkLevel {
 pub struct Remark {
     /// The level.
     pub level: RemarkLevel,
-    pub(crate) kind: RemarkKind,
+    pub kind: RemarkKind,
     /// The fact, without a full stop. It is for people: logic reads the kind.
     pub text: String,
     /// The next step: a command or an instruction.
@@ -43,7 +43,7 @@ pub struct Remark {
 
 /// What a remark means for exit codes, queries and verdicts.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum RemarkKind {
+pub enum RemarkKind {
     /// Only its level counts.
     General,
     /// The target state is already reached.
@@ -79,7 +79,7 @@ impl RemarkKind {
 
 /// Harm that an action does without being asked for.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum Consequence {
+pub enum Consequence {
     /// With the volume or the service.
     DataLoss(Text),
     Fencing(NodeName),
@@ -170,7 +170,7 @@ impl Remark {
         Self::of_consequence(Consequence::DataLoss(name.into()), format!("{loss}: {cause}"))
     }
 
-    pub(crate) fn consequence(&self) -> Option<&Consequence> {
+    pub fn consequence(&self) -> Option<&Consequence> {
         if let RemarkKind::Consequence(consequence) = &self.kind { Some(consequence) } else { None }
     }
 
@@ -190,12 +190,12 @@ impl Remark {
     }
 
     /// Adds the next step.
-    pub(crate) fn help(self, fix: impl Into<Fix>) -> Self {
+    pub fn help(self, fix: impl Into<Fix>) -> Self {
         Self { fix: fix.into().if_any(), ..self }
     }
 
     /// A finding that an action would bring.
-    pub(crate) fn of_problem(problem: &Problem) -> Self {
+    pub fn of_problem(problem: &Problem) -> Self {
         let remark = match Consequence::of(problem) {
             Some(consequence) => Self::of_consequence(consequence, problem.title.to_string()),
             None => Self::new(RemarkLevel::of(problem.severity), problem.title.as_str()),
@@ -247,7 +247,7 @@ impl Refusal {
     }
 
     /// What the scheduler must answer before the action can be planned.
-    pub(crate) fn open_question(&self) -> Option<&ForecastQuestion> {
+    pub fn open_question(&self) -> Option<&ForecastQuestion> {
         self.reasons.iter().find_map(|reason| match &reason.kind {
             RemarkKind::AwaitsScheduler(question) => Some(&**question),
             _ => None,

@@ -2,7 +2,7 @@
 
 /// How far cancelling has come.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub(crate) enum Cancel {
+pub enum Cancel {
     /// The work goes on.
     #[default]
     No,
@@ -15,7 +15,7 @@ pub(crate) enum Cancel {
 impl Cancel {
     /// Takes an interrupt, and returns the new state if it changed. Only a key leaves: a terminal that is closed sends several
     /// signals.
-    pub(crate) fn interrupt(&mut self, is_key: bool) -> Option<Self> {
+    pub fn interrupt(&mut self, is_key: bool) -> Option<Self> {
         *self = match *self {
             Self::No => Self::Waiting,
             Self::Waiting if is_key => Self::Leaving,

@@ -10,7 +10,8 @@ mod run;
 
 use core::time::Duration;
 
-pub(crate) use cancel::Cancel;
+#[doc(hidden)]
+pub use cancel::Cancel;
 pub use journal::JournalRecord;
 pub use run::{GRACE, LOST, NEWS, Run, StepStage, UnsureCause};
 

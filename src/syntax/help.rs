@@ -43,7 +43,7 @@ pub struct HelpTerm {
     pub description: &'static str,
 }
 
-pub(crate) const fn term(spelling: &'static str, description: &'static str) -> HelpTerm {
+pub const fn term(spelling: &'static str, description: &'static str) -> HelpTerm {
     HelpTerm { spelling, description }
 }
 
@@ -64,7 +64,7 @@ fn command_line(name: &str, arguments: &str) -> String {
 }
 
 /// The help of all verbs that change a cluster.
-pub(crate) fn changing_verbs() -> impl Iterator<Item = VerbHelp> {
+pub fn changing_verbs() -> impl Iterator<Item = VerbHelp> {
     let actions = ACTIONS.iter().map(|grammar| VerbHelp {
         kind: VerbKind::Action,
         names: grammar.names.to_vec(),

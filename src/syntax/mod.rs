@@ -7,11 +7,11 @@ mod to_command;
 mod verbs;
 
 pub use edit::parse_edit_file;
-pub(crate) use edit::{
-    LiteralSecrets, completion_question, edit_completions, join_command, parse_edit, refused_edit, split_command,
-    without_prompt,
+pub(crate) use edit::split_command;
+pub use edit::{
+    LiteralSecrets, completion_question, edit_completions, join_command, parse_edit, refused_edit, without_prompt,
 };
-pub(crate) use request::parse_request;
+pub use request::parse_request;
 pub use to_command::to_command;
 
 use crate::action::intent::Intent;
@@ -114,17 +114,17 @@ pub fn nearest(command: &str) -> Option<String> {
 }
 
 /// Whether the words name an action, whatever its arguments are.
-pub(crate) fn names_action(command: &str) -> bool {
+pub fn names_action(command: &str) -> bool {
     verb(&without_tool(command)).is_some() || is_edit(command) || request::has_own_verb(command)
 }
 
 /// The words after a leading `crm` or `pcs`.
-pub(crate) fn without_tool(command: &str) -> Vec<&str> {
+pub fn without_tool(command: &str) -> Vec<&str> {
     command.split_whitespace().skip_while(|word| matches!(*word, "crm" | "pcs")).collect()
 }
 
 /// The usage of the first command that ends with a word, as `resource move` with `move`.
-pub(crate) fn usage_with(word: &str) -> Option<String> {
+pub fn usage_with(word: &str) -> Option<String> {
     action_verbs().find(|verb| verb.name.rsplit(' ').next() == Some(word)).map(ActionVerb::usage)
 }
 
@@ -134,7 +134,7 @@ pub(crate) fn is_verb(name: &str) -> bool {
 }
 
 /// Whether a command changes the configuration with a patch. `property set maintenance-mode=true` alone is another action.
-pub(crate) fn is_edit(command: &str) -> bool {
+pub fn is_edit(command: &str) -> bool {
     let tokens = without_tool(command);
     edit::verb_of(command).is_some()
         && verb(&tokens).is_none_or(|(found, rest)| {

@@ -75,7 +75,7 @@ pub(super) fn has_own_verb(command: &str) -> bool {
 }
 
 /// Parses a typed command; `None`: it is no change of the configuration.
-pub(crate) fn parse_request(command: &str, situation: Situation<'_>) -> Option<Result<EditRequest, SyntaxError>> {
+pub fn parse_request(command: &str, situation: Situation<'_>) -> Option<Result<EditRequest, SyntaxError>> {
     (has_own_verb(command) || is_edit_in(command, situation)).then(|| request_of(command))
 }
 

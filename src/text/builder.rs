@@ -18,7 +18,7 @@ const LABEL_WIDTH: usize = 15;
 const MAX_CHARS_PER_COLUMN: usize = 4;
 
 /// The width of a text on a terminal, in columns.
-pub(crate) fn columns(text: &str) -> usize {
+pub fn columns(text: &str) -> usize {
     if is_plain(text) { text.len() } else { UnicodeWidthStr::width(text) }
 }
 
@@ -39,19 +39,22 @@ impl Line {
     }
 
     /// A line with one plain piece.
-    pub(crate) fn plain(text: impl Into<String>) -> Self {
+    #[doc(hidden)]
+    pub fn plain(text: impl Into<String>) -> Self {
         Self::of(Tone::Plain, text)
     }
 
     /// The line with one more plain piece.
     #[must_use]
-    pub(crate) fn then(self, text: impl Into<String>) -> Self {
+    #[doc(hidden)]
+    pub fn then(self, text: impl Into<String>) -> Self {
         self.and(Tone::Plain, text)
     }
 
     /// The line with another line appended.
     #[must_use]
-    pub(crate) fn joined(mut self, other: Self) -> Self {
+    #[doc(hidden)]
+    pub fn joined(mut self, other: Self) -> Self {
         self.0.extend(other.0);
         self
     }
@@ -93,7 +96,7 @@ pub(crate) fn split(text: &str, width: usize) -> (&str, &str) {
 }
 
 /// `text` in at most `width` columns, with `…` at the end if cut.
-pub(crate) fn cut(text: &str, width: usize) -> Cow<'_, str> {
+pub fn cut(text: &str, width: usize) -> Cow<'_, str> {
     // No character has more columns than bytes.
     if text.len() <= width || split(text, width).1.is_empty() {
         return Cow::Borrowed(text);
@@ -103,7 +106,7 @@ pub(crate) fn cut(text: &str, width: usize) -> Cow<'_, str> {
 }
 
 /// `text` in at most `width` columns, with `…` in the middle if cut: for names with the same beginning.
-pub(crate) fn cut_middle(text: &str, width: usize) -> String {
+pub fn cut_middle(text: &str, width: usize) -> String {
     if split(text, width).1.is_empty() || width < 3 {
         return cut(text, width).into_owned();
     }
@@ -127,7 +130,7 @@ fn tail(text: &str, width: usize) -> &str {
 }
 
 /// `content` in exactly `width` columns: cut, or padded with spaces.
-pub(crate) fn padded(content: &str, width: usize) -> String {
+pub fn padded(content: &str, width: usize) -> String {
     let mut text = cut(content, width).into_owned();
     text.extend(core::iter::repeat_n(' ', width.saturating_sub(columns(&text))));
     text
@@ -135,7 +138,7 @@ pub(crate) fn padded(content: &str, width: usize) -> String {
 
 /// The layout of commands, and of fixes, which contain commands.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum CommandLayout {
+pub enum CommandLayout {
     /// Folded to the width of the page.
     Folded,
     /// Each on one line. A shell would run the first line of a folded command without the rest of its arguments.
@@ -144,7 +147,7 @@ pub(crate) enum CommandLayout {
 
 /// The builder for the lines of a page.
 #[derive(Debug)]
-pub(crate) struct PageBuilder {
+pub struct PageBuilder {
     width: usize,
     layout: CommandLayout,
     lines: Vec<Line>,
@@ -152,12 +155,12 @@ pub(crate) struct PageBuilder {
 
 impl PageBuilder {
     /// An empty page of `width` columns, at least 1.
-    pub(crate) fn new(width: usize) -> Self {
+    pub fn new(width: usize) -> Self {
         Self::with_layout(width, CommandLayout::Folded)
     }
 
     /// An empty page on which, with [`CommandLayout::Whole`], no line is wrapped after `fix:`.
-    pub(crate) fn with_layout(width: usize, layout: CommandLayout) -> Self {
+    pub fn with_layout(width: usize, layout: CommandLayout) -> Self {
         Self { width: width.max(1), layout, lines: Vec::new() }
     }
 
@@ -175,36 +178,36 @@ impl PageBuilder {
     }
 
     /// The finished lines.
-    pub(crate) fn into_lines(self) -> Vec<Line> {
+    pub fn into_lines(self) -> Vec<Line> {
         self.lines
     }
 
     /// Puts an empty line; not at the top, and not twice.
-    pub(crate) fn blank(&mut self) {
+    pub fn blank(&mut self) {
         if self.lines.last().is_some_and(|line| !line.0.is_empty()) {
             self.lines.push(Line::default());
         }
     }
 
     /// Puts a heading, with an empty line above.
-    pub(crate) fn heading(&mut self, text: &str) {
+    pub fn heading(&mut self, text: &str) {
         self.blank();
         self.put(Line::of(Tone::Title, text));
     }
 
     /// Puts text at the left edge.
-    pub(crate) fn put(&mut self, line: Line) {
+    pub fn put(&mut self, line: Line) {
         self.wrap(Line::default(), 0, line);
     }
 
     /// Puts text `indent` columns from the left; further lines two columns more.
-    pub(crate) fn item(&mut self, indent: usize, line: Line) {
+    pub fn item(&mut self, indent: usize, line: Line) {
         let indent = indent.min(self.width / 4);
         self.wrap(Line::plain(" ".repeat(indent)), indent + 2, line);
     }
 
     /// Puts `start` with its spaces, and text beside it that wraps within its own column.
-    pub(crate) fn hanging(&mut self, start: Line, body: Line) {
+    pub fn hanging(&mut self, start: Line, body: Line) {
         let hang = start.columns();
         if hang > self.width / 2 {
             self.item(0, start.joined(body));
@@ -214,7 +217,7 @@ impl PageBuilder {
     }
 
     /// Puts the lines of a fix, `indent` columns from the left; nothing without lines.
-    pub(crate) fn fix(&mut self, indent: usize, lines: &[Text]) {
+    pub fn fix(&mut self, indent: usize, lines: &[Text]) {
         for (at, line) in lines.iter().enumerate() {
             let start = padded(if at == 0 { FIX } else { "" }, FIX.len() + 1);
             let start = Line::plain(" ".repeat(indent)).and(Tone::Dim, start);
@@ -227,7 +230,7 @@ impl PageBuilder {
     }
 
     /// Puts a line of a log. Like a command, it stays in one line where it may be copied or searched.
-    pub(crate) fn quotation(&mut self, indent: usize, line: Line) {
+    pub fn quotation(&mut self, indent: usize, line: Line) {
         match self.layout {
             CommandLayout::Folded => self.item(indent, line),
             CommandLayout::Whole => self.unwrapped(Line::plain(" ".repeat(indent)).joined(line)),
@@ -235,7 +238,7 @@ impl PageBuilder {
     }
 
     /// Puts dim text, two columns from the left.
-    pub(crate) fn note(&mut self, text: &str) {
+    pub fn note(&mut self, text: &str) {
         self.item(2, Line::of(Tone::Dim, text));
     }
 
@@ -251,7 +254,7 @@ impl PageBuilder {
     }
 
     /// Puts a line with its spaces, cut if it does not fit.
-    pub(crate) fn verbatim(&mut self, line: Line) {
+    pub fn verbatim(&mut self, line: Line) {
         let mut rest = self.width;
         let mut kept = Line::default();
         let line = line.clean();
@@ -272,7 +275,7 @@ impl PageBuilder {
     }
 
     /// Puts a line without a limit to its width, for copying.
-    pub(crate) fn unwrapped(&mut self, line: Line) {
+    pub fn unwrapped(&mut self, line: Line) {
         self.lines.push(line.clean());
     }
 
@@ -288,12 +291,12 @@ impl PageBuilder {
         (before + last.min(16) <= self.width && before <= self.width * 2 / 3).then_some(widths)
     }
 
-    pub(crate) fn has_room_for_table(&self, indent: usize, rows: &[Vec<(Tone, String)>]) -> bool {
+    pub fn has_room_for_table(&self, indent: usize, rows: &[Vec<(Tone, String)>]) -> bool {
         self.column_widths(indent, rows, usize::MAX).is_some()
     }
 
     /// Puts rows with aligned columns. If they do not fit, each long name gets a line of its own, or else they are running text.
-    pub(crate) fn table(&mut self, indent: usize, rows: Vec<Vec<(Tone, String)>>) {
+    pub fn table(&mut self, indent: usize, rows: Vec<Vec<(Tone, String)>>) {
         const LONG_NAME: usize = 30;
         let widths = [usize::MAX, LONG_NAME].into_iter().find_map(|longest| self.column_widths(indent, &rows, longest));
         for mut row in rows {

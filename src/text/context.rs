@@ -7,15 +7,15 @@ use crate::wire::{NodeKey, Stamp};
 
 /// The input of pages: the cluster and the time that are shown.
 #[derive(Clone, Copy)]
-pub(crate) struct PageContext<'a> {
+pub struct PageContext<'a> {
     /// The cluster.
-    pub(crate) cluster: &'a Cluster,
+    pub cluster: &'a Cluster,
     /// The time.
-    pub(crate) now: Stamp,
+    pub now: Stamp,
     /// How far local time is ahead of UTC, in seconds.
-    pub(crate) utc_offset_s: i32,
+    pub utc_offset_s: i32,
     /// The filter for the help, logs, raw output and the per-node view; empty: no filter.
-    pub(crate) filter: &'a str,
+    pub filter: &'a str,
 }
 
 impl<'a> PageContext<'a> {
@@ -25,7 +25,7 @@ impl<'a> PageContext<'a> {
     }
 
     /// The start and the duration of a state: `since 08:00:05 (12 s)`.
-    pub(crate) fn since(&self, at: Stamp) -> String {
+    pub fn since(&self, at: Stamp) -> String {
         if self.cluster.is_recorded() {
             return "as recorded".to_owned();
         }
@@ -48,7 +48,7 @@ impl<'a> PageContext<'a> {
     }
 
     /// Whether the cluster status is up to date.
-    pub(crate) fn status_is_fresh(&self) -> bool {
+    pub fn status_is_fresh(&self) -> bool {
         self.cluster.state().has_fresh_status()
     }
 
@@ -67,7 +67,7 @@ impl<'a> PageContext<'a> {
     }
 
     /// The role of a resource, or its last known role.
-    pub(crate) fn role(&self, primitive: &Primitive) -> (Tone, String) {
+    pub fn role(&self, primitive: &Primitive) -> (Tone, String) {
         match self.uncertainty(primitive) {
             Some(_) => (Tone::Warn, format!("was {}", primitive.role)),
             None => (super::labels::role_tone(&primitive.role), primitive.role.to_string()),
@@ -75,7 +75,7 @@ impl<'a> PageContext<'a> {
     }
 
     /// The name of a node: its cluster name, or, until that is known, the name that the user gave.
-    pub(crate) fn node_name(&self, key: &'a NodeKey) -> &'a str {
+    pub fn node_name(&self, key: &'a NodeKey) -> &'a str {
         let view = self.cluster.views().get(key);
         view.and_then(|view| view.name()).map_or(key.as_str(), NodeName::as_str)
     }

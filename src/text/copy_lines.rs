@@ -4,9 +4,9 @@ use super::{Line, PageBuilder, Tone};
 use crate::model::copies::profiles::Election;
 use crate::model::copies::{CommitWait, CopyRole, CopySet, CopyState, DataCopy};
 
-pub(crate) const HEADS: [&str; 5] = ["COPY", "ROLE", "STATE", "LAG", "COMMITS"];
+pub const HEADS: [&str; 5] = ["COPY", "ROLE", "STATE", "LAG", "COMMITS"];
 
-pub(crate) fn tone(copy: &DataCopy) -> Tone {
+pub fn tone(copy: &DataCopy) -> Tone {
     match copy.state {
         CopyState::Current | CopyState::Follows => Tone::Good,
         CopyState::Unapplied | CopyState::Behind | CopyState::Apart | CopyState::OldPrimary => Tone::Warn,
@@ -15,7 +15,7 @@ pub(crate) fn tone(copy: &DataCopy) -> Tone {
 }
 
 /// The cells below [`HEADS`].
-pub(crate) fn cells(copy: &DataCopy) -> [(Tone, String); 5] {
+pub fn cells(copy: &DataCopy) -> [(Tone, String); 5] {
     let commits = copy.commit_wait.map_or("", |wait| match wait {
         CommitWait::Yes => "wait",
         CommitWait::Perhaps => "may wait",
@@ -31,12 +31,12 @@ pub(crate) fn cells(copy: &DataCopy) -> [(Tone, String); 5] {
 }
 
 /// Why a copy has its state, and the veto of its agent.
-pub(crate) fn note(copy: &DataCopy) -> String {
+pub fn note(copy: &DataCopy) -> String {
     let veto = copy.veto.map(|score| format!("veto of the agent: score {score}"));
     copy.cause.iter().map(ToString::to_string).chain(veto).collect::<Vec<_>>().join("; ")
 }
 
-pub(crate) fn summary(set: &CopySet) -> (Tone, String) {
+pub fn summary(set: &CopySet) -> (Tone, String) {
     let is_shared = set.profile.election == Election::All;
     let others = set.copies.iter().filter(|copy| is_shared || copy.state != CopyState::Current);
     let all = others.clone().count();
@@ -59,13 +59,13 @@ pub(crate) fn summary(set: &CopySet) -> (Tone, String) {
 }
 
 /// `pgsqld  2 of 2 standbys following`.
-pub(crate) fn head(set: &CopySet) -> Line {
+pub fn head(set: &CopySet) -> Line {
     let (tone, text) = summary(set);
     Line::of(Tone::Title, set.name.as_str()).and(tone, format!("  {text}"))
 }
 
 /// The head, the table of the copies, and the notes below it.
-pub(crate) fn write(set: &CopySet, indent: usize, page: &mut PageBuilder) {
+pub fn write(set: &CopySet, indent: usize, page: &mut PageBuilder) {
     let (tone, text) = summary(set);
     page.item(indent, Line::plain(format!("{}: ", set.name)).and(tone, text));
     let heads = HEADS.map(|head| (Tone::Dim, head.to_owned()));

@@ -26,14 +26,14 @@ const WAITING: &str = "in a moment, unless another key follows";
 const SPLIT_KEY: &str = "nothing was run: [ or O right after Esc can be part of an arrow key";
 
 /// What only a deliberate key does.
-pub(crate) trait DeliberateAct: Copy {
+pub trait DeliberateAct: Copy {
     /// What a notice says if it was withheld, such as "not cancelled".
     fn not_done(self) -> &'static str;
 }
 
 /// What an act needs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum ActKind {
+pub enum ActKind {
     /// It cancels or ends something. Its key must be no part of a text.
     Stop,
     /// One key answers a question. The question must also have been seen, and no text may have opened or reached it.
@@ -46,7 +46,7 @@ pub(crate) enum ActKind {
 
 /// What a key was to the screen that got it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum KeyRole {
+pub enum KeyRole {
     Command,
     /// It only moves the selection, or scrolls.
     Move,
@@ -60,7 +60,7 @@ pub(crate) enum KeyRole {
 
 /// What the owner does about a key or a click.
 #[derive(Debug)]
-pub(crate) enum KeyRuling<A> {
+pub enum KeyRuling<A> {
     Nothing,
     Notice(String),
     Perform(A),
@@ -149,7 +149,7 @@ enum QuestionFrame {
 
 /// The guard of one screen. `Q` tells its questions apart, and `A` is what a key can do.
 #[derive(Debug)]
-pub(crate) struct KeyGuard<Q, A> {
+pub struct KeyGuard<Q, A> {
     moment: Duration,
     burst: Burst,
     question: Option<Q>,
@@ -168,7 +168,7 @@ pub(crate) struct KeyGuard<Q, A> {
 
 impl<Q: PartialEq, A: DeliberateAct> KeyGuard<Q, A> {
     /// A guard for a clock that runs `speed` times as fast as real time.
-    pub(crate) fn new(speed: u32) -> Self {
+    pub fn new(speed: u32) -> Self {
         Self {
             moment: MOMENT * speed,
             burst: Burst::default(),
@@ -183,7 +183,7 @@ impl<Q: PartialEq, A: DeliberateAct> KeyGuard<Q, A> {
     }
 
     /// Takes the question that is open after an event. Returns a notice if its answer has become void.
-    pub(crate) fn follow(&mut self, question: Option<Q>) -> Option<String> {
+    pub fn follow(&mut self, question: Option<Q>) -> Option<String> {
         if self.question == question {
             return None;
         }
@@ -197,14 +197,14 @@ impl<Q: PartialEq, A: DeliberateAct> KeyGuard<Q, A> {
     }
 
     /// Notes that a frame with the question was sent to the terminal.
-    pub(crate) fn mark_sent(&mut self) {
+    pub fn mark_sent(&mut self) {
         if self.question.is_some() && self.frame == QuestionFrame::Unsent {
             self.frame = QuestionFrame::Sent;
         }
     }
 
     /// Notes that the terminal has taken all frames.
-    pub(crate) fn mark_taken(&mut self, now: Stamp) {
+    pub fn mark_taken(&mut self, now: Stamp) {
         if self.frame == QuestionFrame::Sent {
             self.frame = QuestionFrame::Taken(now);
         }
@@ -215,12 +215,12 @@ impl<Q: PartialEq, A: DeliberateAct> KeyGuard<Q, A> {
     }
 
     /// Notes what the key that is being handled would do.
-    pub(crate) fn request(&mut self, act: A, kind: ActKind) {
+    pub fn request(&mut self, act: A, kind: ActKind) {
         self.requested = Some(GuardedAct { act, kind, key: None });
     }
 
     /// Sees a key of the keyboard first. With a ruling, the key belongs to the one before, and must not be handled.
-    pub(crate) fn absorb(&mut self, key: Key, now: Stamp) -> Option<KeyRuling<A>> {
+    pub fn absorb(&mut self, key: Key, now: Stamp) -> Option<KeyRuling<A>> {
         // An act that is overdue keeps its burst: a busy machine may have read this key late.
         if self.waiting.is_none() && self.burst.last.is_none_or(|last| now.since(last) >= self.moment) {
             self.burst = Burst { began: now, ..Burst::default() };
@@ -238,7 +238,7 @@ impl<Q: PartialEq, A: DeliberateAct> KeyGuard<Q, A> {
     }
 
     /// Judges a key of the keyboard, after it was handled and before [`Self::follow`].
-    pub(crate) fn judge_key(&mut self, key: Key, role: KeyRole) -> KeyRuling<A> {
+    pub fn judge_key(&mut self, key: Key, role: KeyRole) -> KeyRuling<A> {
         let is_asking = self.question.is_some();
         let is_yes = key == YES && is_asking && role != KeyRole::Field;
         let is_stray = role == KeyRole::Stray && self.burst.last_key != Some(key);
@@ -320,13 +320,13 @@ impl<Q: PartialEq, A: DeliberateAct> KeyGuard<Q, A> {
     }
 
     /// Notes that the last key has not come alone. Returns a notice if its act has become void.
-    pub(crate) fn note_joined_key(&mut self) -> Option<String> {
+    pub fn note_joined_key(&mut self) -> Option<String> {
         let void = self.waiting.take()?;
         Some(self.withhold(void, KeyDoubt::OtherKeys))
     }
 
     /// Judges a click, after it was handled. No text has one, so it acts at once.
-    pub(crate) fn judge_click(&mut self, now: Stamp) -> KeyRuling<A> {
+    pub fn judge_click(&mut self, now: Stamp) -> KeyRuling<A> {
         self.is_disturbed &= self.question.is_some();
         let void = self.note_joined_key();
         match self.requested.take() {
@@ -342,13 +342,13 @@ impl<Q: PartialEq, A: DeliberateAct> KeyGuard<Q, A> {
     }
 
     /// What was just requested, for a key that no person has typed.
-    pub(crate) fn take_unjudged(&mut self) -> Option<A> {
+    pub fn take_unjudged(&mut self) -> Option<A> {
         self.is_disturbed &= self.question.is_some();
         self.requested.take().map(|request| request.act)
     }
 
     /// Notes a paste, which is text whatever it contains.
-    pub(crate) fn note_paste(&mut self) {
+    pub fn note_paste(&mut self) {
         self.waiting = None;
         self.is_disturbed = self.question.is_some();
     }
@@ -360,7 +360,7 @@ impl<Q: PartialEq, A: DeliberateAct> KeyGuard<Q, A> {
     }
 
     /// The act whose key has stayed the last one for a moment.
-    pub(crate) fn take_due(&mut self, now: Stamp) -> Option<A> {
+    pub fn take_due(&mut self, now: Stamp) -> Option<A> {
         if now < self.due_at()? {
             return None;
         }

@@ -12,7 +12,7 @@ use crate::model::{
 use crate::wire::Stamp;
 
 /// `yes`, `no` or `unknown`.
-pub(crate) fn yes_no(flag: Option<bool>) -> &'static str {
+pub fn yes_no(flag: Option<bool>) -> &'static str {
     match flag {
         Some(true) => "yes",
         Some(false) => "no",
@@ -20,7 +20,7 @@ pub(crate) fn yes_no(flag: Option<bool>) -> &'static str {
     }
 }
 
-pub(crate) fn verdict_tone(verdict: Verdict) -> Tone {
+pub fn verdict_tone(verdict: Verdict) -> Tone {
     match verdict {
         Verdict::Healthy => Tone::Good,
         Verdict::Degraded | Verdict::Unknown => Tone::Warn,
@@ -29,17 +29,17 @@ pub(crate) fn verdict_tone(verdict: Verdict) -> Tone {
 }
 
 /// A value, or `unknown`.
-pub(crate) fn or_unknown(value: Option<impl ToString>) -> String {
+pub fn or_unknown(value: Option<impl ToString>) -> String {
     value.map_or_else(|| "unknown".to_owned(), |value| value.to_string())
 }
 
 /// The word for a state, with its tone; `unknown` where it is not reported.
-pub(crate) fn state<T>(state: Option<&T>, tone: fn(&T) -> Tone, word: fn(&T) -> &str) -> (Tone, String) {
+pub fn state<T>(state: Option<&T>, tone: fn(&T) -> Tone, word: fn(&T) -> &str) -> (Tone, String) {
     state.map_or((Tone::Dim, "unknown".to_owned()), |state| (tone(state), word(state).to_owned()))
 }
 
 /// The tone of a finding or event.
-pub(crate) fn severity_tone(severity: Severity) -> Tone {
+pub fn severity_tone(severity: Severity) -> Tone {
     match severity {
         Severity::Info => Tone::Plain,
         Severity::Warning => Tone::Warn,
@@ -48,7 +48,7 @@ pub(crate) fn severity_tone(severity: Severity) -> Tone {
 }
 
 /// The tone of a log line.
-pub(crate) fn log_tone(level: LogLevel) -> Tone {
+pub fn log_tone(level: LogLevel) -> Tone {
     match level {
         LogLevel::Info | LogLevel::Notice => Tone::Plain,
         LogLevel::Warning => Tone::Warn,
@@ -57,7 +57,7 @@ pub(crate) fn log_tone(level: LogLevel) -> Tone {
 }
 
 /// The tone of a node's state.
-pub(crate) fn node_tone(state: NodeState) -> Tone {
+pub fn node_tone(state: NodeState) -> Tone {
     match state {
         NodeState::Online => Tone::Good,
         NodeState::UncleanOnline | NodeState::UncleanPending | NodeState::UncleanOffline | NodeState::Offline => {
@@ -97,7 +97,7 @@ pub(crate) fn role_tone(role: &Role) -> Tone {
 }
 
 /// The tone of a DRBD role.
-pub(crate) fn drbd_role_tone(role: &DrbdRole) -> Tone {
+pub fn drbd_role_tone(role: &DrbdRole) -> Tone {
     match role {
         DrbdRole::Primary => Tone::Accent,
         DrbdRole::Secondary => Tone::Plain,
@@ -106,7 +106,7 @@ pub(crate) fn drbd_role_tone(role: &DrbdRole) -> Tone {
 }
 
 /// The disk state of a copy, with its tone. Without a connection, `UpToDate` does not mean that it is the newest copy.
-pub(crate) fn copy_state(replica: &ReplicaSet, copy: &VolumeCopy) -> (Tone, String) {
+pub fn copy_state(replica: &ReplicaSet, copy: &VolumeCopy) -> (Tone, String) {
     let tone = match &copy.disk {
         Some(DiskState::UpToDate) if !replica.may_be_old(&copy.node) => Tone::Good,
         Some(DiskState::Diskless) if copy.client => Tone::Dim,
@@ -138,7 +138,7 @@ pub(crate) fn explain_disk(disk: &DiskState) -> &'static str {
 const UNKNOWN_STATE: &str = "a DRBD state unknown to hatui";
 
 /// The tone of a DRBD connection state.
-pub(crate) fn connection_tone(state: &ConnectionState) -> Tone {
+pub fn connection_tone(state: &ConnectionState) -> Tone {
     match state {
         ConnectionState::Connected => Tone::Good,
         ConnectionState::StandAlone => Tone::Bad,
@@ -182,7 +182,7 @@ pub(crate) fn explain_replication(state: &Replication) -> &'static str {
 }
 
 /// Describes unequal copies of a DRBD resource, with the duration: `ha-node-2 behind for 12 min`; `None`: they are equal.
-pub(crate) fn divergence(replica: &ReplicaSet, now: Stamp) -> Option<String> {
+pub fn divergence(replica: &ReplicaSet, now: Stamp) -> Option<String> {
     let since = match replica.equality() {
         Equality::Equal => return None,
         Equality::Until(at) => format!(" for {}", format_seconds(now.since(at).as_secs())),
@@ -205,7 +205,7 @@ pub(crate) fn divergence(replica: &ReplicaSet, now: Stamp) -> Option<String> {
 }
 
 /// The tone of a link's state.
-pub(crate) fn link_tone(state: &LinkState) -> Tone {
+pub fn link_tone(state: &LinkState) -> Tone {
     match state {
         LinkState::Connected => Tone::Good,
         LinkState::Disconnected => Tone::Bad,
@@ -240,11 +240,7 @@ pub(crate) fn feed_age(view: &View, feed: Feed, now: Stamp) -> (Tone, String) {
 }
 
 /// The connection to a node in one line, and a fix if there is a problem.
-pub(crate) fn node_connection(
-    connection: &NodeConnection,
-    now: Stamp,
-    utc_offset_s: i32,
-) -> (Tone, String, Option<String>) {
+pub fn node_connection(connection: &NodeConnection, now: Stamp, utc_offset_s: i32) -> (Tone, String, Option<String>) {
     match connection {
         NodeConnection::NotMonitored => {
             let fix = "add it with --node, or in clusters.toml";

@@ -27,7 +27,8 @@ impl LineEdit {
     }
 
     /// Whether typing replaces the text.
-    pub(crate) fn is_proposed(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_proposed(&self) -> bool {
         self.is_proposed
     }
 

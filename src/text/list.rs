@@ -4,7 +4,7 @@ use super::builder::{columns, cut, padded};
 use super::{Line, Tone};
 
 /// The lines of these rows, cut at `width`.
-pub(crate) fn list_lines(rows: Vec<Vec<(Tone, String)>>, width: usize) -> Vec<Line> {
+pub fn list_lines(rows: Vec<Vec<(Tone, String)>>, width: usize) -> Vec<Line> {
     let widest = |at: usize| rows.iter().filter_map(|row| row.get(at)).map(|(_, text)| columns(text)).max();
     let widths: Vec<usize> = (0..).map_while(widest).collect();
     let line = |row: Vec<(Tone, String)>| {

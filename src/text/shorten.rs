@@ -30,23 +30,23 @@ const QUALIFIERS: [&str; 4] = [", or ", ", but ", ", not ", " (no "];
 const ROOM_FOR_WORDS: usize = 20;
 
 /// The first of these forms that fits into `room` columns.
-pub(crate) fn first_fitting<T: AsRef<str>>(forms: impl IntoIterator<Item = T>, room: usize) -> Option<T> {
+pub fn first_fitting<T: AsRef<str>>(forms: impl IntoIterator<Item = T>, room: usize) -> Option<T> {
     forms.into_iter().find(|form| form.as_ref().width() <= room)
 }
 
 /// Shortens the texts about one cluster. The default leaves all names as they are.
 #[derive(Debug, Clone, Copy, Default)]
-pub(crate) struct Shortener<'a> {
+pub struct Shortener<'a> {
     nodes: &'a [NodeRow],
 }
 
 impl<'a> Shortener<'a> {
-    pub(crate) fn of(cluster: &'a Cluster) -> Self {
+    pub fn of(cluster: &'a Cluster) -> Self {
         Self { nodes: &cluster.state().nodes }
     }
 
     /// The longest form of `text` that fits into `room` columns.
-    pub(crate) fn fit(self, text: &str, room: usize) -> String {
+    pub fn fit(self, text: &str, room: usize) -> String {
         if text.width() <= room {
             return text.to_owned();
         }
@@ -59,7 +59,7 @@ impl<'a> Shortener<'a> {
 
     /// Like [`Self::fit`], for a line that is read first. Names stay whole unless that costs a clause. Where much room is
     /// left, the words of the next clause fill it.
-    pub(crate) fn fill(self, text: &str, room: usize) -> String {
+    pub fn fill(self, text: &str, room: usize) -> String {
         let shortest = self.fit(text, room);
         let Some(kept) = shortest.strip_suffix(" …").filter(|_| text.width() > room) else { return shortest };
         let whole = abbreviated(text);
@@ -81,7 +81,7 @@ impl<'a> Shortener<'a> {
     }
 
     /// The text with `node-1` for `ha-node-1.example.org`. A resource such as `fence-ha-node-1` keeps its name.
-    pub(crate) fn with_short_names(self, text: &str) -> String {
+    pub fn with_short_names(self, text: &str) -> String {
         let names: Vec<&str> = self.nodes.iter().map(|row| row.name.as_str()).collect();
         let short = short_names(&names);
         let mut renamed = String::new();

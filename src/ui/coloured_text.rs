@@ -9,7 +9,7 @@ use crate::secrets::Outgoing;
 use crate::text::Line;
 
 /// The lines with escape sequences. Each piece ends its own style, so that none reaches the prompt.
-pub(crate) fn coloured_text(lines: &[Line], theme: Theme) -> Outgoing {
+pub fn coloured_text(lines: &[Line], theme: Theme) -> Outgoing {
     let mut text = String::new();
     for line in lines {
         for (tone, piece) in &line.0 {

@@ -26,7 +26,8 @@ use ratatui::Frame;
 use ratatui::buffer::Buffer;
 use ratatui::layout::Position;
 
-pub(crate) use coloured_text::coloured_text;
+#[doc(hidden)]
+pub use coloured_text::coloured_text;
 pub use layout::{DetailsArea, PaneArea, Regions, layout};
 pub use symbols::Symbols;
 pub use theme::Theme;
@@ -56,7 +57,8 @@ pub fn draw(frame: &mut Frame<'_>, app: &App, appearance: &Appearance) {
 }
 
 /// Draws the app into a frame, and returns what takes a click there.
-pub(crate) fn draw_with_hits(frame: &mut Frame<'_>, app: &App, appearance: Appearance) -> hits::HitMap {
+#[doc(hidden)]
+pub fn draw_with_hits(frame: &mut Frame<'_>, app: &App, appearance: Appearance) -> hits::HitMap {
     let scene = Scene::new(app, appearance);
     let cursor = paint(frame.buffer_mut(), &scene);
     finish::finish(frame, cursor, appearance);

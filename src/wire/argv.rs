@@ -59,12 +59,14 @@ impl Argv {
     }
 
     /// The command as a query that gives way to the other work of its node.
-    pub(crate) fn with_niceness(mut self, niceness: u8) -> Self {
+    #[doc(hidden)]
+    pub fn with_niceness(mut self, niceness: u8) -> Self {
         Arc::make_mut(self.attachment.get_or_insert_default()).niceness = niceness;
         self
     }
 
-    pub(crate) fn niceness(&self) -> u8 {
+    #[doc(hidden)]
+    pub fn niceness(&self) -> u8 {
         self.attachment.as_ref().map_or(0, |own| own.niceness)
     }
 
@@ -75,12 +77,14 @@ impl Argv {
     }
 
     /// The command with what its undo needs, as JSON. It is not started unless that was stored.
-    pub(crate) fn with_undo_record(mut self, record: String) -> Self {
+    #[doc(hidden)]
+    pub fn with_undo_record(mut self, record: String) -> Self {
         Arc::make_mut(self.attachment.get_or_insert_default()).undo_record = Some(record);
         self
     }
 
-    pub(crate) fn undo_record(&self) -> Option<&str> {
+    #[doc(hidden)]
+    pub fn undo_record(&self) -> Option<&str> {
         self.attachment.as_ref()?.undo_record.as_deref()
     }
 
@@ -99,13 +103,15 @@ impl Argv {
     }
 
     /// The command with the user's own command at its end, whose secrets are never shown.
-    pub(crate) fn user_args(mut self, command: &[String]) -> Self {
+    #[doc(hidden)]
+    pub fn user_args(mut self, command: &[String]) -> Self {
         Arc::make_mut(self.attachment.get_or_insert_default()).user_words = command.len();
         self.args(command)
     }
 
     /// Its words for the screen, a record or a log.
-    pub(crate) fn shown(&self) -> Vec<String> {
+    #[doc(hidden)]
+    pub fn shown(&self) -> Vec<String> {
         let user_words = self.attachment.as_ref().map_or(0, |own| own.user_words);
         let (own, of_user) = self.words.split_at(self.words.len().saturating_sub(user_words));
         [own.to_vec(), hidden_words(of_user)].concat()
@@ -141,7 +147,7 @@ impl fmt::Display for Argv {
 }
 
 /// An argument as it is typed into a shell: in single quotes, unless it needs none.
-pub(crate) fn shell_word(word: &str) -> String {
+pub fn shell_word(word: &str) -> String {
     let is_plain = !word.is_empty() && word.chars().all(|c| c.is_ascii_alphanumeric() || "-_./=:,@%+".contains(c));
     if is_plain { word.to_owned() } else { format!("'{}'", word.replace('\'', r"'\''")) }
 }

@@ -1,7 +1,7 @@
 //! Host names.
 
 /// A host name without its domain. An IPv4 address stays whole.
-pub(crate) fn without_domain(name: &str) -> &str {
+pub fn without_domain(name: &str) -> &str {
     let is_address = name.bytes().all(|byte| byte.is_ascii_digit() || byte == b'.');
     name.split_once('.').filter(|_| !is_address).map_or(name, |(host, _)| host)
 }

@@ -6,7 +6,8 @@ mod argv;
 mod checksum;
 mod host;
 mod ordering;
-pub(crate) mod released;
+#[doc(hidden)]
+pub mod released;
 mod sorted_map;
 mod stamp;
 mod stepwise;
@@ -16,27 +17,37 @@ use core::fmt;
 use std::sync::Arc;
 
 pub use argv::Argv;
-pub(crate) use argv::shell_word;
+#[doc(hidden)]
+pub use argv::shell_word;
 #[doc(hidden)]
 pub use checksum::sha256_hex;
-pub(crate) use host::without_domain;
-pub(crate) use ordering::Orderable;
-pub(crate) use sorted_map::SortedMap;
+#[doc(hidden)]
+pub use host::without_domain;
+#[doc(hidden)]
+pub use ordering::Orderable;
+#[doc(hidden)]
+pub use sorted_map::SortedMap;
 pub use stamp::{Stamp, civil};
-pub(crate) use stepwise::Stepwise;
-pub(crate) use sudo::SudoRefusal;
+#[doc(hidden)]
+pub use stepwise::Stepwise;
+#[doc(hidden)]
+pub use sudo::SudoRefusal;
 
 /// The cause of a refusal that only the user can end. The released kinds of errors have none for it.
-pub(crate) const LOGIN_NEEDED: &str = "ssh asks for a password or a code";
+#[doc(hidden)]
+pub const LOGIN_NEEDED: &str = "ssh asks for a password or a code";
 
 /// A part of what ssh says of a host that it does not know yet.
-pub(crate) const UNKNOWN_HOST_KEY: &str = "host key is known for";
+#[doc(hidden)]
+pub const UNKNOWN_HOST_KEY: &str = "host key is known for";
 
 /// The cause of a failure on a shared connection that is full.
-pub(crate) const NO_FREE_SESSION: &str = "too few free sessions on the ssh connection (MaxSessions of sshd)";
+#[doc(hidden)]
+pub const NO_FREE_SESSION: &str = "too few free sessions on the ssh connection (MaxSessions of sshd)";
 
 /// The start of the text of [`Exit::NotStarted`].
-pub(crate) const NOT_STARTED: &str = "not started: ";
+#[doc(hidden)]
+pub const NOT_STARTED: &str = "not started: ";
 
 /// The address of a node: the host as given by the user, `clusters.toml` or the cluster's node list.
 ///

@@ -5,7 +5,7 @@
 use core::cmp::Ordering;
 
 /// The stable sorts of a slice.
-pub(crate) trait Orderable<T> {
+pub trait Orderable<T> {
     fn order_by(&mut self, compare: impl FnMut(&T, &T) -> Ordering);
 
     fn order(&mut self)

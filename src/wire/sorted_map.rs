@@ -13,7 +13,7 @@ use super::ordering::{apply_swaps, swaps_for_keys};
 
 /// Keys and values are apart, so that all maps with one type of key share their search.
 #[derive(Clone, PartialEq, Eq)]
-pub(crate) struct SortedMap<K, V> {
+pub struct SortedMap<K, V> {
     keys: Vec<K>,
     values: Vec<V>,
 }
@@ -24,63 +24,63 @@ fn search<K: Borrow<Q>, Q: Ord + ?Sized>(keys: &[K], key: &Q) -> Result<usize, u
 }
 
 impl<K, V> SortedMap<K, V> {
-    pub(crate) const fn new() -> Self {
+    pub const fn new() -> Self {
         Self { keys: Vec::new(), values: Vec::new() }
     }
 
-    pub(crate) fn len(&self) -> usize {
+    pub fn len(&self) -> usize {
         self.keys.len()
     }
 
-    pub(crate) fn is_empty(&self) -> bool {
+    pub fn is_empty(&self) -> bool {
         self.keys.is_empty()
     }
 
-    pub(crate) fn clear(&mut self) {
+    pub fn clear(&mut self) {
         *self = Self::new();
     }
 
-    pub(crate) fn keys(&self) -> slice::Iter<'_, K> {
+    pub fn keys(&self) -> slice::Iter<'_, K> {
         self.keys.iter()
     }
 
-    pub(crate) fn values(&self) -> slice::Iter<'_, V> {
+    pub fn values(&self) -> slice::Iter<'_, V> {
         self.values.iter()
     }
 
-    pub(crate) fn values_mut(&mut self) -> slice::IterMut<'_, V> {
+    pub fn values_mut(&mut self) -> slice::IterMut<'_, V> {
         self.values.iter_mut()
     }
 
-    pub(crate) fn into_keys(self) -> vec::IntoIter<K> {
+    pub fn into_keys(self) -> vec::IntoIter<K> {
         self.keys.into_iter()
     }
 
-    pub(crate) fn into_values(self) -> vec::IntoIter<V> {
+    pub fn into_values(self) -> vec::IntoIter<V> {
         self.values.into_iter()
     }
 
-    pub(crate) fn iter(&self) -> MapPairs<slice::Iter<'_, K>, slice::Iter<'_, V>> {
+    pub fn iter(&self) -> MapPairs<slice::Iter<'_, K>, slice::Iter<'_, V>> {
         MapPairs { keys: self.keys.iter(), values: self.values.iter() }
     }
 
-    pub(crate) fn iter_mut(&mut self) -> MapPairs<slice::Iter<'_, K>, slice::IterMut<'_, V>> {
+    pub fn iter_mut(&mut self) -> MapPairs<slice::Iter<'_, K>, slice::IterMut<'_, V>> {
         MapPairs { keys: self.keys.iter(), values: self.values.iter_mut() }
     }
 
-    pub(crate) fn first_key_value(&self) -> Option<(&K, &V)> {
+    pub fn first_key_value(&self) -> Option<(&K, &V)> {
         self.iter().next()
     }
 
-    pub(crate) fn last_key_value(&self) -> Option<(&K, &V)> {
+    pub fn last_key_value(&self) -> Option<(&K, &V)> {
         self.iter().next_back()
     }
 
-    pub(crate) fn pop_first(&mut self) -> Option<(K, V)> {
+    pub fn pop_first(&mut self) -> Option<(K, V)> {
         if self.is_empty() { None } else { Some((self.keys.remove(0), self.values.remove(0))) }
     }
 
-    pub(crate) fn retain(&mut self, mut is_kept: impl FnMut(&K, &mut V) -> bool) {
+    pub fn retain(&mut self, mut is_kept: impl FnMut(&K, &mut V) -> bool) {
         let mut kept: usize = 0;
         for position in 0..self.len() {
             if is_kept(&self.keys[position], &mut self.values[position]) {
@@ -94,7 +94,7 @@ impl<K, V> SortedMap<K, V> {
     }
 
     /// Removes these entries, and returns them.
-    pub(crate) fn take_if(&mut self, mut is_taken: impl FnMut(&K, &V) -> bool) -> Self {
+    pub fn take_if(&mut self, mut is_taken: impl FnMut(&K, &V) -> bool) -> Self {
         let mut taken = Self::new();
         for (key, value) in mem::take(self) {
             let map = if is_taken(&key, &value) { &mut taken } else { &mut *self };
@@ -103,21 +103,21 @@ impl<K, V> SortedMap<K, V> {
         taken
     }
 
-    pub(crate) fn contains_key<Q: Ord + ?Sized>(&self, key: &Q) -> bool
+    pub fn contains_key<Q: Ord + ?Sized>(&self, key: &Q) -> bool
     where
         K: Borrow<Q>,
     {
         search(&self.keys, key).is_ok()
     }
 
-    pub(crate) fn get<Q: Ord + ?Sized>(&self, key: &Q) -> Option<&V>
+    pub fn get<Q: Ord + ?Sized>(&self, key: &Q) -> Option<&V>
     where
         K: Borrow<Q>,
     {
         Some(&self.values[search(&self.keys, key).ok()?])
     }
 
-    pub(crate) fn get_key_value<Q: Ord + ?Sized>(&self, key: &Q) -> Option<(&K, &V)>
+    pub fn get_key_value<Q: Ord + ?Sized>(&self, key: &Q) -> Option<(&K, &V)>
     where
         K: Borrow<Q>,
     {
@@ -125,14 +125,14 @@ impl<K, V> SortedMap<K, V> {
         Some((&self.keys[position], &self.values[position]))
     }
 
-    pub(crate) fn get_mut<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<&mut V>
+    pub fn get_mut<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<&mut V>
     where
         K: Borrow<Q>,
     {
         Some(&mut self.values[search(&self.keys, key).ok()?])
     }
 
-    pub(crate) fn remove<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<V>
+    pub fn remove<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<V>
     where
         K: Borrow<Q>,
     {
@@ -149,7 +149,7 @@ impl<K, V> SortedMap<K, V> {
 }
 
 impl<K: Ord, V> SortedMap<K, V> {
-    pub(crate) fn insert(&mut self, key: K, value: V) -> Option<V> {
+    pub fn insert(&mut self, key: K, value: V) -> Option<V> {
         match search(&self.keys, &key) {
             Ok(position) => Some(mem::replace(&mut self.values[position], value)),
             Err(position) => {
@@ -159,7 +159,7 @@ impl<K: Ord, V> SortedMap<K, V> {
         }
     }
 
-    pub(crate) fn entry(&mut self, key: K) -> MapEntry<'_, K, V> {
+    pub fn entry(&mut self, key: K) -> MapEntry<'_, K, V> {
         MapEntry { position: search(&self.keys, &key), map: self, key }
     }
 
@@ -183,32 +183,32 @@ impl<K: Ord, V> SortedMap<K, V> {
 }
 
 /// The place of one key, which the map may lack.
-pub(crate) struct MapEntry<'a, K, V> {
+pub struct MapEntry<'a, K, V> {
     map: &'a mut SortedMap<K, V>,
     key: K,
     position: Result<usize, usize>,
 }
 
 impl<'a, K, V> MapEntry<'a, K, V> {
-    pub(crate) fn and_modify(self, change: impl FnOnce(&mut V)) -> Self {
+    pub fn and_modify(self, change: impl FnOnce(&mut V)) -> Self {
         if let Ok(position) = self.position {
             change(&mut self.map.values[position]);
         }
         self
     }
 
-    pub(crate) fn or_insert_with(self, value: impl FnOnce() -> V) -> &'a mut V {
+    pub fn or_insert_with(self, value: impl FnOnce() -> V) -> &'a mut V {
         match self.position {
             Ok(position) => &mut self.map.values[position],
             Err(position) => self.map.insert_at(position, self.key, value()),
         }
     }
 
-    pub(crate) fn or_insert(self, value: V) -> &'a mut V {
+    pub fn or_insert(self, value: V) -> &'a mut V {
         self.or_insert_with(|| value)
     }
 
-    pub(crate) fn or_default(self) -> &'a mut V
+    pub fn or_default(self) -> &'a mut V
     where
         V: Default,
     {
@@ -218,7 +218,7 @@ impl<'a, K, V> MapEntry<'a, K, V> {
 
 /// The keys with their values. `Zip` would do, but has many more functions to compile.
 #[derive(Debug, Clone)]
-pub(crate) struct MapPairs<A, B> {
+pub struct MapPairs<A, B> {
     keys: A,
     values: B,
 }

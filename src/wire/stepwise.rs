@@ -2,7 +2,7 @@
 
 /// Passes on only `next`. Otherwise each `find`, `any` or `collect` of a caller is compiled once more for each adapter inside.
 #[derive(Debug, Clone)]
-pub(crate) struct Stepwise<I>(pub(crate) I);
+pub struct Stepwise<I>(pub I);
 
 impl<I: Iterator> Iterator for Stepwise<I> {
     type Item = I::Item;

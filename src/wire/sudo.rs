@@ -2,7 +2,7 @@
 
 /// A refusal by sudo or sudo-rs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum SudoRefusal {
+pub enum SudoRefusal {
     /// It needs a password that hatui does not have.
     Password,
     /// It asks for more than a password.
@@ -21,7 +21,7 @@ impl SudoRefusal {
         [Self::Password, Self::SecondPrompt, Self::Terminal, Self::NoRule, Self::NotInstalled, Self::NoExec];
 
     /// Finds a refusal in the error output of a command, or in the text of [`Self::cause`].
-    pub(crate) fn of(message: &str) -> Option<Self> {
+    pub fn of(message: &str) -> Option<Self> {
         let lowercase = message.to_ascii_lowercase();
         Self::ALL.into_iter().find(|refusal| {
             message == refusal.cause() || refusal.messages().iter().any(|part| lowercase.contains(part))
@@ -29,7 +29,7 @@ impl SudoRefusal {
     }
 
     /// The cause of the error for a node whose sudo refuses so.
-    pub(crate) fn cause(self) -> &'static str {
+    pub fn cause(self) -> &'static str {
         match self {
             Self::Password => "sudo needs a password",
             Self::SecondPrompt => "sudo asks for a one-time code",

@@ -24,7 +24,8 @@ pub(super) struct CompletionState {
 
 impl Wizard {
     /// `found`: the report for that description.
-    pub(crate) fn completing(mut draft: Draft, found: Discovery, is_demo: bool, planner: WizardPlanFn) -> Self {
+    #[doc(hidden)]
+    pub fn completing(mut draft: Draft, found: Discovery, is_demo: bool, planner: WizardPlanFn) -> Self {
         let outline = Outline::of(&found.spec, &found.facts);
         if let Some(name) = outline.new_mounts.first() {
             draft.volumes.order_by_key(|volume| volume.name != *name);
@@ -96,12 +97,14 @@ impl Wizard {
         }
     }
 
-    pub(crate) fn begun_changes(&self) -> &[PlannedChange] {
+    #[doc(hidden)]
+    pub fn begun_changes(&self) -> &[PlannedChange] {
         self.completion.as_ref().map_or(&[], |state| &state.begun)
     }
 
     /// Whether a run has begun, and has not reached its end.
-    pub(crate) fn is_unfinished(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_unfinished(&self) -> bool {
         let outcome = self.session.as_ref().and_then(|session| session.apply().outcome());
         let has_run =
             self.completion.as_ref().is_some_and(|state| !state.waiting.is_empty() || !state.begun.is_empty());

@@ -39,7 +39,7 @@ pub(crate) struct DowntimeCounter {
 
 /// One moment of a failover test.
 #[derive(Debug, Clone)]
-pub(crate) struct TestFrame {
+pub struct TestFrame {
     pub(super) cluster: LiveCluster,
     pub(super) passed: Vec<String>,
     /// The running test; empty: none.
@@ -54,7 +54,7 @@ pub(crate) struct TestFrame {
 
 impl TestFrame {
     /// The test, and the cluster as the monitor of the test reports it.
-    pub(crate) fn of(test: &FailoverTest, app: &App) -> Self {
+    pub fn of(test: &FailoverTest, app: &App) -> Self {
         let (current, since, missing) = test.progress();
         // Until the action of a test has ended, the last wait is that of the test before it.
         let missing = if test.began() > Some(since) { "" } else { missing };
@@ -84,7 +84,8 @@ impl TestFrame {
 }
 
 impl Wizard {
-    pub(crate) fn take_test_frame(&mut self, frame: TestFrame) {
+    #[doc(hidden)]
+    pub fn take_test_frame(&mut self, frame: TestFrame) {
         self.failover_test.frame = Some(frame);
     }
 

@@ -186,12 +186,14 @@ impl Wizard {
     }
 
     /// The password that stands for the variable [`TYPED_PASSWORD`].
-    pub(crate) fn typed_password(&self) -> Option<&str> {
+    #[doc(hidden)]
+    pub fn typed_password(&self) -> Option<&str> {
         Some(self.fencing.password.as_str()).filter(|password| !password.is_empty())
     }
 
     /// Whether the next reading should ask the agent for its machines. Each wrong password can count against the account.
-    pub(crate) fn needs_machine_list(&self) -> bool {
+    #[doc(hidden)]
+    pub fn needs_machine_list(&self) -> bool {
         self.page == WizardPage::Fencing
             && self.fencing.list.is_none()
             && Field::FenceAddress.is_set(&self.draft)
@@ -199,7 +201,8 @@ impl Wizard {
     }
 
     /// Takes the list for the login of a description, and keeps the page open, so that the user sees the matches.
-    pub(crate) fn take_machine_list(&mut self, spec: &Spec, list: Result<Vec<ListedMachine>, String>) {
+    #[doc(hidden)]
+    pub fn take_machine_list(&mut self, spec: &Spec, list: Result<Vec<ListedMachine>, String>) {
         if self.requested.as_ref() != Some(spec) || self.checked_spec().as_ref() != Some(spec) {
             return;
         }

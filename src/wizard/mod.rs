@@ -32,7 +32,9 @@ mod suggest;
 
 use std::collections::BTreeSet;
 
-pub(crate) use failover_test::{DowntimeCounter, TestFrame};
+pub(crate) use failover_test::DowntimeCounter;
+#[doc(hidden)]
+pub use failover_test::TestFrame;
 pub use pages::WizardView;
 pub(crate) use pages::{MAX_WIDTH, WizardScreen};
 pub(crate) use picture::{ClusterPicture, PartState, PictureNode, PicturePart, PictureSize};
@@ -303,7 +305,8 @@ impl Wizard {
     }
 
     /// Puts pasted text into the open field. The end of a line separates values, and confirms nothing.
-    pub(crate) fn paste(&mut self, text: &str) {
+    #[doc(hidden)]
+    pub fn paste(&mut self, text: &str) {
         self.guard.note_paste();
         let text = text.trim().replace("\r\n", "\n");
         for letter in text.chars() {
@@ -407,7 +410,8 @@ impl Wizard {
     }
 
     /// The description, once every question is answered.
-    pub(crate) fn final_spec(&self) -> Option<Spec> {
+    #[doc(hidden)]
+    pub fn final_spec(&self) -> Option<Spec> {
         self.checked_spec().filter(|_| self.page == WizardPage::Review)
     }
 

@@ -50,7 +50,8 @@ impl Wizard {
     }
 
     /// Makes the plans for a description, with the permissions that the user has given.
-    pub(crate) fn planner_for(&self, spec: Arc<Spec>) -> PlanFn {
+    #[doc(hidden)]
+    pub fn planner_for(&self, spec: Arc<Spec>) -> PlanFn {
         let planner = Arc::clone(&self.planner);
         let erase = self.erase.clone();
         Arc::new(move |facts: &Facts| planner(&spec, facts, &erase))
@@ -108,7 +109,8 @@ impl Wizard {
     }
 
     /// How far the user has cancelled the run or its failover test.
-    pub(crate) fn cancel(&self) -> Cancel {
+    #[doc(hidden)]
+    pub fn cancel(&self) -> Cancel {
         self.session.as_ref().map_or(Cancel::No, ProvisionSession::cancel)
     }
 }

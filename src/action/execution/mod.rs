@@ -147,7 +147,8 @@ impl Execution {
         (execution, orders)
     }
 
-    pub(crate) fn awaits_copies(&self) -> bool {
+    #[doc(hidden)]
+    pub fn awaits_copies(&self) -> bool {
         self.awaits_copies
     }
 
@@ -184,12 +185,14 @@ impl Execution {
     }
 
     /// The change of the configuration, with what is known about its patch; `None`: it is another action.
-    pub(crate) fn edit_record(&self) -> Option<&EditRecord> {
+    #[doc(hidden)]
+    pub fn edit_record(&self) -> Option<&EditRecord> {
         self.verifier.edit.as_ref().map(|edit| &edit.record)
     }
 
     /// Whether only the configuration can tell if a patch took effect.
-    pub(crate) fn needs_configuration(&self) -> bool {
+    #[doc(hidden)]
+    pub fn needs_configuration(&self) -> bool {
         self.verifier.edit.is_some() && self.run.stages().any(|stage| matches!(stage, steps::StepStage::Unsure { .. }))
     }
 
@@ -486,7 +489,8 @@ impl Execution {
     }
 
     /// The services that are down, unless the action is meant to stop them all.
-    pub(crate) fn open_outage(&self, situation: Situation<'_>) -> Option<OpenOutage> {
+    #[doc(hidden)]
+    pub fn open_outage(&self, situation: Situation<'_>) -> Option<OpenOutage> {
         OpenOutage::of(situation).filter(|_| !self.action_plan().intent.stops_cluster())
     }
 

@@ -15,7 +15,7 @@ mod equipment;
 mod fence_action;
 mod move_back;
 mod own_host;
-pub(crate) mod places;
+pub mod places;
 mod quorum;
 mod remarks;
 mod request;
@@ -23,4 +23,4 @@ mod steps;
 mod summary;
 
 pub(super) use consequences::lost_protection;
-pub(crate) use summary::SummaryLevel;
+pub use summary::SummaryLevel;

@@ -11,7 +11,8 @@ use crate::situation::remark::{Remark, RemarkLevel};
 
 impl Preview {
     /// Whether a move is refused only because its resource would return: with a lasting constraint it can run.
-    pub(crate) fn needs_lasting_constraint(&self, plan: &ActionPlan, situation: Situation<'_>) -> bool {
+    #[doc(hidden)]
+    pub fn needs_lasting_constraint(&self, plan: &ActionPlan, situation: Situation<'_>) -> bool {
         self.move_back_refusal(plan, situation).is_some_and(|refusal| plan.remarks.contains(&refusal))
     }
 

@@ -10,7 +10,7 @@ use crate::wire::SortedMap;
 
 /// What a row stands for, in the order of the table.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum PlacedPart {
+pub enum PlacedPart {
     /// A primitive, or a group whose members all do the same.
     Whole,
     PromotedRole,
@@ -20,26 +20,26 @@ pub(crate) enum PlacedPart {
 
 /// A resource that starts, stops or moves. With the same nodes on both sides, it is restarted.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct PlaceChange {
-    pub(crate) part: PlacedPart,
-    pub(crate) resource: ResourceId,
-    pub(crate) before: BTreeSet<NodeName>,
-    pub(crate) after: BTreeSet<NodeName>,
+pub struct PlaceChange {
+    pub part: PlacedPart,
+    pub resource: ResourceId,
+    pub before: BTreeSet<NodeName>,
+    pub after: BTreeSet<NodeName>,
 }
 
 /// The placements at both ends of an action.
-pub(crate) struct PlaceComparison<'a> {
-    pub(crate) before: &'a Placement,
-    pub(crate) after: &'a Placement,
+pub struct PlaceComparison<'a> {
+    pub before: &'a Placement,
+    pub after: &'a Placement,
     /// The primitives that stop on the way.
-    pub(crate) interrupted: BTreeSet<&'a ResourceId>,
+    pub interrupted: BTreeSet<&'a ResourceId>,
     /// The plan, which names the instances of a clone that restart; empty: there is none.
-    pub(crate) changes: &'a [Change],
+    pub changes: &'a [Change],
 }
 
 impl PlaceComparison<'_> {
     /// The rows, services first. A fence device has one only if the action is about it.
-    pub(crate) fn changes(&self, plan: &ActionPlan, situation: Situation<'_>) -> Vec<PlaceChange> {
+    pub fn changes(&self, plan: &ActionPlan, situation: Situation<'_>) -> Vec<PlaceChange> {
         let ids: BTreeSet<_> = self.before.keys().chain(self.after.keys()).collect();
         let mut rows: SortedMap<_, _> = ids.into_iter().map(|id| (id, self.of_primitive(id))).collect();
         for device in situation.primitives().filter(|part| part.is_fence_device() && !plan.about.contains(&part.id)) {
@@ -102,7 +102,8 @@ impl PlaceComparison<'_> {
 
 impl Preview {
     /// From now to the end of the forecast; `None`: that end is unknown.
-    pub(crate) fn place_changes(&self, plan: &ActionPlan, situation: Situation<'_>) -> Option<Vec<PlaceChange>> {
+    #[doc(hidden)]
+    pub fn place_changes(&self, plan: &ActionPlan, situation: Situation<'_>) -> Option<Vec<PlaceChange>> {
         let mut after = self.final_placements(situation).filter(|_| !plan.has_no_end())?;
         let mut down = plan.stopped_by_drbd(situation);
         if let Some(forecast) = &plan.forecast {

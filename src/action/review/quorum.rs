@@ -9,7 +9,7 @@ use crate::situation::remark::Remark;
 
 impl ActionPlan {
     /// The primitives that stop although the scheduler would run them, because a fencing costs DRBD its quorum.
-    pub(crate) fn stopped_by_drbd(&self, situation: Situation<'_>) -> Vec<ResourceId> {
+    pub fn stopped_by_drbd(&self, situation: Situation<'_>) -> Vec<ResourceId> {
         match self.intent {
             Intent::Fence(..) => stopped_by_loss(situation, self.intent.emptied()),
             _ => Vec::new(),

@@ -11,7 +11,7 @@ use crate::wire::SortedMap;
 
 impl ActionPlan {
     /// What the plan adds to the inputs of its forecast.
-    pub(crate) fn forecast_inputs(&self, situation: Situation<'_>) -> ForecastInputs {
+    pub fn forecast_inputs(&self, situation: Situation<'_>) -> ForecastInputs {
         let connected = match &self.intent {
             Intent::Drbd { resource, task: DrbdTask::Connect, .. } | Intent::Resolve { resource, .. } => {
                 Some(resource.clone())

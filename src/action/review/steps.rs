@@ -10,7 +10,7 @@ use crate::situation::operands::{DrbdTask, StackTask};
 
 impl ActionPlan {
     /// The steps on a copy of the CIB; `None`: the scheduler does not react to the action.
-    pub(crate) fn forecast_steps(&self, situation: Situation<'_>) -> Option<Vec<PreviewStep>> {
+    pub fn forecast_steps(&self, situation: Situation<'_>) -> Option<Vec<PreviewStep>> {
         let plan = PreviewStep::Plan(Vec::new());
         match (&self.request, &self.intent) {
             (PreviewRequest::Copy(steps), _) => Some(steps.clone()),

@@ -17,7 +17,7 @@ use crate::situation::{Situation, is_drbd};
 
 /// The kind of a line of the summary, from harmless to bad.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum SummaryLevel {
+pub enum SummaryLevel {
     Note,
     NoInterruption,
     Warning,
@@ -87,7 +87,8 @@ fn without_repeats(lines: WorstFirst<SummaryLevel>) -> WorstFirst<SummaryLevel> 
 
 impl Preview {
     /// The summary of a previewed plan. `last_downtime` gives the downtime of primitives at their last move.
-    pub(crate) fn summary(
+    #[doc(hidden)]
+    pub fn summary(
         &self,
         plan: &ActionPlan,
         situation: Situation<'_>,
@@ -172,7 +173,8 @@ impl Preview {
     }
 
     /// Whether no client notices an action.
-    pub(crate) fn undisturbed(&self, plan: &ActionPlan, situation: Situation<'_>) -> Claim {
+    #[doc(hidden)]
+    pub fn undisturbed(&self, plan: &ActionPlan, situation: Situation<'_>) -> Claim {
         let services = self.service_evidence(plan, situation);
         situation.cluster.undisturbed(services, &|set| super::databases::moves(plan, set, situation))
     }

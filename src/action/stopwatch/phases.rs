@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use super::{OutageTimeline, ServiceOutage};
 use crate::action::service_snapshot::OutagePhase;
-pub(crate) use crate::model::outage::downtime::PhaseLength;
+pub use crate::model::outage::downtime::PhaseLength;
 use crate::model::units::millis;
 use crate::wire::{Orderable as _, Stamp};
 
@@ -16,15 +16,15 @@ const SAME_NODE: &str = "same node";
 
 /// What the events of an outage do not tell about its phases.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub(crate) struct PhaseHints {
+pub struct PhaseHints {
     /// When the cluster began to act on a loss. The event of the loss has the earlier time at which the node fell silent.
     noticed: Option<Stamp>,
     /// Whether all that is back runs where it ran before, so that no node has taken over.
-    pub(crate) is_in_place: bool,
+    pub is_in_place: bool,
 }
 
 impl PhaseHints {
-    pub(crate) fn of<'a>(services: impl Iterator<Item = &'a ServiceOutage> + Clone) -> Self {
+    pub fn of<'a>(services: impl Iterator<Item = &'a ServiceOutage> + Clone) -> Self {
         Self {
             noticed: services.clone().filter_map(|service| service.noticed).min(),
             is_in_place: services.filter_map(|service| service.has_moved).max() == Some(false),
@@ -35,7 +35,8 @@ impl PhaseHints {
 impl OutageTimeline {
     /// The first event of each kind, and all else that divides a downtime which ends at `end`. Each word has its time since
     /// the beginning, in milliseconds.
-    pub(crate) fn stored_phases(&self, end: Option<Stamp>) -> Vec<(String, u64)> {
+    #[doc(hidden)]
+    pub fn stored_phases(&self, end: Option<Stamp>) -> Vec<(String, u64)> {
         let mut seen = BTreeSet::new();
         let first = self.marks.iter().filter(|mark| seen.insert(mark.phase));
         let mut phases: Vec<_> = first.map(|mark| (mark.phase.word(), mark.at)).collect();
@@ -81,7 +82,7 @@ fn phase_ends(events: &[(OutagePhase, Stamp)], hints: PhaseHints, end: Stamp) ->
 }
 
 /// Divides the time of `total` before `end` at these events. What follows the last one is the start of the service.
-pub(crate) fn phase_lengths(
+pub fn phase_lengths(
     events: &[(OutagePhase, Stamp)],
     hints: PhaseHints,
     end: Stamp,
@@ -98,7 +99,7 @@ pub(crate) fn phase_lengths(
 }
 
 /// From the stored form. The screen uses it for a new outage too, so that it shows the same phases in a later session.
-pub(crate) fn stored_phase_lengths(phases: &[(String, u64)], total: Duration) -> Vec<PhaseLength> {
+pub fn stored_phase_lengths(phases: &[(String, u64)], total: Duration) -> Vec<PhaseLength> {
     // Any time serves as the beginning that leaves room before it.
     let at = |ms: u64| Stamp::default() + total + Duration::from_millis(ms);
     let time_of = |wanted: &str| phases.iter().find(|(word, _)| word == wanted).map(|(_, ms)| at(*ms));

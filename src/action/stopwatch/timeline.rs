@@ -44,7 +44,8 @@ pub struct ServiceOutage {
     /// Whether it has only vanished from the status, without a stop that a node has reported.
     pub(super) has_vanished: bool,
     /// Where it ran before its first stop.
-    pub(crate) ran_on: BTreeSet<NodeName>,
+    #[doc(hidden)]
+    pub ran_on: BTreeSet<NodeName>,
     /// Whether it first came back on another node; `None`: it has not come back.
     pub(super) has_moved: Option<bool>,
     /// When the cluster was first seen to act on the loss of its node.
@@ -52,11 +53,11 @@ pub struct ServiceOutage {
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct ServiceInterruption {
-    pub(crate) from: TimeRange,
+pub struct ServiceInterruption {
+    pub from: TimeRange,
     /// While it lasts, the present.
-    pub(crate) back: TimeRange,
-    pub(crate) is_open: bool,
+    pub back: TimeRange,
+    pub is_open: bool,
 }
 
 impl ServiceOutage {
@@ -165,7 +166,8 @@ impl OutageTimeline {
     }
 
     /// Whether a service can have been down during a period.
-    pub(crate) fn overlaps(&self, period: TimeRange) -> bool {
+    #[doc(hidden)]
+    pub fn overlaps(&self, period: TimeRange) -> bool {
         let began = self.down.values().map(|service| service.from.earliest).fold(self.began, Stamp::min);
         began <= period.latest && self.ended.is_none_or(|ended| ended >= period.earliest)
     }

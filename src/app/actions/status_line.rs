@@ -21,7 +21,8 @@ pub struct StatusLine {
 
 impl App {
     /// Whether the page of the action shows the stage. It does so only while the action runs.
-    pub(crate) fn is_action_on_stage(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_action_on_stage(&self) -> bool {
         self.screen.shows_action() && self.session.actions.is_running() && !self.session.actions.shows_commands
     }
 

@@ -15,11 +15,8 @@ impl App {
     }
 
     /// The records that have a downtime and are wanted, newest first. Each frame asks for a few, so it sorts none.
-    pub(crate) fn newest_outages(
-        &self,
-        most: usize,
-        is_wanted: impl Fn(&DurationRecord) -> bool,
-    ) -> Vec<&DurationRecord> {
+    #[doc(hidden)]
+    pub fn newest_outages(&self, most: usize, is_wanted: impl Fn(&DurationRecord) -> bool) -> Vec<&DurationRecord> {
         let mut newest: Vec<&DurationRecord> = Vec::new();
         for time in self.unsorted_times().filter(|time| time.down.is_some()) {
             let place = newest.partition_point(|other| other.at >= time.at);

@@ -22,10 +22,10 @@ const SUBJECTS: [(&str, &str); 17] = [
 ];
 
 /// The options of pcs for more details. hatui always shows those.
-pub(crate) const DETAIL_OPTIONS: [&str; 2] = ["--full", "--all"];
+pub const DETAIL_OPTIONS: [&str; 2] = ["--full", "--all"];
 
 /// The ids and sections that a command shows, none for all; `None`: it is another command.
-pub(crate) fn shown_by<'t>(typed: &[&'t str]) -> Option<Vec<&'t str>> {
+pub fn shown_by<'t>(typed: &[&'t str]) -> Option<Vec<&'t str>> {
     let without_tool = typed.iter().copied().skip_while(|token| matches!(*token, "pcs" | "crm"));
     let tokens: Vec<&str> = without_tool.filter(|token| !DETAIL_OPTIONS.contains(token)).collect();
     match tokens.as_slice() {

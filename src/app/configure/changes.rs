@@ -40,7 +40,8 @@ impl App {
     }
 
     /// The key that the footer of the overview offers before all others, with its label.
-    pub(crate) fn likely_config_key(&self) -> Option<(Command, String)> {
+    #[doc(hidden)]
+    pub fn likely_config_key(&self) -> Option<(Command, String)> {
         match self.session.collected_edits().len() {
             _ if self.is_read_only() || self.session.actions.is_running() || self.paused_since().is_some() => None,
             0 if self.selected_fix() == Some(Remedy::Complete) && self.completion_obstacle().is_some() => None,

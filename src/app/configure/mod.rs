@@ -17,8 +17,9 @@ use core::fmt;
 use core::time::Duration;
 use std::sync::Arc;
 
-pub(crate) use aliases::{DETAIL_OPTIONS, only_in_shell, shown_by};
-pub(crate) use view::ConfigView;
+pub(crate) use aliases::only_in_shell;
+pub use aliases::{DETAIL_OPTIONS, shown_by};
+pub use view::ConfigView;
 use view::{PageSize, ViewInput};
 
 use super::App;

@@ -21,31 +21,31 @@ pub(super) struct PageSize {
 }
 
 #[derive(Default)]
-pub(crate) struct ConfigView {
-    pub(crate) title: String,
+pub struct ConfigView {
+    pub title: String,
     /// Where the selection is in a page that scrolls.
-    pub(crate) place: String,
-    pub(crate) lines: Vec<Line>,
+    pub place: String,
+    pub lines: Vec<Line>,
     /// The lines of the selection.
-    pub(crate) selected: Range<usize>,
-    pub(crate) input: Option<ViewInput>,
-    pub(crate) details: Option<ViewDetails>,
-    pub(crate) keys: Vec<KeyLabel>,
-    pub(crate) hits: Vec<LineHit>,
+    pub selected: Range<usize>,
+    pub input: Option<ViewInput>,
+    pub details: Option<ViewDetails>,
+    pub keys: Vec<KeyLabel>,
+    pub hits: Vec<LineHit>,
 }
 
 /// The lines beside a list.
-pub(crate) struct ViewDetails {
-    pub(crate) row: usize,
-    pub(crate) column: usize,
-    pub(crate) lines: Vec<Line>,
+pub struct ViewDetails {
+    pub row: usize,
+    pub column: usize,
+    pub lines: Vec<Line>,
 }
 
 /// A text field, which is drawn over its line.
-pub(crate) struct ViewInput {
-    pub(crate) row: usize,
-    pub(crate) column: usize,
-    pub(crate) line: LineEdit,
+pub struct ViewInput {
+    pub row: usize,
+    pub column: usize,
+    pub line: LineEdit,
 }
 
 impl ConfigView {
@@ -80,7 +80,8 @@ impl ConfigView {
 
 impl App {
     /// The page on top; `None`: the configuration is not open.
-    pub(crate) fn config_view(&self) -> Option<ConfigView> {
+    #[doc(hidden)]
+    pub fn config_view(&self) -> Option<ConfigView> {
         let page = self.config.pages.last()?;
         let mut view = self.config_banner();
         let size = self.list_size();

@@ -17,11 +17,11 @@ const MAX_PLANS: usize = 4;
 
 /// A key with its purpose in the present state.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct FooterKey {
-    pub(crate) command: Command,
-    pub(crate) label: &'static str,
+pub struct FooterKey {
+    pub command: Command,
+    pub label: &'static str,
     /// Whether the name of the selection can follow the label.
-    pub(crate) has_target: bool,
+    pub has_target: bool,
     /// Selects the actions that the label stands for; `None`: the key opens a page or a menu that is never refused.
     actions: Option<fn(&Intent) -> bool>,
 }
@@ -43,7 +43,8 @@ impl FooterKey {
 
 impl App {
     /// The keys that work now, the likeliest first.
-    pub(crate) fn footer_keys(&self) -> impl Iterator<Item = FooterKey> {
+    #[doc(hidden)]
+    pub fn footer_keys(&self) -> impl Iterator<Item = FooterKey> {
         let mut offered = Vec::new();
         self.footer_candidates().into_iter().filter(move |key| {
             let is_offered = !offered.contains(&key.command) && self.is_possible(*key);
@@ -53,7 +54,8 @@ impl App {
     }
 
     /// The keys of hatui itself, which end each footer.
-    pub(crate) fn program_keys(&self) -> Vec<FooterKey> {
+    #[doc(hidden)]
+    pub fn program_keys(&self) -> Vec<FooterKey> {
         let quit = if self.is_nested() { FooterKey::page(Command::Back, "back") } else { FooterKey::of(Command::Quit) };
         let others = [Command::Menu, Command::Undo, Command::Faults, Command::Palette, Command::Help].into_iter();
         others
@@ -64,7 +66,8 @@ impl App {
     }
 
     /// Whether a key has an action for the current target that is not refused: only then the footer shows it.
-    pub(crate) fn has_offer(&self, command: Command) -> bool {
+    #[doc(hidden)]
+    pub fn has_offer(&self, command: Command) -> bool {
         self.is_possible(FooterKey::action(command, "", |_| true))
     }
 

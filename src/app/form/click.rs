@@ -30,7 +30,7 @@ impl FieldClick {
 
 impl Form {
     /// Moves the cursor to a clicked place. Returns the keys that finish the click.
-    pub(crate) fn point_at(&mut self, spot: FormSpot) -> &'static [Key] {
+    pub fn point_at(&mut self, spot: FormSpot) -> &'static [Key] {
         if spot.field != self.selected || spot.click == FieldClick::Open {
             self.select(spot.field);
         }

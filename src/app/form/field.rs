@@ -4,7 +4,7 @@ use crate::wire::Orderable as _;
 
 /// How a field gets its value.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub(crate) enum FieldInput {
+pub enum FieldInput {
     /// The value is typed. Its choices are suggestions.
     #[default]
     Text,
@@ -24,7 +24,7 @@ pub(crate) enum FieldInput {
 
 /// What it means to pick a choice.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub(crate) enum ChoiceRisk {
+pub enum ChoiceRisk {
     #[default]
     Harmless,
     /// Data is lost. Such a choice is picked only in the open list, never by typing or in passing.
@@ -35,19 +35,19 @@ pub(crate) enum ChoiceRisk {
 
 /// A value that a field offers.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(crate) struct FieldChoice {
-    pub(crate) value: String,
-    pub(crate) label: String,
+pub struct FieldChoice {
+    pub value: String,
+    pub label: String,
     /// Facts beside the label, such as a size.
-    pub(crate) detail: String,
+    pub detail: String,
     /// Replaces the explanation of the field while the cursor of a list is on this choice.
-    pub(crate) explanation: Option<&'static str>,
-    pub(crate) risk: ChoiceRisk,
+    pub explanation: Option<&'static str>,
+    pub risk: ChoiceRisk,
 }
 
 impl FieldChoice {
     /// A choice whose label is its value.
-    pub(crate) fn new(value: impl Into<String>, detail: impl Into<String>) -> Self {
+    pub fn new(value: impl Into<String>, detail: impl Into<String>) -> Self {
         let value = value.into();
         Self { label: value.clone(), value, detail: detail.into(), ..Self::default() }
     }
@@ -55,22 +55,22 @@ impl FieldChoice {
 
 /// A field with its present value.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(crate) struct FormField {
-    pub(crate) label: String,
-    pub(crate) value: String,
+pub struct FormField {
+    pub label: String,
+    pub value: String,
     /// What is shown in place of an empty value.
-    pub(crate) placeholder: String,
+    pub placeholder: String,
     /// The heading above it and its neighbours; it can be empty.
-    pub(crate) section: &'static str,
+    pub section: &'static str,
     /// A few words that a wide form shows beside the value.
-    pub(crate) summary: String,
+    pub summary: String,
     /// Whether it is marked as changed.
-    pub(crate) is_changed: bool,
-    pub(crate) input: FieldInput,
-    pub(crate) choices: Vec<FieldChoice>,
-    pub(crate) explanation: String,
+    pub is_changed: bool,
+    pub input: FieldInput,
+    pub choices: Vec<FieldChoice>,
+    pub explanation: String,
     /// Why the value is invalid.
-    pub(crate) problem: Option<String>,
+    pub problem: Option<String>,
 }
 
 /// The values of a box.

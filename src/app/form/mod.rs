@@ -8,7 +8,7 @@ mod field;
 mod view;
 
 pub use click::FormSpot;
-pub(crate) use field::{ChoiceRisk, FieldChoice, FieldInput, FormField};
+pub use field::{ChoiceRisk, FieldChoice, FieldInput, FormField};
 pub(crate) use view::FormView;
 
 use crate::text::{Key, LineEdit};
@@ -18,7 +18,7 @@ const PAGE_ROWS: usize = 6;
 
 /// What the owner of a form has to do after a key.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum FormAction {
+pub enum FormAction {
     /// Store this value for the selected field, whether it is valid or not.
     Change(String),
     /// Show why the key has no effect.
@@ -45,7 +45,7 @@ enum FieldActivity {
 
 /// The selection and the unfinished input of a form.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Form {
+pub struct Form {
     selected: usize,
     activity: FieldActivity,
     /// What was typed to find a choice.
@@ -61,11 +61,11 @@ impl Form {
     }
 
     /// The index of the selected field.
-    pub(crate) fn selected(&self) -> usize {
+    pub fn selected(&self) -> usize {
         self.selected
     }
 
-    pub(crate) fn select(&mut self, index: usize) {
+    pub fn select(&mut self, index: usize) {
         *self = Self { selected: index, ..Self::default() };
     }
 
@@ -74,22 +74,22 @@ impl Form {
         self.selected = index;
     }
 
-    pub(crate) fn is_typing(&self) -> bool {
+    pub fn is_typing(&self) -> bool {
         matches!(self.activity, FieldActivity::Typing(_))
     }
 
     /// Whether a letter is text now, and picks no choice.
-    pub(crate) fn takes_text(&self, fields: &[FormField]) -> bool {
+    pub fn takes_text(&self, fields: &[FormField]) -> bool {
         !matches!(self.activity, FieldActivity::Picking(_))
             && fields.get(self.selected).is_some_and(|field| field.is_typed() || field.input == FieldInput::Search)
     }
 
-    pub(crate) fn is_picking(&self) -> bool {
+    pub fn is_picking(&self) -> bool {
         matches!(self.activity, FieldActivity::Picking(_) | FieldActivity::Searching { .. })
     }
 
     /// Handles a key. Enter submits the form only if all fields are valid; otherwise it selects the first invalid one.
-    pub(crate) fn press(&mut self, key: Key, fields: &[FormField]) -> Option<FormAction> {
+    pub fn press(&mut self, key: Key, fields: &[FormField]) -> Option<FormAction> {
         if self.selected >= fields.len() {
             self.select(0);
         }

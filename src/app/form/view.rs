@@ -24,18 +24,18 @@ const LIST_MARGINS: usize = 3;
 
 /// The visible part of a form.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct FormView {
-    pub(crate) lines: Vec<Line>,
+pub struct FormView {
+    pub lines: Vec<Line>,
     /// The row of the selected field, or of the cursor of a list.
-    pub(crate) cursor_row: usize,
+    pub cursor_row: usize,
     /// The column at which the values begin.
-    pub(crate) value_column: usize,
+    pub value_column: usize,
     /// The text field that is drawn in the row of the selected field.
-    pub(crate) input: Option<LineEdit>,
+    pub input: Option<LineEdit>,
     pub(crate) input_row: usize,
     /// Whether some rows are scrolled out.
-    pub(crate) is_cut: bool,
-    pub(crate) hits: Vec<LineHit>,
+    pub is_cut: bool,
+    pub hits: Vec<LineHit>,
 }
 
 impl FormView {
@@ -62,7 +62,7 @@ impl FormView {
 
 impl Form {
     /// The form in at most `rows` lines, scrolled to the selected field.
-    pub(crate) fn view(&self, fields: &[FormField], width: usize, rows: usize) -> FormView {
+    pub fn view(&self, fields: &[FormField], width: usize, rows: usize) -> FormView {
         let label_width = widest(fields.iter().map(|field| &field.label)).clamp(MIN_LABEL_WIDTH, MAX_LABEL_WIDTH);
         let mut view = FormView { value_column: label_width + LABEL_MARGINS, ..FormView::default() };
         let mut end_of_selected = 0;
@@ -146,7 +146,7 @@ impl Form {
     }
 
     /// The explanation of the choice under the cursor, or else of the selected field.
-    pub(crate) fn explanation<'f>(&self, fields: &'f [FormField]) -> &'f str {
+    pub fn explanation<'f>(&self, fields: &'f [FormField]) -> &'f str {
         let Some(field) = fields.get(self.selected) else { return "" };
         let cursor = match self.activity {
             FieldActivity::Picking(cursor) => Some(cursor),
@@ -156,7 +156,7 @@ impl Form {
     }
 
     /// The keys that act within the form, with their labels.
-    pub(crate) fn keys(&self, fields: &[FormField]) -> Vec<(&'static str, &'static str)> {
+    pub fn keys(&self, fields: &[FormField]) -> Vec<(&'static str, &'static str)> {
         let Some(field) = fields.get(self.selected) else { return Vec::new() };
         if self.is_picking() {
             return vec![("Enter", "pick"), ("Up Down", "move"), ("letters", "find"), ("Esc", "close")];

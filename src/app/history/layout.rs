@@ -27,11 +27,11 @@ pub enum HistoryPanel {
 
 /// The place of a panel, with its frame.
 #[derive(Debug, Clone, Copy, Default)]
-pub(crate) struct PanelPlace {
-    pub(crate) left: usize,
-    pub(crate) top: usize,
-    pub(crate) width: usize,
-    pub(crate) height: usize,
+pub struct PanelPlace {
+    pub left: usize,
+    pub top: usize,
+    pub width: usize,
+    pub height: usize,
 }
 
 impl PanelPlace {

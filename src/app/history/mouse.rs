@@ -8,7 +8,7 @@ use crate::app::screen::Overlay;
 
 impl PanelView {
     /// The parts of its lines that select a row. Their columns include the frame and its margin.
-    pub(crate) fn hits(&self, panel: HistoryPanel) -> Vec<LineHit> {
+    pub fn hits(&self, panel: HistoryPanel) -> Vec<LineHit> {
         let mut hits = Vec::new();
         match &self.targets {
             ClickTargets::Nothing => {}

@@ -14,7 +14,8 @@ const MAX_RESOURCES: usize = 16;
 
 impl App {
     /// Whether the overview has the timeline and the next failovers below its panes.
-    pub(crate) fn shows_outlook(&self) -> bool {
+    #[doc(hidden)]
+    pub fn shows_outlook(&self) -> bool {
         let screen = self.screen_state();
         let status = self.cluster().state().status.as_deref();
         screen.size.0 >= MIN_SIZE.0
@@ -25,7 +26,8 @@ impl App {
             && status.is_some_and(|status| status.primitives().nth(MAX_RESOURCES).is_none())
     }
 
-    pub(crate) fn outlook_timeline(&self, place: PanelPlace) -> PanelView {
+    #[doc(hidden)]
+    pub fn outlook_timeline(&self, place: PanelPlace) -> PanelView {
         let Some(history) = &self.past.last else {
             let text = match &self.past.state {
                 Some(HistoryState::Failed(why)) => why.clone(),

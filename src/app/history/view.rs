@@ -11,17 +11,17 @@ use crate::pages::history::{ReportRow, incident_rows, period_rows};
 use crate::text::Line;
 
 #[derive(Default)]
-pub(crate) struct PanelView {
-    pub(crate) place: PanelPlace,
-    pub(crate) title: String,
+pub struct PanelView {
+    pub place: PanelPlace,
+    pub title: String,
     /// The text at the left of the lower frame.
-    pub(crate) caption: Line,
+    pub caption: Line,
     /// Which part is visible, if not all is.
-    pub(crate) position: String,
-    pub(crate) lines: Vec<Line>,
+    pub position: String,
+    pub lines: Vec<Line>,
     /// The lines of the selection.
-    pub(crate) selected: Range<usize>,
-    pub(crate) is_focused: bool,
+    pub selected: Range<usize>,
+    pub is_focused: bool,
     pub(super) targets: ClickTargets,
 }
 
@@ -109,7 +109,8 @@ impl HistoryView<'_> {
 
 impl App {
     /// The panels of the page; `None`: no history is read.
-    pub(crate) fn history_panels(&self) -> Option<Vec<(HistoryPanel, PanelView)>> {
+    #[doc(hidden)]
+    pub fn history_panels(&self) -> Option<Vec<(HistoryPanel, PanelView)>> {
         let view = self.history_view()?;
         Some(view.places.iter().map(|(panel, place)| (*panel, view.panel(*panel, *place))).collect())
     }

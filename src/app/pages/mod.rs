@@ -20,11 +20,11 @@ mod fencing;
 mod help;
 mod history;
 mod logs;
-pub(crate) mod next_failovers;
+pub mod next_failovers;
 mod per_node;
 mod raw;
 mod rolling;
-pub(crate) mod service;
+pub mod service;
 mod times;
 
 #[doc(hidden)]

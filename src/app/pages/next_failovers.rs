@@ -6,7 +6,7 @@ use crate::model::Failovers;
 use crate::model::claim::ClaimWord;
 use crate::text::{Line, PageBuilder, Tone};
 
-pub(crate) fn lines(app: &App, width: usize) -> Vec<Line> {
+pub fn lines(app: &App, width: usize) -> Vec<Line> {
     let cluster = app.cluster();
     let failovers = &cluster.readiness().failovers;
     let mut page = PageBuilder::new(width);

@@ -15,7 +15,7 @@ const MAX_OUTAGES: usize = 10;
 /// The most parts that the chain lists.
 const MAX_PARTS: usize = 12;
 
-pub(crate) fn page(app: &App, service: &Item, width: usize) -> Page {
+pub fn page(app: &App, service: &Item, width: usize) -> Page {
     let context =
         PageContext { cluster: app.cluster(), now: app.shown_at(), utc_offset_s: app.utc_offset_s(), filter: "" };
     let mut page = PageBuilder::new(width);

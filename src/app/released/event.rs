@@ -153,7 +153,8 @@ impl From<Event> for WorkingEvent {
 
 impl Event {
     /// `None`: no release has this event. Neither the nodes nor the released functions produce such a one.
-    pub(crate) fn of(event: impl Into<WorkingEvent>) -> Option<Self> {
+    #[doc(hidden)]
+    pub fn of(event: impl Into<WorkingEvent>) -> Option<Self> {
         Some(convert!(event.into(), WorkingEvent => Self:
             Key(key), Resize { columns, rows }, Faults(faults);
             WorkingEvent::Mouse(mouse) => mouse.into(),

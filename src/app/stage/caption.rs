@@ -27,9 +27,9 @@ pub(in crate::app) struct CausedFault {
 
 /// The sentence above the stage.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Caption {
-    pub(crate) tone: Tone,
-    pub(crate) text: String,
+pub struct Caption {
+    pub tone: Tone,
+    pub text: String,
 }
 
 impl Caption {
@@ -45,7 +45,8 @@ pub(super) fn with_verb<T: AsRef<str>>(names: &[T], [one, several]: [&str; 2]) -
 
 impl App {
     /// The gravest news comes first.
-    pub(crate) fn caption(&self) -> Caption {
+    #[doc(hidden)]
+    pub fn caption(&self) -> Caption {
         let of_fault = || Some(Caption::new(Tone::Warn, &self.unnoticed_fault()?.label));
         let news = self.node_caption().or_else(|| self.service_caption()).or_else(of_fault);
         news.or_else(|| self.client_caption()).or_else(|| self.data_caption()).unwrap_or_else(|| self.calm_caption())

@@ -6,20 +6,20 @@ use crate::sequence::drill::requests::{ClientRequest, RequestEnd};
 use crate::wire::Stamp;
 
 #[derive(Debug)]
-pub(crate) struct ClientPicture<'a> {
-    pub(crate) target: String,
+pub struct ClientPicture<'a> {
+    pub target: String,
     /// Newest first.
-    pub(crate) requests: Vec<RequestSign>,
+    pub requests: Vec<RequestSign>,
     /// `None`: no request has ended yet.
-    pub(crate) is_answered: Option<bool>,
+    pub is_answered: Option<bool>,
     /// Why it has never had an answer.
-    pub(crate) error: Option<&'a Text>,
+    pub error: Option<&'a Text>,
     /// Where its service runs, or ran when the node was lost.
-    pub(crate) node: Option<&'a NodeName>,
+    pub node: Option<&'a NodeName>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum RequestSign {
+pub enum RequestSign {
     /// The seconds differ, so that a strip without failures is seen to run.
     Answered {
         is_odd_second: bool,
@@ -30,7 +30,8 @@ pub(crate) enum RequestSign {
 
 impl App {
     /// With at most this many requests; `None`: no client sends any.
-    pub(crate) fn client_picture(&self, most: usize) -> Option<ClientPicture<'_>> {
+    #[doc(hidden)]
+    pub fn client_picture(&self, most: usize) -> Option<ClientPicture<'_>> {
         let (client, now) = (self.session.client()?, self.shown_at());
         let (target, log) = (client.target.as_ref()?.to_string(), &client.requests);
         let sign = |request: &ClientRequest| match request.end {

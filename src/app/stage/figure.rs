@@ -7,17 +7,18 @@ use crate::session::outage_figure::OutageFigure;
 use crate::wire::Stamp;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct StageFigure {
-    pub(crate) outage: OutageFigure,
+pub struct StageFigure {
+    pub outage: OutageFigure,
     /// That of the drill's fault.
-    pub(crate) forecast: Option<TimeSpan>,
+    pub forecast: Option<TimeSpan>,
     /// Whether all writes were found afterwards; `None`: not checked.
-    pub(crate) has_all_writes: Option<bool>,
+    pub has_all_writes: Option<bool>,
 }
 
 impl App {
     /// `None`: nothing was interrupted. The client sees an outage before the cluster does.
-    pub(crate) fn stage_figure(&self, recovery: Option<&Recovery<'_>>) -> Option<StageFigure> {
+    #[doc(hidden)]
+    pub fn stage_figure(&self, recovery: Option<&Recovery<'_>>) -> Option<StageFigure> {
         let (client, now) = (self.session.client(), self.shown_at());
         let since = recovery.map_or(now, |recovery| recovery.began);
         let running = self.session.running_figure(now).filter(|figure| figure.is_of_client);

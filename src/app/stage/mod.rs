@@ -11,10 +11,10 @@ mod reason;
 mod recovery;
 
 pub(super) use caption::CausedFault;
-pub(crate) use client::{ClientPicture, RequestSign};
-pub(crate) use figure::StageFigure;
-pub(crate) use nodes::NodeTrouble;
-pub(crate) use recovery::Recovery;
+pub use client::{ClientPicture, RequestSign};
+pub use figure::StageFigure;
+pub use nodes::NodeTrouble;
+pub use recovery::Recovery;
 
 use super::command::{Command, KeyLabel, KeyPage};
 use super::screen::Overlay;
@@ -28,16 +28,16 @@ use crate::wire::Stepwise;
 
 /// A service on one node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct PlacedService<'a> {
-    pub(crate) id: &'a ResourceId,
-    pub(crate) presence: Presence,
+pub struct PlacedService<'a> {
+    pub id: &'a ResourceId,
+    pub presence: Presence,
     /// The claim that it fails over to this node.
-    pub(crate) takeover: Option<&'a Claim>,
+    pub takeover: Option<&'a Claim>,
 }
 
 /// The state of a service on one node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Presence {
+pub enum Presence {
     Running,
     Starting,
     Stopping,
@@ -55,13 +55,13 @@ pub(crate) enum Presence {
 
 /// A member of a group on one node.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct StackPart<'a> {
+pub struct StackPart<'a> {
     /// What it is, in the words of an audience.
-    pub(crate) kind: &'static str,
+    pub kind: &'static str,
     /// Its address, or else its id.
-    pub(crate) name: &'a str,
+    pub name: &'a str,
     /// `None`: it is not on this node.
-    pub(crate) presence: Option<Presence>,
+    pub presence: Option<Presence>,
 }
 
 /// What a resource is doing, if it is between two roles.
@@ -100,7 +100,8 @@ fn presence(service: &Item, node: &NodeName) -> Option<Presence> {
 
 impl App {
     /// The keys of the stage, with their labels. `can_fail_over`: whether `f` is among them.
-    pub(crate) fn stage_keys(&self, can_fail_over: bool) -> Vec<KeyLabel> {
+    #[doc(hidden)]
+    pub fn stage_keys(&self, can_fail_over: bool) -> Vec<KeyLabel> {
         if self.is_action_on_stage() {
             let page = KeyPage::RunningAction;
             let cancel = self.can_cancel().then(|| page.label(&[Command::Cancel], "cancel"));
@@ -121,7 +122,8 @@ impl App {
 
     /// Opens the stage at the start.
     #[must_use]
-    pub(crate) fn on_stage(mut self, is_wanted: bool) -> Self {
+    #[doc(hidden)]
+    pub fn on_stage(mut self, is_wanted: bool) -> Self {
         if is_wanted {
             self.toggle_stage();
         }
@@ -136,7 +138,8 @@ impl App {
     }
 
     /// The services of the cluster, in the order of the configuration.
-    pub(crate) fn services(&self) -> impl Iterator<Item = &Item> {
+    #[doc(hidden)]
+    pub fn services(&self) -> impl Iterator<Item = &Item> {
         Stepwise(
             self.cluster().state().status.iter().flat_map(|status| &status.resources).filter(|item| is_service(item)),
         )
@@ -150,7 +153,8 @@ impl App {
     }
 
     /// The service in question: that of the client, or one that the last outage has interrupted, or the first.
-    pub(crate) fn staged_service(&self) -> Option<&Item> {
+    #[doc(hidden)]
+    pub fn staged_service(&self) -> Option<&Item> {
         let outage = self.actions().stopwatch().latest();
         self.services().min_by_key(|service| {
             let was_down =
@@ -160,7 +164,8 @@ impl App {
     }
 
     /// The DRBD resources of that service; all, if it has none.
-    pub(crate) fn staged_replicas(&self) -> Vec<&ReplicaSet> {
+    #[doc(hidden)]
+    pub fn staged_replicas(&self) -> Vec<&ReplicaSet> {
         let volumes = self.staged_service().into_iter().flat_map(|service| self.volumes_of(service));
         let names: Vec<_> = volumes.filter_map(|volume| volume.name.as_ref()).collect();
         let all = self.cluster().state().replicas.iter();
@@ -168,7 +173,8 @@ impl App {
     }
 
     /// Whether the stage has the operator's header and words.
-    pub(crate) fn has_stage_details(&self) -> bool {
+    #[doc(hidden)]
+    pub fn has_stage_details(&self) -> bool {
         self.has_stage_details
     }
 
@@ -178,7 +184,8 @@ impl App {
     }
 
     /// The members of the service in question, in the order of their start; empty unless that is a group.
-    pub(crate) fn stack_on(&self, node: &NodeName) -> Vec<StackPart<'_>> {
+    #[doc(hidden)]
+    pub fn stack_on(&self, node: &NodeName) -> Vec<StackPart<'_>> {
         let Some(group @ Item::Group(_)) = self.staged_service() else { return Vec::new() };
         let is_known = self.is_known(node);
         let parts = group.primitives().map(|part| {
@@ -195,7 +202,8 @@ impl App {
     }
 
     /// The services on a node, then those that would fail over to it.
-    pub(crate) fn services_on(&self, node: &NodeName) -> Vec<PlacedService<'_>> {
+    #[doc(hidden)]
+    pub fn services_on(&self, node: &NodeName) -> Vec<PlacedService<'_>> {
         let cluster = self.cluster();
         let is_known = self.is_known(node);
         let placed = self.services().filter_map(|service| {

@@ -6,7 +6,7 @@ use crate::model::{FenceStatus, Freshness, LinkRow, LinkState, NodeConnection, N
 
 /// Why the cluster cannot count on a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum NodeTrouble {
+pub enum NodeTrouble {
     /// It runs, but without contact to the others. It can be the one that goes on.
     CutOff,
     Silent,
@@ -17,7 +17,8 @@ pub(crate) enum NodeTrouble {
 
 impl App {
     /// `None`: it has none, though it can be in standby or stopped.
-    pub(crate) fn trouble_of(&self, row: &NodeRow) -> Option<NodeTrouble> {
+    #[doc(hidden)]
+    pub fn trouble_of(&self, row: &NodeRow) -> Option<NodeTrouble> {
         let status = self.cluster().state().status.as_deref();
         let mut findings = self.cluster().problems().iter();
         let is_unreachable = findings.any(|finding| finding.is(Rule::NodeUnreachable, &(&row.name).into()));
@@ -37,7 +38,8 @@ impl App {
     }
 
     /// Whether a node is lost, also before the cluster status shows it.
-    pub(crate) fn is_lost(&self, node: &NodeName) -> bool {
+    #[doc(hidden)]
+    pub fn is_lost(&self, node: &NodeName) -> bool {
         let trouble = self.cluster().state().node(node).and_then(|row| self.trouble_of(row));
         matches!(trouble, Some(NodeTrouble::Silent | NodeTrouble::BeingFenced | NodeTrouble::FencingFailed))
     }

@@ -12,29 +12,29 @@ use crate::wire::{Orderable as _, Stamp};
 
 /// An outage at the time that is shown.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Recovery<'a> {
+pub struct Recovery<'a> {
     /// The first event, or the title of the action.
-    pub(crate) title: &'a Text,
-    pub(crate) began: Stamp,
+    pub title: &'a Text,
+    pub began: Stamp,
     /// `None`: no service is interrupted, or only one whose client is answered.
-    pub(crate) figure: Option<OutageFigure>,
+    pub figure: Option<OutageFigure>,
     /// The interrupted services; while some are down, only these.
-    pub(crate) services: Vec<&'a ResourceId>,
-    pub(crate) phases: Vec<PhaseTick>,
+    pub services: Vec<&'a ResourceId>,
+    pub phases: Vec<PhaseTick>,
 }
 
 /// A phase that has happened, or that must still happen.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct PhaseTick {
-    pub(crate) phase: OutagePhase,
-    pub(crate) is_done: bool,
+pub struct PhaseTick {
+    pub phase: OutagePhase,
+    pub is_done: bool,
     /// Whether the service has gone to another node.
     has_moved: bool,
 }
 
 impl PhaseTick {
     /// The audience's word for it.
-    pub(crate) fn name(self) -> &'static str {
+    pub fn name(self) -> &'static str {
         match self.phase {
             OutagePhase::Promoted if self.is_done && self.has_moved => "taken over",
             OutagePhase::Promoted => "data ready",
@@ -43,7 +43,7 @@ impl PhaseTick {
     }
 
     /// Whether it is what went wrong, and no step of the recovery.
-    pub(crate) fn is_trouble(self) -> bool {
+    pub fn is_trouble(self) -> bool {
         matches!(self.phase, OutagePhase::Lost | OutagePhase::Failed)
     }
 }
@@ -58,7 +58,8 @@ fn has_happened(outage: &OutageTimeline, phase: OutagePhase, now: Stamp) -> bool
 
 impl App {
     /// The last outage that interrupted a service, or the present loss of a node; `None`: there was none.
-    pub(crate) fn recovery(&self) -> Option<Recovery<'_>> {
+    #[doc(hidden)]
+    pub fn recovery(&self) -> Option<Recovery<'_>> {
         let (stopwatch, now) = (self.actions().stopwatch(), self.shown_at());
         // The loser of a split reports the loss of the winner, and no one knows yet which is which.
         if self.is_undecided_split() {

@@ -7,7 +7,7 @@ use crate::model::cib::{CibContent, CibDocument, CibPart};
 use crate::model::pacemaker::agents::{AgentMetadata, Agents};
 
 /// The full name of an agent, and its metadata.
-pub(crate) fn described_agent<'a>(typed: &str, agents: &'a Agents) -> Checked<(String, &'a AgentMetadata)> {
+pub fn described_agent<'a>(typed: &str, agents: &'a Agents) -> Checked<(String, &'a AgentMetadata)> {
     let content = CibContent::Element { name: "cib".to_owned(), attributes: Vec::new() };
     let mut editor = Editor::new(&CibDocument::new(vec![CibPart { parent: None, end: 1, content }]), agents);
     let name = editor.agent_named(typed)?;

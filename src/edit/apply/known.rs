@@ -7,7 +7,7 @@ use ValueType::{
 };
 
 #[derive(Clone, Copy)]
-pub(crate) struct KnownNames {
+pub struct KnownNames {
     /// What one of them is called in a message.
     pub(super) subject: &'static str,
     rows: &'static [NamesOfType],
@@ -24,11 +24,11 @@ const fn row(kind: ValueType, names: &'static str) -> NamesOfType {
 }
 
 impl KnownNames {
-    pub(crate) fn names<'a>(self) -> impl Iterator<Item = &'a str> {
+    pub fn names<'a>(self) -> impl Iterator<Item = &'a str> {
         self.rows.iter().flat_map(|row| -> core::str::Split<'a, char> { row.names.split(' ') })
     }
 
-    pub(crate) fn kind(self, name: &str) -> Option<ValueType> {
+    pub fn kind(self, name: &str) -> Option<ValueType> {
         self.rows.iter().find(|row| row.names.split(' ').any(|own| own == name)).map(|row| row.kind)
     }
 }
@@ -40,7 +40,7 @@ pub(crate) const COMPARED_TYPES: &[&str] = &["string", "integer", "number", "ver
 const ORDER_KINDS: &[&str] = &["Mandatory", "Optional", "Serialize"];
 
 /// Those that Pacemaker 2.1 and 3.0 share. The cluster is asked about any other.
-pub(crate) const PROPERTIES: KnownNames = KnownNames {
+pub const PROPERTIES: KnownNames = KnownNames {
     subject: "property",
     rows: &[
         row(
@@ -72,7 +72,7 @@ pub(crate) const PROPERTIES: KnownNames = KnownNames {
     ],
 };
 
-pub(crate) const META: KnownNames = KnownNames {
+pub const META: KnownNames = KnownNames {
     subject: "meta attribute",
     rows: &[
         row(Role, "target-role"),
@@ -96,7 +96,7 @@ pub(crate) const META: KnownNames = KnownNames {
 };
 
 /// The parameters of a fence device that Pacemaker reads itself.
-pub(crate) const FENCING: KnownNames = KnownNames {
+pub const FENCING: KnownNames = KnownNames {
     subject: "parameter",
     rows: &[
         row(
@@ -118,7 +118,7 @@ pub(crate) const FENCING: KnownNames = KnownNames {
     ],
 };
 
-pub(crate) const OPERATION: KnownNames = KnownNames {
+pub const OPERATION: KnownNames = KnownNames {
     subject: "option of an operation",
     rows: &[
         row(Duration, "interval timeout start-delay"),

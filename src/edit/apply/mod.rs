@@ -21,7 +21,7 @@ mod agents;
 mod constraints;
 mod dependencies;
 mod editor;
-pub(crate) mod known;
+pub mod known;
 mod levels;
 mod operations;
 mod pairs;
@@ -44,14 +44,14 @@ use crate::model::{ResourceId, Text};
 use crate::situation::remark::Remark;
 use editor::Editor;
 
-pub(crate) use agent_lookup::described_agent;
+pub use agent_lookup::described_agent;
 pub(crate) use agents::usual_agent_name;
 pub(crate) use editor::node_names;
 pub(crate) use references::is_constraint;
 pub(super) use references::{RESOURCE_ATTRIBUTES, dangling_entries, is_definition};
-pub(crate) use review::mistakes;
+pub use review::mistakes;
 pub use types::EditCommand;
-pub(crate) use types::*;
+pub use types::*;
 pub(crate) use values::is_unprintable;
 
 /// The result of all commands.
@@ -67,7 +67,7 @@ pub struct EditedCib {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum EditError {
+pub enum EditError {
     Refused(Vec<Remark>),
     /// The commands can be applied again once a node has answered these.
     Needs(Vec<AgentQuestion>),
@@ -76,7 +76,7 @@ pub(crate) enum EditError {
 type Checked<T = ()> = Result<T, EditError>;
 
 /// Applies the commands in their order.
-pub(crate) fn apply(commands: &[EditCommand], old: &CibDocument, agents: &Agents) -> Checked<EditedCib> {
+pub fn apply(commands: &[EditCommand], old: &CibDocument, agents: &Agents) -> Checked<EditedCib> {
     agents::require_foreseeable(commands, old, agents)?;
     let mut editor = Editor::new(old, agents);
     for command in commands {

@@ -13,7 +13,7 @@ use crate::situation::remark::Remark;
 use crate::wire::SortedMap;
 
 /// The checks against the metadata cover only the agents that were read anyway.
-pub(crate) fn mistakes(document: &CibDocument, agents: &Agents) -> Vec<Problem> {
+pub fn mistakes(document: &CibDocument, agents: &Agents) -> Vec<Problem> {
     let cib = document.configuration();
     let mut editor = Editor::new(document, agents);
     let cycles = dependencies::cycles(document).into_iter();

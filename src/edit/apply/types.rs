@@ -122,7 +122,7 @@ pub(crate) enum EditValue {
 
 /// Where a secret is read.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) enum SecretSource {
+pub enum SecretSource {
     /// `prompt:`
     Prompt,
     /// `file:PATH`, on the machine on which hatui runs.
@@ -133,14 +133,14 @@ pub(crate) enum SecretSource {
 
 /// A secret, which `Debug` does not print.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(crate) struct EditSecret(pub(crate) String);
+pub struct EditSecret(pub(crate) String);
 
 /// A secret that must be read before the changes can be applied.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct UnreadSecret {
+pub struct UnreadSecret {
     /// For a prompt: `password of fence-1`.
     pub(crate) label: String,
-    pub(crate) source: SecretSource,
+    pub source: SecretSource,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -269,7 +269,7 @@ pub(crate) struct TargetLevels {
 
 impl EditCommand {
     /// The first secret that is still to be read.
-    pub(crate) fn unread_secret(&self) -> Option<UnreadSecret> {
+    pub fn unread_secret(&self) -> Option<UnreadSecret> {
         self.edits.iter().find_map(|edit| match edit {
             ConfigEdit::Set { target, values } => first_unread(values, target.owner()),
             ConfigEdit::Create(resource) => first_unread(&resource.parameters, &resource.id),
@@ -279,7 +279,7 @@ impl EditCommand {
     }
 
     /// Sets the text of the [first unread secret](Self::unread_secret).
-    pub(crate) fn provide_secret(&mut self, text: String) {
+    pub fn provide_secret(&mut self, text: String) {
         let mut values = self.edits.iter_mut().flat_map(|edit| match edit {
             ConfigEdit::Set { values, .. } | ConfigEdit::Clone { meta: values, .. } => values.as_mut_slice(),
             ConfigEdit::Create(resource) => resource.parameters.as_mut_slice(),

@@ -48,7 +48,7 @@ impl Schema {
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum ValueType {
+pub enum ValueType {
     Text,
     Boolean,
     Integer,
@@ -68,7 +68,7 @@ pub(crate) enum ValueType {
 
 impl ValueType {
     /// The values to offer; empty if there is no list.
-    pub(crate) fn choices(self) -> &'static [&'static str] {
+    pub fn choices(self) -> &'static [&'static str] {
         match self {
             Self::Boolean => &["true", "false"],
             Self::Role => &["Started", "Stopped", "Promoted", "Unpromoted"],

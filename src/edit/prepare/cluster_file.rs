@@ -13,7 +13,7 @@ use crate::wire::{Argv, SortedMap};
 
 /// An element that a change modifies, moves or deletes. Provisioning leaves additions alone.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct OverwrittenElement {
+pub struct OverwrittenElement {
     id: String,
     /// The names of the attributes that lose their values; none: it is moved or deleted.
     attributes: Vec<String>,
@@ -70,12 +70,12 @@ impl OverwrittenElement {
 }
 
 /// The command that prints what provisioning has configured. Each user may read these files.
-pub(crate) fn query() -> Argv {
+pub fn query() -> Argv {
     node_program("hatui-provisioned", "cat /etc/hatui/cib-*.xml")
 }
 
 /// The warnings about elements that are in the output of [`query`], one for each key.
-pub(crate) fn warnings(overwritten: &[OverwrittenElement], output: &[u8]) -> Vec<Remark> {
+pub fn warnings(overwritten: &[OverwrittenElement], output: &[u8]) -> Vec<Remark> {
     let text = String::from_utf8_lossy(output);
     let parts = text.split_inclusive("</configuration>").filter_map(|part| read_cib(part.trim().as_bytes()).ok());
     let mut by_key: SortedMap<_, Vec<_>> = SortedMap::new();

@@ -2,7 +2,7 @@
 //!
 //! `EditRequest` → `PreparedEdit` → `Intent::Edit` → `edit/plan.rs` → an ordinary `ActionPlan`.
 
-pub(crate) mod cluster_file;
+pub mod cluster_file;
 mod kept;
 mod members;
 mod prepared;
@@ -15,10 +15,10 @@ mod undo;
 mod watchdog;
 
 pub(crate) use kept::is_maintenance_setting;
-pub(crate) use prepared::PreparedEdit;
-pub(crate) use record::{EditRecord, PatchResult};
-pub(crate) use records::{EditRecords, StoredChanges};
-pub(crate) use request::EditIntent;
-pub(crate) use request::{EditNeed, EditRequest, LocalAnswer, LocalQuestion, Unprepared};
+pub use prepared::PreparedEdit;
+pub use record::{EditRecord, PatchResult};
+pub use records::{EditRecords, StoredChanges};
+pub use request::EditIntent;
+pub use request::{EditNeed, EditRequest, LocalAnswer, LocalQuestion, Unprepared};
 pub(crate) use restore::{RestoreRequest, RestoreScope};
 pub(crate) use undo::UndoRequest;

@@ -21,20 +21,20 @@ use crate::situation::remark::Remark;
 use crate::wire::SortedMap;
 
 #[derive(Debug, PartialEq, Eq)]
-pub(crate) struct PreparedEdit {
+pub struct PreparedEdit {
     /// The version of the configuration that it was made for.
-    pub(crate) version: CibVersion,
-    pub(crate) record: EditRecord,
-    pub(crate) differences: Vec<ConfigDifference>,
+    pub version: CibVersion,
+    pub record: EditRecord,
+    pub differences: Vec<ConfigDifference>,
     /// The primitives with new parameters that their agents can check.
-    pub(crate) validations: SortedMap<ResourceId, Validation>,
-    pub(crate) overwritten: Vec<OverwrittenElement>,
+    pub validations: SortedMap<ResourceId, Validation>,
+    pub overwritten: Vec<OverwrittenElement>,
     /// Those of the configuration after it.
     pub(crate) chains: Chains,
     /// The units that it creates, or puts into another group.
-    pub(crate) new_units: SortedMap<ResourceId, Asset>,
+    pub new_units: SortedMap<ResourceId, Asset>,
     /// With only the applications that it gives a volume, or another place for their data.
-    pub(crate) new_data: DataLayout,
+    pub new_data: DataLayout,
     /// The stops before a deletion. Each raises the epoch by one, and the next patch is bound to that.
     pub(crate) stops: Vec<DeletionStop>,
     pub(crate) patch: ConfigChange,
@@ -104,7 +104,7 @@ impl PreparedEdit {
         })
     }
 
-    pub(crate) fn title(&self) -> &str {
+    pub fn title(&self) -> &str {
         &self.record.title
     }
 }

@@ -14,17 +14,17 @@ const INVALID: u8 = 78;
 
 /// One change. Its serialized form has no secrets.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct EditRecord {
+pub struct EditRecord {
     /// When it was confirmed, in microseconds since 1970. This identifies it.
-    pub(crate) at: u64,
+    pub at: u64,
     /// The option `cluster-name`.
     cluster: String,
     /// The nodes, since many clusters have the same name.
     nodes: Vec<String>,
-    pub(crate) title: String,
+    pub title: String,
     /// The change that it undoes.
     pub(crate) undoes: Option<u64>,
-    pub(crate) result: PatchResult,
+    pub result: PatchResult,
     pub(crate) edit: CibEdit,
     /// The epoch that its patch leads to.
     pub(super) epoch: Option<RecordedEpoch>,
@@ -44,7 +44,7 @@ impl RecordedEpoch {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
-pub(crate) enum PatchResult {
+pub enum PatchResult {
     /// The patch may have been sent. The configuration tells whether it took effect.
     Unknown,
     Applied,
@@ -52,7 +52,7 @@ pub(crate) enum PatchResult {
 }
 
 impl PatchResult {
-    pub(crate) fn of(exit: &Exit) -> Self {
+    pub fn of(exit: &Exit) -> Self {
         match exit {
             Exit::Code(0) => Self::Applied,
             Exit::Code(OUTDATED | INVALID) | Exit::NotStarted(_) => Self::Refused,
@@ -88,11 +88,11 @@ impl EditRecord {
         Self { at: now.micros(), ..self.clone() }
     }
 
-    pub(crate) fn is_undo(&self) -> bool {
+    pub fn is_undo(&self) -> bool {
         self.undoes.is_some()
     }
 
-    pub(crate) fn place(&self) -> RecordedCluster {
+    pub fn place(&self) -> RecordedCluster {
         RecordedCluster { cluster: self.cluster.clone(), nodes: self.nodes.clone(), entry: None }
     }
 
@@ -100,7 +100,7 @@ impl EditRecord {
         is_cluster(cib, &self.cluster, &self.nodes)
     }
 
-    pub(crate) fn took_effect(&self, cib: &CibDocument) -> bool {
+    pub fn took_effect(&self, cib: &CibDocument) -> bool {
         match self.result {
             PatchResult::Applied => true,
             PatchResult::Refused => false,

@@ -17,14 +17,14 @@ const AUDIT_ROUNDING: u64 = 1000;
 
 /// What the state directory has, oldest first.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct StoredChanges {
-    pub(crate) edits: Vec<EditRecord>,
-    pub(crate) actions: Vec<ActionRecord>,
+pub struct StoredChanges {
+    pub edits: Vec<EditRecord>,
+    pub actions: Vec<ActionRecord>,
 }
 
 /// The changes of all clusters.
 #[derive(Debug, Default)]
-pub(crate) struct EditRecords {
+pub struct EditRecords {
     /// By their time.
     edits: BTreeMap<u64, EditRecord>,
     /// By their id in the audit log.
@@ -33,19 +33,19 @@ pub(crate) struct EditRecords {
 
 impl EditRecords {
     /// Of a change that is known, only the result is taken: one of this session still has its secrets.
-    pub(crate) fn add(&mut self, record: EditRecord) {
+    pub fn add(&mut self, record: EditRecord) {
         let result = record.result;
         self.edits.entry(record.at).or_insert(record).result = result;
     }
 
     /// What the audit log says of an action never replaces its own record.
-    pub(crate) fn add_action(&mut self, record: ActionRecord) {
+    pub fn add_action(&mut self, record: ActionRecord) {
         if self.actions.get(&record.plan).is_none_or(|known| known.undo == RecordedUndo::Unrecorded) {
             self.actions.insert(record.plan.clone(), record);
         }
     }
 
-    pub(crate) fn add_stored(&mut self, stored: StoredChanges) {
+    pub fn add_stored(&mut self, stored: StoredChanges) {
         for record in stored.edits {
             self.add(record);
         }
@@ -54,17 +54,17 @@ impl EditRecords {
         }
     }
 
-    pub(crate) fn edit_at(&self, at: u64) -> Option<&EditRecord> {
+    pub fn edit_at(&self, at: u64) -> Option<&EditRecord> {
         self.edits.get(&at)
     }
 
     /// The edits of all clusters, newest first.
-    pub(crate) fn edits(&self) -> impl Iterator<Item = &EditRecord> {
+    pub fn edits(&self) -> impl Iterator<Item = &EditRecord> {
         self.edits.values().rev()
     }
 
     /// The edits of this cluster that are not undone, newest first.
-    pub(crate) fn in_effect<'a>(&'a self, cib: &'a CibDocument) -> impl Iterator<Item = &'a EditRecord> {
+    pub fn in_effect<'a>(&'a self, cib: &'a CibDocument) -> impl Iterator<Item = &'a EditRecord> {
         let mut undone = BTreeSet::new();
         self.edits().filter(|record| record.is_of(cib) && record.took_effect(cib)).filter(move |record| {
             undone.extend(record.undoes);
@@ -73,12 +73,12 @@ impl EditRecords {
     }
 
     /// The action that made an edit; `None`: its verdict is not stored.
-    pub(crate) fn action_of(&self, edit: &EditRecord) -> Option<&ActionRecord> {
+    pub fn action_of(&self, edit: &EditRecord) -> Option<&ActionRecord> {
         self.actions.values().find(|action| action.at == edit.at && action.undo == RecordedUndo::Edit)
     }
 
     /// The actions on this cluster that are not among the edits, newest first.
-    pub(crate) fn other_actions(&self, cluster: &Cluster, title: Option<&str>) -> Vec<&ActionRecord> {
+    pub fn other_actions(&self, cluster: &Cluster, title: Option<&str>) -> Vec<&ActionRecord> {
         let own = self.actions.values().filter(|action| action.place.is(cluster, title));
         let mut actions: Vec<_> = own.filter(|action| !self.has_edit_of(action)).collect();
         actions.order_by_key(|action| Reverse(action.at));

@@ -19,15 +19,15 @@ use crate::situation::remark::{Remark, RemarkLevel};
 /// A change of the configuration as an intent: its request, as far as that is prepared for the present configuration.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct EditIntent {
-    pub(crate) title: String,
-    pub(crate) prepared: Result<Arc<PreparedEdit>, Unprepared>,
+    pub title: String,
+    pub prepared: Result<Arc<PreparedEdit>, Unprepared>,
     /// What the checks on the nodes have found so far.
-    pub(crate) checks: Vec<Remark>,
+    pub checks: Vec<Remark>,
 }
 
 /// A change of the configuration as it was asked for.
 #[derive(Debug, Clone)]
-pub(crate) enum EditRequest {
+pub enum EditRequest {
     Commands(Vec<EditCommand>),
     /// The path of a file of commands; `-` is standard input.
     File(String),
@@ -45,13 +45,13 @@ pub(crate) enum EditRequest {
 
 /// Why a request gives no patch now.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum Unprepared {
+pub enum Unprepared {
     Needs(EditNeed),
     Refused(Vec<Remark>),
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum EditNeed {
+pub enum EditNeed {
     Configuration,
     Agents(Vec<AgentQuestion>),
     Local(LocalQuestion),
@@ -61,7 +61,7 @@ pub(crate) enum EditNeed {
 
 /// Something to read on the machine on which hatui runs.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum LocalQuestion {
+pub enum LocalQuestion {
     Commands(String),
     Backup { path: String, may_be_commands: bool },
     SecretFile(String),
@@ -70,7 +70,7 @@ pub(crate) enum LocalQuestion {
 }
 
 #[derive(Debug, Clone)]
-pub(crate) enum LocalAnswer {
+pub enum LocalAnswer {
     Commands(Vec<EditCommand>),
     Backup(Arc<CibDocument>),
     Secret(EditSecret),
@@ -79,7 +79,7 @@ pub(crate) enum LocalAnswer {
 }
 
 impl LocalAnswer {
-    pub(crate) fn secret(text: String) -> Self {
+    pub fn secret(text: String) -> Self {
         Self::Secret(EditSecret(text))
     }
 }
@@ -109,7 +109,7 @@ impl EditNeed {
     }
 
     /// What the plan waits for.
-    pub(crate) fn description(&self) -> String {
+    pub fn description(&self) -> String {
         match self {
             Self::Configuration => "reading the configuration".to_owned(),
             Self::Agents(_) => "reading the metadata of the agents".to_owned(),
@@ -126,11 +126,11 @@ impl EditNeed {
 }
 
 impl EditRequest {
-    pub(crate) fn undo_of(record: &EditRecord) -> Self {
+    pub fn undo_of(record: &EditRecord) -> Self {
         Self::UndoSelected(Box::new(SelectedUndo::of(record)))
     }
 
-    pub(crate) fn title(&self) -> String {
+    pub fn title(&self) -> String {
         match self {
             Self::Commands(commands) | Self::Load(commands) => title_of(commands),
             Self::File(path) => format!("edit {}", Text::new(path)),
@@ -142,7 +142,7 @@ impl EditRequest {
     }
 
     /// Whether its checks may need [`HostFacts`]. The monitor always has them; a single command reads them only then.
-    pub(crate) fn needs_host_facts(&self) -> bool {
+    pub fn needs_host_facts(&self) -> bool {
         let Self::Commands(commands) = self else {
             return matches!(self, Self::File(_) | Self::Restore(_) | Self::Load(_));
         };
@@ -155,7 +155,7 @@ impl EditRequest {
     }
 
     /// The patches for the present configuration, or what is missing for them.
-    pub(crate) fn prepare(&mut self, cluster: &Cluster, records: &EditRecords) -> Result<PreparedEdit, Unprepared> {
+    pub fn prepare(&mut self, cluster: &Cluster, records: &EditRecords) -> Result<PreparedEdit, Unprepared> {
         match self {
             Self::Commands(commands) => prepare_commands(commands, cluster),
             Self::Load(commands) => prepare_load(commands, cluster),
@@ -174,7 +174,7 @@ impl EditRequest {
     }
 
     /// Takes what [`Self::prepare`] has asked for.
-    pub(crate) fn provide(&mut self, answer: LocalAnswer, records: &mut EditRecords) -> Result<(), Unprepared> {
+    pub fn provide(&mut self, answer: LocalAnswer, records: &mut EditRecords) -> Result<(), Unprepared> {
         match (answer, &mut *self) {
             (LocalAnswer::Failed { cause, fix }, _) => {
                 return Err(Unprepared::because(Text::from(cause).as_str(), Fix::advice(fix)));

@@ -35,9 +35,9 @@ const NODES: &str = "nodes";
 const ALL: &str = "all";
 
 #[derive(Debug, Clone)]
-pub(crate) struct RestoreRequest {
+pub struct RestoreRequest {
     pub(crate) title: String,
-    pub(crate) path: String,
+    pub path: String,
     pub(crate) scope: RestoreScope,
     /// `None`: the file is not read yet.
     pub(crate) backup: Option<Arc<CibDocument>>,

@@ -19,7 +19,7 @@ fn see_list() -> Fix {
 
 /// `undo [NUMBER] [NAME=SOURCE]…`.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct UndoRequest {
+pub struct UndoRequest {
     /// How many newer changes stay.
     pub(crate) skipped: usize,
     /// The sources of secrets, by `NAME` or `RESOURCE.NAME`. Any other secret is asked for.
@@ -28,7 +28,7 @@ pub(crate) struct UndoRequest {
 
 /// An undo whose change is selected, so that a refreshed preview is still about the same one.
 #[derive(Debug, Clone)]
-pub(crate) struct SelectedUndo {
+pub struct SelectedUndo {
     request: UndoRequest,
     undone: u64,
     /// The epoch directly after the change.
@@ -83,7 +83,7 @@ fn actions_since(at: u64, records: &EditRecords, cluster: &Cluster) -> Option<St
 
 impl EditRecord {
     /// Why it cannot be undone in this configuration; `None`: only its preview can still refuse that.
-    pub(crate) fn undo_obstacle(&self, cib: &CibDocument) -> Option<Remark> {
+    pub fn undo_obstacle(&self, cib: &CibDocument) -> Option<Remark> {
         SelectedUndo::of(self).restored(cib).err()?.into_iter().next()
     }
 }

@@ -134,7 +134,8 @@ impl Preview {
     }
 
     /// A forecast with the primitives that stay down.
-    pub(crate) fn completed(&self, mut forecast: Forecast, situation: Situation<'_>) -> Forecast {
+    #[doc(hidden)]
+    pub fn completed(&self, mut forecast: Forecast, situation: Situation<'_>) -> Forecast {
         forecast.down = self.stays_down(situation);
         forecast.down.retain(|id| forecast.placements.get(id).is_some_and(BTreeSet::is_empty));
         forecast

@@ -217,7 +217,7 @@ impl Reason {
 }
 
 impl answer::WhyAnswer {
-    pub(crate) fn published(&self) -> WhyAnswer {
+    pub fn published(&self) -> WhyAnswer {
         let nodes = self.nodes.iter().map(|place| NodeAnswer {
             node: place.node.clone(),
             standing: place.standing.clone(),

@@ -20,7 +20,7 @@ use crate::situation::{Situation, is_drbd};
 const MOST_FURTHER_RUNS: usize = 4;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum ForecastNeed {
+pub enum ForecastNeed {
     /// A run of the preview program, for [`Forecaster::answered`].
     Simulation(Vec<PreviewStep>),
     /// The disks of the nodes, in [`ForecastInputs::disks`].
@@ -29,8 +29,8 @@ pub(crate) enum ForecastNeed {
 
 /// A forecast in the making.
 #[derive(Debug, Clone)]
-pub(crate) struct Forecaster {
-    pub(crate) inputs: ForecastInputs,
+pub struct Forecaster {
+    pub inputs: ForecastInputs,
     /// The rounds that `output` answers.
     answered: Vec<Round>,
     output: PreviewOutput,
@@ -52,9 +52,9 @@ pub(crate) struct Forecaster {
 
 /// A finished forecast, with one simulation for each requested stage. That simulation includes the reactions to its stage.
 #[derive(Debug, Clone)]
-pub(crate) struct Settled {
-    pub(crate) output: PreviewOutput,
-    pub(crate) forecast: Forecast,
+pub struct Settled {
+    pub output: PreviewOutput,
+    pub forecast: Forecast,
 }
 
 impl Forecast {
@@ -76,7 +76,7 @@ impl Forecast {
 
 impl Forecaster {
     /// Begins with the output of the preview program for these steps.
-    pub(crate) fn new(
+    pub fn new(
         steps: &[PreviewStep],
         PreviewReading { output, repeats, open_end, .. }: PreviewReading,
         inputs: ForecastInputs,
@@ -113,7 +113,7 @@ impl Forecaster {
     }
 
     /// Goes on as far as the answers allow; `None`: it is ready for [`Self::finish`].
-    pub(crate) fn advance(&mut self, situation: Situation<'_>) -> Option<ForecastNeed> {
+    pub fn advance(&mut self, situation: Situation<'_>) -> Option<ForecastNeed> {
         while let Some(simulation) = self.next_simulation() {
             if !self.examine(&simulation, situation) {
                 return Some(ForecastNeed::Disks);
@@ -132,7 +132,7 @@ impl Forecaster {
     }
 
     /// Takes the output of the run that was asked for. If it is incomplete, the earlier one counts.
-    pub(crate) fn answered(&mut self, PreviewReading { output, repeats, open_end, .. }: PreviewReading) {
+    pub fn answered(&mut self, PreviewReading { output, repeats, open_end, .. }: PreviewReading) {
         let rounds = with_repeats(&self.wanted, &repeats);
         if let Some(why) = defect(&output, rounds.len()) {
             self.forecast.open_end = self.forecast.open_end.max(open_end);
@@ -146,12 +146,12 @@ impl Forecaster {
     }
 
     /// Asks the scheduler no more.
-    pub(crate) fn give_up(&mut self, why: impl Into<Text>) {
+    pub fn give_up(&mut self, why: impl Into<Text>) {
         self.forecast.unsettled.get_or_insert_with(|| why.into());
         self.wanted.clone_from(&self.answered);
     }
 
-    pub(crate) fn finish(self, situation: Situation<'_>) -> Settled {
+    pub fn finish(self, situation: Situation<'_>) -> Settled {
         let Self { mut output, mut forecast, catch_up, .. } = self;
         let mut deferred: Option<Simulation> = None;
         for (round, simulation) in self.answered.iter().zip(core::mem::take(&mut output.simulations)) {

@@ -63,45 +63,46 @@ use crate::wire::SortedMap;
 
 pub(crate) use attributes::score_after_resync;
 pub(super) use attributes::{full_scores, scores_at_return};
-pub(crate) use forecaster::{ForecastNeed, Forecaster, Settled};
+pub use forecaster::{ForecastNeed, Forecaster, Settled};
 pub(super) use handover::scores_without;
 pub(crate) use handover::withheld_scores;
 pub use interrupted::interrupted;
 pub(crate) use interrupted::interrupted_services;
 pub(super) use interrupted::{interrupted_in, serving};
 pub(crate) use placement::apply_changes;
+pub use rounds::NODE_UP;
+pub(crate) use rounds::QUORUM;
 pub(super) use rounds::{NODE_DOWN, NODE_FAIL};
-pub(crate) use rounds::{NODE_UP, QUORUM};
 pub(crate) use transition::PlacedPrimitive;
 
 /// The item of the preview program that has each plan repeated until it is empty.
-pub(crate) const SETTLE: &str = "settle";
+pub const SETTLE: &str = "settle";
 
 /// What a forecast needs beside the state of the cluster.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct ForecastInputs {
+pub struct ForecastInputs {
     /// `None`: it cannot be read.
-    pub(crate) cib: Option<Arc<CibDocument>>,
+    pub cib: Option<Arc<CibDocument>>,
     /// The chains after a change of the configuration; `None`: they stay as they are.
-    pub(crate) new_chains: Option<Chains>,
-    pub(crate) openers: Openers,
+    pub new_chains: Option<Chains>,
+    pub openers: Openers,
     /// The disks of the nodes that could be read; `None`: not asked yet.
-    pub(crate) disks: Option<SortedMap<NodeName, StoredState>>,
+    pub disks: Option<SortedMap<NodeName, StoredState>>,
     /// The DRBD resource whose copies the action connects.
-    pub(crate) connected: Option<DrbdName>,
+    pub connected: Option<DrbdName>,
     /// The nodes that the action fences. They may hang, so nothing is read there.
-    pub(crate) victims: Vec<NodeName>,
+    pub victims: Vec<NodeName>,
     /// What the action probably does, in case the scheduler gives no answer.
-    pub(crate) assumed: Vec<Change>,
+    pub assumed: Vec<Change>,
     /// Whether a start fails on a node that lacks a program or a file of the present configuration.
-    pub(crate) checks_equipment: bool,
+    pub checks_equipment: bool,
     /// Whether it answers a `ReturnQuestion`. Then each copy has its full promotion score, and no mount is read.
-    pub(crate) is_of_returns: bool,
+    pub is_of_returns: bool,
 }
 
 /// What happens beyond the plan of the scheduler.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(crate) struct Forecast {
+pub struct Forecast {
     /// Why the cluster was not followed to its end.
     pub(crate) unsettled: Option<Text>,
     /// Why the scheduler's last plan was not empty.
@@ -109,20 +110,20 @@ pub(crate) struct Forecast {
     /// The first requested stage, counted from 0, that leads to a failure or a fencing.
     pub(crate) first_bad_stage: Option<usize>,
     /// What happens when the fenced node is back; `None`: the action reboots no online member.
-    pub(crate) after_reboot: Option<ReturnAnswer>,
+    pub after_reboot: Option<ReturnAnswer>,
     /// The changes of the rounds after the first one, without the deferred ones.
-    pub(crate) later: Vec<Change>,
-    pub(crate) deferred: Option<Deferred>,
-    pub(crate) failures: Vec<ForeseenFailure>,
+    pub later: Vec<Change>,
+    pub deferred: Option<Deferred>,
+    pub failures: Vec<ForeseenFailure>,
     /// The primitives that may fail, each with the finding that says why.
-    pub(crate) endangered: SortedMap<ResourceId, Problem>,
-    pub(crate) fenced: BTreeSet<NodeName>,
+    pub endangered: SortedMap<ResourceId, Problem>,
+    pub fenced: BTreeSet<NodeName>,
     /// Whether the nodes that are left have no quorum.
     pub(crate) ends_quorum: bool,
     /// The primitives whose node is decided by timing, each with its candidates: instances that get their promotion scores at
     /// the same time, and what has run on a fenced Remote node.
     pub(crate) rivals: SortedMap<ResourceId, BTreeSet<NodeName>>,
-    pub(crate) old_copies: Vec<OldCopy>,
+    pub old_copies: Vec<OldCopy>,
     /// The instances of other agents than DRBD's that are promoted, each with whether that is certain.
     pub(crate) promoted: SortedMap<PlacedPrimitive, bool>,
     /// The instances of databases that are demoted or stopped on the way, and those that are started.
@@ -144,34 +145,34 @@ pub(crate) struct Forecast {
     /// The time until the attributes of the started agents reach the scheduler.
     pub(crate) attribute_delay: Duration,
     /// The top-level resources that stop on the way.
-    pub(crate) interrupted: BTreeSet<ResourceId>,
+    pub interrupted: BTreeSet<ResourceId>,
     /// The primitives that run now or should run, and do not in the end.
-    pub(crate) down: Vec<ResourceId>,
+    pub down: Vec<ResourceId>,
     /// The end, after the deferred changes.
-    pub(crate) placements: Placement,
+    pub placements: Placement,
 }
 
 /// The changes that come only when a copy has caught up.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Deferred {
+pub struct Deferred {
     /// `after the resync of store`.
-    pub(crate) condition: String,
+    pub condition: String,
     /// Whether hatui knows the agents that decide about it.
     pub(crate) is_certain: bool,
-    pub(crate) simulation: Simulation,
+    pub simulation: Simulation,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct ForeseenFailure {
-    pub(crate) resource: ResourceId,
-    pub(crate) task: FailingTask,
-    pub(crate) node: NodeName,
-    pub(crate) reason: Text,
+pub struct ForeseenFailure {
+    pub resource: ResourceId,
+    pub task: FailingTask,
+    pub node: NodeName,
+    pub reason: Text,
     pub(crate) fix: Fix,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum FailingTask {
+pub enum FailingTask {
     Start,
     Promote,
     Monitor,
@@ -179,7 +180,7 @@ pub(crate) enum FailingTask {
 }
 
 impl FailingTask {
-    pub(crate) fn word(self) -> &'static str {
+    pub fn word(self) -> &'static str {
         match self {
             Self::Start => "start",
             Self::Promote => "promote",
@@ -191,9 +192,9 @@ impl FailingTask {
 
 /// A DRBD copy that is promoted without writes that another copy has, or may have.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct OldCopy {
-    pub(crate) name: DrbdName,
-    pub(crate) node: NodeName,
+pub struct OldCopy {
+    pub name: DrbdName,
+    pub node: NodeName,
     pub(crate) newer: NodeName,
     pub(crate) is_certain: bool,
 }
@@ -210,7 +211,7 @@ impl Forecast {
     pub(crate) const SPARE_PROGRAMS: &str = "end that work first, or wait for its end";
 
     /// Why more can happen than it says.
-    pub(crate) fn doubt(&self) -> Option<&str> {
+    pub fn doubt(&self) -> Option<&str> {
         self.unsettled.as_deref().or(self.open_end.map(OpenEnd::description))
     }
 
@@ -246,7 +247,7 @@ impl Forecast {
         nodes.any(|(node, _)| !situation.primitives().any(|part| part.id == *id && part.on.contains(node)))
     }
 
-    pub(crate) fn deferred_changes(&self) -> &[Change] {
+    pub fn deferred_changes(&self) -> &[Change] {
         self.deferred.as_ref().and_then(|deferred| deferred.simulation.changes.as_deref()).unwrap_or_default()
     }
 

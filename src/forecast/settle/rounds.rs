@@ -10,7 +10,7 @@ use crate::wire::Argv;
 pub(crate) const QUORUM: &str = "--quorum";
 pub(in crate::forecast) const NODE_FAIL: &str = "--node-fail";
 pub(in crate::forecast) const NODE_DOWN: &str = "--node-down";
-pub(crate) const NODE_UP: &str = "--node-up";
+pub const NODE_UP: &str = "--node-up";
 
 /// One run of the scheduler.
 #[derive(Debug, Clone, PartialEq, Eq)]

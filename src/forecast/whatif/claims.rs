@@ -36,7 +36,7 @@ impl Grounds {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct AnswerClaims {
+pub struct AnswerClaims {
     question: Question,
     pub(super) evidence: Vec<ClaimEvidence>,
     /// What becomes of each service, if the question is about lost nodes.
@@ -47,12 +47,12 @@ pub(crate) struct AnswerClaims {
 
 impl AnswerClaims {
     /// Without evidence.
-    pub(crate) fn none(question: &Question) -> Self {
+    pub fn none(question: &Question) -> Self {
         Self { question: question.clone(), evidence: Vec::new(), takeovers: Takeovers::new(), data: SortedMap::new() }
     }
 
     /// The claim of the whole answer. A person who reboots a node tolerates the present gaps, so they are only named.
-    pub(crate) fn whole(&self, situation: Situation<'_>) -> Claim {
+    pub fn whole(&self, situation: Situation<'_>) -> Claim {
         let Question::Reboot(node) = &self.question else {
             return Claim::of(ClaimKind::Recovery, self.evidence.clone());
         };
@@ -66,7 +66,7 @@ impl AnswerClaims {
     }
 
     /// The claim for a service that the scheduler starts again.
-    pub(crate) fn recovery_of(&self, service: &ResourceId) -> Claim {
+    pub fn recovery_of(&self, service: &ResourceId) -> Claim {
         if let Some(takeover) = self.takeovers.get(service) {
             return takeover.claim();
         }
@@ -79,7 +79,7 @@ impl AnswerClaims {
     }
 
     /// That claim as a clause.
-    pub(crate) fn recovery_statement(&self, service: &ResourceId, word: ClaimWord<'_>) -> String {
+    pub fn recovery_statement(&self, service: &ResourceId, word: ClaimWord<'_>) -> String {
         match self.takeovers.get(service) {
             Some(Takeover::On(next)) => next.statement(word),
             _ => self.recovery_of(service).statement(word),
@@ -87,7 +87,7 @@ impl AnswerClaims {
     }
 
     /// The claim for a service that the scheduler leaves where it serves.
-    pub(crate) fn stay_of(&self, service: &ResourceId) -> Claim {
+    pub fn stay_of(&self, service: &ResourceId) -> Claim {
         Claim::of(
             ClaimKind::NoInterruption,
             [vec![Services.shown("the scheduler does not stop it")], self.data_of(service)].concat(),

@@ -53,7 +53,8 @@ pub struct Matrix {
     config_changed: bool,
     cancelled: bool,
     /// What keeps the DRBD devices open.
-    pub(crate) openers: Openers,
+    #[doc(hidden)]
+    pub openers: Openers,
 }
 
 impl Matrix {
@@ -129,7 +130,8 @@ impl Matrix {
     }
 
     /// Holds the yes to the reboot of an online member back until [`Self::return_answered`]; `false`: there is none.
-    pub(crate) fn await_return(&mut self, node: &NodeName, situation: Situation<'_>) -> bool {
+    #[doc(hidden)]
+    pub fn await_return(&mut self, node: &NodeName, situation: Situation<'_>) -> bool {
         let question = Question::Reboot(node.clone());
         let returns = situation.is_member(node) && situation.state(node) == Some(NodeState::Online);
         let row = self.rows.iter_mut().rfind(|row| returns && row.question == question && row.answer.is_some());
@@ -141,7 +143,8 @@ impl Matrix {
         true
     }
 
-    pub(crate) fn return_answered(&mut self, answer: &ReturnAnswer, situation: Situation<'_>) {
+    #[doc(hidden)]
+    pub fn return_answered(&mut self, answer: &ReturnAnswer, situation: Situation<'_>) {
         let Some(held) = self.held.take() else { return };
         if let Some(row) = self.rows.iter_mut().find(|row| row.question == held.answer.question && row.answer.is_none())
         {
@@ -150,7 +153,8 @@ impl Matrix {
     }
 
     /// The input for the first question while the initial query is pending, by the configuration that the session has read.
-    pub(crate) fn first_input(&self, situation: Situation<'_>) -> Option<Vec<PreviewStep>> {
+    #[doc(hidden)]
+    pub fn first_input(&self, situation: Situation<'_>) -> Option<Vec<PreviewStep>> {
         let first = self.rows.first().filter(|_| self.pending == Some(PendingQuestion::Baseline))?;
         let document = situation.cluster.current_cib().and_then(Result::ok);
         let skeleton = document.map(|document| skeleton_of(document.configuration())).unwrap_or_default();
@@ -161,12 +165,8 @@ impl Matrix {
     }
 
     /// Takes the answer to [`Self::first_input`]. If the simulated configuration needs another input, the question stays open.
-    pub(crate) fn first_answered(
-        &mut self,
-        input: Vec<PreviewStep>,
-        previewed: PreviewOutput,
-        situation: Situation<'_>,
-    ) {
+    #[doc(hidden)]
+    pub fn first_answered(&mut self, input: Vec<PreviewStep>, previewed: PreviewOutput, situation: Situation<'_>) {
         let needed = self.rows.first().map(|row| row.question.method(situation, &previewed.skeleton));
         if previewed.failed.is_none() && needed != Some(AnswerMethod::Simulated(input)) {
             return;
@@ -229,11 +229,13 @@ impl Matrix {
         }
     }
 
-    pub(crate) fn answers(&self) -> impl Iterator<Item = &Answer> + Clone {
+    #[doc(hidden)]
+    pub fn answers(&self) -> impl Iterator<Item = &Answer> + Clone {
         self.rows.iter().filter_map(|row| row.answer.as_ref())
     }
 
-    pub(crate) fn claims(&self, question: &Question) -> Cow<'_, AnswerClaims> {
+    #[doc(hidden)]
+    pub fn claims(&self, question: &Question) -> Cow<'_, AnswerClaims> {
         self.claims.get(question).map_or_else(|| Cow::Owned(AnswerClaims::none(question)), Cow::Borrowed)
     }
 

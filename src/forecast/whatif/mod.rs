@@ -15,14 +15,16 @@ mod outcome;
 mod reasons;
 mod reboot;
 mod takeover;
-pub(crate) mod timing;
+#[doc(hidden)]
+pub mod timing;
 mod votes;
 
 use std::collections::BTreeSet;
 
 pub use answer::{Answer, AnswerReason, Outlook, ResourceOutcome, ServiceOutcome};
 use assessment::Assessment;
-pub(crate) use claims::AnswerClaims;
+#[doc(hidden)]
+pub use claims::AnswerClaims;
 pub(crate) use departure::{loss_steps, shutdown_steps};
 pub use matrix::{Matrix, MatrixRow};
 pub use reboot::interrupted;
@@ -116,19 +118,22 @@ fn with_scores(mut steps: Vec<PreviewStep>) -> Vec<PreviewStep> {
 }
 
 /// The input of the preview program for the loss of a node.
-pub(crate) fn loss_arguments(situation: Situation<'_>, node: &NodeName) -> Vec<String> {
+#[doc(hidden)]
+pub fn loss_arguments(situation: Situation<'_>, node: &NodeName) -> Vec<String> {
     with_scores(loss_steps(situation, core::slice::from_ref(node))).iter().flat_map(PreviewStep::args).collect()
 }
 
 /// What becomes of each service if a node is lost, from the output for [`loss_arguments`].
-pub(crate) fn takeovers(situation: Situation<'_>, node: &NodeName, previewed: &PreviewOutput) -> Takeovers {
+#[doc(hidden)]
+pub fn takeovers(situation: Situation<'_>, node: &NodeName, previewed: &PreviewOutput) -> Takeovers {
     Assessment::of(Question::NodesDown(vec![node.clone()]), previewed, &previewed.skeleton, &Openers::new(), situation)
         .claims
         .takeovers
 }
 
 /// What [`takeovers`] depends on and the CIB does not contain. While it stays the same, so do they.
-pub(crate) fn live_reasons(situation: Situation<'_>, node: &NodeName) -> Vec<AnswerReason> {
+#[doc(hidden)]
+pub fn live_reasons(situation: Situation<'_>, node: &NodeName) -> Vec<AnswerReason> {
     let question = Question::NodesDown(vec![node.clone()]);
     let mut reasons =
         reasons::without_scheduler(&question, &Votes::without(situation, question.lost()), situation).reasons;
@@ -195,7 +200,8 @@ pub fn members(situation: Situation<'_>) -> Vec<NodeName> {
 }
 
 /// The nodes that can be lost: the active full members, then the active Remote nodes.
-pub(crate) fn machines(situation: Situation<'_>) -> Vec<NodeName> {
+#[doc(hidden)]
+pub fn machines(situation: Situation<'_>) -> Vec<NodeName> {
     let all = situation.status().into_iter().flat_map(|status| &status.members);
     let remotes = all.filter(|member| member.kind == NodeKind::Remote && member.state().is_up());
     members(situation).into_iter().chain(remotes.map(|member| member.name.clone())).collect()

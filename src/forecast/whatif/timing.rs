@@ -13,27 +13,27 @@ use crate::situation::{Situation, is_drbd};
 use crate::wire::SortedMap;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct FailoverTime {
+pub struct FailoverTime {
     /// In their order.
-    pub(crate) phases: Vec<ExpectedPhase>,
+    pub phases: Vec<ExpectedPhase>,
     /// The services that stay where they are, and cannot write until the node is fenced.
-    pub(crate) paused: Vec<ResourceId>,
+    pub paused: Vec<ResourceId>,
     /// Whether a service starts on another node.
     has_recovery: bool,
     is_plain_pair: bool,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct ExpectedPhase {
-    pub(crate) kind: PhaseKind,
+pub struct ExpectedPhase {
+    pub kind: PhaseKind,
     /// `None`: unknown.
-    pub(crate) length: Option<RangeInclusive<Duration>>,
+    pub length: Option<RangeInclusive<Duration>>,
     /// The settings with their values, or why they are unknown.
-    pub(crate) basis: String,
+    pub basis: String,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum PhaseKind {
+pub enum PhaseKind {
     Detection,
     FencingDelay,
     Power,
@@ -59,7 +59,7 @@ impl ExpectedPhase {
         self.length.as_ref().map_or(Duration::ZERO, |length| *length.end())
     }
 
-    pub(crate) fn length_text(&self) -> String {
+    pub fn length_text(&self) -> String {
         match &self.length {
             Some(length) => range_text(length),
             None if self.is_unread() => "unknown".to_owned(),
@@ -80,7 +80,7 @@ fn range_text(range: &RangeInclusive<Duration>) -> String {
 
 impl FailoverTime {
     /// `switch`: how long a drill has seen the fence device take. `None`: the answer is not about one member, or no client waits.
-    pub(crate) fn of(answer: &Answer, switch: Option<Duration>, situation: Situation<'_>) -> Option<Self> {
+    pub fn of(answer: &Answer, switch: Option<Duration>, situation: Situation<'_>) -> Option<Self> {
         let Question::NodesDown(lost) = &answer.question else { return None };
         let [node] = lost.as_slice() else { return None };
         // A recorded state has none of Corosync's settings.
@@ -109,7 +109,7 @@ impl FailoverTime {
     }
 
     /// The same with the time that the fence device has really taken.
-    pub(crate) fn with_switch(mut self, took: Duration) -> Self {
+    pub fn with_switch(mut self, took: Duration) -> Self {
         for phase in self.phases.iter_mut().filter(|phase| phase.kind == PhaseKind::Power) {
             (phase.length, phase.basis) = (Some(took..=took), "measured".to_owned());
         }
@@ -117,7 +117,7 @@ impl FailoverTime {
     }
 
     /// The same with the part of a measured downtime that its phases do not explain.
-    pub(crate) fn with_rest_of(mut self, downtime: Duration) -> Self {
+    pub fn with_rest_of(mut self, downtime: Duration) -> Self {
         let rest = downtime.saturating_sub(*self.known_length().end());
         if self.is_complete() && rest >= Duration::from_secs(1) {
             let basis = "no setting".to_owned();
@@ -126,7 +126,7 @@ impl FailoverTime {
         self
     }
 
-    pub(crate) fn is_complete(&self) -> bool {
+    pub fn is_complete(&self) -> bool {
         self.phases.iter().all(|phase| phase.length.is_some())
     }
 
@@ -137,7 +137,7 @@ impl FailoverTime {
     }
 
     /// `down for about 27 s to 32 s, plus power`.
-    pub(crate) fn summary(&self) -> String {
+    pub fn summary(&self) -> String {
         let subject = if self.has_recovery { "down" } else { "writes pause" };
         let unknown: Vec<_> = self.phases.iter().filter(|phase| phase.length.is_none()).collect();
         let rest = joined(unknown.iter().map(|phase| &phase.kind), ", ");
@@ -151,7 +151,7 @@ impl FailoverTime {
     }
 
     /// The longest known phase, with what would shorten it and its price.
-    pub(crate) fn lever(&self) -> Option<String> {
+    pub fn lever(&self) -> Option<String> {
         if self.phases.iter().any(ExpectedPhase::is_unread) {
             return None;
         }

@@ -12,36 +12,36 @@ use crate::situation::Situation;
 
 /// The answer for one resource.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct WhyAnswer {
-    pub(crate) resource: ResourceId,
+pub struct WhyAnswer {
+    pub resource: ResourceId,
     /// The UNCLEAN node that must be fenced before the resource recovers on another one; `None`: there is none.
-    pub(crate) fencing: Option<NodeName>,
+    pub fencing: Option<NodeName>,
     /// The ends of the chains that keep it, its promotion or one of its replicas off all nodes.
-    pub(crate) causes: Vec<ChainLink>,
+    pub causes: Vec<ChainLink>,
     /// Each node, in the order of the status.
-    pub(crate) nodes: Vec<NodeAnswer>,
+    pub nodes: Vec<NodeAnswer>,
     /// The version of the CIB for the scores; `None`: no scores.
-    pub(crate) revision: Option<CibVersion>,
+    pub revision: Option<CibVersion>,
     /// Why there are no scores.
-    pub(crate) missing: Option<Text>,
+    pub missing: Option<Text>,
 }
 
 /// The answer for one node.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct NodeAnswer {
-    pub(crate) node: NodeName,
+pub struct NodeAnswer {
+    pub node: NodeName,
     /// Whether the resource runs there, or could.
-    pub(crate) standing: PlacementStatus,
+    pub standing: PlacementStatus,
     /// The primitive for score and reasons: of a group, the first member that is not placed there.
-    pub(crate) about: ResourceId,
+    pub about: ResourceId,
     /// The scheduler's score of the node for this primitive; `None`: unknown.
-    pub(crate) score: Option<Score>,
+    pub score: Option<Score>,
     /// Why it is not placed there, most important first. Where it is placed: why it is blocked.
-    pub(crate) reasons: Vec<Reason>,
+    pub reasons: Vec<Reason>,
     /// Why its instance there is not promoted. Empty: it is promoted, or has no such role.
-    pub(crate) unpromoted: Vec<Reason>,
+    pub unpromoted: Vec<Reason>,
     /// What its planned start or promotion there waits for.
-    pub(crate) waits: Vec<Reason>,
+    pub waits: Vec<Reason>,
 }
 
 /// Whether a resource runs on a node, or could.
@@ -77,19 +77,19 @@ impl PlacementStatus {
 
 /// What an answer can use besides the status and the simulation.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct FurtherEvidence {
-    pub(crate) graph: Option<TransitionGraph>,
+pub struct FurtherEvidence {
+    pub graph: Option<TransitionGraph>,
     /// Those in the CIB, of which the status can lack some.
-    pub(crate) fail_counts: Vec<FailCount>,
+    pub fail_counts: Vec<FailCount>,
 }
 
 /// Whether there is an answer for an id. Unlike an action, a question can name all numbered instances of a clone at once.
-pub(crate) fn can_explain(situation: Situation<'_>, id: &ResourceId) -> bool {
+pub fn can_explain(situation: Situation<'_>, id: &ResourceId) -> bool {
     situation.has_resource(id) || (!id.contains(':') && ResourceIndex::of(situation.cluster).get(id).is_some())
 }
 
 /// `None`: no such resource.
-pub(crate) fn explain(
+pub fn explain(
     situation: Situation<'_>,
     id: &ResourceId,
     previewed: &PreviewOutput,
@@ -125,7 +125,7 @@ pub(crate) fn explain(
 
 impl WhyAnswer {
     /// Whether a reason, or the end of its chain, is no more than a guess.
-    pub(crate) fn has_gaps(&self) -> bool {
+    pub fn has_gaps(&self) -> bool {
         self.nodes.iter().flat_map(NodeAnswer::obstacles).any(|reason| {
             let end = reason.behind.last().map_or(reason, |link| &link.reason);
             matches!(end.cause, Cause::Unexplained(_) | Cause::Named { .. })
@@ -135,12 +135,12 @@ impl WhyAnswer {
 
 impl NodeAnswer {
     /// The reasons that do more than prefer another node.
-    pub(crate) fn obstacles(&self) -> impl Iterator<Item = &Reason> {
+    pub fn obstacles(&self) -> impl Iterator<Item = &Reason> {
         self.reasons.iter().chain(&self.unpromoted).filter(|reason| !reason.cause.is_preference())
     }
 
     /// Whether the node is of a kind that never runs the resource.
-    pub(crate) fn is_foreign(&self) -> bool {
+    pub fn is_foreign(&self) -> bool {
         self.reasons.iter().any(|reason| {
             matches!(reason.cause, Cause::BundleNode | Cause::InsideBundle(_) | Cause::NotOnRemote | Cause::NotOnGuest)
         })

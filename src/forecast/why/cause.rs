@@ -11,26 +11,26 @@ use crate::wire::Argv;
 
 /// A reason why a resource does not run on a node.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Reason {
+pub struct Reason {
     /// The affected resource: the requested one, or one that must run on the same node.
-    pub(crate) resource: ResourceId,
-    pub(crate) cause: Cause,
+    pub resource: ResourceId,
+    pub cause: Cause,
     /// If the cause names another resource: the reason of that one, and so on to the first cause.
-    pub(crate) behind: Vec<ChainLink>,
+    pub behind: Vec<ChainLink>,
     /// The volume whose old copy could serve once this reason is removed.
     pub(crate) stranded: Option<Box<StrandedVolume>>,
 }
 
 /// A reason in a chain, with the node that it was found for.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct ChainLink {
-    pub(crate) node: NodeName,
-    pub(crate) reason: Reason,
+pub struct ChainLink {
+    pub node: NodeName,
+    pub reason: Reason,
 }
 
 /// The cause of a reason, most important first.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum Cause {
+pub enum Cause {
     /// `stop-all-resources` is set.
     StopAll,
     /// Its target role is Stopped.
@@ -356,12 +356,12 @@ pub(crate) enum Cause {
 
 impl Cause {
     /// Whether it only prefers another node.
-    pub(crate) fn is_preference(&self) -> bool {
+    pub fn is_preference(&self) -> bool {
         matches!(self, Self::Prefers { .. } | Self::Sticks { .. } | Self::Better { .. })
     }
 
     /// Whether the cluster leaves the resource alone after a failure.
-    pub(crate) fn is_block(&self) -> bool {
+    pub fn is_block(&self) -> bool {
         match self {
             Self::OnFail { policy, .. } => policy == "block",
             cause => matches!(cause, Self::Blocked | Self::ActiveTwice(_)),

@@ -41,7 +41,7 @@ pub(super) struct ReasonChain<'c, 'a> {
 
 impl Reason {
     /// The reason of the follower, if this one only passes it on.
-    pub(crate) fn innermost(&self) -> &Self {
+    pub fn innermost(&self) -> &Self {
         if let Cause::Follower { because, .. } = &self.cause { because.innermost() } else { self }
     }
 

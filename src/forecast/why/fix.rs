@@ -13,12 +13,12 @@ use crate::situation::command::native::is_id;
 
 impl Reason {
     /// The command or the steps that remove the reason on a node; `None`: another node is only preferred, or it is unknown.
-    pub(crate) fn fix(&self, node: &NodeName) -> Option<String> {
+    pub fn fix(&self, node: &NodeName) -> Option<String> {
         self.way_out(node).map(|fix| fix.with_tools_only().render(FixReader::Shell))
     }
 
     /// The fix with hatui's own command first. It names no key, because the cause can be at another resource or node.
-    pub(crate) fn fix_in_hatui(&self, node: &NodeName, cluster: &Cluster) -> Option<Fix> {
+    pub fn fix_in_hatui(&self, node: &NodeName, cluster: &Cluster) -> Option<Fix> {
         let plain = self.obstacle(node).filter(|_| self.behind.is_empty() && self.stranded.is_none());
         let fix = plain.map(|obstacle| obstacle.fix_in(cluster)).or_else(|| self.way_out(node))?;
         Some(cluster.safe_for_copies(fix).without_keys())

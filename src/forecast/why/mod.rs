@@ -3,10 +3,12 @@
 //! The scores of the scheduler decide. The configuration and the status explain them. A reason that contradicts a score is
 //! dropped, and a score without a known reason is shown as unexplained.
 
-pub(crate) mod answer;
+#[doc(hidden)]
+pub mod answer;
 mod attraction;
 mod capacity;
-pub(crate) mod cause;
+#[doc(hidden)]
+pub mod cause;
 mod chain;
 mod constraints;
 mod context;

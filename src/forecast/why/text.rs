@@ -10,7 +10,7 @@ use crate::situation::operands::list;
 impl Reason {
     /// The reason as text: `web must run with db (Promoted), which is on ha-node-1`.
     #[expect(clippy::too_many_lines, reason = "one arm for each cause")]
-    pub(crate) fn description(&self) -> String {
+    pub fn description(&self) -> String {
         let id = &self.resource;
         match &self.cause {
             Cause::StopAll => "stop-all-resources is set".to_owned(),
@@ -167,7 +167,7 @@ impl Reason {
     }
 
     /// The failed operation that its description names.
-    pub(crate) fn failure(&self) -> Option<&Failure> {
+    pub fn failure(&self) -> Option<&Failure> {
         match &self.innermost().cause {
             Cause::HardFailure(failure) | Cause::Failed(failure) | Cause::OnFail { failure, .. } => Some(failure),
             _ => None,
@@ -175,17 +175,17 @@ impl Reason {
     }
 
     /// The kind of reason in JSON.
-    pub(crate) fn kind(&self) -> &'static str {
+    pub fn kind(&self) -> &'static str {
         self.cause.kind()
     }
 
     /// The constraint that causes the reason.
-    pub(crate) fn constraint(&self) -> Option<&Text> {
+    pub fn constraint(&self) -> Option<&Text> {
         self.cause.constraint()
     }
 
     /// The origin of a left-over constraint; `None`: set by an administrator, or there is none.
-    pub(crate) fn origin(&self) -> Option<LeftoverKind> {
+    pub fn origin(&self) -> Option<LeftoverKind> {
         match &self.cause {
             Cause::Ban { origin, .. } | Cause::Prefers { origin, .. } => *origin,
             _ => None,
@@ -193,14 +193,14 @@ impl Reason {
     }
 
     /// The minimum age of its constraint; `None`: unknown.
-    pub(crate) fn age(&self) -> Option<Duration> {
+    pub fn age(&self) -> Option<Duration> {
         if let Cause::Ban { age, .. } = &self.cause { *age } else { None }
     }
 }
 
 impl ChainLink {
     /// The reason as text, behind its node if it holds only there.
-    pub(crate) fn description(&self) -> String {
+    pub fn description(&self) -> String {
         let text = self.reason.description();
         if self.reason.cause.is_local() { format!("{}: {text}", self.node) } else { text }
     }

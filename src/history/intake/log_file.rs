@@ -20,8 +20,8 @@ const CLUSTER_PROGRAMS: [&str; 10] =
 const ENTRY_OVERHEAD: usize = 512;
 
 #[derive(Debug)]
-pub(crate) struct LogFile {
-    pub(crate) origin: FileOrigin,
+pub struct LogFile {
+    pub origin: FileOrigin,
     pub(super) hosts: BTreeMap<String, HostLog>,
     pub(super) is_wrapped: bool,
     pub(super) unread: Option<UnreadRows>,
@@ -46,11 +46,11 @@ pub(super) struct HostLog {
 }
 
 impl LogFile {
-    pub(crate) fn new(origin: FileOrigin) -> Self {
+    pub fn new(origin: FileOrigin) -> Self {
         Self { origin, hosts: BTreeMap::new(), is_wrapped: false, unread: None, last_host: String::new() }
     }
 
-    pub(crate) fn add_unread(&mut self, row: &str) {
+    pub fn add_unread(&mut self, row: &str) {
         if !self.hosts.is_empty()
             && row.contains(char::is_alphanumeric)
             && !row.starts_with("-- ")

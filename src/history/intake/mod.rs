@@ -12,9 +12,9 @@ use std::collections::{BTreeSet, HashSet};
 use hatui_parsers::history::{LogLine, WrittenTime};
 
 pub(super) use hosts::namesake;
-pub(crate) use log_file::LogFile;
-pub(crate) use pasted::{LineDamage, PastedLine, WrapMargin, begins_log_line, read_pasted};
-pub(crate) use summary::{IntakeSummary, Unusable};
+pub use log_file::LogFile;
+pub use pasted::{LineDamage, PastedLine, WrapMargin, begins_log_line, read_pasted};
+pub use summary::{IntakeSummary, Unusable};
 
 use self::hosts::HostNames;
 use self::log_file::HostLog;
@@ -28,21 +28,21 @@ use crate::wire::{SortedMap, Stamp};
 
 /// A file, in an archive or not.
 #[derive(Debug, Clone)]
-pub(crate) struct FileOrigin {
+pub struct FileOrigin {
     /// An archive counts as a folder.
-    pub(crate) path: String,
-    pub(crate) modified: Option<Stamp>,
+    pub path: String,
+    pub modified: Option<Stamp>,
     /// Whether the user has named this file itself.
-    pub(crate) is_named: bool,
+    pub is_named: bool,
 }
 
 impl FileOrigin {
-    pub(crate) fn name(&self) -> &str {
+    pub fn name(&self) -> &str {
         self.path.rsplit('/').next().unwrap_or_default().trim_end_matches(".extract.txt")
     }
 
     /// The name with its folder.
-    pub(crate) fn short_path(&self) -> &str {
+    pub fn short_path(&self) -> &str {
         let start = self.path.rmatch_indices('/').nth(1).filter(|_| !self.is_named);
         &self.path[start.map_or(0, |slash| slash.0 + 1)..]
     }
@@ -84,37 +84,37 @@ struct HostLines {
 }
 
 impl Records {
-    pub(crate) fn of_files(now: Stamp) -> Self {
+    pub fn of_files(now: Stamp) -> Self {
         let mut records = Self::default();
         records.dates.now = Some(now);
         records
     }
 
-    pub(crate) fn summary(&self) -> &IntakeSummary {
+    pub fn summary(&self) -> &IntakeSummary {
         &self.files.summary
     }
 
-    pub(crate) fn pass_over(&mut self, origin: &FileOrigin, kind: Unusable) {
+    pub fn pass_over(&mut self, origin: &FileOrigin, kind: Unusable) {
         self.files.passed_over.entry(kind).or_default().add(origin.name());
     }
 
     /// The time at which a report was collected.
-    pub(crate) fn add_report_date(&mut self, time: WrittenTime) {
+    pub fn add_report_date(&mut self, time: WrittenTime) {
         self.dates.collected = self.dates.collected.max(approximate(time));
         exact(time).and_then(|at| add_anchor(&mut self.dates.offsets, time, at));
     }
 
     /// A time that the user has written with its year. It counts for logs that have no other evidence.
-    pub(crate) fn add_asked_date(&mut self, at: Stamp) {
+    pub fn add_asked_date(&mut self, at: Stamp) {
         self.dates.asked = Some(at);
     }
 
-    pub(crate) fn add_file_line(&mut self, file: &mut LogFile, line: LogLine<'_>, damage: LineDamage) {
+    pub fn add_file_line(&mut self, file: &mut LogFile, line: LogLine<'_>, damage: LineDamage) {
         self.log_bytes += file.add(line, damage);
     }
 
     /// Returns whether it has lines that matter.
-    pub(crate) fn add_log_file(&mut self, mut file: LogFile) -> bool {
+    pub fn add_log_file(&mut self, mut file: LogFile) -> bool {
         file.hosts.retain(|_, host| host.has_cluster_lines || host.log.lines.iter().any(KeptLine::has_meaning));
         if file.hosts.is_empty() {
             return false;
@@ -138,7 +138,7 @@ impl Records {
     }
 
     /// After the last file: gives each log to its node.
-    pub(crate) fn finish_files(&mut self) {
+    pub fn finish_files(&mut self) {
         self.finish_states();
         let files = core::mem::take(&mut self.files.logs);
         let names = HostNames::of(&files, &self.members);

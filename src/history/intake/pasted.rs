@@ -29,14 +29,14 @@ const OTHER_STARTS: [&str; 9] = ["```", "~~~", "--", "==", "#=", "..", "[..", "<
 
 /// What has happened to a log line before it was saved.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum LineDamage {
+pub enum LineDamage {
     None,
     Wrapped,
     /// The line has only its whole words.
     Cut,
 }
 
-pub(crate) enum PastedLine<'a> {
+pub enum PastedLine<'a> {
     Log(LogLine<'a>, LineDamage),
     Other(&'a str),
 }
@@ -49,7 +49,7 @@ struct PastedRow<'a> {
 }
 
 #[derive(Clone, Copy)]
-pub(crate) struct WrapMargin {
+pub struct WrapMargin {
     width: usize,
     /// A terminal wraps at its last column, and a mail program between words.
     divides_words: bool,
@@ -73,12 +73,12 @@ fn columns(text: &str) -> usize {
 }
 
 /// Whether a log line begins in a row, so that a block can end before it.
-pub(crate) fn begins_log_line(row: &str) -> bool {
+pub fn begins_log_line(row: &str) -> bool {
     PastedRow::of(row).has_time
 }
 
 /// Gives each line of a block of rows to `take`. Returns the margin, because the next block can have too few long lines to show it.
-pub(crate) fn read_pasted(
+pub fn read_pasted(
     block: &str,
     earlier: Option<WrapMargin>,
     mut take: impl FnMut(PastedLine<'_>),

@@ -44,7 +44,7 @@ fn written_time(xml: &str, start: &str) -> Option<Stamp> {
 }
 
 impl Records {
-    pub(crate) fn add_cib_file(&mut self, origin: &FileOrigin, text: &str) {
+    pub fn add_cib_file(&mut self, origin: &FileOrigin, text: &str) {
         // It is a draft, or what a simulation has left.
         if !origin.is_named && origin.name().starts_with("shadow.") || origin.name().contains(":shadow.") {
             return self.pass_over(origin, Unusable::Shadow);
@@ -109,7 +109,7 @@ impl Records {
         self.cibs.retain(|_| positions.next().is_some_and(|position| !dropped.contains(&position)));
     }
 
-    pub(crate) fn add_status_file(&mut self, origin: &FileOrigin, text: &str) {
+    pub fn add_status_file(&mut self, origin: &FileOrigin, text: &str) {
         let status = match crm_mon::parse(text.as_bytes()) {
             Ok(document) => document.cluster().cloned(),
             Err(error) => return self.add_invalid_xml(origin.short_path(), &error),

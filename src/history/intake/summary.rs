@@ -7,14 +7,14 @@ pub(super) const MOST_NAMED: usize = 4;
 
 /// Short lines for the user. Both are empty for the records of live nodes.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct IntakeSummary {
-    pub(crate) found: Vec<Text>,
-    pub(crate) passed_over: Vec<Text>,
+pub struct IntakeSummary {
+    pub found: Vec<Text>,
+    pub passed_over: Vec<Text>,
 }
 
 /// What a file is of which nothing is used.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Unusable {
+pub enum Unusable {
     OtherArchive,
     Encrypted,
     BinaryJournal,
@@ -35,7 +35,7 @@ pub(crate) enum Unusable {
 
 impl Unusable {
     /// What a line that is neither XML nor a log line tells about its file.
-    pub(crate) fn of_line(line: &str) -> Self {
+    pub fn of_line(line: &str) -> Self {
         let line = line.trim_start_matches([' ', '*']);
         let bracketed = line.strip_prefix('[').and_then(|rest| rest.trim_start().split([']', ' ']).next());
         let has_boot_time = bracketed.is_some_and(|time| time.contains('.') && time.parse::<f64>().is_ok());

@@ -18,7 +18,7 @@ use crate::model::{Fix, Remedy, Text, argv, shell};
 const GENERIC_ERROR: u8 = 1;
 const NOT_INSTALLED: u8 = 5;
 /// `OCF_ERR_CONFIGURED`: after it, the cluster tries no other node.
-pub(crate) const NOT_CONFIGURED: u8 = 6;
+pub const NOT_CONFIGURED: u8 = 6;
 
 /// A primitive, with what follows from its agent and its parameters.
 pub(crate) struct AgentProfile<'c> {
@@ -47,7 +47,7 @@ pub(crate) enum AgentPurpose {
 
 /// What a primitive holds while it runs. Its probe takes that for its own, whoever has started it, and its stop removes it.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum HeldThing {
+pub enum HeldThing {
     Address(IpAddr),
     MountPoint(Text),
     Drbd(Text),

@@ -12,8 +12,8 @@ const DATA_PARAMETERS: [&str; 6] = ["pgdata", "datadir", "data_dir", "data_direc
 
 /// What a configuration says about the data of its applications.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(crate) struct DataLayout {
-    pub(crate) users: Vec<VolumeUser>,
+pub struct DataLayout {
+    pub users: Vec<VolumeUser>,
     /// The directories on which the cluster mounts a device or a share.
     pub(crate) mounts: Vec<Text>,
     /// The bind mounts and links of the cluster that lead into these.
@@ -22,10 +22,10 @@ pub(crate) struct DataLayout {
 
 /// An application that runs together with a file system on DRBD.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct VolumeUser {
-    pub(crate) resource: ResourceId,
+pub struct VolumeUser {
+    pub resource: ResourceId,
     /// The mount point of that file system.
-    pub(crate) volume: Text,
+    pub volume: Text,
     /// Its group, if a mount just before it would follow that of the volume.
     pub(crate) group: Option<ResourceId>,
     pub(crate) source: DataClue,
@@ -43,7 +43,7 @@ pub(crate) struct DataClue {
 
 impl DataLayout {
     /// What the nodes must be asked.
-    pub(crate) fn assets(&self) -> impl Iterator<Item = Asset> {
+    pub fn assets(&self) -> impl Iterator<Item = Asset> {
         let folders = self.mounts.iter().chain(&self.aliases).filter(|_| !self.users.is_empty());
         folders.map(|folder| AssetKind::MountPoint.named(folder)).chain(self.users.iter().map(VolumeUser::question))
     }

@@ -7,7 +7,7 @@ use crate::model::{DrbdName, NodeName, Text};
 use crate::wire::SortedMap;
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(crate) struct HostFacts {
+pub struct HostFacts {
     pub(crate) volumes: SortedMap<DrbdName, VolumeFacts>,
     /// Whether `drbdadm` itself has listed the resources, so that there is no other one.
     pub(crate) has_all_volumes: bool,
@@ -51,7 +51,7 @@ pub(crate) enum DeviceName<'a> {
 
 impl HostFacts {
     /// The parameters and meta attributes that only an inspection of the nodes can show as wrong.
-    pub(crate) const SETTINGS: [&str; 6] = ["ip", "device", "fstype", "promoted-max", "master-max", "clone-max"];
+    pub const SETTINGS: [&str; 6] = ["ip", "device", "fstype", "promoted-max", "master-max", "clone-max"];
 
     pub(crate) fn volume(&self, name: &str) -> Option<&VolumeFacts> {
         self.volumes.get(&DrbdName::new(name))

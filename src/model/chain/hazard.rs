@@ -6,7 +6,7 @@ use super::agents::HeldThing;
 use crate::model::{DrbdName, Fix, NodeName, ResourceId, Text};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum Hazard {
+pub enum Hazard {
     AddressOfNode {
         resource: ResourceId,
         address: IpAddr,
@@ -76,7 +76,7 @@ pub(crate) enum Hazard {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum MissingTie {
+pub enum MissingTie {
     /// A place in this group, behind the provider.
     PlaceIn(ResourceId),
     Order,
@@ -85,7 +85,7 @@ pub(crate) enum MissingTie {
 
 /// What a server lacks, although it runs.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum Omission {
+pub enum Omission {
     /// A recurring monitor. A promotable resource needs one for each role.
     Monitor { server: ResourceId, is_promotable: bool },
     /// An order after the replicated mount beside which it runs.
@@ -94,6 +94,6 @@ pub(crate) enum Omission {
 
 impl Omission {
     /// The interval and the timeout of a new monitor, in seconds. The timeout is the one that Pacemaker suggests for units.
-    pub(crate) const MONITOR_INTERVAL: u32 = 30;
-    pub(crate) const MONITOR_TIMEOUT: u32 = 100;
+    pub const MONITOR_INTERVAL: u32 = 30;
+    pub const MONITOR_TIMEOUT: u32 = 100;
 }

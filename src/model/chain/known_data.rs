@@ -19,7 +19,7 @@ const DIRECTORIES: [(&[&str], &str); 12] = [
 ];
 
 /// The usual data directory of a unit, named with or without `.service`; `None`: it has no state, or is unknown.
-pub(crate) fn known_data_directory(unit: &str) -> Option<String> {
+pub fn known_data_directory(unit: &str) -> Option<String> {
     let name = unit.strip_suffix(".service").unwrap_or(unit);
     if let Some(instance) = name.strip_prefix("postgresql@") {
         let (version, cluster) = instance.split_once('-')?;

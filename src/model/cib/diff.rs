@@ -23,7 +23,7 @@ pub enum CibChange<'c> {
 
 impl<'c> CibChange<'c> {
     /// The element in the new tree, or in the old one if it was removed.
-    pub(crate) fn element(self) -> CibElement<'c> {
+    pub fn element(self) -> CibElement<'c> {
         let (Self::Added(element)
         | Self::Removed(element)
         | Self::Modified { new: element, .. }

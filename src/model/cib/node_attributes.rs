@@ -9,7 +9,7 @@ use crate::wire::SortedMap;
 const HIDDEN: [&str; 6] = ["#", "fail-count-", "last-failure-", "shutdown", "terminate", "standby"];
 
 #[derive(Debug, Clone, Default)]
-pub(crate) struct NodeAttributes {
+pub struct NodeAttributes {
     /// `None`: the value is secret.
     values: SortedMap<String, Option<String>>,
     has_transient: bool,
@@ -17,7 +17,7 @@ pub(crate) struct NodeAttributes {
 
 impl NodeAttributes {
     /// Without the status, an attribute that the configuration lacks is unknown.
-    pub(crate) fn of(cib: CibElement<'_>, node: &NodeName, status: Option<&PacemakerStatus>) -> Self {
+    pub fn of(cib: CibElement<'_>, node: &NodeName, status: Option<&PacemakerStatus>) -> Self {
         let mut attributes = Self { values: SortedMap::new(), has_transient: status.is_some() };
         let entry = cib.in_section("nodes", "node").find(|entry| entry.get("uname").eq_ignore_ascii_case(node));
         for setting in entry.into_iter().flat_map(|entry| entry.usual_settings(SetKind::Instance)) {
@@ -42,7 +42,7 @@ impl NodeAttributes {
     }
 
     /// `None`: the node does not have the attribute.
-    pub(crate) fn get(&self, name: &str) -> Result<Option<&str>, MissingInput> {
+    pub fn get(&self, name: &str) -> Result<Option<&str>, MissingInput> {
         match self.values.get(name) {
             Some(value) => value.as_deref().map(Some).ok_or(MissingInput::Secret),
             None if matches!(name, "#cluster-name" | "#site-name") => Ok(None),

@@ -10,12 +10,12 @@ const KNOWN_PROVIDERS: [&str; 3] = ["heartbeat", "linbit", "pacemaker"];
 
 impl CibDocument {
     /// The agents whose metadata is needed to know all secrets.
-    pub(crate) fn unfamiliar_agents(&self) -> BTreeSet<String> {
+    pub fn unfamiliar_agents(&self) -> BTreeSet<String> {
         self.unfamiliar_resources().map(CibElement::agent_name).collect()
     }
 
     /// Makes a secret of each value that the metadata marks as one.
-    pub(crate) fn hide_private_parameters(&mut self, agents: &Agents) {
+    pub fn hide_private_parameters(&mut self, agents: &Agents) {
         let mut pairs = Vec::new();
         for resource in self.unfamiliar_resources() {
             let Some(Ok(metadata)) = agents.metadata(&resource.agent_name()) else { continue };

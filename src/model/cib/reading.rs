@@ -6,7 +6,7 @@ use super::CibDocument;
 use crate::model::{CibVersion, Cluster, FailCount, Text};
 
 #[derive(Debug, Clone, Default)]
-pub(crate) enum CibReading {
+pub enum CibReading {
     #[default]
     Unread,
     Failed(Text),
@@ -21,19 +21,19 @@ pub(crate) enum CibReading {
 }
 
 #[derive(Debug, Clone, Default)]
-pub(crate) struct CibStore {
-    pub(crate) reading: CibReading,
+pub struct CibStore {
+    pub reading: CibReading,
     /// Whether the reading belongs to the present epoch.
-    pub(crate) is_current: bool,
+    pub is_current: bool,
     /// The agents whose metadata can still mark a parameter as secret. Nothing is shown until they have answered.
-    pub(crate) awaited_agents: Vec<String>,
+    pub awaited_agents: Vec<String>,
     /// Those in the status of a whole reading, of which `crm_mon` omits some.
-    pub(crate) fail_counts: Vec<FailCount>,
+    pub fail_counts: Vec<FailCount>,
 }
 
 impl CibReading {
     /// The whole configuration, or why it is unknown; `None`: it is unread.
-    pub(crate) fn whole(&self) -> Option<Result<&Arc<CibDocument>, &Text>> {
+    pub fn whole(&self) -> Option<Result<&Arc<CibDocument>, &Text>> {
         match self {
             Self::Unread => None,
             Self::Failed(why) | Self::Partial { why, .. } => Some(Err(why)),
@@ -44,23 +44,27 @@ impl CibReading {
 
 impl Cluster {
     /// The configuration to show. It stays while that of the next epoch is read.
-    pub(crate) fn cib(&self) -> &CibReading {
+    #[doc(hidden)]
+    pub fn cib(&self) -> &CibReading {
         static UNREAD: CibReading = CibReading::Unread;
         if self.cib_store.awaited_agents.is_empty() { &self.cib_store.reading } else { &UNREAD }
     }
 
     /// The configuration to change: the whole one of the present epoch. `None`: it has not arrived.
-    pub(crate) fn current_cib(&self) -> Option<Result<&Arc<CibDocument>, &Text>> {
+    #[doc(hidden)]
+    pub fn current_cib(&self) -> Option<Result<&Arc<CibDocument>, &Text>> {
         self.cib().whole().filter(|_| self.cib_store.is_current)
     }
 
     /// The fail counts that were read with the configuration. They change within an epoch, so they count only for that very version.
-    pub(crate) fn fail_counts_at(&self, version: CibVersion) -> Option<&[FailCount]> {
+    #[doc(hidden)]
+    pub fn fail_counts_at(&self, version: CibVersion) -> Option<&[FailCount]> {
         (self.whole_cib()?.version()? == version).then_some(&self.cib_store.fail_counts)
     }
 
     /// The configuration to judge: the last whole one.
-    pub(crate) fn whole_cib(&self) -> Option<&Arc<CibDocument>> {
+    #[doc(hidden)]
+    pub fn whole_cib(&self) -> Option<&Arc<CibDocument>> {
         self.cib_store.reading.whole()?.ok()
     }
 }

@@ -42,7 +42,7 @@ pub enum SettingOrigin {
 #[derive(Clone, Copy)]
 pub struct CibSetting<'c> {
     pub name: &'c str,
-    pub(crate) value: &'c CibValue,
+    pub value: &'c CibValue,
     pub origin: SettingOrigin,
     /// The resource, template, node or section that has the set, or refers to it.
     pub owner: CibElement<'c>,
@@ -71,7 +71,7 @@ struct OwnedSet<'c> {
 }
 
 impl SetKind {
-    pub(crate) fn tag(self) -> &'static str {
+    pub fn tag(self) -> &'static str {
         match self {
             Self::Instance => "instance_attributes",
             Self::Meta => "meta_attributes",
@@ -93,14 +93,14 @@ impl<'c> CibSetting<'c> {
     }
 
     /// Whether it is written in its owner, and not reached through an `id-ref`.
-    pub(crate) fn is_in_owner(self) -> bool {
+    pub fn is_in_owner(self) -> bool {
         self.pair.parent().and_then(CibElement::parent).is_some_and(|holder| holder.position == self.owner.position)
     }
 }
 
 impl<'c> Resolution<'c> {
     /// The setting for a reader that needs one answer for all nodes: the one that is known to apply, or else the first that may.
-    pub(crate) fn usual(&self) -> Option<CibSetting<'c>> {
+    pub fn usual(&self) -> Option<CibSetting<'c>> {
         let Some(first) = self.conditional.first() else { return self.unconditional };
         let inputs = RuleInputs::of(first.owner);
         self.certain(&inputs).or_else(|| self.conditional.iter().copied().find(|one| one.applies(&inputs).is_err()))
@@ -155,7 +155,7 @@ impl<'c> CibElement<'c> {
     }
 
     /// The settings of all names.
-    pub(crate) fn resolve_all(self, kind: SetKind) -> SortedMap<&'c str, Resolution<'c>> {
+    pub fn resolve_all(self, kind: SetKind) -> SortedMap<&'c str, Resolution<'c>> {
         let mut all: SortedMap<_, Resolution<'c>> = SortedMap::new();
         for setting in self.settings(kind) {
             all.entry(setting.name).or_default().add(setting, kind);
@@ -164,12 +164,12 @@ impl<'c> CibElement<'c> {
     }
 
     /// The [usual](Resolution::usual) setting of each name, in the order in which they are written.
-    pub(crate) fn usual_settings(self, kind: SetKind) -> Vec<CibSetting<'c>> {
+    pub fn usual_settings(self, kind: SetKind) -> Vec<CibSetting<'c>> {
         as_written(self.resolve_all(kind).values().filter_map(Resolution::usual).collect())
     }
 
     /// The settings that can be in force on some node or at some time, in the order in which they are written.
-    pub(crate) fn possible_settings(self, kind: SetKind) -> Vec<CibSetting<'c>> {
+    pub fn possible_settings(self, kind: SetKind) -> Vec<CibSetting<'c>> {
         let resolutions = self.resolve_all(kind).into_values();
         as_written(resolutions.flat_map(|one| one.conditional.into_iter().chain(one.unconditional)).collect())
     }

@@ -12,31 +12,31 @@ const MOST_TEMPLATE_OPERATIONS: usize = 64;
 
 impl<'c> CibElement<'c> {
     /// `master` is a promotable clone in the notation before Pacemaker 2.0.
-    pub(crate) fn is_resource(self) -> bool {
+    pub fn is_resource(self) -> bool {
         matches!(self.name(), "primitive" | "group" | "clone" | "master" | "bundle")
     }
 
     /// The resources in its tree, each before its members.
-    pub(crate) fn resources(self) -> impl Iterator<Item = Self> {
+    pub fn resources(self) -> impl Iterator<Item = Self> {
         Stepwise(self.tree().filter(|element| element.is_resource()))
     }
 
     /// This element, and the resources directly around it from the inside out.
-    pub(crate) fn outwards(self) -> impl Iterator<Item = Self> {
+    pub fn outwards(self) -> impl Iterator<Item = Self> {
         successors(Some(self), |inner| inner.parent().filter(|outer| outer.is_resource()))
     }
 
     /// The outermost resource around this one, or itself.
-    pub(crate) fn top_resource(self) -> Self {
+    pub fn top_resource(self) -> Self {
         self.outwards().last().unwrap_or(self)
     }
 
-    pub(crate) fn template(self) -> Option<Self> {
+    pub fn template(self) -> Option<Self> {
         self.lookup("template", self.attribute("template")?)
     }
 
     /// The resources that an id in a constraint stands for: those of a tag, those that use a template, or the one with this id.
-    pub(crate) fn resources_named<'a>(self, id: &'a str) -> Vec<&'a str>
+    pub fn resources_named<'a>(self, id: &'a str) -> Vec<&'a str>
     where
         'c: 'a,
     {
@@ -48,32 +48,32 @@ impl<'c> CibElement<'c> {
     }
 
     /// The class of the agent of a primitive: `ocf`, `stonith`.
-    pub(crate) fn class(self) -> &'c str {
+    pub fn class(self) -> &'c str {
         self.template().unwrap_or(self).get("class")
     }
 
-    pub(crate) fn provider(self) -> &'c str {
+    pub fn provider(self) -> &'c str {
         self.template().unwrap_or(self).get("provider")
     }
 
     /// The name of the agent of a primitive: `Filesystem`.
-    pub(crate) fn agent(self) -> &'c str {
+    pub fn agent(self) -> &'c str {
         self.template().unwrap_or(self).get("type")
     }
 
     /// The full name of the agent of a primitive: `ocf:heartbeat:Filesystem`, `systemd:nginx`.
-    pub(crate) fn agent_name(self) -> String {
+    pub fn agent_name(self) -> String {
         match self.class() {
             "ocf" => format!("ocf:{}:{}", self.provider(), self.agent()),
             class => format!("{class}:{}", self.agent()),
         }
     }
 
-    pub(crate) fn is_fence_device(self) -> bool {
+    pub fn is_fence_device(self) -> bool {
         self.class() == "stonith"
     }
 
-    pub(crate) fn is_promotable(self) -> bool {
+    pub fn is_promotable(self) -> bool {
         self.name() == "master" || (self.name() == "clone" && is_true(self.meta("promotable")))
     }
 

@@ -12,7 +12,7 @@ const MOST_CONDITIONS: usize = 256;
 
 /// What a rule can depend on.
 #[derive(Clone, Copy)]
-pub(crate) struct RuleInputs<'a> {
+pub struct RuleInputs<'a> {
     now: Option<Stamp>,
     node: Option<&'a NodeAttributes>,
     resource: Option<CibElement<'a>>,
@@ -25,7 +25,7 @@ pub(crate) struct RuleInputs<'a> {
 
 /// Why a rule cannot be evaluated. Its text follows "depends on".
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum MissingInput {
+pub enum MissingInput {
     Node,
     NodeAttribute(Text),
     Resource,
@@ -62,7 +62,7 @@ impl fmt::Display for MissingInput {
 
 impl<'a> RuleInputs<'a> {
     /// What an element and its document provide: the resource, the name of the operation, and the time of the document.
-    pub(crate) fn of(element: CibElement<'a>) -> Self {
+    pub fn of(element: CibElement<'a>) -> Self {
         let mut around = core::iter::successors(Some(element), |inner| inner.parent());
         Self {
             now: element.time_of_document(),
@@ -74,7 +74,7 @@ impl<'a> RuleInputs<'a> {
         }
     }
 
-    pub(crate) fn at(self, now: Stamp) -> Self {
+    pub fn at(self, now: Stamp) -> Self {
         Self { now: Some(now), ..self }
     }
 
@@ -96,7 +96,7 @@ impl<'a> RuleInputs<'a> {
     }
 
     /// The name of a node attribute, with the submatches of `rsc-pattern` in place of `%0` to `%9`.
-    pub(crate) fn expand(name: &str, submatches: &[Text]) -> String {
+    pub fn expand(name: &str, submatches: &[Text]) -> String {
         let mut name = name.to_owned();
         for (number, submatch) in submatches.iter().enumerate() {
             name = name.replace(&format!("%{number}"), submatch);
@@ -107,7 +107,7 @@ impl<'a> RuleInputs<'a> {
 
 impl CibElement<'_> {
     /// Whether a rule or a date expression holds.
-    pub(crate) fn evaluate(self, inputs: &RuleInputs<'_>) -> Result<bool, MissingInput> {
+    pub fn evaluate(self, inputs: &RuleInputs<'_>) -> Result<bool, MissingInput> {
         let has_node = self.parent().is_some_and(|holder| match holder.name() {
             "instance_attributes" => holder.parent().is_none_or(|owner| owner.name() != "node"),
             other => other == "rsc_location",

@@ -29,7 +29,7 @@ pub(super) fn evaluate(expression: CibElement<'_>, now: Stamp) -> Result<bool, M
 }
 
 /// Whether a date expression of a recorded CIB holds at another time; `None`: it is invalid.
-pub(crate) fn holds_in_utc(expression: CibElement<'_>, at: Stamp) -> Option<bool> {
+pub fn holds_in_utc(expression: CibElement<'_>, at: Stamp) -> Option<bool> {
     holds(expression, at, Offset::UTC)
 }
 
@@ -80,7 +80,7 @@ fn matches_specification(specification: CibElement<'_>, now: DateTime) -> Option
 }
 
 /// Whether a rule can have this text as its start or end.
-pub(crate) fn is_rule_date(text: &str) -> bool {
+pub fn is_rule_date(text: &str) -> bool {
     WrittenTime::parse(text, Offset::UTC).is_some()
 }
 

@@ -11,7 +11,7 @@ use super::CibValue;
 use crate::model::CibVersion;
 use crate::wire::{Orderable as _, Stamp, Stepwise};
 
-pub(crate) const SECTIONS: [&str; 10] = [
+pub const SECTIONS: [&str; 10] = [
     "crm_config",
     "nodes",
     "resources",
@@ -37,22 +37,22 @@ pub struct CibDocument {
 }
 
 #[derive(Clone)]
-pub(crate) struct CibPart {
-    pub(crate) parent: Option<usize>,
+pub struct CibPart {
+    pub parent: Option<usize>,
     /// The position after the last part in it.
-    pub(crate) end: usize,
-    pub(crate) content: CibContent,
+    pub end: usize,
+    pub content: CibContent,
 }
 
 #[derive(Clone)]
-pub(crate) enum CibContent {
+pub enum CibContent {
     Element { name: String, attributes: Vec<CibAttribute> },
     Comment(String),
     Text(String),
 }
 
 #[derive(Clone, PartialEq, Eq, Hash)]
-pub(crate) struct CibAttribute {
+pub struct CibAttribute {
     pub(crate) name: String,
     pub(crate) value: CibValue,
 }
@@ -67,7 +67,7 @@ pub struct CibElement<'c> {
 
 impl CibDocument {
     /// `parts` begins with the root.
-    pub(crate) fn new(parts: Vec<CibPart>) -> Self {
+    pub fn new(parts: Vec<CibPart>) -> Self {
         let mut document = Self { parts, sections: Vec::new(), by_id: OnceLock::new(), read_at: None };
         let top = document.configuration();
         let found = SECTIONS.iter().filter_map(|name| if top.name() == *name { Some(top) } else { top.child(name) });
@@ -76,7 +76,7 @@ impl CibDocument {
     }
 
     /// Sets the time for its rules with dates.
-    pub(crate) fn read_at(self, now: Stamp) -> Self {
+    pub fn read_at(self, now: Stamp) -> Self {
         Self { read_at: Some(now), ..self }
     }
 
@@ -90,7 +90,7 @@ impl CibDocument {
     }
 
     /// `None`: the document is a piece of a CIB, or its header is incomplete.
-    pub(crate) fn version(&self) -> Option<CibVersion> {
+    pub fn version(&self) -> Option<CibVersion> {
         Some(CibVersion {
             admin_epoch: self.root().get("admin_epoch").parse().ok()?,
             epoch: self.root().get("epoch").parse().ok()?,
@@ -99,12 +99,12 @@ impl CibDocument {
     }
 
     /// The sections that it lacks.
-    pub(crate) fn missing_sections(&self) -> Vec<&'static str> {
+    pub fn missing_sections(&self) -> Vec<&'static str> {
         SECTIONS.into_iter().filter(|name| self.root().section(name).is_none()).collect()
     }
 
     /// The document in which no resource has anything from a template or an `id-ref`, or parameters from a parent.
-    pub(crate) fn without_inheritance(mut self) -> Self {
+    pub fn without_inheritance(mut self) -> Self {
         let parents = self.root().resources().filter(|resource| resource.name() != "primitive");
         let pairs = parents.flat_map(|parent| parent.each("instance_attributes")).flat_map(CibElement::children);
         let inherited: BTreeSet<_> = pairs.map(|pair| pair.position).collect();
@@ -165,12 +165,12 @@ impl<'c> CibElement<'c> {
     }
 
     /// The value of an attribute; `None` if it is missing or secret.
-    pub(crate) fn attribute(self, name: &str) -> Option<&'c str> {
+    pub fn attribute(self, name: &str) -> Option<&'c str> {
         self.value(name)?.public()
     }
 
     /// The names and values of the attributes that are not secret, in their order.
-    pub(crate) fn attributes(self) -> impl Iterator<Item = (&'c str, &'c str)> {
+    pub fn attributes(self) -> impl Iterator<Item = (&'c str, &'c str)> {
         self.all_attributes().iter().filter_map(|attribute| Some((attribute.name.as_str(), attribute.value.public()?)))
     }
 
@@ -180,32 +180,32 @@ impl<'c> CibElement<'c> {
     }
 
     /// The number of comments in its tree. Their text is not returned, because a secret in it has no name to be known by.
-    pub(crate) fn comment_count(self) -> usize {
+    pub fn comment_count(self) -> usize {
         self.tree().flat_map(Self::contents).filter(|inner| matches!(inner.content(), CibContent::Comment(_))).count()
     }
 
     /// Whether both are the same place in the same document.
-    pub(crate) fn is_same(self, other: CibElement<'_>) -> bool {
+    pub fn is_same(self, other: CibElement<'_>) -> bool {
         core::ptr::eq(self.part, other.part)
     }
 
     /// Whether it has each attribute of another element, with the same value. Secrets are compared too.
-    pub(crate) fn has_attributes_of(self, other: CibElement<'_>) -> bool {
+    pub fn has_attributes_of(self, other: CibElement<'_>) -> bool {
         other.all_attributes().iter().all(|attribute| self.value(&attribute.name) == Some(&attribute.value))
     }
 
     /// Whether one of its attributes is a secret, or contains one.
-    pub(crate) fn has_secret_value(self) -> bool {
+    pub fn has_secret_value(self) -> bool {
         self.all_attributes().iter().any(|attribute| matches!(attribute.value, CibValue::Secret { .. }))
     }
 
     /// Whether one of its attributes has stars in place of a secret.
-    pub(crate) fn has_withheld_value(self) -> bool {
+    pub fn has_withheld_value(self) -> bool {
         self.all_attributes().iter().any(|attribute| attribute.value.exact().is_none())
     }
 
     /// A hash of its name and attributes, in whichever order they are written.
-    pub(crate) fn fingerprint(self) -> u64 {
+    pub fn fingerprint(self) -> u64 {
         let mut attributes: Vec<_> = self.all_attributes().iter().collect();
         attributes.order_by_key(|attribute| attribute.name.as_str());
         let mut hasher = DefaultHasher::new();
@@ -229,7 +229,7 @@ impl<'c> CibElement<'c> {
         matches!(self.part.content, CibContent::Element { .. })
     }
 
-    pub(crate) fn parent(self) -> Option<Self> {
+    pub fn parent(self) -> Option<Self> {
         self.part.parent.map(|position| self.document.at(position))
     }
 
@@ -243,7 +243,7 @@ impl<'c> CibElement<'c> {
     }
 
     /// The elements directly in it.
-    pub(crate) fn children(self) -> impl Iterator<Item = Self> {
+    pub fn children(self) -> impl Iterator<Item = Self> {
         Stepwise(self.contents().filter(|inner| inner.is_element()))
     }
 
@@ -253,16 +253,16 @@ impl<'c> CibElement<'c> {
     }
 
     /// The elements directly in it that have this name.
-    pub(crate) fn each(self, name: &'static str) -> impl Iterator<Item = Self> {
+    pub fn each(self, name: &'static str) -> impl Iterator<Item = Self> {
         Stepwise(self.contents().filter(move |child| child.name() == name))
     }
 
-    pub(crate) fn child(self, name: &'static str) -> Option<Self> {
+    pub fn child(self, name: &'static str) -> Option<Self> {
         self.each(name).next()
     }
 
     /// This element and all below it, in the order of the document.
-    pub(crate) fn tree(self) -> impl Iterator<Item = Self> {
+    pub fn tree(self) -> impl Iterator<Item = Self> {
         Stepwise(
             (self.position..self.part.end)
                 .map(move |position| self.document.at(position))
@@ -281,18 +281,18 @@ impl<'c> CibElement<'c> {
     }
 
     /// A section of the configuration; `None`: the CIB has none, or it was not read.
-    pub(crate) fn section(self, name: &str) -> Option<Self> {
+    pub fn section(self, name: &str) -> Option<Self> {
         let mut sections = self.document.sections.iter().map(|position| self.document.at(*position));
         sections.find(|section| section.name() == name)
     }
 
     /// The elements with this name that are directly in a section.
-    pub(crate) fn in_section(self, section: &'static str, name: &'static str) -> impl Iterator<Item = Self> {
+    pub fn in_section(self, section: &'static str, name: &'static str) -> impl Iterator<Item = Self> {
         Stepwise(self.section(section).into_iter().flat_map(move |section| section.each(name)))
     }
 
     /// The element of the document that has this name and id.
-    pub(crate) fn lookup(self, name: &str, id: &str) -> Option<Self> {
+    pub fn lookup(self, name: &str, id: &str) -> Option<Self> {
         self.document.with_id(id).find(|element| element.name() == name)
     }
 
@@ -306,7 +306,7 @@ impl<'c> CibElement<'c> {
     }
 
     /// The element that its `id-ref` names, or itself without one; `None`: the document lacks that element.
-    pub(crate) fn referenced(self) -> Option<Self> {
+    pub fn referenced(self) -> Option<Self> {
         self.attribute("id-ref").map_or(Some(self), |id| self.lookup(self.name(), id))
     }
 }

@@ -2,7 +2,7 @@
 
 /// The value of an attribute. It has no `Debug` and no `Display`, so that a secret cannot be printed by accident.
 #[derive(Clone, PartialEq, Eq, Hash)]
-pub(crate) enum CibValue {
+pub enum CibValue {
     Plain(String),
     /// It is a secret, or it contains one. `public` is the rest, such as a URL with stars for its password.
     Secret {
@@ -17,15 +17,15 @@ pub(crate) enum CibValue {
 
 /// A text that can be compared, and that only the writer can read.
 #[derive(Clone, PartialEq, Eq, Hash)]
-pub(crate) struct SecretText(String);
+pub struct SecretText(String);
 
 impl CibValue {
-    pub(crate) fn secret(text: String, public: Option<String>) -> Self {
+    pub fn secret(text: String, public: Option<String>) -> Self {
         Self::Secret { text: SecretText(text), public }
     }
 
     /// What may be shown and stored; `None`: nothing.
-    pub(crate) fn public(&self) -> Option<&str> {
+    pub fn public(&self) -> Option<&str> {
         match self {
             Self::Plain(text) => Some(text),
             Self::Secret { public, .. } | Self::Withheld { public } => public.as_deref(),
@@ -42,7 +42,7 @@ impl CibValue {
 }
 
 /// A boolean in any notation of Pacemaker.
-pub(crate) fn parse_bool(text: &str) -> Option<bool> {
+pub fn parse_bool(text: &str) -> Option<bool> {
     match text.to_ascii_lowercase().as_str() {
         "true" | "yes" | "on" | "y" | "1" => Some(true),
         "false" | "no" | "off" | "n" | "0" => Some(false),
@@ -51,6 +51,6 @@ pub(crate) fn parse_bool(text: &str) -> Option<bool> {
 }
 
 /// Whether a value is set, and true.
-pub(crate) fn is_true(value: Option<&str>) -> bool {
+pub fn is_true(value: Option<&str>) -> bool {
     value.and_then(parse_bool) == Some(true)
 }

@@ -20,36 +20,36 @@ pub struct WithheldValue {
 }
 
 impl CibXml {
-    pub(crate) fn new(name: &str) -> Self {
+    pub fn new(name: &str) -> Self {
         Self { name: name.to_owned(), attributes: String::new(), content: None }
     }
 
-    pub(crate) fn with_id(name: &str, id: &str) -> Self {
+    pub fn with_id(name: &str, id: &str) -> Self {
         Self::new(name).attribute("id", id)
     }
 
     /// A set with these names and values.
-    pub(crate) fn set<'p>(kind: SetKind, id: &str, pairs: impl IntoIterator<Item = (&'p str, &'p str)>) -> Self {
+    pub fn set<'p>(kind: SetKind, id: &str, pairs: impl IntoIterator<Item = (&'p str, &'p str)>) -> Self {
         Self::with_id(kind.tag(), id).children(pairs.into_iter().map(|(name, value)| Self::pair(id, name, value)))
     }
 
     /// A pair in a set, with the id that Pacemaker's own tools would give it.
-    pub(crate) fn pair(set: &str, name: &str, value: &str) -> Self {
+    pub fn pair(set: &str, name: &str, value: &str) -> Self {
         Self::with_id("nvpair", &format!("{set}-{name}")).attribute("name", name).attribute("value", value)
     }
 
-    pub(crate) fn attribute(mut self, name: &str, value: &str) -> Self {
+    pub fn attribute(mut self, name: &str, value: &str) -> Self {
         self.attributes.extend([" ", name, "=\""]);
         push_escaped(&mut self.attributes, value);
         self.attributes.push('"');
         self
     }
 
-    pub(crate) fn child(self, child: Self) -> Self {
+    pub fn child(self, child: Self) -> Self {
         self.children([child])
     }
 
-    pub(crate) fn children(mut self, children: impl IntoIterator<Item = Self>) -> Self {
+    pub fn children(mut self, children: impl IntoIterator<Item = Self>) -> Self {
         self.content.get_or_insert_default().extend(children.into_iter().map(Self::into_text));
         self
     }
@@ -76,7 +76,7 @@ impl CibXml {
     }
 
     /// The XML in one line, for an argument of a command.
-    pub(crate) fn into_line(self) -> String {
+    pub fn into_line(self) -> String {
         self.into_text().replace('\n', "")
     }
 

@@ -7,13 +7,13 @@ use crate::model::copies::{CopyLoss, CopySet, amount};
 use crate::model::{Cluster, ClusterState, Failovers, NodeName, ResourceId};
 
 impl ClaimEvidence {
-    pub(crate) fn of_unchecked_copies(name: &ResourceId, why: impl Into<String>) -> Self {
+    pub fn of_unchecked_copies(name: &ResourceId, why: impl Into<String>) -> Self {
         Copies.not_checked(format!("copies of {name} not checked")).because(why)
     }
 }
 
 impl CopyLoss {
-    pub(crate) fn evidence(self) -> ClaimEvidence {
+    pub fn evidence(self) -> ClaimEvidence {
         match self {
             Self::Nothing => Copies.shown("its copy has each commit"),
             Self::LastCommits => Copies.is(ClaimStanding::Accepted, "loses the last commits"),
@@ -26,7 +26,8 @@ impl CopyLoss {
 
 impl ClusterState {
     /// What it shows if no copy is found at fault. `None`: Pacemaker runs DRBD, and no node has reported a copy.
-    pub(crate) fn reported_copies(&self) -> Option<ClaimEvidence> {
+    #[doc(hidden)]
+    pub fn reported_copies(&self) -> Option<ClaimEvidence> {
         let mut parts = self.status.iter().flat_map(|status| status.primitives());
         let is_unread = self.replicas.is_empty() && parts.any(|part| part.is_drbd() && !part.on.is_empty());
         (!is_unread).then(|| Copies.shown("none is disconnected or behind"))
@@ -35,7 +36,8 @@ impl ClusterState {
 
 impl Cluster {
     /// What the clients of a database notice of a change, beside the plan of the scheduler.
-    pub(crate) fn data_evidence(&self, set: &CopySet, moves: &InstanceMoves) -> Vec<ClaimEvidence> {
+    #[doc(hidden)]
+    pub fn data_evidence(&self, set: &CopySet, moves: &InstanceMoves) -> Vec<ClaimEvidence> {
         let mut evidence = Vec::new();
         for effect in self.data_effects(set, moves) {
             evidence.push(match effect.kind {
@@ -62,7 +64,8 @@ impl Cluster {
     }
 
     /// Whether no client notices the loss of a node, by the last check of the failovers.
-    pub(crate) fn undisturbed_without(&self, node: &NodeName) -> Claim {
+    #[doc(hidden)]
+    pub fn undisturbed_without(&self, node: &NodeName) -> Claim {
         let takeovers = if let Failovers::Checked(all) = &self.readiness().failovers { all.get(node) } else { None };
         let services = match takeovers.map(|all| all.keys().next()) {
             Some(None) => Services.shown("the scheduler stops none"),
@@ -73,7 +76,8 @@ impl Cluster {
     }
 
     /// The claim after an event in which the stopwatch has seen no downtime. It cannot see commits that wait.
-    pub(crate) fn undisturbed_so_far(&self) -> Claim {
+    #[doc(hidden)]
+    pub fn undisturbed_so_far(&self) -> Claim {
         let copies = match self.databases.sets.first() {
             Some(set) => Copies.not_checked(format!("no downtime reported; commits of {} not measured", set.name)),
             None => Copies.shown("no database replicates itself"),
@@ -82,7 +86,8 @@ impl Cluster {
     }
 
     /// Whether no client notices a change. `services`: what the scheduler shows.
-    pub(crate) fn undisturbed(&self, services: ClaimEvidence, moves: &dyn Fn(&CopySet) -> InstanceMoves) -> Claim {
+    #[doc(hidden)]
+    pub fn undisturbed(&self, services: ClaimEvidence, moves: &dyn Fn(&CopySet) -> InstanceMoves) -> Claim {
         Claim::of(ClaimKind::NoInterruption, [vec![services], self.evidence_of_databases(moves)].concat())
     }
 }

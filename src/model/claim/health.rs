@@ -26,7 +26,8 @@ states! {
 
 impl Verdict {
     /// Its place in a list that begins with the worst.
-    pub(crate) fn rank(self) -> u8 {
+    #[doc(hidden)]
+    pub fn rank(self) -> u8 {
         match self {
             Self::Critical => 0,
             Self::Unknown => 1,
@@ -52,7 +53,8 @@ impl Verdict {
         Claim::of(ClaimKind::Healthy, evidence).verdict()
     }
 
-    pub(crate) fn standing(self) -> ClaimStanding {
+    #[doc(hidden)]
+    pub fn standing(self) -> ClaimStanding {
         match self {
             Self::Healthy => Shown,
             Self::Degraded => Doubted,
@@ -153,7 +155,8 @@ impl Cluster {
     }
 
     /// The conditions of the verdict.
-    pub(crate) fn health(&self) -> Claim {
+    #[doc(hidden)]
+    pub fn health(&self) -> Claim {
         let state = self.state();
         let mut evidence = self.ignored_evidence();
         if let Some(missing) = missing_status(state, &|rule| self.has_problem(rule)) {

@@ -21,7 +21,7 @@ use std::borrow::Cow;
 use serde::{Serialize, Serializer};
 
 use super::states;
-pub(crate) use phrases::{ClaimWord, REBOOT_TITLE};
+pub use phrases::{ClaimWord, REBOOT_TITLE};
 
 states! {
     /// What is claimed.
@@ -75,7 +75,7 @@ states! {
 
 /// What evidence means for a claim, from the best to the worst.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum ClaimStanding {
+pub enum ClaimStanding {
     Shown,
     /// Refuted, but tolerated. The word names it.
     Accepted,
@@ -93,19 +93,19 @@ pub(crate) enum ClaimStanding {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct ClaimEvidence {
-    pub(crate) condition: ClaimCondition,
-    pub(crate) standing: ClaimStanding,
+pub struct ClaimEvidence {
+    pub condition: ClaimCondition,
+    pub standing: ClaimStanding,
     /// A short clause.
-    pub(crate) text: Cow<'static, str>,
+    pub text: Cow<'static, str>,
     /// What only the details show.
-    pub(crate) cause: Option<String>,
+    pub cause: Option<String>,
     /// Beside worse evidence than this, only the details have this limit.
-    pub(crate) named_up_to: ClaimStanding,
+    pub named_up_to: ClaimStanding,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Claim {
+pub struct Claim {
     kind: ClaimKind,
     evidence: Vec<ClaimEvidence>,
 }
@@ -128,7 +128,7 @@ impl ClaimKind {
 }
 
 impl ClaimStanding {
-    pub(crate) fn word(self) -> &'static str {
+    pub fn word(self) -> &'static str {
         match self {
             Self::Shown => "shown",
             Self::NotChecked | Self::Withheld | Self::Unknown => "not checked",
@@ -137,7 +137,7 @@ impl ClaimStanding {
     }
 
     /// The numbers of monitoring plugins.
-    pub(crate) fn exit_code(self) -> u8 {
+    pub fn exit_code(self) -> u8 {
         match self {
             Self::Shown | Self::Accepted | Self::NotChecked | Self::Withheld => 0,
             Self::Flawed | Self::Doubted => 1,
@@ -152,25 +152,25 @@ impl ClaimStanding {
 }
 
 impl ClaimCondition {
-    pub(crate) fn is(self, standing: ClaimStanding, text: impl Into<Cow<'static, str>>) -> ClaimEvidence {
+    pub fn is(self, standing: ClaimStanding, text: impl Into<Cow<'static, str>>) -> ClaimEvidence {
         ClaimEvidence { condition: self, standing, text: text.into(), cause: None, named_up_to: ClaimStanding::Refuted }
     }
 
-    pub(crate) fn shown(self, by: impl Into<Cow<'static, str>>) -> ClaimEvidence {
+    pub fn shown(self, by: impl Into<Cow<'static, str>>) -> ClaimEvidence {
         self.is(ClaimStanding::Shown, by)
     }
 
-    pub(crate) fn not_checked(self, text: impl Into<Cow<'static, str>>) -> ClaimEvidence {
+    pub fn not_checked(self, text: impl Into<Cow<'static, str>>) -> ClaimEvidence {
         self.is(ClaimStanding::NotChecked, text)
     }
 
-    pub(crate) fn refuted(self, by: impl Into<Cow<'static, str>>) -> ClaimEvidence {
+    pub fn refuted(self, by: impl Into<Cow<'static, str>>) -> ClaimEvidence {
         self.is(ClaimStanding::Refuted, by)
     }
 }
 
 impl ClaimEvidence {
-    pub(crate) fn because(self, cause: impl Into<String>) -> Self {
+    pub fn because(self, cause: impl Into<String>) -> Self {
         Self { cause: Some(cause.into()), ..self }
     }
 
@@ -188,18 +188,18 @@ impl ClaimEvidence {
         self.named_up_to(ClaimStanding::Shown)
     }
 
-    pub(crate) fn description(&self) -> String {
+    pub fn description(&self) -> String {
         self.cause.as_ref().map_or_else(|| self.text.to_string(), |cause| format!("{}: {cause}", self.text))
     }
 }
 
 impl Claim {
-    pub(crate) fn of(kind: ClaimKind, evidence: Vec<ClaimEvidence>) -> Self {
+    pub fn of(kind: ClaimKind, evidence: Vec<ClaimEvidence>) -> Self {
         Self::completed(kind, evidence, ClaimStanding::Withheld)
     }
 
     /// A claim whose word is said even if a condition has no evidence, and names that condition.
-    pub(crate) fn with_open_conditions(kind: ClaimKind, evidence: Vec<ClaimEvidence>) -> Self {
+    pub fn with_open_conditions(kind: ClaimKind, evidence: Vec<ClaimEvidence>) -> Self {
         Self::completed(kind, evidence, ClaimStanding::NotChecked)
     }
 
@@ -213,33 +213,33 @@ impl Claim {
         Self { kind, evidence }
     }
 
-    pub(crate) fn standing(&self) -> ClaimStanding {
+    pub fn standing(&self) -> ClaimStanding {
         self.evidence.iter().map(|own| own.standing).max().unwrap_or(ClaimStanding::Unknown)
     }
 
-    pub(crate) fn exit_code(&self) -> u8 {
+    pub fn exit_code(&self) -> u8 {
         self.standing().exit_code()
     }
 
     /// The first of the worst evidence that forbids the word. "No" and "nothing" allow no limit.
-    pub(crate) fn objection(&self) -> Option<&ClaimEvidence> {
+    pub fn objection(&self) -> Option<&ClaimEvidence> {
         let allows_limits = !matches!(self.kind, ClaimKind::NoInterruption | ClaimKind::NoLoss);
         let against = self.evidence.iter().filter(|own| own.standing != ClaimStanding::Shown);
         against.filter(|own| !(allows_limits && own.standing.is_limit())).rev().max_by_key(|own| own.standing)
     }
 
-    pub(crate) fn holds(&self) -> bool {
+    pub fn holds(&self) -> bool {
         self.objection().is_none()
     }
 
     /// What the word must name.
-    pub(crate) fn limits(&self) -> impl Iterator<Item = &ClaimEvidence> {
+    pub fn limits(&self) -> impl Iterator<Item = &ClaimEvidence> {
         let worst = self.standing();
         self.evidence.iter().filter(move |own| own.standing.is_limit() && worst <= own.named_up_to)
     }
 
     /// Each condition with what decides it: all that speaks against it, or else all that shows it.
-    pub(crate) fn conditions(&self) -> Vec<JudgedCondition> {
+    pub fn conditions(&self) -> Vec<JudgedCondition> {
         let mut judged = Vec::new();
         for &condition in self.kind.conditions() {
             let all = self.evidence.iter().filter(|own| own.condition == condition);
@@ -257,11 +257,11 @@ impl Claim {
 }
 
 #[derive(Debug, Serialize)]
-pub(crate) struct JudgedCondition {
-    pub(crate) condition: ClaimCondition,
+pub struct JudgedCondition {
+    pub condition: ClaimCondition,
     #[serde(rename = "state")]
-    pub(crate) standing: ClaimStanding,
-    pub(crate) evidence: Vec<String>,
+    pub standing: ClaimStanding,
+    pub evidence: Vec<String>,
 }
 
 impl Serialize for ClaimStanding {

@@ -5,11 +5,11 @@ use core::fmt::Write as _;
 use super::{Claim, ClaimKind, ClaimStanding};
 
 /// The name of the question, for tabs and steps.
-pub(crate) const REBOOT_TITLE: &str = "safe to reboot";
+pub const REBOOT_TITLE: &str = "safe to reboot";
 
 /// One way to say a claim. A text is the nodes or the service that it is about.
 #[derive(Debug, Clone, Copy)]
-pub(crate) enum ClaimWord<'a> {
+pub enum ClaimWord<'a> {
     CanTakeOver(&'a str),
     RecoversOn(&'a str),
     PromotedOn(&'a str),
@@ -70,17 +70,17 @@ impl ClaimWord<'_> {
 
 impl Claim {
     /// One claim that holds only if all of these do.
-    pub(crate) fn of_all(kind: ClaimKind, claims: impl IntoIterator<Item = Self>) -> Self {
+    pub fn of_all(kind: ClaimKind, claims: impl IntoIterator<Item = Self>) -> Self {
         Self::of(kind, claims.into_iter().flat_map(|claim| claim.evidence).collect())
     }
 
     /// The word with its limits, or else the worst objection.
-    pub(crate) fn statement(&self, word: ClaimWord<'_>) -> String {
+    pub fn statement(&self, word: ClaimWord<'_>) -> String {
         self.statement_with(word, "")
     }
 
     /// The same, with more words between the claim and its limits.
-    pub(crate) fn statement_with(&self, word: ClaimWord<'_>, rest: &str) -> String {
+    pub fn statement_with(&self, word: ClaimWord<'_>, rest: &str) -> String {
         match self.phrase(word) {
             Some(phrase) => format!("{phrase}{rest}{}", self.clauses()),
             None => self.objection().map(super::ClaimEvidence::description).unwrap_or_default(),
@@ -88,7 +88,7 @@ impl Claim {
     }
 
     /// The word for a cell or a label, where a `*` stands for its limits. `None`: it does not hold.
-    pub(crate) fn label(&self, word: ClaimWord<'_>) -> Option<String> {
+    pub fn label(&self, word: ClaimWord<'_>) -> Option<String> {
         Some(self.phrase(word)? + if self.standing() == ClaimStanding::Shown { "" } else { "*" })
     }
 

@@ -78,7 +78,8 @@ impl Resync {
     }
 
     /// Whether DRBD reports the pause that `pause-sync` causes. During a congestion, its state does not show that.
-    pub(crate) fn is_suspended(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_suspended(&self) -> bool {
         self.state.is_paused() || (self.state.is_congested() && !self.paused_on.is_empty())
     }
 
@@ -104,7 +105,8 @@ impl Resync {
     }
 
     /// When it counts as stalled, unless it makes progress before.
-    pub(crate) fn stalls_at(&self) -> Option<Stamp> {
+    #[doc(hidden)]
+    pub fn stalls_at(&self) -> Option<Stamp> {
         let still_since = self.still_since.filter(|_| !self.is_paused() && self.left_kib.is_some())?;
         // DRBD 8.4 reports a verify in steps of 0.1 %: on a large volume, one takes minutes.
         let step = || {
@@ -246,7 +248,8 @@ impl ReplicaSet {
     }
 
     /// Whether the writes of one node reach another one.
-    pub(crate) fn sends_writes(&self, from: &NodeName, to: &NodeName) -> bool {
+    #[doc(hidden)]
+    pub fn sends_writes(&self, from: &NodeName, to: &NodeName) -> bool {
         let reports = self.volumes.iter().flat_map(|volume| &volume.pairs).flat_map(CopyPair::reports);
         let between = reports.filter(|(by, peer, _)| [(from, to), (to, from)].contains(&(by, peer)));
         let mut states = between.filter_map(|(.., report)| report.replication.as_ref());
@@ -390,7 +393,8 @@ impl ReplicaSet {
         self.way_out_of_split_brain(connection).render(FixReader::Shell)
     }
 
-    pub(crate) fn way_out_of_split_brain(&self, connection: &DrbdConnection) -> Fix {
+    #[doc(hidden)]
+    pub fn way_out_of_split_brain(&self, connection: &DrbdConnection) -> Fix {
         let advice = format!("compare the copies of {} and {}: ", connection.a, connection.b);
         fix![advice, Remedy::Resolve(self.name.clone())].without_keys()
     }

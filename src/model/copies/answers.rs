@@ -8,7 +8,7 @@ use crate::model::{NodeName, Text};
 use crate::wire::{SortedMap, Stamp};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum InstanceAnswer {
+pub enum InstanceAnswer {
     Running(RunningInstance),
     Member(GroupMember),
     Stopped {
@@ -22,10 +22,10 @@ pub(crate) enum InstanceAnswer {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(crate) struct RunningInstance {
+pub struct RunningInstance {
     pub(crate) is_primary: bool,
     /// The bytes of its log.
-    pub(crate) position: u64,
+    pub position: u64,
     /// Whether a standby receives a log.
     pub(crate) is_linked: bool,
     /// Whether it fetches all data again.
@@ -46,7 +46,7 @@ pub(crate) struct RunningInstance {
 
 /// An instance of a database in which all take writes.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct GroupMember {
+pub struct GroupMember {
     /// Whether its group has the majority.
     pub(crate) has_majority: bool,
     pub(crate) group_size: usize,
@@ -59,9 +59,9 @@ const USUAL_UNAPPLIED: u64 = 16 << 20;
 
 /// The last answers of the instances of one database.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct DatabaseAnswers {
-    pub(crate) at: Stamp,
-    pub(crate) by_node: SortedMap<NodeName, InstanceAnswer>,
+pub struct DatabaseAnswers {
+    pub at: Stamp,
+    pub by_node: SortedMap<NodeName, InstanceAnswer>,
 }
 
 impl RunningInstance {
@@ -81,7 +81,7 @@ impl RunningInstance {
 }
 
 impl InstanceAnswer {
-    pub(crate) fn as_primary(&self) -> Option<&RunningInstance> {
+    pub fn as_primary(&self) -> Option<&RunningInstance> {
         if let Self::Running(instance) = self { Some(instance).filter(|own| own.is_primary) } else { None }
     }
 

@@ -37,26 +37,26 @@ states! {
 
 /// What happens to the instances of one database, by their nodes.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(crate) struct InstanceMoves {
-    pub(crate) lost: BTreeSet<NodeName>,
+pub struct InstanceMoves {
+    pub lost: BTreeSet<NodeName>,
     /// Those that their agent demotes or stops, also for a moment.
-    pub(crate) left: BTreeSet<NodeName>,
-    pub(crate) started: BTreeSet<NodeName>,
-    pub(crate) promoted: BTreeSet<NodeName>,
+    pub left: BTreeSet<NodeName>,
+    pub started: BTreeSet<NodeName>,
+    pub promoted: BTreeSet<NodeName>,
     /// Those that run in the end.
-    pub(crate) running: BTreeSet<NodeName>,
+    pub running: BTreeSet<NodeName>,
 }
 
 /// What a change does beside the plan of the scheduler.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct DataEffect {
-    pub(crate) kind: DataEffectKind,
-    pub(crate) text: String,
-    pub(crate) fix: Fix,
+pub struct DataEffect {
+    pub kind: DataEffectKind,
+    pub text: String,
+    pub fix: Fix,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum DataEffectKind {
+pub enum DataEffectKind {
     NotChecked,
     /// Commits wait until a lost copy is given up.
     Pause,
@@ -91,7 +91,7 @@ impl InstanceMoves {
 
 impl CopySet {
     /// The moves if nodes are lost, and the best standby follows a primary.
-    pub(crate) fn loss_of(&self, nodes: &[NodeName]) -> InstanceMoves {
+    pub fn loss_of(&self, nodes: &[NodeName]) -> InstanceMoves {
         let mut moves = InstanceMoves::default();
         for copy in self.running() {
             if nodes.contains(&copy.node) { &mut moves.lost } else { &mut moves.running }.insert(copy.node.clone());
@@ -104,7 +104,7 @@ impl CopySet {
     }
 
     /// The same if the nodes stop their instances first.
-    pub(crate) fn stop_of(&self, nodes: &[NodeName]) -> InstanceMoves {
+    pub fn stop_of(&self, nodes: &[NodeName]) -> InstanceMoves {
         let mut moves = self.loss_of(nodes);
         moves.left = core::mem::take(&mut moves.lost);
         moves
@@ -200,7 +200,7 @@ impl CopySet {
     }
 
     /// The limit of a database whose commits need each of its instances.
-    pub(crate) fn lacks_spare(&self) -> Option<String> {
+    pub fn lacks_spare(&self) -> Option<String> {
         let hangs = |copy: &&DataCopy| {
             let effect = self.effect_on_commits(&self.loss_of(core::slice::from_ref(&copy.node)));
             effect.is_some_and(|effect| effect.kind == DataEffectKind::Hang)
@@ -232,7 +232,8 @@ impl CopySet {
 
 impl Cluster {
     /// Empty: no instance changes, or the change is safe. The state of a standby that is promoted is not judged here.
-    pub(crate) fn data_effects(&self, set: &CopySet, moves: &InstanceMoves) -> Vec<DataEffect> {
+    #[doc(hidden)]
+    pub fn data_effects(&self, set: &CopySet, moves: &InstanceMoves) -> Vec<DataEffect> {
         let Some(change) = set.change(moves) else { return Vec::new() };
         let mut effects = Vec::from_iter(self.effect_on_primary(set, change));
         let is_listed = set.profile.safe.contains(&change) || set.profile.leaves_old_primary.contains(&change);

@@ -11,10 +11,10 @@
 //!
 //! The answer of an instance counts more than the CIB. A copy follows only if one of them shows that.
 
-pub(crate) mod answers;
-pub(crate) mod changes;
+pub mod answers;
+pub mod changes;
 mod fixes;
-pub(crate) mod profiles;
+pub mod profiles;
 mod published;
 mod sets;
 
@@ -76,48 +76,48 @@ states! {
 
 /// The copies of one DRBD resource or database.
 #[derive(Debug, Clone)]
-pub(crate) struct CopySet {
+pub struct CopySet {
     /// The DRBD resource, or the primitive of the database.
-    pub(crate) name: ResourceId,
+    pub name: ResourceId,
     /// The clone or bundle around a database.
-    pub(crate) service: ResourceId,
-    pub(crate) profile: &'static CopyProfile,
-    pub(crate) copies: Vec<DataCopy>,
+    pub service: ResourceId,
+    pub profile: &'static CopyProfile,
+    pub copies: Vec<DataCopy>,
     /// When its instances were asked.
-    pub(crate) asked_at: Option<Stamp>,
+    pub asked_at: Option<Stamp>,
     /// Whether the answer of an instance is still to come.
-    pub(crate) is_pending: bool,
+    pub is_pending: bool,
     /// Why no commit would return, by the answers of its primaries.
-    pub(crate) stall: Option<String>,
+    pub stall: Option<String>,
     /// The standbys that a commit needs; where a majority decides, all members. `None`: unknown.
     pub(crate) needed: Option<usize>,
     /// The node of its one primary, or of the last one while none runs.
-    pub(crate) last_primary: Option<NodeName>,
+    pub last_primary: Option<NodeName>,
     /// How it differs from the databases that its profile describes.
-    pub(crate) odd_shape: Option<&'static str>,
-    pub(crate) is_disabled: bool,
+    pub odd_shape: Option<&'static str>,
+    pub is_disabled: bool,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct DataCopy {
-    pub(crate) node: NodeName,
-    pub(crate) role: CopyRole,
-    pub(crate) state: CopyState,
+pub struct DataCopy {
+    pub node: NodeName,
+    pub role: CopyRole,
+    pub state: CopyState,
     /// Why it has that state, or why that is unknown.
-    pub(crate) cause: Option<Text>,
+    pub cause: Option<Text>,
     /// The bytes that it lacks, or has not applied.
-    pub(crate) lag: Option<u64>,
-    pub(crate) commit_wait: Option<CommitWait>,
+    pub lag: Option<u64>,
+    pub commit_wait: Option<CommitWait>,
     /// The negative promotion score that its agent gives it.
-    pub(crate) veto: Option<Score>,
+    pub veto: Option<Score>,
     /// Whether its agent scores it only once the primary is gone.
-    pub(crate) awaits_election: bool,
+    pub awaits_election: bool,
     has_failed: bool,
 }
 
 /// What is lost if a copy takes over from a primary that is gone. The least comes first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum CopyLoss {
+pub enum CopyLoss {
     Nothing,
     LastCommits,
     NotChecked,
@@ -128,7 +128,7 @@ pub(crate) enum CopyLoss {
 
 impl CopyState {
     /// Whether a copy is known not to follow.
-    pub(crate) fn is_bad(self) -> bool {
+    pub fn is_bad(self) -> bool {
         matches!(self, Self::Behind | Self::Apart | Self::OldPrimary)
     }
 }
@@ -152,7 +152,7 @@ impl DataCopy {
         Self { state, cause: Some(cause.into()), ..self }
     }
 
-    pub(crate) fn loss(&self) -> CopyLoss {
+    pub fn loss(&self) -> CopyLoss {
         match self.state {
             CopyState::Current => CopyLoss::Nothing,
             CopyState::Follows | CopyState::Unapplied | CopyState::Behind
@@ -168,12 +168,12 @@ impl DataCopy {
         }
     }
 
-    pub(crate) fn lag_text(&self) -> Option<String> {
+    pub fn lag_text(&self) -> Option<String> {
         self.lag.map(amount)
     }
 
     /// `not connected, 31.0 MiB behind`.
-    pub(crate) fn trouble(&self) -> String {
+    pub fn trouble(&self) -> String {
         let lag = self.lag.filter(|bytes| *bytes > 0).map(|bytes| format!("{} behind", amount(bytes)));
         let parts: Vec<String> = self.cause.iter().map(Text::to_string).chain(lag).collect();
         if parts.is_empty() { self.state.word().to_owned() } else { parts.join(", ") }
@@ -190,12 +190,12 @@ fn shortage(needed: usize, present: usize) -> String {
 
 impl CopyLoss {
     /// Whether it is more than any asynchronous replication loses.
-    pub(crate) fn is_harm(self) -> bool {
+    pub fn is_harm(self) -> bool {
         matches!(self, Self::Bytes(_) | Self::MissedWrites)
     }
 
     /// The value in JSON.
-    pub(crate) fn word(self) -> &'static str {
+    pub fn word(self) -> &'static str {
         match self {
             Self::Nothing => "nothing",
             Self::LastCommits => "last-commits",
@@ -228,43 +228,43 @@ impl CopySet {
         }
     }
 
-    pub(crate) fn running(&self) -> impl Iterator<Item = &DataCopy> {
+    pub fn running(&self) -> impl Iterator<Item = &DataCopy> {
         self.copies.iter().filter(|copy| copy.role != CopyRole::Stopped)
     }
 
     /// Why no change of it is known to be safe.
-    pub(crate) fn limit(&self) -> Option<&'static str> {
+    pub fn limit(&self) -> Option<&'static str> {
         self.odd_shape.or(self.profile.safe.is_empty().then_some("hatui is not tested with its agent"))
     }
 
     /// The nodes whose instances must run before the first promotion.
-    pub(crate) fn awaited(&self) -> impl Iterator<Item = &NodeName> {
+    pub fn awaited(&self) -> impl Iterator<Item = &NodeName> {
         let nodes = self.copies.iter().map(|copy| &copy.node);
         nodes.filter(|node| self.profile.election == Election::All || self.last_primary.as_ref() == Some(node))
     }
 
-    pub(crate) fn copy(&self, node: &NodeName) -> Option<&DataCopy> {
+    pub fn copy(&self, node: &NodeName) -> Option<&DataCopy> {
         self.copies.iter().find(|copy| copy.node == *node)
     }
 
     /// The copy that takes the writes; of several, the first.
-    pub(crate) fn primary(&self) -> Option<&DataCopy> {
+    pub fn primary(&self) -> Option<&DataCopy> {
         self.copies.iter().find(|copy| copy.role == CopyRole::Primary && !copy.has_failed)
     }
 
     /// The copies that do not follow. Without a primary, only an old one counts: there is nothing to follow.
-    pub(crate) fn bad_copies(&self) -> impl Iterator<Item = &DataCopy> {
+    pub fn bad_copies(&self) -> impl Iterator<Item = &DataCopy> {
         let bad = self.copies.iter().filter(|copy| copy.state.is_bad());
         bad.filter(|copy| self.primary().is_some() || copy.state == CopyState::OldPrimary)
     }
 
     /// A running copy of which it is unknown whether it follows.
-    pub(crate) fn unchecked(&self) -> Option<&DataCopy> {
+    pub fn unchecked(&self) -> Option<&DataCopy> {
         self.running().find(|copy| copy.state == CopyState::NotChecked && self.primary().is_some())
     }
 
     /// The copy that serves if the primary is lost, and the scheduler chooses the one on this node.
-    pub(crate) fn successor(&self, chosen: &NodeName, lost: &[NodeName]) -> Option<&DataCopy> {
+    pub fn successor(&self, chosen: &NodeName, lost: &[NodeName]) -> Option<&DataCopy> {
         let is_elected = self.profile.election == Election::Newest;
         let standbys = self.copies.iter().filter(|copy| copy.role == CopyRole::Standby && !lost.contains(&copy.node));
         let newest = standbys.filter(|_| is_elected).min_by_key(|copy| (copy.loss(), copy.node != *chosen));

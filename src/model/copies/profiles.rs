@@ -16,8 +16,8 @@ use SignSource::{Attribute, CheckLevel, ExitReason, Parameter, Property, Score, 
 use SignTest::{Contains, Is, Missing, Negative, Positive, True};
 
 #[derive(Debug)]
-pub(crate) struct CopyProfile {
-    pub(crate) program: &'static str,
+pub struct CopyProfile {
+    pub program: &'static str,
     /// The ends of the agents' names.
     agents: &'static [&'static str],
     pub(super) defaults: &'static [(&'static str, &'static str)],
@@ -38,7 +38,7 @@ pub(crate) struct CopyProfile {
     /// The arguments of `observe/database.sh` for a running instance; empty: it cannot be asked.
     pub(super) question: &'static [&'static str],
     pub(super) stopped_question: &'static [&'static str],
-    pub(crate) election: Election,
+    pub election: Election,
     /// The changes that keep all writes which the standbys have, and after which each instance can return.
     pub(super) safe: &'static [InstanceChange],
     /// Those after which the primary needs its repair.
@@ -47,14 +47,14 @@ pub(crate) struct CopyProfile {
     pub(super) procedure: &'static [ProfileStep],
     pub(crate) commits: CommitRule,
     /// Whether the probe of a standby fails after a crash of its node. The agent then recovers it.
-    pub(crate) fails_after_crash: bool,
+    pub fails_after_crash: bool,
     /// `None`: a primary that was lost follows by itself when it is back.
-    pub(crate) repair: Option<OldPrimaryRepair>,
+    pub repair: Option<OldPrimaryRepair>,
 }
 
 /// Which copy becomes the primary.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Election {
+pub enum Election {
     /// The scheduler's choice, by scores that outlast a stop or that hatui knows nothing of.
     ByScore,
     /// The same, but only a start sets a score, which ignores the data.
@@ -78,11 +78,11 @@ pub(crate) enum CommitRule {
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct OldPrimaryRepair {
+pub struct OldPrimaryRepair {
     /// What it needs, after "must be".
     pub(crate) need: &'static str,
     /// What becomes of a start without that.
-    pub(crate) harm: &'static str,
+    pub harm: &'static str,
     pub(super) steps: &'static [ProfileStep],
     /// The steps if no other copy has been promoted since; empty: it needs none then.
     pub(super) last_steps: &'static [ProfileStep],
@@ -395,7 +395,7 @@ const DB2: CopyProfile = CopyProfile {
 const ALL: [&CopyProfile; 9] = [&PAF, &PGSQL, &REDIS, &GALERA, &MYSQL, &MARIADB, &HANA, &SQL_SERVER, &DB2];
 
 impl CopyProfile {
-    pub(crate) fn known(agent: &str) -> Option<&'static Self> {
+    pub fn known(agent: &str) -> Option<&'static Self> {
         ALL.into_iter().find(|profile| profile.agents.iter().any(|end| agent.ends_with(end)))
     }
 
@@ -403,7 +403,7 @@ impl CopyProfile {
         !WITHOUT_DATA.iter().any(|end| agent.ends_with(end))
     }
 
-    pub(crate) fn can_be_asked(&self) -> bool {
+    pub fn can_be_asked(&self) -> bool {
         !self.question.is_empty()
     }
 }

@@ -7,14 +7,15 @@ use crate::wire::Argv;
 
 /// The copy of a database on one node, as the CIB has it.
 #[derive(Clone, Copy)]
-pub(crate) struct PublishedCopy<'a> {
+pub struct PublishedCopy<'a> {
     cluster: &'a Cluster,
     set: &'a CopySet,
     node: &'a NodeName,
 }
 
 impl Cluster {
-    pub(crate) fn published<'a>(&'a self, set: &'a CopySet, node: &'a NodeName) -> PublishedCopy<'a> {
+    #[doc(hidden)]
+    pub fn published<'a>(&'a self, set: &'a CopySet, node: &'a NodeName) -> PublishedCopy<'a> {
         PublishedCopy { cluster: self, set, node }
     }
 
@@ -32,12 +33,14 @@ impl Cluster {
     }
 
     /// The promotion score that an agent has set on a node.
-    pub(crate) fn promotion_score(&self, id: &ResourceId, node: &NodeName) -> Option<&str> {
+    #[doc(hidden)]
+    pub fn promotion_score(&self, id: &ResourceId, node: &NodeName) -> Option<&str> {
         self.node_attribute(node, &format!("master-{}", id.without_instance()))
     }
 
     /// That score if it is negative: the agent's veto against a promotion.
-    pub(crate) fn veto(&self, id: &ResourceId, node: &NodeName) -> Option<Score> {
+    #[doc(hidden)]
+    pub fn veto(&self, id: &ResourceId, node: &NodeName) -> Option<Score> {
         Score::parse(self.promotion_score(id, node)?).filter(|score| *score < Score::Of(0))
     }
 }
@@ -65,7 +68,7 @@ impl<'a> PublishedCopy<'a> {
     }
 
     /// Whether its agent would offer it while no primary runs.
-    pub(crate) fn may_be_first(self) -> bool {
+    pub fn may_be_first(self) -> bool {
         self.set.last_primary.as_ref().is_none_or(|last| last == self.node)
             || !self.shows(self.set.profile.no_first_promotion)
     }
@@ -143,7 +146,7 @@ impl<'a> PublishedCopy<'a> {
     }
 
     /// The arguments with which its instance is asked; empty: it cannot be.
-    pub(crate) fn question(self, role: CopyRole) -> Vec<String> {
+    pub fn question(self, role: CopyRole) -> Vec<String> {
         let profile = self.set.profile;
         let question = if role == CopyRole::Stopped { profile.stopped_question } else { profile.question };
         question.iter().map(|text| self.filled(text)).collect()
@@ -172,7 +175,7 @@ impl<'a> PublishedCopy<'a> {
     }
 
     /// What this copy must be after it was lost as the primary: `rewound or rebuilt`. `None`: it follows by itself.
-    pub(crate) fn need_after_loss(self) -> Option<&'static str> {
+    pub fn need_after_loss(self) -> Option<&'static str> {
         let repair = self.set.profile.repair?;
         let switch = repair.switch.and_then(|name| self.parameter(name));
         (!crate::model::cib::is_true(switch)).then_some(repair.need)

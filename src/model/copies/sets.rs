@@ -13,32 +13,33 @@ const ANSWER_LIFE: Duration = Duration::from_mins(3);
 
 /// The databases that replicate themselves.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Databases {
+pub struct Databases {
     /// As of the last refresh.
-    pub(crate) sets: Vec<CopySet>,
-    pub(crate) answers: SortedMap<ResourceId, DatabaseAnswers>,
+    pub sets: Vec<CopySet>,
+    pub answers: SortedMap<ResourceId, DatabaseAnswers>,
     /// Whether this session asks the instances by itself.
-    pub(crate) are_asked: bool,
+    pub are_asked: bool,
     /// When the last complete round of questions began.
-    pub(crate) asked_at: Option<Stamp>,
+    pub asked_at: Option<Stamp>,
 }
 
 impl Databases {
     /// The database of a primitive, or of a clone or bundle.
-    pub(crate) fn of(&self, id: &str) -> Option<&CopySet> {
+    pub fn of(&self, id: &str) -> Option<&CopySet> {
         let configured = id.split(':').next().unwrap_or(id);
         self.sets.iter().find(|set| set.name.as_str() == configured || set.service.as_str() == configured)
     }
 
     /// Whether an instance that can be asked has not been since then.
-    pub(crate) fn await_answers(&self, since: Stamp) -> bool {
+    pub fn await_answers(&self, since: Stamp) -> bool {
         self.asked_at < Some(since) && self.sets.iter().any(|set| set.profile.can_be_asked())
     }
 }
 
 impl Cluster {
     /// The copies of DRBD and of the databases.
-    pub(crate) fn copy_sets(&self) -> Vec<CopySet> {
+    #[doc(hidden)]
+    pub fn copy_sets(&self) -> Vec<CopySet> {
         self.state().replicas.iter().map(of_drbd).chain(self.databases.sets.iter().cloned()).collect()
     }
 

@@ -7,19 +7,19 @@ use crate::wire::SortedMap;
 
 /// Each agent with its DRBD resource; `None`: unknown.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct VolumeAgents(SortedMap<ResourceId, Option<DrbdName>>);
+pub struct VolumeAgents(SortedMap<ResourceId, Option<DrbdName>>);
 
 impl VolumeAgents {
-    pub(crate) fn volume_of(&self, agent: &ResourceId) -> Option<&DrbdName> {
+    pub fn volume_of(&self, agent: &ResourceId) -> Option<&DrbdName> {
         self.0.get(agent)?.as_ref()
     }
 
-    pub(crate) fn agent_of(&self, name: &DrbdName) -> Option<&ResourceId> {
+    pub fn agent_of(&self, name: &DrbdName) -> Option<&ResourceId> {
         self.0.iter().find(|(_, volume)| volume.as_ref() == Some(name)).map(|(agent, _)| agent)
     }
 
     /// Its agent, or else one whose DRBD resource is unknown. `None`: Pacemaker does not manage it.
-    pub(crate) fn possible_agent_of(&self, name: &DrbdName) -> Option<&ResourceId> {
+    pub fn possible_agent_of(&self, name: &DrbdName) -> Option<&ResourceId> {
         self.agent_of(name).or_else(|| self.0.iter().find(|(_, volume)| volume.is_none()).map(|(agent, _)| agent))
     }
 }

@@ -2,10 +2,10 @@
 
 pub(super) mod agents;
 pub mod generations;
-pub(crate) mod openers;
+pub mod openers;
 pub(super) mod options;
 pub(super) mod replication;
 pub(super) mod replication_history;
 pub(super) mod split;
-pub(crate) mod stranded;
+pub mod stranded;
 pub(super) mod traffic;

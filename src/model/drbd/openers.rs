@@ -7,26 +7,26 @@ use crate::model::{DrbdName, NodeName, ResourceId, Text};
 use crate::wire::SortedMap;
 
 /// The openers on each node that was asked, or why they are unknown.
-pub(crate) type Openers = SortedMap<NodeName, Result<NodeOpeners, Text>>;
+pub type Openers = SortedMap<NodeName, Result<NodeOpeners, Text>>;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct NodeOpeners {
-    pub(crate) devices: Vec<Opener>,
+pub struct NodeOpeners {
+    pub devices: Vec<Opener>,
     /// The programs that use a file system, or why they are unknown.
-    pub(crate) programs: Result<Vec<OpenProgram>, Text>,
+    pub programs: Result<Vec<OpenProgram>, Text>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Opener {
-    pub(crate) resource: DrbdName,
-    pub(crate) minor: u32,
-    pub(crate) kind: OpenerKind,
+pub struct Opener {
+    pub resource: DrbdName,
+    pub minor: u32,
+    pub kind: OpenerKind,
     /// The mount point, or the name of the device or the program.
-    pub(crate) place: Text,
+    pub place: Text,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum OpenerKind {
+pub enum OpenerKind {
     /// A mount of the whole file system. The agent `Filesystem` unmounts bound subfolders itself.
     Mount,
     /// A device on top of it, such as a logical volume.
@@ -37,19 +37,19 @@ pub(crate) enum OpenerKind {
 
 /// A process with an open file, its working directory or its executable on a mount.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct OpenProgram {
+pub struct OpenProgram {
     pub(crate) pid: u32,
-    pub(crate) name: Text,
+    pub name: Text,
     /// The mount point.
-    pub(crate) place: Text,
+    pub place: Text,
     /// Whether it only uses the file system of which the mount binds a part.
-    pub(crate) is_below: bool,
-    pub(crate) owner: ProgramOwner,
+    pub is_below: bool,
+    pub owner: ProgramOwner,
 }
 
 /// Whose stop ends a process.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum ProgramOwner {
+pub enum ProgramOwner {
     Resource(ResourceId),
     /// Pacemaker has started it, and it has overwritten the name of its resource.
     SomeResource,
@@ -58,7 +58,7 @@ pub(crate) enum ProgramOwner {
 
 impl NodeOpeners {
     /// Whether a forecast by an earlier reading is outdated. Processes of the services come and go, and so do process ids.
-    pub(crate) fn differs_from(&self, earlier: &Self) -> bool {
+    pub fn differs_from(&self, earlier: &Self) -> bool {
         let before = earlier.outside_programs().unwrap_or_default();
         self.devices != earlier.devices || self.outside_programs().is_some_and(|now| now != before)
     }

@@ -11,24 +11,25 @@ use crate::model::{
 use crate::wire::Stamp;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct StrandedVolume {
-    pub(crate) name: DrbdName,
-    pub(crate) clone: ResourceId,
-    pub(crate) agent: ResourceId,
+pub struct StrandedVolume {
+    pub name: DrbdName,
+    pub clone: ResourceId,
+    pub agent: ResourceId,
     /// The nodes that are gone, and whose copies may be newer.
-    pub(crate) absent: Vec<NodeName>,
+    pub absent: Vec<NodeName>,
     pub(crate) left: Vec<LeftCopy>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct LeftCopy {
+pub struct LeftCopy {
     pub(crate) node: NodeName,
     /// The state of a disk that DRBD refuses to promote; `None`: DRBD is down there, or reports UpToDate.
-    pub(crate) bad_disk: Option<DiskState>,
+    pub bad_disk: Option<DiskState>,
 }
 
 impl Cluster {
-    pub(crate) fn stranded_volumes(&self, now: Stamp) -> Vec<StrandedVolume> {
+    #[doc(hidden)]
+    pub fn stranded_volumes(&self, now: Stamp) -> Vec<StrandedVolume> {
         let status = self
             .state()
             .status
@@ -90,17 +91,17 @@ impl Cluster {
 }
 
 /// Whether DRBD's handler has found the copy of a node to be the older one.
-pub(crate) fn is_fenced_by_drbd(status: &PacemakerStatus, clone: &ResourceId, node: &NodeName) -> bool {
+pub fn is_fenced_by_drbd(status: &PacemakerStatus, clone: &ResourceId, node: &NodeName) -> bool {
     let mut bans = status.bans.iter().filter(|ban| ban.resource == *clone && ban.node == *node);
     bans.any(|ban| LeftoverKind::of(&ban.id) == Some(LeftoverKind::DrbdHandler))
 }
 
 impl StrandedVolume {
-    pub(crate) fn copy_on(&self, node: &NodeName) -> Option<&LeftCopy> {
+    pub fn copy_on(&self, node: &NodeName) -> Option<&LeftCopy> {
         self.left.iter().find(|copy| copy.node == *node)
     }
 
-    pub(crate) fn safe_way(&self) -> Fix {
+    pub fn safe_way(&self) -> Fix {
         let advice = format!(
             "first bring back {}, which may have newer data of {}: power on, then ",
             list(&self.absent),
@@ -110,7 +111,7 @@ impl StrandedVolume {
     }
 
     /// The way on without the absent nodes; `None`: no copy that is left is complete.
-    pub(crate) fn survival(&self) -> Option<Fix> {
+    pub fn survival(&self) -> Option<Fix> {
         let copy = self
             .left
             .iter()
@@ -120,7 +121,7 @@ impl StrandedVolume {
     }
 
     /// A fix that lets Pacemaker promote a copy that is left, as the step after the safe way.
-    pub(crate) fn afterwards(step: Fix) -> Fix {
+    pub fn afterwards(step: Fix) -> Fix {
         fix!["only after that, or an old copy can serve and writes are lost: ", step]
     }
 }

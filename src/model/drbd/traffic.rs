@@ -7,7 +7,7 @@ use crate::model::{DrbdName, DrbdResource, Feed, NodeName, View};
 use crate::wire::{NodeKey, SortedMap, Stamp};
 
 /// The interval of the points, and of the queries for the counters.
-pub(crate) const TRAFFIC_STEP: Duration = Duration::from_secs(2);
+pub const TRAFFIC_STEP: Duration = Duration::from_secs(2);
 
 /// The number of points.
 const TRAIL_LENGTH: usize = 60;

@@ -13,22 +13,22 @@ use crate::model::{
 
 /// How a node differs from the one that runs a service.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct StandbyComparison {
+pub struct StandbyComparison {
     /// The top-level resource.
-    pub(crate) service: ResourceId,
+    pub service: ResourceId,
     pub(crate) active: NodeName,
-    pub(crate) standby: NodeName,
-    pub(crate) lacks: BTreeSet<Lack>,
+    pub standby: NodeName,
+    pub lacks: BTreeSet<Lack>,
     /// A primitive that would also fail to stop for one of these.
-    pub(crate) unstoppable: Option<ResourceId>,
-    pub(crate) differences: BTreeSet<Text>,
+    pub unstoppable: Option<ResourceId>,
+    pub differences: BTreeSet<Text>,
     /// What was not compared, each with the reason.
-    pub(crate) omissions: BTreeSet<Text>,
+    pub omissions: BTreeSet<Text>,
 }
 
 /// Why a service would not start on a node.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Lack {
+pub enum Lack {
     Missing(Asset),
     Unusable(Asset),
     /// The symbolic link that leads this path to a volume.
@@ -62,7 +62,7 @@ struct Comparer<'a> {
 }
 
 /// The comparisons that have something to report, for each service that runs on one node.
-pub(crate) fn compare(status: &PacemakerStatus, needs: &ServiceNeeds, all: &Equipments<'_>) -> Vec<StandbyComparison> {
+pub fn compare(status: &PacemakerStatus, needs: &ServiceNeeds, all: &Equipments<'_>) -> Vec<StandbyComparison> {
     let machines = status.members.iter().filter(|member| !matches!(member.kind, NodeKind::Guest(_)));
     let nodes: Vec<_> = machines
         .filter(|member| member.state().is_up() || all.contains_key(&member.name))
@@ -105,7 +105,7 @@ fn equipment_of<'a>(node: &NodeName, all: &Equipments<'a>) -> Result<&'a Equipme
 }
 
 /// Whether each file has the same owner on all nodes, whatever its ids are.
-pub(crate) fn have_same_accounts(all: &Equipments<'_>) -> bool {
+pub fn have_same_accounts(all: &Equipments<'_>) -> bool {
     let known: Vec<_> = all.values().flatten().collect();
     known.windows(2).all(|pair| pair[0].accounts == pair[1].accounts)
 }
@@ -263,7 +263,7 @@ impl Comparer<'_> {
 }
 
 impl StandbyComparison {
-    pub(crate) fn new(service: &ResourceId, active: &NodeName, standby: &NodeName) -> Self {
+    pub fn new(service: &ResourceId, active: &NodeName, standby: &NodeName) -> Self {
         Self {
             service: service.clone(),
             active: active.clone(),
@@ -276,7 +276,7 @@ impl StandbyComparison {
     }
 
     /// Why the service would not start on the standby; `None`: nothing is missing.
-    pub(crate) fn obstacle(&self) -> Option<FailoverObstacle> {
+    pub fn obstacle(&self) -> Option<FailoverObstacle> {
         let fixes = self.lacks.iter().take(3).map(|lack| lack.fix(&self.active));
         let fix = fix![format!("on {}: ", self.standby), Fix::joined(fixes).if_any()?];
         let lacks: Vec<_> = self.lacks.iter().map(Lack::description).collect();
@@ -290,7 +290,7 @@ impl StandbyComparison {
     }
 
     /// Whether the scheduler would choose this standby. Another node may never be meant to run the service.
-    pub(crate) fn is_next(&self, cluster: &Cluster) -> bool {
+    pub fn is_next(&self, cluster: &Cluster) -> bool {
         match cluster.readiness().failovers.after_loss(&self.active, &self.service) {
             Some(Takeover::On(next)) => next.nodes.contains(&self.standby),
             Some(Takeover::Impossible(obstacle)) => self.obstacle().as_ref() == Some(obstacle),
@@ -301,12 +301,14 @@ impl StandbyComparison {
 
 impl Cluster {
     /// How a node differs from the one that runs a top-level resource; `None`: in nothing that is known.
-    pub(crate) fn comparison(&self, node: &NodeName, service: &ResourceId) -> Option<&StandbyComparison> {
+    #[doc(hidden)]
+    pub fn comparison(&self, node: &NodeName, service: &ResourceId) -> Option<&StandbyComparison> {
         self.readiness().inspection.standbys.iter().find(|one| one.standby == *node && one.service == *service)
     }
 
     /// Whether a node has the programs and files for a top-level resource.
-    pub(crate) fn equipment_evidence(&self, node: &NodeName, service: &ResourceId) -> ClaimEvidence {
+    #[doc(hidden)]
+    pub fn equipment_evidence(&self, node: &NodeName, service: &ResourceId) -> ClaimEvidence {
         let unchecked = ClaimCondition::Equipment.not_checked("files not checked");
         if let Some(lack) = self.lack_on(node, service) {
             ClaimCondition::Equipment.refuted(lack.description.to_string())
@@ -320,7 +322,8 @@ impl Cluster {
     }
 
     /// What a node lacks to start a top-level resource.
-    pub(crate) fn lack_on(&self, node: &NodeName, service: &ResourceId) -> Option<FailoverObstacle> {
+    #[doc(hidden)]
+    pub fn lack_on(&self, node: &NodeName, service: &ResourceId) -> Option<FailoverObstacle> {
         self.comparison(node, service)?.obstacle()
     }
 }

@@ -53,26 +53,26 @@ pub(crate) enum TraceKind {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(crate) struct DataCheck {
-    pub(crate) local: Vec<LocalData>,
+pub struct DataCheck {
+    pub local: Vec<LocalData>,
     /// The applications that were not checked in full, each with a sentence.
-    pub(crate) unchecked: SortedMap<ResourceId, Text>,
+    pub unchecked: SortedMap<ResourceId, Text>,
 }
 
 /// Data of an application that stays on its node when the volume moves.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct LocalData {
-    pub(crate) user: VolumeUser,
-    pub(crate) node: NodeName,
+pub struct LocalData {
+    pub user: VolumeUser,
+    pub node: NodeName,
     /// A directory that is the application's alone, or else one file.
-    pub(crate) path: Text,
+    pub path: Text,
     pub(crate) is_directory: bool,
     /// The other nodes on which that directory is not empty.
     pub(crate) also_on: Vec<NodeName>,
 }
 
 impl DataCheck {
-    pub(crate) fn of(layout: &DataLayout, all: &Equipments<'_>) -> Self {
+    pub fn of(layout: &DataLayout, all: &Equipments<'_>) -> Self {
         let mut check = Self::default();
         for user in &layout.users {
             let resource = &user.resource;
@@ -90,16 +90,16 @@ impl DataCheck {
         check
     }
 
-    pub(crate) fn is_empty(&self) -> bool {
+    pub fn is_empty(&self) -> bool {
         self.local.is_empty() && self.unchecked.is_empty()
     }
 }
 
 impl LocalData {
-    pub(crate) const FIX: &str = "first copy the data to the volume: the finding has the steps";
+    pub const FIX: &str = "first copy the data to the volume: the finding has the steps";
 
     /// What a move means for it.
-    pub(crate) fn loss(&self) -> String {
+    pub fn loss(&self) -> String {
         let Self { user, node, path, .. } = self;
         format!("{} would run without its data: {path} stays on {node}, outside {}", user.resource, user.volume)
     }

@@ -66,7 +66,7 @@ const DEFAULTS: &[AgentDefault] = &[
 
 /// The needs of all resources of a configuration.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(crate) struct ServiceNeeds {
+pub struct ServiceNeeds {
     pub(super) by_resource: SortedMap<ResourceId, BTreeSet<AssetNeed>>,
     /// What its parameters name, and the file of its agent. Only in trouble is it worth knowing whether no node has these.
     pub(super) named: SortedMap<ResourceId, Vec<NamedAsset>>,
@@ -81,7 +81,7 @@ pub(crate) struct ServiceNeeds {
 }
 
 impl ServiceNeeds {
-    pub(crate) fn of(cib: CibElement<'_>) -> Self {
+    pub fn of(cib: CibElement<'_>) -> Self {
         let mut needs = Self::default();
         let mut primitives = cib.all("primitive");
         // What a bundle runs is in its image.
@@ -95,7 +95,7 @@ impl ServiceNeeds {
         needs
     }
 
-    pub(crate) fn assets(&self) -> impl Iterator<Item = &Asset> {
+    pub fn assets(&self) -> impl Iterator<Item = &Asset> {
         self.by_resource.values().flatten().map(|need| &need.asset)
     }
 

@@ -46,34 +46,35 @@ pub(crate) struct ChangedFile {
 
 /// A node on which something has failed or hangs, or whose stack does not run.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct TroubledNode {
-    pub(crate) node: NodeName,
-    pub(crate) resource: Option<ResourceId>,
+pub struct TroubledNode {
+    pub node: NodeName,
+    pub resource: Option<ResourceId>,
     /// When its trouble began, to the second.
     since: Stamp,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct TroubleComparison {
-    pub(crate) troubled: TroubledNode,
-    pub(crate) peer: Option<NodeName>,
+pub struct TroubleComparison {
+    pub troubled: TroubledNode,
+    pub peer: Option<NodeName>,
     /// The most telling first. Each names its node.
-    pub(crate) evidence: Vec<Text>,
+    pub evidence: Vec<Text>,
     /// What differs on most pairs of nodes, or has changed on both.
-    pub(crate) background: Vec<Text>,
-    pub(crate) files: Vec<DifferingFile>,
+    pub background: Vec<Text>,
+    pub files: Vec<DifferingFile>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct DifferingFile {
-    pub(crate) path: Text,
+pub struct DifferingFile {
+    pub path: Text,
     /// On the peer and on the node; `None`: not asked for, or no small text that every user may read.
-    pub(crate) lines: Option<[Vec<Text>; 2]>,
+    pub lines: Option<[Vec<Text>; 2]>,
 }
 
 impl Cluster {
     /// The node of the first failure comes first.
-    pub(crate) fn troubled_nodes(&self, now: Stamp) -> Vec<TroubledNode> {
+    #[doc(hidden)]
+    pub fn troubled_nodes(&self, now: Stamp) -> Vec<TroubledNode> {
         let mut all: Vec<TroubledNode> = Vec::new();
         let mut add = |node: &NodeName, id: Option<&ResourceId>, since: Stamp| {
             let resource = id.map(|id| ResourceId::new(id.without_instance()));
@@ -116,7 +117,7 @@ impl TroubledNode {
     }
 
     /// What to ask all nodes. The answers raise the next questions.
-    pub(crate) fn assets(troubled_nodes: &[Self], needs: &ServiceNeeds, all: &Equipments<'_>) -> BTreeSet<Asset> {
+    pub fn assets(troubled_nodes: &[Self], needs: &ServiceNeeds, all: &Equipments<'_>) -> BTreeSet<Asset> {
         let first = troubled_nodes.first().map(|first| AssetKind::Trouble.named(&first.since.secs().to_string()));
         let mut assets = BTreeSet::from_iter(first);
         for troubled in troubled_nodes {
@@ -131,7 +132,7 @@ impl TroubledNode {
 
 impl TroubleComparison {
     /// `None`: its node has sent no report.
-    pub(crate) fn of(
+    pub fn of(
         troubled: TroubledNode,
         earlier: &[Self],
         needs: &ServiceNeeds,
@@ -166,7 +167,7 @@ impl TroubleComparison {
     }
 
     /// The questions for the lines of the files that differ.
-    pub(crate) fn content_assets(&self) -> impl Iterator<Item = Asset> {
+    pub fn content_assets(&self) -> impl Iterator<Item = Asset> {
         self.files.iter().map(|file| AssetKind::Content.named(&file.path))
     }
 

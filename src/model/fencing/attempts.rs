@@ -11,13 +11,13 @@ use crate::wire::{Orderable as _, Stamp};
 const CLOCK_SLACK: Duration = Duration::from_secs(2);
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct DeviceAttempt {
-    pub(crate) at: Stamp,
-    pub(crate) target: NodeName,
-    pub(crate) device: ResourceId,
+pub struct DeviceAttempt {
+    pub at: Stamp,
+    pub target: NodeName,
+    pub device: ResourceId,
     /// The first level of the target that has the device.
-    pub(crate) level: Option<u8>,
-    pub(crate) has_failed: bool,
+    pub level: Option<u8>,
+    pub has_failed: bool,
     /// Whether it fails by design, as kdump does for a node that writes no dump.
     may_fail: bool,
 }
@@ -35,7 +35,7 @@ impl DeviceAttempt {
         attempt
     }
 
-    pub(crate) fn is_fault(&self) -> bool {
+    pub fn is_fault(&self) -> bool {
         self.has_failed && !self.may_fail
     }
 }
@@ -50,7 +50,8 @@ impl fmt::Display for DeviceAttempt {
 
 impl Cluster {
     /// Oldest first. They are read only during a run.
-    pub(crate) fn fence_attempts(&self, since: Stamp) -> Vec<&DeviceAttempt> {
+    #[doc(hidden)]
+    pub fn fence_attempts(&self, since: Stamp) -> Vec<&DeviceAttempt> {
         let all = self.readiness().fence_attempts.values().flatten();
         let mut attempts: Vec<&DeviceAttempt> = all.filter(|own| own.at + CLOCK_SLACK >= since).collect();
         attempts.order_by_key(|own| own.at);

@@ -19,7 +19,7 @@ use crate::wire::{SortedMap, without_domain};
 
 /// Whether the other nodes can fence a node.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum Fenceability {
+pub enum Fenceability {
     /// The cluster recovers resources without fencing.
     Disabled,
     Possible {
@@ -35,7 +35,7 @@ pub(crate) enum Fenceability {
 
 /// Why a node cannot be fenced.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum FenceObstacle {
+pub enum FenceObstacle {
     /// No other node is online.
     NoNode,
     /// None is configured.
@@ -62,7 +62,7 @@ pub(crate) enum FenceObstacle {
 
 /// A device with a short name for a long one, or the reverse.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct SimilarTarget {
+pub struct SimilarTarget {
     device: ResourceId,
     name: NodeName,
 }
@@ -78,7 +78,7 @@ enum Usability {
 
 impl Fenceability {
     /// What is wrong with the devices of the node. The lack of all devices, or of other nodes, is a problem of the whole cluster.
-    pub(crate) fn device_obstacle(self) -> Option<FenceObstacle> {
+    pub fn device_obstacle(self) -> Option<FenceObstacle> {
         match self {
             Self::Impossible(FenceObstacle::NoNode | FenceObstacle::NoDevice) => None,
             Self::Impossible(obstacle) => Some(obstacle),
@@ -88,7 +88,7 @@ impl Fenceability {
 }
 
 impl FenceObstacle {
-    pub(crate) fn description(&self, target: &NodeName) -> String {
+    pub fn description(&self, target: &NodeName) -> String {
         match self {
             Self::NoNode => "no other node is online".to_owned(),
             Self::NoDevice => "no fence device".to_owned(),
@@ -109,7 +109,7 @@ impl FenceObstacle {
         }
     }
 
-    pub(crate) fn fix(&self, target: &NodeName) -> Fix {
+    pub fn fix(&self, target: &NodeName) -> Fix {
         let check = fix!["; check on another node: ", argv!["stonith_admin", "--list", target]];
         match self {
             Self::NoNode => Fix::advice("start another node"),
@@ -149,7 +149,8 @@ impl FenceObstacle {
 
 impl Cluster {
     /// Whether `target` can be fenced if it is lost together with the nodes in `lost`.
-    pub(crate) fn fenceability(&self, target: &NodeName, lost: &[NodeName]) -> Fenceability {
+    #[doc(hidden)]
+    pub fn fenceability(&self, target: &NodeName, lost: &[NodeName]) -> Fenceability {
         let Some(status) = self.state().status.as_deref() else { return Fenceability::Unknown };
         if status.options.fencing_enabled == Some(false) {
             return Fenceability::Disabled;
@@ -180,7 +181,8 @@ impl Cluster {
     }
 
     /// Whether fencing is enabled without any means for it. The scheduler then starts nothing.
-    pub(crate) fn lacks_fence_device(&self) -> bool {
+    #[doc(hidden)]
+    pub fn lacks_fence_device(&self) -> bool {
         let Some(status) = self.state().status.as_deref() else { return false };
         status.options.fencing_enabled == Some(true)
             && !status.primitives().any(Primitive::is_fence_device)
@@ -189,17 +191,20 @@ impl Cluster {
     }
 
     /// Whether only a majority of the votes can fence; `None`: unknown.
-    pub(crate) fn fencing_needs_majority(&self) -> Option<bool> {
+    #[doc(hidden)]
+    pub fn fencing_needs_majority(&self) -> Option<bool> {
         let quorum = self.state().quorum.as_ref()?;
         Some(quorum.quorum? > quorum.expected_votes? / 2 && !self.ignores_quorum())
     }
 
     /// Whether a partition without quorum goes on as if it had it.
-    pub(crate) fn ignores_quorum(&self) -> bool {
+    #[doc(hidden)]
+    pub fn ignores_quorum(&self) -> bool {
         self.quorum_policy() == QuorumPolicy::Ignore
     }
 
-    pub(crate) fn quorum_policy(&self) -> QuorumPolicy {
+    #[doc(hidden)]
+    pub fn quorum_policy(&self) -> QuorumPolicy {
         match self.state().status.as_ref().and_then(|status| status.options.no_quorum_policy.as_deref()) {
             Some("ignore") => QuorumPolicy::Ignore,
             Some("freeze") => QuorumPolicy::Freeze,
@@ -211,7 +216,7 @@ impl Cluster {
 
 /// What a partition without quorum does: `no-quorum-policy`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum QuorumPolicy {
+pub enum QuorumPolicy {
     Ignore,
     /// What runs keeps running, and nothing is recovered.
     Freeze,
@@ -223,7 +228,8 @@ pub(crate) enum QuorumPolicy {
 
 impl PacemakerStatus {
     /// Whether a fence device has failed on a node, and does not run there again.
-    pub(crate) fn has_device_failed(&self, device: &ResourceId, user: &NodeName) -> bool {
+    #[doc(hidden)]
+    pub fn has_device_failed(&self, device: &ResourceId, user: &NodeName) -> bool {
         let runs = |part: &Primitive| part.id == *device && part.on.contains(user) && part.failed != Some(true);
         self.failures.iter().any(|failure| failure.resource == *device && failure.node == *user)
             && !self.primitives().any(runs)

@@ -3,23 +3,23 @@
 use core::net::IpAddr;
 
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(crate) struct MachineIdentity {
+pub struct MachineIdentity {
     /// That of SMBIOS. Only root can read it.
-    pub(crate) uuid: Option<String>,
+    pub uuid: Option<String>,
     /// The address of its management board.
-    pub(crate) bmc: Option<IpAddr>,
+    pub bmc: Option<IpAddr>,
 }
 
 impl MachineIdentity {
     /// Whether a plug or an address is that of this machine.
-    pub(crate) fn has(&self, value: &str) -> bool {
+    pub fn has(&self, value: &str) -> bool {
         self.bmc.is_some_and(|address| value.parse() == Ok(address))
             || self.uuid.as_ref().is_some_and(|uuid| is_same_uuid(uuid, value))
     }
 }
 
 /// Firmware and hypervisors disagree about the byte order of the first three fields.
-pub(crate) fn is_same_uuid(one: &str, other: &str) -> bool {
+pub fn is_same_uuid(one: &str, other: &str) -> bool {
     let mut fields: Vec<Vec<u8>> = one.split('-').map(Vec::from).collect();
     for field in fields.iter_mut().take(3) {
         *field = field.rchunks(2).flatten().copied().collect();

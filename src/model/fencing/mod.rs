@@ -1,9 +1,9 @@
 //! The fence devices, and whether they can fence a node.
 
-pub(crate) mod attempts;
+pub mod attempts;
 pub(super) mod fence_setup;
 pub(super) mod fenceability;
-pub(crate) mod identity;
+pub mod identity;
 pub(crate) mod reason;
 mod reset;
-pub(crate) mod sbd;
+pub mod sbd;

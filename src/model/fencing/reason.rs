@@ -13,7 +13,7 @@ const SHOWN_FOR: Duration = Duration::from_hours(1);
 const LONGEST_FENCING: Duration = Duration::from_mins(10);
 
 #[derive(Debug, Clone)]
-pub(crate) struct FenceDecision {
+pub struct FenceDecision {
     /// In seconds since 1970, by the clock of the node that has logged it.
     pub(crate) epoch: u64,
     /// In the scheduler's words.
@@ -22,7 +22,8 @@ pub(crate) struct FenceDecision {
 
 impl Cluster {
     /// The last fencing of a node, while it is recent or the node has not returned.
-    pub(crate) fn fencing_to_explain(&self, node: &NodeName, now: Stamp) -> Option<&FenceEvent> {
+    #[doc(hidden)]
+    pub fn fencing_to_explain(&self, node: &NodeName, now: Stamp) -> Option<&FenceEvent> {
         let last = self.fencings_of(node).next()?;
         let is_recent = now.since(self.time_of_fencing(last)?) < SHOWN_FOR;
         let is_away = self.state().node(node)?.state.is_gone();
@@ -37,7 +38,8 @@ impl Cluster {
     }
 
     /// The first decision since the fencing before this one, with the node that has logged it. A later DC only sees the node gone.
-    pub(crate) fn fence_decision(&self, event: &FenceEvent) -> Option<(&NodeName, &FenceDecision)> {
+    #[doc(hidden)]
+    pub fn fence_decision(&self, event: &FenceEvent) -> Option<(&NodeName, &FenceDecision)> {
         let ended = self.time_of_fencing(event).filter(|_| event.requester().is_none())?;
         let mut from = ended.before(LONGEST_FENCING);
         for other in self.fencings_of(&event.target).filter_map(|other| self.time_of_fencing(other)) {
@@ -57,7 +59,8 @@ impl Cluster {
     }
 
     /// `None`: no log that could be read has it.
-    pub(crate) fn fence_reason(&self, event: &FenceEvent) -> Option<String> {
+    #[doc(hidden)]
+    pub fn fence_reason(&self, event: &FenceEvent) -> Option<String> {
         if let Some(program) = event.requester() {
             let place = event.origin.as_ref().map_or_else(String::new, |node| format!(" on {node}"));
             return Some(format!("requested by {program}{place}"));
@@ -68,7 +71,8 @@ impl Cluster {
 
 impl FenceEvent {
     /// The program that has asked for it, unless that was the cluster itself.
-    pub(crate) fn requester(&self) -> Option<&str> {
+    #[doc(hidden)]
+    pub fn requester(&self) -> Option<&str> {
         self.client.as_ref()?.split('.').next().filter(|program| !matches!(*program, "pacemaker-controld" | "crmd"))
     }
 }

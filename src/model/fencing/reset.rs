@@ -15,7 +15,7 @@ const CUTTING_OFF: [&str; 7] = ["scsi", "mpath", "brocade", "cisco_mds", "ifmib"
 
 impl CibElement<'_> {
     /// Whether this fence device leaves its node running.
-    pub(crate) fn cuts_off_only(self) -> bool {
+    pub fn cuts_off_only(self) -> bool {
         CUTTING_OFF.contains(&self.agent().trim_start_matches("fence_"))
             || self.meta("provides") == Some("unfencing")
             || ["network-fencing", "network_fencing"].iter().any(|name| is_true(self.parameter(name)))

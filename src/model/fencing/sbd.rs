@@ -9,33 +9,33 @@ pub(crate) const DEFAULT_WATCHDOG_S: u32 = 5;
 
 /// What one node has of SBD.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(crate) struct SbdReport {
+pub struct SbdReport {
     /// `None`: the node has no settings that the user may read.
     pub(crate) watchdog_s: Option<u32>,
     /// Whether the node stays out after a fencing until its slot is cleared.
     pub(crate) needs_clear_slot: bool,
-    pub(crate) disks: Vec<SbdDisk>,
+    pub disks: Vec<SbdDisk>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct SbdDisk {
-    pub(crate) path: Text,
+pub struct SbdDisk {
+    pub path: Text,
     /// `None`: the user may not read it. `Err`: SBD cannot, with its message.
-    pub(crate) header: Option<Result<SbdHeader, Text>>,
+    pub header: Option<Result<SbdHeader, Text>>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct SbdHeader {
+pub struct SbdHeader {
     pub(crate) uuid: Option<Text>,
-    pub(crate) watchdog_s: u32,
-    pub(crate) msgwait_s: u32,
+    pub watchdog_s: u32,
+    pub msgwait_s: u32,
     /// The nodes whose slots have an order to reset or to power off.
     pub(crate) fenced: Vec<NodeName>,
 }
 
 /// Why a node cannot fence with SBD's disks.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum SbdObstacle {
+pub enum SbdObstacle {
     LostDisks {
         user: NodeName,
         paths: Vec<Text>,
@@ -50,7 +50,7 @@ pub(crate) enum SbdObstacle {
 }
 
 impl SbdReport {
-    pub(crate) fn headers(&self) -> impl Iterator<Item = (&Text, &SbdHeader)> {
+    pub fn headers(&self) -> impl Iterator<Item = (&Text, &SbdHeader)> {
         self.disks.iter().filter_map(|disk| Some((&disk.path, disk.header.as_ref()?.as_ref().ok()?)))
     }
 

@@ -24,7 +24,7 @@ const KEEP_DOWN: [Rule; 6] = [
 ];
 
 /// The findings about failed operations.
-pub(crate) const FAILURES: [Rule; 3] = [Rule::ResourceBlocked, Rule::ResourceFailed, Rule::FenceDeviceFailed];
+pub const FAILURES: [Rule; 3] = [Rule::ResourceBlocked, Rule::ResourceFailed, Rule::FenceDeviceFailed];
 
 /// The faults in the set-up of a resource that can make its actions fail.
 pub(super) const SPOIL_ACTIONS: [Rule; 7] = [

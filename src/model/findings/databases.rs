@@ -61,7 +61,7 @@ fn awaited_copies(cluster: &Cluster, set: &CopySet) -> Option<Problem> {
 }
 
 /// The finding about a copy that does not follow. Previews take their fix from it.
-pub(crate) fn problem(cluster: &Cluster, set: &CopySet, copy: &DataCopy) -> Problem {
+pub fn problem(cluster: &Cluster, set: &CopySet, copy: &DataCopy) -> Problem {
     let (name, node) = (&set.name, &copy.node);
     let subject = Topic::from(name).on(node);
     if let Some(repair) = set.profile.repair.filter(|_| copy.state == CopyState::OldPrimary) {

@@ -8,10 +8,10 @@ use crate::model::{Cluster, Resync};
 use crate::wire::Stamp;
 
 /// The longest delay that is waited for. A rule with a longer one must take its start from the data, as `operation-slow` does.
-pub(crate) const LONGEST_DELAY: Duration = Duration::from_secs(10);
+pub const LONGEST_DELAY: Duration = Duration::from_secs(10);
 
 /// The longest wait for a state to pass or for data to come, if no finding is due.
-pub(crate) const SHORT_WAIT: Duration = Duration::from_millis(3500);
+pub const SHORT_WAIT: Duration = Duration::from_millis(3500);
 
 impl Cluster {
     /// Whether the findings can still change by time alone, for a command that has had all data since `began`.

@@ -7,14 +7,14 @@ use crate::model::units::list;
 
 /// `web DOWN: waits for store`.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct DownTitle {
-    pub(crate) services: Vec<ResourceId>,
-    pub(crate) state: DownState,
-    pub(crate) cause: String,
+pub struct DownTitle {
+    pub services: Vec<ResourceId>,
+    pub state: DownState,
+    pub cause: String,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum DownState {
+pub enum DownState {
     Stopped,
     Failed,
     /// Their node is lost.
@@ -22,7 +22,7 @@ pub(crate) enum DownState {
 }
 
 impl DownState {
-    pub(crate) fn word(self) -> &'static str {
+    pub fn word(self) -> &'static str {
         match self {
             Self::Stopped => "DOWN",
             Self::Failed => "down",

@@ -19,7 +19,7 @@ fn is_older(reported: Option<&Text>, limit: Version) -> Option<bool> {
 }
 
 /// Whether a fence-peer handler waits in vain with these versions of Pacemaker and drbd-utils; `None`: unknown.
-pub(crate) fn handler_hangs(handler: &str, pacemaker: Option<&Text>, utils: Option<&Text>) -> Option<bool> {
+pub fn handler_hangs(handler: &str, pacemaker: Option<&Text>, utils: Option<&Text>) -> Option<bool> {
     // A custom handler or a timeout avoids the problem.
     if !handler.starts_with("/usr/lib/drbd/crm-fence-peer") || handler.contains("--timeout") {
         return Some(false);
@@ -209,16 +209,16 @@ pub(super) fn edit_resource_file(name: &DrbdName, lines: &str) -> Fix {
 }
 
 /// How one major version of DRBD is configured to fence through Pacemaker.
-pub(crate) struct FenceHandlers {
+pub struct FenceHandlers {
     /// The section of the option `fencing`.
-    pub(crate) section: &'static str,
-    pub(crate) unfence: &'static str,
+    pub section: &'static str,
+    pub unfence: &'static str,
     /// The end of the names of both scripts.
-    pub(crate) suffix: &'static str,
+    pub suffix: &'static str,
 }
 
 impl FenceHandlers {
-    pub(crate) fn of_module(version: &str) -> Self {
+    pub fn of_module(version: &str) -> Self {
         if version.starts_with('9') {
             Self { section: "net", unfence: "unfence-peer", suffix: ".9.sh" }
         } else {

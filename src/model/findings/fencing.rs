@@ -11,8 +11,7 @@ use crate::model::{
 };
 use crate::wire::Orderable as _;
 
-pub(crate) const ADD_FENCE_DEVICE: &str =
-    "configure a fence device for each node; check: stonith_admin --list-registered";
+pub const ADD_FENCE_DEVICE: &str = "configure a fence device for each node; check: stonith_admin --list-registered";
 
 /// Whether the cluster fences at all.
 pub(super) fn available(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
@@ -192,7 +191,7 @@ pub(super) fn not_reset(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
 }
 
 /// The fix if the cluster cannot fence a node, one step per line.
-pub(crate) fn manual_fencing_steps(node: &NodeName) -> [Fix; 3] {
+pub fn manual_fencing_steps(node: &NodeName) -> [Fix; 3] {
     [
         fix!["if fencing fails, find the cause: ", argv!["stonith_admin", "--history", node, "--verbose"]],
         fix!["then retry: ", Fix::either(Remedy::Fence(node.clone()), argv!["stonith_admin", "--reboot", node])],

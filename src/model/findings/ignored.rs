@@ -8,20 +8,20 @@ const ESSENTIAL: [Rule; 2] = [Rule::Blind, Rule::ClusterDown];
 
 /// The findings of one rule, or the one about one subject: `node-standby`, `node-standby:ha-node-3`.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct FindingPattern {
-    pub(crate) rule: Rule,
-    pub(crate) subject: Option<Text>,
+pub struct FindingPattern {
+    pub rule: Rule,
+    pub subject: Option<Text>,
 }
 
 /// Why a text is no pattern.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum PatternError {
+pub enum PatternError {
     NoSuchRule,
     Essential,
 }
 
 impl FindingPattern {
-    pub(crate) fn parse(text: &str) -> Result<Self, PatternError> {
+    pub fn parse(text: &str) -> Result<Self, PatternError> {
         let (name, subject) = text.split_once(':').map_or((text, None), |(name, subject)| (name, Some(subject)));
         let rule = rules::named(name.trim()).ok_or(PatternError::NoSuchRule)?;
         if ESSENTIAL.contains(&rule) {

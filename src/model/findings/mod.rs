@@ -28,11 +28,15 @@ mod causes;
 mod config;
 mod context;
 mod copies;
-pub(crate) mod databases;
-pub(crate) mod delays;
-pub(crate) mod down_title;
+#[doc(hidden)]
+pub mod databases;
+#[doc(hidden)]
+pub mod delays;
+#[doc(hidden)]
+pub mod down_title;
 mod errors;
-pub(crate) mod failover;
+#[doc(hidden)]
+pub mod failover;
 mod failures;
 mod feeds;
 mod fencing;
@@ -60,7 +64,8 @@ mod rule;
 mod rules;
 mod runs;
 mod sbd;
-pub(crate) mod setup;
+#[doc(hidden)]
+pub mod setup;
 mod stranded;
 mod survival;
 mod tables;
@@ -69,19 +74,28 @@ mod topic;
 mod unfencing;
 mod values;
 
-pub(crate) use causes::FAILURES;
+#[doc(hidden)]
+pub use causes::FAILURES;
 pub(crate) use config::drbd_fence_removal;
-pub(crate) use fencing::{ADD_FENCE_DEVICE, manual_fencing_steps};
+#[doc(hidden)]
+pub use fencing::{ADD_FENCE_DEVICE, manual_fencing_steps};
 pub use finding::{Evidence, Finding, FindingKey};
-pub(crate) use ignored::{FindingPattern, PatternError};
+#[doc(hidden)]
+pub use ignored::{FindingPattern, PatternError};
 pub(super) use instances::surplus_instances;
 pub(crate) use nodes::SHOW_HEALTH;
-pub(crate) use outline::{FindingGroup, FindingOutline, GroupRelation};
-pub(crate) use problem::{Problem, Quote};
-pub(crate) use rule::Rule;
+pub(crate) use outline::FindingOutline;
+#[doc(hidden)]
+pub use outline::{FindingGroup, GroupRelation};
+#[doc(hidden)]
+pub use problem::{Problem, Quote};
+#[doc(hidden)]
+pub use rule::Rule;
 pub use rules::names as rule_names;
-pub(crate) use topic::Topic;
-pub(crate) use unfencing::{UNFENCE, Unfencing};
+#[doc(hidden)]
+pub use topic::Topic;
+#[doc(hidden)]
+pub use unfencing::{UNFENCE, Unfencing};
 
 pub use super::claim::health::Verdict;
 pub use super::released::in_findings::*;

@@ -15,35 +15,35 @@ use crate::wire::{Orderable as _, SortedMap, Stamp};
 const MANY_ALIKE: usize = 4;
 
 #[derive(Debug, Clone, Default)]
-pub(crate) struct FindingOutline {
+pub struct FindingOutline {
     /// The worst first.
-    pub(crate) groups: Vec<FindingGroup>,
+    pub groups: Vec<FindingGroup>,
     /// For each finding; `None`: it is a first cause.
     links: Vec<Option<CauseLink>>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct CauseLink {
-    pub(crate) direct: usize,
-    pub(crate) first: usize,
+pub struct CauseLink {
+    pub direct: usize,
+    pub first: usize,
 }
 
 /// A finding, and those that stand under it.
 #[derive(Debug, Clone)]
-pub(crate) struct FindingGroup {
-    pub(crate) lead: usize,
-    pub(crate) members: Vec<usize>,
-    pub(crate) relation: GroupRelation,
+pub struct FindingGroup {
+    pub lead: usize,
+    pub members: Vec<usize>,
+    pub relation: GroupRelation,
     /// That of its worst finding.
-    pub(crate) severity: Severity,
+    pub severity: Severity,
     /// The title of the lead, with the size of the group.
-    pub(crate) title: Text,
+    pub title: Text,
     /// That end of the title: `; web waits for it`.
     pub(crate) size_clause: String,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum GroupRelation {
+pub enum GroupRelation {
     /// The members follow from the lead.
     Consequences,
     /// They only have its rule and severity.
@@ -80,12 +80,12 @@ impl FindingOutline {
         Self { groups, links }
     }
 
-    pub(crate) fn link(&self, position: usize) -> Option<CauseLink> {
+    pub fn link(&self, position: usize) -> Option<CauseLink> {
         self.links.get(position).copied().flatten()
     }
 
     /// The group that a finding leads.
-    pub(crate) fn group_of(&self, position: usize) -> Option<&FindingGroup> {
+    pub fn group_of(&self, position: usize) -> Option<&FindingGroup> {
         self.groups.iter().find(|group| group.lead == position)
     }
 }
@@ -118,7 +118,7 @@ impl FindingGroup {
         self.members.first().map_or(self.lead, |first| self.lead.min(*first))
     }
 
-    pub(crate) fn positions(&self) -> impl Iterator<Item = usize> {
+    pub fn positions(&self) -> impl Iterator<Item = usize> {
         core::iter::once(self.lead).chain(self.members.iter().copied())
     }
 
@@ -130,7 +130,7 @@ impl FindingGroup {
     }
 
     /// The failed or hanging action, if the lead is only its probable cause.
-    pub(crate) fn failed_action<'a>(&self, cluster: &'a Cluster) -> Option<&'a Problem> {
+    pub fn failed_action<'a>(&self, cluster: &'a Cluster) -> Option<&'a Problem> {
         let lead = &cluster.problems()[self.lead];
         let mut members = self.members.iter().map(|position| &cluster.problems()[*position]);
         let effect = members.find(|one| FAILURES.contains(&one.rule) || one.rule == Rule::OperationSlow);

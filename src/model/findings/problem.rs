@@ -9,29 +9,29 @@ use crate::wire::{Argv, NodeKey, Stamp};
 
 /// A problem of the cluster, or information about it. Its rule and its subject identify it.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Problem {
-    pub(crate) rule: Rule,
-    pub(crate) subject: Topic,
-    pub(crate) severity: Severity,
+pub struct Problem {
+    pub rule: Rule,
+    pub subject: Topic,
+    pub severity: Severity,
     /// State and cause in one line, without a full stop.
-    pub(crate) title: Text,
+    pub title: Text,
     /// The parts of the title, if it says that a resource is down.
     pub(crate) down: Option<Box<DownTitle>>,
     /// The consequence, unless the title contains it.
     meaning: Option<Text>,
     /// What the cluster itself has logged about it. A finding has it as its first evidence.
-    pub(crate) quotes: Vec<Quote>,
+    pub quotes: Vec<Quote>,
     pub(super) evidence: Vec<Evidence>,
     pub(super) since: Stamp,
-    pub(crate) steps: Vec<Fix>,
+    pub steps: Vec<Fix>,
     /// Whether the operator accepts it, so that it does not count for the verdict.
-    pub(crate) is_ignored: bool,
+    pub is_ignored: bool,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Quote {
-    pub(crate) line: Evidence,
-    pub(crate) weight: LineWeight,
+pub struct Quote {
+    pub line: Evidence,
+    pub weight: LineWeight,
     shape: String,
 }
 
@@ -89,7 +89,7 @@ impl Problem {
         }
     }
 
-    pub(crate) fn has_quote(&self, quote: &Quote) -> bool {
+    pub fn has_quote(&self, quote: &Quote) -> bool {
         self.quotes.iter().any(|own| own.shape == quote.shape)
     }
 
@@ -124,33 +124,33 @@ impl Problem {
         self.help(Remedy::Complete).steps(first).steps(by_hand)
     }
 
-    pub(crate) fn began(&self) -> Stamp {
+    pub fn began(&self) -> Stamp {
         self.since
     }
 
-    pub(crate) fn is_completable(&self) -> bool {
+    pub fn is_completable(&self) -> bool {
         self.steps.first().is_some_and(|step| step.names(|remedy| *remedy == Remedy::Complete))
     }
 
-    pub(crate) fn reports_outage_of(&self, service: &Item) -> bool {
+    pub fn reports_outage_of(&self, service: &Item) -> bool {
         self.down.iter().flat_map(|title| &title.services).any(|id| service.has_part(id))
     }
 
-    pub(crate) fn is(&self, rule: Rule, subject: &Topic) -> bool {
+    pub fn is(&self, rule: Rule, subject: &Topic) -> bool {
         self.rule == rule && self.subject == *subject
     }
 
     /// The constraint, if the problem is that it was left over.
-    pub(crate) fn left_over(&self) -> Option<&Text> {
+    pub fn left_over(&self) -> Option<&Text> {
         self.subject.constraint().filter(|_| self.rule == Rule::LeftOver)
     }
 
     /// The change of the configuration that ends it, in the syntax of pcs.
-    pub(crate) fn edit(&self) -> Option<&Argv> {
+    pub fn edit(&self) -> Option<&Argv> {
         self.steps.iter().find_map(Fix::edit_command)
     }
 
-    pub(crate) fn key(&self) -> FindingKey {
+    pub fn key(&self) -> FindingKey {
         FindingKey::of(self.rule, &self.subject)
     }
 

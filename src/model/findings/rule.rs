@@ -6,13 +6,13 @@ macro_rules! rules {
     ($($variant:ident = $id:literal,)+) => {
         /// A kind of finding. Causes come before their consequences, as findings of one severity are shown.
         #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-        pub(crate) enum Rule {
+        pub enum Rule {
             $($variant,)+
         }
 
         impl Rule {
             /// The id, which stays the same in later releases.
-            pub(crate) fn id(self) -> &'static str {
+            pub fn id(self) -> &'static str {
                 match self {
                     $(Self::$variant => $id,)+
                 }
@@ -281,7 +281,7 @@ impl Rule {
     }
 
     /// Whether its node cannot take its place again after a reboot.
-    pub(crate) fn bars_return(self) -> bool {
+    pub fn bars_return(self) -> bool {
         matches!(
             self,
             Self::CannotRejoin
@@ -298,21 +298,21 @@ impl Rule {
     }
 
     /// Whether it reports that a service, or a part of it, does not run.
-    pub(crate) fn is_stop(self) -> bool {
+    pub fn is_stop(self) -> bool {
         matches!(self, Self::ResourceDown | Self::ResourceStopped)
     }
 
     /// Whether the tables of a node contradict the cluster status.
-    pub(crate) fn is_of_tables(self) -> bool {
+    pub fn is_of_tables(self) -> bool {
         matches!(self, Self::StrayPart | Self::PartMissing | Self::ServiceUnreachable)
     }
 
-    pub(crate) fn is_node_lost(self) -> bool {
+    pub fn is_node_lost(self) -> bool {
         matches!(self, Self::NodeUnreachable | Self::NodeUnclean)
     }
 
     /// Whether it is about the state of its node, which standby, maintenance or fencing would change.
-    pub(crate) fn is_node_state(self) -> bool {
+    pub fn is_node_state(self) -> bool {
         self.is_node_unavailable()
             || self.is_node_lost()
             || matches!(

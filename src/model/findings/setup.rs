@@ -16,32 +16,33 @@ use super::{Problem, Rule, Severity, config, critical, info, quorum, warning};
 use crate::model::chain::Chains;
 use crate::model::{FenceSetup, Fix, NodeName, Remedy, ResourceId, Topic, argv, fix, own};
 
-pub(crate) use manual::ManualChange;
-pub(crate) use nodes::{BootState, CorosyncDifference, NodeFault, NodeSetup, WrongPlug, missing_unit};
+pub use manual::ManualChange;
+pub use nodes::{BootState, CorosyncDifference, NodeFault, NodeSetup};
+pub(crate) use nodes::{WrongPlug, missing_unit};
 pub(crate) use placement::{VolumePlacement, confined};
-pub(crate) use volumes::{CopyReadiness, CopySetup, VolumeFile, VolumeSetup};
+pub use volumes::{CopyReadiness, CopySetup, VolumeFile, VolumeSetup};
 
 /// The facts that the checks read.
-pub(crate) struct ClusterSetup<'a> {
-    pub(crate) fencing: &'a FenceSetup,
+pub struct ClusterSetup<'a> {
+    pub fencing: &'a FenceSetup,
     /// The name under which `stonith-enabled` is in force.
-    pub(crate) fencing_option: &'a str,
+    pub fencing_option: &'a str,
     /// The name under which `stonith-watchdog-timeout` is in force.
-    pub(crate) watchdog_option: &'a str,
-    pub(crate) ignores_quorum: bool,
-    pub(crate) voting: Voting,
+    pub watchdog_option: &'a str,
+    pub ignores_quorum: bool,
+    pub voting: Voting,
     /// Whether a corosync.conf was read, and has no knet with a key.
-    pub(crate) lacks_corosync_key: bool,
+    pub lacks_corosync_key: bool,
     /// What gives quorum to one of two nodes that starts alone.
-    pub(crate) lone_quorum: Option<LoneQuorum>,
-    pub(crate) nodes: Vec<NodeSetup>,
-    pub(crate) volumes: Vec<VolumeSetup>,
-    pub(crate) chains: Chains,
+    pub lone_quorum: Option<LoneQuorum>,
+    pub nodes: Vec<NodeSetup>,
+    pub volumes: Vec<VolumeSetup>,
+    pub chains: Chains,
 }
 
 /// How corosync.conf decides about the quorum.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Voting {
+pub enum Voting {
     Majority,
     TwoNode,
     Qdevice,
@@ -50,10 +51,10 @@ pub(crate) enum Voting {
 
 /// A setting of corosync.conf with which a node does not wait for its peer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct LoneQuorum {
-    pub(crate) key: &'static str,
-    pub(crate) value: &'static str,
-    pub(crate) safe_value: &'static str,
+pub struct LoneQuorum {
+    pub key: &'static str,
+    pub value: &'static str,
+    pub safe_value: &'static str,
 }
 
 /// Only information: the cluster works until Corosync is upgraded. A cluster with two transports splits, so all nodes change at once.
@@ -84,7 +85,7 @@ impl<'a> ClusterSetup<'a> {
     }
 
     /// The problems: first those that lose data, then those that keep a service down.
-    pub(crate) fn problems(&self) -> Vec<Problem> {
+    pub fn problems(&self) -> Vec<Problem> {
         let mut problems = fencing::check(self);
         // DRBD's handler waits for a fencing, so it comes after that.
         let of_volumes = self.volumes.iter().flat_map(volumes::check);
@@ -103,12 +104,12 @@ impl<'a> ClusterSetup<'a> {
     }
 
     /// A problem with which the fencing does harm.
-    pub(crate) fn fencing_harm(&self) -> Option<Problem> {
+    pub fn fencing_harm(&self) -> Option<Problem> {
         fencing::check(self).into_iter().map(behind_node).find(is_harm)
     }
 
     /// Whether a problem that has not stopped a service yet will do so, or will lose data, when a node fails.
-    pub(crate) fn is_latent_failure(&self, problem: &Problem) -> bool {
+    pub fn is_latent_failure(&self, problem: &Problem) -> bool {
         match problem.rule {
             _ if problem.severity == Severity::Critical => false,
             Rule::FenceLoop => is_harm(problem),
@@ -144,7 +145,7 @@ impl<'a> ClusterSetup<'a> {
     }
 
     /// The nodes of a cluster that has only two votes.
-    pub(crate) fn pair(&self) -> Option<[&NodeName; 2]> {
+    pub fn pair(&self) -> Option<[&NodeName; 2]> {
         let [one, other] = self.nodes.as_slice() else { return None };
         (self.voting != Voting::Qdevice).then_some([&one.name, &other.name])
     }
@@ -198,7 +199,7 @@ impl<'a> ClusterSetup<'a> {
 }
 
 /// Whether a problem can turn off a sound node, or lose data.
-pub(crate) fn is_harm(problem: &Problem) -> bool {
+pub fn is_harm(problem: &Problem) -> bool {
     problem.severity == Severity::Critical || (problem.rule == Rule::FenceLoop && problem.severity == Severity::Warning)
 }
 
@@ -218,7 +219,7 @@ fn behind_node(mut problem: Problem) -> Problem {
 }
 
 /// A resource whose start has failed everywhere. Pacemaker is idle then, as after a successful start.
-pub(crate) fn failed_start(id: &ResourceId) -> Problem {
+pub fn failed_start(id: &ResourceId) -> Problem {
     critical(Rule::ResourceFailed, id, format!("{id} Stopped: its start failed")).help(fix![
         "see ",
         Remedy::Logs(id.clone()),
@@ -228,7 +229,7 @@ pub(crate) fn failed_start(id: &ResourceId) -> Problem {
 }
 
 /// What an edit would be refused for. It is a warning if it keeps a resource from running.
-pub(crate) fn mistake(subject: Topic, severity: Severity, objection: &str, advice: &str) -> Problem {
+pub fn mistake(subject: Topic, severity: Severity, objection: &str, advice: &str) -> Problem {
     let title = match &subject {
         Topic::Constraint(id) => format!("constraint {id}: {objection}"),
         Topic::Resource(id) if !objection.contains(id.as_str()) => format!("{id}: {objection}"),
@@ -238,7 +239,7 @@ pub(crate) fn mistake(subject: Topic, severity: Severity, objection: &str, advic
 }
 
 /// A node that was removed from Corosync only.
-pub(crate) fn stray_node(node: &NodeName) -> Problem {
+pub fn stray_node(node: &NodeName) -> Problem {
     let title = format!(
         "{node}: in Pacemaker, but not in corosync.conf: after a cluster restart, all resources wait for its fencing"
     );

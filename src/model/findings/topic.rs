@@ -6,7 +6,7 @@ use crate::model::{Cluster, DrbdName, Feed, NodeName, ResourceId, Text};
 
 /// The subject of a finding. Its text is part of the JSON and of `--ignore`, and must stay the same in later releases.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum Topic {
+pub enum Topic {
     Cluster,
     /// The machine on which hatui runs.
     Hatui,
@@ -67,12 +67,12 @@ impl Topic {
     }
 
     /// The node, if the subject is the node itself.
-    pub(crate) fn node(&self) -> Option<&NodeName> {
+    pub fn node(&self) -> Option<&NodeName> {
         if let Self::Node(node) = self { Some(node) } else { None }
     }
 
     /// The one node on which the subject is.
-    pub(crate) fn host(&self) -> Option<&NodeName> {
+    pub fn host(&self) -> Option<&NodeName> {
         match self {
             Self::Node(node)
             | Self::Watcher { node, .. }
@@ -84,20 +84,20 @@ impl Topic {
         }
     }
 
-    pub(crate) fn resource(&self) -> Option<&ResourceId> {
+    pub fn resource(&self) -> Option<&ResourceId> {
         if let Self::Resource(resource) | Self::ResourceOn { resource, .. } = self { Some(resource) } else { None }
     }
 
-    pub(crate) fn constraint(&self) -> Option<&Text> {
+    pub fn constraint(&self) -> Option<&Text> {
         if let Self::Constraint(id) = self { Some(id) } else { None }
     }
 
-    pub(crate) fn drbd(&self) -> Option<&DrbdName> {
+    pub fn drbd(&self) -> Option<&DrbdName> {
         if let Self::Drbd { name, .. } | Self::DrbdConnection { name, .. } = self { Some(name) } else { None }
     }
 
     /// Whether the subject is on this node, or ends there.
-    pub(crate) fn involves(&self, node: &NodeName) -> bool {
+    pub fn involves(&self, node: &NodeName) -> bool {
         match self {
             Self::DrbdConnection { ends, .. } | Self::LinkBetween { ends, .. } | Self::AllLinksBetween(ends) => {
                 ends.contains(node)
@@ -107,7 +107,7 @@ impl Topic {
     }
 
     /// Whether the subject includes the Corosync link with this number between two nodes.
-    pub(crate) fn includes_link(&self, link: u32, ends: [&NodeName; 2]) -> bool {
+    pub fn includes_link(&self, link: u32, ends: [&NodeName; 2]) -> bool {
         let has_ends = ends.into_iter().all(|end| self.involves(end));
         match self {
             Self::Link(number) => *number == link,
@@ -120,7 +120,8 @@ impl Topic {
 
 impl Cluster {
     /// Whether a subject is this resource, or the DRBD resource or Remote node that it manages.
-    pub(crate) fn concerns(&self, subject: &Topic, resource: &ResourceId) -> bool {
+    #[doc(hidden)]
+    pub fn concerns(&self, subject: &Topic, resource: &ResourceId) -> bool {
         subject.resource() == Some(resource)
             || subject.drbd().is_some_and(|name| self.volume_agents().agent_of(name) == Some(resource))
             || subject.node().is_some_and(|node| node.as_str() == resource.as_str())

@@ -5,11 +5,11 @@ use super::{critical, warning};
 use crate::model::{Cluster, FenceEvent, Fix, NodeName, Problem, ResourceId, Rule, Text, argv, fix};
 
 /// The action of an unfencing, in the fence history and in a transition.
-pub(crate) const UNFENCE: &str = "on";
+pub const UNFENCE: &str = "on";
 
 /// An unfencing that has not succeeded yet.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Unfencing {
+pub struct Unfencing {
     node: NodeName,
     /// Empty if the configuration is not read.
     devices: Vec<ResourceId>,
@@ -18,7 +18,7 @@ pub(crate) struct Unfencing {
 }
 
 impl Unfencing {
-    pub(crate) fn of(cluster: &Cluster, node: &NodeName) -> Self {
+    pub fn of(cluster: &Cluster, node: &NodeName) -> Self {
         let resources = cluster.whole_cib().into_iter().flat_map(|cib| cib.configuration().resources());
         let devices = resources.filter(|one| one.is_fence_device() && one.meta("provides") == Some("unfencing"));
         let failed = cluster.state().status.as_ref().and_then(|status| status.failed_fencing(node));
@@ -30,16 +30,16 @@ impl Unfencing {
     }
 
     /// `unfencing of ha-node-1 by fence-disk`.
-    pub(crate) fn subject(&self) -> String {
+    pub fn subject(&self) -> String {
         let by = if self.devices.is_empty() { String::new() } else { format!(" by {}", list(&self.devices)) };
         format!("unfencing of {}{by}", self.node)
     }
 
-    pub(crate) fn failure(&self) -> Option<&Text> {
+    pub fn failure(&self) -> Option<&Text> {
         self.failure.as_ref()
     }
 
-    pub(crate) fn fix(&self) -> Fix {
+    pub fn fix(&self) -> Fix {
         let condition = if self.failure.is_some() { "" } else { "if it does not end, " };
         fix![
             format!("{condition}repair the action \"on\" of the device; its errors: "),

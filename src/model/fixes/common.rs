@@ -5,38 +5,38 @@ use crate::model::{NodeName, ResourceId};
 use crate::wire::Argv;
 
 impl Fix {
-    pub(crate) fn cleanup(resource: &ResourceId) -> Self {
+    pub fn cleanup(resource: &ResourceId) -> Self {
         Self::either(Remedy::Cleanup(resource.clone()), cleanup_command().args(["-r", resource.as_str()]))
     }
 
-    pub(crate) fn cleanup_on(resource: &ResourceId, node: &NodeName) -> Self {
+    pub fn cleanup_on(resource: &ResourceId, node: &NodeName) -> Self {
         let own = Remedy::CleanupOn { resource: resource.clone(), node: node.clone() };
         Self::either(own, cleanup_command().args(["-r", resource.as_str(), "-N", node.as_str()]))
     }
 
-    pub(crate) fn cleanup_node(node: &NodeName) -> Self {
+    pub fn cleanup_node(node: &NodeName) -> Self {
         Self::either(Remedy::CleanupNode, cleanup_command().args(["-N", node.as_str()]))
     }
 
     /// Unlike a cleanup, it repeats the probes, on all nodes.
-    pub(crate) fn refresh(resource: &ResourceId) -> Self {
+    pub fn refresh(resource: &ResourceId) -> Self {
         Self::either(Remedy::Refresh(resource.clone()), argv!["crm_resource", "--refresh", "-r", resource])
     }
 
-    pub(crate) fn refresh_on(resource: &ResourceId, node: &NodeName) -> Self {
+    pub fn refresh_on(resource: &ResourceId, node: &NodeName) -> Self {
         argv!["crm_resource", "--refresh", "-r", resource, "-N", node].into()
     }
 
     /// `more`: what shows the cause that must be repaired first.
-    pub(crate) fn after_repair(self, more: Remedy) -> Self {
+    pub fn after_repair(self, more: Remedy) -> Self {
         fix!["find the cause: ", more, "; after the repair: ", self]
     }
 
-    pub(crate) fn cleanup_after_repair(resource: &ResourceId) -> Self {
+    pub fn cleanup_after_repair(resource: &ResourceId) -> Self {
         Self::cleanup(resource).after_repair(Remedy::Why(resource.clone()))
     }
 
-    pub(crate) fn after_repair_of_node(self, node: &NodeName) -> Self {
+    pub fn after_repair_of_node(self, node: &NodeName) -> Self {
         self.after_repair(Remedy::Logs(ResourceId::new(node)))
     }
 
@@ -49,7 +49,7 @@ impl Fix {
         Self::either(Remedy::EndNodeMaintenance(node.clone()), command)
     }
 
-    pub(crate) fn end_cluster_maintenance() -> Self {
+    pub fn end_cluster_maintenance() -> Self {
         let command = argv!["crm_attribute", "-n", "maintenance-mode", "-v", "false"];
         Self::either(Remedy::EndClusterMaintenance, command).without_keys()
     }
@@ -68,7 +68,7 @@ impl Fix {
         )
     }
 
-    pub(crate) fn ask_why(resource: &ResourceId) -> Self {
+    pub fn ask_why(resource: &ResourceId) -> Self {
         fix!["find the cause: ", Remedy::Why(resource.clone())]
     }
 
@@ -77,13 +77,13 @@ impl Fix {
         fix![Remedy::StartCluster, format!("; or unchecked, on {node}: systemctl start {units}")]
     }
 
-    pub(crate) fn start_missing_nodes() -> Self {
+    pub fn start_missing_nodes() -> Self {
         let unchecked = "; or, without checks, run on each node: systemctl start corosync pacemaker";
         fix!["reconnect the missing nodes, or ", Remedy::StartCluster, unchecked]
     }
 
     /// The command that deletes one element. `crm_resource --clear` would also remove constraints that others have set.
-    pub(crate) fn deletion(element: &str, id: &str) -> Argv {
+    pub fn deletion(element: &str, id: &str) -> Argv {
         argv!["cibadmin", "--delete", "--xpath", format!("//{element}[@id='{id}']")]
     }
 }

@@ -6,7 +6,7 @@ use crate::wire::Argv;
 
 /// An action or a page of hatui that a fix names.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum Remedy {
+pub enum Remedy {
     Cleanup(ResourceId),
     CleanupOn {
         resource: ResourceId,
@@ -51,7 +51,7 @@ pub(crate) enum Remedy {
 
 impl Remedy {
     /// `cluster VERB NODE…`.
-    pub(crate) fn on_nodes<'n>(verb: &str, nodes: impl IntoIterator<Item = &'n str>) -> Self {
+    pub fn on_nodes<'n>(verb: &str, nodes: impl IntoIterator<Item = &'n str>) -> Self {
         Self::Action(argv!["cluster", verb].args(nodes))
     }
 

@@ -9,7 +9,7 @@ pub(super) const HIDDEN: &str = "(hidden)";
 const MOST_RULES: usize = 64;
 
 /// The condition of a rule: `site eq west and (date gt 2030-01-01 or defined pingd)`.
-pub(crate) fn condition(rule: CibElement<'_>) -> String {
+pub fn condition(rule: CibElement<'_>) -> String {
     let mut budget = MOST_RULES;
     joined_tests(rule, &mut budget)
 }

@@ -13,7 +13,7 @@ const CONTAINERS: [&str; 8] =
     ["configuration", "resources", "constraints", "nodes", "fencing-topology", "tags", "alerts", "acls"];
 
 /// The entries of the element `configuration`, or of one section. They are ordered by heading, and each precedes its members.
-pub(crate) fn entries(top: CibElement<'_>, scope: &RuleScope) -> Vec<ConfigEntry> {
+pub fn entries(top: CibElement<'_>, scope: &RuleScope) -> Vec<ConfigEntry> {
     let mut all = Vec::new();
     collect(top, None, scope, &mut all);
     all.order_by_key(|entry| entry.heading);

@@ -5,7 +5,7 @@ use crate::model::{NodeName, PacemakerStatus, Text};
 use crate::wire::{SortedMap, Stamp};
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum ValueForce {
+pub enum ValueForce {
     InForce,
     OnNodes(Vec<NodeName>),
     /// With the reason.
@@ -15,14 +15,14 @@ pub(crate) enum ValueForce {
 
 /// The nodes and the time for which rules are evaluated.
 #[derive(Default)]
-pub(crate) struct RuleScope {
+pub struct RuleScope {
     nodes: SortedMap<NodeName, NodeAttributes>,
     /// `None`: the time of the document.
     now: Option<Stamp>,
 }
 
 impl ValueForce {
-    pub(crate) fn description(&self) -> String {
+    pub fn description(&self) -> String {
         match self {
             Self::InForce => "in force".to_owned(),
             Self::OnNodes(nodes) => {
@@ -35,7 +35,7 @@ impl ValueForce {
 }
 
 impl RuleScope {
-    pub(crate) fn new(cib: CibElement<'_>, status: Option<&PacemakerStatus>, now: Option<Stamp>) -> Self {
+    pub fn new(cib: CibElement<'_>, status: Option<&PacemakerStatus>, now: Option<Stamp>) -> Self {
         let names: Vec<NodeName> = match status {
             Some(status) => status.members.iter().map(|member| member.name.clone()).collect(),
             None => cib.in_section("nodes", "node").map(|node| NodeName::new(node.get("uname"))).collect(),

@@ -20,12 +20,12 @@ mod needs;
 mod sentences;
 mod values;
 
-pub(crate) use conditions::condition;
+pub use conditions::condition;
 pub use difference::{ConfigDifference, DifferenceKind, differences};
-pub(crate) use entries::entries;
-pub(crate) use force::{RuleScope, ValueForce};
-pub(crate) use needs::{NeedDirection, NeedGraph, NeedRow, ResourceNeed};
-pub(crate) use values::ConfigValue;
+pub use entries::entries;
+pub use force::{RuleScope, ValueForce};
+pub use needs::{NeedDirection, NeedGraph, NeedRow, ResourceNeed};
+pub use values::ConfigValue;
 pub use values::ValueKind;
 
 use std::collections::BTreeMap;
@@ -79,36 +79,36 @@ states! {
 
 /// Identifies an entry. The id alone does not: a Remote node has the name of its resource.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct EntryKey {
-    pub(crate) kind: ConfigKind,
+pub struct EntryKey {
+    pub kind: ConfigKind,
     /// Of a node its name, and of the properties and defaults the name of their section.
-    pub(crate) id: Text,
+    pub id: Text,
 }
 
 /// A resource, a constraint, a node, or another part of the configuration that has a name.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct ConfigEntry {
-    pub(crate) key: EntryKey,
-    pub(crate) heading: ConfigHeading,
+pub struct ConfigEntry {
+    pub key: EntryKey,
+    pub heading: ConfigHeading,
     /// The group, clone, bundle or alert around it.
-    pub(crate) parent: Option<EntryKey>,
+    pub parent: Option<EntryKey>,
     /// The number of entries around it.
-    pub(crate) depth: usize,
+    pub depth: usize,
     /// The agent of a resource, the members of a group, the sentence of a constraint.
-    pub(crate) summary: Text,
+    pub summary: Text,
     /// The full name of the agent of a primitive or template.
-    pub(crate) agent: Option<Text>,
+    pub agent: Option<Text>,
     /// Its XML attributes that are not secret.
-    pub(crate) attributes: BTreeMap<Text, Text>,
+    pub attributes: BTreeMap<Text, Text>,
     /// Where the rules of a location constraint hold.
-    pub(crate) force: Option<ValueForce>,
-    pub(crate) values: Vec<ConfigValue>,
+    pub force: Option<ValueForce>,
+    pub values: Vec<ConfigValue>,
     /// The resources, tags, templates, roles and nodes that it names.
-    pub(crate) references: Vec<Text>,
+    pub references: Vec<Text>,
 }
 
 impl ConfigHeading {
-    pub(crate) fn title(self) -> &'static str {
+    pub fn title(self) -> &'static str {
         match self {
             Self::Resources => "Resources",
             Self::Constraints => "Constraints",
@@ -126,23 +126,23 @@ impl ConfigHeading {
 }
 
 impl ConfigKind {
-    pub(crate) fn is_resource(self) -> bool {
+    pub fn is_resource(self) -> bool {
         matches!(self, Self::Primitive | Self::FenceDevice | Self::Group | Self::Clone | Self::Bundle)
     }
 
-    pub(crate) fn is_constraint(self) -> bool {
+    pub fn is_constraint(self) -> bool {
         matches!(self, Self::Location | Self::Colocation | Self::Order | Self::Ticket)
     }
 
     /// Whether a configuration has exactly one such entry, which then needs no name.
-    pub(crate) fn is_single(self) -> bool {
+    pub fn is_single(self) -> bool {
         matches!(self, Self::Properties | Self::ResourceDefaults | Self::OperationDefaults)
     }
 }
 
 impl EntryKey {
     /// `group web`, `cluster properties`.
-    pub(crate) fn title(&self) -> String {
+    pub fn title(&self) -> String {
         if self.kind.is_single() { self.kind.word().to_owned() } else { format!("{} {}", self.kind, self.id) }
     }
 }
@@ -154,7 +154,7 @@ impl ConfigEntry {
     }
 
     /// The values that are not inherited.
-    pub(crate) fn own_values(&self) -> impl Iterator<Item = &ConfigValue> {
+    pub fn own_values(&self) -> impl Iterator<Item = &ConfigValue> {
         self.values.iter().filter(|value| value.inherited_from.is_none())
     }
 }

@@ -9,36 +9,36 @@ use crate::wire::SortedMap;
 
 /// A resource cannot run, or be promoted, without another one or without a ticket.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct ResourceNeed {
-    pub(crate) dependent: Text,
-    pub(crate) needed: Text,
+pub struct ResourceNeed {
+    pub dependent: Text,
+    pub needed: Text,
     /// `same node`, `promoted first`.
-    pub(crate) reason: String,
+    pub reason: String,
     /// The id of the constraint or group that says so.
-    pub(crate) source: Text,
+    pub source: Text,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum NeedDirection {
+pub enum NeedDirection {
     Needs,
     NeededBy,
 }
 
 /// A row of a tree.
 #[derive(Debug, Clone)]
-pub(crate) struct NeedRow<'n> {
-    pub(crate) id: &'n Text,
-    pub(crate) depth: usize,
+pub struct NeedRow<'n> {
+    pub id: &'n Text,
+    pub depth: usize,
     /// What ties it to its parent in the tree.
-    pub(crate) needs: Vec<&'n ResourceNeed>,
+    pub needs: Vec<&'n ResourceNeed>,
     /// Whether it is the last row below that parent.
-    pub(crate) is_last: bool,
+    pub is_last: bool,
     /// Whether an earlier row has the same resource, with what follows from it.
-    pub(crate) is_repeated: bool,
+    pub is_repeated: bool,
 }
 
 /// The needs in one direction.
-pub(crate) struct NeedGraph<'n> {
+pub struct NeedGraph<'n> {
     direction: NeedDirection,
     parents: SortedMap<&'n Text, &'n Text>,
     /// The needs by the outermost resource around the one at which they begin.
@@ -56,7 +56,7 @@ impl NeedDirection {
 }
 
 impl<'n> NeedGraph<'n> {
-    pub(crate) fn new(entries: &'n [ConfigEntry], needs: &'n [ResourceNeed], direction: NeedDirection) -> Self {
+    pub fn new(entries: &'n [ConfigEntry], needs: &'n [ResourceNeed], direction: NeedDirection) -> Self {
         let parents = entries.iter().filter_map(|entry| Some((&entry.key.id, &entry.parent.as_ref()?.id))).collect();
         let mut graph = Self { direction, parents, by_service: SortedMap::new() };
         for need in needs {
@@ -67,7 +67,7 @@ impl<'n> NeedGraph<'n> {
     }
 
     /// The tree of a resource, without its root. Each row precedes the rows below it.
-    pub(crate) fn tree(&self, root: &'n Text) -> Vec<NeedRow<'n>> {
+    pub fn tree(&self, root: &'n Text) -> Vec<NeedRow<'n>> {
         let mut rows = Vec::new();
         let mut seen = BTreeSet::from([root]);
         let mut used = BTreeSet::new();

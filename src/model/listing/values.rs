@@ -26,22 +26,22 @@ states! {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct ConfigValue {
-    pub(crate) kind: ValueKind,
-    pub(crate) name: Text,
+pub struct ConfigValue {
+    pub kind: ValueKind,
+    pub name: Text,
     /// `None`: it is secret.
-    pub(crate) text: Option<Text>,
+    pub text: Option<Text>,
     /// The id of its XML element; empty if it has none of its own.
-    pub(crate) id: Text,
+    pub id: Text,
     /// The template, the outer resource or the defaults that set it.
-    pub(crate) inherited_from: Option<EntryKey>,
+    pub inherited_from: Option<EntryKey>,
     /// The entry in which it is written, if it is reached through an `id-ref`.
-    pub(crate) shared_with: Option<EntryKey>,
+    pub shared_with: Option<EntryKey>,
     /// The rule of its set.
-    pub(crate) condition: Option<Text>,
+    pub condition: Option<Text>,
     /// The score of its set.
-    pub(crate) score: Option<Text>,
-    pub(crate) force: ValueForce,
+    pub score: Option<Text>,
+    pub force: ValueForce,
 }
 
 impl ConfigValue {
@@ -59,17 +59,17 @@ impl ConfigValue {
         }
     }
 
-    pub(crate) fn shown(&self) -> &str {
+    pub fn shown(&self) -> &str {
         self.text.as_deref().unwrap_or(HIDDEN)
     }
 
     /// Whether all of it is hidden, or a part such as the password in a URL.
-    pub(crate) fn has_secret(&self) -> bool {
+    pub fn has_secret(&self) -> bool {
         self.text.as_ref().is_none_or(|text| crate::secrets::has_hidden_part(text))
     }
 
     /// What stands between its name and its text.
-    pub(crate) fn separator(&self) -> &'static str {
+    pub fn separator(&self) -> &'static str {
         if matches!(self.kind, ValueKind::Operation | ValueKind::Part | ValueKind::Permission) { " " } else { " = " }
     }
 

@@ -52,7 +52,8 @@ impl Downtime {
     }
 
     /// A downtime that is known exactly.
-    pub(crate) fn from_millis(milliseconds: u64) -> Self {
+    #[doc(hidden)]
+    pub fn from_millis(milliseconds: u64) -> Self {
         Self { least_ms: milliseconds, most_ms: milliseconds }
     }
 
@@ -67,12 +68,14 @@ impl Downtime {
     }
 
     /// The likeliest value of a measurement.
-    pub(crate) fn middle(self) -> Duration {
+    #[doc(hidden)]
+    pub fn middle(self) -> Duration {
         Duration::from_millis(self.least_ms.midpoint(self.most_ms))
     }
 
     /// The figure as it is written, rounded down; `None`: only its bounds are.
-    pub(crate) fn as_shown(self) -> Option<Duration> {
+    #[doc(hidden)]
+    pub fn as_shown(self) -> Option<Duration> {
         let ms = self.figure_ms()?;
         let unit = if self.has_tenths(ms) { 100 } else { self.unit().0 };
         Some(Duration::from_millis(ms / unit * unit))
@@ -83,7 +86,8 @@ impl Downtime {
     }
 
     /// Both bounds, however close they are: `0.4–0.7 s`, `28–30 s`.
-    pub(crate) fn bounds_text(self) -> String {
+    #[doc(hidden)]
+    pub fn bounds_text(self) -> String {
         if self.most_ms < 10_000 {
             let least = self.least_ms / 100;
             let most = self.most_ms.div_ceil(100);
@@ -110,7 +114,8 @@ impl Downtime {
     }
 
     /// The figure, with its bounds if they are not close: `7.2 s`, `29 s (28–30 s)`.
-    pub(crate) fn with_bounds(self) -> String {
+    #[doc(hidden)]
+    pub fn with_bounds(self) -> String {
         if self.is_exact() || self.figure_ms().is_none() {
             self.to_string()
         } else {
@@ -158,10 +163,10 @@ impl fmt::Display for Downtime {
 
 /// One step of a recovery.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct PhaseLength {
-    pub(crate) name: &'static str,
+pub struct PhaseLength {
+    pub name: &'static str,
     /// In whole tenths of a second, as it is shown.
-    pub(crate) length: Duration,
+    pub length: Duration,
 }
 
 #[cfg(test)]

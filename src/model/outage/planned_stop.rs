@@ -17,9 +17,9 @@ pub struct LastCib {
 
 /// Who reads the texts about a cluster.
 #[derive(Debug, Clone, Copy, Default)]
-pub(crate) struct Audience {
+pub struct Audience {
     /// How far local time is ahead of UTC, in seconds.
-    pub(crate) utc_offset_s: i32,
+    pub utc_offset_s: i32,
     pub(crate) reader: FixReader,
 }
 
@@ -43,7 +43,7 @@ impl Audience {
 
 /// A stop of the whole cluster by hatui.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct PlannedStop {
+pub struct PlannedStop {
     /// The node with the newest CIB.
     pub(crate) source: NodeKey,
     /// `stopped by hatui at 15:59; O starts it`, or what is missing for that.
@@ -90,17 +90,20 @@ impl PlannedStop {
 
 impl Cluster {
     /// Whether all nodes report a stop by hatui. The screen then raises no alarm; monitoring does, because no service runs.
-    pub(crate) fn is_stopped_as_planned(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_stopped_as_planned(&self) -> bool {
         self.planned_stop().is_some_and(|stop| stop.is_complete) && self.has_problem(Rule::ClusterDown)
     }
 
     /// Whether a finding only reports that stop.
-    pub(crate) fn is_planned(&self, finding: &Finding) -> bool {
+    #[doc(hidden)]
+    pub fn is_planned(&self, finding: &Finding) -> bool {
         self.is_stopped_as_planned() && self.problem(&finding.key).is_some_and(|own| own.rule == Rule::ClusterDown)
     }
 
     /// Whether an error of a tool only says that a daemon does not run, which a planned stop explains.
-    pub(crate) fn is_due_to_stop(&self, error: &ConnectionError) -> bool {
+    #[doc(hidden)]
+    pub fn is_due_to_stop(&self, error: &ConnectionError) -> bool {
         self.planned_stop().is_some() && error.kind == ConnectionErrorKind::NotRunning
     }
 }

@@ -6,12 +6,14 @@ mod cib;
 mod copy;
 mod forecast;
 
-pub(crate) use cib::{
-    AgentAttribute, FORCED_MARK, HELD, HandlerConstraint, ManagedDrbd, PROVISIONING_STOP_ID, STOP_MARK, STOP_OPTION,
-    StopMarks, StoredCib, StoredMember, handler_constraint_id,
+pub use cib::{
+    AgentAttribute, FORCED_MARK, HELD, ManagedDrbd, PROVISIONING_STOP_ID, STOP_MARK, STOP_OPTION, StopMarks, StoredCib,
+    handler_constraint_id,
 };
-pub(crate) use copy::{DrbdFile, StoredCopy, StoredVolume, threshold};
-pub(crate) use forecast::{ForecastQuestion, Forecasts, StartedCluster};
+pub(crate) use cib::{HandlerConstraint, StoredMember};
+pub(crate) use copy::StoredVolume;
+pub use copy::{DrbdFile, StoredCopy, threshold};
+pub use forecast::{ForecastQuestion, Forecasts, StartedCluster};
 
 use crate::model::{
     Cluster, ConnectionErrorKind, DiskState, DrbdName, DrbdRole, Feed, NodeName, ResourceId, Text, View,
@@ -19,37 +21,37 @@ use crate::model::{
 use crate::wire::{SortedMap, Stamp};
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(crate) struct StoredState {
+pub struct StoredState {
     /// `None`: Pacemaker has never run here.
-    pub(crate) cib: Option<StoredCib>,
-    pub(crate) votes: StoredVotes,
+    pub cib: Option<StoredCib>,
+    pub votes: StoredVotes,
     /// `corosync.conf`, without a key. It is only compared, and never shown.
-    pub(crate) corosync_conf: String,
+    pub corosync_conf: String,
     /// The checksum of Corosync's `authkey`; `None`: there is none, or it is not read.
-    pub(crate) authkey_sum: Option<Text>,
-    pub(crate) starts_at_boot: bool,
-    pub(crate) files: SortedMap<DrbdName, DrbdFile>,
-    pub(crate) copies: SortedMap<DrbdName, StoredCopy>,
+    pub authkey_sum: Option<Text>,
+    pub starts_at_boot: bool,
+    pub files: SortedMap<DrbdName, DrbdFile>,
+    pub copies: SortedMap<DrbdName, StoredCopy>,
     /// The resources whose metadata cannot be read, with the reason.
-    pub(crate) unread: SortedMap<DrbdName, Text>,
+    pub unread: SortedMap<DrbdName, Text>,
     /// `None`: not asked.
-    pub(crate) peers: Option<PeerSigns>,
+    pub peers: Option<PeerSigns>,
 }
 
 /// What `corosync.conf` says about quorum.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub(crate) struct StoredVotes {
+pub struct StoredVotes {
     /// The votes of the qdevice; `None`: there is no qdevice.
-    pub(crate) qdevice: Option<usize>,
-    pub(crate) tie: TieRule,
-    pub(crate) waits_for_all: bool,
+    pub qdevice: Option<usize>,
+    pub tie: TieRule,
+    pub waits_for_all: bool,
     /// Whether a node has another number of votes than one.
-    pub(crate) is_weighted: bool,
+    pub is_weighted: bool,
 }
 
 /// Whether exactly half of the votes give quorum.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub(crate) enum TieRule {
+pub enum TieRule {
     #[default]
     Never,
     /// `auto_tie_breaker`.
@@ -60,7 +62,7 @@ pub(crate) enum TieRule {
 
 /// Whether some nodes that start together get quorum without help.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum OwnQuorum {
+pub enum OwnQuorum {
     Yes,
     /// If the qdevice or the tie breaker decides for them.
     Possibly,
@@ -68,12 +70,12 @@ pub(crate) enum OwnQuorum {
 }
 
 impl StoredVotes {
-    pub(crate) fn expected(self, nodes: usize) -> usize {
+    pub fn expected(self, nodes: usize) -> usize {
         nodes + self.qdevice.unwrap_or(0)
     }
 
     /// The quorum of `count` nodes of a cluster with `nodes`.
-    pub(crate) fn quorum_of(self, count: usize, nodes: usize) -> OwnQuorum {
+    pub fn quorum_of(self, count: usize, nodes: usize) -> OwnQuorum {
         let needed = if self.tie == TieRule::BothHalves { 1 } else { self.expected(nodes) / 2 + 1 };
         let may_win = self.expected(count) >= needed || (self.tie == TieRule::OneHalf && 2 * count == nodes);
         if self.waits_for_all && count < nodes {
@@ -90,33 +92,33 @@ impl StoredVotes {
 
 /// What a node finds of the others.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(crate) struct PeerSigns {
+pub struct PeerSigns {
     /// The addresses that answer a ping.
-    pub(crate) answering: Vec<Text>,
+    pub answering: Vec<Text>,
     /// The node's own addresses, which other survivors can ping.
-    pub(crate) own_addresses: Vec<Text>,
-    pub(crate) power: Vec<PowerReport>,
+    pub own_addresses: Vec<Text>,
+    pub power: Vec<PowerReport>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct PowerReport {
-    pub(crate) node: NodeName,
-    pub(crate) device: ResourceId,
+pub struct PowerReport {
+    pub node: NodeName,
+    pub device: ResourceId,
     /// `None`: the device does not answer.
-    pub(crate) is_on: Option<bool>,
+    pub is_on: Option<bool>,
 }
 
 /// A report, or why there is none.
 #[derive(Debug, Clone)]
-pub(crate) struct StoredReport {
-    pub(crate) basis: StoredBasis,
-    pub(crate) at: Stamp,
-    pub(crate) state: Result<StoredState, Text>,
+pub struct StoredReport {
+    pub basis: StoredBasis,
+    pub at: Stamp,
+    pub state: Result<StoredState, Text>,
 }
 
 /// The state of a node for which a report is valid.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct StoredBasis {
+pub struct StoredBasis {
     connected_since: Stamp,
     runs_pacemaker: Option<bool>,
     epochs: Option<[u64; 2]>,
@@ -127,14 +129,15 @@ pub(crate) struct StoredBasis {
 
 impl StoredState {
     /// Why the metadata of a resource cannot be read.
-    pub(crate) fn unread(&self, name: &DrbdName) -> Option<&Text> {
+    pub fn unread(&self, name: &DrbdName) -> Option<&Text> {
         self.unread.get(name).or_else(|| self.unread.get(&DrbdName::new("all")))
     }
 }
 
 impl View {
     /// Whether Pacemaker runs on this node; `None`: unknown.
-    pub(crate) fn runs_pacemaker(&self) -> Option<bool> {
+    #[doc(hidden)]
+    pub fn runs_pacemaker(&self) -> Option<bool> {
         match self.no_status() {
             Some(ConnectionErrorKind::NotRunning) => Some(false),
             Some(ConnectionErrorKind::Starting) => Some(true),
@@ -144,7 +147,8 @@ impl View {
     }
 
     /// Whether Corosync runs on this node; `None`: unknown.
-    pub(crate) fn runs_corosync(&self) -> Option<bool> {
+    #[doc(hidden)]
+    pub fn runs_corosync(&self) -> Option<bool> {
         if self.quorum.is_some() { Some(true) } else { self.is_not_running(Feed::Corosync).then_some(false) }
     }
 
@@ -154,7 +158,8 @@ impl View {
             .any(|((own, _), failure)| *own == feed && failure.value.kind == ConnectionErrorKind::NotRunning)
     }
 
-    pub(crate) fn stored_basis(&self) -> StoredBasis {
+    #[doc(hidden)]
+    pub fn stored_basis(&self) -> StoredBasis {
         let resources = || self.drbd.iter().flat_map(|status| status.value.resources.values());
         let own = resources().flat_map(|resource| resource.volumes.values()).map(|volume| volume.disk.clone());
         let peers = resources().flat_map(|resource| resource.peers.values()).flat_map(|peer| peer.volumes.values());
@@ -170,17 +175,20 @@ impl View {
 
 impl Cluster {
     /// The nodes that hatui is connected to.
-    pub(crate) fn connected(&self) -> impl Iterator<Item = (&NodeName, &View)> {
+    #[doc(hidden)]
+    pub fn connected(&self) -> impl Iterator<Item = (&NodeName, &View)> {
         let views = self.views().values().filter(|view| view.is_connected());
         views.filter_map(|view| Some((view.name()?, view)))
     }
 
-    pub(crate) fn connected_view(&self, node: &NodeName) -> Option<&View> {
+    #[doc(hidden)]
+    pub fn connected_view(&self, node: &NodeName) -> Option<&View> {
         self.connected().find(|(name, _)| *name == node).map(|(_, view)| view)
     }
 
     /// The valid report of a node.
-    pub(crate) fn stored(&self, node: &NodeName) -> Option<&StoredReport> {
+    #[doc(hidden)]
+    pub fn stored(&self, node: &NodeName) -> Option<&StoredReport> {
         let basis = self.connected_view(node)?.stored_basis();
         self.stored.get(node).filter(|report| report.basis == basis)
     }

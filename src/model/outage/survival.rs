@@ -9,36 +9,36 @@ use crate::model::{CibVersion, DrbdName, LeftoverKind, NodeName};
 use crate::wire::{SortedMap, Stamp};
 
 /// The cluster option with the record.
-pub(crate) const SURVIVAL_OPTION: &str = "hatui-survived";
+pub const SURVIVAL_OPTION: &str = "hatui-survived";
 
 /// Follows a quorum option that `survive` has turned off in a DRBD resource file, before its old value.
-pub(crate) const SUSPENDED_MARK: &str = "# hatui-survive: was";
+pub const SUSPENDED_MARK: &str = "# hatui-survive: was";
 
 /// The minutes from 1970 to 2026. No counter that people raise is that high.
 const FIRST_MINUTE: u64 = 29_453_760;
 
 /// Who survived, when, and what was forced. Later releases may add keys, which this one passes over.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(crate) struct Survival {
-    pub(crate) at: Option<Stamp>,
-    pub(crate) nodes: BTreeSet<NodeName>,
-    pub(crate) dead: BTreeSet<NodeName>,
+pub struct Survival {
+    pub at: Option<Stamp>,
+    pub nodes: BTreeSet<NodeName>,
+    pub dead: BTreeSet<NodeName>,
     /// The volumes that only the survivors may promote, with what was known of their copy.
-    pub(crate) copies: SortedMap<DrbdName, CopyAge>,
+    pub copies: SortedMap<DrbdName, CopyAge>,
     /// The volumes whose DRBD quorum is off in the files of the survivors.
-    pub(crate) without_quorum: BTreeSet<DrbdName>,
+    pub without_quorum: BTreeSet<DrbdName>,
 }
 
 /// What is known of a copy, compared with those that cannot be read. The worst is the greatest.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum CopyAge {
+pub enum CopyAge {
     Current,
     PossiblyOld,
     Old,
 }
 
 impl CopyAge {
-    pub(crate) fn description(self) -> &'static str {
+    pub fn description(self) -> &'static str {
         match self {
             Self::Current => "current",
             Self::PossiblyOld => "possibly old",
@@ -61,7 +61,7 @@ impl CopyAge {
 
 impl Survival {
     /// Reads the value of the option.
-    pub(crate) fn parse(value: &str) -> Self {
+    pub fn parse(value: &str) -> Self {
         let mut survival = Self::default();
         for (key, list) in value.split_whitespace().filter_map(|pair| pair.split_once('=')) {
             let items = list.split(',').filter(|item| !item.is_empty());
@@ -93,7 +93,7 @@ impl Survival {
     }
 
     /// Who and when: `ha-node-1 survived without ha-node-2 at 2026-12-27 03:00:00Z`.
-    pub(crate) fn summary(&self) -> String {
+    pub fn summary(&self) -> String {
         let who = if self.nodes.is_empty() { "a node".to_owned() } else { joined(&self.nodes, ", ") };
         let without = if self.dead.is_empty() { "the others".to_owned() } else { joined(&self.dead, ", ") };
         let when = self.at.map_or_else(String::new, |at| format!(" at {}", at.utc()));
@@ -121,7 +121,8 @@ impl fmt::Display for Survival {
 
 impl CibVersion {
     /// When hatui let this CIB outrank those of absent nodes: it sets `admin_epoch` to the minutes since 1970.
-    pub(crate) fn raised_at(self) -> Option<Stamp> {
+    #[doc(hidden)]
+    pub fn raised_at(self) -> Option<Stamp> {
         (FIRST_MINUTE..2 * FIRST_MINUTE).contains(&self.admin_epoch).then(|| Stamp::from_secs(self.admin_epoch * 60))
     }
 }

@@ -64,7 +64,7 @@ pub struct AdvisedAction {
 
 /// What a node can be asked about its agents.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum AgentQuestion {
+pub enum AgentQuestion {
     /// By the full name: `ocf:heartbeat:IPaddr2`, `stonith:fence_ipmilan`, `systemd:nginx`.
     Metadata(String),
     Installed,
@@ -73,16 +73,16 @@ pub(crate) enum AgentQuestion {
 
 /// Why an [`AgentQuestion`] has no answer.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum AgentFailure {
+pub enum AgentFailure {
     NotInstalled,
     Unknown(Text),
 }
 
 /// The answers so far. Each accessor returns `None` until the node has answered.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Agents {
-    pub(crate) described: SortedMap<AgentQuestion, Result<Arc<AgentMetadata>, AgentFailure>>,
-    pub(crate) installed: Option<Result<Arc<[Text]>, AgentFailure>>,
+pub struct Agents {
+    pub described: SortedMap<AgentQuestion, Result<Arc<AgentMetadata>, AgentFailure>>,
+    pub installed: Option<Result<Arc<[Text]>, AgentFailure>>,
 }
 
 impl AgentMetadata {
@@ -92,7 +92,7 @@ impl AgentMetadata {
 }
 
 impl Agents {
-    pub(crate) fn has_answer(&self, question: &AgentQuestion) -> bool {
+    pub fn has_answer(&self, question: &AgentQuestion) -> bool {
         if *question == AgentQuestion::Installed {
             self.installed.is_some()
         } else {
@@ -100,17 +100,17 @@ impl Agents {
         }
     }
 
-    pub(crate) fn metadata(&self, agent: &str) -> Option<Result<&AgentMetadata, &AgentFailure>> {
+    pub fn metadata(&self, agent: &str) -> Option<Result<&AgentMetadata, &AgentFailure>> {
         self.described.get(&AgentQuestion::Metadata(agent.to_owned())).map(Result::as_deref)
     }
 
     /// The full names of all agents and systemd services, in order.
-    pub(crate) fn installed(&self) -> Option<Result<&[Text], &AgentFailure>> {
+    pub fn installed(&self) -> Option<Result<&[Text], &AgentFailure>> {
         self.installed.as_ref().map(Result::as_deref)
     }
 
     /// The options that the Pacemaker of the cluster knows.
-    pub(crate) fn cluster_options(&self) -> Option<Result<&AgentMetadata, &AgentFailure>> {
+    pub fn cluster_options(&self) -> Option<Result<&AgentMetadata, &AgentFailure>> {
         self.described.get(&AgentQuestion::ClusterOptions).map(Result::as_deref)
     }
 }

@@ -13,10 +13,12 @@ pub const LEASE_PREFIX: &str = "hatui-move-";
 
 /// The target role of a resource that hatui stops only for a restart or a deletion. Pacemaker ignores the case, so the spelling is
 /// the mark: it is written and removed with the stop itself, the status shows it, and the stop of any other tool replaces it.
-pub(crate) const TEMPORARY_STOP: &str = "STOPPED";
+#[doc(hidden)]
+pub const TEMPORARY_STOP: &str = "STOPPED";
 
 /// The prefix of the ids of the constraints that DRBD's fence handler creates.
-pub(crate) const HANDLER_PREFIX: &str = "drbd-fence-by-handler-";
+#[doc(hidden)]
+pub const HANDLER_PREFIX: &str = "drbd-fence-by-handler-";
 
 /// The lifetime of a temporary constraint that hatui cannot remove.
 pub const LEASE_LIFETIME: Duration = Duration::from_hours(1);
@@ -43,7 +45,8 @@ pub struct Location {
 
 impl Location {
     /// The DRBD resource that this constraint of DRBD's handler protects. Its id ends with that name and the id of the clone.
-    pub(crate) fn fenced_drbd(&self) -> Option<&str> {
+    #[doc(hidden)]
+    pub fn fenced_drbd(&self) -> Option<&str> {
         let names = self.id.strip_prefix(HANDLER_PREFIX)?;
         Some(names.strip_suffix(&format!("-{}", self.resource.as_ref()?)).unwrap_or(names))
     }

@@ -12,15 +12,15 @@ use crate::wire::{SortedMap, Stamp};
 const MARGIN_S: u64 = 5;
 
 #[derive(Debug, Clone, Default)]
-pub(crate) struct FailureDetails {
-    pub(crate) journals: SortedMap<LogKey, UnitJournal>,
-    pub(crate) logs: SortedMap<LogKey, AgentLog>,
-    pub(crate) operations: RecordedOperations,
+pub struct FailureDetails {
+    pub journals: SortedMap<LogKey, UnitJournal>,
+    pub logs: SortedMap<LogKey, AgentLog>,
+    pub operations: RecordedOperations,
 }
 
 /// The journal of a unit at the time of its failure.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum UnitJournal {
+pub enum UnitJournal {
     /// The first error, and the last one if that is another.
     Errors(Vec<Text>),
     /// It has no error, and ends with this line.
@@ -31,7 +31,7 @@ pub(crate) enum UnitJournal {
 
 /// From the status section of the CIB.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct RecordedOperations {
+pub struct RecordedOperations {
     pub(crate) exit_reasons: SortedMap<LogKey, Text>,
     /// The last operation of each node, in seconds since 1970. A fencing erases the operations of a node, and a clean stop keeps them.
     pub(crate) last: SortedMap<NodeName, u64>,
@@ -53,33 +53,38 @@ impl UnitJournal {
 
 impl Failure {
     /// The time in which its cause lies, in seconds since 1970 by the clock of its node.
-    pub(crate) fn period(&self) -> Option<RangeInclusive<u64>> {
+    #[doc(hidden)]
+    pub fn period(&self) -> Option<RangeInclusive<u64>> {
         let at = self.epoch()?;
         let margin = self.exec_ms.unwrap_or(0) / 1000 + MARGIN_S;
         // A monitor finds what has happened since the one before it.
         Some(at.saturating_sub(margin + self.interval_ms.unwrap_or(0) / 1000)..=at.saturating_add(margin))
     }
 
-    pub(crate) fn key(&self) -> LogKey {
+    #[doc(hidden)]
+    pub fn key(&self) -> LogKey {
         LogKey::of_resource(&self.resource, &self.node)
     }
 }
 
 impl Cluster {
     /// When an operation failed, by hatui's clock.
-    pub(crate) fn time_of_failure(&self, failure: &Failure) -> Option<Stamp> {
+    #[doc(hidden)]
+    pub fn time_of_failure(&self, failure: &Failure) -> Option<Stamp> {
         Some(self.by_clock_of(&failure.node, failure.epoch()?))
     }
 
     /// A failure with the agent's reason, which the status lacks for a probe.
-    pub(crate) fn with_exit_reason(&self, failure: &Failure) -> Failure {
+    #[doc(hidden)]
+    pub fn with_exit_reason(&self, failure: &Failure) -> Failure {
         let recorded = self.failure_details.operations.exit_reasons.get(&failure.key());
         let recorded = recorded.filter(|_| failure.task.as_deref() == Some("probe"));
         Failure { reason: failure.reason.as_ref().or(recorded).cloned(), ..failure.clone() }
     }
 
     /// The unit of a failed resource, if it is only an umbrella.
-    pub(crate) fn umbrella_of(&self, failure: &Failure) -> Option<&UmbrellaUnit> {
+    #[doc(hidden)]
+    pub fn umbrella_of(&self, failure: &Failure) -> Option<&UmbrellaUnit> {
         self.readiness().inspection.umbrellas.get(&failure.resource)
     }
 
@@ -97,7 +102,8 @@ impl Cluster {
     }
 
     /// The newest fencing of a node, if it succeeded and nothing shows that the node has been a member since.
-    pub(crate) fn standing_fencing(&self, node: &NodeName) -> Option<&FenceEvent> {
+    #[doc(hidden)]
+    pub fn standing_fencing(&self, node: &NodeName) -> Option<&FenceEvent> {
         let status = self.state().status.as_ref()?;
         let mut events =
             status.fencing.as_ref()?.iter().filter(|event| event.target == *node && event.action != UNFENCE);
@@ -108,13 +114,15 @@ impl Cluster {
 
     /// The fencing that a device has failed at, while none of that node has succeeded since. Without a delegate no device was tried, and
     /// the present lists of the devices are the better evidence.
-    pub(crate) fn standing_fence_failure(&self, node: &NodeName) -> Option<&FenceEvent> {
+    #[doc(hidden)]
+    pub fn standing_fence_failure(&self, node: &NodeName) -> Option<&FenceEvent> {
         let failed = self.state().status.as_ref()?.failed_fencing(node)?;
         (failed.delegate.is_some() && failed.action != UNFENCE).then_some(failed)
     }
 
     /// The operation of another service that the recovery of a resource waits for: Pacemaker plans again only when all have ended.
-    pub(crate) fn awaited_operation(&self, id: &ResourceId) -> Option<String> {
+    #[doc(hidden)]
+    pub fn awaited_operation(&self, id: &ResourceId) -> Option<String> {
         let items = &self.state().status.as_ref()?.resources;
         let (own, others): (Vec<_>, Vec<_>) =
             items.iter().partition(|item| item.primitives().any(|part| part.id == *id));
@@ -125,7 +133,8 @@ impl Cluster {
         Some(format!("its recovery waits for {}, which is {} on {}", part.id, part.role, part.on.first()?))
     }
 
-    pub(crate) fn time_of_fencing(&self, event: &FenceEvent) -> Option<Stamp> {
+    #[doc(hidden)]
+    pub fn time_of_fencing(&self, event: &FenceEvent) -> Option<Stamp> {
         Some(self.by_clock_of(event.delegate.as_ref().unwrap_or(&event.target), event.completed_epoch?))
     }
 

@@ -6,29 +6,29 @@ use crate::wire::{SortedMap, Stamp};
 
 /// The location constraints of each resource.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(crate) struct LocationIndex(pub(crate) SortedMap<ResourceId, Vec<LocationUse>>);
+pub struct LocationIndex(pub SortedMap<ResourceId, Vec<LocationUse>>);
 
 /// How a location constraint names a resource.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct LocationUse {
-    pub(crate) constraint: Text,
+pub struct LocationUse {
+    pub constraint: Text,
     /// That of its resource set, or else that of the constraint.
     pub(crate) role: Option<Role>,
     /// That of its resource set, or else that of the constraint.
     pub(crate) score: Option<Score>,
-    pub(crate) submatches: Vec<Text>,
+    pub submatches: Vec<Text>,
 }
 
 /// What a location constraint, or one of its rules, gives a node.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct LocationScore {
-    pub(crate) constraint: Text,
-    pub(crate) rule: Option<Text>,
+pub struct LocationScore {
+    pub constraint: Text,
+    pub rule: Option<Text>,
     /// `None`: it does not select the node.
-    pub(crate) score: Result<Option<Score>, MissingInput>,
-    pub(crate) is_for_promotion: bool,
+    pub score: Result<Option<Score>, MissingInput>,
+    pub is_for_promotion: bool,
     /// `resource-discovery=exclusive`: the resource runs only on nodes that such a constraint selects.
-    pub(crate) is_exclusive: bool,
+    pub is_exclusive: bool,
 }
 
 impl LocationIndex {
@@ -110,12 +110,14 @@ fn score_of(rule: CibElement<'_>, inputs: &RuleInputs<'_>) -> Result<Score, Miss
 
 impl Cluster {
     /// The entry of a resource, or of an instance of it; `None`: the configuration is not read, or Pacemaker makes the resource itself.
-    pub(crate) fn configured_resource(&self, id: &ResourceId) -> Option<CibElement<'_>> {
+    #[doc(hidden)]
+    pub fn configured_resource(&self, id: &ResourceId) -> Option<CibElement<'_>> {
         self.whole_cib()?.root().section("resources")?.find(id.without_instance())
     }
 
     /// The scores of the constraints that name this very resource; empty if the configuration is not read.
-    pub(crate) fn location_scores(&self, id: &ResourceId, node: &NodeName, now: Stamp) -> Vec<LocationScore> {
+    #[doc(hidden)]
+    pub fn location_scores(&self, id: &ResourceId, node: &NodeName, now: Stamp) -> Vec<LocationScore> {
         let Some((resource, rules)) = self.configured_resource(id).zip(self.readiness().rules()) else {
             return Vec::new();
         };

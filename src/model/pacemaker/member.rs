@@ -110,7 +110,8 @@ impl NodeState {
 
 impl Member {
     /// Whether it runs Corosync itself, unlike a Remote or guest node.
-    pub(crate) fn is_cluster_node(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_cluster_node(&self) -> bool {
         matches!(self.kind, NodeKind::Member | NodeKind::Other(_))
     }
 

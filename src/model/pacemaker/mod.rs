@@ -3,15 +3,15 @@
 #[doc(hidden)]
 pub mod agents;
 pub(super) mod config;
-pub(crate) mod failure_details;
+pub mod failure_details;
 pub(super) mod guests;
-pub(crate) mod locations;
+pub mod locations;
 pub(super) mod member;
 pub(super) mod options;
 mod outlook;
 pub(super) mod placement_rules;
 pub(crate) mod program_lines;
-pub(crate) mod quotations;
+pub mod quotations;
 pub(super) mod resource;
 pub(super) mod resource_index;
 pub(super) mod restrictions;
@@ -20,4 +20,4 @@ pub(super) mod simulation;
 pub(super) mod status;
 pub(super) mod tickets;
 pub(super) mod transition;
-pub(crate) mod tree;
+pub mod tree;

@@ -13,18 +13,18 @@ const RENAMED: [(&str, &str); 6] = [
 ];
 
 /// The names of the option with this old name, in the order in which Pacemaker looks for them.
-pub(crate) fn option_names(name: &str) -> impl Iterator<Item = &str> {
+pub fn option_names(name: &str) -> impl Iterator<Item = &str> {
     let renamed = RENAMED.into_iter().find(|(old, _)| *old == name);
     renamed.map(|(_, new)| new).into_iter().chain([name])
 }
 
 /// The old name of an option that was renamed, or else its only name.
-pub(crate) fn old_option_name(name: &str) -> &str {
+pub fn old_option_name(name: &str) -> &str {
     RENAMED.into_iter().find(|(_, new)| *new == name).map_or(name, |(old, _)| old)
 }
 
 /// The name under which the option with this old name takes effect: Pacemaker ignores the old name once the new one is set.
-pub(crate) fn option_name_in_force(name: &str, is_set: impl Fn(&str) -> bool) -> &str {
+pub fn option_name_in_force(name: &str, is_set: impl Fn(&str) -> bool) -> &str {
     option_names(name).find(|name| is_set(name)).unwrap_or(name)
 }
 
@@ -35,7 +35,8 @@ pub(in crate::model) fn option_in<'a>(options: &'a [ClusterOption], name: &str) 
 
 impl Cluster {
     /// The value of a cluster option in the CIB, by its old name; `None`: it is not set, or the options are unknown.
-    pub(crate) fn option(&self, name: &str) -> Option<&Text> {
+    #[doc(hidden)]
+    pub fn option(&self, name: &str) -> Option<&Text> {
         let of_source = self.source().and_then(|view| view.options.as_ref());
         let of_all = self.views().values().filter_map(|view| view.options.as_ref());
         let options = of_source.or_else(|| of_all.max_by_key(|options| options.since))?;
@@ -43,12 +44,14 @@ impl Cluster {
     }
 
     /// The name that a command must use for the option with this old name.
-    pub(crate) fn option_name<'n>(&self, name: &'n str) -> &'n str {
+    #[doc(hidden)]
+    pub fn option_name<'n>(&self, name: &'n str) -> &'n str {
         option_name_in_force(name, |name| self.option(name).is_some())
     }
 
     /// Whether a lost node counts as reset by its watchdog after a time: diskless SBD.
-    pub(crate) fn has_watchdog_fencing(&self) -> bool {
+    #[doc(hidden)]
+    pub fn has_watchdog_fencing(&self) -> bool {
         self.option("stonith-watchdog-timeout").is_some_and(|value| is_nonzero(value))
     }
 }

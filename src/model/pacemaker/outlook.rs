@@ -10,16 +10,17 @@ use crate::wire::Stamp;
 const LOOP: u32 = 3;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct FailureOutlook {
+pub struct FailureOutlook {
     /// Whole sentences, without the last full stop.
-    pub(crate) text: String,
+    pub text: String,
     /// What ends a loop of restarts.
-    pub(crate) fix: Option<Fix>,
+    pub fix: Option<Fix>,
 }
 
 impl Cluster {
     /// `None`: the failure has no fail count, or Pacemaker does not decide by it.
-    pub(crate) fn outlook(&self, failure: &Failure, now: Stamp) -> Option<FailureOutlook> {
+    #[doc(hidden)]
+    pub fn outlook(&self, failure: &Failure, now: Stamp) -> Option<FailureOutlook> {
         let (id, node) = (&failure.resource, &failure.node);
         let status = self.state().status.as_ref()?;
         let entry = status.fail_counts.iter().find(|entry| failure.is_of(&entry.resource) && entry.node == *node)?;

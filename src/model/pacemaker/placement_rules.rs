@@ -6,18 +6,18 @@ use crate::model::{Colocation, DrbdName, MetaAttributes, NodeName, ResourceId, S
 use crate::wire::SortedMap;
 
 /// Amounts by the name of a utilization attribute: `cpu`, `memory`.
-pub(crate) type Utilization = SortedMap<Text, u64>;
+pub type Utilization = SortedMap<Text, u64>;
 
 /// Rules, tickets and capacities.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(crate) struct PlacementRules {
+pub struct PlacementRules {
     /// The location constraints, by their own ids and by those of their rules: the status names a ban by either.
-    pub(crate) locations: SortedMap<Text, LocationRule>,
-    pub(crate) located: super::locations::LocationIndex,
-    pub(crate) tickets: Vec<TicketRule>,
+    pub locations: SortedMap<Text, LocationRule>,
+    pub located: super::locations::LocationIndex,
+    pub tickets: Vec<TicketRule>,
     /// What each primitive needs; empty unless `placement-strategy` considers it.
-    pub(crate) needs: SortedMap<ResourceId, Utilization>,
-    pub(crate) capacities: SortedMap<NodeName, Utilization>,
+    pub needs: SortedMap<ResourceId, Utilization>,
+    pub capacities: SortedMap<NodeName, Utilization>,
     /// The DRBD resource that each primitive manages.
     pub(crate) drbd_resources: SortedMap<ResourceId, DrbdName>,
     pub(crate) meta: MetaAttributes,
@@ -26,27 +26,27 @@ pub(crate) struct PlacementRules {
     /// The `on-fail` of `op_defaults`.
     pub(crate) default_on_fail: Option<Text>,
     /// What the resource sets say about starts.
-    pub(crate) of_sets: Dependencies,
+    pub of_sets: Dependencies,
     /// What must hold for a promotion.
-    pub(crate) of_promotions: Dependencies,
+    pub of_promotions: Dependencies,
     pub(crate) by_attribute: Vec<AttributeColocation>,
 }
 
 /// Constraints as pairs of resources.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(crate) struct Dependencies {
-    pub(crate) colocations: Vec<Colocation>,
+pub struct Dependencies {
+    pub colocations: Vec<Colocation>,
     /// Of each list, one order is enough.
-    pub(crate) orders: Vec<Vec<StartOrder>>,
+    pub orders: Vec<Vec<StartOrder>>,
     /// The ids of the constraints that these come from.
-    pub(crate) constraints: BTreeSet<Text>,
+    pub constraints: BTreeSet<Text>,
 }
 
 /// A mandatory colocation on nodes with the same value of an attribute.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct AttributeColocation {
-    pub(crate) rule: Colocation,
-    pub(crate) attribute: Text,
+pub struct AttributeColocation {
+    pub rule: Colocation,
+    pub attribute: Text,
 }
 
 impl Dependencies {
@@ -58,27 +58,27 @@ impl Dependencies {
 
 impl PlacementRules {
     /// What the cluster does after an operation has failed; `None`: Pacemaker's default.
-    pub(crate) fn on_fail_of(&self, id: &ResourceId, task: &str) -> Option<&Text> {
+    pub fn on_fail_of(&self, id: &ResourceId, task: &str) -> Option<&Text> {
         self.on_fail.get(id).and_then(|tasks| tasks.get(task)).or(self.default_on_fail.as_ref())
     }
 }
 
 /// A location constraint, or one of its rules.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct LocationRule {
-    pub(crate) constraint: Text,
+pub struct LocationRule {
+    pub constraint: Text,
     /// A node attribute that gives its score, or that it tests and that agents set; `None`: it depends on the configuration only.
-    pub(crate) variable: Option<Text>,
+    pub variable: Option<Text>,
     /// Its expressions: `site eq west or date gt 2030-01-01`; `None`: it names a node.
-    pub(crate) condition: Option<Text>,
+    pub condition: Option<Text>,
 }
 
 /// A constraint that makes resources depend on a ticket.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct TicketRule {
-    pub(crate) constraint: Text,
-    pub(crate) ticket: Text,
-    pub(crate) resources: Vec<ResourceId>,
+pub struct TicketRule {
+    pub constraint: Text,
+    pub ticket: Text,
+    pub resources: Vec<ResourceId>,
     /// Whether only their promotion depends on it.
     pub(crate) promoted: bool,
     /// `loss-policy=freeze`: without the ticket, the resources that run are blocked.

@@ -14,7 +14,7 @@ const PAUSE_S: u64 = 15;
 const NOT_RUNNING: u32 = 7;
 
 #[derive(Debug, Clone)]
-pub(crate) struct ProgramLines {
+pub struct ProgramLines {
     pub(crate) path: Text,
     /// `false`: each line has the time of the file.
     pub(crate) has_times: bool,

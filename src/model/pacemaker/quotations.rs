@@ -15,7 +15,7 @@ pub(super) const MOST_LINES: usize = 10;
 
 /// What has run.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum AgentSubject {
+pub enum AgentSubject {
     Resource(ResourceId),
     FenceDevice(ResourceId),
     /// The scheduler, which has had this node fenced.
@@ -27,52 +27,52 @@ pub(crate) enum AgentSubject {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct LogKey {
-    pub(crate) subject: AgentSubject,
-    pub(crate) node: NodeName,
+pub struct LogKey {
+    pub subject: AgentSubject,
+    pub node: NodeName,
 }
 
 /// What one node has logged about one subject.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct AgentLog {
+pub struct AgentLog {
     /// The oldest first.
-    pub(crate) runs: Vec<AgentRun>,
-    pub(crate) of_program: Option<ProgramLines>,
-    pub(crate) decisions: Vec<FenceDecision>,
+    pub runs: Vec<AgentRun>,
+    pub of_program: Option<ProgramLines>,
+    pub decisions: Vec<FenceDecision>,
     /// Whether the login may read neither the file nor the journal.
-    pub(crate) is_denied: bool,
-    pub(crate) read_at: Stamp,
+    pub is_denied: bool,
+    pub read_at: Stamp,
 }
 
 #[derive(Debug, Clone)]
-pub(crate) struct AgentRun {
-    pub(crate) task: Text,
-    pub(crate) end: RunEnd,
+pub struct AgentRun {
+    pub task: Text,
+    pub end: RunEnd,
     pub(crate) lines: Vec<LoggedLine>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum RunEnd {
+pub enum RunEnd {
     Good,
     Failed,
     Open,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct LoggedLine {
+pub struct LoggedLine {
     /// The program, or the file.
-    pub(crate) writer: Text,
-    pub(crate) text: Text,
+    pub writer: Text,
+    pub text: Text,
     /// What its repetitions share.
-    pub(crate) shape: String,
-    pub(crate) weight: LineWeight,
+    pub shape: String,
+    pub weight: LineWeight,
     /// Its time by the clock of its node; `None`: that of its operation.
     pub(crate) epoch: Option<u64>,
 }
 
 /// How much a line tells about a failure.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum LineWeight {
+pub enum LineWeight {
     Routine,
     Warning,
     /// It follows any failure.
@@ -91,13 +91,13 @@ impl LoggedLine {
     }
 
     /// `mysql(db): no such file`.
-    pub(crate) fn quote(&self) -> String {
+    pub fn quote(&self) -> String {
         format!("{}: {}", self.writer, self.text)
     }
 }
 
 /// At most `most` of some lines, in their order: the heaviest, and of equal ones the first, because later errors follow from it.
-pub(crate) fn heaviest<T>(lines: Vec<T>, most: usize, weight: impl Fn(&T) -> LineWeight) -> Vec<T> {
+pub fn heaviest<T>(lines: Vec<T>, most: usize, weight: impl Fn(&T) -> LineWeight) -> Vec<T> {
     let mut numbered: Vec<_> = lines.into_iter().enumerate().collect();
     numbered.order_by_key(|(_, line)| core::cmp::Reverse(weight(line)));
     numbered.truncate(most);
@@ -107,7 +107,7 @@ pub(crate) fn heaviest<T>(lines: Vec<T>, most: usize, weight: impl Fn(&T) -> Lin
 
 impl AgentRun {
     /// Its lines, less what a good one among `all` runs of its subject writes too.
-    pub(crate) fn unusual_lines<'a>(&self, all: impl Iterator<Item = &'a Self>) -> Vec<LoggedLine> {
+    pub fn unusual_lines<'a>(&self, all: impl Iterator<Item = &'a Self>) -> Vec<LoggedLine> {
         // A stop can succeed, and yet repeat the error of the start before it.
         let usual = all.filter(|other| other.end == RunEnd::Good).flat_map(|good| {
             good.lines.iter().filter(|line| good.task == self.task || line.weight == LineWeight::Routine)
@@ -119,18 +119,19 @@ impl AgentRun {
 }
 
 impl LogKey {
-    pub(crate) fn of_daemons(node: &NodeName) -> Self {
+    pub fn of_daemons(node: &NodeName) -> Self {
         Self { subject: AgentSubject::Daemons, node: node.clone() }
     }
 
-    pub(crate) fn of_resource(resource: &ResourceId, node: &NodeName) -> Self {
+    pub fn of_resource(resource: &ResourceId, node: &NodeName) -> Self {
         Self { subject: AgentSubject::Resource(ResourceId::new(resource.without_instance())), node: node.clone() }
     }
 }
 
 impl Cluster {
     /// What a failed operation adds to its exit reason.
-    pub(crate) fn quotation_of(&self, failure: &Failure) -> Vec<LoggedLine> {
+    #[doc(hidden)]
+    pub fn quotation_of(&self, failure: &Failure) -> Vec<LoggedLine> {
         let task = match failure.task.as_deref() {
             Some("monitor") if failure.interval_ms == Some(0) => "probe",
             task => task.unwrap_or_default(),
@@ -147,7 +148,8 @@ impl Cluster {
         lines
     }
 
-    pub(crate) fn log_key(&self, failure: &Failure) -> LogKey {
+    #[doc(hidden)]
+    pub fn log_key(&self, failure: &Failure) -> LogKey {
         let mut parts = self.state().status.iter().flat_map(|status| status.primitives());
         let recorded = || self.last_known_cib()?.configuration().find(&failure.resource);
         match parts.find(|part| part.is_fence_device() && failure.is_of(&part.id)) {

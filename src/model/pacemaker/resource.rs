@@ -39,7 +39,8 @@ impl Role {
 
 impl ResourceId {
     /// The id in the configuration: `db` for the numbered instance `db:0`.
-    pub(crate) fn without_instance(&self) -> &str {
+    #[doc(hidden)]
+    pub fn without_instance(&self) -> &str {
         self.split_once(':').map_or(self.as_str(), |(configured, _)| configured)
     }
 }
@@ -80,19 +81,22 @@ impl Item {
     }
 
     /// Whether it is a clone whose instances can be promoted.
-    pub(crate) fn is_promotable(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_promotable(&self) -> bool {
         matches!(self, Self::Clone(set) if set.promotable)
     }
 
     /// Whether it is a promotable clone or bundle. The status shows that of a bundle only by the roles of its instances.
-    pub(crate) fn has_roles(&self) -> bool {
+    #[doc(hidden)]
+    pub fn has_roles(&self) -> bool {
         let roles = [Role::Promoted, Role::Unpromoted, Role::Promoting, Role::Demoting];
         self.is_promotable()
             || (matches!(self, Self::Bundle(_)) && self.primitives().any(|part| roles.contains(&part.role)))
     }
 
     /// The node of a service that runs on exactly one. Of a clone only the promoted instance counts.
-    pub(crate) fn only_node(&self) -> Option<&NodeName> {
+    #[doc(hidden)]
+    pub fn only_node(&self) -> Option<&NodeName> {
         let serves = |part: &&Primitive| match self {
             Self::Clone(_) => part.role == Role::Promoted,
             Self::Primitive(_) | Self::Group(_) | Self::Bundle(_) => !part.is_fence_device(),
@@ -160,17 +164,20 @@ pub struct Primitive {
 
 impl Primitive {
     /// Whether its `target-role` lets it run.
-    pub(crate) fn is_enabled(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_enabled(&self) -> bool {
         self.target != Some(Role::Stopped)
     }
 
     /// Whether it is active on more than one node; during a live migration, on more than its source and its target.
-    pub(crate) fn is_on_too_many_nodes(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_on_too_many_nodes(&self) -> bool {
         self.on.len() > if self.role == Role::Migrating || self.is_arriving() { 2 } else { 1 }
     }
 
     /// Whether it is between the two halves of a live migration, where its role is Started on both nodes.
-    pub(crate) fn is_arriving(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_arriving(&self) -> bool {
         self.role == Role::Started && self.pending.as_deref() == Some(Role::Migrating.word())
     }
 
@@ -197,7 +204,8 @@ impl Primitive {
     }
 
     /// Whether its agent mounts a file system: `ocf:heartbeat:Filesystem`.
-    pub(crate) fn is_mount(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_mount(&self) -> bool {
         self.agent.ends_with(":Filesystem")
     }
 
@@ -207,7 +215,8 @@ impl Primitive {
     }
 
     /// Whether it is the connection to a Remote node, which has its name.
-    pub(crate) fn is_remote_connection(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_remote_connection(&self) -> bool {
         self.agent == "ocf:pacemaker:remote"
     }
 

@@ -10,46 +10,46 @@ use crate::model::{
 };
 
 #[derive(Default)]
-pub(crate) struct ResourceIndex<'a> {
+pub struct ResourceIndex<'a> {
     by_id: BTreeMap<&'a str, IndexedResource<'a>>,
     by_root: BTreeMap<&'a ResourceId, ResourceTies<'a>>,
     no_ties: ResourceTies<'a>,
 }
 
 /// A resource at any level of the tree.
-pub(crate) struct IndexedResource<'a> {
-    pub(crate) root: &'a Item,
+pub struct IndexedResource<'a> {
+    pub root: &'a Item,
     /// Its primitives; of a cloned one, each instance.
-    pub(crate) parts: Vec<&'a Primitive>,
+    pub parts: Vec<&'a Primitive>,
 }
 
 /// What names a top-level resource, or anything in it.
 #[derive(Default)]
-pub(crate) struct ResourceTies<'a> {
-    pub(crate) for_start: Prerequisites<'a>,
-    pub(crate) for_promotion: Prerequisites<'a>,
+pub struct ResourceTies<'a> {
+    pub for_start: Prerequisites<'a>,
+    pub for_promotion: Prerequisites<'a>,
     /// The colocations of other resources with this one.
-    pub(crate) followers: Vec<&'a Colocation>,
-    pub(crate) by_attribute: Vec<&'a AttributeColocation>,
-    pub(crate) bans: Vec<&'a Ban>,
-    pub(crate) fail_counts: Vec<&'a FailCount>,
+    pub followers: Vec<&'a Colocation>,
+    pub by_attribute: Vec<&'a AttributeColocation>,
+    pub bans: Vec<&'a Ban>,
+    pub fail_counts: Vec<&'a FailCount>,
     /// Those of the resources that have it as their container, such as the connection to its guest node.
-    pub(crate) inner_fail_counts: Vec<&'a FailCount>,
-    pub(crate) failures: Vec<&'a Failure>,
-    pub(crate) failed_probes: Vec<&'a Failure>,
+    pub inner_fail_counts: Vec<&'a FailCount>,
+    pub failures: Vec<&'a Failure>,
+    pub failed_probes: Vec<&'a Failure>,
 }
 
 /// The constraints that make a start or a promotion depend on something else.
 #[derive(Default)]
-pub(crate) struct Prerequisites<'a> {
-    pub(crate) colocations: Vec<&'a Colocation>,
+pub struct Prerequisites<'a> {
+    pub colocations: Vec<&'a Colocation>,
     /// Of each list, one order is enough.
-    pub(crate) orders: Vec<&'a [StartOrder]>,
-    pub(crate) tickets: Vec<&'a TicketRule>,
+    pub orders: Vec<&'a [StartOrder]>,
+    pub tickets: Vec<&'a TicketRule>,
 }
 
 impl<'a> ResourceIndex<'a> {
-    pub(crate) fn of(cluster: &'a Cluster) -> Self {
+    pub fn of(cluster: &'a Cluster) -> Self {
         let mut index = Self::default();
         let Some(status) = cluster.state().status.as_deref() else { return index };
         index.add_status(status);
@@ -65,28 +65,28 @@ impl<'a> ResourceIndex<'a> {
     }
 
     /// A numbered instance is found as `db:0`, and together with the others as `db`.
-    pub(crate) fn get(&self, id: &ResourceId) -> Option<&IndexedResource<'a>> {
+    pub fn get(&self, id: &ResourceId) -> Option<&IndexedResource<'a>> {
         self.by_id.get(id.as_str()).or_else(|| self.by_id.get(id.without_instance()))
     }
 
-    pub(crate) fn root(&self, id: &ResourceId) -> Option<&'a Item> {
+    pub fn root(&self, id: &ResourceId) -> Option<&'a Item> {
         self.get(id).map(|found| found.root)
     }
 
-    pub(crate) fn parts(&self, id: &ResourceId) -> &[&'a Primitive] {
+    pub fn parts(&self, id: &ResourceId) -> &[&'a Primitive] {
         self.get(id).map(|found| found.parts.as_slice()).unwrap_or_default()
     }
 
-    pub(crate) fn is_in(&self, id: &ResourceId, root: &Item) -> bool {
+    pub fn is_in(&self, id: &ResourceId, root: &Item) -> bool {
         self.root(id).is_some_and(|own| own.id() == root.id())
     }
 
-    pub(crate) fn ties(&self, root: &Item) -> &ResourceTies<'a> {
+    pub fn ties(&self, root: &Item) -> &ResourceTies<'a> {
         self.by_root.get(root.id()).unwrap_or(&self.no_ties)
     }
 
     /// Adds those that it does not have yet.
-    pub(crate) fn add_fail_counts(&mut self, cluster: &Cluster, counts: &'a [FailCount]) {
+    pub fn add_fail_counts(&mut self, cluster: &Cluster, counts: &'a [FailCount]) {
         let Some(status) = cluster.state().status.as_deref() else { return };
         for count in counts {
             self.tie(&count.resource, |ties| add_if_new(&mut ties.fail_counts, count));

@@ -8,7 +8,7 @@ use crate::wire::{Argv, Orderable as _, SortedMap};
 
 /// A meta attribute with a value that holds a resource back.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Restriction {
+pub enum Restriction {
     Stopped,
     Unpromoted,
     Unmanaged,
@@ -20,12 +20,12 @@ pub(crate) type Meta = BTreeMap<Text, Text>;
 
 /// The meta attributes that decide about placement.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(crate) struct MetaAttributes {
+pub struct MetaAttributes {
     /// What each resource sets itself, or by its template.
-    pub(crate) own: SortedMap<ResourceId, Meta>,
+    pub own: SortedMap<ResourceId, Meta>,
     in_force: SortedMap<ResourceId, SortedMap<&'static str, MetaInForce>>,
     /// Those of `rsc_defaults`.
-    pub(crate) defaults: Meta,
+    pub defaults: Meta,
 }
 
 /// The meta attributes that hatui explains.
@@ -39,7 +39,7 @@ struct MetaInForce {
 
 /// Where a restriction comes from.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum RestrictionOrigin {
+pub enum RestrictionOrigin {
     Resource(ResourceId),
     /// `rsc_defaults`, for this top-level resource.
     Defaults(ResourceId),
@@ -65,9 +65,9 @@ impl RestrictionOrigin {
 }
 
 impl Restriction {
-    pub(crate) const ALL: [Self; 4] = [Self::Stopped, Self::Unpromoted, Self::Unmanaged, Self::Maintenance];
+    pub const ALL: [Self; 4] = [Self::Stopped, Self::Unpromoted, Self::Unmanaged, Self::Maintenance];
 
-    pub(crate) fn attribute(self) -> &'static str {
+    pub fn attribute(self) -> &'static str {
         match self {
             Self::Stopped | Self::Unpromoted => "target-role",
             Self::Unmanaged => "is-managed",
@@ -84,7 +84,7 @@ impl Restriction {
         }
     }
 
-    pub(crate) fn is_set_by(self, value: &str) -> bool {
+    pub fn is_set_by(self, value: &str) -> bool {
         let is_one_of = |words: &[&str]| words.iter().any(|word| value.eq_ignore_ascii_case(word));
         match self {
             Self::Stopped => is_one_of(&[Role::Stopped.word()]),
@@ -187,7 +187,7 @@ impl MetaAttributes {
     }
 
     /// The value that is in force for a resource. One that Pacemaker makes itself, such as the container of a bundle, has the default.
-    pub(crate) fn value(&self, id: &ResourceId, name: &str) -> Option<&Text> {
+    pub fn value(&self, id: &ResourceId, name: &str) -> Option<&Text> {
         self.in_force(id, name).map(|found| &found.value).or_else(|| self.defaults.get(name))
     }
 
@@ -200,7 +200,7 @@ impl MetaAttributes {
     }
 
     /// Where a restriction of a resource is set.
-    pub(crate) fn origin(&self, id: &ResourceId, restriction: Restriction) -> Option<RestrictionOrigin> {
+    pub fn origin(&self, id: &ResourceId, restriction: Restriction) -> Option<RestrictionOrigin> {
         match self.in_force(id, restriction.attribute()) {
             Some(found) => restriction.is_set_by(&found.value).then(|| found.origin.clone()),
             None => self.is_default(restriction).then(|| RestrictionOrigin::Defaults(id.clone())),
@@ -210,19 +210,22 @@ impl MetaAttributes {
 
 impl Cluster {
     /// The meta attributes; `None`: the configuration is not read.
-    pub(crate) fn meta(&self) -> Option<&MetaAttributes> {
+    #[doc(hidden)]
+    pub fn meta(&self) -> Option<&MetaAttributes> {
         self.readiness().rules().map(|rules| &rules.meta)
     }
 
     /// The value that lifts a restriction from a resource; `None`: removing the attribute does that.
-    pub(crate) fn value_against(&self, id: &ResourceId, restriction: Restriction) -> Option<&'static str> {
+    #[doc(hidden)]
+    pub fn value_against(&self, id: &ResourceId, restriction: Restriction) -> Option<&'static str> {
         let meta = self.meta()?;
         let stays = matches!(meta.origin(id, restriction), Some(RestrictionOrigin::OverDefault(_)));
         (stays || meta.is_default(restriction)).then(|| restriction.normal_value())
     }
 
     /// The command that lifts a restriction from a resource, if hatui's actions and `crm_resource` cannot.
-    pub(crate) fn contested_lifting(&self, id: &ResourceId, restriction: Restriction) -> Option<Argv> {
+    #[doc(hidden)]
+    pub fn contested_lifting(&self, id: &ResourceId, restriction: Restriction) -> Option<Argv> {
         let origin = self.meta()?.origin(id, restriction)?;
         matches!(origin, RestrictionOrigin::Contested { .. }).then(|| restriction.fix(&origin))
     }

@@ -20,7 +20,7 @@ use crate::model::{Item, NodeName, Primitive, ResourceId, Role};
 
 /// How many instances a service has, and which of them serve.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum ServiceShape {
+pub enum ServiceShape {
     /// On one node: a primitive or a group.
     Single,
     /// On several nodes.
@@ -30,7 +30,7 @@ pub(crate) enum ServiceShape {
 }
 
 impl ServiceShape {
-    pub(crate) fn serves_as(self, role: &Role) -> bool {
+    pub fn serves_as(self, role: &Role) -> bool {
         match self {
             Self::Promotable => *role == Role::Promoted,
             Self::Single | Self::Clone => {
@@ -40,7 +40,7 @@ impl ServiceShape {
     }
 
     /// The nodes on which an instance serves.
-    pub(crate) fn nodes_of<'a>(
+    pub fn nodes_of<'a>(
         self,
         instance: &'a Primitive,
         lost: &BTreeSet<NodeName>,
@@ -53,33 +53,34 @@ impl ServiceShape {
 
 /// Something that a service needs on at least one node.
 #[derive(Debug, Clone)]
-pub(crate) struct ServicePart<'a> {
+pub struct ServicePart<'a> {
     /// The primitive, without an instance number. For containers without a resource in them, their bundle.
-    pub(crate) id: ResourceId,
-    pub(crate) shape: ServiceShape,
-    pub(crate) instances: Vec<&'a Primitive>,
+    pub id: ResourceId,
+    pub shape: ServiceShape,
+    pub instances: Vec<&'a Primitive>,
     /// Whether the configuration lets it serve.
-    pub(crate) is_wanted: bool,
+    pub is_wanted: bool,
 }
 
 impl ServicePart<'_> {
-    pub(crate) fn serving_nodes(&self, lost: &BTreeSet<NodeName>) -> BTreeSet<NodeName> {
+    pub fn serving_nodes(&self, lost: &BTreeSet<NodeName>) -> BTreeSet<NodeName> {
         self.instances.iter().flat_map(|instance| self.shape.nodes_of(instance, lost)).cloned().collect()
     }
 
     /// Whether it should serve, and does not.
-    pub(crate) fn is_down(&self, lost: &BTreeSet<NodeName>) -> bool {
+    pub fn is_down(&self, lost: &BTreeSet<NodeName>) -> bool {
         self.is_wanted && self.serving_nodes(lost).is_empty()
     }
 
     /// The resources of a Remote node run on without its connection, so only they have a downtime.
-    pub(crate) fn has_clients(&self) -> bool {
+    pub fn has_clients(&self) -> bool {
         !self.instances.iter().all(|instance| instance.is_remote_connection())
     }
 }
 
 impl Item {
-    pub(crate) fn shape(&self) -> ServiceShape {
+    #[doc(hidden)]
+    pub fn shape(&self) -> ServiceShape {
         match self {
             _ if self.has_roles() => ServiceShape::Promotable,
             Self::Clone(_) => ServiceShape::Clone,
@@ -89,7 +90,8 @@ impl Item {
     }
 
     /// Its parts, in the order in which they start.
-    pub(crate) fn service_parts(&self) -> Vec<ServicePart<'_>> {
+    #[doc(hidden)]
+    pub fn service_parts(&self) -> Vec<ServicePart<'_>> {
         let shape = self.shape();
         let is_allowed = !self.is_disabled() && !self.is_kept_unpromoted();
         let mut parts: Vec<ServicePart<'_>> = Vec::new();
@@ -106,17 +108,20 @@ impl Item {
     }
 
     /// Whether a part of it should serve, and does not.
-    pub(crate) fn is_down(&self, lost: &BTreeSet<NodeName>) -> bool {
+    #[doc(hidden)]
+    pub fn is_down(&self, lost: &BTreeSet<NodeName>) -> bool {
         self.service_parts().iter().any(|part| part.is_down(lost))
     }
 
     /// A DRBD resource and a fence device have none.
-    pub(crate) fn has_clients(&self) -> bool {
+    #[doc(hidden)]
+    pub fn has_clients(&self) -> bool {
         self.primitives().any(|part| !part.is_drbd() && !part.is_fence_device())
     }
 
     /// Whether this is its own id, or that of one of its primitives.
-    pub(crate) fn has_part(&self, id: &ResourceId) -> bool {
+    #[doc(hidden)]
+    pub fn has_part(&self, id: &ResourceId) -> bool {
         id == self.id() || self.primitives().any(|part| part.id == *id)
     }
 

@@ -51,7 +51,8 @@ const LONGEST_FENCING_S: u64 = 600;
 impl PacemakerStatus {
     /// Why the other nodes would refuse a node with this feature set. The oldest of them is their DC, and it accepts no older
     /// minor version. `None`: they accept it, or a feature set is unknown.
-    pub(crate) fn join_obstacle(&self, node: &NodeName, feature_set: &str) -> Option<String> {
+    #[doc(hidden)]
+    pub fn join_obstacle(&self, node: &NodeName, feature_set: &str) -> Option<String> {
         let level = |set: &str| Version::parse(set).map(|Version(major, minor, _)| (major, minor));
         let others = self.members.iter().filter(|other| other.name != *node && other.state().is_up());
         let sets = others.filter(|other| other.kind == NodeKind::Member).map(|other| other.feature_set.as_ref());
@@ -62,7 +63,8 @@ impl PacemakerStatus {
     }
 
     /// The resource of each failed operation and of each fail count.
-    pub(crate) fn failed_resources(&self) -> impl Iterator<Item = &ResourceId> {
+    #[doc(hidden)]
+    pub fn failed_resources(&self) -> impl Iterator<Item = &ResourceId> {
         let counted = self.fail_counts.iter().map(|count| &count.resource);
         self.failures.iter().map(|failure| &failure.resource).chain(counted)
     }
@@ -78,7 +80,8 @@ impl PacemakerStatus {
     }
 
     /// The blocked part that runs on several nodes, in the top-level resource that has this one.
-    pub(crate) fn part_active_twice(&self, id: &ResourceId) -> Option<&Primitive> {
+    #[doc(hidden)]
+    pub fn part_active_twice(&self, id: &ResourceId) -> Option<&Primitive> {
         let root = self.resources.iter().find(|item| item.primitives().any(|part| part.id == *id))?;
         root.primitives().find(|part| part.on.len() > 1 && part.blocked == Some(true))
     }
@@ -208,7 +211,8 @@ pub struct RunningOperation {
 }
 
 /// The exit code of an agent, with its meaning by the OCF standard: `rc 5 (not installed)`.
-pub(crate) fn exit_code_label(code: u32) -> String {
+#[doc(hidden)]
+pub fn exit_code_label(code: u32) -> String {
     let meaning = match code {
         0 => "ok",
         1 => "error",
@@ -229,17 +233,20 @@ pub(crate) fn exit_code_label(code: u32) -> String {
 
 impl Failure {
     /// The status of the execution, unless it only says that the agent has ended: `complete`, from Pacemaker 3.0 on `Done`.
-    pub(crate) fn unusual_status(&self) -> Option<&str> {
+    #[doc(hidden)]
+    pub fn unusual_status(&self) -> Option<&str> {
         self.status.as_deref().filter(|status| !matches!(*status, "complete" | "done" | "Done"))
     }
 
     /// Whether it belongs to a resource, or to a numbered instance of it (`db:0`).
-    pub(crate) fn is_of(&self, id: &ResourceId) -> bool {
+    #[doc(hidden)]
+    pub fn is_of(&self, id: &ResourceId) -> bool {
         self.resource == *id || self.resource.split_once(':').is_some_and(|(base, _)| base == id.as_str())
     }
 
     /// When it happened, in seconds since 1970, by the clock of the node.
-    pub(crate) fn epoch(&self) -> Option<u64> {
+    #[doc(hidden)]
+    pub fn epoch(&self) -> Option<u64> {
         crate::model::cib::printed_time(self.last_change.as_ref()?).filter(|seconds| *seconds > 0)
     }
 
@@ -251,13 +258,15 @@ impl Failure {
     }
 
     /// The summary, and the agent's reason if it gave one.
-    pub(crate) fn summary_with_reason(&self) -> String {
+    #[doc(hidden)]
+    pub fn summary_with_reason(&self) -> String {
         let reason = self.reason.as_ref().filter(|reason| !reason.is_empty());
         reason.map_or_else(|| self.summary(), |reason| format!("{}: {reason}", self.summary()))
     }
 
     /// The operation and its result: `monitor rc 7, not running`.
-    pub(crate) fn description(&self) -> String {
+    #[doc(hidden)]
+    pub fn description(&self) -> String {
         let task = self.task.as_deref().unwrap_or("operation");
         let code = self.code.map_or_else(String::new, |code| format!(" rc {code}"));
         let status = self.unusual_status();
@@ -364,12 +373,14 @@ pub struct FenceEvent {
 
 impl FenceEvent {
     /// Whether it has cut its node off. Unfencing, the action `on`, is in the same history.
-    pub(crate) fn has_fenced(&self) -> bool {
+    #[doc(hidden)]
+    pub fn has_fenced(&self) -> bool {
         self.status == FenceStatus::Success && self.action != UNFENCE
     }
 
     /// Action and status: `reboot done by ha-node-2`.
-    pub(crate) fn description(&self) -> Text {
+    #[doc(hidden)]
+    pub fn description(&self) -> Text {
         Text::from(format!("{} {}", self.action, self.outcome()))
     }
 

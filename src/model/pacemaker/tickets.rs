@@ -27,24 +27,27 @@ impl TicketState {
 }
 
 /// Why `loss-policy=freeze` blocks a resource.
-pub(crate) struct TicketFreeze<'a> {
+pub struct TicketFreeze<'a> {
     pub(crate) ticket: &'a Text,
     pub(crate) cause: String,
     pub(crate) fix: Fix,
 }
 
 impl Cluster {
-    pub(crate) fn lacks_ticket(&self, name: &str) -> bool {
+    #[doc(hidden)]
+    pub fn lacks_ticket(&self, name: &str) -> bool {
         self.ticket(name).is_some_and(|state| state != TicketState::Granted)
     }
 
     /// `None`: there is no status. It need not list a ticket that was never granted.
-    pub(crate) fn ticket(&self, name: &str) -> Option<TicketState> {
+    #[doc(hidden)]
+    pub fn ticket(&self, name: &str) -> Option<TicketState> {
         Some(self.source()?.tickets.as_ref()?.get(name).copied().unwrap_or(TicketState::Revoked))
     }
 
     /// The missing ticket that explains why a primitive is blocked; `None`: there is none, or a stop has failed too.
-    pub(crate) fn freeze_of(&self, id: &ResourceId) -> Option<TicketFreeze<'_>> {
+    #[doc(hidden)]
+    pub fn freeze_of(&self, id: &ResourceId) -> Option<TicketFreeze<'_>> {
         let mut failures = self.state().status.as_ref()?.failures.iter();
         if failures.any(|failure| failure.is_of(id) && failure.task.as_deref() == Some("stop")) {
             return None;
@@ -69,11 +72,11 @@ impl Fix {
         }
     }
 
-    pub(crate) fn activate_ticket(name: &str) -> Self {
+    pub fn activate_ticket(name: &str) -> Self {
         argv!["crm_ticket", "--ticket", name, "--activate"].into()
     }
 
-    pub(crate) fn grant_ticket(name: &str) -> Self {
+    pub fn grant_ticket(name: &str) -> Self {
         fix![
             argv!["booth", "grant", name],
             "; without booth, only if no other site has it: ",

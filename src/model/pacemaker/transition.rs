@@ -5,15 +5,15 @@ use std::collections::{BTreeSet, VecDeque};
 use crate::model::{NodeName, ResourceId, SimulatedStep};
 
 #[derive(Debug, Clone, Default)]
-pub(crate) struct TransitionGraph {
+pub struct TransitionGraph {
     pub(crate) actions: Vec<PlannedAction>,
 }
 
 #[derive(Debug, Clone)]
-pub(crate) struct PlannedAction {
+pub struct PlannedAction {
     /// `None`: a pseudo action, which only orders others.
-    pub(crate) step: Option<SimulatedStep>,
-    pub(crate) is_runnable: bool,
+    pub step: Option<SimulatedStep>,
+    pub is_runnable: bool,
     /// The positions of the actions that it waits for.
     pub(crate) inputs: Vec<usize>,
 }
@@ -29,7 +29,7 @@ impl PlannedAction {
 
 impl TransitionGraph {
     /// All that the start or promotion of a primitive on a node waits for, the nearest first.
-    pub(crate) fn before_start(&self, id: &ResourceId, node: &NodeName) -> Vec<&PlannedAction> {
+    pub fn before_start(&self, id: &ResourceId, node: &NodeName) -> Vec<&PlannedAction> {
         let mut open: VecDeque<_> = self.actions.iter().filter(|action| action.brings_up(id, node)).collect();
         let mut reached = BTreeSet::new();
         let mut awaited = Vec::new();

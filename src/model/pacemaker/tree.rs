@@ -89,7 +89,8 @@ impl<'a> Branch<'a> {
 
 impl<'a> Branch<'a> {
     /// The kind of set: group, clone, promotable or bundle; empty for a primitive.
-    pub(crate) fn kind(self) -> &'static str {
+    #[doc(hidden)]
+    pub fn kind(self) -> &'static str {
         match self {
             Self::Member(_) | Self::Item(Item::Primitive(_)) => "",
             Self::Item(Item::Group(_)) => "group",
@@ -100,7 +101,8 @@ impl<'a> Branch<'a> {
     }
 
     /// Whether the resource is managed, disabled, in maintenance; `None`: unknown.
-    pub(crate) fn flags(self) -> [Option<bool>; 3] {
+    #[doc(hidden)]
+    pub fn flags(self) -> [Option<bool>; 3] {
         match self {
             Self::Member(primitive) | Self::Item(Item::Primitive(primitive)) => [
                 primitive.managed,
@@ -114,7 +116,8 @@ impl<'a> Branch<'a> {
     }
 
     /// The primitives of the resource, in order.
-    pub(crate) fn primitives(self) -> Vec<&'a Primitive> {
+    #[doc(hidden)]
+    pub fn primitives(self) -> Vec<&'a Primitive> {
         let mut found = Vec::new();
         match self {
             Self::Member(primitive) => found.push(primitive),

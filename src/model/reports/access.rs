@@ -4,7 +4,7 @@ use crate::model::{Cluster, ConnectionError, ConnectionErrorKind, Contact, Feed,
 use crate::wire::SudoRefusal;
 
 /// The fix for a refused connection or a missing permission. `user`: the login on that node.
-pub(crate) fn access_fix(error: &ConnectionError, user: Option<&str>) -> Fix {
+pub fn access_fix(error: &ConnectionError, user: Option<&str>) -> Fix {
     if error.needs_login() || error.is_unknown_host() {
         return Remedy::LogIn(error.hint.to_string()).into();
     }
@@ -31,7 +31,8 @@ pub(crate) fn access_fix(error: &ConnectionError, user: Option<&str>) -> Fix {
 
 impl View {
     /// The first error that a permission is missing, for a connection or for a tool of these feeds.
-    pub(crate) fn denial(&self, feeds: &[Feed]) -> Option<&ConnectionError> {
+    #[doc(hidden)]
+    pub fn denial(&self, feeds: &[Feed]) -> Option<&ConnectionError> {
         if let Contact::Refused(error) = &self.contact.value {
             return (error.kind == ConnectionErrorKind::Denied).then_some(error);
         }
@@ -52,14 +53,16 @@ impl View {
         }
     }
 
-    pub(crate) fn access_fix(&self, error: &ConnectionError) -> Fix {
+    #[doc(hidden)]
+    pub fn access_fix(&self, error: &ConnectionError) -> Fix {
         access_fix(error, self.login_user.as_deref())
     }
 }
 
 impl Cluster {
     /// Whether no node can be read, so that all else that is unknown follows from that.
-    pub(crate) fn is_unread(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_unread(&self) -> bool {
         let state = self.state();
         let has_data = state.status.is_some() || state.quorum.is_some() || !state.replicas.is_empty();
         !has_data && !self.views().is_empty() && self.views().values().all(|view| view.unread_cause().is_some())

@@ -56,22 +56,26 @@ pub struct ConnectionError {
 
 impl ConnectionError {
     /// Whether only the user can log in.
-    pub(crate) fn needs_login(&self) -> bool {
+    #[doc(hidden)]
+    pub fn needs_login(&self) -> bool {
         self.cause.as_str() == crate::wire::LOGIN_NEEDED
     }
 
     /// Whether ssh would ask the user to confirm the host key.
-    pub(crate) fn is_unknown_host(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_unknown_host(&self) -> bool {
         self.kind == ConnectionErrorKind::HostKey && self.cause.contains(crate::wire::UNKNOWN_HOST_KEY)
     }
 
     /// Whether the node or its jump host was reached, and the login has not passed.
-    pub(crate) fn is_refused_login(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_refused_login(&self) -> bool {
         matches!(self.kind, ConnectionErrorKind::HostKey | ConnectionErrorKind::Login)
     }
 
     /// The problem in a few words.
-    pub(crate) fn word(&self) -> &'static str {
+    #[doc(hidden)]
+    pub fn word(&self) -> &'static str {
         match self.cause.as_str() {
             crate::wire::LOGIN_NEEDED => "login needed",
             crate::wire::NO_FREE_SESSION => "no free ssh session",
@@ -81,7 +85,8 @@ impl ConnectionError {
     }
 
     /// The problem as that of a tool: `crm_mon timed out`.
-    pub(crate) fn of_tool(&self, tool: &str) -> String {
+    #[doc(hidden)]
+    pub fn of_tool(&self, tool: &str) -> String {
         match self.kind {
             ConnectionErrorKind::NotRunning => format!("{tool} cannot reach its daemon"),
             kind => format!("{tool} {}", kind.word()),

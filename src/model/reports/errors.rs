@@ -24,31 +24,31 @@ const FLOOD: usize = 50;
 
 /// The lines of one program on one node that differ only in their numbers.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct LoggedError {
-    pub(crate) program: Text,
+pub struct LoggedError {
+    pub program: Text,
     /// `false`: it is a warning.
-    pub(crate) is_error: bool,
+    pub is_error: bool,
     /// The newest of the lines, without secrets.
-    pub(crate) text: Text,
+    pub text: Text,
     /// The time of each line, oldest first, in seconds since 1970 by the clock of the node.
-    pub(crate) epochs: Vec<u64>,
+    pub epochs: Vec<u64>,
     /// The time from the newest line to the reading of the log.
     pub(crate) silence: Duration,
 }
 
 /// An error with its node, and its times by hatui's clock.
 #[derive(Debug, Clone, Copy)]
-pub(crate) struct NodeError<'a> {
+pub struct NodeError<'a> {
     pub(crate) key: &'a NodeKey,
-    pub(crate) node: &'a NodeName,
-    pub(crate) logged: &'a LoggedError,
-    pub(crate) first: Stamp,
-    pub(crate) last: Stamp,
+    pub node: &'a NodeName,
+    pub logged: &'a LoggedError,
+    pub first: Stamp,
+    pub last: Stamp,
 }
 
 impl LoggedError {
     /// `pacemaker-based: error: Disabling CIB disk writes (3 times)`.
-    pub(crate) fn quote(&self) -> String {
+    pub fn quote(&self) -> String {
         self.line().quote()
     }
 
@@ -65,14 +65,15 @@ impl LoggedError {
         Some(ResourceId::new(instance))
     }
 
-    pub(crate) fn mentions(&self, name: &str) -> bool {
+    pub fn mentions(&self, name: &str) -> bool {
         super::logs::mentions(&self.program, name) || super::logs::mentions(&self.text, name)
     }
 }
 
 impl Cluster {
     /// The errors of all nodes before their warnings, each with the newest first.
-    pub(crate) fn logged_errors(&self, now: Stamp) -> Vec<NodeError<'_>> {
+    #[doc(hidden)]
+    pub fn logged_errors(&self, now: Stamp) -> Vec<NodeError<'_>> {
         let mut all = Vec::new();
         for machine in self.machines(now) {
             for logged in machine.report.errors.iter().flatten().flatten() {
@@ -92,7 +93,8 @@ impl Cluster {
     }
 
     /// The recent errors that no finding quotes.
-    pub(crate) fn other_errors(&self, now: Stamp) -> Vec<NodeError<'_>> {
+    #[doc(hidden)]
+    pub fn other_errors(&self, now: Stamp) -> Vec<NodeError<'_>> {
         let mut errors = self.logged_errors(now);
         errors.retain(|error| {
             let quote = error.logged.quote();
@@ -107,7 +109,8 @@ impl Cluster {
     }
 
     /// Whether the runs of its agent were read. They tell which lines belong to a failure, and which are older.
-    pub(crate) fn is_told_by_operation(&self, error: &NodeError<'_>) -> bool {
+    #[doc(hidden)]
+    pub fn is_told_by_operation(&self, error: &NodeError<'_>) -> bool {
         let mut logs = self
             .failure_details
             .logs

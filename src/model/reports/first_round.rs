@@ -5,7 +5,8 @@ use crate::model::{Cluster, DrbdMode, Feed, View};
 
 impl Cluster {
     /// The connected nodes from which data of the first round is still to come.
-    pub(crate) fn incomplete_nodes(&self) -> Vec<&str> {
+    #[doc(hidden)]
+    pub fn incomplete_nodes(&self) -> Vec<&str> {
         let is_complete = |view: &View| {
             // A recorded state has only Pacemaker's data, of which the status comes last.
             if self.is_recorded() { view.pacemaker.is_some() } else { view.has_first_round() }
@@ -15,7 +16,8 @@ impl Cluster {
     }
 
     /// How many resources the status counts, but does not list.
-    pub(crate) fn unlisted_resources(&self) -> usize {
+    #[doc(hidden)]
+    pub fn unlisted_resources(&self) -> usize {
         let source = self.state().source.as_ref().and_then(|(node, _)| self.views().get(node));
         source.map_or(0, |view| view.unlisted_resources)
     }

@@ -27,12 +27,12 @@ pub(crate) enum MachineFact {
 
 /// `None`: not reported yet. `Err`: unknown, with the reason.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(crate) struct MachineReport {
-    pub(crate) usage: Option<MachineUsage>,
+pub struct MachineReport {
+    pub usage: Option<MachineUsage>,
     usage_at: Stamp,
-    pub(crate) file_systems: Option<Result<Vec<FillLevel>, Text>>,
+    pub file_systems: Option<Result<Vec<FillLevel>, Text>>,
     /// The newest first.
-    pub(crate) stalls: Vec<Stall>,
+    pub stalls: Vec<Stall>,
     pub(crate) errors: Option<Result<Vec<super::errors::LoggedError>, Text>>,
     /// Why `drbdadm` refuses its configuration.
     pub(crate) drbd_objection: Option<Text>,
@@ -40,29 +40,29 @@ pub(crate) struct MachineReport {
     pub(crate) corosync_objection: Option<Text>,
     /// The card of each address that is on a card without a link.
     pub(crate) down_cards: SortedMap<IpAddr, Text>,
-    pub(crate) sbd: SbdReport,
+    pub sbd: SbdReport,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct MachineUsage {
+pub struct MachineUsage {
     /// The load averages of one and of five minutes, in hundredths.
-    pub(crate) load: u32,
+    pub load: u32,
     pub(crate) lasting_load: u32,
-    pub(crate) cpus: u32,
-    pub(crate) memory_kib: u64,
-    pub(crate) available_kib: u64,
-    pub(crate) uptime: Duration,
+    pub cpus: u32,
+    pub memory_kib: u64,
+    pub available_kib: u64,
+    pub uptime: Duration,
     /// The uptime at which its first process has started. In a container, that can be long after the boot.
     pub(crate) init_start: Duration,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct FillLevel {
-    pub(crate) mount_point: Text,
-    pub(crate) device: Text,
-    pub(crate) size_kib: u64,
+pub struct FillLevel {
+    pub mount_point: Text,
+    pub device: Text,
+    pub size_kib: u64,
     pub(crate) used_kib: u64,
-    pub(crate) free_kib: u64,
+    pub free_kib: u64,
     /// `None`: it makes its inodes on demand.
     pub(crate) inode_percent: Option<u64>,
     /// The folders on it that Pacemaker and Corosync write to.
@@ -71,19 +71,19 @@ pub(crate) struct FillLevel {
 
 /// A time in which Corosync got no CPU.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Stall {
+pub struct Stall {
     /// In seconds since 1970, by the clock of the node.
-    pub(crate) epoch: u64,
+    pub epoch: u64,
     /// As Corosync reports it, which can be longer than the real pause.
-    pub(crate) delay: Duration,
+    pub delay: Duration,
 }
 
 /// The current report of a node.
 #[derive(Clone, Copy)]
-pub(crate) struct NodeMachine<'a> {
+pub struct NodeMachine<'a> {
     pub(crate) key: &'a NodeKey,
-    pub(crate) name: &'a NodeName,
-    pub(crate) report: &'a MachineReport,
+    pub name: &'a NodeName,
+    pub report: &'a MachineReport,
 }
 
 /// A share in percent, rounded up as by `df`.
@@ -113,12 +113,12 @@ impl MachineReport {
 }
 
 impl MachineUsage {
-    pub(crate) fn memory_percent(&self) -> u64 {
+    pub fn memory_percent(&self) -> u64 {
         percent_of(self.memory_kib.saturating_sub(self.available_kib), self.memory_kib)
     }
 
     /// `load 0.42 on 2 CPUs`, `memory 31 % of 3.8 GiB` and `up 12 d`.
-    pub(crate) fn phrases(&self) -> [String; 3] {
+    pub fn phrases(&self) -> [String; 3] {
         [
             format!("load {:.2} on {}", f64::from(self.load) / 100.0, count(self.cpus as usize, "CPU")),
             format!("memory {} % of {}", self.memory_percent(), size(self.memory_kib)),
@@ -129,46 +129,52 @@ impl MachineUsage {
 
 impl FillLevel {
     /// The blocks that are reserved for root count neither as used nor as free.
-    pub(crate) fn percent(&self) -> u64 {
+    pub fn percent(&self) -> u64 {
         percent_of(self.used_kib, self.used_kib.saturating_add(self.free_kib))
     }
 
     /// `41 % full, 2.3 GiB free`.
-    pub(crate) fn description(&self) -> String {
+    pub fn description(&self) -> String {
         format!("{} % full, {} free", self.percent(), size(self.free_kib))
     }
 }
 
 impl Cluster {
     /// The nodes with current data.
-    pub(crate) fn machines(&self, now: Stamp) -> impl Iterator<Item = NodeMachine<'_>> {
+    #[doc(hidden)]
+    pub fn machines(&self, now: Stamp) -> impl Iterator<Item = NodeMachine<'_>> {
         let fresh = self.views().iter().filter(move |(_, view)| view.is_fresh(Feed::Corosync, now));
         fresh.filter_map(|(key, view)| Some(NodeMachine { key, name: view.name()?, report: &view.machine }))
     }
 
-    pub(crate) fn machine(&self, name: &NodeName, now: Stamp) -> Option<NodeMachine<'_>> {
+    #[doc(hidden)]
+    pub fn machine(&self, name: &NodeName, now: Stamp) -> Option<NodeMachine<'_>> {
         self.machines(now).find(|machine| machine.name == name)
     }
 
     /// Why Corosync refuses its configuration, unless the file is sound and a name in it does not resolve.
-    pub(crate) fn corosync_objection<'a>(&self, machine: NodeMachine<'a>) -> Option<&'a Text> {
+    #[doc(hidden)]
+    pub fn corosync_objection<'a>(&self, machine: NodeMachine<'a>) -> Option<&'a Text> {
         let is_of_name = self.tables.nodes.get(machine.name).is_some_and(|tables| tables.unresolved_name().is_some());
         if is_of_name { None } else { machine.report.corosync_objection.as_ref() }
     }
 
     /// Whether a file system has the data of a service.
-    pub(crate) fn is_volume(&self, level: &FillLevel) -> bool {
+    #[doc(hidden)]
+    pub fn is_volume(&self, level: &FillLevel) -> bool {
         level.device.starts_with("/dev/drbd") || self.readiness().inspection.mount_points.contains(&level.mount_point)
     }
 
     /// The file systems of a node that the cluster depends on.
-    pub(crate) fn fill_levels<'a>(&'a self, machine: NodeMachine<'a>) -> impl Iterator<Item = &'a FillLevel> {
+    #[doc(hidden)]
+    pub fn fill_levels<'a>(&'a self, machine: NodeMachine<'a>) -> impl Iterator<Item = &'a FillLevel> {
         let all = machine.report.file_systems.iter().flatten().flatten();
         all.filter(|level| !level.stack_folders.is_empty() || self.is_volume(level))
     }
 
     /// The fullest mounted volume of a DRBD resource.
-    pub(crate) fn fill_level_of(&self, name: &crate::model::DrbdName, now: Stamp) -> Option<&FillLevel> {
+    #[doc(hidden)]
+    pub fn fill_level_of(&self, name: &crate::model::DrbdName, now: Stamp) -> Option<&FillLevel> {
         let mounted = self.machines(now).flat_map(|machine| {
             let resource = self.views().get(machine.key).and_then(|view| view.drbd.as_ref()?.value.resources.get(name));
             let minors =

@@ -4,10 +4,10 @@ pub(super) mod access;
 pub(super) mod cluster_identity;
 pub(super) mod connection;
 pub(super) mod corosync;
-pub(crate) mod errors;
+pub mod errors;
 pub(super) mod facts;
 pub(super) mod first_round;
-pub(crate) mod logs;
+pub mod logs;
 #[doc(hidden)]
 pub mod machine;
 #[doc(hidden)]

@@ -59,9 +59,11 @@ pub struct View {
     /// Whether it sends only the CIB header, because another node of its partition sends the status.
     pub headers_only: bool,
     /// Whether it runs Pacemaker Remote. It then sends no header either.
-    pub(crate) is_remote: bool,
+    #[doc(hidden)]
+    pub is_remote: bool,
     /// When it was last reached by a login that has needed a password or a code.
-    pub(crate) prompted_login: Option<Stamp>,
+    #[doc(hidden)]
+    pub prompted_login: Option<Stamp>,
     /// The user that ssh logs in as.
     pub(crate) login_user: Option<Text>,
     /// When the query for the current Pacemaker status began, by hatui's clock.
@@ -69,9 +71,11 @@ pub struct View {
     /// The duration of the query for the next Pacemaker status.
     query_duration: Option<core::time::Duration>,
     /// How long its last status query took.
-    pub(crate) status_time: core::time::Duration,
+    #[doc(hidden)]
+    pub status_time: core::time::Duration,
     /// The processor time of that query.
-    pub(crate) status_price: core::time::Duration,
+    #[doc(hidden)]
+    pub status_price: core::time::Duration,
     /// The Pacemaker status that is held back while the cluster collects it again, and since when.
     held_status: Option<Stamped<Arc<PacemakerStatus>>>,
     latest: Latest,
@@ -92,7 +96,8 @@ pub struct View {
     /// Whether its status is from a watcher that has ended.
     pub(in crate::model) awaits_status: bool,
     pub(crate) machine: MachineReport,
-    pub(crate) timers: super::observation::TotemTimers,
+    #[doc(hidden)]
+    pub timers: super::observation::TotemTimers,
     /// How many resources its status counts, but does not list.
     pub(in crate::model) unlisted_resources: usize,
     /// The latest latency averages, oldest first, by peer and link, for a chart.
@@ -147,12 +152,14 @@ impl View {
         self.identity.as_ref().and_then(|identity| identity.name.as_ref()).or_else(by_corosync).or_else(by_host)
     }
 
-    pub(crate) fn host(&self) -> Option<&NodeName> {
+    #[doc(hidden)]
+    pub fn host(&self) -> Option<&NodeName> {
         self.host.as_ref()
     }
 
     /// Why there is no Pacemaker status; `None`: there is one, or no answer yet.
-    pub(crate) fn no_status(&self) -> Option<ConnectionErrorKind> {
+    #[doc(hidden)]
+    pub fn no_status(&self) -> Option<ConnectionErrorKind> {
         Some(self.pacemaker.as_ref()?.value.as_ref().err()?.kind)
     }
 
@@ -166,7 +173,8 @@ impl View {
     }
 
     /// Whether hatui has a connection to the node.
-    pub(crate) fn is_connected(&self) -> bool {
+    #[doc(hidden)]
+    pub fn is_connected(&self) -> bool {
         self.contact.value == Contact::Connected
     }
 
@@ -358,7 +366,8 @@ impl View {
     }
 
     /// Whether an observation only continues a measurement: a heartbeat, a further latency, or more traffic of DRBD.
-    pub(crate) fn is_only_measurement(&self, seen: &Observed) -> bool {
+    #[doc(hidden)]
+    pub fn is_only_measurement(&self, seen: &Observed) -> bool {
         match seen {
             Observed::Beat(_) => true,
             Observed::Machine(MachineUpdate(MachineFact::Usage(_))) => self.machine.usage.is_some(),

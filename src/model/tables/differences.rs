@@ -12,15 +12,15 @@ use crate::model::{
 use crate::wire::Stamp;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct TableDifference {
+pub struct TableDifference {
     /// A primitive.
-    pub(crate) resource: ResourceId,
-    pub(crate) node: NodeName,
-    pub(crate) kind: DifferenceKind,
+    pub resource: ResourceId,
+    pub node: NodeName,
+    pub kind: DifferenceKind,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum DifferenceKind {
+pub enum DifferenceKind {
     /// The node has it, and the cluster does not run it there.
     Stray {
         thing: HeldThing,
@@ -61,7 +61,7 @@ struct TableComparison<'a> {
     now: Stamp,
 }
 
-pub(crate) fn differences(status: &PacemakerStatus, cluster: &Cluster, now: Stamp) -> Vec<TableDifference> {
+pub fn differences(status: &PacemakerStatus, cluster: &Cluster, now: Stamp) -> Vec<TableDifference> {
     let holdings = &cluster.readiness().inspection.chains.holdings;
     let mut running = Vec::new();
     for service in status.resources.iter().filter(|item| !matches!(item, Item::Bundle(_))) {

@@ -13,14 +13,14 @@ use super::chain::agents::HeldThing;
 use super::{Cluster, NodeName, Text};
 use crate::wire::SortedMap;
 
-pub(crate) use differences::{DifferenceKind, TableDifference, differences};
+pub use differences::{DifferenceKind, TableDifference, differences};
 pub(crate) use paths::{BrokenPath, PathEnd, PathUse};
-pub(crate) use servers::programs_of;
+pub use servers::programs_of;
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(crate) struct NodeTables {
+pub struct NodeTables {
     /// Each with whether the node announces it to its network.
-    pub(crate) addresses: SortedMap<IpAddr, bool>,
+    pub addresses: SortedMap<IpAddr, bool>,
     /// The mount points and units that were asked for, each with whether it is mounted or active.
     pub(crate) held: SortedMap<HeldThing, bool>,
     pub(crate) listeners: Vec<PortListener>,
@@ -35,7 +35,7 @@ pub(crate) struct NodeTables {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct PortListener {
+pub struct PortListener {
     /// `None`: all addresses.
     pub(crate) address: Option<IpAddr>,
     pub(crate) port: u16,
@@ -46,16 +46,17 @@ pub(crate) struct PortListener {
 }
 
 #[derive(Debug, Clone, Default)]
-pub(crate) struct ClusterTables {
-    pub(crate) nodes: SortedMap<NodeName, NodeTables>,
+pub struct ClusterTables {
+    pub nodes: SortedMap<NodeName, NodeTables>,
     /// Only those during whose reading the cluster stood still.
-    pub(crate) differences: Vec<TableDifference>,
-    pub(crate) is_compared: bool,
+    pub differences: Vec<TableDifference>,
+    pub is_compared: bool,
 }
 
 impl Cluster {
     /// What a node has of the services, for people; `None`: it was not read.
-    pub(crate) fn things_on(&self, node: &NodeName) -> Option<Vec<String>> {
+    #[doc(hidden)]
+    pub fn things_on(&self, node: &NodeName) -> Option<Vec<String>> {
         let tables = self.tables.nodes.get(node)?;
         let claims = self.readiness().inspection.chains.holdings.iter().map(|holding| &holding.claim);
         let mut things: Vec<String> =

@@ -12,23 +12,23 @@ pub(crate) enum PathUse {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct PathEnd {
-    pub(crate) address: IpAddr,
+pub struct PathEnd {
+    pub address: IpAddr,
     /// `None`: unknown.
     pub(crate) port: Option<u16>,
     /// The rule of the node's firewall that drops what arrives there.
     pub(crate) blocked_by: Option<Text>,
 }
 
-pub(crate) struct BrokenPath<'a> {
+pub struct BrokenPath<'a> {
     pub(crate) purpose: PathUse,
-    pub(crate) sides: [PathSide<'a>; 2],
+    pub sides: [PathSide<'a>; 2],
 }
 
-pub(crate) struct PathSide<'a> {
+pub struct PathSide<'a> {
     pub(crate) node: &'a NodeName,
     pub(crate) tables: &'a NodeTables,
-    pub(crate) end: &'a PathEnd,
+    pub end: &'a PathEnd,
 }
 
 impl PathUse {
@@ -48,7 +48,8 @@ impl BrokenPath<'_> {
 }
 
 impl Cluster {
-    pub(crate) fn broken_paths(&self) -> Vec<BrokenPath<'_>> {
+    #[doc(hidden)]
+    pub fn broken_paths(&self) -> Vec<BrokenPath<'_>> {
         let mut paths = Vec::new();
         for link in &self.state().links {
             let reports = [&link.a_report, &link.b_report];

@@ -20,7 +20,7 @@ const SERVERS: [(&[&str], &[&str]); 7] = [
 const OF_NODE: [u16; 14] = [22, 111, 2224, 3121, 5355, 5403, 5665, 5666, 6556, 7630, 9090, 9100, 9664, 10050];
 
 /// The processes of an agent such as `systemd:postgresql@17-main`; empty: it is no known server.
-pub(crate) fn programs_of(agent: &str) -> &'static [&'static str] {
+pub fn programs_of(agent: &str) -> &'static [&'static str] {
     let name = agent.rsplit(':').next().and_then(|name| name.split(['@', '.']).next()).unwrap_or_default();
     let name = name.split_once('-').filter(|(_, version)| version.parse::<u8>().is_ok()).map_or(name, |(name, _)| name);
     SERVERS.iter().find(|(agents, _)| agents.contains(&name)).map_or(&[], |(_, programs)| programs)

@@ -74,7 +74,8 @@ name! {
 
 impl DrbdName {
     /// What `drbdadm` takes this name for, if not for one resource.
-    pub(crate) fn other_meaning(name: &str) -> Option<&'static str> {
+    #[doc(hidden)]
+    pub fn other_meaning(name: &str) -> Option<&'static str> {
         if name == "all" {
             Some("drbdadm reads it as all resources of the node")
         } else if name.strip_prefix("minor-").is_some_and(|number| number.parse::<u32>().is_ok()) {
@@ -114,7 +115,8 @@ pub struct CibVersion {
 
 impl CibVersion {
     /// The version of the configuration alone: `admin_epoch` and `epoch`.
-    pub(crate) fn epochs(self) -> (u64, u64) {
+    #[doc(hidden)]
+    pub fn epochs(self) -> (u64, u64) {
         (self.admin_epoch, self.epoch)
     }
 }

@@ -2,8 +2,8 @@
 
 pub mod bounds;
 pub(super) mod ids;
-pub(crate) mod phrases;
+pub mod phrases;
 pub(super) mod state_macros;
-pub(crate) mod text;
+pub mod text;
 pub mod units;
 pub(super) mod version;

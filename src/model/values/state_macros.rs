@@ -45,6 +45,8 @@ macro_rules! named_states {
 }
 
 /// Declares an enum of hatui's own states, with the word shown for each.
+#[doc(hidden)]
+#[macro_export]
 macro_rules! states {
     ($(#[$about:meta])* $name:ident { $( $(#[$doc:meta])* $variant:ident = $word:literal ),+ $(,)? }) => {
         $(#[$about])*
@@ -85,4 +87,4 @@ macro_rules! states {
 }
 
 pub(in crate::model) use named_states;
-pub(crate) use states;
+pub use states;

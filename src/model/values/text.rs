@@ -38,7 +38,8 @@ impl Text {
     }
 
     /// Free text from a node, a file or a program, without its secrets. [`Self::new`] is for names, and for hatui's own sentences.
-    pub(crate) fn foreign(raw: &str) -> Self {
+    #[doc(hidden)]
+    pub fn foreign(raw: &str) -> Self {
         Self::new(&hidden(raw))
     }
 
@@ -55,7 +56,7 @@ impl Text {
 }
 
 /// Whether a text has only printable ASCII, as most have: it needs no cleaning, and each byte takes one column.
-pub(crate) fn is_plain(text: &str) -> bool {
+pub fn is_plain(text: &str) -> bool {
     let mut rest = text.as_bytes();
     while let [b' '..=b'~', after @ ..] = rest {
         rest = after;

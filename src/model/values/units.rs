@@ -93,7 +93,8 @@ pub fn list(names: &[impl AsRef<str>]) -> String {
     }
 }
 
-pub(crate) fn capitalized(text: &str) -> String {
+#[doc(hidden)]
+pub fn capitalized(text: &str) -> String {
     let mut characters = text.chars();
     characters.next().map(|first| first.to_ascii_uppercase()).into_iter().chain(characters).collect()
 }

@@ -42,7 +42,7 @@ pub(in crate::observe) fn host_facts(cluster: &Cluster) -> HostFacts {
     with_watchers(cluster.readiness().inspection.hosts.clone(), cluster)
 }
 
-pub(crate) fn facts_of_files<'f>(files: impl Iterator<Item = &'f ConfiguredResource>) -> HostFacts {
+pub fn facts_of_files<'f>(files: impl Iterator<Item = &'f ConfiguredResource>) -> HostFacts {
     let mut facts = HostFacts::default();
     for file in files {
         let volume = facts.volumes.entry(file.name.as_str().into()).or_default();

@@ -8,7 +8,7 @@ use hatui_parsers::graph::{self, GraphLabel, GraphLine};
 use crate::model::{NodeName, PlannedAction, SimulatedStep, Text, TransitionGraph};
 
 /// The first graph in the output of the program; `None`: it has none.
-pub(crate) fn read_graph(nonce: &str, output: &[u8]) -> Option<TransitionGraph> {
+pub fn read_graph(nonce: &str, output: &[u8]) -> Option<TransitionGraph> {
     let mut frames = WatchFrames::new(&Nonce::new(nonce).ok()?, Bounds::default());
     frames.push(output);
     loop {

@@ -12,18 +12,18 @@ const LOCAL_KEYS: [&str; 9] =
 
 /// The values in the file.
 #[derive(Debug, Default, PartialEq, Eq)]
-pub(crate) struct CorosyncConf {
+pub struct CorosyncConf {
     /// The values outside the node list, of all sections.
-    pub(crate) options: BTreeMap<String, String>,
+    pub options: BTreeMap<String, String>,
     /// The values of each node.
-    pub(crate) nodes: Vec<BTreeMap<String, String>>,
+    pub nodes: Vec<BTreeMap<String, String>>,
     /// Whether it has the section of a qdevice.
     has_device: bool,
 }
 
 impl CorosyncConf {
     /// Reads the file.
-    pub(crate) fn read(text: &str) -> Self {
+    pub fn read(text: &str) -> Self {
         let mut found = Self::default();
         let mut is_node = false;
         for line in text.lines().map(str::trim).filter(|line| !line.starts_with('#')) {
@@ -42,11 +42,11 @@ impl CorosyncConf {
     }
 
     /// A value outside the node list; empty if it is missing.
-    pub(crate) fn option(&self, key: &str) -> &str {
+    pub fn option(&self, key: &str) -> &str {
         self.options.get(key).map_or("", String::as_str)
     }
 
-    pub(crate) fn voting(&self) -> Voting {
+    pub fn voting(&self) -> Voting {
         match (self.option("model"), self.option("two_node")) {
             ("", "1") => Voting::TwoNode,
             ("", _) => Voting::Majority,
@@ -55,7 +55,7 @@ impl CorosyncConf {
     }
 
     /// The settings with which one of two nodes would not wait for the other under `two_node`.
-    pub(crate) fn settings_against_waiting(&self) -> Vec<LoneQuorum> {
+    pub fn settings_against_waiting(&self) -> Vec<LoneQuorum> {
         let all = [
             LoneQuorum { key: "expected_votes", value: "1", safe_value: "2" },
             LoneQuorum { key: "wait_for_all", value: "0", safe_value: "1" },
@@ -64,13 +64,13 @@ impl CorosyncConf {
     }
 
     /// The one of them that takes effect now.
-    pub(crate) fn lone_quorum(&self) -> Option<LoneQuorum> {
+    pub fn lone_quorum(&self) -> Option<LoneQuorum> {
         let mut settings = self.settings_against_waiting().into_iter();
         settings.find(|one| one.key == "expected_votes" || self.voting() == Voting::TwoNode)
     }
 
     /// Whether it has the section `totem`, and no knet with a key there. `crypto_cipher` overrides `secauth`.
-    pub(crate) fn lacks_key(&self) -> bool {
+    pub fn lacks_key(&self) -> bool {
         let has_cipher = match self.option("crypto_cipher") {
             "" => self.option("secauth") == "on",
             cipher => cipher != "none",
@@ -80,7 +80,7 @@ impl CorosyncConf {
     }
 
     /// What the file says about quorum.
-    pub(crate) fn votes(&self) -> StoredVotes {
+    pub fn votes(&self) -> StoredVotes {
         let tie = if self.is_on("auto_tie_breaker") {
             TieRule::OneHalf
         } else if self.is_on("two_node") {
@@ -114,7 +114,7 @@ impl CorosyncConf {
     }
 
     /// What differs between two nodes: `corosync.conf (mcastport)`; `None`: nothing that matters to the cluster.
-    pub(crate) fn difference(&self, other: &Self, has_same_authkey: bool) -> Option<String> {
+    pub fn difference(&self, other: &Self, has_same_authkey: bool) -> Option<String> {
         let keys: BTreeSet<_> = self.options.keys().chain(other.options.keys()).map(String::as_str).collect();
         let shared = keys.into_iter().filter(|key| !LOCAL_KEYS.iter().any(|local| key.starts_with(local)));
         let mut differing: Vec<_> = shared.filter(|key| self.option(key) != other.option(key)).collect();
@@ -129,18 +129,18 @@ impl CorosyncConf {
     }
 
     /// The names of the nodes.
-    pub(crate) fn names(&self) -> impl Iterator<Item = &str> {
+    pub fn names(&self) -> impl Iterator<Item = &str> {
         self.nodes.iter().filter_map(|node| node.get("name")).map(String::as_str)
     }
 
     /// A value of the node with this name.
-    pub(crate) fn of_node(&self, name: &str, key: &str) -> Option<&str> {
+    pub fn of_node(&self, name: &str, key: &str) -> Option<&str> {
         let node = self.nodes.iter().find(|node| node.get("name").is_some_and(|own| own == name))?;
         node.get(key).map(String::as_str)
     }
 
     /// A difference from `other` that a running Corosync cannot reload; `None`: it can reload all.
-    pub(crate) fn change_needing_restart(&self, other: &Self) -> Option<&'static str> {
+    pub fn change_needing_restart(&self, other: &Self) -> Option<&'static str> {
         let differs = |key: &str| self.option(key) != other.option(key);
         // A link can be added and removed.
         let changes = |key: &str| {

@@ -8,10 +8,10 @@ use crate::wire::Orderable as _;
 
 /// A resource as the files of one machine configure it.
 #[derive(Debug, PartialEq, Eq)]
-pub(crate) struct ConfiguredResource {
-    pub(crate) name: String,
+pub struct ConfiguredResource {
+    pub name: String,
     /// Whether hatui wrote its file.
-    pub(crate) is_own: bool,
+    pub is_own: bool,
     block: Block,
     common: Vec<Block>,
 }
@@ -44,7 +44,7 @@ fn last_number(setting: &str) -> Option<u32> {
 
 impl ConfiguredResource {
     /// All resources in the files of a node. Each file comes with whether hatui wrote it.
-    pub(crate) fn in_files(files: &[(Block, bool)]) -> Vec<Self> {
+    pub fn in_files(files: &[(Block, bool)]) -> Vec<Self> {
         let common: Vec<_> = files.iter().flat_map(|(file, _)| blocks_of_kind(file, "common")).cloned().collect();
         let blocks =
             files.iter().flat_map(|(file, is_own)| blocks_of_kind(file, "resource").map(move |block| (block, *is_own)));
@@ -54,13 +54,13 @@ impl ConfiguredResource {
         blocks.filter_map(to_resource).collect()
     }
 
-    pub(crate) fn has_settings_of(&self, other: &Self) -> bool {
+    pub fn has_settings_of(&self, other: &Self) -> bool {
         flat_options(&self.block) == flat_options(&other.block)
             && self.common.iter().flat_map(flat_options).eq(other.common.iter().flat_map(flat_options))
     }
 
     /// What the checks read, without the versions of the packages.
-    pub(crate) fn checked_file(&self, source: &NodeName, module_version: &str) -> VolumeFile {
+    pub fn checked_file(&self, source: &NodeName, module_version: &str) -> VolumeFile {
         VolumeFile {
             name: self.name.as_str().into(),
             source: source.clone(),
@@ -88,12 +88,12 @@ impl ConfiguredResource {
     }
 
     /// The names of its nodes.
-    pub(crate) fn hosts(&self) -> impl Iterator<Item = &str> {
+    pub fn hosts(&self) -> impl Iterator<Item = &str> {
         blocks_of_kind(&self.block, "on").flat_map(|host| &host.head[1..]).map(String::as_str)
     }
 
     /// Whether it has more than one DRBD volume.
-    pub(crate) fn has_several_volumes(&self) -> bool {
+    pub fn has_several_volumes(&self) -> bool {
         blocks_of_kind(&self.block, "on").chain([&self.block]).any(|block| blocks_of_kind(block, "volume").count() > 1)
     }
 
@@ -107,22 +107,22 @@ impl ConfiguredResource {
     }
 
     /// The disk of a node; `None`: it has no copy.
-    pub(crate) fn disk(&self, node: &str) -> Option<&str> {
+    pub fn disk(&self, node: &str) -> Option<&str> {
         self.setting(node, "disk").filter(|disk| *disk != "none")
     }
 
     /// The number at the end of a setting of a node: its minor for `device`, its port for `address`, its `node-id`.
-    pub(crate) fn number(&self, node: &str, key: &str) -> Option<u32> {
+    pub fn number(&self, node: &str, key: &str) -> Option<u32> {
         last_number(self.setting(node, key)?)
     }
 
     /// The minor numbers of all its volumes.
-    pub(crate) fn minors(&self) -> impl Iterator<Item = u32> {
+    pub fn minors(&self) -> impl Iterator<Item = u32> {
         values_within(&self.block, "device").into_iter().filter_map(last_number)
     }
 
     /// Whether a path names one of its replicated devices.
-    pub(crate) fn has_device(&self, path: &str) -> bool {
+    pub fn has_device(&self, path: &str) -> bool {
         match path.strip_prefix("/dev/drbd/by-res/") {
             Some(rest) => rest.split('/').next() == Some(&self.name),
             None => self.minors().any(|minor| path == format!("/dev/drbd{minor}")),
@@ -135,12 +135,12 @@ impl ConfiguredResource {
     }
 
     /// The IP address of a node.
-    pub(crate) fn address(&self, node: &str) -> Option<core::net::IpAddr> {
+    pub fn address(&self, node: &str) -> Option<core::net::IpAddr> {
         Some(self.setting(node, "address")?.parse::<core::net::SocketAddr>().ok()?.ip())
     }
 
     /// An option in any section, or in `common`.
-    pub(crate) fn option(&self, key: &str) -> Option<&str> {
+    pub fn option(&self, key: &str) -> Option<&str> {
         let tops = core::iter::once(&self.block).chain(&self.common);
         tops.flat_map(|top| top.blocks.iter().chain([top])).find_map(|block| value(block, key))
     }

@@ -20,7 +20,7 @@ use crate::wire::SortedMap;
 const AUTHKEY: &str = "/etc/corosync/authkey";
 
 /// The report of each node that was asked, or why there is none.
-pub(crate) type EquipmentReports = SortedMap<NodeName, Result<EquipmentReport, Text>>;
+pub type EquipmentReports = SortedMap<NodeName, Result<EquipmentReport, Text>>;
 
 struct Inspector<'a> {
     cib: Option<CibElement<'a>>,
@@ -30,7 +30,7 @@ struct Inspector<'a> {
 }
 
 /// The problems that no rule on the cluster status finds. The comparisons of the standbys are left to the caller.
-pub(crate) fn inspect(cluster: &Cluster, reports: &EquipmentReports, data: DataCheck) -> Inspection {
+pub fn inspect(cluster: &Cluster, reports: &EquipmentReports, data: DataCheck) -> Inspection {
     let cib = cluster.whole_cib().map(|document| document.configuration());
     let mut inspector =
         Inspector { cib, status: cluster.state().status.as_deref(), reports: SortedMap::new(), unchecked: Vec::new() };

@@ -10,12 +10,12 @@ use crate::observe::locations;
 use crate::wire::SortedMap;
 
 /// The primitives with an agent.
-pub(crate) fn with_agent<'c>(entry: CibElement<'c>, agent: &str) -> Vec<CibElement<'c>> {
+pub fn with_agent<'c>(entry: CibElement<'c>, agent: &str) -> Vec<CibElement<'c>> {
     entry.all("primitive").into_iter().filter(|one| one.agent() == agent).collect()
 }
 
 /// The resource that mounts a DRBD resource.
-pub(crate) fn mount_of<'c>(cib: CibElement<'c>, file: &ConfiguredResource) -> Option<CibElement<'c>> {
+pub fn mount_of<'c>(cib: CibElement<'c>, file: &ConfiguredResource) -> Option<CibElement<'c>> {
     let device = format!("/dev/drbd{}", file.hosts().find_map(|host| file.number(host, "device"))?);
     let mut mounts = with_agent(cib, "Filesystem").into_iter();
     mounts.find(|mount| mount.parameter("device") == Some(&device) || mounted_name(*mount) == Some(&file.name))
@@ -26,7 +26,7 @@ fn mounted_name(mount: CibElement<'_>) -> Option<&str> {
 }
 
 /// The constraints of a kind that name each of these resources, or a part of it.
-pub(crate) fn constraints_between<'c>(
+pub fn constraints_between<'c>(
     cib: CibElement<'c>,
     kind: &'static str,
     resources: &[CibElement<'_>],
@@ -46,7 +46,7 @@ pub(crate) fn refers_to(constraint: CibElement<'_>, resource: CibElement<'_>) ->
 }
 
 /// The constraints of the clone around a DRBD agent, and of the service that mounts its volume.
-pub(crate) fn volume_placement<'c>(
+pub fn volume_placement<'c>(
     cib: CibElement<'c>,
     agent: CibElement<'c>,
     mount: Option<CibElement<'c>>,

@@ -28,17 +28,17 @@ pub(super) fn is_board(agent: &str) -> bool {
 }
 
 /// Whether a device reports a machine as off that has shut itself down.
-pub(crate) fn shows_shutdown(device: CibElement<'_>) -> bool {
+pub fn shows_shutdown(device: CibElement<'_>) -> bool {
     knows_power(device.agent()) && !OUTLETS.iter().any(|part| device.agent().contains(part))
 }
 
 /// A device that nothing shows to switch the machine of its node.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct UnverifiedDevice {
-    pub(crate) id: ResourceId,
+pub struct UnverifiedDevice {
+    pub id: ResourceId,
     pub(crate) node: NodeName,
     /// Whether a shutdown can verify it. That asks only the device that Pacemaker would use first.
-    pub(crate) can_follow: bool,
+    pub can_follow: bool,
     /// The value of the node attribute that verifies it. It names the machine, so a changed device is unverified again.
     machine: String,
 }
@@ -48,11 +48,11 @@ fn attribute_name(device: &str) -> String {
 }
 
 impl UnverifiedDevice {
-    pub(crate) fn description(&self) -> String {
+    pub fn description(&self) -> String {
         format!("{} is not verified: it may switch a machine other than {}", self.id, self.node)
     }
 
-    pub(crate) fn fix(&self) -> Fix {
+    pub fn fix(&self) -> Fix {
         let setting = format!("{}={}", attribute_name(&self.id), self.machine);
         let by_hand = Fix::edit(argv!["node", "attribute", self.node, setting], self.verification());
         if !self.can_follow {
@@ -62,7 +62,7 @@ impl UnverifiedDevice {
     }
 
     /// The command that records it as verified.
-    pub(crate) fn verification(&self) -> Argv {
+    pub fn verification(&self) -> Argv {
         argv!["crm_attribute", "-N", self.node, "-n", attribute_name(&self.id), "-v", self.machine]
     }
 }
@@ -153,7 +153,7 @@ pub(super) fn wrong_plug(
 }
 
 /// The enabled devices of a node for which neither evidence nor its attribute speaks; `None`: the configuration is unread.
-pub(crate) fn unverified_devices(cluster: &Cluster, node: &NodeName) -> Option<Vec<UnverifiedDevice>> {
+pub fn unverified_devices(cluster: &Cluster, node: &NodeName) -> Option<Vec<UnverifiedDevice>> {
     let cib = cluster.whole_cib()?.configuration();
     let (mut fencing, identities) = (crate::observe::fence_setup(cib), &cluster.readiness().inspection.identities);
     fencing.devices.retain(|device| !device.is_disabled);
@@ -178,13 +178,13 @@ pub(crate) fn unverified_devices(cluster: &Cluster, node: &NodeName) -> Option<V
 }
 
 /// Whether all is read that can verify the devices of a node.
-pub(crate) fn is_judged(cluster: &Cluster, node: &NodeName) -> bool {
+pub fn is_judged(cluster: &Cluster, node: &NodeName) -> bool {
     let has_reported = cluster.readiness().inspection.identities.contains_key(node);
     unverified_devices(cluster, node).is_some_and(|devices| devices.is_empty() || has_reported)
 }
 
 /// `Err`: why hatui's own tests must not get this node fenced.
-pub(crate) fn require_verified(cluster: &Cluster, node: &NodeName) -> Result<(), String> {
+pub fn require_verified(cluster: &Cluster, node: &NodeName) -> Result<(), String> {
     match unverified_devices(cluster, node).ok_or("the fence devices are unknown")?.first() {
         Some(device) => Err(format!("{} is not verified; fix: {}", device.id, cluster.render(&device.fix()))),
         None => Ok(()),

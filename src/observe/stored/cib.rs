@@ -62,7 +62,7 @@ fn member(node: CibElement<'_>) -> StoredMember {
     }
 }
 
-pub(crate) fn stop_marks(root: CibElement<'_>) -> StopMarks {
+pub fn stop_marks(root: CibElement<'_>) -> StopMarks {
     StopMarks {
         stops_all: is_true(root.option(STOP_OPTION)),
         is_marked: root.option(STOP_MARK).is_some(),
@@ -83,7 +83,7 @@ fn add_hashes(entry: CibElement<'_>, hashes: &mut BTreeSet<u64>) {
     }
 }
 
-pub(crate) fn agent_attribute(primitive: CibElement<'_>) -> Option<AgentAttribute> {
+pub fn agent_attribute(primitive: CibElement<'_>) -> Option<AgentAttribute> {
     let id = primitive.id();
     let mut attribute = AgentAttribute { primitive: ResourceId::new(id), name: String::new(), value: 1, delay_ms: 0 };
     match primitive.agent() {

@@ -15,7 +15,7 @@ const WITHOUT_SWITCH: [&str; 5] = ["sbd", "kdump", "watchdog", "heuristics_ping"
 
 /// What a drill wants from a fence device.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum SwitchOrder {
+pub enum SwitchOrder {
     Check,
     Off,
     On,
@@ -29,7 +29,7 @@ pub fn power_command(cib: CibElement<'_>, asking: &str) -> Option<Argv> {
 }
 
 /// The command for the plugs of one node, each of which may take `limit` to switch; `None`: they are unknown.
-pub(crate) fn switch_command(device: CibElement<'_>, node: &str, order: SwitchOrder, limit: Duration) -> Option<Argv> {
+pub fn switch_command(device: CibElement<'_>, node: &str, order: SwitchOrder, limit: Duration) -> Option<Argv> {
     let for_node = |question: String| match question.split(' ').collect::<Vec<_>>()[..] {
         ["find", ref nodes @ ..] => nodes.contains(&node).then(|| format!("find {node}")),
         [_, name, ..] => (name == node).then(|| question.clone()),
@@ -59,7 +59,7 @@ fn orders(device: CibElement<'_>, questions: Vec<String>) -> String {
 }
 
 /// Whether a fence agent has a switch. Its metadata tells whether that is one for the power.
-pub(crate) fn knows_power(agent: &str) -> bool {
+pub fn knows_power(agent: &str) -> bool {
     agent.strip_prefix("fence_").is_some_and(|kind| is_plain_name(kind) && !WITHOUT_SWITCH.contains(&kind))
 }
 
@@ -147,7 +147,7 @@ fn entries_of<'c>(list: Option<&'c str>, separators: &[char]) -> Vec<&'c str> {
     list.unwrap_or_default().split(separators).filter(|entry| !entry.is_empty()).collect()
 }
 
-pub(crate) fn read_power(output: &[u8]) -> Vec<PowerReport> {
+pub fn read_power(output: &[u8]) -> Vec<PowerReport> {
     String::from_utf8_lossy(output).lines().filter_map(report).collect()
 }
 

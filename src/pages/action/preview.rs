@@ -25,7 +25,7 @@ pub(super) struct PreviewPage<'a> {
 }
 
 /// The current preview for a shell, without its commands.
-pub(crate) fn short_preview_lines(session: &Session, width: usize) -> Vec<Line> {
+pub fn short_preview_lines(session: &Session, width: usize) -> Vec<Line> {
     let mut page = PageBuilder::with_layout(width, CommandLayout::Whole);
     if let Some(current) = session.actions().current_action()
         && let Stage::Ready { plan, preview } = &current.stage
@@ -146,7 +146,7 @@ impl PreviewPage<'_> {
 
 impl Session {
     /// The lines at the top of a preview, with the downtimes expected from the last moves.
-    pub(crate) fn preview_summary(&self, plan: &ActionPlan, preview: &Preview) -> WorstFirst<SummaryLevel> {
+    pub fn preview_summary(&self, plan: &ActionPlan, preview: &Preview) -> WorstFirst<SummaryLevel> {
         preview.summary(plan, self.situation(), |parts| self.last_downtime(parts))
     }
 }

@@ -57,7 +57,7 @@ pub(super) fn put(
 }
 
 /// An ended action for a shell: the undo as arguments of `hatui`, and the verdict last. `None`: no action has ended.
-pub(crate) fn result_lines(session: &Session, width: usize, hatui: &Argv) -> Option<Vec<Line>> {
+pub fn result_lines(session: &Session, width: usize, hatui: &Argv) -> Option<Vec<Line>> {
     let current = session.actions().current_action()?;
     let Stage::Over { plan, verdict, course } = &current.stage else { return None };
     let mut page = PageBuilder::with_layout(width, CommandLayout::Whole);

@@ -42,7 +42,7 @@ const FIELDS: &[FileKey] = &[
 
 #[derive(Default, Deserialize)]
 #[serde(default)]
-pub(crate) struct Answers {
+pub struct Answers {
     libvirt: Option<String>,
     qdevice: Option<String>,
     changes: BTreeMap<String, bool>,
@@ -59,12 +59,12 @@ struct NodeAnswers {
 }
 
 impl Answers {
-    pub(crate) fn read(text: &str) -> Result<Self, ReadError> {
+    pub fn read(text: &str) -> Result<Self, ReadError> {
         input::read(text, ANSWERS_FILE, FIELDS)
     }
 
     /// Puts them into the description of a cluster, unless they are about another one.
-    pub(crate) fn put_into(self, draft: &mut Draft) -> Result<(), SpecError> {
+    pub fn put_into(self, draft: &mut Draft) -> Result<(), SpecError> {
         if self.libvirt.is_some() && self.fencing.is_some() {
             return Err(mistake("libvirt".to_owned(), "write either `libvirt` or [fencing]".to_owned()));
         }

@@ -7,7 +7,7 @@ use super::Draft;
 
 impl Draft {
     /// The text of a cluster file, changed to describe this draft; `None`: that text cannot be edited.
-    pub(crate) fn written_into(&self, text: &str) -> Option<String> {
+    pub fn written_into(&self, text: &str) -> Option<String> {
         let mut document: DocumentMut = text.parse().ok()?;
         let (old, new) = (Self::parse(text).ok()?.text().parse().ok()?, self.text().parse().ok()?);
         update(document.as_table_mut(), &old, &new)?;

@@ -202,7 +202,8 @@ pub struct HostDetails {
     /// The size of the disk in that image, in bytes; `None`: unknown.
     pub(in crate::provision) source_capacity: Option<u64>,
     /// The pool at libvirt's usual folder. It is read only if the pool of the machines is missing or off.
-    pub(crate) usual_pool: Option<String>,
+    #[doc(hidden)]
+    pub usual_pool: Option<String>,
     /// Whether the network of the machines stays off after a boot of the host.
     pub(in crate::provision) has_manual_network: bool,
     /// Its path, if this user has to read it and may not.
@@ -291,7 +292,8 @@ pub(in crate::provision) struct DiskLayer {
 
 impl super::Host {
     /// Adds the address at which each machine was known, by its public host key.
-    pub(crate) fn recall_addresses(&mut self, address_of: impl Fn(&str) -> Option<IpAddr>) {
+    #[doc(hidden)]
+    pub fn recall_addresses(&mut self, address_of: impl Fn(&str) -> Option<IpAddr>) {
         for (name, domain) in &self.domains {
             self.details.domains.entry(name.clone()).or_default().known_address = address_of(&domain.host_key);
         }

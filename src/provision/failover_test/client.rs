@@ -47,7 +47,7 @@ pub struct ClientOrder {
 
 /// What a client has shown about a service.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum ClientResult {
+pub enum ClientResult {
     Proved {
         /// The name of one record: `commit`.
         record: &'static str,

@@ -7,7 +7,7 @@ use crate::provision::Facts;
 use crate::provision::spec::Spec;
 
 /// The time of all parts. Most of it is the wait for nodes that boot.
-pub(crate) fn failover_test_estimate(spec: &Spec, facts: &Facts) -> Duration {
+pub fn failover_test_estimate(spec: &Spec, facts: &Facts) -> Duration {
     let is_emulated = spec.node_indexes().any(|index| facts.is_emulated(spec, index));
     // A server needs minutes for its firmware.
     let with_boot = Duration::from_secs(if is_emulated || spec.machines.is_none() { 240 } else { 90 });

@@ -42,38 +42,38 @@ const REPAIR_FIRST: &str = "repair that, then run this command again";
 
 /// What a completion asks and does, for people.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Outline {
+pub struct Outline {
     /// The parts that the cluster lacks, whether or not they are wanted.
-    pub(crate) open: BTreeSet<Part>,
+    pub open: BTreeSet<Part>,
     /// Whether a node has no fence device.
-    pub(crate) needs_devices: bool,
+    pub needs_devices: bool,
     /// Whether it is a pair without a qdevice.
-    pub(crate) may_add_vote: bool,
+    pub may_add_vote: bool,
     /// Whether an earlier completion has set up fencing over a libvirt host.
-    pub(crate) has_fence_key: bool,
+    pub has_fence_key: bool,
     /// The volumes whose mounts Pacemaker does not manage yet.
-    pub(crate) new_mounts: Vec<String>,
+    pub new_mounts: Vec<String>,
     /// In the order in which they are made.
-    pub(crate) changes: Vec<PlannedChange>,
+    pub changes: Vec<PlannedChange>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct PlannedChange {
-    pub(crate) part: Part,
-    pub(crate) what: String,
-    pub(crate) undo: String,
+pub struct PlannedChange {
+    pub part: Part,
+    pub what: String,
+    pub undo: String,
     /// The descriptions of its steps.
     steps: Vec<String>,
 }
 
 impl PlannedChange {
-    pub(crate) fn has_begun(&self, apply: &Apply) -> bool {
+    pub fn has_begun(&self, apply: &Apply) -> bool {
         self.steps.iter().any(|step| apply.has_begun(step))
     }
 }
 
 impl Outline {
-    pub(crate) fn of(spec: &Spec, facts: &Facts) -> Self {
+    pub fn of(spec: &Spec, facts: &Facts) -> Self {
         let mut outline = Self::default();
         Planner::run(&Request::default(), spec, facts, |planner| outline = steps(planner));
         outline

@@ -21,11 +21,11 @@ const KNOWN_HOSTS: &str = "/etc/hatui/fence_known_hosts";
 pub(super) const SSH_CONFIG: &str = "/etc/ssh/ssh_config.d/hatui.conf";
 
 /// The most by which a fence device delays, in seconds, so that two nodes do not fence each other at the same time.
-pub(crate) const RANDOM_DELAY: u32 = 5;
+pub const RANDOM_DELAY: u32 = 5;
 /// The delay before the node with the service is fenced, in seconds: that node wins if the connection is cut.
-pub(crate) const PRIORITY_DELAY: u32 = 15;
+pub const PRIORITY_DELAY: u32 = 15;
 /// The delay of one of the two devices that a completion adds, in seconds. Its node wins if the link between them fails.
-pub(crate) const FIXED_DELAY: u32 = 10;
+pub const FIXED_DELAY: u32 = 10;
 /// The level of SBD: the last.
 const SBD_LEVEL: u8 = 9;
 

@@ -26,7 +26,7 @@ pub(super) fn check(planner: &mut Planner<'_>) -> bool {
 }
 
 /// The objections to what does not exist yet.
-pub(crate) fn refused_values(spec: &Spec, facts: &Facts) -> Vec<SpecError> {
+pub fn refused_values(spec: &Spec, facts: &Facts) -> Vec<SpecError> {
     let inventory = Inventory::of(facts);
     let refused = spec.origin.objections.iter().filter(|objection| !exists(spec, facts, &inventory, &objection.about));
     refused.map(|objection| objection.error.clone()).collect()

@@ -6,19 +6,19 @@ use crate::provision::{Erasure, Facts};
 
 /// The inputs of a plan besides the cluster file and the facts.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Request {
-    pub(crate) task: Task,
+pub struct Request {
+    pub task: Task,
     /// The permissions for disks that are not blank.
-    pub(crate) permissions: Vec<Erasure>,
+    pub permissions: Vec<Erasure>,
     /// The host on which hatui runs; `None`: it is not checked.
-    pub(crate) workstation: Option<Workstation>,
+    pub workstation: Option<Workstation>,
     /// What the scheduler of an adopted cluster would do if a node were lost.
-    pub(crate) node_losses: Vec<Check>,
+    pub node_losses: Vec<Check>,
 }
 
 /// What the plan is for.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub(crate) enum Task {
+pub enum Task {
     /// Make the machines as the file says.
     #[default]
     Apply,
@@ -36,7 +36,7 @@ impl Request {
     }
 
     /// The plan. Nothing changes it afterwards.
-    pub(crate) fn plan(&self, spec: &Spec, facts: &Facts) -> Plan {
+    pub fn plan(&self, spec: &Spec, facts: &Facts) -> Plan {
         self.build(spec, facts, |planner| {
             match &self.task {
                 Task::Destroy(volumes) => super::destroy::steps(planner, volumes),

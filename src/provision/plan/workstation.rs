@@ -7,13 +7,13 @@ use crate::provision::{Input, Secret};
 
 /// The host on which hatui runs.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Workstation {
+pub struct Workstation {
     /// The nodes that have its name.
-    pub(crate) namesakes: Vec<String>,
+    pub namesakes: Vec<String>,
     /// Its machine id; `None`: unknown.
-    pub(crate) machine_id: Option<String>,
+    pub machine_id: Option<String>,
     /// The secrets of the cluster file that cannot be read here, each with the reason.
-    pub(crate) unreadable_secrets: BTreeMap<Secret, String>,
+    pub unreadable_secrets: BTreeMap<Secret, String>,
 }
 
 /// Adds the checks of this host, after all steps.

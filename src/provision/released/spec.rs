@@ -169,7 +169,8 @@ pub struct Service {
 }
 
 impl Spec {
-    pub(crate) fn from_working(mut spec: WorkingSpec) -> Self {
+    #[doc(hidden)]
+    pub fn from_working(mut spec: WorkingSpec) -> Self {
         let mut volumes = Vec::new();
         let mut remainders = BTreeMap::new();
         for mut remainder in take(&mut spec.volumes) {
@@ -199,7 +200,8 @@ impl Spec {
         }
     }
 
-    pub(crate) fn working(&self) -> WorkingSpec {
+    #[doc(hidden)]
+    pub fn working(&self) -> WorkingSpec {
         let mut spec = self.clone();
         let volumes = spec.volumes.into_iter().map(|volume| {
             let remainder = spec.origin.volumes.remove(&volume.name).unwrap_or_default();

@@ -31,7 +31,7 @@ pub struct Origin {
 
 impl Spec {
     /// [`Self::anchored`], for what shows or tests a cluster.
-    pub(crate) fn anchored_by(&self, facts: &Facts) -> Self {
+    pub fn anchored_by(&self, facts: &Facts) -> Self {
         self.anchored(&Inventory::of(facts))
     }
 

@@ -4,7 +4,7 @@ use core::fmt::{self, Display};
 use std::collections::BTreeMap;
 
 /// The first line of all metrics, by which hatui knows its file.
-pub(crate) const FIRST_LINE: &str = "# Written by hatui metrics.\n";
+pub const FIRST_LINE: &str = "# Written by hatui metrics.\n";
 
 /// A gauge with `N` labels beside `cluster`.
 pub(super) struct Family<const N: usize> {

@@ -10,7 +10,7 @@ mod pacemaker;
 use std::collections::BTreeSet;
 
 use exposition::Exposition;
-pub(crate) use exposition::FIRST_LINE;
+pub use exposition::FIRST_LINE;
 pub use families::table;
 
 use super::current;
@@ -54,7 +54,7 @@ pub fn text(session: &Session, name: &str) -> String {
 }
 
 /// What stays in the file when hatui ends.
-pub(crate) fn stopped(name: &str, now: Stamp) -> String {
+pub fn stopped(name: &str, now: Stamp) -> String {
     let mut metrics = Exposition::new(name);
     metrics.add(&families::UP, [], false);
     metrics.add(&families::TIMESTAMP, [], now.secs() as f64);

@@ -39,7 +39,7 @@ pub enum ClientChoice {
 
 impl ClientChoice {
     /// `Err`: what is wrong, without the text, which can have a password.
-    pub(crate) fn parse(text: &str) -> Result<Self, &'static str> {
+    pub fn parse(text: &str) -> Result<Self, &'static str> {
         let (scheme, rest) = text.split_once("://").unwrap_or(("tcp", text));
         let host = rest.split(['/', '?', '#']).next().unwrap_or_default();
         let has_port = |host: &str| {
@@ -94,46 +94,46 @@ impl fmt::Display for ClientTarget {
 
 /// What the writer on a node reports.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum WriterNews {
+pub enum WriterNews {
     Found(u64),
     Wrote(u64),
     Ended(String),
 }
 
 #[derive(Debug)]
-pub(crate) struct ServiceClient {
-    pub(crate) service: ResourceId,
+pub struct ServiceClient {
+    pub service: ResourceId,
     /// `None`: it sends no requests.
-    pub(crate) target: Option<ClientTarget>,
+    pub target: Option<ClientTarget>,
     /// Whether it connects to a port of which hatui does not know that this is harmless.
-    pub(crate) may_be_blocked: bool,
+    pub may_be_blocked: bool,
     /// Whether it sends its requests to an address that moves with the service.
     pub(super) asks_service_address: bool,
     /// Whether its requests have begun.
-    pub(crate) is_started: bool,
-    pub(crate) requests: RequestLog,
-    pub(crate) writing: Option<VolumeWriting>,
+    pub is_started: bool,
+    pub requests: RequestLog,
+    pub writing: Option<VolumeWriting>,
 }
 
 /// The records on the file system of the service.
 #[derive(Debug, Default)]
-pub(crate) struct VolumeWriting {
-    pub(crate) mount: String,
-    pub(crate) records: VolumeRecords,
+pub struct VolumeWriting {
+    pub mount: String,
+    pub records: VolumeRecords,
     /// When a new writer has last found all records.
-    pub(crate) verified: Option<Stamp>,
+    pub verified: Option<Stamp>,
     /// The last loss of records, and when it was found.
-    pub(crate) loss: Option<(Stamp, String)>,
+    pub loss: Option<(Stamp, String)>,
     /// The command that removes the file, until it has ended.
-    pub(crate) removal: Option<RunId>,
-    pub(crate) is_removed: bool,
+    pub removal: Option<RunId>,
+    pub is_removed: bool,
     /// Why the records are not flowing; `None`: they are.
     pub(super) missing: Option<String>,
 }
 
 impl ServiceClient {
     /// Needs the configuration. `writes`: whether it also writes records, if the service has a file system.
-    pub(crate) fn new(service: &Item, choice: ClientChoice, writes: bool, situation: Situation<'_>) -> Self {
+    pub fn new(service: &Item, choice: ClientChoice, writes: bool, situation: Situation<'_>) -> Self {
         let (parts, is_proposed) = (parts_beside(service, situation), choice == ClientChoice::Proposed);
         let proposed = proposal(&parts, situation);
         let target = match choice {
@@ -151,7 +151,7 @@ impl ServiceClient {
     }
 
     /// The node on which the writer must be started now, instead of an earlier one.
-    pub(crate) fn writer_due(&mut self, situation: Situation<'_>) -> Option<NodeName> {
+    pub fn writer_due(&mut self, situation: Situation<'_>) -> Option<NodeName> {
         let (writing, node) = (self.writing.as_mut()?, serving_node(situation, &self.service)?);
         let needed = writing.records.needs_writer(node, &writing.mount, situation.now);
         let is_due = needed == Ok(true);
@@ -159,7 +159,7 @@ impl ServiceClient {
         is_due.then(|| node.clone())
     }
 
-    pub(crate) fn take_writer_news(&mut self, news: WriterNews, at: Stamp) {
+    pub fn take_writer_news(&mut self, news: WriterNews, at: Stamp) {
         let Some(writing) = &mut self.writing else { return };
         match news {
             WriterNews::Wrote(number) => writing.records.add(number, at),

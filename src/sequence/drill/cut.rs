@@ -9,14 +9,14 @@ use crate::situation::Situation;
 
 /// The packets to or from one port, between a node and a peer.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct CutTraffic {
-    pub(crate) own: IpAddr,
-    pub(crate) peer: IpAddr,
-    pub(crate) port: CutPort,
+pub struct CutTraffic {
+    pub own: IpAddr,
+    pub peer: IpAddr,
+    pub port: CutPort,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum CutPort {
+pub enum CutPort {
     /// The port to which Corosync sends.
     Udp(u16),
     /// A port on which DRBD listens, at either end.
@@ -25,7 +25,7 @@ pub(crate) enum CutPort {
 
 impl CutTraffic {
     /// The selectors for both directions, on the own node.
-    pub(crate) fn selectors(self) -> Vec<String> {
+    pub fn selectors(self) -> Vec<String> {
         let kinds = match self.port {
             CutPort::Udp(port) => vec![format!("udp dport {port}")],
             CutPort::Tcp(port) => vec![format!("tcp sport {port}"), format!("tcp dport {port}")],

@@ -26,7 +26,7 @@ fn agent_name(device: &FenceDevice) -> String {
 }
 
 /// The metadata that the faults need.
-pub(crate) fn questions(situation: Situation<'_>) -> BTreeSet<AgentQuestion> {
+pub fn questions(situation: Situation<'_>) -> BTreeSet<AgentQuestion> {
     let devices = situation.cluster.readiness().fence_setup().into_iter().flat_map(|setup| &setup.devices);
     devices.map(|device| AgentQuestion::Metadata(agent_name(device))).collect()
 }
@@ -91,11 +91,7 @@ pub(super) fn first_methods<'a>(
 }
 
 /// The switch with which hatui can cut and restore the power of a node. `Err`: why there is none.
-pub(crate) fn power_switch(
-    node: &NodeName,
-    users: &[NodeName],
-    situation: Situation<'_>,
-) -> Result<PowerSwitch, String> {
+pub fn power_switch(node: &NodeName, users: &[NodeName], situation: Situation<'_>) -> Result<PowerSwitch, String> {
     let methods = first_methods(node, situation)?;
     let devices = || methods.iter().flatten();
     if let Some(other) = devices().find(|own| !own.switches_power()) {

@@ -13,13 +13,13 @@ use crate::situation::gaps::{NotWhole, WholeCluster};
 use crate::wire::Stamp;
 
 /// The longest wait for a whole cluster. An emulated machine needs minutes to start.
-pub(crate) const HEALTH_TIMEOUT: Duration = Duration::from_mins(15);
+pub const HEALTH_TIMEOUT: Duration = Duration::from_mins(15);
 
 /// The pause between two direct checks of the machines.
 const PAUSE: Duration = Duration::from_secs(5);
 
 /// After this time, a machine without power is turned on, if the cluster did not do it.
-pub(crate) const POWER_ON_DELAY: Duration = Duration::from_mins(3);
+pub const POWER_ON_DELAY: Duration = Duration::from_mins(3);
 
 /// The result of a drill or a failover test.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -36,7 +36,7 @@ pub enum DrillOutcome {
 
 /// Why a drill does not go on.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum DrillWait {
+pub enum DrillWait {
     Cluster(NotWhole),
     /// Waiting does not end it.
     Refusal(Surprise),
@@ -64,7 +64,7 @@ impl fmt::Display for DrillWait {
 
 /// The node that a fault restarts.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum ExpectedLoss {
+pub enum ExpectedLoss {
     None,
     Node(NodeName),
     /// The cluster decides which.
@@ -72,24 +72,24 @@ pub(crate) enum ExpectedLoss {
 }
 
 #[derive(Debug)]
-pub(crate) struct RunningFault<F> {
-    pub(crate) fault: F,
-    pub(crate) description: String,
+pub struct RunningFault<F> {
+    pub fault: F,
+    pub description: String,
     pub(crate) loss: ExpectedLoss,
-    pub(crate) began: Stamp,
+    pub began: Stamp,
     /// Whether the order that causes it has ended.
     has_acted: bool,
 }
 
 /// A fault after which the cluster is whole again.
 #[derive(Debug)]
-pub(crate) struct EndedFault<F> {
-    pub(crate) running: RunningFault<F>,
+pub struct EndedFault<F> {
+    pub running: RunningFault<F>,
     pub(crate) restarted: Vec<NodeName>,
 }
 
 impl<F> EndedFault<F> {
-    pub(crate) fn has_extra_restarts(&self) -> bool {
+    pub fn has_extra_restarts(&self) -> bool {
         self.restarted.len() > usize::from(self.running.loss != ExpectedLoss::None)
     }
 }
@@ -106,30 +106,30 @@ enum CourseStage {
 
 /// How far a drill is. `F`: what its script knows about a fault.
 #[derive(Debug)]
-pub(crate) struct DrillCourse<F> {
+pub struct DrillCourse<F> {
     /// The nodes, in the order of their boot ids.
-    pub(crate) nodes: Vec<NodeName>,
-    pub(crate) current: Option<RunningFault<F>>,
+    pub nodes: Vec<NodeName>,
+    pub current: Option<RunningFault<F>>,
     stage: CourseStage,
     /// The start of the wait for a whole cluster.
-    pub(crate) since: Stamp,
+    pub since: Stamp,
     /// What is missing for a whole cluster.
-    pub(crate) missing: String,
+    pub missing: String,
     next_check: Stamp,
     /// The boot ids before the running fault.
     boot_ids: Vec<String>,
     has_ended_one: bool,
-    pub(crate) is_cancelled: bool,
-    pub(crate) outcome: Option<DrillOutcome>,
+    pub is_cancelled: bool,
+    pub outcome: Option<DrillOutcome>,
     /// The wait that has ended it.
     pub(crate) ended_by: Option<DrillWait>,
     /// The services that were down at its end.
-    pub(crate) outage: Option<OpenOutage>,
+    pub outage: Option<OpenOutage>,
     is_closed: bool,
 }
 
 /// What differs between drills.
-pub(crate) trait DrillScript {
+pub trait DrillScript {
     type Fault;
     /// What the caller of [`next_order`] must do.
     type Order;
@@ -161,7 +161,7 @@ pub(crate) trait DrillScript {
 }
 
 impl<F> DrillCourse<F> {
-    pub(crate) fn new(nodes: Vec<NodeName>, now: Stamp) -> Self {
+    pub fn new(nodes: Vec<NodeName>, now: Stamp) -> Self {
         Self {
             nodes,
             current: None,
@@ -179,13 +179,13 @@ impl<F> DrillCourse<F> {
         }
     }
 
-    pub(crate) fn begin(&mut self, _: Clearance, fault: F, description: String, loss: ExpectedLoss, now: Stamp) {
+    pub fn begin(&mut self, _: Clearance, fault: F, description: String, loss: ExpectedLoss, now: Stamp) {
         self.current = Some(RunningFault { fault, description, loss, began: now, has_acted: false });
         self.stage = CourseStage::Busy;
     }
 
     /// Takes the end of an order. Returns the running fault, if the order has caused it.
-    pub(crate) fn order_ended(&mut self, at: Stamp) -> Option<&RunningFault<F>> {
+    pub fn order_ended(&mut self, at: Stamp) -> Option<&RunningFault<F>> {
         self.stage = CourseStage::Settling;
         let current = self.current.as_mut().filter(|current| !current.has_acted)?;
         current.has_acted = true;
@@ -193,17 +193,17 @@ impl<F> DrillCourse<F> {
         Some(current)
     }
 
-    pub(crate) fn checked(&mut self, boot_ids: Result<Vec<String>, DrillWait>) {
+    pub fn checked(&mut self, boot_ids: Result<Vec<String>, DrillWait>) {
         self.stage = CourseStage::Checked(boot_ids);
     }
 
     /// The first outcome stays.
-    pub(crate) fn fail(&mut self, why: String) {
+    pub fn fail(&mut self, why: String) {
         self.outcome.get_or_insert(DrillOutcome::Failed(why));
     }
 
     /// Once there is an outcome, begins its reason with the services that are down, and their way back.
-    pub(crate) fn close(&mut self, situation: Situation<'_>) {
+    pub fn close(&mut self, situation: Situation<'_>) {
         if self.outcome.is_none() || core::mem::replace(&mut self.is_closed, true) {
             return;
         }
@@ -233,11 +233,7 @@ impl<F> DrillCourse<F> {
 }
 
 /// Returns the next order, if any. Call it after each event, and about once a second.
-pub(crate) fn next_order<S: DrillScript>(
-    script: &mut S,
-    situation: Situation<'_>,
-    stopwatch: &Stopwatch,
-) -> Option<S::Order> {
+pub fn next_order<S: DrillScript>(script: &mut S, situation: Situation<'_>, stopwatch: &Stopwatch) -> Option<S::Order> {
     let course = script.course();
     if course.outcome.is_some() || matches!(course.stage, CourseStage::Busy) {
         return None;

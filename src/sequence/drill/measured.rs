@@ -10,29 +10,29 @@ use crate::model::NodeName;
 const LATEST: usize = 5;
 
 /// From the shortest to the longest measurement.
-pub(crate) type TimeSpan = RangeInclusive<Duration>;
+pub type TimeSpan = RangeInclusive<Duration>;
 
 /// A fault that went as forecast.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct MeasuredFault {
-    pub(crate) fault: DrillFault,
+pub struct MeasuredFault {
+    pub fault: DrillFault,
     /// The client's longest pause, or else the bounds of the cluster's downtime; `None`: the service kept running.
-    pub(crate) down: Option<TimeSpan>,
+    pub down: Option<TimeSpan>,
     /// Until the cluster was whole again.
-    pub(crate) took: Duration,
-    pub(crate) switched: Option<SwitchTime>,
+    pub took: Duration,
+    pub switched: Option<SwitchTime>,
 }
 
 /// How long a fence device took to switch a node, without any configured delay.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct SwitchTime {
-    pub(crate) node: NodeName,
-    pub(crate) took: Duration,
+pub struct SwitchTime {
+    pub node: NodeName,
+    pub took: Duration,
 }
 
 /// Oldest first.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(crate) struct Measurements(pub(crate) Vec<MeasuredFault>);
+pub struct Measurements(pub Vec<MeasuredFault>);
 
 impl Measurements {
     fn span(&self, fault: DrillFault, time: impl Fn(&MeasuredFault) -> Option<TimeSpan>) -> Option<TimeSpan> {

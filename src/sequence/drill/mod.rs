@@ -11,23 +11,24 @@
 //! - **The client stands outside** (`client.rs`), and knows nothing of Pacemaker. `records.rs` looks for lost writes.
 
 pub mod client;
-pub(crate) mod cut;
+pub mod cut;
 mod decisions;
-pub(crate) mod devices;
-pub(crate) mod engine;
-pub(crate) mod guards;
-pub(crate) mod measured;
-pub(crate) mod plan;
+pub mod devices;
+pub mod engine;
+pub mod guards;
+pub mod measured;
+pub mod plan;
 mod proof;
-pub(crate) mod records;
+pub mod records;
 mod repairs;
-pub(crate) mod requests;
+pub mod requests;
 mod result;
-pub(crate) mod script;
-pub(crate) mod survey;
+pub mod script;
+pub mod survey;
 mod verification;
 
-pub(crate) use result::{ClientEvidence, ClientFigure, FaultResult};
+pub(crate) use result::ClientEvidence;
+pub use result::{ClientFigure, FaultResult};
 
 use crate::model::{Item, NodeName, ResourceId, states};
 use crate::situation::Situation;
@@ -63,7 +64,7 @@ impl DrillFault {
     }
 
     /// What it does, whichever node is active.
-    pub(crate) fn label(self) -> &'static str {
+    pub fn label(self) -> &'static str {
         match self {
             Self::Move => "move the service",
             Self::FencePassive => "fence the passive node",
@@ -79,12 +80,12 @@ impl DrillFault {
 }
 
 /// A top-level resource.
-pub(crate) fn service_item<'a>(situation: Situation<'a>, service: &ResourceId) -> Option<&'a Item> {
+pub fn service_item<'a>(situation: Situation<'a>, service: &ResourceId) -> Option<&'a Item> {
     situation.status()?.resources.iter().find(|item| item.id() == service)
 }
 
 /// The one node on which all parts of a service run; `None`: it is down or moving, or that is unknown.
-pub(crate) fn serving_node<'a>(situation: Situation<'a>, service: &ResourceId) -> Option<&'a NodeName> {
+pub fn serving_node<'a>(situation: Situation<'a>, service: &ResourceId) -> Option<&'a NodeName> {
     let item = service_item(situation, service).filter(|_| situation.is_fresh())?;
     let is_moving = item.primitives().any(|part| part.role.is_moving());
     item.only_node().filter(|_| !is_moving && !item.is_down(&situation.cluster.absent_nodes(situation.now)))

@@ -32,47 +32,47 @@ const LINK_CUT: Duration = Duration::from_secs(15);
 const SPLIT: Duration = Duration::from_mins(2);
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct FaultPlan {
-    pub(crate) fault: DrillFault,
+pub struct FaultPlan {
+    pub fault: DrillFault,
     /// An imperative phrase: `cut the power of ha-node-1`.
-    pub(crate) description: String,
+    pub description: String,
     /// The same as news, for an audience: `Power cut on ha-node-1`.
-    pub(crate) caption: String,
-    pub(crate) cause: FaultCause,
+    pub caption: String,
+    pub cause: FaultCause,
     /// The node that it is aimed at.
-    pub(crate) target: NodeName,
+    pub target: NodeName,
     /// The nodes of which one is restarted.
-    pub(crate) victims: Vec<NodeName>,
+    pub victims: Vec<NodeName>,
     /// Where the service may run afterwards.
-    pub(crate) places: BTreeSet<NodeName>,
+    pub places: BTreeSet<NodeName>,
     /// What happens, as clauses.
-    pub(crate) forecast: String,
+    pub forecast: String,
     /// Whether its clients notice the fault if it stays on its node.
-    pub(crate) stay: Claim,
+    pub stay: Claim,
     /// Whether the service can be interrupted.
-    pub(crate) interrupts: bool,
+    pub interrupts: bool,
     /// The node to which the service moves when the victim is back.
-    pub(crate) returns_to: Option<NodeName>,
-    pub(crate) may_return_twice: bool,
+    pub returns_to: Option<NodeName>,
+    pub may_return_twice: bool,
     /// `None`: the service keeps running, or no such fault was measured.
-    pub(crate) downtime: Option<TimeSpan>,
+    pub downtime: Option<TimeSpan>,
     /// How long such faults have taken until the cluster was whole again.
-    pub(crate) length: Option<TimeSpan>,
+    pub length: Option<TimeSpan>,
     /// The phases that the settings lead to; `None`: the cluster need not detect a lost node.
-    pub(crate) time: Option<FailoverTime>,
+    pub time: Option<FailoverTime>,
     /// The switch with which hatui cuts the power, and restores it.
     pub(crate) switch: Option<PowerSwitch>,
     /// The other services that it interrupts.
-    pub(crate) others: Vec<ResourceId>,
+    pub others: Vec<ResourceId>,
     pub(super) cut: Option<LinkCut>,
     /// The primitive that is meant to fail.
-    pub(crate) killed: Option<ResourceId>,
+    pub killed: Option<ResourceId>,
     /// The databases whose agent reports the crash of a victim as a failure, and recovers from it.
     pub(super) crashed: Vec<ResourceId>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum FaultCause {
+pub enum FaultCause {
     Action(Intent),
     Command { node: NodeName, argv: Argv },
     Switch { switch: Box<PowerSwitch>, on: bool },
@@ -86,7 +86,7 @@ pub(super) struct LinkCut {
 }
 
 impl FaultPlan {
-    pub(crate) fn has_cut(&self) -> bool {
+    pub fn has_cut(&self) -> bool {
         self.cut.is_some()
     }
 
@@ -105,7 +105,7 @@ impl FaultPlan {
 }
 
 /// The unit of a primitive that systemd runs.
-pub(crate) fn unit_of(part: &Primitive) -> Option<&str> {
+pub fn unit_of(part: &Primitive) -> Option<&str> {
     part.agent.strip_prefix("systemd:").or_else(|| part.agent.strip_prefix("service:"))
 }
 
@@ -114,16 +114,12 @@ pub(super) fn has_clients(situation: Situation<'_>, id: &ResourceId) -> bool {
 }
 
 /// The action of the fault `move`.
-pub(crate) fn move_intent(survey: &DrillSurvey) -> Intent {
+pub fn move_intent(survey: &DrillSurvey) -> Intent {
     Intent::Move { resource: survey.service.clone(), to: survey.passive.clone(), keep: false }
 }
 
 /// The other services that a previewed move interrupts. `Err`: what speaks against it.
-pub(crate) fn moved_too(
-    plan: &ActionPlan,
-    preview: &Preview,
-    situation: Situation<'_>,
-) -> Result<Vec<ResourceId>, String> {
+pub fn moved_too(plan: &ActionPlan, preview: &Preview, situation: Situation<'_>) -> Result<Vec<ResourceId>, String> {
     if let Some(objection) = objection(plan) {
         return Err(objection.cause);
     }
@@ -136,7 +132,7 @@ pub(crate) fn moved_too(
 }
 
 /// The remark for which a drill does not run an action.
-pub(crate) fn objection(plan: &ActionPlan) -> Option<Surprise> {
+pub fn objection(plan: &ActionPlan) -> Option<Surprise> {
     let is_harm = |remark: &Remark| {
         remark.kind.is_outage() || matches!(remark.kind, RemarkKind::LostData | RemarkKind::Consequence(_))
     };
@@ -144,7 +140,7 @@ pub(crate) fn objection(plan: &ActionPlan) -> Option<Surprise> {
 }
 
 /// What the plans must know from the scheduler.
-pub(crate) fn questions(situation: Situation<'_>, survey: &DrillSurvey) -> Vec<Question> {
+pub fn questions(situation: Situation<'_>, survey: &DrillSurvey) -> Vec<Question> {
     let parts = service_item(situation, &survey.service).into_iter().flat_map(Item::primitives);
     let units = parts.filter(|part| unit_of(part).is_some() && part.on.contains(&survey.active));
     let failures = units.map(|part| Question::ResourceFails(part.id.clone(), survey.active.clone()));

@@ -10,7 +10,8 @@ use crate::model::units::count;
 
 impl DrillOutcome {
     /// `None`: the run has no end yet.
-    pub(crate) fn evidence(outcome: Option<&Self>) -> ClaimEvidence {
+    #[doc(hidden)]
+    pub fn evidence(outcome: Option<&Self>) -> ClaimEvidence {
         match outcome {
             Some(Self::Proved) => Faults.shown("each went as forecast, and was repaired"),
             Some(Self::Failed(why)) => Faults.refuted(why.clone()),
@@ -22,7 +23,7 @@ impl DrillOutcome {
 }
 
 impl Drill {
-    pub(crate) fn proof(&self, client: &ServiceClient) -> Claim {
+    pub fn proof(&self, client: &ServiceClient) -> Claim {
         let mut evidence = if self.course.outcome.is_none() && self.is_ready() {
             vec![Faults.is(ClaimStanding::Withheld, "only previewed")]
         } else {

@@ -13,38 +13,38 @@ const MAX_WRITE_GAP: Duration = Duration::from_secs(5);
 const WRITER_START_TIMEOUT: Duration = Duration::from_secs(15);
 
 /// The program that writes the records: it prints the last number that it finds, then each new one when it is on the disk.
-pub(crate) fn writer(mount: &str, sudo: bool) -> Argv {
+pub fn writer(mount: &str, sudo: bool) -> Argv {
     root_program("hatui-proof", include_str!("write.sh"), sudo).arg(mount)
 }
 
 /// The file that [`writer`] writes.
-pub(crate) fn record_file(mount: &str) -> String {
+pub fn record_file(mount: &str) -> String {
     format!("{}/.hatui-proof", mount.trim_end_matches('/'))
 }
 
 #[derive(Debug, Default)]
-pub(crate) struct VolumeRecords {
+pub struct VolumeRecords {
     /// The node of the writer, and when it was started.
     writer: Option<(NodeName, Stamp)>,
     /// The last record that was on the disk, and when.
     last: Option<(u64, Stamp)>,
     /// The longest time between two of them since it was reset.
-    pub(crate) pause: Duration,
+    pub pause: Duration,
     /// Why the writer ended.
-    pub(crate) writer_error: String,
+    pub writer_error: String,
 }
 
 impl VolumeRecords {
-    pub(crate) fn has_writer(&self) -> bool {
+    pub fn has_writer(&self) -> bool {
         self.writer.is_some()
     }
 
     /// `None`: no writer has reported yet.
-    pub(crate) fn last_number(&self) -> Option<u64> {
+    pub fn last_number(&self) -> Option<u64> {
         self.last.map(|(number, _)| number)
     }
 
-    pub(crate) fn add(&mut self, number: u64, at: Stamp) {
+    pub fn add(&mut self, number: u64, at: Stamp) {
         if let Some((_, before)) = self.last {
             self.pause = self.pause.max(at.since(before));
         }
@@ -52,7 +52,7 @@ impl VolumeRecords {
     }
 
     /// Takes the last record that a new writer has found. `Err`: records are lost.
-    pub(crate) fn find(&mut self, found: u64, at: Stamp) -> Result<(), String> {
+    pub fn find(&mut self, found: u64, at: Stamp) -> Result<(), String> {
         if let Some(last) = self.last_number().filter(|last| found < *last) {
             return Err(format!("data lost: record {last} was on the disk, but the last one found is {found}"));
         }
@@ -62,7 +62,7 @@ impl VolumeRecords {
     }
 
     /// Whether the writer must be started on the node with the service; that then counts as done. `Err`: it is starting.
-    pub(crate) fn needs_writer(&mut self, active: &NodeName, mount: &str, now: Stamp) -> Result<bool, String> {
+    pub fn needs_writer(&mut self, active: &NodeName, mount: &str, now: Stamp) -> Result<bool, String> {
         let started = self.writer.as_ref().filter(|(node, _)| node == active).map(|(_, started)| *started);
         match (started, self.last.map(|(_, last)| last)) {
             (Some(started), Some(last)) if last >= started && now.since(last) < MAX_WRITE_GAP => Ok(false),

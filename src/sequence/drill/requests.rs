@@ -9,10 +9,10 @@ use crate::model::Text;
 use crate::wire::Stamp;
 
 /// The time between two requests.
-pub(crate) const REQUEST_INTERVAL: Duration = Duration::from_millis(250);
+pub const REQUEST_INTERVAL: Duration = Duration::from_millis(250);
 
 /// The time after which a request has failed.
-pub(crate) const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
+pub const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Those of half an hour.
 const KEPT_REQUESTS: usize = 7200;
@@ -21,13 +21,13 @@ const KEPT_REQUESTS: usize = 7200;
 const PATIENCE: Duration = Duration::from_secs(2);
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct ClientRequest {
-    pub(crate) sent: Stamp,
-    pub(crate) end: RequestEnd,
+pub struct ClientRequest {
+    pub sent: Stamp,
+    pub end: RequestEnd,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum RequestEnd {
+pub enum RequestEnd {
     Open,
     Answered(Stamp),
     Failed(Text),
@@ -35,21 +35,21 @@ pub(crate) enum RequestEnd {
 
 /// A time in which a service that had answered before did not.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct ClientPause {
-    pub(crate) from: Stamp,
+pub struct ClientPause {
+    pub from: Stamp,
     /// `None`: it has not ended.
-    pub(crate) until: Option<Stamp>,
-    pub(crate) failed_requests: usize,
+    pub until: Option<Stamp>,
+    pub failed_requests: usize,
 }
 
 impl ClientPause {
-    pub(crate) fn length(self, now: Stamp) -> Duration {
+    pub fn length(self, now: Stamp) -> Duration {
         self.until.unwrap_or(now).since(self.from)
     }
 }
 
 #[derive(Debug, Default)]
-pub(crate) struct RequestLog {
+pub struct RequestLog {
     /// Oldest first.
     requests: VecDeque<ClientRequest>,
     fastest: Option<Duration>,
@@ -57,7 +57,7 @@ pub(crate) struct RequestLog {
 
 impl RequestLog {
     /// Takes a request when it is sent, and again when it has ended.
-    pub(crate) fn add(&mut self, request: ClientRequest) {
+    pub fn add(&mut self, request: ClientRequest) {
         if let RequestEnd::Answered(at) = request.end {
             self.fastest = self.fastest.into_iter().chain([at.since(request.sent)]).min();
         }
@@ -71,12 +71,12 @@ impl RequestLog {
     }
 
     /// The requests that were sent until then, newest first.
-    pub(crate) fn newest(&self, now: Stamp) -> impl Iterator<Item = &ClientRequest> {
+    pub fn newest(&self, now: Stamp) -> impl Iterator<Item = &ClientRequest> {
         self.requests.iter().rev().skip_while(move |request| request.sent > now)
     }
 
     /// Whether the newest request that has ended was answered, or why it has failed; `None`: none has ended.
-    pub(crate) fn last_result(&self, now: Stamp) -> Option<Result<(), &Text>> {
+    pub fn last_result(&self, now: Stamp) -> Option<Result<(), &Text>> {
         self.newest(now).find_map(|request| match &request.end {
             RequestEnd::Open => None,
             RequestEnd::Answered(_) => Some(Ok(())),
@@ -85,11 +85,11 @@ impl RequestLog {
     }
 
     /// A slower answer counts as a pause.
-    pub(crate) fn answer_limit(&self) -> Duration {
+    pub fn answer_limit(&self) -> Duration {
         PATIENCE + self.fastest.unwrap_or_default() * 3
     }
 
-    pub(crate) fn is_late(&self, wait: Duration) -> bool {
+    pub fn is_late(&self, wait: Duration) -> bool {
         wait > self.answer_limit()
     }
 
@@ -120,21 +120,21 @@ impl RequestLog {
     }
 
     /// Whether the service had answered before a time.
-    pub(crate) fn had_answer(&self, before: Stamp) -> bool {
+    pub fn had_answer(&self, before: Stamp) -> bool {
         let mut earlier = self.requests.iter().take_while(|request| request.sent <= before);
         earlier.any(|request| matches!(request.end, RequestEnd::Answered(_)))
     }
 
-    pub(crate) fn has_answer(&self) -> bool {
+    pub fn has_answer(&self) -> bool {
         self.fastest.is_some()
     }
 
-    pub(crate) fn running_pause(&self, now: Stamp) -> Option<ClientPause> {
+    pub fn running_pause(&self, now: Stamp) -> Option<ClientPause> {
         self.pauses(now).into_iter().next().filter(|pause| pause.until.is_none())
     }
 
     /// The pauses that have not ended before `since`, oldest first.
-    pub(crate) fn pauses_since(&self, since: Stamp, now: Stamp) -> Vec<ClientPause> {
+    pub fn pauses_since(&self, since: Stamp, now: Stamp) -> Vec<ClientPause> {
         self.pauses(now).into_iter().rev().filter(|pause| pause.until.is_none_or(|until| until > since)).collect()
     }
 

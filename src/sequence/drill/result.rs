@@ -26,37 +26,37 @@ const NOTICEABLE: Duration = Duration::from_secs(3);
 const WARM_UP: Duration = Duration::from_secs(15);
 
 #[derive(Debug, Clone)]
-pub(crate) struct FaultResult {
-    pub(crate) plan: FaultPlan,
-    pub(crate) began: Stamp,
-    pub(crate) ended: Stamp,
+pub struct FaultResult {
+    pub plan: FaultPlan,
+    pub began: Stamp,
+    pub ended: Stamp,
     /// What has happened, as clauses.
-    pub(crate) outcome: String,
+    pub outcome: String,
     /// How that differs from the forecast.
-    pub(crate) surprise: Option<String>,
+    pub surprise: Option<String>,
     /// As the cluster has reported it; `None`: the service was not down.
-    pub(crate) down: Option<Downtime>,
-    pub(crate) interruptions: Vec<ServiceInterruption>,
-    pub(crate) fencing: Vec<DeviceAttempt>,
-    pub(crate) other_downtimes: Vec<RunDowntime>,
+    pub down: Option<Downtime>,
+    pub interruptions: Vec<ServiceInterruption>,
+    pub fencing: Vec<DeviceAttempt>,
+    pub other_downtimes: Vec<RunDowntime>,
     /// The time without a status.
-    pub(crate) unseen: Duration,
+    pub unseen: Duration,
     /// The way to the first recovery of the service, counted from the start of the fault.
-    pub(crate) phases: Vec<(OutagePhase, Duration)>,
-    pub(crate) phase_hints: PhaseHints,
-    pub(crate) client: ClientFigure,
+    pub phases: Vec<(OutagePhase, Duration)>,
+    pub phase_hints: PhaseHints,
+    pub client: ClientFigure,
     /// All pauses of the client, oldest first.
-    pub(crate) pauses: Vec<ClientPause>,
-    pub(crate) switched: Option<SwitchTime>,
+    pub pauses: Vec<ClientPause>,
+    pub switched: Option<SwitchTime>,
     /// `None`: no records were written, or they were not verified.
-    pub(crate) has_lost_writes: Option<bool>,
+    pub has_lost_writes: Option<bool>,
     /// The longest time between two records on one node.
-    pub(crate) write_pause: Option<Duration>,
+    pub write_pause: Option<Duration>,
 }
 
 /// What the client has seen of a fault.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum ClientFigure {
+pub enum ClientFigure {
     /// There was no client, or it had no answer before the fault.
     Unknown,
     Uninterrupted,
@@ -158,7 +158,7 @@ impl FaultResult {
     }
 
     /// The cluster's downtime, if the pauses of the client explain less than half of it.
-    pub(crate) fn unexplained_downtime(&self) -> Option<Downtime> {
+    pub fn unexplained_downtime(&self) -> Option<Downtime> {
         let paused: Duration = self.pauses.iter().map(|pause| pause.length(self.ended)).sum();
         self.down.filter(|down| self.pauses.is_empty() || down.least() > paused + paused.max(NOTICEABLE))
     }

@@ -27,7 +27,7 @@ use crate::wire::{Orderable as _, Stamp};
 const SURVEY_LIFE: Duration = Duration::from_secs(20);
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum DrillOrder {
+pub enum DrillOrder {
     /// Survey the nodes, and call [`Drill::surveyed`].
     Survey,
     /// Put the victims into the journal, cause the fault, and call [`Drill::order_ended`].
@@ -41,23 +41,23 @@ pub(crate) enum DrillOrder {
 
 /// What a drill is given besides its faults.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct DrillTerms {
+pub struct DrillTerms {
     /// A longer pause of any service is a surprise.
-    pub(crate) max_pause: Option<Duration>,
-    pub(crate) measured: Measurements,
+    pub max_pause: Option<Duration>,
+    pub measured: Measurements,
 }
 
 /// A fault that is left out.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct OmittedFault {
-    pub(crate) fault: DrillFault,
-    pub(crate) reason: String,
+pub struct OmittedFault {
+    pub fault: DrillFault,
+    pub reason: String,
 }
 
 /// The running fault, and what was seen of it.
 #[derive(Debug)]
-pub(crate) struct WatchedFault {
-    pub(crate) plan: FaultPlan,
+pub struct WatchedFault {
+    pub plan: FaultPlan,
     /// Where the service has run since just before the fault, in order.
     pub(super) places: Vec<NodeName>,
     /// Whether the client had an answer before the fault.
@@ -67,7 +67,7 @@ pub(crate) struct WatchedFault {
     pub(super) cause_took: Option<Duration>,
     /// When the fence history first showed the fencing of its target.
     pub(super) fenced_at: Option<Stamp>,
-    pub(crate) has_restored_power: bool,
+    pub has_restored_power: bool,
     pub(super) verification: Option<Verification>,
     /// Since when the cluster is whole again.
     pub(super) whole_since: Option<Stamp>,
@@ -76,7 +76,7 @@ pub(crate) struct WatchedFault {
     /// Why the last one has not worked.
     pub(super) repair_error: Option<String>,
     /// After a surprise, the fault is still watched and repaired, but it is the last.
-    pub(crate) guard: RunGuard,
+    pub guard: RunGuard,
 }
 
 impl WatchedFault {
@@ -94,35 +94,35 @@ impl WatchedFault {
 }
 
 #[derive(Debug)]
-pub(crate) struct Drill {
-    pub(crate) course: DrillCourse<WatchedFault>,
+pub struct Drill {
+    pub course: DrillCourse<WatchedFault>,
     pub(super) remaining: VecDeque<DrillFault>,
     /// The nodes that are still to be shut down, in order.
     pub(super) turns: Vec<NodeName>,
     /// `None`: it is not made yet.
-    pub(crate) preview: Option<Vec<FaultPlan>>,
+    pub preview: Option<Vec<FaultPlan>>,
     /// The other services that the preview names for faults on other nodes.
-    pub(crate) endangered: Vec<ResourceId>,
-    pub(crate) is_confirmed: bool,
+    pub endangered: Vec<ResourceId>,
+    pub is_confirmed: bool,
     pub(super) survey: Option<(Stamp, DrillSurvey)>,
     incomplete_surveys: u8,
-    pub(crate) terms: DrillTerms,
+    pub terms: DrillTerms,
     /// The gaps that the preview has listed.
-    pub(crate) listed: Vec<ClusterGap>,
+    pub listed: Vec<ClusterGap>,
     pub(super) tolerated: GapTolerance,
     /// The evidence since the last fault that the cluster is whole.
-    pub(crate) whole: Option<WholeCluster>,
-    pub(crate) mark: MarkKeeper,
+    pub whole: Option<WholeCluster>,
+    pub mark: MarkKeeper,
     /// The fault that begins once the mark names its nodes.
     pub(super) due: Option<FaultPlan>,
     /// Whether the removal of the mark is over, well or not.
     has_released: bool,
-    pub(crate) results: Vec<FaultResult>,
-    pub(crate) omitted: Vec<OmittedFault>,
+    pub results: Vec<FaultResult>,
+    pub omitted: Vec<OmittedFault>,
 }
 
 impl Drill {
-    pub(crate) fn new(faults: &[DrillFault], terms: DrillTerms, mark: RunMark, situation: Situation<'_>) -> Self {
+    pub fn new(faults: &[DrillFault], terms: DrillTerms, mark: RunMark, situation: Situation<'_>) -> Self {
         let mut nodes = in_turn(situation, &[]);
         nodes.order();
         Self {
@@ -147,7 +147,7 @@ impl Drill {
     }
 
     /// Why it has not begun.
-    pub(crate) fn refusal(&self) -> Option<Surprise> {
+    pub fn refusal(&self) -> Option<Surprise> {
         let (DrillOutcome::Failed(why) | DrillOutcome::Unknown(why)) = self.course.outcome.as_ref()? else {
             return None;
         };
@@ -164,15 +164,15 @@ impl Drill {
     }
 
     /// Whether the preview waits for its confirmation.
-    pub(crate) fn is_ready(&self) -> bool {
+    pub fn is_ready(&self) -> bool {
         self.preview.is_some() && !self.is_confirmed && self.course.outcome.is_none()
     }
 
-    pub(crate) fn is_running(&self) -> bool {
+    pub fn is_running(&self) -> bool {
         self.is_confirmed && (self.course.outcome.is_none() || !self.has_released)
     }
 
-    pub(crate) fn confirm(&mut self, situation: Situation<'_>) {
+    pub fn confirm(&mut self, situation: Situation<'_>) {
         if !self.is_ready() {
             return;
         }
@@ -186,21 +186,21 @@ impl Drill {
     }
 
     /// The node that the next shutdown is for. The first survey chooses the turns.
-    pub(crate) fn next_turn(&mut self, service: &ResourceId, situation: Situation<'_>) -> Option<NodeName> {
+    pub fn next_turn(&mut self, service: &ResourceId, situation: Situation<'_>) -> Option<NodeName> {
         if self.preview.is_none() && self.remaining == [DrillFault::Shutdown] {
             self.turns = verification::turns(&self.course.nodes, serving_node(situation, service), situation);
         }
         self.turns.first().cloned()
     }
 
-    pub(crate) fn power_reported(&mut self, is_on: Option<bool>, at: Stamp) {
+    pub fn power_reported(&mut self, is_on: Option<bool>, at: Stamp) {
         self.course.order_ended(at);
         if let Some(verification) = self.course.current.as_mut().and_then(|own| own.fault.verification.as_mut()) {
             verification.answered(is_on, at);
         }
     }
 
-    pub(crate) fn surveyed(&mut self, survey: Result<DrillSurvey, DrillWait>, at: Stamp) {
+    pub fn surveyed(&mut self, survey: Result<DrillSurvey, DrillWait>, at: Stamp) {
         let boot_ids = survey.as_ref().map_err(DrillWait::clone).and_then(|survey| self.accept(survey));
         self.course.checked(boot_ids);
         // The repairs of a fault need the last one.
@@ -223,7 +223,7 @@ impl Drill {
         Ok(survey.machines.values().map(|own| own.boot_id.clone()).collect())
     }
 
-    pub(crate) fn order_ended(&mut self, end: OrderEnd, at: Stamp) {
+    pub fn order_ended(&mut self, end: OrderEnd, at: Stamp) {
         let is_cause = self.course.order_ended(at).is_some();
         let Some(current) = &mut self.course.current else { return };
         let fault = &mut current.fault;
@@ -257,7 +257,7 @@ impl Drill {
     }
 
     /// Returns the next order, if any. Call it after each event, and about once a second.
-    pub(crate) fn next_order(
+    pub fn next_order(
         &mut self,
         client: &mut ServiceClient,
         situation: Situation<'_>,
@@ -283,7 +283,7 @@ impl Drill {
     }
 
     /// Removes the mark, once the drill has its outcome.
-    pub(crate) fn release_mark(&mut self, situation: Situation<'_>) -> Option<DrillOrder> {
+    pub fn release_mark(&mut self, situation: Situation<'_>) -> Option<DrillOrder> {
         if self.course.outcome.is_none() || self.has_released {
             return None;
         }

@@ -12,50 +12,50 @@ use crate::model::{Cluster, DrbdName, NodeName, ResourceId};
 use crate::wire::{Argv, SortedMap};
 
 /// A call of `node.sh`.
-pub(crate) fn node_call(verb: &str, arguments: impl IntoIterator<Item = String>) -> Argv {
+pub fn node_call(verb: &str, arguments: impl IntoIterator<Item = String>) -> Argv {
     let shell = Argv::new("env").args(["bash", "--norc", "-s", "hatui-drill", verb]);
     shell.args(arguments).with_payload(include_str!("node.sh"))
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct DrillSurvey {
-    pub(crate) service: ResourceId,
-    pub(crate) active: NodeName,
+pub struct DrillSurvey {
+    pub service: ResourceId,
+    pub active: NodeName,
     /// The node that would take over.
-    pub(crate) passive: NodeName,
+    pub passive: NodeName,
     /// The passive node that a shutdown is for; `None`: the drill has none.
-    pub(crate) resting: Option<NodeName>,
-    pub(crate) machines: SortedMap<NodeName, MachineSurvey>,
-    pub(crate) answers: Matrix,
+    pub resting: Option<NodeName>,
+    pub machines: SortedMap<NodeName, MachineSurvey>,
+    pub answers: Matrix,
     /// The switch of the resting node, or else of the active one, or why that is not possible.
-    pub(crate) switch: Result<PowerSwitch, String>,
+    pub switch: Result<PowerSwitch, String>,
     /// The other services that the move interrupts, or what speaks against the move.
-    pub(crate) moved_too: Result<Vec<ResourceId>, String>,
-    pub(crate) own_host: OwnHost,
+    pub moved_too: Result<Vec<ResourceId>, String>,
+    pub own_host: OwnHost,
     /// What the return of the active and of the passive node would interrupt, or why that is unknown.
-    pub(crate) returns: SortedMap<NodeName, ReturnAnswer>,
-    pub(crate) measured: Measurements,
+    pub returns: SortedMap<NodeName, ReturnAnswer>,
+    pub measured: Measurements,
     /// Whether an earlier fault of the drill will show how long the fence devices take.
-    pub(crate) will_time_devices: bool,
+    pub will_time_devices: bool,
 }
 
 /// A fence device that has reported its node as on, and can switch it on again.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct PowerSwitch {
-    pub(crate) device: ResourceId,
+pub struct PowerSwitch {
+    pub device: ResourceId,
     /// The node that has asked it.
-    pub(crate) user: NodeName,
-    pub(crate) check: Argv,
-    pub(crate) off: Argv,
-    pub(crate) on: Argv,
+    pub user: NodeName,
+    pub check: Argv,
+    pub off: Argv,
+    pub on: Argv,
     /// How long one switching may take.
-    pub(crate) limit: Duration,
+    pub limit: Duration,
 }
 
 /// The answer to `report`.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "facts that are independent of each other")]
-pub(crate) struct MachineSurvey {
+pub struct MachineSurvey {
     pub(crate) boot_id: String,
     machine_id: String,
     starts_at_boot: bool,
@@ -79,7 +79,7 @@ pub(super) struct ReplicationPath {
 
 impl MachineSurvey {
     /// `None`: it has no boot id, so it is no report.
-    pub(crate) fn read(output: &[u8]) -> Option<Self> {
+    pub fn read(output: &[u8]) -> Option<Self> {
         let text = String::from_utf8_lossy(output);
         let values = |key: &'static str| text.lines().filter_map(move |line| line.strip_prefix(key)).map(str::trim);
         let units = values("unit ").filter_map(|line| line.split_once(' '));
@@ -121,12 +121,12 @@ fn replication_paths<'a>(lines: impl Iterator<Item = &'a str>) -> Vec<Replicatio
 
 impl DrillSurvey {
     /// The nodes that a fault can take down.
-    pub(crate) fn nodes_at_risk(&self) -> Vec<NodeName> {
+    pub fn nodes_at_risk(&self) -> Vec<NodeName> {
         let third = self.resting.iter().filter(|node| **node != self.passive);
         [&self.active, &self.passive].into_iter().chain(third).cloned().collect()
     }
 
-    pub(crate) fn switched_node(&self) -> &NodeName {
+    pub fn switched_node(&self) -> &NodeName {
         self.resting.as_ref().unwrap_or(&self.active)
     }
 

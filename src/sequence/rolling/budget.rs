@@ -26,7 +26,7 @@ use crate::situation::{RemarkLevel, Situation};
 const PROOF_LIMIT: Duration = Duration::from_mins(3);
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum StepPermit {
+pub enum StepPermit {
     Go,
     Wait,
     Skip,
@@ -93,7 +93,7 @@ impl Patching {
     }
 
     /// What a plan does beyond the first preview.
-    pub(crate) fn objection(&self, plan: &ActionPlan, situation: Situation<'_>) -> Option<Surprise> {
+    pub fn objection(&self, plan: &ActionPlan, situation: Situation<'_>) -> Option<Surprise> {
         // A service that is down cannot be interrupted, so it never stands against the way back.
         let is_return = matches!(self.phase, PatchPhase::Working(_, step) if step >= PatchStep::Start);
         let outage = OpenOutage::of(situation).filter(|_| is_return);
@@ -140,7 +140,7 @@ impl Patching {
     }
 
     /// What becomes of an action that is not confirmed yet.
-    pub(crate) fn action_permit(&self) -> StepPermit {
+    pub fn action_permit(&self) -> StepPermit {
         let takes_away = matches!(self.phase, PatchPhase::Working(_, step) if step < PatchStep::Start);
         let has_stopped = matches!(self.phase, PatchPhase::Stopping(_) | PatchPhase::Stopped(_));
         if has_stopped || self.wish == StopWish::AfterAction || (takes_away && !self.guard.surprises.is_empty()) {

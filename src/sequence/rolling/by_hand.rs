@@ -273,7 +273,7 @@ fn missing(situation: Situation<'_>, node: &NodeName) -> Vec<String> {
 
 /// The marked full members, or all of them. Passive nodes go first, so that a service moves only once, and to a node that is done.
 /// Among equals the DC is last, so that it changes only once.
-pub(crate) fn in_turn(situation: Situation<'_>, marked: &[NodeName]) -> Vec<NodeName> {
+pub fn in_turn(situation: Situation<'_>, marked: &[NodeName]) -> Vec<NodeName> {
     let dc = situation.status().and_then(|status| status.dc.name());
     let roots = situation.status().into_iter().flat_map(|status| &status.resources);
     let serving = |root: &Item| root.service_parts().first().map(|part| part.serving_nodes(&[].into()));

@@ -50,12 +50,12 @@ struct CallError {
 
 impl Patching {
     /// `false`: not this hatui. An earlier one can have had another command.
-    pub(crate) fn has_started_command(&self, node: &NodeName) -> bool {
+    pub fn has_started_command(&self, node: &NodeName) -> bool {
         self.calls.by_node.get(node).is_some_and(|own| own.has_started_command)
     }
 
     /// The end of the command's output.
-    pub(crate) fn last_lines(&self, node: &NodeName) -> &[Text] {
+    pub fn last_lines(&self, node: &NodeName) -> &[Text] {
         self.calls.by_node.get(node).map_or(&[], |own| &own.last_lines)
     }
 
@@ -105,7 +105,7 @@ impl Patching {
     }
 
     /// `error`: the exit status and the error output.
-    pub(crate) fn call_ended(&mut self, node: &NodeName, exit: &Exit, output: &[u8], error: String, now: Stamp) {
+    pub fn call_ended(&mut self, node: &NodeName, exit: &Exit, output: &[u8], error: String, now: Stamp) {
         let Some(own) = self.calls.by_node.get_mut(node) else { return };
         (own.is_running, own.ended) = (false, Some(now));
         let record = match exit {

@@ -12,19 +12,19 @@
 //! | `calls`, `record`, `node.sh` | how far is a node, and what has become of the command? |
 
 mod actions;
-pub(crate) mod budget;
+pub mod budget;
 pub mod by_hand;
 mod calls;
-pub(crate) mod order;
+pub mod order;
 mod preview;
-pub(crate) mod record;
+pub mod record;
 pub mod request;
-pub(crate) mod run;
-pub(crate) mod state;
-pub(crate) mod steps;
+pub mod run;
+pub mod state;
+pub mod steps;
 mod way_back;
 
-pub(crate) use by_hand::in_turn;
+pub use by_hand::in_turn;
 
 use crate::model::NodeName;
 use crate::situation::Situation;

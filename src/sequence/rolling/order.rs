@@ -22,7 +22,7 @@ states! {
 
 /// How an order relates to an earlier run that has not ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub(crate) enum Continuation {
+pub enum Continuation {
     /// There must be none.
     #[default]
     New,
@@ -37,26 +37,26 @@ pub(crate) enum Continuation {
 
 /// A rolling maintenance with its work.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(crate) struct PatchOrder {
+pub struct PatchOrder {
     /// Empty: all full members.
-    pub(crate) nodes: Vec<NodeName>,
+    pub nodes: Vec<NodeName>,
     /// `None`: as in the earlier run, or else never.
-    pub(crate) reboot: Option<RebootPolicy>,
+    pub reboot: Option<RebootPolicy>,
     /// Empty: as in the earlier run, or else none.
-    pub(crate) command: UserCommand,
-    pub(crate) continuation: Continuation,
-    pub(crate) limits: PatchLimits,
+    pub command: UserCommand,
+    pub continuation: Continuation,
+    pub limits: PatchLimits,
 }
 
 /// What holds for one call of hatui, and is not stored with the run.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(crate) struct PatchLimits {
+pub struct PatchLimits {
     /// How long the run waits for the command on one node.
-    pub(crate) command_time: Option<Duration>,
+    pub command_time: Option<Duration>,
     /// The longest downtime of a service in the turn of one node.
-    pub(crate) pause: Option<Duration>,
+    pub pause: Option<Duration>,
     /// The gaps that the operator has named.
-    pub(crate) allowed: GapTolerance,
+    pub allowed: GapTolerance,
 }
 
 fn time_after(option: &str, word: Option<String>) -> Result<Duration, String> {
@@ -65,7 +65,7 @@ fn time_after(option: &str, word: Option<String>) -> Result<Duration, String> {
 }
 
 impl PatchOrder {
-    pub(crate) const VERB: &str = "cluster rolling";
+    pub const VERB: &str = "cluster rolling";
 
     /// The command with an option, for a fix.
     pub(crate) fn with(option: &str) -> Remedy {
@@ -73,7 +73,7 @@ impl PatchOrder {
     }
 
     /// Reads a line of the palette; `None`: it is another command.
-    pub(crate) fn parse(line: &str) -> Option<Result<Self, String>> {
+    pub fn parse(line: &str) -> Option<Result<Self, String>> {
         let rest = line.trim().strip_prefix(Self::VERB).filter(|rest| rest.starts_with(' '))?;
         Some(
             split_command(rest)
@@ -108,7 +108,7 @@ impl PatchOrder {
     }
 
     /// Fails if the parts of the order do not fit together.
-    pub(crate) fn check(&self) -> Result<(), String> {
+    pub fn check(&self) -> Result<(), String> {
         user_command::check(self.command.whole())?;
         let verb =
             self.command.whole().iter().filter_map(|word| word.rsplit('/').next()).find(|word| *word != "systemctl");
@@ -125,12 +125,12 @@ impl PatchOrder {
         }
     }
 
-    pub(crate) fn reboot_policy(&self) -> RebootPolicy {
+    pub fn reboot_policy(&self) -> RebootPolicy {
         self.reboot.unwrap_or(RebootPolicy::Never)
     }
 
     /// The command as typed in a shell; `None`: there is none.
-    pub(crate) fn command_line(&self) -> Option<String> {
+    pub fn command_line(&self) -> Option<String> {
         (!self.command.is_empty()).then(|| self.command.to_string())
     }
 }

@@ -41,7 +41,7 @@ impl NodeStage {
 
 /// What has become of the user's command on a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum CommandState {
+pub enum CommandState {
     NotStarted,
     Running,
     Exited(u8),
@@ -53,12 +53,12 @@ pub(crate) enum CommandState {
 
 /// The order of a run, as each of its nodes stores it.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(crate) struct StoredOrder {
+pub struct StoredOrder {
     pub(crate) id: String,
-    pub(crate) order: PatchOrder,
+    pub order: PatchOrder,
     /// The gaps that its previews have listed.
     pub(crate) tolerated: GapTolerance,
-    pub(crate) interruptions: Vec<AnnouncedInterruption>,
+    pub interruptions: Vec<AnnouncedInterruption>,
 }
 
 impl StoredOrder {
@@ -92,7 +92,7 @@ impl StoredOrder {
 
 /// The answer of a node to each call.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct RollingRecord {
+pub struct RollingRecord {
     pub(crate) host: Text,
     pub(crate) boot: Text,
     /// `None`: it takes part in no run.
@@ -102,7 +102,7 @@ pub(crate) struct RollingRecord {
     pub(crate) stage: NodeStage,
     pub(crate) command: CommandState,
     /// Whether it has booted since the command began.
-    pub(crate) has_rebooted: bool,
+    pub has_rebooted: bool,
     /// This and the next two are known once the command has succeeded.
     pub(crate) needs_reboot: bool,
     /// Why the next boot would lack the DRBD that is loaded.
@@ -112,8 +112,8 @@ pub(crate) struct RollingRecord {
     /// Why its own checkers do not accept its configuration any more.
     pub(crate) refusals: Vec<Text>,
     /// `Pacemaker 2.1.5`, before the command and after its success.
-    pub(crate) versions_before: Vec<Text>,
-    pub(crate) versions_after: Vec<Text>,
+    pub versions_before: Vec<Text>,
+    pub versions_after: Vec<Text>,
     /// Whether its qdevice had no connection at the last [`NodeCall::Votes`].
     pub(crate) lacks_qnetd: bool,
     /// The output from the offset of the call on; of a long one, only its end.
@@ -161,7 +161,7 @@ impl RollingRecord {
     }
 
     /// Whether the command has ended without success.
-    pub(crate) fn has_failed(&self) -> bool {
+    pub fn has_failed(&self) -> bool {
         matches!(self.command, CommandState::Exited(1..) | CommandState::Unknown)
     }
 }

@@ -36,7 +36,7 @@ const LOG_LENGTH: usize = 2000;
 
 /// What the session must do.
 #[derive(Debug)]
-pub(crate) enum RollingOrder {
+pub enum RollingOrder {
     /// Run this query, and pass its end to [`Patching::call_ended`].
     Read {
         node: NodeName,
@@ -61,88 +61,88 @@ pub(crate) enum RollingOrder {
     Act(Box<ActionFollower>),
 }
 
-pub(crate) struct PatchInput<'a> {
-    pub(crate) situation: Situation<'a>,
-    pub(crate) stopwatch: &'a Stopwatch,
+pub struct PatchInput<'a> {
+    pub situation: Situation<'a>,
+    pub stopwatch: &'a Stopwatch,
     /// The answers to the last questions; `None`: they are being asked.
-    pub(crate) checks: Option<&'a Matrix>,
+    pub checks: Option<&'a Matrix>,
     /// When the last complete reading of the nodes' tables began.
-    pub(crate) tables_read_at: Option<Stamp>,
+    pub tables_read_at: Option<Stamp>,
 }
 
 #[derive(Debug)]
-pub(crate) struct Patching {
+pub struct Patching {
     /// Its nodes are in the order of their turns.
-    pub(crate) run: StoredOrder,
+    pub run: StoredOrder,
     /// The name under which this preview changes the records and the mark.
     pub(super) driver: String,
-    pub(crate) phase: PatchPhase,
+    pub phase: PatchPhase,
     /// When the phase or its step began.
     pub(super) since: Stamp,
-    pub(crate) confirmed_at: Option<Stamp>,
-    pub(crate) records: SortedMap<NodeName, RollingRecord>,
-    pub(crate) turns: SortedMap<NodeName, NodeTurn>,
+    pub confirmed_at: Option<Stamp>,
+    pub records: SortedMap<NodeName, RollingRecord>,
+    pub turns: SortedMap<NodeName, NodeTurn>,
     pub(super) calls: Calls,
-    pub(crate) mark: MarkKeeper,
+    pub mark: MarkKeeper,
     pub(super) orders: Vec<RollingOrder>,
-    pub(crate) itinerary: Option<ReturnAnswer>,
+    pub itinerary: Option<ReturnAnswer>,
     /// The refusals and warnings of the preview, and the notes of the run.
-    pub(crate) remarks: Vec<Remark>,
+    pub remarks: Vec<Remark>,
     /// The gaps that this preview has listed.
-    pub(crate) listed: Vec<ClusterGap>,
+    pub listed: Vec<ClusterGap>,
     /// Those that were left after the last node, and on which redundancy depends.
-    pub(crate) remaining_gaps: Vec<ClusterGap>,
+    pub remaining_gaps: Vec<ClusterGap>,
     /// The last evidence that the cluster was whole.
     pub(super) whole: Option<WholeCluster>,
     /// Whether clients notice the turn of each node, if no service moves.
     pub(super) undisturbed: SortedMap<NodeName, Claim>,
-    pub(crate) course: RunCourse,
+    pub course: RunCourse,
     /// Why this resume only brings its node back, as its preview has said.
     pub(super) obstacle: Option<Surprise>,
     pub(super) state: StepState,
     /// That of the present turn.
-    pub(crate) guard: RunGuard,
+    pub guard: RunGuard,
     /// What the present step waits for.
-    pub(crate) awaited: String,
+    pub awaited: String,
     /// The identity of the first gap, if it waits for gaps.
     pub(super) awaited_gap: Option<String>,
-    pub(crate) wish: StopWish,
+    pub wish: StopWish,
     /// The node and the step at which the run has stopped; `None`: it was between two nodes.
-    pub(crate) stopped_at: Option<(NodeName, PatchStep)>,
+    pub stopped_at: Option<(NodeName, PatchStep)>,
     /// What was down when the run stopped.
-    pub(crate) outage: Option<OpenOutage>,
+    pub outage: Option<OpenOutage>,
     /// Whether the unfinished node was out of standby then.
-    pub(crate) has_ended_standby: bool,
-    pub(crate) log: PatchLog,
+    pub has_ended_standby: bool,
+    pub log: PatchLog,
     /// Each step that this hatui has begun, oldest first.
-    pub(crate) taken: Vec<TakenStep>,
+    pub taken: Vec<TakenStep>,
 }
 
 #[derive(Debug)]
-pub(crate) struct TakenStep {
-    pub(crate) node: NodeName,
-    pub(crate) step: PatchStep,
-    pub(crate) began: Stamp,
-    pub(crate) ended: Option<Stamp>,
+pub struct TakenStep {
+    pub node: NodeName,
+    pub step: PatchStep,
+    pub began: Stamp,
+    pub ended: Option<Stamp>,
 }
 
 /// What this hatui has seen of the work on one node.
 #[derive(Debug)]
-pub(crate) struct NodeTurn {
-    pub(crate) began: Stamp,
-    pub(crate) ended: Option<Stamp>,
-    pub(crate) downtimes: Vec<RunDowntime>,
+pub struct NodeTurn {
+    pub began: Stamp,
+    pub ended: Option<Stamp>,
+    pub downtimes: Vec<RunDowntime>,
     /// The time without a status.
-    pub(crate) unseen: Duration,
+    pub unseen: Duration,
     /// Whether a service was down already, perhaps since before hatui was started.
-    pub(crate) began_in_outage: bool,
-    pub(crate) fencing: Vec<DeviceAttempt>,
+    pub began_in_outage: bool,
+    pub fencing: Vec<DeviceAttempt>,
     /// Whether its stack was started a second time, for a part that had stopped meanwhile.
     pub(super) has_started_again: bool,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum PatchPhase {
+pub enum PatchPhase {
     /// The nodes are asked for their records.
     Reading,
     Previewing,
@@ -163,7 +163,7 @@ pub(crate) enum PatchPhase {
 
 /// When the operator wants the run to end.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum StopWish {
+pub enum StopWish {
     No,
     /// The terminal is gone.
     AfterNode,
@@ -171,18 +171,18 @@ pub(crate) enum StopWish {
 }
 
 #[derive(Debug, Default)]
-pub(crate) struct PatchLog {
-    pub(crate) lines: VecDeque<PatchLine>,
+pub struct PatchLog {
+    pub lines: VecDeque<PatchLine>,
     /// With those that were dropped.
-    pub(crate) total: usize,
+    pub total: usize,
 }
 
 #[derive(Debug)]
-pub(crate) struct PatchLine {
-    pub(crate) node: NodeName,
-    pub(crate) text: Text,
+pub struct PatchLine {
+    pub node: NodeName,
+    pub text: Text,
     /// Whether the user's command has printed it.
-    pub(crate) is_output: bool,
+    pub is_output: bool,
 }
 
 impl PatchLog {
@@ -196,19 +196,19 @@ impl PatchLog {
 }
 
 impl Patching {
-    pub(crate) fn final_claim(&self) -> Option<&Claim> {
+    pub fn final_claim(&self) -> Option<&Claim> {
         if self.phase == PatchPhase::Done { self.whole.as_ref().map(WholeCluster::claim) } else { None }
     }
 
     /// What is expected of a node's turn in which no service moves.
-    pub(crate) fn without_interruption(&self, node: &NodeName) -> String {
+    pub fn without_interruption(&self, node: &NodeName) -> String {
         self.undisturbed
             .get(node)
             .map_or_else(|| "not previewed".to_owned(), |claim| claim.statement(ClaimWord::InterruptsNothing))
     }
 
     /// `id`: unique among all sessions. `operator`: `USER@HOST`.
-    pub(crate) fn new(id: String, order: PatchOrder, operator: &str, now: Stamp) -> Self {
+    pub fn new(id: String, order: PatchOrder, operator: &str, now: Stamp) -> Self {
         Self {
             driver: id.clone(),
             mark: MarkKeeper::new(RunMark::new(RunKind::Rolling, &id, operator, now)),
@@ -241,50 +241,50 @@ impl Patching {
         }
     }
 
-    pub(crate) fn is_running(&self) -> bool {
+    pub fn is_running(&self) -> bool {
         use PatchPhase::{Beginning, Finishing, Stopping, Working};
         matches!(self.phase, Beginning | Working(..) | Finishing | Stopping(_))
     }
 
-    pub(crate) fn is_previewing(&self) -> bool {
+    pub fn is_previewing(&self) -> bool {
         matches!(self.phase, PatchPhase::Reading | PatchPhase::Previewing | PatchPhase::Planning(_))
     }
 
-    pub(crate) fn is_over(&self) -> bool {
+    pub fn is_over(&self) -> bool {
         matches!(self.phase, PatchPhase::Refused | PatchPhase::Done)
     }
 
-    pub(crate) fn is_abandoning(&self) -> bool {
+    pub fn is_abandoning(&self) -> bool {
         self.run.order.continuation == Continuation::Abandon
     }
 
-    pub(crate) fn stage_of(&self, node: &NodeName) -> NodeStage {
+    pub fn stage_of(&self, node: &NodeName) -> NodeStage {
         self.records.get(node).map_or(NodeStage::Waiting, |record| record.stage)
     }
 
-    pub(crate) fn command_on(&self, node: &NodeName) -> CommandState {
+    pub fn command_on(&self, node: &NodeName) -> CommandState {
         self.records.get(node).map_or(CommandState::NotStarted, |record| record.command)
     }
 
     /// Whether the command has begun on a node, also before a retry.
-    pub(crate) fn was_worked_on(&self, node: &NodeName) -> bool {
+    pub fn was_worked_on(&self, node: &NodeName) -> bool {
         let has_traces = |record: &RollingRecord| !record.versions_before.is_empty() || record.output_end > 0;
         self.command_on(node) != CommandState::NotStarted || self.records.get(node).is_some_and(has_traces)
     }
 
     /// The node that has left and is not whole again.
-    pub(crate) fn open_node(&self) -> Option<&NodeName> {
+    pub fn open_node(&self) -> Option<&NodeName> {
         self.run.order.nodes.iter().find(|node| self.stage_of(node).is_open())
     }
 
     /// The option that continues the run which the nodes have; `None`: they have none.
-    pub(crate) fn way_on(&self) -> Option<&'static str> {
+    pub fn way_on(&self) -> Option<&'static str> {
         let has_run = self.records.values().any(|record| record.order.is_some());
         has_run.then(|| if self.records.values().any(RollingRecord::has_failed) { "--retry" } else { "--resume" })
     }
 
     /// 0: done or possible. 2: refused or stopped. 3: unknown.
-    pub(crate) fn exit_code(&self) -> u8 {
+    pub fn exit_code(&self) -> u8 {
         match &self.phase {
             PatchPhase::Done | PatchPhase::Ready => 0,
             PatchPhase::Refused | PatchPhase::Stopped(Surprise { is_unknown: false, .. }) => 2,
@@ -292,7 +292,7 @@ impl Patching {
         }
     }
 
-    pub(crate) fn confirm(&mut self, situation: Situation<'_>) {
+    pub fn confirm(&mut self, situation: Situation<'_>) {
         if self.phase != PatchPhase::Ready {
             return;
         }
@@ -309,7 +309,7 @@ impl Patching {
     }
 
     /// Takes one step as far as it goes. Call it after each event, and again when the phase has changed.
-    pub(crate) fn next_orders(&mut self, input: &PatchInput<'_>) -> Vec<RollingOrder> {
+    pub fn next_orders(&mut self, input: &PatchInput<'_>) -> Vec<RollingOrder> {
         let situation = input.situation;
         for turn in self.turns.values_mut().filter(|turn| turn.ended.is_none()) {
             let earlier =
@@ -353,11 +353,11 @@ impl Patching {
         self.awaited_gap = None;
     }
 
-    pub(crate) fn action_ended(&mut self, end: OrderEnd) {
+    pub fn action_ended(&mut self, end: OrderEnd) {
         self.state = StepState::Acted(end);
     }
 
-    pub(crate) fn is_rescue(&self) -> bool {
+    pub fn is_rescue(&self) -> bool {
         self.course == RunCourse::Rescue
     }
 
@@ -404,7 +404,7 @@ impl Patching {
     }
 
     /// Whether a node has the order of this run.
-    pub(crate) fn has_records(&self) -> bool {
+    pub fn has_records(&self) -> bool {
         self.records.values().any(|record| record.order.as_ref().is_some_and(|order| order.id == self.run.id))
     }
 }

@@ -6,7 +6,7 @@ use crate::sequence::follower::{MOST_FAILED_PREVIEWS, OrderEnd};
 use crate::sequence::guard::Clearance;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum RunCourse {
+pub enum RunCourse {
     Forward,
     /// The cluster has no quorum, so this resume only brings nodes back.
     Rescue,

@@ -97,7 +97,7 @@ impl Patching {
         self.enter(PatchPhase::Working(node, PatchStep::Gate), situation.now);
     }
 
-    pub(crate) fn is_reboot_due(&self, node: &NodeName) -> bool {
+    pub fn is_reboot_due(&self, node: &NodeName) -> bool {
         let policy = self.run.order.reboot_policy();
         let record = self.records.get(node).filter(|record| !record.has_rebooted);
         record.is_some_and(|record| {
@@ -126,7 +126,7 @@ impl Patching {
         }
     }
 
-    pub(crate) fn action_progress(&mut self, progress: &str) {
+    pub fn action_progress(&mut self, progress: &str) {
         if let PatchPhase::Working(node, _) = self.phase.clone()
             && !progress.is_empty()
         {
@@ -288,7 +288,7 @@ impl Patching {
     }
 
     /// Since when the tables of the nodes must have been read: the command or the boot may have started a server.
-    pub(crate) fn wants_tables_since(&self) -> Option<Stamp> {
+    pub fn wants_tables_since(&self) -> Option<Stamp> {
         let is_returning = matches!(self.phase, PatchPhase::Working(_, PatchStep::Start)) && !self.state.has_asked();
         is_returning.then_some(self.since)
     }

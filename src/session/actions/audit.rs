@@ -148,7 +148,7 @@ pub(super) fn kind(intent: &Intent) -> String {
 
 impl Session {
     /// The measured durations in this cluster, newest first.
-    pub(crate) fn times(&self) -> impl Iterator<Item = &DurationRecord> {
+    pub fn times(&self) -> impl Iterator<Item = &DurationRecord> {
         let mut times: Vec<_> = self.measured_times().collect();
         times.order_by_key(|time| core::cmp::Reverse(time.at));
         times.into_iter()

@@ -11,7 +11,8 @@ use crate::wire::Stamp;
 
 impl DurationRecord {
     /// `None`: no downtime was measured to its end.
-    pub(crate) fn measurement(&self) -> Option<MeasuredDowntime> {
+    #[doc(hidden)]
+    pub fn measurement(&self) -> Option<MeasuredDowntime> {
         let from = Stamp::from_micros(self.at);
         Some(MeasuredDowntime {
             resource: Text::new(self.service.as_deref()?),

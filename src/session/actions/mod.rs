@@ -31,7 +31,8 @@ use crate::wire::{RunId, SortedMap, Stamp};
 
 pub use audit::{Audit, DurationRecord};
 pub(super) use previewing::PreviewQueries;
-pub(crate) use undo_list::{StoreReading, UndoList};
+pub use undo_list::StoreReading;
+pub(crate) use undo_list::UndoList;
 
 /// The number of stored durations.
 const MAX_TIMES: usize = 200;
@@ -96,9 +97,9 @@ pub struct CurrentAction {
     /// What has started, stopped or moved, once it is done.
     pub(crate) place_changes: Vec<PlaceChange>,
     /// For how long no node had a status while it ran.
-    pub(crate) unseen: Duration,
+    pub unseen: Duration,
     /// The services that were down at its verdict.
-    pub(crate) outage: Option<OpenOutage>,
+    pub outage: Option<OpenOutage>,
 }
 
 /// The stage of an action.
@@ -149,7 +150,8 @@ impl Actions {
     }
 
     /// A number that rises each time an action is planned, also when its preview is refreshed.
-    pub(crate) fn plan_number(&self) -> u64 {
+    #[doc(hidden)]
+    pub fn plan_number(&self) -> u64 {
         self.plan_number
     }
 

@@ -93,7 +93,7 @@ impl Actions {
 
 impl Session {
     /// Messages for the shell after quitting: the result of the action, and what is left over, with its fix.
-    pub(crate) fn exit_messages(&self) -> Vec<String> {
+    pub fn exit_messages(&self) -> Vec<String> {
         let resume = Fix::from(own!["cluster", "rolling", "--resume"]);
         let unfinished = self.is_patching().then(|| format!("rolling maintenance has not ended; fix: {resume}"));
         let mut messages = Vec::from_iter(unfinished);

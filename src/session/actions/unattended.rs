@@ -8,7 +8,7 @@ use crate::session::context::SessionNews;
 
 impl Session {
     /// Takes an action a step further. Returns its end. The caller takes the effects.
-    pub(crate) fn follow(&mut self, follower: &mut ActionFollower, objection: &PlanObjection<'_>) -> Option<OrderEnd> {
+    pub fn follow(&mut self, follower: &mut ActionFollower, objection: &PlanObjection<'_>) -> Option<OrderEnd> {
         match follower.next_order(self.action_state(&follower.intent.clone()), self.situation(), objection) {
             FollowOrder::Wait => {}
             FollowOrder::Begin => {

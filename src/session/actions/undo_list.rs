@@ -18,11 +18,11 @@ use crate::wire::Stamp;
 const ROWS_VALID: Duration = Duration::from_secs(2);
 
 #[derive(Debug, Default)]
-pub(crate) struct UndoList {
+pub struct UndoList {
     /// Newest first.
-    pub(crate) rows: Vec<ListedChange>,
+    pub rows: Vec<ListedChange>,
     pub(crate) selected: usize,
-    pub(crate) reading: StoreReading,
+    pub reading: StoreReading,
     /// When the rows were made; `None`: they are outdated.
     listed_at: Option<Stamp>,
     /// Whether the configuration had arrived by then.
@@ -31,7 +31,7 @@ pub(crate) struct UndoList {
 
 /// How far the changes of other sessions are read.
 #[derive(Debug, Default, PartialEq, Eq)]
-pub(crate) enum StoreReading {
+pub enum StoreReading {
     #[default]
     Pending,
     Complete,
@@ -56,7 +56,7 @@ impl Actions {
 }
 
 impl Session {
-    pub(crate) fn undo_list(&self) -> &UndoList {
+    pub fn undo_list(&self) -> &UndoList {
         &self.actions.undo_list
     }
 
@@ -66,7 +66,7 @@ impl Session {
     }
 
     /// Starts to read the list, for a command without a screen.
-    pub(crate) fn read_changes(&mut self) -> Vec<Effect> {
+    pub fn read_changes(&mut self) -> Vec<Effect> {
         self.renew_changes();
         self.context.wanted.shown = ShownAnswer::Changes;
         self.read_cib()

@@ -57,19 +57,19 @@ enum DrillTask {
 
 impl Session {
     /// Allows drills. `own_identity`: the boot id and the machine id of the host on which hatui runs.
-    pub(crate) fn allow_drills(&mut self, own_identity: Vec<Text>) {
+    pub fn allow_drills(&mut self, own_identity: Vec<Text>) {
         self.context.check_scope = CheckScope::Failover;
         self.drill = (!self.is_read_only()).then(|| Box::new(DrillSession { own_identity, ..DrillSession::default() }));
     }
 
-    pub(crate) fn set_drill_terms(&mut self, terms: DrillTerms) {
+    pub fn set_drill_terms(&mut self, terms: DrillTerms) {
         if let Some(session) = &mut self.drill {
             session.terms = terms;
         }
     }
 
     /// Begins the preview of these faults. The client must run.
-    pub(crate) fn preview_drill(&mut self, faults: &[DrillFault]) {
+    pub fn preview_drill(&mut self, faults: &[DrillFault]) {
         let now = self.context.now;
         let mark = RunMark::new(RunKind::Drill, &self.context.plan_id(now.micros()), &self.operator(), now);
         let Some(session) = &mut self.drill else { return };
@@ -82,7 +82,7 @@ impl Session {
     }
 
     /// Removes the mark of a drill, as that drill would at its end. Its hatui, if it still runs, begins no further fault.
-    pub(crate) fn abandon_drill(&mut self, mark: &RunMark) {
+    pub fn abandon_drill(&mut self, mark: &RunMark) {
         self.allow_drills(Vec::new());
         self.preview_drill(&[]);
         if let Some(drill) = self.drill_mut() {
@@ -92,22 +92,22 @@ impl Session {
     }
 
     /// The name that confirms a drill. A cluster without one has that of its first node.
-    pub(crate) fn drill_name(&self) -> String {
+    pub fn drill_name(&self) -> String {
         let first_node = || Some(self.live().state().nodes.first()?.name.to_string());
         self.title().map(ToString::to_string).or_else(first_node).unwrap_or_default()
     }
 
-    pub(crate) fn drill(&self) -> Option<&Drill> {
+    pub fn drill(&self) -> Option<&Drill> {
         self.drill.as_ref()?.drill.as_ref()
     }
 
     /// Whether the monitor was started for a drill.
-    pub(crate) fn is_drill_on_stage(&self) -> bool {
+    pub fn is_drill_on_stage(&self) -> bool {
         self.drill.as_ref().is_some_and(|session| session.is_on_stage)
     }
 
     /// The drill of the key that was pressed, until it is confirmed.
-    pub(crate) fn unconfirmed_drill(&self) -> Option<&Drill> {
+    pub fn unconfirmed_drill(&self) -> Option<&Drill> {
         self.drill().filter(|drill| !drill.is_confirmed && self.is_drill_on_stage())
     }
 
@@ -140,7 +140,7 @@ impl Session {
         self.drill().is_some_and(Drill::is_running) || writing.is_some_and(|writing| writing.removal.is_some())
     }
 
-    pub(crate) fn confirm_drill(&mut self) {
+    pub fn confirm_drill(&mut self) {
         if let Some(drill) = self.drill.as_mut().and_then(|session| session.drill.as_mut()) {
             drill.confirm(self.context.situation());
             self.client.may_write |= drill.is_confirmed;
@@ -153,7 +153,7 @@ impl Session {
     }
 
     /// What drills have left behind, each with its fix. `hatui`: how it is called for this cluster.
-    pub(crate) fn drill_leftovers(&self, hatui: &str) -> Vec<String> {
+    pub fn drill_leftovers(&self, hatui: &str) -> Vec<String> {
         let remains = self.journal_entries().into_iter().flat_map(|entry| entry.remains(self.situation()));
         let of_cluster = remains.map(|remain| {
             let command = to_command(&remain.way_back, self.situation());

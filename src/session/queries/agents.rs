@@ -77,7 +77,7 @@ fn store(question: AgentQuestion, ended: &CommandResult, known: &mut Agents) {
 
 impl Session {
     /// Asks a node. The answers arrive in the model.
-    pub(crate) fn ask_agents(&mut self, questions: &[AgentQuestion]) -> Vec<Effect> {
+    pub fn ask_agents(&mut self, questions: &[AgentQuestion]) -> Vec<Effect> {
         for question in questions {
             self.context.want_agent(question.clone());
         }

@@ -258,7 +258,7 @@ fn hide_private_parameters(context: &mut SessionContext) {
 
 impl Session {
     /// Reads the configuration, unless that of the present epoch is known.
-    pub(crate) fn read_cib(&mut self) -> Vec<Effect> {
+    pub fn read_cib(&mut self) -> Vec<Effect> {
         self.context.want_cib();
         self.take_effects()
     }

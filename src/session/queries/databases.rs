@@ -190,12 +190,12 @@ impl NodeQuery for DatabaseQuery {
 
 impl Session {
     /// Asks the databases once, for an answer that depends on their copies.
-    pub(crate) fn ask_databases(&mut self) {
+    pub fn ask_databases(&mut self) {
         self.context.want_copies();
     }
 
     /// Leaves the databases alone, but for actions and runs.
-    pub(crate) fn stop_asking_databases(&mut self) {
+    pub fn stop_asking_databases(&mut self) {
         self.queries.databases.is_off = true;
     }
 }

@@ -393,7 +393,7 @@ impl Session {
     }
 
     /// Lets the agents of each service check its next node, by the present answers about the next failover.
-    pub(crate) fn validate_standbys(&mut self) -> Vec<Effect> {
+    pub fn validate_standbys(&mut self) -> Vec<Effect> {
         let query = &mut self.queries.equipment;
         query.validations.start(&query.reports, &mut self.context);
         query.publish(&mut self.context.cluster);

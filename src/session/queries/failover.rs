@@ -409,21 +409,21 @@ impl Session {
     }
 
     /// Checks the next failover without the usual pauses, for a gate.
-    pub(crate) fn await_failover(&mut self) {
+    pub fn await_failover(&mut self) {
         (self.context.check_scope, self.is_gate) = (CheckScope::Failover, true);
     }
 
-    pub(crate) fn check_with_readers(&mut self) {
+    pub fn check_with_readers(&mut self) {
         self.queries.failover.has_readers = true;
     }
 
     /// The number of lists and simulations that the check still waits for.
-    pub(crate) fn open_checks(&self) -> usize {
+    pub fn open_checks(&self) -> usize {
         self.queries.failover.running.as_ref().map_or(0, CheckRound::open_queries)
     }
 
     /// Ends the running round, if there is one, with the answers that it has.
-    pub(crate) fn time_out_check(&mut self, limit: Duration) -> Vec<Effect> {
+    pub fn time_out_check(&mut self, limit: Duration) -> Vec<Effect> {
         if let Some(round) = &mut self.queries.failover.running {
             round.time_out(limit);
             self.refresh();

@@ -113,7 +113,7 @@ impl Session {
     }
 
     /// The nodes that can use fence devices.
-    pub(crate) fn fencers(&self) -> Vec<&NodeName> {
+    pub fn fencers(&self) -> Vec<&NodeName> {
         let members = self.live().state().status.iter().flat_map(|status| &status.members);
         members.filter(|member| member.kind == NodeKind::Member).map(|member| &member.name).collect()
     }

@@ -131,14 +131,14 @@ pub(crate) enum ShownAnswer {
 /// What other parts of the session and its screen wait for. The answers appear in the model.
 #[derive(Debug, Default)]
 #[expect(clippy::struct_excessive_bools, reason = "wishes that are independent of each other")]
-pub(crate) struct WantedAnswers {
+pub struct WantedAnswers {
     cib: bool,
     file_texts: bool,
     agents: BTreeSet<AgentQuestion>,
     /// Whether a rolling run or a drill needs the next failover checked before its next step.
     pub(super) is_failover_awaited: bool,
     /// Whether the failover test of a provisioning uses this session.
-    pub(crate) is_failover_tested: bool,
+    pub is_failover_tested: bool,
     /// An action needs answers of the databases that are no older than this.
     copies_since: Option<Stamp>,
     pub(crate) shown: ShownAnswer,
@@ -197,7 +197,7 @@ impl Session {
     }
 
     /// Takes the history for the present trouble, or why there is none.
-    pub(crate) fn take_history(&mut self, history: Result<&History, &str>) {
+    pub fn take_history(&mut self, history: Result<&History, &str>) {
         if self.live().newest_trouble().is_none() {
             return;
         }
@@ -208,12 +208,12 @@ impl Session {
     }
 
     /// Lets the comparison of a node with its peer fetch the files that differ.
-    pub(crate) fn want_file_texts(&mut self) {
+    pub fn want_file_texts(&mut self) {
         self.context.wanted.file_texts = true;
     }
 
     /// Whether a query of the checks runs.
-    pub(crate) fn is_checking(&self) -> bool {
+    pub fn is_checking(&self) -> bool {
         self.queries.is_checking()
     }
 }

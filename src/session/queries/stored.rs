@@ -160,7 +160,7 @@ impl Session {
     }
 
     /// Whether the plan of the current action waits for a reading of the nodes.
-    pub(crate) fn is_reading_for_action(&self) -> bool {
+    pub fn is_reading_for_action(&self) -> bool {
         let is_missing = |reading: &StoredReading| self.context.cluster.stored(&reading.node).is_none();
         let query = &self.queries.stored;
         let is_young =

@@ -34,7 +34,8 @@ pub struct Explanation {
     /// The output of `crm_resource --why`.
     pub settings: Vec<Text>,
     /// The result that hatui reads. `why` is its released copy.
-    pub(crate) answer: Option<answer::WhyAnswer>,
+    #[doc(hidden)]
+    pub answer: Option<answer::WhyAnswer>,
     preview_run: Option<RunId>,
     tool_run: Option<RunId>,
     second_attempt: Option<Box<SecondAttempt>>,

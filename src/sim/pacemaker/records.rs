@@ -268,7 +268,8 @@ impl Sim {
     }
 
     /// The cluster as a scheduler input has it, or the current CIB; nothing happens in it.
-    pub(crate) fn at_input(&self, file: &str) -> Option<Self> {
+    #[doc(hidden)]
+    pub fn at_input(&self, file: &str) -> Option<Self> {
         let saved = self.world.records.as_ref()?.inputs.iter().find(|(number, _)| input_name(**number) == file);
         let current =
             || self.world.input(self.world.machines.iter().filter(|node| node.runs()).find_map(|node| node.partition)?);

@@ -20,11 +20,7 @@ struct UnfinishedEdit<'a> {
 }
 
 /// Whole commands, each with its description. The palette selects those that match the typed text.
-pub(crate) fn edit_completions(
-    typed: &str,
-    document: Option<&CibDocument>,
-    agents: &Agents,
-) -> Vec<(String, &'static str)> {
+pub fn edit_completions(typed: &str, document: Option<&CibDocument>, agents: &Agents) -> Vec<(String, &'static str)> {
     let typed = typed.trim_start();
     let tool = ["pcs ", "crm "].into_iter().find(|tool| typed.starts_with(tool)).unwrap_or("");
     let verbs = OWN_VERBS.iter();
@@ -37,7 +33,7 @@ pub(crate) fn edit_completions(
 }
 
 /// What a node must be asked so that the command can be completed.
-pub(crate) fn completion_question(typed: &str, document: Option<&CibDocument>) -> Option<AgentQuestion> {
+pub fn completion_question(typed: &str, document: Option<&CibDocument>) -> Option<AgentQuestion> {
     let edit = UnfinishedEdit::of(typed, document)?;
     match edit.placeholder()? {
         "AGENT" | "FENCE-AGENT" => Some(AgentQuestion::Installed),

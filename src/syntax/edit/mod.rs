@@ -31,9 +31,9 @@ mod transcript;
 mod typography;
 mod verbs;
 
-pub(crate) use completion::{completion_question, edit_completions};
+pub use completion::{completion_question, edit_completions};
 pub use file::parse_edit_file;
-pub(crate) use prompts::without_prompt;
+pub use prompts::without_prompt;
 pub(crate) use tokens::split_command;
 pub(super) use verbs::{edit_help, edit_verbs};
 
@@ -49,7 +49,7 @@ type ParsedEdits = Parsed<Vec<ConfigEdit>>;
 
 /// Whether a secret may be written in the command itself.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum LiteralSecrets {
+pub enum LiteralSecrets {
     /// The command is visible to others, or is kept in a history.
     Refused,
     /// The command comes from a file or a form.
@@ -57,7 +57,7 @@ pub(crate) enum LiteralSecrets {
 }
 
 /// Parses the arguments of one command.
-pub(crate) fn parse_edit(tokens: &[String], literals: LiteralSecrets) -> Result<EditCommand, SyntaxError> {
+pub fn parse_edit(tokens: &[String], literals: LiteralSecrets) -> Result<EditCommand, SyntaxError> {
     let mut operands = Operands::new(tokens, literals);
     let verb = verbs::find(operands.rest()).ok_or(SyntaxError::NoAction)?;
     typography::require_as_typed(tokens).and_then(|()| parse_as(verb, &mut operands)).map_err(|what| verb.error(what))
@@ -78,7 +78,7 @@ pub(super) fn verb_of(command: &str) -> Option<EditVerb> {
 }
 
 /// The arguments of the command line as one text. Only the grammars of changes know quotes.
-pub(crate) fn join_command(arguments: &[String]) -> String {
+pub fn join_command(arguments: &[String]) -> String {
     let plain = arguments.join(" ");
     if verb_of(&plain).is_none() && !crate::syntax::request::has_own_verb(&plain) {
         return plain;
@@ -87,7 +87,7 @@ pub(crate) fn join_command(arguments: &[String]) -> String {
 }
 
 /// The answer to a command of pcs or crmsh that makes a change which hatui cannot make; `None`: it is no such command.
-pub(crate) fn refused_edit(command: &str) -> Option<String> {
+pub fn refused_edit(command: &str) -> Option<String> {
     let tokens: Vec<&str> = command.split_whitespace().collect();
     verbs::refusal(Operands::new(&tokens, LiteralSecrets::Refused).rest())
 }

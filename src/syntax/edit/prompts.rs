@@ -45,7 +45,7 @@ pub(super) fn without_second_prompt(line: &str) -> &str {
 }
 
 /// One pasted line as a command to type.
-pub(crate) fn without_prompt(line: &str) -> String {
+pub fn without_prompt(line: &str) -> String {
     match Prompt::of(line) {
         Some(Prompt { level: Some(level), command }) => format!("{level} {}", command.trim_start()).trim_start().into(),
         Some(Prompt { level: None, command }) => command.trim_start().to_owned(),

@@ -7,14 +7,14 @@ use std::sync::OnceLock;
 /// The released copy of a working value, for a released method that returns a reference. Its owner empties it at each change.
 /// Comparisons ignore it, and a clone is empty.
 #[derive(Debug)]
-pub(crate) struct Lent<T>(OnceLock<Box<T>>);
+pub struct Lent<T>(OnceLock<Box<T>>);
 
 impl<T> Lent<T> {
-    pub(crate) fn get_or_init(&self, copy: impl FnOnce() -> T) -> &T {
+    pub fn get_or_init(&self, copy: impl FnOnce() -> T) -> &T {
         self.0.get_or_init(|| Box::new(copy()))
     }
 
-    pub(crate) fn clear(&mut self) {
+    pub fn clear(&mut self) {
         self.0.take();
     }
 }
@@ -40,6 +40,8 @@ impl<T> PartialEq for Lent<T> {
 impl<T> Eq for Lent<T> {}
 
 /// Converts the listed variants of an enum to those of its twin, field by field. The arms of other variants follow a `;`.
+#[doc(hidden)]
+#[macro_export]
 macro_rules! convert {
     ($value:expr, $from:ident => $to:ident:
         $($variant:ident $(($($item:ident),*))? $({$($field:ident),*})?),* $(; $($other:tt)*)?) => {
@@ -50,9 +52,9 @@ macro_rules! convert {
         }
     };
 }
-pub(crate) use convert;
+pub use convert;
 
 /// Converts each item of a list.
-pub(crate) fn convert_all<T: Into<U>, U>(items: Vec<T>) -> Vec<U> {
+pub fn convert_all<T: Into<U>, U>(items: Vec<T>) -> Vec<U> {
     items.into_iter().map(Into::into).collect()
 }

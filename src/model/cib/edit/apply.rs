@@ -56,12 +56,12 @@ impl CibEdit {
     }
 
     /// Whether a document has the result of this edit.
-    pub(crate) fn is_in_effect(&self, document: &CibDocument) -> bool {
+    pub fn is_in_effect(&self, document: &CibDocument) -> bool {
         self.inverted().with_moved_elements_of(document).force(&mut CibBranch::of(document.root())).is_empty()
     }
 
     /// The document as this edit expects it, as far as the parents of its elements still exist.
-    pub(crate) fn expectation(&self, document: &CibDocument) -> CibDocument {
+    pub fn expectation(&self, document: &CibDocument) -> CibDocument {
         let mut root = CibBranch::of(document.root());
         self.inverted().with_moved_elements_of(document).with_secrets_of(document, |_| true).force(&mut root);
         root.into_document()

@@ -7,7 +7,7 @@ use crate::wire::Stepwise;
 
 /// An element with all that is in it.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct CibBranch {
+pub struct CibBranch {
     pub(super) name: String,
     pub(super) attributes: Vec<BranchAttribute>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -83,7 +83,7 @@ impl BranchContent {
 }
 
 impl CibBranch {
-    pub(crate) fn of(element: CibElement<'_>) -> Self {
+    pub fn of(element: CibElement<'_>) -> Self {
         let content = element.contents().map(|inner| match inner.content() {
             CibContent::Element { .. } => BranchContent::Element(Self::of(inner)),
             CibContent::Comment(text) => BranchContent::Comment(text.clone()),
@@ -92,7 +92,7 @@ impl CibBranch {
         Self { content: content.collect(), ..Self::without_content(element) }
     }
 
-    pub(crate) fn without_content(element: CibElement<'_>) -> Self {
+    pub fn without_content(element: CibElement<'_>) -> Self {
         let attributes = element.all_attributes().iter();
         let attributes = attributes.map(|one| BranchAttribute { name: one.name.clone(), value: one.value.clone() });
         Self { name: element.name().to_owned(), attributes: attributes.collect(), content: Vec::new() }

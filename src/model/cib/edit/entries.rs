@@ -13,7 +13,7 @@ const SECTIONS: [&str; 2] = ["resources", "constraints"];
 /// The entries of a document, which are found by keys of the type `K`.
 ///
 /// [`take`](Self::take) lends some of them as a document, and [`put_back`](Self::put_back) accepts a revision of that.
-pub(crate) struct CibEntries<K> {
+pub struct CibEntries<K> {
     /// The document with empty [`SECTIONS`].
     frame: CibDocument,
     /// Those of one section are in its order.
@@ -35,7 +35,7 @@ fn end_of_place() -> BranchContent {
 }
 
 impl<K: Ord + Clone> CibEntries<K> {
-    pub(crate) fn of(document: &CibDocument, keys_of: impl Fn(CibElement<'_>) -> Vec<K>) -> Self {
+    pub fn of(document: &CibDocument, keys_of: impl Fn(CibElement<'_>) -> Vec<K>) -> Self {
         let mut entries =
             Self { frame: document.clone(), places: Vec::new(), by_key: BTreeMap::new(), lent: BTreeSet::new() };
         entries.put_back(document, keys_of);
@@ -43,22 +43,22 @@ impl<K: Ord + Clone> CibEntries<K> {
     }
 
     /// The places with this key that are not lent.
-    pub(crate) fn places_with(&self, key: &K) -> &BTreeSet<usize> {
+    pub fn places_with(&self, key: &K) -> &BTreeSet<usize> {
         static NONE: BTreeSet<usize> = BTreeSet::new();
         self.by_key.get(key).unwrap_or(&NONE)
     }
 
     /// The keys of the places that are not lent, from this one on.
-    pub(crate) fn keys_from(&self, first: K) -> impl Iterator<Item = &K> {
+    pub fn keys_from(&self, first: K) -> impl Iterator<Item = &K> {
         self.by_key.range(first..).filter(|(_, places)| !places.is_empty()).map(|(key, _)| key)
     }
 
-    pub(crate) fn keys_at(&self, place: usize) -> &[K] {
+    pub fn keys_at(&self, place: usize) -> &[K] {
         &self.places[place].keys
     }
 
     /// The document with only these places.
-    pub(crate) fn take(&mut self, places: BTreeSet<usize>) -> CibDocument {
+    pub fn take(&mut self, places: BTreeSet<usize>) -> CibDocument {
         let mut contents: SortedMap<_, Vec<_>> = SortedMap::new();
         for number in &places {
             let place = &mut self.places[*number];
@@ -72,7 +72,7 @@ impl<K: Ord + Clone> CibEntries<K> {
     }
 
     /// The whole document.
-    pub(crate) fn take_all(&mut self) -> CibDocument {
+    pub fn take_all(&mut self) -> CibDocument {
         let mut contents: SortedMap<_, Vec<_>> = SortedMap::new();
         for place in self.places.drain(..) {
             contents.entry(place.section).or_default().extend(place.content);
@@ -82,7 +82,7 @@ impl<K: Ord + Clone> CibEntries<K> {
     }
 
     /// Accepts the lent document with its changes. What was added at the end of a section comes after all other entries.
-    pub(crate) fn put_back(&mut self, document: &CibDocument, keys_of: impl Fn(CibElement<'_>) -> Vec<K>) {
+    pub fn put_back(&mut self, document: &CibDocument, keys_of: impl Fn(CibElement<'_>) -> Vec<K>) {
         let lent = core::mem::take(&mut self.lent);
         for name in SECTIONS {
             let Some(section) = document.root().section(name) else { continue };

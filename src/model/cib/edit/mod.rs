@@ -22,10 +22,10 @@ use crate::wire::SortedMap;
 use branch::ElementKey;
 
 pub use apply::EditConflict;
-pub(crate) use branch::CibBranch;
-pub(crate) use entries::CibEntries;
-pub(crate) use revision::CibRevision;
-pub(crate) use secrets::MissingSecret;
+pub use branch::CibBranch;
+pub use entries::CibEntries;
+pub use revision::CibRevision;
+pub use secrets::MissingSecret;
 
 /// The difference between two configurations. Its serialized form has no secrets.
 #[derive(Clone, PartialEq, Eq, Default, Serialize, Deserialize)]

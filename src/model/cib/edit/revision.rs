@@ -6,32 +6,32 @@ use crate::wire::SortedMap;
 
 /// Changes of one document, by the positions of its elements. Those within a replaced element have no effect.
 #[derive(Default)]
-pub(crate) struct CibRevision {
+pub struct CibRevision {
     replaced: SortedMap<usize, Vec<CibBranch>>,
     appended: SortedMap<usize, Vec<CibBranch>>,
 }
 
 impl CibRevision {
-    pub(crate) fn is_empty(&self) -> bool {
+    pub fn is_empty(&self) -> bool {
         self.replaced.is_empty() && self.appended.is_empty()
     }
 
-    pub(crate) fn replace(mut self, old: CibElement<'_>, new: impl IntoIterator<Item = CibBranch>) -> Self {
+    pub fn replace(mut self, old: CibElement<'_>, new: impl IntoIterator<Item = CibBranch>) -> Self {
         self.replaced.insert(old.position, new.into_iter().collect());
         self
     }
 
-    pub(crate) fn remove<'c>(self, elements: impl IntoIterator<Item = CibElement<'c>>) -> Self {
+    pub fn remove<'c>(self, elements: impl IntoIterator<Item = CibElement<'c>>) -> Self {
         elements.into_iter().fold(self, |revision, element| revision.replace(element, []))
     }
 
-    pub(crate) fn append(mut self, parent: CibElement<'_>, new: impl IntoIterator<Item = CibBranch>) -> Self {
+    pub fn append(mut self, parent: CibElement<'_>, new: impl IntoIterator<Item = CibBranch>) -> Self {
         self.appended.entry(parent.position).or_default().extend(new);
         self
     }
 
     /// `document` is the one whose elements were given.
-    pub(crate) fn apply(mut self, document: &CibDocument) -> CibDocument {
+    pub fn apply(mut self, document: &CibDocument) -> CibDocument {
         let revised = self.revised(document.root()).into_document();
         match document.root().time_of_document() {
             Some(time) => revised.read_at(time),
@@ -54,17 +54,17 @@ impl CibRevision {
 }
 
 impl CibBranch {
-    pub(crate) fn named(name: &str) -> Self {
+    pub fn named(name: &str) -> Self {
         Self { name: name.to_owned(), attributes: Vec::new(), content: Vec::new() }
     }
 
     /// Sets an attribute that is no secret.
-    pub(crate) fn with(self, name: &str, text: &str) -> Self {
+    pub fn with(self, name: &str, text: &str) -> Self {
         self.with_value(name, Some(CibValue::Plain(text.to_owned())))
     }
 
     /// Sets an attribute in its place, or removes it.
-    pub(crate) fn with_value(mut self, name: &str, value: Option<CibValue>) -> Self {
+    pub fn with_value(mut self, name: &str, value: Option<CibValue>) -> Self {
         let end = self.attributes.len();
         let place = self.attributes.iter().position(|own| own.name == name).map_or(end..end, |at| at..at + 1);
         self.attributes.splice(place, value.map(|value| BranchAttribute { name: name.to_owned(), value }));
@@ -72,7 +72,7 @@ impl CibBranch {
     }
 
     /// Replaces its withheld values by those that another element has.
-    pub(crate) fn with_withheld_values_of(mut self, other: CibElement<'_>) -> Self {
+    pub fn with_withheld_values_of(mut self, other: CibElement<'_>) -> Self {
         for attribute in self.attributes.iter_mut().filter(|attribute| attribute.value.exact().is_none()) {
             if let Some(value) = other.value(&attribute.name) {
                 attribute.value = value.clone();
@@ -81,7 +81,7 @@ impl CibBranch {
         self
     }
 
-    pub(crate) fn with_children(mut self, children: impl IntoIterator<Item = Self>) -> Self {
+    pub fn with_children(mut self, children: impl IntoIterator<Item = Self>) -> Self {
         self.content.extend(children.into_iter().map(BranchContent::Element));
         self
     }

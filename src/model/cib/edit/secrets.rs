@@ -9,11 +9,11 @@ use crate::model::cib::{CibDocument, CibValue};
 
 /// A secret that only the operator knows.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct MissingSecret {
+pub struct MissingSecret {
     /// The id of the resource, or of another element that has it.
-    pub(crate) owner: Text,
+    pub owner: Text,
     /// The name of the parameter.
-    pub(crate) name: Text,
+    pub name: Text,
 }
 
 /// The place of a value that is not plain.
@@ -34,7 +34,7 @@ impl SecretPlace<'_> {
 
 impl CibEdit {
     /// The first secret that it lacks.
-    pub(crate) fn missing_secret(&self) -> Option<MissingSecret> {
+    pub fn missing_secret(&self) -> Option<MissingSecret> {
         let mut missing = None;
         self.clone().visit_secrets(&mut |place, value| {
             if missing.is_none() && value.exact().is_none() && !self.kept_secrets.contains(place.element) {
@@ -45,7 +45,7 @@ impl CibEdit {
     }
 
     /// Sets the [first secret that it lacks](Self::missing_secret).
-    pub(crate) fn provide_secret(&mut self, text: String) {
+    pub fn provide_secret(&mut self, text: String) {
         let kept = self.kept_secrets.clone();
         let mut text = Some(text);
         self.visit_secrets(&mut |place, value| {

@@ -40,7 +40,7 @@ impl AgentFault {
 
 impl VolumeChain {
     /// The problem of a holder that is not colocated.
-    pub(crate) fn no_colocation(&self, holder: &DeviceHolder) -> Problem {
+    pub fn no_colocation(&self, holder: &DeviceHolder) -> Problem {
         let clone = &self.clone;
         let service = &holder.service;
         let xml = format!(
@@ -63,7 +63,7 @@ impl VolumeChain {
     }
 
     /// The problem of a holder that is not ordered.
-    pub(crate) fn no_order(&self, holder: &DeviceHolder) -> Problem {
+    pub fn no_order(&self, holder: &DeviceHolder) -> Problem {
         let clone = &self.clone;
         let service = &holder.service;
         let xml = format!(
@@ -142,7 +142,7 @@ impl Omission {
 }
 
 impl Hazard {
-    pub(crate) fn problem(&self) -> Problem {
+    pub fn problem(&self) -> Problem {
         match self {
             Self::AddressOfNode { resource, address, node } => {
                 let title = format!("{resource} has the address of {node}: its stop takes {address} from that node");

@@ -7,7 +7,7 @@ use crate::model::units::{joined, list};
 use crate::model::{Fix, Problem, Remedy, ResourceId, Rule, argv, fix};
 
 impl LocalData {
-    pub(crate) fn problem(&self) -> Problem {
+    pub fn problem(&self) -> Problem {
         let Self { user: VolumeUser { resource, volume, .. }, node, path, also_on, .. } = self;
         let title = format!("{resource} keeps data in {path} on {node}, outside the replicated {volume}");
         let choice = (!also_on.is_empty()).then(|| {
@@ -47,7 +47,7 @@ impl LocalData {
 }
 
 impl UmbrellaUnit {
-    pub(crate) fn problem(&self, resource: &ResourceId) -> Problem {
+    pub fn problem(&self, resource: &ResourceId) -> Problem {
         let agents = self.members.iter().map(|unit| format!("systemd:{}", unit.trim_end_matches(".service")));
         warning(Rule::UnitUmbrella, resource, format!("{resource}: {}", self.description()))
             .meaning("Its start can fail, and its monitor never notices a failure of the program")

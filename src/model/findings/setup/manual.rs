@@ -4,7 +4,7 @@ use super::super::{config, info, nodes, warning};
 use crate::model::{LeftoverKind, Location, NodeName, Problem, Restriction, RestrictionOrigin, Rule};
 
 /// A setting that no cluster file contains.
-pub(crate) enum ManualChange {
+pub enum ManualChange {
     MaintenanceMode,
     Standby(NodeName),
     NodeMaintenance(NodeName),
@@ -13,7 +13,7 @@ pub(crate) enum ManualChange {
 }
 
 impl ManualChange {
-    pub(crate) fn problem(&self) -> Problem {
+    pub fn problem(&self) -> Problem {
         match self {
             Self::MaintenanceMode => config::maintenance_mode(),
             Self::Standby(node) => nodes::in_standby(node),

@@ -4,22 +4,22 @@ use super::super::{hosts, info, quorum, warning};
 use crate::model::{Fix, KernelMismatch, NodeName, Problem, ResourceId, Rule, Text, Topic, argv, fix};
 use crate::wire::SortedMap;
 
-pub(crate) struct NodeSetup {
-    pub(crate) name: NodeName,
-    pub(crate) has_drbd: bool,
-    pub(crate) faults: Vec<NodeFault>,
-    pub(crate) differs_from: Option<CorosyncDifference>,
-    pub(crate) kernel_mismatch: Option<KernelMismatch>,
-    pub(crate) shares_fence_address_with: Vec<NodeName>,
-    pub(crate) wrong_plug: Option<WrongPlug>,
-    pub(crate) missing_fence_agents: Vec<Text>,
+pub struct NodeSetup {
+    pub name: NodeName,
+    pub has_drbd: bool,
+    pub faults: Vec<NodeFault>,
+    pub differs_from: Option<CorosyncDifference>,
+    pub kernel_mismatch: Option<KernelMismatch>,
+    pub shares_fence_address_with: Vec<NodeName>,
+    pub wrong_plug: Option<WrongPlug>,
+    pub missing_fence_agents: Vec<Text>,
     /// The systemd units that Pacemaker may start on this node.
-    pub(crate) service_units: SortedMap<Text, BootState>,
+    pub service_units: SortedMap<Text, BootState>,
 }
 
 /// A fence device that would switch another node.
 #[derive(Clone)]
-pub(crate) struct WrongPlug {
+pub struct WrongPlug {
     pub(crate) device: ResourceId,
     /// Its plug or its address.
     pub(crate) value: Text,
@@ -27,15 +27,15 @@ pub(crate) struct WrongPlug {
 }
 
 /// A node with another corosync.conf or authkey.
-pub(crate) struct CorosyncDifference {
-    pub(crate) node: NodeName,
+pub struct CorosyncDifference {
+    pub node: NodeName,
     /// The file, with the keys that differ.
-    pub(crate) part: Text,
+    pub part: Text,
 }
 
 /// A state that a node is known to be in.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum NodeFault {
+pub enum NodeFault {
     Offline,
     FencingFailed,
     /// Corosync runs without SBD.
@@ -47,7 +47,7 @@ pub(crate) enum NodeFault {
 
 /// Whether systemd starts a unit by itself.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum BootState {
+pub enum BootState {
     Enabled,
     Disabled,
     Missing,

@@ -6,7 +6,7 @@ use super::{CopyReadiness, CopySetup};
 use crate::model::{Fix, LeftoverKind, Location, NodeName, Problem, Remedy, ResourceId, Rule, Score, Topic};
 
 /// The constraints of the clone that manages a DRBD resource.
-pub(crate) struct VolumePlacement {
+pub struct VolumePlacement {
     /// Those of the clone, and of the service that mounts it.
     pub(crate) locations: Vec<Location>,
 }

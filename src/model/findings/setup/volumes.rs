@@ -9,7 +9,7 @@ use super::{VolumePlacement, critical, placement, warning};
 use crate::model::{DrbdName, DrbdPolicies, Fix, NodeName, Problem, Rule, Text, Topic, argv, fix, shell};
 
 /// A DRBD resource.
-pub(crate) enum VolumeSetup {
+pub enum VolumeSetup {
     Managed {
         file: Box<VolumeFile>,
         copies: Vec<CopySetup>,
@@ -24,34 +24,34 @@ pub(crate) enum VolumeSetup {
 }
 
 /// A resource file, with the versions on the node that has it.
-pub(crate) struct VolumeFile {
-    pub(crate) name: DrbdName,
-    pub(crate) source: NodeName,
-    pub(crate) hosts: usize,
-    pub(crate) policies: DrbdPolicies,
-    pub(crate) has_unfence_handler: bool,
-    pub(crate) protocol: Option<Text>,
-    pub(crate) module_version: Text,
-    pub(crate) utils_version: Option<Text>,
-    pub(crate) pacemaker_version: Option<Text>,
+pub struct VolumeFile {
+    pub name: DrbdName,
+    pub source: NodeName,
+    pub hosts: usize,
+    pub policies: DrbdPolicies,
+    pub has_unfence_handler: bool,
+    pub protocol: Option<Text>,
+    pub module_version: Text,
+    pub utils_version: Option<Text>,
+    pub pacemaker_version: Option<Text>,
 }
 
 /// A DRBD resource on one node.
-pub(crate) struct CopySetup {
-    pub(crate) node: NodeName,
-    pub(crate) has_same_file: bool,
+pub struct CopySetup {
+    pub node: NodeName,
+    pub has_same_file: bool,
     /// `None`: the node is a client without a disk.
-    pub(crate) disk: Option<Text>,
+    pub disk: Option<Text>,
     /// A name of the disk that stays the same at a reboot, if the file has one that may not.
-    pub(crate) stable_name: Option<Text>,
-    pub(crate) readiness: CopyReadiness,
+    pub stable_name: Option<Text>,
+    pub readiness: CopyReadiness,
     /// The mount point, if /etc/fstab mounts it at boot.
-    pub(crate) mounted_at_boot: Option<Text>,
+    pub mounted_at_boot: Option<Text>,
 }
 
 /// Whether a copy has the newest data; otherwise its state as DRBD prints it.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum CopyReadiness {
+pub enum CopyReadiness {
     Current,
     Unknown,
     MaybeOld(Text),

@@ -7,118 +7,118 @@ use crate::model::{CibVersion, DrbdName, FenceSetup, HANDLER_PREFIX, NodeName, R
 use crate::wire::{SortedMap, Stamp};
 
 /// The cluster option that shows that hatui has set `stop-all-resources`.
-pub(crate) const STOP_MARK: &str = "hatui-stopped";
+pub const STOP_MARK: &str = "hatui-stopped";
 
 /// Pacemaker's option that stops all resources.
-pub(crate) const STOP_OPTION: &str = "stop-all-resources";
+pub const STOP_OPTION: &str = "stop-all-resources";
 
 /// The id of that option where provisioning set it, up to release 0.2.0.
-pub(crate) const PROVISIONING_STOP_ID: &str = "hatui-provision-apply";
+pub const PROVISIONING_STOP_ID: &str = "hatui-provision-apply";
 
 /// What a CIB says about a stop of all services.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub(crate) struct StopMarks {
-    pub(crate) stops_all: bool,
-    pub(crate) is_marked: bool,
-    pub(crate) has_provisioning_stop: bool,
+pub struct StopMarks {
+    pub stops_all: bool,
+    pub is_marked: bool,
+    pub has_provisioning_stop: bool,
 }
 
 impl StopMarks {
     /// Whether the services are stopped, and not by hatui.
-    pub(crate) fn is_by_operator(self) -> bool {
+    pub fn is_by_operator(self) -> bool {
         self.stops_all && !self.is_marked && !self.has_provisioning_stop
     }
 }
 
 /// Ends the id of the rule that hatui puts into the handler's constraint, which lasts until the next resync.
-pub(crate) const FORCED_MARK: &str = "-forced";
+pub const FORCED_MARK: &str = "-forced";
 
 /// The only name that the handler's constraint allows while hatui keeps a volume down. No node has it.
-pub(crate) const HELD: &str = "hatui-held";
+pub const HELD: &str = "hatui-held";
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(crate) struct StoredCib {
-    pub(crate) version: CibVersion,
+pub struct StoredCib {
+    pub version: CibVersion,
     /// When Pacemaker last wrote it, by the clock of this node: at each change, and at each start.
-    pub(crate) written: Option<Stamp>,
+    pub written: Option<Stamp>,
     /// A hash of each element of the configuration, except those that Pacemaker, DRBD and hatui set for themselves.
-    pub(crate) elements: BTreeSet<u64>,
-    pub(crate) has_resources: bool,
+    pub elements: BTreeSet<u64>,
+    pub has_resources: bool,
     /// Without Remote nodes.
-    pub(crate) members: SortedMap<NodeName, StoredMember>,
-    pub(crate) stop: StopMarks,
-    pub(crate) survival: Option<Survival>,
-    pub(crate) is_in_maintenance: bool,
-    pub(crate) ignores_quorum: bool,
-    pub(crate) fencing: FenceSetup,
+    pub members: SortedMap<NodeName, StoredMember>,
+    pub stop: StopMarks,
+    pub survival: Option<Survival>,
+    pub is_in_maintenance: bool,
+    pub ignores_quorum: bool,
+    pub fencing: FenceSetup,
     /// `stonith-timeout`.
-    pub(crate) fencing_timeout: Option<Text>,
-    pub(crate) drbd: SortedMap<DrbdName, ManagedDrbd>,
-    pub(crate) agent_attributes: Vec<AgentAttribute>,
-    pub(crate) tickets: Vec<TicketRule>,
+    pub fencing_timeout: Option<Text>,
+    pub drbd: SortedMap<DrbdName, ManagedDrbd>,
+    pub agent_attributes: Vec<AgentAttribute>,
+    pub tickets: Vec<TicketRule>,
     /// Grants are part of the status, which Pacemaker does not write to the disk.
-    pub(crate) granted_tickets: BTreeSet<Text>,
+    pub granted_tickets: BTreeSet<Text>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct StoredMember {
-    pub(crate) id: Text,
-    pub(crate) is_in_standby: bool,
-    pub(crate) is_in_maintenance: bool,
+pub struct StoredMember {
+    pub id: Text,
+    pub is_in_standby: bool,
+    pub is_in_maintenance: bool,
 }
 
 /// A node attribute that an agent sets once it runs, with its value on a sound node.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct AgentAttribute {
-    pub(crate) primitive: ResourceId,
-    pub(crate) name: String,
-    pub(crate) value: usize,
+pub struct AgentAttribute {
+    pub primitive: ResourceId,
+    pub name: String,
+    pub value: usize,
     /// How long Pacemaker holds a new value back.
-    pub(crate) delay_ms: u64,
+    pub delay_ms: u64,
 }
 
 /// A DRBD resource under Pacemaker.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct ManagedDrbd {
-    pub(crate) primitive: ResourceId,
-    pub(crate) clone: ResourceId,
+pub struct ManagedDrbd {
+    pub primitive: ResourceId,
+    pub clone: ResourceId,
     /// The top-level resources that constraints tie to it, also through others.
-    pub(crate) dependents: BTreeSet<ResourceId>,
-    pub(crate) handler_constraint: Option<HandlerConstraint>,
+    pub dependents: BTreeSet<ResourceId>,
+    pub handler_constraint: Option<HandlerConstraint>,
 }
 
 /// The constraint by which DRBD's fence handler allows a promotion only on some nodes.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct HandlerConstraint {
-    pub(crate) role: Text,
+pub struct HandlerConstraint {
+    pub role: Text,
     pub(crate) allowed: Vec<NodeName>,
     pub(crate) is_forced: bool,
 }
 
-pub(crate) fn handler_constraint_id(name: &DrbdName, clone: &ResourceId) -> String {
+pub fn handler_constraint_id(name: &DrbdName, clone: &ResourceId) -> String {
     format!("{HANDLER_PREFIX}{name}-{clone}")
 }
 
 impl StoredCib {
     /// Of two CIBs that meet, the one with the higher rank replaces the other.
-    pub(crate) fn rank(&self) -> [u64; 2] {
+    pub fn rank(&self) -> [u64; 2] {
         self.version.epochs().into()
     }
 }
 
 impl ManagedDrbd {
     /// Whether the handler's constraint, if there is one, allows a promotion on a node.
-    pub(crate) fn allows(&self, node: &NodeName) -> bool {
+    pub fn allows(&self, node: &NodeName) -> bool {
         self.handler_constraint.as_ref().is_none_or(|constraint| constraint.allowed.contains(node))
     }
 
     /// Whether hatui keeps it down.
-    pub(crate) fn is_held(&self) -> bool {
+    pub fn is_held(&self) -> bool {
         self.handler_constraint.is_some() && self.allows(&NodeName::new(HELD))
     }
 
     /// Whether hatui has chosen the nodes that may promote it.
-    pub(crate) fn is_forced(&self) -> bool {
+    pub fn is_forced(&self) -> bool {
         self.handler_constraint.as_ref().is_some_and(|constraint| constraint.is_forced) && !self.is_held()
     }
 }

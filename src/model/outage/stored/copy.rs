@@ -7,58 +7,58 @@ use crate::model::{DiskState, DrbdPolicies, DrbdRole, Generations, NodeName, Rel
 use crate::wire::{SortedMap, Stamp, Stepwise};
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(crate) struct DrbdFile {
+pub struct DrbdFile {
     /// The nodes with a copy; empty if the file names no hosts, as with `floating`.
-    pub(crate) holders: BTreeSet<NodeName>,
-    pub(crate) diskless: BTreeSet<NodeName>,
-    pub(crate) policies: DrbdPolicies,
+    pub holders: BTreeSet<NodeName>,
+    pub diskless: BTreeSet<NodeName>,
+    pub policies: DrbdPolicies,
     /// The path, if hatui can change the quorum options in it without touching another resource.
-    pub(crate) editable_path: Option<Text>,
+    pub editable_path: Option<Text>,
     /// Whether `cluster survive` has turned these options off.
-    pub(crate) is_quorum_suspended: bool,
+    pub is_quorum_suspended: bool,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub(crate) struct StoredCopy {
+pub struct StoredCopy {
     /// For each volume; with DRBD 9 one for each peer.
     pub(crate) volumes: SortedMap<u32, Vec<StoredVolume>>,
-    pub(crate) is_mounted: bool,
+    pub is_mounted: bool,
     /// The last moment at which it is known to have been connected.
-    pub(crate) replicated_until: Option<Stamp>,
+    pub replicated_until: Option<Stamp>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct StoredVolume {
+pub struct StoredVolume {
     /// The peer that the set is for; `None`: it is not named.
     pub(crate) peer: Option<NodeName>,
     pub(crate) generations: Generations,
     /// Inconsistent, Outdated or Consistent.
     pub(crate) disk: DiskState,
     /// `None`: the metadata does not tell.
-    pub(crate) last_role: Option<DrbdRole>,
+    pub last_role: Option<DrbdRole>,
     pub(crate) is_peer_outdated: bool,
 }
 
 impl DrbdFile {
     /// Whether a copy that cannot reach a peer stays Consistent, unless it has marked that peer as Outdated.
-    pub(crate) fn has_fencing(&self) -> bool {
+    pub fn has_fencing(&self) -> bool {
         self.policies.fencing.as_deref().is_some_and(|policy| policy != "dont-care")
     }
 
     /// The copies that DRBD's quorum needs after a start; `None`: it is off. A diskless node only helps to keep quorum.
-    pub(crate) fn quorum(&self, copies: usize) -> Option<usize> {
+    pub fn quorum(&self, copies: usize) -> Option<usize> {
         threshold(self.policies.quorum.as_deref(), copies)
     }
 
     /// The UpToDate copies that each write reaches.
-    pub(crate) fn redundancy(&self, copies: usize) -> usize {
+    pub fn redundancy(&self, copies: usize) -> usize {
         let option = self.quorum(copies).and(self.policies.minimum_redundancy.as_deref());
         threshold(option, copies).unwrap_or(1)
     }
 }
 
 /// The number of copies that the value of a quorum option asks for; `None`: it is off.
-pub(crate) fn threshold(option: Option<&str>, voters: usize) -> Option<usize> {
+pub fn threshold(option: Option<&str>, voters: usize) -> Option<usize> {
     match option? {
         "all" => Some(voters),
         "majority" => Some(voters / 2 + 1),
@@ -67,11 +67,11 @@ pub(crate) fn threshold(option: Option<&str>, voters: usize) -> Option<usize> {
 }
 
 impl StoredCopy {
-    pub(crate) fn all(&self) -> impl Iterator<Item = &StoredVolume> {
+    pub fn all(&self) -> impl Iterator<Item = &StoredVolume> {
         Stepwise(self.volumes.values().flatten())
     }
 
-    pub(crate) fn has_disk(&self, state: &DiskState) -> bool {
+    pub fn has_disk(&self, state: &DiskState) -> bool {
         self.all().any(|volume| volume.disk == *state)
     }
 
@@ -81,27 +81,27 @@ impl StoredCopy {
         sets.peek().is_some() && sets.all(test)
     }
 
-    pub(crate) fn has_outdated(&self, peer: &NodeName) -> bool {
+    pub fn has_outdated(&self, peer: &NodeName) -> bool {
         self.for_peer(peer, |set| set.is_peer_outdated)
     }
 
     /// Whether it has a generation that it has not passed on to a peer.
-    pub(crate) fn has_written_without(&self, peer: &NodeName) -> bool {
+    pub fn has_written_without(&self, peer: &NodeName) -> bool {
         self.for_peer(peer, |set| set.generations.bitmap != 0)
     }
 
     /// Whether DRBD promotes it without `--force`, as far as its own state decides.
-    pub(crate) fn is_sound(&self) -> bool {
+    pub fn is_sound(&self) -> bool {
         self.all().all(|set| set.disk == DiskState::Consistent)
     }
 
     /// Whether it has all data of another copy.
-    pub(crate) fn covers(&self, other: &Self) -> bool {
+    pub fn covers(&self, other: &Self) -> bool {
         matches!(self.relation(other), Relation::Equal | Relation::AheadOf)
     }
 
     /// How it relates to the copy of another node. A copy that is being filled is behind a complete one.
-    pub(crate) fn relation(&self, other: &Self) -> Relation {
+    pub fn relation(&self, other: &Self) -> Relation {
         match [self, other].map(|copy| copy.has_disk(&DiskState::Inconsistent)) {
             [true, false] => return Relation::Behind,
             [false, true] => return Relation::AheadOf,

@@ -10,40 +10,40 @@ const KEPT_ANSWERS: usize = 16;
 
 /// The answers for one action.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct Forecasts {
+pub struct Forecasts {
     /// When the operator asked for the action. Its commands contain this time, and so stay the same while it is previewed.
-    pub(crate) asked_at: Option<Stamp>,
+    pub asked_at: Option<Stamp>,
     answers: Vec<(ForecastQuestion, Result<StartedCluster, Text>)>,
 }
 
 /// A run of the preview program, with the state for which its answer is valid.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct ForecastQuestion {
-    pub(crate) node: NodeName,
-    pub(crate) args: Vec<String>,
-    pub(crate) rank: [u64; 2],
-    pub(crate) node_states: Vec<Option<NodeState>>,
-    pub(crate) failures: usize,
+pub struct ForecastQuestion {
+    pub node: NodeName,
+    pub args: Vec<String>,
+    pub rank: [u64; 2],
+    pub node_states: Vec<Option<NodeState>>,
+    pub failures: usize,
 }
 
 /// The cluster after its start.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct StartedCluster {
+pub struct StartedCluster {
     pub(crate) resources: Vec<Item>,
     /// The nodes that the scheduler would fence, although they take part.
-    pub(crate) fenced: BTreeSet<NodeName>,
+    pub fenced: BTreeSet<NodeName>,
 }
 
 impl Forecasts {
-    pub(crate) fn new(asked_at: Stamp) -> Self {
+    pub fn new(asked_at: Stamp) -> Self {
         Self { asked_at: Some(asked_at), answers: Vec::new() }
     }
 
-    pub(crate) fn answer(&self, question: &ForecastQuestion) -> Option<&Result<StartedCluster, Text>> {
+    pub fn answer(&self, question: &ForecastQuestion) -> Option<&Result<StartedCluster, Text>> {
         self.answers.iter().find(|(own, _)| own == question).map(|(_, answer)| answer)
     }
 
-    pub(crate) fn add(&mut self, question: ForecastQuestion, output: PreviewOutput) {
+    pub fn add(&mut self, question: ForecastQuestion, output: PreviewOutput) {
         self.answers.truncate(KEPT_ANSWERS);
         self.answers.insert(0, (question, StartedCluster::of(output)));
     }
@@ -60,12 +60,12 @@ impl StartedCluster {
         Ok(Self { resources: after.resources, fenced })
     }
 
-    pub(crate) fn resource(&self, id: &ResourceId) -> Option<&Item> {
+    pub fn resource(&self, id: &ResourceId) -> Option<&Item> {
         self.resources.iter().find(|item| item.id() == id)
     }
 
     /// The top-level resources that should serve.
-    pub(crate) fn services(&self) -> impl Iterator<Item = &Item> {
+    pub fn services(&self) -> impl Iterator<Item = &Item> {
         self.resources.iter().filter(|item| item.wanted_parts().next().is_some())
     }
 }
@@ -81,7 +81,8 @@ impl Item {
     }
 
     /// The nodes on which it serves; none unless each of its parts does.
-    pub(crate) fn serving_nodes(&self) -> BTreeSet<&NodeName> {
+    #[doc(hidden)]
+    pub fn serving_nodes(&self) -> BTreeSet<&NodeName> {
         let needs_promotion = matches!(self, Self::Clone(set) if set.promotable);
         let mut parts: SortedMap<&ResourceId, Vec<&NodeName>> = SortedMap::new();
         for part in self.wanted_parts() {

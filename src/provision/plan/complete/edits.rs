@@ -21,9 +21,9 @@ const SECRET_SIGNS: [&str; 7] = ["shared-secret", "key:", "secret=", "pass=", "p
 
 /// The change of a file.
 #[derive(PartialEq, Eq)]
-pub(crate) struct FileEdit<'s> {
-    pub(crate) path: &'s str,
-    pub(crate) diff: &'s str,
+pub struct FileEdit<'s> {
+    pub path: &'s str,
+    pub diff: &'s str,
 }
 
 impl Step {
@@ -36,7 +36,8 @@ impl Step {
         matches!(&self.job, Job::Run(argv, _) if argv.program() == "is_powered" || argv.program().starts_with("fence_"))
     }
 
-    pub(crate) fn file_edit(&self) -> Option<FileEdit<'_>> {
+    #[doc(hidden)]
+    pub fn file_edit(&self) -> Option<FileEdit<'_>> {
         match &self.job {
             Job::Run(argv, Input::Text(diff)) if argv.program() == AMEND => {
                 Some(FileEdit { path: argv.arguments().first()?, diff })

@@ -133,7 +133,7 @@ impl Actions {
 
 impl Session {
     /// Plans a change of the configuration, and starts its preview.
-    pub(crate) fn plan_edit(&mut self, request: EditRequest) -> Vec<Effect> {
+    pub fn plan_edit(&mut self, request: EditRequest) -> Vec<Effect> {
         self.begin_edit(request);
         self.take_effects()
     }
@@ -182,16 +182,16 @@ impl Session {
     }
 
     /// What the plan of the current change waits for.
-    pub(crate) fn edit_need(&self) -> Option<&EditNeed> {
+    pub fn edit_need(&self) -> Option<&EditNeed> {
         self.current_edit()?.need()
     }
 
     /// Whether the preview of the current change can still get a warning from a node.
-    pub(crate) fn is_checking_edit(&self) -> bool {
+    pub fn is_checking_edit(&self) -> bool {
         self.current_edit().is_some_and(|edit| edit.prepared.is_ok() && edit.checks.is_running())
     }
 
-    pub(crate) fn edit_differences(&self) -> &[ConfigDifference] {
+    pub fn edit_differences(&self) -> &[ConfigDifference] {
         self.current_edit().and_then(|edit| edit.prepared.as_ref().ok()).map_or(&[], |edit| &edit.differences)
     }
 
@@ -210,7 +210,7 @@ impl Session {
     }
 
     /// Takes what was read for a change. The answer for a change that was cancelled meanwhile is dropped.
-    pub(crate) fn answer_edit(&mut self, need: &EditNeed, answer: LocalAnswer) {
+    pub fn answer_edit(&mut self, need: &EditNeed, answer: LocalAnswer) {
         if self.edit_need() == Some(need) {
             self.actions.provide(answer, &mut self.context);
         }
