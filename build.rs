@@ -17,7 +17,7 @@ fn commit() -> Option<String> {
         return None;
     }
     // A commit alone does not rebuild the library. So this is the commit at which its sources were last built.
-    for sources in ["src", "parsers/src", "Cargo.lock"] {
+    for sources in ["src", "crates", "parsers/src", "Cargo.lock"] {
         println!("cargo::rerun-if-changed={sources}");
     }
     git(&["rev-parse", "--short=7", "HEAD"])

@@ -16,8 +16,12 @@ from pathlib import Path
 
 from large_cib import large_cib
 
-SOURCES = Path(__file__).parent.parent / "src"
-PARTS = ("observe/prelude.sh", "forecast/preview/scheduler.sh", "forecast/preview/preview.sh")
+SOURCES = Path(__file__).parent.parent / "crates"
+PARTS = (
+    "model/src/observe/prelude.sh",
+    "action/src/forecast/preview/scheduler.sh",
+    "action/src/forecast/preview/preview.sh",
+)
 PREVIEW = "".join((SOURCES / part).read_text() for part in PARTS)
 
 

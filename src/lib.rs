@@ -11,42 +11,29 @@
 //!
 //! # Layers
 //!
-//! Each module is a layer. `ARCHITECTURE.md` has their order, and the ways of a fact and of an action through them.
+//! Each module is a layer. The pure ones come from the crates `hatui-*`, whose own paths promise nothing.
+//! `ARCHITECTURE.md` has their order, and the ways of a fact and of an action through them.
 
-pub mod action;
-pub mod app;
 pub mod cli;
 pub mod commands;
 pub mod config;
-#[doc(hidden)]
-pub mod edit;
 pub mod error;
-#[doc(hidden)]
-pub mod forecast;
-mod format;
-mod history;
-mod input;
-pub mod model;
-pub mod observe;
-mod pages;
-pub mod provision;
-pub mod report;
 pub mod runtime;
-mod secrets;
-#[doc(hidden)]
-pub mod sequence;
-#[doc(hidden)]
-pub mod session;
-pub mod sim;
-#[doc(hidden)]
-pub mod situation;
-mod spelling;
-pub mod steps;
-#[doc(hidden)]
-pub mod syntax;
-#[doc(hidden)]
-pub mod text;
 pub mod transport;
-pub mod ui;
-pub mod wire;
-pub mod wizard;
+
+pub use hatui_action::action;
+pub use hatui_app::app;
+pub use hatui_base::{steps, wire};
+pub use hatui_model::{model, observe};
+pub use hatui_provision::provision;
+pub use hatui_sim::sim;
+pub use hatui_ui::{report, ui, wizard};
+
+#[doc(hidden)]
+pub use hatui_action::{edit, forecast, sequence, situation, syntax};
+#[doc(hidden)]
+pub use hatui_app::{session, text};
+
+use hatui_app::pages;
+use hatui_base::{format, input, secrets, spelling};
+use hatui_history::history;

@@ -14,7 +14,7 @@ fn ask(args: &[&str]) -> Vec<u8> {
     let mut command = Command::new("env");
     command.args(tool_path("bash").arguments()).args([
         "-c",
-        include_str!("../../src/observe/agents.sh"),
+        include_str!("../../crates/model/src/observe/agents.sh"),
         "hatui-agents",
     ]);
     command.args(args).output().unwrap().stdout

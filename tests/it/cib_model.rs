@@ -143,8 +143,8 @@ fn no_layer_reads_the_configuration_past_the_model() {
         "cib::Constraints",
         "cib::Property",
     ];
-    for path in in_project("src").into_iter().filter(|path| path.extension().is_some_and(|extension| extension == "rs"))
-    {
+    let sources = [in_project("src"), in_project("crates")].concat();
+    for path in sources.into_iter().filter(|path| path.extension().is_some_and(|extension| extension == "rs")) {
         let code = std::fs::read_to_string(&path).unwrap();
         assert_eq!(readers.into_iter().find(|reader| code.contains(reader)), None, "{}", path.display());
     }

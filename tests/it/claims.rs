@@ -18,6 +18,7 @@ use serde_json::Value;
 use crate::failover::{checked, status};
 use crate::support::key_session::{Session, stage};
 use crate::support::paint::{painted, screen_text};
+use crate::support::sources::source_folders;
 
 const PHRASES: &str = concat!(
     r#"HEALTHY|can take over|recovers on|"recovers"|spare: |\(spare\)|safe to reboot|can be rebooted|no service (is )?interrupted"#,
@@ -49,7 +50,9 @@ fn find_phrases(folder: &Path, [phrase, no_claim]: [&Regex; 2], found: &mut Vec<
 fn phrases_of_the_claims_stand_nowhere_else() {
     let mut found = Vec::new();
     let patterns = [PHRASES, NO_CLAIM].map(|pattern| Regex::new(pattern).unwrap());
-    find_phrases(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src"), patterns.each_ref(), &mut found);
+    for src in source_folders() {
+        find_phrases(&src, patterns.each_ref(), &mut found);
+    }
     assert!(found.is_empty(), "{found:#?}");
 }
 

@@ -55,8 +55,9 @@ fn the_lab_uses_the_sudo_rules_that_hatui_prints() {
 fn every_dependency_has_a_reason() {
     let manifest: toml::Table = read("Cargo.toml").parse().unwrap();
     let reasons = read("CONTRIBUTING.md");
-    for (name, _) in manifest["dependencies"].as_table().unwrap() {
-        let own = name == "hatui-parsers";
+    let tables = [&manifest["dependencies"], &manifest["workspace"]["dependencies"]];
+    for name in tables.iter().flat_map(|table| table.as_table().unwrap().keys()) {
+        let own = name.starts_with("hatui-");
         assert!(own || reasons.contains(name.as_str()), "CONTRIBUTING.md gives no reason for {name}");
     }
 }
@@ -75,8 +76,8 @@ fn readme_quick_start_builds_without_lto() {
 
 #[test]
 fn every_frame_of_the_protocol_is_decoded() {
-    let protocol = read("src/observe/watch/PROTOCOL.md");
-    let decode = read("src/observe/decode.rs");
+    let protocol = read("crates/model/src/observe/watch/PROTOCOL.md");
+    let decode = read("crates/model/src/observe/decode.rs");
     let kinds: Vec<&str> = protocol
         .lines()
         .filter_map(|line| line.strip_prefix("| `"))

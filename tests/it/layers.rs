@@ -1,10 +1,12 @@
-//! Checks the imports in `src` and `parsers` against the table of ARCHITECTURE.md.
+//! Checks the imports of all crates against the table of ARCHITECTURE.md.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
 use clap::CommandFactory as _;
+
+use crate::support::sources::{packages, source_folder_of, source_folders};
 
 /// A layer, the layers of hatui it may import, and the crates.
 struct Layer {
@@ -27,10 +29,12 @@ static LAYERS: LazyLock<Vec<Layer>> = LazyLock::new(|| {
     include_str!("../../ARCHITECTURE.md").lines().filter_map(layer).filter(|layer| layer.name != "parsers/").collect()
 });
 
-/// The crates that an import may begin with: all that the two packages depend on.
+/// The crates that an import may begin with: all that the packages depend on.
 static CRATES: LazyLock<BTreeSet<String>> = LazyLock::new(|| {
-    let manifests = [include_str!("../../Cargo.toml"), include_str!("../../parsers/Cargo.toml")];
-    let tables = manifests.map(|text| text.parse::<toml::Table>().unwrap());
+    let mut folders = packages();
+    folders.push(Path::new(env!("CARGO_MANIFEST_DIR")).join("parsers"));
+    let read = |folder: &PathBuf| std::fs::read_to_string(folder.join("Cargo.toml")).unwrap();
+    let tables: Vec<toml::Table> = folders.iter().map(|folder| read(folder).parse().unwrap()).collect();
     let names = tables.iter().flat_map(|table| table["dependencies"].as_table().unwrap().keys());
     // hatui has modules with this name.
     names.filter(|name| *name != "log").map(|name| name.replace('-', "_")).collect()
@@ -109,10 +113,10 @@ fn violations(layer: &Layer, code: &str) -> Vec<String> {
 
 #[test]
 fn imports_go_downwards_only() {
-    let src = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
     let mut bad = Vec::new();
     let mut files = 0;
     for layer in &*LAYERS {
+        let src = source_folder_of(layer.name);
         let mut found = Vec::new();
         let folder = src.join(layer.name);
         if folder.is_dir() {
@@ -122,7 +126,6 @@ fn imports_go_downwards_only() {
         if file.is_file() {
             found.push(file);
         }
-        assert!(!found.is_empty(), "there is no layer {}", layer.name);
         files += found.len();
         // A released path stays where it was, so it can name an item that has moved to a higher layer.
         for path in found.into_iter().filter(|path| !path.iter().any(|part| part == "released")) {
@@ -131,14 +134,13 @@ fn imports_go_downwards_only() {
             }
         }
     }
-    assert!(files > 60, "only {files} files were looked at");
+    assert!(files > 600, "only {files} files were looked at");
     assert!(bad.is_empty(), "{}", bad.join("\n"));
 }
 
 #[test]
 fn every_folder_of_src_is_a_layer_of_the_table() {
-    let src = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
-    for entry in std::fs::read_dir(src).unwrap() {
+    for entry in source_folders().iter().flat_map(|src| src.read_dir().unwrap()) {
         let path = entry.unwrap().path();
         let name = path.file_stem().unwrap().to_string_lossy().into_owned();
         let known = LAYERS.iter().any(|layer| layer.name == name)
@@ -164,7 +166,7 @@ fn every_command_of_the_command_line_has_a_file() {
 
 #[test]
 fn action_modules_have_no_import_cycle() {
-    let modules = Module::all(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src"));
+    let modules = Module::all(&[source_folder_of("action")]);
     let inner = modules.iter().filter(|module| module.path.starts_with("crate::action::"));
     let mut bad = Vec::new();
     for module in inner.filter(|module| module.released_layer().is_none()) {
@@ -208,7 +210,7 @@ fn upward_import_is_detected_in_every_form() {
     assert!(violations(layer, "use crate::wire::Stamp;\nuse serde::Serialize;").is_empty());
 }
 
-/// A source file of either crate.
+/// A source file. Each crate names the layers below it as its own modules, so all paths begin with `crate`.
 struct Module {
     /// `crate::action::why`.
     path: String,
@@ -216,7 +218,11 @@ struct Module {
 }
 
 impl Module {
-    fn all(src: &Path) -> Vec<Self> {
+    fn all(folders: &[PathBuf]) -> Vec<Self> {
+        folders.iter().flat_map(|src| Self::below(src)).collect()
+    }
+
+    fn below(src: &Path) -> Vec<Self> {
         let mut files = Vec::new();
         sources(src, &mut files);
         let modules = files.iter().map(|file| {
@@ -312,11 +318,14 @@ impl Twins {
 #[test]
 fn only_released_modules_use_released_twins() {
     let examples = [
-        ("src", ["action::Intent", "app::Event", "why::Cause", "effects::perform", "model::Sight"].as_slice()),
-        ("parsers/src", &["skeleton::truth"]),
+        (
+            source_folders(),
+            ["action::Intent", "app::Event", "why::Cause", "effects::perform", "model::Sight"].as_slice(),
+        ),
+        (vec![Path::new(env!("CARGO_MANIFEST_DIR")).join("parsers/src")], &["skeleton::truth"]),
     ];
-    for (folder, known) in examples {
-        let modules = Module::all(&Path::new(env!("CARGO_MANIFEST_DIR")).join(folder));
+    for (folders, known) in examples {
+        let modules = Module::all(&folders);
         let twins = Twins::of(&modules);
         assert!(known.iter().all(|twin| twins.0.contains(*twin)), "{:?}", twins.0);
 
@@ -330,7 +339,7 @@ fn only_released_modules_use_released_twins() {
 fn no_two_types_of_the_working_code_have_one_name() {
     let definition = regex::Regex::new(r"(?m)^(?:pub(?:\([a-z: ]+\))? )?(?:struct|enum|trait) (\w+)").unwrap();
     let mut places: BTreeMap<String, Vec<String>> = BTreeMap::new();
-    for module in Module::all(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src")) {
+    for module in Module::all(&source_folders()) {
         if module.released_layer().is_some() {
             continue;
         }
@@ -362,6 +371,7 @@ fn use_of_a_twin_is_detected_in_every_form() {
 fn only_the_writers_behind_the_gate_write() {
     let mut files = Vec::new();
     sources(Path::new("src"), &mut files);
+    sources(Path::new("crates"), &mut files);
     let mut wrong = Vec::new();
     for path in files.iter().filter(|path| !path.starts_with("src/transport") && !path.ends_with("tests.rs")) {
         let code = code(path);
@@ -384,11 +394,10 @@ fn only_the_writers_behind_the_gate_write() {
 
 #[test]
 fn layers_above_wire_use_the_shared_sort() {
-    let src = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
     let above = LAYERS.iter().filter(|layer| layer.layers.contains(&"wire")).map(|layer| layer.name);
     let mut files = Vec::new();
     for layer in above.chain(["runtime", "commands"]) {
-        sources(&src.join(layer), &mut files);
+        sources(&source_folder_of(layer).join(layer), &mut files);
     }
     let sorts = [".sort()", ".sort_by", ".sort_unstable"];
     files.retain(|file| !file.ends_with("tests.rs") && sorts.iter().any(|sort| code(file).contains(sort)));

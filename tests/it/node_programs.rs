@@ -10,9 +10,14 @@ use hatui_parsers::history::{meaning, secret_pattern};
 use hatui_test_harness::Sandbox;
 
 const NONCE: &str = "0123456789abcdef";
-const STORED: &str = concat!(include_str!("../../src/observe/prelude.sh"), include_str!("../../src/observe/stored.sh"));
-const HISTORY: &str =
-    concat!(include_str!("../../src/observe/prelude.sh"), include_str!("../../src/history/collect.sh"));
+const STORED: &str = concat!(
+    include_str!("../../crates/model/src/observe/prelude.sh"),
+    include_str!("../../crates/model/src/observe/stored.sh")
+);
+const HISTORY: &str = concat!(
+    include_str!("../../crates/model/src/observe/prelude.sh"),
+    include_str!("../../crates/history/src/history/collect.sh")
+);
 
 /// Hides the state and the logs of the host, and defines `stub TOOL SCRIPT`.
 const START: &str = r#"set -e
@@ -149,7 +154,8 @@ set -- sh -c '"$@"; echo "exit $?"' sh "$@""#;
         ("stonith:fence_virtd", "exit 105\n"),
         ("ocf:../../../sbin:other_tool", "exit 105\n"),
     ] {
-        let argv = node_program("hatui-agents", include_str!("../../src/observe/agents.sh")).args(["metadata", agent]);
+        let argv = node_program("hatui-agents", include_str!("../../crates/model/src/observe/agents.sh"))
+            .args(["metadata", agent]);
         let Some(output) = output_after(setup, &argv) else { return };
         assert_eq!(output, expected, "{agent}");
     }
@@ -296,7 +302,8 @@ stub virt-install :
 stub sleep :
 set -- sh -c '"$@" 2>&1; echo "exit $?"' sh "$@""#
     );
-    let program = node_program("install-image", include_str!("../../src/provision/plan/machines/install.sh"));
+    let program =
+        node_program("install-image", include_str!("../../crates/provision/src/provision/plan/machines/install.sh"));
     output_after(&setup, &program.args(["/dev/null", "default", "image.qcow2", "1048576", "default", "qemu", system]))
 }
 

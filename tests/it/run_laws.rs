@@ -15,7 +15,7 @@ use hatui_test_harness::{case_count, seeds};
 use crate::support::key_session::Session;
 use crate::{drill, patching};
 
-const TWO_NODES: &str = include_str!("../../src/sim/scenarios/two-nodes.toml");
+const TWO_NODES: &str = include_str!("../../crates/sim/src/sim/scenarios/two-nodes.toml");
 const PREFERENCE: &str = r#"<constraints><rsc_location id="home" rsc="web" node="ha-node-1" score="2000"/>"#;
 
 /// Longer than any wait of hatui.

@@ -386,7 +386,10 @@ fn the_program_reads_the_copies_and_prints_no_secrets() {
         write_executable(&path, format!("#!/bin/sh\n{script}\n"));
     }
     let path = format!("{}:{}", folder.display(), std::env::var("PATH").unwrap());
-    let program = concat!(include_str!("../../src/observe/prelude.sh"), include_str!("../../src/observe/copies.sh"));
+    let program = concat!(
+        include_str!("../../crates/model/src/observe/prelude.sh"),
+        include_str!("../../crates/model/src/observe/copies.sh")
+    );
     let output = Command::new("sh")
         .args(["-c", program, "hatui-copies", NONCE, "-", "store"])
         .env("PATH", path)

@@ -17,7 +17,7 @@ use crate::failover::{checked, status};
 use crate::node_programs::output_after;
 use crate::support::key_session::Session;
 
-const TWO_NODES: &str = include_str!("../../src/sim/scenarios/two-nodes.toml");
+const TWO_NODES: &str = include_str!("../../crates/sim/src/sim/scenarios/two-nodes.toml");
 
 #[derive(Deserialize)]
 struct Cases {

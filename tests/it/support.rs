@@ -9,5 +9,6 @@ pub(crate) mod provision_fixtures;
 pub(crate) mod replicated;
 pub(crate) mod scenes;
 pub(crate) mod situations;
+pub(crate) mod sources;
 pub(crate) mod texts;
 pub(crate) mod world;

@@ -9,6 +9,8 @@ use hatui::cli::command::Cli;
 use hatui::syntax::{SyntaxError, parse, parse_edit_file};
 use regex::Regex;
 
+use crate::support::sources::source_folder_of;
+
 /// Terms, in lower case, and what to write instead.
 const TERMS: &[(&str, &str)] = &[
     // What nodes report.
@@ -140,8 +142,9 @@ fn commands_in_golden_files_are_accepted_by_the_command_line() {
 fn no_text_uses_a_replaced_term() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let code = Regex::new(CODE).unwrap();
-    let code_folders = [("src", "rs"), ("parsers/src", "rs"), ("src", "sh"), ("tests", "sh")];
-    let text_folders = [("src", "md"), ("docs", "md"), ("docs", "1"), ("snapshots", "snap")];
+    let code_folders =
+        [("src", "rs"), ("crates", "rs"), ("parsers/src", "rs"), ("src", "sh"), ("crates", "sh"), ("tests", "sh")];
+    let text_folders = [("crates", "md"), ("docs", "md"), ("docs", "1"), ("snapshots", "snap")];
     let folders = code_folders.into_iter().chain(text_folders);
     let mut paths: Vec<PathBuf> = folders.flat_map(|(folder, end)| files(&root.join(folder), end)).collect();
     let documents = [
@@ -205,13 +208,13 @@ const SPELLED_COMMANDS: [&str; 6] = [
 
 #[test]
 fn no_string_below_the_screen_spells_a_command_of_hatui() {
-    let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");
     let cli = Cli::command();
     let subcommands: Vec<&str> = cli.get_subcommands().map(clap::Command::get_name).collect();
     let command = Regex::new(&format!(r"\bhatui[\s\\]+({ACTION_WORDS}|{})\b", subcommands.join("|"))).unwrap();
     let code = Regex::new(CODE).unwrap();
     let mut found = Vec::new();
     for layer in BELOW_THE_SCREEN {
+        let root = source_folder_of(layer);
         for path in files(&root.join(layer), "rs") {
             if path.ends_with("tests.rs") {
                 continue;

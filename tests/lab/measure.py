@@ -533,7 +533,7 @@ def start_feed(feed):
     """A feed on ha-node-1, started as hatui does: its text comes first on its standard input."""
     texts = []
     for part in ("start", "common", *(("kernel", "machine") if feed == "corosync" else ()), feed):
-        with open(os.path.join(HOME, "../../src/observe/watch", f"{part}.sh"), "rb") as file:
+        with open(os.path.join(HOME, "../../crates/model/src/observe/watch", f"{part}.sh"), "rb") as file:
             texts.append(file.read())
     start, rest = texts[0], b"".join(texts[1:])
     path = "PATH=/usr/sbin:/sbin:/usr/local/sbin:/usr/bin:/bin:/usr/local/bin"

@@ -17,7 +17,7 @@ from pathlib import Path
 
 from incident_proof import lab
 
-SOURCES = Path(__file__).resolve().parents[2] / "src/observe"
+SOURCES = Path(__file__).resolve().parents[2] / "crates/model/src/observe"
 PROGRAM = b"".join((SOURCES / name).read_bytes() for name in ("chain/hosts.sh", "data.sh", "equipment.sh"))
 # Below sshd, bash reads ~/.bashrc before each command.
 RECORDER = rb"""[[ $BASH_EXECUTION_STRING != *hatui-equipment* ]] || echo "$BASH_EXECUTION_STRING" >>/root/commands"""

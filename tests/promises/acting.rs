@@ -127,7 +127,8 @@ async fn a_program_changes_the_configuration() {
 async fn a_program_gets_the_whole_cib_without_secrets() {
     let database = r#"<primitive id="shop" class="ocf" provider="heartbeat" type="Dummy"><instance_attributes id="shop-a">
         <nvpair id="shop-p" name="password" value="hunter2"/></instance_attributes></primitive></resources>"#;
-    let scenario = include_str!("../../src/sim/scenarios/three-nodes.toml").replace("</resources>", database);
+    let scenario =
+        include_str!("../../crates/sim/src/sim/scenarios/three-nodes.toml").replace("</resources>", database);
     let cib = whole_cib(&mut Program::start(&Scenario::from_toml(&scenario).unwrap()).await).await;
     assert!(cib.contains("shop-p") && !cib.contains("hunter2"), "{cib}");
 }

@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
 """Lists what a release adds to the public items below api/, from the JSON of rustdoc.
 
-Usage: list_api.py VERSION hatui_parsers.json hatui.json
+Usage: list_api.py VERSION FOLDER
+FOLDER has the JSON of hatui and of each crate that it consists of.
 CONTRIBUTING.md has the commands that make the JSON.
 """
 
@@ -36,6 +37,11 @@ class Export(NamedTuple):
 
     path: str
     item: Json
+    crate: "Crate"
+
+    @property
+    def definition(self) -> str:
+        return self.crate.definition(self.item["id"])
 
 
 def kind(item: Json) -> str:
@@ -57,13 +63,28 @@ def may_grow(item: Json) -> bool:
 class Crate:
     """The documented items of one crate."""
 
-    def __init__(self, file: str, prefix: str, names: dict[str, str]) -> None:
-        self.document = json.loads(Path(file).read_text())
-        self.exports = list(self.walk(self.item(self.document["root"]), prefix))
+    def __init__(self, file: Path, names: dict[str, str], crates: dict[str, "Crate"]) -> None:
+        self.document = json.loads(file.read_text())
         self.names = names
+        self.crates = crates
+        own = {number: entry for number, entry in self.document["paths"].items() if entry["crate_id"] == 0}
+        self.numbers = {(entry["kind"], *entry["path"]): int(number) for number, entry in own.items()}
+        self.exports: list[Export] = []
+
+    def publish(self, prefix: str) -> None:
+        """Finds the public paths of a crate that makes a promise."""
+        self.exports = list(self.walk(self.item(self.document["root"]), prefix))
         # The name in the definition comes before an old one.
         for export in sorted(self.exports, key=lambda export: not export.path.endswith(f"::{export.item['name']}")):
-            names.setdefault(self.definition(export.item["id"]), export.path)
+            self.names.setdefault(export.definition, export.path)
+
+    def resolve(self, number: int) -> tuple["Crate", Json]:
+        """An item, with the crate that defines it."""
+        if str(number) in self.document["index"]:
+            return self, self.item(number)
+        entry = self.document["paths"][str(number)]
+        crate = self.crates[entry["path"][0]]
+        return crate, crate.item(crate.numbers[entry["kind"], *entry["path"]])
 
     def item(self, number: int) -> Json:
         return dict(self.document["index"][str(number)])
@@ -74,16 +95,18 @@ class Crate:
     def walk(self, module: Json, prefix: str) -> Iterator[Export]:
         for entry in map(self.item, details(module)["items"]):
             is_use = kind(entry) == "use"
-            item = self.item(details(entry)["id"]) if is_use else entry
-            if is_hidden(entry) or is_hidden(item):
+            if is_hidden(entry):
+                continue
+            crate, item = self.resolve(details(entry)["id"]) if is_use else (self, entry)
+            if is_hidden(item):
                 continue
             if is_use and details(entry)["is_glob"]:
-                yield from self.walk(item, prefix)
+                yield from crate.walk(item, prefix)
                 continue
             path = prefix + (details(entry)["name"] if is_use else item["name"])
-            yield Export(path, item)
+            yield Export(path, item, crate)
             if kind(item) == "module":
-                yield from self.walk(item, f"{path}::")
+                yield from crate.walk(item, f"{path}::")
 
     def named_type(self, value: Json, owner: str) -> str:
         path = self.definition(value["id"])
@@ -174,7 +197,7 @@ class Crate:
                 arms.append(path + " { .. }" if may_grow(variant) else self.literal(path, variant, None))
             arms += ["_"] * may_grow(export.item)
             yield f"{{ use {export.path} as T; match {value} {{ {' | '.join(arms)} => {{}} }} }}"
-        elif not may_grow(export.item) and all(self.fields(export.item)):
+        elif not may_grow(export.item) and all(field and not is_hidden(field) for field in self.fields(export.item)):
             yield f"let {self.literal(export.path, export.item, None)} = {value};"
         blocks = [details(self.item(number)) for number in details(export.item)["impls"]]
         own = [block for block in blocks if block["trait"] and not block["is_negative"] and not block["blanket_impl"]]
@@ -185,15 +208,15 @@ class Crate:
         """A statement for each path and each member that the earlier lists lack."""
         listed = set(re.findall(r"\{ use (\S+) as _; \}", earlier)) | set(map(subject, earlier.splitlines()))
         for export in self.exports:
-            aliases = [other for other in self.exports if other.item["id"] == export.item["id"]]
+            aliases = [other for other in self.exports if other.definition == export.definition]
             if export.path not in listed:
                 is_value = kind(export.item) in ("function", "constant", "static")
-                yield self.use_of(export.path, export.item) if is_value else f"{{ use {export.path} as _; }}"
+                yield export.crate.use_of(export.path, export.item) if is_value else f"{{ use {export.path} as _; }}"
             if export in self.types():
                 for alias in aliases:
                     if alias != export:
                         yield f"let _: {instance(alias)} = any::<{instance(export)}>();"
-                for line in self.members(export):
+                for line in export.crate.members(export):
                     member = subject(line).removeprefix(export.path)
                     if all(alias.path + member not in listed for alias in aliases):
                         yield line
@@ -201,7 +224,7 @@ class Crate:
     def types(self) -> list[Export]:
         """Each struct and enum once."""
         types = (export for export in self.exports if kind(export.item) in TYPES)
-        return [export for export in types if self.names[self.definition(export.item["id"])] == export.path]
+        return [export for export in types if self.names[export.definition] == export.path]
 
 
 def instance(export: Export) -> str:
@@ -228,10 +251,15 @@ def main() -> None:
     stem = "release_" + "_".join(version.split(".")[:2])
     earlier = "".join(file.read_text() for file in API.glob("*.rs") if not file.name.startswith(stem))
     names: dict[str, str] = {}
-    crates = [Crate(sys.argv[2], "parsers::", names), Crate(sys.argv[3], "", names)]
+    parts: dict[str, Crate] = {}
+    for file in Path(sys.argv[2]).glob("hatui*.json"):
+        parts[file.stem] = Crate(file, names, parts)
+    parts["hatui_parsers"].publish("parsers::")
+    parts["hatui"].publish("")
+    crates = [parts["hatui_parsers"], parts["hatui"]]
     items = [line for crate in crates for line in crate.statements(earlier)]
     write(API / f"{stem}_items.rs", f"The items that release {version} added.", items, earlier)
-    shapes = [line for crate in crates for export in crate.types() for line in crate.shape(export)]
+    shapes = [line for crate in crates for export in crate.types() for line in export.crate.shape(export)]
     title = f"The types of release {version} with all their fields and variants, and their traits."
     write(API / f"{stem}_types.rs", title, shapes, earlier)
 

@@ -15,7 +15,7 @@ use regex::Regex;
 
 use super::{files, read, root};
 
-const HELP: &str = "src/app/pages/help.rs";
+const HELP: &str = "crates/app/src/app/pages/help.rs";
 
 /// The groups of each match. There must be a match, so that another form of the source cannot empty a table.
 fn groups<const N: usize>(pattern: &str, text: &str) -> Vec<[String; N]> {
@@ -99,7 +99,7 @@ fn keys_are_those_of_the_help() {
 
 #[test]
 fn signs_and_terms_are_those_of_the_help() {
-    let [unicode, ascii] = ["SIGNS", "ASCII_SIGNS"].map(|name| constant("src/ui/symbols.rs", name));
+    let [unicode, ascii] = ["SIGNS", "ASCII_SIGNS"].map(|name| constant("crates/ui/src/ui/symbols.rs", name));
     let to_ascii =
         |sign: char| unicode.chars().zip(ascii.chars()).find(|pair| pair.0 == sign).map_or(sign, |pair| pair.1);
     let rows = help_rows("SIGNS").into_iter().map(|[sign, meaning]| {

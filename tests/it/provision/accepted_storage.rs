@@ -56,7 +56,8 @@ fn volume_name_is_refused_exactly_if_drbdadm_rejects_it() {
         return;
     }
     let folder = Folder::new("keywords");
-    let lists = include_str!("../../../src/provision/spec/reserved.rs").split('"').skip(1).step_by(2).take(3);
+    let lists =
+        include_str!("../../../crates/provision/src/provision/spec/reserved.rs").split('"').skip(1).step_by(2).take(3);
     let keywords = lists.flat_map(str::split_whitespace).filter(|word| *word != "\\");
     let names: Vec<&str> = keywords.chain(["data", "none", "drbd0", "quorum"]).collect();
     assert!(names.len() > 100);

@@ -5,7 +5,7 @@ use std::fs::{create_dir_all, read_to_string, write};
 use std::io::Write as _;
 use std::process::{Command, Output, Stdio};
 
-const PROGRAM: &str = include_str!("../../../src/provision/plan/machines/fence.sh");
+const PROGRAM: &str = include_str!("../../../crates/provision/src/provision/plan/machines/fence.sh");
 
 /// Adds the program to the report of a host.
 pub(super) fn install(host: &mut hatui::provision::Host) {

@@ -10,8 +10,8 @@ use super::in_sandbox::InSandbox as _;
 use crate::support::provision_fixtures::{EXISTING, blank, facts};
 
 const PROGRAM: &str = concat!(
-    include_str!("../../../src/provision/kinds/links.sh"),
-    include_str!("../../../src/provision/kinds/steps.sh")
+    include_str!("../../../crates/provision/src/provision/kinds/links.sh"),
+    include_str!("../../../crates/provision/src/provision/kinds/steps.sh")
 );
 const COPY: [&str; 4] = ["copy", "/run/volume", "/run/volume/shop", "/var/lib/shop"];
 

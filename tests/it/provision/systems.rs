@@ -276,7 +276,7 @@ fn source_is_fetched_from_a_path_with_its_submodule() {
     let root = env!("CARGO_MANIFEST_DIR");
     let header = sandbox.shell(&format!(
         "{root}/tests/libvirt/drbd-sources /run/source >&2 && mount -t tmpfs source /usr/src &&
-        bash {root}/src/provision/plan/module.sh git 9.99.0 /run/source/drbd drbd-9.99.0 >&2 &&
+        bash {root}/crates/provision/src/provision/plan/module.sh git 9.99.0 /run/source/drbd drbd-9.99.0 >&2 &&
         cat /usr/src/drbd-9.99.0/src/drbd/drbd-headers/version.h"
     ));
     assert!(header.contains("#define VERSION \"9.99.0\""), "{header}");
@@ -352,7 +352,7 @@ echo 'drbd.c:1: error: no such type' >>/var/lib/dkms/drbd/9.3.3/build/make.log
 exit 10
 END",
     );
-    let program = concat!(env!("CARGO_MANIFEST_DIR"), "/src/provision/plan/module.sh");
+    let program = concat!(env!("CARGO_MANIFEST_DIR"), "/crates/provision/src/provision/plan/module.sh");
     let output = sandbox.shell(&format!("! bash {program} build 9.3.3 6.1.0 >/run/output 2>&1 && cat /run/output"));
     assert!(output.starts_with("COMPAT have_a_feature\n"), "{output}");
     assert!(output.ends_with("build failed: drbd.c:1: error: no such type\n"), "{output}");

@@ -49,8 +49,11 @@ pub(super) fn destroy(host: &Host) {
 #[test]
 fn volumes_are_copied_and_set_aside_through_libvirt() {
     let host = Host::up("bookworm", "ready", super::CLUSTER).for_member();
-    std::fs::write(host.directory.join("volumes.sh"), include_str!("../../../src/provision/plan/machines/volumes.sh"))
-        .unwrap();
+    std::fs::write(
+        host.directory.join("volumes.sh"),
+        include_str!("../../../crates/provision/src/provision/plan/machines/volumes.sh"),
+    )
+    .unwrap();
     let script = r#"set -ex
         volumes() { runuser -u operator -- bash volumes.sh "$@" default; }
         pool=/var/lib/libvirt/images

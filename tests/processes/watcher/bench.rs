@@ -41,24 +41,24 @@ const REAL: [&str; 15] = [
 ];
 
 const TOOL: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/processes/watcher/bin/tool");
-const START: &str = include_str!("../../../src/observe/watch/start.sh");
-const COMMON: &str = include_str!("../../../src/observe/watch/common.sh");
+const START: &str = include_str!("../../../crates/model/src/observe/watch/start.sh");
+const COMMON: &str = include_str!("../../../crates/model/src/observe/watch/common.sh");
 
 /// The standard input of the shell that `START` starts.
 fn script(feed: &str) -> String {
     let own = match feed {
         "once" => &hatui::observe::reader::PROGRAM[START.len() + COMMON.len()..],
         "pacemaker" => concat!(
-            include_str!("../../../src/observe/watch/status.sh"),
-            include_str!("../../../src/observe/watch/trigger.sh"),
-            include_str!("../../../src/observe/watch/pacemaker.sh")
+            include_str!("../../../crates/model/src/observe/watch/status.sh"),
+            include_str!("../../../crates/model/src/observe/watch/trigger.sh"),
+            include_str!("../../../crates/model/src/observe/watch/pacemaker.sh")
         ),
         "corosync" => concat!(
-            include_str!("../../../src/observe/watch/kernel.sh"),
-            include_str!("../../../src/observe/watch/machine.sh"),
-            include_str!("../../../src/observe/watch/corosync.sh")
+            include_str!("../../../crates/model/src/observe/watch/kernel.sh"),
+            include_str!("../../../crates/model/src/observe/watch/machine.sh"),
+            include_str!("../../../crates/model/src/observe/watch/corosync.sh")
         ),
-        _ => include_str!("../../../src/observe/watch/drbd.sh"),
+        _ => include_str!("../../../crates/model/src/observe/watch/drbd.sh"),
     };
     format!("{COMMON}{own}")
 }

@@ -1,0 +1,1 @@
+../../../../model/src/observe/watch/kernel.sh
