@@ -13,7 +13,6 @@ use crate::report::{self, StatusSection, TextOptions};
 use crate::runtime::stream::Stream;
 use crate::session::{CheckScope, ClusterSummary};
 use crate::text::CommandLayout;
-use crate::wire::Orderable as _;
 
 /// Prints the status as text, as JSON or, with `line`, as one line. The verdict determines the exit code.
 pub(super) async fn status(
@@ -102,7 +101,7 @@ pub(super) async fn all(context: &Context, args: &QueryArgs) -> Result<ExitCode,
         })
         .await;
     progress.refresh(&[]);
-    summaries.order_by(ClusterSummary::worst_first);
+    summaries.sort_by(ClusterSummary::worst_first);
     send(&if args.json {
         report::fleet::json(&summaries).into()
     } else {

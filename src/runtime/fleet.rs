@@ -2,6 +2,7 @@
 
 use core::fmt;
 use core::time::Duration;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use futures_util::StreamExt as _;
@@ -14,7 +15,6 @@ use super::headless::HeadlessSession;
 use crate::error::UserError;
 use crate::model::{Contact, View};
 use crate::session::{CheckScope, ClusterSummary, Session};
-use crate::wire::SortedMap;
 
 /// A login that takes longer counts as waiting.
 const USUAL_LOGIN: Duration = Duration::from_secs(1);
@@ -65,7 +65,7 @@ impl Fleet {
 
     /// Reads each cluster once, and passes on its summary when it is complete.
     pub(crate) async fn read(&self, mut on_summary: impl FnMut(ClusterSummary)) {
-        let (loads, mut changes) = watch::channel(SortedMap::new());
+        let (loads, mut changes) = watch::channel(BTreeMap::new());
         let loads = &loads;
         // Each takes some sixty file descriptors, and the processor for ssh.
         let most = std::thread::available_parallelism().map_or(3, |cores| cores.get().clamp(3, 12));
@@ -122,7 +122,7 @@ impl Fleet {
     }
 }
 
-fn has_room(loads: &SortedMap<String, ReadingLoad>, most: usize) -> bool {
+fn has_room(loads: &BTreeMap<String, ReadingLoad>, most: usize) -> bool {
     let logins = loads.values().map(|load| if let ReadingLoad::Logins(count) = load { *count } else { 0 });
     logins.sum::<usize>() <= LOGINS && loads.values().filter(|load| **load != ReadingLoad::Nothing).count() < most
 }

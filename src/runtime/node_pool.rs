@@ -1,5 +1,6 @@
 //! The connections to all nodes. Each has its own node task.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use core::time::Duration;
@@ -22,7 +23,7 @@ use crate::sequence::drill::client::ClientTarget;
 use crate::session::ClusterEvent;
 use crate::session::effect::NodeJob;
 use crate::transport::{Finished, Lane, SshOptions, SshTarget, SudoScope, Transport, spawn_task};
-use crate::wire::{Argv, Exit, NodeKey, RunId, SortedMap};
+use crate::wire::{Argv, Exit, NodeKey, RunId};
 
 /// The queue length for events from nodes. A node that sends too much has to wait; keys use another channel.
 const EVENT_QUEUE: usize = 64;
@@ -33,7 +34,7 @@ const ORDER_QUEUE: usize = 256;
 /// The tasks of all nodes.
 #[derive(Debug)]
 pub struct NodePool {
-    tasks: SortedMap<NodeKey, NodeTask>,
+    tasks: BTreeMap<NodeKey, NodeTask>,
     events: mpsc::Sender<ClusterEvent>,
     setup: TaskSetup,
     pub(super) priority: QueryPriority,
@@ -75,7 +76,7 @@ impl NodePool {
         let mut transports = nodes.iter().map(|node| &node.transport);
         let template = transports.find(|transport| !matches!(transport, Transport::Local)).cloned();
         let mut pool = Self {
-            tasks: SortedMap::new(),
+            tasks: BTreeMap::new(),
             events: events.clone(),
             setup: TaskSetup::new(Arc::new(Semaphore::new(CONNECTING)), clock, read_again),
             priority: QueryPriority::Periodic,

@@ -8,6 +8,7 @@
 use core::future::poll_fn;
 use core::task::Poll;
 use core::time::Duration;
+use std::collections::BTreeMap;
 use std::hash::{BuildHasher, Hasher};
 use std::sync::Arc;
 
@@ -22,7 +23,7 @@ use crate::model::{ConnectionError, ConnectionErrorKind, Contact, Feed, Text, ac
 use crate::observe::{FeedOptions, STREAM_DEADLINE, WatcherBudget, connection_error, keepalive, watch_argv};
 use crate::session::{ClusterEvent, CommandLine};
 use crate::transport::{Connection, Lane, Process, SshTarget, Transport, spawn_task};
-use crate::wire::{Exit, NodeKey, Output, SortedMap};
+use crate::wire::{Exit, NodeKey, Output};
 
 pub use super::released::in_node_task::*;
 
@@ -247,7 +248,7 @@ async fn attempt(
         watched,
         connection: &connection,
         events,
-        running: SortedMap::new(),
+        running: BTreeMap::new(),
         last_data: instant(),
         failures,
         clock: setup.clock,
@@ -290,7 +291,7 @@ struct Watchers<'a> {
     watched: &'a MonitoredNode,
     connection: &'a Arc<Connection>,
     events: &'a NodeEvents,
-    running: SortedMap<Feed, WatcherState>,
+    running: BTreeMap<Feed, WatcherState>,
     last_data: Instant,
     failures: &'a mut u32,
     clock: Clock,
@@ -470,7 +471,7 @@ impl Watchers<'_> {
 }
 
 /// The next output of any running watcher. Waits forever if none runs.
-async fn next_output(running: &mut SortedMap<Feed, WatcherState>) -> (Feed, Output) {
+async fn next_output(running: &mut BTreeMap<Feed, WatcherState>) -> (Feed, Output) {
     poll_fn(|context| {
         let mut processes = running.iter_mut().filter_map(|(feed, running)| Some((*feed, running.process.as_mut()?)));
         let ready = processes.find_map(|(feed, process)| match process.poll_next(context) {

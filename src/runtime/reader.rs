@@ -1,6 +1,7 @@
 //! Reads a node for one answer. One program sends all feeds once, and runs the questions that follow from them.
 
 use core::time::Duration;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use hatui_parsers::frame::Nonce;
@@ -15,7 +16,7 @@ use crate::observe::reader::{ReaderDecoder, ReaderItem, reader_argv, request_lin
 use crate::observe::{STREAM_DEADLINE, connection_error};
 use crate::session::ClusterEvent;
 use crate::transport::{Connection, Finished, Lane, Process};
-use crate::wire::{Exit, Output, SortedMap};
+use crate::wire::{Exit, Output};
 
 /// How a session gets the data of its nodes.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -31,13 +32,13 @@ pub(super) struct NodeReader<'a> {
     node: &'a MonitoredNode,
     connection: &'a Arc<Connection>,
     events: &'a NodeEvents,
-    open: SortedMap<u32, RunRequest>,
+    open: BTreeMap<u32, RunRequest>,
     last_id: u32,
 }
 
 impl<'a> NodeReader<'a> {
     pub(super) fn new(node: &'a MonitoredNode, connection: &'a Arc<Connection>, events: &'a NodeEvents) -> Self {
-        Self { node, connection, events, open: SortedMap::new(), last_id: 0 }
+        Self { node, connection, events, open: BTreeMap::new(), last_id: 0 }
     }
 
     /// Runs the reader. `Ok`: it has failed, but the connection still works.
@@ -137,7 +138,7 @@ impl<'a> NodeReader<'a> {
 
     /// The limit on the node does not count the time that a request waits behind others.
     fn end_overdue(&mut self) {
-        for (_, request) in self.open.take_if(|_, request| instant() >= request.asked + request.limit) {
+        for (_, request) in self.open.extract_if(.., |_, request| instant() >= request.asked + request.limit) {
             request.finish(Finished { exit: Exit::TimedOut, stdout: Vec::new(), stderr: Vec::new() });
         }
     }

@@ -17,7 +17,6 @@ use crate::sequence::drill::script::DrillTerms;
 use crate::session::Session;
 use crate::text::clock::rfc3339;
 use crate::text::{Line, PageBuilder, Tone};
-use crate::wire::Orderable as _;
 
 /// How many of the last records are read for their times.
 const RECORDS_READ: usize = 50;
@@ -72,7 +71,7 @@ fn last_drills(session: &Session) -> Vec<String> {
     let entries = folder().filter(|_| !session.is_simulated()).and_then(|folder| std::fs::read_dir(folder).ok());
     let mut paths: Vec<PathBuf> = entries.into_iter().flatten().filter_map(|entry| Some(entry.ok()?.path())).collect();
     paths.retain(|path| path.to_string_lossy().ends_with("-drill.json"));
-    paths.order();
+    paths.sort();
     let last = paths.iter().skip(paths.len().saturating_sub(RECORDS_READ));
     last.filter_map(|path| user_file::read_text(path).ok()).collect()
 }

@@ -5,6 +5,7 @@
 #![expect(clippy::disallowed_methods, reason = "this starts ssh itself, and a trial is valid for a time")]
 
 use core::time::Duration;
+use std::collections::BTreeMap;
 use std::process::Stdio;
 use std::sync::{Arc, Mutex, PoisonError};
 
@@ -14,7 +15,6 @@ use tokio::time::{Instant, timeout};
 use super::logins::LoginRefusal;
 use super::master::error_message;
 use super::{ConnectError, SshTarget};
-use crate::wire::SortedMap;
 
 /// How long a trial keeps the next one waiting. It also waits for its node, which may be down. At this pace, a slow jump host
 /// adds a penalty of 5 s for each trial, and forgets 3 s of it.
@@ -30,7 +30,7 @@ const REFUSED_FOR: Duration = Duration::from_mins(1);
 const CLOSED_BY_PROXY: [&str; 2] = ["closed by UNKNOWN port 65535", "exchange_identification"];
 
 /// By the proxy and the configuration that gives it its meaning. Several clusters can be behind one.
-static JUMP_HOSTS: Mutex<SortedMap<String, Arc<JumpHost>>> = Mutex::new(SortedMap::new());
+static JUMP_HOSTS: Mutex<BTreeMap<String, Arc<JumpHost>>> = Mutex::new(BTreeMap::new());
 
 #[derive(Default)]
 struct JumpHost {

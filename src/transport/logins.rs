@@ -3,6 +3,7 @@
 //! A node whose login needs a prompt is not tried again after a refusal, because failed logins lock accounts.
 
 use core::time::Duration;
+use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use super::ConnectError;
@@ -11,7 +12,7 @@ use super::master::end_master;
 use super::settings::SshSettings;
 use super::ssh::{NotShared, SshConnection, SshOptions, SshTarget};
 use super::sudo::NodeSudo;
-use crate::wire::{LOGIN_NEEDED, NO_FREE_SESSION, SortedMap, UNKNOWN_HOST_KEY};
+use crate::wire::{LOGIN_NEEDED, NO_FREE_SESSION, UNKNOWN_HOST_KEY};
 
 /// How often a refused node is checked for a connection that somebody has opened.
 const SHARED_INTERVAL: Duration = Duration::from_secs(1);
@@ -34,7 +35,7 @@ pub(super) struct Logins {
     borrowing: Borrowing,
     may_ask: bool,
     host_keys: NewHostKeys,
-    nodes: SortedMap<String, NodeLogin>,
+    nodes: BTreeMap<String, NodeLogin>,
 }
 
 #[derive(Debug, Default)]

@@ -1,5 +1,6 @@
 //! The simulator with the same interface: argv in, bytes out at their simulated time.
 
+use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use tokio::sync::{Notify, mpsc};
@@ -9,7 +10,7 @@ use super::lanes::LanePermit;
 use super::streams::{ClosedSignal, Streams, streams};
 use super::{ConnectError, spawn_task};
 use crate::sim::{FaultMenuEntry, OutageMenuEntry, Sim};
-use crate::wire::{Argv, Exit, NodeKey, Output, RunId, SortedMap, Stamp};
+use crate::wire::{Argv, Exit, NodeKey, Output, RunId, Stamp};
 
 /// A simulated cluster, shared by several connections. It runs by the given clock.
 #[derive(Clone)]
@@ -26,7 +27,7 @@ struct SimState {
     sim: Sim,
     now: Box<dyn Fn() -> Stamp + Send>,
     next_run: u64,
-    outputs: SortedMap<RunId, mpsc::UnboundedSender<Output>>,
+    outputs: BTreeMap<RunId, mpsc::UnboundedSender<Output>>,
 }
 
 /// No such fault is possible now.
@@ -43,7 +44,7 @@ impl SimulatedCluster {
     /// A cluster that runs by the clock `now`. A task on the current runtime drives it until the last clone of this handle is
     /// dropped.
     pub fn new(sim: Sim, now: impl Fn() -> Stamp + Send + std::marker::Sync + 'static) -> Self {
-        let state = SimState { sim, now: Box::new(now), next_run: 0, outputs: SortedMap::new() };
+        let state = SimState { sim, now: Box::new(now), next_run: 0, outputs: BTreeMap::new() };
         let shared = Arc::new(ClusterShared { state: Mutex::new(state), changed: Notify::new() });
         let weak = Arc::downgrade(&shared);
         spawn_task(async move {

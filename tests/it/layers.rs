@@ -391,15 +391,3 @@ fn only_the_writers_behind_the_gate_write() {
     }
     assert!(wrong.is_empty(), "these must write through runtime::stream, or take an Outgoing: {wrong:?}");
 }
-
-#[test]
-fn layers_above_wire_use_the_shared_sort() {
-    let above = LAYERS.iter().filter(|layer| layer.layers.contains(&"wire")).map(|layer| layer.name);
-    let mut files = Vec::new();
-    for layer in above.chain(["runtime", "commands"]) {
-        sources(&source_folder_of(layer).join(layer), &mut files);
-    }
-    let sorts = [".sort()", ".sort_by", ".sort_unstable"];
-    files.retain(|file| !file.ends_with("tests.rs") && sorts.iter().any(|sort| code(file).contains(sort)));
-    assert!(files.is_empty(), "each of these sorts lengthens the build; use wire::Orderable: {files:?}");
-}

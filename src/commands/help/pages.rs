@@ -8,7 +8,6 @@ use clap::{Arg, Command};
 use super::table::{self, CommandGroup, TASKS, VERBS};
 use crate::model::units::{capitalized, joined};
 use crate::syntax::help::{VerbHelp, VerbKind};
-use crate::wire::Orderable as _;
 
 const STYLES: Styles = Styles::styled();
 const USAGE: &str = "hatui [OPTIONS] [COMMAND]    (no command: the full-screen monitor)";
@@ -150,7 +149,7 @@ fn all_actions() -> String {
     let verbs = changing.filter(|verb| effects.insert(verb.description));
     let usages = verbs.filter_map(|verb| Some(format!("{} {}", verb.names.first()?, verb.arguments)));
     let mut lines: Vec<_> = usages.map(|usage| usage.trim_end().to_owned()).collect();
-    lines.order();
+    lines.sort();
     block("Actions", &lines)
 }
 

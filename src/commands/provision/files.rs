@@ -1,6 +1,7 @@
 //! `hatui provision plan --out DIR`: the files of a plan, to look at them or to check them with other tools.
 #![expect(clippy::disallowed_methods, reason = "this writes files")]
 
+use std::collections::BTreeMap;
 use std::path::{Component, Path, PathBuf};
 use std::process::ExitCode;
 
@@ -15,7 +16,6 @@ use crate::report::checks_text;
 use crate::runtime::provision::{Access, Purpose};
 use crate::runtime::stream::{Stream, print_notice};
 use crate::secrets::{Exception, Outgoing};
-use crate::wire::SortedMap;
 
 /// Writes each file that the machines have from hatui or would get to `folder/MACHINE/PATH`, the parts of the CIB among them. Prints their
 /// paths. Secrets are left out. Machines that exist are read, with the errors and exit codes of the plan; for those that hatui
@@ -52,7 +52,7 @@ pub(super) async fn write_all(context: &Context, file: &ClusterFile, folder: &Pa
     let is_definition = |step: &&Step| matches!(step.job, Job::Run(..));
     let (definitions, files): (Vec<_>, Vec<_>) = plan.steps.iter().partition(is_definition);
     let planned = files.into_iter().chain(definitions.into_iter().rev()).filter_map(|step| file_of(&spec, step));
-    for (path, text) in existing_files(&spec, &facts).chain(planned).collect::<SortedMap<_, _>>() {
+    for (path, text) in existing_files(&spec, &facts).chain(planned).collect::<BTreeMap<_, _>>() {
         let target = folder.join(path);
         let written = target.parent().map_or(Ok(()), std::fs::create_dir_all);
         let text = Outgoing::whole(without_plain_secrets(text), Exception::Configuration);

@@ -1,6 +1,7 @@
 //! Reads all nodes at once, each over a connection of its own: the watchers of a monitor must not wait.
 
 use core::time::Duration;
+use std::collections::BTreeMap;
 
 use futures_util::future::join_all;
 use jiff::tz::TimeZone;
@@ -15,7 +16,7 @@ use crate::observe::{connection_error, sudo_refused};
 use crate::runtime::Clock;
 use crate::runtime::node_task::{MonitoredNode, nonce};
 use crate::transport::{Connection, Lane, Transport};
-use crate::wire::{NodeKey, Output, SortedMap, Stamp};
+use crate::wire::{NodeKey, Output, Stamp};
 
 /// The longest time without output: a search in a large journal is silent.
 const SILENCE: Duration = Duration::from_mins(5);
@@ -35,7 +36,7 @@ pub(crate) struct KnownInputs {
     /// The start of the period of the first of those readings.
     since: Option<Stamp>,
     /// The clock of each node at its last whole reading.
-    read_at: SortedMap<NodeKey, Stamp>,
+    read_at: BTreeMap<NodeKey, Stamp>,
 }
 
 impl KnownInputs {
@@ -94,7 +95,7 @@ pub(crate) async fn read_history(
 async fn connect_and_read(
     node: &MonitoredNode,
     period: Period,
-    read_at: &SortedMap<NodeKey, Stamp>,
+    read_at: &BTreeMap<NodeKey, Stamp>,
     clock: Clock,
     wait: Duration,
     reading: &Mutex<HistoryReading<impl FnMut(usize)>>,

@@ -38,7 +38,7 @@ use crate::transport::{
     Borrowing, Connection, Lane, SharedMachines, SimulatedCluster, SshOptions, SshTarget, SudoScope, Transport,
     runtime_directory,
 };
-use crate::wire::{Argv, Exit, NodeKey, SortedMap, Stamp};
+use crate::wire::{Argv, Exit, NodeKey, Stamp};
 
 /// The timeout of a connection attempt.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(20);
@@ -84,7 +84,7 @@ pub(crate) struct Connections {
     known_hosts: PathBuf,
     paths: HostPaths,
     clock: Clock,
-    open: Mutex<SortedMap<MachineId, Arc<Connection>>>,
+    open: Mutex<BTreeMap<MachineId, Arc<Connection>>>,
     new_keys: OnceCell<NewKeys>,
 }
 

@@ -1,6 +1,7 @@
 //! Tests the failover on the machines: performs the orders of [`FailoverTest`], shows the progress, and handles Ctrl-C.
 
 use core::time::Duration;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use futures_util::future::join_all;
@@ -27,7 +28,7 @@ use crate::situation::RemarkLevel;
 use crate::situation::remark::Remark;
 use crate::steps::Cancel;
 use crate::transport::spawn_task;
-use crate::wire::{SortedMap, Stamp};
+use crate::wire::Stamp;
 
 /// The timeout of a short query.
 pub(super) const QUERY_TIMEOUT: Duration = Duration::from_secs(10);
@@ -52,7 +53,7 @@ pub(super) async fn test_failover(
     let (events, mut receiver) = unbounded_channel();
     let mut writer: Option<JoinHandle<()>> = None;
     let (client_events, mut client_receiver) = unbounded_channel();
-    let mut clients: SortedMap<usize, JoinHandle<()>> = SortedMap::new();
+    let mut clients: BTreeMap<usize, JoinHandle<()>> = BTreeMap::new();
     let mut follower: Option<ActionFollower> = None;
     let mut shown = [String::new(), String::new()];
     session.inner.session.context.wanted.is_failover_tested = true;

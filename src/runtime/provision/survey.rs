@@ -8,7 +8,7 @@ use crate::observe::tool_path;
 use crate::provision::platforms::ListedMachine;
 use crate::provision::survey::{Survey, listed_names};
 use crate::provision::{Agent, Facts, MachineId, Secret, Value};
-use crate::wire::{Argv, Orderable as _};
+use crate::wire::Argv;
 
 const QUERY_TIMEOUT: Duration = Duration::from_secs(20);
 
@@ -82,7 +82,7 @@ impl Surveyor<'_> {
 
     async fn names(&mut self, command: &str) -> Vec<String> {
         let mut names = listed_names(&self.query(virsh(&[command, "--name"])).await);
-        names.order_by_key(|name| name != "default");
+        names.sort_by_key(|name| name != "default");
         names.truncate(MAX_NAMES);
         names
     }

@@ -12,7 +12,7 @@ use crate::model::{Dc, FactKey, Fix, NodeName, Remedy, ResourceId, Restriction, 
 use crate::situation::change::{ConfigChange, PreviewStep};
 use crate::situation::remark::{Refusal, Remark, RemarkLevel, RemarkMessage};
 use crate::situation::{FoundResource, Situation};
-use crate::wire::{Argv, Orderable as _};
+use crate::wire::Argv;
 
 /// The timeout of a command that only changes the CIB.
 pub(super) const QUICK: Duration = Duration::from_secs(20);
@@ -231,7 +231,7 @@ impl<'a> PlanDraft<'a> {
         if !self.steps.is_empty() {
             keys.retain(|key| !reacts(key) && !self.changed_keys.contains(key));
         }
-        keys.order();
+        keys.sort();
         keys.dedup();
         keys
     }
@@ -307,7 +307,7 @@ impl<'a> PlanDraft<'a> {
                 self.refuse(message, fix!["connect one: ", Remedy::Watch("NODE".into())]);
             }
         }
-        self.remarks.order_by_key(|remark| core::cmp::Reverse(remark.level));
+        self.remarks.sort_by_key(|remark| core::cmp::Reverse(remark.level));
         let (reasons, remarks): (Vec<_>, Vec<_>) =
             self.remarks.into_iter().partition(|remark| remark.level == RemarkLevel::Refuse);
         let (true, Some(command_node)) = (reasons.is_empty(), command_node) else {

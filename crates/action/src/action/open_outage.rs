@@ -1,11 +1,11 @@
 //! The services that are down right now, with the one fix that brings the first of them back.
 
 use core::fmt;
+use std::collections::BTreeMap;
 
 use crate::model::{Cluster, Fix, Item, ResourceId, Rule};
 use crate::situation::Situation;
 use crate::situation::operands::list;
-use crate::wire::SortedMap;
 
 #[derive(Debug, Clone, PartialEq, Eq, serde::Serialize)]
 pub struct OpenOutage {
@@ -70,7 +70,7 @@ fn fix_of(service: &Item, situation: Situation<'_>) -> Fix {
 
 /// The services that need a ticket which this site does not have.
 fn of_other_sites(situation: Situation<'_>) -> Vec<ResourceId> {
-    let mut waiting = SortedMap::new();
+    let mut waiting = BTreeMap::new();
     for rule in situation.cluster.readiness().rules().into_iter().flat_map(|rules| &rules.tickets) {
         if situation.cluster.lacks_ticket(&rule.ticket) {
             let roots = rule.resources.iter().filter_map(|id| situation.find(id));

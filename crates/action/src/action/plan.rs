@@ -15,7 +15,7 @@ use crate::situation::Situation;
 use crate::situation::change::PreviewStep;
 use crate::situation::command::native::{self, TARGET_ROLE};
 use crate::situation::remark::Remark;
-use crate::wire::{Argv, NodeKey, Orderable as _};
+use crate::wire::{Argv, NodeKey};
 
 /// The plan of an action.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -186,7 +186,7 @@ impl ActionPlan {
             self.confirmation.danger = self.confirmation.danger.raised();
         }
         self.remarks.push(remark);
-        self.remarks.order_by_key(|remark| core::cmp::Reverse(remark.level));
+        self.remarks.sort_by_key(|remark| core::cmp::Reverse(remark.level));
         self
     }
 

@@ -1,13 +1,13 @@
 //! What the stopwatch observes: the placements of all services, and the events between two observations.
 
 use core::time::Duration;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::evidence;
 use crate::model::outage::downtime::TimeRange;
 use crate::model::{Item, NodeName, ResourceId, Role, ServicePart, ServiceShape, Text, states};
 use crate::situation::Situation;
-use crate::wire::{Orderable as _, SortedMap, Stamp};
+use crate::wire::Stamp;
 
 states! {
     /// An event around a downtime.
@@ -48,14 +48,14 @@ struct SeenFailure {
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(super) struct ServiceSnapshot {
     /// The nodes on which each part of a service serves.
-    pub(super) serving: SortedMap<ResourceId, BTreeSet<NodeName>>,
+    pub(super) serving: BTreeMap<ResourceId, BTreeSet<NodeName>>,
     /// The services that should run.
     pub(super) wanted: BTreeSet<ResourceId>,
     pub(super) lost: BTreeSet<NodeName>,
     /// The lost nodes that were neither fenced nor shut down. They may be the other side of a split.
     pub(super) suspects: BTreeSet<NodeName>,
     /// The end of the last fencing of each node; `None`: the history has no time.
-    fenced: SortedMap<NodeName, Option<Stamp>>,
+    fenced: BTreeMap<NodeName, Option<Stamp>>,
     failed: BTreeSet<SeenFailure>,
     /// The services with a successful monitor where they serve.
     pub(super) monitored: BTreeSet<ResourceId>,
@@ -63,7 +63,7 @@ pub(super) struct ServiceSnapshot {
     /// The services whose stop, or demotion if they have roles, has begun and is not reported as done.
     pub(super) stopping: BTreeSet<ResourceId>,
     /// The position of each service in the status, where a group has the order in which it starts.
-    positions: SortedMap<ResourceId, usize>,
+    positions: BTreeMap<ResourceId, usize>,
 }
 
 /// The services that were stopped or started between two observations. A live migration is neither, nor is an instance of a clone
@@ -174,7 +174,7 @@ impl ServiceSnapshot {
     /// The likely order of starts that were seen at once: promotions, then each group from its first member.
     fn in_start_order<'a>(&self, services: impl Iterator<Item = &'a ResourceId>) -> std::vec::IntoIter<&'a ResourceId> {
         let mut services: Vec<_> = services.collect();
-        services.order_by_key(|id| (!self.promotable.contains(*id), self.positions.get(*id)));
+        services.sort_by_key(|id| (!self.promotable.contains(*id), self.positions.get(*id)));
         services.into_iter()
     }
 

@@ -1,6 +1,7 @@
 //! The states that a stop and a start pass through. Most are read from single nodes: there is no cluster status then.
 
 use core::time::Duration;
+use std::collections::BTreeMap;
 
 use crate::model::outage::stored::{STOP_MARK, StoredCopy, StoredState};
 use crate::model::{
@@ -9,7 +10,7 @@ use crate::model::{
 };
 use crate::situation::Situation;
 use crate::situation::operands::list;
-use crate::wire::{NodeKey, SortedMap};
+use crate::wire::NodeKey;
 
 /// The longest wait for the services.
 pub(super) const SERVICES_LIMIT: Duration = Duration::from_mins(20);
@@ -215,8 +216,8 @@ impl Situation<'_> {
 pub(super) fn stored_copies<'a>(
     situation: Situation<'a>,
     name: &DrbdName,
-) -> Option<SortedMap<&'a NodeName, &'a StoredCopy>> {
-    let mut copies = SortedMap::new();
+) -> Option<BTreeMap<&'a NodeName, &'a StoredCopy>> {
+    let mut copies = BTreeMap::new();
     for (node, _) in situation.cluster.connected() {
         let report = situation.cluster.stored(node)?;
         let state = report.state.as_ref().ok().filter(|state| !state.unread.contains_key(name))?;

@@ -21,7 +21,7 @@ use super::service_snapshot::{DownService, OutagePhase, ServiceSnapshot, observe
 use crate::model::outage::downtime::{Downtime, TimeRange};
 use crate::model::{NodeState, ResourceId, Text, View};
 use crate::situation::Situation;
-use crate::wire::{Orderable as _, Stamp};
+use crate::wire::Stamp;
 
 /// The number of outages to keep.
 const MAX_OUTAGES: usize = 50;
@@ -122,7 +122,7 @@ impl Stopwatch {
         let services = self.finished.iter().chain(&self.running).flat_map(|outage| &outage.down);
         let parts = services.filter(|(id, _)| is_part(id)).flat_map(|(_, part)| part.interruptions(now));
         let mut all: Vec<ServiceInterruption> = parts.filter(|own| own.back.latest > since).collect();
-        all.order_by_key(|own| own.from.latest);
+        all.sort_by_key(|own| own.from.latest);
         all.dedup_by(|next, own| {
             let overlaps = next.from.latest <= own.back.latest + FLAP_TIME;
             if overlaps && next.back.latest > own.back.latest {

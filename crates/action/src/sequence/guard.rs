@@ -3,7 +3,7 @@
 //! What exceeds the budget is a doubt, and a surprise once it has lasted. A step that takes something away needs a [`Clearance`].
 
 use core::time::Duration;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::downtimes;
 use super::surprise::Surprise;
@@ -13,7 +13,7 @@ use crate::model::units::{count, joined};
 use crate::model::{FenceEvent, NodeName, NodeState, ResourceId, Text, fix, shell};
 use crate::situation::Situation;
 use crate::situation::gaps::{self, ClusterGap, GapKind};
-use crate::wire::{SortedMap, Stamp};
+use crate::wire::Stamp;
 
 /// The nodes report a change one after the other.
 const REPORT_TIME: Duration = Duration::from_secs(4);
@@ -34,7 +34,7 @@ const HISTORY_SLACK: Duration = Duration::from_secs(1);
 #[derive(Debug, Clone, Default)]
 pub struct RunBudget {
     /// How often each service may be down.
-    pub interruptions: SortedMap<ResourceId, usize>,
+    pub interruptions: BTreeMap<ResourceId, usize>,
     /// The services that may stay down, because the operator has accepted that.
     pub accepted_down: Vec<ResourceId>,
     /// The node that leaves in an orderly way.
@@ -88,8 +88,8 @@ pub struct RunGuard {
     budget: RunBudget,
     began: Stamp,
     /// The last fencing of each node before that.
-    fencings: SortedMap<NodeName, Option<Text>>,
-    doubts: SortedMap<ExcessKey, Stamp>,
+    fencings: BTreeMap<NodeName, Option<Text>>,
+    doubts: BTreeMap<ExcessKey, Stamp>,
     reported: BTreeSet<ExcessKey>,
     /// Oldest first.
     pub surprises: Vec<SeenSurprise>,

@@ -1,10 +1,10 @@
 //! The constraints between resources that decide about a start: those of two resources, and the pairs in resource sets.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::Situation;
 use crate::model::{Colocation, Dependencies, Item, ResourceId, Score, StartOrder, Text};
-use crate::wire::{SortedMap, Stepwise};
+use crate::wire::Stepwise;
 
 /// All ids in a top-level resource, to match constraints and failures.
 pub(crate) fn contained_ids(root: &Item) -> BTreeSet<&ResourceId> {
@@ -35,7 +35,7 @@ impl<'a> Situation<'a> {
     }
 
     /// Gives an obstacle also to the top-level resources that must wait for the one that has it.
-    pub(crate) fn add_dependents<T: Clone>(&self, blocked: &mut SortedMap<ResourceId, T>) {
+    pub(crate) fn add_dependents<T: Clone>(&self, blocked: &mut BTreeMap<ResourceId, T>) {
         if blocked.is_empty() {
             return;
         }
@@ -52,7 +52,7 @@ impl<'a> Situation<'a> {
             needs.extend(ids.windows(2).flat_map(|pair| [(&pair[0], vec![&pair[1]]), (&pair[1], vec![&pair[0]])]));
         }
         let items = self.status().into_iter().flat_map(|status| &status.resources);
-        let roots: SortedMap<_, _> =
+        let roots: BTreeMap<_, _> =
             items.flat_map(|item| contained_ids(item).into_iter().map(|id| (id, item.id()))).collect();
         let root = |id: &ResourceId| roots.get(id).copied();
         let of_roots =

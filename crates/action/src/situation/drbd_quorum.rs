@@ -3,6 +3,8 @@
 //! The count follows `calc_quorum` of DRBD. A Primary vetoes the orderly departure of a copy that it needs: the stop of that
 //! copy times out, and its healthy node is fenced. If the Primary itself leaves, no other copy can be promoted.
 
+use std::collections::BTreeMap;
+
 use super::operands::list;
 use super::remark::{Remark, RemarkLevel};
 use super::{Situation, is_drbd};
@@ -12,8 +14,6 @@ use crate::model::{
     CopyPair, DiskState, Fix, Item, NodeName, Primitive, ReplicaSet, ReplicaVolume, ResourceId, Role, VolumeCopy, fix,
     own,
 };
-use crate::wire::Orderable as _;
-use crate::wire::SortedMap;
 
 /// How copies go away.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -207,7 +207,7 @@ pub(crate) fn agents<'a>(situation: Situation<'a>, replica: &ReplicaSet) -> impl
 /// The running top-level resources that need a DRBD resource, including its clone.
 fn users<'a>(situation: Situation<'a>, replica: &ReplicaSet) -> Vec<&'a Item> {
     let clones = agents(situation, replica).filter_map(|agent| situation.find(&agent.id));
-    let mut users: SortedMap<ResourceId, _> = clones.map(|clone| (clone.root.id().clone(), &replica.name)).collect();
+    let mut users: BTreeMap<ResourceId, _> = clones.map(|clone| (clone.root.id().clone(), &replica.name)).collect();
     situation.add_dependents(&mut users);
     let roots = situation.status().into_iter().flat_map(|status| &status.resources);
     roots.filter(|root| users.contains_key(root.id()) && root.primitives().any(|part| !part.on.is_empty())).collect()
@@ -220,7 +220,7 @@ pub(crate) fn stopped_by_loss(situation: Situation<'_>, nodes: &[NodeName]) -> V
         .filter(|replica| LeavingCopies { situation, replica, nodes, departure: Departure::Loss }.shortage().is_some());
     let parts = short.flat_map(|replica| users(situation, replica)).flat_map(Item::primitives);
     let mut ids: Vec<ResourceId> = parts.map(|part| part.id.clone()).collect();
-    ids.order();
+    ids.sort();
     ids.dedup();
     ids
 }

@@ -13,7 +13,6 @@ use crate::model::{
     NodeState, PacemakerStatus, ReplicaSet, ResourceId, Rule, Takeover, Text, fix, shell, states,
 };
 use crate::situation::{Situation, progress_suffix};
-use crate::wire::Orderable as _;
 
 states! {
     /// What is missing. Causes come before their consequences.
@@ -328,7 +327,7 @@ impl ClusterGaps {
             checked.extend(settled_evidence(situation));
             matches!(situation.cluster.readiness().failovers, Failovers::Pending).then_some(SlowAnswer::Failover)
         };
-        gaps.order_by_key(|gap| gap.kind);
+        gaps.sort_by_key(|gap| gap.kind);
         Self { gaps, slow, checked }
     }
 

@@ -3,7 +3,6 @@
 use core::cmp::Reverse;
 
 use super::remark::RemarkLevel;
-use crate::wire::Orderable as _;
 
 /// A line of a summary, an answer or a verdict, with its level.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -55,7 +54,7 @@ impl<'a, L: Ord + Copy> Headline<'a, L> {
 
 impl<L: Ord + Copy> WorstFirst<L> {
     pub(crate) fn new(mut details: Vec<Detail<L>>) -> Self {
-        details.order_by_key(|detail| Reverse(detail.level));
+        details.sort_by_key(|detail| Reverse(detail.level));
         Self(details)
     }
 

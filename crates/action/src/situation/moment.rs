@@ -8,7 +8,7 @@ use crate::model::{
     NodeName, NodeState, PacemakerStatus, Primitive, Relations, ReplicaSet, ResourceId, Resync, Role, Score, Text,
     View, VolumeCopy, placements_of,
 };
-use crate::wire::{NodeKey, Orderable as _, Stamp, Stepwise};
+use crate::wire::{NodeKey, Stamp, Stepwise};
 
 /// The cluster at a moment.
 #[derive(Debug, Clone, Copy)]
@@ -361,7 +361,7 @@ impl<'a> Situation<'a> {
             keys.extend(parts.into_iter().map(|primitive| FactKey::Resource(primitive.id.clone())));
         }
         keys.extend(self.disk_keys());
-        keys.order();
+        keys.sort();
         keys.dedup();
         keys
     }

@@ -6,7 +6,6 @@ use super::command::Command;
 use super::screen::Overlay;
 use crate::session::ClusterSummary;
 use crate::session::effect::Effect;
-use crate::wire::Orderable as _;
 
 #[derive(Debug, Default)]
 pub(super) struct ClusterList {
@@ -76,7 +75,7 @@ impl App {
     pub(super) fn add_summary(&mut self, summary: ClusterSummary) {
         self.clusters.read.retain(|known| known.name != summary.name);
         self.clusters.read.push(summary);
-        self.clusters.read.order_by(ClusterSummary::worst_first);
+        self.clusters.read.sort_by(ClusterSummary::worst_first);
         if matches!(self.screen.overlays.last(), Some(Overlay::Clusters { .. })) {
             self.scroll_to_row(self.clusters.selected_row());
         }

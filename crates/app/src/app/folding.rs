@@ -1,16 +1,17 @@
 //! Which branches of the panes are open: those that the user has opened, and those that show what is wrong.
 
+use std::collections::BTreeMap;
+
 use super::screen::Screen;
 use super::subject::{Pane, Subject};
 use crate::model::FindingKey;
 use crate::model::pacemaker::tree::ResourcePath;
-use crate::wire::SortedMap;
 
 /// A finding with more under it is closed at first, so that the next cause stays in view.
 const FEW_MEMBERS: usize = 3;
 
 /// The branches that the user has opened (`true`) or closed. The closed resources are in [`Screen::closed`].
-pub(super) type FoldChoices = SortedMap<Subject, bool>;
+pub(super) type FoldChoices = BTreeMap<Subject, bool>;
 
 #[derive(Clone, Copy)]
 pub(super) struct Folding<'a> {

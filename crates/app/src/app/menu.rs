@@ -11,7 +11,6 @@ use super::navigate::delta;
 use super::screen::Overlay;
 use crate::action::intent::Intent;
 use crate::text::{Key, LineEdit};
-use crate::wire::Orderable as _;
 
 /// The open menu.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -80,7 +79,7 @@ impl Menu {
         let typed = search.text().to_lowercase();
         let found = self.all.iter().filter(|entry| entry.matches(&typed));
         self.entries = found.map(|entry| MenuEntry { heading: None, ..entry.clone() }).collect();
-        self.entries.order_by_key(|entry| entry.obstacle.is_some());
+        self.entries.sort_by_key(|entry| entry.obstacle.is_some());
         self.chosen = 0;
         true
     }

@@ -14,7 +14,7 @@ use crate::session::effect::Effect;
 use crate::session::undo_list;
 use crate::syntax;
 use crate::text::LineEdit;
-use crate::wire::{NodeKey, Orderable as _};
+use crate::wire::NodeKey;
 
 /// The largest number of completions.
 pub const MAX_COMPLETIONS: usize = 50;
@@ -187,7 +187,7 @@ fn ranked(app: &App, typed: &str, measure: fn(&str, &str) -> Option<usize>) -> V
     let typed = typed.trim_start().to_lowercase();
     let mut ranked: Vec<_> =
         all.filter_map(|offer| Some((measure(&offer.words.to_lowercase(), &typed)?, offer))).collect();
-    ranked.order_by_key(|(rank, _)| *rank);
+    ranked.sort_by_key(|(rank, _)| *rank);
     ranked
 }
 

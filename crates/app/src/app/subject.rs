@@ -6,7 +6,6 @@ use crate::model::pacemaker::tree::{Branch, ResourcePath};
 use crate::model::{
     Attention, Cluster, ClusterState, DrbdName, FindingKey, Item, LinkRow, NodeName, ReplicaSet, ReplicaVolume, Rule,
 };
-use crate::wire::Orderable as _;
 
 /// A pane of the overview.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Default)]
@@ -178,7 +177,7 @@ fn resource_rows(cluster: &Cluster, folding: Folding<'_>) -> Vec<Row> {
     let mut rows = Vec::new();
     let mut items: Vec<_> = cluster.state().status.iter().flat_map(|status| &status.resources).enumerate().collect();
     let attention = Attention::of(cluster);
-    items.order_by_key(|(_, item)| {
+    items.sort_by_cached_key(|(_, item)| {
         (attention.as_ref().and_then(|all| all.rank(item)).unwrap_or(usize::MAX), rank(item))
     });
     for (index, item) in items {
@@ -196,13 +195,13 @@ fn resource_rows(cluster: &Cluster, folding: Folding<'_>) -> Vec<Row> {
 fn replication_rows(state: &ClusterState) -> Vec<Row> {
     let mut rows = Vec::new();
     let mut replicas: Vec<&ReplicaSet> = state.replicas.iter().collect();
-    replicas.order_by_key(|replica| replica.is_in_sync());
+    replicas.sort_by_key(|replica| replica.is_in_sync());
     for replica in replicas {
         let name = || replica.name.clone();
         rows.push(Row { open: Some(true), ..Row::flat(Subject::Replica(name())) });
         let mut push_child = |subject: Subject| rows.push(Row { depth: 1, ..Row::flat(subject) });
         let mut volumes: Vec<&ReplicaVolume> = replica.volumes.iter().collect();
-        volumes.order_by_key(|volume| volume.up_to_date() >= volume.wanted());
+        volumes.sort_by_key(|volume| volume.up_to_date() >= volume.wanted());
         for volume in volumes {
             for copy in &volume.copies {
                 push_child(Subject::Copy(name(), volume.number, copy.node.clone()));

@@ -9,7 +9,7 @@ use crate::history::{
 use crate::model::Text;
 use crate::model::units::count;
 use crate::text::{Line, PageBuilder, Tone, columns, padded};
-use crate::wire::{Orderable as _, Stamp};
+use crate::wire::Stamp;
 
 /// The most warnings that are listed in one place. JSON has all.
 const MOST_WARNINGS: usize = 20;
@@ -145,7 +145,7 @@ fn items<'a>(heading: &'static str, tone: Tone, texts: &[Text]) -> Vec<ReportRow
 /// The gravest warnings, in the order of their times.
 fn warning_rows<'a>(heading: &'static str, warnings: &[FoldedWarning], day: Stamp) -> Vec<ReportRow<'a>> {
     let mut shown: Vec<&FoldedWarning> = warnings.iter().take(MOST_WARNINGS).collect();
-    shown.order_by_key(|warning| warning.first);
+    shown.sort_by_key(|warning| warning.first);
     let more = warnings.len() - shown.len();
     let text = Text::from(format!("{more} more in the JSON report"));
     let rows = shown.into_iter().map(|warning| ReportRow::Warning { at: warning.first, day, text: warning.line() });
@@ -209,7 +209,7 @@ pub fn stray_warning_rows(history: &History) -> Vec<ReportRow<'_>> {
 /// The services, the longest downtime first.
 pub(crate) fn worst_first(history: &History) -> Vec<&ServiceTotal> {
     let mut services: Vec<&ServiceTotal> = history.services.iter().collect();
-    services.order_by_key(|total| Reverse(total.down + total.frozen));
+    services.sort_by_key(|total| Reverse(total.down + total.frozen));
     services
 }
 

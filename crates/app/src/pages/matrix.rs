@@ -17,7 +17,6 @@ use crate::model::{NodeName, units};
 use crate::session::{Query, QueryKind, Session};
 use crate::text::clock::span;
 use crate::text::{CommandLayout, Line, Page, PageBuilder, PageContext, Shortener, Tone};
-use crate::wire::Orderable as _;
 
 /// From this many unused rows on, they show the selected case.
 const MIN_SPARE_ROWS: usize = 6;
@@ -137,7 +136,7 @@ fn by_result<'a>(session: &Session, matrix: &'a Matrix, kind: ClaimKind) -> Vec<
     let answers = matrix.answers();
     let mut all: Vec<_> =
         answers.map(|answer| (answer, matrix.claims(&answer.question).whole(session.situation()))).collect();
-    all.order_by_key(|(answer, claim)| (core::cmp::Reverse(answer.outlook), claim.holds()));
+    all.sort_by_key(|(answer, claim)| (core::cmp::Reverse(answer.outlook), claim.holds()));
     let groups = all.chunk_by(|one, other| (one.0.outlook, one.1.holds()) == (other.0.outlook, other.1.holds()));
     let joined = groups.map(|same| SameAnswers {
         outlook: same[0].0.outlook,

@@ -7,7 +7,6 @@ use crate::model::pacemaker::quotations::LineWeight;
 use crate::model::{Cluster, Problem, ResourceId, Rule, shell};
 use crate::text::clock::moment;
 use crate::text::{Line, PageBuilder, PageContext, Tone};
-use crate::wire::Orderable as _;
 
 /// The most quoted lines of a failure, so that its fix is among the first ten lines.
 pub const FIRST_QUOTES: usize = 3;
@@ -35,9 +34,9 @@ pub fn first_quotes(problem: &Problem, most: usize) -> Vec<&Quote> {
     let of_agent =
         telling.iter().copied().find(|quote| quote.weight == LineWeight::Error && best == LineWeight::OfProgram);
     let mut numbered: Vec<(usize, &Quote)> = telling.into_iter().enumerate().collect();
-    numbered.order_by_key(|(_, quote)| Reverse((has_reason(quote), Some(*quote) == of_agent, quote.weight)));
+    numbered.sort_by_key(|(_, quote)| Reverse((has_reason(quote), Some(*quote) == of_agent, quote.weight)));
     numbered.truncate(most);
-    numbered.order_by_key(|(position, _)| *position);
+    numbered.sort_by_key(|(position, _)| *position);
     numbered.into_iter().map(|(_, quote)| quote).collect()
 }
 

@@ -14,7 +14,7 @@ use crate::model::{Cluster, FailoverObstacle, Failure, Finding, Item, NodeName, 
 use crate::session::Session;
 use crate::text::clock::{moment, span};
 use crate::text::{CommandLayout, Line, Page, PageBuilder, PageContext, Tone, labels, padded};
-use crate::wire::{Orderable as _, Stamp};
+use crate::wire::Stamp;
 
 /// With more nodes, the answer begins with its cause, and the nodes that matter come first.
 const FEW_NODES: usize = 3;
@@ -230,7 +230,7 @@ fn sections<'a>(cluster: &Cluster, why: &'a WhyAnswer) -> Vec<NodeSection<'a>> {
     let mut places: Vec<&NodeAnswer> = why.nodes.iter().collect();
     let has_many = places.len() > FEW_NODES;
     if has_many {
-        places.order_by_key(|place| {
+        places.sort_by_cached_key(|place| {
             (
                 place.is_foreign(),
                 not_selected(place).is_some(),

@@ -7,10 +7,11 @@
 //! lasts for seconds. So the cluster counts as working until its CIB has been quiet for a time that grows with the slowness of the nodes.
 
 use core::time::Duration;
+use std::collections::BTreeMap;
 
 use crate::model::CibVersion;
 use crate::observe::WatcherBudget;
-use crate::wire::{NodeKey, SortedMap, Stamp};
+use crate::wire::{NodeKey, Stamp};
 
 /// The quiet time, as a multiple of the duration of a status query, and its bounds.
 const QUIET_FACTOR: u32 = 12;
@@ -62,7 +63,7 @@ pub(crate) struct NodeBudget {
     cib: Option<CibVersion>,
     work: Option<ClusterWork>,
     /// What the watchers have been told.
-    told: SortedMap<NodeKey, WatcherBudget>,
+    told: BTreeMap<NodeKey, WatcherBudget>,
 }
 
 #[derive(Debug, Clone, Copy)]

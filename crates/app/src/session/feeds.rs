@@ -1,6 +1,6 @@
 //! Data from the nodes: bytes → observations → the cluster. Also decides which nodes are monitored, and how much each sends.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::context::SessionContext;
 use super::effect::Effect;
@@ -10,7 +10,7 @@ use crate::model::{
 };
 use crate::observe::decode::Decoded;
 use crate::observe::{FeedDecoder, RawOutput};
-use crate::wire::{Exit, NodeKey, Orderable as _, SortedMap};
+use crate::wire::{Exit, NodeKey};
 
 /// From this many resource instances on, one node per partition sends documents and the others send headers.
 const LARGE_CLUSTER: usize = 100;
@@ -38,11 +38,11 @@ fn must_answer(remote: &View, context: &SessionContext) -> bool {
 /// The feeds of all nodes.
 #[derive(Debug, Default)]
 pub(crate) struct Feeds {
-    decoders: SortedMap<(NodeKey, Feed), FeedDecoder>,
+    decoders: BTreeMap<(NodeKey, Feed), FeedDecoder>,
     /// The last output of each tool, by node and tool.
-    pub(crate) raw: SortedMap<(NodeKey, &'static str), RawOutput>,
+    pub(crate) raw: BTreeMap<(NodeKey, &'static str), RawOutput>,
     /// The nodes that send headers only (`true`) or documents.
-    headers_only: SortedMap<NodeKey, bool>,
+    headers_only: BTreeMap<NodeKey, bool>,
     /// The nodes in the order given by the user: the first one selects the cluster.
     pub(super) named: Vec<NodeKey>,
     /// Nodes of other clusters: their data is ignored.
@@ -143,7 +143,7 @@ impl Feeds {
             }
         }
         // Each node can be dismissed only once.
-        foreign.order_by_key(|(rank, ..)| *rank);
+        foreign.sort_by_key(|(rank, ..)| *rank);
         for (_, key, cause, kept_node) in foreign {
             if self.dismissed.contains(node) || !self.dismissed.insert(key.clone()) {
                 break;
@@ -175,7 +175,7 @@ impl Feeds {
                 view.status().is_some() && view.feed_freshness(Feed::Pacemaker, context.now) <= Freshness::Late
             })
         };
-        let mut wanted: SortedMap<NodeKey, bool> = SortedMap::new();
+        let mut wanted: BTreeMap<NodeKey, bool> = BTreeMap::new();
         for partition in &state.partitions {
             let mut candidates = partition.sources.iter().filter(has_status).peekable();
             let first = candidates.peek().copied();

@@ -1,6 +1,7 @@
 //! Runs what a forecast asks for. The configuration and the mounts are read beside the first simulation.
 
 use core::time::Duration;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::context::SessionContext;
@@ -12,7 +13,7 @@ use crate::forecast::returns::{ReturnAnswer, ReturnQuestion};
 use crate::forecast::settle::{ForecastInputs, ForecastNeed, Forecaster, Settled};
 use crate::model::NodeName;
 use crate::observe::{PreviewReading, read_cib, stored};
-use crate::wire::{NodeKey, RunId, SortedMap, Stamp};
+use crate::wire::{NodeKey, RunId, Stamp};
 
 /// The timeout for the configuration, and for the disks.
 const READ_TIMEOUT: Duration = Duration::from_secs(15);
@@ -26,7 +27,7 @@ pub(super) struct ForecastRun {
     steps: Vec<PreviewStep>,
     inputs: ForecastInputs,
     pub(super) openers: OpenerReading,
-    running: SortedMap<RunId, ForecastQuery>,
+    running: BTreeMap<RunId, ForecastQuery>,
     first_output: Option<PreviewReading>,
     forecaster: Option<Forecaster>,
     deadline: Stamp,
@@ -48,7 +49,7 @@ impl ForecastRun {
     ) -> Self {
         let limit = context.preview_limit() * pairs_of_stages(&steps);
         let simulation = context.run_check(node.clone(), NodeJob::preview(&steps), limit);
-        let mut running = SortedMap::from([(simulation, ForecastQuery::Simulation)]);
+        let mut running = BTreeMap::from([(simulation, ForecastQuery::Simulation)]);
 
         inputs.cib = context.cluster.whole_cib().filter(|_| context.cluster.cib_store.is_current).cloned();
         if inputs.cib.is_none() {
@@ -118,7 +119,7 @@ impl ForecastRun {
                     self.running.insert(run, ForecastQuery::Simulation);
                 }
                 ForecastNeed::Disks => {
-                    forecaster.inputs.disks = Some(SortedMap::new());
+                    forecaster.inputs.disks = Some(BTreeMap::new());
                     self.running = read_disks(&forecaster.inputs.victims, context);
                 }
             }
@@ -158,7 +159,7 @@ fn pairs_of_stages(steps: &[PreviewStep]) -> u32 {
     u32::try_from(stages / 2).unwrap_or(1).max(1)
 }
 
-fn read_disks(spared: &[NodeName], context: &mut SessionContext) -> SortedMap<RunId, ForecastQuery> {
+fn read_disks(spared: &[NodeName], context: &mut SessionContext) -> BTreeMap<RunId, ForecastQuery> {
     let connected =
         context.cluster.connected().filter(|(node, _)| !context.cluster.is_recorded() && !spared.contains(node));
     let nodes: Vec<_> = connected.map(|(node, _)| node.clone()).collect();

@@ -1,7 +1,7 @@
 //! Reads what keeps DRBD's devices and the cluster's file systems open, on each node that is Primary or has such a mount.
 
 use core::time::Duration;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::context::SessionContext;
 use super::effect::NodeJob;
@@ -9,14 +9,14 @@ use super::runs::CommandResult;
 use crate::model::drbd::openers::Openers;
 use crate::model::{NodeName, PacemakerStatus, ReplicaSet, Text};
 use crate::observe::openers;
-use crate::wire::{RunId, SortedMap, Stamp};
+use crate::wire::{RunId, Stamp};
 
 const TIMEOUT: Duration = Duration::from_secs(15);
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct OpenerReading {
     pub(super) since: Stamp,
-    running: SortedMap<RunId, NodeName>,
+    running: BTreeMap<RunId, NodeName>,
     pub(super) found: Openers,
 }
 

@@ -3,6 +3,7 @@
 //! Header, stage, result, times and history only draw it. `times.jsonl` and the metrics keep the cluster's figure.
 
 use core::time::Duration;
+use std::collections::BTreeMap;
 
 use super::client::is_service;
 use super::{DurationRecord, Session};
@@ -11,7 +12,7 @@ use crate::model::ResourceId;
 use crate::model::units::millis;
 use crate::sequence::drill::client::ServiceClient;
 use crate::sequence::drill::requests::ClientPause;
-use crate::wire::{SortedMap, Stamp};
+use crate::wire::Stamp;
 
 /// After this time without an event, the client has nothing to add to an outage. Its requests are kept much longer.
 const SETTLING_TIME: Duration = Duration::from_mins(5);
@@ -29,7 +30,7 @@ pub struct OutageFigure {
 }
 
 /// The figures for which there was a client, by the beginning of their outages. `None`: it was answered throughout.
-pub(super) type SettledFigures = SortedMap<Stamp, Option<OutageFigure>>;
+pub(super) type SettledFigures = BTreeMap<Stamp, Option<OutageFigure>>;
 
 /// While the display is paused, the stopwatch goes on: what happened after `now` does not count.
 pub(crate) fn is_down(service: &ServiceOutage, now: Stamp) -> bool {

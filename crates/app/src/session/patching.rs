@@ -1,6 +1,7 @@
 //! A rolling run in a session: performs the orders of `sequence::rolling::run`.
 
 use core::time::Duration;
+use std::collections::BTreeMap;
 
 use super::context::SessionNews;
 use super::effect::NodeJob;
@@ -16,7 +17,7 @@ use crate::sequence::rolling::budget::StepPermit;
 use crate::sequence::rolling::order::PatchOrder;
 use crate::sequence::rolling::run::{PatchInput, Patching, RollingOrder, StopWish};
 use crate::session::Session;
-use crate::wire::{RunId, SortedMap};
+use crate::wire::RunId;
 
 const CALL_LIMIT: Duration = Duration::from_mins(2);
 
@@ -26,7 +27,7 @@ const AUDITED_AS: (u64, &str) = (0, "rolling maintenance");
 #[derive(Debug)]
 pub(crate) struct PatchSession {
     script: Patching,
-    running: SortedMap<RunId, PatchJob>,
+    running: BTreeMap<RunId, PatchJob>,
     follower: Option<ActionFollower>,
     itinerary: Option<ReturnRun>,
 }
@@ -75,7 +76,7 @@ impl Session {
         let id = self.context.plan_id(self.context.now.micros());
         let script = Patching::new(id, order, &self.operator(), self.context.now);
         self.patching =
-            Some(Box::new(PatchSession { script, running: SortedMap::new(), follower: None, itinerary: None }));
+            Some(Box::new(PatchSession { script, running: BTreeMap::new(), follower: None, itinerary: None }));
     }
 
     pub fn confirm_patching(&mut self) {

@@ -1,7 +1,7 @@
 //! Commands on nodes: the running ones, and the log.
 
 use core::time::Duration;
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 
 use super::context::SessionContext;
 use super::effect::{Effect, NodeJob};
@@ -10,7 +10,7 @@ use crate::action::journal::JournalEntry;
 use crate::model::{PreviewOutput, Text};
 use crate::observe::{PREVIEW_LIMIT, PreviewReading};
 use crate::session::Session;
-use crate::wire::{Argv, Exit, NodeKey, RunId, SortedMap, Stamp};
+use crate::wire::{Argv, Exit, NodeKey, RunId, Stamp};
 
 /// The length of the log, in commands.
 const MAX_LOG_ENTRIES: usize = 1000;
@@ -23,7 +23,7 @@ const MAX_AUDIT_STDERR: usize = 400;
 pub(crate) struct Runs {
     /// The log, oldest first.
     pub(super) log: VecDeque<(Stamp, CommandLine)>,
-    running: SortedMap<RunId, RunningCommand>,
+    running: BTreeMap<RunId, RunningCommand>,
     last_id: u64,
     /// The timeout that the user has given for queries and previews.
     query_limit: Option<Duration>,

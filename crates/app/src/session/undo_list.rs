@@ -12,7 +12,7 @@ use crate::model::Text;
 use crate::situation::Situation;
 use crate::situation::remark::{Refusal, RemarkKind};
 use crate::syntax::{parse, to_command};
-use crate::wire::{Orderable as _, Stamp};
+use crate::wire::Stamp;
 
 /// The most actions and edits in the list, because the undo of each one is checked.
 pub(crate) const MOST_CHANGES: usize = 100;
@@ -106,12 +106,12 @@ impl ChangeSources<'_> {
 
         let mut rows: Vec<_> = edits.take(MOST_CHANGES).map(|edit| self.edit_row(edit, &in_effect)).collect();
         rows.extend(actions.into_iter().take(MOST_CHANGES).map(|action| self.action_row(action)));
-        rows.order_by_key(|row| Reverse(row.at));
+        rows.sort_by_key(|row| Reverse(row.at));
         rows.truncate(MOST_CHANGES);
 
         rows.splice(..0, self.leftovers.iter().filter_map(|entry| self.leftover_row(entry)));
         rows.splice(..0, self.leftovers.iter().flat_map(|entry| self.fault_rows(entry)));
-        rows.order_by_key(|row| Reverse(row.at));
+        rows.sort_by_key(|row| Reverse(row.at));
         rows
     }
 

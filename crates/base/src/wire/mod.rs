@@ -5,10 +5,8 @@
 mod argv;
 mod checksum;
 mod host;
-mod ordering;
 #[doc(hidden)]
 pub mod released;
-mod sorted_map;
 mod stamp;
 mod stepwise;
 mod sudo;
@@ -23,10 +21,6 @@ pub use argv::shell_word;
 pub use checksum::sha256_hex;
 #[doc(hidden)]
 pub use host::without_domain;
-#[doc(hidden)]
-pub use ordering::Orderable;
-#[doc(hidden)]
-pub use sorted_map::SortedMap;
 pub use stamp::{Stamp, civil};
 #[doc(hidden)]
 pub use stepwise::Stepwise;

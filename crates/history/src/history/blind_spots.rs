@@ -3,7 +3,7 @@
 //! A node logs only its own operations. The records of the DC show those of all nodes.
 
 use core::time::Duration;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::coverage::times_off;
 use super::downtime::{DowntimeOnset, Interruption, MissingRecord, NEVER, ServiceDowntime, TimeSpan};
@@ -15,7 +15,7 @@ use super::uptime::silence_before;
 use super::{Incident, Records, presence};
 use crate::model::outage::downtime::TimeRange;
 use crate::model::{NodeName, ServiceShape};
-use crate::wire::{SortedMap, Stamp};
+use crate::wire::Stamp;
 
 /// The longest time from a stop to the start elsewhere.
 const LONGEST_MOVE: Duration = Duration::from_mins(5);
@@ -29,7 +29,7 @@ const PROMPT_REACTION: Duration = Duration::from_secs(10);
 pub(super) struct BlindSpots<'a> {
     timeline: &'a Timeline,
     /// When Pacemaker may have run on each node without a log in the records.
-    unlogged: SortedMap<&'a NodeName, TimeSet>,
+    unlogged: BTreeMap<&'a NodeName, TimeSet>,
     /// When no running node has a log.
     without_logs: TimeSet,
     /// The times between inputs that follow each other directly.
@@ -42,7 +42,7 @@ pub(super) struct BlindSpots<'a> {
 
 impl<'a> BlindSpots<'a> {
     pub(super) fn of(records: &Records, timeline: &'a Timeline) -> Self {
-        let running: SortedMap<_, _> = timeline
+        let running: BTreeMap<_, _> = timeline
             .pacemaker_logs
             .keys()
             .map(|node| (node, logged_time(timeline, node).without(times_off(timeline, node).spans())))
@@ -225,7 +225,7 @@ fn unlogged_times<'a>(
     records: &Records,
     timeline: &'a Timeline,
     without_logs: &TimeSet,
-) -> SortedMap<&'a NodeName, TimeSet> {
+) -> BTreeMap<&'a NodeName, TimeSet> {
     let absences = presence::absences(records, timeline, NEVER);
     // A Remote or guest node has the name of its connection, and the host of that logs its operations.
     let calls = timeline.occurrences.iter().filter_map(Occurrence::agent_call);
@@ -241,7 +241,7 @@ fn unlogged_times<'a>(
 }
 
 fn between_inputs(timeline: &Timeline) -> TimeSet {
-    let off: SortedMap<_, _> = timeline.logged.keys().map(|node| (node, times_off(timeline, node))).collect();
+    let off: BTreeMap<_, _> = timeline.logged.keys().map(|node| (node, times_off(timeline, node))).collect();
     let runs = &timeline.runs;
     TimeSet::of(runs.all.windows(2).enumerate().filter_map(|(position, pair)| {
         let node = &pair[0].input.node;
@@ -253,7 +253,7 @@ fn between_inputs(timeline: &Timeline) -> TimeSet {
 }
 
 /// From each logged run to the next run, as far as the log of its node goes.
-fn logged_by_dc(timeline: &Timeline, running: &SortedMap<&NodeName, TimeSet>) -> Vec<TimeSpan> {
+fn logged_by_dc(timeline: &Timeline, running: &BTreeMap<&NodeName, TimeSet>) -> Vec<TimeSpan> {
     let runs = &timeline.runs.all;
     let ends = runs.iter().skip(1).map(|run| run.at).chain([NEVER]);
     let logged =

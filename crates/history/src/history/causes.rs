@@ -14,7 +14,7 @@ use super::runs::{InputNumber, SchedulerRun, is_same_input};
 use super::story::IncidentKind;
 use super::timeline::{AT_ONCE, REACTION, SAME_TIME, Timeline};
 use crate::model::Text;
-use crate::wire::{Orderable as _, Stamp};
+use crate::wire::Stamp;
 
 /// The most runs that are followed back from one.
 const MOST_RUNS: usize = 20;
@@ -240,7 +240,7 @@ impl<'a> CallQuestion<'a> {
         if suspects.iter().any(|suspect| self.is_own_fault(suspect.trigger)) {
             suspects.retain(|suspect| self.is_own_fault(suspect.trigger));
         }
-        suspects.order_by_key(|suspect| (core::cmp::Reverse(suspect.link), !self.is_named_by(suspect.trigger)));
+        suspects.sort_by_cached_key(|suspect| (core::cmp::Reverse(suspect.link), !self.is_named_by(suspect.trigger)));
         let Some(best) = suspects.first() else { return self.without_suspect(deciding) };
         // An input of another series can be missing without a trace, so only a prompt reaction is evidence.
         if !has_plan && self.runs()[deciding].at.since(self.runs()[best.run].at) > SAME_TIME {

@@ -1,11 +1,12 @@
 //! The difference between two configurations, as a sentence.
 
+use std::collections::BTreeMap;
+
 use super::story::IncidentKind;
 use crate::model::cib::{CibChange, CibElement, changes};
 use crate::model::outage::stored::{FORCED_MARK, STOP_MARK};
 use crate::model::run_mark::RUN_MARK;
 use crate::model::{LeftoverKind, Text};
-use crate::wire::SortedMap;
 
 /// The most differences that a sentence names.
 const MOST_DIFFERENCES: usize = 5;
@@ -33,7 +34,7 @@ pub(super) enum ChangeOrigin {
 }
 
 /// Pairs and elements by their names in a sentence: `ip of web-ip`, `rsc_location cli-prefer-web`.
-type SettingValues = SortedMap<String, SettingValue>;
+type SettingValues = BTreeMap<String, SettingValue>;
 
 struct SettingValue {
     /// The value of a pair, or the attributes of an element; `None`: it is a secret.

@@ -8,7 +8,7 @@ mod stretches;
 mod summer_time;
 
 use core::time::Duration;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::tz::TimeZone;
 
@@ -24,7 +24,7 @@ use super::period::{Period, moment, timestamp};
 use super::records::{NodeRecords, Records};
 use crate::model::units::count;
 use crate::model::{NodeName, Text};
-use crate::wire::{Orderable as _, SortedMap, Stamp};
+use crate::wire::Stamp;
 
 const SECOND: i64 = 1_000_000;
 
@@ -34,7 +34,7 @@ const TOLERANCE: i64 = 2 * SECOND;
 /// The most lines of files that are turned into stories. Each can need 5 KB in a report.
 const MOST_EVALUATED: usize = 60_000;
 
-pub(super) type NodeClocks = SortedMap<NodeName, NodeClock>;
+pub(super) type NodeClocks = BTreeMap<NodeName, NodeClock>;
 
 pub(super) struct DatedLog<'a> {
     pub(super) source: RecordName,
@@ -84,9 +84,9 @@ impl DatedLog<'_> {
 impl<'a> DatedLogs<'a> {
     pub(super) fn of(records: &'a Records, own_zone: &TimeZone) -> Self {
         let mut inputs: Vec<Stamp> = records.cibs.iter().filter(|cib| cib.is_input).filter_map(|cib| cib.at).collect();
-        inputs.order();
+        inputs.sort();
         let without_zone = records.nodes.iter().filter(|(_, node)| node.zone.is_none());
-        let own_anchors: SortedMap<_, _> =
+        let own_anchors: BTreeMap<_, _> =
             without_zone.map(|(name, node)| (name, anchors(records, name, node))).collect();
         let mut all_anchors: Anchors = own_anchors.values().flat_map(Clone::clone).collect();
         if all_anchors.is_empty() {
@@ -127,7 +127,7 @@ impl<'a> DatedLogs<'a> {
         }
         dated.correct_clocks(records, &guessed, own_zone);
         for log in &mut dated.logs {
-            log.lines.order_by_key(|line| line.at.secs());
+            log.lines.sort_by_key(|line| line.at.secs());
         }
         dated.name_cut_lines();
         dated
@@ -142,7 +142,7 @@ impl<'a> DatedLogs<'a> {
             .map(|line| line.at)
             .filter(|at| (period.first_record()..=period.last_record()).contains(at))
             .collect();
-        times.order();
+        times.sort();
         let is_of_files = records.nodes.values().all(|node| node.now.is_none());
         if let Some(last) = times.into_iter().nth_back(MOST_EVALUATED).filter(|_| is_of_files) {
             for log in &mut dated.logs {
@@ -192,7 +192,7 @@ impl<'a> DatedLogs<'a> {
                 let seconds = whole.span().from.secs()..=whole.span().to.secs();
                 cut.retain(|line| !programs.contains(line.program) || !seconds.contains(&line.at.secs()));
             }
-            cut.order_by_key(|line| line.at);
+            cut.sort_by_key(|line| line.at);
             for row in cut.chunk_by(|one, next| next.at.since(one.at).as_secs() < 60) {
                 let span = TimeSpan { from: row[0].at, to: row[row.len() - 1].at };
                 self.doubts.push(RecordDoubt { node: node.clone(), span, reason: DoubtReason::CutLines });

@@ -1,11 +1,13 @@
 //! What the records lack. Without it, "no incident" would say too much.
 
+use std::collections::BTreeMap;
+
 use super::runs::{SchedulerRun, is_same_input};
 use super::timeline::Timeline;
 use super::{History, Records, TimeSpan};
 use crate::model::units::list;
 use crate::model::{NodeName, Text};
-use crate::wire::{SortedMap, Stamp};
+use crate::wire::Stamp;
 
 /// The most damaged files, and the most holes, that are named.
 const MOST_NAMED: usize = 20;
@@ -65,7 +67,7 @@ struct MissingInputs<'a> {
 /// The inputs that a log names, or that the numbers of the others leave out.
 fn missing_inputs(timeline: &Timeline, history: &History) -> Vec<String> {
     let runs = &timeline.runs.all;
-    let mut missing: SortedMap<&NodeName, MissingInputs<'_>> = SortedMap::new();
+    let mut missing: BTreeMap<&NodeName, MissingInputs<'_>> = BTreeMap::new();
     for (position, run) in runs.iter().enumerate() {
         let before = &runs[position.saturating_sub(1)];
         let is_repeat = position > 0 && is_same_input(&before.input, &run.input);

@@ -1,6 +1,7 @@
 //! Lines that are missing in the middle of a log. A quiet cluster logs nothing either, so a hole needs evidence.
 
 use core::time::Duration;
+use std::collections::BTreeMap;
 
 use super::coverage::times_off;
 use super::downtime::TimeSpan;
@@ -9,7 +10,7 @@ use super::runs::InputNumber;
 use super::time_set::TimeSet;
 use super::timeline::Timeline;
 use crate::model::NodeName;
-use crate::wire::{Orderable as _, SortedMap, Stamp};
+use crate::wire::Stamp;
 
 /// Pacemaker 3 counts its transitions from this number, and older versions from 0.
 const FIRST_TRANSITION: u32 = 1;
@@ -23,14 +24,14 @@ pub(super) struct LogHole {
     pub(super) span: TimeSpan,
     pub(super) evidence: String,
     /// The nodes whose logs are silent in most of that time. They can have the same hole.
-    pub(super) silent: SortedMap<NodeName, TimeSpan>,
+    pub(super) silent: BTreeMap<NodeName, TimeSpan>,
 }
 
 #[derive(Default)]
 pub(super) struct LogHoles {
     /// Oldest first.
     pub(super) all: Vec<LogHole>,
-    by_node: SortedMap<NodeName, TimeSet>,
+    by_node: BTreeMap<NodeName, TimeSet>,
 }
 
 /// A node has logged something within a time, and its log lacks that.
@@ -48,7 +49,7 @@ struct SchedulerCount {
     has_restarted: bool,
     transition: Option<u32>,
     /// By series.
-    inputs: SortedMap<String, u32>,
+    inputs: BTreeMap<String, u32>,
 }
 
 impl SchedulerCount {
@@ -73,7 +74,7 @@ impl SchedulerCount {
 impl LogHoles {
     pub(super) fn of(timeline: &Timeline) -> Self {
         let mut all: Vec<LogHole> = Vec::new();
-        let mut off = SortedMap::new();
+        let mut off = BTreeMap::new();
         for line in skipped_runs(timeline).into_iter().chain(only_in_inputs(timeline)).take(MOST_HOLES) {
             let Some(span) = longest_silence(timeline, line.node, line.within) else { continue };
             // Each node that loses power loses its last lines, and the history allows for that.
@@ -83,8 +84,8 @@ impl LogHoles {
                 all.push(LogHole { node: line.node.clone(), span, evidence: line.evidence, silent });
             }
         }
-        all.order_by_key(|hole| hole.span.from);
-        let mut spans: SortedMap<NodeName, Vec<TimeSpan>> = SortedMap::new();
+        all.sort_by_key(|hole| hole.span.from);
+        let mut spans: BTreeMap<NodeName, Vec<TimeSpan>> = BTreeMap::new();
         for (node, span) in all.iter().flat_map(|hole| hole.silent.iter().chain([(&hole.node, &hole.span)])) {
             spans.entry(node.clone()).or_default().push(*span);
         }
@@ -102,7 +103,7 @@ impl LogHoles {
 }
 
 fn skipped_runs(timeline: &Timeline) -> Vec<MissingLine<'_>> {
-    let mut counts: SortedMap<&NodeName, SchedulerCount> = SortedMap::new();
+    let mut counts: BTreeMap<&NodeName, SchedulerCount> = BTreeMap::new();
     let mut missing = Vec::new();
     for occurrence in &timeline.occurrences {
         let at = occurrence.earliest.unwrap_or(occurrence.at);
@@ -160,7 +161,7 @@ fn longest_silence(timeline: &Timeline, node: &NodeName, time: TimeSpan) -> Opti
     near.max_by_key(|pause| pause.within(time).map_or(Duration::ZERO, TimeSpan::length))
 }
 
-fn silent_nodes(timeline: &Timeline, own: &NodeName, hole: TimeSpan) -> SortedMap<NodeName, TimeSpan> {
+fn silent_nodes(timeline: &Timeline, own: &NodeName, hole: TimeSpan) -> BTreeMap<NodeName, TimeSpan> {
     let silences = timeline.logged.keys().filter(|node| *node != own).filter_map(|node| {
         let silence = longest_silence(timeline, node, hole)?.within(hole)?;
         (silence.length() > hole.length() / 2).then(|| (node.clone(), silence))

@@ -1,12 +1,12 @@
 //! What a change of the membership was, judged by the records of all nodes and by what followed.
 
 use core::time::Duration;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::occurrence::{CallTask, NodeNews, Occurrence, OccurrenceKind};
 use super::timeline::{AT_ONCE, REACTION, SCHEDULER_DELAY, Timeline, UNNAMED};
 use crate::model::NodeName;
-use crate::wire::{SortedMap, Stamp};
+use crate::wire::Stamp;
 
 /// How long after a split a fencing still decides it.
 const SPLIT_DECIDED: Duration = Duration::from_mins(10);
@@ -140,7 +140,7 @@ impl Timeline {
 
     /// A host on the other side of a split that only Corosync has logged. Hosts on the same side lose the same ids.
     pub(super) fn host_across_split(&self, loss: &Occurrence) -> Option<&NodeName> {
-        let mut lost_ids: SortedMap<&NodeName, BTreeSet<&NodeName>> = SortedMap::new();
+        let mut lost_ids: BTreeMap<&NodeName, BTreeSet<&NodeName>> = BTreeMap::new();
         for near in self.between(loss.at.before(REACTION), loss.at + REACTION) {
             match &near.what {
                 OccurrenceKind::Node(_, NodeNews::Joined) if near.at > loss.at => break,
@@ -232,7 +232,7 @@ impl Timeline {
 
     /// A Remote or guest node leaves whenever the cluster stops its connection, which has the name of the node.
     pub(super) fn drop_remote_stops(&mut self) {
-        let mut connections: SortedMap<&str, RemoteConnection> = SortedMap::new();
+        let mut connections: BTreeMap<&str, RemoteConnection> = BTreeMap::new();
         let mut kept = Vec::with_capacity(self.occurrences.len());
         for occurrence in &self.occurrences {
             if let Some(call) = occurrence.agent_call() {

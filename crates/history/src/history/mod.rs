@@ -62,6 +62,8 @@ mod replication;
 mod runs;
 mod sentences;
 mod story;
+use std::collections::BTreeMap;
+
 #[cfg(test)]
 mod tests;
 mod time_set;
@@ -89,7 +91,7 @@ pub use totals::{LaneState, ServiceTotal};
 pub use warnings::FoldedWarning;
 
 use crate::model::{NodeName, Text};
-use crate::wire::{SortedMap, Stamp};
+use crate::wire::Stamp;
 
 /// The incidents of a period, and the states that the cluster went through.
 #[derive(Debug)]
@@ -103,7 +105,7 @@ pub struct History {
     /// The warnings and errors in the logs that belong to no incident.
     pub warnings: Vec<FoldedWarning>,
     /// Each node, with the times in which it was out of the cluster.
-    pub absences: SortedMap<NodeName, Vec<TimeAway>>,
+    pub absences: BTreeMap<NodeName, Vec<TimeAway>>,
     /// Each service of the period, by name.
     pub services: Vec<ServiceTotal>,
     pub coverage: Coverage,

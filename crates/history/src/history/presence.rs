@@ -2,12 +2,13 @@
 
 use core::ops::Range;
 use core::time::Duration;
+use std::collections::BTreeMap;
 
 use super::Records;
 use super::occurrence::{CallResult, CallTask, NodeNews, OccurrenceKind};
 use super::timeline::Timeline;
 use crate::model::NodeName;
-use crate::wire::{SortedMap, Stamp};
+use crate::wire::Stamp;
 
 /// Corosync joins before Pacemaker starts. Within this time, both belong to one return.
 const ONE_RETURN: Duration = Duration::from_mins(1);
@@ -72,9 +73,9 @@ impl NodeTrack {
 }
 
 /// Each node with its absences, oldest first. One without a return lasts to `until`.
-pub(super) fn absences(records: &Records, timeline: &Timeline, until: Stamp) -> SortedMap<NodeName, Vec<TimeAway>> {
+pub(super) fn absences(records: &Records, timeline: &Timeline, until: Stamp) -> BTreeMap<NodeName, Vec<TimeAway>> {
     let names = records.members.iter().chain(records.nodes.keys());
-    let mut tracks: SortedMap<&NodeName, NodeTrack> = names.map(|name| (name, NodeTrack::default())).collect();
+    let mut tracks: BTreeMap<&NodeName, NodeTrack> = names.map(|name| (name, NodeTrack::default())).collect();
     // From the last token of Corosync to the latest time at which a loss can follow from it.
     let mut silence = Range::<Stamp>::default();
     for occurrence in timeline.occurrences.iter().take_while(|occurrence| occurrence.at <= until) {

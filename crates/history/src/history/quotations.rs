@@ -13,7 +13,7 @@ use crate::model::pacemaker::quotations::{AgentRun, AgentSubject, RunEnd, heavie
 use crate::model::{NodeName, ResourceId, Text};
 use crate::observe::agent_run;
 use crate::observe::messages::shape;
-use crate::wire::{Orderable as _, Stamp};
+use crate::wire::Stamp;
 
 /// The most lines of one incident.
 const MOST_QUOTES: usize = 6;
@@ -91,7 +91,7 @@ impl PastRuns {
                 }));
             }
         }
-        quotes.order_by_key(|quote| quote.at);
+        quotes.sort_by_key(|quote| quote.at);
         let mut known: BTreeSet<String> = BTreeSet::new();
         quotes.retain(|quote| known.insert(quote.line.shape.clone()));
         incident.cause.quotes = heaviest(quotes, MOST_QUOTES, |quote| quote.line.weight);

@@ -1,6 +1,6 @@
 //! What the nodes have recorded, from wherever it was read.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use hatui_parsers::ParseError;
 use hatui_parsers::history as parsed;
@@ -14,14 +14,14 @@ use super::logs::{LogName, RecordedLog};
 use super::occurrence::{Occurrence, OccurrenceKind, RecordName};
 use super::{Period, TimeSpan};
 use crate::model::{NodeName, Text};
-use crate::wire::{Orderable as _, SortedMap, Stamp};
+use crate::wire::Stamp;
 
 /// The most memory for records, in bytes.
 const MOST_BYTES: usize = 256 << 20;
 
 #[derive(Debug, Default)]
 pub struct Records {
-    pub(super) nodes: SortedMap<NodeName, NodeRecords>,
+    pub(super) nodes: BTreeMap<NodeName, NodeRecords>,
     pub(super) cibs: Vec<SavedCib>,
     pub(super) documents: Documents,
     pub(super) fencings: Vec<Occurrence>,
@@ -35,7 +35,7 @@ pub struct Records {
 
 #[derive(Debug, Default)]
 pub(super) struct NodeRecords {
-    pub(super) logs: SortedMap<LogName, RecordedLog>,
+    pub(super) logs: BTreeMap<LogName, RecordedLog>,
     /// `None`: an archive does not tell it.
     pub(super) zone: Option<TimeZone>,
     /// What its messages tell about its zone.
@@ -186,7 +186,7 @@ impl Records {
     pub(super) fn put_in_order(&mut self, period: Period) {
         self.rename_hosts();
         let (mut inputs, others): (Vec<_>, Vec<_>) = self.cibs.drain(..).partition(|cib| cib.is_input);
-        inputs.order_by_key(|cib| (cib.at, cib.version));
+        inputs.sort_by_key(|cib| (cib.at, cib.version));
         inputs.dedup_by(|one, other| one.document == other.document);
         let first = inputs.partition_point(|cib| cib.at < Some(period.first_record())).saturating_sub(1);
         let end = inputs.partition_point(|cib| cib.at <= Some(period.last_record()));

@@ -7,7 +7,6 @@ use super::timeline::Timeline;
 use super::{Incident, Redundancy, TimeSpan};
 use crate::model::{NodeName, Text};
 use crate::observe::messages::shape;
-use crate::wire::Orderable as _;
 
 /// So many repeats are still told one by one.
 const MOST_TOLD: usize = 4;
@@ -33,7 +32,7 @@ pub(super) fn join_series(incidents: Vec<Incident>, timeline: &Timeline, period:
     let (long, short): (Vec<_>, Vec<_>) = by_cause.into_values().flatten().partition(|all| all.len() > MOST_TOLD);
     let mut incidents: Vec<_> = short.into_iter().flatten().collect();
     incidents.extend(long.into_iter().filter_map(|series| series.into_iter().reduce(joined)));
-    incidents.order_by_key(|incident| incident.began);
+    incidents.sort_by_key(|incident| incident.began);
     incidents
 }
 
@@ -77,7 +76,7 @@ pub(super) fn downtime_texts(incident: &Incident) -> impl Iterator<Item = String
         by_service.entry(&downtime.service).or_default().push(downtime);
     }
     for all in by_service.values_mut() {
-        all.order_by_key(|downtime| downtime.gravity());
+        all.sort_by_key(|downtime| downtime.gravity());
     }
     incident.downtimes.iter().filter_map(move |downtime| match &by_service[&downtime.service][..] {
         all if all.len() <= MOST_TOLD => Some(downtime.description()),

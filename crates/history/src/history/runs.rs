@@ -8,7 +8,7 @@ use super::occurrence::{AbortTrigger, LoggedAction, NodeNews, Occurrence, Occurr
 use super::story::IncidentKind;
 use super::timeline::{MOST_COMPARED, SAME_TIME, SCHEDULER_DELAY};
 use crate::model::NodeName;
-use crate::wire::{Orderable as _, Stamp};
+use crate::wire::Stamp;
 
 /// How long after its start a node learns of the members and attributes that were there before it.
 const CATCHING_UP: Duration = Duration::from_secs(5);
@@ -107,7 +107,7 @@ impl SchedulerRuns {
                 _ => {}
             }
         }
-        all.order_by_key(|run| run.at);
+        all.sort_by_key(|run| run.at);
         Self { all }
     }
 

@@ -7,7 +7,7 @@ use super::occurrence::{CallTask, RecordName};
 use super::{FoldedWarning, ServiceDowntime};
 use crate::model::pacemaker::quotations::{AgentSubject, LoggedLine};
 use crate::model::{NodeName, Text};
-use crate::wire::{SortedMap, Stamp};
+use crate::wire::Stamp;
 
 /// A cause with all that followed from it.
 #[derive(Debug, Clone)]
@@ -69,7 +69,7 @@ pub(super) struct CauseClauses {
     /// The node that was fenced in its course, and the resource that had failed to stop there.
     pub(super) fenced_for_stop: Option<(NodeName, Text)>,
     /// The nodes whose last fencing in it has failed, with the reason if a log has it.
-    pub(super) unfenced: SortedMap<NodeName, Option<Text>>,
+    pub(super) unfenced: BTreeMap<NodeName, Option<Text>>,
     /// The clones that restarted on all nodes, each with the clone that it follows.
     pub(super) restarted_with: BTreeMap<Text, Text>,
     pub(super) has_lost_quorum: bool,

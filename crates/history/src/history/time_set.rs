@@ -3,7 +3,7 @@
 use core::time::Duration;
 
 use super::downtime::{NEVER, TimeSpan};
-use crate::wire::{Orderable as _, Stamp};
+use crate::wire::Stamp;
 
 /// Spans that neither touch nor overlap, oldest first.
 #[derive(Debug, Clone, Default)]
@@ -12,7 +12,7 @@ pub(super) struct TimeSet(Vec<TimeSpan>);
 impl TimeSet {
     pub(super) fn of(spans: impl IntoIterator<Item = TimeSpan>) -> Self {
         let mut spans: Vec<_> = spans.into_iter().filter(|span| span.from < span.to).collect();
-        spans.order_by_key(|span| span.from);
+        spans.sort_by_key(|span| span.from);
         spans.dedup_by(|next, kept| {
             let is_joined = next.from <= kept.to;
             if is_joined {

@@ -20,7 +20,7 @@ use super::warnings::LoggedWarning;
 use super::{Period, Records, TimeSpan, log_reader};
 use crate::model::{NodeName, Text};
 use crate::observe::read_cib_piece;
-use crate::wire::{Orderable as _, SortedMap, Stamp};
+use crate::wire::Stamp;
 
 /// How far two records of one operation can be apart.
 pub(super) const SAME_TIME: Duration = Duration::from_secs(2);
@@ -64,11 +64,11 @@ pub(super) struct Timeline {
     /// The first line in the logs of each node.
     pub(super) logs_begin: BTreeMap<NodeName, Stamp>,
     /// The times of all lines of each node, oldest first.
-    pub(super) logged: SortedMap<NodeName, Vec<Stamp>>,
+    pub(super) logged: BTreeMap<NodeName, Vec<Stamp>>,
     pub(super) gaps: Vec<Text>,
     pub(super) doubts: Vec<RecordDoubt>,
     /// The time that the logs with lines of Pacemaker cover.
-    pub(super) pacemaker_logs: SortedMap<NodeName, TimeSpan>,
+    pub(super) pacemaker_logs: BTreeMap<NodeName, TimeSpan>,
     pub(super) holes: LogHoles,
     /// The nodes whose logs show which operations they initiate as the DC.
     pub(super) initiators: BTreeSet<NodeName>,
@@ -95,7 +95,7 @@ impl Timeline {
         for cib in &mut records.cibs {
             cib.at = cib.at.map(|at| corrected(at, clocks.get(&cib.source.node).map_or(0, |clock| clock.lead_at(at))));
         }
-        records.cibs.order_by_key(|cib| (!cib.is_input, cib.at));
+        records.cibs.sort_by_key(|cib| (!cib.is_input, cib.at));
         let mut recorded = timeline.read_inputs(records);
         recorded.extend(records.fencings.iter().filter(|fencing| fencing.at >= period.first_record()).cloned());
         let comparisons = timeline.runs.all.iter_mut().filter_map(|run| run.comparison.as_mut());
@@ -118,7 +118,7 @@ impl Timeline {
         let mut lines = dated.logs.iter().flat_map(|log| &log.lines).filter_map(|line| line.message);
         let has_named_members = has_inputs || lines.any(log_reader::names_member);
         // Of two logs with the same line, that with the exact time counts.
-        dated.logs.order_by_key(|log| log.lines.iter().all(|line| line.at.micros() % 1_000_000 == 0));
+        dated.logs.sort_by_cached_key(|log| log.lines.iter().all(|line| line.at.micros() % 1_000_000 == 0));
         for mut log in dated.logs {
             let node = &log.source.node;
             let times: BTreeSet<_> = log.lines.iter().map(|line| line.at).collect();
@@ -138,7 +138,7 @@ impl Timeline {
             self.merge(content.occurrences, SAME_TIME);
         }
         for (node, times) in &mut self.logged {
-            times.order();
+            times.sort();
             self.logs_begin.extend(times.first().map(|first| (node.clone(), *first)));
         }
         self.gaps = dated.gaps;
@@ -234,7 +234,7 @@ impl Timeline {
             false
         });
         self.occurrences.append(&mut added);
-        self.occurrences.order_by_key(|occurrence| occurrence.at);
+        self.occurrences.sort_by_key(|occurrence| occurrence.at);
     }
 
     /// Drops each implied operation whose result is among these occurrences. Logs end and pause at any line, so that is

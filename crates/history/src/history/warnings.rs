@@ -12,7 +12,7 @@ use super::occurrence::RecordName;
 use super::story::{Incident, IncidentKind, Sentence};
 use crate::model::{NodeName, Text};
 use crate::observe::messages::{MOST_READ, first_characters, public_message, shape};
-use crate::wire::{Orderable as _, Stamp};
+use crate::wire::Stamp;
 
 /// A warning belongs to an incident if it is this near to a line of the story.
 const NEAR: Duration = Duration::from_mins(1);
@@ -221,7 +221,7 @@ fn add_to_incident(incident: &mut Incident, mut warnings: Vec<&LoggedWarning>) {
         source: trouble.source,
     });
     incident.story.splice(..0, sentences);
-    incident.story.order_by_key(|sentence| sentence.at);
+    incident.story.sort_by_key(|sentence| sentence.at);
 }
 
 /// Troubles come first, then errors, then warnings, each in the order of time.
@@ -231,7 +231,7 @@ fn fold(warnings: Vec<&LoggedWarning>) -> Vec<FoldedWarning> {
         by_shape.entry(warning.shape()).or_default().push(warning);
     }
     let mut groups: Vec<_> = by_shape.into_values().collect();
-    groups.order_by_key(|lines| {
+    groups.sort_by_cached_key(|lines| {
         let gravity = lines.iter().map(|line| (line.topic().is_some(), line.level)).max();
         (Reverse(gravity), lines.iter().map(|line| line.at).min())
     });

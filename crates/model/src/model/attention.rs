@@ -1,15 +1,15 @@
 //! Which resources and nodes of a large cluster are shown first, while the others are folded.
 
+use std::collections::BTreeMap;
+
 use super::{Cluster, Item, NodeKind, NodeRow, NodeState, Primitive, ResourceId, Severity};
-use crate::wire::Orderable as _;
-use crate::wire::SortedMap;
 
 /// Above these numbers, the lists no longer fit on a screen.
 const MANY_PRIMITIVES: usize = 30;
 const MANY_NODES: usize = 8;
 
 /// The resources that warnings and critical findings are about, with the rank of the first such finding.
-pub struct Attention<'a>(SortedMap<&'a ResourceId, usize>);
+pub struct Attention<'a>(BTreeMap<&'a ResourceId, usize>);
 
 impl<'a> Attention<'a> {
     /// `None`: the cluster is small enough to be shown whole, in its own order.
@@ -17,7 +17,7 @@ impl<'a> Attention<'a> {
         cluster.state().status.as_ref()?.primitives().nth(MANY_PRIMITIVES)?;
         let groups = cluster.outline().groups.iter().filter(|group| group.severity > Severity::Info);
         let problems = groups.flat_map(super::FindingGroup::positions).filter_map(|at| cluster.problems().get(at));
-        let mut ranks = SortedMap::new();
+        let mut ranks = BTreeMap::new();
         for (rank, problem) in problems.filter(|problem| !problem.is_ignored).enumerate() {
             if let Some(id) = problem.subject.resource() {
                 ranks.entry(id).or_insert(rank);
@@ -63,7 +63,7 @@ impl Cluster {
     pub fn nodes_by_attention(&self) -> Vec<&NodeRow> {
         let mut rows: Vec<&NodeRow> = self.state().nodes.iter().collect();
         if self.has_many_nodes() {
-            rows.order_by_key(|row| {
+            rows.sort_by_cached_key(|row| {
                 let is_guest = row.member.as_ref().is_some_and(|member| matches!(member.kind, NodeKind::Guest(_)));
                 (!row.state.is_unclean(), row.state == NodeState::Online, is_guest)
             });

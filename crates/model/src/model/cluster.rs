@@ -31,7 +31,7 @@ use super::{
     NodeName, PacemakerStatus, PerNodeView, Problem, ReplicaSet, Reported, ResourceId, Rule, Text, Topic, Traffic,
     View, facts_of, per_node,
 };
-use crate::wire::{NodeKey, Orderable as _, SortedMap, Stamp};
+use crate::wire::{NodeKey, Stamp};
 
 /// How long a difference between nodes must last to count as a disagreement: an update takes a moment. Until then the data of
 /// a node that was lost is no longer live.
@@ -57,11 +57,11 @@ pub struct Cluster {
     facts: BTreeMap<NodeKey, NodeFacts>,
     fact_sources: FactSources,
     current_facts: BTreeMap<FactKey, Reported>,
-    differing: SortedMap<FactKey, Stamp>,
+    differing: BTreeMap<FactKey, Stamp>,
     /// Whether Pacemaker is working. The status of a node that only listens is some seconds behind then.
     #[doc(hidden)]
     pub is_working: bool,
-    since: SortedMap<FindingKey, Stamp>,
+    since: BTreeMap<FindingKey, Stamp>,
     due: Vec<Stamp>,
     state: ClusterState,
     volume_agents: VolumeAgents,
@@ -89,7 +89,7 @@ pub struct Cluster {
     /// The start of a gap whose events the log still lacks.
     unlogged_since: Option<Stamp>,
     /// For each clone, the stopped instances that the status lists although no node may run them.
-    surplus_instances: SortedMap<ResourceId, Vec<usize>>,
+    surplus_instances: BTreeMap<ResourceId, Vec<usize>>,
     readiness: Readiness,
     ignored: Vec<FindingPattern>,
     planned_stop: Option<PlannedStop>,
@@ -104,7 +104,7 @@ pub struct Cluster {
     pub is_out_of_time: bool,
     /// Also those that are no longer valid.
     #[doc(hidden)]
-    pub stored: SortedMap<NodeName, StoredReport>,
+    pub stored: BTreeMap<NodeName, StoredReport>,
     /// The scheduler's answers for the start that is being planned.
     #[doc(hidden)]
     pub forecasts: Forecasts,
@@ -486,7 +486,7 @@ impl Cluster {
         for problem in &mut self.problems {
             problem.is_ignored = self.ignored.iter().any(|pattern| pattern.matches(&problem.key()));
         }
-        self.problems.order_by_key(|problem| problem.is_ignored);
+        self.problems.sort_by_key(|problem| problem.is_ignored);
         self.unknown = settled.unknown;
         self.due = settled.due;
         self.render_findings();

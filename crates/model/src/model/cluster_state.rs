@@ -15,7 +15,7 @@ use super::{
     CibVersion, ConnectionError, Contact, Dc, Feed, Freshness, Latency, LinkState, Member, NodeId, NodeName, NodeState,
     PacemakerStatus, Primitive, QuorumStatus, RingId, Text, View,
 };
-use crate::wire::{NodeKey, Orderable as _, SortedMap, Stamp};
+use crate::wire::{NodeKey, Stamp};
 
 mod copies;
 mod replicas;
@@ -245,7 +245,7 @@ fn partitions(views: &BTreeMap<NodeKey, View>, now: Stamp) -> Vec<Partition> {
         let mut sources = partition.sources.iter().filter_map(|key| views.get(key));
         partition.members.len() == 1 && sources.all(View::is_starting)
     };
-    partitions.order_by_key(|partition| {
+    partitions.sort_by_key(|partition| {
         (is_booting(partition), partition.quorate != Some(true), Reverse(partition.members.len()))
     });
     let mut first = true;
@@ -352,7 +352,7 @@ fn nodes(
     partitions: &[Partition],
     now: Stamp,
 ) -> Vec<NodeRow> {
-    let named: SortedMap<&NodeName, &NodeKey> =
+    let named: BTreeMap<&NodeName, &NodeKey> =
         views.iter().filter_map(|(key, view)| Some((view.name()?, key))).collect();
     let dc = status.and_then(|status| status.dc.name());
     let row = |name: &NodeName, key: Option<&NodeKey>, member: Option<&Member>| {
@@ -395,12 +395,12 @@ fn nodes(
             rows.push(row(view.name().unwrap_or(&NodeName::new(key.as_str())), Some(key), None));
         }
     }
-    rows.order_by(|a, b| a.name.cmp(&b.name));
+    rows.sort_by(|a, b| a.name.cmp(&b.name));
     rows
 }
 
 fn links(views: &BTreeMap<NodeKey, View>, now: Stamp) -> Vec<LinkRow> {
-    let mut rows: SortedMap<(u32, NodeName, NodeName), LinkRow> = SortedMap::new();
+    let mut rows: BTreeMap<(u32, NodeName, NodeName), LinkRow> = BTreeMap::new();
     for view in views.values().filter(|view| view.is_fresh(Feed::Corosync, now)) {
         let (Some(me), Some(links)) = (view.name(), &view.links) else { continue };
         for link in &links.value {

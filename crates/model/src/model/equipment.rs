@@ -14,7 +14,6 @@ use core::fmt;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{NodeName, Problem, ResourceId, Rule, Text};
-use crate::wire::SortedMap;
 
 pub use comparison::{Lack, StandbyComparison, compare, have_same_accounts};
 pub use data::{DataCheck, LocalData};
@@ -84,18 +83,18 @@ pub(crate) enum AssetState {
 /// What one node has.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Equipment {
-    pub(crate) states: SortedMap<Asset, AssetState>,
+    pub(crate) states: BTreeMap<Asset, AssetState>,
     /// Where the symbolic links in a path lead.
     pub(crate) link_targets: BTreeMap<Text, Text>,
     pub(crate) checksums: BTreeMap<Text, Text>,
     /// What each unit needs, by its files on this node.
-    pub(crate) unit_needs: SortedMap<Text, BTreeSet<AssetNeed>>,
+    pub(crate) unit_needs: BTreeMap<Text, BTreeSet<AssetNeed>>,
     /// The ids of users and groups.
-    pub(crate) accounts: SortedMap<Asset, u32>,
+    pub(crate) accounts: BTreeMap<Asset, u32>,
     /// The users and groups that own files, by mount point.
-    pub(crate) owners: SortedMap<Text, BTreeSet<Asset>>,
+    pub(crate) owners: BTreeMap<Text, BTreeSet<Asset>>,
     /// The users of the processes of each unit.
-    pub(crate) unit_users: SortedMap<Text, BTreeSet<Asset>>,
+    pub(crate) unit_users: BTreeMap<Text, BTreeSet<Asset>>,
     pub(crate) umbrellas: Vec<UmbrellaUnit>,
     pub(crate) data: DataReport,
     pub tables: super::tables::NodeTables,
@@ -111,7 +110,7 @@ pub struct UmbrellaUnit {
 }
 
 /// The equipment of each node that was asked, or why it is unknown.
-pub type Equipments<'a> = SortedMap<&'a NodeName, Result<&'a Equipment, &'a Text>>;
+pub type Equipments<'a> = BTreeMap<&'a NodeName, Result<&'a Equipment, &'a Text>>;
 
 /// What follows from the configuration and from the files of the nodes.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -125,7 +124,7 @@ pub struct Inspection {
     /// Whether the standbys were compared at all.
     pub is_compared: bool,
     /// The resource agents that are not executable.
-    pub(crate) unusable_agents: SortedMap<NodeName, Vec<Asset>>,
+    pub(crate) unusable_agents: BTreeMap<NodeName, Vec<Asset>>,
     pub(crate) has_qdevice: bool,
     /// The names in the node lists of all `corosync.conf`; `None`: a file is unread, or has a node without a name.
     pub(crate) corosync_nodes: Option<BTreeSet<NodeName>>,
@@ -135,9 +134,9 @@ pub struct Inspection {
     pub chains: super::chain::Chains,
     pub data: DataCheck,
     /// Also of the nodes that have been lost since their report.
-    pub identities: SortedMap<NodeName, super::fencing::identity::MachineIdentity>,
+    pub identities: BTreeMap<NodeName, super::fencing::identity::MachineIdentity>,
     /// The primitives whose unit is one.
-    pub(crate) umbrellas: SortedMap<ResourceId, UmbrellaUnit>,
+    pub(crate) umbrellas: BTreeMap<ResourceId, UmbrellaUnit>,
 }
 
 impl AssetKind {

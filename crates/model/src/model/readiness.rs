@@ -1,7 +1,7 @@
 //! Whether the next failover will work: what hatui has asked the nodes, and the answer for each service.
 
 use core::time::Duration;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::copies::CopyLoss;
@@ -9,7 +9,7 @@ use super::equipment::Inspection;
 use super::values::phrases::NOT_CHECKED;
 use super::{FenceSetup, Fix, Item, NodeName, PlacementRules, ResourceId, Text, states};
 use crate::model::claim::{Claim, ClaimCondition, ClaimKind, ClaimStanding, ClaimWord};
-use crate::wire::{SortedMap, Stepwise};
+use crate::wire::Stepwise;
 
 /// The results of the queries about the next failover.
 #[derive(Debug, Clone, Default)]
@@ -17,11 +17,11 @@ pub struct Readiness {
     /// `None`: not read, or not permitted.
     pub configuration: Option<Arc<Configuration>>,
     /// The devices that the fencer of one node lists for another node.
-    pub listed: SortedMap<FencePair, BTreeSet<ResourceId>>,
+    pub listed: BTreeMap<FencePair, BTreeSet<ResourceId>>,
     /// The devices and nodes for which hatui's last check has failed.
     pub failed_checks: BTreeSet<(ResourceId, NodeName)>,
     /// By the node that has logged them.
-    pub fence_attempts: SortedMap<NodeName, Vec<super::fencing::attempts::DeviceAttempt>>,
+    pub fence_attempts: BTreeMap<NodeName, Vec<super::fencing::attempts::DeviceAttempt>>,
     pub inspection: Arc<Inspection>,
     pub failovers: Failovers,
     /// What `crm_verify` has against the present configuration.
@@ -62,9 +62,9 @@ pub struct Configuration {
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub(crate) struct ConfiguredTimes {
     /// The `failure-timeout` of each primitive.
-    pub(crate) failures: SortedMap<ResourceId, Duration>,
+    pub(crate) failures: BTreeMap<ResourceId, Duration>,
     /// How long each fence device may take for a fencing.
-    pub(crate) fencings: SortedMap<ResourceId, Duration>,
+    pub(crate) fencings: BTreeMap<ResourceId, Duration>,
     /// `stonith-watchdog-timeout`. For a negative one, Pacemaker computes the value.
     pub(crate) watchdog: Option<Duration>,
 }
@@ -84,7 +84,7 @@ pub struct FencePair {
 }
 
 /// What becomes of the services if a node is lost, by their top-level resources. Those that keep running are left out.
-pub type Takeovers = SortedMap<ResourceId, Takeover>;
+pub type Takeovers = BTreeMap<ResourceId, Takeover>;
 
 /// The answers for all nodes.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -96,7 +96,7 @@ pub enum Failovers {
     Pending,
     /// No answers, with the reason.
     Unchecked(Text),
-    Checked(SortedMap<NodeName, Takeovers>),
+    Checked(BTreeMap<NodeName, Takeovers>),
 }
 
 /// The answer for one service and one lost node.

@@ -12,7 +12,6 @@ use crate::model::{
     Configuration, ConfiguredTimes, DrbdName, LocationRule, MetaAttributes, NodeName, PlacementRules, ResourceId, Text,
     Utilization,
 };
-use crate::wire::SortedMap;
 
 pub fn configuration_of(document: &CibDocument) -> Configuration {
     let cib = document.configuration();
@@ -80,7 +79,7 @@ fn conditions(part: CibElement<'_>) -> Option<Text> {
     Some(Text::from(texts.join(" or "))).filter(|text| !text.is_empty())
 }
 
-fn locations(cib: CibElement<'_>) -> SortedMap<Text, LocationRule> {
+fn locations(cib: CibElement<'_>) -> BTreeMap<Text, LocationRule> {
     let permanent: BTreeSet<&str> =
         cib.in_section("nodes", "node").flat_map(|node| node.resolve_all(SetKind::Instance).into_keys()).collect();
     // Names with `#` are built in: `#uname`, `#kind`.

@@ -1,10 +1,12 @@
 //! The question to an instance of a database, and its output → the model's types.
 
+use std::collections::BTreeMap;
+
 use super::is_denied;
 use crate::model::Text;
 use crate::model::copies::CommitWait;
 use crate::model::copies::answers::{GroupMember, InstanceAnswer, RunningInstance};
-use crate::wire::{Argv, Exit, SortedMap};
+use crate::wire::{Argv, Exit};
 
 /// The exit code for missing rights and for a refused login.
 const REFUSED: u8 = 77;
@@ -74,7 +76,7 @@ fn instance(output: &str) -> Option<InstanceAnswer> {
         own.is_resyncing = value("master_sync_in_progress") == Some("1");
         own.history = value("master_replid").map(Text::new);
         // Redis names no replica, but counts them.
-        own.standbys = (value("connected_slaves") == Some("0")).then(SortedMap::new);
+        own.standbys = (value("connected_slaves") == Some("0")).then(BTreeMap::new);
         own.needed = value("needed").unwrap_or("0").parse().ok();
         own.present = value("min_slaves_good_slaves").unwrap_or("0").parse().ok()?;
         return Some(InstanceAnswer::Running(own));
@@ -104,7 +106,7 @@ fn needed_standbys(names: &str) -> usize {
 
 /// The rows of `pg_stat_replication`: state, `sync_state` and name. A base backup is no standby. Also returns how many confirm commits,
 /// because several can have one name.
-fn standbys<'a>(rows: impl Iterator<Item = &'a str>, needed: usize) -> (SortedMap<String, CommitWait>, usize) {
+fn standbys<'a>(rows: impl Iterator<Item = &'a str>, needed: usize) -> (BTreeMap<String, CommitWait>, usize) {
     let fields = rows.filter_map(|row| <[&str; 3]>::try_from(row.splitn(3, ' ').collect::<Vec<_>>()).ok());
     let senders: Vec<[&str; 3]> = fields.filter(|[state, ..]| matches!(*state, "streaming" | "catchup")).collect();
     let voters = senders.iter().filter(|[_, mode, _]| *mode != "async").count();

@@ -1,12 +1,11 @@
 //! The constraints between resources, as pairs of resources: also those with resource sets, tags, templates, promotions and node attributes.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::model::cib::{CibElement, parse_bool};
 use crate::model::{
     AttributeColocation, Colocation, Dependencies, Relations, ResourceId, Role, Score, StartOrder, Text,
 };
-use crate::wire::SortedMap;
 
 pub(super) fn is_promoted(role: &str) -> bool {
     Role::from(role) == Role::Promoted
@@ -113,7 +112,7 @@ fn is_plain(colocation: CibElement<'_>) -> bool {
 }
 
 /// For each resource, those that a mandatory constraint ties to it.
-pub(crate) type Followers = SortedMap<ResourceId, BTreeSet<ResourceId>>;
+pub(crate) type Followers = BTreeMap<ResourceId, BTreeSet<ResourceId>>;
 
 pub fn followers(cib: CibElement<'_>) -> Followers {
     let mut colocations: Vec<_> = all_colocations(cib).filter_map(pair).collect();

@@ -1,9 +1,10 @@
 //! The fail counts in the status section of the CIB. `crm_mon` omits those of a resource that a node has only probed.
 
+use std::collections::BTreeMap;
+
 use super::read_cib_piece;
 use crate::model::cib::CibElement;
 use crate::model::{Count, FailCount, NodeName, ResourceId, Score};
-use crate::wire::SortedMap;
 
 /// Reads the output of `cibadmin -Q`; empty if it is unreadable.
 pub fn read_fail_counts(output: &[u8]) -> Vec<FailCount> {
@@ -17,7 +18,7 @@ pub fn read_fail_counts(output: &[u8]) -> Vec<FailCount> {
 
 /// Each operation has an attribute of its own: `fail-count-web#monitor_10000`.
 fn of_node(state: CibElement<'_>) -> Vec<FailCount> {
-    let mut sums: SortedMap<&str, u64> = SortedMap::new();
+    let mut sums: BTreeMap<&str, u64> = BTreeMap::new();
     for pair in state.all("nvpair") {
         if let Some(id) = pair.get("name").strip_prefix("fail-count-").and_then(|rest| rest.split(['#', ':']).next()) {
             let sum = sums.entry(id).or_default();

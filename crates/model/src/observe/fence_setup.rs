@@ -1,6 +1,6 @@
 //! The fencing part of the CIB.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use regex_lite::Regex;
 
@@ -9,8 +9,6 @@ use super::read_cib;
 use crate::model::cib::{CibElement, NodeAttributes, parse_bool};
 use crate::model::pacemaker::locations::LocationIndex;
 use crate::model::{FenceDevice, FenceLevel, FenceSetup, NodeName, ResourceId, Text, is_nonzero};
-use crate::wire::Orderable as _;
-use crate::wire::SortedMap;
 
 /// Reads the output of `cibadmin -Q`. No parameter that can be secret is kept.
 pub fn read_fence_setup(output: &[u8]) -> Result<FenceSetup, Text> {
@@ -60,7 +58,7 @@ fn levels(cib: CibElement<'_>) -> Vec<FenceLevel> {
             devices: entry.get("devices").split(',').map(ResourceId::new).collect(),
         }));
     }
-    levels.order_by_key(|level| level.index);
+    levels.sort_by_key(|level| level.index);
     levels
 }
 
@@ -72,7 +70,7 @@ fn targets(cib: CibElement<'_>) -> BTreeSet<&str> {
 }
 
 /// The nodes that can run a fencer. A constraint can name one that has not joined yet.
-fn users(cib: CibElement<'_>) -> SortedMap<NodeName, NodeAttributes> {
+fn users(cib: CibElement<'_>) -> BTreeMap<NodeName, NodeAttributes> {
     let members = cib.in_section("nodes", "node").filter(|node| node.get("type") != "remote");
     let named = cib.in_section("constraints", "rsc_location").filter_map(|location| location.attribute("node"));
     let names: BTreeSet<_> = members.map(|node| node.get("uname")).chain(named).map(NodeName::new).collect();
@@ -82,7 +80,7 @@ fn users(cib: CibElement<'_>) -> SortedMap<NodeName, NodeAttributes> {
 fn device(
     primitive: CibElement<'_>,
     locations: &LocationIndex,
-    users: &SortedMap<NodeName, NodeAttributes>,
+    users: &BTreeMap<NodeName, NodeAttributes>,
 ) -> FenceDevice {
     let banned = users.iter().filter(|(_, attributes)| locations.allows(primitive, attributes, None) == Ok(false));
     let listed = primitive.parameter("pcmk_host_list").into_iter().flat_map(|list| list.split([' ', ',', ';']));

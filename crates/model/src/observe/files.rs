@@ -10,7 +10,7 @@ use hatui_parsers::frame::{Bounds, Item, Nonce, WatchFrames};
 
 use super::sources::{program, tool_path};
 use crate::model::{NewFile, Text};
-use crate::wire::{Argv, Orderable as _};
+use crate::wire::Argv;
 
 /// The timeout for reading the files on a node.
 pub const FILES_LIMIT: Duration = Duration::from_mins(3);
@@ -40,7 +40,7 @@ pub fn read_files(nonce: &str, output: &[u8]) -> Option<Vec<NewFile>> {
             let changed = changed.parse::<i64>().ok()?.clamp(0, u32::MAX.into()).unsigned_abs();
             files.push(NewFile { changed, bytes: bytes.parse().ok()?, path: Text::new(path) });
         }
-        files.order_by_key(|file| Reverse(file.changed));
+        files.sort_by_key(|file| Reverse(file.changed));
         files.truncate(MAX_FILES);
     }
     files

@@ -10,7 +10,7 @@ use hatui_parsers::log::{self, Entry, When};
 use super::sources::{program, tool_path};
 use crate::model::fencing::attempts::DeviceAttempt;
 use crate::model::{Cluster, LogLevel, LogLine, NodeLog, NodeName, ResourceId, Text};
-use crate::wire::{Argv, Orderable as _, Stamp, civil};
+use crate::wire::{Argv, Stamp, civil};
 
 /// The timeout for reading the logs on a node.
 pub const LOGS_LIMIT: Duration = Duration::from_secs(20);
@@ -53,7 +53,7 @@ pub fn read_logs(nonce: &str, output: &[u8]) -> NodeLog {
     for entry in parts.iter().flat_map(LogPart::entries) {
         node_log.lines.extend(clock.line(&entry));
     }
-    node_log.lines.order_by_key(|line| line.at);
+    node_log.lines.sort_by_key(|line| line.at);
     node_log
 }
 

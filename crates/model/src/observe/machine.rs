@@ -2,7 +2,7 @@
 
 use core::net::IpAddr;
 use core::time::Duration;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use hatui_parsers::frame::Frame;
 use hatui_parsers::history::meaning::{Meaning, WarningKind, meaning};
@@ -15,8 +15,6 @@ use crate::model::fencing::sbd::{DEFAULT_WATCHDOG_S, SbdDisk, SbdHeader, SbdRepo
 use crate::model::reports::errors::LoggedError;
 use crate::model::reports::machine::{FillLevel, MachineFact, MachineUsage, Stall, percent_of};
 use crate::model::{NodeName, Text};
-use crate::wire::Orderable as _;
-use crate::wire::SortedMap;
 
 /// The folders that the stack writes to, as `fill_levels` asks for them.
 const STACK_FOLDERS: [&str; 4] = ["/var/lib/pacemaker", "/var/log", "/dev/shm", "/run"];
@@ -60,7 +58,7 @@ fn usage(frame: &Frame) -> Option<MachineUsage> {
 }
 
 fn fill_levels(output: &str) -> Result<Vec<FillLevel>, Text> {
-    let mut levels: SortedMap<&str, FillLevel> = SortedMap::new();
+    let mut levels: BTreeMap<&str, FillLevel> = BTreeMap::new();
     for found in machine::file_systems(output).take(MOST_LINES) {
         let level = levels.entry(found.mount_point).or_insert_with(|| FillLevel {
             mount_point: Text::new(found.mount_point),
@@ -109,7 +107,7 @@ fn errors(frame: &Frame, lines: &str) -> Vec<LoggedError> {
     let entries = if frame.text("how") == Some("journal") { log::journal(lines) } else { log::file(lines) };
     let dated = entries.iter().take(MOST_LINES).filter_map(|entry| Some((clock.time_of(entry)?, entry, news(entry)?)));
     let mut recent: Vec<_> = dated.filter(|(at, ..)| clock.now.since(*at) < ERRORS_COUNT_FOR).collect();
-    recent.order_by_key(|(at, ..)| *at);
+    recent.sort_by_key(|(at, ..)| *at);
     // In the order of their newest lines, which whole seconds could not keep.
     let mut folded: Vec<(String, LoggedError)> = Vec::new();
     for (at, entry, text) in recent.into_iter().rev() {
@@ -163,7 +161,7 @@ fn corosync_objection(output: &str) -> Option<Text> {
 }
 
 /// From the lines of `ip -o address`: `3: eth1    inet 10.0.0.5/24 …`.
-fn down_cards(output: &str) -> SortedMap<IpAddr, Text> {
+fn down_cards(output: &str) -> BTreeMap<IpAddr, Text> {
     let entry = |line: &str| {
         let mut columns = line.split_whitespace();
         let (card, address) = (columns.nth(1)?, columns.nth(1)?);
@@ -176,7 +174,7 @@ fn down_cards(output: &str) -> SortedMap<IpAddr, Text> {
 fn sbd(text: &str) -> SbdReport {
     let mut parts = text.split("\n@");
     let settings = parts.next().unwrap_or_default();
-    let outputs: SortedMap<_, _> = parts.map(|part| part.split_once('\n').unwrap_or((part, ""))).collect();
+    let outputs: BTreeMap<_, _> = parts.map(|part| part.split_once('\n').unwrap_or((part, ""))).collect();
     let output = |query: &str, path: &str| outputs.get(format!("{query} {path}").as_str()).copied();
     let paths = machine::sbd_setting(settings, "SBD_DEVICE").unwrap_or_default().split([';', ' ']);
     let disks = paths.filter(|path| path.starts_with('/')).take(3).map(|path| SbdDisk {

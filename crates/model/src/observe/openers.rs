@@ -1,9 +1,11 @@
 //! What keeps the DRBD devices and the file systems of a node open: the program that reads it there, and its output → the model's types.
 
+use std::collections::BTreeMap;
+
 use super::node_program;
 use crate::model::drbd::openers::{NodeOpeners, OpenProgram, Opener, OpenerKind, ProgramOwner};
 use crate::model::{DrbdName, Primitive, Text, View};
-use crate::wire::{Argv, SortedMap};
+use crate::wire::Argv;
 
 /// Begins the device number of each DRBD device.
 const MAJOR: &str = "147:";
@@ -64,7 +66,7 @@ fn runs_in(agent: &str, unit: &str) -> bool {
     is_own || delegated.any(|start| unit.starts_with(start))
 }
 
-fn device_user(program: &OpenProgram, minors: &SortedMap<u32, &DrbdName>) -> Option<Opener> {
+fn device_user(program: &OpenProgram, minors: &BTreeMap<u32, &DrbdName>) -> Option<Opener> {
     let minor = program.place.strip_prefix("/dev/drbd")?.parse().ok()?;
     // udev probes a device for a moment after each change.
     let is_outside = program.owner == ProgramOwner::Outside && !program.name.contains("udev");
@@ -72,7 +74,7 @@ fn device_user(program: &OpenProgram, minors: &SortedMap<u32, &DrbdName>) -> Opt
     Some(Opener { resource, minor, kind: OpenerKind::Program, place: program.to_string().into() })
 }
 
-fn opener(line: &str, minors: &SortedMap<u32, &DrbdName>) -> Option<Opener> {
+fn opener(line: &str, minors: &BTreeMap<u32, &DrbdName>) -> Option<Opener> {
     if let Some(path) = line.strip_prefix("/sys/block/drbd") {
         let minor = path.split_once('/')?.0.parse().ok()?;
         let resource = (*minors.get(&minor)?).clone();
@@ -123,7 +125,7 @@ mod tests {
             ("36 25 147:1 /nfs /var/lib/nfs rw - ext4 /dev/drbd1 rw", None),
             ("36 25 147:10 / /mnt rw - ext4 /dev/drbd10 rw", None),
         ] {
-            let found = opener(line, &SortedMap::from([(1, &store)]));
+            let found = opener(line, &BTreeMap::from([(1, &store)]));
             assert_eq!(found.as_ref().map(|found| found.place.as_str()), place, "{line}");
         }
     }

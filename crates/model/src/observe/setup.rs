@@ -19,7 +19,6 @@ use crate::model::findings::setup::{ClusterSetup, ManualChange, NodeFault, NodeS
 use crate::model::{
     Cluster, FenceSetup, LeftoverKind, MetaAttributes, NodeName, Problem, Restriction, option_name_in_force,
 };
-use crate::wire::Orderable as _;
 
 pub use corosync_conf::CorosyncConf;
 pub use drbd_file::ConfiguredResource;
@@ -44,7 +43,7 @@ pub fn new_problems(before: &CibDocument, after: &CibDocument, cluster: &Cluster
 
     let mut known: BTreeSet<_> = configuration_problems(before, &facts).iter().map(Problem::key).collect();
     problems.retain(|problem| known.insert(problem.key()));
-    problems.order_by_key(|problem| core::cmp::Reverse(problem.severity));
+    problems.sort_by_key(|problem| core::cmp::Reverse(problem.severity));
     problems
 }
 
@@ -69,7 +68,7 @@ pub fn configured_setup<'a>(cib: CibElement<'_>, fencing: &'a FenceSetup, facts:
         has_drbd: !agents.is_empty(),
         faults: facts.without_sbd.contains(&name).then_some(NodeFault::NoSbd).into_iter().collect(),
         shares_fence_address_with: sharing_outlet(&outlets, &name),
-        wrong_plug: plugs::wrong_plug(cib, fencing, &name, &crate::wire::SortedMap::new()),
+        wrong_plug: plugs::wrong_plug(cib, fencing, &name, &std::collections::BTreeMap::new()),
         ..NodeSetup::named(name)
     });
     let chains = ChainReader::new(cib, facts).chains();

@@ -4,6 +4,8 @@ mod cib;
 mod copy;
 mod layout;
 mod power;
+use std::collections::BTreeMap;
+
 #[cfg(test)]
 mod tests;
 
@@ -26,7 +28,7 @@ use crate::model::cib::CibDocument;
 use crate::model::outage::stored::{PeerSigns, StoredState};
 use crate::model::{DrbdName, NodeName, Text};
 use crate::secrets::errors_without_secrets;
-use crate::wire::{Argv, SortedMap, Stamp};
+use crate::wire::{Argv, Stamp};
 
 /// The timeout of the program.
 pub const LIMIT: Duration = Duration::from_secs(90);
@@ -71,9 +73,9 @@ struct PartialReport {
     cib: Option<CibDocument>,
     peers: PeerSigns,
     /// The first device of each resource: `drbd0`.
-    devices: SortedMap<DrbdName, String>,
+    devices: BTreeMap<DrbdName, String>,
     /// The generation identifiers that count, and have not come yet.
-    missing: SortedMap<DrbdName, BTreeSet<SetKey>>,
+    missing: BTreeMap<DrbdName, BTreeSet<SetKey>>,
 }
 
 impl PartialReport {

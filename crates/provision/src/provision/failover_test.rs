@@ -33,8 +33,8 @@ use crate::sequence::drill::engine::{self, DrillCourse};
 use crate::sequence::drill::records::VolumeRecords;
 use crate::sequence::guard::RunGuard;
 use crate::situation::{FenceAction, Situation};
+use crate::wire::Stamp;
 use crate::wire::released::Lent;
-use crate::wire::{Orderable as _, Stamp};
 
 pub use crate::sequence::drill::engine::DrillOutcome as TestOutcome;
 pub use estimate::failover_test_estimate;
@@ -326,7 +326,7 @@ impl FailoverTest {
     /// What was not as expected or not tested, then what to improve.
     pub fn checks(&self) -> Vec<Check> {
         let mut checks = self.checks.clone();
-        checks.order_by_key(|check| check.level);
+        checks.sort_by_key(|check| check.level);
         checks
     }
 

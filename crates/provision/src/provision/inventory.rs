@@ -19,11 +19,10 @@ use super::facts::Mount;
 use super::{Disk, Facts, Machine, MachineId};
 use crate::model::outage::survival::Survival;
 use crate::observe::survival;
-use crate::wire::SortedMap;
 
 /// The machines that were read, without the libvirt hosts.
 pub(super) struct Inventory<'a> {
-    machines: SortedMap<MachineId, MachineInventory<'a>>,
+    machines: BTreeMap<MachineId, MachineInventory<'a>>,
     /// The node whose CIB counts for the cluster.
     cib_source: Option<MachineId>,
 }
@@ -52,7 +51,7 @@ impl<'a> Inventory<'a> {
         let nodes = || facts.nodes.iter().enumerate().filter_map(|(index, probe)| Some((index, probe.read()?)));
         let others = facts.others.iter().filter_map(|(id, probe)| Some((*id, probe.read()?)));
         let all = nodes().map(|(index, report)| (MachineId::Node(index), report)).chain(others);
-        let machines: SortedMap<_, _> = all.map(|(id, report)| (id, MachineInventory::of(report))).collect();
+        let machines: BTreeMap<_, _> = all.map(|(id, report)| (id, MachineInventory::of(report))).collect();
         let leader = leader(nodes()).map(MachineId::Node).filter(|id| machines[id].cib.has_resources());
         // The CIB of a node that never joined is almost empty.
         let longest = nodes().max_by_key(|(_, report)| report.cib.as_ref().map(String::len));

@@ -8,7 +8,6 @@ use std::collections::BTreeSet;
 
 use super::{Net, is_image};
 use crate::model::Text;
-use crate::wire::Orderable as _;
 
 /// What a libvirt host, or the first of the existing servers, reports.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -62,7 +61,7 @@ impl Survey {
             }
         }
         // Images come first, because they need no installation.
-        self.media.order_by_key(|medium| is_iso(&medium.name));
+        self.media.sort_by_key(|medium| is_iso(&medium.name));
     }
 
     /// Adds a network with the output of `virsh net-dumpxml`, and that of `ip -o addr show` for its bridge.

@@ -1,11 +1,12 @@
 //! Runs on the nodes: single commands, and the watcher's three feeds as its protocol describes them.
 
 use core::time::Duration;
+use std::collections::BTreeMap;
 
 use super::answers::{self, drbd::Object};
 use super::pacemaker::status::Ix;
 use super::world::{SimEvent, World};
-use crate::wire::{Argv, Exit, NodeKey, Output, RunId, SortedMap, Stamp};
+use crate::wire::{Argv, Exit, NodeKey, Output, RunId, Stamp};
 
 /// What a feed reports.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
@@ -29,9 +30,9 @@ pub(super) struct Watch {
     /// The time of its first frame.
     pub(super) ready: Stamp,
     /// The frames sent last, by kind, without what always differs.
-    pub(super) sent: SortedMap<&'static str, Vec<u8>>,
+    pub(super) sent: BTreeMap<&'static str, Vec<u8>>,
     /// The kinds whose tools fail, with their exit codes.
-    pub(super) failing: SortedMap<&'static str, u8>,
+    pub(super) failing: BTreeMap<&'static str, u8>,
     /// The state at the last check; without a change no frame is created.
     pub(super) last_state: Option<(Option<u64>, u64, u64, bool)>,
     pub(super) epoch: Option<(Option<u64>, u64)>,

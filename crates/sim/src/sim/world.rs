@@ -16,7 +16,7 @@ use super::rng::Rng;
 use super::scenario::Scenario;
 use super::truth::FencingTruth;
 use super::watcher::SimRun;
-use crate::wire::{Output, RunId, SortedMap, Stamp};
+use crate::wire::{Output, RunId, Stamp};
 
 /// A planned event.
 #[derive(Debug, Clone)]
@@ -95,7 +95,7 @@ pub(super) struct SimNode {
     pub(super) device_votes: Option<usize>,
     pub(super) partition: Option<u64>,
     /// The real state of the resources here, with their history, as the executor records it.
-    pub(super) lrm: SortedMap<String, Instance>,
+    pub(super) lrm: BTreeMap<String, Instance>,
     pub(super) attributes: BTreeMap<String, String>,
     /// Resources whose next monitor fails.
     pub(super) broken: BTreeSet<String>,
@@ -160,7 +160,7 @@ pub(super) struct SimPartition {
     pub(super) change: ChangeAuthor,
     pub(super) fences: Vec<FenceAttempt>,
     /// When a node may be fenced again after an attempt that failed.
-    pub(super) fence_after: SortedMap<Ix, Stamp>,
+    pub(super) fence_after: BTreeMap<Ix, Stamp>,
     /// The running transition.
     pub(super) plan: Option<Vec<(TransitionStep, ActionProgress)>>,
 }
@@ -173,7 +173,7 @@ pub(super) struct World {
     pub(super) rng: Rng,
     /// In the order of the scenario; the Corosync node id of each is its position, from 1.
     pub(super) machines: Vec<SimNode>,
-    pub(super) partitions: SortedMap<u64, SimPartition>,
+    pub(super) partitions: BTreeMap<u64, SimPartition>,
     /// Ports that are unplugged: node, link.
     pub(super) cut: BTreeSet<(Ix, usize)>,
     /// Links whose Corosync traffic a drill drops: node, link.
@@ -182,17 +182,17 @@ pub(super) struct World {
     pub(super) isolated: BTreeSet<Ix>,
     /// The links that knet reports as connected: lower node, higher node, link.
     pub(super) links: BTreeSet<(Ix, Ix, usize)>,
-    pub(super) flaps: SortedMap<(Ix, Ix, usize), u32>,
+    pub(super) flaps: BTreeMap<(Ix, Ix, usize), u32>,
     pub(super) fence_broken: BTreeSet<Ix>,
     /// The resources that refuse their configuration on a node. Only a start shows that.
     pub(super) misconfigured: BTreeSet<(Ix, String)>,
     /// What the disks of the nodes have of a rolling maintenance.
-    pub(super) rolling: SortedMap<Ix, super::rolling::RollingFiles>,
+    pub(super) rolling: BTreeMap<Ix, super::rolling::RollingFiles>,
     pub(super) disks: Vec<SimDrbd>,
-    pub(super) runs: SortedMap<RunId, SimRun>,
+    pub(super) runs: BTreeMap<RunId, SimRun>,
     pub(super) outputs: Vec<(Stamp, RunId, Output)>,
     /// Runs that wait for a fencing to end, by its number.
-    pub(super) waiting: SortedMap<u64, RunId>,
+    pub(super) waiting: BTreeMap<u64, RunId>,
     /// A counter that increases whenever the output of Corosync's tools changes.
     pub(super) corosync_changes: u64,
     /// The CIB on the disk of each node.
@@ -225,19 +225,19 @@ impl World {
             now: start,
             rng: Rng::new(seed),
             machines: vec![machine; scenario.node.len()],
-            partitions: SortedMap::new(),
+            partitions: BTreeMap::new(),
             cut: BTreeSet::new(),
             cut_by_policy: BTreeSet::new(),
             isolated: BTreeSet::new(),
             links: BTreeSet::new(),
-            flaps: SortedMap::new(),
+            flaps: BTreeMap::new(),
             fence_broken: BTreeSet::new(),
             misconfigured: BTreeSet::new(),
-            rolling: SortedMap::new(),
+            rolling: BTreeMap::new(),
             disks: SimDrbd::all(scenario),
-            runs: SortedMap::new(),
+            runs: BTreeMap::new(),
             outputs: Vec::new(),
-            waiting: SortedMap::new(),
+            waiting: BTreeMap::new(),
             corosync_changes: 0,
             cib_files: vec![Some(CibFile::initial(scenario, start)); scenario.node.len()],
             is_qnetd_up: true,

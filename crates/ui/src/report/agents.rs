@@ -8,7 +8,6 @@ use crate::model::pacemaker::agents::{AdvisedAction, AgentMetadata, AgentParamet
 use crate::model::units::joined;
 use crate::session::Session;
 use crate::text::{Line, PageBuilder, Tone};
-use crate::wire::Orderable as _;
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
 const AGENTS_VERSION: u32 = 1;
@@ -46,7 +45,7 @@ pub fn description_lines(name: &str, metadata: &AgentMetadata, width: usize) -> 
 
     page.heading("Parameters:");
     let mut current: Vec<_> = metadata.parameters.iter().filter(|parameter| !parameter.is_deprecated).collect();
-    current.order_by_key(|parameter| !parameter.is_required);
+    current.sort_by_key(|parameter| !parameter.is_required);
     if current.is_empty() {
         page.note("none");
     }

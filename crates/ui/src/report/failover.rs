@@ -1,6 +1,6 @@
 //! The answers about the next failover, as text and as JSON.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Value, json};
 
@@ -10,8 +10,6 @@ use crate::model::copies::CopyLoss;
 use crate::model::units::{count, joined, list};
 use crate::model::{Cluster, FailoverObstacle, Failovers, Item, NodeName, ResourceId, Takeover};
 use crate::text::{Line, PageBuilder, Tone};
-use crate::wire::Orderable as _;
-use crate::wire::SortedMap;
 
 /// Adds the section of `hatui status`.
 pub(super) fn text(cluster: &Cluster, page: &mut PageBuilder) {
@@ -58,7 +56,7 @@ pub(super) fn text(cluster: &Cluster, page: &mut PageBuilder) {
 fn repeats_obstacle(failovers: &Failovers) -> bool {
     let mut obstacles: Vec<_> =
         failovers.answers().filter_map(|(.., takeover)| Some(&takeover.obstacle()?.description)).collect();
-    obstacles.order();
+    obstacles.sort();
     obstacles.windows(3).any(|three| three[0] == three[2])
 }
 
@@ -90,7 +88,7 @@ struct SharedAnswer<'a> {
 fn folded(failovers: &Failovers, page: &mut PageBuilder) {
     let mut recovering = BTreeSet::new();
     let mut claims = Vec::new();
-    let mut others: SortedMap<String, SharedAnswer<'_>> = SortedMap::new();
+    let mut others: BTreeMap<String, SharedAnswer<'_>> = BTreeMap::new();
     for (node, service, takeover) in failovers.answers() {
         if let Takeover::On(next) = takeover
             && next.loss.is_none()

@@ -1,11 +1,9 @@
 //! The short form of the lists of a large cluster: all that have the same state share a line.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::model::{Item, NodeName, Primitive, ResourceId, units};
 use crate::text::{Line, PageBuilder, PageContext, Tone};
-use crate::wire::Orderable as _;
-use crate::wire::SortedMap;
 
 /// A table with more rows is folded.
 pub(super) const MANY_ROWS: usize = 20;
@@ -28,7 +26,7 @@ pub(super) fn names(state: Line, names: &[impl core::fmt::Display], page: &mut P
 
 /// Puts top-level resources by their states, in the order of the first one of each state.
 pub(super) fn resources(context: &PageContext<'_>, items: &[&Item], page: &mut PageBuilder) {
-    let mut by_state: SortedMap<String, SharedState<'_>> = SortedMap::new();
+    let mut by_state: BTreeMap<String, SharedState<'_>> = BTreeMap::new();
     for (position, item) in items.iter().enumerate() {
         let parts: Vec<&Primitive> = match item {
             Item::Bundle(bundle) => bundle.payloads().collect(),
@@ -39,7 +37,7 @@ pub(super) fn resources(context: &PageContext<'_>, items: &[&Item], page: &mut P
         shared.or_insert(SharedState { position, tone, ids: Vec::new() }).ids.push(item.id());
     }
     let mut states = Vec::from_iter(by_state);
-    states.order_by_key(|(_, shared)| shared.position);
+    states.sort_by_key(|(_, shared)| shared.position);
     for (state, shared) in states {
         names(Line::of(shared.tone, state), &shared.ids, page);
     }
@@ -47,7 +45,7 @@ pub(super) fn resources(context: &PageContext<'_>, items: &[&Item], page: &mut P
 
 /// `Promoted on a, Unpromoted on b c`.
 pub(super) fn state(context: &PageContext<'_>, item: &Item, parts: &[&Primitive]) -> String {
-    let mut by_role: SortedMap<&str, BTreeSet<String>> = SortedMap::new();
+    let mut by_role: BTreeMap<&str, BTreeSet<String>> = BTreeMap::new();
     for part in parts.iter().filter(|part| !part.on.is_empty()) {
         let role = if part.is_arriving() { "Migrating" } else { part.role.word() };
         by_role.entry(role).or_default().extend(part.on.iter().map(|node| node_label(context, node)));

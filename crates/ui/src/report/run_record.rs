@@ -15,7 +15,7 @@ use crate::situation::delays::token;
 use crate::situation::gaps::{self, ClusterGap};
 use crate::text::clock::{date, rfc3339, time, zone};
 use crate::text::{Line, PageBuilder, Tone};
-use crate::wire::{Orderable as _, Stamp};
+use crate::wire::Stamp;
 
 /// A name with its value.
 #[derive(Debug, Clone)]
@@ -225,7 +225,7 @@ impl ClusterDescription {
                 joined(versions_on(cluster, &node).iter().map(|(name, version)| format!("{name} {version}")), ", ");
             rows.push(row(node.as_str(), if versions.is_empty() { "versions unknown" } else { &versions }));
         }
-        rows.order_by(|one, other| one.name.cmp(&other.name));
+        rows.sort_by(|one, other| one.name.cmp(&other.name));
         for device in cluster.readiness().fence_setup().iter().flat_map(|setup| &setup.devices) {
             let targets = device.targets.as_ref().map(|nodes| format!(" for {}", joined(nodes, ", ")));
             let delay = device.fixed_delay.as_ref().map(|delay| format!(", delay {delay} s"));

@@ -11,8 +11,9 @@ use crate::model::{
 };
 use crate::text::clock::{date, moment, span, time, zone};
 use crate::text::{CommandLayout, Line, PageBuilder, PageContext, Tone, copy_lines, labels};
-use crate::wire::{Orderable as _, SortedMap, Stamp};
+use crate::wire::Stamp;
 use core::time::Duration;
+use std::collections::BTreeMap;
 
 /// With more DRBD resources, those that are in sync share a line.
 const MANY_REPLICAS: usize = 8;
@@ -197,7 +198,7 @@ pub(super) fn resources(context: &PageContext<'_>, page: &mut PageBuilder) {
     let mut shown: Vec<_> = status.resources.iter().collect();
     let mut summed_up = Vec::new();
     if let Some(attention) = Attention::of(context.cluster) {
-        shown.order_by_key(|item| attention.rank(item).unwrap_or(usize::MAX));
+        shown.sort_by_cached_key(|item| attention.rank(item).unwrap_or(usize::MAX));
         summed_up.extend(shown.extract_if(.., |item| !attention.shows_parts(item)));
     }
     for item in shown {
@@ -406,7 +407,7 @@ pub(super) fn missing_data(context: &PageContext<'_>, has_findings: bool, page: 
             lines.push(format!("{}: unreadable {feed} output: {}", context.node_name(key), observed.value));
         }
     }
-    let mut missing: SortedMap<&str, Vec<&str>> = SortedMap::new();
+    let mut missing: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
     for (key, what) in context.cluster.unknown() {
         let rules = missing.entry(what.as_str()).or_default();
         if !rules.contains(&key.rule) {

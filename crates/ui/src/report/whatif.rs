@@ -16,7 +16,6 @@ use crate::model::units::millis;
 use crate::pages::matrix::{self, MatrixPlace};
 use crate::session::{QueryKind, Session};
 use crate::text::{CommandLayout, Line};
-use crate::wire::Orderable as _;
 
 /// The version of the format; it rises when a key is removed or changes its meaning.
 pub const WHAT_IF_VERSION: u32 = 1;
@@ -127,7 +126,7 @@ pub fn what_if_lines(session: &Session, kind: QueryKind, width: usize, layout: C
     let rows = query.matrix.rows();
     let is_grid = kind == QueryKind::Matrix && rows.len() > FEW;
     let mut worst_first: Vec<_> = rows.iter().enumerate().collect();
-    worst_first.order_by_key(|(_, row)| Reverse(row.answer.as_ref().map_or(Outlook::Unknown, |answer| answer.outlook)));
+    worst_first.sort_by_key(|(_, row)| Reverse(row.answer.as_ref().map_or(Outlook::Unknown, |answer| answer.outlook)));
     let context = crate::pages::context(session);
     let pages = match kind {
         QueryKind::Reboots => vec![matrix::reboots(session, &context, width, layout)],

@@ -8,7 +8,6 @@ use super::widgets::time_chart::MIN_CHART_HEIGHT;
 use crate::app::screen::HEADER_HEIGHT;
 use crate::app::{App, MIN_SIZE, Pane, Row, Subject};
 use crate::model::Verdict;
-use crate::wire::Orderable as _;
 
 /// From this width on, the panes are in two columns, with the findings below both.
 const SIDE_BY_SIDE: u16 = 100;
@@ -260,7 +259,7 @@ fn place_column(app: &App, regions: &mut Regions, room: Rect, mut needs: Vec<Pan
     let focus = app.screen_state().focus;
     let place = |panes: &[Pane], need: &PaneHeight| panes.iter().position(|pane| *pane == need.pane);
     let order: Vec<Pane> = needs.iter().map(|need| need.pane).collect();
-    needs.order_by_key(|need| (!need.has(focus), need.is_optional(app), place(&RANKS, need)));
+    needs.sort_by_key(|need| (!need.has(focus), need.is_optional(app), place(&RANKS, need)));
     let mut free = room.height;
     let mut kept = 0;
     for need in &mut needs {
@@ -284,7 +283,7 @@ fn place_column(app: &App, regions: &mut Regions, room: Rect, mut needs: Vec<Pan
             free -= more;
         }
     }
-    needs.order_by_key(|need| place(&order, need));
+    needs.sort_by_key(|need| place(&order, need));
     if boxed {
         free = add_heads_and_charts(app, &mut needs, free);
     }

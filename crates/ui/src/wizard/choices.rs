@@ -11,7 +11,6 @@ use crate::model::units::{joined, size};
 use crate::provision::spec::ServiceKind;
 use crate::provision::survey::{HostNetwork, PoolMedium, is_iso};
 use crate::provision::{Disk, DrbdDraft, DrbdWay, Machine, MachineId, Medium, Net};
-use crate::wire::Orderable as _;
 
 /// The most addresses in a list.
 const MAX_ADDRESSES: usize = 20;
@@ -33,7 +32,7 @@ impl Wizard {
             Field::Disk(index) => {
                 let mut disks: Vec<_> =
                     self.machine(index).iter().flat_map(|machine| &machine.disks).map(disk_choice).collect();
-                disks.order_by_key(|choice| choice.risk == ChoiceRisk::Unavailable);
+                disks.sort_by_key(|choice| choice.risk == ChoiceRisk::Unavailable);
                 disks
             }
             Field::Drbd => (self.drbd_ways().into_iter())

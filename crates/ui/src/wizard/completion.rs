@@ -10,7 +10,6 @@ use crate::provision::draft::{Draft, ServiceDraft};
 use crate::provision::plan::complete::{Outline, PlannedChange};
 use crate::provision::platforms::Platform;
 use crate::provision::{ApplyOutcome, MachineId};
-use crate::wire::Orderable as _;
 
 /// What the wizard knows of a completion.
 pub(super) struct CompletionState {
@@ -28,7 +27,7 @@ impl Wizard {
     pub fn completing(mut draft: Draft, found: Discovery, is_demo: bool, planner: WizardPlanFn) -> Self {
         let outline = Outline::of(&found.spec, &found.facts);
         if let Some(name) = outline.new_mounts.first() {
-            draft.volumes.order_by_key(|volume| volume.name != *name);
+            draft.volumes.sort_by_key(|volume| volume.name != *name);
             draft.services.push(ServiceDraft { volume: Some(name.clone()), ..ServiceDraft::default() });
         }
         if outline.needs_devices && found.spec.hosts().is_empty() {

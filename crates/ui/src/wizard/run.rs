@@ -1,6 +1,6 @@
 //! What the machines have printed and reported during a run.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 
 use crate::model::Text;
 use crate::provision::spec::Spec;
@@ -8,7 +8,7 @@ use crate::provision::{ApplyOrder, Facts};
 use crate::secrets::without_secrets;
 use crate::steps::RunTag;
 use crate::text::{Line, Tone};
-use crate::wire::{Exit, SortedMap};
+use crate::wire::Exit;
 
 /// The number of output lines that are kept.
 const MAX_LINES: usize = 100;
@@ -20,7 +20,7 @@ const MAX_LINE_BYTES: usize = 4096;
 #[derive(Default)]
 pub(super) struct RunOutput {
     /// The machine of each running step, and the unfinished line of its output.
-    running: SortedMap<RunTag, (String, Vec<u8>)>,
+    running: BTreeMap<RunTag, (String, Vec<u8>)>,
     /// The last lines of output, and the results of steps.
     lines: VecDeque<Line>,
     facts: Option<Facts>,

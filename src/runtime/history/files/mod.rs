@@ -22,7 +22,7 @@ use self::format::{FileFormat, HEAD};
 use self::meter::{ByteMeter, CountedReader, over_limit};
 use crate::error::UserError;
 use crate::history::{FileOrigin, Records, Unusable};
-use crate::wire::{Orderable as _, Stamp};
+use crate::wire::Stamp;
 
 /// Each open layer of xz, zstd or zip can need 128 MiB.
 const MOST_LARGE_LAYERS: usize = 2;
@@ -160,7 +160,7 @@ impl FileWalker<'_, '_> {
     fn read_folder(&mut self, folder: &Path) -> io::Result<()> {
         let entries = std::fs::read_dir(folder.canonicalize()?)?.take(self.limits.entries);
         let mut paths = entries.map(|entry| Ok(entry?.path())).collect::<io::Result<Vec<_>>>()?;
-        paths.order();
+        paths.sort();
         for path in paths {
             let origin = FileOrigin { path: path.display().to_string(), modified: None, is_named: false };
             let result = self.read_path(&path, origin.clone());

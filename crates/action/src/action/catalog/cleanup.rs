@@ -13,7 +13,6 @@ use crate::situation::change::PreviewStep;
 use crate::situation::command::native;
 use crate::situation::dependencies::contained_ids;
 use crate::situation::operands::{ActionTarget, list};
-use crate::wire::Orderable as _;
 
 /// The time in which the DC notices a deleted history. `crm_resource` can end before that.
 const DELETION_TIME: Duration = Duration::from_secs(1);
@@ -154,7 +153,7 @@ fn stopped_by_monitor(situation: Situation<'_>, target: &ActionTarget) -> Vec<Pr
         failure.code == Some(NOT_RUNNING) && is_targeted && situation.primitives().any(is_failed_there)
     });
     let mut all: Vec<(&ResourceId, &NodeName)> = dead.map(|failure| (&failure.resource, &failure.node)).collect();
-    all.order();
+    all.sort();
     all.dedup();
     all.into_iter().map(|(id, node)| PreviewStep::Lose(id.clone(), node.clone())).collect()
 }
@@ -165,7 +164,7 @@ fn failures_to_remove(situation: Situation<'_>, target: &ActionTarget) -> Vec<Pr
         let found = situation.find(id);
         let parts = found.iter().flat_map(super::FoundResource::parts);
         let mut ids: Vec<ResourceId> = parts.map(|primitive| primitive.id.clone()).collect();
-        ids.order();
+        ids.sort();
         ids.dedup();
         ids
     };

@@ -16,7 +16,7 @@ use crate::situation::command::native;
 use crate::situation::operands::{DrbdTask, list};
 use crate::situation::remark::RemarkMessage;
 use crate::steps::NEWS;
-use crate::wire::{Argv, Orderable as _};
+use crate::wire::Argv;
 
 /// The DRBD resource with this name, or a refusal.
 pub(super) fn find_replica<'a>(draft: &mut PlanDraft<'a>, name: &DrbdName) -> Option<&'a ReplicaSet> {
@@ -190,7 +190,7 @@ fn warn_of_split_brain(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &N
     let fix = split.map_or_else(Fix::default, |connection| replica.way_out_of_split_brain(connection));
     let unsure = replica.ends(node).filter(|end| end.tie.is_standalone() && replica.older_end(end.tie).is_none());
     let mut at_risk: Vec<&NodeName> = unsure.flat_map(|end| replica.may_discard(end.tie)).collect();
-    at_risk.order();
+    at_risk.sort();
     at_risk.dedup();
     if !at_risk.is_empty() {
         let policies_known = replica.ends(node).all(|end| replica.policies.contains_key(end.peer));

@@ -16,6 +16,8 @@ mod stack;
 pub(super) use cleanup::followers_of_probes;
 pub(super) use stack::{AFTERWARDS, SPLIT_BRAIN, cancel_result, closing_notes, shortfalls};
 
+use std::collections::BTreeMap;
+
 use super::danger::{Danger, Statement};
 use super::draft::{PlanDraft, QUICK, drbd_node};
 use super::expect::Expect;
@@ -30,7 +32,6 @@ use crate::situation::drbd_quorum::{Departure, LeavingCopies, agents};
 use crate::situation::operands::{FenceAction, StackTask};
 use crate::situation::remark::{Refusal, Remark, RemarkLevel};
 use crate::situation::{FoundResource, Situation};
-use crate::wire::SortedMap;
 
 /// The plan for an action, or why it is not possible now.
 ///
@@ -166,7 +167,7 @@ fn kind(found: &FoundResource<'_>) -> &'static str {
 fn existing_constraints(
     situation: Situation<'_>,
     found: &FoundResource<'_>,
-) -> SortedMap<Text, (String, Option<NodeName>)> {
+) -> BTreeMap<Text, (String, Option<NodeName>)> {
     let parts: Vec<&ResourceId> = found.primitives().into_iter().map(|primitive| &primitive.id).collect();
     let applies_to = |id: &ResourceId| id == found.root.id() || parts.contains(&id);
     let all = situation.locations().into_iter().flatten();

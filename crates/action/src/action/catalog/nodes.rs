@@ -7,7 +7,6 @@ use super::{
 use crate::model::{Fix, NodeState};
 use crate::situation::operands::Switch;
 use crate::situation::remark::RemarkMessage;
-use crate::wire::Orderable as _;
 
 /// Puts nodes in standby, or ends that.
 pub(super) fn standby(mut draft: PlanDraft<'_>, nodes: &[NodeName], on: Switch) -> Result<ActionPlan, Refusal> {
@@ -136,7 +135,7 @@ fn warn_of_staying_resources(draft: &mut PlanDraft<'_>, node: &NodeName) {
             .filter(|part| matches(part))
             .map(|primitive| &primitive.id)
             .collect();
-        ids.order();
+        ids.sort();
         ids.dedup();
         ids
     };

@@ -7,6 +7,7 @@
 //! leaves the cluster as DRBD itself would.
 
 use core::time::Duration;
+use std::collections::BTreeMap;
 
 use super::super::danger::Danger;
 use super::drbd::{find_replica, require_connection, step};
@@ -24,7 +25,6 @@ use crate::model::{
 use crate::situation::command::native;
 use crate::situation::operands::{DrbdTask, list};
 use crate::situation::remark::RemarkMessage;
-use crate::wire::SortedMap;
 
 /// How long a report about the copies is valid.
 const REPORT_VALIDITY: Duration = Duration::from_mins(10);
@@ -358,7 +358,7 @@ fn keep_snapshots(draft: &mut PlanDraft<'_>, SplitBrain { replica, keep, discard
     let by_other = cluster.changed_kib(replica, keep, discard);
     let changed = cluster.changed_kib(replica, discard, keep).unwrap_or(0).saturating_add(by_other.unwrap_or(0));
     let needed = changed.saturating_mul(2).saturating_add(SPARE_KIB);
-    let mut free: SortedMap<&Text, u64> = SortedMap::new();
+    let mut free: BTreeMap<&Text, u64> = BTreeMap::new();
     let mut kept = Vec::new();
     for (at, volume) in replica.volumes.iter().enumerate() {
         let Some(lvm) = report.uses.get(&volume.number).and_then(|used| used.lvm.as_ref()) else {

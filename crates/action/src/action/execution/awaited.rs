@@ -1,7 +1,7 @@
 //! The parts of a forecast that the final placement does not show: restarts, failures, fencings and first monitors.
 
 use core::time::Duration;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::super::expect::{Expect, ExpectResult};
 use super::super::plan::ActionPlan;
@@ -12,7 +12,7 @@ use crate::model::{ChangeKind, CompletedOperation, NodeName, Placement, Resource
 use crate::situation::Situation;
 use crate::situation::headline::Detail;
 use crate::situation::operands::list;
-use crate::wire::{SortedMap, Stamp};
+use crate::wire::Stamp;
 
 /// The longest wait for first monitors. They follow their start at once, unless they have a `start-delay`.
 const MONITOR_LIMIT: Duration = Duration::from_secs(30);
@@ -27,7 +27,7 @@ pub(super) struct AwaitedEvents {
     earlier_operations: Vec<CompletedOperation>,
     failures: BTreeSet<ResourceId>,
     /// Each node with its last fencing before.
-    fencings: SortedMap<NodeName, Option<Text>>,
+    fencings: BTreeMap<NodeName, Option<Text>>,
 }
 
 impl AwaitedEvents {

@@ -2,13 +2,14 @@
 
 use core::fmt;
 use core::time::Duration;
+use std::collections::BTreeMap;
 
 use super::super::expect::{Expect, ExpectResult};
 use super::super::plan::ActionStep;
 use super::super::stack_state::StackState;
 use crate::model::{NodeName, Text};
 use crate::situation::Situation;
-use crate::wire::{Argv, SortedMap, Stamp};
+use crate::wire::{Argv, Stamp};
 
 /// How long a slow node may take to report a daemon that has just started.
 const REPORT_DELAY: Duration = Duration::from_secs(30);
@@ -28,7 +29,7 @@ pub(super) fn exited_daemon<'a>(
     if situation.now.since(since) < REPORT_DELAY {
         return None;
     }
-    let mut has_exited = SortedMap::new();
+    let mut has_exited = BTreeMap::new();
     for effect in steps.flat_map(|step| &step.effect) {
         let (daemon, is_started) = match effect {
             Expect::Stack(StackState::Corosync(node, on)) => {

@@ -1,6 +1,6 @@
 //! The services that run after an action according to its preview. If one of them stays down, the action has failed.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::super::evidence::is_promotion_doubtful;
 use super::super::plan::ActionPlan;
@@ -9,17 +9,16 @@ use crate::model::values::phrases::FIX;
 use crate::model::{Fix, NodeName, Primitive, Remedy, ResourceId, Role, ServiceShape};
 use crate::situation::Situation;
 use crate::situation::operands::list;
-use crate::wire::SortedMap;
 
 /// The instances of each primitive, and the nodes on which none of them serves.
 struct Instances<'a> {
-    by_id: SortedMap<&'a ResourceId, Vec<&'a Primitive>>,
+    by_id: BTreeMap<&'a ResourceId, Vec<&'a Primitive>>,
     absent: BTreeSet<NodeName>,
 }
 
 impl<'a> Instances<'a> {
     fn of(situation: Situation<'a>) -> Self {
-        let mut by_id: SortedMap<_, Vec<_>> = SortedMap::new();
+        let mut by_id: BTreeMap<_, Vec<_>> = BTreeMap::new();
         for part in situation.primitives() {
             by_id.entry(&part.id).or_default().push(part);
         }

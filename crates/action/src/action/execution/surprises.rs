@@ -2,7 +2,7 @@
 //!
 //! Only records count. A resource that merely looks stopped is no surprise, because all do while a new DC collects their history.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::super::catalog::followers_of_probes;
 use super::super::intent::Intent;
@@ -17,7 +17,6 @@ use crate::model::{
 };
 use crate::situation::Situation;
 use crate::situation::operands::list;
-use crate::wire::SortedMap;
 
 /// How often what had failed before must fail again to count as a loop. The action may be what ends that loop.
 const LOOP_LENGTH: usize = 3;
@@ -25,7 +24,7 @@ const LOOP_LENGTH: usize = 3;
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub(super) struct Surprises {
     /// The nodes that must not be fenced, each with its last fencing.
-    spared_nodes: SortedMap<NodeName, Option<Text>>,
+    spared_nodes: BTreeMap<NodeName, Option<Text>>,
     /// Whether the scheduler has said what becomes of the resources.
     watches_resources: bool,
     /// The primitives that the forecast changes.
@@ -183,7 +182,7 @@ impl Surprises {
 }
 
 /// The nodes that join a running cluster, each with its last fencing. In a cold start, that history is still unknown.
-fn started_nodes(plan: &ActionPlan, situation: Situation<'_>) -> SortedMap<NodeName, Option<Text>> {
+fn started_nodes(plan: &ActionPlan, situation: Situation<'_>) -> BTreeMap<NodeName, Option<Text>> {
     let steps = plan.steps.iter().filter(|_| plan.intent.starts_stack() && situation.is_cluster_idle());
     let nodes = steps.filter_map(|step| if let StepNode::Node(node) = &step.at { Some(node) } else { None });
     nodes.map(|node| (node.clone(), situation.last_fenced(node))).collect()

@@ -29,7 +29,7 @@ use crate::situation::Situation;
 use crate::situation::headline::Detail;
 use crate::situation::operands::{DrbdTask, list};
 use crate::steps::{NEWS, WaitState};
-use crate::wire::{NodeKey, Orderable as _, Stamp};
+use crate::wire::{NodeKey, Stamp};
 
 /// How long the cluster must be idle before hatui no longer waits for a previewed change. Pacemaker holds operations back on a
 /// busy node, and measures its load only every 30 s.
@@ -508,8 +508,8 @@ fn has_same_roles(expect: &Expect, situation: Situation<'_>) -> bool {
     let mut found: Vec<_> = running.map(|part| &part.role).collect();
     let mut wanted: Vec<_> = places.iter().map(|(_, role)| role).collect();
 
-    found.order();
-    wanted.order();
+    found.sort();
+    wanted.sort();
     found == wanted
 }
 

@@ -2,6 +2,8 @@
 //!
 //! These remarks are derived from the present copies and not stored in the forecast, so that a later answer of an instance counts.
 
+use std::collections::BTreeMap;
+
 use crate::action::intent::Intent;
 use crate::action::plan::ActionPlan;
 use crate::forecast::preview::losses::{effect_remark, loss_remark};
@@ -14,7 +16,6 @@ use crate::model::{Fix, NodeState, Role, fix, shell};
 use crate::situation::Situation;
 use crate::situation::operands::StackTask;
 use crate::situation::remark::{Consequence, Remark, RemarkKind, RemarkLevel};
-use crate::wire::SortedMap;
 
 pub(in crate::action) fn remarks(plan: &ActionPlan, situation: Situation<'_>) -> Vec<Remark> {
     let mut remarks = Vec::new();
@@ -162,7 +163,7 @@ fn clients_on_bad_member(forecast: &Forecast, set: &CopySet, situation: Situatio
     if set.profile.election != Election::All {
         return None;
     }
-    let mut dependents = SortedMap::from([(set.service.clone(), set)]);
+    let mut dependents = BTreeMap::from([(set.service.clone(), set)]);
     situation.add_dependents(&mut dependents);
     dependents.remove(&set.service);
     let parts = dependents.keys().filter_map(|id| situation.find(id)).flat_map(|found| found.root.primitives());

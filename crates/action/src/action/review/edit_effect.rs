@@ -1,6 +1,6 @@
 //! What a change of the configuration does to the resources, in one line: `restarts db and 2 more`.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::SummaryLevel;
 use crate::action::plan::ActionPlan;
@@ -8,8 +8,6 @@ use crate::forecast::preview::Preview;
 use crate::model::claim::{Claim, ClaimWord};
 use crate::model::{ChangeKind, ResourceId};
 use crate::situation::headline::Detail;
-use crate::wire::Orderable as _;
-use crate::wire::SortedMap;
 
 /// From the worst to the most harmless.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -62,7 +60,7 @@ impl ResourceEffect {
 
 impl Preview {
     pub(super) fn edit_effect(&self, plan: &ActionPlan, undisturbed: &Claim) -> Option<Detail<SummaryLevel>> {
-        let mut worst: SortedMap<&ResourceId, ResourceEffect> = SortedMap::new();
+        let mut worst: BTreeMap<&ResourceId, ResourceEffect> = BTreeMap::new();
         for change in self.changes().iter().filter(|change| !change.blocked) {
             let effect = ResourceEffect::of(&change.kind);
             worst.entry(&change.resource).and_modify(|known| *known = effect.min(*known)).or_insert(effect);
@@ -71,7 +69,7 @@ impl Preview {
             let effect = ResourceEffect::of(&change.kind);
             worst.entry(&change.resource).and_modify(|known| *known = known.followed_by(effect)).or_insert(effect);
         }
-        let mut by_effect: SortedMap<_, Vec<_>> = SortedMap::new();
+        let mut by_effect: BTreeMap<_, Vec<_>> = BTreeMap::new();
         for (resource, effect) in worst {
             by_effect.entry(effect).or_default().push(resource);
         }
@@ -87,7 +85,7 @@ impl Preview {
 
 fn clause(effect: ResourceEffect, mut ids: Vec<&ResourceId>, plan: &ActionPlan) -> String {
     let changed: BTreeSet<_> = plan.about.iter().collect();
-    ids.order_by_key(|id| !changed.contains(id));
+    ids.sort_by_key(|id| !changed.contains(id));
     let verb = effect.verb();
     match ids.as_slice() {
         [] => String::new(),

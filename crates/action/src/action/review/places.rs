@@ -1,12 +1,11 @@
 //! Where resources run before and after an action, as the rows of a table.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::action::plan::ActionPlan;
 use crate::forecast::preview::Preview;
 use crate::model::{Change, ChangeKind, Item, NodeName, Placement, ResourceId, Role};
 use crate::situation::Situation;
-use crate::wire::SortedMap;
 
 /// What a row stands for, in the order of the table.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -41,7 +40,7 @@ impl PlaceComparison<'_> {
     /// The rows, services first. A fence device has one only if the action is about it.
     pub fn changes(&self, plan: &ActionPlan, situation: Situation<'_>) -> Vec<PlaceChange> {
         let ids: BTreeSet<_> = self.before.keys().chain(self.after.keys()).collect();
-        let mut rows: SortedMap<_, _> = ids.into_iter().map(|id| (id, self.of_primitive(id))).collect();
+        let mut rows: BTreeMap<_, _> = ids.into_iter().map(|id| (id, self.of_primitive(id))).collect();
         for device in situation.primitives().filter(|part| part.is_fence_device() && !plan.about.contains(&part.id)) {
             rows.remove(&device.id);
         }

@@ -1,5 +1,7 @@
 //! What a plan asks of the forecast.
 
+use std::collections::BTreeMap;
+
 use crate::action::intent::Intent;
 use crate::action::plan::ActionPlan;
 use crate::forecast::preview::change;
@@ -7,7 +9,6 @@ use crate::forecast::settle::ForecastInputs;
 use crate::model::{Change, ChangeKind, Item, NodeName, ReplicaSet, Role};
 use crate::situation::Situation;
 use crate::situation::operands::{DrbdTask, FenceAction, StackTask, Switch};
-use crate::wire::SortedMap;
 
 impl ActionPlan {
     /// What the plan adds to the inputs of its forecast.
@@ -65,7 +66,7 @@ impl ActionPlan {
 
     /// Whether the action ends the promoted role of a clone on a node.
     fn leaves(&self, clone: &Item, node: &NodeName, situation: Situation<'_>) -> bool {
-        let mut tied = SortedMap::from([(clone.id().clone(), clone.id())]);
+        let mut tied = BTreeMap::from([(clone.id().clone(), clone.id())]);
         situation.add_dependents(&mut tied);
         let is_about_a_user = self.about.iter().any(|id| tied.contains_key(id));
 

@@ -7,7 +7,7 @@ use super::{OutageTimeline, ServiceOutage};
 use crate::action::service_snapshot::OutagePhase;
 pub use crate::model::outage::downtime::PhaseLength;
 use crate::model::units::millis;
-use crate::wire::{Orderable as _, Stamp};
+use crate::wire::Stamp;
 
 // The stored words beside those of the events. Records of release 0.6 and earlier lack them.
 const NOTICED: &str = "noticed";
@@ -47,7 +47,7 @@ impl OutageTimeline {
             phases.extend(hints.noticed.map(|at| (NOTICED, at.min(end))));
             phases.push((BACK, end));
             phases.extend(hints.is_in_place.then_some((SAME_NODE, end)));
-            phases.order_by_key(|(_, at)| *at);
+            phases.sort_by_key(|(_, at)| *at);
         }
         phases.into_iter().map(|(word, at)| (word.to_owned(), millis(at.since(self.began)))).collect()
     }
@@ -77,7 +77,7 @@ fn phase_ends(events: &[(OutagePhase, Stamp)], hints: PhaseHints, end: Stamp) ->
         ends.push(("waiting for the node", promoted));
     }
     let mut ends: Vec<_> = ends.into_iter().filter_map(|(name, at)| Some((name, at?.min(end)))).collect();
-    ends.order_by_key(|(_, at)| *at);
+    ends.sort_by_key(|(_, at)| *at);
     ends
 }
 

@@ -1,5 +1,7 @@
 //! Location, colocation and order constraints.
 
+use std::collections::BTreeMap;
+
 use super::editor::{Editor, find, is_clone, refusal, see_config};
 use super::known::{self, KnownNames};
 use super::resources::require_each_once;
@@ -7,7 +9,6 @@ use super::values::element;
 use super::{Assignment, Checked, ConstraintType, NewConstraint, NewResourceSet, assigned};
 use crate::model::cib::{CibBranch, CibElement, CibRevision, is_true};
 use crate::model::{Fix, Role};
-use crate::wire::SortedMap;
 
 /// The attributes of a constraint that name one resource, and what it does there.
 pub(super) struct ConstraintSide {
@@ -232,9 +233,9 @@ fn orders(part: CibElement<'_>, id: &str) -> bool {
 }
 
 /// What a part of a constraint is about: its attributes without its own id, its strength and the defaults.
-fn subject(part: CibElement<'_>) -> SortedMap<&str, String> {
+fn subject(part: CibElement<'_>) -> BTreeMap<&str, String> {
     let implied = part.attribute("first-action").map(|action| ("then-action", action));
-    let mut attributes: SortedMap<_, _> = implied.into_iter().chain(part.attributes()).collect();
+    let mut attributes: BTreeMap<_, _> = implied.into_iter().chain(part.attributes()).collect();
     attributes.retain(|name, value| match *name {
         "id" => part.name() == "resource_ref",
         "score" | "kind" | "symmetrical" | "influence" | "resource-discovery" => false,

@@ -16,7 +16,6 @@ use crate::model::cib::{
 };
 use crate::model::units::list;
 use crate::model::{Fix, Score};
-use crate::wire::Orderable as _;
 
 const BOOTSTRAP_OPTIONS: &str = "cib-bootstrap-options";
 const EDIT_XML: &str = "change it with `pcs cluster edit` or `crm configure edit`";
@@ -85,7 +84,7 @@ impl Editor<'_> {
         let mut usable: Vec<_> = unconditional_sets(owner, kind)
             .filter(|set| Some(score(*set)) > rival_score && other_users(owner, *set).is_empty())
             .collect();
-        usable.order_by_key(|set| set.id() != BOOTSTRAP_OPTIONS);
+        usable.sort_by_key(|set| set.id() != BOOTSTRAP_OPTIONS);
         let set_id = usable.first().map_or_else(|| self.free_id(&set_id(owner, kind)), |set| set.id().to_owned());
         let pair = element("nvpair", &self.free_id(&format!("{set_id}-{name}")), &[]);
         let pair = pair.with("name", name).with_value("value", Some(value));

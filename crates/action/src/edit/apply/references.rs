@@ -1,12 +1,11 @@
 //! What goes with a removed element: the references to it, and the containers that it leaves empty.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::editor::{Editor, remote_nodes};
 use super::levels::devices_of;
 use crate::model::Fix;
 use crate::model::cib::{CibBranch, CibDocument, CibElement, CibRevision};
-use crate::wire::SortedMap;
 
 /// The attributes in which a constraint names a resource.
 pub(crate) const RESOURCE_ATTRIBUTES: [&str; 4] = ["rsc", "with-rsc", "first", "then"];
@@ -21,7 +20,7 @@ pub(crate) fn is_definition(element: CibElement<'_>) -> bool {
 }
 
 /// The elements that others can refer to, by their ids.
-fn definitions(document: &CibDocument) -> SortedMap<&str, CibElement<'_>> {
+fn definitions(document: &CibDocument) -> BTreeMap<&str, CibElement<'_>> {
     let all = document.configuration().tree();
     all.filter(|element| is_definition(*element))
         .filter_map(|element| Some((element.attribute("id")?, element)))
@@ -45,7 +44,7 @@ fn essential_parts(element: CibElement<'_>) -> usize {
 /// What a document has lost.
 struct Losses<'c> {
     old: &'c CibDocument,
-    elements: SortedMap<&'c str, CibElement<'c>>,
+    elements: BTreeMap<&'c str, CibElement<'c>>,
     nodes: BTreeSet<&'c str>,
 }
 

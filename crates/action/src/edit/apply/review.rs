@@ -2,6 +2,8 @@
 //!
 //! Other programs keep their own meta attributes and properties, so a name that hatui does not know is no mistake there.
 
+use std::collections::BTreeMap;
+
 use super::editor::Editor;
 use super::known::{KnownNames, META, OPERATION, PROPERTIES};
 use super::{Assignment, Checked, ConstraintType, dependencies};
@@ -10,7 +12,6 @@ use crate::model::findings::setup::mistake;
 use crate::model::pacemaker::agents::Agents;
 use crate::model::{Problem, ResourceId, Severity, Text, Topic};
 use crate::situation::remark::Remark;
-use crate::wire::SortedMap;
 
 /// The checks against the metadata cover only the agents that were read anyway.
 pub fn mistakes(document: &CibDocument, agents: &Agents) -> Vec<Problem> {
@@ -24,7 +25,7 @@ pub fn mistakes(document: &CibDocument, agents: &Agents) -> Vec<Problem> {
         problems.extend(objections.iter().map(|one| mistake(subject.clone(), severity, &one.text, &advice(one))));
     };
 
-    let resources: SortedMap<_, _> = cib.resources().map(|resource| (resource.id(), resource)).collect();
+    let resources: BTreeMap<_, _> = cib.resources().map(|resource| (resource.id(), resource)).collect();
     for kind in [ConstraintType::Location, ConstraintType::Colocation, ConstraintType::Order] {
         for constraint in cib.in_section("constraints", kind.tag()) {
             let subject = Topic::Constraint(Text::new(constraint.id()));

@@ -3,13 +3,14 @@
 //! Provisioning keeps what it has configured in `/etc/hatui` on each node, and its next run restores exactly that.
 
 use core::iter::successors;
+use std::collections::BTreeMap;
 
 use crate::model::cib::{CibChange, CibElement};
 use crate::model::units::joined;
 use crate::model::{Fix, Text};
 use crate::observe::{node_program, read_cib};
 use crate::situation::remark::{Remark, RemarkLevel};
-use crate::wire::{Argv, SortedMap};
+use crate::wire::Argv;
 
 /// An element that a change modifies, moves or deletes. Provisioning leaves additions alone.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -78,7 +79,7 @@ pub fn query() -> Argv {
 pub fn warnings(overwritten: &[OverwrittenElement], output: &[u8]) -> Vec<Remark> {
     let text = String::from_utf8_lossy(output);
     let parts = text.split_inclusive("</configuration>").filter_map(|part| read_cib(part.trim().as_bytes()).ok());
-    let mut by_key: SortedMap<_, Vec<_>> = SortedMap::new();
+    let mut by_key: BTreeMap<_, Vec<_>> = BTreeMap::new();
     for part in parts {
         for element in overwritten {
             if let Some(recorded) = part.root().find(&element.id).filter(|recorded| element.differs_from(*recorded)) {

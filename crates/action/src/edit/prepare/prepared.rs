@@ -1,7 +1,7 @@
 //! All about a change that follows from the configuration alone. It is computed once for each epoch, and planned at each update.
 
 use core::iter::successors;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::cluster_file::OverwrittenElement;
 use super::record::{EditRecord, RecordedEpoch};
@@ -18,7 +18,6 @@ use crate::observe::{chains, data_layout, new_problems};
 use crate::situation::change::ConfigChange;
 use crate::situation::command::native::TARGET_ROLE;
 use crate::situation::remark::Remark;
-use crate::wire::SortedMap;
 
 #[derive(Debug, PartialEq, Eq)]
 pub struct PreparedEdit {
@@ -27,12 +26,12 @@ pub struct PreparedEdit {
     pub record: EditRecord,
     pub differences: Vec<ConfigDifference>,
     /// The primitives with new parameters that their agents can check.
-    pub validations: SortedMap<ResourceId, Validation>,
+    pub validations: BTreeMap<ResourceId, Validation>,
     pub overwritten: Vec<OverwrittenElement>,
     /// Those of the configuration after it.
     pub(crate) chains: Chains,
     /// The units that it creates, or puts into another group.
-    pub new_units: SortedMap<ResourceId, Asset>,
+    pub new_units: BTreeMap<ResourceId, Asset>,
     /// With only the applications that it gives a volume, or another place for their data.
     pub new_data: DataLayout,
     /// The stops before a deletion. Each raises the epoch by one, and the next patch is bound to that.
@@ -89,7 +88,7 @@ impl PreparedEdit {
             version,
             record,
             differences: differences(old.configuration(), new.configuration()),
-            validations: SortedMap::new(),
+            validations: BTreeMap::new(),
             overwritten: changes.iter().filter_map(|change| OverwrittenElement::of(*change)).collect(),
             chains: chains(new.configuration(), cluster),
             new_units: new_units(old, new),
@@ -135,7 +134,7 @@ fn deleted_resources<'c>(old: &'c CibDocument, new: &CibDocument) -> Vec<CibElem
     deleted.filter(|resource| matches!(resource.name(), "primitive" | "bundle")).collect()
 }
 
-fn new_units(old: &CibDocument, new: &CibDocument) -> SortedMap<ResourceId, Asset> {
+fn new_units(old: &CibDocument, new: &CibDocument) -> BTreeMap<ResourceId, Asset> {
     let known: BTreeSet<_> = old.root().resources().map(|one| [one.id(), one.top_resource().id()]).collect();
     let mut primitives = new.configuration().all("primitive");
     primitives.retain(|one| !known.contains(&[one.id(), one.top_resource().id()]));

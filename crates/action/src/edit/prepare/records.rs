@@ -7,7 +7,6 @@ use super::record::EditRecord;
 use crate::edit::action_record::{ActionRecord, RecordedUndo};
 use crate::model::Cluster;
 use crate::model::cib::CibDocument;
-use crate::wire::Orderable as _;
 
 /// The longest time from a confirmation to the first command, in microseconds.
 const FIRST_COMMAND_WITHIN: u64 = 60_000_000;
@@ -81,7 +80,7 @@ impl EditRecords {
     pub fn other_actions(&self, cluster: &Cluster, title: Option<&str>) -> Vec<&ActionRecord> {
         let own = self.actions.values().filter(|action| action.place.is(cluster, title));
         let mut actions: Vec<_> = own.filter(|action| !self.has_edit_of(action)).collect();
-        actions.order_by_key(|action| Reverse(action.at));
+        actions.sort_by_key(|action| Reverse(action.at));
         actions
     }
 

@@ -1,5 +1,7 @@
 //! The undo of a change: its inverse, applied to the present configuration.
 
+use std::collections::BTreeMap;
+
 use super::prepared::PreparedEdit;
 use super::record::{EditRecord, RecordedEpoch};
 use super::records::EditRecords;
@@ -11,7 +13,6 @@ use crate::model::listing::differences;
 use crate::model::units::joined;
 use crate::model::{Cluster, Fix, Text, fix, own, shell};
 use crate::situation::remark::{Remark, RemarkLevel};
-use crate::wire::SortedMap;
 
 fn see_list() -> Fix {
     fix!["`", shell!["undo", "--list"], "`, or Z in the monitor, shows the undo of each change"]
@@ -23,7 +24,7 @@ pub struct UndoRequest {
     /// How many newer changes stay.
     pub(crate) skipped: usize,
     /// The sources of secrets, by `NAME` or `RESOURCE.NAME`. Any other secret is asked for.
-    pub(crate) sources: SortedMap<String, SecretSource>,
+    pub(crate) sources: BTreeMap<String, SecretSource>,
 }
 
 /// An undo whose change is selected, so that a refreshed preview is still about the same one.

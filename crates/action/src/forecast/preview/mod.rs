@@ -16,7 +16,6 @@ use crate::model::{
     SimulatedStep, Simulation, Skeleton, Text,
 };
 use crate::situation::Situation;
-use crate::wire::Orderable as _;
 
 pub use super::settle::interrupted;
 pub use crate::situation::change::{Owner, PreviewStep};
@@ -128,7 +127,7 @@ impl Preview {
     pub fn stays_down(&self, situation: Situation<'_>) -> Vec<ResourceId> {
         let (stopping, absent) = self.down(situation);
         let mut down = [stopping, absent].concat();
-        down.order();
+        down.sort();
         down
     }
 

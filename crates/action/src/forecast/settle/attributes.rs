@@ -1,6 +1,6 @@
 //! The promotion scores that agents set once they run: at once, and after a copy has caught up.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::copies::{Copies, CopyStanding};
 use super::rounds::set_score;
@@ -13,7 +13,6 @@ use crate::model::{NodeName, Placement, ResourceId, Role};
 use crate::situation::Situation;
 use crate::situation::change::PreviewStep;
 use crate::situation::command::native;
-use crate::wire::SortedMap;
 
 /// Stands for the promotion score of an unknown agent. It is so low that only a constraint moves the promoted role there.
 const LEAST_SCORE: &str = "1";
@@ -24,7 +23,7 @@ const PRIMARY_SCORE: &str = "1001";
 /// What the agents have set in the rounds so far.
 #[derive(Debug, Clone, Default)]
 pub(super) struct Attributes {
-    standings: SortedMap<PlacedPrimitive, CopyStanding>,
+    standings: BTreeMap<PlacedPrimitive, CopyStanding>,
     /// The instances of other agents that have started.
     started: BTreeSet<PlacedPrimitive>,
     /// Those of them that have joined a promoted instance, and may need time before they can take over.

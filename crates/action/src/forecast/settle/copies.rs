@@ -3,14 +3,13 @@
 //! The agent sets a promotion score at the end of its start, and again at each monitor. The state of a copy that runs is in the
 //! model; that of a stopped copy is only on its disk.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::{OldCopy, WaitingCopy};
 use crate::model::drbd::stranded::is_fenced_by_drbd;
 use crate::model::outage::stored::{DrbdFile, StoredCopy, StoredState};
 use crate::model::{DrbdName, NodeName, Relation, ReplicaSet, ResourceId, Task, VolumeCopy};
 use crate::situation::Situation;
-use crate::wire::SortedMap;
 
 /// The agent's default for `adjust_master_score`.
 const DEFAULT_SCORES: &str = "0 10 1000 10000";
@@ -49,7 +48,7 @@ pub(super) struct Copies<'a> {
     pub(super) primitive: &'a ResourceId,
     /// The nodes on which the agent runs after the transition.
     pub(super) running: BTreeSet<&'a NodeName>,
-    pub(super) disks: Option<&'a SortedMap<NodeName, StoredState>>,
+    pub(super) disks: Option<&'a BTreeMap<NodeName, StoredState>>,
     pub(super) situation: Situation<'a>,
 }
 
@@ -226,7 +225,7 @@ impl<'a> Copies<'a> {
     /// The nodes with a copy. If neither the files nor DRBD name them all, each member that is not banned counts.
     fn holders(&self) -> BTreeSet<&'a NodeName> {
         let situation = self.situation;
-        let files = self.disks.into_iter().flat_map(SortedMap::values).filter_map(|state| state.files.get(self.name));
+        let files = self.disks.into_iter().flat_map(BTreeMap::values).filter_map(|state| state.files.get(self.name));
         let in_files = files.map(|file| file.holders.iter().collect::<BTreeSet<_>>());
         let mut known = in_files.chain(self.replica().map(ReplicaSet::holders));
 

@@ -1,6 +1,6 @@
 //! The operations of a transition that must fail, by what is known of their agents. Of other agents hatui assumes success.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::transition::{PlacedPrimitive, Transition, nodes_of};
 use super::{FailingTask, ForecastInputs, ForeseenFailure};
@@ -9,7 +9,6 @@ use crate::model::chain::{AgentFault, Chains, DeviceHolder, Hazard, Holding, Lin
 use crate::model::drbd::openers::{Opener, OpenerKind};
 use crate::model::{Fix, NodeName, Placement, Problem, ResourceId, Text, argv, fix, own};
 use crate::situation::Situation;
-use crate::wire::SortedMap;
 
 /// One transition, with all that decides about its operations.
 pub(super) struct Operations<'a> {
@@ -130,7 +129,7 @@ impl Operations<'_> {
     }
 
     /// The primitives that may fail: they lose one of their paths, start without it, or are in a race.
-    pub(super) fn endangered(&self) -> SortedMap<ResourceId, Problem> {
+    pub(super) fn endangered(&self) -> BTreeMap<ResourceId, Problem> {
         let Transition { started, stopped, after, .. } = self.transition;
         let untied = self.chains.hazards.iter().filter_map(|hazard| {
             let Hazard::Untied { user, provider, .. } = hazard else { return None };
@@ -184,9 +183,9 @@ impl Operations<'_> {
     }
 
     /// The primitives that keep running while the stop of another one removes what both hold.
-    pub(super) fn deprived(&self) -> SortedMap<PlacedPrimitive, String> {
+    pub(super) fn deprived(&self) -> BTreeMap<PlacedPrimitive, String> {
         let Transition { stopped, after, .. } = self.transition;
-        let mut deprived = SortedMap::new();
+        let mut deprived = BTreeMap::new();
         for holding @ Holding { primitive, claim, .. } in &self.present.holdings {
             for node in nodes_of(stopped, primitive) {
                 let twins = self.present.twins(holding).map(|twin| PlacedPrimitive::new(twin, node));

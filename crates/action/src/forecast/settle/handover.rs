@@ -3,7 +3,7 @@
 //! An agent scores its promoted instance highest, so that the role stays where it is. With `remove_master_score_if_peer_primary`,
 //! DRBD's agent gives the other copies no score at all until the Primary is gone.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::Forecast;
 use super::rounds::{Round, delete_attribute, set_score};
@@ -13,7 +13,6 @@ use crate::model::copies::profiles::Election;
 use crate::model::{NodeName, ResourceId, Role, VolumeCopy};
 use crate::situation::change::PreviewStep;
 use crate::situation::{Situation, is_drbd};
-use crate::wire::SortedMap;
 
 /// A copy that could be promoted, and gets its score only when the primary is gone.
 pub(crate) struct WithheldScore<'a> {
@@ -117,7 +116,7 @@ pub(super) fn follow_repromotions(
             forecast.rivals.insert(instance.resource.clone(), nodes);
         }
 
-        let mut dependents = SortedMap::from([(found.root.id().clone(), instance)]);
+        let mut dependents = BTreeMap::from([(found.root.id().clone(), instance)]);
         situation.add_dependents(&mut dependents);
         let parts = dependents.keys().filter_map(|id| situation.find(id)).flat_map(|found| found.root.primitives());
         let mut running = parts.filter(|part| !part.on.is_empty() && part.id != instance.resource);

@@ -1,10 +1,9 @@
 //! The services that a plan of the scheduler interrupts.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::model::{Change, Item, NodeName, PacemakerStatus, Placement, ResourceId, ServicePart};
 use crate::situation::{Situation, is_drbd};
-use crate::wire::SortedMap;
 
 /// The services that these changes interrupt, each with its primitives. A service on a clone of DRBD stands for that
 /// clone too.
@@ -39,7 +38,7 @@ pub(crate) fn interrupted_services<'a>(
 
 /// Without the constraints, each service may be on it.
 fn carries_any(disk: &Item, services: &[&Item], situation: Situation<'_>) -> bool {
-    let mut dependents = SortedMap::from([(disk.id().clone(), disk)]);
+    let mut dependents = BTreeMap::from([(disk.id().clone(), disk)]);
     situation.add_dependents(&mut dependents);
     services.iter().any(|service| dependents.contains_key(service.id()) || situation.relations().is_none())
 }

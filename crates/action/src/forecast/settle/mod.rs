@@ -42,7 +42,7 @@ mod transition;
 
 use core::fmt;
 use core::time::Duration;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::returns::ReturnAnswer;
@@ -59,7 +59,6 @@ use crate::model::{
 };
 use crate::observe::OpenEnd;
 use crate::situation::Situation;
-use crate::wire::SortedMap;
 
 pub(crate) use attributes::score_after_resync;
 pub(super) use attributes::{full_scores, scores_at_return};
@@ -87,7 +86,7 @@ pub struct ForecastInputs {
     pub new_chains: Option<Chains>,
     pub openers: Openers,
     /// The disks of the nodes that could be read; `None`: not asked yet.
-    pub disks: Option<SortedMap<NodeName, StoredState>>,
+    pub disks: Option<BTreeMap<NodeName, StoredState>>,
     /// The DRBD resource whose copies the action connects.
     pub connected: Option<DrbdName>,
     /// The nodes that the action fences. They may hang, so nothing is read there.
@@ -116,16 +115,16 @@ pub struct Forecast {
     pub deferred: Option<Deferred>,
     pub failures: Vec<ForeseenFailure>,
     /// The primitives that may fail, each with the finding that says why.
-    pub endangered: SortedMap<ResourceId, Problem>,
+    pub endangered: BTreeMap<ResourceId, Problem>,
     pub fenced: BTreeSet<NodeName>,
     /// Whether the nodes that are left have no quorum.
     pub(crate) ends_quorum: bool,
     /// The primitives whose node is decided by timing, each with its candidates: instances that get their promotion scores at
     /// the same time, and what has run on a fenced Remote node.
-    pub(crate) rivals: SortedMap<ResourceId, BTreeSet<NodeName>>,
+    pub(crate) rivals: BTreeMap<ResourceId, BTreeSet<NodeName>>,
     pub old_copies: Vec<OldCopy>,
     /// The instances of other agents than DRBD's that are promoted, each with whether that is certain.
-    pub(crate) promoted: SortedMap<PlacedPrimitive, bool>,
+    pub(crate) promoted: BTreeMap<PlacedPrimitive, bool>,
     /// The instances of databases that are demoted or stopped on the way, and those that are started.
     pub(crate) left: BTreeSet<PlacedPrimitive>,
     pub(crate) started: BTreeSet<PlacedPrimitive>,
@@ -137,7 +136,7 @@ pub struct Forecast {
     /// The programs that an unmount kills, each as a sentence.
     pub(crate) killed_programs: BTreeSet<String>,
     /// The running primitives that lose what they hold to the stop of another one, each with a sentence.
-    pub(crate) deprived: SortedMap<PlacedPrimitive, String>,
+    pub(crate) deprived: BTreeMap<PlacedPrimitive, String>,
     /// The checks that lack their data, each as a sentence.
     pub(crate) unchecked: BTreeSet<String>,
     /// What is taken for granted, because it cannot be read. Each is a sentence.

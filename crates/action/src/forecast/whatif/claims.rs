@@ -1,12 +1,13 @@
 //! The claims behind an answer. Its outlook is their released face.
 
+use std::collections::BTreeMap;
+
 use super::{AnswerReason, Outlook, Question};
 use crate::model::claim::ClaimCondition::{Copies, Equipment, Failover, Nodes, Services};
 use crate::model::claim::{Claim, ClaimCondition, ClaimEvidence, ClaimKind, ClaimStanding, ClaimWord};
 use crate::model::{ResourceId, Takeover, Takeovers};
 use crate::situation::Situation;
 use crate::situation::gaps::{ClusterGaps, GapKind};
-use crate::wire::SortedMap;
 
 /// The reasons of an answer while they are collected. Each is evidence for a condition.
 #[derive(Debug, Default)]
@@ -42,13 +43,13 @@ pub struct AnswerClaims {
     /// What becomes of each service, if the question is about lost nodes.
     pub(super) takeovers: Takeovers,
     /// What the databases show, for each service that is one or depends on one.
-    pub(super) data: SortedMap<ResourceId, Vec<ClaimEvidence>>,
+    pub(super) data: BTreeMap<ResourceId, Vec<ClaimEvidence>>,
 }
 
 impl AnswerClaims {
     /// Without evidence.
     pub fn none(question: &Question) -> Self {
-        Self { question: question.clone(), evidence: Vec::new(), takeovers: Takeovers::new(), data: SortedMap::new() }
+        Self { question: question.clone(), evidence: Vec::new(), takeovers: Takeovers::new(), data: BTreeMap::new() }
     }
 
     /// The claim of the whole answer. A person who reboots a node tolerates the present gaps, so they are only named.

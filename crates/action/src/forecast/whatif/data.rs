@@ -1,5 +1,7 @@
 //! The copies that remain when nodes are lost. The scheduler does not consider them.
 
+use std::collections::BTreeMap;
+
 use super::super::preview::losses::effect_remark;
 use super::claims::Grounds;
 use super::{AnswerReason, Outlook, Question};
@@ -13,7 +15,6 @@ use crate::situation::drbd_quorum::{Departure, LeavingCopies};
 use crate::situation::operands::list;
 use crate::situation::remark::RemarkLevel;
 use crate::situation::{Situation, is_drbd, progress_suffix};
-use crate::wire::SortedMap;
 
 /// The reasons from the copies if these nodes are lost.
 pub(crate) fn reasons_without(situation: Situation<'_>, lost: &[NodeName], departure: Departure) -> Vec<AnswerReason> {
@@ -43,8 +44,8 @@ pub(super) fn evidence_by_service(
     question: &Question,
     forecast: &Forecast,
     situation: Situation<'_>,
-) -> SortedMap<ResourceId, Vec<ClaimEvidence>> {
-    let mut all: SortedMap<ResourceId, Vec<ClaimEvidence>> = SortedMap::new();
+) -> BTreeMap<ResourceId, Vec<ClaimEvidence>> {
+    let mut all: BTreeMap<ResourceId, Vec<ClaimEvidence>> = BTreeMap::new();
     for set in &situation.cluster.databases.sets {
         let moves = match question {
             Question::ResourceFails(id, node) if id.without_instance() == set.name.as_str() => {
@@ -54,7 +55,7 @@ pub(super) fn evidence_by_service(
             Question::NodesDown(lost) => moves_without(set, lost, Departure::Loss, situation),
             Question::Reboot(_) => moves_without(set, question.lost(), Departure::Stop, situation),
         };
-        let mut own = SortedMap::from([(set.service.clone(), situation.cluster.data_evidence(set, &moves))]);
+        let mut own = BTreeMap::from([(set.service.clone(), situation.cluster.data_evidence(set, &moves))]);
         situation.add_dependents(&mut own);
         for (service, evidence) in own {
             all.entry(service).or_default().extend(evidence);

@@ -1,8 +1,9 @@
 //! Guest nodes in a what-if question: they are lost with their hosts.
 
+use std::collections::BTreeMap;
+
 use crate::model::{NodeKind, NodeName, Placement, ResourceId};
 use crate::situation::Situation;
-use crate::wire::SortedMap;
 
 /// The interval at which Pacemaker monitors the connection to a guest node, without any configuration.
 pub(super) const CONNECTION_MONITOR_MS: u128 = 30_000;
@@ -28,7 +29,7 @@ pub(super) fn with_guests(situation: Situation<'_>, lost: &[NodeName]) -> Vec<No
 /// `crm_simulate` still shows its resources after it was fenced.
 pub(super) fn on_hosts(situation: Situation<'_>, mut placements: Placement) -> Placement {
     let Some(status) = situation.status() else { return placements };
-    let mut places = SortedMap::new();
+    let mut places = BTreeMap::new();
     for member in &status.members {
         let NodeKind::Guest(resource) = &member.kind else { continue };
         let host = placements.get(resource).and_then(|on| on.first()).map(|(host, _)| host.clone());

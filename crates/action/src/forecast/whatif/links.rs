@@ -1,13 +1,11 @@
 //! The loss of a Corosync link, answered from the model: the scheduler does not consider links.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::{AnswerReason, Assessment, Outlook, Question, takeover, votes};
 use crate::model::{LinkState, NodeName, Remedy, fix, shell};
 use crate::situation::Situation;
 use crate::situation::operands::list;
-use crate::wire::Orderable as _;
-use crate::wire::SortedMap;
 
 /// The answer for a link that is down between all nodes.
 pub(super) fn answer(number: u32, situation: Situation<'_>) -> Assessment {
@@ -17,7 +15,7 @@ pub(super) fn answer(number: u32, situation: Situation<'_>) -> Assessment {
         let message = "Corosync links unknown";
         return Assessment::of_link(question, situation, vec![AnswerReason::new(Outlook::Unknown, message)]);
     }
-    let mut left: SortedMap<(&NodeName, &NodeName), Vec<u32>> = SortedMap::new();
+    let mut left: BTreeMap<(&NodeName, &NodeName), Vec<u32>> = BTreeMap::new();
     for row in rows {
         let connected = left.entry((&row.a, &row.b)).or_default();
         if row.number != number && row.state() == Some(&LinkState::Connected) {
@@ -67,7 +65,7 @@ fn connected_groups(nodes: &BTreeSet<&NodeName>, joined: &[(&NodeName, &NodeName
         parts = without;
         parts.push(with.into_iter().flatten().collect());
     }
-    parts.order();
+    parts.sort();
     parts.into_iter().map(|part| part.into_iter().cloned().collect()).collect()
 }
 

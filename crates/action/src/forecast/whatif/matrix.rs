@@ -1,6 +1,7 @@
 //! A list of what-if questions, asked one at a time: a state machine without I/O.
 
 use std::borrow::Cow;
+use std::collections::BTreeMap;
 
 use super::super::preview::PreviewStep;
 use super::reasons::pending_changes;
@@ -10,7 +11,6 @@ use crate::model::drbd::openers::Openers;
 use crate::model::{CibVersion, NodeName, NodeState, PreviewOutput, Skeleton, Text};
 use crate::observe::skeleton_of;
 use crate::situation::Situation;
-use crate::wire::SortedMap;
 
 /// A question and its answer.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -22,7 +22,7 @@ pub struct MatrixRow {
 }
 
 impl MatrixRow {
-    fn take(&mut self, assessment: Assessment, all: &mut SortedMap<Question, AnswerClaims>) {
+    fn take(&mut self, assessment: Assessment, all: &mut BTreeMap<Question, AnswerClaims>) {
         self.answer = Some(assessment.answer);
         all.insert(self.question.clone(), assessment.claims);
     }
@@ -41,7 +41,7 @@ enum PendingQuestion {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Matrix {
     rows: Vec<MatrixRow>,
-    claims: SortedMap<Question, AnswerClaims>,
+    claims: BTreeMap<Question, AnswerClaims>,
     pending: Option<PendingQuestion>,
     /// The answer about a reboot that still lacks the return of its node.
     held: Option<Box<Assessment>>,
@@ -62,7 +62,7 @@ impl Matrix {
     pub fn new(questions: Vec<Question>) -> Self {
         Self {
             rows: questions.into_iter().map(|question| MatrixRow { question, answer: None }).collect(),
-            claims: SortedMap::new(),
+            claims: BTreeMap::new(),
             pending: None,
             held: None,
             skeleton: None,

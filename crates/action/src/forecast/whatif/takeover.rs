@@ -5,7 +5,7 @@
 //! down for this cause, or it is not checked. DRBD's handlers count too. `why/exclusion.rs` follows the scores to the
 //! first cause. The check of the next failover, what-if, safe to reboot and `adopt` all use this code.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::super::preview::drbd_risks::promotions;
 use super::super::preview::losses::{loss_remark, lost_writes};
@@ -28,8 +28,6 @@ use crate::model::{
 use crate::situation::Situation;
 use crate::situation::drbd_quorum::LeavingCopies;
 use crate::situation::remark::RemarkLevel;
-use crate::wire::Orderable as _;
-use crate::wire::SortedMap;
 
 /// The loss of nodes, with its simulation.
 pub(super) struct SimulatedLoss<'a> {
@@ -48,7 +46,7 @@ struct Successor<'a> {
 }
 
 /// Obstacles by top-level resource.
-type Blocked = SortedMap<ResourceId, FailoverObstacle>;
+type Blocked = BTreeMap<ResourceId, FailoverObstacle>;
 
 fn obstacle(kind: ObstacleKind, description: impl Into<Text>, fix: Option<Fix>) -> FailoverObstacle {
     FailoverObstacle { kind, description: description.into(), fix, disabled: None, failing: None }
@@ -234,7 +232,7 @@ impl SimulatedLoss<'_> {
     }
 
     /// The copy that each database goes on with, by its clone. A reboot loses no commit, and so needs no election.
-    fn successors(&self) -> SortedMap<ResourceId, Successor<'_>> {
+    fn successors(&self) -> BTreeMap<ResourceId, Successor<'_>> {
         let sets = self.situation.cluster.databases.sets.iter().filter(|set| set.profile.election != Election::All);
         let successors = sets.filter_map(|set| {
             let chosen = set.copies.iter().find(|copy| self.is_chosen(set, &copy.node))?;
@@ -394,7 +392,7 @@ impl SimulatedLoss<'_> {
         let is_intended = |reason: Option<&Reason>| reason.is_some_and(|reason| exclusions.is_intended(reason));
         let mut unintended: Vec<_> = reasons.into_iter().filter(|(_, reason)| !is_intended(reason.as_ref())).collect();
         // A node that is only offline is the weakest cause.
-        unintended.order_by_key(|(_, reason)| reason.as_ref().map_or(2, |reason| u8::from(is_node_state(reason))));
+        unintended.sort_by_key(|(_, reason)| reason.as_ref().map_or(2, |reason| u8::from(is_node_state(reason))));
         let Some((node, reason)) = unintended.into_iter().next() else { return Takeover::Confined };
         // An agent offers an instance for promotion only once it runs.
         let is_new = |reason: &Reason| {

@@ -3,6 +3,7 @@
 use core::fmt;
 use core::ops::RangeInclusive;
 use core::time::Duration;
+use std::collections::BTreeMap;
 
 use super::{Answer, Question, ResourceOutcome, ServiceOutcome};
 use crate::model::units::{joined, span};
@@ -10,7 +11,6 @@ use crate::model::{Change, ChangeKind, DrbdName, Item, NodeName, ResourceId, Rol
 use crate::observe::skeleton_of;
 use crate::situation::delays::{consensus, fence_delay, setting_value, token};
 use crate::situation::{Situation, is_drbd};
-use crate::wire::SortedMap;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FailoverTime {
@@ -256,7 +256,7 @@ pub(super) fn paused_volumes<'a>(lost: &[NodeName], situation: Situation<'a>) ->
 
 fn paused_services(answer: &Answer, node: &NodeName, situation: Situation<'_>) -> Vec<ResourceId> {
     let volumes = paused_volumes(core::slice::from_ref(node), situation);
-    let mut users = SortedMap::new();
+    let mut users = BTreeMap::new();
     for part in situation.primitives().filter(|part| is_drbd(part)) {
         let volume = situation.replica_of(part).map(|replica| &replica.name).filter(|name| volumes.contains(name));
         users.extend(situation.find(&part.id).map(|found| found.root.id().clone()).zip(volume));

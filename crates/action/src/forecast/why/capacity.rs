@@ -1,11 +1,10 @@
 //! Utilization: whether a node has room for a resource.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::cause::{Cause, Reason, reason};
 use super::context::WhyContext;
 use crate::model::{Item, NodeName, PlacementRules, ResourceId, Score, Utilization};
-use crate::wire::SortedMap;
 
 impl WhyContext<'_> {
     /// The first attribute of which the others leave too little: for the resource, or else together with its followers.
@@ -18,7 +17,7 @@ impl WhyContext<'_> {
     }
 
     fn with_followers<'i>(&'i self, root: &'i Item) -> Vec<&'i Item> {
-        let mut all = SortedMap::new();
+        let mut all = BTreeMap::new();
         let mut open = vec![root];
         while let Some(next) = open.pop() {
             if all.insert(next.id(), next).is_none() {
@@ -48,8 +47,8 @@ impl WhyContext<'_> {
         })
     }
 
-    fn use_by_node(&self, rules: &PlacementRules) -> SortedMap<NodeName, Utilization> {
-        let mut used: SortedMap<NodeName, Utilization> = SortedMap::new();
+    fn use_by_node(&self, rules: &PlacementRules) -> BTreeMap<NodeName, Utilization> {
+        let mut used: BTreeMap<NodeName, Utilization> = BTreeMap::new();
         for (id, amounts) in &rules.needs {
             for (node, _) in self.placements(id) {
                 add(used.entry(node.clone()).or_default(), amounts);

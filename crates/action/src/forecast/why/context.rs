@@ -1,7 +1,7 @@
 //! The data in which the reasons are searched: the status, the configuration and the scheduler's result.
 
 use core::cell::{OnceCell, RefCell};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use super::answer::NodeAnswer;
@@ -11,7 +11,6 @@ use crate::model::{
     Role, Score, SimulatedStatus, Stamped, TransitionGraph, Utilization,
 };
 use crate::situation::Situation;
-use crate::wire::SortedMap;
 
 pub(super) struct WhyContext<'a> {
     pub(super) situation: Situation<'a>,
@@ -20,14 +19,14 @@ pub(super) struct WhyContext<'a> {
     pub(super) index: ResourceIndex<'a>,
     pub(super) locations: Option<&'a Stamped<Vec<Location>>>,
     /// What the resources use on each node after the simulation.
-    pub(super) used: OnceCell<SortedMap<NodeName, Utilization>>,
+    pub(super) used: OnceCell<BTreeMap<NodeName, Utilization>>,
     pub(super) stranded: Vec<StrandedVolume>,
-    scores: Option<SortedMap<&'a str, Vec<&'a NodeScore>>>,
-    blocked: SortedMap<&'a str, Vec<&'a Change>>,
+    scores: Option<BTreeMap<&'a str, Vec<&'a NodeScore>>>,
+    blocked: BTreeMap<&'a str, Vec<&'a Change>>,
     /// The placements of all resources after the simulation; if unknown, the current ones.
     after: Placement,
     /// Many chains pass through the same resource.
-    answers: RefCell<SortedMap<ResourceId, SortedMap<NodeName, Rc<NodeAnswer>>>>,
+    answers: RefCell<BTreeMap<ResourceId, BTreeMap<NodeName, Rc<NodeAnswer>>>>,
 }
 
 impl<'a> WhyContext<'a> {
@@ -145,8 +144,8 @@ impl<'a> WhyContext<'a> {
     }
 }
 
-fn by_resource<'a, T>(all: impl Iterator<Item = &'a T>, id: fn(&T) -> &ResourceId) -> SortedMap<&'a str, Vec<&'a T>> {
-    let mut sorted: SortedMap<&str, Vec<&T>> = SortedMap::new();
+fn by_resource<'a, T>(all: impl Iterator<Item = &'a T>, id: fn(&T) -> &ResourceId) -> BTreeMap<&'a str, Vec<&'a T>> {
+    let mut sorted: BTreeMap<&str, Vec<&T>> = BTreeMap::new();
     for entry in all {
         sorted.entry(id(entry).as_str()).or_default().push(entry);
     }

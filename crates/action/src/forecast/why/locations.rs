@@ -5,7 +5,6 @@ use super::context::WhyContext;
 use crate::model::cib::{NodeAttributes, RuleInputs};
 use crate::model::pacemaker::locations::LocationScore;
 use crate::model::{Ban, Item, LeftoverKind, LocationRule, NodeName, ResourceId, Score, Text};
-use crate::wire::Orderable as _;
 
 /// The score of a location constraint, with the resource that it names.
 struct LocatedScore {
@@ -76,7 +75,7 @@ impl WhyContext<'_> {
         };
         let ids = top.resources().map(|resource| ResourceId::new(resource.id()));
         let mut named: Vec<_> = ids.filter(|id| rules.located.0.contains_key(id)).collect();
-        named.order_by_key(|other| other != id);
+        named.sort_by_key(|other| other != id);
         let mut all = Vec::new();
         for resource in named {
             let scores = cluster.location_scores(&resource, node, self.situation.now);

@@ -6,7 +6,6 @@ use super::cause::{Cause, Reason, reason};
 use super::context::WhyContext;
 use super::guests::is_bundled;
 use crate::model::{Item, NodeName, Primitive, ResourceId, Restriction, Role, Score};
-use crate::wire::Orderable as _;
 
 impl WhyContext<'_> {
     /// Of a bundle, only the service has roles.
@@ -58,7 +57,7 @@ impl WhyContext<'_> {
         if found.is_empty() && self.has_scores() {
             found.push(self.blocked_change(id, node).unwrap_or_else(|| reason(id, Cause::Unexplained(here))));
         }
-        found.order_by_key(|reason| reason.cause.rank());
+        found.sort_by_key(|reason| reason.cause.rank());
         found
     }
 

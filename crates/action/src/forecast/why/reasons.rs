@@ -6,7 +6,6 @@ use super::cause::{Cause, Reason, reason};
 use super::context::WhyContext;
 use crate::model::cib::is_true;
 use crate::model::{Item, NodeKind, NodeName, NodeState, ResourceId, Score, Text};
-use crate::wire::Orderable as _;
 
 impl WhyContext<'_> {
     /// Why a primitive is not placed on a node, most important first. Never empty if there are scores.
@@ -40,7 +39,7 @@ impl WhyContext<'_> {
             found.push(reason(id, Cause::Unexplained(score)));
         }
         found.extend(self.mistake_behind(root, &found));
-        found.order_by_key(|reason| reason.cause.rank());
+        found.sort_by_key(|reason| reason.cause.rank());
         found.dedup();
         found
     }

@@ -7,7 +7,6 @@ use super::cause::{Cause, Reason, reason};
 use super::context::WhyContext;
 use crate::model::findings::{UNFENCE, Unfencing};
 use crate::model::{Item, NodeName, ResourceId, Role, SimulatedStep};
-use crate::wire::Orderable as _;
 
 impl WhyContext<'_> {
     /// The fencings first, then the operations that run already, then those that are planned.
@@ -22,7 +21,7 @@ impl WhyContext<'_> {
         if place.standing == PlacementStatus::Starts {
             causes.extend(self.running_operations(root));
         }
-        causes.order_by_key(Cause::rank);
+        causes.sort_by_key(Cause::rank);
         causes.into_iter().map(|cause| reason(id, cause)).collect()
     }
 

@@ -17,7 +17,7 @@ use crate::sequence::downtimes::{self, RunDowntime};
 use crate::situation::Situation;
 use crate::situation::delays::device_delay;
 use crate::situation::operands::list;
-use crate::wire::{Orderable as _, Stamp};
+use crate::wire::Stamp;
 
 /// A client that notices nothing of a downtime this long is not using the service.
 const NOTICEABLE: Duration = Duration::from_secs(3);
@@ -121,7 +121,7 @@ fn phases(marks: &[&PhaseMark], service: &Item, began: Stamp) -> Vec<(OutagePhas
         (OutagePhase::Started, back.filter(|_| !service.is_promotable())),
     ];
     let mut phases: Vec<_> = all.into_iter().filter_map(|(phase, at)| Some((phase, at?.since(began)))).collect();
-    phases.order_by_key(|(_, after)| *after);
+    phases.sort_by_key(|(_, after)| *after);
     phases
 }
 

@@ -21,7 +21,7 @@ use crate::sequence::rolling::in_turn;
 use crate::sequence::surprise::Surprise;
 use crate::situation::Situation;
 use crate::situation::gaps::{ClusterGap, ClusterGaps, GapKind, GapTolerance, NotWhole, WholeCluster};
-use crate::wire::{Orderable as _, Stamp};
+use crate::wire::Stamp;
 
 /// For this time, the survey of the preview also serves the first fault.
 const SURVEY_LIFE: Duration = Duration::from_secs(20);
@@ -124,7 +124,7 @@ pub struct Drill {
 impl Drill {
     pub fn new(faults: &[DrillFault], terms: DrillTerms, mark: RunMark, situation: Situation<'_>) -> Self {
         let mut nodes = in_turn(situation, &[]);
-        nodes.order();
+        nodes.sort();
         Self {
             course: DrillCourse::new(nodes, situation.now),
             remaining: faults.iter().copied().collect(),

@@ -2,14 +2,14 @@
 
 use core::net::SocketAddr;
 use core::time::Duration;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::measured::Measurements;
 use crate::forecast::returns::ReturnAnswer;
 use crate::forecast::whatif::{Matrix, Outlook};
 use crate::model::own_host::{OwnHost, OwnHostLoss, Removal};
 use crate::model::{Cluster, DrbdName, NodeName, ResourceId};
-use crate::wire::{Argv, SortedMap};
+use crate::wire::Argv;
 
 /// A call of `node.sh`.
 pub fn node_call(verb: &str, arguments: impl IntoIterator<Item = String>) -> Argv {
@@ -25,7 +25,7 @@ pub struct DrillSurvey {
     pub passive: NodeName,
     /// The passive node that a shutdown is for; `None`: the drill has none.
     pub resting: Option<NodeName>,
-    pub machines: SortedMap<NodeName, MachineSurvey>,
+    pub machines: BTreeMap<NodeName, MachineSurvey>,
     pub answers: Matrix,
     /// The switch of the resting node, or else of the active one, or why that is not possible.
     pub switch: Result<PowerSwitch, String>,
@@ -33,7 +33,7 @@ pub struct DrillSurvey {
     pub moved_too: Result<Vec<ResourceId>, String>,
     pub own_host: OwnHost,
     /// What the return of the active and of the passive node would interrupt, or why that is unknown.
-    pub returns: SortedMap<NodeName, ReturnAnswer>,
+    pub returns: BTreeMap<NodeName, ReturnAnswer>,
     pub measured: Measurements,
     /// Whether an earlier fault of the drill will show how long the fence devices take.
     pub will_time_devices: bool,

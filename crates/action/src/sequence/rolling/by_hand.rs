@@ -10,7 +10,6 @@ use crate::forecast::whatif::{Answer, Outlook};
 use crate::model::{Item, NodeName, NodeState};
 use crate::situation::gaps::{ClusterGaps, SlowAnswer};
 use crate::situation::{Situation, Switch};
-use crate::wire::Orderable as _;
 
 /// A node of the sequence.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -280,6 +279,6 @@ pub fn in_turn(situation: Situation<'_>, marked: &[NodeName]) -> Vec<NodeName> {
     let active: Vec<NodeName> = roots.filter_map(serving).filter(|nodes| nodes.len() == 1).flatten().collect();
     let is_wanted = |node: &&NodeName| situation.is_member(node) && (marked.is_empty() || marked.contains(node));
     let mut nodes: Vec<NodeName> = situation.nodes().into_iter().filter(is_wanted).cloned().collect();
-    nodes.order_by_key(|node| (active.iter().filter(|own| *own == node).count(), Some(node) == dc, node.clone()));
+    nodes.sort_by_key(|node| (active.iter().filter(|own| *own == node).count(), Some(node) == dc, node.clone()));
     nodes
 }

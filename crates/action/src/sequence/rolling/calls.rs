@@ -1,6 +1,7 @@
 //! The calls of the program on the nodes. They are repeated until a node answers.
 
 use core::time::Duration;
+use std::collections::BTreeMap;
 
 use super::record::{CommandState, NodeCall, NodeStage, OUTPUT_FILE, RollingRecord};
 use super::run::{Patching, RollingOrder};
@@ -8,7 +9,7 @@ use crate::model::units::size;
 use crate::model::{NodeName, Text};
 use crate::sequence::surprise::Surprise;
 use crate::situation::Situation;
-use crate::wire::{Exit, SortedMap, Stamp};
+use crate::wire::{Exit, Stamp};
 
 /// The least time between two equal calls.
 const PAUSE: Duration = Duration::from_secs(1);
@@ -24,7 +25,7 @@ const LAST_LINES: usize = 10;
 
 #[derive(Debug, Default)]
 pub(super) struct Calls {
-    by_node: SortedMap<NodeName, NodeCalls>,
+    by_node: BTreeMap<NodeName, NodeCalls>,
 }
 
 #[derive(Debug, Default)]

@@ -24,7 +24,7 @@ use crate::situation::gaps::{self, ClusterGap, ClusterGaps, GapKind, NotWhole};
 use crate::situation::operands::StackTask;
 use crate::situation::remark::Remark;
 use crate::situation::{RemarkLevel, Situation, Switch};
-use crate::wire::{Orderable as _, Stamp};
+use crate::wire::Stamp;
 
 /// How long a node may be silent before the run.
 const PATIENCE: Duration = Duration::from_secs(30);
@@ -324,7 +324,7 @@ impl Patching {
         let away =
             self.records.iter().filter(|(_, record)| record.stage.is_open() && record.command != CommandState::Running);
         let mut nodes: Vec<NodeName> = away.map(|(node, _)| node).chain(self.open_node()).cloned().collect();
-        nodes.order();
+        nodes.sort();
         nodes.dedup();
         nodes
     }

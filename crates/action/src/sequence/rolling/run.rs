@@ -4,7 +4,7 @@
 //! Each step reads from the node's record and from the cluster whether it is due, so a resumed run simply begins again.
 
 use core::time::Duration;
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 
 use super::calls::Calls;
 use super::order::{Continuation, PatchOrder};
@@ -29,7 +29,7 @@ use crate::sequence::surprise::Surprise;
 use crate::situation::Situation;
 use crate::situation::gaps::{ClusterGap, WholeCluster};
 use crate::situation::remark::Remark;
-use crate::wire::{Argv, NodeKey, SortedMap, Stamp};
+use crate::wire::{Argv, NodeKey, Stamp};
 
 /// The number of lines that the log keeps.
 const LOG_LENGTH: usize = 2000;
@@ -80,8 +80,8 @@ pub struct Patching {
     /// When the phase or its step began.
     pub(super) since: Stamp,
     pub confirmed_at: Option<Stamp>,
-    pub records: SortedMap<NodeName, RollingRecord>,
-    pub turns: SortedMap<NodeName, NodeTurn>,
+    pub records: BTreeMap<NodeName, RollingRecord>,
+    pub turns: BTreeMap<NodeName, NodeTurn>,
     pub(super) calls: Calls,
     pub mark: MarkKeeper,
     pub(super) orders: Vec<RollingOrder>,
@@ -95,7 +95,7 @@ pub struct Patching {
     /// The last evidence that the cluster was whole.
     pub(super) whole: Option<WholeCluster>,
     /// Whether clients notice the turn of each node, if no service moves.
-    pub(super) undisturbed: SortedMap<NodeName, Claim>,
+    pub(super) undisturbed: BTreeMap<NodeName, Claim>,
     pub course: RunCourse,
     /// Why this resume only brings its node back, as its preview has said.
     pub(super) obstacle: Option<Surprise>,
@@ -216,8 +216,8 @@ impl Patching {
             phase: PatchPhase::Reading,
             since: now,
             confirmed_at: None,
-            records: SortedMap::new(),
-            turns: SortedMap::new(),
+            records: BTreeMap::new(),
+            turns: BTreeMap::new(),
             calls: Calls::default(),
             orders: Vec::new(),
             itinerary: None,
@@ -225,7 +225,7 @@ impl Patching {
             listed: Vec::new(),
             remaining_gaps: Vec::new(),
             whole: None,
-            undisturbed: SortedMap::new(),
+            undisturbed: BTreeMap::new(),
             course: RunCourse::Forward,
             obstacle: None,
             state: StepState::NEW,

@@ -22,7 +22,7 @@ use crate::situation::gaps::{self, ClusterGap, ClusterGaps, GapKind, NotWhole, W
 use crate::situation::operands::StackTask;
 use crate::situation::remark::Remark;
 use crate::situation::{RemarkLevel, Situation, Switch};
-use crate::wire::{Orderable as _, Stamp};
+use crate::wire::Stamp;
 
 /// How long a node may be silent, and how long a reboot may take.
 const PATIENCE: Duration = Duration::from_mins(20);
@@ -146,7 +146,7 @@ impl Patching {
         }
         // In one order for all operators, so that the second one fails at the first node.
         let mut nodes = self.run.order.nodes.clone();
-        nodes.order();
+        nodes.sort();
         let mut stored = self.run.clone();
         stored.order.continuation = Continuation::New;
         stored.order.reboot = Some(stored.order.reboot_policy());

@@ -1,6 +1,6 @@
 //! `crm configure`.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::constraints::constraint;
 use super::resources::{operation, position, promotable_meta};
@@ -12,7 +12,6 @@ use crate::edit::apply::{
 };
 use crate::model::Score;
 use crate::model::cib::is_true;
-use crate::wire::SortedMap;
 
 pub(super) fn primitive(operands: &mut Operands<'_>) -> ParsedEdits {
     let id = operands.name("ID")?;
@@ -275,7 +274,7 @@ pub(super) fn defined_before_use(commands: Vec<EditCommand>) -> Vec<EditCommand>
     let mut is_placed = vec![false; commands.len()];
     let numbers: Vec<_> = (0..commands.len()).collect();
     for run in numbers.chunk_by(|one, next| is_definition(&commands[*one]) && is_definition(&commands[*next])) {
-        let defined: SortedMap<_, _> =
+        let defined: BTreeMap<_, _> =
             run.iter().rev().filter_map(|at| Some((defined_id(&commands[*at])?, *at))).collect();
         let mut stack: Vec<_> = run.iter().rev().copied().collect();
         let mut is_expanded = BTreeSet::new();

@@ -1,5 +1,7 @@
 //! A file of commands or a pasted block, which is one change.
 
+use std::collections::BTreeMap;
+
 use super::passed::{PassReason, PassedLines};
 use super::programs::{is_beside_changes, is_subject, is_tool, only_shows, without_sudo};
 use super::tokens::ShellCommand;
@@ -10,8 +12,6 @@ use crate::edit::apply::{ConfigEdit, EditCommand};
 use crate::edit::prepare::is_maintenance_setting;
 use crate::model::Text;
 use crate::model::units::joined;
-use crate::wire::Orderable as _;
-use crate::wire::SortedMap;
 
 /// The most commands in one change. The time of `cibadmin --patch` grows with their square.
 const MOST_COMMANDS: usize = 2000;
@@ -24,7 +24,7 @@ const MOST_CAUSES: usize = 5;
 pub(super) struct CommandFile {
     commands: Vec<EditCommand>,
     /// The commands for a copy of the CIB, by its name, until it is pushed.
-    copies: SortedMap<String, Vec<EditCommand>>,
+    copies: BTreeMap<String, Vec<EditCommand>>,
     /// The copy that crmsh has been told to use.
     shadow: Option<String>,
     pub(super) passed: PassedLines,
@@ -76,7 +76,7 @@ fn with_plain_line_ends(text: &str) -> String {
 
 /// A warning if one line begins a maintenance and a later one ends it. It would protect nothing.
 fn maintenance_bracket(commands: &[EditCommand]) -> Option<ConfigEdit> {
-    let mut earlier = SortedMap::new();
+    let mut earlier = BTreeMap::new();
     for command in commands {
         for edit in &command.edits {
             let ConfigEdit::Set { target, values } = edit else { continue };
@@ -96,7 +96,7 @@ fn maintenance_bracket(commands: &[EditCommand]) -> Option<ConfigEdit> {
 }
 
 fn refusal(mut refused: Vec<RefusedLine>) -> String {
-    refused.order_by_key(|one| one.line);
+    refused.sort_by_key(|one| one.line);
     let causes = refused.iter().take(MOST_CAUSES).map(|RefusedLine { line, cause }| format!("line {line}: {cause}"));
     let more = refused.get(MOST_CAUSES..).filter(|more| !more.is_empty());
     joined(causes.chain(more.map(|more| format!("{} more from line {} on", more.len(), more[0].line))), "; ")

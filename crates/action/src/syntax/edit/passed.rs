@@ -1,12 +1,11 @@
 //! The lines that make no change, as the preview lists them.
 
 use core::ops::Range;
+use std::collections::BTreeMap;
 
 use crate::edit::apply::ConfigEdit;
 use crate::model::Text;
 use crate::model::units::joined;
-use crate::wire::Orderable as _;
-use crate::wire::SortedMap;
 
 /// Why a line is skipped.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -49,7 +48,7 @@ struct PassedRun {
 }
 
 #[derive(Default)]
-pub(super) struct PassedLines(SortedMap<PassReason, Vec<PassedRun>>);
+pub(super) struct PassedLines(BTreeMap<PassReason, Vec<PassedRun>>);
 
 impl PassedLines {
     pub(super) fn add(&mut self, reason: PassReason, lines: Range<usize>, name: &str) {
@@ -64,7 +63,7 @@ impl PassedLines {
     /// One remark for each reason.
     pub(super) fn into_edits(self) -> impl Iterator<Item = ConfigEdit> {
         self.0.into_iter().map(|(reason, mut runs)| {
-            runs.order_by_key(|run| run.lines.start);
+            runs.sort_by_key(|run| run.lines.start);
             let noun = if matches!(&runs[..], [only] if only.lines.len() == 1) { "line" } else { "lines" };
             let all = joined(runs.iter().map(PassedRun::description), ", ");
             ConfigEdit::PassOver { text: format!("skipped, {}: {noun} {all}", reason.label()), fix: reason.fix() }

@@ -1,6 +1,7 @@
 //! The lines of a script, a guide or a terminal: which are commands, and of which program.
 
 use core::ops::Range;
+use std::collections::BTreeMap;
 
 use super::file::{CommandEffect, CommandFile, in_level, is_change};
 use super::passed::PassReason;
@@ -8,7 +9,6 @@ use super::programs::{self, begins_with_crm, is_known_program, is_subject, is_to
 use super::prompts::{Prompt, begins_with_tool, without_second_prompt};
 use super::tokens::{ContinuedLine, LineReader, ShellCommand, ShellInput, Tokenizer, unescaped};
 use super::{LiteralSecrets, Operands, Parsed};
-use crate::wire::SortedMap;
 
 /// How the ambiguous lines of a text are read.
 #[derive(Clone, Copy)]
@@ -60,7 +60,7 @@ pub(super) struct Transcript {
     /// The level of crmsh, which is empty at its top; `None`: the lines are those of a shell.
     level: Option<String>,
     /// The here-documents that were written to a file, by its name, until crmsh reads it.
-    written: SortedMap<String, HereDocument>,
+    written: BTreeMap<String, HereDocument>,
     /// The line of the `exit` that has ended the script.
     exit: Option<usize>,
     /// Whether the last command lacked the name of its tool, as in a file for crmsh.
@@ -122,7 +122,7 @@ impl Transcript {
             refused: Vec::new(),
             unprompted: Unprompted::Command,
             level: None,
-            written: SortedMap::new(),
+            written: BTreeMap::new(),
             exit: None,
             is_bare: false,
         };

@@ -4,13 +4,12 @@ use core::cmp::Reverse;
 
 use crate::app::App;
 use crate::session::DurationRecord;
-use crate::wire::Orderable as _;
 
 impl App {
     /// The durations in this cluster, newest first: of this and earlier sessions, and of the history once that is read.
     pub fn times(&self) -> impl Iterator<Item = &DurationRecord> {
         let mut times: Vec<_> = self.unsorted_times().collect();
-        times.order_by_key(|time| Reverse(time.at));
+        times.sort_by_key(|time| Reverse(time.at));
         times.into_iter()
     }
 

@@ -9,7 +9,6 @@ mod planned;
 use super::App;
 use super::command::Command;
 use crate::action::intent::Intent;
-use crate::wire::Orderable as _;
 pub(super) use planned::PlannedActions;
 
 /// The number of actions of one key that are planned. A node can have hundreds of clones to promote.
@@ -87,7 +86,7 @@ impl App {
         let mut intents: Vec<Intent> = self.offers_of(command).into_iter().map(|offer| offer.intent).collect();
         intents.retain(is_meant);
         // Moves to nodes that are away must not use up the plans.
-        intents.order_by_key(|intent| matches!(intent, Intent::Move { to, .. } if !self.is_online(to)));
+        intents.sort_by_key(|intent| matches!(intent, Intent::Move { to, .. } if !self.is_online(to)));
         intents
             .iter()
             .take(MAX_PLANS)

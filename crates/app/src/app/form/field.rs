@@ -1,7 +1,5 @@
 //! The description of a field, and of the values that it offers.
 
-use crate::wire::Orderable as _;
-
 /// How a field gets its value.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum FieldInput {
@@ -125,7 +123,7 @@ impl FormField {
             let searched = format!("{} {}", choice.label, choice.detail).to_lowercase();
             text.split_whitespace().all(|word| searched.contains(word))
         });
-        field.choices.order_by_key(|choice| {
+        field.choices.sort_by_key(|choice| {
             let label = choice.label.to_lowercase();
             [label != text, !label.split(':').any(|part| part.starts_with(&text)), !label.contains(&text)]
         });

@@ -10,7 +10,7 @@ use super::layout::{AROUND_LANES, HistoryPanel, PanelPlace};
 use super::view::{ClickTargets, HistoryView, PanelView, position_note};
 use crate::history::Incident;
 use crate::text::{Line, Tone, columns, cut_middle, padded};
-use crate::wire::{Orderable as _, Stamp};
+use crate::wire::Stamp;
 
 /// The columns of the availability beside a lane.
 const SHARE_WIDTH: usize = 11;
@@ -142,7 +142,7 @@ impl HistoryView<'_> {
         if lanes.len() > room {
             let period = self.history.since..self.history.until;
             let time = self.incident().map_or_else(|| period.clone(), time_around);
-            lanes.order_by_key(|lane| match lane.kind {
+            lanes.sort_by_key(|lane| match lane.kind {
                 LaneKind::Node if lane.has_trouble(&time) => 0,
                 _ if lane.has_trouble(&time) => 1,
                 _ if lane.has_trouble(&period) => 2,

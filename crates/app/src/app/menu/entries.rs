@@ -8,7 +8,6 @@ use crate::app::screen::Overlay;
 use crate::app::{App, Subject};
 use crate::model::Remedy;
 use crate::session::actions::Offer;
-use crate::wire::Orderable as _;
 
 /// The commands for the selection, the likeliest first.
 const OF_SELECTION: [Command; 17] = [
@@ -71,7 +70,7 @@ impl App {
             let entry = self.usual_entry(command);
             of_cluster.extend(entry.map_or_else(Vec::new, |entry| self.with_offers(command, entry)));
         }
-        of_cluster.order_by_key(|entry| entry.obstacle.is_some());
+        of_cluster.sort_by_key(|entry| entry.obstacle.is_some());
         let unrelated: Vec<_> =
             of_selection.extract_if(.., |entry| entry.intent.is_none() && entry.obstacle.is_some()).collect();
 

@@ -6,7 +6,7 @@ use crate::model::{FenceDevice, FenceSetup, Fenceability, NodeName, PacemakerSta
 use crate::session::queries::fencing::CheckFailure;
 use crate::text::clock::moment;
 use crate::text::{Line, Page, PageBuilder, PageContext, Tone};
-use crate::wire::{Orderable as _, Stamp};
+use crate::wire::Stamp;
 
 /// The page of the fencing board.
 pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
@@ -24,7 +24,7 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
     board.page.note("A check only logs in. A fencing test shows that the right node is fenced.");
     // The nodes that need attention come first.
     let mut targets = board.nodes.clone();
-    targets.order_by_key(|target| (board.is_fenceable(target), status.failed_fencing(target).is_none()));
+    targets.sort_by_key(|target| (board.is_fenceable(target), status.failed_fencing(target).is_none()));
     for target in targets {
         board.node(target);
     }

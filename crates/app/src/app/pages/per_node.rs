@@ -7,7 +7,7 @@ use crate::model::{Fact, FactKey, Freshness, PerNodeView, View};
 use crate::text::builder::{columns, cut_front, cut_middle};
 use crate::text::clock::span;
 use crate::text::{Line, Page, PageBuilder, PageContext, Shortener, Tone, padded};
-use crate::wire::{NodeKey, Orderable as _};
+use crate::wire::NodeKey;
 
 /// The smallest width of a node's column.
 const MIN_COLUMN_WIDTH: usize = 6;
@@ -25,7 +25,7 @@ pub(super) fn page(context: &PageContext<'_>, only_different: bool, width: usize
             context.matches(&row.key.to_string()) || cells()
         })
         .collect();
-    rows.order_by_key(|row| (!row.differs, Reverse(row.severity())));
+    rows.sort_by_cached_key(|row| (!row.differs, Reverse(row.severity())));
     let names: Vec<&str> = context.cluster.state().nodes.iter().map(|row| row.name.as_str()).collect();
     let label_width = |prefix: &str| {
         let widest = rows.iter().map(|row| columns(&label(&row.key, prefix))).max();

@@ -23,7 +23,6 @@ use crate::model::claim::Claim;
 use crate::model::pacemaker::tree::ResourcePath;
 use crate::model::{Item, NodeName, Primitive, ReplicaSet, ResourceId, Role, Takeover};
 use crate::session::client::is_service;
-use crate::wire::Orderable as _;
 use crate::wire::Stepwise;
 
 /// A service on one node.
@@ -220,7 +219,7 @@ impl App {
             Some(PlacedService { id: service.id(), presence, takeover })
         });
         let mut placed: Vec<PlacedService<'_>> = placed.collect();
-        placed.order_by_key(|service| service.presence == Presence::Next);
+        placed.sort_by_key(|service| service.presence == Presence::Next);
         placed
     }
 }

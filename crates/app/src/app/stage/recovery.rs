@@ -8,7 +8,7 @@ use crate::model::{Item, NodeRow, ResourceId, Text};
 use crate::session::actions::Stage;
 use crate::session::client::is_service;
 use crate::session::outage_figure::{OutageFigure, is_down};
-use crate::wire::{Orderable as _, Stamp};
+use crate::wire::Stamp;
 
 /// An outage at the time that is shown.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -131,9 +131,8 @@ impl App {
         let order = beginning.iter().copied().chain([OutagePhase::Fenced, OutagePhase::Promoted, OutagePhase::Started]);
         let mut shown: Vec<_> = order.filter(|phase| is_awaited(*phase) || has_happened(outage, *phase, now)).collect();
         // What is still awaited comes last.
-        shown.order_by_key(|phase| {
-            if is_awaited(*phase) { None } else { outage.phase(*phase) }.unwrap_or(Duration::MAX)
-        });
+        shown
+            .sort_by_key(|phase| if is_awaited(*phase) { None } else { outage.phase(*phase) }.unwrap_or(Duration::MAX));
         let has_moved = !PhaseHints::of(outage.down.values()).is_in_place;
         shown.into_iter().map(|phase| PhaseTick { phase, is_done: !is_awaited(phase), has_moved }).collect()
     }

@@ -11,7 +11,7 @@ use crate::model::{ResourceId, Text};
 use crate::session::Session;
 use crate::session::context::SessionContext;
 use crate::session::effect::Effect;
-use crate::wire::{Argv, Exit, NodeKey, Orderable as _, Stamp};
+use crate::wire::{Argv, Exit, NodeKey, Stamp};
 
 /// A command that changed something, for the audit.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -150,7 +150,7 @@ impl Session {
     /// The measured durations in this cluster, newest first.
     pub fn times(&self) -> impl Iterator<Item = &DurationRecord> {
         let mut times: Vec<_> = self.measured_times().collect();
-        times.order_by_key(|time| core::cmp::Reverse(time.at));
+        times.sort_by_key(|time| core::cmp::Reverse(time.at));
         times.into_iter()
     }
 

@@ -8,7 +8,6 @@ use crate::action::{Outcome, TemporaryChange};
 use crate::session::DurationRecord;
 use crate::session::context::{SessionContext, SessionNews};
 use crate::session::effect::Effect;
-use crate::wire::Orderable as _;
 
 impl Actions {
     /// The left-over changes in this cluster, of earlier sessions and of this one.
@@ -116,7 +115,7 @@ impl Actions {
             offers.push(Offer { intent: leftover.undo_intent(), label, doc });
         }
         // Stopped resources come first.
-        offers.order_by_key(|offer| matches!(offer.intent, Intent::Clear(_)));
+        offers.sort_by_key(|offer| matches!(offer.intent, Intent::Clear(_)));
         offers
     }
 }

@@ -11,7 +11,7 @@ mod unattended;
 mod undo_list;
 
 use core::time::Duration;
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 
 use super::effect::Effect;
 use crate::action::intent::Intent;
@@ -27,7 +27,7 @@ use crate::session::context::SessionNews;
 use crate::situation::Situation;
 use crate::situation::remark::Refusal;
 use crate::text::LineEdit;
-use crate::wire::{RunId, SortedMap, Stamp};
+use crate::wire::{RunId, Stamp};
 
 pub use audit::{Audit, DurationRecord};
 pub(super) use previewing::PreviewQueries;
@@ -45,7 +45,7 @@ pub struct Actions {
     pub(crate) edits: Box<edit::Edits>,
     pub(crate) undo_list: UndoList,
     /// The running commands of the current action, with the tag that the execution gave them.
-    runs: SortedMap<RunId, RunTag>,
+    runs: BTreeMap<RunId, RunTag>,
     queries: Box<previewing::PreviewQueries>,
     /// The forecast for the removal of the temporary constraint, after a failure.
     release: Option<Box<super::forecast::ForecastRun>>,

@@ -1,6 +1,7 @@
 //! Runs the survey before a fault: a report from each node, the status of the power switch, and the what-if answers.
 
 use core::time::Duration;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::action::catalog;
@@ -23,14 +24,14 @@ use crate::session::effect::NodeJob;
 use crate::session::forecast::ReturnRun;
 use crate::session::runs::CommandResult;
 use crate::session::{QueryKind, Session};
-use crate::wire::{Exit, RunId, SortedMap};
+use crate::wire::{Exit, RunId};
 
 const REPORT_TIMEOUT: Duration = Duration::from_mins(1);
 
 #[derive(Debug)]
 pub(super) struct SurveyRun {
     survey: DrillSurvey,
-    reports: SortedMap<RunId, NodeName>,
+    reports: BTreeMap<RunId, NodeName>,
     switch_check: Option<RunId>,
     moving: Option<(ActionPlan, PreviewQueries)>,
     /// The nodes whose return is still to be simulated. One simulation runs at a time, after all else, to spare a slow node.
@@ -142,12 +143,12 @@ impl Session {
             active: active.clone(),
             passive: passive.clone(),
             resting,
-            machines: SortedMap::new(),
+            machines: BTreeMap::new(),
             answers: Matrix::new(Vec::new()),
             moved_too: Err("no preview of the move".to_owned()),
             switch,
             own_host: situation.cluster.own_host.with_ids(own_identity),
-            returns: SortedMap::new(),
+            returns: BTreeMap::new(),
             measured: Measurements::default(),
             will_time_devices: false,
         };

@@ -1,6 +1,7 @@
 //! Asks a node about its agents, on demand, and stores the answers in the model.
 
 use core::time::Duration;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::{ModelChange, NodeQuery};
@@ -12,7 +13,7 @@ use crate::session::Session;
 use crate::session::context::SessionContext;
 use crate::session::effect::{Effect, NodeJob};
 use crate::session::runs::CommandResult;
-use crate::wire::{Exit, RunId, SortedMap, Stamp};
+use crate::wire::{Exit, RunId, Stamp};
 
 /// How many questions run at a time. The other channels stay free for the other queries.
 const MOST_RUNNING: usize = 2;
@@ -25,8 +26,8 @@ const FAILURE_LIFETIME: Duration = Duration::from_secs(15);
 
 #[derive(Debug, Default)]
 pub(super) struct AgentQuery {
-    running: SortedMap<RunId, AgentQuestion>,
-    valid_until: SortedMap<AgentQuestion, Stamp>,
+    running: BTreeMap<RunId, AgentQuestion>,
+    valid_until: BTreeMap<AgentQuestion, Stamp>,
 }
 
 impl AgentQuery {

@@ -1,6 +1,7 @@
 //! Reads the fencer's log while a run lasts and the fence history changes.
 
 use core::time::Duration;
+use std::collections::BTreeMap;
 
 use super::{ModelChange, NodeQuery};
 use crate::model::{FenceEvent, NodeName};
@@ -8,7 +9,7 @@ use crate::observe::{LOGS_LIMIT, read_fence_attempts, read_logs};
 use crate::session::context::SessionContext;
 use crate::session::effect::NodeJob;
 use crate::session::runs::CommandResult;
-use crate::wire::{RunId, SortedMap, Stamp};
+use crate::wire::{RunId, Stamp};
 
 /// The pause between two readings while a fencing is pending.
 const PAUSE: Duration = Duration::from_secs(5);
@@ -18,7 +19,7 @@ pub(super) struct AttemptQuery {
     /// The history at the last reading; `None`: no run is watched.
     history: Option<Vec<FenceEvent>>,
     asked_at: Stamp,
-    running: SortedMap<RunId, NodeName>,
+    running: BTreeMap<RunId, NodeName>,
 }
 
 impl NodeQuery for AttemptQuery {

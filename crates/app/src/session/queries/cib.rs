@@ -3,6 +3,7 @@
 //! The default rules of sudo allow only some sections. They are read for a page when the whole CIB is refused.
 
 use core::time::Duration;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::{CheckScope, ModelChange, NodeQuery, ShownAnswer};
@@ -17,7 +18,7 @@ use crate::session::Session;
 use crate::session::context::SessionContext;
 use crate::session::effect::{Effect, NodeJob};
 use crate::session::runs::CommandResult;
-use crate::wire::{Argv, RunId, SortedMap, Stamp};
+use crate::wire::{Argv, RunId, Stamp};
 
 /// The timeout of `cibadmin`.
 pub(super) const TIMEOUT: Duration = Duration::from_secs(10);
@@ -40,7 +41,7 @@ pub(super) struct CibQuery {
     /// The last refusal. The checks do not ask again after one, because each attempt adds a line to a log of the node.
     refusal: Option<CibRefusal>,
     section_runs: Vec<RunId>,
-    sections: SortedMap<RunId, Vec<u8>>,
+    sections: BTreeMap<RunId, Vec<u8>>,
 }
 
 /// When the configuration was asked for, and its version at that time.

@@ -13,7 +13,7 @@ use crate::session::Session;
 use crate::session::context::SessionContext;
 use crate::session::effect::NodeJob;
 use crate::session::runs::CommandResult;
-use crate::wire::{NodeKey, RunId, SortedMap, Stamp};
+use crate::wire::{NodeKey, RunId, Stamp};
 
 /// How long copies that were read need not be read again.
 const RECENT: Duration = Duration::from_mins(1);
@@ -34,7 +34,7 @@ pub struct CopiesQuery {
     pub lost: BTreeMap<NodeName, Stamp>,
     /// The newest files of each copy, or why they are unknown; `None`: they are being read.
     pub files: BTreeMap<NodeName, Option<Result<Vec<NewFile>, Text>>>,
-    waiting: SortedMap<RunId, (NodeKey, NodeName, ReadKind)>,
+    waiting: BTreeMap<RunId, (NodeKey, NodeName, ReadKind)>,
 }
 
 /// What a command reads.
@@ -68,7 +68,7 @@ fn query_copies(last: &mut Option<CopiesQuery>, name: &DrbdName, context: &mut S
     let key = |node: &NodeName| state.node(node).and_then(|row| row.key.clone());
     let nodes: Vec<_> = replica.holders().into_iter().map(|node| (node.clone(), key(node))).collect();
     let lost = last.take().filter(|before| before.name == *name).map(|before| before.lost);
-    let (mut missing, mut waiting) = (Vec::new(), SortedMap::new());
+    let (mut missing, mut waiting) = (Vec::new(), BTreeMap::new());
     for (node, key) in nodes {
         let Some(key) = key else {
             missing.push((node, Text::new("not connected")));

@@ -1,6 +1,7 @@
 //! Asks the instances of the databases about their replication: first each primary, and then its other copies.
 
 use core::time::Duration;
+use std::collections::BTreeMap;
 
 use super::{CheckScope, ModelChange, NodeQuery};
 use crate::model::copies::answers::{DatabaseAnswers, InstanceAnswer};
@@ -11,7 +12,7 @@ use crate::session::Session;
 use crate::session::context::SessionContext;
 use crate::session::effect::NodeJob;
 use crate::session::runs::CommandResult;
-use crate::wire::{RunId, SortedMap, Stamp};
+use crate::wire::{RunId, Stamp};
 
 /// For one instance, and for the configuration that has its parameters.
 const TIMEOUT: Duration = Duration::from_secs(10);
@@ -22,7 +23,7 @@ const INTERVAL: Duration = Duration::from_mins(1);
 const SHORT_INTERVAL: Duration = Duration::from_secs(5);
 
 /// The instances to ask, with their roles.
-type InstanceRoles = SortedMap<AskedInstance, CopyRole>;
+type InstanceRoles = BTreeMap<AskedInstance, CopyRole>;
 
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 struct AskedInstance {
@@ -38,17 +39,17 @@ pub(super) struct DatabaseQuery {
     changed_at: Stamp,
     round: Option<DatabaseRound>,
     /// The refusals, which stand for the rest of the session.
-    refused: SortedMap<AskedInstance, InstanceAnswer>,
+    refused: BTreeMap<AskedInstance, InstanceAnswer>,
     /// The same for the files of stopped copies, which need no login.
-    unreadable: SortedMap<AskedInstance, InstanceAnswer>,
+    unreadable: BTreeMap<AskedInstance, InstanceAnswer>,
 }
 
 #[derive(Debug)]
 struct DatabaseRound {
     began: Stamp,
     waiting: InstanceRoles,
-    running: SortedMap<RunId, AskedInstance>,
-    answers: SortedMap<ResourceId, DatabaseAnswers>,
+    running: BTreeMap<RunId, AskedInstance>,
+    answers: BTreeMap<ResourceId, DatabaseAnswers>,
 }
 
 impl DatabaseRound {
@@ -121,7 +122,8 @@ impl DatabaseQuery {
         }
         while round.running.is_empty() && !round.waiting.is_empty() {
             let has_primaries = round.waiting.values().any(|role| *role == CopyRole::Primary);
-            let next: InstanceRoles = round.waiting.take_if(|_, role| !has_primaries || *role == CopyRole::Primary);
+            let next: InstanceRoles =
+                round.waiting.extract_if(.., |_, role| !has_primaries || *role == CopyRole::Primary).collect();
             for (instance, role) in next {
                 let refusals = if role == CopyRole::Stopped { &self.unreadable } else { &self.refused };
                 match refusals.get(&instance) {

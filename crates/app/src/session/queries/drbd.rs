@@ -3,6 +3,7 @@
 //! Only nodes that report the resource are asked: elsewhere `drbdsetup` would load the kernel module.
 
 use core::time::Duration;
+use std::collections::BTreeMap;
 
 use super::{ModelChange, NodeQuery, ShownAnswer};
 use crate::model::{DrbdName, DrbdOption, DrbdSetting, DrbdSettings, Feed, NodeName, Text};
@@ -12,7 +13,7 @@ use crate::session::context::SessionContext;
 use crate::session::effect::NodeJob;
 use crate::session::runs::CommandResult;
 use crate::situation::native;
-use crate::wire::{Argv, NodeKey, RunId, SortedMap, Stamp};
+use crate::wire::{Argv, NodeKey, RunId, Stamp};
 
 /// The timeout of a query.
 const TIMEOUT: Duration = Duration::from_secs(10);
@@ -31,9 +32,9 @@ pub(super) struct DrbdOptionsQuery {
     resource: DrbdName,
     since: Stamp,
     /// The running queries: the node, and the index in [`queries`].
-    waiting: SortedMap<RunId, (NodeName, usize)>,
+    waiting: BTreeMap<RunId, (NodeName, usize)>,
     /// The answers of nodes whose other answers are missing.
-    parts: SortedMap<(NodeName, usize), Result<Vec<DrbdOption>, Text>>,
+    parts: BTreeMap<(NodeName, usize), Result<Vec<DrbdOption>, Text>>,
     settings: DrbdSettings,
 }
 
@@ -62,14 +63,14 @@ impl NodeQuery for Option<DrbdOptionsQuery> {
         let nodes: Vec<(NodeKey, NodeName)> =
             with_resource.filter_map(|(key, view)| Some((key.clone(), view.name()?.clone()))).collect();
         settings.retain(|known, _| nodes.iter().any(|(_, node)| node == known));
-        let mut waiting = SortedMap::new();
+        let mut waiting = BTreeMap::new();
         for (key, node) in nodes {
             for (index, query) in queries().into_iter().enumerate() {
                 waiting.insert(context.run_query(key.clone(), NodeJob::Ask(query), TIMEOUT), (node.clone(), index));
             }
         }
         *self =
-            Some(DrbdOptionsQuery { resource: name, since: context.now, waiting, parts: SortedMap::new(), settings });
+            Some(DrbdOptionsQuery { resource: name, since: context.now, waiting, parts: BTreeMap::new(), settings });
         ModelChange::None
     }
 

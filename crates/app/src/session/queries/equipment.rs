@@ -7,7 +7,7 @@ mod tables;
 mod validations;
 
 use core::time::Duration;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::{CheckScope, ModelChange, NodeQuery};
@@ -28,7 +28,7 @@ use crate::session::Session;
 use crate::session::context::SessionContext;
 use crate::session::effect::{Effect, NodeJob};
 use crate::session::runs::CommandResult;
-use crate::wire::{RunId, SortedMap, Stamp};
+use crate::wire::{RunId, Stamp};
 
 const TIMEOUT: Duration = Duration::from_secs(20);
 
@@ -94,7 +94,7 @@ struct EquipmentRound {
     has_owners: bool,
     /// Whether a node or a service has come or gone since it began.
     is_outdated: bool,
-    running: SortedMap<RunId, NodeName>,
+    running: BTreeMap<RunId, NodeName>,
     reports: EquipmentReports,
 }
 
@@ -306,7 +306,7 @@ impl EquipmentQuery {
             idle_status: if context.situation().is_cluster_idle() { self.status.clone() } else { None },
             has_owners: self.wants_owners(context),
             is_outdated: false,
-            running: SortedMap::new(),
+            running: BTreeMap::new(),
             reports: EquipmentReports::new(),
         };
         let volumes = self.assets.iter().filter(|asset| round.has_owners && asset.kind == AssetKind::MountPoint);

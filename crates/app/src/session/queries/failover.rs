@@ -7,6 +7,7 @@
 //! resources pane and `hatui status` only read them. A session opts in with a `CheckScope`.
 
 use core::time::Duration;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::{ModelChange, NodeQuery};
@@ -23,7 +24,7 @@ use crate::session::context::SessionContext;
 use crate::session::effect::{Effect, NodeJob};
 use crate::session::runs::CommandResult;
 use crate::situation::{Situation, native};
-use crate::wire::{NodeKey, RunId, SortedMap, Stamp};
+use crate::wire::{NodeKey, RunId, Stamp};
 
 /// The pause before a round whose simulation has failed is repeated, while its answer is awaited.
 const SHORT_RETRY: Duration = Duration::from_secs(2);
@@ -90,7 +91,7 @@ struct DeniedQueries {
 struct RoundBasis {
     cib: Option<CibVersion>,
     /// The arguments of the preview program for the loss of each node.
-    losses: SortedMap<NodeName, Vec<String>>,
+    losses: BTreeMap<NodeName, Vec<String>>,
 }
 
 #[derive(Debug, PartialEq, Eq)]
@@ -109,12 +110,12 @@ struct CheckRound {
     /// The latest status in which nodes and resources are as they were simulated.
     status: Arc<PacemakerStatus>,
     waiting_lists: Vec<FencePair>,
-    running_lists: SortedMap<RunId, FencePair>,
+    running_lists: BTreeMap<RunId, FencePair>,
     /// The lists that are asked only if the first ones leave a doubt.
     further_lists: Vec<FencePair>,
     waiting_losses: Vec<NodeName>,
-    running_losses: SortedMap<RunId, RunningLoss>,
-    simulations: SortedMap<NodeName, PreviewOutput>,
+    running_losses: BTreeMap<RunId, RunningLoss>,
+    simulations: BTreeMap<NodeName, PreviewOutput>,
     unusable_tool: Option<UnusableTool>,
 }
 
@@ -274,11 +275,11 @@ impl FailoverCheck {
             has_readers: self.has_readers,
             status: context.cluster.state().status.clone()?,
             waiting_lists,
-            running_lists: SortedMap::new(),
+            running_lists: BTreeMap::new(),
             further_lists,
             waiting_losses,
-            running_losses: SortedMap::new(),
-            simulations: SortedMap::new(),
+            running_losses: BTreeMap::new(),
+            simulations: BTreeMap::new(),
             unusable_tool: None,
             basis,
         })
@@ -319,7 +320,7 @@ fn is_unfenceable(context: &SessionContext, node: &NodeName) -> bool {
     context.cluster.fenceability(node, &[]).device_obstacle().is_some()
 }
 
-fn derive(situation: Situation<'_>, simulations: &SortedMap<NodeName, PreviewOutput>) -> Failovers {
+fn derive(situation: Situation<'_>, simulations: &BTreeMap<NodeName, PreviewOutput>) -> Failovers {
     let of_node = |(node, output): (&NodeName, _)| (node.clone(), whatif::takeovers(situation, node, output));
     Failovers::Checked(simulations.iter().map(of_node).collect())
 }

@@ -1,7 +1,7 @@
 //! Reads what the status omits about failures and fencings. A cluster without any gets no command.
 
 use core::time::Duration;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::cib::TIMEOUT;
 use super::{CheckScope, ModelChange, NodeQuery};
@@ -16,7 +16,7 @@ use crate::observe::{agent_log_argv, journal_argv, read_agent_log, read_journal,
 use crate::session::context::SessionContext;
 use crate::session::effect::NodeJob;
 use crate::session::runs::CommandResult;
-use crate::wire::{Argv, RunId, SortedMap, Stamp};
+use crate::wire::{Argv, RunId, Stamp};
 
 /// The least time between two readings for one resource, which can fail many times a second.
 const PAUSE: Duration = Duration::from_secs(5);
@@ -33,7 +33,7 @@ const COPY_TROUBLE_S: u64 = 86_400;
 
 #[derive(Debug, Default)]
 pub(super) struct FailureQuery {
-    logs: SortedMap<LogKey, LogRequest>,
+    logs: BTreeMap<LogKey, LogRequest>,
     /// What the operations were last read for.
     gaps: StatusGaps,
     operations_run: Option<RunId>,

@@ -1,6 +1,7 @@
 //! The fencing board: checks of each device from each node that may use it.
 
 use core::time::Duration;
+use std::collections::BTreeMap;
 
 use super::{ModelChange, NodeQuery, ShownAnswer};
 use crate::model::{CibVersion, Feed, FenceSetup, NodeKind, NodeName, ResourceId, Text};
@@ -10,7 +11,7 @@ use crate::session::context::SessionContext;
 use crate::session::effect::NodeJob;
 use crate::session::runs::CommandResult;
 use crate::situation::native;
-use crate::wire::{RunId, SortedMap, Stamp};
+use crate::wire::{RunId, Stamp};
 
 /// The timeout of a check.
 const CHECK_TIMEOUT: Duration = Duration::from_mins(1);
@@ -35,7 +36,7 @@ pub(crate) struct FencingQuery {
     waiting: Vec<DeviceOnNode>,
     running: Option<(RunId, DeviceOnNode)>,
     /// When the last check of each device and node ended, and why it failed.
-    pub(crate) checked: SortedMap<DeviceOnNode, (Stamp, Result<(), CheckFailure>)>,
+    pub(crate) checked: BTreeMap<DeviceOnNode, (Stamp, Result<(), CheckFailure>)>,
 }
 
 impl FencingQuery {

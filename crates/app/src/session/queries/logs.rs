@@ -3,7 +3,7 @@
 //! `observe/logs.sh` prints the latest lines of the journal or the log files; hatui selects those about a resource.
 
 use core::time::Duration;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::{ModelChange, NodeQuery, Queries};
 use crate::model::pacemaker::tree::ResourcePath;
@@ -15,7 +15,7 @@ use crate::session::Session;
 use crate::session::context::SessionContext;
 use crate::session::effect::{Effect, NodeJob};
 use crate::session::runs::CommandResult;
-use crate::wire::{Orderable as _, RunId, SortedMap, Stamp};
+use crate::wire::{RunId, Stamp};
 
 /// How many lines are kept, over all nodes.
 const MAX_LINES: usize = 1000;
@@ -42,7 +42,7 @@ pub struct Logs {
     pub missing: Vec<(NodeName, Text)>,
     /// Whether a node has answered.
     pub answered: bool,
-    waiting: SortedMap<RunId, NodeName>,
+    waiting: BTreeMap<RunId, NodeName>,
 }
 
 impl Logs {
@@ -62,7 +62,7 @@ impl Queries {
         }
         let before = self.logs.take().filter(|before| before.of == of);
         let lines = before.map(|before| before.lines).unwrap_or_default();
-        let (mut missing, mut waiting) = (Vec::new(), SortedMap::new());
+        let (mut missing, mut waiting) = (Vec::new(), BTreeMap::new());
         let rows = context.cluster.state().nodes.iter();
         let wanted = |row: &&NodeRow| {
             if of.names.is_empty() {
@@ -109,7 +109,7 @@ impl NodeQuery for Option<Logs> {
                 logs.lines.push((node.clone(), line));
             }
         }
-        logs.lines.order_by_key(|(_, line)| line.at);
+        logs.lines.sort_by_key(|(_, line)| line.at);
         let old = logs.lines.len().saturating_sub(MAX_LINES);
         logs.lines.drain(..old);
         ModelChange::None

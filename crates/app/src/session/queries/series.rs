@@ -1,6 +1,7 @@
 //! Series of simulations: what if, and safe to reboot. One question is simulated at a time.
 
 use core::time::Duration;
+use std::collections::BTreeMap;
 
 use super::{ModelChange, NO_NODE, NodeQuery, Queries, ShownAnswer};
 use crate::forecast::preview::PreviewStep;
@@ -13,7 +14,7 @@ use crate::session::effect::Effect;
 use crate::session::forecast::ReturnRun;
 use crate::session::openers::OpenerReading;
 use crate::session::runs::CommandResult;
-use crate::wire::{RunId, SortedMap, Stamp};
+use crate::wire::{RunId, Stamp};
 
 /// How long to wait for a node that can run simulations.
 const NODE_WAIT: Duration = Duration::from_secs(5);
@@ -59,7 +60,7 @@ fn findings(context: &SessionContext) -> Vec<FindingKey> {
 
 #[derive(Debug, Default)]
 pub(crate) struct SeriesQuery {
-    all: SortedMap<QueryKind, Query>,
+    all: BTreeMap<QueryKind, Query>,
     /// The running simulation and its kind; `None`: its result is not needed any more.
     running: Option<(RunId, Option<QueryKind>)>,
     /// In a large cluster, the first question runs beside the initial query, which takes as long.

@@ -2,6 +2,7 @@
 //! For a start, it then passes the questions of the planner to the scheduler.
 
 use core::time::Duration;
+use std::collections::BTreeMap;
 
 use super::{ModelChange, NodeQuery};
 use crate::action::intent::Intent;
@@ -16,7 +17,7 @@ use crate::session::effect::NodeJob;
 use crate::session::runs::CommandResult;
 use crate::situation::operands::StackTask;
 use crate::situation::remark::Refusal;
-use crate::wire::{RunId, SortedMap};
+use crate::wire::RunId;
 
 /// When a valid report is read again: the power of other nodes changes without a sign.
 const REPEAT: Duration = Duration::from_secs(30);
@@ -26,8 +27,8 @@ const BOOT_DELAY: Duration = Duration::from_mins(1);
 
 #[derive(Debug, Default)]
 pub(super) struct StoredQuery {
-    running: SortedMap<RunId, StoredReading>,
-    asking: SortedMap<RunId, ForecastQuestion>,
+    running: BTreeMap<RunId, StoredReading>,
+    asking: BTreeMap<RunId, ForecastQuestion>,
 }
 
 #[derive(Debug)]

@@ -13,7 +13,6 @@ use crate::history::doubts::{DoubtReason, RecordDoubt};
 use crate::history::period::moment;
 use crate::history::records::{NodeRecords, Records};
 use crate::model::NodeName;
-use crate::wire::Orderable as _;
 
 /// Each zone is a multiple of this away from UTC.
 const QUARTER_HOUR: i64 = 900 * SECOND;
@@ -61,7 +60,7 @@ impl SharedMoment {
 impl SteadyOffset {
     fn of(moments: &[SharedMoment]) -> Option<Self> {
         let mut sorted: Vec<_> = moments.iter().map(|moment| moment.ahead).collect();
-        sorted.order();
+        sorted.sort();
         Some(Self { first: *moments.first()?, last: *moments.last()?, ahead: sorted[sorted.len() / 2] })
     }
 
@@ -110,7 +109,7 @@ impl<'a> ComparedNode<'a> {
             Some(SharedMoment { own: *own, other, ahead })
         });
         let mut moments: Vec<_> = shared.collect();
-        moments.order_by_key(|moment| moment.own);
+        moments.sort_by_key(|moment| moment.own);
         moments
     }
 
@@ -222,7 +221,7 @@ impl<'a> DatedLogs<'a> {
     pub(super) fn correct_clocks(&mut self, records: &'a Records, guessed: &[&NodeName], zone: &TimeZone) {
         let with_logs = records.nodes.iter().filter(|(_, node)| !node.logs.is_empty());
         let mut nodes: Vec<_> = with_logs.map(|(name, node)| ComparedNode::of(name, node, &self.logs)).collect();
-        nodes.order_by_key(|node| guessed.contains(&node.name));
+        nodes.sort_by_key(|node| guessed.contains(&node.name));
         let [reference, others @ ..] = &mut nodes[..] else { return };
         for node in others.iter_mut().filter(|node| guessed.contains(&node.name)) {
             self.correct_zone(node, reference);

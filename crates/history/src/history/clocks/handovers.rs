@@ -6,7 +6,6 @@ use crate::history::occurrence::{AgentCall, CallResult, CallTask, Occurrence};
 use crate::history::timeline::Timeline;
 use crate::history::uptime::PastService;
 use crate::model::ServiceShape;
-use crate::wire::Orderable as _;
 
 /// What is left between two corrected clocks if their logs have whole seconds.
 const RESOLUTION: Duration = Duration::from_secs(1);
@@ -46,7 +45,7 @@ impl Timeline {
             let node = rest[0].agent_call().map(|call| call.node.clone());
             // The later operations of that node stay behind its start.
             let between = &mut rest[..=stop];
-            between.order_by_key(|occurrence| occurrence.agent_call().map(|call| &call.node) == node.as_ref());
+            between.sort_by_key(|occurrence| occurrence.agent_call().map(|call| &call.node) == node.as_ref());
             for moved in between.iter_mut().filter(|moved| moved.agent_call().map(|call| &call.node) == node.as_ref()) {
                 moved.at = at;
             }

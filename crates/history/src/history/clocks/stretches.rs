@@ -9,7 +9,7 @@ use hatui_parsers::history::meaning::{LogWarning, Meaning, TroubleTopic, Warning
 
 use super::{DatedLog, SECOND, TOLERANCE, corrected, difference};
 use crate::history::TimeSpan;
-use crate::wire::{Orderable as _, Stamp};
+use crate::wire::Stamp;
 
 /// Each line is compared with each stretch, and an archive could have a million.
 const MOST_STRETCHES: usize = 200;
@@ -89,7 +89,7 @@ pub(super) fn locate(stretches: &[ClockStretch], at: Stamp, previous: Option<Clo
 /// The stretches of a node, from its logs with their lines in the written order. There is at least one.
 pub(super) fn find(mut logs: Vec<&DatedLog<'_>>) -> Vec<ClockStretch> {
     // Of the logs of one time, only that which tells most about the clock is followed.
-    logs.order_by_key(|log| {
+    logs.sort_by_cached_key(|log| {
         let steps = log.lines.iter().filter_map(|line| logged_step(line.message)).count();
         let starts = log.lines.iter().filter(|line| matches!(line.message, Some(Meaning::Booted | Meaning::Start)));
         Reverse((steps, starts.count(), log.lines.len()))
@@ -100,7 +100,7 @@ pub(super) fn find(mut logs: Vec<&DatedLog<'_>>) -> Vec<ClockStretch> {
             followed.push(log);
         }
     }
-    followed.order_by_key(|log| log.span().from);
+    followed.sort_by_key(|log| log.span().from);
     let current = ClockStretch { start: StretchStart::FirstLine, is_set_back: false, times: Vec::new() };
     let mut finder = StretchFinder { ended: Vec::new(), current, phase: BootPhase::Running, active_lines: 0 };
     for log in followed {
@@ -108,7 +108,7 @@ pub(super) fn find(mut logs: Vec<&DatedLog<'_>>) -> Vec<ClockStretch> {
     }
     finder.ended.push(finder.current);
     for stretch in &mut finder.ended {
-        stretch.times.order();
+        stretch.times.sort();
     }
     finder.ended
 }

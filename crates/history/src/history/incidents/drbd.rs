@@ -1,6 +1,6 @@
 //! Gives each line of DRBD its incident, and each incident its frozen writes and the return of its redundancy.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use hatui_parsers::drbd_log::DrbdEvent;
 
@@ -14,14 +14,13 @@ use super::super::story::IncidentKind::{
 use super::super::story::Redundancy;
 use super::{AT_ONCE, IncidentId, Narrator, REACTION, SLOW_REACTION};
 use crate::model::NodeName;
-use crate::wire::SortedMap;
 
 #[derive(Default)]
 pub(super) struct Replication {
     copies: MissingCopies,
     freezes: Freezes,
     /// The incident from which each node has last returned.
-    returned: SortedMap<NodeName, IncidentId>,
+    returned: BTreeMap<NodeName, IncidentId>,
 }
 
 impl Replication {

@@ -22,7 +22,7 @@ use super::timeline::{AT_ONCE, REACTION, Timeline, UNNAMED};
 use super::uptime::Uptime;
 use crate::model::pacemaker::quotations::AgentSubject;
 use crate::model::{NodeName, ResourceId, Text};
-use crate::wire::{Orderable as _, Stamp};
+use crate::wire::Stamp;
 
 /// The longest pause between a cause and its next effect, if a timeout runs in between.
 const SLOW_REACTION: Duration = Duration::from_mins(5);
@@ -312,10 +312,10 @@ impl<'a> Narrator<'a> {
             incident.cause.kind.is_fault() || incident.has_open_plan || !incident.downtimes.is_empty()
         });
         for incident in &mut self.incidents {
-            incident.story.order_by_key(|sentence| sentence.at);
+            incident.story.sort_by_key(|sentence| sentence.at);
             add_changes(incident, &self.changes);
         }
-        self.incidents.order_by_key(|incident| incident.began);
+        self.incidents.sort_by_key(|incident| incident.began);
         self.incidents
     }
 }

@@ -16,7 +16,7 @@ use super::runs::{InputComparison, SchedulerRuns};
 use super::uptime::PastService;
 use crate::model::cib::{CibChange, CibDocument, CibElement, changes, parse_bool};
 use crate::model::{NodeName, Text};
-use crate::wire::{SortedMap, Stamp, Stepwise};
+use crate::wire::{Stamp, Stepwise};
 
 #[derive(Default)]
 pub(super) struct InputReader {
@@ -32,9 +32,9 @@ pub(super) struct InputReader {
     pub(super) stopped_at_first: BTreeMap<NodeName, Stamp>,
     previous: Option<ReadInput>,
     /// The last state of each node: joined, shutting down or lost.
-    membership: SortedMap<NodeName, NodeNews>,
+    membership: BTreeMap<NodeName, NodeNews>,
     /// The name under which each node id was last a member.
-    names: SortedMap<String, NodeName>,
+    names: BTreeMap<String, NodeName>,
     seen_calls: BTreeSet<operations::CallIdentity>,
 }
 

@@ -11,7 +11,7 @@ use super::super::story::IncidentKind;
 use super::{ReadInput, enclosing};
 use crate::model::NodeName;
 use crate::model::cib::{CibChange, CibElement};
-use crate::wire::{Orderable as _, Stamp};
+use crate::wire::Stamp;
 
 /// What two entries of one operation have in common. A failure has two, and a node that joins reports its entries again.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
@@ -37,7 +37,7 @@ pub(super) fn new_calls(
     }
     entries.retain(|entry| identity(*entry).is_some_and(|identity| seen.insert(identity)));
     let mut calls: Vec<_> = entries.into_iter().filter_map(|entry| occurrence(entry, source)).collect();
-    calls.order_by_key(|occurrence| occurrence.agent_call().map(|call| call.task));
+    calls.sort_by_key(|occurrence| occurrence.agent_call().map(|call| call.task));
     calls
 }
 

@@ -7,7 +7,6 @@ use std::collections::{HashMap, HashSet};
 use super::HostLines;
 use crate::history::calendar::rough_seconds;
 use crate::history::logs::{KeptLine, RecordedLog};
-use crate::wire::Orderable as _;
 
 impl HostLines {
     /// Whether a report tool has made it from the other logs. In a supportconfig, the name ends with that of a section.
@@ -25,7 +24,7 @@ pub(super) fn remove(logs: &mut Vec<HostLines>) -> Vec<HostLines> {
     for log in &mut *logs {
         remove_within(&mut log.host.log);
     }
-    logs.order_by_key(|log| (log.is_excerpt(), Reverse(log.lines().count())));
+    logs.sort_by_cached_key(|log| (log.is_excerpt(), Reverse(log.lines().count())));
     let mut answers = repeated(logs).into_iter();
     logs.extract_if(.., |_| answers.next() == Some(true)).collect()
 }

@@ -1,13 +1,13 @@
 //! Which node has written a log. The host in its lines can have a domain, be `localhost`, or differ from the name of the node.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use hatui_parsers::history::meaning::Meaning;
 
 use super::FileOrigin;
 use super::log_file::{HostLog, LogFile};
 use crate::model::NodeName;
-use crate::wire::{SortedMap, without_domain};
+use crate::wire::without_domain;
 
 fn short(name: &str) -> String {
     without_domain(name).to_lowercase()
@@ -41,9 +41,9 @@ pub(super) struct HostNames {
     nodes: BTreeSet<NodeName>,
     /// A controller also logs the results of remote nodes, which are named like their resources.
     resources: BTreeSet<String>,
-    by_host: SortedMap<String, NodeName>,
+    by_host: BTreeMap<String, NodeName>,
     /// The nodes with logs in each file and folder.
-    by_place: SortedMap<String, BTreeSet<NodeName>>,
+    by_place: BTreeMap<String, BTreeSet<NodeName>>,
     has_several_files: bool,
 }
 

@@ -7,7 +7,7 @@ mod pasted;
 mod states;
 mod summary;
 
-use std::collections::{BTreeSet, HashSet};
+use std::collections::{BTreeMap, BTreeSet, HashSet};
 
 use hatui_parsers::history::{LogLine, WrittenTime};
 
@@ -24,7 +24,7 @@ use super::logs::{KeptLine, LogName};
 use super::{Records, SavedCib};
 use crate::model::units::count;
 use crate::model::{NodeName, Text};
-use crate::wire::{SortedMap, Stamp};
+use crate::wire::Stamp;
 
 /// A file, in an archive or not.
 #[derive(Debug, Clone)]
@@ -65,7 +65,7 @@ pub(super) struct FileIntake {
     wrapped: FileNames,
     /// A line for each of the first logs that have such rows.
     unread_rows: Vec<Text>,
-    passed_over: SortedMap<Unusable, FileNames>,
+    passed_over: BTreeMap<Unusable, FileNames>,
     /// The newest CIB without status. Pacemaker keeps a hundred older ones.
     configuration: Option<states::ConfigurationFile>,
     clusters: Vec<states::ClusterFiles>,
@@ -142,7 +142,7 @@ impl Records {
         self.finish_states();
         let files = core::mem::take(&mut self.files.logs);
         let names = HostNames::of(&files, &self.members);
-        let mut by_node: SortedMap<NodeName, Vec<HostLines>> = SortedMap::new();
+        let mut by_node: BTreeMap<NodeName, Vec<HostLines>> = BTreeMap::new();
         for (file_number, file) in files.into_iter().enumerate() {
             for (name, host) in file.hosts {
                 match names.node(&file.origin, &name, &host) {
@@ -180,7 +180,7 @@ impl Records {
         for copy in copies::remove(&mut logs) {
             self.files.passed_over.entry(Unusable::Repeated).or_default().add(&copy.name);
         }
-        let mut first_with_name = SortedMap::new();
+        let mut first_with_name = BTreeMap::new();
         for log in logs {
             let part = node.logs.len();
             let is_first = *first_with_name.entry(log.name.clone()).or_insert(log.file_number) == log.file_number;

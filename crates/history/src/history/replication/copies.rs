@@ -1,7 +1,7 @@
 //! Follows what each incident has taken from the redundancy, for each volume and peer, until all of it is back.
 
 use core::time::Duration;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use hatui_parsers::drbd_log::DrbdEvent;
 
@@ -9,7 +9,7 @@ use super::super::Sentence;
 use super::super::occurrence::Occurrence;
 use super::{DrbdRecord, LoggedVolume, is_same_host};
 use crate::model::{NodeName, Text};
-use crate::wire::{SortedMap, Stamp};
+use crate::wire::Stamp;
 
 /// The volumes of a resource report within this time after it has connected.
 const HANDSHAKE: Duration = Duration::from_secs(10);
@@ -47,7 +47,7 @@ pub(in crate::history) struct MissingCopies {
     resources: BTreeSet<Text>,
     minors: BTreeSet<u32>,
     /// For each incident and resource, the line with which its last deficit ended.
-    returns: SortedMap<usize, SortedMap<Text, Sentence>>,
+    returns: BTreeMap<usize, BTreeMap<Text, Sentence>>,
 }
 
 fn part_lost_by(event: DrbdEvent) -> Option<MissingPart> {

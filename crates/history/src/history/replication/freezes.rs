@@ -1,6 +1,7 @@
 //! The times in which DRBD let writes wait. Pacemaker shows the service as running meanwhile.
 
 use core::time::Duration;
+use std::collections::BTreeMap;
 
 use hatui_parsers::drbd_log::{DrbdEvent, FreezeReason};
 
@@ -11,7 +12,6 @@ use super::super::uptime::{Uptime, silence_before};
 use super::{DrbdRecord, LoggedVolume};
 use crate::model::outage::downtime::TimeRange;
 use crate::model::{NodeName, ServiceShape, Text};
-use crate::wire::SortedMap;
 
 /// DRBD also freezes for a moment in normal operation.
 const SHORTEST: Duration = Duration::from_secs(1);
@@ -41,7 +41,7 @@ pub(in crate::history) struct Freeze {
 pub(in crate::history) struct Freezes {
     pub(in crate::history) all: Vec<Freeze>,
     /// The last change of the role, for each node and resource.
-    roles: SortedMap<(NodeName, Text), DrbdEvent>,
+    roles: BTreeMap<(NodeName, Text), DrbdEvent>,
 }
 
 /// The occurrence of one event of a line.

@@ -1,21 +1,20 @@
 //! What the agents meet on the nodes. All of it can be missing, and then proves nothing.
 
 use core::net::IpAddr;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::model::{DrbdName, NodeName, Text};
-use crate::wire::SortedMap;
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct HostFacts {
-    pub(crate) volumes: SortedMap<DrbdName, VolumeFacts>,
+    pub(crate) volumes: BTreeMap<DrbdName, VolumeFacts>,
     /// Whether `drbdadm` itself has listed the resources, so that there is no other one.
     pub(crate) has_all_volumes: bool,
     /// Whether a node has the module of DRBD 8.
     pub(crate) has_drbd_8: bool,
     pub(crate) mounts: BTreeSet<PresentMount>,
     /// The addresses that belong to a node, and not to a service.
-    pub(crate) addresses: SortedMap<IpAddr, NodeName>,
+    pub(crate) addresses: BTreeMap<IpAddr, NodeName>,
     pub(crate) without_sbd: BTreeSet<NodeName>,
 }
 

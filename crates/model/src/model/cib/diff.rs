@@ -6,7 +6,6 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use super::CibElement;
-use crate::wire::Orderable as _;
 
 /// One difference. An element that has another parent now is removed and added.
 #[derive(Debug, Clone, Copy)]
@@ -71,7 +70,7 @@ fn compare_children<'c>(old: CibElement<'c>, new: CibElement<'c>, found: &mut Ve
         compare(before, child, found);
     }
     let mut removed: Vec<_> = unmatched.into_values().flatten().collect();
-    removed.order_by_key(|element| element.position);
+    removed.sort_by_key(|element| element.position);
     found.extend(removed.into_iter().map(CibChange::Removed));
 }
 

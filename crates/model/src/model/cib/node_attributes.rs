@@ -1,9 +1,10 @@
 //! The attributes of a node as a rule sees them: built-in, permanent and transient.
 
+use std::collections::BTreeMap;
+
 use super::{CibElement, MissingInput, SetKind};
 use crate::model::{NodeKind, NodeName, PacemakerStatus, Text};
 use crate::secrets::has_hidden_part;
-use crate::wire::SortedMap;
 
 /// The transient attributes that `crm_mon` does not show begin like this.
 const HIDDEN: [&str; 6] = ["#", "fail-count-", "last-failure-", "shutdown", "terminate", "standby"];
@@ -11,14 +12,14 @@ const HIDDEN: [&str; 6] = ["#", "fail-count-", "last-failure-", "shutdown", "ter
 #[derive(Debug, Clone, Default)]
 pub struct NodeAttributes {
     /// `None`: the value is secret.
-    values: SortedMap<String, Option<String>>,
+    values: BTreeMap<String, Option<String>>,
     has_transient: bool,
 }
 
 impl NodeAttributes {
     /// Without the status, an attribute that the configuration lacks is unknown.
     pub fn of(cib: CibElement<'_>, node: &NodeName, status: Option<&PacemakerStatus>) -> Self {
-        let mut attributes = Self { values: SortedMap::new(), has_transient: status.is_some() };
+        let mut attributes = Self { values: BTreeMap::new(), has_transient: status.is_some() };
         let entry = cib.in_section("nodes", "node").find(|entry| entry.get("uname").eq_ignore_ascii_case(node));
         for setting in entry.into_iter().flat_map(|entry| entry.usual_settings(SetKind::Instance)) {
             attributes.values.insert(setting.name.to_owned(), setting.text().map(str::to_owned));

@@ -10,11 +10,10 @@
 //! A [`Resolution`] lists the settings that a rule decides about; `rule.rs` selects among them for a node and a time.
 
 use core::cmp::Reverse;
+use std::collections::BTreeMap;
 
 use super::{CibElement, CibValue, RuleInputs};
 use crate::model::{Score, option_names};
-use crate::wire::Orderable as _;
-use crate::wire::SortedMap;
 
 /// The kinds of sets of names and values.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -155,8 +154,8 @@ impl<'c> CibElement<'c> {
     }
 
     /// The settings of all names.
-    pub fn resolve_all(self, kind: SetKind) -> SortedMap<&'c str, Resolution<'c>> {
-        let mut all: SortedMap<_, Resolution<'c>> = SortedMap::new();
+    pub fn resolve_all(self, kind: SetKind) -> BTreeMap<&'c str, Resolution<'c>> {
+        let mut all: BTreeMap<_, Resolution<'c>> = BTreeMap::new();
         for setting in self.settings(kind) {
             all.entry(setting.name).or_default().add(setting, kind);
         }
@@ -210,7 +209,7 @@ impl<'c> CibElement<'c> {
         }
         sets.extend(OwnedSet::all_of(self, kind, origin));
         sets.reverse();
-        sets.order_by_key(|owned| {
+        sets.sort_by_key(|owned| {
             let is_first = kind == SetKind::Options && owned.set.id() == "cib-bootstrap-options";
             Reverse((is_first, owned.set.attribute("score").and_then(Score::parse).unwrap_or(Score::Of(0))))
         });
@@ -219,6 +218,6 @@ impl<'c> CibElement<'c> {
 }
 
 fn as_written(mut settings: Vec<CibSetting<'_>>) -> Vec<CibSetting<'_>> {
-    settings.order_by_key(|setting| (setting.origin, setting.pair.position));
+    settings.sort_by_key(|setting| (setting.origin, setting.pair.position));
     settings
 }

@@ -9,7 +9,7 @@ use std::sync::OnceLock;
 
 use super::CibValue;
 use crate::model::CibVersion;
-use crate::wire::{Orderable as _, Stamp, Stepwise};
+use crate::wire::{Stamp, Stepwise};
 
 pub const SECTIONS: [&str; 10] = [
     "crm_config",
@@ -140,7 +140,7 @@ impl CibDocument {
         let by_id = self.by_id.get_or_init(|| {
             let with_ids = self.root().tree().filter_map(|element| Some((element.attribute("id")?, element.position)));
             let mut all: Vec<_> = with_ids.collect();
-            all.order();
+            all.sort();
             all.into_iter().map(|(_, position)| position).collect()
         });
         let first = by_id.partition_point(|position| self.at(*position).id() < id);
@@ -207,7 +207,7 @@ impl<'c> CibElement<'c> {
     /// A hash of its name and attributes, in whichever order they are written.
     pub fn fingerprint(self) -> u64 {
         let mut attributes: Vec<_> = self.all_attributes().iter().collect();
-        attributes.order_by_key(|attribute| attribute.name.as_str());
+        attributes.sort_by_key(|attribute| attribute.name.as_str());
         let mut hasher = DefaultHasher::new();
         (self.name(), attributes).hash(&mut hasher);
         hasher.finish()

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use super::{Cluster, FactSources};
 use crate::model::event_log::history;
 use crate::model::{Fact, FactKey, Freshness, NodeName, Reported, ResourceId};
-use crate::wire::{NodeKey, Orderable as _, Stamp};
+use crate::wire::{NodeKey, Stamp};
 
 /// How many DC changes are kept.
 const MAX_DC_CHANGES: usize = 16;
@@ -101,7 +101,7 @@ impl Cluster {
         let FactSources { source, shown, .. } = &self.fact_sources;
         let in_shown = |key: &NodeKey| shown.as_ref().is_none_or(|shown| shown.contains(key));
         let mut ranked: Vec<&NodeKey> = self.views.keys().collect();
-        ranked.order_by_key(|key| Reverse((source.as_ref() == Some(*key), in_shown(key))));
+        ranked.sort_by_key(|key| Reverse((source.as_ref() == Some(*key), in_shown(key))));
         let mut best = BTreeMap::new();
         for &key in &ranked {
             let (Some(facts), Some(view)) = (self.facts.get(key), self.views.get(key)) else { continue };

@@ -6,7 +6,7 @@ use crate::model::{
     ConnectionState, DiskState, DrbdName, DrbdPolicies, DrbdResource, DrbdRole, Feed, Member, NodeName, Peer,
     PeerVolume, Replication, Text, View,
 };
-use crate::wire::{NodeKey, Orderable as _, SortedMap, Stamp};
+use crate::wire::{NodeKey, Stamp};
 
 /// A DRBD resource.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -182,7 +182,7 @@ struct NodeReport<'a> {
 /// Combines the reports of all nodes.
 pub(super) fn replicas(views: &BTreeMap<NodeKey, View>, now: Stamp) -> Vec<ReplicaSet> {
     let hosts = host_names(views);
-    let mut by_name: SortedMap<&DrbdName, Vec<NodeReport<'_>>> = SortedMap::new();
+    let mut by_name: BTreeMap<&DrbdName, Vec<NodeReport<'_>>> = BTreeMap::new();
     for view in views.values().filter(|view| view.is_fresh(Feed::Drbd, now)) {
         let (Some(me), Some(drbd)) = (view.name(), &view.drbd) else { continue };
         for (name, resource) in &drbd.value.resources {
@@ -260,7 +260,7 @@ fn ends(me: &NodeName, other: &NodeName) -> (NodeName, NodeName, bool) {
 
 /// The connections of a resource, by their ends.
 #[derive(Default)]
-struct ConnectionMap(SortedMap<(NodeName, NodeName), DrbdConnection>);
+struct ConnectionMap(BTreeMap<(NodeName, NodeName), DrbdConnection>);
 
 impl ConnectionMap {
     /// Adds the connection to `other`, as `me` reports it.
@@ -282,7 +282,7 @@ impl ConnectionMap {
     }
 }
 
-fn volume(volumes: &mut SortedMap<u32, ReplicaVolume>, number: u32) -> &mut ReplicaVolume {
+fn volume(volumes: &mut BTreeMap<u32, ReplicaVolume>, number: u32) -> &mut ReplicaVolume {
     volumes.entry(number).or_insert_with(|| ReplicaVolume { number, ..ReplicaVolume::default() })
 }
 
@@ -290,7 +290,7 @@ fn replica(name: &DrbdName, reports: &[NodeReport<'_>], known: PeerHints<'_>) ->
     let mut roles = BTreeMap::new();
     let mut suspended = BTreeMap::new();
     let mut connections = ConnectionMap::default();
-    let mut volumes: SortedMap<u32, ReplicaVolume> = SortedMap::new();
+    let mut volumes: BTreeMap<u32, ReplicaVolume> = BTreeMap::new();
     for NodeReport { me, resource } in reports {
         if let Some(role) = &resource.role {
             roles.insert((*me).clone(), role.clone());
@@ -334,8 +334,8 @@ fn replica(name: &DrbdName, reports: &[NodeReport<'_>], known: PeerHints<'_>) ->
     }
     let mut volumes: Vec<_> = volumes.into_values().collect();
     for row in &mut volumes {
-        row.copies.order_by(|a, b| a.node.cmp(&b.node));
-        row.pairs.order_by(|a, b| (&a.a, &a.b).cmp(&(&b.a, &b.b)));
+        row.copies.sort_by(|a, b| a.node.cmp(&b.node));
+        row.pairs.sort_by(|a, b| (&a.a, &a.b).cmp(&(&b.a, &b.b)));
         row.syncs = row.pairs.iter().filter_map(|pair| pair.resync(row.size_kib)).collect();
     }
     let connections = connections.0.into_values().collect();

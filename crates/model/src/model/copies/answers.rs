@@ -3,9 +3,11 @@
 //! The primary is asked first. A standby keeps up if it reaches that position within moments, so no amount of bytes is a limit:
 //! a busy database is never behind for being busy, and a quiet one is behind with its first missing commit.
 
+use std::collections::BTreeMap;
+
 use super::{CommitWait, CopyRole, CopySet, CopyState, DataCopy, shortage};
 use crate::model::{NodeName, Text};
-use crate::wire::{SortedMap, Stamp};
+use crate::wire::Stamp;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum InstanceAnswer {
@@ -41,7 +43,7 @@ pub struct RunningInstance {
     /// The name of that log, where the database has one.
     pub(crate) history: Option<Text>,
     /// The standbys that it feeds, by their names in lower case; `None`: the database does not name them, and never waits.
-    pub(crate) standbys: Option<SortedMap<String, CommitWait>>,
+    pub(crate) standbys: Option<BTreeMap<String, CommitWait>>,
 }
 
 /// An instance of a database in which all take writes.
@@ -61,7 +63,7 @@ const USUAL_UNAPPLIED: u64 = 16 << 20;
 #[derive(Debug, Clone, Default)]
 pub struct DatabaseAnswers {
     pub at: Stamp,
-    pub by_node: SortedMap<NodeName, InstanceAnswer>,
+    pub by_node: BTreeMap<NodeName, InstanceAnswer>,
 }
 
 impl RunningInstance {

@@ -1,12 +1,13 @@
 //! Finds the services with copies, and combines what is known of each copy.
 
 use core::time::Duration;
+use std::collections::BTreeMap;
 
 use super::answers::DatabaseAnswers;
 use super::profiles::{self, CopyProfile, Election};
 use super::{CommitWait, CopyRole, CopySet, CopyState, DataCopy};
 use crate::model::{Cluster, DrbdRole, Item, NodeName, Primitive, ReplicaSet, ResourceId, Role, VolumeCopy};
-use crate::wire::{Orderable as _, SortedMap, Stamp};
+use crate::wire::Stamp;
 
 /// How long the answer of an instance counts.
 const ANSWER_LIFE: Duration = Duration::from_mins(3);
@@ -16,7 +17,7 @@ const ANSWER_LIFE: Duration = Duration::from_mins(3);
 pub struct Databases {
     /// As of the last refresh.
     pub sets: Vec<CopySet>,
-    pub answers: SortedMap<ResourceId, DatabaseAnswers>,
+    pub answers: BTreeMap<ResourceId, DatabaseAnswers>,
     /// Whether this session asks the instances by itself.
     pub are_asked: bool,
     /// When the last complete round of questions began.
@@ -67,7 +68,7 @@ impl Cluster {
         set.asked_at = answers.map(|own| own.at);
         set.is_disabled = root.is_disabled();
         set.copies.extend(self.stopped_copies(&set, root, now));
-        set.copies.order_by(|one, other| one.node.cmp(&other.node));
+        set.copies.sort_by(|one, other| one.node.cmp(&other.node));
         set.last_primary = self.last_primary(&set);
         set.odd_shape = self.odd_shape(&set);
         set.copies = set.copies.iter().map(|copy| self.completed(&set, copy.clone(), answers)).collect();

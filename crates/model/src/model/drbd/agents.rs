@@ -1,13 +1,12 @@
 //! Which agent of Pacemaker manages which DRBD resource. The configuration decides; without it, the status may tell.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::model::{Cluster, DrbdName, Primitive, ResourceId, Role};
-use crate::wire::SortedMap;
 
 /// Each agent with its DRBD resource; `None`: unknown.
 #[derive(Debug, Clone, Default)]
-pub struct VolumeAgents(SortedMap<ResourceId, Option<DrbdName>>);
+pub struct VolumeAgents(BTreeMap<ResourceId, Option<DrbdName>>);
 
 impl VolumeAgents {
     pub fn volume_of(&self, agent: &ResourceId) -> Option<&DrbdName> {
@@ -27,7 +26,7 @@ impl VolumeAgents {
 impl Cluster {
     pub(in crate::model) fn find_volume_agents(&self) -> VolumeAgents {
         let configured = self.readiness().rules().into_iter().flat_map(|rules| &rules.drbd_resources);
-        let mut table: SortedMap<_, _> = configured.map(|(id, name)| (id.clone(), Some(name.clone()))).collect();
+        let mut table: BTreeMap<_, _> = configured.map(|(id, name)| (id.clone(), Some(name.clone()))).collect();
         let all = self.state().status.iter().flat_map(|status| status.primitives());
         let others: Vec<_> = all.filter(|part| part.is_drbd() && !table.contains_key(&part.id)).collect();
         for instance in &others {

@@ -1,13 +1,12 @@
 //! What keeps the DRBD devices and the file systems of a node open.
 
 use core::fmt;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::model::{DrbdName, NodeName, ResourceId, Text};
-use crate::wire::SortedMap;
 
 /// The openers on each node that was asked, or why they are unknown.
-pub type Openers = SortedMap<NodeName, Result<NodeOpeners, Text>>;
+pub type Openers = BTreeMap<NodeName, Result<NodeOpeners, Text>>;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct NodeOpeners {

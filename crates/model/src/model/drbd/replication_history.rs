@@ -1,11 +1,11 @@
 //! The history of replication: the progress of resyncs and verifies, and when copies were last equal.
 
 use core::time::Duration;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::model::bounds::RESOURCES;
 use crate::model::{CopyPair, DrbdName, Equality, NodeName, ReplicaSet, Replication, Resync, VerifyResult, VolumeCopy};
-use crate::wire::{SortedMap, Stamp};
+use crate::wire::Stamp;
 
 /// The time span of the average rate.
 const AVERAGE_WINDOW: Duration = Duration::from_secs(30);
@@ -21,7 +21,7 @@ const RESTART_DROP: u16 = 1000;
 #[derive(Debug, Clone, Default)]
 pub(in crate::model) struct ReplicationHistory {
     /// Each volume between each two nodes, by resource.
-    histories: SortedMap<DrbdName, Vec<PairHistory>>,
+    histories: BTreeMap<DrbdName, Vec<PairHistory>>,
     /// The connections with a split brain that DRBD reported. A new dump of its state does not contain it.
     splits: Vec<(DrbdName, NodeName, NodeName)>,
 }

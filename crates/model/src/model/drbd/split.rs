@@ -15,7 +15,7 @@ use crate::model::{
     Cluster, CopyPair, DiskState, DrbdConnection, DrbdName, DrbdResource, DrbdRole, Equality, NodeName, ReplicaSet,
     ReplicaVolume, Replication, Text,
 };
-use crate::wire::{Orderable as _, Stamp};
+use crate::wire::Stamp;
 
 /// The copies of a DRBD resource on one node, read on request.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -258,7 +258,7 @@ impl Cluster {
     pub fn choices(&self, replica: &ReplicaSet) -> Vec<Choice> {
         let mut holders: Vec<&NodeName> = replica.holders().into_iter().collect();
         // Of several connected nodes, the Primary stands for all.
-        holders.order_by_key(|node| !replica.is_primary(node));
+        holders.sort_by_key(|node| !replica.is_primary(node));
         let mut choices: Vec<Choice> = Vec::new();
         for keep in holders {
             if let [discard] = replica.apart_from(keep).as_slice()
@@ -268,7 +268,7 @@ impl Cluster {
                 choices.push(Choice { keep: keep.clone(), discard: (*discard).clone(), loss });
             }
         }
-        choices.order_by(|a, b| a.keep.cmp(&b.keep));
+        choices.sort_by(|a, b| a.keep.cmp(&b.keep));
         choices
     }
 

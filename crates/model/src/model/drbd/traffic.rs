@@ -4,7 +4,7 @@ use core::time::Duration;
 use std::collections::BTreeMap;
 
 use crate::model::{DrbdName, DrbdResource, Feed, NodeName, View};
-use crate::wire::{NodeKey, SortedMap, Stamp};
+use crate::wire::{NodeKey, Stamp};
 
 /// The interval of the points, and of the queries for the counters.
 pub const TRAFFIC_STEP: Duration = Duration::from_secs(2);
@@ -33,7 +33,7 @@ pub struct Traffic {
 
 /// The traffic of all volumes, by node.
 #[derive(Debug, Clone, Default)]
-pub(in crate::model) struct Meters(SortedMap<NodeName, NodeMeters>);
+pub(in crate::model) struct Meters(BTreeMap<NodeName, NodeMeters>);
 
 #[derive(Debug, Clone, Default)]
 struct NodeMeters {
@@ -43,7 +43,7 @@ struct NodeMeters {
     changed_at: Stamp,
     /// The last point of the trails.
     sampled_at: Stamp,
-    volumes: SortedMap<DrbdName, SortedMap<u32, VolumeMeters>>,
+    volumes: BTreeMap<DrbdName, BTreeMap<u32, VolumeMeters>>,
 }
 
 #[derive(Debug, Clone, Default)]
@@ -102,7 +102,7 @@ impl Meters {
             }
             if now.since(node.sampled_at) >= TRAFFIC_STEP {
                 node.sampled_at = now;
-                node.volumes.values_mut().flat_map(SortedMap::values_mut).for_each(|volume| volume.add_sample(now));
+                node.volumes.values_mut().flat_map(BTreeMap::values_mut).for_each(|volume| volume.add_sample(now));
             }
         }
     }

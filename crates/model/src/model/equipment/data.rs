@@ -10,7 +10,6 @@ use super::Equipments;
 use super::needs::RUNTIME_FOLDERS;
 use crate::model::chain::{DataLayout, VolumeUser};
 use crate::model::{NodeName, ResourceId, Text};
-use crate::wire::SortedMap;
 
 /// Further folders for what a service can lose.
 const SCRATCH_FOLDERS: [&str; 3] = ["/var/lib/nginx", "/var/lib/php", "/var/lib/sss"];
@@ -30,9 +29,9 @@ const DRBD_MAJOR: &str = "147:";
 pub(crate) struct DataReport {
     /// The device on each of the cluster's mount points that is in use.
     pub(crate) devices: BTreeMap<Text, Text>,
-    pub(crate) traces: SortedMap<ResourceId, Vec<DataTrace>>,
+    pub(crate) traces: BTreeMap<ResourceId, Vec<DataTrace>>,
     /// What the user may not read.
-    pub(crate) hidden: SortedMap<ResourceId, Text>,
+    pub(crate) hidden: BTreeMap<ResourceId, Text>,
 }
 
 /// A path that an application uses, with the mount that has it.
@@ -56,7 +55,7 @@ pub(crate) enum TraceKind {
 pub struct DataCheck {
     pub local: Vec<LocalData>,
     /// The applications that were not checked in full, each with a sentence.
-    pub unchecked: SortedMap<ResourceId, Text>,
+    pub unchecked: BTreeMap<ResourceId, Text>,
 }
 
 /// Data of an application that stays on its node when the volume moves.

@@ -1,12 +1,11 @@
 //! What each resource needs on its node, by its agent and its parameters.
 
 use core::net::Ipv4Addr;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Asset, AssetKind, AssetNeed, Equipment, NamedAsset};
 use crate::model::cib::{CibElement, CibValue, SetKind};
 use crate::model::{ResourceId, Text};
-use crate::wire::SortedMap;
 
 /// Files in these folders exist only while a service runs, or since it has first run.
 pub(super) const RUNTIME_FOLDERS: [&str; 10] =
@@ -67,11 +66,11 @@ const DEFAULTS: &[AgentDefault] = &[
 /// The needs of all resources of a configuration.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct ServiceNeeds {
-    pub(super) by_resource: SortedMap<ResourceId, BTreeSet<AssetNeed>>,
+    pub(super) by_resource: BTreeMap<ResourceId, BTreeSet<AssetNeed>>,
     /// What its parameters name, and the file of its agent. Only in trouble is it worth knowing whether no node has these.
-    pub(super) named: SortedMap<ResourceId, Vec<NamedAsset>>,
+    pub(super) named: BTreeMap<ResourceId, Vec<NamedAsset>>,
     /// The parameters that a rule decides about. Each node can have another value.
-    pub(super) conditional: SortedMap<ResourceId, Vec<Text>>,
+    pub(super) conditional: BTreeMap<ResourceId, Vec<Text>>,
     /// The mount points and links that the cluster itself provides.
     provided: BTreeSet<Text>,
     /// Whether it also mounts in places that the configuration does not name.

@@ -9,7 +9,7 @@ use super::{Asset, AssetKind, AssetState, Equipment, Equipments, Lack, ServiceNe
 use crate::model::open_incident::PastIncident;
 use crate::model::units::{format_seconds, joined};
 use crate::model::{Cluster, NodeName, ResourceId, Rule, Text};
-use crate::wire::{Orderable as _, Stamp};
+use crate::wire::Stamp;
 
 const MOST_TROUBLED: usize = 4;
 const MOST_PACKAGES: usize = 6;
@@ -309,7 +309,7 @@ impl TroubleComparison {
         names.retain(|name| {
             own.get(name) != others.get(name) && (has_lists || (own.contains_key(name) && others.contains_key(name)))
         });
-        names.order_by_key(|name| !["pacemaker", "corosync", "drbd", "agents"].iter().any(|part| name.contains(part)));
+        names.sort_by_key(|name| !["pacemaker", "corosync", "drbd", "agents"].iter().any(|part| name.contains(part)));
         let describe = |name: &&str| {
             format!("{name} {}, not {}", own.get(name).unwrap_or(&"missing"), others.get(name).unwrap_or(&"missing"))
         };

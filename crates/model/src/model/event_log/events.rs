@@ -8,7 +8,7 @@ use crate::model::units::format_seconds;
 use crate::model::{
     Fact, FactKey, FenceStatus, NodeName, NodeState, PacemakerStatus, Reported, ResourceId, Role, Severity, Text,
 };
-use crate::wire::{NodeKey, Orderable as _, SortedMap, Stamp};
+use crate::wire::{NodeKey, Stamp};
 
 /// An event.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -34,7 +34,7 @@ pub struct EventLog {
     /// How many older events were dropped.
     dropped: usize,
     /// The last state of each pair of nodes: the same report from the other end is no event.
-    pair_states: SortedMap<FactKey, Text>,
+    pair_states: BTreeMap<FactKey, Text>,
 }
 
 impl EventLog {
@@ -99,7 +99,7 @@ impl EventLog {
         if new.get(&FactKey::Ring).is_some_and(|ring| before(&FactKey::Ring) == Some(&ring.fact)) {
             changes.retain(|(key, _)| **key != FactKey::Members);
         }
-        changes.order_by_key(|(key, reported)| order(key, &reported.fact));
+        changes.sort_by_key(|(key, reported)| order(key, &reported.fact));
         for (key, reported) in changes {
             if let Some((pair, word)) = pair_state(key, &reported.fact) {
                 let known = self.pair_states.insert(pair, word.clone());
@@ -237,10 +237,10 @@ fn changed(key: &FactKey, before: Option<&Fact>, after: Option<&Fact>) -> Vec<Ev
 }
 
 /// The role of a resource on each node.
-fn roles(fact: Option<&Fact>) -> SortedMap<NodeName, Role> {
+fn roles(fact: Option<&Fact>) -> BTreeMap<NodeName, Role> {
     match fact {
         Some(Fact::Places(placements)) => placements.iter().cloned().collect(),
-        _ => SortedMap::new(),
+        _ => BTreeMap::new(),
     }
 }
 

@@ -3,7 +3,7 @@
 use core::time::Duration;
 
 use crate::model::{FenceStatus, LogEvent, NodeName, PacemakerStatus, Severity, Text};
-use crate::wire::{NodeKey, Orderable as _, Stamp};
+use crate::wire::{NodeKey, Stamp};
 
 /// How many events are read from the history at most.
 const MAX_EVENTS: usize = 200;
@@ -44,7 +44,7 @@ pub(in crate::model) fn read(
         let ended = to_local_time(&operation.node, operation.began_epoch) + operation.took;
         events.push(event(ended, operation.resource.as_str(), description, Severity::Info));
     }
-    events.order_by_key(|event| event.at);
+    events.sort_by_key(|event| event.at);
     events.split_off(events.len().saturating_sub(MAX_EVENTS))
 }
 

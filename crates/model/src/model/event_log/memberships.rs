@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::model::{NodeName, NodeRow, PacemakerStatus};
-use crate::wire::{SortedMap, Stamp};
+use crate::wire::Stamp;
 
 /// How far the times of one fencing can differ, in seconds: each node notes its own, by its own clock.
 const FENCING_TIME_ERROR_S: u64 = 3;
@@ -13,7 +13,7 @@ pub(in crate::model) struct Memberships {
     away: BTreeSet<NodeName>,
     joins: BTreeMap<NodeName, Stamp>,
     /// The end of the last successful fencing of each node, in seconds since 1970.
-    fencings: SortedMap<NodeName, u64>,
+    fencings: BTreeMap<NodeName, u64>,
 }
 
 impl Memberships {

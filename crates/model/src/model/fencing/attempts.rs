@@ -5,7 +5,7 @@ use core::time::Duration;
 
 use super::fence_setup::switches_nothing;
 use crate::model::{Cluster, NodeName, ResourceId};
-use crate::wire::{Orderable as _, Stamp};
+use crate::wire::Stamp;
 
 /// The clock of a node is known to about this.
 const CLOCK_SLACK: Duration = Duration::from_secs(2);
@@ -54,7 +54,7 @@ impl Cluster {
     pub fn fence_attempts(&self, since: Stamp) -> Vec<&DeviceAttempt> {
         let all = self.readiness().fence_attempts.values().flatten();
         let mut attempts: Vec<&DeviceAttempt> = all.filter(|own| own.at + CLOCK_SLACK >= since).collect();
-        attempts.order_by_key(|own| own.at);
+        attempts.sort_by_key(|own| own.at);
         attempts
     }
 }

@@ -5,7 +5,7 @@
 //!
 //! The fencing levels and the failures of the devices count too, and so does a fencing that has failed.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::fence_setup::switches_nothing;
 use super::sbd::SbdObstacle;
@@ -15,7 +15,7 @@ use crate::model::{
     Cluster, FenceDevice, FenceSetup, Fix, NodeKind, NodeName, PacemakerStatus, Primitive, Remedy, ResourceId, argv,
     fix,
 };
-use crate::wire::{SortedMap, without_domain};
+use crate::wire::without_domain;
 
 /// Whether the other nodes can fence a node.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -275,7 +275,7 @@ impl<'a> FenceQuestion<'a> {
         let levels = self.readiness.fence_setup().into_iter().flat_map(|setup| setup.levels_of(self.target));
         let mut methods: Vec<Vec<_>> = levels.map(|level| level.devices.iter().collect()).collect();
         let devices = self.status.primitives().filter(|part| part.is_fence_device());
-        let devices: SortedMap<_, _> = devices.map(|part| (&part.id, &part.agent)).collect();
+        let devices: BTreeMap<_, _> = devices.map(|part| (&part.id, &part.agent)).collect();
         if methods.is_empty() {
             methods.extend(devices.keys().map(|device| vec![*device]));
         }

@@ -1,6 +1,6 @@
 //! Which findings can have caused another one. Findings are named by their positions in the list.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::needs::{self, NeededResource};
 use super::resources::has_started;
@@ -11,7 +11,7 @@ use crate::model::{
     Cluster, DrbdName, FailoverObstacle, Failure, FenceObstacle, Item, Member, NodeKind, NodeName, NodeState,
     ObstacleKind, PacemakerStatus, ResourceId, ResourceIndex, Role, Score,
 };
-use crate::wire::{SortedMap, Stamp};
+use crate::wire::Stamp;
 
 /// The findings about a resource that can keep it down, the most telling first.
 const KEEP_DOWN: [Rule; 6] = [
@@ -53,7 +53,7 @@ struct CauseSearch<'a> {
     now: Stamp,
     index: ResourceIndex<'a>,
     /// The findings that are not ignored, by their rules and subjects.
-    positions: SortedMap<Rule, SortedMap<String, usize>>,
+    positions: BTreeMap<Rule, BTreeMap<String, usize>>,
     /// The finding because of which nothing starts at all.
     standstill: Option<usize>,
     /// The fencing or unfencing that starts wait for.
@@ -75,7 +75,7 @@ pub(super) fn direct_causes(cluster: &Cluster, now: Stamp) -> Vec<Vec<usize>> {
 
 impl<'a> CauseSearch<'a> {
     fn new(cluster: &'a Cluster, status: &'a PacemakerStatus, now: Stamp) -> Self {
-        let mut positions: SortedMap<Rule, SortedMap<String, usize>> = SortedMap::new();
+        let mut positions: BTreeMap<Rule, BTreeMap<String, usize>> = BTreeMap::new();
         for (position, problem) in cluster.counted_problems().enumerate() {
             positions.entry(problem.rule).or_default().insert(problem.subject.to_string(), position);
         }
@@ -218,7 +218,7 @@ impl<'a> CauseSearch<'a> {
     fn of_fencing(&self, service: &Item) -> Option<usize> {
         let rules = self.cluster.readiness().rules();
         let mut needs = service.primitives().filter_map(|part| rules?.needs.get(&part.id));
-        self.fencing.filter(|_| needs.all(SortedMap::is_empty))
+        self.fencing.filter(|_| needs.all(BTreeMap::is_empty))
     }
 
     /// The finding about a stopped part of the service itself.

@@ -1,6 +1,6 @@
 //! Configuration: maintenance mode, dangerous policies, constraints that were left over.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::context::{RuleContext, list};
 use super::{RuleOutcome, Severity, critical, info, raise, raise_after, unknown, warning};
@@ -8,7 +8,7 @@ use crate::model::{
     Ban, Dc, Fix, HANDLER_PREFIX, LeftoverKind, Location, NodeName, Problem, Remedy, ResourceId, Rule, Score, Text,
     Topic, argv, fix, is_nonzero,
 };
-use crate::wire::{NodeKey, SortedMap, Stamp};
+use crate::wire::{NodeKey, Stamp};
 
 /// Cluster options that stop resources or put them at risk.
 pub(super) fn modes(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
@@ -204,7 +204,7 @@ pub(crate) fn drbd_fence_removal(id: &Text) -> Fix {
 
 /// Resources that wait for a node that was shut down.
 pub(super) fn shutdown_lock(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
-    let mut locked_by_node: SortedMap<&NodeName, BTreeSet<&ResourceId>> = SortedMap::new();
+    let mut locked_by_node: BTreeMap<&NodeName, BTreeSet<&ResourceId>> = BTreeMap::new();
     for primitive in context.primitives() {
         if let Some(node) = &primitive.locked_to {
             locked_by_node.entry(node).or_default().insert(&primitive.id);

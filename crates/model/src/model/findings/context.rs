@@ -1,11 +1,13 @@
 //! The data that the rules check, and the queries that several rules share.
 
+use std::collections::BTreeMap;
+
 use crate::model::pacemaker::options::option_in;
 use crate::model::{
     Cluster, ClusterOptions, ClusterState, Dc, Failure, Feed, Freshness, LinkState, Member, NodeConnection, NodeKind,
     NodeName, NodeRow, NodeState, PacemakerStatus, Primitive, Problem, ResourceId, Text, Topic, View,
 };
-use crate::wire::{NodeKey, SortedMap, Stamp};
+use crate::wire::{NodeKey, Stamp};
 
 pub(super) use crate::model::units::{count, format_seconds as span, list, percent, size};
 
@@ -19,7 +21,7 @@ pub(in crate::model) struct RuleContext<'a> {
     pub(in crate::model) now: Stamp,
     primitives: Vec<&'a Primitive>,
     /// All instances of each resource, without fence devices.
-    pub(super) instances: SortedMap<&'a ResourceId, Vec<&'a Primitive>>,
+    pub(super) instances: BTreeMap<&'a ResourceId, Vec<&'a Primitive>>,
     pub(super) fence_devices: Vec<&'a Primitive>,
 }
 
@@ -27,7 +29,7 @@ impl<'a> RuleContext<'a> {
     pub(super) fn new(cluster: &'a Cluster, now: Stamp) -> Self {
         let state = cluster.state();
         let primitives: Vec<&Primitive> = state.status.iter().flat_map(|status| status.primitives()).collect();
-        let mut instances: SortedMap<&ResourceId, Vec<&Primitive>> = SortedMap::new();
+        let mut instances: BTreeMap<&ResourceId, Vec<&Primitive>> = BTreeMap::new();
         let mut fence_devices: Vec<&Primitive> = Vec::new();
         for primitive in &primitives {
             if primitive.is_fence_device() {

@@ -9,7 +9,6 @@ use crate::model::{
     ConnectionState, CopyPair, DiskState, DrbdMode, Feed, Fix, NodeName, NodeState, PeerVolume, Problem, ReplicaSet,
     ReplicaVolume, Replication, Resync, Rule, Topic, VerifyResult, VolumeCopy, argv, fix,
 };
-use crate::wire::Orderable as _;
 
 /// How long the result of a verify without differences is shown.
 const VERIFY_RESULT_SHOWN: Duration = Duration::from_hours(12);
@@ -405,7 +404,7 @@ fn resync_commands<'a>(
         _ => [a.min(b), a.max(b)],
     };
     let mut pairs = Vec::from_iter(differing.map(source_first).collect::<BTreeSet<_>>());
-    pairs.order_by_key(|[node, _]| !replica.is_primary(node));
+    pairs.sort_by_key(|[node, _]| !replica.is_primary(node));
     for [node, peer] in pairs {
         if replica.is_primary(node) == replica.is_primary(peer) {
             steps.push(Fix::advice(format!("only if {node} has the right data, because {peer} is overwritten:")));

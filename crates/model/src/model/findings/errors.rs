@@ -2,14 +2,13 @@
 //! repeats without one. The objections of the cluster's checkers are always problems.
 
 use core::time::Duration;
+use std::collections::BTreeMap;
 
 use super::context::RuleContext;
 use super::{FAILURES, RuleOutcome, Severity, raise, unknown, warning};
 use crate::model::pacemaker::quotations::{LineWeight, LoggedLine, heaviest};
 use crate::model::reports::errors::NodeError;
 use crate::model::{Fix, NodeName, Problem, Remedy, Rule, Text, Topic, argv, fix};
-use crate::wire::Orderable as _;
-use crate::wire::SortedMap;
 
 const MOST_QUOTES: usize = 3;
 
@@ -51,8 +50,8 @@ fn of_crm_verify(context: &RuleContext<'_>) -> Option<Problem> {
 
 /// Adds the errors to the problems, and a problem for each program whose errors go on without one.
 pub(super) fn quote(context: &RuleContext<'_>, results: &mut Vec<RuleOutcome>) {
-    let mut unexplained: SortedMap<&Text, Problem> = SortedMap::new();
-    let mut concerning: SortedMap<usize, Vec<NodeError<'_>>> = SortedMap::new();
+    let mut unexplained: BTreeMap<&Text, Problem> = BTreeMap::new();
+    let mut concerning: BTreeMap<usize, Vec<NodeError<'_>>> = BTreeMap::new();
     quote_corosync(context, results);
     quote_last_lines(context, results);
     for error in context.cluster.logged_errors(context.now) {
@@ -90,7 +89,7 @@ fn quote_first_errors(context: &RuleContext<'_>, problem: &mut Problem, mut erro
     // A resource that runs elsewhere has started since, and its failure still stands.
     let is_failure = FAILURES.contains(&problem.rule);
     errors.retain(|error| !is_known(problem, error) && (is_failure || !context.cluster.is_repaired(error)));
-    errors.order_by_key(|error| error.last);
+    errors.sort_by_key(|error| error.last);
     let mut began = errors.last().map(|error| error.last).unwrap_or_default();
     let mut series = Vec::new();
     while let Some(error) = errors.pop_if(|error| began.since(error.last) <= PAUSE_IN_SERIES) {
@@ -98,7 +97,7 @@ fn quote_first_errors(context: &RuleContext<'_>, problem: &mut Problem, mut erro
         began = began.min(first);
         series.insert(0, NodeError { first, ..error });
     }
-    series.order_by_key(|error| error.first);
+    series.sort_by_key(|error| error.first);
     let is_unexplained = |error: &NodeError<'_>| {
         error.logged.program.as_str() == "corosync"
             && context.cluster.return_obstacles(error.node, context.now).is_empty()

@@ -3,7 +3,7 @@
 use super::context::RuleContext;
 use crate::model::pacemaker::quotations::{LineWeight, LoggedLine};
 use crate::model::{Failure, Fix, NodeName, Problem, ResourceId, Severity, argv, fix};
-use crate::wire::{NodeKey, Orderable as _, Stamp};
+use crate::wire::{NodeKey, Stamp};
 
 /// The title of the finding names the first of the failures. `state` is the state of the resource in the status.
 pub(super) fn with_failures(
@@ -38,7 +38,7 @@ pub(super) fn with_failures(
         finding = finding.further_meaning(&umbrella.description());
     }
     let mut in_order = failures.to_vec();
-    in_order.order_by_key(|failure| time_of(context, failure));
+    in_order.sort_by_key(|failure| time_of(context, failure));
     for failure in in_order {
         finding = with_quotes(
             context,

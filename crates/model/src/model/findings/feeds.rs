@@ -1,5 +1,7 @@
 //! Missing data: nodes without connection, feeds without data, tools that fail. Old data must not look current.
 
+use std::collections::BTreeMap;
+
 use super::context::{RuleContext, list, span};
 use super::{RuleOutcome, critical, info, raise, raise_after, warning};
 use crate::model::outage::stored::STOP_MARK;
@@ -7,7 +9,7 @@ use crate::model::{
     ConnectionError, ConnectionErrorKind, Contact, DrbdMode, Feed, Fix, Freshness, NodeConnection, NodeKind,
     OUTPUT_CUT, Problem, Remedy, Rule, Topic, View, argv, fix, shell,
 };
-use crate::wire::{NodeKey, SortedMap, SudoRefusal};
+use crate::wire::{NodeKey, SudoRefusal};
 
 /// Seconds that a node or feed has for its first data.
 const FIRST_DATA_GRACE_S: u64 = 10;
@@ -316,7 +318,7 @@ pub(super) fn tools(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
             let finding = super::info(Rule::ToolFailed, Topic::of_node(name), title);
             results.push(super::raise(finding.evidence(key, context.now, error.cause.to_string())));
         }
-        let mut by_kind: SortedMap<&str, Vec<FeedFailure<'_>>> = SortedMap::new();
+        let mut by_kind: BTreeMap<&str, Vec<FeedFailure<'_>>> = BTreeMap::new();
         for entry in failing {
             by_kind.entry(entry.2.kind.word()).or_default().push(entry);
         }

@@ -9,7 +9,6 @@ use crate::model::{
     FenceEvent, FenceObstacle, FenceStatus, Fix, Freshness, Member, NodeName, PacemakerStatus, Primitive, Problem,
     Remedy, Restriction, Role, Rule, Score, Topic, argv, fix, is_nonzero,
 };
-use crate::wire::Orderable as _;
 
 pub const ADD_FENCE_DEVICE: &str = "configure a fence device for each node; check: stonith_admin --list-registered";
 
@@ -209,7 +208,7 @@ pub(super) fn history(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
         return vec![unknown(Rule::FencingFailed, Topic::Cluster, "fence history missing in the cluster status")];
     };
     let mut targets: Vec<&NodeName> = events.iter().map(|event| &event.target).collect();
-    targets.order();
+    targets.sort();
     targets.dedup();
     targets.into_iter().filter_map(|target| target_finding(context, status, target)).collect()
 }

@@ -1,12 +1,13 @@
 //! The first failure of the open incident. A fencing, a cleanup or a stop of all nodes has often erased it from the status.
 
+use std::collections::BTreeMap;
+
 use super::context::{RuleContext, count};
 use super::failures::with_quotes;
 use super::{RuleOutcome, info, raise, unknown};
 use crate::model::open_incident::PastIncident;
 use crate::model::units::joined;
 use crate::model::{Problem, Remedy, Rule, Topic, fix, shell};
-use crate::wire::SortedMap;
 
 pub(super) fn check(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let unread = context.cluster.past.as_ref().and_then(|past| past.unread.as_ref());
@@ -26,7 +27,7 @@ fn of_incident(context: &RuleContext<'_>, incident: &PastIncident) -> Option<Pro
         info(Rule::FirstFailure, Topic::Cluster, format!("how it began: {}", incident.cause.as_ref()?))
             .since(incident.began)
     };
-    let mut fencings: SortedMap<_, usize> = SortedMap::new();
+    let mut fencings: BTreeMap<_, usize> = BTreeMap::new();
     for node in incident.fenced.iter().filter(|_| !incident.failures.is_empty()) {
         *fencings.entry(node).or_default() += 1;
     }

@@ -3,7 +3,7 @@
 use super::context::{RuleContext, span};
 use super::{RuleOutcome, info, raise, unknown, warning};
 use crate::model::{DrbdMode, Feed, Fix, KernelMismatch, Problem, Rule, Topic, argv, fix};
-use crate::wire::{NodeKey, Orderable as _};
+use crate::wire::NodeKey;
 
 /// How far the clocks of nodes may differ, in milliseconds: less can be the delay of the connection.
 const MAX_NODE_SKEW_MS: i64 = 5_000;
@@ -21,7 +21,7 @@ fn ahead_of(ms: i64, reference: &str) -> String {
 pub(super) fn clocks(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let mut offsets: Vec<(i64, &NodeKey)> =
         context.fresh(Feed::Corosync).filter_map(|(key, view)| Some((view.clock_ahead_ms?, key))).collect();
-    offsets.order_by_key(|(ahead, _)| *ahead);
+    offsets.sort_by_key(|(ahead, _)| *ahead);
     let fastest = offsets.last().map(|(ahead, _)| *ahead);
     let (Some(&(slowest, slow)), Some(&(fastest, fast))) =
         (offsets.first(), offsets.iter().find(|(ahead, _)| Some(*ahead) == fastest))

@@ -1,6 +1,6 @@
 //! Clones and bundles that lack instances or are promoted nowhere, and where the status lists more or less than can run.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::context::RuleContext;
 use super::failures::with_failed_probe;
@@ -11,7 +11,7 @@ use crate::model::{
     Bundle, CloneSet, Cluster, Colocation, Failure, Fix, Item, Member, NodeKind, NodeName, NodeState, PacemakerStatus,
     Primitive, Problem, ResourceId, Role, Rule, Score, argv, fix, own,
 };
-use crate::wire::{SortedMap, Stamp};
+use crate::wire::Stamp;
 
 /// A clone, with what decides about its nodes.
 struct CloneScope<'c, 'a> {
@@ -85,8 +85,8 @@ pub(super) fn clone_stopped(context: &RuleContext<'_>, item: &Item, clone: &Clon
 }
 
 /// For each clone, the positions of the stopped instances beyond those that its nodes may run.
-pub(in crate::model) fn surplus_instances(cluster: &Cluster, now: Stamp) -> SortedMap<ResourceId, Vec<usize>> {
-    let mut surplus = SortedMap::new();
+pub(in crate::model) fn surplus_instances(cluster: &Cluster, now: Stamp) -> BTreeMap<ResourceId, Vec<usize>> {
+    let mut surplus = BTreeMap::new();
     let Some(status) = cluster.state().status.as_deref() else { return surplus };
     // Each instance of a unique clone has a number, and is configured for itself.
     let is_spare = |part: &Primitive| {

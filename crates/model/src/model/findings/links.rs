@@ -1,13 +1,13 @@
 //! Corosync links: down, disputed, slow, or with timers that do not fit the token.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::context::{RuleContext, count, list};
 use super::{RuleOutcome, critical, raise, raise_after, unknown, warning};
 use crate::model::{
     Feed, Fix, LinkRow, LinkState, NodeConnection, NodeName, Problem, Rule, Text, Topic, View, argv, fix,
 };
-use crate::wire::{NodeKey, SortedMap};
+use crate::wire::NodeKey;
 
 /// The links between nodes that are up and in one partition: lost nodes and splits have findings of their own.
 fn links_in_partition<'a>(context: &RuleContext<'a>) -> impl Iterator<Item = &'a LinkRow> {
@@ -53,12 +53,12 @@ fn with_link_evidence<'r>(
 
 /// Links that are down, one finding for each link number; and pairs of nodes without any link.
 pub(super) fn down(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
-    let mut pairs: SortedMap<(&NodeName, &NodeName), Vec<&LinkRow>> = SortedMap::new();
+    let mut pairs: BTreeMap<(&NodeName, &NodeName), Vec<&LinkRow>> = BTreeMap::new();
     for row in links_in_partition(context) {
         pairs.entry((&row.a, &row.b)).or_default().push(row);
     }
     let mut results = Vec::new();
-    let mut by_number: SortedMap<u32, Vec<&LinkRow>> = SortedMap::new();
+    let mut by_number: BTreeMap<u32, Vec<&LinkRow>> = BTreeMap::new();
     for ((a, b), rows) in pairs {
         if rows.iter().all(|row| is_down(row) && both_report(context, row)) {
             let what = if rows.len() == 1 { "link down" } else { "all links down" };
@@ -119,7 +119,7 @@ pub(super) fn on_loopback(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
 
 /// Faulty links of Corosync 2, which reports no state per peer.
 fn faulty(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
-    let mut by_number: SortedMap<u32, Vec<(&NodeKey, &LinkState)>> = SortedMap::new();
+    let mut by_number: BTreeMap<u32, Vec<(&NodeKey, &LinkState)>> = BTreeMap::new();
     for (key, view) in context.fresh(Feed::Corosync) {
         for link in view.links.iter().flat_map(|stamped| &stamped.value) {
             if let Some(state) = link.whole.as_ref().filter(|state| **state != LinkState::Connected) {

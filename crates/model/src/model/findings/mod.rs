@@ -22,7 +22,7 @@ use std::collections::BTreeMap;
 
 use super::Text;
 use super::values::state_macros::states;
-use crate::wire::{Orderable as _, SortedMap, Stamp};
+use crate::wire::Stamp;
 
 mod causes;
 mod config;
@@ -164,7 +164,7 @@ pub(super) struct RuleResults {
 /// findings of the previous refresh, keeps its age.
 pub(super) fn settle(
     results: Vec<RuleOutcome>,
-    since: &mut SortedMap<FindingKey, Stamp>,
+    since: &mut BTreeMap<FindingKey, Stamp>,
     old: &[Problem],
     now: Stamp,
 ) -> RuleResults {
@@ -205,6 +205,6 @@ pub(super) fn settle(
         findings.push(finding);
     }
     // The sort is stable, so the subjects of a rule stay in the order of their keys.
-    findings.order_by_key(|finding| (Reverse(finding.severity), finding.rule));
+    findings.sort_by_key(|finding| (Reverse(finding.severity), finding.rule));
     RuleResults { findings, unknown, due }
 }

@@ -1,5 +1,7 @@
 //! Nodes: unreachable, offline, UNCLEAN, pending, in standby or maintenance; their health and versions.
 
+use std::collections::BTreeMap;
+
 use super::context::{RuleContext, list, span};
 use super::failures::with_quotes;
 use super::fencing::manual_fencing_steps;
@@ -9,7 +11,7 @@ use crate::model::{
     ConnectionErrorKind, Feed, Fix, Freshness, Health, Item, Member, NodeConnection, NodeKind, NodeName, NodeState,
     Primitive, Problem, Remedy, ResourceId, Rule, Topic, Version, argv, fix,
 };
-use crate::wire::{NodeKey, SortedMap};
+use crate::wire::NodeKey;
 
 /// `crm_mon` does not show the `#health` attributes.
 pub(crate) const SHOW_HEALTH: &str =
@@ -391,7 +393,7 @@ pub(super) fn versions(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
         .help(Fix::advice(FINISH));
         results.push(raise(context.with_status_evidence(finding, "mixed_version=true")));
     }
-    let mut by_component: SortedMap<&str, Vec<(&NodeKey, &str)>> = SortedMap::new();
+    let mut by_component: BTreeMap<&str, Vec<(&NodeKey, &str)>> = BTreeMap::new();
     for (key, view) in context.fresh(Feed::Corosync) {
         for (component, version) in &view.versions {
             by_component.entry(component.as_str()).or_default().push((key, version.as_str()));

@@ -3,13 +3,13 @@
 //! Findings are named by their positions in the list of the cluster, which begins with the worst.
 
 use core::cmp::Reverse;
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 
 use super::causes::{FAILURES, SPOIL_ACTIONS, direct_causes};
 use super::{Finding, Problem, Rule, Severity};
 use crate::model::units::count;
 use crate::model::{Cluster, Text};
-use crate::wire::{Orderable as _, SortedMap, Stamp};
+use crate::wire::Stamp;
 
 /// From this number on, the findings of one rule and severity stand under the first of them.
 const MANY_ALIKE: usize = 4;
@@ -55,12 +55,12 @@ impl FindingOutline {
         let problems = cluster.problems();
         // A service that is stopped for no known reason explains less than any other finding.
         let links = select_links(&direct_causes(cluster, now), |position| !problems[position].rule.is_stop());
-        let mut members: SortedMap<usize, Vec<usize>> = SortedMap::new();
+        let mut members: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
         for (position, link) in links.iter().enumerate() {
             members.entry(link.map_or(position, |link| link.first)).or_default().extend(link.map(|_| position));
         }
         let mut groups: Vec<_> = members.into_iter().map(|(lead, all)| FindingGroup::new(cluster, lead, all)).collect();
-        groups.order_by_key(|group| {
+        groups.sort_by_cached_key(|group| {
             let worst = &problems[group.worst()];
             // Among stopped services, the cause with the most of them comes first.
             let rule = if worst.rule.is_stop() { Rule::ResourceDown } else { worst.rule };
@@ -202,7 +202,8 @@ fn select_links(causes: &[Vec<usize>], is_telling: impl Fn(usize) -> bool) -> Ve
         }
     }
     let mut first_causes: Vec<usize> = (0..total).filter(|position| causes[*position].is_empty()).collect();
-    first_causes.order_by_key(|position| (!is_telling(*position), Reverse(selection.consequences[*position].len())));
+    first_causes
+        .sort_by_cached_key(|position| (!is_telling(*position), Reverse(selection.consequences[*position].len())));
     for first in first_causes {
         selection.spread(first);
     }

@@ -13,7 +13,7 @@ use crate::model::{
     Dc, Feed, Fix, Freshness, NodeName, Partition, Problem, QuorumStatus, Remedy, RingId, Rule, Stamped, Topic, Voter,
     argv, fix,
 };
-use crate::wire::{NodeKey, Orderable as _};
+use crate::wire::NodeKey;
 
 pub(super) const SET_TWO_NODE: &str = "set two_node: 1 in corosync.conf on both nodes, then: corosync-cfgtool -R";
 
@@ -318,7 +318,7 @@ pub(super) fn dc_flapping(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let recent: Vec<_> = context.cluster.dc_changes().filter(|(at, _)| context.now.since(*at) <= DC_SPAN).collect();
     let Some((first, _)) = recent.first().filter(|_| recent.len() >= DC_CHANGE_LIMIT) else { return Vec::new() };
     let mut names: Vec<&str> = recent.iter().map(|(_, name)| name.as_str()).collect();
-    names.order();
+    names.sort();
     names.dedup();
     let title = format!("DC changed {} in 10 min: {}", count(recent.len(), "time"), list(&names));
     let finding = warning(Rule::DcRestless, Topic::Cluster, title)

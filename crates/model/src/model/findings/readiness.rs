@@ -1,12 +1,13 @@
 //! The next failover: nodes that cannot be fenced, and services without a node to go to.
 
+use std::collections::BTreeMap;
+
 use super::context::{RuleContext, list};
 use super::{RuleOutcome, Severity, raise, unknown, warning};
 use crate::model::{
     FailoverObstacle, FenceObstacle, Fix, NodeKind, NodeName, ObstacleKind, Problem, Remedy, ResourceId, Rule, Topic,
     fix,
 };
-use crate::wire::SortedMap;
 
 /// Nodes that run, and that no other node could fence.
 pub(super) fn unfenceable(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
@@ -51,7 +52,7 @@ pub(super) fn cannot_be_fenced(node: &NodeName, state: &str, obstacle: &FenceObs
 /// Services that would stay down after the loss of a node: one finding for each node.
 pub(super) fn no_failover(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let failovers = &context.cluster.readiness().failovers;
-    let mut blocked: SortedMap<&NodeName, Vec<(&ResourceId, &FailoverObstacle)>> = SortedMap::new();
+    let mut blocked: BTreeMap<&NodeName, Vec<(&ResourceId, &FailoverObstacle)>> = BTreeMap::new();
     for (node, service, takeover) in failovers.answers() {
         if let Some(obstacle) = takeover.obstacle().filter(|obstacle| !has_own_finding(context, obstacle)) {
             blocked.entry(node).or_default().push((service, obstacle));

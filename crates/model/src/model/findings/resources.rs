@@ -12,7 +12,6 @@ use crate::model::{
     Failure, Fix, Item, NodeName, NodeState, Primitive, Problem, ResourceId, ResourceIndex, Restriction,
     RestrictionOrigin, Role, Rule, Task, Topic, argv, fix, own,
 };
-use crate::wire::Orderable as _;
 
 fn is_set(flag: Option<bool>) -> bool {
     flag == Some(true)
@@ -26,7 +25,7 @@ fn active_nodes<'a>(context: &RuleContext<'_>, instances: &[&'a Primitive]) -> V
         .flat_map(|instance| &instance.on)
         .filter(|node| !context.node_state(node).is_unclean())
         .collect();
-    nodes.order();
+    nodes.sort();
     nodes.dedup();
     nodes
 }
@@ -56,8 +55,9 @@ pub(super) fn failed(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
             continue;
         }
         let mut own_failures: Vec<&Failure> = failures.iter().filter(|failure| failure.is_of(id)).collect();
-        own_failures
-            .order_by_key(|failure| !instances.iter().any(|one| is_set(one.failed) && one.on.contains(&failure.node)));
+        own_failures.sort_by_cached_key(|failure| {
+            !instances.iter().any(|one| is_set(one.failed) && one.on.contains(&failure.node))
+        });
         let what = own_failures
             .first()
             .map_or_else(String::new, |failure| format!(" on {} ({})", failure.node, failure.description()));

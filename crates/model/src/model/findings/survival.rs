@@ -1,14 +1,13 @@
 //! What `cluster survive` has left, until `cluster start` ends it.
 
 use core::time::Duration;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::context::RuleContext;
 use super::{RuleOutcome, raise, warning};
 use crate::model::outage::survival::{SURVIVAL_OPTION, Survival};
 use crate::model::units::joined;
 use crate::model::{DrbdName, Freshness, NodeName, Remedy, Rule, Topic, fix};
-use crate::wire::SortedMap;
 
 /// The longest time until a watcher reports a change of DRBD's options.
 const POLICIES_DELAY: Duration = Duration::from_secs(70);
@@ -37,7 +36,7 @@ pub(super) fn survival(context: &RuleContext<'_>) -> Option<Survival> {
     }
     let version = context.state.partitions.first()?.cib.filter(|version| version.raised_at().is_some())?;
     let status = context.status()?;
-    let mut banned: SortedMap<&str, BTreeSet<NodeName>> = SortedMap::new();
+    let mut banned: BTreeMap<&str, BTreeSet<NodeName>> = BTreeMap::new();
     for ban in &status.bans {
         banned.entry(ban.id.as_str()).or_default().insert(ban.node.clone());
     }

@@ -6,7 +6,6 @@ use super::values::values;
 use super::{ConfigEntry, ConfigHeading, ConfigKind, EntryKey, RuleScope};
 use crate::model::Text;
 use crate::model::cib::CibElement;
-use crate::wire::Orderable as _;
 
 /// The elements that only contain entries.
 const CONTAINERS: [&str; 8] =
@@ -16,7 +15,7 @@ const CONTAINERS: [&str; 8] =
 pub fn entries(top: CibElement<'_>, scope: &RuleScope) -> Vec<ConfigEntry> {
     let mut all = Vec::new();
     collect(top, None, scope, &mut all);
-    all.order_by_key(|entry| entry.heading);
+    all.sort_by_key(|entry| entry.heading);
     all
 }
 

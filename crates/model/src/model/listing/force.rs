@@ -1,8 +1,10 @@
 //! Whether a value or a rule is in force.
 
+use std::collections::BTreeMap;
+
 use crate::model::cib::{CibElement, MissingInput, NodeAttributes, RuleInputs};
 use crate::model::{NodeName, PacemakerStatus, Text};
-use crate::wire::{SortedMap, Stamp};
+use crate::wire::Stamp;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ValueForce {
@@ -16,7 +18,7 @@ pub enum ValueForce {
 /// The nodes and the time for which rules are evaluated.
 #[derive(Default)]
 pub struct RuleScope {
-    nodes: SortedMap<NodeName, NodeAttributes>,
+    nodes: BTreeMap<NodeName, NodeAttributes>,
     /// `None`: the time of the document.
     now: Option<Stamp>,
 }

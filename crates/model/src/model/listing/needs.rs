@@ -1,11 +1,10 @@
 //! What a resource needs, and what needs it, as trees.
 
 use core::iter::successors;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::ConfigEntry;
 use crate::model::Text;
-use crate::wire::SortedMap;
 
 /// A resource cannot run, or be promoted, without another one or without a ticket.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -40,9 +39,9 @@ pub struct NeedRow<'n> {
 /// The needs in one direction.
 pub struct NeedGraph<'n> {
     direction: NeedDirection,
-    parents: SortedMap<&'n Text, &'n Text>,
+    parents: BTreeMap<&'n Text, &'n Text>,
     /// The needs by the outermost resource around the one at which they begin.
-    by_service: SortedMap<&'n Text, Vec<&'n ResourceNeed>>,
+    by_service: BTreeMap<&'n Text, Vec<&'n ResourceNeed>>,
 }
 
 impl NeedDirection {
@@ -58,7 +57,7 @@ impl NeedDirection {
 impl<'n> NeedGraph<'n> {
     pub fn new(entries: &'n [ConfigEntry], needs: &'n [ResourceNeed], direction: NeedDirection) -> Self {
         let parents = entries.iter().filter_map(|entry| Some((&entry.key.id, &entry.parent.as_ref()?.id))).collect();
-        let mut graph = Self { direction, parents, by_service: SortedMap::new() };
+        let mut graph = Self { direction, parents, by_service: BTreeMap::new() };
         for need in needs {
             let service = graph.service_of(direction.start(need));
             graph.by_service.entry(service).or_default().push(need);
@@ -85,7 +84,7 @@ impl<'n> NeedGraph<'n> {
     /// The rows directly below a resource, the last one first. The needs of its members, and of the resources around it, count
     /// as its own. A pair of resources is `used` once, or else each member would repeat the needs of its group.
     fn branches(&self, id: &'n Text, depth: usize, used: &mut BTreeSet<[&'n Text; 2]>) -> Vec<NeedRow<'n>> {
-        let mut by_end: SortedMap<&Text, Vec<&ResourceNeed>> = SortedMap::new();
+        let mut by_end: BTreeMap<&Text, Vec<&ResourceNeed>> = BTreeMap::new();
         for need in self.by_service.get(self.service_of(id)).into_iter().flatten().copied() {
             let end = self.direction.end(need);
             let is_outward = self.overlap(id, self.direction.start(need)) && !self.overlap(id, end);

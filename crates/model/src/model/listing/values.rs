@@ -5,7 +5,6 @@ use super::entries::{is_member, key_of};
 use super::{ConfigKind, EntryKey, RuleScope, ValueForce};
 use crate::model::cib::{CibElement, CibSetting, Resolution, SetKind, SettingOrigin, parse_bool};
 use crate::model::{Text, option_name_in_force, states};
-use crate::wire::Orderable as _;
 
 states! {
     /// What a value is, in the order in which an entry lists them.
@@ -117,7 +116,7 @@ pub(super) fn values(
             all.extend(all_of(resolution).map(|one| reader.inherited(ValueKind::OperationDefault, one, resolution)));
         }
     }
-    all.order_by_key(|value| value.kind);
+    all.sort_by_key(|value| value.kind);
     all
 }
 

@@ -15,10 +15,12 @@ pub(crate) use copy::StoredVolume;
 pub use copy::{DrbdFile, StoredCopy, threshold};
 pub use forecast::{ForecastQuestion, Forecasts, StartedCluster};
 
+use std::collections::BTreeMap;
+
 use crate::model::{
     Cluster, ConnectionErrorKind, DiskState, DrbdName, DrbdRole, Feed, NodeName, ResourceId, Text, View,
 };
-use crate::wire::{SortedMap, Stamp};
+use crate::wire::Stamp;
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct StoredState {
@@ -30,10 +32,10 @@ pub struct StoredState {
     /// The checksum of Corosync's `authkey`; `None`: there is none, or it is not read.
     pub authkey_sum: Option<Text>,
     pub starts_at_boot: bool,
-    pub files: SortedMap<DrbdName, DrbdFile>,
-    pub copies: SortedMap<DrbdName, StoredCopy>,
+    pub files: BTreeMap<DrbdName, DrbdFile>,
+    pub copies: BTreeMap<DrbdName, StoredCopy>,
     /// The resources whose metadata cannot be read, with the reason.
-    pub unread: SortedMap<DrbdName, Text>,
+    pub unread: BTreeMap<DrbdName, Text>,
     /// `None`: not asked.
     pub peers: Option<PeerSigns>,
 }

@@ -1,12 +1,12 @@
 //! The record that `cluster survive` leaves in a cluster option, until `cluster start` has undone all of it.
 
 use core::fmt;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::stored::{FORCED_MARK, HELD};
 use crate::model::units::joined;
 use crate::model::{CibVersion, DrbdName, LeftoverKind, NodeName};
-use crate::wire::{SortedMap, Stamp};
+use crate::wire::Stamp;
 
 /// The cluster option with the record.
 pub const SURVIVAL_OPTION: &str = "hatui-survived";
@@ -24,7 +24,7 @@ pub struct Survival {
     pub nodes: BTreeSet<NodeName>,
     pub dead: BTreeSet<NodeName>,
     /// The volumes that only the survivors may promote, with what was known of their copy.
-    pub copies: SortedMap<DrbdName, CopyAge>,
+    pub copies: BTreeMap<DrbdName, CopyAge>,
     /// The volumes whose DRBD quorum is off in the files of the survivors.
     pub without_quorum: BTreeSet<DrbdName>,
 }

@@ -1,9 +1,9 @@
 //! What resource agents and fence agents say about themselves, and which of them are installed.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::model::Text;
-use crate::wire::SortedMap;
 
 /// The metadata of an agent. Pacemaker describes the options of the cluster in the same form.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -81,7 +81,7 @@ pub enum AgentFailure {
 /// The answers so far. Each accessor returns `None` until the node has answered.
 #[derive(Debug, Clone, Default)]
 pub struct Agents {
-    pub described: SortedMap<AgentQuestion, Result<Arc<AgentMetadata>, AgentFailure>>,
+    pub described: BTreeMap<AgentQuestion, Result<Arc<AgentMetadata>, AgentFailure>>,
     pub installed: Option<Result<Arc<[Text]>, AgentFailure>>,
 }
 

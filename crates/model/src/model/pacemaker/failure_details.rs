@@ -1,20 +1,21 @@
 //! What `crm_mon` omits about failures and fencings. `session/queries/failures.rs` reads it, only while there are any.
 
 use core::ops::RangeInclusive;
+use std::collections::BTreeMap;
 
 use super::quotations::{AgentLog, LineWeight, LogKey, LoggedLine};
 use crate::model::equipment::UmbrellaUnit;
 use crate::model::findings::UNFENCE;
 use crate::model::{Cluster, DrbdName, Failure, FenceEvent, NodeName, ResourceId, Text};
-use crate::wire::{SortedMap, Stamp};
+use crate::wire::Stamp;
 
 /// The seconds before and after an operation that count as its time.
 const MARGIN_S: u64 = 5;
 
 #[derive(Debug, Clone, Default)]
 pub struct FailureDetails {
-    pub journals: SortedMap<LogKey, UnitJournal>,
-    pub logs: SortedMap<LogKey, AgentLog>,
+    pub journals: BTreeMap<LogKey, UnitJournal>,
+    pub logs: BTreeMap<LogKey, AgentLog>,
     pub operations: RecordedOperations,
 }
 
@@ -32,9 +33,9 @@ pub enum UnitJournal {
 /// From the status section of the CIB.
 #[derive(Debug, Clone, Default)]
 pub struct RecordedOperations {
-    pub(crate) exit_reasons: SortedMap<LogKey, Text>,
+    pub(crate) exit_reasons: BTreeMap<LogKey, Text>,
     /// The last operation of each node, in seconds since 1970. A fencing erases the operations of a node, and a clean stop keeps them.
-    pub(crate) last: SortedMap<NodeName, u64>,
+    pub(crate) last: BTreeMap<NodeName, u64>,
 }
 
 impl UnitJournal {

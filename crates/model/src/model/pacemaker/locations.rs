@@ -1,12 +1,14 @@
 //! What the location constraints give a resource on a node, in all their forms: patterns, tags, templates, sets and rules.
 
+use std::collections::BTreeMap;
+
 use crate::model::cib::{CibElement, MissingInput, NodeAttributes, RuleInputs, parse_bool};
 use crate::model::{Cluster, NodeName, ResourceId, Role, Score, Text};
-use crate::wire::{SortedMap, Stamp};
+use crate::wire::Stamp;
 
 /// The location constraints of each resource.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
-pub struct LocationIndex(pub SortedMap<ResourceId, Vec<LocationUse>>);
+pub struct LocationIndex(pub BTreeMap<ResourceId, Vec<LocationUse>>);
 
 /// How a location constraint names a resource.
 #[derive(Debug, Clone, PartialEq, Eq)]

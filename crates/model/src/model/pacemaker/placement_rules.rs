@@ -3,26 +3,25 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::model::{Colocation, DrbdName, MetaAttributes, NodeName, ResourceId, StartOrder, Text};
-use crate::wire::SortedMap;
 
 /// Amounts by the name of a utilization attribute: `cpu`, `memory`.
-pub type Utilization = SortedMap<Text, u64>;
+pub type Utilization = BTreeMap<Text, u64>;
 
 /// Rules, tickets and capacities.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct PlacementRules {
     /// The location constraints, by their own ids and by those of their rules: the status names a ban by either.
-    pub locations: SortedMap<Text, LocationRule>,
+    pub locations: BTreeMap<Text, LocationRule>,
     pub located: super::locations::LocationIndex,
     pub tickets: Vec<TicketRule>,
     /// What each primitive needs; empty unless `placement-strategy` considers it.
-    pub needs: SortedMap<ResourceId, Utilization>,
-    pub capacities: SortedMap<NodeName, Utilization>,
+    pub needs: BTreeMap<ResourceId, Utilization>,
+    pub capacities: BTreeMap<NodeName, Utilization>,
     /// The DRBD resource that each primitive manages.
-    pub(crate) drbd_resources: SortedMap<ResourceId, DrbdName>,
+    pub(crate) drbd_resources: BTreeMap<ResourceId, DrbdName>,
     pub(crate) meta: MetaAttributes,
     /// The `on-fail` of each primitive, by the name of the operation.
-    pub(crate) on_fail: SortedMap<ResourceId, BTreeMap<Text, Text>>,
+    pub(crate) on_fail: BTreeMap<ResourceId, BTreeMap<Text, Text>>,
     /// The `on-fail` of `op_defaults`.
     pub(crate) default_on_fail: Option<Text>,
     /// What the resource sets say about starts.

@@ -8,7 +8,7 @@ use super::failure_details::UnitJournal;
 use super::program_lines::ProgramLines;
 use crate::model::fencing::reason::FenceDecision;
 use crate::model::{Cluster, Failure, NodeName, ResourceId, Text};
-use crate::wire::{Orderable as _, Stamp};
+use crate::wire::Stamp;
 
 /// The most lines of a run, and of a program's log.
 pub(super) const MOST_LINES: usize = 10;
@@ -99,9 +99,9 @@ impl LoggedLine {
 /// At most `most` of some lines, in their order: the heaviest, and of equal ones the first, because later errors follow from it.
 pub fn heaviest<T>(lines: Vec<T>, most: usize, weight: impl Fn(&T) -> LineWeight) -> Vec<T> {
     let mut numbered: Vec<_> = lines.into_iter().enumerate().collect();
-    numbered.order_by_key(|(_, line)| core::cmp::Reverse(weight(line)));
+    numbered.sort_by_cached_key(|(_, line)| core::cmp::Reverse(weight(line)));
     numbered.truncate(most);
-    numbered.order_by_key(|(position, _)| *position);
+    numbered.sort_by_key(|(position, _)| *position);
     numbered.into_iter().map(|(_, line)| line).collect()
 }
 

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::model::cib::{CibElement, CibSetting, CibXml, Resolution, RuleInputs, SetKind, SettingOrigin, parse_bool};
 use crate::model::{Cluster, Item, ResourceId, Role, Text, argv, is_nonzero};
-use crate::wire::{Argv, Orderable as _, SortedMap};
+use crate::wire::Argv;
 
 /// A meta attribute with a value that holds a resource back.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -22,8 +22,8 @@ pub(crate) type Meta = BTreeMap<Text, Text>;
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct MetaAttributes {
     /// What each resource sets itself, or by its template.
-    pub own: SortedMap<ResourceId, Meta>,
-    in_force: SortedMap<ResourceId, SortedMap<&'static str, MetaInForce>>,
+    pub own: BTreeMap<ResourceId, Meta>,
+    in_force: BTreeMap<ResourceId, BTreeMap<&'static str, MetaInForce>>,
     /// Those of `rsc_defaults`.
     pub defaults: Meta,
 }
@@ -240,7 +240,7 @@ impl Cluster {
     pub(crate) fn origins(&self, item: &Item, restriction: Restriction) -> Vec<RestrictionOrigin> {
         let mut origins: Vec<_> =
             item.primitives().filter_map(|part| self.meta()?.origin(&part.id, restriction)).collect();
-        origins.order();
+        origins.sort();
         origins.dedup();
         if origins.is_empty() {
             origins.push(RestrictionOrigin::Resource(item.id().clone()));

@@ -5,7 +5,7 @@ use core::time::Duration;
 
 use crate::model::pacemaker::quotations::{AgentSubject, LineWeight, LogKey, LoggedLine};
 use crate::model::{Cluster, NodeName, ResourceId, Task, Text};
-use crate::wire::{NodeKey, Orderable as _, Stamp};
+use crate::wire::{NodeKey, Stamp};
 
 /// How long an error is shown that concerns no finding.
 const RECENT: Duration = Duration::from_mins(15);
@@ -82,7 +82,7 @@ impl Cluster {
                 all.push(NodeError { key: machine.key, node: machine.name, logged, first, last });
             }
         }
-        all.order_by_key(|error| Reverse((error.logged.is_error, error.last)));
+        all.sort_by_key(|error| Reverse((error.logged.is_error, error.last)));
         all
     }
 

@@ -3,11 +3,12 @@
 use core::net::IpAddr;
 use core::ops::Range;
 use core::time::Duration;
+use std::collections::BTreeMap;
 
 use crate::model::fencing::sbd::SbdReport;
 use crate::model::units::{count, format_seconds, size};
 use crate::model::{Cluster, Feed, NodeName, Text};
-use crate::wire::{NodeKey, SortedMap, Stamp};
+use crate::wire::{NodeKey, Stamp};
 
 /// One part of what a node reports about its machine.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -21,7 +22,7 @@ pub(crate) enum MachineFact {
     Errors(Result<Vec<super::errors::LoggedError>, Text>),
     DrbdObjection(Option<Text>),
     CorosyncObjection(Option<Text>),
-    DownCards(SortedMap<IpAddr, Text>),
+    DownCards(BTreeMap<IpAddr, Text>),
     Sbd(SbdReport),
 }
 
@@ -39,7 +40,7 @@ pub struct MachineReport {
     /// Why Corosync refuses its configuration. It is asked only while it does not run.
     pub(crate) corosync_objection: Option<Text>,
     /// The card of each address that is on a card without a link.
-    pub(crate) down_cards: SortedMap<IpAddr, Text>,
+    pub(crate) down_cards: BTreeMap<IpAddr, Text>,
     pub sbd: SbdReport,
 }
 

@@ -14,7 +14,7 @@ use crate::model::{
     ConnectionError, ConnectionErrorKind, Contact, CopyReport, DrbdMode, DrbdName, Feed, Freshness, Identity,
     Latencies, Latest, NodeId, NodeName, PacemakerStatus, RingId, Text,
 };
-use crate::wire::{SortedMap, Stamp};
+use crate::wire::Stamp;
 
 /// A value, and since when it has this value.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -426,7 +426,7 @@ impl View {
     pub(in crate::model) fn name_members(
         &mut self,
         by_ring: &[(RingId, BTreeMap<NodeId, NodeName>)],
-        others: &SortedMap<NodeId, NodeName>,
+        others: &BTreeMap<NodeId, NodeName>,
     ) -> bool {
         // Another cluster can have the same ring id, but does not know this node under its name.
         let own = self.identity.as_ref().and_then(|identity| identity.name.as_ref()).or(self.host.as_ref());

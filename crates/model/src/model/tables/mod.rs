@@ -8,10 +8,10 @@ mod servers;
 
 use core::fmt;
 use core::net::{IpAddr, SocketAddr};
+use std::collections::BTreeMap;
 
 use super::chain::agents::HeldThing;
 use super::{Cluster, NodeName, Text};
-use crate::wire::SortedMap;
 
 pub use differences::{DifferenceKind, TableDifference, differences};
 pub(crate) use paths::{BrokenPath, PathEnd, PathUse};
@@ -20,16 +20,16 @@ pub use servers::programs_of;
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct NodeTables {
     /// Each with whether the node announces it to its network.
-    pub addresses: SortedMap<IpAddr, bool>,
+    pub addresses: BTreeMap<IpAddr, bool>,
     /// The mount points and units that were asked for, each with whether it is mounted or active.
-    pub(crate) held: SortedMap<HeldThing, bool>,
+    pub(crate) held: BTreeMap<HeldThing, bool>,
     pub(crate) listeners: Vec<PortListener>,
     /// The names in `corosync.conf`; `None`: it does not resolve.
-    pub(crate) names: SortedMap<Text, Option<IpAddr>>,
+    pub(crate) names: BTreeMap<Text, Option<IpAddr>>,
     /// Whether an address has answered.
-    pub(crate) pings: SortedMap<IpAddr, bool>,
+    pub(crate) pings: BTreeMap<IpAddr, bool>,
     /// Where Corosync and DRBD receive on this node.
-    pub(crate) ends: SortedMap<PathUse, PathEnd>,
+    pub(crate) ends: BTreeMap<PathUse, PathEnd>,
     /// The node of `corosync.conf` whose address this machine has.
     pub(crate) listed_as: Option<NodeName>,
 }
@@ -47,7 +47,7 @@ pub struct PortListener {
 
 #[derive(Debug, Clone, Default)]
 pub struct ClusterTables {
-    pub nodes: SortedMap<NodeName, NodeTables>,
+    pub nodes: BTreeMap<NodeName, NodeTables>,
     /// Only those during whose reading the cluster stood still.
     pub differences: Vec<TableDifference>,
     pub is_compared: bool,

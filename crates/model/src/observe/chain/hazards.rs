@@ -1,12 +1,13 @@
 //! The mistakes that show only between resources, or between a resource and the options of the cluster.
 
+use std::collections::BTreeMap;
+
 use super::ChainReader;
 use super::ties::TieEnd;
 use crate::model::chain::agents::{AgentProfile, AgentPurpose, HeldThing, is_cloned};
 use crate::model::chain::{DeviceName, Hazard, MissingTie, VolumeChain};
 use crate::model::cib::{CibElement, parse_bool};
 use crate::observe::setup::constraints_between;
-use crate::wire::SortedMap;
 
 impl<'c> ChainReader<'c> {
     pub(super) fn hazards(&self, volumes: &[VolumeChain]) -> Vec<Hazard> {
@@ -41,7 +42,7 @@ impl<'c> ChainReader<'c> {
     }
 
     fn claimed_twice(&self) -> Vec<Hazard> {
-        let mut owners = SortedMap::new();
+        let mut owners = BTreeMap::new();
         let mut hazards = Vec::new();
         for profile in &self.profiles {
             let Some(claim) = &profile.claim else { continue };

@@ -1,7 +1,7 @@
 //! The reports and the watchers of the nodes → what the agents meet there.
 
 use core::net::IpAddr;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::model::chain::agents::drbd;
 use crate::model::chain::{HostFacts, PresentMount};
@@ -9,14 +9,13 @@ use crate::model::findings::setup::NodeFault;
 use crate::model::{Cluster, NodeName, Text};
 use crate::observe::EquipmentReport;
 use crate::observe::setup::{ConfiguredResource, with_agent};
-use crate::wire::SortedMap;
 
 /// The output of `hosts.sh`.
 #[derive(Debug, Default)]
 pub(in crate::observe) struct HostReport {
     mounts: Vec<PresentMount>,
     /// The first address of each card. That of a service is added behind it.
-    addresses: SortedMap<Text, IpAddr>,
+    addresses: BTreeMap<Text, IpAddr>,
 }
 
 impl HostReport {
@@ -55,7 +54,7 @@ pub fn facts_of_files<'f>(files: impl Iterator<Item = &'f ConfiguredResource>) -
 
 pub(in crate::observe) fn reported_facts(
     cluster: &Cluster,
-    reports: &SortedMap<&NodeName, &EquipmentReport>,
+    reports: &BTreeMap<&NodeName, &EquipmentReport>,
 ) -> HostFacts {
     let mut facts = facts_of_files(reports.values().flat_map(|report| report.drbd_files.iter().flatten()));
     let of_services = service_addresses(cluster);

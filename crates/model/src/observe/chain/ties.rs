@@ -1,11 +1,10 @@
 //! What constraints and groups guarantee for a primitive, also through other resources.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 
 use crate::model::cib::{CibElement, parse_bool};
 use crate::model::{Colocation, Role, Score};
 use crate::observe::dependencies::{OrderedPair, colocated_pairs, is_mandatory, ordered_pairs};
-use crate::wire::SortedMap;
 
 /// A resource that runs, or its promoted instance.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -30,7 +29,7 @@ pub(super) struct TieWay<'c> {
 
 /// For each primitive, those that it depends on directly.
 #[derive(Default)]
-pub(super) struct TieGraph<'c>(SortedMap<TieEnd<'c>, Vec<Tie<'c>>>);
+pub(super) struct TieGraph<'c>(BTreeMap<TieEnd<'c>, Vec<Tie<'c>>>);
 
 #[derive(Default)]
 pub(super) struct TieGraphs<'c> {
@@ -88,8 +87,8 @@ impl<'c> TieGraph<'c> {
     }
 
     /// An end and all that it depends on, each by a mandatory way if there is one.
-    pub(super) fn reach(&self, start: TieEnd<'c>) -> SortedMap<TieEnd<'c>, TieWay<'c>> {
-        let mut reached = SortedMap::new();
+    pub(super) fn reach(&self, start: TieEnd<'c>) -> BTreeMap<TieEnd<'c>, TieWay<'c>> {
+        let mut reached = BTreeMap::new();
         let mut waiting = VecDeque::from([Tie { needed: start, way: TieWay::default() }]);
         while let Some(Tie { needed: end, way }) = waiting.pop_front() {
             if reached.contains_key(&end) {

@@ -2,15 +2,14 @@
 //!
 //! `crm_simulate --simulate` copies and validates the whole CIB for each operation, which takes minutes in a large cluster.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::model::{Change, ChangeKind, Item, Primitive, ResourceId, Role, SimulatedStatus};
-use crate::wire::SortedMap;
 
 pub(super) fn apply(status: &mut SimulatedStatus, changes: &[Change]) {
     clear_lost_nodes(status, changes);
     let resources = &mut status.resources;
-    let mut instances: SortedMap<ResourceId, Vec<&mut Primitive>> = SortedMap::new();
+    let mut instances: BTreeMap<ResourceId, Vec<&mut Primitive>> = BTreeMap::new();
     for primitive in resources.iter_mut().flat_map(primitives) {
         instances.entry(super::base(&primitive.id)).or_default().push(primitive);
     }

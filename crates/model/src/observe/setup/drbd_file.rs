@@ -4,7 +4,6 @@ use hatui_parsers::drbd_config::Block;
 
 use crate::model::findings::setup::VolumeFile;
 use crate::model::{DrbdPolicies, NodeName, Text};
-use crate::wire::Orderable as _;
 
 /// A resource as the files of one machine configure it.
 #[derive(Debug, PartialEq, Eq)]
@@ -29,7 +28,7 @@ fn value<'a>(block: &'a Block, key: &str) -> Option<&'a str> {
 fn flat_options(block: &Block) -> Vec<String> {
     let options = block.options.iter().map(|option| option.join(" ")).chain(block.blocks.iter().flat_map(flat_options));
     let mut all: Vec<_> = options.map(|option| format!("{} {option}", block.head.join(" "))).collect();
-    all.order();
+    all.sort();
     all
 }
 

@@ -1,6 +1,6 @@
 //! The checks of the set-up for the monitor: the configuration, with the files that the user may read on the nodes.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::{
     ConfiguredResource, CorosyncConf, configured_setup, is_pending, members, mount_of, volume_placement, with_agent,
@@ -15,17 +15,16 @@ use crate::model::findings::setup::{
 use crate::model::{Cluster, FenceSetup, Item, NodeName, PacemakerStatus, Problem, ResourceId, Rule, Text};
 use crate::observe::chain::reported_facts;
 use crate::observe::{EquipmentReport, fence_setup};
-use crate::wire::SortedMap;
 
 const AUTHKEY: &str = "/etc/corosync/authkey";
 
 /// The report of each node that was asked, or why there is none.
-pub type EquipmentReports = SortedMap<NodeName, Result<EquipmentReport, Text>>;
+pub type EquipmentReports = BTreeMap<NodeName, Result<EquipmentReport, Text>>;
 
 struct Inspector<'a> {
     cib: Option<CibElement<'a>>,
     status: Option<&'a PacemakerStatus>,
-    reports: SortedMap<&'a NodeName, &'a EquipmentReport>,
+    reports: BTreeMap<&'a NodeName, &'a EquipmentReport>,
     unchecked: Vec<(Rule, Text)>,
 }
 
@@ -33,7 +32,7 @@ struct Inspector<'a> {
 pub fn inspect(cluster: &Cluster, reports: &EquipmentReports, data: DataCheck) -> Inspection {
     let cib = cluster.whole_cib().map(|document| document.configuration());
     let mut inspector =
-        Inspector { cib, status: cluster.state().status.as_deref(), reports: SortedMap::new(), unchecked: Vec::new() };
+        Inspector { cib, status: cluster.state().status.as_deref(), reports: BTreeMap::new(), unchecked: Vec::new() };
     for (node, report) in reports {
         match report {
             Ok(report) => inspector.reports.extend([(node, report)]),
@@ -155,8 +154,8 @@ impl<'a> Inspector<'a> {
         node.service_units = enabled.map(|unit| (unit.name, BootState::Enabled)).collect();
     }
 
-    fn unusable_agents(&self) -> SortedMap<NodeName, Vec<Asset>> {
-        let mut found: SortedMap<NodeName, Vec<Asset>> = SortedMap::new();
+    fn unusable_agents(&self) -> BTreeMap<NodeName, Vec<Asset>> {
+        let mut found: BTreeMap<NodeName, Vec<Asset>> = BTreeMap::new();
         for (&node, report) in &self.reports {
             for (asset, state) in &report.equipment.states {
                 // The probe and the stop of a fence device do not run its agent.
@@ -168,7 +167,7 @@ impl<'a> Inspector<'a> {
         found
     }
 
-    fn umbrellas(&self) -> SortedMap<ResourceId, UmbrellaUnit> {
+    fn umbrellas(&self) -> BTreeMap<ResourceId, UmbrellaUnit> {
         let umbrellas = self.status.iter().flat_map(|status| status.primitives()).filter_map(|part| {
             let unit = Asset::of_agent(&part.agent)?;
             let umbrella = self.reports.values().find_map(|report| report.equipment.umbrella(&unit))?;

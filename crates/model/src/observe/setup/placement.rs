@@ -1,13 +1,12 @@
 //! The constraints that decide whether a service can follow its storage to another node.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::ConfiguredResource;
 use crate::model::cib::{CibElement, parse_bool};
 use crate::model::findings::setup::{VolumePlacement, confined};
 use crate::model::{Location, NodeName, Problem, Score};
 use crate::observe::locations;
-use crate::wire::SortedMap;
 
 /// The primitives with an agent.
 pub fn with_agent<'c>(entry: CibElement<'c>, agent: &str) -> Vec<CibElement<'c>> {
@@ -66,7 +65,7 @@ pub(super) fn confined_services(cib: CibElement<'_>) -> Vec<Problem> {
     let nodes: Vec<_> = cib.in_section("nodes", "node").map(|node| NodeName::new(node.get("uname"))).collect();
     let Some(resources) = cib.section("resources").filter(|_| nodes.len() > 1) else { return Vec::new() };
     let is_opt_in = cib.option("symmetric-cluster").and_then(parse_bool) == Some(false);
-    let mut by_service: SortedMap<&str, Vec<Location>> = SortedMap::new();
+    let mut by_service: BTreeMap<&str, Vec<Location>> = BTreeMap::new();
     for location in locations(cib) {
         if let Some(resource) = location.resource.as_ref().and_then(|id| resources.find(id)) {
             by_service.entry(resource.top_resource().id()).or_default().push(location);

@@ -1,12 +1,14 @@
 //! Whose machine a fence device switches: the evidence for its plug and its address, and against them.
 
+use std::collections::BTreeMap;
+
 use super::members;
 use crate::model::cib::{CibElement, SetKind};
 use crate::model::fencing::identity::MachineIdentity;
 use crate::model::findings::setup::WrongPlug;
 use crate::model::{Cluster, FenceSetup, Fix, NodeName, ResourceId, Text, argv, fix, shell};
 use crate::observe::stored::{knows_power, node_plugs};
-use crate::wire::{Argv, SortedMap, without_domain};
+use crate::wire::{Argv, without_domain};
 
 /// The parameters that select a machine beside its plug.
 const ADDRESS_PARAMETERS: [&str; 7] = ["ip", "ipaddr", "ipport", "systems_uri", "pve_node", "nodename", "target"];
@@ -21,7 +23,7 @@ const BY_NAME: [&str; 9] = ["virsh", "virt", "xvm", "vbox", "vmware", "rhevm", "
 const OUTLETS: [&str; 11] =
     ["apc", "wti", "eaton", "cyberpower", "raritan", "netio", "pdu", "tripplite", "emerson", "eps", "powerman"];
 
-type Identities = SortedMap<NodeName, MachineIdentity>;
+type Identities = BTreeMap<NodeName, MachineIdentity>;
 
 pub(super) fn is_board(agent: &str) -> bool {
     BOARDS.iter().any(|part| agent.contains(part))

@@ -14,7 +14,7 @@ use crate::provision::spec::Spec;
 use crate::provision::{
     CorosyncDraft, Facts, FenceDraft, FencingDraft, Machine, NodeDraft, Probe, SbdDraft, VolumeDraft,
 };
-use crate::wire::{Orderable as _, SortedMap, without_domain};
+use crate::wire::without_domain;
 
 /// The cluster file of a running cluster. What the cluster lacks is missing there too; secrets are left out.
 pub fn describe_cluster(facts: &Facts) -> Draft {
@@ -75,7 +75,7 @@ fn summary(entry: CibElement<'_>) -> String {
         );
     } else {
         for part in entry.tree() {
-            let attributes: SortedMap<_, _> =
+            let attributes: BTreeMap<_, _> =
                 part.attributes().filter(|(name, _)| *name != "id" || part.name() == "resource_ref").collect();
             tokens.extend(
                 [part.name().to_owned()]
@@ -94,7 +94,7 @@ fn operations(primitive: CibElement<'_>) -> String {
         keys.fold(op.get("name").to_owned(), |text, key| format!("{text} {key}={}", op.get(key)))
     };
     let mut all: Vec<_> = primitive.operations().into_iter().map(describe).collect();
-    all.order();
+    all.sort();
     all.join(", ")
 }
 

@@ -1,9 +1,9 @@
 //! How long steps take: normally, and on machines that have shown their speed.
 
 use core::time::Duration;
+use std::collections::BTreeMap;
 
 use crate::provision::{Phase, Plan, Step};
-use crate::wire::SortedMap;
 
 /// The time of a shorter step says more about the connection than about the machine.
 const LONG_STEP: Duration = Duration::from_secs(10);
@@ -35,7 +35,7 @@ impl Pace {
 /// How long steps take together: one phase after another, and in parallel where their order allows.
 pub(super) fn total(steps: &[Step], time_of: impl Fn(&Step) -> Duration) -> Duration {
     let mut ends: Vec<Duration> = Vec::new();
-    let mut phases: SortedMap<Phase, Duration> = SortedMap::new();
+    let mut phases: BTreeMap<Phase, Duration> = BTreeMap::new();
     for step in steps {
         let before = step.after.iter().filter_map(|index| ends.get(*index)).max().copied().unwrap_or_default();
         let end = before + time_of(step);

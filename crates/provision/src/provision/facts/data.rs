@@ -8,7 +8,6 @@ use crate::input::value;
 use crate::model::chain::known_data_directory;
 use crate::provision::kinds::{self, settings::NeededSetting};
 use crate::provision::spec::Spec;
-use crate::wire::Orderable as _;
 
 /// A directory in which a service keeps data, or will.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -95,7 +94,7 @@ pub(super) fn arguments(spec: &Spec) -> Vec<String> {
         let needed = volume.service.units.iter().filter_map(|unit| NeededSetting::of(unit));
         arguments.extend(needed.map(|setting| format!("setting={}={}", setting.file, setting.pattern)));
     }
-    arguments.order();
+    arguments.sort();
     arguments.dedup();
     arguments
 }

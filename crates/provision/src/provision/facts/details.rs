@@ -6,18 +6,17 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::firewalld::Zones;
 use super::{Account, Directory};
 use crate::forecast::impact::Impact;
-use crate::wire::SortedMap;
 
 /// More facts of a machine. What could not be read is in [`super::Machine::unread`].
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct MachineDetails {
     /// What is at the paths that the cluster file names.
-    pub(in crate::provision) paths: SortedMap<String, PathContent>,
+    pub(in crate::provision) paths: BTreeMap<String, PathContent>,
     /// The directories of the services, by their paths. A missing one is unknown.
-    pub(in crate::provision) directories: SortedMap<String, Directory>,
+    pub(in crate::provision) directories: BTreeMap<String, Directory>,
     /// The local users, and the names of the local groups by their ids. They are read only for a service with directories.
     pub(in crate::provision) users: Vec<Account>,
-    pub(in crate::provision) groups: SortedMap<u32, String>,
+    pub(in crate::provision) groups: BTreeMap<u32, String>,
     /// Where the servers of PostgreSQL that are configured in `/etc` have data.
     pub(in crate::provision) postgresql_directories: Vec<String>,
     /// The directories that its NFS server exports, except hatui's.
@@ -29,11 +28,11 @@ pub struct MachineDetails {
     /// The files that have the line which their program needs in a cluster.
     pub(in crate::provision) needed_settings: Vec<String>,
     /// The units that only start others, each with those.
-    pub(in crate::provision) umbrellas: SortedMap<String, Vec<String>>,
+    pub(in crate::provision) umbrellas: BTreeMap<String, Vec<String>>,
     /// The units that a generator of systemd enables at each boot.
     pub(in crate::provision) generated_units: BTreeSet<String>,
     /// The metadata on the disks, by the names of the DRBD resources. A missing one is unknown.
-    pub(in crate::provision) metadata: SortedMap<String, CopyMetadata>,
+    pub(in crate::provision) metadata: BTreeMap<String, CopyMetadata>,
     pub(in crate::provision) fail_counts: Vec<ResourceFailures>,
     /// Whether it has more than one vote in Corosync.
     pub(in crate::provision) has_added_votes: bool,
@@ -66,7 +65,7 @@ pub struct MachineDetails {
     /// The mounted DRBD devices.
     pub(in crate::provision) mounts: Vec<Mount>,
     /// By mount point, the units and programs that have files open there. They are read only for a completion.
-    pub(in crate::provision) holders: SortedMap<String, Vec<String>>,
+    pub(in crate::provision) holders: BTreeMap<String, Vec<String>>,
     /// What its cluster forecasts for the plan of these facts; `None`: not asked.
     pub(in crate::provision) impact: Option<Impact>,
 }
@@ -179,7 +178,7 @@ pub struct HostDetails {
     /// The free space of the pool in bytes; `None`: unknown.
     pub(in crate::provision) free: Option<u64>,
     /// By the names of the machines.
-    pub(in crate::provision) domains: SortedMap<String, DomainDetails>,
+    pub(in crate::provision) domains: BTreeMap<String, DomainDetails>,
     /// The machines of this cluster whose memory libvirt has saved.
     pub(in crate::provision) saved: BTreeSet<String>,
     /// The names of the machines that run, by their UUIDs. They are read only for a completion.

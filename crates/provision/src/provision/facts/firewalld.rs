@@ -1,9 +1,9 @@
 //! The zones of firewalld, as `firewall-cmd --list-all-zones` prints them.
 
 use core::net::IpAddr;
+use std::collections::BTreeMap;
 
 use crate::provision::Net;
-use crate::wire::SortedMap;
 
 /// All zones of a machine.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -16,7 +16,7 @@ pub(in crate::provision) struct Zones {
 pub(in crate::provision) struct Zone {
     pub(in crate::provision) name: String,
     /// Its lists by name: `services`. Each line without a name is a rich rule.
-    lists: SortedMap<String, Vec<String>>,
+    lists: BTreeMap<String, Vec<String>>,
     has_rich_rules: bool,
 }
 

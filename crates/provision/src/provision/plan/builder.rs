@@ -5,7 +5,6 @@ use core::time::Duration;
 use super::{Check, Level, Phase, Plan, Section, Step};
 use crate::provision::spec::Spec;
 use crate::provision::{Job, MachineId};
-use crate::wire::Orderable as _;
 
 /// A plan in the making. Nothing that was added can be changed, except that a step can wait for more others.
 #[derive(Clone)]
@@ -31,7 +30,7 @@ impl<'a> PlanBuilder<'a> {
 
     /// The plan, refusals first.
     pub(super) fn finish(mut self) -> Plan {
-        self.plan.checks.order_by_key(|check| check.level);
+        self.plan.checks.sort_by_key(|check| check.level);
         self.plan
     }
 
@@ -76,7 +75,7 @@ impl<'a> PlanBuilder<'a> {
     pub(super) fn after(&mut self, step: usize, before: &[usize]) {
         if let Some(step) = self.plan.steps.get_mut(step) {
             step.after.extend(before);
-            step.after.order();
+            step.after.sort();
             step.after.dedup();
         }
     }

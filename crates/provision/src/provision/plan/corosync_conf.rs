@@ -5,7 +5,6 @@ use core::net::IpAddr;
 
 use super::Planner;
 use crate::provision::inventory::CorosyncConf;
-use crate::wire::Orderable as _;
 
 /// Keeps a node with old data that boots alone from serving, in a pair with a qdevice. `wait_for_all` is not enough: after a start,
 /// Corosync expects only the two votes of the nodes, and the qdevice would give the second one.
@@ -40,7 +39,7 @@ pub(super) fn text(planner: &Planner<'_>) -> String {
     let taken: Vec<_> = files.iter().flat_map(|file| file.names()).filter_map(number).collect();
     let mut nodes: Vec<_> = spec.nodes.iter().zip(assign_numbers(&known, 1, &taken)).collect();
     let position = |name: &str| files.first()?.names().position(|own| own == name);
-    nodes.order_by_key(|(node, _)| position(&node.name).unwrap_or(usize::MAX));
+    nodes.sort_by_key(|(node, _)| position(&node.name).unwrap_or(usize::MAX));
     for (node, number) in nodes {
         let _ = write!(
             text,

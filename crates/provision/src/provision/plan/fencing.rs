@@ -3,6 +3,7 @@
 mod checks;
 
 use core::fmt::Write as _;
+use std::collections::BTreeMap;
 
 pub(super) use checks::{check, check_devices};
 
@@ -11,7 +12,7 @@ use crate::model::cib::{CibXml, SetKind};
 use crate::model::{FenceLevel, Version, option_names};
 use crate::provision::spec::Spec;
 use crate::provision::{Agent, Facts, Input, Job, Machine, MachineId, Node, Sbd, Secret, Value};
-use crate::wire::{Argv, Orderable as _, SortedMap};
+use crate::wire::Argv;
 
 /// The key for the libvirt hosts.
 pub(super) const KEY: &str = "/etc/hatui/fence_key";
@@ -57,7 +58,7 @@ pub(super) struct PlannedDevice<'a> {
     level: u8,
     /// Its name: `fence_ipmilan`.
     pub(super) agent: &'a str,
-    pub(super) parameters: SortedMap<&'a str, String>,
+    pub(super) parameters: BTreeMap<&'a str, String>,
     /// The secrets by the path of their files.
     secrets: Vec<(String, &'a Secret)>,
     /// Whether it cuts the node off shared disks. The node itself must undo that.
@@ -98,7 +99,7 @@ pub(super) fn devices<'a>(spec: &'a Spec, facts: &Facts, node_index: usize) -> O
             [("devices", sbd.devices.join(",")), ("power_timeout", (sbd.reset_wait() + 20).to_string())].into();
         all.push(PlannedDevice { agent: "fence_sbd", parameters, ..device("-sbd", SBD_LEVEL) });
     }
-    all.order_by_key(|device| device.level);
+    all.sort_by_key(|device| device.level);
     Some(all)
 }
 
@@ -375,7 +376,7 @@ pub(super) fn trust_hosts(planner: &mut Planner<'_>) {
     let (spec, key) = (planner.spec, &planner.facts.fresh.fence_key);
     planner.share(KEY, 0o600, &key.private);
     planner.share(PUBLIC_KEY, 0o644, &Input::Text(format!("{}\n", key.public.trim())));
-    let hosts: SortedMap<_, _> = spec
+    let hosts: BTreeMap<_, _> = spec
         .node_indexes()
         .filter_map(|index| Some((host_of(spec, planner.facts, index)?, spec.nodes[index].host)))
         .collect();

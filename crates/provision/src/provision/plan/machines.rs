@@ -35,7 +35,7 @@ use crate::provision::spec::{Spec, Volume};
 use crate::provision::{
     Address, Disk, Domain, Drbd, Facts, Host, Input, Job, Machine, MachineId, Machines, Medium, Net, Node, Unit, pool,
 };
-use crate::wire::{Argv, SortedMap};
+use crate::wire::Argv;
 
 /// The machine of a node on its host.
 struct Guest<'a> {
@@ -265,7 +265,7 @@ pub(super) fn steps(planner: &mut Planner<'_>) {
 /// For each host, the first machine that is still to be made.
 fn first_new<'g, 'a>(guests: &'g [Guest<'a>]) -> impl Iterator<Item = &'g Guest<'a>> {
     let new = guests.iter().rev().filter(|guest| !guest.is_made).map(|guest| (guest.node.host, guest));
-    new.collect::<SortedMap<_, _>>().into_values()
+    new.collect::<BTreeMap<_, _>>().into_values()
 }
 
 /// `virsh` on the libvirt host.

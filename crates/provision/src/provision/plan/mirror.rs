@@ -1,12 +1,12 @@
 //! Where a node gets its packages: from the mirror of its system or of the site, or from the archive if its release has ended.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Level, Planner};
 use crate::provision::facts::{AptSource, MirrorAnswer};
 use crate::provision::spec::Spec;
 use crate::provision::{Input, Job, Machine, MachineId, Medium};
-use crate::wire::{Argv, SortedMap};
+use crate::wire::Argv;
 
 /// Where Ubuntu keeps the releases that have ended.
 const ARCHIVE: &str = "http://old-releases.ubuntu.com/ubuntu";
@@ -97,13 +97,13 @@ fn check_answer(planner: &mut Planner<'_>, node_index: usize, due: &[String]) {
 }
 
 /// By file, the URLs that a mirror replaces: those of the distribution, or else the first one that may be its mirror.
-fn outdated<'a>(sources: &'a [AptSource], mirror: &str) -> SortedMap<&'a str, BTreeSet<&'a str>> {
+fn outdated<'a>(sources: &'a [AptSource], mirror: &str) -> BTreeMap<&'a str, BTreeSet<&'a str>> {
     // Debian's security updates are an archive of their own, which a mirror need not have.
     let main = sources.iter().filter(|source| !source.url.contains("debian-security"));
     let has_official = main.clone().any(|source| source.url == mirror || is_official(&source.url));
     let first =
         main.clone().find(|source| may_be_distribution(source)).filter(|_| !has_official).map(|source| &source.url);
-    let mut outdated: SortedMap<_, BTreeSet<_>> = SortedMap::new();
+    let mut outdated: BTreeMap<_, BTreeSet<_>> = BTreeMap::new();
     for source in main.filter(|source| source.url != mirror && (is_official(&source.url) || Some(&source.url) == first))
     {
         outdated.entry(source.file.as_str()).or_default().insert(source.url.as_str());

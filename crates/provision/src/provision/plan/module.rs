@@ -6,10 +6,12 @@ mod versions;
 pub(super) use patch_server::set_patch_server;
 pub(super) use versions::agent_refuses_new_modules;
 
+use std::collections::BTreeMap;
+
 use super::{Planner, Step};
 use crate::provision::spec::Spec;
 use crate::provision::{Input, Job, Machine, MachineId, Module, ModuleSource, os};
-use crate::wire::{Argv, SortedMap};
+use crate::wire::Argv;
 
 const PROGRAM: &str = "/etc/hatui/drbd-module";
 
@@ -32,7 +34,7 @@ fn missing<'a>(spec: &'a Spec, machine: &Machine) -> Vec<&'a str> {
 }
 
 /// The versions that the kernels of a machine would load.
-pub(super) fn kernels(machine: &Machine) -> SortedMap<&str, &str> {
+pub(super) fn kernels(machine: &Machine) -> BTreeMap<&str, &str> {
     let own = (machine.kernel.as_str(), machine.drbd.module.as_str());
     let others = machine.drbd.kernels.iter().map(|(kernel, version)| (kernel.as_str(), version.as_str()));
     // The kernel of a machine that does not exist yet is unknown.
@@ -43,7 +45,7 @@ pub(super) fn kernels(machine: &Machine) -> SortedMap<&str, &str> {
 const FUTURE_KERNEL: &str = "KERNEL";
 
 /// The kernels of a machine that would load another module, each with the version of that module.
-fn lacking<'m>(module: &Module, machine: &'m Machine) -> SortedMap<&'m str, &'m str> {
+fn lacking<'m>(module: &Module, machine: &'m Machine) -> BTreeMap<&'m str, &'m str> {
     let mut kernels = kernels(machine);
     if kernels.is_empty() {
         kernels.insert(FUTURE_KERNEL, &machine.drbd.module);

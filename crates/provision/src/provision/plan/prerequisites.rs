@@ -11,7 +11,6 @@ use crate::provision::facts::Selinux;
 use crate::provision::inventory::MachineInventory;
 use crate::provision::os::{self, MODULE, Os};
 use crate::provision::{Machine, Medium, ModuleSource};
-use crate::wire::Orderable as _;
 
 /// The UDP port of the first link of Corosync. The second link has the next one.
 const COROSYNC_PORT: u32 = 5405;
@@ -123,7 +122,7 @@ fn check_firewall(planner: &mut Planner<'_>, node_index: usize, machine: &Machin
     let closed = closed_ports(planner, node_index, machine, &peers);
     if let Some(closed) = closed.as_ref().filter(|closed| !closed.is_empty()) {
         let mut ports: Vec<_> = closed.iter().map(|one| one.port.as_str()).collect();
-        ports.order();
+        ports.sort();
         ports.dedup();
         let open = |one: &ClosedPort| format!("firewall-cmd --permanent --zone={} --add-port={}", one.zone, one.port);
         let fix = closed.iter().map(open).chain(["firewall-cmd --reload".to_owned()]).collect::<Vec<_>>().join(" && ");
@@ -183,7 +182,7 @@ fn closed_ports(
             }
         }
     }
-    closed.order();
+    closed.sort();
     closed.dedup();
     Some(closed)
 }

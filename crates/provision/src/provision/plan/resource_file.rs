@@ -9,7 +9,6 @@ use crate::model::DrbdName;
 use crate::provision::Node;
 use crate::provision::inventory::ConfiguredResource;
 use crate::provision::spec::Volume;
-use crate::wire::Orderable as _;
 
 /// The TCP port of the volume with the minor 0.
 const PORT: u32 = 7788;
@@ -209,7 +208,7 @@ pub(super) fn text(planner: &Planner<'_>, volume: &Volume, storage: &Storage) ->
     let mut members: Vec<_> = members.zip(storage.disks.iter().map(String::as_str).chain(["none"])).collect();
     // The nodes keep their order, whatever that of the cluster file is.
     let position = |node: &Node| files.first()?.hosts().position(|host| host == node.name);
-    members.order_by_key(|(node, _)| position(node).unwrap_or(usize::MAX));
+    members.sort_by_key(|(node, _)| position(node).unwrap_or(usize::MAX));
     let (nodes, disks): (Vec<&Node>, Vec<&str>) = members.into_iter().unzip();
     let options = options(planner, volume, storage);
     let minor = minor(planner, volume);

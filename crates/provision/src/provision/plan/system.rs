@@ -10,7 +10,6 @@ use crate::provision::os::{KERNEL_MODULE, LIBC, Need, PATCH_TOOLS, RESTART_GUARD
 use crate::provision::spec::Service;
 use crate::provision::spec::Spec;
 use crate::provision::{File, Filesystem, Job, Machine, MachineId};
-use crate::wire::Orderable as _;
 
 const HOSTS: &str = "/etc/hosts";
 
@@ -153,7 +152,7 @@ fn write_record(planner: &mut Planner<'_>, node_index: usize, missing: &[String]
         record.disks.retain(|old| old.volume != volume && old.path != path);
         record.disks.push(RecordedDisk { volume, path, serial: disk.serial.clone() });
     }
-    record.disks.order_by(|one, other| one.volume.cmp(&other.volume));
+    record.disks.sort_by(|one, other| one.volume.cmp(&other.volume));
     if current.as_ref() != Some(&record) {
         planner.ensure_file(node_index, RECORD, &record.text());
     }

@@ -7,7 +7,6 @@ use super::{Objection, Spec};
 use crate::provision::Facts;
 use crate::provision::completion::CompletionChoices;
 use crate::provision::inventory::Inventory;
-use crate::wire::Orderable as _;
 
 /// What a [`Spec`] keeps about its file.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -51,9 +50,9 @@ impl Spec {
             let has_copy =
                 |index: &usize| inventory.resources(&volume.name).any(|file| file.disk(&nodes[*index].name).is_some());
             let mut candidates: Vec<_> = (0..nodes.len()).filter(|index| Some(*index) != volume.tiebreaker).collect();
-            candidates.order_by_key(|index| !has_copy(index));
+            candidates.sort_by_key(|index| !has_copy(index));
             candidates.truncate(2);
-            candidates.order();
+            candidates.sort();
             volume.nodes = candidates;
         }
     }

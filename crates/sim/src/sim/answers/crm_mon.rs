@@ -8,7 +8,6 @@ use super::super::pacemaker::xml::{Element, escaped};
 use super::super::world::{SimPartition, World};
 use super::time::ctime;
 use super::{ToolOutput, document, failed, quoted, shown_partition};
-use crate::wire::Orderable as _;
 
 /// The document, or the error if the cluster is not running.
 pub(super) fn answer(world: &World, node: Ix, args: &[&str]) -> ToolOutput {
@@ -160,7 +159,7 @@ impl StatusDocument<'_> {
                 );
                 for member in top.members() {
                     let mut running = self.active(member.id());
-                    running.order_by_key(|(node, instance)| (Reverse(instance.role), *node));
+                    running.sort_by_key(|(node, instance)| (Reverse(instance.role), *node));
                     running.chunks(1).for_each(|one| self.primitive(&mut xml, top, member, one));
                     (running.len()..self.max_instances(top)).for_each(|_| self.primitive(&mut xml, top, member, &[]));
                 }
@@ -223,7 +222,7 @@ impl StatusDocument<'_> {
                 let Some(instance) = status.instances.get(member.id()) else { continue };
                 let mut finished: Vec<&FinishedOperation> =
                     [&instance.failure, &instance.last, &instance.monitor].into_iter().flatten().collect();
-                finished.order_by_key(|finished| finished.call);
+                finished.sort_by_key(|finished| finished.call);
                 finished.dedup_by_key(|finished| finished.call);
                 if finished.is_empty() {
                     continue;
@@ -267,7 +266,7 @@ impl StatusDocument<'_> {
     /// The fence events, the newest first.
     fn fences(&self, local_node: Ix) -> String {
         let mut events: Vec<_> = self.partition.fences.iter().collect();
-        events.order_by_key(|event| (event.state != FenceState::Pending, Reverse(event.at)));
+        events.sort_by_key(|event| (event.state != FenceState::Pending, Reverse(event.at)));
         let mut xml = String::new();
         for event in events {
             let (target, origin) = (self.world.name(event.target), self.world.name(event.origin));

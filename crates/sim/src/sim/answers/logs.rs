@@ -7,7 +7,7 @@ use super::super::pacemaker::status::{AgentTask, FenceState, Ix};
 use super::super::world::World;
 use super::ToolOutput;
 use super::crm_mon::rc_text;
-use crate::wire::{Orderable as _, Stamp};
+use crate::wire::Stamp;
 
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(in super::super) struct SimLogLine {
@@ -72,7 +72,7 @@ pub(in super::super) fn entries(world: &World, node: Ix) -> Vec<SimLogLine> {
         let text = format!("drbd {name} {peer}: conn( Connected -> NetworkFailure ) peer( Primary -> Unknown )");
         entries.extend(disk.lost.map(|at| SimLogLine { at, program: "kernel", level: 6, text }));
     }
-    entries.order();
+    entries.sort();
     entries.dedup();
     entries
 }

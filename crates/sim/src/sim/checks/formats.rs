@@ -1,9 +1,11 @@
 //! Tests that the output of the simulated tools has the format of the real ones; and the frames of the watcher.
 
+use std::collections::BTreeMap;
+
 use super::world::{Bench, NODE_2};
 use crate::sim::pacemaker::xml::Element;
 use crate::sim::{FaultTarget, Scenario};
-use crate::wire::{Exit, RunId, SortedMap};
+use crate::wire::{Exit, RunId};
 
 /// Elements of `crm_mon --output-as=xml` with the attributes they were seen with, in this order; `?` may be absent.
 /// From documents of a three-node cluster with Pacemaker 2.1.5 on Debian 12, healthy and with 34 kinds of faults.
@@ -213,8 +215,8 @@ fn frames(text: &str) -> Vec<(String, String)> {
     frames
 }
 
-fn counts(text: &str) -> SortedMap<String, usize> {
-    let mut counts = SortedMap::new();
+fn counts(text: &str) -> BTreeMap<String, usize> {
+    let mut counts = BTreeMap::new();
     for (kind, _) in frames(text) {
         *counts.entry(kind).or_insert(0) += 1;
     }

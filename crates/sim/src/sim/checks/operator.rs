@@ -2,7 +2,7 @@
 
 use super::world::{Bench, NODE_1};
 use crate::sim::{FaultTarget, policy};
-use crate::wire::{Exit, Orderable as _};
+use crate::wire::Exit;
 
 const UNTIL: &str = "2099-11-25 22:00:00Z";
 
@@ -109,7 +109,7 @@ fn placed(resources: &str) -> Vec<String> {
             found.push(format!("{now} {}", value("name").unwrap()));
         }
     }
-    found.order();
+    found.sort();
     found
 }
 

@@ -4,7 +4,7 @@ use core::time::Duration;
 
 use crate::sim::pacemaker::xml::Element;
 use crate::sim::{Fault, FaultTarget, Scenario, Sim};
-use crate::wire::{Argv, Exit, NodeKey, Orderable as _, Output, RunId, Stamp};
+use crate::wire::{Argv, Exit, NodeKey, Output, RunId, Stamp};
 
 /// The indexes of the nodes in the scenarios.
 pub(in crate::sim) const NODE_1: usize = 0;
@@ -506,7 +506,7 @@ fn offered_faults_have_unique_keys_and_follow_state() {
     let mut bench = Bench::new("three-nodes", 1);
     let keys = |bench: &Bench| bench.sim.faults().iter().map(|offer| offer.key).collect::<Vec<char>>();
     let mut sorted = keys(&bench);
-    sorted.order();
+    sorted.sort();
     sorted.dedup();
     assert_eq!(sorted.len(), keys(&bench).len());
     assert!(keys(&bench).contains(&'s') && !keys(&bench).contains(&'h'));

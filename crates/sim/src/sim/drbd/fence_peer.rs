@@ -6,7 +6,6 @@ use super::replication::{SimDiskState, SimDrbd};
 use crate::sim::answers;
 use crate::sim::pacemaker::xml::Element;
 use crate::sim::world::{SimEvent, SimPartition, World};
-use crate::wire::Orderable as _;
 
 /// How long the handler waits for the fencing of a peer.
 const TIMEOUT: Duration = Duration::from_secs(90);
@@ -23,7 +22,7 @@ pub(in crate::sim) enum HandlerResult {
 fn named_nodes(constraint: &Element) -> Vec<&str> {
     let tests = constraint.children.iter().flat_map(|rule| &rule.children);
     let mut names: Vec<&str> = tests.filter_map(|test| test.get("value")).collect();
-    names.order();
+    names.sort();
     names
 }
 

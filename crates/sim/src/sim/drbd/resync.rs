@@ -5,7 +5,6 @@ use core::time::Duration;
 
 use super::replication::{SimDiskState, SimDrbd, SimResync};
 use crate::sim::world::{SimEvent, World};
-use crate::wire::Orderable as _;
 
 /// What DRBD concludes from the generations of two copies.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -96,7 +95,7 @@ impl World {
     /// Starts a resync to each copy that is connected to a better one, from the best of them.
     pub(in crate::sim) fn begin_due_resyncs(&mut self, index: usize) {
         let mut sources: Vec<usize> = self.disks[index].ends().collect();
-        sources.order_by_key(|end| Reverse(self.disks[index].rank_as_source(*end)));
+        sources.sort_by_key(|end| Reverse(self.disks[index].rank_as_source(*end)));
         let mut involved = Vec::new();
         for source in sources {
             for target in self.disks[index].others(source) {

@@ -8,15 +8,14 @@ use roxmltree::{Document, Node};
 use super::machine::{Power, SimDisk, SimMachine};
 use super::pool::{self, PoolVolume, missing};
 use super::{CommandOutput, SimulatedMachines};
-use crate::wire::SortedMap;
 
 #[derive(Debug, Clone, Default)]
 pub(super) struct SimHost {
     /// The addresses that machines get at their first boot.
     pub(super) addresses: BTreeMap<String, IpAddr>,
     /// The files in the pools, by path.
-    pub(super) volumes: SortedMap<String, PoolVolume>,
-    pub(super) domains: SortedMap<String, SimDomain>,
+    pub(super) volumes: BTreeMap<String, PoolVolume>,
+    pub(super) domains: BTreeMap<String, SimDomain>,
     /// The keys that may fence, by node.
     pub(super) keys: BTreeMap<String, String>,
 }

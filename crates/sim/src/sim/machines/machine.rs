@@ -11,7 +11,7 @@ use super::replica::{ActiveResource, CopyData};
 use super::step::DetachedStep;
 use super::{InitialMachine, PriorCluster, ReadFault, StepFault};
 use crate::sim::pacemaker::xml::Element;
-use crate::wire::{SortedMap, Stamp, sha256_hex};
+use crate::wire::{Stamp, sha256_hex};
 
 /// The default configuration of Debian's package: a one-node cluster.
 const DEFAULT_COROSYNC: &str = "totem {\n\tversion: 2\n\tcluster_name: debian\n\tcrypto_cipher: none\n}\n\
@@ -55,21 +55,21 @@ pub(super) struct SimMachine {
     pub(super) is_broken: bool,
     /// Whether its system disk is full.
     pub(super) is_full: bool,
-    pub(super) units: SortedMap<String, SimUnit>,
-    pub(super) files: SortedMap<String, SimFile>,
+    pub(super) units: BTreeMap<String, SimUnit>,
+    pub(super) files: BTreeMap<String, SimFile>,
     /// `/etc/hatui/files`: the sums of the files that hatui wrote.
     pub(super) record: BTreeMap<String, String>,
     pub(super) folders: BTreeSet<String>,
     /// The folders with files of someone else.
     pub(super) used_folders: BTreeSet<String>,
     /// The directories of servers on its system disk, and the ids of its users and their groups.
-    pub(super) directories: SortedMap<String, SimData>,
-    pub(super) users: SortedMap<String, u32>,
+    pub(super) directories: BTreeMap<String, SimData>,
+    pub(super) users: BTreeMap<String, u32>,
     pub(super) disks: Vec<SimDisk>,
     pub(super) ring: Option<Ring>,
     /// Pacemaker's configuration on its system disk.
     pub(super) cib: Option<Element>,
-    pub(super) replicas: SortedMap<String, ActiveResource>,
+    pub(super) replicas: BTreeMap<String, ActiveResource>,
     /// A step that keeps running after its connection was lost.
     pub(super) detached_step: Option<DetachedStep>,
     /// The fault to inject during the next step.
@@ -173,20 +173,20 @@ impl SimMachine {
             packages: BTreeSet::new(),
             is_broken: false,
             is_full: false,
-            units: SortedMap::new(),
-            files: SortedMap::new(),
+            units: BTreeMap::new(),
+            files: BTreeMap::new(),
             record: BTreeMap::new(),
             folders: BTreeSet::new(),
             disks: SimDisk::system(20 << 30).into(),
             ring: None,
             cib: None,
-            replicas: SortedMap::new(),
+            replicas: BTreeMap::new(),
             detached_step: None,
             fault: None,
             read_fault: None,
             used_folders: BTreeSet::new(),
-            directories: SortedMap::new(),
-            users: SortedMap::new(),
+            directories: BTreeMap::new(),
+            users: BTreeMap::new(),
             is_foreign: false,
             by_hand: None,
         };

@@ -21,6 +21,7 @@ mod service;
 mod step;
 mod survey;
 mod survival;
+
 #[cfg(test)]
 mod tests;
 mod tools;
@@ -30,7 +31,7 @@ use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::pacemaker::xml::Element;
-use crate::wire::{Argv, Exit, SortedMap, Stamp};
+use crate::wire::{Argv, Exit, Stamp};
 #[doc(hidden)]
 pub use by_hand::HandMade;
 use host::SimHost;
@@ -143,17 +144,17 @@ pub struct SimulatedMachines {
     now: Stamp,
     last_duration: Duration,
     /// The machines that are libvirt hosts, by their index.
-    hosts: SortedMap<usize, SimHost>,
+    hosts: BTreeMap<usize, SimHost>,
     machines: Vec<SimMachine>,
     /// The disks that are in no machine, but still exist.
     shelf: Vec<SimDisk>,
     /// The machine that runs the service of each volume, and the reason if a service does not run.
-    active: SortedMap<String, usize>,
+    active: BTreeMap<String, usize>,
     idle_reason: String,
     /// How often Pacemaker stopped or moved a service.
     outages: usize,
     /// The writes to each volume that were acknowledged. No two have the same number.
-    acknowledged: SortedMap<String, BTreeSet<usize>>,
+    acknowledged: BTreeMap<String, BTreeSet<usize>>,
     /// The acknowledged writes that a survivor lacked. They must stay on some disk. `None`: no node has survived alone.
     abandoned: Option<BTreeSet<usize>>,
     /// Whether the running command was allowed to write to a disk.
@@ -168,13 +169,13 @@ impl SimulatedMachines {
         Self {
             now,
             last_duration: Duration::ZERO,
-            hosts: SortedMap::new(),
+            hosts: BTreeMap::new(),
             machines: Vec::new(),
             shelf: Vec::new(),
-            active: SortedMap::new(),
+            active: BTreeMap::new(),
             outages: 0,
             idle_reason: String::new(),
-            acknowledged: SortedMap::new(),
+            acknowledged: BTreeMap::new(),
             abandoned: None,
             is_erasing: false,
             confirmed: BTreeSet::new(),

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::data::SimData;
 use super::machine::{NO_DISK, SimMachine};
 use super::{CommandOutput, SimulatedMachines};
-use crate::wire::{SortedMap, Stamp};
+use crate::wire::Stamp;
 
 /// The time until two nodes are connected, and until a copy is synchronized.
 const CONNECT: Duration = Duration::from_secs(2);
@@ -25,7 +25,7 @@ pub(super) struct CopyData {
     /// The writes of the service that reached it.
     pub(super) writes: BTreeSet<usize>,
     /// The directories of services, by their paths when it is mounted.
-    pub(super) directories: SortedMap<String, SimData>,
+    pub(super) directories: BTreeMap<String, SimData>,
     /// Whether its metadata has the format of DRBD 9.
     pub(super) is_drbd_9: bool,
     /// Where its metadata ends on the disk, the size of the replicated device, and that of the file system; in bytes.
@@ -312,7 +312,7 @@ impl SimulatedMachines {
         let uuid = disk.data.as_ref().map_or(0, |data| data.uuid);
         let filesystem = disk.data.take().and_then(|data| data.filesystem).or(imported);
         disk.data = Some(CopyData {
-            directories: SortedMap::new(),
+            directories: BTreeMap::new(),
             is_new: true,
             is_complete: false,
             filesystem,

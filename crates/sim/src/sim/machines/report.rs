@@ -3,7 +3,6 @@
 use super::data::DEFAULT_SITE;
 use super::machine::{SECRET_FILE, SECRET_MARK, is_resource, sum};
 use super::{ReadFault, SimulatedMachines, packages, pool};
-use crate::wire::Orderable as _;
 
 /// Collects frames: `@hatui NONCE KIND KEY=VALUE… [bytes=N]`, and the payload.
 struct Report {
@@ -241,7 +240,7 @@ impl SimulatedMachines {
             rings.map(field).collect::<Vec<_>>().join(",")
         };
         let mut members = self.members(at);
-        members.order_by_key(|member| self.machines[*member].ring.as_ref().map(|ring| ring.number));
+        members.sort_by_key(|member| self.machines[*member].ring.as_ref().map(|ring| ring.number));
         let members = names(members, |ring| ring.number.to_string());
         if !members.is_empty() && report.fault != Some(ReadFault::Corosync) {
             report.line(&format!(

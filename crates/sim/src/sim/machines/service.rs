@@ -1,10 +1,11 @@
 //! Where Pacemaker runs the services: a scheduler for volumes and what is mounted and started on them.
 
+use std::collections::BTreeMap;
+
 use super::replica::CopyData;
 use super::{CommandOutput, SimulatedMachines};
 use crate::sim::pacemaker::xml::Element;
-use crate::wire::Orderable as _;
-use crate::wire::{SortedMap, Stepwise};
+use crate::wire::Stepwise;
 
 /// The resources of a configuration, without clones and groups around them.
 fn primitives<'a>(element: &'a Element, found: &mut Vec<&'a Element>) {
@@ -103,7 +104,7 @@ impl SimulatedMachines {
         for &at in &quorate {
             self.start_replicas(at);
         }
-        let mut active = SortedMap::new();
+        let mut active = BTreeMap::new();
         let mut idle = Vec::new();
         // A node that is still joining has its own, older configuration.
         let joined = quorate.iter().find(|at| self.online(**at).contains(at));
@@ -192,7 +193,7 @@ impl SimulatedMachines {
             !constraints(cib, "rsc_location")
                 .any(|ban| ids.contains(&ban.get("rsc")) && excludes(ban, &self.machines[*at].name))
         });
-        nodes.order_by_key(|at| !self.serves(*at, name));
+        nodes.sort_by_key(|at| !self.serves(*at, name));
         for at in nodes {
             match (0..service.len()).find_map(|next| self.start_error(at, name, service[next], &service[..next])) {
                 None => return Ok(at),

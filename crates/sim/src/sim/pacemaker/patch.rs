@@ -7,7 +7,6 @@ use std::collections::BTreeSet;
 
 use super::edit::EditResult;
 use super::xml::Element;
-use crate::wire::Orderable as _;
 
 const VERSION_FIELDS: [&str; 3] = ["admin_epoch", "epoch", "num_updates"];
 
@@ -60,7 +59,7 @@ fn patched(cib: &Element, patch: &Element) -> Result<Element, PatchError> {
             _ => return Err(PatchError::Failed),
         }
     }
-    creations.order_by_key(|change| number(change, "position"));
+    creations.sort_by_key(|change| number(change, "position"));
     for change in creations {
         let parent = follow(&mut result, change.get("path").unwrap_or_default()).ok_or(PatchError::Failed)?;
         let position = number(change, "position").unwrap_or(0).min(parent.children.len());

@@ -2,7 +2,7 @@
 
 use core::fmt::Write as _;
 use core::time::Duration;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::status::Ix;
 use crate::sim::answers::logs::{self, SimLogLine};
@@ -11,7 +11,7 @@ use crate::sim::drbd::log::{LoggedCopy, split_brain_lines};
 use crate::sim::scenario::PastNight;
 use crate::sim::world::{SimNode, SimPartition, World};
 use crate::sim::{Scenario, Sim};
-use crate::wire::{Argv, RunId, SortedMap, Stamp};
+use crate::wire::{Argv, RunId, Stamp};
 
 /// The most inputs, like `pe-input-series-max`.
 const MOST_INPUTS: usize = 1000;
@@ -25,15 +25,15 @@ const OUT_OF_MEMORY: &str = "Out of memory: Killed process 2817 (nginx) total-vm
 
 #[derive(Debug, Default)]
 pub(in crate::sim) struct SimRecords {
-    pub(in crate::sim) logs: SortedMap<Ix, BTreeSet<SimLogLine>>,
-    inputs: SortedMap<usize, SimInput>,
+    pub(in crate::sim) logs: BTreeMap<Ix, BTreeSet<SimLogLine>>,
+    inputs: BTreeMap<usize, SimInput>,
     /// The members that each node has last seen.
-    members: SortedMap<Ix, BTreeSet<Ix>>,
+    members: BTreeMap<Ix, BTreeSet<Ix>>,
     leaving: BTreeSet<Ix>,
     /// How often the scheduler of each node has run since its start.
-    transitions: SortedMap<Ix, usize>,
+    transitions: BTreeMap<Ix, usize>,
     /// By disk and end.
-    copies: SortedMap<(usize, usize), LoggedCopy>,
+    copies: BTreeMap<(usize, usize), LoggedCopy>,
 }
 
 #[derive(Debug, Clone)]
@@ -275,7 +275,7 @@ impl Sim {
             || self.world.input(self.world.machines.iter().filter(|node| node.runs()).find_map(|node| node.partition)?);
         let input = saved.map(|(_, input)| input.clone()).or_else(|| current().filter(|_| file == "CIB"))?;
         let mut world = World::new(&self.world.scenario, 1, Stamp::from_secs(input.at.secs()));
-        (world.machines, world.partitions) = (input.machines, SortedMap::from([(input.id, input.partition)]));
+        (world.machines, world.partitions) = (input.machines, BTreeMap::from([(input.id, input.partition)]));
         world.drop_events();
         Some(Self { world })
     }

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::wire::{SortedMap, Stamp};
+use crate::wire::Stamp;
 
 /// A node, by its index in the scenario.
 pub(in crate::sim) type Ix = usize;
@@ -168,7 +168,7 @@ pub(in crate::sim) struct NodeStatus {
     pub(in crate::sim) unclean: bool,
     pub(in crate::sim) shutdown: bool,
     pub(in crate::sim) attributes: BTreeMap<String, String>,
-    pub(in crate::sim) instances: SortedMap<String, Instance>,
+    pub(in crate::sim) instances: BTreeMap<String, Instance>,
 }
 
 impl NodeStatus {
@@ -188,7 +188,7 @@ impl NodeStatus {
 /// The status of all nodes, by their index in the scenario.
 #[derive(Debug, Clone, Default)]
 pub(in crate::sim) struct CibStatus {
-    pub(in crate::sim) nodes: SortedMap<Ix, NodeStatus>,
+    pub(in crate::sim) nodes: BTreeMap<Ix, NodeStatus>,
 }
 
 impl CibStatus {

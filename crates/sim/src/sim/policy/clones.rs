@@ -4,7 +4,6 @@ use core::cmp::Ordering;
 
 use super::cluster::{INFINITY, NoQuorum, NodeIx, RscIx, SimRole, WorkingSet, add, score};
 use super::place::Merge;
-use crate::wire::Orderable as _;
 
 impl WorkingSet {
     pub(super) fn assign_clone(&mut self, clone: RscIx) {
@@ -22,7 +21,7 @@ impl WorkingSet {
             self.merge_into(clone, at, options);
         }
         let mut instances = self.rscs[clone].children.clone();
-        instances.order_by(|a, b| self.compare_instances(*a, *b));
+        instances.sort_by(|a, b| self.compare_instances(*a, *b));
         self.rscs[clone].children.clone_from(&instances);
         self.distribute(clone, &instances);
         if promotable {
@@ -260,7 +259,7 @@ impl WorkingSet {
             self.rscs[instance].sort_index = index;
         }
         let mut sorted = instances;
-        sorted.order_by(|a, b| {
+        sorted.sort_by(|a, b| {
             let (left, right) = (&self.rscs[*a], &self.rscs[*b]);
             let first = right.sort_index.cmp(&left.sort_index).then(right.role.cmp(&left.role));
             first.then_with(|| self.compare_instances(*a, *b))

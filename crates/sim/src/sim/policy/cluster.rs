@@ -1,7 +1,5 @@
 //! The data of the policy engine: nodes, resources with their scores, constraints, as read from a CIB.
 
-use crate::wire::SortedMap;
-
 use std::collections::{BTreeMap, BTreeSet};
 
 pub(super) use super::super::pacemaker::status::SimRole;
@@ -144,7 +142,7 @@ pub(super) struct Rsc {
     pub(super) running: Vec<NodeIx>,
     /// The nodes with a probe or an operation of it.
     pub(super) known: BTreeSet<NodeIx>,
-    pub(super) fail_counts: SortedMap<NodeIx, i32>,
+    pub(super) fail_counts: BTreeMap<NodeIx, i32>,
     /// Monitors in the history of each node.
     pub(super) recurring: BTreeSet<(NodeIx, u64)>,
     pub(super) scores: Vec<i32>,

@@ -3,7 +3,6 @@
 use super::super::pacemaker::xml::Element;
 use super::cluster::{NodeIx, RscIx, RscKind, SimRole, WorkingSet, add, score};
 use super::read::{is_true, pairs};
-use crate::wire::Orderable as _;
 
 /// Reads the states of the nodes.
 pub(super) fn nodes(cluster: &mut WorkingSet, status: &Element) -> Result<(), String> {
@@ -137,7 +136,7 @@ fn resource(cluster: &mut WorkingSet, node: NodeIx, history: &Element) -> Result
     let configured = cluster.rscs.iter().any(|rsc| rsc.name == name && rsc.kind == RscKind::Primitive);
     let mut operations: Vec<&Element> = history.all("lrm_rsc_op").collect();
     let call = |op: &Element| op.get("call-id").and_then(|call| call.parse::<i64>().ok()).unwrap_or(0);
-    operations.order_by_key(|op| call(op));
+    operations.sort_by_key(|op| call(op));
     if operations.is_empty() {
         return Ok(());
     }

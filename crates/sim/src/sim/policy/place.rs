@@ -1,7 +1,6 @@
 //! The placement of each primitive: the best of the nodes that its colocations allow.
 
 use super::cluster::{INFINITY, NodeIx, RscIx, RscKind, SimRole, WorkingSet, add, compare_names};
-use crate::wire::Orderable as _;
 
 impl WorkingSet {
     /// Places all resources in the order of the configuration. The target of a colocation comes first.
@@ -117,7 +116,7 @@ impl WorkingSet {
         let weight = |node: NodeIx| if self.nodes[node].available() { resource.scores[node] } else { -INFINITY };
         let running = resource.running.first().copied();
         let mut nodes: Vec<NodeIx> = (0..self.nodes.len()).collect();
-        nodes.order_by(|a, b| {
+        nodes.sort_by(|a, b| {
             let weights = weight(*b).cmp(&weight(*a));
             let loads = self.nodes[*a].load.cmp(&self.nodes[*b].load);
             let active = (running == Some(*b)).cmp(&(running == Some(*a)));

@@ -8,7 +8,6 @@ use super::cluster::{
     compare_names, score,
 };
 use super::{constraints, history};
-use crate::wire::Orderable as _;
 
 /// Reads a CIB at a time in seconds since 1970. The error is the part outside of the supported subset.
 pub(super) fn cluster(cib: &Element, now: u64) -> Result<WorkingSet, String> {
@@ -30,7 +29,7 @@ pub(super) fn cluster(cib: &Element, now: u64) -> Result<WorkingSet, String> {
     history::resources(&mut cluster, status)?;
     let rscs = &cluster.rscs;
     let mut tops = cluster.tops.clone();
-    tops.order_by_key(|top| -rscs[*top].meta.priority);
+    tops.sort_by_key(|top| -rscs[*top].meta.priority);
     cluster.tops = tops;
     constraints::read(&mut cluster, configuration.child("constraints").unwrap_or(&empty), now)?;
     Ok(cluster)
@@ -123,7 +122,7 @@ fn nodes(cluster: &mut WorkingSet, configuration: &Element, cib: &Element) -> Re
             ..PolicyNode::default()
         });
     }
-    cluster.nodes.order_by(|a, b| compare_names(&a.name, &b.name));
+    cluster.nodes.sort_by(|a, b| compare_names(&a.name, &b.name));
     Ok(())
 }
 

@@ -4,7 +4,6 @@ use super::super::pacemaker::xml::Element;
 use super::cluster::{INFINITY, NodeIx, RscIx, RscKind, SimRole, WorkingSet};
 use super::graph::{ActionTask, Graph};
 use super::summary::{SummaryLine, changes};
-use crate::wire::Orderable as _;
 
 /// The current nodes and resources.
 pub(super) fn status(cluster: &WorkingSet, name: &str) -> Element {
@@ -92,7 +91,7 @@ fn resource(cluster: &WorkingSet, rsc: RscIx) -> Element {
     let disabled = bool_text(disabled);
     let count = entry.children.len().to_string();
     let mut children = entry.children.clone();
-    children.order();
+    children.sort();
     let mut element = match entry.kind {
         RscKind::Primitive => return primitive(cluster, rsc),
         RscKind::Group => Element::new(

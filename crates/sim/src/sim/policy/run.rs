@@ -3,7 +3,6 @@
 use super::super::pacemaker::xml::Element;
 use super::cluster::{RscIx, RscKind, SimRole, WorkingSet};
 use super::graph::{Action, ActionTask, Graph, OrderFlags};
-use crate::wire::Orderable as _;
 
 /// Adds the actions that the summary omits: probes, recurring monitors, and marks of groups and clones.
 pub(super) fn complete(graph: &mut Graph, cluster: &WorkingSet) {
@@ -31,7 +30,7 @@ fn probes(graph: &mut Graph, cluster: &WorkingSet, rsc: RscIx) {
     let instances: Vec<RscIx> = match cluster.clone_of(rsc) {
         Some(clone) => {
             let mut copies = cluster.rscs[clone].children.clone();
-            copies.order();
+            copies.sort();
             copies
         }
         None => vec![rsc],

@@ -1,7 +1,6 @@
 //! Scores of resources for nodes before any is placed: preferences, stickiness, failures.
 
 use super::cluster::{INFINITY, NodeIx, RscIx, RscKind, WorkingSet, add};
-use crate::wire::Orderable as _;
 
 impl WorkingSet {
     /// Adds all scores that do not depend on the places of other resources.
@@ -90,9 +89,9 @@ impl WorkingSet {
         }
         for rsc in 0..self.rscs.len() {
             let mut with = core::mem::take(&mut self.rscs[rsc].this_with);
-            with.order_by_key(|at| self.rank(*at, self.colocations[*at].with));
+            with.sort_by_key(|at| self.rank(*at, self.colocations[*at].with));
             let mut with_this = core::mem::take(&mut self.rscs[rsc].with_this);
-            with_this.order_by_key(|at| self.rank(*at, self.colocations[*at].rsc));
+            with_this.sort_by_key(|at| self.rank(*at, self.colocations[*at].rsc));
             (self.rscs[rsc].this_with, self.rscs[rsc].with_this) = (with, with_this);
         }
     }

@@ -12,7 +12,7 @@ use crate::ui::scene::Scene;
 use crate::ui::symbols;
 use crate::ui::widgets::chart::bar;
 use crate::ui::widgets::frame::frame;
-use crate::wire::{Orderable as _, Stamp};
+use crate::wire::Stamp;
 
 /// The frame, the role and the disk state.
 const BOX_HEIGHT: u16 = 4;
@@ -29,7 +29,7 @@ pub(super) fn height(as_boxes: bool, scene: &Scene<'_>) -> u16 {
 pub(super) fn draw(buffer: &mut Buffer, area: Rect, lanes: &[NodeLane<'_>], scene: &Scene<'_>) {
     let mut replicas: Vec<&ReplicaSet> = scene.app.staged_replicas();
     if lanes.is_empty() {
-        replicas.order_by_key(|replica| replica.is_in_sync());
+        replicas.sort_by_key(|replica| replica.is_in_sync());
         let of_databases = scene.cluster.databases.sets.iter().map(copy_lines::head);
         let lines: Vec<Line> =
             replicas.iter().map(|replica| summary(replica, area, scene)).chain(of_databases).collect();

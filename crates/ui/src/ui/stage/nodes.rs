@@ -14,7 +14,6 @@ use crate::ui::scene::Scene;
 use crate::ui::symbols;
 use crate::ui::widgets::frame::frame;
 use crate::ui::widgets::line::{put, width};
-use crate::wire::Orderable as _;
 
 /// The frame, the state and one service.
 const TILE_HEIGHT: u16 = 4;
@@ -172,7 +171,7 @@ pub(super) fn draw_tiles(buffer: &mut Buffer, area: Rect, mut nodes: Vec<&NodeRo
     let mut rows = usize::from(area.height / TILE_HEIGHT);
     if nodes.len() > rows * per_row {
         rows = usize::from(area.height.saturating_sub(1) / TILE_HEIGHT);
-        nodes.order_by_key(|node| {
+        nodes.sort_by_key(|node| {
             let is_online = state(node, 0, scene).0 == Tone::Good;
             (is_online, scene.app.services_on(&node.name).is_empty())
         });

@@ -5,7 +5,6 @@ use crate::model::units::count;
 use crate::provision::{Check, Level};
 use crate::report::check_lines;
 use crate::text::{Line, Tone};
-use crate::wire::Orderable as _;
 use crate::wizard::questions::holds_page;
 use crate::wizard::{Wizard, WizardPage};
 
@@ -117,7 +116,7 @@ impl Wizard {
             self.checks_here().filter(|check| check.level < Level::Note && !holds_page(check)).cloned().collect();
         let mut lines = wrapped(check_lines(&checks), self.width());
         if lines.len() >= rows && !checks.is_empty() {
-            checks.order_by(|first, second| first.what.cmp(&second.what));
+            checks.sort_by(|first, second| first.what.cmp(&second.what));
             checks.dedup_by(|first, second| first.what == second.what);
             lines = vec![Line::of(Tone::Warn, format!("▲ {}: see the review", count(checks.len(), "warning")))];
         }

@@ -1,9 +1,10 @@
 //! The states of the parts during the failover test: from its monitor, as on the stage.
 
+use std::collections::BTreeMap;
+
 use super::{ClusterPicture, PartState, PicturePart};
 use crate::app::{App, Presence};
 use crate::model::{LinkState, NodeRow, NodeState, ReplicaSet};
-use crate::wire::SortedMap;
 
 #[derive(Debug, Clone)]
 struct LiveNode {
@@ -16,7 +17,7 @@ struct LiveNode {
 /// A running cluster with one volume.
 #[derive(Debug, Clone)]
 pub(in crate::wizard) struct LiveCluster {
-    nodes: SortedMap<String, LiveNode>,
+    nodes: BTreeMap<String, LiveNode>,
     /// The numbers of the links that are down between some nodes.
     broken_links: Vec<u32>,
     replication: PartState,

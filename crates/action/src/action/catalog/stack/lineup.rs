@@ -2,6 +2,8 @@
 //!
 //! With quorum, Pacemaker fences each node that is no member of Corosync. So Corosync is complete before Pacemaker has quorum.
 
+use std::collections::BTreeMap;
+
 use super::winner::{self, CibOwner};
 use super::{ConnectedMember, Daemon, Expect, Members, PlanDraft, RemarkLevel, StackState, names, primaries};
 use crate::action::expect::ExpectResult;
@@ -10,8 +12,6 @@ use crate::model::outage::stored::StoredCib;
 use crate::model::outage::survival::{SURVIVAL_OPTION, Survival};
 use crate::model::{DrbdName, Fix, NodeName, Remedy, fix, own};
 use crate::situation::Situation;
-use crate::wire::Orderable as _;
-use crate::wire::SortedMap;
 
 /// What the plan begins with.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -30,7 +30,7 @@ pub(super) enum QdeviceStart {
 }
 
 pub(super) struct Lineup<'a> {
-    pub(super) nodes: SortedMap<&'a NodeName, ConnectedMember<'a>>,
+    pub(super) nodes: BTreeMap<&'a NodeName, ConnectedMember<'a>>,
     /// The other members.
     pub(super) absent: Vec<&'a NodeName>,
     pub(super) outset: Outset,
@@ -47,7 +47,7 @@ impl<'a> Lineup<'a> {
     pub(super) fn new(
         draft: &mut PlanDraft<'_>,
         members: &Members<'a>,
-        nodes: SortedMap<&'a NodeName, ConnectedMember<'a>>,
+        nodes: BTreeMap<&'a NodeName, ConnectedMember<'a>>,
     ) -> Option<Self> {
         let situation = draft.situation;
         let is_active = members.is_active(situation);
@@ -125,7 +125,7 @@ impl<'a> Lineup<'a> {
         super::corosync_files::compare(draft, self);
         let mut nodes: Vec<_> = self.nodes.iter().map(|(node, member)| (*node, *member)).collect();
         // The first node may act on its CIB before the others have joined.
-        nodes.order_by_key(|(node, _)| *node != self.leader.node);
+        nodes.sort_by_key(|(node, _)| *node != self.leader.node);
         let restarted = self.stop_early_pacemakers(draft);
         for node in &self.outranking {
             let first = draft.steps.len();

@@ -1,19 +1,19 @@
 //! The nodes of the cluster, with what runs on them and what they have on their disks.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::winner::{self, CibOwner};
 use super::{Daemon, PlanDraft, Refusal, Situation, list};
 use crate::model::outage::stored::{StoredCib, StoredState};
 use crate::model::{DrbdName, DrbdResource, Fix, NodeName, View, fix, own};
-use crate::wire::{Argv, SortedMap};
+use crate::wire::Argv;
 
 pub(super) const CIB_FOLDER: &str = "/var/lib/pacemaker/cib";
 
 /// The members of the cluster, as far as they can be read.
 pub(super) struct Members<'a> {
     pub(super) names: BTreeSet<&'a NodeName>,
-    pub(super) connected: SortedMap<&'a NodeName, ConnectedMember<'a>>,
+    pub(super) connected: BTreeMap<&'a NodeName, ConnectedMember<'a>>,
 }
 
 #[derive(Clone, Copy)]
@@ -27,7 +27,7 @@ impl<'a> Members<'a> {
         let situation = draft.situation;
         let refusal = |message: String, fix: &str| Refusal::because(draft.intent.title(), message, Fix::advice(fix));
         let is_remote = |node: &NodeName| situation.member(node).is_some() && !situation.is_member(node);
-        let mut connected = SortedMap::new();
+        let mut connected = BTreeMap::new();
         for (node, view) in situation.cluster.connected().filter(|(node, _)| !is_remote(node)) {
             let stored = match situation.cluster.stored(node).map(|report| &report.state) {
                 Some(Ok(stored)) => stored,

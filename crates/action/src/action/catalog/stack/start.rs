@@ -1,5 +1,7 @@
 //! A start that forces nothing: after a stop, after a power loss, or of nodes that return.
 
+use std::collections::BTreeMap;
+
 use super::forecast::Prospect;
 use super::lineup::{Lineup, Outset, QdeviceStart};
 use super::volume::{Decision, StartingVolume};
@@ -11,7 +13,6 @@ use super::{
 use crate::model::{Fix, NodeName, Remedy, fix, own};
 use crate::situation::Situation;
 use crate::situation::remark::{RemarkKind, RemarkMessage};
-use crate::wire::SortedMap;
 
 pub(super) fn plan<'a>(draft: &mut PlanDraft<'a>, members: &Members<'a>, named: &[NodeName]) -> Answered<()> {
     let nodes = nodes_to_start(draft, members, named);
@@ -102,7 +103,7 @@ fn nodes_to_start<'a>(
     draft: &mut PlanDraft<'_>,
     members: &Members<'a>,
     named: &[NodeName],
-) -> SortedMap<&'a NodeName, ConnectedMember<'a>> {
+) -> BTreeMap<&'a NodeName, ConnectedMember<'a>> {
     for node in named {
         members.named(draft, node);
     }

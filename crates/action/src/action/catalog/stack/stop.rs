@@ -15,7 +15,6 @@ use crate::model::fixes::quoted;
 use crate::model::outage::stored::{STOP_OPTION, StoredCib};
 use crate::model::{Fix, NodeName, NodeState, QuorumPolicy, fix, own};
 use crate::situation::remark::{RemarkKind, RemarkMessage};
-use crate::wire::Orderable as _;
 
 pub(super) fn all(draft: &mut PlanDraft<'_>, members: &Members<'_>, at_stop: ResyncAtStop) {
     draft.danger = Danger::Name;
@@ -37,7 +36,7 @@ fn stop_everything(draft: &mut PlanDraft<'_>, members: &Members<'_>, at_stop: Re
     let situation = draft.situation;
     let mut nodes: Vec<_> = members.connected.iter().map(|(node, member)| (*node, *member)).collect();
     // Each DC that leaves costs an election.
-    nodes.order_by_key(|(node, _)| situation.status().and_then(|status| status.dc.name()) == Some(*node));
+    nodes.sort_by_key(|(node, _)| situation.status().and_then(|status| status.dc.name()) == Some(*node));
     for node in members.names.iter().filter(|node| !members.connected.contains_key(**node)) {
         if situation.state(node).is_some_and(NodeState::is_up) && situation.is_fresh() {
             members.named(draft, node);

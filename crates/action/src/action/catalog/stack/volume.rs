@@ -3,7 +3,7 @@
 //! DRBD's agent waits only seconds for its peer, and an older copy need not know that it is older. So each such copy is marked
 //! as Outdated first: then nothing promotes it before its resync.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::lineup::{Lineup, Outset};
 use super::{
@@ -13,7 +13,7 @@ use super::{
 use crate::model::outage::stored::{DrbdFile, HELD, ManagedDrbd, StoredCopy, handler_constraint_id};
 use crate::model::{DiskState, DrbdName, DrbdRole, Fix, NodeName, ResourceId, argv, fix, own};
 use crate::situation::operands::DrbdTask;
-use crate::wire::{Argv, SortedMap};
+use crate::wire::Argv;
 
 pub(super) type NodeSet<'a> = BTreeSet<&'a NodeName>;
 
@@ -45,9 +45,9 @@ pub(super) struct StartingVolume<'a> {
     pub(super) name: &'a DrbdName,
     pub(super) managed: &'a ManagedDrbd,
     /// The starting nodes that have it, with a disk or without.
-    pub(super) hosts: SortedMap<&'a NodeName, ConnectedMember<'a>>,
+    pub(super) hosts: BTreeMap<&'a NodeName, ConnectedMember<'a>>,
     /// The copies that could be read, also on nodes that do not start.
-    pub(super) copies: SortedMap<&'a NodeName, &'a StoredCopy>,
+    pub(super) copies: BTreeMap<&'a NodeName, &'a StoredCopy>,
     /// The nodes whose copy could not be read.
     pub(super) unseen: Vec<&'a NodeName>,
     /// The node on which Pacemaker has promoted it.
@@ -80,7 +80,7 @@ impl<'a> StartingVolume<'a> {
         // Without names that match the cluster's, each node may have a copy.
         let is_named = !holders.is_empty() && holders.is_subset(&members.names);
         let readable = members.connected.iter().filter(|(_, member)| member.stored.unread(name).is_none());
-        let copies: SortedMap<_, _> =
+        let copies: BTreeMap<_, _> =
             readable.filter_map(|(node, member)| Some((*node, member.stored.copies.get(name)?))).collect();
         let unseen = members.names.iter().copied().filter(|node| {
             let is_unread = members.connected.get(node).is_none_or(|member| member.stored.unread(name).is_some());

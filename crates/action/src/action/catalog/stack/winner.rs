@@ -3,6 +3,7 @@
 //! When nodes meet, Pacemaker takes the CIB with the highest version, whoever brings it. A survivor that has died in turn has
 //! the highest one, even if the other nodes have served since. Such a CIB is set aside before its node joins.
 
+use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use super::members::CIB_FOLDER;
@@ -10,7 +11,7 @@ use super::{ConnectedMember, PlanDraft, RemarkLevel, list};
 use crate::model::cib::CibXml;
 use crate::model::outage::stored::{OwnQuorum, StoredCib};
 use crate::model::{Fix, NodeName};
-use crate::wire::{Argv, SortedMap};
+use crate::wire::Argv;
 
 /// What Pacemaker begins with where it has never run.
 static EMPTY_CIB: LazyLock<StoredCib> = LazyLock::new(StoredCib::default);
@@ -23,7 +24,7 @@ pub(super) struct CibOwner<'a> {
 }
 
 impl<'a> CibOwner<'a> {
-    pub(super) fn all(nodes: &SortedMap<&'a NodeName, ConnectedMember<'a>>) -> Vec<Self> {
+    pub(super) fn all(nodes: &BTreeMap<&'a NodeName, ConnectedMember<'a>>) -> Vec<Self> {
         let owners = nodes.iter().map(|(node, member)| Self {
             node,
             member: *member,

@@ -7,7 +7,6 @@ use crate::app::form::FieldInput;
 use crate::model::cib::CibElement;
 use crate::model::listing::{ConfigEntry, ConfigKind, ConfigValue, ValueKind};
 use crate::model::pacemaker::agents::AgentQuestion;
-use crate::wire::Orderable as _;
 
 /// The parameters that the fencer gives to a fence agent, although its metadata can require them.
 const FROM_FENCER: [&str; 4] = ["action", "plug", "port", "nodename"];
@@ -32,7 +31,7 @@ fn parameters(agent: &str, values: &[&ConfigValue], sheet: &mut FormSheet<'_>) -
             question.field.placeholder.clear();
         }
         offered.splice(..0, OF_FENCE_DEVICES.questions());
-        offered.order_by_key(|question| !FOR_LOGIN.contains(&question.field.label.as_str()));
+        offered.sort_by_key(|question| !FOR_LOGIN.contains(&question.field.label.as_str()));
     }
     SettingQuestions::new(offered, values)
 }
@@ -269,7 +268,7 @@ pub(super) fn operation(resource: &str, id: Option<&str>, sheet: &mut FormSheet<
     sheet.note = format!("{} ({id})", operation.get("name"));
     let mut questions = operation_questions(Some(operation), sheet);
     // The timeout is changed most often.
-    questions.order_by_key(|question| question.field.label != "timeout");
+    questions.sort_by_key(|question| question.field.label != "timeout");
     let mut assignments = sheet.ask_settings(questions);
     assignments.extend(ask_another(sheet));
     write_operation(resource, operation, assignments, sheet);

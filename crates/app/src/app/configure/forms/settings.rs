@@ -8,7 +8,6 @@ use crate::model::Text;
 use crate::model::listing::{ConfigKind, ConfigValue, EntryKey, ValueForce, ValueKind};
 use crate::model::pacemaker::agents::{AgentMetadata, AgentParameter, AgentQuestion, ParameterKind};
 use crate::observe::public_value;
-use crate::wire::Orderable as _;
 use crate::wire::Stepwise;
 
 /// The properties that Pacemaker or hatui sets.
@@ -30,7 +29,7 @@ impl SettingQuestions {
                 offered.push(FormQuestion::new(&value.name, "An empty value removes the setting."));
             }
         }
-        offered.order_by_key(|question| !question.is_required);
+        offered.sort_by_key(|question| !question.is_required);
         let mut questions = Self::default();
         for question in offered {
             let same_name = values.iter().filter(|value| value.name == question.field.label.as_str());

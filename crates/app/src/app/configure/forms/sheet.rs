@@ -10,7 +10,6 @@ use crate::model::pacemaker::agents::{AgentFailure, AgentMetadata, AgentQuestion
 use crate::model::{Cluster, Text};
 use crate::pages::config_listing::ConfigListing;
 use crate::syntax::{LiteralSecrets, SyntaxError, parse_edit};
-use crate::wire::SortedMap;
 
 /// Identifies a field while others come and go.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -20,7 +19,7 @@ pub(in crate::app::configure) struct FieldKey {
 }
 
 /// What the user has entered. All other fields follow the configuration.
-pub(in crate::app::configure) type FormAnswers = SortedMap<FieldKey, String>;
+pub(in crate::app::configure) type FormAnswers = BTreeMap<FieldKey, String>;
 
 /// It is filled again for each key and each frame.
 pub(in crate::app::configure) struct FormSheet<'s> {

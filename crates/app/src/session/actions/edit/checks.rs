@@ -1,7 +1,7 @@
 //! The checks of a change that run on the nodes beside its preview. They only warn, so the preview does not wait for them.
 
 use core::time::Duration;
-use std::collections::{BTreeSet, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use crate::edit::prepare::{PreparedEdit, cluster_file};
 use crate::edit::validation::ValidationResult;
@@ -14,7 +14,7 @@ use crate::session::effect::NodeJob;
 use crate::session::runs::CommandResult;
 use crate::situation::RemarkLevel;
 use crate::situation::remark::Remark;
-use crate::wire::{Argv, NodeKey, Orderable as _, RunId, SortedMap};
+use crate::wire::{Argv, NodeKey, RunId};
 
 const TIMEOUT: Duration = Duration::from_secs(20);
 
@@ -24,12 +24,12 @@ const MOST_RUNNING: usize = 4;
 #[derive(Debug, Default)]
 pub(super) struct NodeChecks {
     due: VecDeque<NodeCheck>,
-    running: SortedMap<RunId, CheckSubject>,
+    running: BTreeMap<RunId, CheckSubject>,
     /// The nodes that have each complaint.
-    complaints: SortedMap<AgentComplaint, Vec<NodeName>>,
+    complaints: BTreeMap<AgentComplaint, Vec<NodeName>>,
     of_cluster_file: Vec<Remark>,
     /// What the nodes have of the new units and applications.
-    equipments: SortedMap<NodeName, Result<Equipment, Text>>,
+    equipments: BTreeMap<NodeName, Result<Equipment, Text>>,
     of_equipment: Vec<Remark>,
 }
 
@@ -135,7 +135,7 @@ impl NodeChecks {
                 if let Some(complaint) = result.and_then(|result| AgentComplaint::of(resource, result)) {
                     let nodes = self.complaints.entry(complaint).or_default();
                     nodes.push(node);
-                    nodes.order();
+                    nodes.sort();
                 }
             }
         }

@@ -5,7 +5,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::CibRevision;
 use super::branch::{BranchContent, CibBranch};
 use crate::model::cib::{CibDocument, CibElement};
-use crate::wire::SortedMap;
 
 /// The sections that grow with a configuration.
 const SECTIONS: [&str; 2] = ["resources", "constraints"];
@@ -59,7 +58,7 @@ impl<K: Ord + Clone> CibEntries<K> {
 
     /// The document with only these places.
     pub fn take(&mut self, places: BTreeSet<usize>) -> CibDocument {
-        let mut contents: SortedMap<_, Vec<_>> = SortedMap::new();
+        let mut contents: BTreeMap<_, Vec<_>> = BTreeMap::new();
         for number in &places {
             let place = &mut self.places[*number];
             contents.entry(place.section).or_default().extend(place.content.drain(..).chain([end_of_place()]));
@@ -73,7 +72,7 @@ impl<K: Ord + Clone> CibEntries<K> {
 
     /// The whole document.
     pub fn take_all(&mut self) -> CibDocument {
-        let mut contents: SortedMap<_, Vec<_>> = SortedMap::new();
+        let mut contents: BTreeMap<_, Vec<_>> = BTreeMap::new();
         for place in self.places.drain(..) {
             contents.entry(place.section).or_default().extend(place.content);
         }
@@ -103,12 +102,12 @@ impl<K: Ord + Clone> CibEntries<K> {
                 self.places[number].content.push(content);
             }
         }
-        self.frame = with_contents(document, SortedMap::new());
+        self.frame = with_contents(document, BTreeMap::new());
     }
 }
 
 /// A copy of the document in which the [`SECTIONS`] have these contents.
-fn with_contents(document: &CibDocument, mut contents: SortedMap<&str, Vec<BranchContent>>) -> CibDocument {
+fn with_contents(document: &CibDocument, mut contents: BTreeMap<&str, Vec<BranchContent>>) -> CibDocument {
     let mut revision = CibRevision::default();
     for section in SECTIONS.iter().filter_map(|name| document.root().section(name)) {
         let content = contents.remove(section.name()).unwrap_or_default();

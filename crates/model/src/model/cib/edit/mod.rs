@@ -12,13 +12,11 @@ mod secrets;
 
 use core::fmt;
 use core::iter::successors;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
 use super::{CibChange, CibDocument, CibElement, changes};
-use crate::wire::Orderable as _;
-use crate::wire::SortedMap;
 use branch::ElementKey;
 
 pub use apply::EditConflict;
@@ -85,8 +83,8 @@ impl CibEdit {
             }
         }
         // Each position is right once the elements before it are there.
-        edit.deleted.order_by_key(|placed| placed.position);
-        edit.created.order_by_key(|placed| placed.position);
+        edit.deleted.sort_by_key(|placed| placed.position);
+        edit.created.sort_by_key(|placed| placed.position);
         edit.note_kept_secrets(old);
         edit
     }
@@ -116,7 +114,7 @@ impl fmt::Debug for CibEdit {
 
 /// The contents of the parents in one document, by their positions. Each is listed once, however many elements it gets.
 #[derive(Default)]
-struct Places<'c>(SortedMap<usize, Vec<CibElement<'c>>>);
+struct Places<'c>(BTreeMap<usize, Vec<CibElement<'c>>>);
 
 impl<'c> Places<'c> {
     fn of(&mut self, element: CibElement<'c>) -> PlacedElement {

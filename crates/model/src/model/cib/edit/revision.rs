@@ -1,14 +1,15 @@
 //! A changed copy of a document. The changes are collected while the document is read, and made together.
 
+use std::collections::BTreeMap;
+
 use super::branch::{BranchAttribute, BranchContent, CibBranch};
 use crate::model::cib::{CibContent, CibDocument, CibElement, CibValue};
-use crate::wire::SortedMap;
 
 /// Changes of one document, by the positions of its elements. Those within a replaced element have no effect.
 #[derive(Default)]
 pub struct CibRevision {
-    replaced: SortedMap<usize, Vec<CibBranch>>,
-    appended: SortedMap<usize, Vec<CibBranch>>,
+    replaced: BTreeMap<usize, Vec<CibBranch>>,
+    appended: BTreeMap<usize, Vec<CibBranch>>,
 }
 
 impl CibRevision {

@@ -1,8 +1,9 @@
 //! What a node needs to take over, and to join again after it was fenced.
 
+use std::collections::BTreeMap;
+
 use super::super::{hosts, info, quorum, warning};
 use crate::model::{Fix, KernelMismatch, NodeName, Problem, ResourceId, Rule, Text, Topic, argv, fix};
-use crate::wire::SortedMap;
 
 pub struct NodeSetup {
     pub name: NodeName,
@@ -14,7 +15,7 @@ pub struct NodeSetup {
     pub wrong_plug: Option<WrongPlug>,
     pub missing_fence_agents: Vec<Text>,
     /// The systemd units that Pacemaker may start on this node.
-    pub service_units: SortedMap<Text, BootState>,
+    pub service_units: BTreeMap<Text, BootState>,
 }
 
 /// A fence device that would switch another node.
@@ -65,7 +66,7 @@ impl NodeSetup {
             shares_fence_address_with: Vec::new(),
             wrong_plug: None,
             missing_fence_agents: Vec::new(),
-            service_units: SortedMap::new(),
+            service_units: BTreeMap::new(),
         }
     }
 

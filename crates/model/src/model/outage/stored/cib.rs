@@ -1,10 +1,10 @@
 //! What a stop and a start need to know of the CIB of one node.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::model::outage::survival::Survival;
 use crate::model::{CibVersion, DrbdName, FenceSetup, HANDLER_PREFIX, NodeName, ResourceId, Text, TicketRule};
-use crate::wire::{SortedMap, Stamp};
+use crate::wire::Stamp;
 
 /// The cluster option that shows that hatui has set `stop-all-resources`.
 pub const STOP_MARK: &str = "hatui-stopped";
@@ -45,7 +45,7 @@ pub struct StoredCib {
     pub elements: BTreeSet<u64>,
     pub has_resources: bool,
     /// Without Remote nodes.
-    pub members: SortedMap<NodeName, StoredMember>,
+    pub members: BTreeMap<NodeName, StoredMember>,
     pub stop: StopMarks,
     pub survival: Option<Survival>,
     pub is_in_maintenance: bool,
@@ -53,7 +53,7 @@ pub struct StoredCib {
     pub fencing: FenceSetup,
     /// `stonith-timeout`.
     pub fencing_timeout: Option<Text>,
-    pub drbd: SortedMap<DrbdName, ManagedDrbd>,
+    pub drbd: BTreeMap<DrbdName, ManagedDrbd>,
     pub agent_attributes: Vec<AgentAttribute>,
     pub tickets: Vec<TicketRule>,
     /// Grants are part of the status, which Pacemaker does not write to the disk.

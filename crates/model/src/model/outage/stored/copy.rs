@@ -1,10 +1,10 @@
 //! The configuration file and the metadata of a DRBD resource on one node.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::model::drbd::generations::compare;
 use crate::model::{DiskState, DrbdPolicies, DrbdRole, Generations, NodeName, Relation, Text};
-use crate::wire::{SortedMap, Stamp, Stepwise};
+use crate::wire::{Stamp, Stepwise};
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct DrbdFile {
@@ -21,7 +21,7 @@ pub struct DrbdFile {
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct StoredCopy {
     /// For each volume; with DRBD 9 one for each peer.
-    pub(crate) volumes: SortedMap<u32, Vec<StoredVolume>>,
+    pub(crate) volumes: BTreeMap<u32, Vec<StoredVolume>>,
     pub is_mounted: bool,
     /// The last moment at which it is known to have been connected.
     pub replicated_until: Option<Stamp>,

@@ -1,9 +1,9 @@
 //! The scheduler's answers about a cluster that is yet to start.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::model::{Item, NodeName, NodeState, PreviewOutput, Primitive, ResourceId, Role, Simulation, Text};
-use crate::wire::{SortedMap, Stamp};
+use crate::wire::Stamp;
 
 /// More answers than one plan needs.
 const KEPT_ANSWERS: usize = 16;
@@ -84,7 +84,7 @@ impl Item {
     #[doc(hidden)]
     pub fn serving_nodes(&self) -> BTreeSet<&NodeName> {
         let needs_promotion = matches!(self, Self::Clone(set) if set.promotable);
-        let mut parts: SortedMap<&ResourceId, Vec<&NodeName>> = SortedMap::new();
+        let mut parts: BTreeMap<&ResourceId, Vec<&NodeName>> = BTreeMap::new();
         for part in self.wanted_parts() {
             let has_role = if needs_promotion { part.role == Role::Promoted } else { !part.role.is_moving() };
             parts.entry(&part.id).or_default().extend(part.on.iter().filter(|_| has_role && !part.has_failed()));

@@ -15,7 +15,6 @@ use crate::provision::inventory::ConfiguredResource;
 use crate::provision::plan::cluster;
 use crate::provision::spec::is_system_unit;
 use crate::provision::{Job, MachineId};
-use crate::wire::Orderable as _;
 
 const FSTAB: &str = "/etc/fstab";
 const COMMENT: &str = "# Pacemaker mounts this: ";
@@ -92,7 +91,7 @@ impl Completer<'_, '_> {
                 );
             }
         }
-        units.order();
+        units.sort();
         units.dedup();
         for unit in &units {
             self.disable(unit);

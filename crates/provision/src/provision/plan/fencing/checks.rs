@@ -1,10 +1,11 @@
 //! What the fence devices cannot do, and how long fencing takes.
 
+use std::collections::BTreeMap;
+
 use super::{PlannedDevice, SCRIPTS, delay, detection_time, devices, timeout};
 use crate::model::fencing::identity::MachineIdentity;
 use crate::provision::plan::{Level, Planner};
 use crate::provision::{Agent, Sbd, Secret, Value};
-use crate::wire::SortedMap;
 
 /// The time to turn off a node, in seconds.
 const POWER_OFF: u32 = 5;
@@ -85,7 +86,7 @@ pub(in crate::provision::plan) fn check(planner: &mut Planner<'_>, is_new: bool)
 /// Each level must stop the node, and one must work without its host.
 fn check_levels(planner: &mut Planner<'_>) {
     let spec = planner.spec;
-    let mut levels: SortedMap<u8, Vec<Option<&Agent>>> = SortedMap::new();
+    let mut levels: BTreeMap<u8, Vec<Option<&Agent>>> = BTreeMap::new();
     let first = (spec.fencing.is_some() || spec.fences_by_host()).then_some((1, spec.fencing.as_ref()));
     for (level, agent) in first.into_iter().chain(spec.fences.iter().map(|fence| (fence.level, Some(&fence.agent)))) {
         levels.entry(level).or_default().push(agent);

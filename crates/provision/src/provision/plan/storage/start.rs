@@ -5,7 +5,7 @@ use core::time::Duration;
 use crate::provision::plan::{Level, Planner, resource_file};
 use crate::provision::spec::Volume;
 use crate::provision::{Job, MachineId};
-use crate::wire::{Argv, Orderable as _};
+use crate::wire::Argv;
 
 /// Succeeds if the copies are connected and all UpToDate.
 const IS_IN_SYNC: &str =
@@ -56,7 +56,7 @@ pub(super) fn steps(planner: &mut Planner<'_>, volume: &Volume) {
     let reconnects = members.iter().any(|index| planner.is_due(*index, &network_marker(name)));
     if reconnects {
         // A Secondary that leaves marks itself as outdated, so that the Primary writes on without a pause.
-        members.order_by_key(|index| replica(planner, *index).is_primary());
+        members.sort_by_key(|index| replica(planner, *index).is_primary());
     }
     // Copies with different secrets refuse each other, so all files are there before the first one counts.
     if is_adjusted {

@@ -1,10 +1,11 @@
 //! The options of a DRBD resource: in the file, and in force.
 
+use std::collections::BTreeMap;
+
 use super::grid;
 use crate::model::{DrbdOption, DrbdSetting, DrbdSettings, NodeName, ReplicaSet, Text, units};
 use crate::text::builder::cut;
 use crate::text::{Line, PageBuilder, Tone};
-use crate::wire::SortedMap;
 
 /// The widest value.
 const MAX_VALUE_WIDTH: usize = 24;
@@ -17,7 +18,7 @@ type NodeOption<'a> = (&'a NodeName, &'a DrbdOption);
 
 /// Writes a table of the options that the file sets or that are no defaults, the differences first.
 pub(super) fn write(replica: &ReplicaSet, settings: &DrbdSettings, page: &mut PageBuilder) {
-    let mut rows: SortedMap<OptionRow<'_>, Vec<NodeOption<'_>>> = SortedMap::new();
+    let mut rows: BTreeMap<OptionRow<'_>, Vec<NodeOption<'_>>> = BTreeMap::new();
     for (node, all) in settings {
         for setting in all.iter().flatten() {
             let file = setting.file.as_ref().map_or_else(|| "not set".to_owned(), |value| value_cell(value));

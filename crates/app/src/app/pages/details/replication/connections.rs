@@ -1,6 +1,7 @@
 //! The connections of a DRBD resource, drawn between their nodes: the state at each end, or the direction of a resync.
 
 use core::time::Duration;
+use std::collections::BTreeMap;
 
 use crate::model::{
     ConnectionState, CopyPair, DrbdConnection, NodeName, PeerVolume, ReplicaSet, Replication, Resync, units,
@@ -8,8 +9,6 @@ use crate::model::{
 use crate::text::builder::{columns, cut_middle, padded};
 use crate::text::clock::span;
 use crate::text::{Line, PageBuilder, PageContext, Tone, labels};
-use crate::wire::Orderable as _;
-use crate::wire::SortedMap;
 
 /// If more connections than this are healthy, they are counted, not drawn.
 const MAX_HEALTHY_SHOWN: usize = 6;
@@ -40,7 +39,7 @@ pub(super) fn write(context: &PageContext<'_>, replica: &ReplicaSet, page: &mut 
     }
     page.heading("Connections:");
     let mut connections: Vec<&DrbdConnection> = replica.ties.iter().collect();
-    connections.order_by_key(|connection| {
+    connections.sort_by_key(|connection| {
         (is_healthy(replica, connection), connection.is_connected(), !connection.is_standalone())
     });
     let healthy = connections.iter().filter(|connection| is_healthy(replica, connection)).count();
@@ -185,7 +184,7 @@ fn notes(context: &PageContext<'_>, replica: &ReplicaSet, connection: &DrbdConne
         page.item(4, Line::of(Tone::Dim, format!("{}: {}", state.word(), labels::explain_connection(state))));
     }
     let connected = connection.is_connected();
-    let mut sums: SortedMap<(Option<&NodeName>, &str), u64> = SortedMap::new();
+    let mut sums: BTreeMap<(Option<&NodeName>, &str), u64> = BTreeMap::new();
     for (volume, pair) in pairs(replica, connection) {
         let reported = pair.reports().filter_map(|(node, _, report)| Some((node, differences(report)?)));
         // Connected ends count the same data.

@@ -6,7 +6,6 @@ use super::grid;
 use crate::model::{CopyPair, DrbdConnection, PeerVolume, ReplicaSet, Traffic, units};
 use crate::text::builder::{columns, cut_middle};
 use crate::text::{PageBuilder, PageContext, Tone};
-use crate::wire::Orderable as _;
 
 /// The number of rows, the busiest first.
 const MAX_ROWS: usize = 6;
@@ -45,7 +44,7 @@ pub(super) fn write(context: &PageContext<'_>, replica: &ReplicaSet, page: &mut 
         rates.fold(0, u64::saturating_add)
     };
     rows.retain(|(_, history)| total(history) > 0);
-    rows.order_by_key(|(_, history)| Reverse(total(history)));
+    rows.sort_by_cached_key(|(_, history)| Reverse(total(history)));
     rows.truncate(MAX_ROWS);
     let lags: Vec<String> = replica.ties.iter().filter_map(|connection| lag(replica, connection)).collect();
     if rows.is_empty() && lags.is_empty() {

@@ -6,7 +6,6 @@ use super::grid;
 use crate::model::{DiskState, DrbdRole, NodeName, ReplicaSet, ReplicaVolume, VolumeCopy, units};
 use crate::text::builder::{columns, cut, cut_middle};
 use crate::text::{PageBuilder, Tone, labels};
-use crate::wire::Orderable as _;
 
 /// From this number of volumes on, those in the same state share a row.
 const GROUP_FROM: usize = 7;
@@ -75,7 +74,7 @@ pub(super) fn write(replica: &ReplicaSet, page: &mut PageBuilder) {
 
 fn rows(replica: &ReplicaSet, nodes: &BTreeSet<&NodeName>) -> Vec<VolumeGroup> {
     let mut volumes: Vec<&ReplicaVolume> = replica.volumes.iter().collect();
-    volumes.order_by_key(|volume| (volume.up_to_date() >= volume.wanted(), volume.number));
+    volumes.sort_by_key(|volume| (volume.up_to_date() >= volume.wanted(), volume.number));
     let mut rows: Vec<VolumeGroup> = Vec::new();
     for volume in volumes {
         let copies: Cells = nodes.iter().map(|node| cell(replica, volume.copy(node))).collect();

@@ -1,5 +1,7 @@
 //! The resources and constraints of a handover, and the steps that add and manage them.
 
+use std::collections::BTreeMap;
+
 use super::{Handover, MountResource};
 use crate::model::argv;
 use crate::model::cib::{CibXml, SetKind};
@@ -11,7 +13,6 @@ use crate::provision::plan::complete::Completer;
 use crate::provision::plan::complete::edits::outline;
 use crate::provision::plan::service::resources;
 use crate::provision::{Job, MachineId};
-use crate::wire::SortedMap;
 
 /// The options of a mount that only repeat a default, or that are meant for the boot.
 const NEEDLESS_OPTIONS: [&str; 9] =
@@ -196,7 +197,7 @@ impl Completer<'_, '_> {
 
     /// Manages what this run or an interrupted one has added.
     pub(in crate::provision::plan::complete) fn manage(&mut self, handovers: &[Handover<'_>]) {
-        let mut all: SortedMap<String, CibXml> = SortedMap::new();
+        let mut all: BTreeMap<String, CibXml> = BTreeMap::new();
         for resource in self.cib.resources() {
             if is_pending(resource) {
                 all.insert(resource.id().to_owned(), outline(resource));
