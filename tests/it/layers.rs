@@ -391,3 +391,20 @@ fn only_the_writers_behind_the_gate_write() {
     }
     assert!(wrong.is_empty(), "these must write through runtime::stream, or take an Outgoing: {wrong:?}");
 }
+
+#[test]
+fn no_assertion_is_switched_off_in_the_tests() {
+    let manifest: toml::Table = include_str!("../../Cargo.toml").parse().unwrap();
+    let mut folders = packages();
+    folders.push(Path::new(env!("CARGO_MANIFEST_DIR")).join("parsers"));
+    for folder in folders {
+        let own: toml::Table = std::fs::read_to_string(folder.join("Cargo.toml")).unwrap().parse().unwrap();
+        let name = own["package"]["name"].as_str().unwrap();
+        let profile = manifest["profile"]["dev"]["package"].get(name);
+        let is_on = profile.and_then(|profile| profile.get("debug-assertions")?.as_bool()) == Some(true);
+        let mut files = Vec::new();
+        sources(&folder.join("src"), &mut files);
+        files.retain(|file| code(file).contains("debug_assert"));
+        assert!(is_on || files.is_empty(), "{name} needs debug-assertions in Cargo.toml: {files:?}");
+    }
+}

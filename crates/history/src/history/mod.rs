@@ -1,7 +1,7 @@
 //! What happened to a cluster, from what its nodes have recorded.
 //!
-//! Nodes ([`collect`]) and archives fill [`Records`]. [`timeline`] turns inputs, logs and the fence history into one
-//! sequence of occurrences on one clock. [`incidents`] groups them by their causes, and [`uptime`] follows each service.
+//! Nodes ([`collect`]) and archives fill [`Records`]. `timeline` turns inputs, logs and the fence history into one
+//! sequence of occurrences on one clock. `incidents` groups them by their causes, and `uptime` follows each service.
 //!
 //! - **The log is the record.** Inputs fill its gaps, and tell the changes of the configuration. No tool runs for an
 //!   input: `crm_mon` on each of 4,000 would take minutes, so the history does not pass through the model.

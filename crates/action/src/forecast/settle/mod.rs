@@ -25,7 +25,7 @@
 //!   has the rounds that are known to follow.
 //! - **The preview program repeats each round until its plan is empty**, so a second plan costs no further run.
 //! - **The checks of the data need no scheduler.** Without its answer, they judge the changes that the caller assumes.
-//! - **A what-if ends at its first failure**, because that is its answer: see [`Forecast::of_first_round`].
+//! - **A what-if ends at its first failure**, because that is its answer: see `Forecast::of_first_round`.
 
 mod attributes;
 mod copies;

@@ -60,7 +60,7 @@ impl SharedMoment {
 impl SteadyOffset {
     fn of(moments: &[SharedMoment]) -> Option<Self> {
         let mut sorted: Vec<_> = moments.iter().map(|moment| moment.ahead).collect();
-        sorted.sort();
+        sorted.sort_unstable();
         Some(Self { first: *moments.first()?, last: *moments.last()?, ahead: sorted[sorted.len() / 2] })
     }
 

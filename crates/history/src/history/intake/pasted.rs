@@ -195,7 +195,7 @@ impl WrapMargin {
     fn of(rows: &[PastedRow<'_>]) -> Option<Self> {
         let breaks: Vec<_> = rows.windows(2).filter(|pair| pair[0].has_time && pair[1].can_continue()).collect();
         let mut widths: Vec<_> = breaks.iter().map(|pair| columns(pair[0].text)).collect();
-        widths.sort();
+        widths.sort_unstable();
         let width = *widths.get(widths.len() * 9 / 10).filter(|width| WIDTHS.contains(width))?;
         let full = breaks.iter().filter(|pair| pair[0].is_full(&pair[1], width)).count();
         let longer = rows.iter().filter(|row| row.has_time && columns(row.text) > width + LONG_WORD).count();

@@ -140,7 +140,7 @@ impl CibDocument {
         let by_id = self.by_id.get_or_init(|| {
             let with_ids = self.root().tree().filter_map(|element| Some((element.attribute("id")?, element.position)));
             let mut all: Vec<_> = with_ids.collect();
-            all.sort();
+            all.sort_unstable();
             all.into_iter().map(|(_, position)| position).collect()
         });
         let first = by_id.partition_point(|position| self.at(*position).id() < id);

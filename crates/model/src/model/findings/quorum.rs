@@ -318,7 +318,7 @@ pub(super) fn dc_flapping(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let recent: Vec<_> = context.cluster.dc_changes().filter(|(at, _)| context.now.since(*at) <= DC_SPAN).collect();
     let Some((first, _)) = recent.first().filter(|_| recent.len() >= DC_CHANGE_LIMIT) else { return Vec::new() };
     let mut names: Vec<&str> = recent.iter().map(|(_, name)| name.as_str()).collect();
-    names.sort();
+    names.sort_unstable();
     names.dedup();
     let title = format!("DC changed {} in 10 min: {}", count(recent.len(), "time"), list(&names));
     let finding = warning(Rule::DcRestless, Topic::Cluster, title)

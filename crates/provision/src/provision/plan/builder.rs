@@ -75,7 +75,7 @@ impl<'a> PlanBuilder<'a> {
     pub(super) fn after(&mut self, step: usize, before: &[usize]) {
         if let Some(step) = self.plan.steps.get_mut(step) {
             step.after.extend(before);
-            step.after.sort();
+            step.after.sort_unstable();
             step.after.dedup();
         }
     }

@@ -122,7 +122,7 @@ fn check_firewall(planner: &mut Planner<'_>, node_index: usize, machine: &Machin
     let closed = closed_ports(planner, node_index, machine, &peers);
     if let Some(closed) = closed.as_ref().filter(|closed| !closed.is_empty()) {
         let mut ports: Vec<_> = closed.iter().map(|one| one.port.as_str()).collect();
-        ports.sort();
+        ports.sort_unstable();
         ports.dedup();
         let open = |one: &ClosedPort| format!("firewall-cmd --permanent --zone={} --add-port={}", one.zone, one.port);
         let fix = closed.iter().map(open).chain(["firewall-cmd --reload".to_owned()]).collect::<Vec<_>>().join(" && ");

@@ -29,7 +29,7 @@ pub struct Origin {
 }
 
 impl Spec {
-    /// [`Self::anchored`], for what shows or tests a cluster.
+    /// `Self::anchored`, for what shows or tests a cluster.
     pub fn anchored_by(&self, facts: &Facts) -> Self {
         self.anchored(&Inventory::of(facts))
     }
@@ -52,7 +52,7 @@ impl Spec {
             let mut candidates: Vec<_> = (0..nodes.len()).filter(|index| Some(*index) != volume.tiebreaker).collect();
             candidates.sort_by_key(|index| !has_copy(index));
             candidates.truncate(2);
-            candidates.sort();
+            candidates.sort_unstable();
             volume.nodes = candidates;
         }
     }

@@ -506,7 +506,7 @@ fn offered_faults_have_unique_keys_and_follow_state() {
     let mut bench = Bench::new("three-nodes", 1);
     let keys = |bench: &Bench| bench.sim.faults().iter().map(|offer| offer.key).collect::<Vec<char>>();
     let mut sorted = keys(&bench);
-    sorted.sort();
+    sorted.sort_unstable();
     sorted.dedup();
     assert_eq!(sorted.len(), keys(&bench).len());
     assert!(keys(&bench).contains(&'s') && !keys(&bench).contains(&'h'));

@@ -22,7 +22,7 @@ pub(in crate::sim) enum HandlerResult {
 fn named_nodes(constraint: &Element) -> Vec<&str> {
     let tests = constraint.children.iter().flat_map(|rule| &rule.children);
     let mut names: Vec<&str> = tests.filter_map(|test| test.get("value")).collect();
-    names.sort();
+    names.sort_unstable();
     names
 }
 

@@ -91,7 +91,7 @@ fn resource(cluster: &WorkingSet, rsc: RscIx) -> Element {
     let disabled = bool_text(disabled);
     let count = entry.children.len().to_string();
     let mut children = entry.children.clone();
-    children.sort();
+    children.sort_unstable();
     let mut element = match entry.kind {
         RscKind::Primitive => return primitive(cluster, rsc),
         RscKind::Group => Element::new(

@@ -30,7 +30,7 @@ fn probes(graph: &mut Graph, cluster: &WorkingSet, rsc: RscIx) {
     let instances: Vec<RscIx> = match cluster.clone_of(rsc) {
         Some(clone) => {
             let mut copies = cluster.rscs[clone].children.clone();
-            copies.sort();
+            copies.sort_unstable();
             copies
         }
         None => vec![rsc],

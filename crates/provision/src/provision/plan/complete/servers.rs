@@ -20,11 +20,9 @@ impl Completer<'_, '_> {
             match omission {
                 // Pacemaker can be waiting to fence that node, and each change of a completion waits for an idle cluster.
                 Omission::Monitor { is_promotable: false, .. } | Omission::Order { missing: MissingTie::Order, .. }
-                    if keeps_strays =>
+                    if keeps_strays && self.offer(Part::Servers) =>
                 {
-                    if self.offer(Part::Servers) {
-                        self.leave_out(Part::Servers, "the CIB has a node that Corosync lacks", REPAIR_FIRST);
-                    }
+                    self.leave_out(Part::Servers, "the CIB has a node that Corosync lacks", REPAIR_FIRST);
                 }
                 Omission::Monitor { server, is_promotable: false } => self.add_monitor(server),
                 Omission::Order { server, mount, missing: MissingTie::Order, .. } if self.offer(Part::Servers) => {
