@@ -96,6 +96,9 @@ impl Completer<'_, '_> {
         for unit in &units {
             self.disable(unit);
         }
+        // A mount that is handed over can be in the CIB already.
+        directories.sort_unstable();
+        directories.dedup();
         self.comment_out_mounts(&directories, &mounted);
     }
 
