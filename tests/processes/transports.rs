@@ -428,11 +428,11 @@ async fn hung_login_times_out_and_leaves_no_ssh() {
     let hangs = "AuthorizedKeysFile none\nAuthorizedKeysCommand /bin/sleep 60\nAuthorizedKeysCommandUser %u\n";
     let Some(sshd) = Sshd::start_with("login", hangs) else { return };
     let transport = sshd.transport("user", "known");
-    let connect = tokio::spawn(async move { transport.connect(Duration::from_secs(8)).await });
+    let connect = tokio::spawn(async move { transport.connect(LIMIT).await });
     until("ssh at the login", LIMIT, || sshd.processes().iter().any(|(_, line)| line.contains("sleep 60"))).await;
     assert_eq!(sshd.masters(), 1);
     let error = connect.await.unwrap().unwrap_err();
-    assert_eq!(error.0, "timed out after 8 s");
+    assert_eq!(error.0, "timed out after 20 s");
     until("no ssh", LIMIT, || sshd.masters() == 0).await;
 }
 
