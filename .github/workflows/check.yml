@@ -26,7 +26,7 @@ jobs:
       - run: rustup toolchain install 1.95 --profile minimal && rustup default 1.95
       - run: cargo build --locked
       # The tests of `.ci/run --quick`. That script needs Linux.
-      - run: cargo test --workspace --locked --no-fail-fast --lib --test it --test promises
+      - run: cargo test --workspace --locked --no-fail-fast --lib --test it --test plans --test promises
 
   advisories:
     runs-on: ubuntu-24.04

@@ -28,7 +28,10 @@ fn awaited(code: &str) -> Vec<&str> {
 #[test]
 fn hatui_still_has_the_words_that_slow_tests_wait_for() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let shown = ["src", "crates", "snapshots"].map(|folder| texts(&root.join(folder)).concat()).concat();
+    let mut shown = texts(&root.join("snapshots")).concat();
+    for folder in crate::support::sources::source_folders() {
+        shown += &texts(&folder).concat();
+    }
     let shown: String = shown.lines().filter(|line| !line.trim_start().starts_with("//")).collect();
     let code = ["tests/cluster", "tests/machines"].map(|folder| texts(&root.join(folder)).concat()).concat();
 

@@ -372,6 +372,7 @@ fn only_the_writers_behind_the_gate_write() {
     let mut files = Vec::new();
     sources(Path::new("src"), &mut files);
     sources(Path::new("crates"), &mut files);
+    files.retain(|path| !path.starts_with("crates/provision/tests"));
     let mut wrong = Vec::new();
     for path in files.iter().filter(|path| !path.starts_with("src/transport") && !path.ends_with("tests.rs")) {
         let code = code(path);

@@ -1,27 +1,12 @@
-//! Golden plans of `hatui provision`: a cluster file and what the machines report → checks and steps.
+//! Plans and runs of `hatui provision`, as the user sees them. The tests that need no report are in `crates/provision/tests`.
 
-mod accepted;
-mod accepted_at_random;
-mod accepted_storage;
 mod adopt;
 mod apply;
-mod client;
-mod destroy;
-mod erase;
 mod failover_test;
-mod fencing;
-mod file;
-mod in_sandbox;
 mod machines;
 mod plain_secrets;
-mod programs;
-mod replace;
-mod service;
 mod service_data;
 mod sites;
-mod storage;
-mod system;
-mod systems;
 mod tutorial;
 
 use crate::support::provision_fixtures;

@@ -15,7 +15,7 @@ mod services;
 
 use std::time::Duration;
 
-use crate::support::provision_fixtures;
+use crate::support::provision_fixtures::{self, cases_of};
 use deployment::{Deployment, End, HOSTS, Interruption, Task};
 use hatui::provision::plan::plan;
 use hatui::provision::spec::Spec;
@@ -146,14 +146,6 @@ fn repair(deployment: &mut Deployment, interruption: Interruption) {
 
 fn cases() -> ProptestConfig {
     cases_of(hatui_test_harness::case_count(4, 12), 1500)
-}
-
-pub(crate) fn cases_of(quick: u32, long: u32) -> ProptestConfig {
-    let is_long = std::env::var_os("HATUI_LONG").is_some_and(|value| value == "1");
-    // Each commit is tested with the same situations; the long form takes `PROPTEST_RNG_SEED`, or draws a seed.
-    let (cases, rng_seed) =
-        if is_long { (long, ProptestConfig::default().rng_seed) } else { (quick, RngSeed::Fixed(1)) };
-    ProptestConfig { cases, rng_seed, failure_persistence: None, max_shrink_iters: 500, ..ProptestConfig::default() }
 }
 
 /// Simulated machines report all their packages. The program on real ones reports a selection: a package that is not in

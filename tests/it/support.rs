@@ -5,10 +5,13 @@ pub(crate) mod golden;
 pub(crate) mod hostile;
 pub(crate) mod key_session;
 pub(crate) mod paint;
-pub(crate) mod provision_fixtures;
+#[path = "../../crates/provision/tests/plans/support/mod.rs"]
+pub(crate) mod provisioning;
 pub(crate) mod replicated;
 pub(crate) mod scenes;
 pub(crate) mod situations;
 pub(crate) mod sources;
 pub(crate) mod texts;
 pub(crate) mod world;
+
+pub(crate) use provisioning::fixtures as provision_fixtures;

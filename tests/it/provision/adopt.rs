@@ -4,10 +4,10 @@ use hatui::provision::plan::{destroy, plan};
 use hatui::provision::spec::Spec;
 use hatui::provision::{Facts, File, Level, Machine, PlanState, Probe, Unit, describe_cluster};
 
-use super::storage::set_copy;
 use crate::findings::cases;
 use crate::support::cases::play::{Order, play};
 use crate::support::provision_fixtures::{blank, existing, facts, golden};
+use crate::support::provisioning::volumes::set_copy;
 
 const COROSYNC: &str = "totem {
     version: 2

@@ -16,13 +16,13 @@ use hatui::wire::{Argv, Stamp};
 use hatui_test_harness::{Sandbox, require_command};
 use regex::Regex;
 
-use super::in_sandbox::InSandbox as _;
 use crate::support::key_session::{Session, stage};
 use crate::support::provision_fixtures::{blank, existing, facts, golden};
+use crate::support::provisioning::in_sandbox::InSandbox as _;
 
 fn failover_test(parts: &[TestPart], now: Stamp) -> FailoverTest {
     let spec = existing();
-    let facts = facts(super::storage::with_files(&spec, [blank(&spec, 0), blank(&spec, 1)]));
+    let facts = facts(crate::support::provisioning::volumes::with_files(&spec, [blank(&spec, 0), blank(&spec, 1)]));
     FailoverTest::with_parts(&spec, facts, parts, now)
 }
 
@@ -151,7 +151,7 @@ async fn simulated_cluster_passes_failover_test() {
 /// The report of a test with a client. `network`: whom the database admits.
 async fn report_with_client(network: &str, found: impl FnMut(u64) -> Option<u64>) -> String {
     let mut spec = existing();
-    let facts = facts(super::storage::with_files(&spec, [blank(&spec, 0), blank(&spec, 1)]));
+    let facts = facts(crate::support::provisioning::volumes::with_files(&spec, [blank(&spec, 0), blank(&spec, 1)]));
     spec.volumes[0].service.kind = Some(ServiceKind::Postgresql);
     spec.volumes[0].service.clients = hatui::provision::Net::parse(network).into_iter().collect();
     let mut session = two_nodes().await;
@@ -207,7 +207,7 @@ async fn fencing_with_unchanged_boot_id_fails_test() {
 #[test]
 fn sbd_alone_has_no_tested_device() {
     let mut spec = existing();
-    let facts = facts(super::storage::with_files(&spec, [blank(&spec, 0), blank(&spec, 1)]));
+    let facts = facts(crate::support::provisioning::volumes::with_files(&spec, [blank(&spec, 0), blank(&spec, 1)]));
     spec.fencing = None;
     assert!(!FailoverTest::with_parts(&spec, facts, &TestPart::ALL, Stamp::from_secs(0)).has_tested_devices());
 }

@@ -34,7 +34,7 @@ fn domain(running: bool) -> Domain {
 
 /// Both machines exist and run; their first boot is over.
 fn finished(host: &mut Host) {
-    super::fencing::install(host);
+    crate::support::provisioning::fixtures::install_fence_program(host);
     for node in ["ha-node-1", "ha-node-2"] {
         let disks = [("vdb".to_owned(), format!("{node}-store.qcow2"))].into();
         host.domains.insert(node.to_owned(), Domain { disks, ..domain(true) });

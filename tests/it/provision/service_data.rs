@@ -6,8 +6,8 @@ use hatui::report::checks_text;
 use hatui::wire::Argv;
 use hatui_test_harness::{Sandbox, require_command};
 
-use super::in_sandbox::InSandbox as _;
 use crate::support::provision_fixtures::{EXISTING, blank, facts};
+use crate::support::provisioning::in_sandbox::InSandbox as _;
 
 const PROGRAM: &str = concat!(
     include_str!("../../../crates/provision/src/provision/kinds/links.sh"),

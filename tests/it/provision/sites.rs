@@ -8,8 +8,8 @@ use hatui::report::checks_text;
 use hatui::wire::Argv;
 use hatui_test_harness::{Sandbox, require_command};
 
-use super::in_sandbox::InSandbox as _;
 use crate::support::provision_fixtures::{EXISTING, blank, facts, golden, host};
+use crate::support::provisioning::in_sandbox::InSandbox as _;
 
 const MODULE: &str = include_str!("../../../crates/provision/src/provision/plan/module.sh");
 const THIRD: &str = "[[node]]\nname = 'ha-node-3'\naddress = '192.168.122.224'\nfence.ip = '10.0.0.13'\n";

@@ -7,9 +7,9 @@ use hatui::provision::{Input, Job, Level, Machine, Plan, is_image};
 use hatui::report::{checks_text, overview_text};
 use hatui_test_harness::{Sandbox, require_command};
 
-use super::in_sandbox::{InSandbox as _, NONCE};
-use super::systems::{checks, nodes, on_host, texts, with_drbd, with_installer};
 use crate::support::provision_fixtures::{EXISTING, blank, existing, facts, golden};
+use crate::support::provisioning::in_sandbox::{InSandbox as _, NONCE};
+use crate::support::provisioning::reports::{checks, nodes, on_host, texts, with_drbd, with_installer};
 
 const GIT: &str = "[drbd]\nversion = '9.3.3'\ngit = 'https://git.example.org/drbd'\n";
 const SITE: &str = "[packages]\nmirror = 'http://mirror.example.org/ubuntu/'\nproxy = 'proxy.example.org:3128'\n";

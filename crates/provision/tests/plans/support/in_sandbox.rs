@@ -3,10 +3,10 @@
 use std::io::Write as _;
 use std::process::{Child, Stdio};
 
-use hatui::provision::facts::facts_argv;
-use hatui::provision::spec::Spec;
-use hatui::provision::{Job, Machine, read_machine, step_argv};
-use hatui::wire::{Argv, Stamp};
+use hatui_base::wire::{Argv, Stamp};
+use hatui_provision::provision::facts::facts_argv;
+use hatui_provision::provision::spec::Spec;
+use hatui_provision::provision::{Job, Machine, read_machine, step_argv};
 use hatui_test_harness::Sandbox;
 
 pub(crate) const NONCE: &str = "0123456789abcdef";

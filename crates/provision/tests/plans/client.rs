@@ -5,9 +5,9 @@ use std::process::{Command, Stdio};
 use hatui_test_harness::TempFolder;
 
 const PROGRAM: &str = concat!(
-    include_str!("../../../crates/provision/src/provision/kinds/postgresql.sh"),
+    include_str!("../../src/provision/kinds/postgresql.sh"),
     "password_file=/dev/null\nnewest_psql() { echo \"$PSQL\"; }\n",
-    include_str!("../../../crates/provision/src/provision/kinds/client.sh"),
+    include_str!("../../src/provision/kinds/client.sh"),
 );
 
 #[test]
@@ -19,7 +19,7 @@ fn client_logs_in_again_only_after_an_error_and_notices_a_lost_table() {
     let logins = folder.join("logins");
     let mut client = Command::new("bash")
         .args(["--norc", "-c", PROGRAM, "hatui-client", "127.0.0.1", "/srv/store/postgresql", "0"])
-        .env("PSQL", concat!(env!("CARGO_MANIFEST_DIR"), "/tests/it/provision/psql"))
+        .env("PSQL", concat!(env!("CARGO_MANIFEST_DIR"), "/tests/plans/psql"))
         .env("LOGINS", &logins)
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())

@@ -2,12 +2,13 @@
 
 use std::fmt::Write as _;
 
-use hatui::provision::plan::{plan, record_failover_test, replace};
-use hatui::provision::spec::Spec;
-use hatui::provision::{Domain, Facts, File, Job, Machine, Phase, Probe, is_tested};
+use hatui_provision::provision::plan::{plan, record_failover_test, replace};
+use hatui_provision::provision::spec::Spec;
+use hatui_provision::provision::{Domain, Facts, File, Job, Machine, Phase, Probe, is_tested};
 
-use super::storage::{describe_phase, set_copy, with_files};
-use crate::support::provision_fixtures::{blank, existing, facts, golden, host, libvirt_spec};
+use crate::storage::describe_phase;
+use crate::support::fixtures::{blank, existing, facts, golden, host, libvirt_spec};
+use crate::support::volumes::{set_copy, with_files};
 
 /// The constraint with which DRBD allows a promotion on one node only.
 fn constraint(node: &str) -> String {

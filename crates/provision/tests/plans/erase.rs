@@ -1,12 +1,12 @@
 //! A permission to erase a disk names one content, and never covers a volume in service.
 
-use hatui::provision::plan::plan_erasing;
-use hatui::provision::spec::Spec;
-use hatui::provision::{Erasure, Job, Level, Machine, Plan, read_machine};
-use hatui::wire::Stamp;
+use hatui_base::wire::Stamp;
+use hatui_provision::provision::plan::plan_erasing;
+use hatui_provision::provision::spec::Spec;
+use hatui_provision::provision::{Erasure, Job, Level, Machine, Plan, read_machine};
 
-use super::storage::{set_copy, with_files};
-use crate::support::provision_fixtures::{blank, existing, facts};
+use crate::support::fixtures::{blank, existing, facts};
+use crate::support::volumes::{set_copy, with_files};
 
 /// A CIB in which Pacemaker manages the volume.
 const CIB: &str = r#"<configuration><resources><primitive id="store-drbd" class="ocf" provider="linbit" type="drbd">

@@ -2,17 +2,11 @@
 
 use std::fmt::Write as _;
 
-use hatui::provision::spec::Spec;
-use hatui::provision::{Disk, DrbdCopy, File, Input, Job, Machine, MachineId, Phase, Plan};
+use hatui_provision::provision::spec::Spec;
+use hatui_provision::provision::{Disk, File, Input, Job, Machine, MachineId, Phase, Plan};
 
-use crate::support::provision_fixtures::{blank, existing, facts, golden};
-
-/// The plan with only those checks that are about the volume.
-fn plan(spec: &Spec, machines: [Machine; 2]) -> Plan {
-    let mut plan = hatui::provision::plan::plan(spec, &facts(machines));
-    plan.checks.retain(|check| ["store", "disk", "DRBD", "drbd"].iter().any(|word| check.what.contains(word)));
-    plan
-}
+use crate::support::fixtures::{blank, existing, facts, golden};
+use crate::support::volumes::{plan, set_copy, with_files};
 
 /// The checks, and the steps of a phase with their commands.
 pub(crate) fn describe_phase(spec: &Spec, plan: &Plan, phase: Phase) -> String {
@@ -33,38 +27,6 @@ pub(crate) fn describe_phase(spec: &Spec, plan: &Plan, phase: Phase) -> String {
         let _ = writeln!(text, "  {}: {job}", step.words);
     }
     if text.is_empty() { "  nothing\n".to_owned() } else { text }
-}
-
-/// The machines with all files that the plan writes.
-pub(crate) fn with_files(spec: &Spec, mut machines: [Machine; 2]) -> [Machine; 2] {
-    for step in plan(spec, machines.clone()).steps.into_iter().filter(|step| !step.words.contains("/cib-")) {
-        if let (MachineId::Node(at), Job::Write { path, content: Input::Text(text), .. }) = (step.place, step.job) {
-            let file = File { sum: "1".to_owned(), written: Some("1".to_owned()), text: Some(text) };
-            machines[at].files.insert(path, file);
-        }
-    }
-    machines
-}
-
-/// Gives a machine a copy, in DRBD's terms: `new` or `data`, its file system, and if it is up its role, disk and connection.
-pub(crate) fn set_copy(machine: &mut Machine, state: &str) {
-    let pick =
-        |known: &[&str]| state.split(' ').find(|word| known.contains(word)).map(str::to_owned).unwrap_or_default();
-    let replica = DrbdCopy {
-        format: 8,
-        peers: 1,
-        is_new: pick(&["new"]) == "new",
-        role: pick(&["Primary", "Secondary"]),
-        disk: pick(&["UpToDate", "Consistent", "Inconsistent"]),
-        connection: pick(&["Connected", "Connecting", "StandAlone"]),
-        filesystem: pick(&["ext4", "xfs"]),
-        size: 0,
-    };
-    let disk = &mut machine.disks[1];
-    disk.signatures = vec!["drbd".to_owned()];
-    disk.signatures.extend(Some(replica.filesystem.clone()).filter(|found| !found.is_empty()));
-    disk.used = if replica.disk.is_empty() { Vec::new() } else { vec!["/dev/drbd0".to_owned()] };
-    machine.drbd.replicas.insert("store".to_owned(), replica);
 }
 
 /// The states of both copies after the files were written. Empty: no metadata.

@@ -5,13 +5,7 @@ use std::fs::{create_dir_all, read_to_string, write};
 use std::io::Write as _;
 use std::process::{Command, Output, Stdio};
 
-const PROGRAM: &str = include_str!("../../../crates/provision/src/provision/plan/machines/fence.sh");
-
-/// Adds the program to the report of a host.
-pub(super) fn install(host: &mut hatui::provision::Host) {
-    let file = hatui::provision::File { text: Some(PROGRAM.to_owned()), ..Default::default() };
-    host.machine.files.insert("/usr/local/sbin/hatui-fence".to_owned(), file);
-}
+use crate::support::fixtures::FENCE_PROGRAM;
 
 /// A stub of `virsh` that logs its arguments.
 const VIRSH: &str = r#"#!/bin/bash
@@ -34,7 +28,8 @@ impl Host {
         let host = Self(TempFolder::new(&format!("fence-{name}")));
         let ssh = "#!/bin/bash\nexec \"${0%/*}/hatui-fence\" serve ha-node-1 ha-node-2\n";
         let quiet = "#!/bin/sh\n";
-        let tools = [("hatui-fence", PROGRAM), ("virsh", VIRSH), ("ssh", ssh), ("logger", quiet), ("sleep", quiet)];
+        let tools =
+            [("hatui-fence", FENCE_PROGRAM), ("virsh", VIRSH), ("ssh", ssh), ("logger", quiet), ("sleep", quiet)];
         for (name, text) in tools {
             write_executable(host.0.join(name), text);
         }

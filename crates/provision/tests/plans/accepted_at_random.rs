@@ -2,18 +2,18 @@
 
 use std::cell::Cell;
 
-use hatui::provision::plan::plan;
-use hatui::provision::spec::Spec;
-use hatui::provision::{Address, Disk, Facts, Input, Job, Net, Unit};
-use hatui::wire::Argv;
+use hatui_base::wire::Argv;
+use hatui_provision::provision::plan::plan;
+use hatui_provision::provision::spec::Spec;
+use hatui_provision::provision::{Address, Disk, Facts, Input, Job, Net, Unit};
 use hatui_test_harness::{Sandbox, require_command};
 use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
 use proptest::test_runner::TestRunner;
 
-use super::in_sandbox::InSandbox as _;
-use crate::provision_properties::cases_of;
-use crate::support::provision_fixtures::{blank, facts};
+use crate::support::fixtures::cases_of;
+use crate::support::fixtures::{blank, facts};
+use crate::support::in_sandbox::InSandbox as _;
 
 const NODES: [&str; 12] =
     ["a", "A-1", "n2", "N2", "n.example.org", "net", "on", "host", "group", "fs", "b-level-1", "watchdog"];

@@ -1,11 +1,11 @@
 //! Values in the cluster file: their forms, and the mistakes in them.
 
-use hatui::provision::draft::Draft;
-use hatui::provision::plan::plan;
-use hatui::provision::spec::Spec;
-use hatui::provision::{EXAMPLE, FencingDraft, Level};
+use hatui_provision::provision::draft::Draft;
+use hatui_provision::provision::plan::plan;
+use hatui_provision::provision::spec::Spec;
+use hatui_provision::provision::{EXAMPLE, FencingDraft, Level};
 
-use crate::support::provision_fixtures::{EXISTING, blank, facts};
+use crate::support::fixtures::{EXISTING, blank, facts};
 
 /// The errors in the example file after a change.
 fn errors_after(change: impl Fn(&mut Draft)) -> String {
@@ -67,12 +67,13 @@ fn invalid_value_error_names_node_and_reason() {
 
 #[test]
 fn each_example_of_the_documentation_is_valid() {
-    let pages = [include_str!("../../../docs/guide/grow.md"), include_str!("../../../docs/reference/provision.md")];
+    let pages =
+        [include_str!("../../../../docs/guide/grow.md"), include_str!("../../../../docs/reference/provision.md")];
     let blocks = pages.iter().flat_map(|page| page.split("```toml\n").skip(1));
     let texts: Vec<_> = blocks.filter_map(|block| block.split("```").next()).collect();
     assert!(texts.len() > 3);
     for text in texts {
-        Spec::parse(&format!("{}{text}", hatui::provision::EXAMPLE)).unwrap();
+        Spec::parse(&format!("{}{text}", hatui_provision::provision::EXAMPLE)).unwrap();
     }
 }
 

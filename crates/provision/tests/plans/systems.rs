@@ -2,56 +2,18 @@
 
 use std::fmt::Write as _;
 
-use hatui::provision::facts::{facts_argv, host_argv};
-use hatui::provision::plan::plan;
-use hatui::provision::spec::Spec;
-use hatui::provision::{Check, Facts, Input, Job, Level, Machine, MachineId, Plan, Probe, read_host, read_machine};
-use hatui::wire::Stamp;
+use hatui_base::wire::Stamp;
+use hatui_provision::provision::facts::{facts_argv, host_argv};
+use hatui_provision::provision::plan::plan;
+use hatui_provision::provision::spec::Spec;
+use hatui_provision::provision::{
+    Check, Facts, Input, Job, Level, Machine, MachineId, Plan, Probe, read_host, read_machine,
+};
 use hatui_test_harness::{Sandbox, require_command};
 
-use super::in_sandbox::{InSandbox as _, NONCE};
-use crate::support::provision_fixtures::{EXISTING, blank, existing, facts, golden, host, libvirt_spec};
-
-/// A report with these frames. A payload follows `|`.
-fn report(frames: &[&str]) -> Vec<u8> {
-    let frame = |frame: &&str| match frame.split_once('|') {
-        Some((line, payload)) => format!("@hatui {NONCE} {line} bytes={}\n{payload}\n", payload.len()),
-        None => format!("@hatui {NONCE} {frame}\n"),
-    };
-    frames.iter().chain(&["bye"]).map(frame).collect::<String>().into_bytes()
-}
-
-/// Two machines with a system such as `ubuntu 24.04`, which also report these frames.
-pub(super) fn nodes(spec: &Spec, system: &str, frames: &[&str], change: impl Fn(&mut Machine)) -> Facts {
-    let read = read_machine(NONCE, &report(frames), Stamp::from_secs(0), Stamp::from_secs(0)).unwrap();
-    let (id, version) = system.split_once(' ').unwrap();
-    facts([0, 1].map(|at| {
-        let mut machine = Machine { details: read.details.clone(), packages: read.packages.clone(), ..blank(spec, at) };
-        (machine.system, machine.version) = (id.to_owned(), version.to_owned());
-        change(&mut machine);
-        machine
-    }))
-}
-
-/// The checks of a level that are not about the second node, with their fixes.
-pub(super) fn checks(plan: &Plan, level: Level) -> String {
-    let wanted = plan.checks.iter().filter(|check| check.level == level && check.node.as_deref() != Some("ha-node-2"));
-    wanted.fold(String::new(), |text, check| text + &check.what + "\n  fix: " + &check.fix + "\n")
-}
-
-/// The files that a plan writes, and the texts that it passes to commands.
-pub(super) fn texts(plan: &Plan) -> String {
-    plan.steps.iter().fold(String::new(), |mut all, step| {
-        if let Input::Text(text) = step.job.input() {
-            let _ = write!(all, "{}\n{text}", step.words);
-        }
-        all
-    })
-}
-
-pub(super) fn with_drbd(lines: &str) -> Spec {
-    Spec::parse(&format!("{EXISTING}[drbd]\n{lines}")).unwrap()
-}
+use crate::support::fixtures::{EXISTING, blank, existing, facts, golden, host, libvirt_spec};
+use crate::support::in_sandbox::{InSandbox as _, NONCE};
+use crate::support::reports::{checks, nodes, on_host, report, texts, with_drbd, with_installer};
 
 #[test]
 fn missing_programs_are_refused_with_the_commands_of_the_system() {
@@ -170,26 +132,9 @@ fn build_asks_no_server_unless_the_file_allows_it() {
     assert_eq!(files.map(forbids), [true, true, false]);
 }
 
-/// The plan for new machines on a host without apt, which also reports these frames.
-pub(super) fn on_host(spec: &Spec, frames: &[&str]) -> Plan {
-    let read = read_host(NONCE, &report(frames), Stamp::from_secs(0), Stamp::from_secs(0)).unwrap();
-    let mut host = host();
-    host.machine.is_root = !frames.iter().any(|frame| frame.starts_with("user "));
-    host.volumes.extend(read.volumes);
-    (host.details, host.machine.details) = (read.details, read.machine.details);
-    (host.machine.system, host.machine.version) = ("almalinux".to_owned(), "9.6".to_owned());
-    plan(spec, &Facts { nodes: vec![Probe::Absent; 2], hosts: vec![Probe::Read(Box::new(host))], ..facts([]) })
-}
-
-pub(super) fn with_installer(path: &str) -> Spec {
-    let file = include_str!("../../libvirt/cluster.toml");
-    Spec::parse(&file.replace("image = \"debian-12-genericcloud-amd64.qcow2\"", &format!("installer = '{path}'")))
-        .unwrap()
-}
-
 #[test]
 fn wrong_medium_or_pool_is_found_in_the_first_plan() {
-    let file = include_str!("../../libvirt/cluster.toml");
+    let file = include_str!("../../../../tests/libvirt/cluster.toml");
     let with_image = |path: &str| Spec::parse(&file.replace("debian-12-genericcloud-amd64.qcow2", path)).unwrap();
     let (iso, image) = (with_installer("/srv/ubuntu.iso"), with_image("/srv/noble-server-cloudimg-amd64.img"));
     let ubuntu = "installer kind=ubuntu";
@@ -273,7 +218,7 @@ fn image_whose_copy_was_interrupted_is_not_used() {
 #[test]
 fn source_is_fetched_from_a_path_with_its_submodule() {
     let Some(sandbox) = Sandbox::start().filter(|_| require_command(&["git", "--version"])) else { return };
-    let root = env!("CARGO_MANIFEST_DIR");
+    let root = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
     let header = sandbox.shell(&format!(
         "{root}/tests/libvirt/drbd-sources /run/source >&2 && mount -t tmpfs source /usr/src &&
         bash {root}/crates/provision/src/provision/plan/module.sh git 9.99.0 /run/source/drbd drbd-9.99.0 >&2 &&
@@ -352,7 +297,7 @@ echo 'drbd.c:1: error: no such type' >>/var/lib/dkms/drbd/9.3.3/build/make.log
 exit 10
 END",
     );
-    let program = concat!(env!("CARGO_MANIFEST_DIR"), "/crates/provision/src/provision/plan/module.sh");
+    let program = concat!(env!("CARGO_MANIFEST_DIR"), "/src/provision/plan/module.sh");
     let output = sandbox.shell(&format!("! bash {program} build 9.3.3 6.1.0 >/run/output 2>&1 && cat /run/output"));
     assert!(output.starts_with("COMPAT have_a_feature\n"), "{output}");
     assert!(output.ends_with("build failed: drbd.c:1: error: no such type\n"), "{output}");

@@ -2,12 +2,13 @@
 
 use std::fmt::Write as _;
 
-use hatui::provision::plan::destroy;
-use hatui::provision::spec::Spec;
-use hatui::provision::{Facts, File, Machine, Phase, Probe, Unit};
+use hatui_provision::provision::plan::destroy;
+use hatui_provision::provision::spec::Spec;
+use hatui_provision::provision::{Facts, File, Machine, Phase, Probe, Unit};
 
-use super::storage::{describe_phase, set_copy, with_files};
-use crate::support::provision_fixtures::{blank, existing, facts, golden, host, libvirt_spec};
+use crate::storage::describe_phase;
+use crate::support::fixtures::{blank, existing, facts, golden, host, libvirt_spec};
+use crate::support::volumes::{set_copy, with_files};
 
 fn record(cluster: &str) -> File {
     let text = format!(

@@ -3,14 +3,18 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use hatui::provision::spec::Spec;
-use hatui::provision::{Address, Disk, Drbd, Facts, Host, Input, KeyPair, Machine, Net, NewKeys, Probe, Unit};
-
-use crate::support::golden::assert_golden;
+use hatui_provision::provision::spec::Spec;
+use hatui_provision::provision::{
+    Address, Disk, Drbd, Facts, File, Host, Input, KeyPair, Machine, Net, NewKeys, Probe, Unit,
+};
+use proptest::test_runner::{Config as ProptestConfig, RngSeed};
 
 /// Compares a text with its golden file in `snapshots/provision`.
 pub(crate) fn golden(name: &str, text: impl AsRef<str>) {
-    assert_golden("provision", name, text.as_ref());
+    let path = "../../../../../snapshots/provision";
+    insta::with_settings!({ snapshot_path => path, prepend_module_to_snapshot => false, omit_expression => true }, {
+        insta::assert_snapshot!(name, text.as_ref());
+    });
 }
 
 /// Two machines that exist, with a BMC each.
@@ -42,7 +46,7 @@ pub(crate) fn existing() -> Spec {
 
 /// Two machines that hatui creates: the file of the tutorial.
 pub(crate) fn libvirt_spec() -> Spec {
-    Spec::parse(include_str!("../../libvirt/cluster.toml")).unwrap()
+    Spec::parse(include_str!("../../../../../tests/libvirt/cluster.toml")).unwrap()
 }
 
 /// A Debian 12 without a cluster, with a blank disk of 4 GiB.
@@ -110,4 +114,20 @@ pub(crate) fn host() -> Host {
         network: vec![Net::parse("192.168.122.1/24").unwrap()],
         ..Host::default()
     }
+}
+
+pub(crate) const FENCE_PROGRAM: &str = include_str!("../../../src/provision/plan/machines/fence.sh");
+
+/// Adds `hatui-fence` to the report of a host.
+pub(crate) fn install_fence_program(host: &mut Host) {
+    let file = File { text: Some(FENCE_PROGRAM.to_owned()), ..Default::default() };
+    host.machine.files.insert("/usr/local/sbin/hatui-fence".to_owned(), file);
+}
+
+pub(crate) fn cases_of(quick: u32, long: u32) -> ProptestConfig {
+    let is_long = std::env::var_os("HATUI_LONG").is_some_and(|value| value == "1");
+    // Each commit is tested with the same situations; the long form takes `PROPTEST_RNG_SEED`, or draws a seed.
+    let (cases, rng_seed) =
+        if is_long { (long, ProptestConfig::default().rng_seed) } else { (quick, RngSeed::Fixed(1)) };
+    ProptestConfig { cases, rng_seed, failure_persistence: None, max_shrink_iters: 500, ..ProptestConfig::default() }
 }

@@ -2,14 +2,14 @@
 
 use std::time::Duration;
 
-use hatui::provision::plan::plan;
-use hatui::provision::spec::Spec;
-use hatui::provision::{
+use hatui_base::wire::Argv;
+use hatui_provision::provision::plan::plan;
+use hatui_provision::provision::spec::Spec;
+use hatui_provision::provision::{
     Domain, Facts, File, Input, Job, Machine, MachineId, Net, Phase, Plan, Probe, Secret, Step, Value,
 };
-use hatui::wire::Argv;
 
-use crate::support::provision_fixtures::{blank, existing, facts, golden, host, libvirt_spec};
+use crate::support::fixtures::{blank, existing, facts, golden, host, libvirt_spec};
 
 const COROSYNC: &str = "/etc/corosync/corosync.conf";
 
@@ -29,7 +29,7 @@ fn describe(plan: &Plan) -> String {
 }
 
 fn checks(plan: &Plan) -> String {
-    let check = |check: &hatui::provision::Check| {
+    let check = |check: &hatui_provision::provision::Check| {
         let node = check.node.as_ref().map_or_else(String::new, |node| format!("{node}: "));
         format!("{:?}: {node}{}\n  fix: {}\n", check.level, check.what, check.fix)
     };
@@ -188,13 +188,10 @@ fn module_build_installs_libc_headers() {
     let sum = "0".repeat(64);
     let tarball = format!("tarball = '/srv/drbd.tar.gz'\nsha256 = '{sum}'");
     for source in ["git = '/srv/drbd'", &tarball, "packages = ['drbd-dkms']"] {
-        let spec = Spec::parse(&format!(
-            "{}[drbd]\nversion = '9.3.3'\n{source}",
-            crate::support::provision_fixtures::EXISTING
-        ))
-        .unwrap();
-        let plan = hatui::provision::plan::plan(&spec, &facts([blank(&spec, 0), blank(&spec, 1)]));
-        let installs = |step: &&hatui::provision::Step| matches!(&step.job, Job::Install(packages) if packages.iter().any(|name| name == "libc6-dev"));
+        let spec =
+            Spec::parse(&format!("{}[drbd]\nversion = '9.3.3'\n{source}", crate::support::fixtures::EXISTING)).unwrap();
+        let plan = hatui_provision::provision::plan::plan(&spec, &facts([blank(&spec, 0), blank(&spec, 1)]));
+        let installs = |step: &&hatui_provision::provision::Step| matches!(&step.job, Job::Install(packages) if packages.iter().any(|name| name == "libc6-dev"));
         assert_eq!(plan.steps.iter().filter(installs).count(), 2, "{source}");
     }
 }
@@ -231,7 +228,7 @@ fn on_libvirt(spec: &Spec) -> Facts {
         host.volumes.insert(format!("{}-store.qcow2", node.name), 4 << 30);
         host.keys.insert(node.name.clone(), public.clone());
     }
-    super::fencing::install(&mut host);
+    crate::support::fixtures::install_fence_program(&mut host);
     let first = &mut machine(&mut facts, 0).files;
     first.insert("/etc/hatui/fence_key".to_owned(), file(&Input::Hidden(vec![1])));
     first.insert("/etc/hatui/fence_key.pub".to_owned(), file(&Input::Text(public)));
@@ -239,8 +236,8 @@ fn on_libvirt(spec: &Spec) -> Facts {
     facts
 }
 
-fn udpu(spec: &Spec) -> hatui::provision::Corosync {
-    hatui::provision::Corosync { udpu: true, ..spec.corosync.clone() }
+fn udpu(spec: &Spec) -> hatui_provision::provision::Corosync {
+    hatui_provision::provision::Corosync { udpu: true, ..spec.corosync.clone() }
 }
 
 #[test]

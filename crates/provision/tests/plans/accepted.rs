@@ -2,12 +2,12 @@
 
 use std::process::{Command, Output};
 
-use hatui::provision::plan::plan;
-use hatui::provision::spec::Spec;
-use hatui::provision::{Facts, Input, Job, Plan, Probe};
+use hatui_provision::provision::plan::plan;
+use hatui_provision::provision::spec::Spec;
+use hatui_provision::provision::{Facts, Input, Job, Plan, Probe};
 use hatui_test_harness::{Sandbox, TempFolder, require_command};
 
-use crate::support::provision_fixtures::{blank, existing, facts, host, libvirt_spec};
+use crate::support::fixtures::{blank, existing, facts, host, libvirt_spec};
 
 fn assert_accepted(output: &Output, what: &str) {
     let errors = String::from_utf8_lossy(&output.stderr);

@@ -4,15 +4,17 @@ use std::net::IpAddr;
 use std::thread::sleep;
 use std::time::Duration;
 
-use hatui::provision::facts::{facts_argv, host_argv};
-use hatui::provision::plan::plan;
-use hatui::provision::spec::{Service, Spec};
-use hatui::provision::{ExpectedDisk, Facts, Input, Job, Machine, Net, Probe, Unit, Value, read_host, read_machine};
-use hatui::wire::{Argv, Stamp};
+use hatui_base::wire::{Argv, Stamp};
+use hatui_provision::provision::facts::{facts_argv, host_argv};
+use hatui_provision::provision::plan::plan;
+use hatui_provision::provision::spec::{Service, Spec};
+use hatui_provision::provision::{
+    ExpectedDisk, Facts, Input, Job, Machine, Net, Probe, Unit, Value, read_host, read_machine,
+};
 use hatui_test_harness::{Sandbox, require_command};
 
-use super::in_sandbox::{InSandbox as _, NONCE, argv_with_input_size};
-use crate::support::provision_fixtures::{blank, existing, facts, libvirt_spec};
+use crate::support::fixtures::{blank, existing, facts, libvirt_spec};
+use crate::support::in_sandbox::{InSandbox as _, NONCE, argv_with_input_size};
 
 fn run(args: &[&str]) -> Job {
     let (program, arguments) = args.split_first().unwrap();
@@ -215,7 +217,7 @@ printf '\000\000\000\200\203\164\002\153' | dd of="$2" bs=1 seek=$((32 * 1048576
 
 /// The report of a node whose `crm_mon` prints a fixture, changed by a script of `sed`.
 fn with_status(sandbox: &Sandbox, fixture: &str, edit: &str) -> Machine {
-    let status = format!("{}/parsers/fixtures/{fixture}/crm_mon.xml", env!("CARGO_MANIFEST_DIR"));
+    let status = format!("{}/../../parsers/fixtures/{fixture}/crm_mon.xml", env!("CARGO_MANIFEST_DIR"));
     let tools = format!("echo \"echo '<configuration/>'\" >cibadmin && echo \"sed '{edit}' {status}\" >crm_mon");
     sandbox.shell(&format!(
         "cd /usr/sbin && rm -f cibadmin corosync-quorumtool
@@ -244,7 +246,7 @@ fn joining_node_is_not_reported_as_standby() {
 #[test]
 fn a_node_reports_an_added_vote_and_its_admin_epoch() {
     let Some(sandbox) = Sandbox::start() else { return };
-    let cib = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/promises/released/dd2e9a8/cib-after-survive.xml");
+    let cib = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/promises/released/dd2e9a8/cib-after-survive.xml");
     sandbox.shell(&format!(
         "install -D '{cib}' /var/lib/pacemaker/cib/cib.xml
          cd /usr/sbin && echo '#!/bin/sh\nexit 102' >cibadmin && echo '#!/bin/sh\ncat /run/votes' >corosync-quorumtool
@@ -261,7 +263,7 @@ fn a_node_reports_an_added_vote_and_its_admin_epoch() {
 fn a_node_reports_its_cluster() {
     let Some(sandbox) = Sandbox::start() else { return };
     let Some(disk) = sandbox.disk() else { return };
-    let fixtures = concat!(env!("CARGO_MANIFEST_DIR"), "/parsers/fixtures");
+    let fixtures = concat!(env!("CARGO_MANIFEST_DIR"), "/../../parsers/fixtures");
     let (code, output) = sandbox.run(&Argv::new("sh").args(["-c", TOOLS, "sh", fixtures, &disk]), b"");
     assert_eq!(code, Some(0), "{output}");
 
@@ -449,7 +451,7 @@ chmod 755 /usr/sbin/virsh",
     let (_, output) = sandbox.run(&host_argv(NONCE, &spec), b"");
     let host = read_host(NONCE, output.as_bytes(), Stamp::from_secs(0), Stamp::from_secs(1)).unwrap();
     let facts = Facts { nodes: vec![Probe::Absent; 2], hosts: vec![Probe::Read(Box::new(host))], ..Facts::default() };
-    let checks = hatui::provision::plan::plan(&spec, &facts).checks;
+    let checks = hatui_provision::provision::plan::plan(&spec, &facts).checks;
     assert!(checks.iter().any(|check| check.fix.starts_with("use the pool images")), "{checks:?}");
 }
 
@@ -492,12 +494,12 @@ fn a_host_reports_the_machines_of_the_cluster() {
 
     // The disks of machines that exist cannot be seen.
     // The metadata as the releases wrote it, and as a later one might.
-    let stored = include_str!("../../promises/released/0473c7f/ha-node-1.metadata.xml").trim();
+    let stored = include_str!("../../../../tests/promises/released/0473c7f/ha-node-1.metadata.xml").trim();
     let with_metadata = |line: &str| sandbox.shell(&format!("sed -i 's|^<machine .*|{line}|' /usr/sbin/virsh"));
     with_metadata(&stored.replace("<machine ", r#"<machine version="2" "#));
     assert!(read().unwrap_err().contains("metadata of ha-node-1: format version 2 is from a later release"));
     // `virsh metadata` prints this element of the definition without its namespace.
-    let definition = include_str!("../../promises/released/dd2e9a8/ha-node-1.xml");
+    let definition = include_str!("../../../../tests/promises/released/dd2e9a8/ha-node-1.xml");
     let attributes = definition.lines().find_map(|line| line.split("hatui.dev/provision\"").nth(1)).unwrap();
     for stored in [stored, &format!("<machine{attributes}")] {
         with_metadata(stored);
