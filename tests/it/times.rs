@@ -74,7 +74,7 @@ async fn an_outage_has_the_same_phases_in_a_later_session() {
     begin(&mut session, &move_to("ha-node-1")).await;
     session.pass(MINUTE).await;
     let before = page(&session.app);
-    assert!(["noticing", "stopping", "taking over"].iter().all(|name| before.concat().contains(name)), "{before:?}");
+    assert!(["detection", "stopping", "taking over"].iter().all(|name| before.concat().contains(name)), "{before:?}");
     session.state.finish().await;
     let mut later = session.kill_and_restart(folder.state());
     later.until_live().await;

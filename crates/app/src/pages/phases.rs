@@ -9,7 +9,7 @@ const MAX_BAR_WIDTH: usize = 60;
 /// No part is green, because the service is down in all of them. Neighbours differ in their sign too, for screens without colours.
 const LOOKS: [(Tone, &str); 4] = [(Tone::Bad, "█"), (Tone::Warn, "▓"), (Tone::Accent, "█"), (Tone::Plain, "▓")];
 
-/// `noticing 5.4 s`.
+/// `detection 5.4 s`.
 pub(crate) fn text(phase: &PhaseLength) -> String {
     format!("{} {}", phase.name, exact_span(phase.length))
 }

@@ -66,8 +66,8 @@ fn phase_ends(events: &[(OutagePhase, Stamp)], hints: PhaseHints, end: Stamp) ->
     let noticed = lost.map(|lost| hints.noticed.unwrap_or(lost).min(promoted.unwrap_or(end)).max(lost));
     let mut ends = match (hints.noticed.and(noticed), fenced) {
         // No status has shown the fencing while it ran.
-        (Some(noticed), Some(fenced)) if noticed >= fenced => vec![("noticing and fencing", Some(fenced))],
-        _ => vec![("noticing", noticed.into_iter().chain(failed).min()), ("fencing", fenced)],
+        (Some(noticed), Some(fenced)) if noticed >= fenced => vec![("detection and fencing", Some(fenced))],
+        _ => vec![("detection", noticed.into_iter().chain(failed).min()), ("fencing", fenced)],
     };
     // What was on a lost node is not stopped.
     ends.push(("stopping", times(OutagePhase::Stopped).filter(|at| *at < end && lost.is_none()).max()));
@@ -122,15 +122,15 @@ mod tests {
     }
 
     #[test]
-    fn phases_begin_with_noticing_and_add_up_to_the_figure() {
+    fn phases_begin_with_detection_and_add_up_to_the_figure() {
         let stored = [("failed", 0), ("stopped", 1_260), ("started", 3_140), ("healthy", 4_000)];
-        assert_eq!(divided(&stored, 12_600), [("noticing", 9_400), ("stopping", 1_300), ("starting", 1_900)]);
+        assert_eq!(divided(&stored, 12_600), [("detection", 9_400), ("stopping", 1_300), ("starting", 1_900)]);
     }
 
     #[test]
-    fn noticing_lasts_until_the_cluster_acts() {
+    fn detection_lasts_until_the_cluster_acts() {
         let with_notice = |ms| divided(&[("lost", 1_000), (NOTICED, ms), ("fenced", 34_000), (BACK, 40_000)], 40_000);
-        assert_eq!(with_notice(30_000), [("noticing", 30_000), ("fencing", 4_000), ("starting", 6_000)]);
-        assert_eq!(with_notice(35_000), [("noticing and fencing", 34_000), ("starting", 6_000)]);
+        assert_eq!(with_notice(30_000), [("detection", 30_000), ("fencing", 4_000), ("starting", 6_000)]);
+        assert_eq!(with_notice(35_000), [("detection and fencing", 34_000), ("starting", 6_000)]);
     }
 }

@@ -26,7 +26,7 @@ impl App {
         let save = page.label(&[SaveMarkdown], "save");
         let mut keys = match focus {
             Story | CloseUp => vec![Open.label("past state"), incident, save],
-            List => vec![Open.label("story"), Filter.label("search"), save],
+            List => vec![Open.label("details"), Filter.label("search"), save],
             Timeline => vec![incident, page.label(&[Up, Down], "lanes")],
         };
 
