@@ -1,18 +1,22 @@
-# The film: a node of a two-node cluster loses power, and its service fails over. The rest is hidden, and only makes pictures.
+# The film and the pictures of the README: a node of a two-node cluster loses power, and its service fails over and moves back.
 #
 # The cluster is simulated. The tape waits for text on the screen, never for a time. The pauses are for viewers, and a preview
-# needs a moment before it can be confirmed. Play it with `vhs demo.tape`; tests/processes/demo/tape.rs plays it on the built binary;
-# packaging/pictures makes the pictures of the README.
+# needs a moment before it can be confirmed. Play it with `vhs demo.tape`; tests/processes/demo/tape.rs tests it without VHS.
+# VHS takes a screenshot from the next frame, so each is a part of the film.
 #
 # hatui-player: cols=120 rows=36
 
 Output docs/pictures/demo.gif
 Require hatui
 Set Shell bash
+Set FontFamily "DejaVu Sans Mono"
 Set FontSize 14
-Set Width 1080
-Set Height 780
-Set Padding 20
+Set Width 1125
+Set Height 620
+Set Padding 10
+Set Theme "GitHub Dark"
+Set Framerate 5
+Set CursorBlink false
 Set TypingSpeed 60ms
 Set WaitTimeout 60s
 
@@ -21,16 +25,18 @@ Type "hatui demo --seed 1"
 Enter
 Wait+Screen /web runs on ha-node-1; ha-node-2 can take over/
 Sleep 2s
+Show
 Screenshot docs/pictures/overview.png
+Sleep 3s
 Type "W"
 Wait+Screen /9 cases: 9 recover/
 Screenshot docs/pictures/failover.png
-Type "S"
-Wait+Screen /address 10.10.0.100/
-Show
+Sleep 2s
 
 # ha-node-1 loses power. ha-node-2 fences it, and recovers the service.
-Sleep 3s
+Type "S"
+Wait+Screen /address 10.10.0.100/
+Sleep 2s
 Type "!"
 Wait+Screen /k  . power off ha-node-1/
 Sleep 1500ms
@@ -38,46 +44,49 @@ Type "k"
 Wait+Screen /● fenced/
 Wait+Screen /the client waited \d/
 Wait+Screen /no write lost/
-Sleep 2s
 Screenshot docs/pictures/stage.png
-Sleep 2s
-Hide
+Sleep 3s
 
-# The story of that incident, and what each node reports.
+# That incident, and what each node reports.
 Type "H"
 Wait+Screen /Incidents: 4/
-Sleep 1s
 Screenshot docs/pictures/history.png
+Sleep 3s
 Type "v"
 Wait+Screen /d only differences/
-Sleep 2s
 Screenshot docs/pictures/per-node.png
+Sleep 2s
 
 # The configuration, while ha-node-1 boots.
+Hide
 Type "0o"
 Wait+Screen /Needed by/
 Type "jj"
 Wait+Screen /ip = 10.10.0.100/
-Sleep 2s
+Show
 Screenshot docs/pictures/config.png
+Sleep 2s
+Hide
 Type "0"
 Wait+Screen /q quit/
 Wait+Screen@60s /ha-node-1 +online/
 Wait+Screen@120s /web runs on ha-node-2; ha-node-1 can take over/
+Show
 
 # The service moves back: menu, preview, confirmation, result.
 Type "M"
 Wait+Screen /▸ f +move web to ha-node-1/
-Sleep 1s
 Screenshot docs/pictures/menu.png
+Sleep 2s
 Enter
 Wait+Screen /Run it/
-Sleep 1s
 Screenshot docs/pictures/preview.png
+Sleep 3s
 Type "y"
 Wait+Screen /done in \d+\.\d s, web down \d/
-Sleep 1s
 Screenshot docs/pictures/result.png
+Sleep 3s
+Hide
 Escape
 Wait+Screen /q quit/
 
@@ -104,8 +113,10 @@ Sleep 1s
 Type "yes"
 Enter
 Wait+Screen /install packages/
-Sleep 300ms
+Show
 Screenshot docs/pictures/provision.png
+Sleep 2s
+Hide
 Ctrl+C
 Wait+Screen /Ctrl-C leaves now|cancelled/
 Ctrl+C

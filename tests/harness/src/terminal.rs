@@ -26,8 +26,6 @@ pub struct Terminal {
 struct TerminalOutput {
     parser: vt100::Parser,
     bytes: Vec<u8>,
-    /// The time of each read, and the total number of bytes after it.
-    arrivals: Vec<(Instant, usize)>,
     ended: bool,
 }
 
@@ -84,7 +82,7 @@ impl Terminal {
         let child = pair.slave.spawn_command(command).unwrap();
         drop(pair.slave);
         let parser = vt100::Parser::new(cells(rows), cells(columns), 0);
-        let shown = TerminalOutput { parser, bytes: Vec::new(), arrivals: Vec::new(), ended: false };
+        let shown = TerminalOutput { parser, bytes: Vec::new(), ended: false };
         let shared = Arc::new((Mutex::new(shown), Condvar::new()));
         let mut reader = pair.master.try_clone_reader().unwrap();
         let writer = pair.master.take_writer().unwrap();
@@ -98,8 +96,6 @@ impl Terminal {
                 let mut shown = reader_shared.0.lock().unwrap_or_else(PoisonError::into_inner);
                 shown.parser.process(output);
                 shown.bytes.extend_from_slice(output);
-                let so_far = shown.bytes.len();
-                shown.arrivals.push((Instant::now(), so_far));
                 shown.ended = length == 0;
                 reader_shared.1.notify_all();
                 if length == 0 {
@@ -118,11 +114,6 @@ impl Terminal {
     /// Every byte so far.
     pub fn bytes(&self) -> Vec<u8> {
         self.shared.0.lock().unwrap_or_else(PoisonError::into_inner).bytes.clone()
-    }
-
-    /// The time of each read, and the total number of bytes after it.
-    pub fn arrivals(&self) -> Vec<(Instant, usize)> {
-        self.shared.0.lock().unwrap_or_else(PoisonError::into_inner).arrivals.clone()
     }
 
     /// Reads the current screen.

@@ -1,35 +1,26 @@
 //! Plays `demo.tape` on the real binary in a real terminal.
-//!
-//! `HATUI_CAST=FILE` plays it with pauses and writes an asciicast, and one more for each screenshot; the script `packaging/pictures`
-//! converts them to pictures.
 
-mod cast;
 mod grammar;
 mod player;
 
 use std::panic::{AssertUnwindSafe, catch_unwind};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::time::Duration;
 
 use grammar::{Command, ESCAPE, Tape, read};
 use hatui_test_harness::{TempFolder, terminal};
-use player::{PlayOptions, Playback, play};
+use player::play;
 
 fn demo() -> Tape {
     let text = std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("demo.tape")).unwrap();
     read(&text).unwrap_or_else(|error| panic!("demo.tape:{error}"))
 }
 
-fn perform(tape: &Tape, name: &str, home: &TempFolder, pace: u32) -> Playback {
-    let programs = Path::new(env!("CARGO_BIN_EXE_hatui")).parent().unwrap().to_owned();
-    play(tape, name, &PlayOptions { pace, programs, home: home.to_path_buf() })
-}
-
 /// The error of a small tape that fails.
 fn failure_message(tape: &str) -> String {
     let home = TempFolder::new("fails");
     let tape = read(tape).unwrap();
-    let failed = catch_unwind(AssertUnwindSafe(|| perform(&tape, "a.tape", &home, 0)));
+    let failed = catch_unwind(AssertUnwindSafe(|| play(&tape, "a.tape", &home)));
     let Err(message) = failed else { panic!("the tape did not fail") };
     message.downcast_ref::<String>().cloned().unwrap_or_default()
 }
@@ -37,13 +28,9 @@ fn failure_message(tape: &str) -> String {
 #[test]
 fn the_demo_tape_runs_to_its_end() {
     let home = TempFolder::new("demo");
-    let recording = std::env::var_os("HATUI_CAST").map(PathBuf::from);
-    let mut playback = perform(&demo(), "demo.tape", &home, u32::from(recording.is_some()));
+    let mut playback = play(&demo(), "demo.tape", &home);
     for screenshot in &playback.screenshots {
         assert!(screenshot.rows.iter().any(|row| row.contains("DEMO")), "{}: {:?}", screenshot.path, screenshot.rows);
-    }
-    if let Some(recording) = recording {
-        playback.write(&recording);
     }
     let shown = |screen: &vt100::Screen| (screen.alternate_screen(), screen.hide_cursor());
     assert_eq!(playback.terminal.read(shown), (false, false), "the terminal is not restored");
@@ -84,39 +71,32 @@ fn the_readme_shows_the_pictures_of_the_tape() {
     for step in demo().steps {
         let (Command::Output(path) | Command::Screenshot(path)) = step.command else { continue };
         assert!(readme.contains(&format!("({path})")), "README does not show {path}");
-        assert!(folder.join(&path).is_file(), "no {path}: run packaging/pictures");
+        let size =
+            std::fs::metadata(folder.join(&path)).unwrap_or_else(|_| panic!("no {path}: run vhs demo.tape")).len();
+        assert!(size < 2_000_000, "{path} is too large for a README: {size} bytes");
     }
 }
 
+/// VHS takes a screenshot from the next frame of the film.
 #[test]
-fn keys_reach_shell_and_hidden_parts_are_cut() {
-    let tape = r#"# hatui-player: cols=60 rows=10
-Type "echo co''"
-Hide
-Type "pied"
-Show
-Enter
-Wait+Screen /(?m)^copied$/
-Wait
-Screenshot a/b.png"#;
-    let home = TempFolder::new("keys");
-    let playback = perform(&read(tape).unwrap(), "keys.tape", &home, 0);
-    let recording = home.join("keys.cast");
-    playback.write(&recording);
-    let screenshot = std::fs::read_to_string(home.join("b.cast")).unwrap();
-    assert!(screenshot.lines().count() == 2 && screenshot.contains("copied"), "{screenshot}");
-    let recording = std::fs::read_to_string(recording).unwrap();
-    let head: serde_json::Value = serde_json::from_str(recording.lines().next().unwrap()).unwrap();
-    assert_eq!((head["width"].as_u64(), head["height"].as_u64()), (Some(60), Some(10)));
-    let events: Vec<(f64, String, String)> =
-        recording.lines().skip(1).map(|line| serde_json::from_str(line).unwrap()).collect();
-    assert!(events.windows(2).all(|pair| pair[0].0 <= pair[1].0), "{recording}");
-    // The recording ends with the same screen.
-    let mut screen = vt100::Parser::new(10.try_into().unwrap(), 60.try_into().unwrap(), 0);
-    for (_, _, output) in &events {
-        screen.process(output.as_bytes());
+fn each_screenshot_has_a_frame() {
+    let steps = demo().steps;
+    let mut is_filmed = true;
+    for (place, step) in steps.iter().enumerate() {
+        match step.command {
+            Command::Hide => is_filmed = false,
+            Command::Show => is_filmed = true,
+            Command::Screenshot(_) => {
+                assert!(is_filmed, "demo.tape:{}: a Screenshot under Hide", step.line);
+                assert!(
+                    matches!(steps[place + 1].command, Command::Sleep),
+                    "demo.tape:{}: no Sleep follows",
+                    step.line
+                );
+            }
+            _ => {}
+        }
     }
-    assert_eq!(player::rows(screen.screen()), playback.terminal.read(player::rows));
 }
 
 #[test]

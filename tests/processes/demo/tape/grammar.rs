@@ -5,7 +5,8 @@ use core::time::Duration;
 use regex::Regex;
 
 /// The settings that only VHS needs: the player takes its size from a comment.
-const PIXELS: [&str; 4] = ["FontSize", "Width", "Height", "Padding"];
+const LOOKS: [&str; 9] =
+    ["FontFamily", "FontSize", "Width", "Height", "Padding", "Theme", "Framerate", "CursorBlink", "TypingSpeed"];
 
 pub(crate) const ESCAPE: &str = "\x1b";
 
@@ -26,13 +27,12 @@ pub(crate) struct Step {
 pub(crate) enum Command {
     /// Send a text or the byte of a key, one character at a time.
     Type(String),
-    Sleep(Duration),
+    Sleep,
     /// Wait until the screen matches; without a pattern, until the cursor is at the prompt.
     Wait {
         limit: Option<Duration>,
         pattern: Option<Regex>,
     },
-    TypingSpeed(Duration),
     WaitTimeout(Duration),
     /// A setting for VHS alone.
     Set,
@@ -50,7 +50,7 @@ pub(crate) enum Command {
 impl Command {
     /// Whether VHS reads it only before the other commands.
     fn is_preamble(&self) -> bool {
-        matches!(self, Self::TypingSpeed(_) | Self::WaitTimeout(_) | Self::Set | Self::Output(_) | Self::Require(_))
+        matches!(self, Self::WaitTimeout(_) | Self::Set | Self::Output(_) | Self::Require(_))
     }
 }
 
@@ -82,7 +82,7 @@ fn command(text: &str) -> Option<Command> {
         ("Tab", "") => Command::Type("\t".to_owned()),
         ("Escape", "") => Command::Type(ESCAPE.to_owned()),
         ("Ctrl+C", "") => Command::Type("\x03".to_owned()),
-        ("Sleep", pause) => Command::Sleep(time(pause)?),
+        ("Sleep", pause) => time(pause).map(|_| Command::Sleep)?,
         ("Set", setting) => set(setting)?,
         ("Output", path) => Command::Output(path.to_owned()),
         ("Require", program) => Command::Require(program.to_owned()),
@@ -102,10 +102,9 @@ fn command(text: &str) -> Option<Command> {
 
 fn set(setting: &str) -> Option<Command> {
     match setting.split_once(' ')? {
-        ("TypingSpeed", pause) => time(pause).map(Command::TypingSpeed),
         ("WaitTimeout", limit) => time(limit).map(Command::WaitTimeout),
         ("Shell", "bash") => Some(Command::Set),
-        (name, pixels) => (PIXELS.contains(&name) && pixels.parse::<u16>().is_ok()).then_some(Command::Set),
+        (name, _) => LOOKS.contains(&name).then_some(Command::Set),
     }
 }
 
