@@ -135,15 +135,18 @@ impl History {
                 downtimes.entry(&downtime.service).or_default().push(downtime);
             }
         }
+        let mut before_period: BTreeMap<&Text, Duration> = BTreeMap::new();
+        for incident in self.incidents.iter().filter(|incident| incident.began >= period.from) {
+            for downtime in incident.downtimes.iter().filter(|downtime| !downtime.is_frozen()) {
+                let Some(span) = downtime.recorded_span() else { continue };
+                *before_period.entry(&downtime.service).or_default() += period.from.since(span.from);
+            }
+        }
         let totals = downtimes.into_iter().map(|(service, downtimes)| {
             let claims = claims(lives.get(service), &downtimes, &self.coverage.missing, period);
             let counted = downtimes.iter().filter(|down| down.interruption != Interruption::FrozenUntilDown);
             let outages: Vec<_> = counted.filter(|down| down.span().overlaps(period)).copied().collect();
-            let own = self.incidents.iter().filter(|incident| incident.began >= period.from);
-            let own = own
-                .flat_map(|incident| &incident.downtimes)
-                .filter(|down| down.service == *service && !down.is_frozen());
-            let earlier = own.filter_map(|down| Some(period.from.since(down.recorded_span()?.from))).sum();
+            let earlier = before_period.get(service).copied().unwrap_or_default();
             ServiceTotal::of(service, &outages, lane(&claims, period), earlier)
         });
         self.services = totals.collect();

@@ -55,6 +55,8 @@ struct OpenDowntime {
 pub(super) struct Uptime<'a> {
     timeline: &'a Timeline,
     pub(super) services: &'a [PastService],
+    /// The first of these services that has a name as its own, or as that of a part.
+    by_name: BTreeMap<&'a Text, &'a PastService>,
     /// The number of configurations that have come into force.
     configurations: usize,
     /// Where a resource serves, and since when. One without an entry is unknown.
@@ -87,6 +89,7 @@ impl<'a> Uptime<'a> {
         Self {
             timeline,
             services: &[],
+            by_name: BTreeMap::new(),
             configurations: 0,
             serving: BTreeMap::new(),
             unstarted: BTreeMap::new(),
@@ -112,6 +115,12 @@ impl<'a> Uptime<'a> {
         {
             self.configurations += 1;
             self.services = services;
+            self.by_name.clear();
+            for service in services {
+                for name in service.parts.iter().chain([&service.id]) {
+                    self.by_name.entry(name).or_insert(service);
+                }
+            }
             self.forget_deleted(*since);
         }
         self.has_beginning = occurrence.earliest.is_some();
@@ -156,7 +165,8 @@ impl<'a> Uptime<'a> {
     }
 
     pub(super) fn service_of(&self, resource: &Text) -> Option<&'a PastService> {
-        self.services.iter().find(|service| service.has(resource))
+        let of_container = || self.services.iter().find(|service| service.replica_in(resource).is_some());
+        self.by_name.get(resource).copied().or_else(of_container)
     }
 
     /// The position of the downtime in which the service of a resource is.

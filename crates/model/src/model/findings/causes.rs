@@ -160,9 +160,10 @@ impl<'a> CauseSearch<'a> {
     /// A standing finding about a resource whose action has failed, or hangs. A failed monitor can have any cause.
     fn of_set_up(&self, problem: &Problem) -> Option<usize> {
         let id = problem.subject.resource()?;
+        let cause = self.find(&SPOIL_ACTIONS, id)?;
         let is_action = |failure: &&Failure| failure.is_of(id) && failure.task.as_deref() != Some("monitor");
         let has_failed = FAILURES.contains(&problem.rule) && self.status.failures.iter().any(|own| is_action(&own));
-        (has_failed || problem.rule == Rule::OperationSlow).then(|| self.find(&SPOIL_ACTIONS, id))?
+        (has_failed || problem.rule == Rule::OperationSlow).then_some(cause)
     }
 
     fn of_service(&self, service: &Item, problem: &Problem) -> Vec<usize> {

@@ -23,6 +23,8 @@ pub(in crate::model) struct RuleContext<'a> {
     /// All instances of each resource, without fence devices.
     pub(super) instances: BTreeMap<&'a ResourceId, Vec<&'a Primitive>>,
     pub(super) fence_devices: Vec<&'a Primitive>,
+    /// The failures by resource. That of an instance is also under the id without its number.
+    failures_by_id: BTreeMap<&'a str, Vec<&'a Failure>>,
 }
 
 impl<'a> RuleContext<'a> {
@@ -38,7 +40,21 @@ impl<'a> RuleContext<'a> {
                 instances.entry(&primitive.id).or_default().push(primitive);
             }
         }
-        Self { cluster, state, now, primitives, instances, fence_devices }
+        let mut context =
+            Self { cluster, state, now, primitives, instances, fence_devices, failures_by_id: BTreeMap::new() };
+        for failure in context.failures() {
+            let id = &failure.resource;
+            context.failures_by_id.entry(id.as_str()).or_default().push(failure);
+            if id.without_instance() != id.as_str() {
+                context.failures_by_id.entry(id.without_instance()).or_default().push(failure);
+            }
+        }
+        context
+    }
+
+    /// The failures of a resource, or of its instances.
+    pub(super) fn failures_of(&self, id: &ResourceId) -> &[&'a Failure] {
+        self.failures_by_id.get(id.as_str()).map_or(&[], Vec::as_slice)
     }
 
     /// The Pacemaker status that is shown; it may be old.

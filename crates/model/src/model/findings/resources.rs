@@ -32,19 +32,21 @@ fn active_nodes<'a>(context: &RuleContext<'_>, instances: &[&'a Primitive]) -> V
 
 /// Whether a resource has a finding about a failure.
 pub(super) fn has_failure(context: &RuleContext<'_>, part: &Primitive) -> bool {
-    is_set(part.failed) || is_set(part.blocked) || context.failures().iter().any(|failure| failure.is_of(&part.id))
+    is_set(part.failed) || is_set(part.blocked) || !context.failures_of(&part.id).is_empty()
 }
 
 /// Failed and blocked resources.
 pub(super) fn failed(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
-    let failures = context.failures();
     let mut results = Vec::new();
     let instances = &context.instances;
     let devices = &context.fence_devices;
     let listed = |failure: &Failure| {
-        instances.keys().any(|id| failure.is_of(id)) || devices.iter().any(|device| failure.is_of(&device.id))
+        instances.contains_key(&failure.resource)
+            || instances.contains_key(&ResourceId::new(failure.resource.without_instance()))
+            || devices.iter().any(|device| failure.is_of(&device.id))
     };
-    for failure in failures.iter().filter(|failure| !listed(failure)) {
+    let is_any_moving = instances.values().flatten().chain(devices).any(|part| part.role.is_moving());
+    for failure in context.failures().iter().filter(|failure| !listed(failure)) {
         let id = &failure.resource;
         let title = format!("{id} failed on {} ({})", failure.node, failure.description());
         let finding = warning(Rule::ResourceFailed, id, title).help(Fix::cleanup(id));
@@ -54,7 +56,7 @@ pub(super) fn failed(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
         if !instances.iter().any(|instance| has_failure(context, instance)) {
             continue;
         }
-        let mut own_failures: Vec<&Failure> = failures.iter().filter(|failure| failure.is_of(id)).collect();
+        let mut own_failures = context.failures_of(id).to_vec();
         own_failures.sort_by_cached_key(|failure| {
             !instances.iter().any(|one| is_set(one.failed) && one.on.contains(&failure.node))
         });
@@ -94,7 +96,8 @@ pub(super) fn failed(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
             } else {
                 what
             };
-            let wait = context.cluster.awaited_operation(id).map_or_else(String::new, |wait| format!("; {wait}"));
+            let wait = if is_any_moving { context.cluster.awaited_operation(id) } else { None };
+            let wait = wait.map_or_else(String::new, |wait| format!("; {wait}"));
             (Problem::new(Rule::ResourceFailed, id, severity, format!("{id} FAILED{what}{wait}")), "failed")
         } else if nodes.is_empty()
             && running.iter().flat_map(|instance| &instance.on).any(|node| context.node_state(node).is_unclean())

@@ -150,15 +150,15 @@ impl Cluster {
 
     #[doc(hidden)]
     pub fn log_key(&self, failure: &Failure) -> LogKey {
-        let mut parts = self.state().status.iter().flat_map(|status| status.primitives());
-        let recorded = || self.last_known_cib()?.configuration().find(&failure.resource);
-        match parts.find(|part| part.is_fence_device() && failure.is_of(&part.id)) {
-            Some(device) => {
-                LogKey { subject: AgentSubject::FenceDevice(device.id.clone()), node: failure.node.clone() }
-            }
-            None if recorded().is_some_and(crate::model::cib::CibElement::is_fence_device) => {
-                LogKey { subject: AgentSubject::FenceDevice(failure.resource.clone()), node: failure.node.clone() }
-            }
+        let recorded = self.last_known_cib().and_then(|cib| cib.configuration().find(&failure.resource));
+        let device = if let Some(element) = recorded {
+            element.is_fence_device().then_some(&failure.resource)
+        } else {
+            let mut parts = self.state().status.iter().flat_map(|status| status.primitives());
+            parts.find(|part| part.is_fence_device() && failure.is_of(&part.id)).map(|part| &part.id)
+        };
+        match device {
+            Some(id) => LogKey { subject: AgentSubject::FenceDevice(id.clone()), node: failure.node.clone() },
             None => failure.key(),
         }
     }
