@@ -35,7 +35,11 @@ fn refusals(mut plan: Plan) -> String {
 
 #[test]
 fn the_real_tools_accept_each_kind_of_cluster() {
-    let Some(sandbox) = Sandbox::start().filter(|_| require_command(&["crm_verify", "--version"])) else { return };
+    let Some(sandbox) = Sandbox::start()
+        .filter(|_| require_command(&["crm_verify", "--version"]) && require_command(&["drbdadm", "--version"]))
+    else {
+        return;
+    };
     let (three, scsi) =
         (format!("{THIRD}{NINE}"), "[[fence]]\nname = 'san'\nlevel = 1\nagent = 'fence_scsi'\ndevices = '/dev/sdx'\n");
     let xvm = "[[fence]]\nname = 'xvm'\nagent = 'fence_xvm'\nkey_file = 'file:/etc/cluster/fence_xvm.key'\n";

@@ -77,7 +77,11 @@ fn machines(spec: &Spec) -> Facts {
 
 #[test]
 fn real_tools_accept_whatever_the_plan_accepts() {
-    let Some(sandbox) = Sandbox::start().filter(|_| require_command(&["crm_verify", "--version"])) else { return };
+    let Some(sandbox) = Sandbox::start()
+        .filter(|_| require_command(&["crm_verify", "--version"]) && require_command(&["drbdadm", "--version"]))
+    else {
+        return;
+    };
     sandbox.shell(
         "mkdir -p /etc/hatui; echo 0123abcd >/etc/hatui/drbd-secret; head -c 256 /dev/urandom >/etc/corosync/authkey",
     );

@@ -275,7 +275,11 @@ fn host_reads_the_kind_of_an_iso_and_the_options_of_its_sshd() {
 
 #[test]
 fn versions_are_read_from_the_programs_without_dpkg() {
-    let Some(sandbox) = Sandbox::start().filter(|_| require_command(&["corosync", "-v"])) else { return };
+    let Some(sandbox) = Sandbox::start()
+        .filter(|_| require_command(&["pacemakerd", "--version"]) && require_command(&["drbdadm", "--version"]))
+    else {
+        return;
+    };
     let with_dpkg = sandbox.facts().packages;
     sandbox.shell("rm /etc/debian_version");
     let without = sandbox.facts();
