@@ -151,9 +151,9 @@ fn every_command_reports_a_panic_without_colours_in_a_pipe() {
 
 #[test]
 fn unexpected_error_is_reported_with_its_causes() {
-    // The event loop needs more file descriptors.
+    // The event loop needs more file descriptors. The loader needs number 3, which a terminal of another test can have left open.
     let mut command = Command::new("sh");
-    let output = command.args(["-c", "ulimit -n 4; exec \"$0\" man", HATUI]).output().unwrap();
+    let output = command.args(["-c", "exec 3>&-; ulimit -n 4; exec \"$0\" man", HATUI]).output().unwrap();
     let stderr = String::from_utf8(output.stderr).unwrap();
     let version = concat!("hatui ", env!("CARGO_PKG_VERSION"));
     for part in ["0: cannot start the event loop", "1: Too many open files", version, "--log FILE"] {
