@@ -27,7 +27,6 @@ use proptest::array::uniform2;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::{select, subsequence};
-use proptest::test_runner::RngSeed;
 use regex::Regex;
 
 const START: Stamp = Stamp::from_secs(1_800_000_000);

@@ -3,9 +3,9 @@
 use std::fmt::Write as _;
 
 use hatui_provision::provision::spec::Spec;
-use hatui_provision::provision::{Disk, File, Input, Job, Machine, MachineId, Phase, Plan};
+use hatui_provision::provision::{Disk, File, Job, Machine, MachineId, Phase, Plan};
 
-use crate::support::fixtures::{blank, existing, facts, golden};
+use crate::support::fixtures::{blank, existing, golden};
 use crate::support::volumes::{plan, set_copy, with_files};
 
 /// The checks, and the steps of a phase with their commands.

@@ -2,18 +2,15 @@
 
 use std::fmt::Write as _;
 
-use hatui_base::wire::Stamp;
 use hatui_provision::provision::facts::{facts_argv, host_argv};
 use hatui_provision::provision::plan::plan;
 use hatui_provision::provision::spec::Spec;
-use hatui_provision::provision::{
-    Check, Facts, Input, Job, Level, Machine, MachineId, Plan, Probe, read_host, read_machine,
-};
+use hatui_provision::provision::{Check, Input, Job, Level, Machine, MachineId};
 use hatui_test_harness::{Sandbox, require_command};
 
-use crate::support::fixtures::{EXISTING, blank, existing, facts, golden, host, libvirt_spec};
+use crate::support::fixtures::{EXISTING, existing, golden, libvirt_spec};
 use crate::support::in_sandbox::{InSandbox as _, NONCE};
-use crate::support::reports::{checks, nodes, on_host, report, texts, with_drbd, with_installer};
+use crate::support::reports::{checks, nodes, on_host, texts, with_drbd, with_installer};
 
 #[test]
 fn missing_programs_are_refused_with_the_commands_of_the_system() {
