@@ -33,7 +33,7 @@
 //! | what does each choice after a split brain lose? | `drbd/split.rs`, `drbd/generations.rs` |
 //! | was the cluster stopped, or did it crash? | `outage/planned_stop.rs` |
 //! | what has `cluster survive` left? | `outage/survival.rs`: a record in the CIB |
-//! | how long was a service down? | `outage/downtime.rs`, with the times of `action/stopwatch.rs` or `history/uptime.rs` |
+//! | how long was a service down? | `outage/downtime.rs`, with the times of `action/stopwatch.rs` or `history/uptime.rs`; for an incident, `history/downtime.rs` |
 
 mod attention;
 #[doc(hidden)]
