@@ -14,7 +14,6 @@ Set FontSize 14
 Set Width 1125
 Set Height 620
 Set Padding 10
-Set Theme "GitHub Dark"
 Set Framerate 5
 Set CursorBlink false
 Set TypingSpeed 60ms

@@ -151,7 +151,7 @@ fn every_command_reports_a_panic_without_colours_in_a_pipe() {
 
 #[test]
 fn unexpected_error_is_reported_with_its_causes() {
-    // The event loop needs more file descriptors. The loader needs number 3, which a terminal of another test can have left open.
+    // The event loop needs more file descriptors. The loader needs number 3, which the caller of the tests can have left open.
     let mut command = Command::new("sh");
     let output = command.args(["-c", "exec 3>&-; ulimit -n 4; exec \"$0\" man", HATUI]).output().unwrap();
     let stderr = String::from_utf8(output.stderr).unwrap();

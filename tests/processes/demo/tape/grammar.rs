@@ -5,8 +5,8 @@ use core::time::Duration;
 use regex::Regex;
 
 /// The settings that only VHS needs: the player takes its size from a comment.
-const LOOKS: [&str; 9] =
-    ["FontFamily", "FontSize", "Width", "Height", "Padding", "Theme", "Framerate", "CursorBlink", "TypingSpeed"];
+const LOOKS: [&str; 8] =
+    ["FontFamily", "FontSize", "Width", "Height", "Padding", "Framerate", "CursorBlink", "TypingSpeed"];
 
 pub(crate) const ESCAPE: &str = "\x1b";
 
