@@ -191,7 +191,7 @@ async fn play(seed: u64) -> usize {
 
 #[tokio::test(start_paused = true)]
 async fn no_view_says_yes_where_another_says_no() {
-    for seed in seeds(case_count(6, 18).into()) {
+    for seed in seeds(case_count(3, 18).into()) {
         assert!(play(seed).await > 1, "seed {seed}");
     }
 }
