@@ -126,6 +126,15 @@ fn healthy_fixtures_give_healthy_verdict() {
 }
 
 #[test]
+fn per_node_view_keeps_a_node_that_has_reported_since_the_last_refresh() {
+    let mut cluster = cluster(&[node_feeds("split-2-1", "ha-node-1"), node_feeds("split-2-1", "ha-node-3")]);
+    for observation in decode(Feed::Corosync, "ha-node-1", &corosync("split-2-1", "ha-node-1"), 1000).0 {
+        cluster.observe(&observation);
+    }
+    assert_eq!(cluster.per_node(at(10)).nodes.len(), 2);
+}
+
+#[test]
 fn both_sides_of_a_split_are_shown() {
     let cluster = cluster(&[node_feeds("split-2-1", "ha-node-1"), node_feeds("split-2-1", "ha-node-3")]);
     let state = cluster.state();

@@ -23,7 +23,7 @@ use super::pacemaker::agents::Agents;
 use super::pacemaker::failure_details::FailureDetails;
 use super::readiness::Readiness;
 use super::reports::cluster_identity::cluster_name;
-use super::reports::facts::{differing, side_by_side};
+use super::reports::facts::{FactsByNode, differing, side_by_side};
 use super::reports::observation::{Observation, Observed};
 use super::tables::ClusterTables;
 use super::{
@@ -389,7 +389,10 @@ impl Cluster {
 
     /// The per-node view: the facts of all nodes, side by side.
     pub fn per_node(&self, now: Stamp) -> PerNodeView {
-        per_node(&self.facts, &self.views, now)
+        // Otherwise a node that has reported since the last refresh would be missing.
+        let mut facts = self.facts.clone();
+        add_missing_facts(&mut facts, &self.views);
+        per_node(&facts, &self.views, now)
     }
 
     /// The per-node view with only these facts.
@@ -501,10 +504,7 @@ impl Cluster {
         if self.facts.keys().eq(self.views.keys()) {
             return false;
         }
-        let names = host_names(&self.views);
-        for (key, view) in &self.views {
-            self.facts.entry(key.clone()).or_insert_with(|| Arc::new(facts_of(view, &names)));
-        }
+        add_missing_facts(&mut self.facts, &self.views);
         true
     }
 
@@ -608,5 +608,12 @@ impl Cluster {
     /// Whether any node sends current data of a feed.
     pub fn is_fresh(&self, feed: Feed, now: Stamp) -> bool {
         self.views.values().any(|view| view.is_fresh(feed, now))
+    }
+}
+
+fn add_missing_facts(facts: &mut FactsByNode, views: &BTreeMap<NodeKey, View>) {
+    let names = host_names(views);
+    for (key, view) in views {
+        facts.entry(key.clone()).or_insert_with(|| Arc::new(facts_of(view, &names)));
     }
 }
