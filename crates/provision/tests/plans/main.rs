@@ -1,7 +1,6 @@
 //! A cluster file and what the machines report → checks and steps; and the programs that run on the machines.
 #![expect(
     clippy::unwrap_used,
-    clippy::expect_used,
     clippy::disallowed_methods,
     reason = "tests use real files, clocks and processes, and end at what they cannot set up"
 )]
