@@ -427,7 +427,8 @@ async fn hung_login_times_out_and_leaves_no_ssh() {
     // An sshd that is not root can run the command only as its own user.
     let hangs = "AuthorizedKeysFile none\nAuthorizedKeysCommand /bin/sleep 60\nAuthorizedKeysCommandUser %u\n";
     let Some(sshd) = Sshd::start_with("login", hangs) else { return };
-    let transport = sshd.transport("user", "known");
+    // With keepalives, ssh gives up before hatui does.
+    let transport = sshd.transport_with("user", "known", &[("ServerAliveInterval".to_owned(), "0".to_owned())]);
     let connect = tokio::spawn(async move { transport.connect(LIMIT).await });
     until("ssh at the login", LIMIT, || sshd.processes().iter().any(|(_, line)| line.contains("sleep 60"))).await;
     assert_eq!(sshd.masters(), 1);

@@ -67,12 +67,16 @@ impl Sshd {
     }
 
     pub(crate) fn transport(&self, key: &str, known: &str) -> Transport {
+        self.transport_with(key, known, &[])
+    }
+
+    pub(crate) fn transport_with(&self, key: &str, known: &str, options: &[(String, String)]) -> Transport {
         let at = |file: &str| self.folder.join(file).display().to_string();
         let user_config = self.folder.join(format!("config-{key}-{known}"));
         let text = format!("IdentityFile {}\nIdentitiesOnly yes\nUserKnownHostsFile {}\n", at(key), at(known));
         std::fs::write(&user_config, text).unwrap();
         let options =
-            SshOptions::prepare(&self.folder.join(format!("c-{key}-{known}")), Some(&user_config), &[]).unwrap();
+            SshOptions::prepare(&self.folder.join(format!("c-{key}-{known}")), Some(&user_config), options).unwrap();
         Transport::Ssh(SshTarget {
             host: "127.0.0.1".to_owned(),
             user: None,
