@@ -6,7 +6,7 @@ use std::process::Command;
 use super::leftovers::running_node;
 use super::placement::{Placement, crm_mon_attribute, predict};
 use hatui_test_harness::lab::{Lab, NODES};
-use hatui_test_harness::operator::{Operator, new_state_dir};
+use hatui_test_harness::operator::{Operator, footer, new_state_dir};
 
 const ALL_NODES: [&str; 6] = ["-n", NODES[0], "-n", NODES[1], "-n", NODES[2]];
 
@@ -19,6 +19,11 @@ fn epoch(lab: &Lab) -> String {
     format!("{}.{}", value("admin_epoch"), value("epoch"))
 }
 
+/// The next key must show its own notice. It would be dropped if it arrived together with the Esc.
+fn dismiss_notice(operator: &mut Operator) {
+    operator.press("\x1b", "no notice", |screen| footer(screen).contains("? help"));
+}
+
 /// No key runs an action, and no page mentions one.
 pub(super) fn read_only(lab: &Lab) {
     let before = epoch(lab);
@@ -26,7 +31,7 @@ pub(super) fn read_only(lab: &Lab) {
     for (pane, name) in [(1, NODES[0]), (2, "web"), (2, "store-clone")] {
         operator.select(pane, name);
         let screen = operator.terminal.screen();
-        let footer = screen.trim_end().lines().last().unwrap_or_default();
+        let footer = footer(&screen);
         assert!(footer.contains("help"), "{screen}");
         for word in ["move", "fence", "standby", "maintenance", "cleanup", "start/stop", "clear", "undo"] {
             assert!(!footer.contains(word), "{word} is in the footer:\n{screen}");
@@ -36,8 +41,7 @@ pub(super) fn read_only(lab: &Lab) {
                 screen.contains("read-only: nothing can be changed")
                     || (key == "U" && screen.contains("nothing left over"))
             });
-            // Removes the notice, so that the next key must show its own.
-            operator.press("\x1b", "no notice", |screen| !screen.contains("read-only: nothing can be changed"));
+            dismiss_notice(&mut operator);
         }
     }
     operator.press("?", "the help", |screen| screen.contains("Views") && screen.contains("Navigation"));
@@ -52,10 +56,10 @@ pub(super) fn read_only(lab: &Lab) {
         for doc in ["move a resource to a node", "put nodes in standby", "fence a node"] {
             assert!(!screen.contains(doc), "{doc} is offered:\n{screen}");
         }
-        operator.press("\r", "the palette gone", |screen| !screen.contains(" Command "));
+        operator.press("\r", "the refusal", |screen| !screen.contains(" Command ") && footer(screen).contains('▲'));
         let screen = operator.terminal.screen();
         assert!(!screen.contains("Run it") && !screen.contains("to confirm"), "{screen}");
-        operator.press("\x1b", "the panes", |screen| screen.contains("1 Nodes"));
+        dismiss_notice(&mut operator);
     }
     assert!(operator.audit().is_empty() && operator.state_lines("journal.jsonl").is_empty());
     let (code, text) =

@@ -235,7 +235,7 @@ fn dialog(screen: &str) -> impl Iterator<Item = &str> {
 }
 
 /// The keys at the bottom. They are drawn last: once they are correct, the rest of the screen is up to date.
-fn footer(screen: &str) -> &str {
+pub fn footer(screen: &str) -> &str {
     screen.trim_end().lines().last().unwrap_or_default()
 }
 
