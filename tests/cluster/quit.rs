@@ -54,6 +54,10 @@ pub(super) fn no_processes_after_exit(lab: &Lab) {
 
 pub(super) fn no_processes_without_network(lab: &Lab) {
     let terminal = lab.start_monitor();
+    // A query that is cut off while it reads its input ends only at its own time limit.
+    terminal.wait("the end of the failover check", Duration::from_mins(1), |screen| {
+        screen.contains("can take over") && !screen.contains("checking")
+    });
     let start = Instant::now();
     lab.run(&["link", "down", "ha-node-3", "mgmt"]);
     loop {
