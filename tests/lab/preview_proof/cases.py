@@ -105,8 +105,7 @@ class Cases:
             return None
         service, node = self.random.choice(moves)
         action = ["resource", "move", service.id, node]
-        # No constraint can name the connection of a guest node, which is not in the configuration.
-        if self.cib.root.find(f"configuration/resources/*[@id='{service.id}']") is None:
+        if not self.is_configured(service.id):
             return Case(self.cib, action, None)
         role = {"role": "Master"} if service.is_promoted else {}
         cib = self.cib.with_location({"id": "judge-move", "rsc": service.id, "node": node, "score": "INFINITY", **role})
@@ -118,4 +117,9 @@ class Cases:
         if not self.services:
             return None
         service = self.random.choice(self.services).id
-        return Case(self.cib, ["resource", "stop", service], Course(self.cib).follow(self.cib.with_stop(service)))
+        course = Course(self.cib).follow(self.cib.with_stop(service)) if self.is_configured(service) else None
+        return Case(self.cib, ["resource", "stop", service], course)
+
+    def is_configured(self, service: str) -> bool:
+        """The connection of a guest node is not in the configuration, so neither a constraint nor a target role can name it."""
+        return self.cib.root.find(f"configuration/resources/*[@id='{service}']") is not None

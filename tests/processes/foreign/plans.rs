@@ -36,8 +36,11 @@ fn plan_whose_operations_wait_for_each_other_is_called_so() {
 }
 
 #[test]
-fn connection_of_a_guest_is_not_moved() {
+fn action_on_the_connection_of_a_guest_is_refused() {
     let cluster = Sections { resources: primitive("vm", "remote-node=guest"), ..Sections::default() };
     let Some(record) = Record::running("connection", &cluster) else { return };
-    assert!(record.ask("plan|resource|move|guest|c").to_string().contains("runs where vm does"));
+    for action in ["move|guest|c", "stop|guest", "restart|guest", "unmanage|guest", "maintenance|guest"] {
+        let plan = record.ask(&format!("plan|resource|{action}"));
+        assert!(plan["state"] == "refused" && plan.to_string().contains("runs where vm does"), "{plan:#}");
+    }
 }

@@ -2,7 +2,7 @@
 
 use super::{
     ActionPlan, ConfigChange, Expect, FoundResource, Intent, NodeName, PlanDraft, Refusal, RemarkLevel, ResourceId,
-    Undo, root_id,
+    Undo, refuse_guest_connection, root_id,
 };
 use crate::model::{Fix, Item, NodeState, Restriction, RestrictionOrigin, fix, own};
 use crate::situation::operands::{ActionTarget, Switch};
@@ -39,6 +39,7 @@ pub(super) fn plan(mut draft: PlanDraft<'_>, targets: &[ActionTarget], on: Switc
             ActionTarget::Resource(id) | ActionTarget::ResourceOn(id, _) => {
                 let root = root_id(&draft.find(id)?);
                 let found = draft.find(&root)?;
+                refuse_guest_connection(&mut draft, &root);
                 if !enable {
                     refuse_if_inherited(&mut draft, &found);
                 }
@@ -119,6 +120,7 @@ pub(super) fn manage(mut draft: PlanDraft<'_>, resource: &ResourceId, on: Switch
         draft.note(format!("{resource} is part of {root}: applies to all of {root}"));
     }
     draft.require_dc();
+    refuse_guest_connection(&mut draft, &root);
     let enable = on == Switch::On;
     draft.name = root.to_string();
     draft.about.push(root.clone());

@@ -103,6 +103,14 @@ fn require_usable(draft: &mut PlanDraft<'_>, node: &NodeName) -> bool {
     !draft.refuse_for(draft.situation.cluster.node_obstacle(node))
 }
 
+/// Pacemaker creates the connection to a guest node by itself, and places it with the guest's machine. The configuration cannot name it.
+fn refuse_guest_connection(draft: &mut PlanDraft<'_>, id: &ResourceId) {
+    if let Some(machine) = draft.situation.status().and_then(|status| status.creator_of(id)) {
+        let message = format!("{id} is the connection to a guest node, and runs where {machine} does");
+        draft.refuse(message, Fix::advice(format!("name {machine} instead")));
+    }
+}
+
 /// The id of the whole group or clone that contains the resource.
 fn root_id(found: &FoundResource<'_>) -> ResourceId {
     found.root.id().clone()

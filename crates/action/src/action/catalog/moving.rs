@@ -6,21 +6,13 @@ use super::super::lease::Lease;
 use super::{
     ActionPlan, ActionStep, ConfigChange, Departure, Expect, FoundResource, Guard, Intent, NodeName, PlanDraft,
     PreviewRequest, PreviewStep, Refusal, RemarkLevel, ResourceId, Situation, Text, Undo, check_drbd_quorum, could_run,
-    existing_constraints, kind, require_usable, root_id,
+    existing_constraints, kind, refuse_guest_connection, require_usable, root_id,
 };
 use crate::forecast::preview::drbd_risks::{chosen_copy_remark, copies_in_use};
 use crate::forecast::settle::withheld_scores;
 use crate::model::{Fix, Location, NodeState, Remedy, Restriction, Role, StartObstacle, fix, own};
 use crate::situation::command::native;
 use crate::situation::remark::{RemarkKind, RemarkMessage};
-
-/// Pacemaker creates the connection to a guest node by itself, and places it with the guest's machine.
-fn refuse_guest_connection(draft: &mut PlanDraft<'_>, id: &ResourceId) {
-    if let Some(machine) = draft.situation.status().and_then(|status| status.creator_of(id)) {
-        let message = format!("{id} is the connection to a guest node, and runs where {machine} does");
-        draft.refuse(message, Fix::advice(format!("name {machine} instead")));
-    }
-}
 
 /// Moves a resource or group to `to`; of a promotable clone, the promoted role.
 pub(super) fn plan(

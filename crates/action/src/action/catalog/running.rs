@@ -4,7 +4,7 @@ use super::super::expect::{ExpectResult, is_disabled, is_promotion_disabled, is_
 use super::super::journal::TemporaryChange;
 use super::{
     ActionPlan, ActionStep, ConfigChange, Expect, FoundResource, Guard, Intent, PlanDraft, PreviewRequest, Refusal,
-    RemarkLevel, ResourceId, Text, Undo, root_id,
+    RemarkLevel, ResourceId, Text, Undo, refuse_guest_connection, root_id,
 };
 use crate::model::{Fix, Item as Resource, Restriction, Role, TEMPORARY_STOP, fix, own};
 use crate::situation::change::PreviewStep;
@@ -27,6 +27,7 @@ fn prepare(draft: &mut PlanDraft<'_>, resource: &ResourceId) -> Result<(Resource
     draft.about.push(id.clone());
     draft.keys = situation.keys(&[&id]);
     draft.require_working_cluster();
+    refuse_guest_connection(draft, &id);
     let part = id != root_id(&found);
     let found = if part { found } else { draft.find(&id)? };
     draft.require_managed(&found, &id);
