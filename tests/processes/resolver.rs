@@ -17,8 +17,8 @@ use super::scripts::Home;
 
 const AGENT: &str = r#"class="ocf" provider="pacemaker" type="Dummy""#;
 
-/// A `#default` in a clone's meta attributes hides the value of its group from the members. Pacemaker still passes that value on.
-const KNOWN_DEFECT: u64 = 366_598_599;
+/// Here a clone has `#default`, and a member still inherits the value of its group.
+const RESET_IN_CLONE: u64 = 366_598_599;
 
 /// The ids of the sets and pairs that have a name.
 #[derive(Default)]
@@ -197,7 +197,7 @@ fn resolver_agrees_with_pacemaker() {
         return;
     }
     let home = Home::new("resolver");
-    for seed in seeds(hatui_test_harness::case_count(3, 12).into()).filter(|seed| *seed != KNOWN_DEFECT) {
+    for seed in seeds(hatui_test_harness::case_count(3, 12).into()).chain([RESET_IN_CLONE]) {
         compare(seed, &home.0);
     }
 }

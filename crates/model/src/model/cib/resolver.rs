@@ -6,11 +6,12 @@
 //! 2. The sets of one element go by their scores. Those of its template count as written before its own.
 //! 3. Of sets with the same score, the last one wins. `cib-bootstrap-options` wins with any score.
 //! 4. Within a set, the first pair wins.
+//! 5. A meta attribute that `#default` has left without a value gets that of the parent.
 //!
 //! A [`Resolution`] lists the settings that a rule decides about; `rule.rs` selects among them for a node and a time.
 
 use core::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::{CibElement, CibValue, RuleInputs};
 use crate::model::{Score, option_names};
@@ -91,6 +92,15 @@ impl<'c> CibSetting<'c> {
         self.value.exact()
     }
 
+    fn is_reset(self) -> bool {
+        self.text().is_some_and(|text| text.eq_ignore_ascii_case("#default"))
+    }
+
+    /// The same setting, as a member of its resource sees it.
+    fn inherited(self) -> Self {
+        Self { origin: self.origin.max(SettingOrigin::Parent), ..self }
+    }
+
     /// Whether it is written in its owner, and not reached through an `id-ref`.
     pub fn is_in_owner(self) -> bool {
         self.pair.parent().and_then(CibElement::parent).is_some_and(|holder| holder.position == self.owner.position)
@@ -107,7 +117,7 @@ impl<'c> Resolution<'c> {
 
     /// Adds the next weaker setting.
     fn add(&mut self, setting: CibSetting<'c>, kind: SetKind) {
-        if setting.text().is_some_and(|text| text.eq_ignore_ascii_case("#default")) {
+        if setting.is_reset() {
             // This value deletes the stronger ones. Pacemaker collects the meta attributes of the parents apart from the others.
             let is_apart = kind == SetKind::Meta && setting.origin == SettingOrigin::Parent;
             let deleted_from = if is_apart { SettingOrigin::Parent } else { SettingOrigin::Own };
@@ -147,8 +157,19 @@ impl<'c> CibElement<'c> {
     /// The settings of one name.
     pub fn resolve(self, kind: SetKind, name: &str) -> Resolution<'c> {
         let mut resolution = Resolution::default();
+        let mut has_reset = false;
         for setting in self.settings(kind).filter(|setting| setting.name == name) {
+            has_reset |= setting.is_reset();
             resolution.add(setting, kind);
+        }
+        if has_reset
+            && kind == SetKind::Meta
+            && resolution.unconditional.is_none()
+            && let Some(parent) = self.outwards().nth(1)
+        {
+            let outer = parent.resolve(kind, name);
+            resolution.conditional.extend(outer.conditional.into_iter().map(CibSetting::inherited));
+            resolution.unconditional = outer.unconditional.map(CibSetting::inherited);
         }
         resolution
     }
@@ -156,8 +177,13 @@ impl<'c> CibElement<'c> {
     /// The settings of all names.
     pub fn resolve_all(self, kind: SetKind) -> BTreeMap<&'c str, Resolution<'c>> {
         let mut all: BTreeMap<_, Resolution<'c>> = BTreeMap::new();
+        let mut reset = BTreeSet::new();
         for setting in self.settings(kind) {
+            reset.extend(setting.is_reset().then_some(setting.name));
             all.entry(setting.name).or_default().add(setting, kind);
+        }
+        for name in reset {
+            all.insert(name, self.resolve(kind, name));
         }
         all
     }
