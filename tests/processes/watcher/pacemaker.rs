@@ -368,7 +368,9 @@ fn change_burst_causes_few_queries_and_last_state_is_sent() {
     watcher.send("budget 40 0 1 1");
     watcher.nth("document", 1);
     node.pass(200);
-    until("the first document of the daemon", || node.calls("brought") == 1);
+    until("the query after the daemon's first document", || node.calls(STATUS) >= 2);
+    // If the clock jumped during a query, the watcher would rest for as long.
+    node.pass(1);
     node.pass(500);
 
     let before = node.calls(STATUS);
