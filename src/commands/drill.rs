@@ -174,7 +174,7 @@ impl DrillCall<'_> {
         session.preview_drill(&faults(self.args));
         let mut progress = self.context.progress_lines();
         progress.status("checking the cluster…");
-        while self.session.inner.drill().is_some_and(|drill| !drill.is_ready() && drill.course.outcome.is_none()) {
+        while self.session.inner.drill().is_some_and(|drill| !drill.is_previewed()) {
             if self.session.step().await != StepResult::Handled {
                 return Err(UserError::usage("not started: interrupted", ""));
             }
@@ -260,6 +260,7 @@ impl DrillCall<'_> {
         let mut progress = self.context.progress_lines();
         progress.print("");
         let (mut shown_results, mut shown_surprises, mut shown_fault, mut has_shown_power) = (0, 0, None, false);
+        let mut shown_failures = self.session.inner.drill().map_or(0, |drill| drill.evidence.failures.len());
         while self.session.inner.is_drilling() {
             match self.session.step_in_run().await {
                 StepResult::Handled => {}
@@ -284,6 +285,10 @@ impl DrillCall<'_> {
             let surprises = running.map_or(&[][..], |own| &own.fault.guard.surprises);
             for seen in surprises.iter().skip(core::mem::replace(&mut shown_surprises, surprises.len())) {
                 progress.print(&format!("  UNEXPECTED: {}", seen.surprise.cause));
+            }
+            let failures = &drill.evidence.failures;
+            for failure in failures.iter().skip(core::mem::replace(&mut shown_failures, failures.len())) {
+                progress.print(&format!("  {failure}"));
             }
             let waited = format_seconds(self.session.inner.now().since(drill.course.since).as_secs());
             progress.status(&if drill.course.missing.is_empty() {

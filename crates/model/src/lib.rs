@@ -18,8 +18,9 @@
 //!   publishes, how its instance is asked and what it needs after a crash. DRBD has its own states and rules, because only it reports
 //!   connections, resyncs and generations. A change of a database is safe only if its profile lists it (`model/copies/changes.rs`).
 //! - **Votes are counted as each survivor counts them** (`model/votes.rs`), because each node has its own connection to the quorum device.
-//! - **Whose machine a device switches is decided in `observe/setup/plugs.rs`.** No test of hatui ends in a fencing through an unverified
-//!   device.
+//! - **A fence device has one state for each node** (`model/fencing/evidence.rs`): verified, refuted, or not verified. No test of hatui
+//!   ends in a fencing through a device that is not verified, and no fix starts or uses a refuted one. What hatui knows of a platform is a
+//!   row of `model/fencing/platforms.rs`.
 //! - **Evidence comes before rules.** Where no rule explains something, hatui quotes the cluster's logs and checkers
 //!   (`model/findings/errors.rs`). An operation is quoted by what its own run wrote, less what a good run writes
 //!   (`model/pacemaker/quotations.rs`).

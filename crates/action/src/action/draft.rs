@@ -83,6 +83,7 @@ impl<'a> PlanDraft<'a> {
     }
 
     pub(super) fn remark(&mut self, level: RemarkLevel, message: impl Into<RemarkMessage>, fix: impl Into<Fix>) {
+        let fix = self.situation.cluster.safe_for_fencing(fix.into());
         self.remarks.push(Remark::new(level, message).help(fix));
     }
 

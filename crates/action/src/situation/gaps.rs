@@ -10,7 +10,7 @@ use crate::model::values::phrases::NOT_CHECKED;
 use crate::model::votes::QdeviceFault;
 use crate::model::{
     ConnectionState, DiskState, Failovers, Failure, Feed, Fix, HANDLER_PREFIX, LinkState, NodeConnection, NodeName,
-    NodeState, PacemakerStatus, ReplicaSet, ResourceId, Rule, Takeover, Text, fix, shell, states,
+    NodeState, ObstacleKind, PacemakerStatus, ReplicaSet, ResourceId, Rule, Takeover, Text, fix, shell, states,
 };
 use crate::situation::{Situation, progress_suffix};
 
@@ -129,6 +129,11 @@ impl ClusterGap {
     pub(crate) fn is_due_to_standby(&self, node: &NodeName, situation: Situation<'_>) -> bool {
         situation.state(node) == Some(NodeState::Standby)
             && (self.kind == GapKind::Failover || (self.kind == GapKind::Node && self.nodes.contains(node)))
+    }
+
+    /// Whether a service would not fail over because its node cannot be fenced.
+    pub(crate) fn is_of_fencing(&self) -> bool {
+        self.kind == GapKind::Failover && self.occasion.as_deref() == Some(ObstacleKind::Fencing.word())
     }
 
     /// Whether it shows that this node has not fully taken its place.

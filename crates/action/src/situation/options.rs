@@ -8,7 +8,8 @@ use crate::observe::read_milliseconds;
 impl Situation<'_> {
     /// The timeout for fencing: the cluster's own, at least a minute.
     pub(crate) fn fencing_limit(&self) -> Duration {
-        Self::fencing_limit_of(self.cluster.option("stonith-timeout").map(|value| &**value))
+        let of_devices = self.cluster.readiness().longest_fencing().unwrap_or_default().min(MAX_FENCING_TIMEOUT);
+        Self::fencing_limit_of(self.cluster.option("stonith-timeout").map(|value| &**value)).max(of_devices)
     }
 
     /// The timeout for fencing, by the value of `stonith-timeout`.

@@ -179,6 +179,7 @@ pub fn put_preview(session: &Session, page: &mut PageBuilder) {
         page.item(7, Line::of(Tone::Accent, forecast_text(plan)));
     }
     put_omitted(drill, "Left out:", page);
+    put_failed_calls(drill, page);
     if let Some(refusal) = drill.refusal() {
         page.blank();
         page.put(Line::of(Tone::Bad, format!("refused: {}", refusal.cause)));
@@ -223,6 +224,12 @@ pub fn put_preview(session: &Session, page: &mut PageBuilder) {
     put_replication_warning(session, plans, page);
     if let Ok(Some(text)) = logins::of_faults(plans, session.situation()) {
         page.hanging(Line::of(Tone::Warn, "▲ "), Line::plain(text));
+    }
+}
+
+pub fn put_failed_calls(drill: &Drill, page: &mut PageBuilder) {
+    for failure in &drill.evidence.failures {
+        page.hanging(Line::of(Tone::Warn, "▲ "), Line::plain(failure));
     }
 }
 

@@ -228,6 +228,12 @@ impl Cluster {
     pub fn render(&self, fix: &Fix) -> String {
         fix.render(self.audience.reader)
     }
+
+    /// The fix, or what must come before it, because it would start an old copy or rely on a refuted fence device.
+    #[doc(hidden)]
+    pub fn safe_fix(&self, fix: Fix) -> Fix {
+        self.safe_for_fencing(self.safe_for_copies(fix))
+    }
 }
 
 impl Display for Fix {

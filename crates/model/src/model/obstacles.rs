@@ -96,7 +96,7 @@ impl StartObstacle {
             Self::StopAll => (Rule::StopAllResources, Topic::Cluster),
             Self::NoQuorum => (Rule::NoQuorum, Topic::Cluster),
             Self::Node { node, state } if state.is_gone() && !state.is_unclean() => (Rule::NodeOffline, node.into()),
-            _ => return cluster.safe_for_copies(self.fix()),
+            _ => return cluster.safe_fix(self.fix()),
         };
         let of_finding =
             cluster.problems().iter().find(|problem| problem.is(rule, &subject)).and_then(|one| one.steps.first());

@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use super::copies::CopyLoss;
 use super::equipment::Inspection;
+use super::fencing::evidence::DeviceTarget;
 use super::values::phrases::NOT_CHECKED;
 use super::{FenceSetup, Fix, Item, NodeName, PlacementRules, ResourceId, Text, states};
 use crate::model::claim::{Claim, ClaimCondition, ClaimKind, ClaimStanding, ClaimWord};
@@ -54,6 +55,8 @@ impl UnusableTool {
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Configuration {
     pub(crate) fencing: FenceSetup,
+    /// The devices that can cut the power of each node.
+    pub(crate) fence_targets: BTreeMap<NodeName, Vec<DeviceTarget>>,
     pub(crate) rules: PlacementRules,
     pub(crate) timeouts: ConfiguredTimes,
 }
@@ -281,6 +284,11 @@ impl Readiness {
 
     pub(in crate::model) fn timeouts(&self) -> Option<&ConfiguredTimes> {
         self.configuration.as_deref().map(|configuration| &configuration.timeouts)
+    }
+
+    /// The longest time that a device may take for a fencing.
+    pub fn longest_fencing(&self) -> Option<Duration> {
+        self.timeouts()?.fencings.values().copied().max()
     }
 
     pub fn rules(&self) -> Option<&PlacementRules> {

@@ -4,8 +4,9 @@ use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::dependencies;
-use super::fence_setup::fence_setup;
+use super::fence_setup::{fence_setup, targets};
 use super::location_index::location_index;
+use super::setup::plugs::DeviceReader;
 use crate::model::cib::{CibDocument, CibElement, SetKind};
 use crate::model::listing::condition;
 use crate::model::{
@@ -15,7 +16,13 @@ use crate::model::{
 
 pub fn configuration_of(document: &CibDocument) -> Configuration {
     let cib = document.configuration();
-    Configuration { fencing: fence_setup(cib), rules: placement_rules(cib), timeouts: timeouts(cib) }
+    let fencing = fence_setup(cib);
+    let reader = DeviceReader::new(cib, &fencing);
+    let mut fence_targets = BTreeMap::new();
+    for node in targets(cib).into_iter().map(NodeName::new) {
+        fence_targets.insert(node.clone(), reader.targets(&node));
+    }
+    Configuration { fencing, fence_targets, rules: placement_rules(cib), timeouts: timeouts(cib) }
 }
 
 fn timeouts(cib: CibElement<'_>) -> ConfiguredTimes {

@@ -63,7 +63,7 @@ fn levels(cib: CibElement<'_>) -> Vec<FenceLevel> {
 }
 
 /// The nodes that a level can select. A Remote node has an entry of its own only once it has an attribute.
-fn targets(cib: CibElement<'_>) -> BTreeSet<&str> {
+pub(super) fn targets(cib: CibElement<'_>) -> BTreeSet<&str> {
     let connections =
         cib.resources().filter(|resource| resource.provider() == "pacemaker" && resource.agent() == "remote");
     cib.in_section("nodes", "node").map(|node| node.get("uname")).chain(connections.map(CibElement::id)).collect()

@@ -6,6 +6,7 @@
 mod corosync_conf;
 mod drbd_file;
 mod inspection;
+mod limits;
 mod placement;
 pub mod plugs;
 
@@ -64,11 +65,13 @@ fn configuration_problems(document: &CibDocument, facts: &HostFacts) -> Vec<Prob
 pub fn configured_setup<'a>(cib: CibElement<'_>, fencing: &'a FenceSetup, facts: &HostFacts) -> ClusterSetup<'a> {
     let agents = with_agent(cib, "drbd");
     let outlets = outlets(cib, fencing);
+    let devices = plugs::DeviceReader::new(cib, fencing);
     let nodes = members(cib).map(|name| NodeSetup {
         has_drbd: !agents.is_empty(),
         faults: facts.without_sbd.contains(&name).then_some(NodeFault::NoSbd).into_iter().collect(),
         shares_fence_address_with: sharing_outlet(&outlets, &name),
-        wrong_plug: plugs::wrong_plug(cib, fencing, &name, &std::collections::BTreeMap::new()),
+        wrong_plug: devices.wrong_plug(&name, &std::collections::BTreeMap::new()),
+        devices: devices.targets(&name),
         ..NodeSetup::named(name)
     });
     let chains = ChainReader::new(cib, facts).chains();

@@ -30,6 +30,7 @@ use crate::action::{Downtime, Stopwatch};
 use crate::model::NodeName;
 use crate::model::claim::{Claim, ClaimCondition, ClaimKind, ClaimStanding};
 use crate::sequence::drill::engine::{self, DrillCourse};
+use crate::sequence::drill::evidence::EvidenceKeeper;
 use crate::sequence::drill::records::VolumeRecords;
 use crate::sequence::guard::RunGuard;
 use crate::situation::{FenceAction, Situation};
@@ -94,6 +95,7 @@ pub struct FailoverTest {
     course: DrillCourse<RunningTest>,
     /// Turns the target of the last power cut on again, if the cluster does not.
     power_on: Option<Box<Step>>,
+    evidence: EvidenceKeeper,
     records: VolumeRecords,
     clients: Vec<Client>,
     passed: Vec<PassedTest>,
@@ -129,6 +131,7 @@ impl FailoverTest {
             facts,
             course,
             power_on: None,
+            evidence: EvidenceKeeper::default(),
             records: VolumeRecords::default(),
             passed: Vec::new(),
             lent_volume: Lent::default(),
@@ -258,7 +261,7 @@ impl FailoverTest {
         let node = NodeName::new(&self.spec.nodes[target].name);
         let is_cut = matches!(test, TestCase::Links | TestCase::Card);
         for victim in self.course.nodes.iter().filter(|own| is_cut || (test.restarts() && **own == node)) {
-            crate::observe::setup::plugs::require_verified(situation.cluster, victim)?;
+            situation.cluster.require_verified(victim)?;
         }
         Ok(match test {
             TestCase::Move => {

@@ -1,8 +1,9 @@
-//! The platforms whose machines the wizards can fence. A platform is only a row: its agent runs as any other.
+//! The platform of a machine, and the machines that a fence agent lists.
 
 use super::Machine;
 use crate::model::Text;
 use crate::model::fencing::identity::is_same_uuid;
+pub use crate::model::fencing::platforms::{PLATFORMS, Platform, PlugKind};
 
 /// The variable that a cluster file names for a password that was typed. hatui keeps that password only in its memory.
 pub const TYPED_PASSWORD: &str = "HATUI_FENCE_PASSWORD";
@@ -10,104 +11,11 @@ pub const TYPED_PASSWORD: &str = "HATUI_FENCE_PASSWORD";
 /// The most machines of a list that are kept.
 const MOST_MACHINES: usize = 5000;
 
-#[derive(Debug, PartialEq, Eq)]
-pub struct Platform {
-    pub title: &'static str,
-    /// It fits into two lines of 76 columns.
-    pub explanation: &'static str,
-    pub agent: &'static str,
-    /// The parameters that it begins with, as `NAME=VALUE`. Under Pacemaker, an agent has no timeouts unless they say so.
-    pub defaults: &'static str,
-    pub plug: PlugKind,
-    pub uses_https: bool,
-    /// What a node on it has in the vendors of its firmware, or at the start of a hardware address.
-    signs: &'static [&'static str],
-}
-
-/// How an agent finds the machine of a node.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum PlugKind {
-    /// Each node has a board with an address of its own.
-    Board,
-    /// One address serves all machines. By default, the agent gets the name of the node.
-    Name,
-    /// The same with a number, which has no default.
-    Number,
-}
-
-pub static PLATFORMS: [Platform; 6] = [
-    Platform {
-        title: "IPMI",
-        explanation: "Each node is a server with a management board (BMC) that speaks IPMI, such as iLO or iDRAC.",
-        agent: "fence_ipmilan",
-        defaults: "lanplus=1 username=admin",
-        plug: PlugKind::Board,
-        uses_https: false,
-        signs: &[],
-    },
-    Platform {
-        title: "Redfish",
-        explanation: "Each node is a server with a management board (BMC) that speaks Redfish over HTTPS.",
-        agent: "fence_redfish",
-        defaults: "username=admin",
-        plug: PlugKind::Board,
-        uses_https: true,
-        signs: &[],
-    },
-    Platform {
-        title: "Proxmox VE",
-        explanation: "The nodes are machines of Proxmox VE. The user needs its realm, as in root@pam.",
-        agent: "fence_pve",
-        defaults: "pve_node_auto=1 vmtype=qemu username=root@pam",
-        plug: PlugKind::Number,
-        uses_https: true,
-        signs: &["proxmox", "bc:24:11:"],
-    },
-    Platform {
-        title: "VMware",
-        explanation: "The nodes are machines under vCenter. Each needs a name that no other machine there has.",
-        agent: "fence_vmware_rest",
-        defaults: "ssl=1 username=administrator@vsphere.local",
-        plug: PlugKind::Name,
-        uses_https: true,
-        signs: &["vmware"],
-    },
-    Platform {
-        title: "VirtualBox",
-        explanation: "The nodes log in to the host by ssh, as the user who owns the machines. On a Mac, set host_os=macos in the options.",
-        agent: "fence_vbox",
-        defaults: "host_os=linux disable_timeout=0 login_timeout=60 shell_timeout=60",
-        plug: PlugKind::Name,
-        uses_https: false,
-        signs: &["innotek"],
-    },
-    Platform {
-        title: "libvirt login",
-        explanation: "The nodes log in to their libvirt host by ssh, with a password. That login can do more than turn machines off.",
-        agent: "fence_virsh",
-        defaults: "username=root disable_timeout=0 login_timeout=60 shell_timeout=60",
-        plug: PlugKind::Name,
-        uses_https: false,
-        signs: &["qemu"],
-    },
-];
-
-impl Platform {
-    /// The one for servers that show no other.
-    pub fn ipmi() -> &'static Self {
-        &PLATFORMS[0]
-    }
-
-    pub fn of_agent(agent: &str) -> Option<&'static Self> {
-        PLATFORMS.iter().find(|platform| platform.agent == agent)
-    }
-
-    pub fn of_machine(machine: &Machine) -> &'static Self {
-        let vendors = machine.details.vendors.to_ascii_lowercase();
-        let has =
-            |sign: &&str| vendors.contains(sign) || machine.addresses.iter().any(|card| card.mac.starts_with(sign));
-        PLATFORMS.iter().find(|platform| platform.signs.iter().any(has)).unwrap_or(Self::ipmi())
-    }
+/// The platform that the firmware or the network card of a machine shows.
+pub fn platform_of_machine(machine: &Machine) -> &'static Platform {
+    let vendors = machine.details.vendors.to_ascii_lowercase();
+    let has = |sign: &&str| vendors.contains(sign) || machine.addresses.iter().any(|card| card.mac.starts_with(sign));
+    PLATFORMS.iter().find(|platform| platform.signs.iter().any(has)).unwrap_or(Platform::ipmi())
 }
 
 /// A machine in the list of a fence agent.
@@ -159,7 +67,7 @@ mod tests {
         ] {
             let mut machine = Machine::default();
             machine.details.vendors = vendors.to_owned();
-            assert_eq!(Platform::of_machine(&machine).title, title);
+            assert_eq!(platform_of_machine(&machine).title, title);
         }
     }
 

@@ -8,7 +8,7 @@ use super::{AfterRead, ClusterPicture, PartState, Wizard, WizardPage};
 use crate::provision::completion::Part;
 use crate::provision::draft::{Draft, ServiceDraft};
 use crate::provision::plan::complete::{Outline, PlannedChange};
-use crate::provision::platforms::Platform;
+use crate::provision::platforms::{Platform, platform_of_machine};
 use crate::provision::{ApplyOutcome, MachineId};
 
 /// What the wizard knows of a completion.
@@ -32,7 +32,7 @@ impl Wizard {
         }
         if outline.needs_devices && found.spec.hosts().is_empty() {
             draft.fencing = Some(default_fencing(
-                found.facts.machine(MachineId::Node(0)).map_or(Platform::ipmi(), Platform::of_machine),
+                found.facts.machine(MachineId::Node(0)).map_or(Platform::ipmi(), platform_of_machine),
             ));
         }
         let mut wizard = Self {

@@ -7,7 +7,7 @@ use crate::app::form::FieldChoice;
 use crate::provision::FencingDraft;
 use crate::provision::completion::LOCAL_LIBVIRT;
 use crate::provision::draft::Draft;
-use crate::provision::platforms::{ListedMachine, PLATFORMS, Platform, PlugKind, TYPED_PASSWORD};
+use crate::provision::platforms::{ListedMachine, PLATFORMS, Platform, PlugKind, TYPED_PASSWORD, platform_of_machine};
 use crate::provision::spec::Spec;
 
 /// The values of [`Field::FenceWay`] beside the platforms.
@@ -147,7 +147,7 @@ impl Wizard {
     pub(super) fn suggest_fence_way(&mut self) {
         let is_open = !self.answered.contains(&WizardPage::Fencing)
             && self.fencing_fields().iter().all(|field| !self.typed.contains(field));
-        if let Some(platform) = self.machine(0).map(Platform::of_machine).filter(|_| is_open)
+        if let Some(platform) = self.machine(0).map(platform_of_machine).filter(|_| is_open)
             && platform.title != self.fence_way()
         {
             self.set_fence_way(platform.title);

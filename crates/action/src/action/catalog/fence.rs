@@ -10,7 +10,6 @@ use super::{
 use crate::forecast::whatif::{self, Outlook};
 use crate::model::FenceObstacle;
 use crate::model::{FactKey, Feed, FenceStatus, Fenceability, Fix, Freshness, NodeState, Remedy, fix, own};
-use crate::observe::setup::plugs::unverified_devices;
 use crate::situation::change::PreviewStep;
 use crate::situation::command::native;
 use crate::situation::operands::FenceAction;
@@ -46,8 +45,9 @@ pub(super) fn plan(mut draft: PlanDraft<'_>, node: &NodeName, action: FenceActio
         );
     }
     check_devices(&mut draft, node);
-    for device in unverified_devices(situation.cluster, node).unwrap_or_default() {
-        draft.remark(RemarkLevel::Warn, device.description(), device.fix());
+    for device in situation.cluster.unverified_devices(node).unwrap_or_default() {
+        let level = if device.state.is_refuted() { RemarkLevel::Raise } else { RemarkLevel::Warn };
+        draft.remark(level, device.description(), device.fix());
     }
     // The status can show a node as online for a while after it was powered off.
     if action == FenceAction::On && state.is_up() && situation.cluster.standing_fencing(node).is_none() {
@@ -175,11 +175,12 @@ fn check_devices(draft: &mut PlanDraft<'_>, node: &NodeName) {
     } else if fenceability == Fenceability::Impossible(FenceObstacle::LastFailed) {
         draft.warn(format!("the last fencing of {node} failed"));
     } else if let Some(obstacle) = fenceability.device_obstacle() {
-        draft.remark(
-            RemarkLevel::Raise,
-            format!("fencing would fail: {}", obstacle.description(node)),
-            obstacle.fix(node),
-        );
+        let (message, fix) = (obstacle.description(node), obstacle.fix(node));
+        if matches!(obstacle, FenceObstacle::Refuted(device) if !device.target.is_disabled) {
+            draft.remark(RemarkLevel::Raise, message, Fix::advice(format!("turn {node} off by hand instead")));
+        } else {
+            draft.remark(RemarkLevel::Raise, format!("fencing would fail: {message}"), fix);
+        }
     } else if !is_possible
         && !devices.iter().any(|device| device.failed != Some(true) && device.on.iter().any(|on| on != node))
     {

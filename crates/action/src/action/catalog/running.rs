@@ -91,6 +91,9 @@ pub(super) fn start(mut draft: PlanDraft<'_>, resource: &ResourceId) -> Result<A
     for obstacle in cluster.obstacles_everywhere(found.root) {
         draft.remark(level, obstacle.description(), obstacle.fix_in(cluster));
     }
+    for device in cluster.refuted_devices().iter().filter(|device| device.target.id == id) {
+        draft.remark(RemarkLevel::Raise, device.description(), device.fix());
+    }
     let enabled = Expect::ToldToStop(id.clone(), false);
     let runs = Expect::Runs(id.clone());
     let role = draft.value_against(&id, Restriction::Stopped);

@@ -10,10 +10,10 @@ use super::timing::paused_volumes;
 use super::{AnswerReason, Outlook, Question, ResourceOutcome, ServiceOutcome, Votes, data, takeover};
 use crate::model::claim::ClaimCondition::{Fencing, Quorum};
 use crate::model::claim::{ClaimEvidence, ClaimStanding};
+use crate::model::fencing::evidence::DeviceState;
 use crate::model::{
     Change, Fenceability, Fix, Item, NodeName, Placement, Primitive, Remedy, ResourceId, Simulation, Skeleton,
 };
-use crate::observe::setup::plugs::unverified_devices;
 use crate::situation::Situation;
 use crate::situation::operands::list;
 
@@ -71,8 +71,8 @@ pub(super) fn without_scheduler(question: &Question, votes: &Votes, situation: S
             let pause = format!("writes to {name} pause until the fencing of {} has ended", list(lost));
             grounds.reasons.push(AnswerReason::new(Outlook::Fine, pause));
         }
-        for device in lost.iter().filter_map(|node| unverified_devices(situation.cluster, node)).flatten() {
-            grounds.reasons.push(AnswerReason::new(Outlook::Fine, device.description()));
+        for node in lost.iter().filter(|node| situation.cluster.fenceability(node, lost) != Fenceability::Disabled) {
+            grounds.reasons.extend(of_devices(node, situation));
         }
     }
     grounds.evidence.push(fencing_evidence(question, situation));
@@ -90,6 +90,29 @@ pub(super) fn without_scheduler(question: &Question, votes: &Votes, situation: S
         }
     }
     grounds
+}
+
+/// What the devices of a node were not seen to do, and what their platform cannot do. A refuted device that Pacemaker would rely on is
+/// an obstacle as well.
+fn of_devices(node: &NodeName, situation: Situation<'_>) -> Vec<AnswerReason> {
+    let mut reasons: Vec<AnswerReason> = Vec::new();
+    for device in situation.cluster.device_states(node).unwrap_or_default() {
+        match device.state {
+            DeviceState::Refuted(_) => reasons.push(AnswerReason::new(Outlook::Degraded, device.description())),
+            DeviceState::NotVerified if !device.target.is_disabled => {
+                reasons.push(AnswerReason::new(Outlook::Fine, device.description()));
+            }
+            DeviceState::NotVerified | DeviceState::Verified => {}
+        }
+        for limit in &device.target.limits {
+            let way_out = limit.way_out(&device.target.id, node);
+            let reason = AnswerReason::new(Outlook::Fine, limit.description(node)).with_fix(Some(&way_out), situation);
+            if !reasons.contains(&reason) {
+                reasons.push(reason);
+            }
+        }
+    }
+    reasons
 }
 
 /// An obstacle to the fencing counts only for the services that wait for it.

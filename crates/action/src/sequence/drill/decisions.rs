@@ -12,7 +12,7 @@ use super::{DrillFault, FaultResult, repairs, serving_node};
 use crate::action::Stopwatch;
 use crate::model::{Item, NodeName, NodeState, shell};
 use crate::sequence::downtimes::{self, FAILBACK_TIME};
-use crate::sequence::guard::{RunBudget, RunGuard};
+use crate::sequence::guard::{ExcessKey, RunBudget, RunGuard};
 use crate::sequence::logins;
 use crate::sequence::mark::{self, MarkProgress};
 use crate::sequence::surprise::Surprise;
@@ -30,7 +30,7 @@ const PATIENCE: Duration = Duration::from_mins(3);
 const CLIENT_PATIENCE: Duration = Duration::from_mins(1);
 
 /// The time before a repair is tried again, and for which a cluster is watched after a surprise.
-const AFTERMATH: Duration = Duration::from_secs(45);
+const AFTERMATH: Duration = verification::RETRY_TIME;
 
 const NO_ANSWER: &str = "the client gets no answer";
 
@@ -47,6 +47,8 @@ impl DrillInProgress<'_> {
         match gap.kind {
             GapKind::Node => gap.nodes.iter().all(|node| situation.state(node) == Some(NodeState::Standby)),
             GapKind::Vote | GapKind::Failure | GapKind::Instance | GapKind::Data => true,
+            // A shutdown needs no fencing, and is the way to end a refutation.
+            GapKind::Failover if gap.is_of_fencing() && self.drill.is_to_end_refutation(situation) => true,
             GapKind::Service | GapKind::Failover | GapKind::Answer => {
                 gap.resource.as_ref().is_some_and(|id| *id != self.client.service)
             }
@@ -106,6 +108,7 @@ impl DrillInProgress<'_> {
             had_answer: self.client.requests.last_result(situation.now) == Some(Ok(())),
             is_noticed: false,
             cause_took: None,
+            cut_at: None,
             fenced_at: None,
             has_restored_power: false,
             verification: Verification::of(&plan, situation.now),
@@ -268,9 +271,14 @@ impl DrillScript for DrillInProgress<'_> {
     }
 
     fn repair(&mut self, situation: Situation<'_>) -> Option<DrillOrder> {
-        let verification = self.drill.course.current.as_mut()?.fault.verification.as_mut();
-        if let Some(switch) = verification.and_then(|verification| verification.question(situation)) {
-            return Some(DrillOrder::AskPower(Box::new(switch)));
+        let fault = &mut self.drill.course.current.as_mut()?.fault;
+        if let Some(verification) = &mut fault.verification {
+            if let Err(why) = verification.watch(&mut self.drill.evidence, situation) {
+                fault.guard.note(ExcessKey::Step, Surprise::new(why), situation.now);
+            }
+            if let Some(switch) = verification.question(situation.now) {
+                return Some(DrillOrder::AskPower(Box::new(switch)));
+            }
         }
         let possible =
             repairs::possible(self.drill.course.current.as_ref()?, &self.drill.survey.as_ref()?.1, situation);

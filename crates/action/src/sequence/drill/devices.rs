@@ -5,10 +5,11 @@ use std::collections::BTreeSet;
 
 use super::survey::PowerSwitch;
 use crate::model::cib::{CibElement, parse_bool};
+use crate::model::fencing::evidence::SwitchOrder;
 use crate::model::pacemaker::agents::{AgentMetadata, AgentQuestion};
 use crate::model::{FenceDevice, NodeName};
 use crate::observe::read_milliseconds;
-use crate::observe::stored::{SwitchOrder, knows_power, switch_command};
+use crate::observe::stored::{knows_power, switch_command};
 use crate::situation::Situation;
 
 /// What a direct call gets beyond the timeout of the agent, for its login and its start.
@@ -105,11 +106,14 @@ pub fn power_switch(node: &NodeName, users: &[NodeName], situation: Situation<'_
     // Of two devices in one level, each leaves the node on.
     let switch_of = |devices: &Vec<DescribedDevice<'_>>| {
         let [own] = devices[..] else { return None };
-        let user = users.iter().find(|user| *user != node && own.device.serves(user))?.clone();
+        // A direct call needs no Pacemaker, so it can verify a device that was disabled for its refutation.
+        let target = situation.cluster.device_state(&own.device.id, node)?.target;
+        let is_usable = !target.is_disabled || target.was_refuted;
+        let user = users.iter().find(|user| *user != node && is_usable && !own.device.banned.contains(user))?.clone();
         let limit = own.switch_limit().unwrap_or_default() + CALL_MARGIN;
         let command = |order| switch_command(own.element, node, order, limit);
         let [check, off, on] = [SwitchOrder::Check, SwitchOrder::Off, SwitchOrder::On].map(command);
-        Some(PowerSwitch { device: own.device.id.clone(), user, check: check?, off: off?, on: on?, limit })
+        Some(PowerSwitch { target, user, check: check?, off: off?, on: on?, limit })
     };
     methods
         .iter()

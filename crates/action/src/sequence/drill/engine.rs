@@ -215,6 +215,11 @@ impl<F> DrillCourse<F> {
         }
     }
 
+    /// Whether a node had this boot id before the running fault.
+    pub(super) fn is_earlier_boot(&self, node: &NodeName, boot_id: &str) -> bool {
+        self.nodes.iter().zip(&self.boot_ids).any(|(own, earlier)| own == node && earlier == boot_id)
+    }
+
     /// The running fault, once the node that it takes down has restarted. `Err`: what is missing.
     fn take_ended(&mut self, boot_ids: Vec<String>) -> Result<Option<EndedFault<F>>, String> {
         let changed = self.nodes.iter().zip(boot_ids.iter().zip(&self.boot_ids)).filter(|(_, (new, old))| new != old);

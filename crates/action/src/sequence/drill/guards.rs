@@ -11,7 +11,6 @@ use crate::model::copies::profiles::Election;
 use crate::model::own_host::{OwnHostLoss, Removal};
 use crate::model::units::span;
 use crate::model::{Item, NodeName};
-use crate::observe::setup::plugs::require_verified;
 use crate::situation::Situation;
 use crate::situation::delays::fence_delay;
 
@@ -31,7 +30,7 @@ pub(super) fn check(plan: &FaultPlan, survey: &DrillSurvey, situation: Situation
     let at_risk =
         survey.machines.keys().filter(|node| plan.has_cut() || **node == plan.target || plan.victims.contains(node));
     for node in at_risk.filter(|_| !matches!(plan.fault, DrillFault::Move | DrillFault::Shutdown)) {
-        require_verified(situation.cluster, node)?;
+        situation.cluster.require_verified(node)?;
     }
     if plan.fault == DrillFault::Power && situation.cluster.may_run_alone(&plan.target) != Some(false) {
         return Err(format!(

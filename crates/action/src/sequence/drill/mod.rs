@@ -7,6 +7,8 @@
 //! - **A fault ends by itself.** Links are cut by `IPsec` policies, because the kernel removes these after a time (`cut.rs`).
 //!   A node that can be left off is in the journal before the fault, and `repairs.rs` brings it back.
 //! - **No fault ends in a fencing through an unverified device.** A shutdown from inside verifies one (`verification.rs`).
+//! - **What a device was seen to do is stored at once** (`evidence.rs`), also by a survey before the confirmation. Only a dry run
+//!   stores nothing.
 //! - **Only measured times are forecast** (`measured.rs`), and a fence device is known by its metadata (`devices.rs`).
 //! - **The client stands outside** (`client.rs`), and knows nothing of Pacemaker. `records.rs` looks for lost writes.
 
@@ -15,6 +17,7 @@ pub mod cut;
 mod decisions;
 pub mod devices;
 pub mod engine;
+pub mod evidence;
 pub mod guards;
 pub mod measured;
 pub mod plan;

@@ -7,7 +7,7 @@ use super::cut::{CutTraffic, corosync_traffic, replication_traffic};
 use super::engine::ExpectedLoss;
 use super::measured::TimeSpan;
 use super::survey::{DrillSurvey, PowerSwitch, node_call};
-use super::{DrillFault, devices, guards, service_item};
+use super::{DrillFault, devices, guards, service_item, verification};
 use crate::action::catalog;
 use crate::action::intent::Intent;
 use crate::action::plan::ActionPlan;
@@ -17,7 +17,7 @@ use crate::forecast::whatif::timing::FailoverTime;
 use crate::forecast::whatif::{Answer, Outlook, Question, ResourceOutcome, Votes};
 use crate::model::claim::{Claim, ClaimCondition, ClaimWord};
 use crate::model::{Item, NodeName, Primitive, ResourceId};
-use crate::observe::setup::plugs::{shows_shutdown, unverified_devices};
+use crate::observe::setup::plugs::shows_shutdown;
 use crate::sequence::surprise::Surprise;
 use crate::situation::delays::token;
 use crate::situation::operands::{FenceAction, list};
@@ -356,7 +356,10 @@ impl<'a> FaultPlanner<'a> {
     fn power_cut(self) -> Result<FaultPlan, String> {
         let (switch, active) = (self.survey.switch.as_ref().map_err(String::clone)?, &self.survey.active);
         let cause = FaultCause::Switch { switch: Box::new(switch.clone()), on: false };
-        let description = format!("cut the power of {active} with {}", switch.device);
+        if switch.target.is_disabled {
+            return Err(format!("{} is disabled", switch.target.id));
+        }
+        let description = format!("cut the power of {active} with {}", switch.target.id);
         let plan = self.harmless(description, format!("Power cut on {active}"), cause);
         self.loss_of_active(FaultPlan { switch: Some(switch.clone()), ..plan })
     }
@@ -373,21 +376,26 @@ impl<'a> FaultPlanner<'a> {
 
     /// `like`: a plan with the effects of the loss of a passive node.
     fn shutdown_of(self, node: &NodeName, switch: PowerSwitch, like: FaultPlan) -> Result<FaultPlan, String> {
-        let (cluster, device) = (self.situation.cluster, switch.device.clone());
-        let unverified = unverified_devices(cluster, node).unwrap_or_default();
-        if let Some(other) = unverified.first().filter(|_| unverified.iter().all(|own| !own.can_follow)) {
-            return Err(format!("a shutdown cannot verify {}; fix: {}", other.id, cluster.render(&other.fix())));
+        let (cluster, device) = (self.situation.cluster, switch.target.id.clone());
+        let mut open = cluster.device_states(node).unwrap_or_default();
+        open.retain(verification::is_open);
+        if let Some(other) = open.first().filter(|_| open.iter().all(|own| !own.target.can_follow)) {
+            return Err(format!("a shutdown cannot verify {}; fix: {}", other.target.id, cluster.render(&other.fix())));
         }
         if !cluster.whole_cib().and_then(|cib| cib.configuration().find(&device)).is_some_and(shows_shutdown) {
             return Err(format!("the outlet of {device} would stay on"));
         }
+        let start = if switch.target.is_disabled { "; hatui then enables that device" } else { "" };
         Ok(FaultPlan {
             description: format!("shut {node} down from inside, while it is passive"),
             caption: format!("{node} shuts down"),
             cause: FaultCause::Command { node: node.clone(), argv: Argv::new("systemctl").args(["poweroff"]) },
             target: node.clone(),
             victims: vec![node.clone()],
-            forecast: format!("{device} must report it as off, and then powers it on; {}", self.staying(&like.stay)),
+            forecast: format!(
+                "{device} must report it as off, and then powers it on{start}; {}",
+                self.staying(&like.stay)
+            ),
             time: None,
             switch: Some(switch),
             ..like

@@ -187,8 +187,9 @@ impl FaultResult {
         let mut clauses: Vec<String> =
             (!restarted.is_empty()).then(|| format!("{} restarted", list(restarted))).into_iter().collect();
         clauses.extend(fault.has_restored_power.then(|| format!("hatui powered {} on", fault.plan.target)));
-        let verified = fault.verification.as_ref().filter(|own| own.missing(situation).is_none());
-        clauses.extend(verified.and(fault.plan.switch.as_ref()).map(|switch| format!("{} is verified", switch.device)));
+        let verified = fault.verification.as_ref().filter(|own| own.is_verified(situation));
+        clauses
+            .extend(verified.and(fault.plan.switch.as_ref()).map(|switch| format!("{} is verified", switch.target.id)));
         let arrived = if fault.plan.fault == DrillFault::Move { "moved to" } else { "recovered on" };
         clauses.push(match (fault.places.as_slice(), down) {
             _ if serving_node(situation, service).is_none() => format!("{service} does not run"),

@@ -5,15 +5,18 @@ use std::collections::VecDeque;
 
 use super::client::ServiceClient;
 use super::decisions::DrillInProgress;
-use super::engine::{self, DrillCourse, DrillOutcome, DrillWait};
+use super::engine::{self, DrillCourse, DrillOutcome, DrillWait, RunningFault};
+use super::evidence::EvidenceKeeper;
 use super::measured::Measurements;
 use super::plan::{FaultCause, FaultPlan};
 use super::survey::{DrillSurvey, PowerSwitch};
 use super::verification::{self, Verification};
 use super::{DrillFault, FaultResult, serving_node};
 use crate::action::Stopwatch;
+use crate::model::fencing::evidence::{DeviceTarget, Refutation, Sighting, SwitchOrder};
 use crate::model::run_mark::RunMark;
 use crate::model::{CibVersion, NodeName, NodeState, ResourceId, fix, own, shell};
+use crate::observe::stored::SwitchAnswer;
 use crate::sequence::follower::{MOST_FAILED_PREVIEWS, OrderEnd};
 use crate::sequence::guard::{ExcessKey, RunGuard, has_been_fenced};
 use crate::sequence::mark::{MarkKeeper, MarkOrder, MarkProgress};
@@ -25,6 +28,9 @@ use crate::wire::Stamp;
 
 /// For this time, the survey of the preview also serves the first fault.
 const SURVEY_LIFE: Duration = Duration::from_secs(20);
+
+/// How long a node may still answer after its device has reported that it is off.
+const OFF_TIME: Duration = Duration::from_secs(30);
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum DrillOrder {
@@ -65,6 +71,8 @@ pub struct WatchedFault {
     pub(super) is_noticed: bool,
     /// How long the order that caused it has taken.
     pub(super) cause_took: Option<Duration>,
+    /// When its device reported that it has cut the power.
+    pub(super) cut_at: Option<Stamp>,
     /// When the fence history first showed the fencing of its target.
     pub(super) fenced_at: Option<Stamp>,
     pub has_restored_power: bool,
@@ -113,6 +121,7 @@ pub struct Drill {
     /// The evidence since the last fault that the cluster is whole.
     pub whole: Option<WholeCluster>,
     pub mark: MarkKeeper,
+    pub evidence: EvidenceKeeper,
     /// The fault that begins once the mark names its nodes.
     pub(super) due: Option<FaultPlan>,
     /// Whether the removal of the mark is over, well or not.
@@ -138,6 +147,7 @@ impl Drill {
             listed: Vec::new(),
             tolerated: GapTolerance::default(),
             mark: MarkKeeper::new(mark),
+            evidence: EvidenceKeeper::default(),
             whole: None,
             due: None,
             has_released: false,
@@ -168,6 +178,11 @@ impl Drill {
         self.preview.is_some() && !self.is_confirmed && self.course.outcome.is_none()
     }
 
+    /// Whether it has a preview or a refusal to show, and has stored what its survey has found.
+    pub fn is_previewed(&self) -> bool {
+        (self.is_ready() || self.course.outcome.is_some()) && !self.evidence.is_pending()
+    }
+
     pub fn is_running(&self) -> bool {
         self.is_confirmed && (self.course.outcome.is_none() || !self.has_released)
     }
@@ -193,14 +208,78 @@ impl Drill {
         self.turns.first().cloned()
     }
 
-    pub fn power_reported(&mut self, is_on: Option<bool>, at: Stamp) {
+    /// Whether it verifies devices, of which one was refuted.
+    pub(super) fn is_to_end_refutation(&self, situation: Situation<'_>) -> bool {
+        let mut devices = self.course.nodes.iter().filter_map(|node| situation.cluster.device_states(node)).flatten();
+        self.remaining == [DrillFault::Shutdown]
+            && devices
+                .any(|device| device.state.is_refuted() || (device.target.was_refuted && device.target.is_disabled))
+    }
+
+    /// Records whether a call of a device has worked.
+    pub fn note_call(&mut self, target: &DeviceTarget, order: SwitchOrder, answer: SwitchAnswer) {
+        match answer {
+            SwitchAnswer::On | SwitchAnswer::Off => self.evidence.record(target, Sighting::Worked(order)),
+            SwitchAnswer::Failed => self.evidence.record(target, Sighting::Failed(order)),
+            SwitchAnswer::AlreadyOn | SwitchAnswer::Unknown => {}
+        }
+    }
+
+    /// Stores a refutation, which ends the drill.
+    pub fn refute(&mut self, target: &DeviceTarget, refutation: Refutation) {
+        let sighting = Sighting::Refuted(refutation);
+        self.evidence.record(target, sighting);
+        let surprise = Surprise::new(target.describe(sighting)).help(target.fix_after_refutation());
+        if self.course.outcome.is_none() {
+            self.course.fail(surprise.cause.clone());
+            self.course.ended_by = Some(DrillWait::Refusal(surprise));
+        }
+    }
+
+    pub fn power_reported(&mut self, target: &DeviceTarget, answer: SwitchAnswer, at: Stamp) {
         self.course.order_ended(at);
+        self.note_call(target, SwitchOrder::Check, answer);
         if let Some(verification) = self.course.current.as_mut().and_then(|own| own.fault.verification.as_mut()) {
-            verification.answered(is_on, at);
+            verification.answered(answer, &mut self.evidence, at);
+        }
+    }
+
+    /// Takes the result of a direct `off` or `on`, before the end of its order.
+    pub fn switched(&mut self, target: &DeviceTarget, order: SwitchOrder, answer: SwitchAnswer, at: Stamp) {
+        self.note_call(target, order, answer);
+        let Some(fault) = self.course.current.as_mut().map(|current| &mut current.fault) else { return };
+        if order == SwitchOrder::Off {
+            fault.cut_at = (answer == SwitchAnswer::Off).then_some(at);
+            return;
+        }
+        fault.has_restored_power |= answer == SwitchAnswer::On;
+        if answer == SwitchAnswer::Failed {
+            let cause = format!("{}, so start its machine by hand", target.describe(Sighting::Failed(order)));
+            fault.guard.note(ExcessKey::FailedDevice(target.id.as_str().into()), Surprise::new(cause), at);
+        }
+        if let Some(verification) = &mut fault.verification {
+            verification.switched(answer, at);
+        }
+    }
+
+    /// Refutes a device whose node still runs with its old boot id, long after the power was cut.
+    fn check_power_cut(&mut self, survey: &DrillSurvey, at: Stamp) {
+        let Some(RunningFault { fault, .. }) = &self.course.current else { return };
+        let Some(switch) =
+            fault.plan.switch.as_ref().filter(|_| fault.cut_at.is_some_and(|cut| at.since(cut) >= OFF_TIME))
+        else {
+            return;
+        };
+        let node = &switch.target.node;
+        if survey.machines.get(node).is_some_and(|machine| self.course.is_earlier_boot(node, &machine.boot_id)) {
+            self.refute(&switch.target.clone(), Refutation::NotReset);
         }
     }
 
     pub fn surveyed(&mut self, survey: Result<DrillSurvey, DrillWait>, at: Stamp) {
+        if let Ok(survey) = &survey {
+            self.check_power_cut(survey, at);
+        }
         let boot_ids = survey.as_ref().map_err(DrillWait::clone).and_then(|survey| self.accept(survey));
         self.course.checked(boot_ids);
         // The repairs of a fault need the last one.
@@ -246,13 +325,7 @@ impl Drill {
             OrderEnd::Refused(why) | OrderEnd::Failed(why) | OrderEnd::Cancelled(why) => {
                 fault.repair_error = Some(why.to_string());
             }
-            OrderEnd::Done(_) => {
-                fault.repair_error = None;
-                fault.has_restored_power |= matches!(fault.repairs.last(), Some((FaultCause::Switch { .. }, _)));
-                if let Some(verification) = fault.verification.as_mut().filter(|_| fault.has_restored_power) {
-                    verification.powered_on();
-                }
-            }
+            OrderEnd::Done(_) => fault.repair_error = None,
         }
     }
 
@@ -284,7 +357,7 @@ impl Drill {
 
     /// Removes the mark, once the drill has its outcome.
     pub fn release_mark(&mut self, situation: Situation<'_>) -> Option<DrillOrder> {
-        if self.course.outcome.is_none() || self.has_released {
+        if self.course.outcome.is_none() || self.has_released || self.evidence.is_pending() {
             return None;
         }
         match self.mark.release(situation) {
@@ -318,6 +391,7 @@ impl Drill {
     /// Follows the running fault, also while an order runs.
     fn watch(&mut self, client: &ServiceClient, situation: Situation<'_>, stopwatch: &Stopwatch) {
         let Some(current) = &mut self.course.current else { return };
+        self.evidence.record_survivals(current.began, situation);
         let gaps = ClusterGaps::of(situation).gaps;
         let (fault, began) = (&mut current.fault, current.began);
         if let Some(node) = serving_node(situation, &client.service).filter(|node| fault.places.last() != Some(node)) {

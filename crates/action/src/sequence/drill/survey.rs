@@ -7,6 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::measured::Measurements;
 use crate::forecast::returns::ReturnAnswer;
 use crate::forecast::whatif::{Matrix, Outlook};
+use crate::model::fencing::evidence::DeviceTarget;
 use crate::model::own_host::{OwnHost, OwnHostLoss, Removal};
 use crate::model::{Cluster, DrbdName, NodeName, ResourceId};
 use crate::wire::Argv;
@@ -27,7 +28,7 @@ pub struct DrillSurvey {
     pub resting: Option<NodeName>,
     pub machines: BTreeMap<NodeName, MachineSurvey>,
     pub answers: Matrix,
-    /// The switch of the resting node, or else of the active one, or why that is not possible.
+    /// The switch of the resting node, or else of the active one, if it has reported that node as on. `Err`: why there is none.
     pub switch: Result<PowerSwitch, String>,
     /// The other services that the move interrupts, or what speaks against the move.
     pub moved_too: Result<Vec<ResourceId>, String>,
@@ -39,11 +40,11 @@ pub struct DrillSurvey {
     pub will_time_devices: bool,
 }
 
-/// A fence device that has reported its node as on, and can switch it on again.
+/// A fence device that can switch its node off and on again.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PowerSwitch {
-    pub device: ResourceId,
-    /// The node that has asked it.
+    pub target: DeviceTarget,
+    /// The node that calls it.
     pub user: NodeName,
     pub check: Argv,
     pub off: Argv,
@@ -56,7 +57,7 @@ pub struct PowerSwitch {
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "facts that are independent of each other")]
 pub struct MachineSurvey {
-    pub(crate) boot_id: String,
+    pub boot_id: String,
     machine_id: String,
     starts_at_boot: bool,
     /// Whether it has the record of a rolling run. Release 0.5.0 sets no mark for one.
@@ -124,10 +125,6 @@ impl DrillSurvey {
     pub fn nodes_at_risk(&self) -> Vec<NodeName> {
         let third = self.resting.iter().filter(|node| **node != self.passive);
         [&self.active, &self.passive].into_iter().chain(third).cloned().collect()
-    }
-
-    pub fn switched_node(&self) -> &NodeName {
-        self.resting.as_ref().unwrap_or(&self.active)
     }
 
     /// Whether the cluster stack of a node is enabled. One that has not reported counts as enabled.

@@ -1,14 +1,17 @@
 //! The verification of a fence device: its node shuts itself down, and the device must then report it as off.
 //!
-//! The device gets no `off`, and gets `on` only after it has followed.
+//! The device gets no `off`, and gets `on` only right after it has reported the node as off. It is verified if that call succeeds, and
+//! the node then boots.
 
 use core::time::Duration;
 
 use super::DrillFault;
+use super::evidence::EvidenceKeeper;
 use super::plan::{FaultCause, FaultPlan};
 use super::survey::PowerSwitch;
-use crate::model::{NodeName, NodeState, argv, own};
-use crate::observe::setup::plugs::unverified_devices;
+use crate::model::fencing::evidence::{DeviceState, NodeDevice, Refutation, Sighting};
+use crate::model::{NodeName, NodeState, argv};
+use crate::observe::stored::SwitchAnswer;
 use crate::situation::Situation;
 use crate::wire::Stamp;
 
@@ -18,10 +21,19 @@ const SHUTDOWN_TIME: Duration = Duration::from_mins(5);
 /// The time between two questions to the device.
 const INTERVAL: Duration = Duration::from_secs(3);
 
+/// The time before the next attempt after an `on` has failed.
+pub(super) const RETRY_TIME: Duration = Duration::from_secs(45);
+
+/// Whether a verification is due for a device. A drill may have disabled it.
+pub(super) fn is_open(device: &NodeDevice) -> bool {
+    let (target, is_verified) = (&device.target, device.state == DeviceState::Verified);
+    if target.is_disabled { target.was_refuted && !is_verified } else { !is_verified || target.has_failed_call() }
+}
+
 /// The nodes that take a turn, with the active one last: those with an unverified device, or else all.
 pub(super) fn turns(nodes: &[NodeName], active: Option<&NodeName>, situation: Situation<'_>) -> Vec<NodeName> {
-    let is_open = |node: &&NodeName| unverified_devices(situation.cluster, node).is_some_and(|all| !all.is_empty());
-    let mut turns: Vec<NodeName> = nodes.iter().filter(is_open).cloned().collect();
+    let has_open = |node: &&NodeName| situation.cluster.device_states(node).iter().flatten().any(is_open);
+    let mut turns: Vec<NodeName> = nodes.iter().filter(has_open).cloned().collect();
     if turns.is_empty() {
         turns = nodes.to_vec();
     }
@@ -41,102 +53,141 @@ pub(super) fn faults(turns: &[NodeName], active: &NodeName) -> Vec<DrillFault> {
     faults
 }
 
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum DeviceStanding {
-    #[default]
+    /// It has not reported the node as off yet.
     Open,
+    /// It has just done so.
     Followed,
+    /// Its `on` has failed, or has found the machine running. It is asked again before the next one.
+    NotStarted,
+    PoweredOn,
     Refuted,
 }
 
 #[derive(Debug)]
 pub(super) struct Verification {
-    node: NodeName,
     switch: PowerSwitch,
     standing: DeviceStanding,
+    has_left: bool,
     /// Since when the node is out of the cluster, and does not answer hatui.
     gone_since: Option<Stamp>,
     next_question: Stamp,
-    is_powered_on: bool,
 }
 
 impl Verification {
     pub(super) fn of(plan: &FaultPlan, now: Stamp) -> Option<Self> {
         Some(Self {
-            node: plan.target.clone(),
             switch: plan.switch.clone().filter(|_| plan.fault == DrillFault::Shutdown)?,
             standing: DeviceStanding::Open,
+            has_left: false,
             gone_since: None,
             next_question: now,
-            is_powered_on: false,
         })
     }
 
-    /// The switch to ask now. While the node runs, an `off` would be that of another machine.
-    pub(super) fn question(&mut self, situation: Situation<'_>) -> Option<PowerSwitch> {
-        let is_gone = situation.is_fresh()
-            && situation.state(&self.node).is_some_and(NodeState::is_gone)
-            && situation.cluster.connected_view(&self.node).is_none();
+    /// Follows the node, while no call of the device runs. `Err`: something else has started it.
+    pub(super) fn watch(&mut self, evidence: &mut EvidenceKeeper, situation: Situation<'_>) -> Result<(), String> {
+        let target = &self.switch.target;
+        let is_out = situation.is_fresh() && situation.state(&target.node).is_some_and(NodeState::is_gone);
+        let is_gone = is_out && situation.cluster.connected_view(&target.node).is_none();
+        self.has_left |= is_out;
         self.gone_since = is_gone.then(|| self.gone_since.unwrap_or(situation.now));
-        let is_due = is_gone && self.standing == DeviceStanding::Open && situation.now >= self.next_question;
-        is_due.then(|| self.switch.clone())
+        match self.standing {
+            _ if !self.is_back(situation) => {}
+            DeviceStanding::PoweredOn => evidence.record(target, Sighting::Verified),
+            DeviceStanding::Refuted => {}
+            _ => return Err(format!("{} has started without {}, so this verifies nothing", target.node, target.id)),
+        }
+        Ok(())
     }
 
-    /// `is_on`: `None` if the device has failed, which refutes nothing.
-    pub(super) fn answered(&mut self, is_on: Option<bool>, at: Stamp) {
+    /// The switch to ask now. While the node runs, an `off` would be that of another machine.
+    pub(super) fn question(&self, now: Stamp) -> Option<PowerSwitch> {
+        let is_asked = matches!(self.standing, DeviceStanding::Open | DeviceStanding::NotStarted);
+        (is_asked && self.gone_since.is_some() && now >= self.next_question).then(|| self.switch.clone())
+    }
+
+    /// Takes the answer to a question. A call that has failed refutes nothing.
+    pub(super) fn answered(&mut self, answer: SwitchAnswer, evidence: &mut EvidenceKeeper, at: Stamp) {
         self.next_question = at + INTERVAL;
         let is_late = self.gone_since.is_some_and(|since| at.since(since) >= SHUTDOWN_TIME);
-        match is_on {
-            Some(false) => self.standing = DeviceStanding::Followed,
-            Some(true) if is_late => self.standing = DeviceStanding::Refuted,
-            Some(true) | None => {}
+        match answer {
+            SwitchAnswer::Off => self.standing = DeviceStanding::Followed,
+            SwitchAnswer::On if is_late && self.standing == DeviceStanding::Open => {
+                self.standing = DeviceStanding::Refuted;
+                evidence.record(&self.switch.target, Sighting::Refuted(Refutation::CallsStoppedOn));
+            }
+            _ => {}
         }
     }
 
-    pub(super) fn powered_on(&mut self) {
-        self.is_powered_on = true;
+    /// Takes the result of `on`.
+    pub(super) fn switched(&mut self, answer: SwitchAnswer, at: Stamp) {
+        self.standing = if answer == SwitchAnswer::On { DeviceStanding::PoweredOn } else { DeviceStanding::NotStarted };
+        self.next_question = at + RETRY_TIME;
     }
 
     pub(super) fn is_refuted(&self) -> bool {
         self.standing == DeviceStanding::Refuted
     }
 
-    /// What hatui must do next. The device is recorded once its `on` has brought the node back.
+    /// What hatui must do next.
     pub(super) fn repair(&self, situation: Situation<'_>) -> Option<FaultCause> {
-        let argv = match self.standing {
-            DeviceStanding::Open => return None,
-            DeviceStanding::Followed if !self.is_powered_on => {
+        let role = match self.standing {
+            DeviceStanding::Followed if self.gone_since.is_some() => {
                 return Some(FaultCause::Switch { switch: Box::new(self.switch.clone()), on: true });
             }
-            DeviceStanding::Followed => {
-                let devices = unverified_devices(situation.cluster, &self.node).filter(|_| self.is_back(situation))?;
-                devices.iter().find(|device| device.id == self.switch.device)?.verification()
-            }
-            DeviceStanding::Refuted => {
-                argv!["crm_resource", "-r", self.switch.device, "--meta", "-p", "target-role", "-v", "Stopped"]
-            }
+            DeviceStanding::PoweredOn if self.is_verified(situation) && self.is_to_start(situation) => "Started",
+            DeviceStanding::Refuted => "Stopped",
+            _ => return None,
         };
+        let argv = argv!["crm_resource", "-r", self.switch.target.id, "--meta", "-p", "target-role", "-v", role];
         Some(FaultCause::Command { node: self.switch.user.clone(), argv })
     }
 
     fn is_back(&self, situation: Situation<'_>) -> bool {
-        situation.state(&self.node).is_some_and(NodeState::is_up)
+        self.has_left && situation.is_fresh() && situation.state(&self.switch.target.node).is_some_and(NodeState::is_up)
+    }
+
+    fn device(&self, situation: Situation<'_>) -> Option<NodeDevice> {
+        situation.cluster.device_state(&self.switch.target.id, &self.switch.target.node)
+    }
+
+    /// Whether this drill has verified the device, and the cluster has that.
+    pub(super) fn is_verified(&self, situation: Situation<'_>) -> bool {
+        let is_stored = |device: NodeDevice| device.state == DeviceState::Verified && device.target.is_recorded();
+        self.standing == DeviceStanding::PoweredOn
+            && self.is_back(situation)
+            && self.device(situation).is_some_and(is_stored)
+    }
+
+    /// Whether a refutation has left the device disabled, and none stands against it now, also for another node.
+    fn is_to_start(&self, situation: Situation<'_>) -> bool {
+        self.switch.target.is_disabled
+            && self.device(situation).is_some_and(|device| device.target.is_disabled)
+            && situation.cluster.refuted_devices().iter().all(|other| other.target.id != self.switch.target.id)
     }
 
     /// Why it has not ended well yet; `None`: it has.
     pub(super) fn missing(&self, situation: Situation<'_>) -> Option<String> {
-        let (device, node) = (&self.switch.device, &self.node);
-        let is_recorded =
-            unverified_devices(situation.cluster, node).is_some_and(|all| all.iter().all(|own| own.id != *device));
-        match self.standing {
-            DeviceStanding::Open => Some(format!("{device} has not reported {node} as off")),
-            DeviceStanding::Followed if !self.is_back(situation) => Some(format!("{node} has not started yet")),
-            DeviceStanding::Followed => (!is_recorded).then(|| format!("{device} is not recorded as verified yet")),
-            DeviceStanding::Refuted => Some(format!(
+        let target = &self.switch.target;
+        let (device, node) = (&target.id, &target.node);
+        Some(match self.standing {
+            DeviceStanding::Open => format!("{device} has not reported {node} as off"),
+            DeviceStanding::Followed | DeviceStanding::NotStarted => format!("{device} has not powered {node} on"),
+            DeviceStanding::PoweredOn if !self.is_back(situation) => format!("{node} has not started yet"),
+            DeviceStanding::PoweredOn if !self.is_verified(situation) => {
+                format!("{device} is not recorded as verified yet")
+            }
+            DeviceStanding::PoweredOn => {
+                return self.is_to_start(situation).then(|| format!("{device} is still disabled"));
+            }
+            DeviceStanding::Refuted => format!(
                 "{device} still reports \"on\", so it does not switch {node}, and hatui disables it; \
-                 fix: start {node} by hand, correct the device, then: {}",
-                situation.cluster.render(&own!["resource", "start", device].into())
-            )),
-        }
+                 fix: start {node} by hand; {}",
+                situation.cluster.render(&target.fix_after_refutation())
+            ),
+        })
     }
 }

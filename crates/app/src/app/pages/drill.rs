@@ -63,6 +63,7 @@ fn put_progress(app: &App, drill: &Drill, page: &mut PageBuilder) {
             page.item(4, Line::of(Tone::Warn, text));
         }
     }
+    crate::pages::drill::put_failed_calls(drill, page);
     if drill.is_running() && !drill.course.missing.is_empty() {
         let waited = format_seconds(app.now().since(drill.course.since).as_secs());
         page.item(4, Line::of(Tone::Dim, format!("waiting for {waited}: {}", drill.course.missing)));

@@ -1,8 +1,9 @@
 //! The fencing board: who can fence whom, when that last worked, and who wins a race.
 
 use crate::app::App;
+use crate::model::fencing::evidence::DeviceState;
 use crate::model::units::list;
-use crate::model::{FenceDevice, FenceSetup, Fenceability, NodeName, PacemakerStatus, argv, fix};
+use crate::model::{FenceDevice, FenceObstacle, FenceSetup, Fenceability, NodeName, PacemakerStatus, argv, fix};
 use crate::session::queries::fencing::CheckFailure;
 use crate::text::clock::moment;
 use crate::text::{Line, Page, PageBuilder, PageContext, Tone};
@@ -21,7 +22,7 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
     let mut board =
         FencingBoard { app, context, setup, status, nodes: app.session.fencers(), page: PageBuilder::new(width) };
     board.summary();
-    board.page.note("A check only logs in. A fencing test shows that the right node is fenced.");
+    board.page.note("A check only logs in. It does not show which machine a device switches.");
     // The nodes that need attention come first.
     let mut targets = board.nodes.clone();
     targets.sort_by_key(|target| (board.is_fenceable(target), status.failed_fencing(target).is_none()));
@@ -87,6 +88,9 @@ impl<'a> FencingBoard<'a> {
         let line = match &fenceability {
             Fenceability::Disabled => Line::of(Tone::Bad, "no node: fencing disabled"),
             Fenceability::Unknown => Line::of(Tone::Warn, "unknown: no node was asked for its devices"),
+            Fenceability::Impossible(FenceObstacle::Refuted(_)) => {
+                Line::of(Tone::Bad, "no node: its device is refuted")
+            }
             Fenceability::Impossible(_) => Line::of(Tone::Bad, "no node: if it fails now, its resources stay down"),
             Fenceability::Possible { users, .. } if users.is_empty() => Line::of(Tone::Good, "its own watchdog"),
             Fenceability::Possible { users, .. } if self.status.failed_fencing(target).is_some() => {
@@ -125,10 +129,25 @@ impl<'a> FencingBoard<'a> {
             };
             let label = level.map_or_else(|| "device".to_owned(), |level| format!("level {level}"));
             self.page.field(&label, Line::plain(format!("{} ({})", device.id, device.agent)).and(tone, remark));
+            self.evidence(device, target);
             for user in peers.iter().filter(|user| device.serves(user)) {
                 let (tone, result) = self.check(device, user);
                 self.page.field("  last check", Line::of(tone, format!("from {user}: {result}")));
             }
+        }
+    }
+
+    /// Whether the device was seen to switch the node.
+    fn evidence(&mut self, device: &FenceDevice, target: &NodeName) {
+        let Some(device) = self.context.cluster.device_state(&device.id, target) else { return };
+        let line = match device.state {
+            DeviceState::Verified => Line::of(Tone::Good, device.state.word()),
+            DeviceState::NotVerified => Line::of(Tone::Warn, device.description()),
+            DeviceState::Refuted(_) => Line::of(Tone::Bad, device.description()),
+        };
+        self.page.field("  state", line);
+        if device.state == DeviceState::NotVerified {
+            self.page.fix(4, &[self.context.cluster.render(&device.fix()).into()]);
         }
     }
 

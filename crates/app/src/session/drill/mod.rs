@@ -4,18 +4,21 @@ mod survey;
 
 use core::time::Duration;
 
-use self::survey::{SurveyRun, has_switch_succeeded, reported_power};
+use self::survey::{SurveyRun, switch_answer};
 use super::CheckScope;
 use super::context::SessionNews;
 use super::effect::NodeJob;
 use super::runs::CommandResult;
 use crate::action::journal::JournalEntry;
+use crate::model::fencing::evidence::{DeviceTarget, SwitchOrder};
 use crate::model::run_mark::{RunKind, RunMark};
 use crate::model::{NodeName, Text};
+use crate::observe::stored::SwitchAnswer;
 use crate::sequence::drill::engine::DrillOutcome;
 use crate::sequence::drill::plan::{FaultCause, FaultPlan, objection};
 use crate::sequence::drill::records::record_file;
 use crate::sequence::drill::script::{Drill, DrillOrder, DrillTerms};
+use crate::sequence::drill::survey::PowerSwitch;
 use crate::sequence::drill::{DrillFault, FaultResult, devices};
 use crate::sequence::follower::{ActionFollower, OrderEnd};
 use crate::sequence::mark::WRITE_LIMIT;
@@ -41,6 +44,7 @@ pub(crate) struct DrillSession {
     /// Those of the first drill. A later one on the stage has what the one before has measured.
     terms: DrillTerms,
     mark_write: Option<RunId>,
+    evidence_write: Option<RunId>,
     task: Option<DrillTask>,
     /// That of the running fault.
     entry: Option<JournalEntry>,
@@ -51,8 +55,8 @@ pub(crate) struct DrillSession {
 enum DrillTask {
     Survey(Box<SurveyRun>),
     Action(Box<ActionFollower>),
-    Command { run: RunId, is_switch: bool },
-    AskPower(RunId),
+    Command(RunId),
+    Switch { run: RunId, target: Box<DeviceTarget>, order: SwitchOrder },
 }
 
 impl Session {
@@ -76,9 +80,11 @@ impl Session {
         if let Some(earlier) = &session.drill {
             session.terms = earlier.terms.clone();
         }
-        let earlier = session.drill.replace(Drill::new(faults, session.terms.clone(), mark, self.context.situation()));
+        let mut drill = Drill::new(faults, session.terms.clone(), mark, self.context.situation());
+        drill.evidence.is_dry_run = self.client.is_dry_run;
+        let earlier = session.drill.replace(drill);
         session.earlier.extend(earlier.into_iter().flat_map(|drill| drill.results));
-        session.task = None;
+        (session.task, session.evidence_write) = (None, None);
     }
 
     /// Removes the mark of a drill, as that drill would at its end. Its hatui, if it still runs, begins no further fault.
@@ -170,7 +176,10 @@ impl Session {
         let file = file.map(|file| format!("{file}; fix: remove it on the node with the service"));
         let mark = self.drill().filter(|drill| drill.mark.is_held());
         let mark = mark.map(|_| format!("the lock of this drill in the cluster; fix: {hatui} drill --abandon"));
-        running.into_iter().chain(mark).chain(of_cluster).chain(file).collect()
+        let unstored = self.drill().into_iter().flat_map(|drill| &drill.evidence.unstored);
+        let unstored =
+            unstored.map(|write| format!("not stored: {}; fix: on a node: {}", write.description, write.argv));
+        running.into_iter().chain(mark).chain(unstored).chain(of_cluster).chain(file).collect()
     }
 
     pub(super) fn on_drill_run_ended(&mut self, run: RunId, ended: &CommandResult) {
@@ -182,12 +191,23 @@ impl Session {
         if let Some(drill) = session.mark_write.take_if(|own| *own == run).and(session.drill.as_mut()) {
             return drill.mark.ended(&ended.exit, ended.error_message(), self.context.now);
         }
-        let is_switch = match &mut session.task {
-            Some(DrillTask::Survey(survey)) => return survey.on_run_ended(run, ended, &mut self.context),
-            Some(DrillTask::AskPower(own)) if *own == run => {
-                return session.end_question(reported_power(ended), self.context.now);
+        let (Some(drill), now) = (&mut session.drill, self.context.now) else { return };
+        if session.evidence_write.take_if(|own| *own == run).is_some() {
+            return drill.evidence.ended(ended.exit.success(), now);
+        }
+        let has_switch_failed = match &mut session.task {
+            Some(DrillTask::Survey(survey)) => return survey.on_run_ended(run, ended, drill, &mut self.context),
+            Some(DrillTask::Switch { run: own, target, order }) if *own == run => {
+                let answer = switch_answer(*order, ended);
+                if *order == SwitchOrder::Check {
+                    drill.power_reported(target, answer, now);
+                    session.task = None;
+                    return;
+                }
+                drill.switched(target, *order, answer, now);
+                matches!(answer, SwitchAnswer::Failed | SwitchAnswer::Unknown)
             }
-            Some(DrillTask::Command { run: own, is_switch }) if *own == run => *is_switch,
+            Some(DrillTask::Command(own)) if *own == run => false,
             _ => return,
         };
         let end = match &ended.exit {
@@ -195,9 +215,7 @@ impl Session {
             Exit::Code(code) if REFUSALS.contains(code) => {
                 OrderEnd::Refused(Surprise::new(Text::from_bytes(ended.stderr.trim_ascii()).as_str()))
             }
-            _ if is_switch && !has_switch_succeeded(ended) => {
-                OrderEnd::Failed(Surprise::new("the fence device has failed"))
-            }
+            _ if has_switch_failed => OrderEnd::Failed(Surprise::new("the fence device has failed")),
             // The fault can take its own connection down. What the cluster does decides.
             Exit::Code(0) | Exit::Lost => OrderEnd::Done(None),
             _ => OrderEnd::Failed(Surprise::new(ended.error_message())),
@@ -233,17 +251,16 @@ impl Session {
             Some(DrillOrder::Survey) => self.begin_survey(&mut session),
             Some(DrillOrder::Cause(plan)) => self.cause_fault(&mut session, *plan),
             Some(DrillOrder::Repair(cause)) => self.begin_task(&mut session, cause, "drill"),
-            Some(DrillOrder::AskPower(switch)) => match self.situation().key_of(&switch.user) {
-                Some(key) => {
-                    let run = self.context.run_check(key, NodeJob::Ask(switch.check), COMMAND_TIMEOUT);
-                    session.task = Some(DrillTask::AskPower(run));
-                }
-                None => session.end_question(None, self.context.now),
-            },
+            Some(DrillOrder::AskPower(switch)) => self.ask_power(&mut session, *switch),
             Some(DrillOrder::Mark(order)) => {
                 session.mark_write = Some(self.context.run_change(order.node, order.argv, WRITE_LIMIT, (0, "drill")));
             }
             None => {}
+        }
+        if let Some(order) =
+            session.drill.as_mut().and_then(|drill| drill.evidence.next_order(self.context.situation()))
+        {
+            session.evidence_write = Some(self.context.run_change(order.node, order.argv, WRITE_LIMIT, (0, "drill")));
         }
         let is_on_stage = session.is_on_stage;
         self.drill = Some(session);
@@ -260,6 +277,15 @@ impl Session {
         match self.start_survey(&service, &drill.course.nodes, turn, &session.own_identity) {
             Ok(run) => session.task = Some(DrillTask::Survey(Box::new(run))),
             Err(missing) => drill.surveyed(Err(missing), self.context.now),
+        }
+    }
+
+    fn ask_power(&mut self, session: &mut DrillSession, switch: PowerSwitch) {
+        if let Some(key) = self.situation().key_of(&switch.user) {
+            let run = self.context.run_check(key, NodeJob::Ask(switch.check), COMMAND_TIMEOUT);
+            session.task = Some(DrillTask::Switch { run, target: Box::new(switch.target), order: SwitchOrder::Check });
+        } else if let Some(drill) = &mut session.drill {
+            drill.power_reported(&switch.target, SwitchAnswer::Unknown, self.context.now);
         }
     }
 
@@ -285,29 +311,32 @@ impl Session {
                     Some(DrillTask::Action(Box::new(ActionFollower::new(intent, Duration::ZERO, self.context.now))));
                 self.follow_task(session);
             }
-            FaultCause::Command { node, argv } => self.begin_command(session, &node, argv, None, title),
+            FaultCause::Command { node, argv } => {
+                session.task = self.begin_command(session, &node, argv, Duration::ZERO, title).map(DrillTask::Command);
+            }
             FaultCause::Switch { switch, on } => {
-                let argv = if on { switch.on } else { switch.off };
-                self.begin_command(session, &switch.user, argv, Some(switch.limit), title);
+                let PowerSwitch { target, user, off, on: start, limit, .. } = *switch;
+                let (order, argv) = if on { (SwitchOrder::On, start) } else { (SwitchOrder::Off, off) };
+                let run = self.begin_command(session, &user, argv, limit, title);
+                session.task = run.map(|run| DrillTask::Switch { run, target: Box::new(target), order });
             }
         }
     }
 
-    /// `switch_limit`: the time that a fence agent may take; `None`: it is another command.
+    /// `switch_limit`: the time that a fence agent may take. `None`: the order is refused.
     fn begin_command(
         &mut self,
         session: &mut DrillSession,
         node: &NodeName,
         argv: Argv,
-        switch_limit: Option<Duration>,
+        switch_limit: Duration,
         title: &str,
-    ) {
+    ) -> Option<RunId> {
         let Some(key) = self.situation().key_of(node) else {
-            return session
-                .end_order(OrderEnd::Refused(Surprise::new(format!("{node} is not connected"))), self.context.now);
+            session.end_order(OrderEnd::Refused(Surprise::new(format!("{node} is not connected"))), self.context.now);
+            return None;
         };
-        let run = self.context.run_change(key, argv, COMMAND_TIMEOUT + switch_limit.unwrap_or_default(), (0, title));
-        session.task = Some(DrillTask::Command { run, is_switch: switch_limit.is_some() });
+        Some(self.context.run_change(key, argv, COMMAND_TIMEOUT + switch_limit, (0, title)))
     }
 
     fn follow_task(&mut self, session: &mut DrillSession) {
@@ -323,19 +352,12 @@ impl Session {
                     session.end_order(end, self.context.now);
                 }
             }
-            Some(DrillTask::Command { .. } | DrillTask::AskPower(_)) | None => {}
+            Some(DrillTask::Command(_) | DrillTask::Switch { .. }) | None => {}
         }
     }
 }
 
 impl DrillSession {
-    fn end_question(&mut self, is_on: Option<bool>, at: Stamp) {
-        self.task = None;
-        if let Some(drill) = &mut self.drill {
-            drill.power_reported(is_on, at);
-        }
-    }
-
     fn end_order(&mut self, end: OrderEnd, at: Stamp) {
         self.task = None;
         if let Some(drill) = &mut self.drill {

@@ -1,4 +1,4 @@
-//! Runs the survey before a fault: a report from each node, the status of the power switch, and the what-if answers.
+//! Runs the survey before a fault: a report from each node, the status of its power switch, and the what-if answers.
 
 use core::time::Duration;
 use std::collections::BTreeMap;
@@ -9,13 +9,15 @@ use crate::action::plan::ActionPlan;
 use crate::forecast::returns::ReturnQuestion;
 use crate::forecast::whatif;
 use crate::forecast::whatif::Matrix;
-use crate::model::{Fix, NextPlace, NodeName, ResourceId, Takeover, Text};
-use crate::observe::stored::read_power;
+use crate::model::fencing::evidence::{DeviceTarget, Refutation, Sighting, SwitchOrder};
+use crate::model::{Fix, NodeName, NodeState, ObstacleKind, ResourceId, Takeover, Text};
+use crate::observe::stored::SwitchAnswer;
 use crate::observe::sudo_refused;
 use crate::sequence::drill::engine::DrillWait;
 use crate::sequence::drill::measured::Measurements;
 use crate::sequence::drill::plan::{move_intent, moved_too, questions, unit_of};
-use crate::sequence::drill::survey::{DrillSurvey, MachineSurvey, node_call};
+use crate::sequence::drill::script::Drill;
+use crate::sequence::drill::survey::{DrillSurvey, MachineSurvey, PowerSwitch, node_call};
 use crate::sequence::drill::{devices, service_item, serving_node};
 use crate::sequence::surprise::Surprise;
 use crate::session::actions::PreviewQueries;
@@ -32,7 +34,9 @@ const REPORT_TIMEOUT: Duration = Duration::from_mins(1);
 pub(super) struct SurveyRun {
     survey: DrillSurvey,
     reports: BTreeMap<RunId, NodeName>,
-    switch_check: Option<RunId>,
+    /// The switches that are still to be asked. One is asked at a time, because a platform may allow only one login.
+    unasked: Vec<PowerSwitch>,
+    switch_check: Option<(RunId, SwitchCheck)>,
     moving: Option<(ActionPlan, PreviewQueries)>,
     /// The nodes whose return is still to be simulated. One simulation runs at a time, after all else, to spare a slow node.
     returning: Vec<NodeName>,
@@ -40,20 +44,74 @@ pub(super) struct SurveyRun {
     error: Option<DrillWait>,
 }
 
-/// Whether all plugs of a node are on; `None`: the agent has failed, or they differ.
-pub(super) fn reported_power(ended: &CommandResult) -> Option<bool> {
-    let reports = read_power(&ended.stdout);
-    let first = reports.first().filter(|_| ended.exit.success())?.is_on;
-    first.filter(|_| reports.iter().all(|report| report.is_on == first))
+#[derive(Debug)]
+enum SwitchCheck {
+    Status(DeviceTarget),
+    /// The device has reported its node as off. That refutes it if the node still answers afterwards.
+    NodeRuns(DeviceTarget),
 }
 
-/// Whether the fence agent has succeeded for each plug.
-pub(super) fn has_switch_succeeded(ended: &CommandResult) -> bool {
-    reported_power(ended) == Some(true)
+pub(super) fn switch_answer(order: SwitchOrder, ended: &CommandResult) -> SwitchAnswer {
+    if ended.exit.success() { SwitchAnswer::read(order, &ended.stdout) } else { SwitchAnswer::Unknown }
 }
 
 impl SurveyRun {
-    pub(super) fn on_run_ended(&mut self, run: RunId, ended: &CommandResult, context: &mut SessionContext) {
+    fn ask_next_switch(&mut self, context: &mut SessionContext) {
+        while self.switch_check.is_none()
+            && let Some(switch) = self.unasked.pop()
+        {
+            match context.situation().key_of(&switch.user) {
+                Some(key) => {
+                    let run = context.run_check(key, NodeJob::Ask(switch.check), REPORT_TIMEOUT);
+                    self.switch_check = Some((run, SwitchCheck::Status(switch.target)));
+                }
+                None => self.error = Some(format!("{} is not connected", switch.user).into()),
+            }
+        }
+    }
+
+    fn on_switch_checked(
+        &mut self,
+        check: SwitchCheck,
+        ended: &CommandResult,
+        drill: &mut Drill,
+        context: &mut SessionContext,
+    ) {
+        match check {
+            SwitchCheck::Status(target) => {
+                let answer = switch_answer(SwitchOrder::Check, ended);
+                drill.note_call(&target, SwitchOrder::Check, answer);
+                let is_needed = self.survey.switch.as_ref().is_ok_and(|switch| switch.target.is_same_switch(&target));
+                if is_needed && answer == SwitchAnswer::Failed {
+                    self.survey.switch = Err(target.describe(Sighting::Failed(SwitchOrder::Check)));
+                } else if is_needed && answer != SwitchAnswer::On {
+                    self.survey.switch = Err(format!("{} does not report {} as on", target.id, target.node));
+                }
+                if let Some(key) = context.situation().key_of(&target.node).filter(|_| answer == SwitchAnswer::Off) {
+                    let run = context.run_check(key, NodeJob::Ask(node_call("report", [])), REPORT_TIMEOUT);
+                    self.switch_check = Some((run, SwitchCheck::NodeRuns(target)));
+                }
+            }
+            SwitchCheck::NodeRuns(target) => {
+                let earlier = self.survey.machines.get(&target.node);
+                match MachineSurvey::read(&ended.stdout) {
+                    Some(now) if earlier.is_none_or(|earlier| earlier.boot_id == now.boot_id) => {
+                        drill.refute(&target, Refutation::CallsRunningOff);
+                    }
+                    _ => self.error = Some(format!("{} does not run", target.node).into()),
+                }
+            }
+        }
+        self.ask_next_switch(context);
+    }
+
+    pub(super) fn on_run_ended(
+        &mut self,
+        run: RunId,
+        ended: &CommandResult,
+        drill: &mut Drill,
+        context: &mut SessionContext,
+    ) {
         if let Some((plan, queries)) = &mut self.moving {
             queries.on_run_ended(plan, run, ended, context);
         }
@@ -62,12 +120,8 @@ impl SurveyRun {
             let plan = ActionPlan { forecast, ..plan }.previewed(&queries.preview, situation);
             self.survey.moved_too = moved_too(&plan, &queries.preview, situation);
         }
-        if self.switch_check.take_if(|own| *own == run).is_some()
-            && let Ok(switch) = &self.survey.switch
-            && !has_switch_succeeded(ended)
-        {
-            self.survey.switch =
-                Err(format!("{} does not report {} as on", switch.device, self.survey.switched_node()));
+        if let Some((_, check)) = self.switch_check.take_if(|(own, _)| *own == run) {
+            self.on_switch_checked(check, ended, drill, context);
         }
         if let Some(answer) = self.return_preview.as_mut().and_then(|own| own.on_run_ended(run, ended, context))
             && let Some(node) = self.returning.pop()
@@ -117,13 +171,17 @@ impl Session {
                 "{service} runs on {active}, which is no full member, so it cannot be drilled"
             )));
         }
-        let Some(Takeover::On(NextPlace { nodes: successors, .. })) =
-            self.live().readiness().failovers.of_service(item)
-        else {
-            return Err(refusal(format!("{service} has no node to fail over to")));
+        let successors: Vec<&NodeName> = match self.live().readiness().failovers.of_service(item) {
+            Some(Takeover::On(next)) => next.nodes.iter().collect(),
+            // Only a drill that verifies the devices gets here. The preview of its move judges the node.
+            Some(Takeover::Impossible(obstacle)) if obstacle.kind == ObstacleKind::Fencing => nodes
+                .iter()
+                .filter(|node| *node != active && situation.state(node) == Some(NodeState::Online))
+                .collect(),
+            _ => return Err(refusal(format!("{service} has no node to fail over to"))),
         };
         let passive = successors
-            .iter()
+            .into_iter()
             .find(|node| nodes.contains(node))
             .ok_or_else(|| refusal("the next node is no full member".to_owned()))?;
         let key_of = |node: &NodeName| match situation.key_of(node) {
@@ -136,8 +194,8 @@ impl Session {
         let keys = nodes.iter().map(key_of).collect::<Result<Vec<_>, _>>()?;
         let resting = turn.map(|node| if node == *active { passive.clone() } else { node });
         let switch = devices::power_switch(resting.as_ref().unwrap_or(active), nodes, situation);
-        let check =
-            switch.as_ref().ok().and_then(|switch| Some((switch.check.clone(), situation.key_of(&switch.user)?)));
+        let unasked =
+            nodes.iter().rev().filter_map(|node| devices::power_switch(node, nodes, situation).ok()).collect();
         let survey = DrillSurvey {
             service: service.clone(),
             active: active.clone(),
@@ -161,9 +219,19 @@ impl Session {
         let moving = move_plan.map(|plan| (plan.clone(), PreviewQueries::start(&plan, context)));
         let runs = keys.into_iter().map(|key| context.run_check(key, NodeJob::Ask(report.clone()), REPORT_TIMEOUT));
         let reports = runs.zip(nodes.iter().cloned()).collect();
-        let switch_check = check.map(|(argv, key)| context.run_check(key, NodeJob::Ask(argv), REPORT_TIMEOUT));
+        let mut run = SurveyRun {
+            survey,
+            reports,
+            unasked,
+            switch_check: None,
+            moving,
+            returning,
+            return_preview: None,
+            error: None,
+        };
+        run.ask_next_switch(context);
         self.queries.series.start(QueryKind::Check, questions, context);
-        Ok(SurveyRun { survey, reports, switch_check, moving, returning, return_preview: None, error: None })
+        Ok(run)
     }
 
     /// `None`: it has not ended.

@@ -5,8 +5,7 @@ use crate::model::{Cluster, Fix, NodeName, NodeState, Remedy, fix, own};
 
 impl Cluster {
     /// The fix, or what must come before it.
-    #[doc(hidden)]
-    pub fn safe_for_copies(&self, fix: Fix) -> Fix {
+    pub(in crate::model) fn safe_for_copies(&self, fix: Fix) -> Fix {
         for set in &self.databases.sets {
             let starts = |node: &NodeName| fix.names(|remedy| self.starts_instance(remedy, set, node));
             let old = set.copies.iter().find(|copy| copy.state == CopyState::OldPrimary && starts(&copy.node));

@@ -7,6 +7,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::evidence::NodeDevice;
 use super::fence_setup::switches_nothing;
 use super::sbd::SbdObstacle;
 use crate::model::findings::ADD_FENCE_DEVICE;
@@ -56,8 +57,8 @@ pub enum FenceObstacle {
     Sbd(SbdObstacle),
     /// All looks well, but the last real attempt has failed.
     LastFailed,
-    /// Its device has reported a fencing, and the node has kept running.
-    NotReset,
+    /// Pacemaker would rely on this device, or has no other.
+    Refuted(Box<NodeDevice>),
 }
 
 /// A device with a short name for a long one, or the reverse.
@@ -105,7 +106,10 @@ impl FenceObstacle {
             }
             Self::Sbd(obstacle) => obstacle.description(),
             Self::LastFailed => "its last fencing failed, and none has succeeded since".to_owned(),
-            Self::NotReset => "its last fencing did not turn it off".to_owned(),
+            Self::Refuted(device) if device.target.is_disabled => {
+                format!("{} is refuted and disabled", device.target.id)
+            }
+            Self::Refuted(device) => format!("{} is refuted, so services could run twice", device.target.id),
         }
     }
 
@@ -138,7 +142,8 @@ impl FenceObstacle {
                 "give {target} a fencing level after that of {device}, with a device that cuts the power"
             )),
             Self::Sbd(obstacle) => obstacle.fix(),
-            Self::LastFailed | Self::NotReset => {
+            Self::Refuted(device) => device.fix(),
+            Self::LastFailed => {
                 let retry = Fix::either(Remedy::Fence(target.clone()), argv!["stonith_admin", "--reboot", target]);
                 fix![format!("repair the fence device, then prove it when {target} may be restarted: "), retry]
                     .without_keys()
@@ -165,16 +170,21 @@ impl Cluster {
             return Fenceability::Impossible(FenceObstacle::NoDevice);
         }
         let is_member = status.member(target).is_some_and(|member| member.state().is_up());
-        match (FenceQuestion { cluster: self, status, readiness: self.readiness(), target, users }).answer() {
+        let mut refuted = self.device_states(target).unwrap_or_default();
+        refuted.retain(|device| device.state.is_refuted());
+        let question =
+            FenceQuestion { cluster: self, status, readiness: self.readiness(), target, users, refuted: &refuted };
+        let answer = question.answer();
+        // After its success, Pacemaker tries no other device.
+        let has_other_way = matches!(answer, Fenceability::Possible { .. });
+        if let Some(device) = refuted.into_iter().find(|device| device.target.is_tried_first || !has_other_way) {
+            return Fenceability::Impossible(FenceObstacle::Refuted(Box::new(device)));
+        }
+        match answer {
             Fenceability::Possible { .. } | Fenceability::Unknown
                 if is_member && self.standing_fence_failure(target).is_some() =>
             {
                 Fenceability::Impossible(FenceObstacle::LastFailed)
-            }
-            Fenceability::Possible { .. } | Fenceability::Unknown
-                if is_member && self.survived_fencing(target).is_some() =>
-            {
-                Fenceability::Impossible(FenceObstacle::NotReset)
             }
             answer => answer,
         }
@@ -243,6 +253,7 @@ struct FenceQuestion<'a> {
     target: &'a NodeName,
     /// The nodes that remain.
     users: Vec<&'a NodeName>,
+    refuted: &'a [NodeDevice],
 }
 
 impl<'a> FenceQuestion<'a> {
@@ -315,6 +326,7 @@ impl<'a> FenceQuestion<'a> {
         let is_listed = self.listed(user).map(|devices| devices.contains(device)).or_else(by_configuration);
         let works = !self.readiness.failed_checks.contains(&(device.clone(), user.clone()))
             && !self.status.has_device_failed(device, user)
+            && self.refuted.iter().all(|own| own.target.id != *device)
             && self.cluster.sbd_obstacle(device, user).is_none();
         // A device that does not answer cannot be asked for its nodes.
         let is_asked =

@@ -120,7 +120,8 @@ impl<'a> CauseSearch<'a> {
                 return self.index.root(id).map(|service| self.of_service(service, problem)).unwrap_or_default();
             }
             (Rule::FenceDeviceStopped, Topic::Resource(id)) => {
-                self.standstill.filter(|_| self.index.parts(id).iter().all(|part| part.is_enabled()))
+                let is_enabled = self.index.parts(id).iter().all(|part| part.is_enabled());
+                if is_enabled { self.standstill } else { self.find(&[Rule::FenceRefuted], id) }
             }
             (Rule::FailCount | Rule::FailCountReached, Topic::ResourceOn { resource, .. }) => {
                 self.find(&FAILURES, resource)

@@ -83,7 +83,7 @@ pub(super) fn correct_fixes(context: &RuleContext<'_>, results: &mut [RuleOutcom
     for result in results {
         let RuleOutcome::Found(problem, _) = result else { continue };
         for step in &mut problem.steps {
-            *step = context.cluster.safe_for_copies(core::mem::take(step));
+            *step = context.cluster.safe_fix(core::mem::take(step));
         }
         problem.steps.dedup();
         let is_absence = matches!(

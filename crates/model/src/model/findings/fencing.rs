@@ -4,10 +4,9 @@ use super::context::{RuleContext, in_maintenance};
 use super::failures::with_quotes;
 use super::{RuleOutcome, Severity, UNFENCE, Unfencing, critical, info, raise, raise_after, unknown, warning};
 use crate::model::pacemaker::quotations::{AgentSubject, LogKey, RunEnd};
-use crate::model::reports::machine::NodeMachine;
 use crate::model::{
-    FenceEvent, FenceObstacle, FenceStatus, Fix, Freshness, Member, NodeName, PacemakerStatus, Primitive, Problem,
-    Remedy, Restriction, Role, Rule, Score, Topic, argv, fix, is_nonzero,
+    FenceEvent, FenceObstacle, FenceStatus, Fix, Member, NodeName, PacemakerStatus, Primitive, Problem, Remedy,
+    Restriction, Role, Rule, Score, Topic, argv, fix, is_nonzero,
 };
 
 pub const ADD_FENCE_DEVICE: &str = "configure a fence device for each node; check: stonith_admin --list-registered";
@@ -162,31 +161,6 @@ fn waits_for_node(context: &RuleContext<'_>, device: &Primitive) -> bool {
     };
     let mut eligible = context.full_members().filter(|member| may_run(member)).peekable();
     eligible.peek().is_some() && eligible.all(|member| context.is_gone(&member.name))
-}
-
-/// The nodes that have kept running through a fencing.
-pub(super) fn not_reset(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
-    let mut results = Vec::new();
-    for NodeMachine { key, name, .. } in context.cluster.machines(context.now) {
-        let Some(at) = context.cluster.survived_fencing(name) else { continue };
-        let title = format!("{name} was reported as fenced, but has not rebooted");
-        let repair = "find out what its fence device has switched, and correct its plug or address";
-        let finding = if context.node_state(name).is_up() {
-            warning(Rule::NotReset, name, title)
-                .meaning("After its next fencing, its resources can run twice")
-                .help(Fix::advice(repair))
-                .help(fix!["then: ", argv!["stonith_admin", "--cleanup", "--history", name]])
-        } else {
-            critical(Rule::NotReset, name, title)
-                .meaning("The cluster counts it as off, but it can still serve and write")
-                .help(Fix::advice(format!("turn {name} off by hand, now")))
-                .help(Fix::advice(repair))
-        };
-        let finding = finding.evidence(key, at, "no restart at its fencing");
-        // After a sleep, reports from before the fencing arrive late. The node's data is old before this delay ends.
-        results.push(raise_after(finding, Freshness::SILENT.as_secs() + 2));
-    }
-    results
 }
 
 /// The fix if the cluster cannot fence a node, one step per line.

@@ -32,6 +32,7 @@ mod copies;
 pub mod databases;
 #[doc(hidden)]
 pub mod delays;
+mod devices;
 #[doc(hidden)]
 pub mod down_title;
 mod errors;

@@ -16,8 +16,8 @@ pub(super) fn unfenceable(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let machines = context.members().iter().filter(|member| !matches!(member.kind, NodeKind::Guest(_)));
     for node in machines.filter(|member| member.state().is_up()).map(|member| &member.name) {
         let Some(obstacle) = context.cluster.fenceability(node, &[]).device_obstacle() else { continue };
-        // The failed fencing is a finding itself.
-        if matches!(obstacle, FenceObstacle::LastFailed | FenceObstacle::NotReset) {
+        // These are findings themselves.
+        if matches!(obstacle, FenceObstacle::LastFailed | FenceObstacle::Refuted(_)) {
             continue;
         }
         let has_services = context.status().is_some_and(|status| !status.services_only_on(node).is_empty());
@@ -70,7 +70,12 @@ fn has_own_finding(context: &RuleContext<'_>, obstacle: &FailoverObstacle) -> bo
         ObstacleKind::Fencing => {
             matches!(
                 problem.rule,
-                Rule::Unfenceable | Rule::FencingFailed | Rule::NoFenceDevice | Rule::TwoWithoutFencing
+                Rule::Unfenceable
+                    | Rule::FenceRefuted
+                    | Rule::NotReset
+                    | Rule::FencingFailed
+                    | Rule::NoFenceDevice
+                    | Rule::TwoWithoutFencing
             )
         }
         ObstacleKind::Quorum => matches!(problem.rule, Rule::QuorumFragile | Rule::NoQuorum),

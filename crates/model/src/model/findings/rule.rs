@@ -26,6 +26,7 @@ rules! {
     WithoutPacemaker = "without-pacemaker",
     Blind = "blind",
     NotReset = "not-reset",
+    FenceRefuted = "fence-refuted",
     LinkOnLoopback = "link-on-loopback",
     CorosyncConfDiffers = "corosync-conf-differs",
     SplitCluster = "split-cluster",
@@ -101,6 +102,7 @@ rules! {
     QdeviceNoVote = "qdevice-no-vote",
     QuorumFragile = "quorum-fragile",
     QuorumDisputed = "quorum-disputed",
+    FenceCallFailed = "fence-call-failed",
     FenceDeviceFailed = "fence-device-failed",
     FenceDeviceStopped = "fence-device-stopped",
     FenceDeviceUnwatched = "fence-device-unwatched",
@@ -244,6 +246,8 @@ impl Rule {
             self,
             Self::TwoWithoutFencing
                 | Self::FencingDisabled
+                | Self::FenceRefuted
+                | Self::FenceCallFailed
                 | Self::Unfenceable
                 | Self::FailoverHangs
                 | Self::DrbdUnfenced

@@ -2,9 +2,9 @@
 
 use super::context::RuleContext;
 use super::{
-    RuleOutcome, config, databases, errors, failover, feeds, fencing, hosts, inspection, instances, links, machines,
-    network, nodes, operations, quorum, readiness, replication, resources, runs, sbd, survival, tables, tickets,
-    unknown, values,
+    RuleOutcome, config, databases, devices, errors, failover, feeds, fencing, hosts, inspection, instances, links,
+    machines, network, nodes, operations, quorum, readiness, replication, resources, runs, sbd, survival, tables,
+    tickets, unknown, values,
 };
 use crate::model::{Cluster, DrbdMode, Feed, Rule, Topic};
 use crate::wire::Stamp;
@@ -40,7 +40,8 @@ type RuleCheck = fn(&RuleContext<'_>) -> Vec<RuleOutcome>;
 /// The rules: the kinds of their findings, the data they need, and the check.
 const RULES: &[(&[Rule], RuleRequirement, RuleCheck)] = &[
     (&[Rule::ClusterDown, Rule::WithoutPacemaker, Rule::Blind], NOTHING, feeds::no_status),
-    (&[Rule::NotReset], STATUS, fencing::not_reset),
+    (&[Rule::NotReset], STATUS, devices::not_reset),
+    (&[Rule::FenceRefuted], STATUS, devices::stored),
     (&[Rule::LinkOnLoopback], LINKS, links::on_loopback),
     (&[Rule::SplitCluster], QUORUM, quorum::partitioned),
     (&[Rule::WaitsForAll, Rule::NoQuorum], QUORUM, quorum::no_quorum),
@@ -108,6 +109,8 @@ const RULES: &[(&[Rule], RuleRequirement, RuleCheck)] = &[
     (&[Rule::QdeviceNoVote], QUORUM, quorum::silent_qdevice),
     (&[Rule::QuorumFragile], QUORUM, quorum::fragile),
     (&[Rule::QuorumDisputed], QUORUM, config::quorum_disputed),
+    // Checked together with the refuted devices above.
+    (&[Rule::FenceCallFailed], STATUS, |_| Vec::new()),
     (&[Rule::FenceDeviceFailed, Rule::FenceDeviceStopped, Rule::FenceDeviceUnwatched], STATUS, fencing::devices),
     (&[Rule::NoWatchdog], OPTIONS, fencing::watchdog),
     (&[Rule::NoPacemaker], STATUS, nodes::corosync_only),

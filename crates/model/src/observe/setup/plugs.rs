@@ -1,16 +1,17 @@
-//! Whose machine a fence device switches: the evidence for its plug and its address, and against them.
+//! What each fence device switches for a node: its plug and its address, and what runs have stored about them.
 
-use std::collections::BTreeMap;
-
+use super::limits::platform_limits;
 use super::members;
 use crate::model::cib::{CibElement, SetKind};
-use crate::model::fencing::identity::MachineIdentity;
+use crate::model::fencing::evidence::{
+    DeviceTarget, FAILED, Identities, PlugName, REFUTED, Refutation, StoredEvidence, SwitchOrder, VERIFIED, is_name_of,
+};
+use crate::model::fencing::platforms::{MachineNames, Platform};
 use crate::model::findings::setup::WrongPlug;
-use crate::model::{Cluster, FenceSetup, Fix, NodeName, ResourceId, Text, argv, fix, shell};
+use crate::model::{FenceDevice, FenceSetup, NodeName, Text};
 use crate::observe::stored::{knows_power, node_plugs};
-use crate::wire::{Argv, without_domain};
 
-/// The parameters that select a machine beside its plug.
+/// The parameters that select a machine beside its plug. The first that a device has is its platform or its board.
 const ADDRESS_PARAMETERS: [&str; 7] = ["ip", "ipaddr", "ipport", "systems_uri", "pve_node", "nodename", "target"];
 
 /// Parts of the names of agents that ignore their plug, because a management board serves one machine.
@@ -23,172 +24,167 @@ const BY_NAME: [&str; 9] = ["virsh", "virt", "xvm", "vbox", "vmware", "rhevm", "
 const OUTLETS: [&str; 11] =
     ["apc", "wti", "eaton", "cyberpower", "raritan", "netio", "pdu", "tripplite", "emerson", "eps", "powerman"];
 
-type Identities = BTreeMap<NodeName, MachineIdentity>;
+/// The agents without a platform that address the node itself by its name.
+const OF_NODE: [&str; 5] = ["fence_sbd", "external/sbd", "fence_watchdog", "external/ssh", "ssh"];
 
 pub(super) fn is_board(agent: &str) -> bool {
     BOARDS.iter().any(|part| agent.contains(part))
 }
 
+pub(super) fn is_outlet(agent: &str) -> bool {
+    OUTLETS.iter().any(|part| agent.contains(part))
+}
+
 /// Whether a device reports a machine as off that has shut itself down.
 pub fn shows_shutdown(device: CibElement<'_>) -> bool {
-    knows_power(device.agent()) && !OUTLETS.iter().any(|part| device.agent().contains(part))
+    knows_power(device.agent()) && !is_outlet(device.agent())
 }
 
-/// A device that nothing shows to switch the machine of its node.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct UnverifiedDevice {
-    pub id: ResourceId,
-    pub(crate) node: NodeName,
-    /// Whether a shutdown can verify it. That asks only the device that Pacemaker would use first.
-    pub can_follow: bool,
-    /// The value of the node attribute that verifies it. It names the machine, so a changed device is unverified again.
-    machine: String,
+pub(super) fn address_of(device: CibElement<'_>) -> Vec<String> {
+    ADDRESS_PARAMETERS.iter().filter_map(|name| device.parameter(name)).map(str::to_owned).collect()
 }
 
-fn attribute_name(device: &str) -> String {
-    format!("hatui-verified-{device}")
+fn plugs_of(device: CibElement<'_>, node: &NodeName) -> Vec<String> {
+    let own = node_plugs(device).into_iter().find(|entry| entry.node.eq_ignore_ascii_case(node));
+    let mut plugs = own.map(|entry| entry.plugs).unwrap_or_default();
+    // Pacemaker prefers a fixed plug to the map.
+    let fixed = device.parameter("plug").or(device.parameter("port"));
+    let further = fixed.or(plugs.is_empty().then_some(node.as_str())).filter(|plug| !plugs.join(",").eq(plug));
+    plugs.extend(further);
+    plugs.into_iter().map(str::to_owned).collect()
 }
 
-impl UnverifiedDevice {
-    pub fn description(&self) -> String {
-        format!("{} is not verified: it may switch a machine other than {}", self.id, self.node)
+fn plug_name(device: CibElement<'_>) -> PlugName {
+    let (agent, settings) = (device.agent(), device.usual_settings(SetKind::Instance));
+    let has_only = |own: &[&str]| settings.iter().all(|one| one.name.starts_with("pcmk_") || own.contains(&one.name));
+    let has_plug = ["plug", "port", "pcmk_host_map"].iter().any(|name| device.parameter(name).is_some());
+    let has_choice = has_plug || node_plugs(device).len() != 1;
+    if !has_only(&[]) && (is_board(agent) || !(has_choice || BY_NAME.iter().any(|part| agent.contains(part)))) {
+        return PlugName::Nothing;
     }
-
-    pub fn fix(&self) -> Fix {
-        let setting = format!("{}={}", attribute_name(&self.id), self.machine);
-        let by_hand = Fix::edit(argv!["node", "attribute", self.node, setting], self.verification());
-        if !self.can_follow {
-            return fix!["check by hand which machine it switches, then: ", by_hand];
-        }
-        fix![shell!["drill", "--only", "shutdown"], "; or if you have tested it: ", by_hand]
-    }
-
-    /// The command that records it as verified.
-    pub fn verification(&self) -> Argv {
-        argv!["crm_attribute", "-N", self.node, "-n", attribute_name(&self.id), "-v", self.machine]
-    }
+    let is_unique = match Platform::of_agent(agent) {
+        Some(platform) if !has_only(&[]) => platform.names == MachineNames::Unique,
+        // A device that names no platform has only the machines around the node to choose from.
+        _ => OF_NODE.contains(&agent) || has_only(&["plug", "port", "delay", "passwd", "password", "key_file"]),
+    };
+    if is_unique { PlugName::Machine } else { PlugName::Intention }
 }
 
-/// What a device has for one node.
-struct DeviceTarget<'c> {
-    device: CibElement<'c>,
-    plugs: Vec<&'c str>,
-    address: Vec<&'c str>,
-    /// Whether the configuration lets the plug choose among machines.
-    has_choice: bool,
+/// An attribute of a node that a run has stored.
+struct StoredValue<'c> {
+    node: &'c str,
+    device: &'c str,
+    /// Empty for a verification.
+    word: &'c str,
+    machine: &'c str,
 }
 
-impl<'c> DeviceTarget<'c> {
-    fn of(device: CibElement<'c>, node: &'c NodeName) -> Self {
-        let entries = node_plugs(device);
-        let has_plug = ["plug", "port", "pcmk_host_map"].iter().any(|name| device.parameter(name).is_some());
-        let has_choice = has_plug || entries.len() != 1;
-        let own = entries.into_iter().find(|entry| entry.node.eq_ignore_ascii_case(node));
-        let mut plugs = own.map(|entry| entry.plugs).unwrap_or_default();
-        // Pacemaker prefers a fixed plug to the map.
-        let fixed = device.parameter("plug").or(device.parameter("port"));
-        let further = fixed.or(plugs.is_empty().then_some(node.as_str())).filter(|plug| !plugs.join(",").eq(plug));
-        plugs.extend(further);
-        let address = ADDRESS_PARAMETERS.iter().filter_map(|name| device.parameter(name)).collect();
-        Self { device, plugs, address, has_choice }
-    }
-
-    /// Its plugs and addresses that belong to a node.
-    fn values_of(&self, node: &NodeName, identities: &Identities) -> Vec<&'c str> {
-        let is_reported = |value: &str| identities.get(node).is_some_and(|identity| identity.has(value));
-        let plugs =
-            self.plugs.iter().filter(|plug| is_reported(plug) || (is_name_of(plug, node) && self.follows_plug()));
-        plugs.chain(self.address.iter().filter(|value| is_reported(value))).copied().collect()
-    }
-
-    /// Whether its address is the board of a node, or each of its plugs is that node. Clones can have one UUID.
-    fn is_shown_to_switch(&self, node: &NodeName, identities: &Identities) -> bool {
-        let mut own = self.values_of(node, identities);
-        own.retain(|value| identities.iter().all(|(other, identity)| other == node || !identity.has(value)));
-        self.address.iter().any(|address| own.contains(address)) || self.plugs.iter().all(|plug| own.contains(plug))
-    }
-
-    fn follows_plug(&self) -> bool {
-        let agent = self.device.agent();
-        let settings = self.device.usual_settings(SetKind::Instance);
-        let has_no_selector = settings.iter().all(|setting| setting.name.starts_with("pcmk_"));
-        has_no_selector || (!is_board(agent) && (self.has_choice || BY_NAME.iter().any(|part| agent.contains(part))))
-    }
-
-    fn machine(&self) -> String {
-        [self.address.as_slice(), self.plugs.as_slice()].concat().join("/")
-    }
+/// Reads the devices of the nodes of one configuration.
+pub struct DeviceReader<'c> {
+    cib: CibElement<'c>,
+    fencing: &'c FenceSetup,
+    verified: Vec<StoredValue<'c>>,
+    refuted: Vec<StoredValue<'c>>,
+    failed: Vec<StoredValue<'c>>,
 }
 
-fn is_name_of(plug: &str, node: &NodeName) -> bool {
-    plug.eq_ignore_ascii_case(node) || plug.eq_ignore_ascii_case(without_domain(node))
-}
-
-/// The devices that can cut the power of a node, on any level.
-fn targets<'c>(cib: CibElement<'c>, fencing: &FenceSetup, node: &'c NodeName) -> Vec<DeviceTarget<'c>> {
-    let mut all: Vec<DeviceTarget<'c>> = Vec::new();
-    for device in fencing.switching_methods(node).concat().into_iter().filter(|device| device.switches()) {
-        let Some(element) = cib.find(&device.id).filter(|element| !element.cuts_off_only()) else { continue };
-        if all.iter().all(|known| known.device.id() != element.id()) {
-            all.push(DeviceTarget::of(element, node));
-        }
-    }
-    all
-}
-
-/// A device of a node whose plug or address belongs to another member.
-pub(super) fn wrong_plug(
-    cib: CibElement<'_>,
-    fencing: &FenceSetup,
-    node: &NodeName,
-    identities: &Identities,
-) -> Option<WrongPlug> {
-    for target in targets(cib, fencing, node) {
-        let is_own = |value: &str| is_name_of(value, node) || identities.get(node).is_some_and(|own| own.has(value));
-        for other in members(cib).filter(|other| other != node) {
-            if let Some(value) = target.values_of(&other, identities).into_iter().find(|value| !is_own(value)) {
-                return Some(WrongPlug { device: ResourceId::new(target.device.id()), value: Text::new(value), other });
+impl<'c> DeviceReader<'c> {
+    pub fn new(cib: CibElement<'c>, fencing: &'c FenceSetup) -> Self {
+        let mut reader = Self { cib, fencing, verified: Vec::new(), refuted: Vec::new(), failed: Vec::new() };
+        for entry in cib.in_section("nodes", "node") {
+            for setting in entry.usual_settings(SetKind::Instance) {
+                let (node, text) = (entry.get("uname"), setting.text().unwrap_or_default());
+                let (word, machine) = text.split_once(':').unwrap_or(("", text));
+                if let Some(device) = setting.name.strip_prefix(VERIFIED) {
+                    reader.verified.push(StoredValue { node, device, word: "", machine: text });
+                } else if let Some(device) = setting.name.strip_prefix(REFUTED) {
+                    reader.refuted.push(StoredValue { node, device, word, machine });
+                } else if let Some(device) = setting.name.strip_prefix(FAILED) {
+                    reader.failed.push(StoredValue { node, device, word, machine });
+                }
             }
         }
+        reader
     }
-    None
-}
 
-/// The enabled devices of a node for which neither evidence nor its attribute speaks; `None`: the configuration is unread.
-pub fn unverified_devices(cluster: &Cluster, node: &NodeName) -> Option<Vec<UnverifiedDevice>> {
-    let cib = cluster.whole_cib()?.configuration();
-    let (mut fencing, identities) = (crate::observe::fence_setup(cib), &cluster.readiness().inspection.identities);
-    fencing.devices.retain(|device| !device.is_disabled);
-    let entry = cib.in_section("nodes", "node").find(|entry| entry.get("uname").eq_ignore_ascii_case(node));
-    let attributes = entry.map(|entry| entry.usual_settings(SetKind::Instance)).unwrap_or_default();
-    let methods = fencing.switching_methods(node);
-    let first = methods.first().filter(|devices| devices.len() == 1).map(|devices| &devices[0].id);
-    let mut unverified = Vec::new();
-    for target in targets(cib, &fencing, node) {
-        let (name, machine) = (attribute_name(target.device.id()), target.machine());
-        let is_recorded = attributes.iter().any(|setting| setting.name == name && setting.text() == Some(&machine));
-        if !is_recorded && !target.is_shown_to_switch(node, identities) {
-            unverified.push(UnverifiedDevice {
-                id: ResourceId::new(target.device.id()),
-                node: node.clone(),
-                can_follow: first.is_some_and(|id| id.as_str() == target.device.id()) && shows_shutdown(target.device),
-                machine,
-            });
+    /// The devices that can cut the power of a node, on any level.
+    pub fn targets(&self, node: &NodeName) -> Vec<DeviceTarget> {
+        let mut methods = self.fencing.fence_methods(node);
+        methods.retain(|(_, devices)| devices.iter().any(|device| device.switches()));
+        let mut enabled = methods.iter().filter(|(_, devices)| devices.iter().all(|device| !device.is_disabled));
+        let first_level = enabled.next().map(|(level, _)| *level);
+        // A drill verifies a device that it has disabled, and then starts it.
+        let is_asked = |device: &&FenceDevice| !device.is_disabled || self.was_refuted(device, node);
+        let asked = methods.iter().map(|(_, devices)| devices).find(|devices| devices.iter().all(is_asked));
+        let mut all: Vec<DeviceTarget> = Vec::new();
+        for (level, devices) in &methods {
+            for device in devices.iter().filter(|device| device.switches()) {
+                let Some(element) = self.cib.find(&device.id).filter(|element| !element.cuts_off_only()) else {
+                    continue;
+                };
+                if all.iter().all(|known| known.id != device.id) {
+                    let can_follow = asked.is_some_and(|asked| asked[..] == [*device]) && shows_shutdown(element);
+                    let is_tried_first = !device.is_disabled && Some(*level) == first_level;
+                    all.push(DeviceTarget { is_tried_first, can_follow, ..self.target(device, element, node) });
+                }
+            }
         }
+        all
     }
-    Some(unverified)
-}
 
-/// Whether all is read that can verify the devices of a node.
-pub fn is_judged(cluster: &Cluster, node: &NodeName) -> bool {
-    let has_reported = cluster.readiness().inspection.identities.contains_key(node);
-    unverified_devices(cluster, node).is_some_and(|devices| devices.is_empty() || has_reported)
-}
+    fn was_refuted(&self, device: &FenceDevice, node: &NodeName) -> bool {
+        self.refuted.iter().any(|own| own.node.eq_ignore_ascii_case(node) && own.device == device.id.as_str())
+    }
 
-/// `Err`: why hatui's own tests must not get this node fenced.
-pub fn require_verified(cluster: &Cluster, node: &NodeName) -> Result<(), String> {
-    match unverified_devices(cluster, node).ok_or("the fence devices are unknown")?.first() {
-        Some(device) => Err(format!("{} is not verified; fix: {}", device.id, cluster.render(&device.fix()))),
-        None => Ok(()),
+    fn target(&self, device: &FenceDevice, element: CibElement<'_>, node: &NodeName) -> DeviceTarget {
+        let mut target = DeviceTarget {
+            id: device.id.clone(),
+            node: node.clone(),
+            plugs: plugs_of(element, node),
+            address: address_of(element),
+            plug_name: plug_name(element),
+            is_disabled: device.is_disabled,
+            is_tried_first: false,
+            can_follow: false,
+            was_refuted: self.was_refuted(device, node),
+            stored: StoredEvidence::default(),
+            limits: Vec::new(),
+        };
+        let machine = target.machine();
+        let is_of_node = |own: &&StoredValue<'_>| own.node.eq_ignore_ascii_case(node);
+        let is_own = |own: &&StoredValue<'_>| is_of_node(own) && own.device == device.id.as_str();
+        // A device that is created again under another name still switches the same machine.
+        let is_switch = knows_power(element.agent());
+        let refuted =
+            self.refuted.iter().find(|own| own.machine == machine && (is_own(own) || (is_switch && is_of_node(own))));
+        let failed = self.failed.iter().find(|own| own.machine == machine && is_own(own));
+        target.stored = StoredEvidence {
+            verified: self.verified.iter().find(is_own).map(|own| own.machine.to_owned()),
+            refutation: refuted.map(|own| Refutation::named(own.word).unwrap_or(Refutation::Other)),
+            failed_call: failed.map(|own| SwitchOrder::named(own.word).unwrap_or(SwitchOrder::On)),
+        };
+        // Where one plug was wrong, the machines can have each other's names.
+        let is_at_address = |own: &StoredValue<'_>| {
+            target.address.first().is_none_or(|host| own.machine.split('/').next() == Some(host))
+        };
+        if is_switch && self.refuted.iter().any(is_at_address) {
+            target.plug_name = target.plug_name.min(PlugName::Intention);
+        }
+        target.limits = platform_limits(self.cib, self.fencing, element, &target);
+        target
+    }
+
+    /// A device of a node whose plug or address belongs to another member.
+    pub(super) fn wrong_plug(&self, node: &NodeName, identities: &Identities) -> Option<WrongPlug> {
+        let is_own = |value: &str| is_name_of(value, node) || identities.get(node).is_some_and(|own| own.has(value));
+        for target in self.targets(node) {
+            for other in members(self.cib).filter(|other| other != node) {
+                let values = target.values_of(&other, identities, PlugName::Intention);
+                if let Some(value) = values.into_iter().find(|value| !is_own(value)) {
+                    return Some(WrongPlug { device: target.id.clone(), value: Text::new(value), other });
+                }
+            }
+        }
+        None
     }
 }

@@ -3,9 +3,12 @@
 use core::time::Duration;
 
 use crate::model::cib::{CibElement, CibSetting, SetKind};
+use crate::model::fencing::evidence::SwitchOrder;
 use crate::model::outage::stored::PowerReport;
+use crate::model::units::joined;
 use crate::model::{NodeName, ResourceId};
-use crate::observe::node_program;
+use crate::observe::setup::plugs::DeviceReader;
+use crate::observe::{fence_setup, node_program};
 use crate::wire::Argv;
 
 const PROGRAM: &str = include_str!("power.sh");
@@ -13,19 +16,62 @@ const PROGRAM: &str = include_str!("power.sh");
 /// These let a node reset itself, wait for it, or only cut its network.
 const WITHOUT_SWITCH: [&str; 5] = ["sbd", "kdump", "watchdog", "heuristics_ping", "aws_vpc_net"];
 
-/// What a drill wants from a fence device.
+/// The result of a call for the plugs of one node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum SwitchOrder {
-    Check,
-    Off,
+pub enum SwitchAnswer {
     On,
+    Off,
+    /// The order was `on`, and the agent had nothing to do.
+    AlreadyOn,
+    /// The agent has failed, or has not ended in time.
+    Failed,
+    /// The agent was not run, or its plugs differ.
+    Unknown,
+}
+
+impl SwitchAnswer {
+    /// Reads the output of a [`switch_command`].
+    pub fn read(order: SwitchOrder, output: &[u8]) -> Self {
+        let of_plug = |line: &str| {
+            let [_, _, code] = line.split(' ').collect::<Vec<_>>()[..] else { return None };
+            Some(match (order, code) {
+                (SwitchOrder::Check | SwitchOrder::On, "0") => Self::On,
+                (SwitchOrder::Check, "2") | (SwitchOrder::Off, "0") => Self::Off,
+                (SwitchOrder::On, "already-on") => Self::AlreadyOn,
+                (_, code) => code.parse::<u8>().ok().map(|_| Self::Failed)?,
+            })
+        };
+        let answers: Vec<Self> = String::from_utf8_lossy(output).lines().filter_map(of_plug).collect();
+        match answers.first() {
+            _ if answers.contains(&Self::Failed) => Self::Failed,
+            Some(first) if answers.iter().all(|answer| answer == first) => *first,
+            // One plug is enough to start a machine.
+            Some(_) if order == SwitchOrder::On => Self::AlreadyOn,
+            _ => Self::Unknown,
+        }
+    }
 }
 
 /// The command with which the node `asking` asks for the others; `None`: no device knows their power.
 pub fn power_command(cib: CibElement<'_>, asking: &str) -> Option<Argv> {
     let devices: Vec<_> = cib.resources().filter(|own| own.is_fence_device() && knows_power(own.agent())).collect();
-    let orders: String = devices.iter().map(|device| orders(*device, questions(*device, asking))).collect();
-    (!devices.is_empty()).then(|| command(&orders).args(devices.iter().map(|device| device.id())))
+    let fencing = fence_setup(cib);
+    let reader = DeviceReader::new(cib, &fencing);
+    let mut all = String::new();
+    for device in &devices {
+        // The "off" of a refuted device is that of another machine.
+        let is_refuted = |node: &str| {
+            let targets = reader.targets(&NodeName::new(node));
+            targets.iter().any(|target| target.id.as_str() == device.id() && target.refutation().is_some())
+        };
+        let believed = |question: String| match question.split(' ').collect::<Vec<_>>()[..] {
+            ["ask", node, ..] if is_refuted(node) => format!("unknown {node}"),
+            ["find", ref nodes @ ..] => format!("find {}", joined(nodes.iter().filter(|node| !is_refuted(node)), " ")),
+            _ => question,
+        };
+        all += &orders(*device, questions(*device, asking).into_iter().map(believed).collect());
+    }
+    (!devices.is_empty()).then(|| command(&all).args(devices.iter().map(|device| device.id())))
 }
 
 /// The command for the plugs of one node, each of which may take `limit` to switch; `None`: they are unknown.

@@ -2,6 +2,7 @@
 # It prints `NODE DEVICE CODE` for each plug, with the exit code of the action `status`.
 # A device that switches a port or a disk does not know the power, and gets the exit code 1.
 # For a drill: hatui-power --check|--off|--on DEVICE NODE SECONDS asks for one node, cuts its power, or restores it.
+# In place of the code, `already-on` says that the agent had nothing to start.
 # The orders are on standard input, so that `ps` shows no password. Each device has these lines, in the order of the arguments:
 #   agent NAME
 #   set NAME=VALUE     a parameter
@@ -15,19 +16,21 @@ exec 2>/dev/null
 secrets=/var/lib/pacemaker/lrm/secrets
 action=status limit=25
 case $1 in
-  --check) set -- "$2" ;;
+  --check) limit=50; set -- "$2" ;;
   --off | --on) action=${1#--} limit=$4; set -- "$2" ;;
 esac
 
 ask() { # NODE PLUG
-  local plug=$2
+  local plug=$2 output code
   # cibsecret can keep the plug too. With `missing_as_off`, an agent would report its placeholder as off.
   [ "$plug" != lrm:// ] || plug=$(cat "$secrets/$device/plug" || cat "$secrets/$device/port")
   ! timeout -k 1 10 "$agent" -o metadata </dev/null | grep -q '<action name="on"[^>]* automatic="1"' || plug=
   ! printf %s "$parameters" | grep -qiE '^network.fencing=(1|yes|on|true)$' || plug=
   [ -n "$plug" ] &&
-    printf '%splug=%s\nport=%s\naction=%s\n' "$parameters" "$plug" "$plug" "$action" | timeout -k 1 "$limit" "$agent" >/dev/null
-  echo "$1 $device $?"
+    output=$(printf '%splug=%s\nport=%s\naction=%s\n' "$parameters" "$plug" "$plug" "$action" | timeout -k 1 "$limit" "$agent")
+  code=$?
+  [[ "$action $code $output" != 'on 0 '*'Already ON'* ]] || code=already-on
+  echo "$1 $device $code"
 }
 
 ask_listed() { # NODES

@@ -7,7 +7,7 @@ use super::order::TestOrder;
 use super::parts::TestCase;
 use super::{FailoverTest, PassedTest, RunningTest, TestOutcome, health, steps};
 use crate::action::Stopwatch;
-use crate::observe::setup::plugs::is_judged;
+use crate::model::NodeState;
 use crate::sequence::drill::engine::{DrillCourse, DrillScript, DrillWait, EndedFault, ExpectedLoss, POWER_ON_DELAY};
 use crate::sequence::drill::records::VolumeRecords;
 use crate::sequence::guard::{RunBudget, RunGuard};
@@ -78,12 +78,20 @@ impl DrillScript for FailoverTest {
     }
 
     fn repair(&mut self, situation: Situation<'_>) -> Option<TestOrder> {
+        self.evidence.record_survivals(self.course.current.as_ref()?.began, situation);
+        if let Some(member) = self.course.nodes.iter().position(|node| situation.state(node) == Some(NodeState::Online))
+            && let Some(write) = self.evidence.take_write()
+        {
+            return Some(TestOrder::Run(Box::new(steps::store(member, write))));
+        }
         let is_late = situation.now.since(self.course.since) >= POWER_ON_DELAY;
         self.power_on.take_if(|_| is_late).map(TestOrder::Run)
     }
 
     fn ready_clients(&mut self, situation: Situation<'_>) -> Result<Option<TestOrder>, DrillWait> {
-        if self.course.current.is_none() && !self.course.nodes.iter().all(|node| is_judged(situation.cluster, node)) {
+        if self.course.current.is_none()
+            && !self.course.nodes.iter().all(|node| situation.cluster.are_devices_judged(node))
+        {
             return Err("the configuration and the reports of the machines".to_owned().into());
         }
         let (active, mount) = (self.active(situation)?, &self.spec.volumes[self.volume].mount);

@@ -9,6 +9,7 @@ use crate::provision::plan::{fencing, machines};
 use crate::provision::spec::{Spec, Volume};
 use crate::provision::{Facts, Input, Job, MachineId, Step};
 use crate::sequence::drill::cut::{CutPort, CutTraffic};
+use crate::sequence::drill::evidence::EvidenceWrite;
 use crate::sequence::drill::records::{record_file, writer};
 use crate::wire::Argv;
 
@@ -42,6 +43,12 @@ pub(super) fn power_on(spec: &Spec, facts: &Facts, node_index: usize) -> Option<
         description,
         fencing::power(spec, facts, node_index, "on")?,
     ))
+}
+
+/// Stores in the cluster what a fence device was seen to do.
+pub(super) fn store(node_index: usize, write: EvidenceWrite) -> Step {
+    let description = format!("store that {}", write.description);
+    Step::standalone(MachineId::Node(node_index), description, Job::Run(write.argv, Input::Empty))
 }
 
 /// Drops the traffic of Corosync and DRBD between the nodes, in both directions, on one of them. The kernel removes each rule

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::super::{hosts, info, quorum, warning};
+use crate::model::fencing::evidence::DeviceTarget;
 use crate::model::{Fix, KernelMismatch, NodeName, Problem, ResourceId, Rule, Text, Topic, argv, fix};
 
 pub struct NodeSetup {
@@ -13,6 +14,8 @@ pub struct NodeSetup {
     pub kernel_mismatch: Option<KernelMismatch>,
     pub shares_fence_address_with: Vec<NodeName>,
     pub wrong_plug: Option<WrongPlug>,
+    /// Those that can cut its power.
+    pub devices: Vec<DeviceTarget>,
     pub missing_fence_agents: Vec<Text>,
     /// The systemd units that Pacemaker may start on this node.
     pub service_units: BTreeMap<Text, BootState>,
@@ -65,6 +68,7 @@ impl NodeSetup {
             kernel_mismatch: None,
             shares_fence_address_with: Vec::new(),
             wrong_plug: None,
+            devices: Vec::new(),
             missing_fence_agents: Vec::new(),
             service_units: BTreeMap::new(),
         }

@@ -52,6 +52,7 @@ fn node(planner: &Planner<'_>, index: usize, configured: &[NodeSetup]) -> NodeSe
         kernel_mismatch: kernel_mismatch(machine),
         shares_fence_address_with: configured.map(|node| node.shares_fence_address_with.clone()).unwrap_or_default(),
         wrong_plug: configured.and_then(|node| node.wrong_plug.clone()),
+        devices: configured.map(|node| node.devices.clone()).unwrap_or_default(),
         missing_fence_agents: missing.map(|agent| Text::new(&agent.name)).collect(),
         service_units: units.filter_map(|unit| Some((Text::new(unit), boot_state(machine, unit)?))).collect(),
     }

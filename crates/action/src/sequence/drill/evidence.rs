@@ -1,0 +1,101 @@
+//! Stores in the cluster what a run has seen its fence devices do, so that each workstation knows it.
+
+use core::time::Duration;
+use std::collections::VecDeque;
+
+use crate::model::fencing::evidence::{DeviceState, DeviceTarget, Refutation, Sighting};
+use crate::model::{Rule, Topic};
+use crate::sequence::mark::{MarkOrder, WRITE_LIMIT};
+use crate::situation::Situation;
+use crate::wire::{Argv, Stamp};
+
+/// The pause after a write that has failed.
+const PAUSE: Duration = Duration::from_secs(2);
+
+/// One command, with what it stores.
+#[derive(Debug, Clone)]
+pub struct EvidenceWrite {
+    pub description: String,
+    pub argv: Argv,
+}
+
+#[derive(Debug, Default)]
+pub struct EvidenceKeeper {
+    /// The devices as they are once all is stored. The configuration that hatui has read can be older.
+    known: Vec<DeviceTarget>,
+    due: VecDeque<EvidenceWrite>,
+    is_writing: bool,
+    failing_since: Option<Stamp>,
+    next_try: Stamp,
+    /// Whether it writes nothing.
+    pub is_dry_run: bool,
+    /// The calls that have failed, each with what to check.
+    pub failures: Vec<String>,
+    pub unstored: Vec<EvidenceWrite>,
+}
+
+impl EvidenceKeeper {
+    pub fn record(&mut self, target: &DeviceTarget, sighting: Sighting) {
+        let place = self.known.iter().position(|known| known.is_same_switch(target)).unwrap_or_else(|| {
+            self.known.push(target.clone());
+            self.known.len() - 1
+        });
+        let description = target.describe(sighting);
+        if let Sighting::Failed(order) = sighting {
+            let failure = format!("{description}; {}", DeviceTarget::repair_of(order));
+            if !self.failures.contains(&failure) {
+                self.failures.push(failure);
+            }
+        }
+        for argv in self.known[place].note(sighting) {
+            let write = EvidenceWrite { description: description.clone(), argv };
+            if self.is_dry_run { self.unstored.push(write) } else { self.due.push_back(write) }
+        }
+    }
+
+    /// Records the fencings since `began` that a node has survived. The node's next reboot would end that evidence.
+    pub fn record_survivals(&mut self, began: Stamp, situation: Situation<'_>) {
+        let cluster = situation.cluster;
+        for problem in cluster.problems().iter().filter(|own| own.rule == Rule::NotReset && own.began() >= began) {
+            let Topic::Node(node) = &problem.subject else { continue };
+            for device in cluster.device_states(node).unwrap_or_default() {
+                if device.state == DeviceState::Refuted(Refutation::NotReset) {
+                    self.record(&device.target, Sighting::Refuted(Refutation::NotReset));
+                }
+            }
+        }
+    }
+
+    pub fn is_pending(&self) -> bool {
+        !self.due.is_empty()
+    }
+
+    /// The next write, for a caller that runs it as a step of its own.
+    pub fn take_write(&mut self) -> Option<EvidenceWrite> {
+        self.due.pop_front()
+    }
+
+    /// The next write. Its end goes to [`Self::ended`].
+    pub fn next_order(&mut self, situation: Situation<'_>) -> Option<MarkOrder> {
+        let argv = self.due.front().filter(|_| !self.is_writing && situation.now >= self.next_try)?.argv.clone();
+        let Some((node, _)) = situation.command_node(&[]) else {
+            self.ended(false, situation.now);
+            return None;
+        };
+        self.is_writing = true;
+        Some(MarkOrder { node, argv })
+    }
+
+    pub fn ended(&mut self, has_succeeded: bool, now: Stamp) {
+        self.is_writing = false;
+        if has_succeeded {
+            self.failing_since = None;
+            self.due.pop_front();
+        } else if self.failing_since.take_if(|since| now.since(*since) >= WRITE_LIMIT).is_some() {
+            self.unstored.extend(self.due.drain(..));
+        } else {
+            self.failing_since.get_or_insert(now);
+            self.next_try = now + PAUSE;
+        }
+    }
+}

@@ -1,0 +1,377 @@
+//! Whether a fence device switches the machine of its node: verified, refuted, or not verified.
+//!
+//! Runs store what they have seen as attributes of that node. Each value names the machine by the device's address and plug, so it
+//! says nothing about a device that was changed there since.
+
+use std::collections::BTreeMap;
+
+use super::identity::MachineIdentity;
+use super::platforms::PlatformLimit;
+use crate::model::{Cluster, Fix, NodeName, Remedy, ResourceId, argv, fix, own, shell, states};
+use crate::wire::{Argv, without_domain};
+
+pub type Identities = BTreeMap<NodeName, MachineIdentity>;
+
+/// The names of the attributes, before the id of the device. The value of the first is the machine, and that of the others
+/// `WORD:MACHINE`.
+pub(crate) const VERIFIED: &str = "hatui-verified-";
+/// It stays after a verification, which outranks it, because the names at its address are no evidence any more.
+pub(crate) const REFUTED: &str = "hatui-refuted-";
+pub(crate) const FAILED: &str = "hatui-failed-";
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum DeviceState {
+    Verified,
+    Refuted(Refutation),
+    NotVerified,
+}
+
+states! {
+    /// What a device was seen to get wrong.
+    Refutation {
+        /// It reported its running node as off.
+        CallsRunningOff = "off-while-running",
+        /// It reported its node as on, long after a shutdown.
+        CallsStoppedOn = "on-after-shutdown",
+        /// It reported success, and the node has not rebooted.
+        NotReset = "not-reset",
+        /// A word that this release does not know.
+        Other = "other",
+    }
+}
+
+states! {
+    /// What a run wants from a fence device.
+    SwitchOrder {
+        Check = "status",
+        Off = "off",
+        On = "on",
+    }
+}
+
+/// What a run has seen a device do.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Sighting {
+    /// It has followed a shutdown, and has started the node again.
+    Verified,
+    Refuted(Refutation),
+    Failed(SwitchOrder),
+    Worked(SwitchOrder),
+}
+
+/// What the configuration has about one device and one of its nodes.
+#[derive(Debug, Clone, PartialEq, Eq)]
+#[expect(clippy::struct_excessive_bools, reason = "facts that are independent of each other")]
+pub struct DeviceTarget {
+    pub id: ResourceId,
+    pub node: NodeName,
+    pub(crate) plugs: Vec<String>,
+    pub(crate) address: Vec<String>,
+    pub(crate) plug_name: PlugName,
+    pub is_disabled: bool,
+    /// Whether Pacemaker can use it before any other device has failed.
+    pub(crate) is_tried_first: bool,
+    /// Whether a shutdown can verify it. That asks only the first device of a node.
+    pub can_follow: bool,
+    /// Whether it was refuted for this node at any time, also with another plug.
+    pub was_refuted: bool,
+    pub(crate) stored: StoredEvidence,
+    pub limits: Vec<PlatformLimit>,
+}
+
+/// What it shows if a plug is the name of a node.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum PlugName {
+    /// The agent ignores its plug.
+    Nothing,
+    /// The owner means that node, but another machine can have the name.
+    Intention,
+    Machine,
+}
+
+/// The attributes of a device.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(crate) struct StoredEvidence {
+    /// The machine for which it was verified, which can be an earlier one.
+    pub(crate) verified: Option<String>,
+    /// These two count for its present machine.
+    pub(crate) refutation: Option<Refutation>,
+    pub(crate) failed_call: Option<SwitchOrder>,
+}
+
+/// A device of a node, with its state.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct NodeDevice {
+    pub target: DeviceTarget,
+    pub state: DeviceState,
+}
+
+pub(crate) fn is_name_of(plug: &str, node: &NodeName) -> bool {
+    plug.eq_ignore_ascii_case(node) || plug.eq_ignore_ascii_case(without_domain(node))
+}
+
+impl DeviceState {
+    pub fn is_refuted(self) -> bool {
+        matches!(self, Self::Refuted(_))
+    }
+
+    pub fn word(self) -> &'static str {
+        match self {
+            Self::Verified => "verified",
+            Self::Refuted(_) => "refuted",
+            Self::NotVerified => "not verified",
+        }
+    }
+}
+
+impl DeviceTarget {
+    pub(crate) fn machine(&self) -> String {
+        [self.address.as_slice(), self.plugs.as_slice()].concat().join("/")
+    }
+
+    /// Whether both are one device for one node, with one plug and address.
+    pub fn is_same_switch(&self, other: &Self) -> bool {
+        (&self.id, &self.node, &self.address, &self.plugs) == (&other.id, &other.node, &other.address, &other.plugs)
+    }
+
+    /// Its plugs and addresses that belong to a node. A name counts if it shows at least `least`.
+    pub(crate) fn values_of(&self, node: &NodeName, identities: &Identities, least: PlugName) -> Vec<&String> {
+        let is_reported = |value: &str| identities.get(node).is_some_and(|identity| identity.has(value));
+        let plugs =
+            self.plugs.iter().filter(|plug| is_reported(plug) || (is_name_of(plug, node) && self.plug_name >= least));
+        plugs.chain(self.address.iter().filter(|value| is_reported(value))).collect()
+    }
+
+    /// Whether its address is the board of its node, or each of its plugs is that node. Clones can have one UUID.
+    fn names_its_node(&self, identities: &Identities) -> bool {
+        let mut own = self.values_of(&self.node, identities, PlugName::Machine);
+        own.retain(|value| identities.iter().all(|(other, identity)| *other == self.node || !identity.has(value)));
+        self.address.iter().any(|address| own.contains(&address)) || self.plugs.iter().all(|plug| own.contains(&plug))
+    }
+
+    /// Whether a run or the operator has stored that it switches its present machine.
+    pub fn is_recorded(&self) -> bool {
+        self.stored.verified.as_ref().is_some_and(|machine| *machine == self.machine())
+    }
+
+    pub fn has_failed_call(&self) -> bool {
+        self.stored.failed_call.is_some()
+    }
+
+    /// A refutation deletes the verification, so a verification beside it is the later one.
+    pub(crate) fn refutation(&self) -> Option<Refutation> {
+        self.stored.refutation.filter(|_| !self.is_recorded())
+    }
+
+    /// The device with its state by the configuration. [`Cluster::device_states`] also knows the fencings.
+    pub fn judged(self, identities: &Identities) -> NodeDevice {
+        let state = match (self.refutation(), self.stored.failed_call) {
+            (Some(refutation), _) => DeviceState::Refuted(refutation),
+            (None, Some(SwitchOrder::Off | SwitchOrder::On)) => DeviceState::NotVerified,
+            _ if self.is_recorded() || (!self.was_refuted && self.names_its_node(identities)) => DeviceState::Verified,
+            _ => DeviceState::NotVerified,
+        };
+        NodeDevice { target: self, state }
+    }
+
+    fn attribute(&self, kind: &str) -> String {
+        format!("{kind}{}", self.id)
+    }
+
+    fn value(&self, word: &str) -> String {
+        format!("{word}:{}", self.machine())
+    }
+
+    /// Takes note of a sighting. Returns the commands that store it, in their order; none if it is known already.
+    pub fn note(&mut self, sighting: Sighting) -> Vec<Argv> {
+        let command = |kind: &str| argv!["crm_attribute", "-N", self.node, "-n", self.attribute(kind)];
+        let (mut stored, mut commands) = (self.stored.clone(), Vec::new());
+        match sighting {
+            Sighting::Verified if !self.is_recorded() => {
+                commands.push(command(VERIFIED).args(["-v", &self.machine()]));
+                stored.verified = Some(self.machine());
+            }
+            Sighting::Refuted(refutation) if self.refutation().is_none() => {
+                commands.extend(stored.verified.take().map(|_| command(VERIFIED).args(["-D"])));
+                commands.push(command(REFUTED).args(["-v", &self.value(refutation.word())]));
+                stored.refutation = Some(refutation);
+            }
+            // A user who may only look gets each status, so a status neither replaces nor ends a failed switching.
+            Sighting::Failed(order) if stored.failed_call.is_none_or(|known| known < order) => {
+                commands.push(command(FAILED).args(["-v", &self.value(order.word())]));
+                stored.failed_call = Some(order);
+            }
+            Sighting::Worked(order) => {
+                let is_ended = |failed: &mut SwitchOrder| order != SwitchOrder::Check || *failed == SwitchOrder::Check;
+                commands.extend(stored.failed_call.take_if(is_ended).map(|_| command(FAILED).args(["-D"])));
+            }
+            Sighting::Verified | Sighting::Refuted(_) | Sighting::Failed(_) => {}
+        }
+        self.stored = stored;
+        commands
+    }
+
+    pub fn describe(&self, sighting: Sighting) -> String {
+        let Self { id, node, .. } = self;
+        match sighting {
+            Sighting::Verified => format!("{id} is verified"),
+            Sighting::Refuted(Refutation::CallsRunningOff) => {
+                format!("{id} is refuted: it does not report {node} as on, although that node runs")
+            }
+            Sighting::Refuted(Refutation::CallsStoppedOn) => {
+                format!("{id} is refuted: it does not switch {node}, which it reported as on after a shutdown")
+            }
+            Sighting::Refuted(Refutation::NotReset) => {
+                format!("{id} is refuted: it reported success, and {node} did not reboot")
+            }
+            Sighting::Refuted(Refutation::Other) => format!("{id} is refuted: it does not switch {node}"),
+            Sighting::Failed(SwitchOrder::Check) => format!("{id} has failed to report the power of {node}"),
+            Sighting::Failed(order) => format!("{id} has failed to power {node} {order}"),
+            Sighting::Worked(_) => format!("{id} works again"),
+        }
+    }
+
+    /// The first thing to do after a failed call.
+    pub fn repair_of(order: SwitchOrder) -> &'static str {
+        match order {
+            SwitchOrder::Check => "check its address, plug, login and certificate",
+            SwitchOrder::Off => "check that its user has the right to switch the machine",
+            SwitchOrder::On => {
+                "check that its user has the right to switch the machine, and that the machine can start"
+            }
+        }
+    }
+
+    /// The operator's word that it switches its node.
+    fn verification_by_hand(&self) -> Fix {
+        let change = argv!["node", "attribute", self.node, format!("{}={}", self.attribute(VERIFIED), self.machine())];
+        if self.stored.failed_call.is_some() {
+            return Remedy::Edit(change.args([format!("{}=", self.attribute(FAILED))])).into();
+        }
+        let command = argv!["crm_attribute", "-N", self.node, "-n", self.attribute(VERIFIED), "-v", self.machine()];
+        Fix::edit(change, command)
+    }
+
+    pub fn way_to_verify(&self) -> Fix {
+        if !self.can_follow {
+            return fix!["check by hand which machine it switches, then: ", self.verification_by_hand()];
+        }
+        fix![shell!["drill", "--only", "shutdown"], "; or if you have tested it: ", self.verification_by_hand()]
+    }
+
+    /// The fix of a refuted device, one step per line.
+    pub(crate) fn steps_after_refutation(&self) -> [Fix; 2] {
+        [
+            Fix::advice(format!("correct the plug or address of {}, which is now {}", self.id, self.machine())),
+            fix!["then verify it: ", self.way_to_verify()],
+        ]
+    }
+
+    pub fn fix_after_refutation(&self) -> Fix {
+        Fix::joined(self.steps_after_refutation())
+    }
+
+    /// The operator's way to store a refutation that no run has seen.
+    pub(crate) fn refutation_by_hand(&self, refutation: Refutation) -> Fix {
+        let verification = self.stored.verified.as_ref().map(|_| format!("{}=", self.attribute(VERIFIED)));
+        let setting = format!("{}={}", self.attribute(REFUTED), self.value(refutation.word()));
+        Remedy::Edit(argv!["node", "attribute", self.node, setting].args(verification)).into()
+    }
+}
+
+impl NodeDevice {
+    pub fn description(&self) -> String {
+        let DeviceTarget { id, node, stored, .. } = &self.target;
+        match (self.state, stored.failed_call) {
+            (DeviceState::Verified, _) => self.target.describe(Sighting::Verified),
+            (DeviceState::Refuted(refutation), _) => self.target.describe(Sighting::Refuted(refutation)),
+            (DeviceState::NotVerified, Some(order @ (SwitchOrder::Off | SwitchOrder::On))) => {
+                format!("{id} is not verified: it has failed to power {node} {order}")
+            }
+            (DeviceState::NotVerified, _) => format!("{id} is not verified: it may switch a machine other than {node}"),
+        }
+    }
+
+    /// The way to a verified device.
+    pub fn fix(&self) -> Fix {
+        if self.state.is_refuted() { self.target.fix_after_refutation() } else { self.target.way_to_verify() }
+    }
+}
+
+impl Cluster {
+    /// The devices that can cut the power of a node, on any level; `None`: the configuration is unread.
+    #[doc(hidden)]
+    pub fn device_states(&self, node: &NodeName) -> Option<Vec<NodeDevice>> {
+        let readiness = self.readiness();
+        let targets = readiness.configuration.as_deref()?.fence_targets.get(node).into_iter().flatten();
+        // The fence history does not name the device.
+        let has_survived = self.survived_fencing(node).is_some();
+        let mut devices = Vec::new();
+        for target in targets {
+            let mut device = target.clone().judged(&readiness.inspection.identities);
+            if has_survived && !target.is_disabled && !device.state.is_refuted() {
+                device.state = DeviceState::Refuted(Refutation::NotReset);
+            }
+            devices.push(device);
+        }
+        Some(devices)
+    }
+
+    #[doc(hidden)]
+    pub fn device_state(&self, id: &ResourceId, node: &NodeName) -> Option<NodeDevice> {
+        self.device_states(node)?.into_iter().find(|device| device.target.id == *id)
+    }
+
+    /// Those that Pacemaker may use for a node, and that are refuted or not verified.
+    #[doc(hidden)]
+    pub fn unverified_devices(&self, node: &NodeName) -> Option<Vec<NodeDevice>> {
+        let mut devices = self.device_states(node)?;
+        devices.retain(|device| device.state != DeviceState::Verified && !device.target.is_disabled);
+        Some(devices)
+    }
+
+    /// Those of all nodes.
+    #[doc(hidden)]
+    pub fn refuted_devices(&self) -> Vec<NodeDevice> {
+        let nodes = self.readiness().configuration.iter().flat_map(|configuration| configuration.fence_targets.keys());
+        let devices = nodes.filter_map(|node| self.device_states(node)).flatten();
+        devices.filter(|device| device.state.is_refuted()).collect()
+    }
+
+    /// Whether all is read that can verify the devices of a node.
+    #[doc(hidden)]
+    pub fn are_devices_judged(&self, node: &NodeName) -> bool {
+        let has_reported = self.readiness().inspection.identities.contains_key(node);
+        self.unverified_devices(node).is_some_and(|devices| devices.is_empty() || has_reported)
+    }
+
+    /// `Err`: why hatui's own tests must not get this node fenced.
+    #[doc(hidden)]
+    pub fn require_verified(&self, node: &NodeName) -> Result<(), String> {
+        match self.unverified_devices(node).ok_or("the fence devices are unknown")?.first() {
+            Some(device) => {
+                Err(format!("{} is {}; fix: {}", device.target.id, device.state.word(), self.render(&device.fix())))
+            }
+            None => Ok(()),
+        }
+    }
+
+    /// The fix, or the repair of a refuted device that it would start or use.
+    #[doc(hidden)]
+    pub fn safe_for_fencing(&self, fix: Fix) -> Fix {
+        if !fix.may_change_cluster() {
+            return fix;
+        }
+        for NodeDevice { target, .. } in self.refuted_devices() {
+            let starts_or_uses = |remedy: &Remedy| match remedy {
+                Remedy::Start(id) | Remedy::Cleanup(id) | Remedy::CleanupOn { resource: id, .. } => *id == target.id,
+                Remedy::Fence(node) => *node == target.node,
+                other => *other == own!["resource", "start", target.id],
+            };
+            if fix.names(starts_or_uses) {
+                return target.fix_after_refutation();
+            }
+        }
+        fix
+    }
+}

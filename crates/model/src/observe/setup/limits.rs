@@ -1,0 +1,61 @@
+//! Which limits of its platform apply to a fence device, given the other ways to fence its node.
+
+use super::plugs::{address_of, is_board, is_outlet};
+use crate::model::cib::{CibElement, parse_bool};
+use crate::model::fencing::evidence::DeviceTarget;
+use crate::model::fencing::platforms::{
+    DeadHost, FENCE_KEY, MachineNames, Platform, PlatformLimit, PlugKind, RefusedStart, SavedMachine,
+};
+use crate::model::{FenceDevice, FenceSetup};
+
+pub(super) fn platform_limits(
+    cib: CibElement<'_>,
+    fencing: &FenceSetup,
+    device: CibElement<'_>,
+    target: &DeviceTarget,
+) -> Vec<PlatformLimit> {
+    let Some(platform) = Platform::of_agent(device.agent()).filter(|_| !target.is_disabled) else { return Vec::new() };
+    let mut others = fencing.switching_methods(&target.node);
+    others.retain(|devices| devices.iter().all(|other| other.id != target.id && !other.is_disabled));
+    let has_watchdog = fencing.relies_on_watchdog(&target.node);
+    let needs_no_host = |other: &&FenceDevice| {
+        other.agent.ends_with("sbd")
+            || is_outlet(&other.agent)
+            || (platform.plug != PlugKind::Board && is_board(&other.agent))
+    };
+    let has_fallback = has_watchdog || others.iter().any(|devices| devices.iter().all(needs_no_host));
+    let is_off = |action: Option<&str>| matches!(action, Some("off" | "poweroff"));
+    let starts_again = !is_off(device.parameter("pcmk_reboot_action")) && !is_off(cib.option("stonith-action"));
+
+    let mut limits = Vec::new();
+    // If all nodes share the host, none is left to fence.
+    let has_one_host = platform.dead_host == DeadHost::SwitchIsDead && has_one_address(cib, fencing, device);
+    if !has_fallback && !has_one_host {
+        limits.push(PlatformLimit::DeadHost(platform.dead_host));
+    }
+    if platform.saved_machine == SavedMachine::Resumed && device.parameter("identity_file") != Some(FENCE_KEY) {
+        limits.push(PlatformLimit::ResumesSavedMachine);
+    }
+    if platform.names == MachineNames::Shared && !target.plugs.iter().all(|plug| is_uuid(plug)) {
+        limits.push(PlatformLimit::Namesake);
+    }
+    if starts_again && others.is_empty() && !has_watchdog {
+        if device.parameter("disable_timeout").and_then(parse_bool) != Some(false) {
+            let missing =
+                platform.timeouts().filter(|(name, _)| *name == "disable_timeout" || device.parameter(name).is_none());
+            limits.push(PlatformLimit::WaitsForStart(missing.map(|(name, value)| format!("{name}={value}")).collect()));
+        }
+        limits.extend((platform.refused_start == RefusedStart::Failed).then_some(PlatformLimit::RefusedStart));
+    }
+    limits
+}
+
+/// Whether all devices with the agent of this one have its address.
+fn has_one_address(cib: CibElement<'_>, fencing: &FenceSetup, device: CibElement<'_>) -> bool {
+    let alike = fencing.devices.iter().filter(|other| other.agent.as_str() == device.agent());
+    alike.filter_map(|other| cib.find(&other.id)).all(|other| address_of(other) == address_of(device))
+}
+
+fn is_uuid(plug: &str) -> bool {
+    plug.split('-').map(str::len).eq([8, 4, 4, 4, 12]) && plug.chars().all(|c| c == '-' || c.is_ascii_hexdigit())
+}
