@@ -1,21 +1,25 @@
 //! Fence devices: each targets one node. The other nodes test and use it.
 
 mod checks;
+mod limits;
 
 use core::fmt::Write as _;
 use std::collections::BTreeMap;
 
 pub(super) use checks::{check, check_devices};
+pub(super) use limits::name_limits;
 
-use super::{Level, Planner, cib};
+use super::{Level, Planner, Section, cib};
 use crate::model::cib::{CibXml, SetKind};
+use crate::model::fencing::platforms::{FENCE_KEY, Platform};
 use crate::model::{FenceLevel, Version, option_names};
+use crate::observe::read_cib;
 use crate::provision::spec::Spec;
 use crate::provision::{Agent, Facts, Input, Job, Machine, MachineId, Node, Sbd, Secret, Value};
 use crate::wire::Argv;
 
 /// The key for the libvirt hosts.
-pub(super) const KEY: &str = "/etc/hatui/fence_key";
+pub(super) const KEY: &str = FENCE_KEY;
 pub(super) const PUBLIC_KEY: &str = "/etc/hatui/fence_key.pub";
 /// The ssh host keys of the libvirt host, and the setting that only these are accepted. The agent accepts any key.
 const KNOWN_HOSTS: &str = "/etc/hatui/fence_known_hosts";
@@ -84,9 +88,7 @@ pub(super) fn devices<'a>(spec: &'a Spec, facts: &Facts, node_index: usize) -> O
             None => target,
         };
         let own = [("ip", ip.as_str()), ("username", user), ("identity_file", KEY), ("plug", plug)];
-        // Under Pacemaker the agent has no timeouts: a machine that is off and cannot start would never count as fenced.
-        let timeouts = [("disable_timeout", "0"), ("login_timeout", "60"), ("shell_timeout", "60")];
-        let parameters = own.into_iter().chain(timeouts).chain(port.map(|port| ("ipport", port)));
+        let parameters = own.into_iter().chain(port.map(|port| ("ipport", port)));
         let parameters = parameters.map(|(name, value)| (name, value.to_owned())).collect();
         all.push(PlannedDevice { agent: "fence_virsh", parameters, ..device("", 1) });
     }
@@ -100,6 +102,9 @@ pub(super) fn devices<'a>(spec: &'a Spec, facts: &Facts, node_index: usize) -> O
         all.push(PlannedDevice { agent: "fence_sbd", parameters, ..device("-sbd", SBD_LEVEL) });
     }
     all.sort_by_key(|device| device.level);
+    if !spec.is_adopted || spec.completion().is_some() {
+        all.iter_mut().for_each(PlannedDevice::add_timeouts);
+    }
     Some(all)
 }
 
@@ -139,6 +144,14 @@ impl<'a> PlannedDevice<'a> {
             }
         }
         self
+    }
+
+    /// Gives it the timeouts of its platform.
+    fn add_timeouts(&mut self) {
+        let Some(platform) = Platform::of_agent(self.agent) else { return };
+        for (name, value) in platform.missing_timeouts(|name| self.parameters.get(name).map(String::as_str)) {
+            self.parameters.insert(name, value.to_owned());
+        }
     }
 
     /// Whether it switches the power.
@@ -268,7 +281,11 @@ pub(super) fn prepare(planner: &mut Planner<'_>) -> Option<cib::CibDiff> {
         let what = format!("two fence devices need the id {id} in the CIB");
         planner.check(Level::Refused, None, what, "choose another name for the node or the device");
     }
-    let change = cib::CibDiff::of(planner, "fencing", configuration(planner, &all));
+    let wanted = configuration(planner, &all);
+    let change = cib::CibDiff::of(planner, "fencing", wanted.clone());
+    if let Some(document) = read_cib(wanted.as_bytes()).ok().filter(|_| change.is_due()) {
+        planner.section(Section::Fencing, |planner| name_limits(planner, document.configuration()));
+    }
     if spec.fences_by_host() {
         trust_hosts(planner);
     }

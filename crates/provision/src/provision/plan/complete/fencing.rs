@@ -5,15 +5,19 @@ use core::time::Duration;
 use super::Completer;
 use super::edits::{in_place, outline};
 use super::review::way_by_hand;
-use crate::model::cib::{CibXml, SetKind};
-use crate::model::fencing::evidence::SwitchOrder;
+use crate::model::cib::{CibElement, CibXml, SetKind};
+use crate::model::fencing::evidence::{DeviceState, Identities, SwitchOrder};
+use crate::model::fencing::identity::MachineIdentity;
+use crate::model::fencing::platforms::Platform;
 use crate::model::{NodeName, argv};
+use crate::observe::fence_setup;
+use crate::observe::setup::plugs::DeviceReader;
 use crate::observe::stored::switch_command;
 use crate::provision::completion::Part;
 use crate::provision::os::Need;
 use crate::provision::plan::fencing::{self, PlannedDevice};
 use crate::provision::plan::machines::fencing::{allow_guests, has_current_program, install};
-use crate::provision::plan::{Level, cib};
+use crate::provision::plan::{Level, Section, cib};
 use crate::provision::{Input, Job, MachineId, Probe};
 use crate::wire::Argv;
 
@@ -31,6 +35,15 @@ struct DeviceTest {
     executor: usize,
     description: String,
     job: Job,
+}
+
+/// Whether hatui has written a device: it has hatui's set of parameters, and takes its secret from hatui's folder.
+fn is_by_hatui(device: CibElement<'_>) -> bool {
+    let secrets = ["password_script", "passwd_script", "identity_file"].into_iter();
+    secrets
+        .filter_map(|name| device.parameter(name))
+        .any(|value| value.trim_start_matches("cat ").starts_with("/etc/hatui/"))
+        && device.each("instance_attributes").any(|set| set.id() == format!("{}-instance_attributes", device.id()))
 }
 
 impl<'a> Completer<'_, 'a> {
@@ -140,16 +153,52 @@ impl<'a> Completer<'_, 'a> {
                 }
             }
         }
-        if !tests.is_empty() {
-            self.warn_of_identity();
-        }
         Some(tests)
     }
 
-    fn warn_of_identity(&mut self) {
-        let what = "a device is not verified, unless it has the name, the UUID or the BMC address of its node";
-        let fix = "compare the addresses and plugs now; afterwards: hatui drill --only shutdown";
-        self.planner.check(Level::Warning, None, what, fix);
+    /// Names the devices of the planned cluster that are not verified, and the limits of their platforms.
+    fn review_devices(&mut self) {
+        let planned = self.changed_cib.clone();
+        let cib = planned.as_ref().map_or(self.cib, |document| document.configuration());
+        let mut identities = Identities::new();
+        for (node, machine) in self.setup.nodes.iter().zip(self.planner.machines.iter()) {
+            let identity = MachineIdentity { uuid: machine.details.uuid.clone(), bmc: machine.details.bmc };
+            identities.insert(node.name.clone(), identity);
+        }
+        let setup = fence_setup(cib);
+        let reader = DeviceReader::new(cib, &setup);
+        for target in identities.keys().flat_map(|node| reader.targets(node)).filter(|target| !target.is_disabled) {
+            let device = target.judged(&identities);
+            if device.state == DeviceState::NotVerified {
+                let fix = if device.target.can_follow {
+                    "compare its address and plug now; afterwards: hatui drill --only shutdown".to_owned()
+                } else {
+                    device.fix().to_string()
+                };
+                self.planner.check(Level::Warning, None, device.description(), fix);
+            }
+        }
+        fencing::name_limits(self.planner, cib);
+    }
+
+    /// Gives the devices of an earlier completion the timeouts of their platform.
+    fn add_timeouts(&mut self) {
+        let (cib, setup) = (self.cib, self.setup.fencing);
+        for device in setup.devices.iter().filter_map(|device| cib.find(&device.id)).filter(|own| is_by_hatui(*own)) {
+            let platform = Platform::of_agent(device.agent());
+            let missing = platform.map(|own| own.missing_timeouts(|name| device.parameter(name))).unwrap_or_default();
+            if missing.is_empty() || !self.offer(Part::Fencing) {
+                continue;
+            }
+            let undo = argv!["hatui", "stonith", "update", device.id()]
+                .args(missing.iter().map(|(name, _)| format!("{name}=")));
+            let what = format!("give {} timeouts, so that a machine that cannot start counts as fenced", device.id());
+            self.reconfigure(
+                &what,
+                vec![in_place(device, outline(device).child(cib::parameters(device.id(), missing)))],
+            );
+            self.record(Part::Fencing, what, undo.to_string());
+        }
     }
 
     fn prepare_devices(&mut self, lacking: &[usize]) -> Vec<PlannedDevice<'a>> {
@@ -163,7 +212,6 @@ impl<'a> Completer<'_, 'a> {
             );
             self.install(Part::Fencing, Need::ToolOf(agent), &all);
             fencing::check_devices(self.planner);
-            self.warn_of_identity();
         } else if spec.fences_by_host() {
             self.install(Part::Fencing, Need::FenceAgent("fence_virsh"), &all);
             self.prepare_host();
@@ -252,6 +300,8 @@ impl<'a> Completer<'_, 'a> {
     }
 
     pub(super) fn enable_fencing(&mut self, change: &FencingChange<'_>) {
+        let earlier_changes = self.outline.changes.len();
+        self.add_timeouts();
         if let Some(first) = change.devices.first() {
             let mut resources: Vec<CibXml> = Vec::new();
             let mut bans: Vec<CibXml> = Vec::new();
@@ -278,6 +328,9 @@ impl<'a> Completer<'_, 'a> {
         }
         if self.has_fencing && !self.setup.fencing.is_enabled {
             self.change_option(Part::Fencing, "stonith-enabled", "true");
+        }
+        if self.outline.changes.len() > earlier_changes {
+            self.section(Section::Fencing, Self::review_devices);
         }
         self.planner.barrier();
     }

@@ -148,7 +148,8 @@ fn check_identity(planner: &mut Planner<'_>, device: &PlannedDevice<'_>) {
 fn check_parameters(planner: &mut Planner<'_>, PlannedDevice { agent, parameters, target, .. }: &PlannedDevice<'_>) {
     let Some(known) = planner.machines.iter().find_map(|machine| machine.agents.get(*agent)).cloned() else { return };
     let node = Some(*target);
-    for name in parameters.keys().filter(|name| !name.starts_with("pcmk_")) {
+    // An agent from before `disable_timeout` always has its timeouts.
+    for name in parameters.keys().filter(|name| !name.starts_with("pcmk_") && **name != "disable_timeout") {
         if known.iter().all(|parameter| parameter.name != *name) {
             let fix = format!("correct it in {}; the parameters: man {agent}", planner.spec.source());
             planner.check(Level::Refused, node, format!("{agent} has no parameter `{name}`"), fix);
