@@ -9,6 +9,7 @@ mod backup;
 mod causes;
 mod config;
 mod demo;
+mod devices;
 /// Tests start in the order of their names. Those of the watchers mostly wait, and those of the scheduler and of sudo compute
 /// meanwhile. At the end they would run alone.
 #[path = "."]

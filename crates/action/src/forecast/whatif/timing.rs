@@ -12,6 +12,9 @@ use crate::observe::skeleton_of;
 use crate::situation::delays::{consensus, fence_delay, setting_value, token};
 use crate::situation::{Situation, is_drbd};
 
+/// By default, qnetd votes 12 s after the last heartbeat of a lost node, which sends one every 8 s. Corosync waits for that vote.
+const QNETD_WAIT: RangeInclusive<Duration> = Duration::from_secs(4)..=Duration::from_secs(12);
+
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct FailoverTime {
     /// In their order.
@@ -157,6 +160,9 @@ impl FailoverTime {
         }
         let longest = self.phases.iter().filter(|phase| phase.length.is_some()).max_by_key(|phase| phase.most())?;
         let lever = match &longest.kind {
+            PhaseKind::Detection if longest.length.as_ref().is_some_and(|own| own.start() < own.end()) => {
+                "Corosync waits for the vote of qnetd, whatever its token"
+            }
             PhaseKind::Detection => "A lower token shortens it, but a node that stalls for that long is then fenced",
             PhaseKind::FencingDelay if self.is_plain_pair => {
                 "Do not shorten it, or a split can turn both nodes off. A qdevice makes it unnecessary, but needs a third \
@@ -176,7 +182,12 @@ fn detection(situation: Situation<'_>) -> ExpectedPhase {
         return ExpectedPhase { kind, length: None, basis: "token and consensus, which only root can read".to_owned() };
     };
     let basis = format!("token {}, consensus {}", setting_value(token), setting_value(consensus));
-    ExpectedPhase { kind, length: Some(token + consensus..=token + consensus), basis }
+    let (own, vote) = (token + consensus, QNETD_WAIT);
+    if situation.cluster.has_qdevice() && own < *vote.end() {
+        let basis = format!("{basis}; qnetd votes after {}", range_text(&vote));
+        return ExpectedPhase { kind, length: Some(own.max(*vote.start())..=*vote.end()), basis };
+    }
+    ExpectedPhase { kind, length: Some(own..=own), basis }
 }
 
 /// `None`: there is none.

@@ -41,8 +41,8 @@ impl EvidenceKeeper {
             self.known.len() - 1
         });
         let description = target.describe(sighting);
-        if let Sighting::Failed(order) = sighting {
-            let failure = format!("{description}; {}", DeviceTarget::repair_of(order));
+        if let Sighting::Failed(call) = sighting {
+            let failure = format!("{description}; {}", call.repair());
             if !self.failures.contains(&failure) {
                 self.failures.push(failure);
             }

@@ -13,7 +13,7 @@ use super::survey::{DrillSurvey, PowerSwitch};
 use super::verification::{self, Verification};
 use super::{DrillFault, FaultResult, serving_node};
 use crate::action::Stopwatch;
-use crate::model::fencing::evidence::{DeviceTarget, Refutation, Sighting, SwitchOrder};
+use crate::model::fencing::evidence::{DeviceTarget, FailedCall, Refutation, Sighting, SwitchOrder};
 use crate::model::run_mark::RunMark;
 use crate::model::{CibVersion, NodeName, NodeState, ResourceId, fix, own, shell};
 use crate::observe::stored::SwitchAnswer;
@@ -220,7 +220,7 @@ impl Drill {
     pub fn note_call(&mut self, target: &DeviceTarget, order: SwitchOrder, answer: SwitchAnswer) {
         match answer {
             SwitchAnswer::On | SwitchAnswer::Off => self.evidence.record(target, Sighting::Worked(order)),
-            SwitchAnswer::Failed => self.evidence.record(target, Sighting::Failed(order)),
+            SwitchAnswer::Failed => self.evidence.record(target, Sighting::Failed(FailedCall::of(order))),
             SwitchAnswer::AlreadyOn | SwitchAnswer::Unknown => {}
         }
     }
@@ -254,7 +254,8 @@ impl Drill {
         }
         fault.has_restored_power |= answer == SwitchAnswer::On;
         if answer == SwitchAnswer::Failed {
-            let cause = format!("{}, so start its machine by hand", target.describe(Sighting::Failed(order)));
+            let cause =
+                format!("{}, so start its machine by hand", target.describe(Sighting::Failed(FailedCall::of(order))));
             fault.guard.note(ExcessKey::FailedDevice(target.id.as_str().into()), Surprise::new(cause), at);
         }
         if let Some(verification) = &mut fault.verification {

@@ -9,7 +9,7 @@ use super::DrillFault;
 use super::evidence::EvidenceKeeper;
 use super::plan::{FaultCause, FaultPlan};
 use super::survey::PowerSwitch;
-use crate::model::fencing::evidence::{DeviceState, NodeDevice, Refutation, Sighting};
+use crate::model::fencing::evidence::{DeviceState, FailedCall, NodeDevice, Refutation, Sighting};
 use crate::model::{NodeName, NodeState, argv};
 use crate::observe::stored::SwitchAnswer;
 use crate::situation::Situation;
@@ -55,8 +55,10 @@ pub(super) fn faults(turns: &[NodeName], active: &NodeName) -> Vec<DrillFault> {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum DeviceStanding {
-    /// It has not reported the node as off yet.
+    /// It has not reported on the node since that left.
     Open,
+    /// It has reported the node as on since then.
+    StillOn,
     /// It has just done so.
     Followed,
     /// Its `on` has failed, or has found the machine running. It is asked again before the next one.
@@ -97,14 +99,20 @@ impl Verification {
             _ if !self.is_back(situation) => {}
             DeviceStanding::PoweredOn => evidence.record(target, Sighting::Verified),
             DeviceStanding::Refuted => {}
-            _ => return Err(format!("{} has started without {}, so this verifies nothing", target.node, target.id)),
+            standing => {
+                if standing == DeviceStanding::StillOn {
+                    evidence.record(target, Sighting::Failed(FailedCall::Shutdown));
+                }
+                return Err(format!("{} has started without {}, so this verifies nothing", target.node, target.id));
+            }
         }
         Ok(())
     }
 
     /// The switch to ask now. While the node runs, an `off` would be that of another machine.
     pub(super) fn question(&self, now: Stamp) -> Option<PowerSwitch> {
-        let is_asked = matches!(self.standing, DeviceStanding::Open | DeviceStanding::NotStarted);
+        let is_asked =
+            matches!(self.standing, DeviceStanding::Open | DeviceStanding::StillOn | DeviceStanding::NotStarted);
         (is_asked && self.gone_since.is_some() && now >= self.next_question).then(|| self.switch.clone())
     }
 
@@ -114,11 +122,13 @@ impl Verification {
         let is_late = self.gone_since.is_some_and(|since| at.since(since) >= SHUTDOWN_TIME);
         match answer {
             SwitchAnswer::Off => self.standing = DeviceStanding::Followed,
-            SwitchAnswer::On if is_late && self.standing == DeviceStanding::Open => {
+            SwitchAnswer::On if self.standing == DeviceStanding::NotStarted => {}
+            SwitchAnswer::On if is_late => {
                 self.standing = DeviceStanding::Refuted;
                 evidence.record(&self.switch.target, Sighting::Refuted(Refutation::CallsStoppedOn));
             }
-            _ => {}
+            SwitchAnswer::On => self.standing = DeviceStanding::StillOn,
+            SwitchAnswer::AlreadyOn | SwitchAnswer::Failed | SwitchAnswer::Unknown => {}
         }
     }
 
@@ -174,7 +184,7 @@ impl Verification {
         let target = &self.switch.target;
         let (device, node) = (&target.id, &target.node);
         Some(match self.standing {
-            DeviceStanding::Open => format!("{device} has not reported {node} as off"),
+            DeviceStanding::Open | DeviceStanding::StillOn => format!("{device} has not reported {node} as off"),
             DeviceStanding::Followed | DeviceStanding::NotStarted => format!("{device} has not powered {node} on"),
             DeviceStanding::PoweredOn if !self.is_back(situation) => format!("{node} has not started yet"),
             DeviceStanding::PoweredOn if !self.is_verified(situation) => {

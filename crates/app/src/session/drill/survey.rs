@@ -9,7 +9,7 @@ use crate::action::plan::ActionPlan;
 use crate::forecast::returns::ReturnQuestion;
 use crate::forecast::whatif;
 use crate::forecast::whatif::Matrix;
-use crate::model::fencing::evidence::{DeviceTarget, Refutation, Sighting, SwitchOrder};
+use crate::model::fencing::evidence::{DeviceTarget, FailedCall, Refutation, Sighting, SwitchOrder};
 use crate::model::{Fix, NodeName, NodeState, ObstacleKind, ResourceId, Takeover, Text};
 use crate::observe::stored::SwitchAnswer;
 use crate::observe::sudo_refused;
@@ -83,7 +83,7 @@ impl SurveyRun {
                 drill.note_call(&target, SwitchOrder::Check, answer);
                 let is_needed = self.survey.switch.as_ref().is_ok_and(|switch| switch.target.is_same_switch(&target));
                 if is_needed && answer == SwitchAnswer::Failed {
-                    self.survey.switch = Err(target.describe(Sighting::Failed(SwitchOrder::Check)));
+                    self.survey.switch = Err(target.describe(Sighting::Failed(FailedCall::Status)));
                 } else if is_needed && answer != SwitchAnswer::On {
                     self.survey.switch = Err(format!("{} does not report {} as on", target.id, target.node));
                 }

@@ -40,12 +40,50 @@ states! {
     }
 }
 
+/// What a run wants from a fence device.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum SwitchOrder {
+    Check,
+    Off,
+    On,
+}
+
 states! {
-    /// What a run wants from a fence device.
-    SwitchOrder {
-        Check = "status",
+    /// What has not worked, and refutes nothing. A later variant outranks an earlier one.
+    FailedCall {
+        Status = "status",
+        /// The node has started again before the device reported its shutdown, or was refuted for it.
+        Shutdown = "shutdown",
         Off = "off",
         On = "on",
+    }
+}
+
+impl FailedCall {
+    pub fn of(order: SwitchOrder) -> Self {
+        match order {
+            SwitchOrder::Check => Self::Status,
+            SwitchOrder::Off => Self::Off,
+            SwitchOrder::On => Self::On,
+        }
+    }
+
+    /// A clause after the name of the device.
+    fn clause(self, node: &NodeName) -> String {
+        match self {
+            Self::Status => format!("has failed to report the power of {node}"),
+            Self::Shutdown => format!("reported {node} as on until that node was started again"),
+            Self::Off | Self::On => format!("has failed to power {node} {self}"),
+        }
+    }
+
+    pub fn repair(self) -> &'static str {
+        match self {
+            Self::Status => "check its address, plug, login and certificate",
+            Self::Shutdown => "check which machine its plug and address select",
+            Self::Off => "check that its user has the right to switch the machine",
+            Self::On => "check that its user has the right to switch the machine, and that the machine can start",
+        }
     }
 }
 
@@ -55,7 +93,7 @@ pub enum Sighting {
     /// It has followed a shutdown, and has started the node again.
     Verified,
     Refuted(Refutation),
-    Failed(SwitchOrder),
+    Failed(FailedCall),
     Worked(SwitchOrder),
 }
 
@@ -96,7 +134,7 @@ pub(crate) struct StoredEvidence {
     pub(crate) verified: Option<String>,
     /// These two count for its present machine.
     pub(crate) refutation: Option<Refutation>,
-    pub(crate) failed_call: Option<SwitchOrder>,
+    pub(crate) failed_call: Option<FailedCall>,
 }
 
 /// A device of a node, with its state.
@@ -167,7 +205,7 @@ impl DeviceTarget {
     pub fn judged(self, identities: &Identities) -> NodeDevice {
         let state = match (self.refutation(), self.stored.failed_call) {
             (Some(refutation), _) => DeviceState::Refuted(refutation),
-            (None, Some(SwitchOrder::Off | SwitchOrder::On)) => DeviceState::NotVerified,
+            (None, Some(call)) if call != FailedCall::Status => DeviceState::NotVerified,
             _ if self.is_recorded() || (!self.was_refuted && self.names_its_node(identities)) => DeviceState::Verified,
             _ => DeviceState::NotVerified,
         };
@@ -197,12 +235,12 @@ impl DeviceTarget {
                 stored.refutation = Some(refutation);
             }
             // A user who may only look gets each status, so a status neither replaces nor ends a failed switching.
-            Sighting::Failed(order) if stored.failed_call.is_none_or(|known| known < order) => {
-                commands.push(command(FAILED).args(["-v", &self.value(order.word())]));
-                stored.failed_call = Some(order);
+            Sighting::Failed(call) if stored.failed_call.is_none_or(|known| known < call) => {
+                commands.push(command(FAILED).args(["-v", &self.value(call.word())]));
+                stored.failed_call = Some(call);
             }
             Sighting::Worked(order) => {
-                let is_ended = |failed: &mut SwitchOrder| order != SwitchOrder::Check || *failed == SwitchOrder::Check;
+                let is_ended = |call: &mut FailedCall| order != SwitchOrder::Check || *call == FailedCall::Status;
                 commands.extend(stored.failed_call.take_if(is_ended).map(|_| command(FAILED).args(["-D"])));
             }
             Sighting::Verified | Sighting::Refuted(_) | Sighting::Failed(_) => {}
@@ -225,20 +263,8 @@ impl DeviceTarget {
                 format!("{id} is refuted: it reported success, and {node} did not reboot")
             }
             Sighting::Refuted(Refutation::Other) => format!("{id} is refuted: it does not switch {node}"),
-            Sighting::Failed(SwitchOrder::Check) => format!("{id} has failed to report the power of {node}"),
-            Sighting::Failed(order) => format!("{id} has failed to power {node} {order}"),
+            Sighting::Failed(call) => format!("{id} {}", call.clause(node)),
             Sighting::Worked(_) => format!("{id} works again"),
-        }
-    }
-
-    /// The first thing to do after a failed call.
-    pub fn repair_of(order: SwitchOrder) -> &'static str {
-        match order {
-            SwitchOrder::Check => "check its address, plug, login and certificate",
-            SwitchOrder::Off => "check that its user has the right to switch the machine",
-            SwitchOrder::On => {
-                "check that its user has the right to switch the machine, and that the machine can start"
-            }
         }
     }
 
@@ -285,8 +311,8 @@ impl NodeDevice {
         match (self.state, stored.failed_call) {
             (DeviceState::Verified, _) => self.target.describe(Sighting::Verified),
             (DeviceState::Refuted(refutation), _) => self.target.describe(Sighting::Refuted(refutation)),
-            (DeviceState::NotVerified, Some(order @ (SwitchOrder::Off | SwitchOrder::On))) => {
-                format!("{id} is not verified: it has failed to power {node} {order}")
+            (DeviceState::NotVerified, Some(call)) if call != FailedCall::Status => {
+                format!("{id} is not verified: it {}", call.clause(node))
             }
             (DeviceState::NotVerified, _) => format!("{id} is not verified: it may switch a machine other than {node}"),
         }

@@ -263,7 +263,7 @@ impl PlatformLimit {
             Self::ResumesSavedMachine => Fix::advice("shut a node down instead, because it would resume its services"),
             Self::Namesake => Fix::advice("keep the names of the machines unique, also those of clones and backups"),
             Self::RefusedStart => fix![
-                "add a second level with the same device and pcmk_reboot_action=off; by hand: ",
+                "add a second level with the same agent and pcmk_reboot_action=off; by hand: ",
                 argv!["stonith_admin", "--fence", node]
             ],
             Self::WaitsForStart(timeouts) => {

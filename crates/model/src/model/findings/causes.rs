@@ -121,7 +121,9 @@ impl<'a> CauseSearch<'a> {
             }
             (Rule::FenceDeviceStopped, Topic::Resource(id)) => {
                 let is_enabled = self.index.parts(id).iter().all(|part| part.is_enabled());
-                if is_enabled { self.standstill } else { self.find(&[Rule::FenceRefuted], id) }
+                let is_refutation =
+                    |own: &Problem| own.rule == Rule::FenceRefuted && own.subject.resource() == Some(id);
+                if is_enabled { self.standstill } else { self.cluster.counted_problems().position(is_refutation) }
             }
             (Rule::FailCount | Rule::FailCountReached, Topic::ResourceOn { resource, .. }) => {
                 self.find(&FAILURES, resource)

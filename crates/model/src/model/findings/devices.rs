@@ -93,11 +93,11 @@ pub(super) fn problem(target: &DeviceTarget) -> Option<Problem> {
                 ])
         });
     }
-    let order = target.stored.failed_call?;
+    let call = target.stored.failed_call?;
     Some(
-        warning(Rule::FenceCallFailed, topic(id, node), target.describe(Sighting::Failed(order)))
+        warning(Rule::FenceCallFailed, topic(id, node), target.describe(Sighting::Failed(call)))
             .meaning("Until such a call works, expect that a fencing fails too")
-            .help(Fix::advice(DeviceTarget::repair_of(order)))
+            .help(Fix::advice(call.repair()))
             .help(fix!["then verify it: ", target.way_to_verify()]),
     )
 }

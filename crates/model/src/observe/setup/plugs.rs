@@ -4,7 +4,7 @@ use super::limits::platform_limits;
 use super::members;
 use crate::model::cib::{CibElement, SetKind};
 use crate::model::fencing::evidence::{
-    DeviceTarget, FAILED, Identities, PlugName, REFUTED, Refutation, StoredEvidence, SwitchOrder, VERIFIED, is_name_of,
+    DeviceTarget, FAILED, FailedCall, Identities, PlugName, REFUTED, Refutation, StoredEvidence, VERIFIED, is_name_of,
 };
 use crate::model::fencing::platforms::{MachineNames, Platform};
 use crate::model::findings::setup::WrongPlug;
@@ -161,13 +161,14 @@ impl<'c> DeviceReader<'c> {
         target.stored = StoredEvidence {
             verified: self.verified.iter().find(is_own).map(|own| own.machine.to_owned()),
             refutation: refuted.map(|own| Refutation::named(own.word).unwrap_or(Refutation::Other)),
-            failed_call: failed.map(|own| SwitchOrder::named(own.word).unwrap_or(SwitchOrder::On)),
+            failed_call: failed.map(|own| FailedCall::named(own.word).unwrap_or(FailedCall::On)),
         };
         // Where one plug was wrong, the machines can have each other's names.
         let is_at_address = |own: &StoredValue<'_>| {
             target.address.first().is_none_or(|host| own.machine.split('/').next() == Some(host))
         };
-        if is_switch && self.refuted.iter().any(is_at_address) {
+        let doubted = self.failed.iter().filter(|own| own.word == FailedCall::Shutdown.word());
+        if is_switch && self.refuted.iter().chain(doubted).any(is_at_address) {
             target.plug_name = target.plug_name.min(PlugName::Intention);
         }
         target.limits = platform_limits(self.cib, self.fencing, element, &target);
