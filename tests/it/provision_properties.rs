@@ -7,6 +7,7 @@
 mod changes;
 mod completion;
 mod deployment;
+mod entrances;
 mod forecast;
 mod mistakes;
 mod operator;

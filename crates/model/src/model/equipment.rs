@@ -105,8 +105,8 @@ pub struct Equipment {
 /// A unit that runs no program itself, and only starts and stops other units.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct UmbrellaUnit {
-    pub(crate) name: Text,
-    pub(crate) members: Vec<Text>,
+    pub name: Text,
+    pub members: Vec<Text>,
 }
 
 /// The equipment of each node that was asked, or why it is unknown.

@@ -19,8 +19,8 @@ use crate::model::cib::CibElement;
 use crate::model::{Cluster, LeftoverKind, Text};
 use ties::TieGraphs;
 
-pub use hosts::facts_of_files;
-pub(super) use hosts::{HostReport, host_facts, reported_facts};
+pub use hosts::{HostReport, NodeFacts, facts_of_nodes};
+pub(super) use hosts::{host_facts, reported_facts};
 
 /// The primitives of a configuration, with what ties them together.
 pub(super) struct ChainReader<'c> {

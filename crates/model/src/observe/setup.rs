@@ -10,12 +10,13 @@ mod limits;
 mod placement;
 pub mod plugs;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::chain::{ChainReader, host_facts};
 use super::{fence_setup, locations};
 use crate::model::chain::{Hazard, HostFacts};
 use crate::model::cib::{CibDocument, CibElement, SetKind, is_true};
+use crate::model::fencing::identity::MachineIdentity;
 use crate::model::findings::setup::{ClusterSetup, ManualChange, NodeFault, NodeSetup, VolumeSetup, Voting};
 use crate::model::{
     Cluster, FenceSetup, LeftoverKind, MetaAttributes, NodeName, Problem, Restriction, option_name_in_force,
@@ -70,7 +71,7 @@ pub fn configured_setup<'a>(cib: CibElement<'_>, fencing: &'a FenceSetup, facts:
         has_drbd: !agents.is_empty(),
         faults: facts.without_sbd.contains(&name).then_some(NodeFault::NoSbd).into_iter().collect(),
         shares_fence_address_with: sharing_outlet(&outlets, &name),
-        wrong_plug: devices.wrong_plug(&name, &std::collections::BTreeMap::new()),
+        wrong_plug: devices.wrong_plug(&name, &BTreeMap::new()),
         devices: devices.targets(&name),
         ..NodeSetup::named(name)
     });
@@ -91,6 +92,18 @@ pub fn configured_setup<'a>(cib: CibElement<'_>, fencing: &'a FenceSetup, facts:
         nodes: nodes.collect(),
         volumes: placements.map(VolumeSetup::Configured).collect(),
         chains,
+    }
+}
+
+/// Compares the fence devices with what the nodes report of their machines.
+pub fn add_identities(
+    setup: &mut ClusterSetup<'_>,
+    cib: CibElement<'_>,
+    identities: &BTreeMap<NodeName, MachineIdentity>,
+) {
+    let devices = plugs::DeviceReader::new(cib, setup.fencing);
+    for node in &mut setup.nodes {
+        node.wrong_plug = devices.wrong_plug(&node.name, identities);
     }
 }
 

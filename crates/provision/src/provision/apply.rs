@@ -468,6 +468,9 @@ fn firewall_hint(job: &Job) -> &'static str {
         _ if argv.as_slice().iter().any(|word| word == "wait-connect") => {
             "; a firewall between the nodes must allow TCP from 7788 on"
         }
+        _ if argv.as_slice().iter().any(|word| word.contains("/5403")) => {
+            "; the firewall of qnetd must allow TCP 5403 from the nodes"
+        }
         _ => "",
     }
 }

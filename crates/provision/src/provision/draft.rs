@@ -88,6 +88,7 @@ impl Draft {
         let more = draft.fences.iter_mut().flat_map(|fence| fence.nodes.values_mut().chain([&mut fence.parameters]));
         for parameters in of_nodes.chain(shared).chain(more) {
             parameters.retain(|name, value| is_reference(value) || !needs_reference(name));
+            parameters.retain(|name, value| name != "ip" || !value.contains('@'));
         }
         for service in &mut draft.services {
             service.password.take_if(|value| !is_reference(value));
@@ -99,7 +100,7 @@ impl Draft {
     }
 }
 
-fn is_reference(value: &str) -> bool {
+pub(super) fn is_reference(value: &str) -> bool {
     value.starts_with("file:") || value.starts_with("env:")
 }
 

@@ -55,7 +55,7 @@ system() {
   first /sys/class/dmi/id/sys_vendor; value=$said
   first /sys/class/dmi/id/bios_vendor
   say vendors names="$value $said"
-  while read -r value; do [[ $value != /dev/drbd* ]] || tell "$value" mount; done 2>/dev/null </proc/self/mounts
+  while read -r value; do [[ $value != /dev/* ]] || tell "$value" mount; done 2>/dev/null </proc/self/mounts
   # Opening the device would start it.
   first /sys/class/watchdog/watchdog0/identity
   [ ! -c /dev/watchdog ] || { tell "$said" watchdog; watchdog_driver "$said"; }
@@ -291,6 +291,7 @@ unused_files() { # DUMP
 drbd() {
   local line name lower meta states=
   first /sys/module/drbd/version
+  [ -n "$said" ] || [ ! -r /proc/drbd ] || read -r _ said _ </proc/drbd
   if [ -z "$said" ]; then
     ask modinfo -F version drbd
     case $code in 0) ;; 124|125|137) unread module "$said"; said= ;; *) said= ;; esac
@@ -560,7 +561,7 @@ agent() { # NAME
 }
 # The address of the management board, which shows whose board a fence device names.
 bmc() {
-  [ -n "$agents" ] && [ -c /dev/ipmi0 ] && has ipmitool || return
+  [ -c /dev/ipmi0 ] && has ipmitool || return
   limit=10 ask ipmitool lan print
   [[ ! $said =~ IP\ Address\ +:\ ([0-9.]+) ]] || say bmc address="${BASH_REMATCH[1]}"
 }

@@ -1,6 +1,7 @@
 //! The checked description of a cluster.
 
 mod check;
+mod fence_parameters;
 mod objection;
 mod options;
 mod origin;
@@ -12,6 +13,8 @@ use core::net::IpAddr;
 use core::time::Duration;
 use std::collections::BTreeMap;
 
+#[doc(hidden)]
+pub use fence_parameters::is_switched_off;
 pub(super) use objection::{Objected, Objection, is_system_unit, network_flaw};
 pub use origin::Origin;
 

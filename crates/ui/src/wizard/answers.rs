@@ -6,7 +6,7 @@ use super::fencing::default_fencing;
 use super::fields::Field;
 use crate::provision::draft::{Draft, ServiceDraft};
 use crate::provision::platforms::{Platform, PlugKind};
-use crate::provision::spec::ServiceKind;
+use crate::provision::spec::{ServiceKind, is_switched_off};
 use crate::provision::survey::is_iso;
 use crate::provision::{MachinesDraft, NodeDraft, VolumeDraft};
 
@@ -86,8 +86,8 @@ impl Field {
             Self::Bmc(_) => node?.fence.get("ip")?.clone(),
             Self::Plug(_) => node?.fence.get("plug")?.clone(),
             Self::FenceAddress => fencing?.parameters.get("ip")?.clone(),
-            // Agents take any value for a yes, also 0.
-            Self::Certificate => fencing?.parameters.get(UNVERIFIED).map(|_| CERTIFICATE[1].to_owned())?,
+            Self::Certificate if is_switched_off(UNVERIFIED, fencing?.parameters.get(UNVERIFIED)?) => return None,
+            Self::Certificate => CERTIFICATE[1].to_owned(),
             Self::Password => fencing?.parameters.get("password")?.clone(),
             Self::User => fencing?.parameters.get("username")?.clone(),
             Self::Agent => fencing?.agent.clone(),
@@ -199,7 +199,7 @@ pub(super) fn platform_of(draft: &Draft) -> Option<&'static Platform> {
         .filter(|platform| platform.plug == PlugKind::Board || !has_own_addresses)
 }
 
-/// The options of a platform can be changed, but not removed: without `ssl`, the password would go out in clear text.
+/// The options of a platform can be changed, but not removed, because typing replaces the whole field.
 pub(super) fn add_needed_options(draft: &mut Draft) {
     let Some(platform) = platform_of(draft).filter(|platform| platform.plug != PlugKind::Board) else { return };
     for (name, value) in options(platform.defaults) {

@@ -384,7 +384,8 @@ impl Field {
         }
     }
 
-    /// Why the value of this field is invalid. `errors`: the errors of the draft.
+    /// Why the value of this field is invalid. `errors`: those of the draft. The rules for values are there, and not here, so that
+    /// files pass them too.
     fn problem(self, draft: &Draft, errors: &[SpecError]) -> Option<String> {
         let values = self.get(draft).split_whitespace().count();
         let nodes = draft.nodes.len();
@@ -394,11 +395,7 @@ impl Field {
             }
             Self::Server(_) if values > 1 && nodes == 2 => "one address only: for a third server, set Nodes to 3",
             Self::Server(_) if values > 1 => "one address only: add further nodes to the cluster file later",
-            Self::ThirdVote if values > 0 && nodes % 2 == 1 => "these nodes need none: clear the field",
-            Self::ThirdVote if errors.iter().any(|error| self.owns(&error.key)) => {
-                "expected: the IP address of a third machine, not that of a node or of the service"
-            }
-            Self::Bmc(_) | Self::FenceAddress if values != 1 => "expected: one address",
+            Self::Bmc(_) | Self::FenceAddress if values == 0 => "missing: its address, name or URL",
             Self::Password if values == 0 && !Self::User.get(draft).is_empty() => {
                 "missing: type it, or file:PATH or env:NAME"
             }
@@ -408,6 +405,10 @@ impl Field {
                 "missing"
             }
             Self::PatchServer if self.get(draft) != "yes" => "this build needs it: answer yes, or pick another DRBD",
+            // The address has a field of its own.
+            Self::Options if platform_of(draft).is_some_and(|platform| platform.plug != PlugKind::Board) => {
+                &errors.iter().find(|error| self.owns(&error.key) && !Self::FenceAddress.owns(&error.key))?.why
+            }
             _ => &errors.iter().find(|error| self.owns(&error.key))?.why,
         };
         Some(problem.to_owned())

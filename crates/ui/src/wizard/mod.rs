@@ -394,7 +394,7 @@ impl Wizard {
     }
 
     fn errors(&self) -> Vec<SpecError> {
-        Spec::from_draft(&self.draft).err().unwrap_or_default()
+        Spec::from_draft(&self.draft).map_or_else(|errors| errors, |spec| spec.fencing_objections())
     }
 
     fn open(&mut self, page: WizardPage) {

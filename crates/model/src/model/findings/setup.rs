@@ -198,9 +198,10 @@ impl<'a> ClusterSetup<'a> {
     }
 }
 
-/// Whether a problem can turn off a sound node, or lose data.
+/// Whether a problem can turn off a sound node, lose data, or stop the next failover.
 pub fn is_harm(problem: &Problem) -> bool {
-    problem.severity == Severity::Critical || (problem.rule == Rule::FenceLoop && problem.severity == Severity::Warning)
+    problem.severity == Severity::Critical
+        || (matches!(problem.rule, Rule::FenceLoop | Rule::DrbdWrongHandler) && problem.severity == Severity::Warning)
 }
 
 /// A run of `provision complete` has left something that only its next run finishes.

@@ -64,7 +64,7 @@ impl Fix {
 
     pub(crate) fn repair_qdevice() -> Self {
         Fix::advice(
-            "start corosync-qnetd on its host, and corosync-qdevice on each node; state: corosync-qdevice-tool -s",
+            "start corosync-qnetd on its host, with TCP 5403 open, and corosync-qdevice on each node; state: corosync-qdevice-tool -s",
         )
     }
 

@@ -5,14 +5,15 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::model::chain::agents::drbd;
 use crate::model::chain::{HostFacts, PresentMount};
+use crate::model::cib::CibElement;
 use crate::model::findings::setup::NodeFault;
 use crate::model::{Cluster, NodeName, Text};
 use crate::observe::EquipmentReport;
-use crate::observe::setup::{ConfiguredResource, with_agent};
+use crate::observe::setup::{ConfiguredResource, CorosyncConf, with_agent};
 
-/// The output of `hosts.sh`.
-#[derive(Debug, Default)]
-pub(in crate::observe) struct HostReport {
+/// The mounts and addresses of a node, as `hosts.sh` prints them.
+#[derive(Debug, Clone, Default)]
+pub struct HostReport {
     mounts: Vec<PresentMount>,
     /// The first address of each card. That of a service is added behind it.
     addresses: BTreeMap<Text, IpAddr>,
@@ -21,19 +22,32 @@ pub(in crate::observe) struct HostReport {
 impl HostReport {
     pub(in crate::observe) fn add(&mut self, fields: &[&str]) {
         match *fields {
-            ["mount", device, directory, fstype] => {
-                self.mounts.push(PresentMount {
-                    device: device.into(),
-                    directory: directory.into(),
-                    fstype: fstype.into(),
-                });
-            }
-            ["address", card, address] if card != "lo" && !self.addresses.contains_key(card) => {
-                self.addresses.extend(address.parse().ok().map(|address| (Text::new(card), address)));
-            }
+            ["mount", device, directory, fstype] => self.add_mount(device, directory, fstype),
+            ["address", card, address] if let Ok(address) = address.parse() => self.add_address(card, address),
             _ => {}
         }
     }
+
+    pub fn add_mount(&mut self, device: &str, directory: &str, fstype: &str) {
+        self.mounts.push(PresentMount { device: device.into(), directory: directory.into(), fstype: fstype.into() });
+    }
+
+    /// In the kernel's order.
+    pub fn add_address(&mut self, card: &str, address: IpAddr) {
+        if card != "lo" && address.is_ipv4() {
+            self.addresses.entry(Text::new(card)).or_insert(address);
+        }
+    }
+}
+
+/// What a node contributes to the [`HostFacts`]. The monitor and the plans both fill it, so neither can lack a fact of the other.
+pub struct NodeFacts<'r> {
+    pub name: NodeName,
+    pub host: HostReport,
+    pub corosync: Option<&'r CorosyncConf>,
+    pub drbd_files: &'r [ConfiguredResource],
+    pub drbd_version: Option<&'r str>,
+    pub faults: &'r [NodeFault],
 }
 
 /// The facts of the last inspection, with what the watchers report now.
@@ -41,13 +55,31 @@ pub(in crate::observe) fn host_facts(cluster: &Cluster) -> HostFacts {
     with_watchers(cluster.readiness().inspection.hosts.clone(), cluster)
 }
 
-pub fn facts_of_files<'f>(files: impl Iterator<Item = &'f ConfiguredResource>) -> HostFacts {
+pub fn facts_of_nodes(cib: Option<CibElement<'_>>, nodes: &[NodeFacts<'_>]) -> HostFacts {
     let mut facts = HostFacts::default();
-    for file in files {
-        let volume = facts.volumes.entry(file.name.as_str().into()).or_default();
-        volume.minors.extend(file.minors());
-        volume.disks.extend(file.hosts().filter_map(|host| file.disk(host)).map(Text::new));
-        volume.allows_two_primaries = volume.allows_two_primaries.max(Some(file.allows_two_primaries()));
+    let of_services = service_addresses(cib);
+    for NodeFacts { name, host, corosync, drbd_files, drbd_version, faults } in nodes {
+        for file in *drbd_files {
+            let volume = facts.volumes.entry(file.name.as_str().into()).or_default();
+            volume.minors.extend(file.minors());
+            volume.disks.extend(file.hosts().filter_map(|host| file.disk(host)).map(Text::new));
+            volume.allows_two_primaries = volume.allows_two_primaries.max(Some(file.allows_two_primaries()));
+        }
+        facts.has_drbd_8 |= drbd_version.is_some_and(|version| version.starts_with("8."));
+        facts.mounts.extend(host.mounts.iter().cloned());
+        facts.without_sbd.extend(faults.contains(&NodeFault::NoSbd).then(|| name.clone()));
+
+        for (card, address) in host.addresses.iter().filter(|(_, address)| !of_services.contains(address)) {
+            // A card that has an address on one node only can be there just for services.
+            let is_usual = nodes.iter().all(|other| other.host.addresses.len() >= host.addresses.len())
+                || nodes.iter().all(|other| other.host.addresses.contains_key(card));
+            facts.addresses.extend(is_usual.then(|| (*address, name.clone())));
+        }
+        for member in corosync.iter().flat_map(|file| &file.nodes) {
+            let Some(name) = member.get("name") else { continue };
+            let addresses = member.values().filter_map(|value| value.parse::<IpAddr>().ok());
+            facts.addresses.extend(addresses.map(|address| (address, NodeName::new(name))));
+        }
     }
     facts
 }
@@ -56,30 +88,20 @@ pub(in crate::observe) fn reported_facts(
     cluster: &Cluster,
     reports: &BTreeMap<&NodeName, &EquipmentReport>,
 ) -> HostFacts {
-    let mut facts = facts_of_files(reports.values().flat_map(|report| report.drbd_files.iter().flatten()));
-    let of_services = service_addresses(cluster);
-    for (&node, report) in reports {
-        facts.has_drbd_8 |= report.drbd_version.as_ref().is_some_and(|version| version.starts_with("8."));
-        facts.mounts.extend(report.host.mounts.iter().cloned());
-        facts.without_sbd.extend(report.faults.contains(&NodeFault::NoSbd).then(|| node.clone()));
-
-        for (card, address) in report.host.addresses.iter().filter(|(_, address)| !of_services.contains(address)) {
-            // A card that has an address on one node only can be there just for services.
-            let is_usual = reports.values().all(|other| other.host.addresses.len() >= report.host.addresses.len())
-                || reports.values().all(|other| other.host.addresses.contains_key(card));
-            facts.addresses.extend(is_usual.then(|| (*address, node.clone())));
-        }
-        for member in report.corosync.iter().flat_map(|file| &file.nodes) {
-            let Some(name) = member.get("name") else { continue };
-            let addresses = member.values().filter_map(|value| value.parse::<IpAddr>().ok());
-            facts.addresses.extend(addresses.map(|address| (address, NodeName::new(name))));
-        }
-    }
-    with_watchers(facts, cluster)
+    let nodes = reports.iter().map(|(&name, report)| NodeFacts {
+        name: name.clone(),
+        host: report.host.clone(),
+        corosync: report.corosync.as_ref(),
+        drbd_files: report.drbd_files.as_deref().unwrap_or_default(),
+        drbd_version: report.drbd_version.as_deref(),
+        faults: &report.faults,
+    });
+    let cib = cluster.whole_cib().map(|document| document.configuration());
+    with_watchers(facts_of_nodes(cib, &nodes.collect::<Vec<_>>()), cluster)
 }
 
-fn service_addresses(cluster: &Cluster) -> BTreeSet<IpAddr> {
-    let primitives = cluster.whole_cib().into_iter().flat_map(|cib| cib.configuration().all("primitive"));
+fn service_addresses(cib: Option<CibElement<'_>>) -> BTreeSet<IpAddr> {
+    let primitives = cib.into_iter().flat_map(|cib| cib.all("primitive"));
     primitives.filter(|one| !one.is_fence_device()).filter_map(|one| one.parameter("ip")?.parse().ok()).collect()
 }
 

@@ -44,9 +44,8 @@ pub fn inspect(cluster: &Cluster, reports: &EquipmentReports, data: DataCheck) -
     let mut setup = inspector.setup(&fencing, &hosts);
     let mut identities = cluster.readiness().inspection.identities.clone();
     identities.extend(inspector.reports.iter().map(|(node, own)| ((*node).clone(), own.equipment.identity.clone())));
-    let devices = cib.map(|cib| super::plugs::DeviceReader::new(cib, &fencing));
-    for node in &mut setup.nodes {
-        node.wrong_plug = devices.as_ref().and_then(|devices| devices.wrong_plug(&node.name, &identities));
+    if let Some(cib) = cib {
+        super::add_identities(&mut setup, cib, &identities);
     }
     let mut problems = setup.problems();
     problems.extend(inspector.stray_nodes());

@@ -62,7 +62,7 @@ pub struct MachineDetails {
     pub(in crate::provision) bmc: Option<IpAddr>,
     /// The files in `/etc/drbd.d` that have a resource, and that drbdadm does not read.
     pub(in crate::provision) unused_drbd_files: BTreeSet<String>,
-    /// The mounted DRBD devices.
+    /// The mounted block devices.
     pub(in crate::provision) mounts: Vec<Mount>,
     /// By mount point, the units and programs that have files open there. They are read only for a completion.
     pub(in crate::provision) holders: BTreeMap<String, Vec<String>>,

@@ -64,7 +64,8 @@ impl Zone {
             let (first, last) = range.split_once('-').unwrap_or((range, range));
             matches!((first.parse::<u32>(), last.parse::<u32>()), (Ok(first), Ok(last)) if (first..=last).contains(&port))
         };
-        let is_of_cluster = protocol == "udp" && self.list("services").any(|name| name == "high-availability");
+        let is_of_cluster =
+            (protocol == "udp" || port == 5403) && self.list("services").any(|name| name == "high-availability");
         let is_open = self.list("target").any(|target| target == "ACCEPT")
             || is_of_cluster
             || self.list("protocols").any(|own| own == protocol)

@@ -1,4 +1,4 @@
-//! Values of the cluster file that cannot work: refused for what is yet to be made, a warning for what exists.
+//! Values of a description that cannot work: refused for what is yet to be made, a warning for what exists.
 
 use super::{Level, Planner, Section, machines};
 use crate::provision::inventory::Inventory;
@@ -18,6 +18,7 @@ pub(super) fn check(planner: &mut Planner<'_>) -> bool {
             Objected::Node(_) => Section::Network,
             Objected::Volume(_) => Section::Storage,
             Objected::Address(_) | Objected::Unit(_) => Section::Service,
+            Objected::Fencing => Section::Fencing,
         };
         let key = objection.error.key.rsplit('.').next().unwrap_or_default();
         planner.section(section, |planner| planner.check(level, None, format!("{key} {}", objection.error.why), ""));
@@ -51,5 +52,6 @@ fn exists(spec: &Spec, facts: &Facts, inventory: &Inventory<'_>, about: &Objecte
         }
         Objected::Address(address) => are_off || inventory.cib().resource_of_address(*address).is_some(),
         Objected::Unit(unit) => are_off || inventory.cib().resource_of_unit(unit).is_some(),
+        Objected::Fencing => are_off || inventory.cib().all("primitive").iter().any(|one| one.is_fence_device()),
     }
 }

@@ -6,7 +6,7 @@
 
 use core::net::IpAddr;
 
-use super::{Level, Planner, machines, module, resource_file, system};
+use super::{Level, Planner, machines, module, qdevice, resource_file, system};
 use crate::provision::facts::Selinux;
 use crate::provision::inventory::MachineInventory;
 use crate::provision::os::{self, MODULE, Os};
@@ -109,28 +109,72 @@ fn check_selinux(planner: &mut Planner<'_>, node_index: usize, machine: &Machine
     }
 }
 
-/// Refuses a firewalld that is known to keep the nodes apart, and names any other firewall that may.
+/// What the firewall of a machine must let in.
+struct Opening<'o> {
+    /// The name of the machine in a check.
+    name: &'o str,
+    peers: Vec<IpAddr>,
+    ports: Vec<(u32, &'static str)>,
+    /// The programs behind the ports.
+    users: &'static str,
+    /// The ports, for a firewall whose rules are unknown; `None`: the peers get in already.
+    needs: Option<String>,
+}
+
 fn check_firewall(planner: &mut Planner<'_>, node_index: usize, machine: &Machine) {
     let spec = planner.spec;
     let node = &spec.nodes[node_index];
     let peers = spec.nodes.iter().filter(|other| other.name != node.name);
-    let peers: Vec<IpAddr> = peers.flat_map(|peer| [Some(peer.address), peer.link]).flatten().collect();
+    // What is in use is open in some way.
+    let has_peer = machine.members.len() >= 2;
+    let links = if has_peer { 0 } else { 1 + u32::from(node.link.is_some()) };
+    let volumes = spec.volumes.iter().filter(|volume| volume.members().contains(&node_index));
+    let volumes = volumes.filter(|volume| !has_peer || !planner.manages(&volume.name));
+    let of_drbd = volumes.map(|volume| (resource_file::port(planner, volume), "tcp"));
+    let opening = Opening {
+        name: &node.name,
+        peers: peers.flat_map(|peer| [Some(peer.address), peer.link]).flatten().collect(),
+        ports: (COROSYNC_PORT..COROSYNC_PORT + links).map(|port| (port, "udp")).chain(of_drbd).collect(),
+        users: "Corosync or DRBD",
+        needs: (!has_peer).then(|| "Corosync needs UDP 5405 and 5406, DRBD needs TCP from 7788 on".to_owned()),
+    };
+    check_opening(planner, machine, &opening);
+}
+
+pub(super) fn check_qnetd_firewall(planner: &mut Planner<'_>, server: &Machine) {
+    // A node that shares a network with qnetd comes from there, whatever address Corosync uses.
+    let source = |index: usize| {
+        let mut own = planner.machines[index].addresses.iter().map(|card| card.net);
+        let near = own.find(|net| planner.spec.corosync.qdevice.is_some_and(|address| net.contains(address)));
+        near.map_or(planner.spec.nodes[index].address, |net| net.address)
+    };
+    let opening = Opening {
+        name: "qnetd",
+        peers: planner.spec.node_indexes().map(source).collect(),
+        ports: vec![(qdevice::PORT, "tcp")],
+        users: "the third vote",
+        needs: Some(format!("the third vote needs TCP {}", qdevice::PORT)),
+    };
+    check_opening(planner, server, &opening);
+}
+
+/// Refuses a firewalld that is known to keep the peers out, and names any other firewall that may.
+fn check_opening(planner: &mut Planner<'_>, machine: &Machine, opening: &Opening<'_>) {
+    let Opening { name, peers, users, .. } = opening;
     let each = |rule: fn(&IpAddr) -> String| peers.iter().map(rule).collect::<Vec<_>>().join("; ");
     let nft = |peer: &IpAddr| format!("{} saddr {peer} accept", if peer.is_ipv4() { "ip" } else { "ip6" });
     let iptables =
         |peer: &IpAddr| format!("ip{}tables -I INPUT -s {peer} -j ACCEPT", if peer.is_ipv4() { "" } else { "6" });
-    let closed = closed_ports(planner, node_index, machine, &peers);
+    let closed = closed_ports(machine, opening);
     if let Some(closed) = closed.as_ref().filter(|closed| !closed.is_empty()) {
         let mut ports: Vec<_> = closed.iter().map(|one| one.port.as_str()).collect();
         ports.sort_unstable();
         ports.dedup();
         let open = |one: &ClosedPort| format!("firewall-cmd --permanent --zone={} --add-port={}", one.zone, one.port);
         let fix = closed.iter().map(open).chain(["firewall-cmd --reload".to_owned()]).collect::<Vec<_>>().join(" && ");
-        planner.refuse(node_index, format!("firewalld blocks Corosync or DRBD: {}", ports.join(", ")), fix);
+        planner.check(Level::Refused, Some(name), format!("firewalld blocks {users}: {}", ports.join(", ")), fix);
     }
-    if has_peer(machine) {
-        return;
-    }
+    let Some(needs) = &opening.needs else { return };
     let trust = each(|peer| format!("firewall-cmd --permanent --zone=trusted --add-source={peer}"));
     let firewalld = closed.is_none().then(|| ("firewalld.service", trust + "; firewall-cmd --reload"));
     let others = [
@@ -139,14 +183,8 @@ fn check_firewall(planner: &mut Planner<'_>, node_index: usize, machine: &Machin
         ("netfilter-persistent.service", each(iptables) + "; netfilter-persistent save"),
     ];
     for (unit, allow) in firewalld.into_iter().chain(others).filter(|(unit, _)| machine.unit(unit).active) {
-        let what = format!("{unit} runs: Corosync needs UDP 5405 and 5406, DRBD needs TCP from 7788 on");
-        planner.check(Level::Warning, Some(&node.name), what, allow);
+        planner.check(Level::Warning, Some(name), format!("{unit} runs: {needs}"), allow);
     }
-}
-
-/// Whether Corosync on a machine reaches another one.
-fn has_peer(machine: &Machine) -> bool {
-    machine.members.len() >= 2
 }
 
 /// A port that a zone of firewalld keeps closed.
@@ -158,25 +196,13 @@ struct ClosedPort {
 }
 
 /// The ports that firewalld closes to the peers; `None`: unknown.
-fn closed_ports(
-    planner: &Planner<'_>,
-    node_index: usize,
-    machine: &Machine,
-    peers: &[IpAddr],
-) -> Option<Vec<ClosedPort>> {
-    let (spec, zones) = (planner.spec, machine.details.firewalld.as_ref()?);
-    let links = if spec.nodes[node_index].link.is_some() { 2 } else { 1 };
-    let volumes = spec.volumes.iter().filter(|volume| volume.members().contains(&node_index));
-    // What is in use is open in some way.
-    let links = if has_peer(machine) { 0 } else { links };
-    let volumes = volumes.filter(|volume| !has_peer(machine) || !planner.manages(&volume.name));
-    let of_drbd = volumes.map(|volume| (resource_file::port(planner, volume), "tcp"));
-    let ports: Vec<_> = (COROSYNC_PORT..COROSYNC_PORT + links).map(|port| (port, "udp")).chain(of_drbd).collect();
+fn closed_ports(machine: &Machine, Opening { peers, ports, .. }: &Opening<'_>) -> Option<Vec<ClosedPort>> {
+    let zones = machine.details.firewalld.as_ref()?;
     let mut closed = Vec::new();
     for peer in peers {
         let card = machine.addresses.iter().find(|own| own.net.contains(*peer))?;
         let zone = zones.of(*peer, &card.device)?;
-        for (port, protocol) in &ports {
+        for (port, protocol) in ports {
             if !zone.accepts(*port, protocol)? {
                 closed.push(ClosedPort { zone: zone.name.clone(), port: format!("{port}/{protocol}") });
             }

@@ -1,8 +1,9 @@
 //! A vote from outside the cluster: `corosync-qnetd` on another machine, `corosync-qdevice` on the nodes, and their certificates.
 
+use core::net::IpAddr;
 use core::time::Duration;
 
-use super::{Level, Planner, cluster, survival};
+use super::{Level, Planner, cluster, prerequisites, survival};
 use crate::provision::os::QNETD_PACKAGE;
 use crate::provision::{Job, MachineId, Probe};
 use crate::wire::Argv;
@@ -15,6 +16,7 @@ const SIGNER: &str = "/etc/hatui/qnetd-cacert.crt";
 /// The copy of a certificate or request from the other machine.
 const TRANSFER_FILE: &str = "/etc/hatui/qdevice-certificate";
 pub(super) const UNIT: &str = "corosync-qdevice";
+pub(super) const PORT: u32 = 5403;
 
 /// Succeeds when the qdevice gives its vote to this node.
 const HAS_VOTE: &str = r#"corosync-quorumtool -s | grep -q " A,V,.*(local)""#;
@@ -39,10 +41,23 @@ pub(super) fn name_price(planner: &mut Planner<'_>) {
     );
 }
 
+/// Refuses a vote that would be lost together with a node. Returns whether it comes from outside the cluster.
+pub(super) fn check_outside(planner: &mut Planner<'_>, address: IpAddr) -> bool {
+    // Clones share their machine id. The boot id is that of one running kernel, under any address.
+    let boot = planner.facts.machine(MachineId::Qnetd).map(|server| &server.boot).filter(|boot| !boot.is_empty());
+    let mut nodes = planner.spec.nodes.iter().zip(planner.machines.iter());
+    let node = nodes.find(|(_, machine)| machine.has(address) || Some(&machine.boot) == boot);
+    let resource = planner.cib().resource_of_address(address).map(|resource| format!("the resource {}", resource.id()));
+    let Some(owner) = resource.or_else(|| node.map(|(node, _)| format!("the node {}", node.name))) else { return true };
+    let what = format!("no third vote: {address} belongs to {owner}, so one failure would take two votes");
+    planner.check(Level::Refused, None, what, "name a machine outside the cluster, or no qdevice");
+    false
+}
+
 /// Starts the server, and lets it sign a certificate for each node. No private key leaves its machine.
 pub(super) fn prepare(planner: &mut Planner<'_>) {
     let (spec, facts) = (planner.spec, planner.facts);
-    let Some(address) = spec.corosync.qdevice else { return };
+    let Some(address) = spec.corosync.qdevice.filter(|address| check_outside(planner, *address)) else { return };
     let Some(server) = facts.machine(MachineId::Qnetd) else {
         let why = if let Some(Probe::Unread(why)) = facts.others.get(&MachineId::Qnetd) { why } else { "no data" };
         let fix = if facts.host_at(address).is_some() {
@@ -52,6 +67,9 @@ pub(super) fn prepare(planner: &mut Planner<'_>) {
         };
         return planner.check(Level::Unread, Some("qnetd"), format!("cannot be read: {why}"), fix);
     };
+    if !planner.machines.iter().all(|machine| machine.has_vote) {
+        prerequisites::check_qnetd_firewall(planner, server);
+    }
     let (authority, name) = (format!("{SERVER}/qnetd-cacert.crt"), spec.name.as_str());
     // Its system does not matter otherwise.
     if server.details.missing.contains("apt-get") {

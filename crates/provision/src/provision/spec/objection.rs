@@ -4,8 +4,10 @@
 use core::net::IpAddr;
 use std::path::Path;
 
-use super::{Net, SpecError, reserved};
+use super::fence_parameters::{Texts, flaw};
+use super::{Net, Spec, SpecError, reserved};
 use crate::input::{quoted, value};
+use crate::provision::completion::Part;
 use crate::provision::draft::{Draft, ServiceDraft};
 use crate::provision::{MachinesDraft, VolumeDraft};
 use crate::wire::without_domain;
@@ -33,11 +35,25 @@ pub(in crate::provision) enum Objected {
     Volume(String),
     Address(IpAddr),
     Unit(String),
+    /// The fence devices.
+    Fencing,
+}
+
+impl Spec {
+    /// The parameters of fence devices that cannot work.
+    #[doc(hidden)]
+    pub fn fencing_objections(&self) -> Vec<SpecError> {
+        let objections = self.origin.objections.iter().filter(|objection| objection.about == Objected::Fencing);
+        objections.map(|objection| objection.error.clone()).collect()
+    }
 }
 
 /// The objections to a valid draft.
 pub(super) fn find(draft: &Draft) -> Vec<Objection> {
     let mut found = Objections(Vec::new());
+    if draft.completion.as_ref().map_or(!draft.adopted, |completion| completion.wants(Part::Fencing)) {
+        found.check_fencing(draft);
+    }
     if draft.adopted {
         return found.0;
     }
@@ -60,6 +76,27 @@ impl Objections {
         let node = if let Objected::Node(name) = about { name.clone() } else { String::new() };
         let error = SpecError { key, node, why: format!("{}: {}", quoted(text), why.as_ref()) };
         self.0.push(Objection { error, about: about.clone() });
+    }
+
+    fn check_fencing(&mut self, draft: &Draft) {
+        let mut check = |key: String, agent: &str, parameters: &Texts| {
+            for (name, value) in parameters {
+                let why = flaw(agent.trim_start_matches("stonith:"), name, value);
+                self.add(&Objected::Fencing, format!("{key}.{name}"), value, why);
+            }
+        };
+        if let Some(fencing) = &draft.fencing {
+            check("fencing".to_owned(), &fencing.agent, &fencing.parameters);
+            for (index, node) in draft.nodes.iter().enumerate().filter(|(_, node)| !node.remove) {
+                check(format!("node.{index}.fence"), &fencing.agent, &node.fence);
+            }
+        }
+        for (index, fence) in draft.fences.iter().enumerate() {
+            check(format!("fence.{index}"), &fence.agent, &fence.parameters);
+            for (node, own) in &fence.nodes {
+                check(format!("fence.{index}.node.{node}"), &fence.agent, own);
+            }
+        }
     }
 
     fn check_machines(&mut self, machines: &MachinesDraft) {
@@ -102,14 +139,6 @@ impl Objections {
                 let address = value::address(text).ok().filter(|address| !address.is_loopback());
                 self.add(about, key(name), text, address.and_then(address_flaw).or(mixed));
             }
-            let shared = draft.fencing.as_ref().and_then(|fencing| fencing.parameters.get("ipport"));
-            let port = node.fence.get("ipport").or(shared).filter(|port| !matches!(port.parse::<u16>(), Ok(1..)));
-            self.add(
-                about,
-                key("fence.ipport"),
-                port.map_or("", String::as_str),
-                port.map(|_| "write a port from 1 to 65535"),
-            );
         }
     }
 

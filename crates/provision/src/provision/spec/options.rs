@@ -4,6 +4,7 @@ use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::check::{Checker, position_among, remaining_nodes};
+use super::fence_parameters::{Texts, as_meant, encrypt, is_switched_off};
 use super::{Agent, Corosync, Failover, Fence, Machines, Module, ModuleSource, PackageAccess, Sbd, Secret, Value};
 use crate::input::{needs_reference, quoted, value};
 use crate::provision::draft::Draft;
@@ -132,8 +133,6 @@ impl Corosync {
     }
 }
 
-type Texts = BTreeMap<String, String>;
-
 /// The fence agent and the other devices.
 pub(super) fn fencing(file: &Draft, checker: &mut Checker) -> (Option<Agent>, Vec<Fence>) {
     let first = file.fencing.as_ref().and_then(|draft| {
@@ -175,19 +174,31 @@ fn agent(
         name => Err(format!("not a fence agent; did you mean `fence_{}`?", name.trim_start_matches("fence-"))),
     };
     let name = checker.read(&format!("{key}.agent"), name, "the name of a fence agent: `fence_ipmilan`", is_agent)?;
-    let mut agent = Agent { name, parameters: values(key, shared, checker), nodes: BTreeMap::new() };
+    // The file of an adopted cluster says what its devices have.
+    let is_compared = file.adopted && file.completion.is_none();
+    let meant = |written: &Texts| if is_compared { written.clone() } else { as_meant(&name, written) };
+    let mut shared = meant(shared);
+    if !is_compared {
+        encrypt(&name, &mut shared);
+    }
+    let mut agent = Agent { name: name.clone(), parameters: values(key, &shared, checker), nodes: BTreeMap::new() };
     let nodes =
         || file.nodes.iter().enumerate().filter(|(_, node)| !node.remove).map(|(index, node)| (&node.name, own(index)));
-    agent.nodes = nodes().map(|(name, (key, own))| (name.clone(), values(&key, &own, checker))).collect();
-    if file.adopted && file.completion.is_none() {
+    agent.nodes = nodes().map(|(name, (key, own))| (name.clone(), values(&key, &meant(&own), checker))).collect();
+    if is_compared {
         return Some(agent);
     }
-    check_safe(key, shared, checker);
+    check_safe(key, &shared, checker);
     let some_have = |name: &str| agent.nodes.values().any(|own| own.contains_key(name));
     let outlet = if some_have("plug") { "plug" } else { "ip" };
     let is_needed = some_have("plug") || (some_have("ip") && !shared.contains_key("ip"));
     for (name, (key, own)) in nodes() {
         check_safe(&key, &own, checker);
+        for (switch, _) in
+            own.iter().filter(|(switch, value)| is_switched_off(switch, value) && shared.contains_key(*switch))
+        {
+            checker.report(format!("{key}.{switch}"), "it is on for all nodes: set it only for those that need it");
+        }
         let key = format!("{key}.{outlet}");
         if let Some(other) = agent.shared_with(name) {
             checker.report(key, format!("two nodes have the same fence device: it is that of {other}"));

@@ -36,6 +36,13 @@ pub struct VolumeFile {
     pub pacemaker_version: Option<Text>,
 }
 
+impl VolumeFile {
+    pub fn has_hanging_handler(&self) -> bool {
+        let hangs = |handler| handler_hangs(handler, self.pacemaker_version.as_ref(), self.utils_version.as_ref());
+        fence_handler(&self.policies).and_then(hangs) == Some(true)
+    }
+}
+
 /// A DRBD resource on one node.
 pub struct CopySetup {
     pub node: NodeName,
@@ -102,25 +109,27 @@ fn policies(file: &VolumeFile) -> Vec<Problem> {
     problems
 }
 
-fn handlers(file: &VolumeFile) -> Option<Problem> {
+fn handlers(file: &VolumeFile) -> Vec<Problem> {
     let name = &file.name;
     let module = file.module_version.as_str();
     let Some(handler) = fence_handler(&file.policies) else {
-        return (!has_quorum(file) || file.hosts < 3).then(|| without_drbd_fencing(name, Some(module)));
+        return Vec::from_iter((!has_quorum(file) || file.hosts < 3).then(|| without_drbd_fencing(name, Some(module))));
     };
     let expected = FenceHandlers::of_module(module);
     let fix = edit_resource_file(name, &expected.lines());
-    if handler.contains("crm-fence-peer") && !handler.contains(&format!("peer{}", expected.suffix)) {
-        let title = format!("DRBD {name}: its fence-peer handler is not for DRBD {module}");
-        return Some(warning(Rule::DrbdWrongHandler, name, title).help(fix));
-    }
-    if handler_hangs(handler, file.pacemaker_version.as_ref(), file.utils_version.as_ref()) == Some(true) {
-        return Some(hanging_handler(name, handler));
-    }
-    let title = format!("DRBD {name}: no handler removes the fence constraint: the second failover fails");
+    let mut problems = Vec::from_iter(file.has_hanging_handler().then(|| hanging_handler(name, handler)));
     // Another handler may power the peer off, and set no constraint.
-    (handler.contains("crm-fence-peer") && !file.has_unfence_handler)
-        .then(|| warning(Rule::DrbdNoUnfence, name, title).help(fix))
+    if !handler.contains("crm-fence-peer") {
+        return problems;
+    }
+    if !handler.contains(&format!("peer{}", expected.suffix)) {
+        let title = format!("DRBD {name}: its fence-peer handler is not for DRBD {module}");
+        problems.push(warning(Rule::DrbdWrongHandler, name, title).help(fix));
+    } else if !file.has_unfence_handler {
+        let title = format!("DRBD {name}: no handler removes the fence constraint: the second failover fails");
+        problems.push(warning(Rule::DrbdNoUnfence, name, title).help(fix));
+    }
+    problems
 }
 
 fn of_copy(file: &VolumeFile, copy: &CopySetup) -> Vec<Problem> {

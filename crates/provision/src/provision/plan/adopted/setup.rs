@@ -1,37 +1,77 @@
 //! Converts the machines, as the steps so far will leave them, to the facts that `model::findings::setup` checks.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
+use crate::model::chain::HostFacts;
 use crate::model::cib::CibElement;
+use crate::model::equipment::UmbrellaUnit;
+use crate::model::fencing::identity::MachineIdentity;
 use crate::model::findings::setup::{
     BootState, ClusterSetup, CopyReadiness, CopySetup, CorosyncDifference, ManualChange, NodeFault, NodeSetup,
     VolumeFile, VolumeSetup,
 };
-use crate::model::{FenceSetup, KernelMismatch, NodeName, Text};
-use crate::observe::setup::{self, configured_setup, mount_of, volume_placement, with_agent};
+use crate::model::{FenceSetup, KernelMismatch, NodeName, Problem, Text};
+use crate::observe::setup::{self, add_identities, configured_setup, mount_of, volume_placement, with_agent};
+use crate::observe::{HostReport, NodeFacts, facts_of_nodes};
 use crate::provision::Machine;
 use crate::provision::inventory::ConfiguredResource;
 use crate::provision::plan::Planner;
+use crate::provision::plan::complete::owned_units;
 
 pub(in crate::provision::plan) fn cluster<'a>(
     planner: &Planner<'_>,
     cib: CibElement<'_>,
     fencing: &'a FenceSetup,
 ) -> ClusterSetup<'a> {
-    let facts = crate::observe::facts_of_files(planner.inventory.nodes().flat_map(|node| &node.resources));
-    let configured = configured_setup(cib, fencing, &facts);
+    let configured = configured_setup(cib, fencing, &host_facts(planner, cib));
     let corosync = planner.machines.iter().find_map(Machine::corosync_conf).unwrap_or_default();
-    ClusterSetup {
+    let mut cluster = ClusterSetup {
         voting: corosync.voting(),
         lacks_corosync_key: corosync.lacks_key(),
         lone_quorum: planner.machines.iter().find_map(|machine| machine.corosync_conf()?.lone_quorum()),
-        nodes: (0..planner.spec.nodes.len()).map(|index| node(planner, index, &configured.nodes)).collect(),
+        nodes: (0..planner.spec.nodes.len()).map(|index| node(planner, cib, index, &configured.nodes)).collect(),
         volumes: volumes(planner, cib),
         ..configured
-    }
+    };
+    let identities = cluster.nodes.iter().zip(planner.machines.iter()).map(|(node, machine)| {
+        (node.name.clone(), MachineIdentity { uuid: machine.details.uuid.clone(), bmc: machine.details.bmc })
+    });
+    let identities = identities.collect();
+    add_identities(&mut cluster, cib, &identities);
+    cluster
 }
 
-fn node(planner: &Planner<'_>, index: usize, configured: &[NodeSetup]) -> NodeSetup {
+fn host_facts(planner: &Planner<'_>, cib: CibElement<'_>) -> HostFacts {
+    let machines = planner.machines.iter().enumerate();
+    let parsed: Vec<_> = machines
+        .map(|(index, one)| (one.corosync_conf(), one.configured_resources(), faults(planner, index)))
+        .collect();
+    let mut nodes = Vec::new();
+    for (index, (corosync, drbd_files, faults)) in parsed.iter().enumerate() {
+        let (machine, mut host) = (&planner.machines[index], HostReport::default());
+        for mount in &machine.details.mounts {
+            host.add_mount(&mount.device, &mount.directory, &mount.filesystem);
+        }
+        for card in &machine.addresses {
+            host.add_address(&card.device, card.net.address);
+        }
+        let (name, drbd_version) = (NodeName::new(&planner.spec.nodes[index].name), Some(machine.drbd.module.as_str()));
+        nodes.push(NodeFacts { name, host, corosync: corosync.as_ref(), drbd_files, drbd_version, faults });
+    }
+    facts_of_nodes(Some(cib), &nodes)
+}
+
+/// The resources whose unit only starts other units.
+pub(in crate::provision::plan) fn umbrellas(planner: &Planner<'_>) -> Vec<Problem> {
+    let units: BTreeMap<_, _> = planner.machines.iter().flat_map(|machine| &machine.details.umbrellas).collect();
+    let problems = units.into_iter().filter_map(|(name, members)| {
+        let unit = UmbrellaUnit { name: Text::new(name), members: members.iter().map(|one| Text::new(one)).collect() };
+        Some(unit.problem(&planner.cib().resource_of_unit(name)?.id().into()))
+    });
+    problems.collect()
+}
+
+fn node(planner: &Planner<'_>, cib: CibElement<'_>, index: usize, configured: &[NodeSetup]) -> NodeSetup {
     let spec = planner.spec;
     let name = &spec.nodes[index].name;
     let machine = &planner.machines[index];
@@ -43,7 +83,10 @@ fn node(planner: &Planner<'_>, index: usize, configured: &[NodeSetup]) -> NodeSe
     // A completion installs the agents of its answers.
     let agents = spec.agents().filter(|_| spec.completion().is_none());
     let missing = agents.filter(|agent| !report.is_some_and(|report| report.agents.contains_key(&agent.name)));
-    let units = spec.volumes_on(index).flat_map(|volume| &volume.service.units);
+    let mut owned = owned_units(cib);
+    // The report of a machine lacks the units that it was not asked for.
+    owned.retain(|unit| machine.units.contains_key(unit));
+    let units = spec.volumes_on(index).flat_map(|volume| &volume.service.units).chain(&owned);
     NodeSetup {
         name: NodeName::new(name),
         has_drbd: !machine.drbd.replicas.is_empty(),
@@ -51,7 +94,7 @@ fn node(planner: &Planner<'_>, index: usize, configured: &[NodeSetup]) -> NodeSe
         differs_from: difference.map(|part| CorosyncDifference { node: NodeName::new(&first.name), part: part.into() }),
         kernel_mismatch: kernel_mismatch(machine),
         shares_fence_address_with: configured.map(|node| node.shares_fence_address_with.clone()).unwrap_or_default(),
-        wrong_plug: configured.and_then(|node| node.wrong_plug.clone()),
+        wrong_plug: None,
         devices: configured.map(|node| node.devices.clone()).unwrap_or_default(),
         missing_fence_agents: missing.map(|agent| Text::new(&agent.name)).collect(),
         service_units: units.filter_map(|unit| Some((Text::new(unit), boot_state(machine, unit)?))).collect(),
@@ -106,7 +149,9 @@ fn volumes(planner: &Planner<'_>, cib: CibElement<'_>) -> Vec<VolumeSetup> {
     for agent in with_agent(cib, "drbd") {
         let name = agent.parameter("drbd_resource").unwrap_or_default();
         unmanaged.remove(name);
-        let with_file = planner.machines.iter().find_map(|machine| Some((machine, machine.configured_resource(name)?)));
+        let files = planner.machines.iter().filter_map(|machine| Some((machine, machine.configured_resource(name)?)));
+        // One node with a handler that hangs is enough, and the versions can differ.
+        let with_file = files.min_by_key(|(source, file)| !volume_file(source, file).has_hanging_handler());
         let Some((source, file)) = &with_file else {
             volumes.push(VolumeSetup::WithoutFile(name.into()));
             continue;

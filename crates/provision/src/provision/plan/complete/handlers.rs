@@ -28,7 +28,7 @@ fn wrapper_path(handlers: &FenceHandlers) -> String {
     format!("/etc/hatui/crm-fence-peer{}", handlers.suffix)
 }
 
-/// What the file on a node lacks. A handler that the owner has written stays.
+/// What the file on a node lacks. A handler that the owner has written stays; one of drbd-utils for the other DRBD does not.
 fn missing_options(file: &ConfiguredResource, machine: &Machine) -> Vec<NeededOption> {
     let handlers = FenceHandlers::of_module(&machine.drbd.module);
     let suffix = handlers.suffix;
@@ -36,15 +36,25 @@ fn missing_options(file: &ConfiguredResource, machine: &Machine) -> Vec<NeededOp
     let [pacemaker, utils] =
         ["pacemaker", "drbd-utils"].map(|name| machine.packages.get(name).map(|version| Text::new(version)));
     let mut options: Vec<NeededOption> = Vec::new();
+    let other = FenceHandlers::of_module(if machine.drbd.module.starts_with('9') { "8" } else { "9" }).suffix;
+    let is_for_other_drbd = |key: &str, script: &str| {
+        !machine.drbd.module.is_empty() && file.option(key) == Some(&format!("/usr/lib/drbd/{script}{other}"))
+    };
+    let unfence =
+        |key| NeededOption { section: "handlers", key, value: format!("\"/usr/lib/drbd/crm-unfence-peer{suffix}\"") };
+    let is_wrong = is_for_other_drbd("fence-peer", "crm-fence-peer");
+    for key in ["unfence-peer", "after-resync-target"] {
+        options.extend((is_wrong && is_for_other_drbd(key, "crm-unfence-peer")).then(|| unfence(key)));
+    }
     let has_unfence = file.option("unfence-peer").is_some()
         || file.option("after-resync-target").is_some_and(|own| own.contains("unfence"));
     if !has_unfence && handler.is_none_or(|handler| handler.contains("crm-fence-peer")) {
-        let value = format!("\"/usr/lib/drbd/crm-unfence-peer{suffix}\"");
-        options.push(NeededOption { section: "handlers", key: handlers.unfence, value });
+        options.push(unfence(handlers.unfence));
     }
     let is_stock = handler == Some(&format!("/usr/lib/drbd/crm-fence-peer{suffix}"));
-    if handler
-        .is_none_or(|handler| is_stock && handler_hangs(handler, pacemaker.as_ref(), utils.as_ref()) == Some(true))
+    if is_wrong
+        || handler
+            .is_none_or(|handler| is_stock && handler_hangs(handler, pacemaker.as_ref(), utils.as_ref()) == Some(true))
     {
         options.push(NeededOption {
             section: "handlers",
@@ -75,7 +85,9 @@ impl Completer<'_, '_> {
                 if file.hosts().count() != 2 {
                     return Some("needs DRBD's quorum for its three or more nodes");
                 }
-                if option.key == "after-resync-target" && own.option(option.key).is_some() {
+                if option.key == "after-resync-target"
+                    && own.option(option.key).is_some_and(|own| !own.contains("unfence"))
+                {
                     return Some("has another handler for after-resync-target");
                 }
             }

@@ -7,7 +7,7 @@ use crate::model::run_mark::RUN_MARK;
 use crate::observe::setup::HANDOVER_SET;
 use crate::provision::adoption_obstacle;
 use crate::provision::inventory::{MachineInventory, unmanages};
-use crate::provision::plan::{Level, Planner, checks};
+use crate::provision::plan::{Level, Planner, checks, objections};
 
 /// Returns the configuration; `None`: nothing may be done.
 pub(super) fn check<'a>(planner: &mut Planner<'a>) -> Option<CibElement<'a>> {
@@ -23,6 +23,7 @@ pub(super) fn check<'a>(planner: &mut Planner<'a>) -> Option<CibElement<'a>> {
         planner.check(Level::Refused, None, "hatui has made this cluster from a cluster file", "hatui provision apply");
         return None;
     }
+    objections::check(planner);
     check_configuration(planner, cib);
     if !is_stopped_midway(planner.inventory) {
         check_nodes(planner);

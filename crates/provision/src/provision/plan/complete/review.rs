@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 use super::{Completer, Outline, is_stopped_midway};
 use crate::model::cib::CibElement;
-use crate::model::findings::setup::{failed_start, is_harm};
+use crate::model::findings::setup::{failed_start, is_harm, stray_node};
 use crate::model::{Fix, Problem, ResourceId, Rule, Severity};
 use crate::observe::fence_setup;
 use crate::provision::completion::Part;
@@ -68,6 +68,7 @@ fn plan_without<'a>(barred: &[BarredPart], planner: &mut Planner<'a>, cib: CibEl
     }
     let mut problems = completer.planned_problems();
     completer.report(&problems);
+    completer.report_unchanged();
     let known: BTreeSet<_> = setup.problems().iter().filter(|one| is_harm(one)).map(Problem::key).collect();
     problems.retain(|problem| is_harm(problem) && !known.contains(&problem.key()));
     JudgedPlan { outline: completer.outline, new_harm: problems }
@@ -91,6 +92,23 @@ impl Completer<'_, '_> {
         problems
     }
 
+    /// Reports the findings that no part brings about.
+    fn report_unchanged(&mut self) {
+        let mut problems = adopted::setup::umbrellas(self.planner);
+        if !self.wants(Part::StrayNodes) {
+            problems.extend(adopted::setup::stray_nodes(self.planner, self.cib).iter().map(stray_node));
+        }
+        for problem in &problems {
+            self.add_finding(Level::Warning, problem, way_by_hand(problem));
+        }
+        if !is_stopped_midway(self.planner.inventory) {
+            for id in BTreeSet::from_iter(self.planner.machines[0].failed.clone()) {
+                let problem = failed_start(&ResourceId::new(&id));
+                self.add_finding(Level::Critical, &problem, way_by_hand(&problem));
+            }
+        }
+    }
+
     fn report(&mut self, problems: &[Problem]) {
         const NEED_FENCING: [Rule; 4] =
             [Rule::QuorumFragile, Rule::QuorumIgnored, Rule::DrbdUnmanaged, Rule::DrbdUnfenced];
@@ -105,12 +123,6 @@ impl Completer<'_, '_> {
                 problem,
                 fix,
             );
-        }
-        if !is_stopped_midway(self.planner.inventory) {
-            for id in BTreeSet::from_iter(self.planner.machines[0].failed.clone()) {
-                let problem = failed_start(&ResourceId::new(&id));
-                self.add_finding(Level::Critical, &problem, way_by_hand(&problem));
-            }
         }
     }
 

@@ -41,7 +41,8 @@ impl Completer<'_, '_> {
         {
             return Some(address);
         }
-        let address = self.planner.spec.corosync.qdevice?;
+        let address =
+            self.planner.spec.corosync.qdevice.filter(|address| qdevice::check_outside(self.planner, *address))?;
         let obstacle = match configured {
             _ if self.setup.nodes.len() != 2 => Some("it is only for two nodes".to_owned()),
             Some(other) if other != Ok(address) => Some("the cluster has another qdevice".to_owned()),
