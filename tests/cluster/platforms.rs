@@ -58,24 +58,27 @@ pub(super) fn vmware_by_the_wizard() {
     terminal.keys(" vmw");
     terminal.deliberate_keys("\r");
     terminal.wait_for("vsphere.local", 30);
-    // Address, user, a wrong password, and any certificate.
-    terminal.keys("\t10.77.0.1\t\twrong-one\t\x1b[C");
-    terminal.wait_for("accept any", 30);
+    // Address, user and a wrong password. After each failure, the cursor is in the field to correct.
+    terminal.keys("\thttps://10.77.0.1/ui/\t\twrong-one");
     terminal.deliberate_keys("\r");
-    terminal.wait_for("login to fencing device", 60);
-    terminal.keys(&format!("\x1b[A{PASSWORD}"));
+    terminal.wait_for("does not trust the certificate", 60);
+    terminal.keys("\x1b[C");
+    terminal.wait_for("● accept any", 30);
+    terminal.deliberate_keys("\r");
+    terminal.wait_for("the login was refused", 60);
+    terminal.keys(PASSWORD);
     terminal.deliberate_keys("\r");
     // Only the first machine has the name of its node.
     terminal.wait_for("Machine of ha-node-1  ha-node-1", 60);
-    terminal.keys("\t\t\t sec");
+    terminal.keys("\t\t\tsec");
     terminal.wait_for("second", 30);
     terminal.deliberate_keys("\r");
     terminal.wait_for("Machine of ha-node-2  second", 30);
     terminal.deliberate_keys("\r");
-    terminal.wait_for("Type yes to start", 90);
+    terminal.wait_for("ha-node-2 by plug second (the machine second)", 90);
     terminal.deliberate_keys("yes");
     terminal.deliberate_keys("\r");
-    terminal.wait_for("The changes are made", 180);
+    terminal.wait_for("verify the fence devices: hatui drill --only shutdown", 180);
     assert!(!String::from_utf8_lossy(&terminal.bytes()).contains("tform pass"));
     drop(terminal);
 

@@ -2,6 +2,7 @@
 
 mod complete;
 mod demo;
+mod platforms;
 mod text;
 mod tutorial;
 

@@ -12,6 +12,7 @@ use crate::cli::{ClusterFile, UsedDisks};
 use crate::commands::send;
 use crate::error::UserError;
 use crate::model::Text;
+use crate::provision::spec::Spec;
 use crate::provision::{
     Apply, ApplyOutcome, PlanState, ProvisionSession, Request, SessionEvent, SessionGoal, SessionOrder, SessionStage,
     Task, is_tested,
@@ -72,9 +73,15 @@ async fn apply_on(
         return Ok(Box::pin(failover_test::after_apply(context, provisioning)).await?);
     }
     if !is_tested(session.facts()) {
-        print_notice("failover not tested\n  fix: hatui provision test");
+        print_untested(spec, "hatui provision test");
     }
     Ok(ExitCode::SUCCESS)
+}
+
+/// Names the commands that prove the failover. `test` leaves out the devices that are not verified.
+pub(super) fn print_untested(spec: &Spec, test: &str) {
+    let first = if spec.may_need_verification() { "hatui drill --only shutdown; then: " } else { "" };
+    print_notice(&format!("failover not tested\n  fix: {first}{test}"));
 }
 
 /// Removes what hatui made, after the name of the cluster was given.

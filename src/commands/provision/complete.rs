@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use color_eyre::eyre;
 
-use super::apply::{ChangeOutcome, ConfirmOption, review_and_run};
+use super::apply::{ChangeOutcome, ConfirmOption, print_untested, review_and_run};
 use super::init::require_read;
 use super::prompt::not_confirmed;
 use super::{FileText, ProvisionContext, plan_text, provision_folder, wizard};
@@ -20,7 +20,7 @@ use crate::provision::draft::Draft;
 use crate::provision::plan::complete::Outline;
 use crate::provision::spec::Spec;
 use crate::provision::{
-    Check, Facts, Level, Plan, ProvisionSession, Request, Section, SessionGoal, SessionStage, adoption_obstacle,
+    Check, Facts, Level, Plan, Probe, ProvisionSession, Request, Section, SessionGoal, SessionStage, adoption_obstacle,
 };
 use crate::report::completion::{completion_json, undo_lines};
 use crate::report::{JsonError, provision_error_json};
@@ -31,7 +31,9 @@ use crate::runtime::provision::{
 use crate::runtime::select::Selection;
 use crate::runtime::stream::print_notice;
 use crate::runtime::{Clock, user_file};
+use crate::secrets::{Exception, Outgoing};
 use crate::transport::SudoScope;
+use crate::wire::sha256_hex;
 use crate::wizard::Wizard;
 use crate::wizard::event::Discovery;
 
@@ -208,7 +210,7 @@ async fn in_script(context: &Context, cluster: OpenCluster, args: &CompleteArgs)
     }
     match outcome? {
         ChangeOutcome::Stopped(code) => return Ok(code),
-        ChangeOutcome::Done => print_notice("failover not tested\n  fix: hatui drill"),
+        ChangeOutcome::Done => print_untested(spec, "hatui drill"),
         ChangeOutcome::NothingToDo => {}
     }
     Ok(ExitCode::SUCCESS)
@@ -237,6 +239,7 @@ pub(in crate::commands) async fn in_wizard(
         provisioning.connections.close().await;
         return Ok(Some(print_plan(context, &found.spec, &found.facts, &plan, false)?));
     }
+    let kept = kept_answers(&provisioning.folder, &found);
     let files = WizardFiles {
         options: context.options.clone(),
         paths: context.paths.clone(),
@@ -247,7 +250,29 @@ pub(in crate::commands) async fn in_wizard(
     };
     let mut runner = EffectRunner::real(files, provisioning.clock).connected(provisioning.connections);
     let mut wizard = Wizard::completing(draft, found, false, wizard::planner(context));
-    let ending = wizard::show(context, &mut wizard, &mut runner).await?;
+    if let Ok(text) = user_file::read_text(&kept) {
+        wizard.restore_answers(&text);
+    }
+    let ending = wizard::show(context, &mut wizard, &mut runner).await;
+    keep_answers(&kept, wizard.answers_to_keep());
+    let ending = ending?;
     send(&context.render_verbatim(&undo_lines(wizard.begun_changes(), wizard.is_unfinished())))?;
     Ok((ending == WizardEnding::Quit).then(|| ExitCode::from(if wizard.is_unfinished() { 2 } else { 0 })))
+}
+
+/// The file for the answers of an unfinished wizard. Its name depends on the machines, because the same plug on another cluster of
+/// this name is another machine.
+fn kept_answers(folder: &Path, found: &Discovery) -> PathBuf {
+    let machines = found.facts.nodes.iter().filter_map(Probe::read).map(|machine| machine.id.clone());
+    let mut marks: Vec<String> = machines.chain(found.spec.nodes.iter().map(|node| node.address.to_string())).collect();
+    marks.sort();
+    folder.join(format!("{}.{:.12}.answers.toml", found.spec.name, sha256_hex(marks.join(" "))))
+}
+
+fn keep_answers(path: &Path, answers: Option<String>) {
+    let Some(text) = answers else { return drop(std::fs::remove_file(path)) };
+    print_notice(&match user_file::replace(path, &Outgoing::whole(text, Exception::Configuration)) {
+        Ok(()) => format!("the answers are kept for the next start, without a typed password: {}", path.display()),
+        Err(error) => format!("cannot keep the answers in {}: {error}", path.display()),
+    });
 }

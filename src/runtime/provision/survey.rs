@@ -5,7 +5,9 @@ use core::time::Duration;
 use super::Connections;
 use super::local_host::read_secret;
 use crate::observe::tool_path;
-use crate::provision::platforms::ListedMachine;
+use crate::provision::first_login::Handshake;
+use crate::provision::first_login::ListFailure::{self, NoList};
+use crate::provision::platforms::{ListedMachine, Platform, PlugKind};
 use crate::provision::survey::{Survey, listed_names};
 use crate::provision::{Agent, Facts, MachineId, Secret, Value};
 use crate::wire::Argv;
@@ -37,31 +39,44 @@ pub(super) async fn survey(connections: &Connections, facts: &Facts) -> Option<S
     Some(surveyor.survey)
 }
 
-/// The machines that a fence agent lists, asked from the first node. The password is part of the agent's input.
+/// The machines that a fence agent lists, asked from the first node; boards have none. The password is part of the agent's input.
 pub(super) async fn list_machines(
     connections: &Connections,
     facts: &Facts,
     agent: &Agent,
-) -> Result<Vec<ListedMachine>, String> {
-    let node = facts.machine(MachineId::Node(0)).ok_or("the first node cannot be read")?;
+) -> Result<Vec<ListedMachine>, ListFailure> {
+    let node = facts.machine(MachineId::Node(0)).ok_or_else(|| NoList("the first node cannot be read".to_owned()))?;
+    for handshake in Handshake::all_of(agent, node) {
+        let output = connections.query(MachineId::Node(0), &handshake.argv(), QUERY_TIMEOUT * 2).await;
+        if let Some(failure) = output.ok().and_then(|output| handshake.failure(&output)) {
+            return Err(failure);
+        }
+    }
+    let platform = Platform::of_agent(&agent.name);
+    if platform.is_some_and(|platform| platform.plug == PlugKind::Board) {
+        return Ok(Vec::new());
+    }
     if !node.agents.contains_key(&agent.name) {
-        return Err(format!("{} is not installed yet, so type or check the machines", agent.name));
+        return Err(NoList(format!("{} is not installed yet", agent.name)));
     }
     let mut input = String::from("action=list\n");
+    // A later line wins, so these are only defaults.
+    for (name, value) in platform.iter().flat_map(|platform| platform.missing_timeouts(|_| None)) {
+        input.extend([name, "=", value, "\n"]);
+    }
     for (name, value) in agent.parameters.iter().filter(|(name, _)| !Agent::ACTION.contains(&name.as_str())) {
         let text = match value {
             Value::Plain(text) => text.clone(),
-            Value::Secret(Secret::Key(_)) => return Err(format!("{name} is not on the nodes yet")),
-            Value::Secret(secret) => String::from_utf8_lossy(&read_secret(secret)?).into_owned(),
+            Value::Secret(Secret::Key(_)) => return Err(NoList(format!("{name} is not on the nodes yet"))),
+            Value::Secret(secret) => String::from_utf8_lossy(&read_secret(secret).map_err(NoList)?).into_owned(),
         };
         // A second line would be another action.
         input.extend([name, "=", text.lines().next().unwrap_or_default(), "\n"]);
     }
     let answer =
         connections.query(MachineId::Node(0), &tool_path(&agent.name).with_payload(&input), LIST_TIMEOUT).await;
-    // The agents are Python programs, whose last line has the error.
-    let output = answer.map_err(|why| why.rsplit('·').next().unwrap_or_default().trim().to_owned())?;
-    Some(ListedMachine::all_in(&output)).filter(|all| !all.is_empty()).ok_or_else(|| "this user sees none".to_owned())
+    let machines = ListedMachine::all_in(&answer.map_err(|error| ListFailure::of_list(&agent.name, &error))?);
+    if machines.is_empty() { Err(NoList("this user sees none, or a host is offline".to_owned())) } else { Ok(machines) }
 }
 
 fn virsh(arguments: &[&str]) -> Argv {

@@ -22,6 +22,7 @@ use crate::app::FaultOffer;
 use crate::cli::Options;
 use crate::error::UserError;
 use crate::provision::draft::Draft;
+use crate::provision::first_login::ListFailure;
 use crate::provision::plan::plan_erasing;
 use crate::provision::platforms::ListedMachine;
 use crate::provision::spec::Spec;
@@ -73,7 +74,7 @@ enum Backend {
 enum LoopEvent {
     Wizard(WizardEvent),
     Surveyed(Box<Discovery>, Survey),
-    Listed(Box<Discovery>, Result<Vec<ListedMachine>, String>),
+    Listed(Box<Discovery>, Result<Vec<ListedMachine>, ListFailure>),
     Machines(driver::DriverEvent),
 }
 

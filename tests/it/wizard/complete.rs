@@ -61,6 +61,31 @@ async fn boards_can_fence_in_place_of_libvirt() {
     session.assert_shows("a device is not verified");
     session.keys("yes\n");
     session.wait_for("The changes are made").await;
+    session.assert_shows("Next, verify the fence devices: hatui drill --only shutdown");
+    assert_eq!(session.wizard.answers_to_keep(), None);
+}
+
+#[tokio::test(start_paused = true)]
+async fn answers_return_at_the_next_start_without_the_password() {
+    let mut session = start().await;
+    assert_eq!(session.wizard.answers_to_keep(), None);
+    session.keys("\t\tn\n192.168.122.230/24\tnginx\n");
+    session.wait_for("qemu:///system").await;
+    session.key(Key::Right);
+    session.keys("\t203.0.113.77\t\thunter2\t\t\tlanplus=1 passwd=hunter3 hunter4");
+    let text = session.wizard.answers_to_keep().unwrap();
+    assert!(!text.contains("hunter") && !text.contains("passw"), "{text}");
+
+    let mut next = start().await;
+    next.wizard.restore_answers(&text);
+    next.assert_shows("your last answers are filled in");
+    assert_eq!(next.wizard.answers_to_keep(), Some(text.clone()));
+    for answer in ["corosync = false", "192.168.122.230/24", "nginx", "203.0.113.77", "fence_ipmilan"] {
+        assert!(text.contains(answer), "{text}");
+    }
+    next.go_to(WizardPage::Fencing).await;
+    next.keys("\n");
+    next.assert_shows("▸ Password");
 }
 
 #[tokio::test(start_paused = true)]

@@ -19,7 +19,7 @@ use crate::model::cib::CibElement;
 use crate::model::{Cluster, LeftoverKind, Text};
 use ties::TieGraphs;
 
-pub use hosts::{HostReport, NodeFacts, facts_of_nodes};
+pub use hosts::{HostReport, HostSource, facts_of_nodes};
 pub(super) use hosts::{host_facts, reported_facts};
 
 /// The primitives of a configuration, with what ties them together.

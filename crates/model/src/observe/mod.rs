@@ -97,7 +97,7 @@ pub use agent_log::{agent_log_argv, agent_run, read_agent_log};
 #[doc(hidden)]
 pub use answers::{parameters_of, read_fence_devices, read_is_idle, read_status};
 #[doc(hidden)]
-pub use chain::{HostReport, NodeFacts, chains, data_layout, facts_of_nodes};
+pub use chain::{HostReport, HostSource, chains, data_layout, facts_of_nodes};
 #[doc(hidden)]
 pub use cib::read_cib_sections;
 #[doc(hidden)]

@@ -15,7 +15,8 @@ use std::sync::Arc;
 use consent::Consent;
 use pace::Pace;
 
-use super::{Check, Facts, Job, Level, Phase, Plan, Probe, Step};
+use super::platforms::Platform;
+use super::{Check, Facts, Input, Job, Level, Phase, Plan, Probe, Step};
 use crate::steps::{self, Checks, JobResult, Run, RunTag, StepStage};
 use crate::wire::{Exit, NodeKey, Stamp};
 
@@ -391,11 +392,18 @@ impl Apply {
     /// What to repair after a failure; `None`: only the output of the step tells.
     #[doc(hidden)]
     pub fn failure_fix(&self) -> Option<&'static str> {
+        const CHECK_DEVICE: &str = "check the address, the login and the plug of that device, then try again";
         let failed = self.tries.iter().rfind(|attempt| !attempt.succeeded)?;
-        failed
-            .step
-            .asks_fence_device()
-            .then_some("check the address, the login and the plug of that device, then try again")
+        let Job::Run(argv, Input::Text(options)) = &failed.step.job else {
+            return failed.step.asks_fence_device().then_some(CHECK_DEVICE);
+        };
+        let uses_https = Platform::of_agent(argv.program()).is_some_and(|platform| platform.uses_https);
+        if uses_https && !options.contains("\nssl_insecure=") {
+            return Some(
+                "check that the nodes trust the certificate of that device, and its address, login and plug; then try again",
+            );
+        }
+        failed.step.asks_fence_device().then_some(CHECK_DEVICE)
     }
 
     /// Whether this run made the cluster: only then a failover test may follow without a question.

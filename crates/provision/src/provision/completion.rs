@@ -69,6 +69,15 @@ impl Spec {
         self.origin.completion.as_ref()
     }
 
+    /// Whether a device may not be verified yet. A test leaves out the fencing through such a device.
+    #[doc(hidden)]
+    pub fn may_need_verification(&self) -> bool {
+        match self.completion() {
+            Some(completion) => completion.wants(Part::Fencing) && !self.fences_by_host(),
+            None => self.agents().next().is_some(),
+        }
+    }
+
     /// Where the user has written it.
     pub(crate) fn source(&self) -> &'static str {
         if self.completion().is_some() { "the answers" } else { "the cluster file" }

@@ -11,6 +11,8 @@
 //!
 //! - **Unknown is a value.** What a machine could not read is a `Gap`, and `plan/gaps.rs` reports each before any task
 //!   begins.
+//! - **One check for all entrances.** The wizards, the cluster file and the answers file all fill a `Draft`, so a rule
+//!   about a value belongs in `spec/`, and one that needs the machines in the planner.
 //! - **Things are known by identity**, not by name or position (`plan/identity.rs`, `spec/origin.rs`).
 //! - **The CIB is merged three ways** (`plan/cib.rs`): only what hatui configured is ever deleted. An adopted cluster
 //!   is only read (`adopt.rs`); a completion adds to it what its findings name (`plan/complete.rs`).
@@ -47,6 +49,8 @@ mod erase;
 pub mod facts;
 #[doc(hidden)]
 pub mod failover_test;
+#[doc(hidden)]
+pub mod first_login;
 mod inventory;
 mod job;
 mod kinds;

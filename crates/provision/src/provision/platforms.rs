@@ -27,6 +27,16 @@ pub struct ListedMachine {
 }
 
 impl ListedMachine {
+    /// The name of the machine with a plug, which is its number, its name or its UUID.
+    pub fn name_of<'l>(list: &'l [Self], plug: &str) -> Option<&'l str> {
+        let listed = list.iter().find(|listed| listed.plug == plug || listed.alias == plug)?;
+        Some(listed.name())
+    }
+
+    pub fn name(&self) -> &str {
+        if self.plug.parse::<u32>().is_ok() && !self.alias.is_empty() { &self.alias } else { &self.plug }
+    }
+
     /// Reads the output of the action `list`.
     pub fn all_in(output: &[u8]) -> Vec<Self> {
         let mut machines = Vec::new();

@@ -69,6 +69,7 @@ pub use lines::plain;
 pub use logs::{log_lines, logs_json};
 #[doc(hidden)]
 pub use overview::overview_text;
+pub(crate) use overview::overview_with_machines;
 #[doc(hidden)]
 pub use overview::{connection_lines, overview_lines};
 #[doc(hidden)]

@@ -9,8 +9,9 @@ use crate::model::units::count;
 use crate::model::values::phrases::NOT_FORECAST;
 use crate::provision::plan::complete::Outline;
 use crate::provision::plan::is_new_machine;
+use crate::provision::platforms::ListedMachine;
 use crate::provision::spec::{Spec, Volume};
-use crate::provision::{Facts, Job, Level, Medium, Phase, Plan, Step, StepEffect, failover_test_estimate};
+use crate::provision::{Facts, Job, Level, Medium, Node, Phase, Plan, Step, StepEffect, Value, failover_test_estimate};
 use crate::text::{Line, Tone};
 
 /// The width of the labels.
@@ -26,6 +27,17 @@ pub fn overview_text(spec: &Spec, facts: &Facts, plan: &Plan, tests_failover: bo
 
 /// The consequences of a plan, the worst first, and then its checks. `tests_failover`: whether the failover test follows.
 pub fn overview_lines(spec: &Spec, facts: &Facts, plan: &Plan, tests_failover: bool) -> Vec<Line> {
+    overview_with_machines(spec, facts, plan, tests_failover, &[])
+}
+
+/// The same, with the machines that the fence agent has listed.
+pub(crate) fn overview_with_machines(
+    spec: &Spec,
+    facts: &Facts,
+    plan: &Plan,
+    tests_failover: bool,
+    listed: &[ListedMachine],
+) -> Vec<Line> {
     let mut lines = vec![headline(spec, plan, tests_failover.then(|| failover_test_estimate(spec, facts)))];
     let mut checks = plan.checks.clone();
     if !plan.is_refused() && !plan.steps.is_empty() {
@@ -43,6 +55,9 @@ pub fn overview_lines(spec: &Spec, facts: &Facts, plan: &Plan, tests_failover: b
         row(&mut lines, "cannot undo", Tone::Warn, &described(StepEffect::Irreversible));
         row(&mut lines, "interrupts", Tone::Warn, &or_nothing(downtimes.chain(test).collect()));
         row(&mut lines, "formats", Tone::Warn, &formatted.collect::<Vec<_>>());
+        if plan.steps.iter().any(Step::asks_fence_device) {
+            row(&mut lines, "fences", Tone::Plain, &plugs(spec, listed));
+        }
         let changes = spec.completion().map(|_| Outline::of(spec, facts).changes).unwrap_or_default();
         if !changes.is_empty() {
             let texts: Vec<String> = changes.into_iter().map(|change| change.what).collect();
@@ -67,6 +82,17 @@ pub fn overview_lines(spec: &Spec, facts: &Facts, plan: &Plan, tests_failover: b
         lines.extend(diff_lines(spec, plan));
     }
     lines
+}
+
+/// Each node with its plug, and the name of the machine that has this plug.
+fn plugs(spec: &Spec, listed: &[ListedMachine]) -> Vec<String> {
+    let describe = |node: &Node| {
+        let Value::Plain(plug) = *spec.fencing.as_ref()?.parameters_of(&node.name).get("plug")? else { return None };
+        let machine = ListedMachine::name_of(listed, plug)
+            .map_or_else(|| "name unknown".to_owned(), |name| format!("the machine {name}"));
+        Some(format!("{} by plug {plug} ({machine})", node.name))
+    };
+    spec.nodes.iter().filter_map(describe).collect()
 }
 
 /// How to reach each ready service.

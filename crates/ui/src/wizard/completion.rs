@@ -1,11 +1,11 @@
-//! The wizard on a cluster that was made by hand: only the questions that are open. Nothing is saved, because the cluster
-//! itself shows what an interrupted run has left to do.
+//! The wizard on a cluster that was made by hand: only the questions that are open. The cluster itself shows what an
+//! interrupted run has left to do, so only the answers are kept for the next start.
 
 use super::event::{Discovery, WizardPlanFn};
-use super::fencing::default_fencing;
+use super::fencing::{FencingPage, default_fencing};
 use super::fields::Field;
 use super::{AfterRead, ClusterPicture, PartState, Wizard, WizardPage};
-use crate::provision::completion::Part;
+use crate::provision::completion::{Answers, Part};
 use crate::provision::draft::{Draft, ServiceDraft};
 use crate::provision::plan::complete::{Outline, PlannedChange};
 use crate::provision::platforms::{Platform, platform_of_machine};
@@ -15,6 +15,8 @@ use crate::provision::{ApplyOutcome, MachineId};
 pub(super) struct CompletionState {
     /// What the cluster lacked when the wizard opened.
     outline: Outline,
+    /// The description with the answers that the wizard has proposed.
+    proposed: Draft,
     /// The changes of the last run that it has not begun.
     waiting: Vec<PlannedChange>,
     /// The changes that all runs have begun.
@@ -36,11 +38,11 @@ impl Wizard {
             ));
         }
         let mut wizard = Self {
-            draft,
+            draft: draft.clone(),
             saved: None,
             asks_for_kind: false,
             found: Some(found),
-            completion: Some(CompletionState { outline, waiting: Vec::new(), begun: Vec::new() }),
+            completion: Some(CompletionState { outline, proposed: draft, waiting: Vec::new(), begun: Vec::new() }),
             ..Self::with(
                 Draft::default(),
                 [WizardPage::Network, WizardPage::Storage].into(),
@@ -54,6 +56,40 @@ impl Wizard {
             wizard.request_facts(AfterRead::Stay);
         }
         wizard
+    }
+
+    /// The text of an answers file for the next start; `None`: nothing was answered, or the run has reached its end.
+    #[doc(hidden)]
+    pub fn answers_to_keep(&self) -> Option<String> {
+        let proposed = &self.completion.as_ref()?.proposed;
+        (self.draft != *proposed && self.page != WizardPage::Proof).then(|| Answers::of(&self.draft, proposed).text())
+    }
+
+    /// Takes the answers of an earlier start, as far as their questions are still open.
+    #[doc(hidden)]
+    pub fn restore_answers(&mut self, text: &str) {
+        let (Some(state), Ok(answers)) = (&self.completion, Answers::read(text)) else { return };
+        let mut kept = self.draft.clone();
+        if self.page == WizardPage::Review || answers.put_into(&mut kept).is_err() {
+            return;
+        }
+        if !state.outline.needs_devices {
+            kept.fencing = None;
+            kept.nodes.clone_from(&self.draft.nodes);
+            kept.completion.get_or_insert_default().libvirt =
+                self.draft.completion.as_ref().and_then(|own| own.libvirt.clone());
+        } else if kept.fencing.is_none() && kept.completion.as_ref().is_none_or(|own| own.libvirt.is_none()) {
+            kept.fencing.clone_from(&self.draft.fencing);
+        }
+        if !state.outline.may_add_vote {
+            kept.set_qdevice(None);
+        }
+        if !kept.services.iter().map(|one| &one.volume).eq(self.draft.services.iter().map(|one| &one.volume)) {
+            kept.services.clone_from(&self.draft.services);
+        }
+        self.fencing = FencingPage::of(&kept);
+        self.draft = kept;
+        "your last answers are filled in, except for a typed password".clone_into(&mut self.notice);
     }
 
     pub(super) fn is_completing(&self) -> bool {

@@ -7,6 +7,7 @@ use crate::app::form::FieldChoice;
 use crate::provision::FencingDraft;
 use crate::provision::completion::LOCAL_LIBVIRT;
 use crate::provision::draft::Draft;
+use crate::provision::first_login::ListFailure;
 use crate::provision::platforms::{ListedMachine, PLATFORMS, Platform, PlugKind, TYPED_PASSWORD, platform_of_machine};
 use crate::provision::spec::Spec;
 
@@ -31,7 +32,7 @@ pub(super) struct FencingPage {
     /// Empty: the file names where the password is.
     password: String,
     /// The answer of the agent to the present login; `None`: not asked.
-    list: Option<Result<Vec<ListedMachine>, String>>,
+    list: Option<Result<Vec<ListedMachine>, ListFailure>>,
     /// The nodes whose plugs were filled in after that answer.
     matched: Vec<usize>,
 }
@@ -55,7 +56,7 @@ impl Field {
                 "The options that select this node, as NAME=VALUE, such as plug=101. Without a plug, the agent gets the name of the node."
             }
             Self::FenceAddress => {
-                "Where the nodes reach the platform: its host, or vCenter. For another port, add ipport=PORT to the options."
+                "Where the nodes reach the platform: its host, or vCenter. You can paste the URL from your browser, or write HOST:PORT."
             }
             Self::Certificate => {
                 "The nodes must trust its certificate, unless you answer accept any. Then anyone between them and the device can read the password."
@@ -172,7 +173,10 @@ impl Wizard {
             }
             _ => {}
         }
-        if matches!(field, Field::FenceAddress | Field::User | Field::Password | Field::Certificate | Field::Options) {
+        if matches!(
+            field,
+            Field::FenceAddress | Field::Bmc(_) | Field::User | Field::Password | Field::Certificate | Field::Options
+        ) {
             self.forget_machine_list();
         }
     }
@@ -195,21 +199,44 @@ impl Wizard {
     #[doc(hidden)]
     pub fn needs_machine_list(&self) -> bool {
         self.page == WizardPage::Fencing
-            && self.fencing.list.is_none()
-            && Field::FenceAddress.is_set(&self.draft)
-            && self.platform().is_some_and(|platform| platform.plug != PlugKind::Board)
+            && (self.fencing.list.is_none() || self.asks_again())
+            && self.platform().is_some_and(|platform| match platform.plug {
+                PlugKind::Board => platform.uses_https,
+                _ => Field::FenceAddress.is_set(&self.draft),
+            })
+    }
+
+    /// Whether Enter tries once more, because no login was sent and a plug is still open.
+    fn asks_again(&self) -> bool {
+        self.fencing.list.as_ref().is_some_and(|list| list.as_ref().is_err_and(ListFailure::is_before_login))
+            && self.fields().iter().any(|field| matches!(field, Field::Plug(_)) && !field.is_set(&self.draft))
     }
 
     /// Takes the list for the login of a description, and keeps the page open, so that the user sees the matches.
     #[doc(hidden)]
-    pub fn take_machine_list(&mut self, spec: &Spec, list: Result<Vec<ListedMachine>, String>) {
+    pub fn take_machine_list(&mut self, spec: &Spec, mut list: Result<Vec<ListedMachine>, ListFailure>) {
         if self.requested.as_ref() != Some(spec) || self.checked_spec().as_ref() != Some(spec) {
             return;
         }
-        self.goal = AfterRead::Stay;
+        // Boards have no list to look at.
+        if list != Ok(Vec::new()) {
+            self.goal = AfterRead::Stay;
+        }
+        // A name comes before the longer ones that begin with it, so Enter picks the one that was typed.
+        if let Ok(machines) = &mut list {
+            machines.sort_by_key(|listed| listed.name().to_lowercase());
+        }
+        let cause = match list {
+            Err(ListFailure::Unreachable(_)) => Some(Field::FenceAddress),
+            Err(ListFailure::Certificate(_)) => Some(Field::Certificate),
+            Err(ListFailure::Denied) => Some(Field::Password),
+            Err(ListFailure::NoList(_)) => Some(Field::Plug(0)),
+            Ok(_) => None,
+        };
         for index in 0..self.draft.nodes.len() {
             let name = self.draft.nodes[index].name.clone();
             let plug = match (&list, self.machine(index)) {
+                (Err(failure), _) if failure.is_before_login() => None,
                 (Ok(list), Some(node)) => ListedMachine::plug_of(list, &name, node),
                 _ => self.platform().filter(|platform| platform.plug == PlugKind::Name).map(|_| name.as_str()),
             };
@@ -220,14 +247,35 @@ impl Wizard {
             }
         }
         self.fencing.list = Some(list);
+        let next = self.fields().into_iter().position(|field| Some(field) == cause);
+        if let Some(index) = next.filter(|_| self.page == WizardPage::Fencing) {
+            self.form.select(index);
+        }
     }
 
-    /// Why the page has no list of machines.
-    pub(super) fn list_failure(&self) -> Option<&String> {
-        self.fencing.list.as_ref()?.as_ref().err().filter(|_| self.page == WizardPage::Fencing)
+    /// Why the page has no list of machines, and what to do.
+    pub(super) fn list_failure(&self) -> Option<String> {
+        let failure = self.fencing.list.as_ref()?.as_ref().err().filter(|_| self.page == WizardPage::Fencing)?;
+        let (platform, node) = (self.platform()?, &self.draft.nodes.first()?.name);
+        let why = match failure {
+            ListFailure::Unreachable(address) => format!("{node} cannot connect to {address}. Check the address"),
+            ListFailure::Certificate(host) => format!(
+                "{node} does not trust the certificate of {host}. Install its CA on the nodes, or set Certificate to accept any"
+            ),
+            ListFailure::Denied if platform.uses_https => "the login was refused. Check user and password".to_owned(),
+            ListFailure::Denied => "the login failed. Check address, user and password".to_owned(),
+            ListFailure::NoList(why) if platform.plug == PlugKind::Number => {
+                format!("{why}. Type the id of each machine")
+            }
+            ListFailure::NoList(why) if platform.plug == PlugKind::Name => {
+                format!("{why}. Check the name of each machine")
+            }
+            ListFailure::NoList(why) => why.clone(),
+        };
+        Some(if platform.plug == PlugKind::Board { why } else { format!("no list of machines: {why}") })
     }
 
-    fn listed_machines(&self) -> &[ListedMachine] {
+    pub(super) fn listed_machines(&self) -> &[ListedMachine] {
         self.fencing.list.as_ref().and_then(|list| list.as_deref().ok()).unwrap_or_default()
     }
 
@@ -245,7 +293,7 @@ impl Wizard {
     pub(super) fn plug_problem(&self, index: usize) -> Option<String> {
         let (list, plug) = (self.fencing.list.as_ref()?, Field::Plug(index).get(&self.draft));
         if plug.is_empty() {
-            return Some("missing: pick or type its machine".to_owned());
+            return (!self.asks_again()).then(|| "missing: pick or type its machine".to_owned());
         }
         // Some agents take a UUID, and list only names.
         let is_uuid = plug.split('-').map(str::len).eq([8, 4, 4, 4, 12]);

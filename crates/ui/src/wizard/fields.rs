@@ -145,12 +145,18 @@ impl Wizard {
             | Field::Certificate => FieldInput::Switch,
             Field::FenceWay => FieldInput::List,
             Field::Drbd | Field::Disk(_) if !choices.is_empty() => FieldInput::List,
+            Field::Plug(_) if !choices.is_empty() => FieldInput::Search,
             Field::Password if !is_reference(&value) => FieldInput::Masked,
             _ => FieldInput::Text,
         };
         let can_pick = input == FieldInput::List && choices.iter().any(|choice| choice.risk != ChoiceRisk::Unavailable);
         let unpicked = (can_pick && value.is_empty()).then(|| "not chosen: Space opens the list".to_owned());
         let of_plug = if let Field::Plug(index) = field { self.plug_problem(index) } else { None };
+        let placeholder = match field {
+            Field::Plug(_) if input == FieldInput::Search => "type its name",
+            Field::Plug(_) if of_plug.is_some() => "type its id",
+            _ => field.placeholder(),
+        };
         let of_choice = match field {
             Field::PatchServer => self.drbd_consent(),
             Field::Service | Field::FenceWay => {
@@ -161,7 +167,7 @@ impl Wizard {
         FormField {
             label: field.label(&self.draft),
             value,
-            placeholder: field.placeholder().to_owned(),
+            placeholder: placeholder.to_owned(),
             input,
             choices,
             explanation: of_choice.unwrap_or(field.explanation()).to_owned(),
@@ -242,7 +248,7 @@ impl Field {
             Self::Server(_) => "IP address, or USER@ADDRESS",
             Self::NodeAddress(_) | Self::Bmc(_) => "IP address",
             Self::Password => "type it, or file:PATH or env:NAME",
-            Self::FenceAddress => "IP address or name",
+            Self::FenceAddress => "IP address, name or URL",
             Self::Plug(_) => "Enter lists the machines",
             Self::Mirror => "the distribution's own",
             Self::ThirdVote => "none, or its IP address",

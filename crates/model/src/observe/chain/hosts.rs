@@ -41,7 +41,7 @@ impl HostReport {
 }
 
 /// What a node contributes to the [`HostFacts`]. The monitor and the plans both fill it, so neither can lack a fact of the other.
-pub struct NodeFacts<'r> {
+pub struct HostSource<'r> {
     pub name: NodeName,
     pub host: HostReport,
     pub corosync: Option<&'r CorosyncConf>,
@@ -55,10 +55,10 @@ pub(in crate::observe) fn host_facts(cluster: &Cluster) -> HostFacts {
     with_watchers(cluster.readiness().inspection.hosts.clone(), cluster)
 }
 
-pub fn facts_of_nodes(cib: Option<CibElement<'_>>, nodes: &[NodeFacts<'_>]) -> HostFacts {
+pub fn facts_of_nodes(cib: Option<CibElement<'_>>, nodes: &[HostSource<'_>]) -> HostFacts {
     let mut facts = HostFacts::default();
     let of_services = service_addresses(cib);
-    for NodeFacts { name, host, corosync, drbd_files, drbd_version, faults } in nodes {
+    for HostSource { name, host, corosync, drbd_files, drbd_version, faults } in nodes {
         for file in *drbd_files {
             let volume = facts.volumes.entry(file.name.as_str().into()).or_default();
             volume.minors.extend(file.minors());
@@ -88,7 +88,7 @@ pub(in crate::observe) fn reported_facts(
     cluster: &Cluster,
     reports: &BTreeMap<&NodeName, &EquipmentReport>,
 ) -> HostFacts {
-    let nodes = reports.iter().map(|(&name, report)| NodeFacts {
+    let nodes = reports.iter().map(|(&name, report)| HostSource {
         name: name.clone(),
         host: report.host.clone(),
         corosync: report.corosync.as_ref(),

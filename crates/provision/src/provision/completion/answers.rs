@@ -2,13 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use serde::Deserialize;
+use serde::{Deserialize, Serialize};
 
 use super::Part;
 use crate::format::ANSWERS_FILE;
-use crate::input::{self, FileKey, FileValue, ReadError, quoted};
+use crate::input::{self, FileKey, FileValue, ReadError, is_secret, quoted};
 use crate::provision::draft::fields::{FENCING, PARAMETERS};
-use crate::provision::draft::{Draft, ServiceDraft, parameters};
+use crate::provision::draft::{Draft, ServiceDraft, is_reference, parameters};
+use crate::provision::platforms::TYPED_PASSWORD;
 use crate::provision::{FencingDraft, SpecError};
 
 const CHANGES: FileValue = FileValue::table(&[
@@ -40,7 +41,7 @@ const FIELDS: &[FileKey] = &[
     FileKey::optional("service", FileValue::Tables(&SERVICE)),
 ];
 
-#[derive(Default, Deserialize)]
+#[derive(Default, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Answers {
     libvirt: Option<String>,
@@ -51,7 +52,7 @@ pub struct Answers {
     service: Vec<ServiceDraft>,
 }
 
-#[derive(Deserialize)]
+#[derive(Serialize, Deserialize)]
 struct NodeAnswers {
     name: String,
     #[serde(deserialize_with = "parameters")]
@@ -61,6 +62,37 @@ struct NodeAnswers {
 impl Answers {
     pub fn read(text: &str) -> Result<Self, ReadError> {
         input::read(text, ANSWERS_FILE, FIELDS)
+    }
+
+    /// The answers in a description, without secrets. Of the parts, it has those that differ from `proposed`.
+    pub fn of(draft: &Draft, proposed: &Draft) -> Self {
+        let public = |parameters: &BTreeMap<String, String>| {
+            let mut kept = parameters.clone();
+            // A typed password ends with the process, and a word without a value may be one.
+            kept.retain(|name, value| {
+                let is_hidden = (is_secret(name) && !is_reference(value)) || (name == "ip" && value.contains('@'));
+                !is_hidden && !value.is_empty() && value.strip_prefix("env:") != Some(TYPED_PASSWORD)
+            });
+            kept
+        };
+        let [own, usual] = [draft, proposed].map(|one| one.completion.clone().unwrap_or_default());
+        let changed = Part::ALL.into_iter().filter(|part| own.wants(*part) != usual.wants(*part));
+        let nodes = draft.nodes.iter().map(|node| NodeAnswers { name: node.name.clone(), fence: public(&node.fence) });
+        Self {
+            libvirt: own.libvirt.clone().filter(|_| draft.fencing.is_none()),
+            qdevice: draft.corosync.as_ref().and_then(|corosync| corosync.qdevice.clone()),
+            changes: changed.map(|part| (part.word().to_owned(), own.wants(part))).collect(),
+            fencing: draft
+                .fencing
+                .as_ref()
+                .map(|one| FencingDraft { agent: one.agent.clone(), parameters: public(&one.parameters) }),
+            node: nodes.filter(|node| !node.fence.is_empty()).collect(),
+            service: draft.services.clone(),
+        }
+    }
+
+    pub fn text(&self) -> String {
+        toml::to_string(self).unwrap_or_default()
     }
 
     /// Puts them into the description of a cluster, unless they are about another one.

@@ -95,6 +95,8 @@ struct Completer<'p, 'a> {
     /// The configuration after the steps so far; `None`: they leave it as it is.
     changed_cib: Option<CibDocument>,
     barred: &'p [BarredPart],
+    /// The parts that are left out for a reason other than the answers.
+    left_out: BTreeSet<Part>,
     /// The first step that belongs to no change yet, and is no test.
     next_change: usize,
 }
@@ -218,6 +220,7 @@ impl Completer<'_, '_> {
 
     /// Names what cannot be completed, with the way by hand.
     fn leave_out(&mut self, part: Part, why: &str, fix: &str) {
+        self.left_out.insert(part);
         let what = format!("{part}: left out, because {why}");
         // Beside a refusal, it would only repeat its consequence.
         if !self.planner.is_refused() && self.planner.plan().checks.iter().all(|check| check.what != what) {

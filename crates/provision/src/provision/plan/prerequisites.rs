@@ -110,7 +110,7 @@ fn check_selinux(planner: &mut Planner<'_>, node_index: usize, machine: &Machine
 }
 
 /// What the firewall of a machine must let in.
-struct Opening<'o> {
+struct FirewallOpening<'o> {
     /// The name of the machine in a check.
     name: &'o str,
     peers: Vec<IpAddr>,
@@ -131,7 +131,7 @@ fn check_firewall(planner: &mut Planner<'_>, node_index: usize, machine: &Machin
     let volumes = spec.volumes.iter().filter(|volume| volume.members().contains(&node_index));
     let volumes = volumes.filter(|volume| !has_peer || !planner.manages(&volume.name));
     let of_drbd = volumes.map(|volume| (resource_file::port(planner, volume), "tcp"));
-    let opening = Opening {
+    let opening = FirewallOpening {
         name: &node.name,
         peers: peers.flat_map(|peer| [Some(peer.address), peer.link]).flatten().collect(),
         ports: (COROSYNC_PORT..COROSYNC_PORT + links).map(|port| (port, "udp")).chain(of_drbd).collect(),
@@ -148,7 +148,7 @@ pub(super) fn check_qnetd_firewall(planner: &mut Planner<'_>, server: &Machine) 
         let near = own.find(|net| planner.spec.corosync.qdevice.is_some_and(|address| net.contains(address)));
         near.map_or(planner.spec.nodes[index].address, |net| net.address)
     };
-    let opening = Opening {
+    let opening = FirewallOpening {
         name: "qnetd",
         peers: planner.spec.node_indexes().map(source).collect(),
         ports: vec![(qdevice::PORT, "tcp")],
@@ -159,8 +159,8 @@ pub(super) fn check_qnetd_firewall(planner: &mut Planner<'_>, server: &Machine) 
 }
 
 /// Refuses a firewalld that is known to keep the peers out, and names any other firewall that may.
-fn check_opening(planner: &mut Planner<'_>, machine: &Machine, opening: &Opening<'_>) {
-    let Opening { name, peers, users, .. } = opening;
+fn check_opening(planner: &mut Planner<'_>, machine: &Machine, opening: &FirewallOpening<'_>) {
+    let FirewallOpening { name, peers, users, .. } = opening;
     let each = |rule: fn(&IpAddr) -> String| peers.iter().map(rule).collect::<Vec<_>>().join("; ");
     let nft = |peer: &IpAddr| format!("{} saddr {peer} accept", if peer.is_ipv4() { "ip" } else { "ip6" });
     let iptables =
@@ -196,7 +196,10 @@ struct ClosedPort {
 }
 
 /// The ports that firewalld closes to the peers; `None`: unknown.
-fn closed_ports(machine: &Machine, Opening { peers, ports, .. }: &Opening<'_>) -> Option<Vec<ClosedPort>> {
+fn closed_ports(
+    machine: &Machine,
+    FirewallOpening { peers, ports, .. }: &FirewallOpening<'_>,
+) -> Option<Vec<ClosedPort>> {
     let zones = machine.details.firewalld.as_ref()?;
     let mut closed = Vec::new();
     for peer in peers {

@@ -21,14 +21,14 @@ pub fn is_switched_off(name: &str, value: &str) -> bool {
 }
 
 /// What an address or a URL names.
-struct Endpoint<'t> {
+struct DeviceAddress<'t> {
     /// An IPv6 address keeps its brackets.
     host: &'t str,
     port: Option<&'t str>,
     is_https: bool,
 }
 
-impl<'t> Endpoint<'t> {
+impl<'t> DeviceAddress<'t> {
     fn parse(text: &'t str) -> Option<Self> {
         let (scheme, rest) = text.split_once("://").unwrap_or(("", text));
         let authority = rest.split(['/', '?', '#']).next()?;
@@ -57,7 +57,7 @@ pub(super) fn as_meant(agent: &str, written: &Texts) -> Texts {
     let web = Platform::of_agent(agent).filter(|platform| platform.uses_https);
     for name in ADDRESSES.into_iter().filter(|_| takes_host(agent)) {
         let Some(text) = written.get(name) else { continue };
-        let Some(Endpoint { host, port, is_https }) = Endpoint::parse(text) else { continue };
+        let Some(DeviceAddress { host, port, is_https }) = DeviceAddress::parse(text) else { continue };
         // The agents for HTTPS put the host into a URL. The port of a board's web page is not that of IPMI.
         meant.insert(name.to_owned(), if web.is_some() { host } else { host.trim_matches(['[', ']']) }.to_owned());
         if let Some(port) = port.filter(|_| web.is_some() || !text.to_ascii_lowercase().starts_with("http")) {
@@ -87,7 +87,7 @@ pub(super) fn flaw(agent: &str, name: &str, value: &str) -> Option<&'static str>
             (!value.contains('@')).then_some("the realm is missing: add @pam or @pve")
         }
         _ if ADDRESSES.contains(&name) && takes_host(agent) => {
-            Endpoint::parse(value).is_none().then_some("write one address, name or URL, without a login")
+            DeviceAddress::parse(value).is_none().then_some("write one address, name or URL, without a login")
         }
         _ => None,
     }

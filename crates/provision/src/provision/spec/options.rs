@@ -124,7 +124,7 @@ impl Corosync {
         let token = token.map_or(Self::default().token, |millis| Duration::from_millis(millis.into()));
         let qdevice = draft.qdevice.and_then(|text| checker.unique_ip("corosync.qdevice", &text));
         if qdevice.is_some_and(|address| address.is_loopback() || address.is_unspecified() || address.is_multicast()) {
-            checker.report("corosync.qdevice", "not the address of another machine");
+            checker.report("corosync.qdevice", "write the IP address of a third machine");
         }
         if qdevice.is_some() && remaining_nodes(file).count() % 2 == 1 && !file.adopted {
             checker.report("corosync.qdevice", "only for an even number of nodes");

@@ -61,8 +61,15 @@ impl Wizard {
             (true, true) => "The cluster is ready",
             (true, false) => "The failover is not proved",
         };
+        let is_proved = is_tested && self.failover_test.frame.as_ref().is_some_and(|frame| frame.exit_code == 0);
+        let needs_drill =
+            !is_proved && self.session.as_ref().is_some_and(|session| session.spec().may_need_verification());
         let mut lines = if is_tested {
             self.report_lines()
+        } else if needs_drill {
+            let text = "Fencing is not proved yet, and the failover test leaves out each device that is not verified. The drill \
+                        below shuts each node down in turn, and verifies that its device reports that. Test the failover afterwards.";
+            paragraph(Tone::Plain, text, self.width())
         } else if self.draft.volumes.is_empty() {
             paragraph(
                 Tone::Plain,
@@ -90,7 +97,11 @@ impl Wizard {
                 format_seconds(took.as_secs())
             );
         }
-        let next = if self.is_demo() {
+        let next = if needs_drill && !self.is_demo() && !self.is_completing() {
+            format!("Next is the monitor; then: hatui -c {} drill --only shutdown", self.draft.name)
+        } else if needs_drill {
+            "Next, verify the fence devices: hatui drill --only shutdown".to_owned()
+        } else if self.is_demo() {
             "Next is the monitor. Press ! and then k there to cut the power of a node.".to_owned()
         } else if self.is_completing() {
             "Next is the monitor.".to_owned()

@@ -59,7 +59,8 @@ impl Wizard {
         explanation.insert(0, rule(width));
         // The plan would object to an answer that is still missing, with a fix for the cluster file instead of this page.
         let is_complete = fields.iter().all(|field| field.problem.is_none());
-        let obstacles = if is_complete { self.obstacle_lines() } else { Vec::new() };
+        let mut obstacles = if is_complete { self.obstacle_lines() } else { Vec::new() };
+        obstacles.extend(wrapped(self.list_failure().map(|why| Line::of(Tone::Warn, format!("▲ {why}"))), width));
         let wanted_rows =
             if obstacles.is_empty() { USUAL_ROWS } else { fields.len() + obstacles.len() + explanation.len() };
         let mut screen = self.empty_screen(self.question(), wanted_rows);
@@ -76,6 +77,9 @@ impl Wizard {
             lines.clear();
         }
         let cursor_row = lines.len() + form.cursor_row;
+        // The text that narrows a list stands beside its field, and not at the cursor of the list.
+        let open_field = form.lines.iter().position(|line| line.text().starts_with('▾'));
+        let input_row = open_field.map_or(cursor_row, |row| lines.len() + row);
         screen.hits = form.hits.into_iter().map(|hit| hit.below(lines.len())).collect();
         lines.extend(form.lines.into_iter().chain(remarks));
         lines.resize(room, Line::default());
@@ -84,7 +88,7 @@ impl Wizard {
         screen.selected_row = Some(cursor_row);
         let view = &mut screen.view;
         view.lines = lines;
-        view.input = form.input.map(|line| (form.value_column, cursor_row, line));
+        view.input = form.input.map(|line| (form.value_column, input_row, line));
         if self.requested.is_some() {
             " ↻ reading the machines ".clone_into(&mut view.place);
         } else if form.is_cut && !self.form.is_picking() {
@@ -122,9 +126,6 @@ impl Wizard {
         }
         if let Some(why) = self.survey.failure.as_ref().filter(|_| self.page <= WizardPage::Network) {
             lines.push(Line::of(Tone::Warn, format!("▲ lists incomplete: {why}")));
-        }
-        if let Some(why) = self.list_failure() {
-            lines = wrapped([Line::of(Tone::Warn, format!("▲ no list of machines: {why}"))], self.width());
         }
         if (1..rows).contains(&lines.len()) {
             lines.insert(0, Line::default());

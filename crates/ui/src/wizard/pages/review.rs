@@ -1,7 +1,7 @@
 //! The page of the plan, with the question that starts the run.
 
 use super::{WizardScreen, wrapped};
-use crate::report::{overview_lines, step_lines};
+use crate::report::{overview_with_machines, step_lines};
 use crate::text::{Line, Tone};
 use crate::wizard::Wizard;
 
@@ -27,7 +27,13 @@ impl Wizard {
         let Some(session) = &self.session else {
             return self.errors().iter().map(|error| Line::of(Tone::Bad, error.to_string())).collect();
         };
-        let mut lines = overview_lines(session.spec(), session.facts(), session.plan(), session.tests_failover());
+        let mut lines = overview_with_machines(
+            session.spec(),
+            session.facts(),
+            session.plan(),
+            session.tests_failover(),
+            self.listed_machines(),
+        );
         if self.details && !session.plan().is_refused() {
             lines.extend(step_lines(session.spec(), session.facts(), session.plan(), true));
         }

@@ -12,7 +12,7 @@ use crate::model::findings::setup::{
 };
 use crate::model::{FenceSetup, KernelMismatch, NodeName, Problem, Text};
 use crate::observe::setup::{self, add_identities, configured_setup, mount_of, volume_placement, with_agent};
-use crate::observe::{HostReport, NodeFacts, facts_of_nodes};
+use crate::observe::{HostReport, HostSource, facts_of_nodes};
 use crate::provision::Machine;
 use crate::provision::inventory::ConfiguredResource;
 use crate::provision::plan::Planner;
@@ -56,7 +56,7 @@ fn host_facts(planner: &Planner<'_>, cib: CibElement<'_>) -> HostFacts {
             host.add_address(&card.device, card.net.address);
         }
         let (name, drbd_version) = (NodeName::new(&planner.spec.nodes[index].name), Some(machine.drbd.module.as_str()));
-        nodes.push(NodeFacts { name, host, corosync: corosync.as_ref(), drbd_files, drbd_version, faults });
+        nodes.push(HostSource { name, host, corosync: corosync.as_ref(), drbd_files, drbd_version, faults });
     }
     facts_of_nodes(Some(cib), &nodes)
 }

@@ -32,7 +32,8 @@ impl Step {
         matches!(&self.job, Job::Run(argv, _) if [AMEND, RECONFIGURE].contains(&argv.program()))
     }
 
-    pub(in crate::provision) fn asks_fence_device(&self) -> bool {
+    #[doc(hidden)]
+    pub fn asks_fence_device(&self) -> bool {
         matches!(&self.job, Job::Run(argv, _) if argv.program() == "is_powered" || argv.program().starts_with("fence_"))
     }
 

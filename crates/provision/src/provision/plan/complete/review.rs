@@ -23,6 +23,8 @@ struct JudgedPlan {
     outline: Outline,
     /// The harm that the cluster does not have now.
     new_harm: Vec<Problem>,
+    /// The number of parts that it leaves out, beside the barred ones.
+    left_out: usize,
 }
 
 /// Plans again, each time without one more part, until the plan brings no harm. Later parts go first, because they rely on earlier ones.
@@ -30,14 +32,17 @@ pub(super) fn plan_without_harm<'a>(planner: &mut Planner<'a>, cib: CibElement<'
     let start = planner.clone();
     let mut barred: Vec<BarredPart> = Vec::new();
     loop {
-        let JudgedPlan { outline, new_harm } = plan_without(&barred, planner, cib);
+        let JudgedPlan { outline, new_harm, .. } = plan_without(&barred, planner, cib);
         let Some(harm) = new_harm.first() else { return outline };
-        let mut parts = outline.changes.iter().rev().map(|change| change.part);
-        let cause = parts.find(|part| {
-            let more = [&barred[..], &[BarredPart { part: *part, harm: harm.clone() }]].concat();
-            plan_without(&more, &mut start.clone(), cib).new_harm.iter().all(|other| other.key() != harm.key())
+        let mut parts: Vec<Part> = outline.changes.iter().rev().map(|change| change.part).collect();
+        parts.dedup();
+        let causes = parts.into_iter().filter_map(|part| {
+            let more = [&barred[..], &[BarredPart { part, harm: harm.clone() }]].concat();
+            let other = plan_without(&more, &mut start.clone(), cib);
+            other.new_harm.iter().all(|own| own.key() != harm.key()).then_some((part, other.left_out))
         });
-        let Some(part) = cause else {
+        // A part that ends the harm only because it takes another one along is not its cause.
+        let Some((part, _)) = causes.min_by_key(|(_, left_out)| *left_out) else {
             let what = format!("the plan would lead to this finding: {}", harm.title);
             planner.check(Level::Refused, None, what, way_by_hand(harm));
             return outline;
@@ -60,18 +65,20 @@ fn plan_without<'a>(barred: &[BarredPart], planner: &mut Planner<'a>, cib: CibEl
         has_restarted: false,
         changed_cib: None,
         barred,
+        left_out: BTreeSet::new(),
         next_change: 0,
     };
     completer.plan();
+    let left_out = completer.left_out.iter().filter(|part| barred.iter().all(|one| one.part != **part)).count();
     if completer.planner.is_refused() {
-        return JudgedPlan { outline: completer.outline, new_harm: Vec::new() };
+        return JudgedPlan { outline: completer.outline, new_harm: Vec::new(), left_out };
     }
     let mut problems = completer.planned_problems();
     completer.report(&problems);
     completer.report_unchanged();
     let known: BTreeSet<_> = setup.problems().iter().filter(|one| is_harm(one)).map(Problem::key).collect();
     problems.retain(|problem| is_harm(problem) && !known.contains(&problem.key()));
-    JudgedPlan { outline: completer.outline, new_harm: problems }
+    JudgedPlan { outline: completer.outline, new_harm: problems, left_out }
 }
 
 /// The fix of a problem without this command.
