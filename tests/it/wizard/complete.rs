@@ -58,7 +58,7 @@ async fn boards_can_fence_in_place_of_libvirt() {
     session.key(Key::Right);
     session.keys("\n");
     session.wait_for("Type yes to start").await;
-    session.assert_shows("a device is not verified");
+    session.assert_shows("fence-ha-node-1 is not verified");
     session.keys("yes\n");
     session.wait_for("The changes are made").await;
     session.assert_shows("Next, verify the fence devices: hatui drill --only shutdown");
