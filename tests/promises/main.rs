@@ -10,6 +10,7 @@ mod cluster_file;
 mod command_line;
 mod completion;
 mod edits;
+mod fencing;
 mod observations;
 mod runs;
 mod screen;
@@ -24,6 +25,7 @@ use hatui_test_harness::TempFolder;
 
 use serde_json::Value;
 
+const RELEASE_0_8: &str = "3ef75f3";
 const RELEASE_0_7: &str = "32c340b";
 const RELEASE_0_6: &str = "01fcd7b";
 const RELEASE_0_5: &str = "2855358";

@@ -5,7 +5,7 @@
 use hatui_test_harness::require_command;
 use serde_json::Value;
 
-use crate::{Home, RELEASE_0_6, RELEASE_0_7, released, shape};
+use crate::{Home, RELEASE_0_6, RELEASE_0_7, RELEASE_0_8, released, shape};
 
 #[test]
 fn marks_of_the_releases_are_read_whole() {
@@ -17,6 +17,7 @@ fn marks_of_the_releases_are_read_whole() {
         (RELEASE_0_6, "cib-killed-drill.xml", "is working on ha-node-1", "drill --abandon"),
         (RELEASE_0_6, "cib-stopped-rolling.xml", "has stopped at ha-node-2", "cluster rolling --resume"),
         (RELEASE_0_7, "cib-stopped-rolling.xml", "has stopped at ha-node-2", "cluster rolling --resume"),
+        (RELEASE_0_8, "cib-stopped-rolling.xml", "has stopped at ha-node-1", "cluster rolling --resume"),
     ] {
         let cib = released(release, name);
         std::fs::write(home.0.join(name), &cib).unwrap();
@@ -33,21 +34,29 @@ fn marks_of_the_releases_are_read_whole() {
 
 /// A script reads the old and the new files of `records/` with the same keys.
 #[test]
-fn records_of_release_0_6_have_the_version_and_the_keys_of_today() {
+fn records_of_the_releases_have_the_version_and_the_keys_of_today() {
     let home = Home::new("records");
-    for (name, version, arguments) in [
-        ("2027-01-01T102104734Z-drill", "hatui_drill", "drill --json --dry-run --demo two-nodes"),
-        ("2027-01-01T102252509Z-drill", "hatui_drill", "drill --json --dry-run --demo two-nodes"),
-        ("2027-01-01T102351864Z-rolling", "hatui_rolling", "cluster rolling --json --dry-run --demo two-nodes -- true"),
+    for (release, name, version, arguments) in [
+        (RELEASE_0_6, "2027-01-01T102104734Z-drill", "hatui_drill", "drill --json --dry-run --demo two-nodes"),
+        (RELEASE_0_6, "2027-01-01T102252509Z-drill", "hatui_drill", "drill --json --dry-run --demo two-nodes"),
+        (
+            RELEASE_0_6,
+            "2027-01-01T102351864Z-rolling",
+            "hatui_rolling",
+            "cluster rolling --json --dry-run --demo two-nodes -- true",
+        ),
+        (RELEASE_0_8, "2027-01-04T153955932Z-drill", "hatui_drill", "drill --json --dry-run --demo two-nodes"),
     ] {
-        let stored: Value = serde_json::from_str(&released(RELEASE_0_6, &format!("records/{name}.json"))).unwrap();
+        let stored: Value = serde_json::from_str(&released(release, &format!("records/{name}.json"))).unwrap();
         let today: Value = serde_json::from_slice(&home.hatui(arguments).stdout).unwrap();
         assert!(stored[version].is_u64() && stored[version] == today[version], "{name}");
         // A dry run leaves most values empty, so the manual stands in for the keys below the first level.
-        let manual =
+        let runs =
             [include_str!("../../docs/reference/json/drill.md"), include_str!("../../docs/reference/json/rolling.md")];
+        let claims = [include_str!("../../docs/reference/claims.md")];
         for path in shape(&stored).iter().filter(|path| !path.is_empty() && !path.contains(' ')) {
             let keys: Vec<&str> = path.split(['.', '[', ']']).filter(|key| !key.is_empty()).collect();
+            let manual: &[&str] = if path.starts_with(".claim.") { &claims } else { &runs };
             let is_documented =
                 |page: &&str| ["`", "[]"].iter().any(|end| page.contains(&format!("{}{end}", keys.last().unwrap())));
             assert!(today.get(keys[0]).is_some() && manual.iter().any(is_documented), "{name}: {path}");

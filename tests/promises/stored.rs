@@ -16,7 +16,7 @@ use serde_json::{Value, json};
 
 use crate::{
     EARLIER_RELEASE, Home, RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4, RELEASE_0_5, RELEASE_0_6, RELEASE_0_7,
-    released, released_path, shape,
+    RELEASE_0_8, released, released_path, shape,
 };
 
 const NODES: [&str; 2] = ["ha-node-1", "ha-node-2"];
@@ -60,6 +60,7 @@ fn times_of_the_releases_open_whole() {
         (RELEASE_0_5, &[4]),
         (RELEASE_0_6, &[8, 3, 0]),
         (RELEASE_0_7, &[6, 0]),
+        (RELEASE_0_8, &[2, 0]),
     ] {
         let (_home, state) = state_of(release, "times");
         let mut expected = records(release, "times.jsonl");
@@ -91,7 +92,7 @@ fn times_of_the_earlier_release_open_whole() {
 
 #[test]
 fn journals_open_whole_and_their_entries_can_be_removed() {
-    for release in [EARLIER_RELEASE, RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4, RELEASE_0_7] {
+    for release in [EARLIER_RELEASE, RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4, RELEASE_0_7, RELEASE_0_8] {
         let (home, state) = state_of(release, "journal");
         let stored = records(release, "journal.jsonl");
         let entries = read(&state).0;
@@ -116,9 +117,17 @@ fn journal_of_a_drill_opens_whole_and_its_entry_can_be_removed() {
 
 #[test]
 fn audit_logs_stay_whole_and_new_lines_have_all_their_keys() {
-    for release in
-        [EARLIER_RELEASE, RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4, RELEASE_0_5, RELEASE_0_6, RELEASE_0_7]
-    {
+    for release in [
+        EARLIER_RELEASE,
+        RELEASE_0_1,
+        RELEASE_0_2,
+        RELEASE_0_3,
+        RELEASE_0_4,
+        RELEASE_0_5,
+        RELEASE_0_6,
+        RELEASE_0_7,
+        RELEASE_0_8,
+    ] {
         let (home, state) = state_of(release, "audit");
         let audit = Audit {
             at: Stamp::from_secs(1_800_000_000),

@@ -8,12 +8,12 @@ use serde_json::Value;
 
 use crate::{
     EARLIER_RELEASE, Home, RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4, RELEASE_0_5, RELEASE_0_6, RELEASE_0_7,
-    released, shape,
+    RELEASE_0_8, released, shape,
 };
 
 /// The lines of all releases, because each release lists only what it has added.
 fn whole_list(name: &str) -> String {
-    [RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4, RELEASE_0_5, RELEASE_0_6, RELEASE_0_7]
+    [RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4, RELEASE_0_5, RELEASE_0_6, RELEASE_0_7, RELEASE_0_8]
         .map(|release| released(release, name))
         .concat()
 }
@@ -109,6 +109,11 @@ fn assert_calls(release: &str) {
         }
         calls.into_iter().for_each(assert_call);
     });
+}
+
+#[test]
+fn calls_of_release_0_8_keep_their_exit_codes_and_json_keys() {
+    assert_calls(RELEASE_0_8);
 }
 
 #[test]

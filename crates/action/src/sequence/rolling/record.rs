@@ -315,7 +315,7 @@ mod tests {
 
     #[test]
     #[expect(clippy::disallowed_methods, reason = "it gives the node the files of the release")]
-    fn runs_that_releases_0_6_and_0_7_have_stopped_are_read_whole_from_their_files() {
+    fn runs_that_releases_0_6_to_0_8_have_stopped_are_read_whole_from_their_files() {
         if !hatui_test_harness::require_linux() {
             return;
         }
@@ -324,6 +324,7 @@ mod tests {
             ("01fcd7b/rolling/ha-node-3", NodeStage::Done, 0),
             ("01fcd7b/rolling/ha-node-2", NodeStage::Taken, 100),
             ("32c340b/rolling/ha-node-2", NodeStage::Taken, 100),
+            ("3ef75f3/rolling/ha-node-1", NodeStage::Taken, 100),
         ] {
             let folder = TempFolder::new("rolling-released");
             let files = format!("{released}/{node}");
