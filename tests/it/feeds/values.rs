@@ -13,6 +13,7 @@ use hatui::session::ClusterEvent;
 use hatui::text::Key;
 use hatui::ui::{Appearance, Symbols, Theme};
 use hatui::wire::NodeKey;
+use serde_json::Value;
 
 use super::{NONCE, at, decode, fixture, frame, hello};
 use crate::support::paint;
@@ -384,6 +385,48 @@ fn members_are_the_same_under_any_printed_name() {
     let cluster = app.cluster();
     assert_eq!(cluster.log().newest_first().find(|event| event.words.contains("membership")), None);
     assert_eq!((cluster.disagreements(at(24)).count(), alarms(&app).len()), (0, 0));
+}
+
+/// The names of the members in the JSON of the quorum, in that of the partition, and in the metrics of both reporters.
+fn members_for_scripts(app: &App) -> [Vec<String>; 3] {
+    let json: Value = serde_json::from_str(&report::json(app.cluster(), None, false, app.now())).unwrap();
+    let names = |list: &Value, pointer: &str| {
+        let members = list.as_array().unwrap().iter();
+        members.map(|member| member.pointer(pointer).unwrap().as_str().unwrap().to_owned()).collect()
+    };
+    let metrics = report::metrics::text(&app.session, "c");
+    let samples = metrics.lines().filter(|line| line.starts_with("ha_cluster_corosync_member_votes{"));
+    let labels: BTreeSet<_> =
+        samples.map(|line| line.split_once(",node=\"").unwrap().1.split_once('"').unwrap().0).collect();
+    [
+        names(&json["quorum"]["members"], "/node"),
+        names(&json["partitions"][0]["members"], ""),
+        labels.into_iter().map(str::to_owned).collect(),
+    ]
+}
+
+#[test]
+fn scripts_get_the_address_of_a_member_without_a_name_in_every_state_of_pacemaker() {
+    for runs in [0..0, 0..16, 16..99, 0..99] {
+        let app = watched(|_, second, output| {
+            output.quorum =
+                output.quorum.replace("ha-node-3", &format!("fd00::3%{second}")).replace("ha-node-", "10.0.0.");
+            if !runs.contains(&second) {
+                output.crm_mon.clear();
+            }
+        });
+        for names in members_for_scripts(&app) {
+            assert_eq!(names, ["10.0.0.1", "10.0.0.2", "fd00::3"], "Pacemaker runs in {runs:?}");
+        }
+    }
+}
+
+#[test]
+fn scripts_get_the_node_name_of_a_member_that_corosync_prints_without_name_or_address() {
+    let app = with_output(|_, output| output.quorum = output.quorum.replace("ha-node-2", ""));
+    for names in members_for_scripts(&app) {
+        assert_eq!(names, ["ha-node-1", "ha-node-2", "ha-node-3"]);
+    }
 }
 
 #[test]

@@ -12,7 +12,7 @@ use super::status_refresh::MAX_HOLD;
 use crate::model::bounds::TOOLS;
 use crate::model::{
     ConnectionError, ConnectionErrorKind, Contact, CopyReport, DrbdMode, DrbdName, Feed, Freshness, Identity,
-    Latencies, Latest, NodeId, NodeName, PacemakerStatus, RingId, Text,
+    Latencies, Latest, NodeId, NodeName, PacemakerStatus, RingId, Text, Voter,
 };
 use crate::wire::Stamp;
 
@@ -93,6 +93,8 @@ pub struct View {
     pub(in crate::model) values: BTreeMap<Feed, Vec<super::values::ToolValue>>,
     /// The names that Pacemaker has given to the members of its rings. Corosync prints what an address resolves to.
     member_names: BTreeMap<NodeId, NodeName>,
+    /// The names or addresses that Corosync has printed for the members, before Pacemaker's names replaced them.
+    printed_names: BTreeMap<NodeId, NodeName>,
     /// Whether its status is from a watcher that has ended.
     pub(in crate::model) awaits_status: bool,
     pub(crate) machine: MachineReport,
@@ -128,6 +130,12 @@ impl core::ops::Deref for View {
     fn deref(&self) -> &Latest {
         &self.latest
     }
+}
+
+/// What Corosync has printed for a member, without the scope of an IPv6 address, which differs at each call.
+fn printed_name(voter: &Voter) -> Option<(NodeId, NodeName)> {
+    let name = voter.name.split('%').next().filter(|name| !name.is_empty())?;
+    Some((voter.id, NodeName::new(name)))
 }
 
 impl View {
@@ -361,6 +369,10 @@ impl View {
                 self.extend_trails(latencies, at);
                 self.latest.take(&observation.seen, at);
             }
+            Observed::Quorum(quorum) => {
+                self.printed_names = quorum.members.iter().filter_map(printed_name).collect();
+                self.latest.take(&observation.seen, at);
+            }
             fact => self.latest.take(fact, at),
         }
     }
@@ -419,6 +431,13 @@ impl View {
         let members = members.filter_map(|member| Some((member.id?, member.name.clone())));
         let members = members.filter(|(_, name)| !name.is_empty());
         Some((quorum.ring.clone()?, members.chain(own).collect()))
+    }
+
+    /// A member's name or address as Corosync prints it, or else its node name. Scripts and time series get this one, because
+    /// it does not depend on whether Pacemaker runs.
+    #[doc(hidden)]
+    pub fn corosync_name<'a>(&'a self, voter: &'a Voter) -> &'a NodeName {
+        self.printed_names.get(&voter.id).unwrap_or(&voter.name)
     }
 
     /// Names the members as Pacemaker does in the same ring. `others` serve for those that Corosync prints without a name.

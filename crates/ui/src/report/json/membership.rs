@@ -1,12 +1,18 @@
 //! Quorum, partitions and links.
 
+use std::collections::BTreeSet;
+
 use serde_json::{Value, json};
 
 use super::node_name;
-use crate::model::{Cluster, LinkRow, LinkState, Partition, QuorumStatus, Voter};
+use crate::model::{Cluster, LinkRow, LinkState, NodeName, Partition, QuorumStatus, Voter};
 
-pub(super) fn quorum(quorum: &QuorumStatus, fresh: bool) -> Value {
-    let member = |voter: &Voter| json!({ "node": voter.name, "id": voter.id, "votes": voter.votes });
+pub(super) fn quorum(cluster: &Cluster, quorum: &QuorumStatus, fresh: bool) -> Value {
+    let reporter = cluster.views().values().find(|view| view.quorum.as_ref().is_some_and(|own| own.value == *quorum));
+    let member = |voter: &Voter| {
+        let name = reporter.map_or(&voter.name, |view| view.corosync_name(voter));
+        json!({ "node": name, "id": voter.id, "votes": voter.votes })
+    };
     json!({
         "fresh": fresh,
         "quorate": quorum.quorate,
@@ -21,10 +27,17 @@ pub(super) fn quorum(quorum: &QuorumStatus, fresh: bool) -> Value {
     })
 }
 
+/// The members of a partition, as Corosync prints them on its first reporter.
+fn corosync_names<'a>(cluster: &'a Cluster, partition: &Partition) -> Option<BTreeSet<&'a NodeName>> {
+    let view = cluster.views().get(partition.sources.first()?)?;
+    let quorum = view.quorum.as_ref().filter(|quorum| quorum.value.ring == partition.ring)?;
+    Some(quorum.value.members.iter().map(|voter| view.corosync_name(voter)).collect())
+}
+
 pub(super) fn partitions(cluster: &Cluster) -> Value {
     let to_json = |partition: &Partition| {
         json!({
-            "members": partition.members,
+            "members": corosync_names(cluster, partition).unwrap_or_else(|| partition.members.iter().collect()),
             "reported_by": partition.sources.iter().map(|key| node_name(cluster, key)).collect::<Vec<_>>(),
             "ring": partition.ring,
             "quorate": partition.quorate,

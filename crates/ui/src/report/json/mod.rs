@@ -24,7 +24,8 @@ pub fn json(cluster: &Cluster, title: Option<&str>, simulated: bool, now: Stamp)
     let state = cluster.state();
     let status = state.status.as_deref();
     let source = state.source.as_ref();
-    let quorum = state.quorum.as_ref().map(|quorum| membership::quorum(quorum, cluster.has_current_quorum(now)));
+    let quorum =
+        state.quorum.as_ref().map(|quorum| membership::quorum(cluster, quorum, cluster.has_current_quorum(now)));
     let all = serde_json::json!({
         "hatui-status": VERSION,
         "at": rfc3339(now),

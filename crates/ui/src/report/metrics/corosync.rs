@@ -6,7 +6,7 @@ use crate::model::{Link, LinkRow, LinkState, QuorumStatus, Text, View};
 pub(super) fn add_node(metrics: &mut Exposition<'_>, reporter: &Text, view: &View) {
     let quorum = view.quorum.as_ref().map(|quorum| &quorum.value);
     if let Some(quorum) = quorum {
-        add_votes(metrics, reporter, quorum);
+        add_votes(metrics, reporter, view, quorum);
     }
     let Some(links) = &view.links else { return };
     let ring = quorum.and_then(|quorum| quorum.ring.as_deref()).unwrap_or_default();
@@ -20,7 +20,7 @@ pub(super) fn add_node(metrics: &mut Exposition<'_>, reporter: &Text, view: &Vie
     metrics.add(&families::RING_ERRORS, [reporter], links.value.iter().filter(is_faulty).count() as f64);
 }
 
-fn add_votes(metrics: &mut Exposition<'_>, reporter: &Text, quorum: &QuorumStatus) {
+fn add_votes(metrics: &mut Exposition<'_>, reporter: &Text, view: &View, quorum: &QuorumStatus) {
     metrics.add_known(&families::QUORATE, [reporter], quorum.quorate);
     for (kind, votes) in [
         ("expected_votes", quorum.expected_votes),
@@ -32,7 +32,8 @@ fn add_votes(metrics: &mut Exposition<'_>, reporter: &Text, quorum: &QuorumStatu
     }
     for member in &quorum.members {
         let is_local = quorum.local == Some(member.id);
-        metrics.add_known(&families::MEMBER_VOTES, [reporter, &member.id, &member.name, &is_local], member.votes);
+        let name = view.corosync_name(member);
+        metrics.add_known(&families::MEMBER_VOTES, [reporter, &member.id, name, &is_local], member.votes);
     }
     metrics.add_known(&families::MEMBER_VOTES, [reporter, &0, &"Qdevice", &false], quorum.qdevice_votes);
 }
