@@ -94,11 +94,13 @@ fn every_rule_fires_in_some_case() {
         .chain(crate::chains::shown_rules())
         .chain(crate::machines::RULES.map(str::to_owned))
         .collect();
-    // These need other data than the cases have: see `causes`, `databases`, `feeds`, `hidden_causes`, `failover`, `open_incident`
-    // and `ordinary_states`.
+    // These need other data than the cases have: see `causes`, `databases`, `feeds`, `hidden_causes`, `failover`, `open_incident`,
+    // `ordinary_states` and `fence_evidence`.
     let elsewhere = [
         "ticket-missing",
         "unfenceable",
+        "fence-refuted",
+        "fence-call-failed",
         "node-stray",
         "no-failover",
         "without-pacemaker",

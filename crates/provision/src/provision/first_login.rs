@@ -1,7 +1,7 @@
 //! Why the first login to a fencing platform fails. The agents say "Unable to connect/login" for all causes, and more only in their
 //! verbose mode, which logs the password. So a node first opens a connection without a login.
 
-use super::platforms::{Platform, PlugKind};
+use super::platforms::Platform;
 use super::{Agent, Machine, Value};
 use crate::model::Text;
 use crate::observe::tool_path;
@@ -65,13 +65,12 @@ pub struct Handshake {
 impl Handshake {
     /// One for each address of an agent. `node`: the one that connects.
     pub fn all_of(agent: &Agent, node: &Machine) -> Vec<Self> {
-        let Some(platform) = Platform::of_agent(&agent.name).filter(|platform| platform.uses_https) else {
+        let Some(usual_port) = Platform::of_agent(&agent.name).and_then(|platform| platform.https_port) else {
             return Vec::new();
         };
         // An old `fence_pve` has no such parameter, and verifies nothing.
         let can_verify =
             node.agents.get(&agent.name).is_none_or(|known| known.iter().any(|one| one.name == "ssl_insecure"));
-        let usual_port = if platform.plug == PlugKind::Number { "8006" } else { "443" };
         let mut all = Vec::new();
         for parameters in agent.nodes.keys().map(|target| agent.parameters_of(target)) {
             let plain =

@@ -212,7 +212,7 @@ fn with_own_field(draft: &Draft) -> Vec<&'static str> {
     let mut names = LOGIN.to_vec();
     if let Some(platform) = platform_of(draft) {
         names.extend((platform.plug != PlugKind::Board).then_some("ip"));
-        names.extend(platform.uses_https.then_some(UNVERIFIED));
+        names.extend(platform.uses_https().then_some(UNVERIFIED));
     }
     names
 }

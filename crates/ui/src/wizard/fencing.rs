@@ -133,11 +133,11 @@ impl Wizard {
             }
             Some(platform) if platform.plug == PlugKind::Board => {
                 fields.extend(nodes.map(Field::Bmc).chain([Field::Password, Field::User]));
-                fields.extend([if platform.uses_https { Field::Certificate } else { Field::Agent }, Field::Options]);
+                fields.extend([if platform.uses_https() { Field::Certificate } else { Field::Agent }, Field::Options]);
             }
             Some(platform) => {
                 fields.extend([Field::FenceAddress, Field::User, Field::Password]);
-                fields.extend(platform.uses_https.then_some(Field::Certificate));
+                fields.extend(platform.uses_https().then_some(Field::Certificate));
                 fields.extend(nodes.map(Field::Plug).chain([Field::Options]));
             }
         }
@@ -201,7 +201,7 @@ impl Wizard {
         self.page == WizardPage::Fencing
             && (self.fencing.list.is_none() || self.asks_again())
             && self.platform().is_some_and(|platform| match platform.plug {
-                PlugKind::Board => platform.uses_https,
+                PlugKind::Board => platform.uses_https(),
                 _ => Field::FenceAddress.is_set(&self.draft),
             })
     }
@@ -262,7 +262,7 @@ impl Wizard {
             ListFailure::Certificate(host) => format!(
                 "{node} does not trust the certificate of {host}. Install its CA on the nodes, or set Certificate to accept any"
             ),
-            ListFailure::Denied if platform.uses_https => "the login was refused. Check user and password".to_owned(),
+            ListFailure::Denied if platform.uses_https() => "the login was refused. Check user and password".to_owned(),
             ListFailure::Denied => "the login failed. Check address, user and password".to_owned(),
             ListFailure::NoList(why) if platform.plug == PlugKind::Number => {
                 format!("{why}. Type the id of each machine")

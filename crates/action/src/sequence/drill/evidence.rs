@@ -1,9 +1,9 @@
 //! Stores in the cluster what a run has seen its fence devices do, so that each workstation knows it.
 
 use core::time::Duration;
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 
-use crate::model::fencing::evidence::{DeviceState, DeviceTarget, Refutation, Sighting};
+use crate::model::fencing::evidence::{DeviceState, DeviceTarget, FailedCall, Refutation, Sighting, SwitchOrder};
 use crate::model::{Rule, Topic};
 use crate::sequence::mark::{MarkOrder, WRITE_LIMIT};
 use crate::situation::Situation;
@@ -53,9 +53,20 @@ impl EvidenceKeeper {
         }
     }
 
-    /// Records the fencings since `began` that a node has survived. The node's next reboot would end that evidence.
-    pub fn record_survivals(&mut self, began: Stamp, situation: Situation<'_>) {
+    /// Records Pacemaker's fencings since `began`: the last attempt of each device, and the nodes that have survived one. Their next
+    /// reboot would end that evidence.
+    pub fn record_fencings(&mut self, began: Stamp, situation: Situation<'_>) {
         let cluster = situation.cluster;
+        let mut last = BTreeMap::new();
+        for attempt in cluster.fence_attempts(began) {
+            last.insert((&attempt.device, &attempt.target), attempt.is_fault());
+        }
+        for ((id, node), has_failed) in last {
+            let Some(device) = cluster.device_state(id, node) else { continue };
+            let sighting =
+                if has_failed { Sighting::Failed(FailedCall::Off) } else { Sighting::Worked(SwitchOrder::Off) };
+            self.record(&device.target, sighting);
+        }
         for problem in cluster.problems().iter().filter(|own| own.rule == Rule::NotReset && own.began() >= began) {
             let Topic::Node(node) = &problem.subject else { continue };
             for device in cluster.device_states(node).unwrap_or_default() {

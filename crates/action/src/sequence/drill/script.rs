@@ -392,7 +392,7 @@ impl Drill {
     /// Follows the running fault, also while an order runs.
     fn watch(&mut self, client: &ServiceClient, situation: Situation<'_>, stopwatch: &Stopwatch) {
         let Some(current) = &mut self.course.current else { return };
-        self.evidence.record_survivals(current.began, situation);
+        self.evidence.record_fencings(current.began, situation);
         let gaps = ClusterGaps::of(situation).gaps;
         let (fault, began) = (&mut current.fault, current.began);
         if let Some(node) = serving_node(situation, &client.service).filter(|node| fault.places.last() != Some(node)) {

@@ -125,7 +125,11 @@ impl FormField {
         });
         field.choices.sort_by_key(|choice| {
             let label = choice.label.to_lowercase();
-            [label != text, !label.split(':').any(|part| part.starts_with(&text)), !label.contains(&text)]
+            [
+                label != text && choice.detail.to_lowercase() != text,
+                !label.split(':').any(|part| part.starts_with(&text)),
+                !label.contains(&text),
+            ]
         });
         field
     }

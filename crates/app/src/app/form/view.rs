@@ -32,7 +32,7 @@ pub struct FormView {
     pub value_column: usize,
     /// The text field that is drawn in the row of the selected field.
     pub input: Option<LineEdit>,
-    pub(crate) input_row: usize,
+    pub input_row: usize,
     /// Whether some rows are scrolled out.
     pub is_cut: bool,
     pub hits: Vec<LineHit>,

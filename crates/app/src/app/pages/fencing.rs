@@ -22,7 +22,7 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
     let mut board =
         FencingBoard { app, context, setup, status, nodes: app.session.fencers(), page: PageBuilder::new(width) };
     board.summary();
-    board.page.note("A check only logs in. It does not show which machine a device switches.");
+    board.page.note("A check only logs in. A fencing test shows that the right node is fenced.");
     // The nodes that need attention come first.
     let mut targets = board.nodes.clone();
     targets.sort_by_key(|target| (board.is_fenceable(target), status.failed_fencing(target).is_none()));

@@ -205,7 +205,8 @@ impl Session {
                     return;
                 }
                 drill.switched(target, *order, answer, now);
-                matches!(answer, SwitchAnswer::Failed | SwitchAnswer::Unknown)
+                // The drill itself reports an `on` that has failed.
+                answer == SwitchAnswer::Unknown || (answer == SwitchAnswer::Failed && *order == SwitchOrder::Off)
             }
             Some(DrillTask::Command(own)) if *own == run => false,
             _ => return,

@@ -37,6 +37,7 @@ pub(super) struct SurveyRun {
     /// The switches that are still to be asked. One is asked at a time, because a platform may allow only one login.
     unasked: Vec<PowerSwitch>,
     switch_check: Option<(RunId, SwitchCheck)>,
+    refuted: Vec<DeviceTarget>,
     moving: Option<(ActionPlan, PreviewQueries)>,
     /// The nodes whose return is still to be simulated. One simulation runs at a time, after all else, to spare a slow node.
     returning: Vec<NodeName>,
@@ -96,13 +97,19 @@ impl SurveyRun {
                 let earlier = self.survey.machines.get(&target.node);
                 match MachineSurvey::read(&ended.stdout) {
                     Some(now) if earlier.is_none_or(|earlier| earlier.boot_id == now.boot_id) => {
-                        drill.refute(&target, Refutation::CallsRunningOff);
+                        self.refuted.push(target);
                     }
                     _ => self.error = Some(format!("{} does not run", target.node).into()),
                 }
             }
         }
         self.ask_next_switch(context);
+        // A refutation ends the drill, so it waits for the other devices, which can be wrong too.
+        if self.switch_check.is_none() {
+            for target in self.refuted.drain(..) {
+                drill.refute(&target, Refutation::CallsRunningOff);
+            }
+        }
     }
 
     pub(super) fn on_run_ended(
@@ -224,6 +231,7 @@ impl Session {
             reports,
             unasked,
             switch_check: None,
+            refuted: Vec::new(),
             moving,
             returning,
             return_preview: None,

@@ -1,7 +1,7 @@
 //! Whether a fence device switches the machine of its node: verified, refuted, or not verified.
 //!
 //! Runs store what they have seen as attributes of that node. Each value names the machine by the device's address and plug, so it
-//! says nothing about a device that was changed there since.
+//! does not count once either has changed.
 
 use std::collections::BTreeMap;
 
@@ -205,7 +205,8 @@ impl DeviceTarget {
     pub fn judged(self, identities: &Identities) -> NodeDevice {
         let state = match (self.refutation(), self.stored.failed_call) {
             (Some(refutation), _) => DeviceState::Refuted(refutation),
-            (None, Some(call)) if call != FailedCall::Status => DeviceState::NotVerified,
+            (None, Some(FailedCall::Off)) if !self.is_recorded() => DeviceState::NotVerified,
+            (None, Some(FailedCall::Shutdown | FailedCall::On)) => DeviceState::NotVerified,
             _ if self.is_recorded() || (!self.was_refuted && self.names_its_node(identities)) => DeviceState::Verified,
             _ => DeviceState::NotVerified,
         };
@@ -240,7 +241,9 @@ impl DeviceTarget {
                 stored.failed_call = Some(call);
             }
             Sighting::Worked(order) => {
-                let is_ended = |call: &mut FailedCall| order != SwitchOrder::Check || *call == FailedCall::Status;
+                let is_ended = |call: &mut FailedCall| {
+                    order == SwitchOrder::On || *call == FailedCall::Status || *call == FailedCall::of(order)
+                };
                 commands.extend(stored.failed_call.take_if(is_ended).map(|_| command(FAILED).args(["-D"])));
             }
             Sighting::Verified | Sighting::Refuted(_) | Sighting::Failed(_) => {}

@@ -13,11 +13,12 @@ pub struct Platform {
     /// The parameters that a wizard begins with, as `NAME=VALUE`.
     pub defaults: &'static str,
     pub plug: PlugKind,
-    pub uses_https: bool,
+    /// The usual one; `None`: it has another protocol.
+    pub https_port: Option<&'static str>,
     /// What a node on it has in the vendors of its firmware, or at the start of a hardware address.
     pub signs: &'static [&'static str],
     pub dead_host: DeadHost,
-    pub saved_machine: SavedMachine,
+    pub saved_machine: SavedMemory,
     pub names: MachineNames,
     pub refused_start: RefusedStart,
     /// As `NAME=VALUE`. Under Pacemaker, an agent has no timeouts unless they say so, and then waits for ever for a machine that
@@ -50,7 +51,7 @@ pub enum DeadHost {
 
 /// What a fencing does with a machine whose memory was saved.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum SavedMachine {
+pub enum SavedMemory {
     /// The platform saves none.
     Impossible,
     /// The agent reads it as off, and its `on` restores the memory.
@@ -97,10 +98,10 @@ pub static PLATFORMS: [Platform; 6] = [
         agent: "fence_ipmilan",
         defaults: "lanplus=1 username=admin",
         plug: PlugKind::Board,
-        uses_https: false,
+        https_port: None,
         signs: &[],
         dead_host: DeadHost::BoardIsDead,
-        saved_machine: SavedMachine::Impossible,
+        saved_machine: SavedMemory::Impossible,
         names: MachineNames::Unused,
         refused_start: RefusedStart::Fenced,
         timeouts: BOARD_TIMEOUTS,
@@ -112,10 +113,10 @@ pub static PLATFORMS: [Platform; 6] = [
         agent: "fence_redfish",
         defaults: "username=admin",
         plug: PlugKind::Board,
-        uses_https: true,
+        https_port: Some("443"),
         signs: &[],
         dead_host: DeadHost::BoardIsDead,
-        saved_machine: SavedMachine::Impossible,
+        saved_machine: SavedMemory::Impossible,
         names: MachineNames::Unused,
         refused_start: RefusedStart::Fenced,
         timeouts: BOARD_TIMEOUTS,
@@ -127,10 +128,10 @@ pub static PLATFORMS: [Platform; 6] = [
         agent: "fence_pve",
         defaults: "pve_node_auto=1 vmtype=qemu username=root@pam",
         plug: PlugKind::Number,
-        uses_https: true,
+        https_port: Some("8006"),
         signs: &["proxmox", "bc:24:11:"],
         dead_host: DeadHost::MachineIsUnreachable,
-        saved_machine: SavedMachine::Resumed,
+        saved_machine: SavedMemory::Resumed,
         names: MachineNames::Unused,
         refused_start: RefusedStart::Fenced,
         timeouts: API_TIMEOUTS,
@@ -153,10 +154,10 @@ pub static PLATFORMS: [Platform; 6] = [
         agent: "fence_vmware_rest",
         defaults: "ssl=1 username=administrator@vsphere.local",
         plug: PlugKind::Name,
-        uses_https: true,
+        https_port: Some("443"),
         signs: &["vmware"],
         dead_host: DeadHost::MachineIsUnreachable,
-        saved_machine: SavedMachine::Resumed,
+        saved_machine: SavedMemory::Resumed,
         names: MachineNames::Shared,
         refused_start: RefusedStart::Failed,
         timeouts: API_TIMEOUTS,
@@ -172,10 +173,10 @@ pub static PLATFORMS: [Platform; 6] = [
         agent: "fence_vbox",
         defaults: "host_os=linux",
         plug: PlugKind::Name,
-        uses_https: false,
+        https_port: None,
         signs: &["innotek"],
         dead_host: DeadHost::SwitchIsDead,
-        saved_machine: SavedMachine::Resumed,
+        saved_machine: SavedMemory::Resumed,
         names: MachineNames::Shared,
         refused_start: RefusedStart::Fenced,
         timeouts: SSH_TIMEOUTS,
@@ -187,10 +188,10 @@ pub static PLATFORMS: [Platform; 6] = [
         agent: "fence_virsh",
         defaults: "username=root",
         plug: PlugKind::Name,
-        uses_https: false,
+        https_port: None,
         signs: &["qemu"],
         dead_host: DeadHost::SwitchIsDead,
-        saved_machine: SavedMachine::Resumed,
+        saved_machine: SavedMemory::Resumed,
         names: MachineNames::Unique,
         refused_start: RefusedStart::Fenced,
         timeouts: SSH_TIMEOUTS,
@@ -209,6 +210,10 @@ impl Platform {
 
     pub fn of_agent(agent: &str) -> Option<&'static Self> {
         PLATFORMS.iter().find(|platform| platform.agent == agent)
+    }
+
+    pub fn uses_https(&self) -> bool {
+        self.https_port.is_some()
     }
 
     pub fn timeouts(&self) -> impl Iterator<Item = (&'static str, &'static str)> + use<> {

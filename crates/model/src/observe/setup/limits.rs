@@ -4,7 +4,7 @@ use super::plugs::{address_of, is_board, is_outlet};
 use crate::model::cib::{CibElement, parse_bool};
 use crate::model::fencing::evidence::DeviceTarget;
 use crate::model::fencing::platforms::{
-    DeadHost, FENCE_KEY, MachineNames, Platform, PlatformLimit, PlugKind, RefusedStart, SavedMachine,
+    DeadHost, FENCE_KEY, MachineNames, Platform, PlatformLimit, PlugKind, RefusedStart, SavedMemory,
 };
 use crate::model::{FenceDevice, FenceSetup};
 
@@ -33,7 +33,7 @@ pub(super) fn platform_limits(
     if !has_fallback && !has_one_host {
         limits.push(PlatformLimit::DeadHost(platform.dead_host));
     }
-    if platform.saved_machine == SavedMachine::Resumed && device.parameter("identity_file") != Some(FENCE_KEY) {
+    if platform.saved_machine == SavedMemory::Resumed && device.parameter("identity_file") != Some(FENCE_KEY) {
         limits.push(PlatformLimit::ResumesSavedMachine);
     }
     if platform.names == MachineNames::Shared && !target.plugs.iter().all(|plug| is_uuid(plug)) {

@@ -78,7 +78,7 @@ impl DrillScript for FailoverTest {
     }
 
     fn repair(&mut self, situation: Situation<'_>) -> Option<TestOrder> {
-        self.evidence.record_survivals(self.course.current.as_ref()?.began, situation);
+        self.evidence.record_fencings(self.course.current.as_ref()?.began, situation);
         if let Some(member) = self.course.nodes.iter().position(|node| situation.state(node) == Some(NodeState::Online))
             && let Some(write) = self.evidence.take_write()
         {

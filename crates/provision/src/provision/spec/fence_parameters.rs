@@ -54,7 +54,7 @@ fn takes_host(agent: &str) -> bool {
 pub(super) fn as_meant(agent: &str, written: &Texts) -> Texts {
     let mut meant = written.clone();
     meant.retain(|name, value| !is_switched_off(name, value));
-    let web = Platform::of_agent(agent).filter(|platform| platform.uses_https);
+    let web = Platform::of_agent(agent).filter(|platform| platform.uses_https());
     for name in ADDRESSES.into_iter().filter(|_| takes_host(agent)) {
         let Some(text) = written.get(name) else { continue };
         let Some(DeviceAddress { host, port, is_https }) = DeviceAddress::parse(text) else { continue };

@@ -78,8 +78,7 @@ impl Wizard {
         }
         let cursor_row = lines.len() + form.cursor_row;
         // The text that narrows a list stands beside its field, and not at the cursor of the list.
-        let open_field = form.lines.iter().position(|line| line.text().starts_with('▾'));
-        let input_row = open_field.map_or(cursor_row, |row| lines.len() + row);
+        let input_row = lines.len() + form.input_row;
         screen.hits = form.hits.into_iter().map(|hit| hit.below(lines.len())).collect();
         lines.extend(form.lines.into_iter().chain(remarks));
         lines.resize(room, Line::default());
