@@ -180,6 +180,7 @@ impl BuiltNode {
             replication,
             lacks: Vec::new(),
             config_version: None,
+            uuid: None,
         }
     }
 

@@ -107,16 +107,4 @@ impl World {
         self.network_changed(true);
         ToolOutput::error("", u8::from(!was_running), 10)
     }
-
-    /// `hatui-power --off DEVICE NODE`, or `--on`.
-    pub(super) fn switch_directly(&mut self, device: &str, name: &str, on: bool) -> ToolOutput {
-        let target = self.find(name).filter(|node| self.device_of(*node).as_deref() == Some(device));
-        let working = target.filter(|node| !self.fence_broken.contains(node) || self.scenario.only_reboot_breaks);
-        match working {
-            Some(node) if on => self.power_on(node),
-            Some(node) => self.power_off(node),
-            None => {}
-        }
-        ToolOutput::text(format!("{name} {device} {}\n", u8::from(working.is_none())), 600)
-    }
 }

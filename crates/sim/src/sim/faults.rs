@@ -54,7 +54,7 @@ impl World {
         let repairs = fault.repairs;
         match fault.what {
             FaultTarget::Power(node) if repairs => {
-                self.dead.remove(&node);
+                self.revive(node);
                 self.power_on(node);
             }
             FaultTarget::Power(node) => self.power_off(node),

@@ -16,9 +16,11 @@ mod drbd;
 mod drill;
 mod faults;
 mod feeds;
+mod fence_agent;
 pub mod machines;
 mod outage_faults;
 mod pacemaker;
+mod platform;
 mod policy;
 mod released;
 mod rng;
@@ -34,7 +36,11 @@ pub use built::{BuiltCluster, BuiltDelays, BuiltNode, BuiltResource};
 pub use drbd::data::{Acknowledged, CopyTruth};
 pub use faults::{Fault, FaultMenuEntry, FaultTarget};
 #[doc(hidden)]
+pub use fence_agent::FenceCall;
+#[doc(hidden)]
 pub use outage_faults::OutageMenuEntry;
+#[doc(hidden)]
+pub use platform::{FencePlatform, PluggedMachine, PowerAction};
 pub use policy::{SimulateOutput, Unsupported, simulate};
 pub use scenario::{Scenario, ScenarioError};
 #[doc(hidden)]

@@ -77,7 +77,7 @@ impl Sim {
                 world.power_off(node);
             }
             OutageFault::PowerOn(node) => {
-                world.dead.remove(&node);
+                world.revive(node);
                 world.power_on(node);
             }
             OutageFault::Mount(node) => {

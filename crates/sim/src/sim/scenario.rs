@@ -98,6 +98,8 @@ pub(super) struct NodeSpec {
     pub(super) lacks: Vec<String>,
     /// That of its `corosync.conf`.
     pub(super) config_version: Option<u64>,
+    /// That of SMBIOS.
+    pub(super) uuid: Option<String>,
 }
 
 /// A fence device and the node that it can fence.

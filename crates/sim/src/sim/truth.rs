@@ -87,13 +87,13 @@ impl Sim {
 
     /// A dead node can be powered on again.
     pub fn repair_node(&mut self, node: usize) {
-        self.world.dead.remove(&node);
+        self.world.revive(node);
     }
 
     /// A machine with blank disks takes the place of a node. It is off.
     pub fn replace_node(&mut self, node: usize) {
         self.world.power_off(node);
-        self.world.dead.remove(&node);
+        self.world.revive(node);
         self.world.cib_files[node] = None;
         self.world.blank_copies(node);
     }

@@ -8,9 +8,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::corosync::votes::RingVotes;
 use super::drbd::replication::SimDrbd;
+use super::fence_agent::FenceCall;
 use super::pacemaker::cib_files::CibFile;
 use super::pacemaker::status::{AgentTask, CibStatus, FenceAttempt, Instance, Ix};
 use super::pacemaker::xml::Element;
+use super::platform::FencePlatform;
 use super::policy::TransitionStep;
 use super::rng::Rng;
 use super::scenario::Scenario;
@@ -200,6 +202,10 @@ pub(super) struct World {
     pub(super) is_qnetd_up: bool,
     /// The nodes that nothing powers on.
     pub(super) dead: BTreeSet<Ix>,
+    /// The dead nodes whose host is dead too.
+    pub(super) dead_hosts: BTreeSet<Ix>,
+    pub(super) platform: FencePlatform,
+    pub(super) fence_calls: Vec<FenceCall>,
     pub(super) fencings: Vec<FencingTruth>,
     /// `None`: the nodes keep none.
     pub(super) records: Option<super::pacemaker::records::SimRecords>,
@@ -242,11 +248,15 @@ impl World {
             cib_files: vec![Some(CibFile::initial(scenario, start)); scenario.node.len()],
             is_qnetd_up: true,
             dead: BTreeSet::new(),
+            dead_hosts: BTreeSet::new(),
+            platform: FencePlatform::default(),
+            fence_calls: Vec::new(),
             fencings: Vec::new(),
             records: None,
             queue: BTreeMap::new(),
             counter: 0,
         };
+        world.plug_in_other_machines();
         world.settle_at_start();
         world
     }

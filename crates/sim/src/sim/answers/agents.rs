@@ -20,6 +20,9 @@ struct SimAgent {
     summary: String,
     actions: Vec<String>,
     parameters: Vec<SimParameter>,
+    /// Whether it is installed only where the cluster uses it.
+    #[serde(default)]
+    is_optional: bool,
 }
 
 #[derive(Deserialize, Default)]
@@ -54,11 +57,16 @@ pub(super) fn options() -> ToolOutput {
 }
 
 fn names(world: &World, node: Ix) -> BTreeSet<String> {
-    let primitives = pacemaker(world, node).into_iter().flat_map(|partition| partition.configuration.primitives());
-    let services =
-        primitives.map(|(_, primitive)| primitive).filter(|primitive| primitive.get("class") == Some("systemd"));
+    let primitives = || {
+        let configured = pacemaker(world, node).into_iter().flat_map(|partition| partition.configuration.primitives());
+        configured.map(|(_, primitive)| primitive)
+    };
+    let services = primitives().filter(|primitive| primitive.get("class") == Some("systemd"));
     let units = services.filter_map(|service| service.get("type")).chain(UNITS);
-    let agents = AGENTS.keys().filter(|name| name.contains(':')).cloned();
+    let is_installed = |(name, agent): &(&String, &SimAgent)| {
+        name.contains(':') && (!agent.is_optional || primitives().any(|primitive| primitive.agent() == **name))
+    };
+    let agents = AGENTS.iter().filter(is_installed).map(|(name, _)| name.clone());
     agents.chain(units.map(|unit| format!("systemd:{}", unit.trim_end_matches(".service")))).collect()
 }
 

@@ -43,6 +43,7 @@ pub(super) fn report(world: &World, node: Ix, needs: &[&str]) -> ToolOutput {
     if let Some((_, device)) = device.filter(|(_, device)| device.get("type") == Some("fence_ipmilan")) {
         text.extend(device.pair("ip").map(|address| format!("node\tbmc\t{address}\n")));
     }
+    text.extend(world.scenario.node[node].uuid.iter().map(|uuid| format!("node\tuuid\t{uuid}\n")));
     if !world.scenario.starts_at_boot {
         text.push_str("node\tpacemaker\tdisabled\n");
     }

@@ -121,7 +121,6 @@ pub(super) fn answer(world: &World, node: Ix, program: &str, args: &[&str]) -> T
         ("bash", [.., "hatui-stored", nonce] | [.., "hatui-stored", nonce, "peers"]) => {
             stored::stored(world, node, nonce)
         }
-        ("bash", ["--norc", "-c", _, "hatui-power", devices @ ..]) => stored::power(world, node, devices),
         ("bash", [.., "hatui-agents", "metadata", name]) => agents::metadata(world, node, name),
         ("bash", [_, _, "hatui-database", question @ ..]) => database::answer(world, node, question),
         ("bash", [.., "hatui-openers"]) => copies::openers(world, node),

@@ -31,19 +31,6 @@ pub(super) fn stored(world: &World, node: Ix, nonce: &str) -> ToolOutput {
     ToolOutput::text(out, 300)
 }
 
-/// What these fence devices say about the power of the other nodes.
-pub(super) fn power(world: &World, node: Ix, devices: &[&str]) -> ToolOutput {
-    let mut lines = Vec::new();
-    for other in (0..world.machines.len()).filter(|other| *other != node) {
-        let is_miswired = world.scenario.fence.iter().any(|own| own.is_miswired && own.target == world.name(other));
-        let is_off = !world.machines[other].powered && !is_miswired;
-        let code = if world.fence_broken.contains(&other) { 1 } else { 2 * u8::from(is_off) };
-        let device = world.device_of(other).filter(|device| devices.contains(&device.as_str()));
-        lines.extend(device.map(|device| format!("{} {device} {code}\n", world.name(other))));
-    }
-    ToolOutput::text(lines.concat(), 50)
-}
-
 fn copy_frames(world: &World, index: usize, end: usize) -> Vec<String> {
     let disk = &world.disks[index];
     let name = &disk.spec.name;

@@ -5,6 +5,7 @@ use core::net::IpAddr;
 use super::SimulatedMachines;
 use super::machine::{Power, SimDisk, SimMachine};
 use super::pool::{self, PoolVolume};
+use crate::sim::FencePlatform;
 
 /// A read that fails on a machine that runs.
 #[doc(hidden)]
@@ -45,6 +46,10 @@ impl SimulatedMachines {
     pub fn name_at(&self, address: IpAddr) -> Option<&str> {
         let has_it = |machine: &&SimMachine| machine.address == address || machine.more_addresses.contains(&address);
         self.machines.iter().find(has_it).map(|machine| machine.name.as_str())
+    }
+
+    pub const fn platform(&mut self) -> &mut FencePlatform {
+        &mut self.platform
     }
 
     /// Lets a read fail in each report of a machine; `None`: all work again.

@@ -31,6 +31,7 @@ use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::pacemaker::xml::Element;
+use super::platform::FencePlatform;
 use crate::wire::{Argv, Exit, Stamp};
 #[doc(hidden)]
 pub use by_hand::HandMade;
@@ -161,6 +162,7 @@ pub struct SimulatedMachines {
     is_erasing: bool,
     /// The disks that may be erased, as machine and path.
     confirmed: BTreeSet<(String, String)>,
+    platform: FencePlatform,
     violations: Vec<Violation>,
 }
 
@@ -179,6 +181,7 @@ impl SimulatedMachines {
             abandoned: None,
             is_erasing: false,
             confirmed: BTreeSet::new(),
+            platform: FencePlatform::default(),
             violations: Vec::new(),
         }
     }

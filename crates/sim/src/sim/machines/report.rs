@@ -120,6 +120,9 @@ impl SimulatedMachines {
         for (program, package) in [
             ("fence_virsh", "fence-agents"),
             ("fence_ipmilan", "fence-agents"),
+            ("fence_pve", "fence-agents"),
+            ("fence_vbox", "fence-agents"),
+            ("fence_vmware_rest", "fence-agents"),
             ("ipmitool", "ipmitool"),
             ("fuser", "psmisc"),
             ("corosync-qdevice", "corosync-qdevice"),

@@ -1,6 +1,7 @@
 //! The commands that steps run on a machine, as root.
 
 use super::{CommandOutput, SimulatedMachines, packages};
+use crate::sim::{PluggedMachine, PowerAction};
 
 /// A command without `env NAME=VALUE` and `sudo -n` before it.
 pub(super) fn strip_wrappers(args: &[String]) -> &[String] {
@@ -249,28 +250,37 @@ impl SimulatedMachines {
         let file = if file.is_empty() { option(&["key_file"]) } else { file };
         let has_secret =
             agent == "fence_scsi" || !option(&["password", "passwd"]).is_empty() || machine.files.contains_key(file);
-        let target = match agent {
-            "fence_virsh" if machine.by_hand.is_some() => self.guest_for_key(address, plug),
-            "fence_virsh" => self.machines.iter().position(|other| other.name == plug && self.accepts(address, plug)),
-            "fence_apc" | "fence_xvm" | "fence_scsi" => self.machines.iter().position(|other| other.name == plug),
-            _ => self.machines.iter().position(|other| !address.is_empty() && other.bmc == address),
-        };
-        let Some(target) = target.filter(|_| has_secret) else {
-            return CommandOutput::failed(1, "Failed: Unable to connect/login to fencing device\n");
-        };
-        match option(&["action"]) {
-            "off" => self.power_off(target),
-            "on" => self.power_on(target),
-            "reboot" | "" => {
-                self.power_off(target);
-                self.power_on(target);
+        let target = match (self.platform.plugs.get(plug), agent) {
+            (Some(PluggedMachine::Node(name)), _) => self.index_of(name),
+            (Some(PluggedMachine::Other { .. }), _) => None,
+            (None, "fence_virsh") if machine.by_hand.is_some() => self.guest_for_key(address, plug),
+            (None, "fence_virsh") => {
+                self.machines.iter().position(|other| other.name == plug && self.accepts(address, plug))
             }
-            _ => {}
+            (None, "fence_apc" | "fence_xvm" | "fence_scsi") => self.index_of(plug),
+            (None, _) => self.machines.iter().position(|other| !address.is_empty() && other.bmc == address),
+        };
+        let is_on = |world: &Self| {
+            target.is_some_and(|at| world.has_power(at))
+                || world.platform.plugs.get(plug) == Some(&PluggedMachine::Other { is_on: true })
+        };
+        if !has_secret || (target.is_none() && !self.platform.plugs.contains_key(plug)) {
+            return CommandOutput::failed(1, "Failed: Unable to connect/login to fencing device\n");
         }
-        let is_on = self.has_power(target);
-        CommandOutput {
-            code: if is_on { 0 } else { 2 },
-            ..CommandOutput::ok(if is_on { "Status: ON\n" } else { "Status: OFF\n" }, 3)
+        let action = PowerAction::named(option(&["action"]));
+        if !self.platform.allows(option(&["username", "login"]), action, is_on(self)) {
+            return CommandOutput::failed(1, "Failed: Permission denied\n");
         }
+        self.platform.switch_other(plug, action);
+        if let Some(at) = target {
+            if matches!(action, PowerAction::Off | PowerAction::Reboot) {
+                self.power_off(at);
+            }
+            if matches!(action, PowerAction::On | PowerAction::Reboot) {
+                self.power_on(at);
+            }
+        }
+        let (code, status) = if is_on(self) { (0, "Status: ON\n") } else { (2, "Status: OFF\n") };
+        CommandOutput { code, ..CommandOutput::ok(status, 3) }
     }
 }

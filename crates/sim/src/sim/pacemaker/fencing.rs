@@ -3,6 +3,7 @@
 use core::time::Duration;
 
 use super::status::{AgentTask, FenceAttempt, FenceState, Ix, NodeStatus, SimRole};
+use crate::sim::platform::PowerAction;
 use crate::sim::truth::FencingTruth;
 use crate::sim::world::{SimEvent, SimNode, World};
 
@@ -81,7 +82,7 @@ impl World {
         let delegate = if self.needs_sbd(target) { Some(origin) } else { delegate };
         let delay = match device {
             _ if self.needs_sbd(target) => SBD_WAIT_MS,
-            Some(device) if self.fence_broken.contains(&target) => device.takes_ms / 2 + 600,
+            Some(device) if self.device_fails(target, PowerAction::named(action)) => device.takes_ms / 2 + 600,
             Some(device) => device.takes_ms + device.delay_ms,
             None => 1500,
         };
@@ -109,22 +110,39 @@ impl World {
         event
     }
 
+    fn device_fails(&self, target: Ix, action: PowerAction) -> bool {
+        self.fence_broken.contains(&target) || !self.platform_obeys(target, action)
+    }
+
     /// SBD is the last level: it fences a node that has no working power device.
     fn needs_sbd(&self, target: Ix) -> bool {
-        self.scenario.sbd && (self.device_of(target).is_none() || self.fence_broken.contains(&target))
+        self.scenario.sbd && (self.device_of(target).is_none() || self.device_fails(target, PowerAction::Reboot))
     }
 
     /// Carries out a fencing. SBD runs with Corosync, and has no effect on any other node.
-    fn switch_power(&mut self, target: Ix, action: &str) {
-        if self.needs_sbd(target) && !self.machines[target].corosync {
-            return;
+    fn switch_power(&mut self, target: Ix, action: PowerAction) {
+        let switched = if self.needs_sbd(target) {
+            Some(target).filter(|node| self.machines[*node].corosync)
+        } else {
+            self.call_platform(target, action, false);
+            self.plugged_node(target)
+        };
+        let Some(node) = switched else { return };
+        if action != PowerAction::On {
+            self.fencings.push(FencingTruth { target: node, was_powered: self.machines[node].powered });
+            self.power_off(node);
         }
-        if action != "on" {
-            self.fencings.push(FencingTruth { target, was_powered: self.machines[target].powered });
-            self.power_off(target);
+        if action != PowerAction::Off {
+            self.after(Duration::from_millis(400), SimEvent::PowerOn(node));
         }
-        if action != "off" {
-            self.after(Duration::from_millis(400), SimEvent::PowerOn(target));
+    }
+
+    /// A member that hears of its own fencing ends its Pacemaker, and leaves its resources running.
+    fn react_to_own_fencing(&mut self, node: Ix, partition: u64) {
+        let machine = &mut self.machines[node];
+        if machine.runs_corosync() && machine.pacemaker && machine.partition == Some(partition) {
+            machine.keeps_corosync = true;
+            self.end_pacemaker(node);
         }
     }
 
@@ -169,13 +187,15 @@ impl World {
         }
         let Some(partition_id) = self.machines[origin].partition else { return };
         let retry = Duration::from_secs(self.scenario.fence_retry_seconds);
+        let attempt = self.partition_of(origin).and_then(|ring| ring.fences.iter().find(|event| event.id == id));
+        let fails = attempt.is_some_and(|event| self.device_fails(event.target, PowerAction::named(event.action)));
         let Some(partition) = self.partitions.get_mut(&partition_id) else { return };
         let Some(event) = partition.fences.iter_mut().find(|e| e.id == id && e.state == FenceState::Pending) else {
             return;
         };
         let able = event.delegate.is_some_and(|d| partition.members.contains(&d) && self.machines[d].runs());
         let (target, action, is_manual) = (event.target, event.action, event.client.starts_with("stonith_admin"));
-        let success = able && (self.scenario.sbd || !self.fence_broken.contains(&target));
+        let success = able && (self.scenario.sbd || !fails);
         event.state = if success { FenceState::Success } else { FenceState::Failed };
         event.at = now;
         if success {
@@ -189,11 +209,17 @@ impl World {
                     partition.status.nodes.insert(target, NodeStatus::default());
                 }
             }
-            self.switch_power(target, action);
+            self.switch_power(target, PowerAction::named(action));
+            if action != "on" {
+                self.react_to_own_fencing(target, partition_id);
+            }
             self.soon(250, SimEvent::Schedule(partition_id));
         } else {
             if !is_manual {
                 partition.fence_after.insert(target, now + retry);
+            }
+            if able {
+                self.call_platform(target, PowerAction::named(action), true);
             }
             self.after(retry, SimEvent::Schedule(partition_id));
         }
@@ -213,6 +239,12 @@ impl World {
             self.lose_streams(node);
             self.network_changed(true);
         }
+    }
+
+    /// A dead node, and its host, can run again.
+    pub(in crate::sim) fn revive(&mut self, node: Ix) {
+        self.dead.remove(&node);
+        self.dead_hosts.remove(&node);
     }
 
     pub(in crate::sim) fn power_on(&mut self, node: Ix) {

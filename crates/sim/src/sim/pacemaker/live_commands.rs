@@ -36,9 +36,7 @@ impl World {
                 return None;
             }
             "bash" if args.get(2) == Some(&"hatui-drill") => Some(self.drill_call(node, &args[3..])),
-            "bash" if matches!(args.get(3..5), Some(["hatui-power", "--off" | "--on"])) => {
-                Some(self.switch_directly(args.get(5)?, args.get(6)?, args[4] == "--on"))
-            }
+            "bash" if args.get(3) == Some(&"hatui-power") => Some(self.power_call(node, &args[4..], argv.payload())),
             "pkill" if args.last() == Some(&"corosync") => Some(self.kill_corosync(node)),
             "systemctl" if args.first() == Some(&"kill") => Some(self.kill_unit(args.last()?)),
             "rm" if args.last()?.ends_with("/.hatui-proof") => Some(ToolOutput::text("", 5)),
