@@ -27,6 +27,7 @@ mod executions;
 mod failover;
 mod feed_throttling;
 mod feeds;
+mod fence_evidence;
 mod fencing;
 mod findings;
 mod first_line;
