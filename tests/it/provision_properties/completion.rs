@@ -1,5 +1,11 @@
 //! `hatui provision complete` on random clusters that were made by hand, with an interruption at any step.
 
+mod devices;
+mod fixes;
+mod judge;
+mod platforms;
+mod running;
+
 use std::time::Duration;
 
 use hatui::provision::completion::{Part, describe_for_completion};
