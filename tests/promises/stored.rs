@@ -262,11 +262,14 @@ fn cluster_of_release_0_1_is_upgraded_without_downtime() {
 }
 
 #[test]
-fn cluster_of_release_0_2_needs_only_the_current_fencing_script() {
+fn cluster_of_release_0_2_needs_only_the_current_fencing_script_and_timeouts() {
     let (spec, facts) = built_cluster(RELEASE_0_2, |report| report);
     let plan = plan(&spec, &facts);
-    let [step] = &plan.steps[..] else { panic!("{plan:?}") };
+    let [step, others @ ..] = &plan.steps[..] else { panic!("{plan:?}") };
     assert!(matches!(&step.job, Job::Write { path, .. } if path == "/usr/local/sbin/hatui-fence"), "{step:?}");
+    assert!(others.iter().all(|step| step.words.contains("fenc")), "{others:?}");
+    let json = hatui::report::provision_json(&spec, &facts, &plan);
+    assert!(json.contains(r#"name=\"power_timeout\" value=\"35\""#), "{json}");
     assert!(plan.exit_code() == 1 && plan.checks.iter().all(|check| check.level != Level::Downtime), "{plan:?}");
 }
 

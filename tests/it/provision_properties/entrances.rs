@@ -236,3 +236,61 @@ fn review_has_the_findings_that_need_mounts_units_or_the_node_list() {
         assert!(text.contains(finding), "{finding}: {text}");
     }
 }
+
+#[test]
+fn each_platform_gets_its_timeouts_and_names_its_limits() {
+    for (agent, limits) in [
+        ("ipmilan", &["board loses power"][..]),
+        ("redfish", &["board loses power"]),
+        ("pve", &["its host fails", "a fencing resumes it"]),
+        ("vmware_rest", &["its host fails", "a fencing resumes it", "can have the name", "refuses to start"]),
+        ("vbox", &["a fencing resumes it", "can have the name"]),
+        ("virsh", &["a fencing resumes it"]),
+    ] {
+        let own = if limits.len() == 1 && agent != "virsh" { ["ip = '10.0.0.11'", "ip = '10.0.0.12'"] } else { PLUGS };
+        let fencing = format!("agent = 'fence_{agent}'\nip = 'platform'");
+        for text in both_plans(&fencing, own) {
+            assert!(text.contains("< disable_timeout=0\n") && text.contains("< power_timeout=35\n"), "{text}");
+            assert!(limits.iter().all(|limit| text.contains(limit)) && !text.contains("never ends"), "{text}");
+        }
+        // The owner of a slower switch keeps it.
+        for text in both_plans(&format!("{fencing}\npcmk_reboot_timeout = 600"), own) {
+            assert!(!text.contains("< power_timeout") && text.contains("never ends"), "{text}");
+        }
+    }
+}
+
+/// A cluster whose devices take their password from this folder.
+fn with_devices(folder: &str, nodes: &str) -> HandMade {
+    let device = |node: u8| {
+        let id = format!("fence-ha-node-{node}");
+        let pairs = [
+            ("ip", "pve".to_owned()),
+            ("plug", format!("10{node}")),
+            ("password_script", format!("cat {folder}/{id}.password")),
+            ("pcmk_host_list", format!("ha-node-{node}")),
+            ("pcmk_delay_max", "5s".to_owned()),
+        ];
+        let pairs = pairs.map(|(name, value)| format!("<nvpair id='{id}-{name}' name='{name}' value='{value}'/>"));
+        format!(
+            "<primitive id='{id}' class='stonith' type='fence_pve'><instance_attributes id='{id}-instance_attributes'>{}\
+             </instance_attributes></primitive>",
+            pairs.concat()
+        )
+    };
+    let configuration = format!("<crm_config/><nodes>{nodes}</nodes><resources>{}{}</resources>", device(1), device(2));
+    HandMade { configuration, ..HandMade::default() }
+}
+
+#[test]
+fn completion_gives_timeouts_only_to_its_own_devices() {
+    let old_agents = |facts: &mut Facts| drop(node(facts, 0).packages.insert("fence-agents".into(), "4.12.1-1".into()));
+    let own = completion_text(&with_devices("/etc/hatui", ""), "", old_agents);
+    assert!(
+        own.contains("give fence-ha-node-2 timeouts") && own.contains(r#"name="power_timeout" value="35""#),
+        "{own}"
+    );
+    assert!(own.contains("fence_pve 4.12 cannot list the machines") && !own.contains("verifies no"), "{own}");
+    let owners = completion_text(&with_devices("/root", ""), "", |_| {});
+    assert!(!owners.contains("give fence-"), "{owners}");
+}
