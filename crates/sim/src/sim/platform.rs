@@ -22,7 +22,7 @@ pub enum PowerAction {
 }
 
 impl PowerAction {
-    /// An agent reboots unless it is told otherwise.
+    /// The default action of an agent is a reboot.
     pub(super) fn named(name: &str) -> Self {
         match name {
             "on" => Self::On,

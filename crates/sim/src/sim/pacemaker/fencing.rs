@@ -137,7 +137,7 @@ impl World {
         }
     }
 
-    /// A member that hears of its own fencing ends its Pacemaker, and leaves its resources running.
+    /// A member that receives the notice of its own fencing ends its Pacemaker, and leaves its resources running.
     fn react_to_own_fencing(&mut self, node: Ix, partition: u64) {
         let machine = &mut self.machines[node];
         if machine.runs_corosync() && machine.pacemaker && machine.partition == Some(partition) {
