@@ -103,6 +103,11 @@ pub(super) async fn test_failover(
             Some(order) => perform(order, connections, clock, events.clone()),
             None => {}
         }
+        while let Some(step) = failover_test.next_evidence(session.inner.situation()) {
+            if let Err(why) = run(connections, &step).await {
+                failover_test.evidence_failed(&step, &why);
+            }
+        }
         view.show_cluster(failover_test, &session.inner);
         if failover_test.outcome().is_none() {
             show(failover_test, &mut shown, clock.now(), log, view);

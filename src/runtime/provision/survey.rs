@@ -61,7 +61,7 @@ pub(super) async fn list_machines(
     }
     let mut input = String::from("action=list\n");
     // A later line wins, so these are only defaults.
-    for (name, value) in platform.iter().flat_map(|platform| platform.missing_timeouts(|_| None)) {
+    for (name, value) in platform.iter().flat_map(|platform| platform.missing_timeouts(|_| None, None)) {
         input.extend([name, "=", value, "\n"]);
     }
     for (name, value) in agent.parameters.iter().filter(|(name, _)| !Agent::ACTION.contains(&name.as_str())) {

@@ -260,37 +260,44 @@ fn each_platform_gets_its_timeouts_and_names_its_limits() {
     }
 }
 
-/// A cluster whose devices take their password from this folder.
-fn with_devices(folder: &str, nodes: &str) -> HandMade {
+/// A cluster with two devices, whose bans have ids with this end.
+fn with_devices(ban: &str, nodes: &str) -> HandMade {
     let device = |node: u8| {
         let id = format!("fence-ha-node-{node}");
         let pairs = [
             ("ip", "pve".to_owned()),
             ("plug", format!("10{node}")),
-            ("password_script", format!("cat {folder}/{id}.password")),
+            ("password_script", format!("cat /etc/hatui/{id}.password")),
             ("pcmk_host_list", format!("ha-node-{node}")),
             ("pcmk_delay_max", "5s".to_owned()),
         ];
-        let pairs = pairs.map(|(name, value)| format!("<nvpair id='{id}-{name}' name='{name}' value='{value}'/>"));
+        let pairs = pairs.map(|(name, value)| {
+            format!("<nvpair id='{id}-instance_attributes-{name}' name='{name}' value='{value}'/>")
+        });
         format!(
             "<primitive id='{id}' class='stonith' type='fence_pve'><instance_attributes id='{id}-instance_attributes'>{}\
-             </instance_attributes></primitive>",
+             </instance_attributes><operations><op id='{id}-monitor-120s' name='monitor' interval='120s'/></operations></primitive>",
             pairs.concat()
         )
     };
-    let configuration = format!("<crm_config/><nodes>{nodes}</nodes><resources>{}{}</resources>", device(1), device(2));
+    let bans = ["ha-node-1", "ha-node-2"].map(|node| {
+        format!("<rsc_location id='fence-{node}-{ban}' rsc='fence-{node}' node='{node}' score='-INFINITY'/>")
+    });
+    let (devices, bans) = (device(1) + &device(2), bans.concat());
+    let configuration =
+        format!("<crm_config/><nodes>{nodes}</nodes><resources>{devices}</resources><constraints>{bans}</constraints>");
     HandMade { configuration, ..HandMade::default() }
 }
 
 #[test]
 fn completion_gives_timeouts_only_to_its_own_devices() {
     let old_agents = |facts: &mut Facts| drop(node(facts, 0).packages.insert("fence-agents".into(), "4.12.1-1".into()));
-    let own = completion_text(&with_devices("/etc/hatui", ""), "", old_agents);
+    let own = completion_text(&with_devices("elsewhere", ""), "", old_agents);
     assert!(
         own.contains("give fence-ha-node-2 timeouts") && own.contains(r#"name="power_timeout" value="35""#),
         "{own}"
     );
     assert!(own.contains("fence_pve 4.12 cannot list the machines") && !own.contains("verifies no"), "{own}");
-    let owners = completion_text(&with_devices("/root", ""), "", |_| {});
+    let owners = completion_text(&with_devices("own", ""), "", |_| {});
     assert!(!owners.contains("give fence-"), "{owners}");
 }

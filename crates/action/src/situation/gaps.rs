@@ -133,7 +133,9 @@ impl ClusterGap {
 
     /// Whether a service would not fail over because its node cannot be fenced.
     pub(crate) fn is_of_fencing(&self) -> bool {
-        self.kind == GapKind::Failover && self.occasion.as_deref() == Some(ObstacleKind::Fencing.word())
+        let obstacle =
+            self.occasion.as_deref().and_then(ObstacleKind::named).filter(|_| self.kind == GapKind::Failover);
+        obstacle.is_some_and(|kind| kind.condition() == ClaimCondition::Fencing)
     }
 
     /// Whether it shows that this node has not fully taken its place.

@@ -151,6 +151,8 @@ states! {
     ObstacleKind {
         /// The lost node cannot be fenced.
         Fencing = "fencing",
+        /// The service recovers after a fencing that may leave the lost node running.
+        FalseFencing = "false-fencing",
         /// The remaining nodes have no quorum.
         Quorum = "quorum",
         /// No DRBD copy can be promoted.
@@ -173,7 +175,7 @@ states! {
 impl ObstacleKind {
     pub fn condition(self) -> ClaimCondition {
         match self {
-            Self::Fencing => ClaimCondition::Fencing,
+            Self::Fencing | Self::FalseFencing => ClaimCondition::Fencing,
             Self::Quorum => ClaimCondition::Quorum,
             Self::Copies | Self::OldCopy | Self::LocalData | Self::Handler => ClaimCondition::Copies,
             Self::Nodes | Self::Placement => ClaimCondition::Services,
@@ -189,13 +191,17 @@ impl FailoverObstacle {
         format!("{condition}{}", self.description)
     }
 
-    /// The value in JSON, which has one word for all obstacles in the data.
+    /// The value in JSON, which has one word for all obstacles in the data, and one for the fencing.
     pub fn word(&self) -> &'static str {
-        if self.loses_data() { ObstacleKind::Copies } else { self.kind }.word()
+        match self.kind {
+            ObstacleKind::FalseFencing => ObstacleKind::Fencing.word(),
+            _ if self.loses_data() => ObstacleKind::Copies.word(),
+            kind => kind.word(),
+        }
     }
 
     pub fn loses_data(&self) -> bool {
-        matches!(self.kind, ObstacleKind::OldCopy | ObstacleKind::LocalData)
+        matches!(self.kind, ObstacleKind::OldCopy | ObstacleKind::LocalData | ObstacleKind::FalseFencing)
     }
 }
 

@@ -6,7 +6,7 @@
 mod corosync_conf;
 mod drbd_file;
 mod inspection;
-mod limits;
+pub mod limits;
 mod placement;
 pub mod plugs;
 

@@ -24,11 +24,11 @@ use std::sync::Arc;
 use self::client::{Client, ClientEvent, ClientResult};
 use self::order::TestOrder;
 use super::spec::{Spec, Volume};
-use super::{Check, Facts, Level, Section, Step, is_recorded};
+use super::{Check, Facts, Job, Level, Section, Step, is_recorded};
 use crate::action::intent::Intent;
 use crate::action::{Downtime, Stopwatch};
-use crate::model::NodeName;
 use crate::model::claim::{Claim, ClaimCondition, ClaimKind, ClaimStanding};
+use crate::model::{NodeName, NodeState};
 use crate::sequence::drill::engine::{self, DrillCourse};
 use crate::sequence::drill::evidence::EvidenceKeeper;
 use crate::sequence::drill::records::VolumeRecords;
@@ -204,9 +204,25 @@ impl FailoverTest {
     #[doc(hidden)]
     pub fn next_order(&mut self, situation: Situation<'_>, stopwatch: &Stopwatch) -> Option<TestOrder> {
         self.watch(situation, stopwatch);
+        self.watch_devices(situation);
         let order = engine::next_order(self, situation, stopwatch);
         self.course.close(situation);
         order
+    }
+
+    /// The next step that stores in the cluster what a fence device was seen to do. It is due also after the outcome.
+    #[doc(hidden)]
+    pub fn next_evidence(&mut self, situation: Situation<'_>) -> Option<Step> {
+        let member = self.course.nodes.iter().position(|node| situation.state(node) == Some(NodeState::Online))?;
+        Some(steps::store(member, self.evidence.take_write()?))
+    }
+
+    /// Takes the failure of such a step.
+    #[doc(hidden)]
+    pub fn evidence_failed(&mut self, step: &Step, why: &str) {
+        if let Job::Run(command, _) = &step.job {
+            self.warn(format!("failed to {}: {why}; on a node, run: {command}", step.words));
+        }
     }
 
     /// How the running test has exceeded its budget.

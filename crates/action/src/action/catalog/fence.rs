@@ -176,7 +176,7 @@ fn check_devices(draft: &mut PlanDraft<'_>, node: &NodeName) {
         draft.warn(format!("the last fencing of {node} failed"));
     } else if let Some(obstacle) = fenceability.device_obstacle() {
         let (message, fix) = (obstacle.description(node), obstacle.fix(node));
-        if matches!(obstacle, FenceObstacle::Refuted(device) if !device.target.is_disabled) {
+        if obstacle.reports_success() {
             draft.remark(RemarkLevel::Raise, message, Fix::advice(format!("turn {node} off by hand instead")));
         } else {
             draft.remark(RemarkLevel::Raise, format!("fencing would fail: {message}"), fix);

@@ -111,7 +111,12 @@ pub(super) fn stop(mut draft: PlanDraft<'_>, resource: &ResourceId) -> Result<Ac
         draft.refuse_needless(&format!("{id} is already disabled (target-role=Stopped)"));
     }
     let found = draft.find(&id)?;
-    if found.parts().iter().any(|primitive| primitive.is_fence_device()) {
+    let refuted = draft.situation.cluster.refuted_devices().into_iter().find(|device| device.target.id == id);
+    if let Some(device) = refuted {
+        let message =
+            format!("{id} is refuted; without it, the services of a lost node stay down, and cannot run twice");
+        draft.remark(RemarkLevel::Warn, message, device.fix());
+    } else if found.parts().iter().any(|primitive| primitive.is_fence_device()) {
         let message = format!("{id} is a fence device: fencing may fail without it");
         draft.remark(RemarkLevel::Raise, message, Fix::advice("put the node in standby or maintenance instead"));
     }

@@ -57,6 +57,9 @@ fn obstacle(kind: ObstacleKind, description: impl Into<Text>, fix: Option<Fix>) 
 pub(super) fn fence_obstacle(question: &Question, situation: Situation<'_>) -> Option<FailoverObstacle> {
     let Question::NodesDown(lost) = question else { return None };
     lost.iter().find_map(|node| match situation.cluster.fenceability(node, lost) {
+        Fenceability::Impossible(why) if why.reports_success() => {
+            Some(obstacle(ObstacleKind::FalseFencing, why.description(node), Some(why.fix(node))))
+        }
         Fenceability::Impossible(why) if why != FenceObstacle::NoNode => {
             let description = format!("{node} cannot be fenced: {}", why.description(node));
             Some(obstacle(ObstacleKind::Fencing, description, Some(why.fix(node))))
@@ -138,7 +141,8 @@ impl SimulatedLoss<'_> {
         }
         if let Some(obstacle) = fence_obstacle(self.question, self.situation) {
             let waiting = services.iter().filter(|service| self.is_hit(service) && self.needs_fencing(&service.id));
-            blocked.extend(waiting.map(|service| (service.id.clone(), obstacle.clone())));
+            let hindered = if obstacle.loses_data() { &mut on_old_data } else { &mut blocked };
+            hindered.extend(waiting.map(|service| (service.id.clone(), obstacle.clone())));
         }
         self.situation.add_dependents(&mut blocked);
         let exclusions = Exclusions::new(self.situation, self.previewed);

@@ -108,7 +108,7 @@ impl DrillInProgress<'_> {
             had_answer: self.client.requests.last_result(situation.now) == Some(Ok(())),
             is_noticed: false,
             cause_took: None,
-            cut_at: None,
+            has_cut_power: false,
             fenced_at: None,
             has_restored_power: false,
             verification: Verification::of(&plan, situation.now),

@@ -21,6 +21,9 @@ const PAUSE: Duration = Duration::from_secs(5);
 /// After this time, a machine without power is turned on, if the cluster did not do it.
 pub const POWER_ON_DELAY: Duration = Duration::from_mins(3);
 
+/// How long a node may still answer after its device has reported that it is off.
+const OFF_TIME: Duration = Duration::from_secs(30);
+
 /// The result of a drill or a failover test.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum DrillOutcome {
@@ -215,9 +218,14 @@ impl<F> DrillCourse<F> {
         }
     }
 
-    /// Whether a node had this boot id before the running fault.
-    pub(super) fn is_earlier_boot(&self, node: &NodeName, boot_id: &str) -> bool {
-        self.nodes.iter().zip(&self.boot_ids).any(|(own, earlier)| own == node && earlier == boot_id)
+    /// The node that the running fault should have restarted, if a check has just found it with its old boot id, long after the cause.
+    pub fn survivor(&self, now: Stamp) -> Option<&NodeName> {
+        let current = self.current.as_ref().filter(|own| own.has_acted && now.since(self.since) >= OFF_TIME)?;
+        let (ExpectedLoss::Node(node), CourseStage::Checked(Ok(boot_ids))) = (&current.loss, &self.stage) else {
+            return None;
+        };
+        let place = self.nodes.iter().position(|own| own == node)?;
+        (boot_ids.get(place)? == self.boot_ids.get(place)?).then_some(node)
     }
 
     /// The running fault, once the node that it takes down has restarted. `Err`: what is missing.

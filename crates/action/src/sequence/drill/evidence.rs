@@ -3,7 +3,9 @@
 use core::time::Duration;
 use std::collections::{BTreeMap, VecDeque};
 
-use crate::model::fencing::evidence::{DeviceState, DeviceTarget, FailedCall, Refutation, Sighting, SwitchOrder};
+use crate::model::fencing::evidence::{
+    DeviceState, DeviceTarget, FailedCall, NodeDevice, Refutation, Sighting, SwitchOrder,
+};
 use crate::model::{Rule, Topic};
 use crate::sequence::mark::{MarkOrder, WRITE_LIMIT};
 use crate::situation::Situation;
@@ -61,17 +63,20 @@ impl EvidenceKeeper {
         for attempt in cluster.fence_attempts(began) {
             last.insert((&attempt.device, &attempt.target), attempt.is_fault());
         }
-        for ((id, node), has_failed) in last {
+        for ((id, node), has_failed) in &last {
             let Some(device) = cluster.device_state(id, node) else { continue };
             let sighting =
-                if has_failed { Sighting::Failed(FailedCall::Off) } else { Sighting::Worked(SwitchOrder::Off) };
+                if *has_failed { Sighting::Failed(FailedCall::Off) } else { Sighting::Worked(SwitchOrder::Off) };
             self.record(&device.target, sighting);
         }
         for problem in cluster.problems().iter().filter(|own| own.rule == Rule::NotReset && own.began() >= began) {
             let Topic::Node(node) = &problem.subject else { continue };
-            for device in cluster.device_states(node).unwrap_or_default() {
-                if device.state == DeviceState::Refuted(Refutation::NotReset) {
-                    self.record(&device.target, Sighting::Refuted(Refutation::NotReset));
+            // The fencer's log names the device. Without it, the first level is the suspect.
+            let is_logged = last.keys().any(|(_, target)| *target == node);
+            for NodeDevice { target, state } in cluster.device_states(node).unwrap_or_default() {
+                let has_reported = last.get(&(&target.id, node)) == Some(&false);
+                if has_reported || (!is_logged && state == DeviceState::Refuted(Refutation::NotReset)) {
+                    self.record(&target, Sighting::Refuted(Refutation::NotReset));
                 }
             }
         }

@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 
 use super::client::ServiceClient;
 use super::decisions::DrillInProgress;
-use super::engine::{self, DrillCourse, DrillOutcome, DrillWait, RunningFault};
+use super::engine::{self, DrillCourse, DrillOutcome, DrillWait};
 use super::evidence::EvidenceKeeper;
 use super::measured::Measurements;
 use super::plan::{FaultCause, FaultPlan};
@@ -28,9 +28,6 @@ use crate::wire::Stamp;
 
 /// For this time, the survey of the preview also serves the first fault.
 const SURVEY_LIFE: Duration = Duration::from_secs(20);
-
-/// How long a node may still answer after its device has reported that it is off.
-const OFF_TIME: Duration = Duration::from_secs(30);
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum DrillOrder {
@@ -62,6 +59,7 @@ pub struct OmittedFault {
 
 /// The running fault, and what was seen of it.
 #[derive(Debug)]
+#[expect(clippy::struct_excessive_bools, reason = "facts that are independent of each other")]
 pub struct WatchedFault {
     pub plan: FaultPlan,
     /// Where the service has run since just before the fault, in order.
@@ -71,8 +69,8 @@ pub struct WatchedFault {
     pub(super) is_noticed: bool,
     /// How long the order that caused it has taken.
     pub(super) cause_took: Option<Duration>,
-    /// When its device reported that it has cut the power.
-    pub(super) cut_at: Option<Stamp>,
+    /// Whether its device has reported that.
+    pub(super) has_cut_power: bool,
     /// When the fence history first showed the fencing of its target.
     pub(super) fenced_at: Option<Stamp>,
     pub has_restored_power: bool,
@@ -249,7 +247,7 @@ impl Drill {
         self.note_call(target, order, answer);
         let Some(fault) = self.course.current.as_mut().map(|current| &mut current.fault) else { return };
         if order == SwitchOrder::Off {
-            fault.cut_at = (answer == SwitchAnswer::Off).then_some(at);
+            fault.has_cut_power = answer == SwitchAnswer::Off;
             return;
         }
         fault.has_restored_power |= answer == SwitchAnswer::On;
@@ -263,26 +261,19 @@ impl Drill {
         }
     }
 
-    /// Refutes a device whose node still runs with its old boot id, long after the power was cut.
-    fn check_power_cut(&mut self, survey: &DrillSurvey, at: Stamp) {
-        let Some(RunningFault { fault, .. }) = &self.course.current else { return };
-        let Some(switch) =
-            fault.plan.switch.as_ref().filter(|_| fault.cut_at.is_some_and(|cut| at.since(cut) >= OFF_TIME))
-        else {
-            return;
-        };
-        let node = &switch.target.node;
-        if survey.machines.get(node).is_some_and(|machine| self.course.is_earlier_boot(node, &machine.boot_id)) {
-            self.refute(&switch.target.clone(), Refutation::NotReset);
+    /// Refutes a device that has cut the power of a node which still runs.
+    fn check_power_cut(&mut self, at: Stamp) {
+        let fault = self.course.current.as_ref().map(|current| &current.fault);
+        let switch = fault.filter(|fault| fault.has_cut_power).and_then(|fault| fault.plan.switch.clone());
+        if let Some(switch) = switch.filter(|_| self.course.survivor(at).is_some()) {
+            self.refute(&switch.target, Refutation::NotReset);
         }
     }
 
     pub fn surveyed(&mut self, survey: Result<DrillSurvey, DrillWait>, at: Stamp) {
-        if let Ok(survey) = &survey {
-            self.check_power_cut(survey, at);
-        }
         let boot_ids = survey.as_ref().map_err(DrillWait::clone).and_then(|survey| self.accept(survey));
         self.course.checked(boot_ids);
+        self.check_power_cut(at);
         // The repairs of a fault need the last one.
         self.survey = survey.ok().map(|survey| (at, survey)).or(self.survey.take());
     }

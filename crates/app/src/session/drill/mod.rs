@@ -15,6 +15,7 @@ use crate::model::run_mark::{RunKind, RunMark};
 use crate::model::{NodeName, Text};
 use crate::observe::stored::SwitchAnswer;
 use crate::sequence::drill::engine::DrillOutcome;
+use crate::sequence::drill::evidence::EvidenceKeeper;
 use crate::sequence::drill::plan::{FaultCause, FaultPlan, objection};
 use crate::sequence::drill::records::record_file;
 use crate::sequence::drill::script::{Drill, DrillOrder, DrillTerms};
@@ -45,6 +46,8 @@ pub(crate) struct DrillSession {
     terms: DrillTerms,
     mark_write: Option<RunId>,
     evidence_write: Option<RunId>,
+    /// What a drill had still to store when its preview was closed.
+    left_evidence: Option<EvidenceKeeper>,
     task: Option<DrillTask>,
     /// That of the running fault.
     entry: Option<JournalEntry>,
@@ -77,6 +80,7 @@ impl Session {
         let now = self.context.now;
         let mark = RunMark::new(RunKind::Drill, &self.context.plan_id(now.micros()), &self.operator(), now);
         let Some(session) = &mut self.drill else { return };
+        session.keep_evidence();
         if let Some(earlier) = &session.drill {
             session.terms = earlier.terms.clone();
         }
@@ -84,7 +88,7 @@ impl Session {
         drill.evidence.is_dry_run = self.client.is_dry_run;
         let earlier = session.drill.replace(drill);
         session.earlier.extend(earlier.into_iter().flat_map(|drill| drill.results));
-        (session.task, session.evidence_write) = (None, None);
+        session.task = None;
     }
 
     /// Removes the mark of a drill, as that drill would at its end. Its hatui, if it still runs, begins no further fault.
@@ -130,6 +134,7 @@ impl Session {
     /// Forgets the drill that is not confirmed, but not its terms.
     pub(crate) fn drop_drill(&mut self) {
         if let Some(session) = &mut self.drill {
+            session.keep_evidence();
             session.terms = session.drill.take().map(|drill| drill.terms).unwrap_or_default();
             session.task = None;
         }
@@ -176,9 +181,15 @@ impl Session {
         let file = file.map(|file| format!("{file}; fix: remove it on the node with the service"));
         let mark = self.drill().filter(|drill| drill.mark.is_held());
         let mark = mark.map(|_| format!("the lock of this drill in the cluster; fix: {hatui} drill --abandon"));
-        let unstored = self.drill().into_iter().flat_map(|drill| &drill.evidence.unstored);
-        let unstored =
-            unstored.map(|write| format!("not stored: {}; fix: on a node: {}", write.description, write.argv));
+        let mut unstored: Vec<String> = Vec::new();
+        for write in self.drill().into_iter().flat_map(|drill| &drill.evidence.unstored) {
+            unstored.push(if self.client.is_dry_run {
+                format!("a dry run does not store that {}; fix: run it without --dry-run", write.description)
+            } else {
+                format!("hatui could not store that {}; fix: on a node, run {}", write.description, write.argv)
+            });
+        }
+        unstored.dedup();
         running.into_iter().chain(mark).chain(unstored).chain(of_cluster).chain(file).collect()
     }
 
@@ -191,10 +202,11 @@ impl Session {
         if let Some(drill) = session.mark_write.take_if(|own| *own == run).and(session.drill.as_mut()) {
             return drill.mark.ended(&ended.exit, ended.error_message(), self.context.now);
         }
-        let (Some(drill), now) = (&mut session.drill, self.context.now) else { return };
-        if session.evidence_write.take_if(|own| *own == run).is_some() {
-            return drill.evidence.ended(ended.exit.success(), now);
+        let now = self.context.now;
+        if let Some(evidence) = session.evidence_write.take_if(|own| *own == run).and_then(|_| session.evidence()) {
+            return evidence.ended(ended.exit.success(), now);
         }
+        let Some(drill) = &mut session.drill else { return };
         let has_switch_failed = match &mut session.task {
             Some(DrillTask::Survey(survey)) => return survey.on_run_ended(run, ended, drill, &mut self.context),
             Some(DrillTask::Switch { run: own, target, order }) if *own == run => {
@@ -258,9 +270,7 @@ impl Session {
             }
             None => {}
         }
-        if let Some(order) =
-            session.drill.as_mut().and_then(|drill| drill.evidence.next_order(self.context.situation()))
-        {
+        if let Some(order) = session.evidence().and_then(|evidence| evidence.next_order(self.context.situation())) {
             session.evidence_write = Some(self.context.run_change(order.node, order.argv, WRITE_LIMIT, (0, "drill")));
         }
         let is_on_stage = session.is_on_stage;
@@ -359,6 +369,18 @@ impl Session {
 }
 
 impl DrillSession {
+    /// The keeper whose turn it is.
+    fn evidence(&mut self) -> Option<&mut EvidenceKeeper> {
+        let left = self.left_evidence.as_mut().filter(|evidence| evidence.is_pending());
+        left.or(self.drill.as_mut().map(|drill| &mut drill.evidence))
+    }
+
+    fn keep_evidence(&mut self) {
+        if let Some(drill) = self.drill.as_mut().filter(|drill| drill.evidence.is_pending()) {
+            self.left_evidence = Some(core::mem::take(&mut drill.evidence));
+        }
+    }
+
     fn end_order(&mut self, end: OrderEnd, at: Stamp) {
         self.task = None;
         if let Some(drill) = &mut self.drill {

@@ -181,10 +181,14 @@ impl Session {
         let successors: Vec<&NodeName> = match self.live().readiness().failovers.of_service(item) {
             Some(Takeover::On(next)) => next.nodes.iter().collect(),
             // Only a drill that verifies the devices gets here. The preview of its move judges the node.
-            Some(Takeover::Impossible(obstacle)) if obstacle.kind == ObstacleKind::Fencing => nodes
-                .iter()
-                .filter(|node| *node != active && situation.state(node) == Some(NodeState::Online))
-                .collect(),
+            Some(Takeover::Impossible(obstacle))
+                if matches!(obstacle.kind, ObstacleKind::Fencing | ObstacleKind::FalseFencing) =>
+            {
+                nodes
+                    .iter()
+                    .filter(|node| *node != active && situation.state(node) == Some(NodeState::Online))
+                    .collect()
+            }
             _ => return Err(refusal(format!("{service} has no node to fail over to"))),
         };
         let passive = successors

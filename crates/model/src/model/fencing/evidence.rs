@@ -257,13 +257,15 @@ impl DeviceTarget {
         match sighting {
             Sighting::Verified => format!("{id} is verified"),
             Sighting::Refuted(Refutation::CallsRunningOff) => {
-                format!("{id} is refuted: it does not report {node} as on, although that node runs")
+                format!("{id} is refuted: it does not report {node} as on, although {node} is running")
             }
             Sighting::Refuted(Refutation::CallsStoppedOn) => {
                 format!("{id} is refuted: it does not switch {node}, which it reported as on after a shutdown")
             }
             Sighting::Refuted(Refutation::NotReset) => {
-                format!("{id} is refuted: it reported success, and {node} did not reboot")
+                format!(
+                    "{id} is refuted: it reported success, but {node} did not reboot, so another machine may be off"
+                )
             }
             Sighting::Refuted(Refutation::Other) => format!("{id} is refuted: it does not switch {node}"),
             Sighting::Failed(call) => format!("{id} {}", call.clause(node)),
@@ -272,7 +274,7 @@ impl DeviceTarget {
     }
 
     /// The operator's word that it switches its node.
-    fn verification_by_hand(&self) -> Fix {
+    pub(crate) fn verification_by_hand(&self) -> Fix {
         let change = argv!["node", "attribute", self.node, format!("{}={}", self.attribute(VERIFIED), self.machine())];
         if self.stored.failed_call.is_some() {
             return Remedy::Edit(change.args([format!("{}=", self.attribute(FAILED))])).into();
@@ -288,11 +290,16 @@ impl DeviceTarget {
         fix![shell!["drill", "--only", "shutdown"], "; or if you have tested it: ", self.verification_by_hand()]
     }
 
-    /// The fix of a refuted device, one step per line.
+    /// The fix of a refuted device, one step per line. The operator's word is no part of it, because that names the refuted plug.
     pub(crate) fn steps_after_refutation(&self) -> [Fix; 2] {
+        let verification = if self.can_follow {
+            fix!["then verify it: ", shell!["drill", "--only", "shutdown"]]
+        } else {
+            Fix::advice("then test it by hand; the fencing board has the command that stores the result")
+        };
         [
             Fix::advice(format!("correct the plug or address of {}, which is now {}", self.id, self.machine())),
-            fix!["then verify it: ", self.way_to_verify()],
+            verification,
         ]
     }
 
@@ -333,12 +340,12 @@ impl Cluster {
     pub fn device_states(&self, node: &NodeName) -> Option<Vec<NodeDevice>> {
         let readiness = self.readiness();
         let targets = readiness.configuration.as_deref()?.fence_targets.get(node).into_iter().flatten();
-        // The fence history does not name the device.
+        // The fence history does not name the device. Pacemaker tries a later level only after a failure.
         let has_survived = self.survived_fencing(node).is_some();
         let mut devices = Vec::new();
         for target in targets {
             let mut device = target.clone().judged(&readiness.inspection.identities);
-            if has_survived && !target.is_disabled && !device.state.is_refuted() {
+            if has_survived && target.is_tried_first && !device.state.is_refuted() {
                 device.state = DeviceState::Refuted(Refutation::NotReset);
             }
             devices.push(device);

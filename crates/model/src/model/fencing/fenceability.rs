@@ -89,6 +89,11 @@ impl Fenceability {
 }
 
 impl FenceObstacle {
+    /// Whether Pacemaker would count the node as fenced anyway.
+    pub fn reports_success(&self) -> bool {
+        matches!(self, Self::Refuted(device) if !device.target.is_disabled)
+    }
+
     pub fn description(&self, target: &NodeName) -> String {
         match self {
             Self::NoNode => "no other node is online".to_owned(),
@@ -109,7 +114,7 @@ impl FenceObstacle {
             Self::Refuted(device) if device.target.is_disabled => {
                 format!("{} is refuted and disabled", device.target.id)
             }
-            Self::Refuted(device) => format!("{} is refuted, so services could run twice", device.target.id),
+            Self::Refuted(device) => format!("{target} may go on serving, because {} is refuted", device.target.id),
         }
     }
 

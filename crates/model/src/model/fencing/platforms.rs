@@ -2,6 +2,8 @@
 //!
 //! Each lesson about a platform is a column, so that no row can omit it.
 
+use core::time::Duration;
+
 use crate::model::{Fix, NodeName, ResourceId, Version, argv, fix};
 
 #[derive(Debug, PartialEq, Eq)]
@@ -220,15 +222,19 @@ impl Platform {
         self.timeouts.split(' ').filter_map(|pair| pair.split_once('='))
     }
 
-    /// The timeouts to add to a device with these parameters. An owner who has set the limit of a fencing, or has turned the
-    /// agent's timeouts off, may have a slower switch than they allow.
+    /// The timeouts to add to a device with these parameters. There are none if its owner's settings show a slower switch, or if a
+    /// shorter timeout of the owner would take effect with them. `of_cluster`: its `stonith-timeout`.
     pub fn missing_timeouts<'v>(
         &self,
         value_of: impl Fn(&str) -> Option<&'v str>,
+        of_cluster: Option<Duration>,
     ) -> Vec<(&'static str, &'static str)> {
-        let is_owners = |(name, value): (&str, &str)| {
-            matches!(name, "disable_timeout" | "pcmk_reboot_timeout" | "pcmk_off_timeout")
-                && value_of(name).is_some_and(|own| own != value)
+        let seconds = |text: &str| text.parse::<u64>().ok();
+        let is_owners = |(name, value): (&str, &str)| match (name, value_of(name)) {
+            ("disable_timeout" | "pcmk_reboot_timeout" | "pcmk_off_timeout", Some(own)) => own != value,
+            ("pcmk_reboot_timeout", None) => of_cluster.map(|limit| limit.as_secs()) > seconds(value),
+            (_, Some(own)) => value_of("disable_timeout").is_none() && seconds(own) < seconds(value),
+            (_, None) => false,
         };
         if self.timeouts().any(is_owners) {
             return Vec::new();
@@ -244,7 +250,7 @@ pub enum PlatformLimit {
     ResumesSavedMachine,
     Namesake,
     RefusedStart,
-    /// It has no timeouts; with those that it needs, as `NAME=VALUE`.
+    /// It has no timeouts; with those that it needs, as `NAME=VALUE`, unless only its owner can choose them.
     WaitsForStart(Vec<String>),
 }
 
@@ -271,6 +277,9 @@ impl PlatformLimit {
                 "add a second level with the same agent and pcmk_reboot_action=off; by hand: ",
                 argv!["stonith_admin", "--fence", node]
             ],
+            Self::WaitsForStart(timeouts) if timeouts.is_empty() => Fix::advice(format!(
+                "give {device} disable_timeout=0, with timeouts that cover its slowest login and off"
+            )),
             Self::WaitsForStart(timeouts) => {
                 crate::model::Remedy::Edit(argv!["stonith", "update", device].args(timeouts)).into()
             }
@@ -284,7 +293,7 @@ mod tests {
 
     fn missing(agent: &str, parameters: &[(&str, &'static str)]) -> Vec<&'static str> {
         let value_of = |name: &str| parameters.iter().find(|(own, _)| *own == name).map(|(_, value)| *value);
-        Platform::of_agent(agent).unwrap().missing_timeouts(value_of).into_iter().map(|(name, _)| name).collect()
+        Platform::of_agent(agent).unwrap().missing_timeouts(value_of, None).into_iter().map(|(name, _)| name).collect()
     }
 
     #[test]
@@ -303,5 +312,10 @@ mod tests {
         assert_eq!(missing("fence_vbox", &earlier), ["power_timeout", "pcmk_reboot_timeout", "pcmk_off_timeout"]);
         assert!(missing("fence_ipmilan", &[("pcmk_reboot_timeout", "600")]).is_empty());
         assert!(missing("fence_pve", &[("disable_timeout", "1")]).is_empty());
+        assert!(missing("fence_pve", &[("power_timeout", "5")]).is_empty());
+        assert!(!missing("fence_pve", &[("power_timeout", "90")]).contains(&"power_timeout"));
+        let with_limit =
+            |seconds| Platform::ipmi().missing_timeouts(|_| None, Some(Duration::from_secs(seconds))).len();
+        assert_eq!([with_limit(180), with_limit(181)], [4, 0]);
     }
 }

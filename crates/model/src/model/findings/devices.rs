@@ -22,7 +22,7 @@ pub(super) fn not_reset(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
                 .help(Fix::advice(format!("turn {name} off by hand, now")))
         };
         for device in context.cluster.unverified_devices(name).unwrap_or_default() {
-            if !device.target.was_refuted || device.target.is_recorded() {
+            if device.state.is_refuted() && (!device.target.was_refuted || device.target.is_recorded()) {
                 let keep = device.target.refutation_by_hand(Refutation::NotReset);
                 finding = finding.help(fix!["store this finding, which a reboot would end: ", keep]);
             }
@@ -82,7 +82,7 @@ pub(super) fn problem(target: &DeviceTarget) -> Option<Problem> {
     if let Some(refutation) = target.refutation() {
         let problem = critical(Rule::FenceRefuted, topic(id, node), target.describe(Sighting::Refuted(refutation)))
             .steps(target.steps_after_refutation());
-        return Some(if target.is_disabled {
+        let problem = if target.is_disabled {
             problem.meaning(format!("It is disabled, so it does not fence {node}"))
         } else {
             problem
@@ -91,7 +91,9 @@ pub(super) fn problem(target: &DeviceTarget) -> Option<Problem> {
                     "until then, to protect the data at the price of the failover: ",
                     own!["resource", "stop", id]
                 ])
-        });
+        };
+        let word = format!("only if you have tested that {} is {node}: ", target.machine());
+        return Some(problem.help(fix![word, target.verification_by_hand()]));
     }
     let call = target.stored.failed_call?;
     Some(

@@ -67,7 +67,7 @@ pub(super) fn no_failover(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
 fn has_own_finding(context: &RuleContext<'_>, obstacle: &FailoverObstacle) -> bool {
     let mut problems = context.cluster.counted_problems().filter(|problem| problem.severity > Severity::Info);
     problems.any(|problem| match obstacle.kind {
-        ObstacleKind::Fencing => {
+        ObstacleKind::Fencing | ObstacleKind::FalseFencing => {
             matches!(
                 problem.rule,
                 Rule::Unfenceable

@@ -1,5 +1,7 @@
 //! Which limits of its platform apply to a fence device, given the other ways to fence its node.
 
+use core::time::Duration;
+
 use super::plugs::{address_of, is_board, is_outlet};
 use crate::model::cib::{CibElement, parse_bool};
 use crate::model::fencing::evidence::DeviceTarget;
@@ -7,6 +9,18 @@ use crate::model::fencing::platforms::{
     DeadHost, FENCE_KEY, MachineNames, Platform, PlatformLimit, PlugKind, RefusedStart, SavedMemory,
 };
 use crate::model::{FenceDevice, FenceSetup};
+use crate::observe::read_milliseconds;
+
+/// The option `stonith-timeout`.
+pub fn fencing_timeout(cib: CibElement<'_>) -> Option<Duration> {
+    cib.option("stonith-timeout").and_then(read_milliseconds).map(Duration::from_millis)
+}
+
+/// The timeouts of its platform that a device should get.
+pub fn missing_timeouts(device: CibElement<'_>, cib: CibElement<'_>) -> Vec<(&'static str, &'static str)> {
+    let Some(platform) = Platform::of_agent(device.agent()) else { return Vec::new() };
+    platform.missing_timeouts(|name| device.parameter(name), fencing_timeout(cib))
+}
 
 pub(super) fn platform_limits(
     cib: CibElement<'_>,
@@ -41,9 +55,8 @@ pub(super) fn platform_limits(
     }
     if starts_again && others.is_empty() && !has_watchdog {
         if device.parameter("disable_timeout").and_then(parse_bool) != Some(false) {
-            let missing =
-                platform.timeouts().filter(|(name, _)| *name == "disable_timeout" || device.parameter(name).is_none());
-            limits.push(PlatformLimit::WaitsForStart(missing.map(|(name, value)| format!("{name}={value}")).collect()));
+            let missing = missing_timeouts(device, cib).into_iter().map(|(name, value)| format!("{name}={value}"));
+            limits.push(PlatformLimit::WaitsForStart(missing.collect()));
         }
         limits.extend((platform.refused_start == RefusedStart::Failed).then_some(PlatformLimit::RefusedStart));
     }

@@ -90,8 +90,13 @@ pub struct DeviceReader<'c> {
 
 impl<'c> DeviceReader<'c> {
     pub fn new(cib: CibElement<'c>, fencing: &'c FenceSetup) -> Self {
+        Self::with_evidence_of(cib, cib, fencing)
+    }
+
+    /// For devices that are only planned. `present`: the configuration with the attributes of the nodes.
+    pub fn with_evidence_of(present: CibElement<'c>, cib: CibElement<'c>, fencing: &'c FenceSetup) -> Self {
         let mut reader = Self { cib, fencing, verified: Vec::new(), refuted: Vec::new(), failed: Vec::new() };
-        for entry in cib.in_section("nodes", "node") {
+        for entry in present.in_section("nodes", "node") {
             for setting in entry.usual_settings(SetKind::Instance) {
                 let (node, text) = (entry.get("uname"), setting.text().unwrap_or_default());
                 let (word, machine) = text.split_once(':').unwrap_or(("", text));

@@ -7,7 +7,9 @@ use super::order::TestOrder;
 use super::parts::TestCase;
 use super::{FailoverTest, PassedTest, RunningTest, TestOutcome, health, steps};
 use crate::action::Stopwatch;
-use crate::model::NodeState;
+use crate::model::ResourceId;
+use crate::model::fencing::evidence::{Refutation, Sighting};
+use crate::provision::plan::fencing;
 use crate::sequence::drill::engine::{DrillCourse, DrillScript, DrillWait, EndedFault, ExpectedLoss, POWER_ON_DELAY};
 use crate::sequence::drill::records::VolumeRecords;
 use crate::sequence::guard::{RunBudget, RunGuard};
@@ -46,6 +48,25 @@ impl FailoverTest {
         current.fault.guard.watch(ClusterGaps::of(situation).gaps, &is_accepted, situation, stopwatch);
     }
 
+    /// Records what the fence devices do. One that has cut the power of a node which still runs ends the test.
+    pub(super) fn watch_devices(&mut self, situation: Situation<'_>) {
+        let Some(current) = &self.course.current else { return };
+        self.evidence.record_fencings(current.began, situation);
+        let is_by_device = matches!(current.fault.test, TestCase::Power(_)) && self.spec.machines.is_none();
+        let Some(node) = self.course.survivor(situation.now).filter(|_| is_by_device) else { return };
+        let id = self
+            .course
+            .nodes
+            .iter()
+            .position(|own| own == node)
+            .and_then(|index| fencing::power_switch_id(&self.spec, &self.facts, index));
+        if let Some(device) = id.and_then(|id| situation.cluster.device_state(&ResourceId::new(&id), node)) {
+            let sighting = Sighting::Refuted(Refutation::NotReset);
+            self.evidence.record(&device.target, sighting);
+            self.course.fail(format!("{}: {}", current.description, device.target.describe(sighting)));
+        }
+    }
+
     /// The downtime of other services on the target is part of the result, so the description names them.
     fn description(&self, test: TestCase, target: usize, situation: Situation<'_>) -> String {
         let mut description = test.description(&self.spec, self.tested_volume(), target);
@@ -78,12 +99,6 @@ impl DrillScript for FailoverTest {
     }
 
     fn repair(&mut self, situation: Situation<'_>) -> Option<TestOrder> {
-        self.evidence.record_fencings(self.course.current.as_ref()?.began, situation);
-        if let Some(member) = self.course.nodes.iter().position(|node| situation.state(node) == Some(NodeState::Online))
-            && let Some(write) = self.evidence.take_write()
-        {
-            return Some(TestOrder::Run(Box::new(steps::store(member, write))));
-        }
         let is_late = situation.now.since(self.course.since) >= POWER_ON_DELAY;
         self.power_on.take_if(|_| is_late).map(TestOrder::Run)
     }

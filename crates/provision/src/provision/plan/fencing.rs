@@ -4,6 +4,7 @@ mod checks;
 mod limits;
 
 use core::fmt::Write as _;
+use core::time::Duration;
 use std::collections::BTreeMap;
 
 pub(super) use checks::{check, check_devices};
@@ -14,6 +15,7 @@ use crate::model::cib::{CibXml, SetKind};
 use crate::model::fencing::platforms::{FENCE_KEY, Platform};
 use crate::model::{FenceLevel, Version, option_names};
 use crate::observe::read_cib;
+use crate::observe::setup::limits::fencing_timeout;
 use crate::provision::spec::Spec;
 use crate::provision::{Agent, Facts, Input, Job, Machine, MachineId, Node, Sbd, Secret, Value};
 use crate::wire::Argv;
@@ -51,6 +53,16 @@ pub(super) fn delay(spec: &Spec) -> u32 {
 /// How long Pacemaker waits for a device without a timeout of its own, in seconds.
 fn timeout(spec: &Spec) -> u32 {
     spec.sbd.as_ref().map_or(60, |sbd| (sbd.reset_wait() * 6 / 5).max(60) + detection_time(spec))
+}
+
+/// The `stonith-timeout` after the plan. hatui sets it only for SBD.
+fn timeout_of_cluster(spec: &Spec, facts: &Facts) -> Option<Duration> {
+    if spec.sbd.is_some() && spec.completion().is_none() {
+        return Some(Duration::from_secs(timeout(spec).into()));
+    }
+    let text = facts.nodes.iter().find_map(|node| node.read()?.cib.as_ref())?;
+    let is_set = option_names("stonith-timeout").any(|name| text.contains(name));
+    fencing_timeout(is_set.then(|| read_cib(text.as_bytes()).ok())??.configuration())
 }
 
 /// A fence device.
@@ -103,7 +115,8 @@ pub(super) fn devices<'a>(spec: &'a Spec, facts: &Facts, node_index: usize) -> O
     }
     all.sort_by_key(|device| device.level);
     if !spec.is_adopted || spec.completion().is_some() {
-        all.iter_mut().for_each(PlannedDevice::add_timeouts);
+        let of_cluster = timeout_of_cluster(spec, facts);
+        all.iter_mut().for_each(|device| device.add_timeouts(of_cluster));
     }
     Some(all)
 }
@@ -147,9 +160,10 @@ impl<'a> PlannedDevice<'a> {
     }
 
     /// Gives it the timeouts of its platform.
-    fn add_timeouts(&mut self) {
+    fn add_timeouts(&mut self, of_cluster: Option<Duration>) {
         let Some(platform) = Platform::of_agent(self.agent) else { return };
-        for (name, value) in platform.missing_timeouts(|name| self.parameters.get(name).map(String::as_str)) {
+        for (name, value) in platform.missing_timeouts(|name| self.parameters.get(name).map(String::as_str), of_cluster)
+        {
             self.parameters.insert(name, value.to_owned());
         }
     }
@@ -284,7 +298,10 @@ pub(super) fn prepare(planner: &mut Planner<'_>) -> Option<cib::CibDiff> {
     let wanted = configuration(planner, &all);
     let change = cib::CibDiff::of(planner, "fencing", wanted.clone());
     if let Some(document) = read_cib(wanted.as_bytes()).ok().filter(|_| change.is_due()) {
-        planner.section(Section::Fencing, |planner| name_limits(planner, document.configuration()));
+        planner.section(Section::Fencing, |planner| {
+            checks::refuse_refuted(planner, document.configuration());
+            name_limits(planner, document.configuration());
+        });
     }
     if spec.fences_by_host() {
         trust_hosts(planner);
@@ -417,13 +434,22 @@ pub(super) fn trust_hosts(planner: &mut Planner<'_>) {
     }
 }
 
-/// The job with which another node turns a node `on` or `off`. `None`: no single device can.
-pub(in crate::provision) fn power(spec: &Spec, facts: &Facts, node_index: usize, action: &str) -> Option<Job> {
+/// `None`: no single device turns the node off and on.
+fn power_switch<'a>(spec: &'a Spec, facts: &Facts, node_index: usize) -> Option<PlannedDevice<'a>> {
     let mut all = devices(spec, facts, node_index)?;
     all.retain(PlannedDevice::is_power_switch);
     // One of two PDUs leaves the node on.
-    let single = all.chunk_by(|one, other| one.level == other.level).find(|level| level.len() == 1)?;
-    Some(single[0].job(action))
+    let level = all.chunk_by(|one, other| one.level == other.level).find(|level| level.len() == 1)?[0].level;
+    all.into_iter().find(|device| device.level == level)
+}
+
+pub(in crate::provision) fn power_switch_id(spec: &Spec, facts: &Facts, node_index: usize) -> Option<String> {
+    Some(power_switch(spec, facts, node_index)?.id)
+}
+
+/// The job with which another node turns a node `on` or `off`.
+pub(in crate::provision) fn power(spec: &Spec, facts: &Facts, node_index: usize, action: &str) -> Option<Job> {
+    Some(power_switch(spec, facts, node_index)?.job(action))
 }
 
 #[cfg(test)]

@@ -183,7 +183,11 @@ fn outlook(service: &Item, room: u16, scene: &Scene<'_>) -> Option<Line> {
         }
         Some(Takeover::Confined) => start.and(Tone::Plain, format!("{id} stays down, as configured")),
         Some(Takeover::Impossible(obstacle)) if !scene.app.has_stage_details() => {
-            let fate = if obstacle.loses_data() { "recovers without its newest data" } else { "stays down" };
+            let fate = match obstacle.kind {
+                crate::model::ObstacleKind::FalseFencing => "may run twice",
+                _ if obstacle.loses_data() => "recovers without its newest data",
+                _ => "stays down",
+            };
             start.and(Tone::Bad, format!("{id} {fate}"))
         }
         Some(Takeover::Impossible(obstacle)) => {

@@ -8,9 +8,9 @@ use super::review::way_by_hand;
 use crate::model::cib::{CibElement, CibXml, SetKind};
 use crate::model::fencing::evidence::{DeviceState, Identities, SwitchOrder};
 use crate::model::fencing::identity::MachineIdentity;
-use crate::model::fencing::platforms::Platform;
 use crate::model::{NodeName, argv};
 use crate::observe::fence_setup;
+use crate::observe::setup::limits::missing_timeouts;
 use crate::observe::setup::plugs::DeviceReader;
 use crate::observe::stored::switch_command;
 use crate::provision::completion::Part;
@@ -37,13 +37,10 @@ struct DeviceTest {
     job: Job,
 }
 
-/// Whether hatui has written a device: it has hatui's set of parameters, and takes its secret from hatui's folder.
-fn is_by_hatui(device: CibElement<'_>) -> bool {
-    let secrets = ["password_script", "passwd_script", "identity_file"].into_iter();
-    secrets
-        .filter_map(|name| device.parameter(name))
-        .any(|value| value.trim_start_matches("cat ").starts_with("/etc/hatui/"))
-        && device.each("instance_attributes").any(|set| set.id() == format!("{}-instance_attributes", device.id()))
+/// Whether hatui has written a device, by the ids of its parameters, its monitor and its ban.
+fn is_by_hatui(device: CibElement<'_>, cib: CibElement<'_>) -> bool {
+    let ends = ["instance_attributes-pcmk_host_list", "monitor-120s", "elsewhere"];
+    ends.iter().all(|end| cib.find(&format!("{}-{end}", device.id())).is_some())
 }
 
 impl<'a> Completer<'_, 'a> {
@@ -184,9 +181,10 @@ impl<'a> Completer<'_, 'a> {
     /// Gives the devices of an earlier completion the timeouts of their platform.
     fn add_timeouts(&mut self) {
         let (cib, setup) = (self.cib, self.setup.fencing);
-        for device in setup.devices.iter().filter_map(|device| cib.find(&device.id)).filter(|own| is_by_hatui(*own)) {
-            let platform = Platform::of_agent(device.agent());
-            let missing = platform.map(|own| own.missing_timeouts(|name| device.parameter(name))).unwrap_or_default();
+        for device in
+            setup.devices.iter().filter_map(|device| cib.find(&device.id)).filter(|own| is_by_hatui(*own, cib))
+        {
+            let missing = missing_timeouts(device, cib);
             if missing.is_empty() || !self.offer(Part::Fencing) {
                 continue;
             }

@@ -3,7 +3,12 @@
 use std::collections::BTreeMap;
 
 use super::{PlannedDevice, SCRIPTS, delay, detection_time, devices, timeout};
+use crate::model::NodeName;
+use crate::model::cib::CibElement;
+use crate::model::fencing::evidence::{Identities, NodeDevice};
 use crate::model::fencing::identity::MachineIdentity;
+use crate::observe::fence_setup;
+use crate::observe::setup::plugs::DeviceReader;
 use crate::provision::plan::{Level, Planner};
 use crate::provision::{Agent, Sbd, Secret, Value};
 
@@ -141,6 +146,19 @@ fn check_identity(planner: &mut Planner<'_>, device: &PlannedDevice<'_>) {
             let what = format!("{name}={value} of {} belongs to another node, {}", device.id, spec.nodes[other].name);
             planner.check(Level::Refused, Some(device.target), what, "correct it: the wrong node would be fenced");
         }
+    }
+}
+
+/// Refuses a planned device whose plug and address a run has refuted. The file can still have them after a correction by hand.
+pub(super) fn refuse_refuted(planner: &mut Planner<'_>, planned: CibElement<'_>) {
+    let Some(present) = planner.cib().root() else { return };
+    let fencing = fence_setup(planned);
+    let reader = DeviceReader::with_evidence_of(present, planned, &fencing);
+    let targets = planner.spec.nodes.iter().flat_map(|node| reader.targets(&NodeName::new(&node.name)));
+    let devices: Vec<NodeDevice> = targets.map(|target| target.judged(&Identities::new())).collect();
+    for device in devices.iter().filter(|device| device.state.is_refuted()) {
+        let fix = format!("correct its plug or address in {}", planner.spec.source());
+        planner.check(Level::Refused, None, device.description(), fix);
     }
 }
 
