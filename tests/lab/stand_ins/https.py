@@ -4,20 +4,33 @@ import base64
 import json
 import ssl
 import subprocess
+import sys
 import tempfile
 import threading
+import time
 from dataclasses import dataclass
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
-from urllib.parse import parse_qs, urlsplit
+from typing import Any
+from urllib.parse import parse_qs, parse_qsl, urlsplit
 
-from .machines import ADDRESS, MACHINES, PASSWORD, Machine
+from .machines import (
+    ADDRESS,
+    MACHINES,
+    PASSWORD,
+    SLOW_LOGIN_SECONDS,
+    SLOW_PORT_OFFSET,
+    VIEWER,
+    Machine,
+)
 
-TICKET = "a-ticket"
+PLATFORM_PORTS = [443, 8006]
 # A board serves one machine, so each has a port.
-BOARD_PORTS = {8440: 100, 8441: 101, 8442: 102}
-PORTS = [443, 8006, *BOARD_PORTS]
+FIRST_BOARD_PORT = 8440
 # A board accepts a reset at once, and carries it out later.
 RESET_SECONDS = 2
+# The ticket of a session shows what its user may do.
+TICKET = "a-ticket"
+VIEWER_TICKET = "a-ticket-to-look"
 
 
 @dataclass
@@ -26,7 +39,23 @@ class Answer:
     body: object
 
 
+class Server(ThreadingHTTPServer):
+    request_queue_size = 64
+
+    def __init__(self, port: int, board: Machine | None, is_slow: bool) -> None:
+        super().__init__((ADDRESS, port + (SLOW_PORT_OFFSET if is_slow else 0)), Api)
+        self.board = board
+        self.is_slow = is_slow
+
+    def handle_error(self, request: Any, client_address: Any) -> None:
+        # Pacemaker kills an agent that is late.
+        if not isinstance(sys.exc_info()[1], OSError):
+            super().handle_error(request, client_address)
+
+
 class Api(BaseHTTPRequestHandler):
+    server: Server
+
     def do_GET(self) -> None:
         body = self.rfile.read(int(self.headers.get("Content-Length", 0))).decode()
         path = urlsplit(self.path).path.strip("/").split("/")
@@ -43,13 +72,26 @@ class Api(BaseHTTPRequestHandler):
     def log_message(self, format: str, *args: object) -> None:
         pass
 
-    def login(self) -> str:
-        return base64.b64decode(self.headers.get("Authorization", "").removeprefix("Basic ")).decode()
+    def log_in(self, user: str, password: str) -> str | None:
+        """Returns the user if the password is right."""
+        if self.server.is_slow:
+            time.sleep(SLOW_LOGIN_SECONDS)
+        return user if password == PASSWORD else None
+
+    def basic_login(self) -> str | None:
+        login = base64.b64decode(self.headers.get("Authorization", "").removeprefix("Basic ")).decode()
+        user, _, password = login.partition(":")
+        return self.log_in(user, password)
 
     def proxmox(self, path: list[str], body: str) -> Answer:
         match path[1:]:
-            case ["access", "ticket"] if parse_qs(body) == {"username": ["root@pam"], "password": [PASSWORD]}:
-                return Answer(200, {"data": {"ticket": TICKET, "CSRFPreventionToken": TICKET}})
+            case ["access", "ticket"]:
+                form = dict(parse_qsl(body))
+                user = self.log_in(form.get("username", ""), form.get("password", ""))
+                ticket = {"root@pam": TICKET, f"{VIEWER}@pve": VIEWER_TICKET}.get(user or "")
+                if not ticket:
+                    return Answer(401, {"data": None})
+                return Answer(200, {"data": {"ticket": ticket, "CSRFPreventionToken": ticket}})
             case _ if TICKET not in self.headers.get("Cookie", ""):
                 return Answer(401, {"data": None})
             case ["nodes"]:
@@ -58,33 +100,50 @@ class Api(BaseHTTPRequestHandler):
                 return Answer(200, {"data": [proxmox_machine(machine) for machine in MACHINES.values()]})
             case ["nodes", "pve", "qemu", number, "status", verb] if number.isdigit() and int(number) in MACHINES:
                 machine = MACHINES[int(number)]
-                if verb in ("start", "stop"):
-                    machine.switch(verb == "start")
-                return Answer(200, {"data": proxmox_machine(machine)})
+                if verb not in ("start", "stop"):
+                    return Answer(200, {"data": proxmox_machine(machine)})
+                if VIEWER_TICKET in self.headers["Cookie"]:
+                    return Answer(403, {"data": None})
+                if machine.request(verb == "start"):
+                    return Answer(200, {"data": f"UPID:pve:qm{verb}:{number}:"})
         return Answer(500, {"data": None})
 
     def vcenter(self, path: list[str], body: str) -> Answer:
+        ticket = self.headers.get("vmware-api-session-id")
         match path:
-            case ["com", "vmware", "cis", "session"] if self.login().partition(":")[2] == PASSWORD:
-                return Answer(200, {"value": TICKET})
-            case _ if self.headers.get("vmware-api-session-id") != TICKET:
-                return Answer(401, {"value": {"messages": [{"default_message": "Authentication required."}]}})
+            case ["com", "vmware", "cis", "session"] if self.command == "DELETE":
+                return Answer(200, None)
+            case ["com", "vmware", "cis", "session"] if user := self.basic_login():
+                return Answer(200, {"value": VIEWER_TICKET if user == VIEWER else TICKET})
+            case _ if ticket not in (TICKET, VIEWER_TICKET):
+                return vcenter_error(401, "Authentication required.")
             case ["vcenter", "vm"]:
                 names = parse_qs(urlsplit(self.path).query).get("filter.names")
                 found = [machine for machine in MACHINES.values() if names is None or machine.name in names]
                 return Answer(200, {"value": [vcenter_machine(machine) for machine in found]})
             case ["vcenter", "vm", name, "power", verb]:
-                MACHINES[int(name.removeprefix("vm-"))].switch(verb == "start")
+                machine = MACHINES[int(name.removeprefix("vm-"))]
+                if ticket == VIEWER_TICKET:
+                    return vcenter_error(403, "Permission to perform this operation was denied.")
+                if machine.is_on == (verb == "start"):
+                    return vcenter_error(400, "The virtual machine is already in the desired state.")
+                if not machine.request(verb == "start"):
+                    return vcenter_error(500, "The host does not have sufficient memory resources.")
                 return Answer(200, {})
-        return Answer(404, {"value": {"messages": [{"default_message": "Not found."}]}})
+        return vcenter_error(404, "Not found.")
 
     def redfish(self, path: list[str], body: str) -> Answer:
-        machine = MACHINES[BOARD_PORTS.get(self.connection.getsockname()[1], 100)]
+        machine = self.server.board
+        missing = Answer(404, {"error": {"code": "Base.1.0.ResourceMissingAtURI"}})
+        if not machine:
+            return missing
+        # The agent has no session: each request but the first is a login.
+        user = self.basic_login() if path[1:] else None
         system = "/redfish/v1/Systems/1"
         match path[1:]:
             case []:
                 return Answer(200, {"Systems": {"@odata.id": "/redfish/v1/Systems"}})
-            case _ if self.login() != f"admin:{PASSWORD}":
+            case _ if user not in ("admin", VIEWER):
                 return Answer(401, {"error": {"code": "Base.1.0.InsufficientPrivilege"}})
             case ["Systems"]:
                 return Answer(200, {"Members": [{"@odata.id": system}]})
@@ -95,11 +154,12 @@ class Api(BaseHTTPRequestHandler):
                 kind = json.loads(body)["ResetType"]
                 if kind not in ("On", "ForceOff"):
                     return Answer(501, {"error": {"code": "Base.1.0.ActionNotSupported"}})
-                reset = threading.Timer(RESET_SECONDS, machine.switch, [kind == "On"])
-                reset.daemon = True
-                reset.start()
+                if user == VIEWER:
+                    return Answer(403, {"error": {"code": "Base.1.0.InsufficientPrivilege"}})
+                if not machine.request(kind == "On", RESET_SECONDS):
+                    return Answer(500, {"error": {"code": "Base.1.0.InternalError"}})
                 return Answer(204, None)
-        return Answer(404, {"error": {"code": "Base.1.0.ResourceMissingAtURI"}})
+        return missing
 
 
 def proxmox_machine(machine: Machine) -> dict[str, object]:
@@ -109,6 +169,10 @@ def proxmox_machine(machine: Machine) -> dict[str, object]:
 def vcenter_machine(machine: Machine) -> dict[str, object]:
     state = "POWERED_ON" if machine.is_on else "POWERED_OFF"
     return {"vm": f"vm-{machine.number}", "name": machine.name, "power_state": state}
+
+
+def vcenter_error(code: int, message: str) -> Answer:
+    return Answer(code, {"value": {"messages": [{"default_message": message}]}})
 
 
 def self_signed() -> ssl.SSLContext:
@@ -123,7 +187,9 @@ def self_signed() -> ssl.SSLContext:
 
 def start() -> None:
     context = self_signed()
-    for port in PORTS:
-        server = ThreadingHTTPServer((ADDRESS, port), Api)
-        server.socket = context.wrap_socket(server.socket, server_side=True)
-        threading.Thread(target=server.serve_forever, daemon=True).start()
+    boards = {machine.board_port(FIRST_BOARD_PORT): machine for machine in MACHINES.values()}
+    for port in [*PLATFORM_PORTS, *boards]:
+        for is_slow in (False, True):
+            server = Server(port, boards.get(port), is_slow)
+            server.socket = context.wrap_socket(server.socket, server_side=True)
+            threading.Thread(target=server.serve_forever, daemon=True).start()
