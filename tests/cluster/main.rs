@@ -30,6 +30,7 @@ mod ordinary_states;
 mod outages;
 mod own_lab;
 mod placement;
+mod platform_timeouts;
 mod platforms;
 mod program;
 mod prompts;
@@ -172,6 +173,10 @@ fn main() -> ExitCode {
         on_labs("platform_passes_a_drill_with_each_agent", platforms::each_agent_passes_a_drill)
             .with_ignored_flag(true),
         on_labs("platform_never_switches_a_wrong_machine", platforms::wrong_machine_is_never_switched)
+            .with_ignored_flag(true),
+        on_labs("platform_timeouts_fit_slow_and_dead_machines", platform_timeouts::fit_slow_and_dead_machines)
+            .with_ignored_flag(true),
+        on_labs("platform_timeouts_let_a_lost_node_fail_over", platform_timeouts::let_a_lost_node_fail_over)
             .with_ignored_flag(true),
         on_labs("completion_refuses_harm", complete::harm_is_refused).with_ignored_flag(true),
         on_labs("some_fixes_work_as_printed", fixes::some_work),

@@ -3,25 +3,30 @@
 use std::io::{BufRead as _, BufReader, Read as _};
 use std::process::{Child, ChildStdout, Command, Stdio};
 
-use hatui_test_harness::lab::{EMPTY_PAIR_OF_HOST, Lab, NODES};
+use hatui_test_harness::lab::{EMPTY_PAIR_OF_HOST, Kind, Lab, NODES};
 use serde_json::Value;
 
 use crate::own_lab::{hatui, shell, try_all};
 
 const REPOSITORY: &str = env!("CARGO_MANIFEST_DIR");
 const UNVERIFIED: &str = "ssl_insecure = 1";
-const PASSWORD: &str = "Pl4tform pass!";
+pub(super) const PASSWORD: &str = "Pl4tform pass!";
 
 /// A pair with an address and without fencing.
-struct Site {
+pub(super) struct Site {
     stand_in: Child,
     switchings: BufReader<ChildStdout>,
-    lab: Lab,
+    pub(super) lab: Lab,
 }
 
 impl Site {
     fn up() -> Self {
-        let lab = Lab::up(EMPTY_PAIR_OF_HOST, env!("CARGO_BIN_EXE_hatui"));
+        Self::with_machines(EMPTY_PAIR_OF_HOST, &[])
+    }
+
+    /// `machines`: the arguments of `platforms.py`.
+    pub(super) fn with_machines(kind: Kind, machines: &[String]) -> Self {
+        let lab = Lab::up(kind, env!("CARGO_BIN_EXE_hatui"));
         shell(
             &lab,
             "crm_attribute -n stonith-enabled -v false; cibadmin -R -o constraints -X '<constraints/>'
@@ -31,7 +36,7 @@ impl Site {
         );
         let mut command = Command::new(format!("{REPOSITORY}/tests/lab/lab"));
         command.args(["enter", &format!("{REPOSITORY}/tests/lab/platforms.py")]).env("HATUI_LAB_DIR", &lab.directory);
-        let mut stand_in = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
+        let mut stand_in = command.args(machines).stdin(Stdio::piped()).stdout(Stdio::piped()).spawn().unwrap();
         let mut switchings = BufReader::new(stand_in.stdout.take().unwrap());
         let mut line = String::new();
         switchings.read_line(&mut line).unwrap();
@@ -40,7 +45,7 @@ impl Site {
     }
 
     /// Ends the stand-in, and returns what it has switched.
-    fn switched(&mut self) -> String {
+    pub(super) fn switched(&mut self) -> String {
         self.stand_in.wait().unwrap();
         let mut text = String::new();
         self.switchings.read_to_string(&mut text).unwrap();
@@ -135,7 +140,13 @@ const PLATFORMS: [Platform; 5] = [
 ];
 
 impl Site {
-    fn complete(&self, agent: &str, options: &str, [first, second]: [&str; 2], password: &str) -> (i32, Value) {
+    pub(super) fn complete(
+        &self,
+        agent: &str,
+        options: &str,
+        [first, second]: [&str; 2],
+        password: &str,
+    ) -> (i32, Value) {
         let (secret, answers) = (self.lab.directory.join("password"), self.lab.directory.join("answers.toml"));
         let text = format!(
             "node = [{{ name = 'ha-node-1', fence.{first} }}, {{ name = 'ha-node-2', fence.{second} }}]\n[fencing]\nagent = '{agent}'\n\
