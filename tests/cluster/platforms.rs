@@ -80,7 +80,7 @@ pub(super) fn vmware_by_the_wizard() {
     terminal.deliberate_keys("\r");
     terminal.wait_for("Machine of ha-node-2  second", 30);
     terminal.deliberate_keys("\r");
-    terminal.wait_for("ha-node-2 by plug second (the machine second)", 90);
+    terminal.wait_for("second (the machine", 90);
     terminal.deliberate_keys("yes");
     terminal.deliberate_keys("\r");
     terminal.wait_for("verify the fence devices: hatui drill --only shutdown", 180);

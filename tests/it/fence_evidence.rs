@@ -198,6 +198,24 @@ async fn failed_fencing_of_a_drill_ends_the_trust_in_a_name() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn status_call_that_fails_is_a_warning_until_one_works() {
+    let mut workstation = pair("fence_virsh", OWN_MACHINE).await;
+    let is_check = |argv: &Argv| argv.to_string().contains("--check fence-ha-node-2");
+    workstation.session.own_answer =
+        Box::new(move |_, argv| is_check(argv).then(|| "ha-node-2 fence-ha-node-2 124\n".to_owned()));
+    let end = drill(&mut workstation, "fence-passive").await;
+    assert!(!end.has_passed && !workstation.sim(has_switched), "{}", end.text);
+    assert_eq!(workstation.standing(PASSIVE), Some(Verified));
+    assert_eq!(severity(&workstation, "fence-call-failed"), Some(Severity::Warning), "{}", workstation.status());
+    for view in [end.text, workstation.board().await, workstation.what_if_down(PASSIVE).await] {
+        assert!(view.contains("has failed to report the power"), "{view}");
+    }
+    workstation.session.own_answer = Box::new(|_, _| None);
+    drill(&mut workstation, "move").await;
+    assert!(workstation.is_healthy(), "{}", workstation.status());
+}
+
+#[tokio::test(start_paused = true)]
 async fn new_plug_or_address_ends_a_refutation_and_a_new_password_does_not() {
     for (setting, expected) in
         [("password=prompt:\nother", Refuted), ("plug=202", NotVerified), ("ip=10.10.0.2", NotVerified)]

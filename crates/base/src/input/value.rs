@@ -91,9 +91,9 @@ pub fn address_with_prefix(text: &str) -> Read<(IpAddr, Option<u8>)> {
     Ok((address, prefix.transpose()?))
 }
 
-/// An IP address. A prefix length is dropped.
+/// An IP address. A prefix length is dropped, and `::ffff:10.0.0.1` is `10.0.0.1`.
 pub fn address(text: &str) -> Read<IpAddr> {
-    address_with_prefix(text).map(|(address, _)| address)
+    address_with_prefix(text).map(|(address, _)| address.to_canonical())
 }
 
 /// Fails for the first character that is neither an ASCII letter or digit, nor in `more`.
@@ -230,6 +230,7 @@ mod tests {
                 && address("10.0.0.1/33").is_err()
                 && address("10.0.0.1/255.0.255.0").is_err()
         );
+        assert_eq!(address("::ffff:10.0.0.1"), address("10.0.0.1"));
         assert_eq!(libvirt_name("br0.100").as_deref(), Ok("br0.100"));
         assert_eq!(path("/srv//./store/").as_deref(), Ok("/srv/store"));
         assert_eq!(["php8.2-fpm", "php8.2-fpm.service"].map(unit), [0, 1].map(|_| Ok("php8.2-fpm.service".to_owned())));

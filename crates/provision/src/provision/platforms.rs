@@ -57,7 +57,7 @@ impl ListedMachine {
             found.extend(list.iter().filter(|listed| listed.plug == name || listed.alias == name));
         }
         let [only] = found[..] else { return None };
-        // Two machines of VirtualBox can have one name.
+        // A UUID is evidence for the node, and a name of VirtualBox is not.
         Some(if has_uuid(&only) { &only.alias } else { &only.plug })
     }
 }

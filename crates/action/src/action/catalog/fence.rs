@@ -45,10 +45,6 @@ pub(super) fn plan(mut draft: PlanDraft<'_>, node: &NodeName, action: FenceActio
         );
     }
     check_devices(&mut draft, node);
-    for device in situation.cluster.unverified_devices(node).unwrap_or_default() {
-        let level = if device.state.is_refuted() { RemarkLevel::Raise } else { RemarkLevel::Warn };
-        draft.remark(level, device.description(), device.fix());
-    }
     // The status can show a node as online for a while after it was powered off.
     if action == FenceAction::On && state.is_up() && situation.cluster.standing_fencing(node).is_none() {
         draft.refuse_needless(&format!("{node} is {}: already powered on", state.word()));
@@ -189,6 +185,12 @@ fn check_devices(draft: &mut PlanDraft<'_>, node: &NodeName) {
             format!("no working fence device on any node other than {node}: fencing may fail"),
             Fix::advice("check the fence devices first"),
         );
+    }
+    for device in cluster.device_states(node).unwrap_or_default() {
+        if !device.is_sound() && !device.target.is_disabled {
+            let level = if device.state.is_refuted() { RemarkLevel::Raise } else { RemarkLevel::Warn };
+            draft.remark(level, device.description(), device.fix());
+        }
     }
 }
 

@@ -10,7 +10,6 @@ use super::timing::paused_volumes;
 use super::{AnswerReason, Outlook, Question, ResourceOutcome, ServiceOutcome, Votes, data, takeover};
 use crate::model::claim::ClaimCondition::{Fencing, Quorum};
 use crate::model::claim::{ClaimEvidence, ClaimStanding};
-use crate::model::fencing::evidence::DeviceState;
 use crate::model::{
     Change, Fenceability, Fix, Item, NodeName, Placement, Primitive, Remedy, ResourceId, Simulation, Skeleton,
 };
@@ -97,12 +96,12 @@ pub(super) fn without_scheduler(question: &Question, votes: &Votes, situation: S
 fn of_devices(node: &NodeName, situation: Situation<'_>) -> Vec<AnswerReason> {
     let mut reasons: Vec<AnswerReason> = Vec::new();
     for device in situation.cluster.device_states(node).unwrap_or_default() {
-        match device.state {
-            DeviceState::Refuted(_) => reasons.push(AnswerReason::new(Outlook::Degraded, device.description())),
-            DeviceState::NotVerified if !device.target.is_disabled => {
-                reasons.push(AnswerReason::new(Outlook::Fine, device.description()));
-            }
-            DeviceState::NotVerified | DeviceState::Verified => {}
+        if device.state.is_refuted() || !(device.is_sound() || device.target.is_disabled) {
+            let has_failed = device.state.is_refuted() || device.target.failed_call().is_some();
+            reasons.push(AnswerReason::new(
+                if has_failed { Outlook::Degraded } else { Outlook::Fine },
+                device.description(),
+            ));
         }
         for limit in &device.target.limits {
             let way_out = limit.way_out(&device.target.id, node);

@@ -31,6 +31,9 @@ pub(super) fn check(plan: &FaultPlan, survey: &DrillSurvey, situation: Situation
         survey.machines.keys().filter(|node| plan.has_cut() || **node == plan.target || plan.victims.contains(node));
     for node in at_risk.filter(|_| !matches!(plan.fault, DrillFault::Move | DrillFault::Shutdown)) {
         situation.cluster.require_verified(node)?;
+        if let Some(failure) = survey.without_switch.get(node) {
+            return Err(failure.clone());
+        }
     }
     if plan.fault == DrillFault::Power && situation.cluster.may_run_alone(&plan.target) != Some(false) {
         return Err(format!(

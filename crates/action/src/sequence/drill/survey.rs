@@ -30,6 +30,8 @@ pub struct DrillSurvey {
     pub answers: Matrix,
     /// The switch of the resting node, or else of the active one, if it has reported that node as on. `Err`: why there is none.
     pub switch: Result<PowerSwitch, String>,
+    /// The nodes whose only device has failed to report their power, each with that failure.
+    pub without_switch: BTreeMap<NodeName, String>,
     /// The other services that the move interrupts, or what speaks against the move.
     pub moved_too: Result<Vec<ResourceId>, String>,
     pub own_host: OwnHost,

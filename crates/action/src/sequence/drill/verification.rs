@@ -27,7 +27,7 @@ pub(super) const RETRY_TIME: Duration = Duration::from_secs(45);
 /// Whether a verification is due for a device. A drill may have disabled it.
 pub(super) fn is_open(device: &NodeDevice) -> bool {
     let (target, is_verified) = (&device.target, device.state == DeviceState::Verified);
-    if target.is_disabled { target.was_refuted && !is_verified } else { !is_verified || target.has_failed_call() }
+    if target.is_disabled { target.was_refuted && !is_verified } else { !is_verified || target.failed_call().is_some() }
 }
 
 /// The nodes that take a turn, with the active one last: those with an unverified device, or else all.

@@ -141,7 +141,8 @@ impl<'a> FencingBoard<'a> {
     fn evidence(&mut self, device: &FenceDevice, target: &NodeName) {
         let Some(device) = self.context.cluster.device_state(&device.id, target) else { return };
         let line = match device.state {
-            DeviceState::Verified => Line::of(Tone::Good, device.state.word()),
+            DeviceState::Verified if device.is_sound() => Line::of(Tone::Good, device.state.word()),
+            DeviceState::Verified => Line::of(Tone::Warn, format!("verified, but {}", device.description())),
             DeviceState::NotVerified => Line::of(Tone::Warn, device.description()),
             DeviceState::Refuted(_) => Line::of(Tone::Bad, device.description()),
         };

@@ -83,8 +83,14 @@ impl SurveyRun {
                 let answer = switch_answer(SwitchOrder::Check, ended);
                 drill.note_call(&target, SwitchOrder::Check, answer);
                 let is_needed = self.survey.switch.as_ref().is_ok_and(|switch| switch.target.is_same_switch(&target));
+                let failure = target.describe(Sighting::Failed(FailedCall::Status));
+                if answer == SwitchAnswer::Failed
+                    && context.cluster.device_states(&target.node).is_some_and(|all| all.len() == 1)
+                {
+                    self.survey.without_switch.insert(target.node.clone(), failure.clone());
+                }
                 if is_needed && answer == SwitchAnswer::Failed {
-                    self.survey.switch = Err(target.describe(Sighting::Failed(FailedCall::Status)));
+                    self.survey.switch = Err(failure);
                 } else if is_needed && answer != SwitchAnswer::On {
                     self.survey.switch = Err(format!("{} does not report {} as on", target.id, target.node));
                 }
@@ -216,6 +222,7 @@ impl Session {
             answers: Matrix::new(Vec::new()),
             moved_too: Err("no preview of the move".to_owned()),
             switch,
+            without_switch: BTreeMap::new(),
             own_host: situation.cluster.own_host.with_ids(own_identity),
             returns: BTreeMap::new(),
             measured: Measurements::default(),

@@ -79,7 +79,7 @@ impl FailedCall {
 
     pub fn repair(self) -> &'static str {
         match self {
-            Self::Status => "check its address, plug, login and certificate",
+            Self::Status => "check that the platform answers, and the device's address, plug, login and certificate",
             Self::Shutdown => "check which machine its plug and address select",
             Self::Off => "check that its user has the right to switch the machine",
             Self::On => "check that its user has the right to switch the machine, and that the machine can start",
@@ -192,8 +192,8 @@ impl DeviceTarget {
         self.stored.verified.as_ref().is_some_and(|machine| *machine == self.machine())
     }
 
-    pub fn has_failed_call(&self) -> bool {
-        self.stored.failed_call.is_some()
+    pub fn failed_call(&self) -> Option<FailedCall> {
+        self.stored.failed_call
     }
 
     /// A refutation deletes the verification, so a verification beside it is the later one.
@@ -319,18 +319,33 @@ impl NodeDevice {
     pub fn description(&self) -> String {
         let DeviceTarget { id, node, stored, .. } = &self.target;
         match (self.state, stored.failed_call) {
-            (DeviceState::Verified, _) => self.target.describe(Sighting::Verified),
+            (DeviceState::Verified, Some(call)) => self.target.describe(Sighting::Failed(call)),
+            (DeviceState::Verified, None) => self.target.describe(Sighting::Verified),
             (DeviceState::Refuted(refutation), _) => self.target.describe(Sighting::Refuted(refutation)),
-            (DeviceState::NotVerified, Some(call)) if call != FailedCall::Status => {
+            (DeviceState::NotVerified, Some(FailedCall::Status)) => {
+                format!("{id} is not verified, and {}", FailedCall::Status.clause(node))
+            }
+            (DeviceState::NotVerified, Some(call)) => {
                 format!("{id} is not verified: it {}", call.clause(node))
             }
-            (DeviceState::NotVerified, _) => format!("{id} is not verified: it may switch a machine other than {node}"),
+            (DeviceState::NotVerified, None) => {
+                format!("{id} is not verified: it may switch a machine other than {node}")
+            }
         }
     }
 
-    /// The way to a verified device.
+    /// Whether it is verified, and its last calls have worked.
+    pub fn is_sound(&self) -> bool {
+        self.state == DeviceState::Verified && self.target.failed_call().is_none()
+    }
+
+    /// The way to a sound device.
     pub fn fix(&self) -> Fix {
-        if self.state.is_refuted() { self.target.fix_after_refutation() } else { self.target.way_to_verify() }
+        match (self.state, self.target.failed_call()) {
+            (DeviceState::Refuted(_), _) => self.target.fix_after_refutation(),
+            (DeviceState::Verified, Some(call)) => Fix::advice(call.repair()),
+            _ => self.target.way_to_verify(),
+        }
     }
 }
 

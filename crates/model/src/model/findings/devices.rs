@@ -2,7 +2,7 @@
 
 use super::context::RuleContext;
 use super::{RuleOutcome, critical, raise, raise_after, warning};
-use crate::model::fencing::evidence::{DeviceTarget, REFUTED, Refutation, Sighting, VERIFIED};
+use crate::model::fencing::evidence::{DeviceTarget, FailedCall, REFUTED, Refutation, Sighting, VERIFIED};
 use crate::model::reports::machine::NodeMachine;
 use crate::model::{Fix, Freshness, NodeName, Problem, ResourceId, Rule, Topic, argv, fix, own, shell};
 
@@ -96,10 +96,15 @@ pub(super) fn problem(target: &DeviceTarget) -> Option<Problem> {
         return Some(problem.help(fix![word, target.verification_by_hand()]));
     }
     let call = target.stored.failed_call?;
+    let retry = if call == FailedCall::Status {
+        fix!["then let the preview of a drill ask it again, and do not confirm: ", shell!["drill"]]
+    } else {
+        fix!["then verify it: ", target.way_to_verify()]
+    };
     Some(
         warning(Rule::FenceCallFailed, topic(id, node), target.describe(Sighting::Failed(call)))
             .meaning("Until such a call works, expect that a fencing fails too")
             .help(Fix::advice(call.repair()))
-            .help(fix!["then verify it: ", target.way_to_verify()]),
+            .help(retry),
     )
 }

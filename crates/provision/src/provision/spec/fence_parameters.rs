@@ -86,9 +86,9 @@ pub(super) fn flaw(agent: &str, name: &str, value: &str) -> Option<&'static str>
         "username" | "login" if agent == "fence_pve" => {
             (!value.contains('@')).then_some("the realm is missing: add @pam or @pve")
         }
-        _ if ADDRESSES.contains(&name) && takes_host(agent) => {
-            DeviceAddress::parse(value).is_none().then_some("write one address, name or URL, without a login")
-        }
+        _ if ADDRESSES.contains(&name) && takes_host(agent) => DeviceAddress::parse(value)
+            .is_none()
+            .then_some("write one address, name or URL, without a login, and with no port above 65535"),
         _ => None,
     }
 }
