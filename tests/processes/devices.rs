@@ -58,7 +58,7 @@ fn state_follows_the_evidence_for_the_present_plug() {
         assert_eq!(found.unwrap_or("verified"), state, "{agent} {parameters} {attributes:?}: {what_if}");
         assert_eq!(code == 2, state == "refuted", "{what_if}");
         let (status, _) = answer(&home, &devices, attributes, "status");
-        assert_eq!(status.contains("CRITICAL: fa is refuted"), state == "refuted", "{status}");
+        assert_eq!(status.starts_with("CRITICAL: cluster: fa is refuted"), state == "refuted", "{status}");
         assert_eq!(status.contains("[fence-call-failed]"), attributes[0].contains("failed"), "{status}");
     }
 }
