@@ -28,6 +28,7 @@ mod release_0_3_items;
 mod release_0_3_types;
 mod release_0_4_items;
 mod release_0_4_types;
+mod release_0_8_types;
 mod report_items;
 mod runtime_items;
 mod sim_items;
