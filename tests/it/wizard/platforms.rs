@@ -84,6 +84,7 @@ fn ids_are_typed_where_the_agent_cannot_list() {
     ask(&mut session, Err(ListFailure::of_list("fence_pve", error)));
     let screen = session.screen(80, 24);
     assert!(running_text(&screen).contains("fence_pve cannot list them. Type the id of each machine"), "{screen}");
+    (0..2).for_each(|_| session.key(Key::Tab));
     session.text("101");
     session.key(Key::Tab);
     type_line(&mut session, "102");

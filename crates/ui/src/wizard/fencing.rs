@@ -230,8 +230,7 @@ impl Wizard {
             Err(ListFailure::Unreachable(_)) => Some(Field::FenceAddress),
             Err(ListFailure::Certificate(_)) => Some(Field::Certificate),
             Err(ListFailure::Denied) => Some(Field::Password),
-            Err(ListFailure::NoList(_)) => Some(Field::Plug(0)),
-            Ok(_) => None,
+            Err(ListFailure::NoList(_)) | Ok(_) => None,
         };
         for index in 0..self.draft.nodes.len() {
             let name = self.draft.nodes[index].name.clone();
