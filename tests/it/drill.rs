@@ -491,4 +491,5 @@ async fn device_that_does_not_follow_is_disabled_and_switches_nothing() {
     assert!(has_sent(session, "fence-ha-node-2 --meta -p target-role -v Stopped"));
     assert!(!has_sent(session, "--off") && !has_sent(session, "--on ") && !has_sent(session, "hatui-verified"));
     assert_eq!(session.app.commands().filter(|(_, command)| command.words.contains("poweroff")).count(), 1);
+    assert_eq!(session.app.session.drill_leftovers("hatui"), ["ha-node-2 is down, and must be started by hand"]);
 }

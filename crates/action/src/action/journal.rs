@@ -105,7 +105,8 @@ pub struct JournalEntry {
 #[derive(Debug)]
 pub struct FaultRemain {
     pub description: String,
-    pub way_back: Intent,
+    /// `None`: only a person can end it, as its description says.
+    pub way_back: Option<Intent>,
 }
 
 impl JournalEntry {
@@ -131,19 +132,21 @@ impl JournalEntry {
     pub fn remains(&self, situation: Situation<'_>) -> Vec<FaultRemain> {
         let nodes = self.nodes_off.iter().map(|node| NodeName::new(node));
         let down = nodes.filter(|node| situation.state(node).is_some_and(|state| !state.is_up()));
-        let of_node = |node: NodeName| FaultRemain {
-            description: format!("{node} is down"),
-            way_back: if situation.is_back_without_stack(&node, Stamp::from_micros(self.at)) {
-                Intent::Stack(StackTask::Start(vec![node]))
+        let of_node = |node: NodeName| {
+            let description = format!("{node} is down");
+            if situation.is_back_without_stack(&node, Stamp::from_micros(self.at)) {
+                FaultRemain { description, way_back: Some(Intent::Stack(StackTask::Start(vec![node]))) }
+            } else if situation.cluster.refuted_devices().iter().any(|device| device.target.node == node) {
+                FaultRemain { description: format!("{description}, and must be started by hand"), way_back: None }
             } else {
-                Intent::Fence(node, FenceAction::On)
-            },
+                FaultRemain { description, way_back: Some(Intent::Fence(node, FenceAction::On)) }
+            }
         };
         let has_failed =
             |id: &ResourceId| situation.status().is_some_and(|own| own.failed_resources().any(|own| own == id));
         let of_resource = self.killed.as_deref().map(ResourceId::new).filter(has_failed).map(|id| FaultRemain {
             description: format!("{id} has a fail count"),
-            way_back: Intent::Cleanup(vec![ActionTarget::Resource(id)]),
+            way_back: Some(Intent::Cleanup(vec![ActionTarget::Resource(id)])),
         });
         down.map(of_node).chain(of_resource).collect()
     }

@@ -172,13 +172,16 @@ impl ChangeSources<'_> {
     /// A row for each thing that a drill has left.
     fn fault_rows(&self, entry: &JournalEntry) -> Vec<ListedChange> {
         let row = |FaultRemain { description, way_back: intent }| {
-            let command = to_command(&intent, self.situation).unwrap_or_else(|| intent.title());
+            let command = intent.as_ref().map(|own| to_command(own, self.situation).unwrap_or_else(|| own.title()));
             ListedChange {
                 at: Stamp::from_micros(entry.at),
                 title: format!("{description}, from: {}", entry.title).into(),
                 result: ChangeResult::LeftOver,
-                undo: UndoWay::Command(command.into()),
-                start: Some(UndoStart::Action(intent)),
+                undo: command.map_or_else(
+                    || UndoWay::No("its fence device is refuted".into()),
+                    |own| UndoWay::Command(own.into()),
+                ),
+                start: intent.map(UndoStart::Action),
             }
         };
         entry.remains(self.situation).into_iter().map(row).collect()

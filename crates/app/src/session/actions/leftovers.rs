@@ -102,7 +102,7 @@ impl Actions {
         let mut offers = Vec::new();
         for entry in self.leftovers(context) {
             let doc = format!("from: {}", entry.title);
-            for intent in entry.remains(context.situation()).into_iter().map(|remain| remain.way_back) {
+            for intent in entry.remains(context.situation()).into_iter().filter_map(|remain| remain.way_back) {
                 let label =
                     if let Intent::Fence(node, _) = &intent { format!("power {node} on") } else { intent.title() };
                 offers.push(Offer { intent, label, doc: doc.clone() });

@@ -167,7 +167,8 @@ impl Session {
     pub fn drill_leftovers(&self, hatui: &str) -> Vec<String> {
         let remains = self.journal_entries().into_iter().flat_map(|entry| entry.remains(self.situation()));
         let of_cluster = remains.map(|remain| {
-            let command = to_command(&remain.way_back, self.situation());
+            let Some(way_back) = &remain.way_back else { return remain.description };
+            let command = to_command(way_back, self.situation());
             format!("{}; fix: {hatui} {}", remain.description, command.as_deref().unwrap_or("undo --list"))
         });
         let running = self.drill().and_then(|drill| drill.course.current.as_ref());
