@@ -273,6 +273,22 @@ async fn denied_start_shows_at_once_and_a_start_by_hand_verifies_nothing() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn start_that_succeeds_after_a_failed_one_verifies_nothing() {
+    let mut workstation = with_read_only_user().await;
+    workstation.owners_patience = Duration::from_mins(10);
+    let allow_after_failure = |workstation: &Workstation| {
+        if workstation.sim(|sim| sim.fence_calls().iter().any(|call| call.has_failed)) {
+            workstation.sim(|sim| sim.platform().read_only_users.clear());
+        }
+    };
+    let end = workstation.drill("shutdown", allow_after_failure).await;
+    let has_started =
+        |sim: &mut Sim| sim.fence_calls().iter().any(|call| call.action == PowerAction::On && !call.has_failed);
+    assert!(workstation.sim(has_started) && !end.text.contains("hatui powered"), "{}", end.text);
+    assert_eq!(workstation.standing(PASSIVE), Some(NotVerified));
+}
+
+#[tokio::test(start_paused = true)]
 async fn name_verifies_only_where_no_namesake_can_exist() {
     for (agent, expected) in
         [("fence_virsh", Verified), ("fence_vmware_rest", NotVerified), ("fence_vbox", NotVerified)]

@@ -130,8 +130,8 @@ impl Workstation {
 
     /// Runs a tool on the first node, as an administrator would.
     pub(crate) async fn run_tool(&mut self, line: &str) {
-        let mut words = line.split(' ');
-        self.session.run_on_first_node(Argv::new(words.next().unwrap()).args(words));
+        let mut arguments = line.split(' ');
+        self.session.run_on_first_node(Argv::new(arguments.next().unwrap()).args(arguments));
         self.wait(Duration::from_secs(10)).await;
     }
 

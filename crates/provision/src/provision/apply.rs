@@ -397,7 +397,7 @@ impl Apply {
         let Job::Run(argv, Input::Text(options)) = &failed.step.job else {
             return failed.step.asks_fence_device().then_some(CHECK_DEVICE);
         };
-        let uses_https = Platform::of_agent(argv.program()).is_some_and(|platform| platform.uses_https());
+        let uses_https = Platform::of_agent(argv.program()).is_some_and(Platform::uses_https);
         if uses_https && !options.contains("\nssl_insecure=") {
             return Some(
                 "check that the nodes trust the certificate of that device, and its address, login and plug; then try again",

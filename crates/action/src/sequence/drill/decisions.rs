@@ -111,6 +111,7 @@ impl DrillInProgress<'_> {
             has_cut_power: false,
             fenced_at: None,
             has_restored_power: false,
+            has_failed_start: false,
             verification: Verification::of(&plan, situation.now),
             whole_since: None,
             repairs: Vec::new(),

@@ -186,7 +186,10 @@ impl FaultResult {
 
         let mut clauses: Vec<String> =
             (!restarted.is_empty()).then(|| format!("{} restarted", list(restarted))).into_iter().collect();
-        clauses.extend(fault.has_restored_power.then(|| format!("hatui powered {} on", fault.plan.target)));
+        clauses.extend(
+            (fault.has_restored_power && !fault.has_failed_start)
+                .then(|| format!("hatui powered {} on", fault.plan.target)),
+        );
         let verified = fault.verification.as_ref().filter(|own| own.is_verified(situation));
         clauses
             .extend(verified.and(fault.plan.switch.as_ref()).map(|switch| format!("{} is verified", switch.target.id)));

@@ -74,6 +74,8 @@ pub struct WatchedFault {
     /// When the fence history first showed the fencing of its target.
     pub(super) fenced_at: Option<Stamp>,
     pub has_restored_power: bool,
+    /// Whether an `on` has failed. An agent reports a later one as a success also if someone else starts the machine meanwhile.
+    pub(super) has_failed_start: bool,
     pub(super) verification: Option<Verification>,
     /// Since when the cluster is whole again.
     pub(super) whole_since: Option<Stamp>,
@@ -244,20 +246,25 @@ impl Drill {
 
     /// Takes the result of a direct `off` or `on`, before the end of its order.
     pub fn switched(&mut self, target: &DeviceTarget, order: SwitchOrder, answer: SwitchAnswer, at: Stamp) {
-        self.note_call(target, order, answer);
+        if self.course.current.as_ref().is_none_or(|current| !current.fault.has_failed_start) {
+            self.note_call(target, order, answer);
+        }
         let Some(fault) = self.course.current.as_mut().map(|current| &mut current.fault) else { return };
         if order == SwitchOrder::Off {
             fault.has_cut_power = answer == SwitchAnswer::Off;
             return;
         }
-        fault.has_restored_power |= answer == SwitchAnswer::On;
+        fault.has_failed_start |= answer == SwitchAnswer::Failed;
+        let has_started = answer == SwitchAnswer::On && !fault.has_failed_start;
+        // After a power cut, the operator must not confirm the fencing, whoever has started the node.
+        fault.has_restored_power |= has_started || (answer == SwitchAnswer::On && fault.verification.is_none());
         if answer == SwitchAnswer::Failed {
             let cause =
                 format!("{}, so start its machine by hand", target.describe(Sighting::Failed(FailedCall::of(order))));
             fault.guard.note(ExcessKey::FailedDevice(target.id.as_str().into()), Surprise::new(cause), at);
         }
         if let Some(verification) = &mut fault.verification {
-            verification.switched(answer, at);
+            verification.switched(has_started, at);
         }
     }
 

@@ -1,7 +1,7 @@
 //! The verification of a fence device: its node shuts itself down, and the device must then report it as off.
 //!
-//! The device gets no `off`, and gets `on` only right after it has reported the node as off. It is verified if that call succeeds, and
-//! the node then boots.
+//! The device gets no `off`, and gets `on` only right after it has reported the node as off. It is verified if its first `on`
+//! succeeds, and the node then boots.
 
 use core::time::Duration;
 
@@ -103,7 +103,10 @@ impl Verification {
                 if standing == DeviceStanding::StillOn {
                     evidence.record(target, Sighting::Failed(FailedCall::Shutdown));
                 }
-                return Err(format!("{} has started without {}, so this verifies nothing", target.node, target.id));
+                return Err(format!(
+                    "nothing shows that {} has started {}, so the device is not verified",
+                    target.id, target.node
+                ));
             }
         }
         Ok(())
@@ -133,8 +136,8 @@ impl Verification {
     }
 
     /// Takes the result of `on`.
-    pub(super) fn switched(&mut self, answer: SwitchAnswer, at: Stamp) {
-        self.standing = if answer == SwitchAnswer::On { DeviceStanding::PoweredOn } else { DeviceStanding::NotStarted };
+    pub(super) fn switched(&mut self, has_started: bool, at: Stamp) {
+        self.standing = if has_started { DeviceStanding::PoweredOn } else { DeviceStanding::NotStarted };
         self.next_question = at + RETRY_TIME;
     }
 
@@ -184,7 +187,8 @@ impl Verification {
         let target = &self.switch.target;
         let (device, node) = (&target.id, &target.node);
         Some(match self.standing {
-            DeviceStanding::Open | DeviceStanding::StillOn => format!("{device} has not reported {node} as off"),
+            DeviceStanding::Open => format!("{device} has not reported {node} as off"),
+            DeviceStanding::StillOn => format!("{device} reports {node} as on; hatui waits 5 min, so do not start it"),
             DeviceStanding::Followed | DeviceStanding::NotStarted => format!("{device} has not powered {node} on"),
             DeviceStanding::PoweredOn if !self.is_back(situation) => format!("{node} has not started yet"),
             DeviceStanding::PoweredOn if !self.is_verified(situation) => {

@@ -260,7 +260,7 @@ impl DeviceTarget {
                 format!("{id} is refuted: it does not report {node} as on, although {node} is running")
             }
             Sighting::Refuted(Refutation::CallsStoppedOn) => {
-                format!("{id} is refuted: it does not switch {node}, which it reported as on after a shutdown")
+                format!("{id} is refuted: it does not switch {node}, because it still reported \"on\" after a shutdown")
             }
             Sighting::Refuted(Refutation::NotReset) => {
                 format!(

@@ -271,7 +271,7 @@ impl PlatformLimit {
         match self {
             Self::DeadHost(DeadHost::BoardIsDead) => Fix::advice("add a second fencing level with a PDU, or SBD"),
             Self::DeadHost(_) => Fix::advice("add a second fencing level for the host's BMC or PDU, or SBD"),
-            Self::ResumesSavedMachine => Fix::advice("shut a node down instead, because it would resume its services"),
+            Self::ResumesSavedMachine => Fix::advice("never save or suspend a node; shut it down instead"),
             Self::Namesake => Fix::advice("keep the names of the machines unique, also those of clones and backups"),
             Self::RefusedStart => fix![
                 "add a second level with the same agent and pcmk_reboot_action=off; by hand: ",

@@ -103,7 +103,7 @@ pub(super) fn problem(target: &DeviceTarget) -> Option<Problem> {
     };
     Some(
         warning(Rule::FenceCallFailed, topic(id, node), target.describe(Sighting::Failed(call)))
-            .meaning("Until such a call works, expect that a fencing fails too")
+            .meaning("Until a drill shows that the device works, expect that a fencing fails")
             .help(Fix::advice(call.repair()))
             .help(retry),
     )

@@ -21,13 +21,16 @@ case $1 in
 esac
 
 ask() { # NODE PLUG
-  local plug=$2 output code
+  local plug=$2 metadata once='' output code
   # cibsecret can keep the plug too. With `missing_as_off`, an agent would report its placeholder as off.
   [ "$plug" != lrm:// ] || plug=$(cat "$secrets/$device/plug" || cat "$secrets/$device/port")
-  ! timeout -k 1 10 "$agent" -o metadata </dev/null | grep -q '<action name="on"[^>]* automatic="1"' || plug=
+  metadata=$(timeout -k 1 10 "$agent" -o metadata </dev/null)
+  ! grep -q '<action name="on"[^>]* automatic="1"' <<<"$metadata" || plug=
+  # Some agents ignore a refused start, and try again until anything has started the machine. A later line of the owner wins.
+  [[ $action != on || $metadata != *'name="retry_on"'* ]] || once=$'retry_on=0\n'
   ! printf %s "$parameters" | grep -qiE '^network.fencing=(1|yes|on|true)$' || plug=
   [ -n "$plug" ] &&
-    output=$(printf '%splug=%s\nport=%s\naction=%s\n' "$parameters" "$plug" "$plug" "$action" | timeout -k 1 "$limit" "$agent")
+    output=$(printf '%splug=%s\nport=%s\naction=%s\n' "$once$parameters" "$plug" "$plug" "$action" | timeout -k 1 "$limit" "$agent")
   code=$?
   [[ "$action $code $output" != 'on 0 '*'Already ON'* ]] || code=already-on
   echo "$1 $device $code"

@@ -116,7 +116,9 @@ pub(super) fn devices<'a>(spec: &'a Spec, facts: &Facts, node_index: usize) -> O
     all.sort_by_key(|device| device.level);
     if !spec.is_adopted || spec.completion().is_some() {
         let of_cluster = timeout_of_cluster(spec, facts);
-        all.iter_mut().for_each(|device| device.add_timeouts(of_cluster));
+        for device in &mut all {
+            device.add_timeouts(of_cluster);
+        }
     }
     Some(all)
 }
