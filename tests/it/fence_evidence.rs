@@ -159,6 +159,20 @@ async fn monitor_sees_that_a_fenced_node_has_not_rebooted_and_writes_nothing() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn drill_ends_as_soon_as_a_node_survives_its_fencing() {
+    let mut workstation = pair("fence_virsh", NAMESAKE).await;
+    let (mut rounds, mut leftovers) = (0, Vec::new());
+    let watch = |workstation: &Workstation| {
+        rounds += 1;
+        leftovers = workstation.session.app.session.drill_leftovers("hatui");
+    };
+    let end = workstation.drill("fence-passive", watch).await;
+    assert!(rounds < 60 && end.text.contains("turn it off by hand now"), "{rounds}: {}", end.text);
+    assert_eq!(leftovers, ["ha-node-2 runs outside the cluster, and must be turned off by hand"]);
+    assert_eq!(workstation.standing(PASSIVE), Some(Refuted));
+}
+
+#[tokio::test(start_paused = true)]
 async fn devices_that_cut_no_power_are_not_refuted_by_a_running_node() {
     for agent in ["fence_sbd", "fence_kdump", "fence_brocade"] {
         let mut workstation = pair(agent, NAMESAKE).await;

@@ -134,7 +134,12 @@ impl JournalEntry {
         let down = nodes.filter(|node| situation.state(node).is_some_and(|state| !state.is_up()));
         let of_node = |node: NodeName| {
             let description = format!("{node} is down");
-            if situation.is_back_without_stack(&node, Stamp::from_micros(self.at)) {
+            if situation.cluster.not_reset(&node).is_some() {
+                FaultRemain {
+                    description: format!("{node} runs outside the cluster, and must be turned off by hand"),
+                    way_back: None,
+                }
+            } else if situation.is_back_without_stack(&node, Stamp::from_micros(self.at)) {
                 FaultRemain { description, way_back: Some(Intent::Stack(StackTask::Start(vec![node]))) }
             } else if situation.cluster.refuted_devices().iter().any(|device| device.target.node == node) {
                 FaultRemain { description: format!("{description}, and must be started by hand"), way_back: None }

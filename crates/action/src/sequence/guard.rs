@@ -58,6 +58,8 @@ pub(crate) enum ExcessKey {
     Fenced(NodeName),
     FailedFencing(NodeName),
     FailedDevice(Text),
+    /// A node has kept running through its fencing.
+    Survival(NodeName),
     /// By its name.
     Gap(String),
     Vote,

@@ -4,6 +4,7 @@ use core::time::Duration;
 
 use super::client::ServiceClient;
 use super::engine::{DrillCourse, DrillOutcome, DrillScript, DrillWait, EndedFault, RunningFault};
+use super::evidence::survivors;
 use super::plan::{FaultPlan, has_clients, plan_fault, plan_turn};
 use super::script::{Drill, DrillOrder, OmittedFault, WatchedFault};
 use super::survey::DrillSurvey;
@@ -256,8 +257,10 @@ impl DrillScript for DrillInProgress<'_> {
                 DrillWait::Cluster(NotWhole::Gaps(_)) => waited >= SETTLING,
                 _ => waited >= PATIENCE,
             },
-            Some(RunningFault { fault, .. }) => {
-                if fault.verification.as_ref().is_some_and(Verification::is_refuted) {
+            Some(RunningFault { fault, began, .. }) => {
+                if fault.verification.as_ref().is_some_and(Verification::is_refuted)
+                    || !survivors(*began, situation).is_empty()
+                {
                     return true;
                 }
                 if let Some(first) = fault.guard.surprises.first() {

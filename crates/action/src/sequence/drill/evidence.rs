@@ -3,16 +3,27 @@
 use core::time::Duration;
 use std::collections::{BTreeMap, VecDeque};
 
+use crate::model::NodeName;
 use crate::model::fencing::evidence::{
     DeviceState, DeviceTarget, FailedCall, NodeDevice, Refutation, Sighting, SwitchOrder,
 };
-use crate::model::{Rule, Topic};
 use crate::sequence::mark::{MarkOrder, WRITE_LIMIT};
 use crate::situation::Situation;
 use crate::wire::{Argv, Stamp};
 
 /// The pause after a write that has failed.
 const PAUSE: Duration = Duration::from_secs(2);
+
+/// The nodes that have kept running through a fencing since `began`. A run cannot repair that, so it ends.
+pub fn survivors(began: Stamp, situation: Situation<'_>) -> Vec<&NodeName> {
+    let mut nodes = situation.nodes();
+    nodes.retain(|node| situation.cluster.not_reset(node).is_some_and(|problem| problem.began() >= began));
+    nodes
+}
+
+pub fn survival_text(node: &NodeName) -> String {
+    format!("{node} was reported as fenced but still runs, so turn it off by hand now")
+}
 
 /// One command, with what it stores.
 #[derive(Debug, Clone)]
@@ -69,8 +80,7 @@ impl EvidenceKeeper {
                 if *has_failed { Sighting::Failed(FailedCall::Off) } else { Sighting::Worked(SwitchOrder::Off) };
             self.record(&device.target, sighting);
         }
-        for problem in cluster.problems().iter().filter(|own| own.rule == Rule::NotReset && own.began() >= began) {
-            let Topic::Node(node) = &problem.subject else { continue };
+        for node in survivors(began, situation) {
             // The fencer's log names the device. Without it, the first level is the suspect.
             let is_logged = last.keys().any(|(_, target)| *target == node);
             for NodeDevice { target, state } in cluster.device_states(node).unwrap_or_default() {

@@ -29,7 +29,7 @@ pub(super) fn possible(
     if !situation.is_cluster_idle() {
         return repairs;
     }
-    for node in &plan.victims {
+    for node in plan.victims.iter().filter(|node| situation.cluster.not_reset(node).is_none()) {
         let start = || FaultCause::Action(Intent::Stack(StackTask::Start(vec![node.clone()])));
         let state = situation.state(node).unwrap_or(NodeState::Unknown);
         if state.is_up() && situation.cluster.qdevice_faults().contains(&(node, QdeviceFault::NotRunning)) {

@@ -6,7 +6,7 @@ use std::collections::VecDeque;
 use super::client::ServiceClient;
 use super::decisions::DrillInProgress;
 use super::engine::{self, DrillCourse, DrillOutcome, DrillWait};
-use super::evidence::EvidenceKeeper;
+use super::evidence::{EvidenceKeeper, survival_text, survivors};
 use super::measured::Measurements;
 use super::plan::{FaultCause, FaultPlan};
 use super::survey::{DrillSurvey, PowerSwitch};
@@ -408,6 +408,9 @@ impl Drill {
         }
         let loss = client.writing.as_ref().and_then(|writing| writing.loss.clone()).filter(|(at, _)| *at >= began);
         let mut guard = core::mem::take(&mut fault.guard);
+        for node in survivors(began, situation) {
+            guard.note(ExcessKey::Survival(node.clone()), Surprise::new(survival_text(node)), situation.now);
+        }
         if let Some((_, why)) = loss {
             guard.note(ExcessKey::LostWrite, Surprise::new(why), situation.now);
         }

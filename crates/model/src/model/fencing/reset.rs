@@ -4,7 +4,7 @@ use core::time::Duration;
 
 use crate::model::cib::{CibElement, is_true};
 use crate::model::findings::UNFENCE;
-use crate::model::{Cluster, NodeName};
+use crate::model::{Cluster, NodeName, Problem, Rule};
 use crate::wire::Stamp;
 
 /// By how much the clocks may differ, and a report may be late.
@@ -23,6 +23,12 @@ impl CibElement<'_> {
 }
 
 impl Cluster {
+    /// The finding that a node has kept running through its fencing.
+    #[doc(hidden)]
+    pub fn not_reset(&self, node: &NodeName) -> Option<&Problem> {
+        self.problems().iter().find(|problem| problem.rule == Rule::NotReset && problem.subject.node() == Some(node))
+    }
+
     /// The time of the last fencing that a device has reported, and that the node has survived.
     pub(crate) fn survived_fencing(&self, node: &NodeName) -> Option<Stamp> {
         let view_of = |name: &NodeName| self.views().values().find(|view| view.name() == Some(name));

@@ -11,6 +11,7 @@ use crate::model::ResourceId;
 use crate::model::fencing::evidence::{Refutation, Sighting};
 use crate::provision::plan::fencing;
 use crate::sequence::drill::engine::{DrillCourse, DrillScript, DrillWait, EndedFault, ExpectedLoss, POWER_ON_DELAY};
+use crate::sequence::drill::evidence::{survival_text, survivors};
 use crate::sequence::drill::records::VolumeRecords;
 use crate::sequence::guard::{RunBudget, RunGuard};
 use crate::situation::Situation;
@@ -48,10 +49,13 @@ impl FailoverTest {
         current.fault.guard.watch(ClusterGaps::of(situation).gaps, &is_accepted, situation, stopwatch);
     }
 
-    /// Records what the fence devices do. One that has cut the power of a node which still runs ends the test.
+    /// Records what the fence devices do. A node that survives its fencing or its power cut ends the test.
     pub(super) fn watch_devices(&mut self, situation: Situation<'_>) {
         let Some(current) = &self.course.current else { return };
         self.evidence.record_fencings(current.began, situation);
+        if let Some(node) = survivors(current.began, situation).first() {
+            return self.course.fail(format!("{}: {}", current.description, survival_text(node)));
+        }
         let is_by_device = matches!(current.fault.test, TestCase::Power(_)) && self.spec.machines.is_none();
         let Some(node) = self.course.survivor(situation.now).filter(|_| is_by_device) else { return };
         let id = self
