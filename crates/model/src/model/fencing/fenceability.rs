@@ -114,7 +114,7 @@ impl FenceObstacle {
             Self::Refuted(device) if device.target.is_disabled => {
                 format!("{} is refuted and disabled", device.target.id)
             }
-            Self::Refuted(device) => format!("{target} may go on serving, because {} is refuted", device.target.id),
+            Self::Refuted(device) => format!("{target} may stay on, because {} is refuted", device.target.id),
         }
     }
 
