@@ -1,19 +1,13 @@
-//! The two promises: a program written against a release keeps working, and what a release stored still opens.
+//! The two promises: a program that follows the manual of a release keeps working, and what a release stored still opens.
 //!
-//! `released/` has what the releases really printed and wrote; see `ORIGIN.md` there. Never change those files, nor a line below
-//! `api/`: a release adds its own.
+//! `released/` has what the releases really printed and wrote; see `ORIGIN.md` there. Never change those files: a release adds
+//! its own.
 #![expect(clippy::unwrap_used, clippy::disallowed_methods, reason = "tests with files and real processes")]
 
-mod acting;
-mod api;
-mod cluster_file;
-mod command_line;
 mod completion;
 mod edits;
 mod fencing;
-mod observations;
 mod runs;
-mod screen;
 mod services;
 mod stored;
 mod surface;

@@ -3,14 +3,20 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use hatui::provision::draft::Draft;
-use hatui::provision::{Input, Job, MachineId, Spec, plan, spec};
+use hatui::provision::{Facts, Input, Job, MachineId, NewKeys, Probe, Spec, expected_host, plan, spec};
 use regex::Regex;
 
-use crate::cluster_file::empty_host;
 use crate::{RELEASE_0_4, released};
 
 fn file() -> String {
     released(RELEASE_0_4, "cluster.toml")
+}
+
+/// A libvirt host that has none of the machines yet.
+fn empty_host(spec: &Spec) -> Facts {
+    let hosts = vec![Probe::Read(Box::new(expected_host(spec)))];
+    let fresh = NewKeys { logins: vec!["ssh-ed25519 AAAA admin@desk".to_owned()], ..NewKeys::default() };
+    Facts { hosts, fresh, nodes: vec![Probe::Absent; spec.nodes.len()], ..Facts::default() }
 }
 
 #[test]
