@@ -5,7 +5,7 @@
 use hatui_test_harness::require_command;
 use serde_json::Value;
 
-use crate::{Home, RELEASE_0_6, RELEASE_0_7, RELEASE_0_8, released, shape};
+use crate::{Home, RELEASE_0_6, RELEASE_0_7, RELEASE_0_8, RELEASE_0_9, released, shape};
 
 #[test]
 fn marks_of_the_releases_are_read_whole() {
@@ -18,6 +18,7 @@ fn marks_of_the_releases_are_read_whole() {
         (RELEASE_0_6, "cib-stopped-rolling.xml", "has stopped at ha-node-2", "cluster rolling --resume"),
         (RELEASE_0_7, "cib-stopped-rolling.xml", "has stopped at ha-node-2", "cluster rolling --resume"),
         (RELEASE_0_8, "cib-stopped-rolling.xml", "has stopped at ha-node-1", "cluster rolling --resume"),
+        (RELEASE_0_9, "cib-stopped-rolling.xml", "has stopped at ha-node-1", "cluster rolling --resume"),
     ] {
         let cib = released(release, name);
         std::fs::write(home.0.join(name), &cib).unwrap();
@@ -30,6 +31,17 @@ fn marks_of_the_releases_are_read_whole() {
         let mark = run["evidence"][0]["words"].as_str().unwrap().strip_prefix("hatui-run=").unwrap();
         assert!(cib.contains(&format!("name=\"hatui-run\" value=\"{mark}\"")), "{mark}");
     }
+}
+
+#[test]
+fn temporary_stop_of_release_0_9_is_read_with_its_end() {
+    if !require_command(&["crm_mon", "--version"]) {
+        return;
+    }
+    let home = Home::new("temporary-stop");
+    std::fs::write(home.0.join("cib.xml"), released(RELEASE_0_9, "cib-temporary-stop.xml")).unwrap();
+    let status = String::from_utf8(home.hatui("status --full --from cib.xml").stdout).unwrap();
+    assert!(status.contains("constraint remove hatui-ban-web") && status.contains("17:39:37"), "{status}");
 }
 
 /// A script reads the old and the new files of `records/` with the same keys.
@@ -46,6 +58,12 @@ fn records_of_the_releases_have_the_version_and_the_keys_of_today() {
             "cluster rolling --json --dry-run --demo two-nodes -- true",
         ),
         (RELEASE_0_8, "2027-01-04T153955932Z-drill", "hatui_drill", "drill --json --dry-run --demo two-nodes"),
+        (
+            RELEASE_0_9,
+            "2027-01-05T173843104Z-rolling",
+            "hatui_rolling",
+            "cluster rolling --json --dry-run --demo two-nodes -- true",
+        ),
     ] {
         let stored: Value = serde_json::from_str(&released(release, &format!("records/{name}.json"))).unwrap();
         let today: Value = serde_json::from_slice(&home.hatui(arguments).stdout).unwrap();

@@ -8,14 +8,24 @@ use serde_json::Value;
 
 use crate::{
     EARLIER_RELEASE, Home, RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4, RELEASE_0_5, RELEASE_0_6, RELEASE_0_7,
-    RELEASE_0_8, released, shape,
+    RELEASE_0_8, RELEASE_0_9, released, shape,
 };
 
 /// The lines of all releases, because each release lists only what it has added.
 fn whole_list(name: &str) -> String {
-    [RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4, RELEASE_0_5, RELEASE_0_6, RELEASE_0_7, RELEASE_0_8]
-        .map(|release| released(release, name))
-        .concat()
+    [
+        RELEASE_0_1,
+        RELEASE_0_2,
+        RELEASE_0_3,
+        RELEASE_0_4,
+        RELEASE_0_5,
+        RELEASE_0_6,
+        RELEASE_0_7,
+        RELEASE_0_8,
+        RELEASE_0_9,
+    ]
+    .map(|release| released(release, name))
+    .concat()
 }
 
 /// Adds a line for a command, each spelling of its options and each of their values, and does the same for its subcommands.
@@ -112,6 +122,11 @@ fn assert_calls(release: &str) {
 }
 
 #[test]
+fn calls_of_release_0_9_keep_their_exit_codes_and_json_keys() {
+    assert_calls(RELEASE_0_9);
+}
+
+#[test]
 fn calls_of_release_0_8_keep_their_exit_codes_and_json_keys() {
     assert_calls(RELEASE_0_8);
 }
@@ -190,6 +205,8 @@ fn sudo_rules_of_release_0_7_are_still_enough() {
             let today = String::from_utf8(home.hatui(&format!("sudoers --for {sudo}{option}")).stdout).unwrap();
             assert!(today.contains("NOPASSWD"), "{today}");
             for rule in today.lines().filter(|line| !line.starts_with('#')) {
+                // The released rule allows any name for a snapshot, and so also those with this end.
+                let rule = rule.replace("-before-[12][0-9]{9}", "");
                 assert!(installed.lines().any(|line| line == rule), "{sudo}{option}: {rule}");
             }
         }
