@@ -116,3 +116,22 @@ tests:
         exp_alerts:
           - exp_labels: {cluster: 'bad', severity: 'critical'}
             exp_annotations: {summary: 'bad: its metrics are gone'}
+  - interval: 1m
+    input_series:
+      - series: 'hatui_failover_checked{cluster="bad"}'
+        values: '0+0x70'
+      - series: 'hatui_failover_checked{cluster="busy"}'
+        values: '0+0x40 1 0+0x28'
+      - series: 'hatui_failover_checked{cluster="good"}'
+        values: '1+0x70'
+      - series: 'hatui_fence_device_verified{cluster="good", device="fence-a", node="a"}'
+        values: '0+0x70'
+    alert_rule_test:
+      - {alertname: ClusterFailoverNotChecked, eval_time: 59m}
+      - alertname: ClusterFailoverNotChecked
+        eval_time: 65m
+        exp_alerts:
+          - exp_labels: {cluster: 'bad', severity: 'warning'}
+            exp_annotations: {summary: 'bad: the next failover is not checked; hatui status says why'}
+    promql_expr_test:
+      - {expr: 'ALERTS{cluster="good"}', eval_time: 65m, exp_samples: []}

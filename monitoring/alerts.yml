@@ -30,6 +30,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.cluster }}: {{ $labels.service }} stays down if {{ $labels.node }} is lost"
+      - alert: ClusterFailoverNotChecked
+        expr: hatui_failover_checked == 0
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.cluster }}: the next failover is not checked; hatui status says why"
       - alert: ClusterCritical
         expr: hatui_finding{severity="critical", ignored="false", id!="blind"}
         for: 1m

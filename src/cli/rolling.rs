@@ -37,7 +37,8 @@ pub struct RollingArgs {
     pub(crate) max_pause: Option<u64>,
     /// How long to watch each finished node.
     ///
-    /// Its resources must work for that long before the next node starts. The limit is 30min, and 0 turns the wait off.
+    /// Its resources must work for that long before the next node starts. The limit is 30min, and 0 turns the wait off. A resumed run
+    /// keeps it.
     #[arg(long, value_name = "SECONDS", value_parser = seconds::within(0..=1800))]
     pub(crate) soak: Option<u64>,
     /// Stop waiting for the command on a node after this time. hatui never kills the command.

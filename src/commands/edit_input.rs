@@ -127,18 +127,51 @@ mod tests {
         assert!(std::fs::read_to_string(folder.join("audit.jsonl")).unwrap().contains("cibadmin"));
     }
 
+    /// Confirms the preview of a session, and ends the session after the action.
+    async fn carry_out(mut session: HeadlessSession, name: &str) {
+        let effects = session.inner.confirm_action(name, true);
+        session.perform(effects);
+        assert!(stage(&session).is_running());
+        while stage(&session).is_running() {
+            session.step().await;
+        }
+        session.stop().await;
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn value_from_the_environment_is_stored_by_no_change_whatever_its_name() {
+        // Cargo sets this variable for a test. The value is a plain word, which the gate for all output does not hide.
+        let (source, value) = ("env:CARGO_PKG_LICENSE", env!("CARGO_PKG_LICENSE"));
+        let folder = TempFolder::new("sourced");
+        let cluster =
+            Context::new(Options::default()).scenario("two-nodes", 1, Stamp::from_secs(1_800_000_000)).unwrap();
+        let device = "fence-ha-node-1";
+        let set = format!("stonith update {device} username={source} delay=77");
+        let undo = format!("undo username={source} password={source}");
+        let replace = format!("stonith update {device} username=operator");
+        for line in [&set, "undo", &set, &format!("stonith delete {device}"), &undo, &replace, &undo] {
+            let session = previewed(&cluster, &folder, line).await;
+            let preview = plain(plan_lines(&session.inner, 200), false);
+            let plan = stage(&session).plan().unwrap_or_else(|| panic!("{line}: {preview}"));
+            if line == set || line == undo {
+                assert!(plan.steps.iter().any(|step| step.argv.payload().contains(value)), "{line}");
+                assert!(!preview.contains(value), "{preview}");
+            }
+            carry_out(session, device).await;
+            for file in std::fs::read_dir(&*folder).unwrap() {
+                let stored = std::fs::read_to_string(file.unwrap().path()).unwrap_or_default();
+                assert!(!stored.contains(value), "{line}: {stored}");
+            }
+        }
+        assert!(std::fs::read_to_string(folder.join("edits.jsonl")).unwrap().contains(r#""value":"77""#));
+    }
+
     #[tokio::test(start_paused = true)]
     async fn later_session_undoes_a_deletion_with_a_secret_that_was_not_stored() {
         let folder = TempFolder::new("edits");
         let cluster =
             Context::new(Options::default()).scenario("two-nodes", 1, Stamp::from_secs(1_800_000_000)).unwrap();
-        let mut first = previewed(&cluster, &folder, "stonith delete fence-ha-node-1").await;
-        let effects = first.inner.confirm_action("fence-ha-node-1", true);
-        first.perform(effects);
-        while stage(&first).is_running() {
-            first.step().await;
-        }
-        first.stop().await;
+        carry_out(previewed(&cluster, &folder, "stonith delete fence-ha-node-1").await, "fence-ha-node-1").await;
         let file = folder.join("edits.jsonl");
         let stored = std::fs::read_to_string(&file).unwrap();
         assert!(stored.contains("fence_virsh") && !stored.contains("demo"), "{stored}");

@@ -396,10 +396,10 @@ async fn wait_for_stage(
                 if !running {
                     break;
                 }
-                if change.is_some() && session.inner.actions().is_finishing_move() {
-                    on_progress(
-                        "interrupted: the move has begun, so it is finished first (interrupt again to quit now)",
-                    );
+                if let Some(part) = session.inner.actions().finishing().filter(|_| change.is_some()) {
+                    on_progress(&format!(
+                        "interrupted: the {part} has begun, so it is finished first (interrupt again to quit now)"
+                    ));
                 } else if change.is_some() {
                     on_progress("interrupted: cancelling, and undoing temporary changes (interrupt again to quit now)");
                 }

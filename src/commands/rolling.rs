@@ -19,14 +19,12 @@ use crate::runtime::interrupts::refuse_suspension;
 use crate::runtime::record_files::{RecordFiles, check_report_file};
 use crate::runtime::stream::Stream;
 use crate::sequence::drill::client::ClientChoice;
+use crate::sequence::rolling::client::{ClientOffer, ClientStanding, EarlyRequests};
 use crate::sequence::rolling::order::{Continuation, PatchLimits, PatchOrder, RebootPolicy};
 use crate::sequence::rolling::run::{PatchPhase, Patching};
-use crate::session::{ClusterEvent, Session, WantedClient};
+use crate::session::ClusterEvent;
 use crate::syntax::help::{HelpTerm, VerbHelp, VerbKind, term};
 use crate::text::{CommandLayout, Line, PageBuilder};
-
-/// The wait for the configuration, and again for the first answer.
-const CLIENT_TIMEOUT: Duration = Duration::from_secs(15);
 
 pub(super) async fn rolling(context: &Context, args: &RollingArgs) -> Result<ExitCode, UserError> {
     let order = order_of(args)?;
@@ -82,7 +80,8 @@ impl RollingCall<'_> {
         require_status(self.session)?;
         self.session.catch_up().await;
         let is_new = order.continuation == Continuation::New;
-        self.session.inner.preview_patching(order);
+        let offer = self.client_offer(is_new)?;
+        self.session.inner.preview_patching(order, offer);
         self.session.send(ClusterEvent::Tick);
         while self.session.inner.patching().is_some_and(Patching::is_previewing) {
             if self.session.step().await != StepResult::Handled {
@@ -93,10 +92,9 @@ impl RollingCall<'_> {
         self.facts.cluster = ClusterDescription::of(&self.session.inner, RunKind::Rolling);
         let mut written = Ok(());
         if !self.args.dry_run && self.session.inner.patching().is_some_and(|own| own.phase == PatchPhase::Ready) {
-            let has_client = self.start_client().await?;
             // A run that is resumed may have to bring the service back.
-            if has_client && is_new {
-                self.require_answer().await?;
+            if is_new {
+                self.require_answer()?;
             }
             self.confirm().await?;
             crate::runtime::output_queue::begin();
@@ -118,37 +116,31 @@ impl RollingCall<'_> {
         written.map(|()| ExitCode::from(self.session.inner.patching().map_or(3, Patching::exit_code)))
     }
 
-    /// Starts the client of `--client`. Returns whether there is to be one.
-    async fn start_client(&mut self) -> Result<bool, UserError> {
-        if self.context.client.is_none() {
-            return Ok(false);
-        }
-        let choice = super::drill::installed_client(self.context, &self.session.inner, &[])?;
-        if choice == ClientChoice::Nothing {
-            return Ok(false);
-        }
-        self.session.inner.want_client(WantedClient { service: None, choice, writes: false });
-        self.session.send(ClusterEvent::Tick);
-        self.session.wait_while(CLIENT_TIMEOUT, Session::is_client_starting).await;
-        Ok(true)
+    /// The client of a drill. A mistake in the saved one keeps no run from bringing its node back.
+    fn client_offer(&self, is_new: bool) -> Result<ClientOffer, UserError> {
+        let is_named = self.context.client.is_some();
+        let choice = match super::drill::installed_client(self.context, &self.session.inner, &[]) {
+            Err(mistake) if is_new || is_named => return Err(mistake),
+            choice => choice.map_err(|mistake| mistake.in_one_line()),
+        };
+        let before_confirmation = if self.args.dry_run {
+            EarlyRequests::Nothing
+        } else if self.args.yes || is_named {
+            EarlyRequests::All
+        } else {
+            EarlyRequests::Harmless
+        };
+        Ok(ClientOffer { choice, is_named, before_confirmation })
     }
 
-    /// A mistyped client would fail the soak time, and move the services back for nothing.
-    async fn require_answer(&mut self) -> Result<(), UserError> {
-        let is_unanswered = |session: &Session| {
-            session.client().is_some_and(|client| client.target.is_some() && !client.requests.has_answer())
-        };
-        self.session.wait_while(CLIENT_TIMEOUT, is_unanswered).await;
-        let session = &self.session.inner;
-        let cause = match session.client().filter(|client| client.target.is_some()) {
-            Some(client) if client.requests.has_answer() => return Ok(()),
-            Some(client) => match client.requests.last_result(session.now()) {
-                Some(Err(why)) => why.to_string(),
-                _ => "no request has ended".to_owned(),
-            },
-            None => {
-                session.wanted_service().err().unwrap_or_else(|| "the service has no known address and port".to_owned())
-            }
+    /// A mistyped `--client` would fail the soak time, after the first node has had its command.
+    fn require_answer(&self) -> Result<(), UserError> {
+        let Some(client) = self.session.inner.patching().map(|patching| &patching.client) else { return Ok(()) };
+        let cause = match &client.state {
+            _ if !client.offer.is_named || client.offer.choice == Ok(ClientChoice::Nothing) => return Ok(()),
+            ClientStanding::Silent(why) => why,
+            ClientStanding::Unused => "no service has a known address and port",
+            _ => return Ok(()),
         };
         Err(UserError::unknown("not started: the client gets no answer", cause, "correct --client, or leave it out"))
     }
@@ -236,8 +228,8 @@ pub(super) fn help() -> impl Iterator<Item = VerbHelp> {
         term("--abandon", "Forget a stopped run"),
         term("--allow CHECK", "Ignore a failed check that has stopped the run"),
         term("--max-pause SECONDS", "Stop if a service is down for longer"),
-        term("--soak SECONDS", "Wait before the next node (default: 30 to 120)"),
-        term("--client TARGET", "Require answers to test requests in that wait"),
+        term("--soak SECONDS", "Wait before the next node (default: 30 to 300)"),
+        term("--client TARGET", "Send test requests there; `none` sends none"),
         term("--command-timeout SECONDS", "Stop waiting for the command; never kill it"),
         term("--report FILE", "Write the report as Markdown"),
         term("--dry-run", "Only show the preview"),

@@ -194,7 +194,8 @@ const PREVIEWING: Rules = &[
 /// The warning above the rules for actions.
 const ACTION_WARNING: &str = "\
 # WARNING: with the rules for actions this user can stop and move every resource, fence every node, and discard the data
-# of a DRBD copy. No other command or option is allowed.
+# of a DRBD copy. The user can also take a snapshot of any logical volume, and so fill its group, but cannot read or remove
+# the snapshot. No other command or option is allowed.
 # Members of the group haclient have more rights: they can run any program as root on every node.
 ";
 
@@ -256,7 +257,7 @@ const ACTING: Rules = &[
                 "/usr/sbin/drbdadm ^(-d )?(connect( --discard-my-data)?|disconnect|primary( --force)?|secondary|pause-sync",
                 "|resume-sync|-- --start=0 verify|invalidate|attach|resize) NAME([^ ]NAME)?$"
             ),
-            "/usr/sbin/lvcreate ^--snapshot --name NAME( --size [0-9]+k)? NAME/NAME$",
+            "/usr/sbin/lvcreate ^--snapshot --name NAME-before-[12][0-9]{9}( --size [0-9]+k)? NAME/NAME$",
             concat!(
                 "/usr/sbin/cibadmin ^--(create|replace) --scope constraints --xml-text <rsc_location rsc=\"NAME\" id=\"NAME\">",
                 "<rule role=\"NAME\" score=\"-INFINITY\" id=\"NAME\"><expression attribute=\"\\#uname\" operation=\"ne\" ",

@@ -2,7 +2,7 @@
 #![expect(clippy::disallowed_methods, reason = "this reads and writes files")]
 
 use std::io::{ErrorKind, Read as _, Write as _};
-use std::os::unix::fs::PermissionsExt as _;
+use std::os::unix::fs::{OpenOptionsExt as _, PermissionsExt as _};
 use std::path::Path;
 
 use super::start_folder;
@@ -51,7 +51,15 @@ pub(super) fn temporary_name(path: &Path) -> std::path::PathBuf {
     path.with_added_extension(format!("{}.new", std::process::id()))
 }
 
-/// Replaces the text of a file, or creates it. Its permissions and a link to it stay. A crash leaves the old file or the new one.
+/// Opens a file for writing. A new one is only for its owner, because it can have the parameters of fence devices.
+pub(crate) fn private() -> std::fs::OpenOptions {
+    let mut options = std::fs::File::options();
+    options.write(true).create(true).truncate(true).mode(0o600);
+    options
+}
+
+/// Replaces the text of a file, or creates a private one. Its permissions and a link to it stay. A crash leaves the old file or the
+/// new one.
 pub(crate) fn replace(path: &Path, text: &Outgoing) -> std::io::Result<()> {
     let path = start_folder::resolve(path);
     let path = path.canonicalize().unwrap_or(path);
@@ -59,7 +67,7 @@ pub(crate) fn replace(path: &Path, text: &Outgoing) -> std::io::Result<()> {
     if path.exists() {
         std::fs::copy(&path, &new)?;
     }
-    let mut file = std::fs::File::create(&new)?;
+    let mut file = private().open(&new)?;
     // Without the sync, the new name can reach the disk before the text, and a crash leaves an empty file.
     file.write_all(text.as_bytes())
         .and_then(|()| file.sync_all())
@@ -82,6 +90,19 @@ pub(crate) fn publish(path: &Path, text: &Outgoing) -> std::io::Result<()> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn new_file_is_private_and_an_old_one_keeps_its_permissions() {
+        let folder = hatui_test_harness::TempFolder::new("private");
+        let path = folder.join("cluster.toml");
+        let written_mode = || {
+            replace(&path, &Outgoing::of("name = 'shop'")).unwrap();
+            std::fs::metadata(&path).unwrap().permissions().mode() & 0o777
+        };
+        assert_eq!(written_mode(), 0o600);
+        std::fs::set_permissions(&path, std::fs::Permissions::from_mode(0o640)).unwrap();
+        assert_eq!(written_mode(), 0o640);
+    }
 
     #[test]
     fn endless_file_is_refused() {

@@ -120,7 +120,11 @@ pub(super) fn harm_is_refused() {
         assert!(!run.to_string().contains("lab-fence-password"));
         assert_eq!(shell(lab, "crm_attribute -q -n stonith-enabled").trim(), "false");
     };
-    shell(lab, "crm_attribute -n stonith-enabled -v false; crm_resource -r fence-2 -p plug -v nobody");
+    shell(
+        lab,
+        "crm_attribute -n stonith-enabled -v false; crm_resource -r fence-2 -p pcmk_host_argument -v plug
+        crm_resource -r fence-2 -p plug -v nobody",
+    );
     assert_fails("does not report its node as on");
 
     shell(

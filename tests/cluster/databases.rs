@@ -1,6 +1,6 @@
 //! PostgreSQL under PAF and Redis, with a client that counts its acknowledged rows.
 
-use hatui_test_harness::lab::{Kind, Lab, NODES, PAF_TRIO, REDIS_PAIR};
+use hatui_test_harness::lab::{Kind, Lab, NODES, PAF_PAIR, PAF_TRIO, REDIS_PAIR};
 use hatui_test_harness::wait_until;
 
 use crate::own_lab::try_all;
@@ -20,6 +20,7 @@ const FURTHER: &[DatabaseScene] = &[
     DatabaseScene { name: "paf: runs", lab: PAF_TRIO, play: runs },
     DatabaseScene { name: "redis: runs", lab: REDIS_PAIR, play: runs },
     DatabaseScene { name: "paf: a crashed primary", lab: PAF_TRIO, play: crashed_primary },
+    DatabaseScene { name: "paf: starts of the whole cluster", lab: PAF_PAIR, play: starts },
 ];
 
 pub(super) fn some_keep_their_rows() {
@@ -96,5 +97,42 @@ fn crashed_primary(lab: &Lab) {
     lab.run(&["copy", NODES[0], "rebuild"]);
     expect(lab, "cluster start --yes --wait 60", 0, "cluster stop ha-node-1");
     expect(lab, "cluster wait", 0, "");
+    assert_eq!(lab.fencings(), fencings);
+}
+
+/// After a clean stop, after a power cut, and after a failover.
+fn starts(lab: &Lab) {
+    const STOP: &str = "cluster stop --yes --confirm ha-node-1,ha-node-2 --wait 60";
+    const START: &str = "cluster start --yes --wait 60";
+    let succeeds = |node: &str, command: &[&str]| lab.output(&[&["exec", node], command].concat()).status.success();
+    let await_standby = || {
+        wait_until("the standby", || lab.output(&["copy", NODES[1], "follows"]).status.success());
+        lab.run(&["settle"]);
+    };
+    for node in &NODES[..2] {
+        lab.run(&["exec", node, "systemctl", "disable", "corosync", "pacemaker"]);
+    }
+    expect(lab, STOP, 0, "safe to power off");
+    expect(lab, START, 0, "");
+    await_standby();
+
+    lab.run(&["blackout"]);
+    for node in &NODES[..2] {
+        lab.run(&["power", "on", node]);
+        wait_until("the boot", || succeeds(node, &["true"]));
+    }
+    expect(lab, START, 0, "");
+    await_standby();
+    assert_no_lost_row(lab);
+
+    lab.run(&["exec", NODES[1], "stonith_admin", "--reboot", NODES[0]]);
+    wait_until("the promotion", || succeeds(NODES[1], &["sh", "-c", "ip address | grep -q 10.77.0.100"]));
+    lab.run(&["settle"]);
+    wait_until("the boot", || succeeds(NODES[0], &["true"]));
+    lab.run(&["client", "start"]);
+    let fencings = lab.fencings();
+    expect(lab, STOP, 0, "safe to power off");
+    expect(lab, START, 1, "Pacemaker stays stopped on ha-node-1");
+    assert_no_lost_row(lab);
     assert_eq!(lab.fencings(), fencings);
 }

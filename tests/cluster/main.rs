@@ -15,6 +15,7 @@ mod edits;
 mod failover;
 mod failures;
 mod faults;
+mod fencer_call;
 mod first_steps;
 mod fixes;
 mod hidden_causes;
@@ -159,6 +160,7 @@ fn main() -> ExitCode {
         on_labs("mixed_pair_answers_and_acts", versions::mixed_pair).with_ignored_flag(true),
         on_labs("some_failovers_are_as_answered", failover::some_answers_come_true),
         on_labs("all_failovers_are_as_answered", failover::all_answers_come_true).with_ignored_flag(true),
+        on_labs("fence_agents_receive_what_hatui_computes", fencer_call::agents_receive_what_hatui_computes),
         on_labs("ordinary_states_are_shown", ordinary_states::all_are_shown),
         on_labs("standby_answers_come_true", standby::answers_come_true).with_ignored_flag(true),
         on_labs("standby_is_validated", standby::validation_finds_what_no_parameter_names).with_ignored_flag(true),

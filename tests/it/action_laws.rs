@@ -3,6 +3,10 @@
 //! The bound of the client's pause is measured: by the same action without the mishap, and the mishap without the action.
 //! `HATUI_FIRST_SEED=17 HATUI_SEEDS=1` replays one action.
 
+mod every_verb;
+mod timed_stops;
+mod verb_cases;
+
 use std::time::Duration;
 
 use hatui::app::actions::Stage;
@@ -26,11 +30,8 @@ const STEP: Duration = Duration::from_millis(250);
 /// The simulator draws the length of each operation.
 const SPREAD: Duration = Duration::from_secs(2);
 
-/// A stop of a restart that nobody renews ends after this time.
+/// A stop of a restart or a deletion that nobody renews ends after this time.
 const STOP_LIFETIME: Duration = Duration::from_secs(17);
-
-/// That of a deletion lasts for the timeouts of its operations.
-const STOP_TIMEOUTS: Duration = Duration::from_secs(77);
 
 const RECONNECTION: Duration = Duration::from_secs(3);
 
@@ -107,11 +108,7 @@ impl Case {
     async fn allowance(self, plain: Duration) -> Option<Duration> {
         let is_restart = self.action.is_some_and(|action| action.contains("restart"));
         let is_standby = self.action.is_some_and(|action| action.contains("standby"));
-        let unattended = match self.action {
-            Some(DELETION) => STOP_TIMEOUTS,
-            _ if is_restart => STOP_LIFETIME,
-            _ => Duration::ZERO,
-        };
+        let unattended = if is_restart || self.action == Some(DELETION) { STOP_LIFETIME } else { Duration::ZERO };
         let alone = async || Box::pin(play(Self { action: None, mishap_after: Duration::ZERO, ..self })).await.pause;
         match self.mishap {
             Mishap::Nothing | Mishap::Cancel | Mishap::Interrupt => Some(Duration::ZERO),
@@ -132,6 +129,10 @@ impl Case {
 pub(crate) fn dialog(app: &App) -> String {
     let page = hatui::app::pages::page(app, &Overlay::Action { scroll: 0 }, 300);
     page.into_iter().flat_map(|page| page.lines).map(|line| line.text() + "\n").collect()
+}
+
+fn type_command(session: &mut Session, command: &str) {
+    session.press(&format!(":{command}").chars().map(Key::Char).chain([Key::Enter]).collect::<Vec<_>>());
 }
 
 impl Play {
@@ -221,7 +222,7 @@ async fn play(case: Case) -> Play {
     let mut session = Session::start_in(&scenario, |sim| sim.slow_down_operation("web-app", "stop", stop)).await;
     session.handle(Event::Resize { columns: 200, rows: 80 });
     if let Some(action) = case.action {
-        session.press(&format!(":{action}").chars().map(Key::Char).chain([Key::Enter]).collect::<Vec<_>>());
+        type_command(&mut session, action);
         session.confirm(action).await;
     }
     let mut play = Play { case, session, pause: Duration::ZERO, is_killed: false };
@@ -279,8 +280,10 @@ fn deletion_that_restarts_the_service_ends_without_hatui() {
 }
 
 #[test]
-fn stop_of_a_restart_lasts_as_long_as_it_takes() {
-    judge(Case { action: Some(RESTART), stop_seconds: 18, mishap: Mishap::Nothing, mishap_after: Duration::ZERO });
+fn timed_stop_lasts_as_long_as_it_takes() {
+    for action in [Some(RESTART), Some(DELETION)] {
+        judge(Case { action, stop_seconds: 18, mishap: Mishap::Nothing, mishap_after: Duration::ZERO });
+    }
 }
 
 #[test]

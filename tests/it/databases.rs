@@ -261,3 +261,46 @@ async fn fencing_shows_the_copy_that_the_agent_elects() {
         }
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn switchover_counts_the_standbys_that_the_next_primary_needs() {
+    const NEEDS_THREE: &str = "role:slave|receiver:streaming|synchronous_commit:on|awaited:ANY 3 (*)";
+    let mut session = with_answers(&[("ha-node-1", ANY_ONE), ("ha-node-2", NEEDS_THREE)]).await;
+    assert_eq!(session.app.live().verdict(), Verdict::Healthy);
+    for (node, hangs) in [("ha-node-2", true), ("ha-node-3", false)] {
+        let text = remarks(&previewed(&mut session, &format!("resource move db-clone {node}")).await);
+        assert_eq!(text.contains("would hang: they need 3 standbys"), hangs, "{text}");
+    }
+}
+
+/// The same cluster with Redis. Each answer ends with `saves`.
+async fn redis(saves: &'static str) -> Session {
+    let mut session = changed(r#"type="pgsqlms""#, r#"type="redis""#).await;
+    session.own_answer = Box::new(move |node, argv| {
+        let role = if node.as_str() == "ha-node-1" { "master" } else { "slave\nmaster_link_status:up" };
+        is_question(argv).then(|| format!("role:{role}\nmaster_repl_offset:7\nmaster_replid:a\n{saves}\n"))
+    });
+    ask(&mut session).await;
+    session
+}
+
+#[tokio::test(start_paused = true)]
+async fn stop_of_a_redis_that_saves_nothing_is_confirmed_by_its_name() {
+    for (saves, consequences, is_open) in [("saves:no", 1, false), ("saves:yes", 0, false), ("", 0, true)] {
+        let mut session = redis(saves).await;
+        for action in ["resource restart db-clone", "resource stop db-clone", "cluster stop"] {
+            let plan = previewed(&mut session, action).await;
+            let (named, text) = (plan.consequences(), remarks(&plan));
+            assert_eq!(Vec::from_iter(named), vec!["data-loss:db"; consequences], "{action}: {text}");
+            assert_eq!(text.contains("saves its data on ha-node-1 is not checked"), is_open, "{action}: {text}");
+        }
+        for action in ["resource move db-clone ha-node-2", "node standby ha-node-1", "node standby ha-node-3"] {
+            let plan = previewed(&mut session, action).await;
+            assert!(
+                plan.consequences().is_empty() && !remarks(&plan).contains("saves"),
+                "{action}: {}",
+                remarks(&plan)
+            );
+        }
+    }
+}

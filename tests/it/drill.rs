@@ -433,7 +433,7 @@ async fn boxes_choose_the_faults_of_the_preview() {
 
 /// The two nodes with plugs that are mere numbers.
 async fn with_numbered_plugs(second_device: &str) -> Session {
-    let numbered = TWO_NODES.replace(r#"name="plug" value="ha-node-"#, r#"name="plug" value="10"#);
+    let numbered = TWO_NODES.replace(r#"name="plug" value="ha-node-"#, r#"name="port" value="10"#);
     let scenario = numbered.replace("takes_ms = 1200", &format!("takes_ms = 1200\n{second_device}"));
     Session::start_in(&Scenario::from_toml(&scenario).unwrap(), |_| ()).await
 }

@@ -184,7 +184,7 @@ fn cancelled_move_removes_constraint_despite_stale_status() {
     while ran.len() < 3 {
         let Some(order) = orders.pop() else {
             assert_eq!(ran.len(), 2, "{ran:?}");
-            assert!(execution.cancel(world.situation()).is_empty() && execution.is_finishing_move());
+            assert!(execution.cancel(world.situation()).is_empty() && execution.finishing().is_some());
             orders = execution.cancel(world.situation());
             assert!(!orders.is_empty() || execution.verdict().is_some(), "not cancelled");
             continue;

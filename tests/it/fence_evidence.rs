@@ -23,7 +23,7 @@ async fn pair(agent: &str, machine: Option<PluggedMachine>) -> Workstation {
     let prefix = if ["fence_pve", "fence_apc"].contains(&agent) { "10" } else { "ha-node-" };
     let text = TWO_NODES
         .replace("fence_virsh", agent)
-        .replace(r#"name="plug" value="ha-node-"#, &format!(r#"name="plug" value="{prefix}"#));
+        .replace(r#"name="plug" value="ha-node-"#, &format!(r#"name="port" value="{prefix}"#));
     let plugs = machine.map(|machine| (format!("{prefix}2"), machine)).into_iter().collect();
     Workstation::at(&Scenario::from_toml(&text).unwrap(), FencePlatform { plugs, ..FencePlatform::default() }).await
 }
@@ -230,16 +230,109 @@ async fn status_call_that_fails_is_a_warning_until_one_works() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn new_plug_or_address_ends_a_refutation_and_a_new_password_does_not() {
-    for (setting, expected) in
-        [("password=prompt:\nother", Refuted), ("plug=202", NotVerified), ("ip=10.10.0.2", NotVerified)]
-    {
+async fn no_edit_ends_a_refutation() {
+    for (setting, expected, level) in [
+        ("password=prompt:\nother", Refuted, Severity::Critical),
+        ("pve_node=pve2 ipport=8006 --force", Refuted, Severity::Critical),
+        ("port=202", NotVerified, Severity::Warning),
+        ("ip=10.10.0.2", NotVerified, Severity::Warning),
+    ] {
         let mut workstation = with_refuted_device().await;
         assert!(workstation.run(&format!("stonith update fence-ha-node-2 {setting}")).await, "{setting}");
         workstation.restart().await;
         assert_eq!(workstation.standing(PASSIVE), Some(expected), "{setting}");
-        assert_eq!(workstation.is_healthy(), expected != Refuted, "{setting}\n{}", workstation.status());
+        assert_eq!(severity(&workstation, "fence-refuted"), Some(level), "{setting}\n{}", workstation.status());
+        assert!(!workstation.is_healthy(), "{setting}");
     }
+}
+
+#[tokio::test(start_paused = true)]
+async fn drill_verifies_a_corrected_plug_and_ends_the_warning() {
+    let mut workstation = with_refuted_device().await;
+    assert!(workstation.run("stonith update fence-ha-node-2 port=202").await);
+    workstation.restart().await;
+    let end = drill(&mut workstation, "shutdown").await;
+    assert!(end.has_passed && workstation.is_healthy(), "{}\n{}", end.text, workstation.status());
+}
+
+/// The passive node survives its fencing, and is then restarted by hand.
+async fn with_rebooted_survivor() -> Workstation {
+    let mut workstation = pair("fence_virsh", NAMESAKE).await;
+    fence_by_hand(&mut workstation).await;
+    let first_fix = workstation.session.finding("not-reset").unwrap().help[0].to_string();
+    assert!(first_fix.contains("hatui-refuted-fence-ha-node-2=not-reset:"), "{first_fix}");
+    workstation.sim(|sim| sim.power_off(PASSIVE));
+    workstation.wait(Duration::from_secs(10)).await;
+    workstation.start_by_hand(PASSIVE);
+    workstation.wait(Duration::from_mins(2)).await;
+    workstation
+}
+
+#[tokio::test(start_paused = true)]
+async fn monitor_keeps_a_survival_after_the_reboot_until_it_is_stored() {
+    let mut workstation = with_rebooted_survivor().await;
+    assert_eq!(severity(&workstation, "not-reset"), Some(Severity::Critical), "{}", workstation.status());
+    assert_eq!(workstation.standing(PASSIVE), Some(Refuted));
+
+    let status = workstation.status();
+    let first_fix = regex::Regex::new("(node attribute [^`\n]*)").unwrap().captures(&status).expect(&status);
+    assert!(workstation.run(&first_fix[1]).await);
+    workstation.wait(Duration::from_secs(20)).await;
+    assert_eq!(severity(&workstation, "not-reset"), None, "{}", workstation.status());
+    workstation.restart().await;
+    assert_eq!(severity(&workstation, "fence-refuted"), Some(Severity::Critical), "{}", workstation.status());
+}
+
+#[tokio::test(start_paused = true)]
+async fn survival_stays_a_warning_after_a_new_plug_until_a_drill_verifies_that() {
+    let mut workstation = with_rebooted_survivor().await;
+    assert!(workstation.run("stonith update fence-ha-node-2 port=new").await);
+    workstation.wait(Duration::from_secs(20)).await;
+    assert_eq!(severity(&workstation, "not-reset"), Some(Severity::Warning), "{}", workstation.status());
+    assert_eq!(workstation.standing(PASSIVE), Some(NotVerified));
+    let end = drill(&mut workstation, "shutdown").await;
+    assert!(end.has_passed && workstation.is_healthy(), "{}\n{}", end.text, workstation.status());
+}
+
+#[tokio::test(start_paused = true)]
+async fn past_fencing_is_shown_and_verifies_nothing() {
+    let mut workstation = pair("fence_pve", OWN_MACHINE).await;
+    fence_by_hand(&mut workstation).await;
+    assert_eq!(workstation.standing(PASSIVE), Some(NotVerified));
+    assert!(workstation.is_healthy(), "{}", workstation.status());
+    let board = workstation.board().await;
+    assert_eq!(board.matches("none in the fence history").count(), 1, "{board}");
+}
+
+#[tokio::test(start_paused = true)]
+async fn drill_makes_no_ambiguous_call_and_its_fix_makes_it_clear() {
+    let mut workstation = pair("fence_pve", OWN_MACHINE).await;
+    workstation.run_tool("crm_resource -r fence-ha-node-2 -p pcmk_host_argument -v plug").await;
+    workstation.restart().await;
+    assert_eq!(severity(&workstation, "fence-plug-conflict"), Some(Severity::Warning), "{}", workstation.status());
+    let end = drill(&mut workstation, "shutdown").await;
+    let fix = "stonith update fence-ha-node-2 pcmk_host_argument=port";
+    assert!(!end.has_passed && end.text.contains(fix), "{}", end.text);
+    assert!(workstation.sim(|sim| sim.fence_calls().iter().all(|call| call.target != PASSIVE)));
+
+    assert!(workstation.run(fix).await);
+    workstation.restart().await;
+    let end = drill(&mut workstation, "shutdown").await;
+    assert!(end.has_passed && workstation.is_healthy(), "{}\n{}", end.text, workstation.status());
+}
+
+#[tokio::test(start_paused = true)]
+async fn last_words_of_a_drill_never_use_the_device_that_it_has_refuted() {
+    let mut workstation = pair("fence_pve", Some(PluggedMachine::Node("ha-node-1".to_owned()))).await;
+    let mut after_refutation = Vec::new();
+    let watch = |workstation: &Workstation| {
+        if workstation.page().contains("is refuted") || workstation.page().contains("does not switch") {
+            after_refutation.extend(workstation.session.app.session.drill_leftovers("hatui"));
+        }
+    };
+    workstation.drill("shutdown", watch).await;
+    assert!(after_refutation.iter().any(|line| line.contains("must be started by hand")), "{after_refutation:?}");
+    assert!(after_refutation.iter().all(|line| !line.contains("ha-node-2 is down; fix")), "{after_refutation:?}");
 }
 
 #[tokio::test(start_paused = true)]

@@ -101,6 +101,7 @@ fn every_rule_fires_in_some_case() {
         "unfenceable",
         "fence-refuted",
         "fence-call-failed",
+        "fence-plug-conflict",
         "node-stray",
         "no-failover",
         "without-pacemaker",

@@ -1,6 +1,7 @@
 //! Previews that follow the cluster until it settles, and verdicts that are judged by them. On the simulator.
 
 mod departures;
+mod losses;
 mod moves;
 mod own_host;
 mod present_state;

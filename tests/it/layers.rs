@@ -433,8 +433,7 @@ fn no_assertion_is_switched_off_in_the_tests() {
 }
 
 /// The names of agents that are also those of programs, units or other things.
-const ORDINARY_NAMES: &str =
-    "apache crypt docker drbd galera lxc mariadb mysql nginx ping pingd podman postfix redis remote slapd ssh";
+const ORDINARY_NAMES: &str = "apache crypt docker drbd galera lxc mariadb mysql nginx ping pingd podman postfix redis remote sg_persist slapd ssh";
 
 /// The texts in a line of code that are the name of an agent. A sentence or an example may mention one.
 fn agent_names(line: &str) -> Vec<&str> {

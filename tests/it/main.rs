@@ -41,6 +41,7 @@ mod history_page;
 mod keys;
 mod layers;
 mod leftovers;
+mod limits;
 mod log_wordings;
 mod logs;
 mod machines;

@@ -78,7 +78,7 @@ fn devices_are_asked_for_the_power_of_the_other_nodes_also_from_a_template() {
     let setup = r#"
 mkdir -p /var/lib/pacemaker/lrm/secrets/stored
 echo 'a&b' >/var/lib/pacemaker/lrm/secrets/stored/password
-stub fence_stub 'case $(cat) in *=list) printf "own,\nother,\nstranger,\n" ;; "password=a&b"*plug=other*) exit 2 ;; *plug=7*) ;; *) exit 1 ;; esac'
+stub fence_stub 'case $(cat) in *=list) printf "own,\nother,\nstranger,\n" ;; port=other*"password=a&b"*) exit 2 ;; *port=7*) ;; *) exit 1 ;; esac'
 "#;
     let cib = br#"<configuration><nodes><node id="1" uname="own"/><node id="2" uname="other"/></nodes><resources>
         <template id="base" class="stonith" type="fence_stub"><instance_attributes id="a">
@@ -102,7 +102,7 @@ fn running_node_is_not_off_by_a_stored_or_empty_plug() {
     let setup = r"
 mkdir -p /var/lib/pacemaker/lrm/secrets/stored
 echo 7 >/var/lib/pacemaker/lrm/secrets/stored/port
-stub fence_stub 'case $(cat) in *plug=7* | *plug=other*) ;; *) exit 2 ;; esac'
+stub fence_stub 'case $(cat) in *port=7* | *port=other*) ;; *) exit 2 ;; esac'
 ";
     let devices = [["stored", "lrm://"], ["lost", "lrm://"], ["empty", ""]].map(|[id, port]| {
         format!(
@@ -115,7 +115,7 @@ stub fence_stub 'case $(cat) in *plug=7* | *plug=other*) ;; *) exit 2 ;; esac'
     let Some(output) = output_after(setup, &argv) else { return };
     let mut lines: Vec<_> = output.lines().collect();
     lines.sort_unstable();
-    assert_eq!(lines, ["other empty 0", "other lost 1", "other stored 0"]);
+    assert_eq!(lines, ["other empty 1", "other lost 1", "other stored 0"]);
 }
 
 #[test]

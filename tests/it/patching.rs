@@ -1,5 +1,7 @@
 //! Rolling maintenance with a command, by keys on the simulator.
 
+mod evidence;
+
 use std::time::Duration;
 
 use hatui::app::event::Event;
@@ -496,30 +498,6 @@ async fn retry_during_an_outage_names_the_way_back_and_keeps_the_failure() {
 }
 
 #[tokio::test(start_paused = true)]
-async fn services_work_on_the_upgraded_node_before_the_next_one_leaves() {
-    for (rest, wait) in [
-        ("-- true", Some("30 s")),
-        ("--soak 45s -- true", Some("45 s")),
-        ("--soak 0 -- true", None),
-        ("--reboot always", None),
-    ] {
-        let mut session = Session::start("two-nodes").await;
-        let preview = begin(&mut session, rest).await;
-        assert_eq!(preview.contains("must keep working"), wait.is_some(), "{preview}");
-        if let Some(wait) = wait {
-            assert!(preview.contains(&format!("{wait} for ha-node-1")), "{preview}");
-            until_shown(&mut session, &format!("wait {wait}, to see")).await;
-            session.pass(Duration::from_secs(28)).await;
-            let state = session.app.live().state();
-            assert!(serves(&session, 1) && state.nodes.iter().all(|row| row.state.word() == "online"));
-            assert!(state.replicas.iter().all(hatui::model::ReplicaSet::is_in_sync));
-        }
-        until_shown(&mut session, "done: the cluster is fully redundant").await;
-        assert!(!session.demo.with_sim(|sim| sim.is_configured(0, "hatui-ban-web-on-ha-node-1")));
-    }
-}
-
-#[tokio::test(start_paused = true)]
 async fn run_that_ends_in_its_soak_time_leaves_no_ban() {
     for is_killed in [false, true] {
         let mut session = Session::start("two-nodes").await;
@@ -531,7 +509,8 @@ async fn run_that_ends_in_its_soak_time_leaves_no_ban() {
             until_shown(&mut session, "done: the cluster is fully redundant").await;
         } else {
             session.handle(ClusterEvent::Terminate);
-            until_shown(&mut session, "stopped at ha-node-1 (soak time): on your request").await;
+            let result = until_shown(&mut session, "stopped at ha-node-1 (soak time): on your request").await;
+            assert!(result.contains("ha-node-1 online; the command has not run"), "{result}");
         }
         assert!(!session.demo.with_sim(|sim| sim.is_configured(0, "hatui-ban-web-on-ha-node-1")));
     }

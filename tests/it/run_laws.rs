@@ -273,13 +273,8 @@ impl Play {
     /// The pause is at most that of the announced moves, that of the mishap, and one return of a node.
     async fn judge_pause(&mut self) {
         let Run::Rolling(order) = self.case.run else { return };
-        // A node stays away whose command has failed, and a run without a command does not wait for the service.
-        let is_unprotected = match self.case.mishap {
-            Mishap::ServiceFails => order == "-- false",
-            Mishap::BadUpgrade => !order.ends_with("true"),
-            _ => false,
-        };
-        if is_unprotected {
+        // A node stays away whose command has failed.
+        if self.case.mishap == Mishap::ServiceFails && order == "-- false" {
             return;
         }
         self.pass(RETURN * 2).await;
@@ -301,9 +296,8 @@ impl Play {
         self.outages += usize::from(self.was_serving && !is_serving);
         self.was_serving = is_serving;
         let announced = self.announced_outages() + self.outages_of_mishap();
-        let has_no_wait = self.case.mishap == Mishap::BadUpgrade && self.case.run == Run::Rolling("--reboot always");
         self.require(
-            self.outages <= announced || has_no_wait,
+            self.outages <= announced,
             &format!("{} outages, of which {announced} were announced", self.outages),
         );
         self.require(nodes.iter().any(|node| node.is_powered && node.runs_corosync), "one node stays");
@@ -415,7 +409,9 @@ fn failure_elsewhere_does_not_end_the_way_back() {
 
 #[test]
 fn upgrade_that_crashes_after_its_start_spares_the_last_node() {
-    assert!(play(plain(Run::Rolling("-- true"), Mishap::BadUpgrade, 0)));
+    for order in ["-- true", "--reboot always"] {
+        assert!(play(plain(Run::Rolling(order), Mishap::BadUpgrade, 0)));
+    }
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! Stopping and starting the simulated cluster, and running it on a survivor.
 
 mod copies;
+mod databases;
 mod outage;
 mod reports;
 

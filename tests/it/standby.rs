@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use hatui::app::actions::Stage;
 use hatui::app::{App, CheckScope, Key};
 use hatui::runtime::Clock;
 use hatui::runtime::state::StateDir;
@@ -13,9 +14,9 @@ use hatui::wire::{Argv, NodeKey, Stamp};
 use serde::Deserialize;
 use serde_json::Value;
 
-use crate::failover::{checked, status};
+use crate::failover::{checked, status, with_check};
 use crate::node_programs::output_after;
-use crate::support::key_session::Session;
+use crate::support::key_session::{Session, stage};
 
 const TWO_NODES: &str = include_str!("../../crates/sim/src/sim/scenarios/two-nodes.toml");
 
@@ -155,6 +156,26 @@ async fn move_to_a_node_without_the_program_of_pgsql_is_a_fencing() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn move_away_from_the_data_is_confirmed_by_its_name() {
+    if output_after("", &Argv::new("true")).is_none() {
+        return;
+    }
+    for (active, is_outside) in
+        [("fill /var/lib/mysql", true), ("ln -s /srv/store/db /var/lib/mysql; fill /srv/store/db", false)]
+    {
+        let configuration = [(r#"type="nginx""#.to_owned(), r#"type="mariadb""#.to_owned())].into();
+        let case = Case { configuration, active: format!("volume 0; {active}"), ..Case::default() };
+        let mut session = case.checked(cases().sound).await;
+        session.press(&":resource move web".chars().map(Key::Char).chain([Key::Enter]).collect::<Vec<_>>());
+        session
+            .until("the preview", Duration::from_mins(1), |app| matches!(stage(app), Some(Stage::Ready { .. })))
+            .await;
+        let Some(Stage::Ready { plan, .. }) = stage(&session.app) else { unreachable!() };
+        assert_eq!(plan.consequences().contains("data-loss:web-app"), is_outside, "{:#?}", plan.remarks);
+    }
+}
+
+#[tokio::test(start_paused = true)]
 async fn start_of_a_node_whose_agent_is_not_executable_is_a_fencing_and_no_fix() {
     if output_after("", &Argv::new("true")).is_none() {
         return;
@@ -190,4 +211,39 @@ async fn answer_and_preview_of_the_demo_come_true() {
     session.run_on_first_node(Argv::new("crm_standby").args(["-N", "ha-node-1", "-v", "on"]));
     let has_failed = |app: &App| app.live().findings().iter().any(|finding| finding.key.rule == "resource-failed");
     session.until("the failed start", Duration::from_mins(1), has_failed).await;
+}
+
+/// A checked session on `two-nodes`, in which one node lacks the fence-peer handler.
+async fn without_handler_on(node: &str) -> Session {
+    let name = format!("name = \"{node}\"\n");
+    let lacks = "lacks = ['/usr/lib/drbd/crm-fence-peer.sh', '/usr/lib/drbd/crm-fence-peer.9.sh']\n";
+    let text = TWO_NODES.replace("[[drbd]]\n", "[[drbd]]\nfencing = 'resource-and-stonith'\n");
+    let scenario = Scenario::from_toml(&text.replace(&name, &format!("{name}{lacks}"))).unwrap();
+    let mut session = with_check(Session::start_in(&scenario, |_| ()).await).await;
+    session.pass(Duration::from_secs(5)).await;
+    session
+}
+
+#[tokio::test(start_paused = true)]
+async fn missing_handler_on_the_passive_node_refutes_the_failover_and_allows_a_move() {
+    let mut session = without_handler_on("ha-node-2").await;
+    let status = status(&session.app);
+    assert_eq!((&status["exit_code"], &answer_for_web(&status)["answer"]), (&1.into(), &"no".into()), "{status:#}");
+    session.press(&":resource move web ha-node-2".chars().map(Key::Char).chain([Key::Enter]).collect::<Vec<_>>());
+    session.pass(Duration::from_secs(10)).await;
+    session.run_until_verdict("the move").await;
+    assert!(session.demo.with_sim(|sim| sim.node_truth(1).serves.contains(&"web-ip".to_owned())));
+
+    let mut session = without_handler_on("ha-node-2").await;
+    session.demo.with_sim(|sim| sim.power_off(0));
+    session.pass(Duration::from_secs(20)).await;
+    assert!(session.demo.with_sim(|sim| !sim.node_truth(1).serves.contains(&"web-ip".to_owned())));
+}
+
+#[tokio::test(start_paused = true)]
+async fn missing_handler_on_the_primary_stops_the_writes_after_the_loss_of_its_peer() {
+    let status = status(&without_handler_on("ha-node-1").await.app);
+    let of_web = status["failover"].as_array().unwrap().iter().filter(|answer| answer["service"] == "web");
+    let answers: Vec<_> = of_web.map(|own| format!("{} {}", own["node"], own["answer"]).replace('"', "")).collect();
+    assert_eq!(answers, ["ha-node-1 yes", "ha-node-2 no"], "{status:#}");
 }

@@ -155,8 +155,8 @@ fn watchdog_timeout_needs_sbd() {
     assert_eq!(run_on(&home, &plain, "plan|property|set|stonith-watchdog-timeout=0").code, 0);
 
     let with_sbd = plain.replace("<nvpair ", r#"<nvpair id="sbd" name="have-watchdog" value="true"/><nvpair "#);
-    let warned = run_on(&home, &with_sbd, "plan|property|set|stonith-watchdog-timeout=10");
-    assert!(warned.code != 2 && warned.out.contains("SBD_WATCHDOG_TIMEOUT is above 10"), "{}", warned.out);
+    let unread = run_on(&home, &with_sbd, "plan|property|set|stonith-watchdog-timeout=10");
+    assert!(unread.code == 2 && unread.out.contains("its SBD settings were not read"), "{}", unread.out);
 }
 
 /// A promotable bundle whose first replica runs on a. `task` is the last operation of the database in it.

@@ -124,6 +124,14 @@ fn action_rules_and_commands_cover_each_other() {
     }
 }
 
+/// The watchers find a snapshot by its name.
+#[test]
+fn action_rules_allow_only_snapshots_that_hatui_reports() {
+    let rules = rules(&sudoers("night", Allow::Act));
+    let is_allowed = |name| rules.iter().any(|rule| rule_matches(rule, &native::snapshot(name, None, "vg0/store")));
+    assert_eq!(["store-before-1800000000", "store-before-1", "store"].map(is_allowed), [true, false, false]);
+}
+
 /// The programs of a sudo, and the value of `--for` to try on them.
 struct Sudo {
     dialect: &'static str,

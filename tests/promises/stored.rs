@@ -16,7 +16,7 @@ use serde_json::{Value, json};
 
 use crate::{
     EARLIER_RELEASE, Home, RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4, RELEASE_0_5, RELEASE_0_6, RELEASE_0_7,
-    RELEASE_0_8, released, released_path, shape,
+    RELEASE_0_8, RELEASE_0_9, released, released_path, shape,
 };
 
 const NODES: [&str; 2] = ["ha-node-1", "ha-node-2"];
@@ -61,6 +61,7 @@ fn times_of_the_releases_open_whole() {
         (RELEASE_0_6, &[8, 3, 0]),
         (RELEASE_0_7, &[6, 0]),
         (RELEASE_0_8, &[2, 0]),
+        (RELEASE_0_9, &[0]),
     ] {
         let (_home, state) = state_of(release, "times");
         let mut expected = records(release, "times.jsonl");
@@ -92,7 +93,9 @@ fn times_of_the_earlier_release_open_whole() {
 
 #[test]
 fn journals_open_whole_and_their_entries_can_be_removed() {
-    for release in [EARLIER_RELEASE, RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4, RELEASE_0_7, RELEASE_0_8] {
+    for release in
+        [EARLIER_RELEASE, RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4, RELEASE_0_7, RELEASE_0_8, RELEASE_0_9]
+    {
         let (home, state) = state_of(release, "journal");
         let stored = records(release, "journal.jsonl");
         let entries = read(&state).0;
@@ -127,6 +130,7 @@ fn audit_logs_stay_whole_and_new_lines_have_all_their_keys() {
         RELEASE_0_6,
         RELEASE_0_7,
         RELEASE_0_8,
+        RELEASE_0_9,
     ] {
         let (home, state) = state_of(release, "audit");
         let audit = Audit {
@@ -250,6 +254,19 @@ fn built_cluster(release: &str, change: impl Fn(String) -> String) -> (Spec, Fac
     (spec, Facts { hosts: vec![host], nodes, ..Facts::default() })
 }
 
+/// The cluster file of a release, with what was the default up to 0.9.0.
+fn with_write_check(release: &str) -> Spec {
+    Spec::parse(&format!("{}\n[failover]\nwrite-check = true\n", released(release, "cluster.toml"))).unwrap()
+}
+
+#[test]
+fn monitor_that_writes_is_removed_without_downtime() {
+    let (spec, facts) = built_cluster(RELEASE_0_2, |report| report);
+    let removal = plan(&spec, &facts);
+    assert!(removal.steps.len() > plan(&with_write_check(RELEASE_0_2), &facts).steps.len(), "{removal:?}");
+    assert!(removal.checks.iter().all(|check| check.level != Level::Downtime), "{removal:?}");
+}
+
 #[test]
 fn cluster_of_release_0_1_is_upgraded_without_downtime() {
     let (spec, facts) = built_cluster(RELEASE_0_1, |report| report);
@@ -263,7 +280,8 @@ fn cluster_of_release_0_1_is_upgraded_without_downtime() {
 
 #[test]
 fn cluster_of_release_0_2_needs_only_the_current_fencing_script_and_timeouts() {
-    let (spec, facts) = built_cluster(RELEASE_0_2, |report| report);
+    let (_, facts) = built_cluster(RELEASE_0_2, |report| report);
+    let spec = with_write_check(RELEASE_0_2);
     let plan = plan(&spec, &facts);
     let [step, others @ ..] = &plan.steps[..] else { panic!("{plan:?}") };
     assert!(matches!(&step.job, Job::Write { path, .. } if path == "/usr/local/sbin/hatui-fence"), "{step:?}");
@@ -329,7 +347,8 @@ fn survival_record_of_release_0_3_is_read() {
 fn full_volume_of_the_release_gets_no_monitor_that_writes() {
     let writes = |kind: &str| {
         let path = format!("@hatui 00000000 path kind={kind} bytes=10\n/srv/store\n@hatui 00000000 bye");
-        let (spec, facts) = built_cluster(RELEASE_0_1, |report| report.replace("@hatui 00000000 bye", &path));
+        let (_, facts) = built_cluster(RELEASE_0_1, |report| report.replace("@hatui 00000000 bye", &path));
+        let spec = with_write_check(RELEASE_0_1);
         hatui::report::provision_json(&spec, &facts, &plan(&spec, &facts)).contains("OCF_CHECK_LEVEL")
     };
     assert_eq!([writes("mounted"), writes("unwritable")], [true, false]);

@@ -1,7 +1,7 @@
 //! `hatui provision plan --out DIR`: the files of a plan, to look at them or to check them with other tools.
-#![expect(clippy::disallowed_methods, reason = "this writes files")]
 
 use std::collections::BTreeMap;
+use std::io::Write;
 use std::path::{Component, Path, PathBuf};
 use std::process::ExitCode;
 
@@ -15,6 +15,7 @@ use crate::provision::{Facts, Input, Job, MachineId, NewKeys, PlanState, Probe, 
 use crate::report::checks_text;
 use crate::runtime::provision::{Access, Purpose};
 use crate::runtime::stream::{Stream, print_notice};
+use crate::runtime::user_file;
 use crate::secrets::{Exception, Outgoing};
 
 /// Writes each file that the machines have from hatui or would get to `folder/MACHINE/PATH`, the parts of the CIB among them. Prints their
@@ -56,7 +57,7 @@ pub(super) async fn write_all(context: &Context, file: &ClusterFile, folder: &Pa
         let target = folder.join(path);
         let written = target.parent().map_or(Ok(()), std::fs::create_dir_all);
         let text = Outgoing::whole(without_plain_secrets(text), Exception::Configuration);
-        written.and_then(|()| std::fs::write(&target, text.as_bytes())).map_err(|error| {
+        written.and_then(|()| user_file::private().open(&target)?.write_all(text.as_bytes())).map_err(|error| {
             let what = format!("cannot write {}", target.display());
             UserError::outside(what, error.to_string(), "choose another directory with --out")
         })?;

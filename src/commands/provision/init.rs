@@ -1,6 +1,5 @@
 //! `hatui provision init` and `adopt`: an example of a cluster file, or the description of a running cluster.
 
-use std::fs::File;
 use std::io::Write as _;
 use std::path::Path;
 use std::process::ExitCode;
@@ -18,6 +17,7 @@ use crate::runtime::Clock;
 use crate::runtime::provision::{Connections, Endpoint};
 use crate::runtime::select::{prepare_ssh, requested_nodes};
 use crate::runtime::stream::print_notice;
+use crate::runtime::user_file;
 use crate::secrets::{Exception, Outgoing};
 
 /// The command that plans a file, quoted for a shell.
@@ -41,7 +41,7 @@ fn write(file: &Path, text: &str, task: &str) -> Result<bool, UserError> {
         send(&text)?;
         return Ok(false);
     }
-    let written = File::options().write(true).create_new(true).open(file);
+    let written = user_file::private().create_new(true).open(file);
     written.and_then(|mut file| file.write_all(text.as_bytes())).map(|()| true).map_err(|error| {
         let what = format!("cannot write {}", file.display());
         UserError::outside(what, error.to_string(), format!("name another file: `hatui provision {task} FILE`"))

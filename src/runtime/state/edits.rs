@@ -29,6 +29,7 @@ impl StateDir {
     fn append_edit(&self, json: &str, result: PatchResult) -> io::Result<()> {
         let mut record: EditRecord = serde_json::from_str(json)?;
         record.result = result;
+        record.hide_as_in(self.directory.as_deref().map(|directory| EDITS.read(directory)).unwrap_or_default());
         self.append(EDITS, &record)
     }
 

@@ -87,7 +87,9 @@ fn location(id: &str, resource: &str, node: u8, score: &str) -> String {
 /// `app` runs where the clone `db-clone` of an agent is promoted.
 fn with_database(case: Case, provider: &str, agent: &str) -> Case {
     let promotable = set("meta_attributes", "db-clone", "promotable", "true");
-    let primitive = format!("<primitive id='db' class='ocf' provider='{provider}' type='{agent}'/>");
+    let monitor = "<operations><op id='db-monitor' name='monitor' interval='60s' role='Promoted'/></operations>";
+    let primitive =
+        format!("<primitive id='db' class='ocf' provider='{provider}' type='{agent}'>{monitor}</primitive>");
     let constraints = "<rsc_location id='db-start' rsc='db-clone' node='ha-node-1' role='Promoted' score='5000'/>\
         <rsc_colocation id='with-db' rsc='app' with-rsc='db-clone' with-rsc-role='Promoted' score='INFINITY'/>\
         <rsc_order id='after-db' first='db-clone' first-action='promote' then='app' then-action='start'/>";

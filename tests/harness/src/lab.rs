@@ -57,6 +57,7 @@ pub const RECORDS_PAIR_WITH_QDEVICE: Kind =
     Kind { up: &["up", "--nodes", "2", "--qdevice", "--set", "records"], ..RECORDS_PAIR };
 /// Real databases that replicate themselves.
 pub const PAF_TRIO: Kind = Kind { up: &["up", "--nodes", "3", "--set", "paf"], ..EMPTY_TRIO };
+pub const PAF_PAIR: Kind = Kind { up: &["up", "--nodes", "2", "--set", "paf"], ..EMPTY_PAIR };
 pub const REDIS_PAIR: Kind = Kind { up: &["up", "--nodes", "2", "--set", "redis"], ..EMPTY_PAIR };
 pub const MACHINES: Kind =
     Kind { check: &["check", "--machines"], up: &["up", "--machines"], nodes: NODES.first_chunk::<2>().unwrap() };

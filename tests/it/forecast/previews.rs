@@ -50,7 +50,7 @@ async fn return_of_a_node_without_a_preference_is_harmless() {
     assert!(!pair.preview("node standby ha-node-1").await.contains("last time"));
 }
 
-async fn with_only_an_old_copy(drbd_fencing: &str) -> Pair {
+pub(super) async fn with_only_an_old_copy(drbd_fencing: &str) -> Pair {
     let mut pair = Pair::start(drbd_fencing).await;
     pair.run("node standby ha-node-2").await;
     pair.0.pass(MINUTE).await;

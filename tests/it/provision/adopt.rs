@@ -50,6 +50,7 @@ const CIB: &str = r#"<configuration>
       <meta_attributes id="m1"><nvpair id="m2" name="promotable" value="true"/><nvpair id="m3" name="notify" value="true"/></meta_attributes>
       <primitive id="p_drbd" class="ocf" provider="linbit" type="drbd">
         <instance_attributes id="d1"><nvpair id="d2" name="drbd_resource" value="data"/></instance_attributes>
+        <operations><op id="d3" name="monitor" interval="29s" role="Master"/></operations>
       </primitive>
     </clone>
     <group id="g_web">

@@ -486,6 +486,19 @@ fn completed_cluster_gets_the_current_fencing_script_and_nothing_else() {
 }
 
 #[test]
+fn node_that_has_lost_the_fence_handler_gets_it_again_and_nothing_else() {
+    let site = Site::with(&[]);
+    let mut deployment = assert_completed(&site, site.start());
+    let mut facts = deployment.read();
+    let Probe::Read(node) = &mut facts.nodes[1] else { panic!("no node") };
+    node.files.retain(|path, _| !path.starts_with("/etc/hatui/crm-fence-peer"));
+    let steps = plan(&deployment.spec, &facts).steps;
+    let is_handler =
+        |job: &Job| matches!(job, Job::Write { path, .. } if path.starts_with("/etc/hatui/crm-fence-peer"));
+    assert!(steps.len() == 1 && is_handler(&steps[0].job), "{steps:?}");
+}
+
+#[test]
 fn completed_cluster_is_not_destroyed() {
     let site = Site::with(&[]);
     let facts = read(&mut assert_completed(&site, site.start()).world);
@@ -579,6 +592,7 @@ fn server_gets_a_monitor_and_an_order_after_the_mount_that_the_same_run_adds() {
     let mut world = assert_completed(&site, site.deploy(made.build(START))).world;
     let cib = machines(&mut world)[0].cib.clone().unwrap();
     assert!(cib.contains("Ledger-monitor-30s") && cib.contains("Ledger-after-store-fs"), "{cib}");
+    assert!(cib.contains("Disk-monitor-29s"), "{cib}");
 
     let site = Site { declined: vec![Part::Servers], ..site };
     let text = plan_text(&mut site.deploy(made.build(START)));

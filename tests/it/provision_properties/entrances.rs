@@ -89,7 +89,8 @@ fn address_of_a_device_can_be_a_url() {
         ("idrac", "fd00::1", "ip=fd00::1 plug"),
     ] {
         for text in both_plans(&format!("agent = 'fence_{agent}'\nip = '{url}'"), PLUGS) {
-            let lines: Vec<&str> = text.lines().filter_map(|line| line.trim().strip_prefix("< ")).collect();
+            let mut lines: Vec<&str> = text.lines().filter_map(|line| line.trim().strip_prefix("< ")).collect();
+            lines.retain(|line| !line.starts_with("nodename="));
             assert!(lines.join(" ").contains(input), "{url}: {text}");
         }
     }
@@ -260,6 +261,30 @@ fn each_platform_gets_its_timeouts_and_names_its_limits() {
     }
 }
 
+#[test]
+fn each_planned_agent_gets_one_plug() {
+    let pve = "agent = 'fence_pve'\nip = 'platform'";
+    for (fencing, own, argument) in [
+        (pve, PLUGS, Some("plug")),
+        (pve, ["port = 101", "port = 102"], Some("port")),
+        ("agent = 'fence_virsh'\nip = 'platform'", ["plug = 'ha-node-1'", "plug = 'ha-node-2'"], None),
+        ("agent = 'fence_ipmilan'", ["ip = '10.0.0.11'", "ip = '10.0.0.12'"], None),
+    ] {
+        for text in both_plans(fencing, own) {
+            let written = ["plug", "port"]
+                .into_iter()
+                .find(|name| text.contains(&format!(r#"name="pcmk_host_argument" value="{name}""#)));
+            assert_eq!(written, argument, "{text}");
+            assert!(text.contains("< nodename=ha-node-2\n") && !text.contains("two plugs"), "{text}");
+        }
+    }
+    for more in ["pcmk_host_argument = 'port'", "port = 7"] {
+        for text in both_plans(&format!("{pve}\n{more}"), PLUGS) {
+            assert!(text.starts_with("my_cluster: refused") && text.contains("would get two plugs"), "{text}");
+        }
+    }
+}
+
 /// A cluster with two devices, whose bans have ids with this end.
 fn with_devices(ban: &str, nodes: &str) -> HandMade {
     let device = |node: u8| {
@@ -290,13 +315,14 @@ fn with_devices(ban: &str, nodes: &str) -> HandMade {
 }
 
 #[test]
-fn completion_gives_timeouts_only_to_its_own_devices() {
+fn completion_gives_timeouts_and_a_host_argument_only_to_its_own_devices() {
     let old_agents = |facts: &mut Facts| drop(node(facts, 0).packages.insert("fence-agents".into(), "4.12.1-1".into()));
     let own = completion_text(&with_devices("elsewhere", ""), "", old_agents);
     assert!(
         own.contains("give fence-ha-node-2 timeouts") && own.contains(r#"name="power_timeout" value="35""#),
         "{own}"
     );
+    assert!(own.contains(r#"name="pcmk_host_argument" value="plug""#), "{own}");
     assert!(own.contains("fence_pve 4.12 cannot list the machines") && !own.contains("verifies no"), "{own}");
     let owners = completion_text(&with_devices("own", ""), "", |_| {});
     assert!(!owners.contains("give fence-"), "{owners}");

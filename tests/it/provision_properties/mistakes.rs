@@ -359,18 +359,18 @@ fn new_cluster_has_the_settings_for_production() {
     for setting in [
         r#"name="migration-threshold" value="3""#,
         r#"name="failure-timeout" value="900s""#,
-        r#"name="OCF_CHECK_LEVEL" value="20""#,
         "cram-hmac-alg sha256",
         r#"shared-secret "(in /etc/hatui/drbd-secret)""#,
     ] {
         assert!(text.contains(setting), "{setting}\n{text}");
     }
+    assert!(!text.contains("OCF_CHECK_LEVEL"), "a full volume would stop the service on each node");
     assert!(!text.contains("<alert") && !text.contains("split-brain \""));
 }
 
 #[test]
 fn failover_settings_are_changed_without_downtime() {
-    let settings = "[failover]\nmigration-threshold = 1\nfailure-timeout = '1h'\nwrite-check = false\nalert = '/usr/local/bin/page'";
+    let settings = "[failover]\nmigration-threshold = 1\nfailure-timeout = '1h'\nwrite-check = true\nalert = '/usr/local/bin/page'";
     let edit = |file: &mut Draft| file.failover = Draft::parse(settings).unwrap().failover;
     let text = written("", edit);
     for setting in
@@ -378,7 +378,7 @@ fn failover_settings_are_changed_without_downtime() {
     {
         assert!(text.contains(setting), "{setting}\n{text}");
     }
-    assert!(!text.contains("OCF_CHECK_LEVEL"));
+    assert!(text.contains(r#"name="OCF_CHECK_LEVEL" value="20""#));
     assert_has(&plan_after("", edit), Level::Warning, "/usr/local/bin/page is no program here");
 
     let (mut deployment, mut file) = (Operator::of("").deployment, draft(""));

@@ -2,11 +2,13 @@
 
 use std::time::Duration;
 
+use hatui::provision::draft::Draft;
 use hatui::provision::plan::plan;
 use hatui::provision::spec::Spec;
 use hatui::provision::{Job, Level, Probe};
 use hatui::report::checks_text;
 use hatui::sim::machines::ReadFault;
+use hatui::wire::Argv;
 use proptest::prelude::*;
 use proptest::sample::select;
 
@@ -133,7 +135,15 @@ fn each_service_is_built_with_first_data() {
 #[test]
 fn database_of_the_passive_node_is_copied_when_it_is_chosen() {
     let mut deployment = machines("units = ['postgresql@15-main']\npackages = ['postgresql']", 0);
-    assert!(checks(&mut deployment).contains("by default keeps its data in /var/lib/postgresql/15/main, not on store"));
+    assert_refused(&mut deployment, &["by default keeps its data in /var/lib/postgresql/15/main, not on store"]);
+
+    // Only a unit that the cluster has already gets through.
+    let with_unit = core::mem::replace(&mut deployment.spec, spec("packages = ['postgresql']"));
+    complete(&mut deployment);
+    let unit = r#"<primitive id="store-postgresql_15-main" class="systemd" type="postgresql@15-main"/>"#;
+    let group = format!(r#"<resources><group id="store-group">{unit}</group></resources>"#);
+    deployment.world.run(NODES[0], &Argv::new("cibadmin").args(["-M", "-c"]), group.as_bytes());
+    deployment.spec = with_unit;
     complete(&mut deployment);
     let passive = *NODES.iter().find(|name| deployment.world.service() != Ok(name)).unwrap();
     deployment.world.run_server(passive, POSTGRESQL.package, POSTGRESQL.local, 7);
@@ -286,12 +296,28 @@ fn service_has_its_name_and_keeps_it() {
 }
 
 #[test]
-fn program_that_needs_more_than_its_directory_is_warned_of() {
-    for (unit, loss) in [("rabbitmq-server", "starts empty after a failover"), ("redis-server", "up to an hour")] {
-        let text =
-            checks(&mut machines(&format!("units = ['{unit}']\npackages = ['{unit}']\ndata = ['/var/lib/x']"), 0));
-        assert!(text.contains(loss), "{text}");
+fn program_that_would_lose_its_data_in_a_failover_is_not_built() {
+    for (unit, data, loss) in [
+        ("mariadb", "", "keeps its data in /var/lib/mysql"),
+        ("rabbitmq-server", "data = ['/var/lib/rabbitmq']", "starts empty after a failover"),
+        ("redis-server", "data = ['/var/lib/redis']", "up to an hour"),
+    ] {
+        assert_refused(&mut machines(&format!("units = ['{unit}']\npackages = ['{unit}']\n{data}"), 0), &[loss]);
     }
+}
+
+#[test]
+fn share_admits_a_public_network_only_by_its_name() {
+    let is_open = |lines: &str, address: &str| {
+        let mut deployment = machines(lines, 0);
+        let mut file = Draft::parse(&EXISTING.replace("[[service]]", &format!("[[service]]\n{lines}"))).unwrap();
+        file.services[0].address = Some(address.to_owned());
+        deployment.spec = Spec::from_draft(&file).unwrap();
+        checks(&mut deployment).lines().any(|line| line.starts_with("refused") && line.contains("public network"))
+    };
+    assert!(is_open(NFS.lines, "203.0.113.9/24") && is_open(NFS.lines, "172.16.9.9/8"));
+    assert!(!is_open(NFS.lines, "172.16.9.9/24") && !is_open(POSTGRESQL.lines, "203.0.113.9/24"));
+    assert!(!is_open("kind = 'nfs'\nclients = ['203.0.113.0/24']", "203.0.113.9/24"));
 }
 
 #[test]

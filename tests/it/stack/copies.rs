@@ -98,3 +98,21 @@ async fn start_of_a_running_node_with_a_split_brain_is_not_needless() {
         }
     }
 }
+
+#[tokio::test(start_paused = true)]
+async fn quorum_proves_a_copy_current_only_with_protocol_c() {
+    for (protocol, is_current) in [("C", true), ("B", false)] {
+        let mut session = Session::start("outage").await;
+        faults(&mut session, "KAbc").await;
+        let survive = "cluster survive ha-node-2 ha-node-3";
+        enter(&mut session, survive).await;
+
+        let (now, mut cluster) = (session.app.now(), session.app.live().clone());
+        let policies = DrbdPolicies { protocol: Some(Text::new(protocol)), ..DrbdPolicies::default() };
+        let seen = Observed::DrbdPolicies([(DrbdName::new("files"), policies)].into());
+        cluster.observe(&Observation { node: session.demo.nodes().remove(1), at: now, seen });
+        let situation = Situation { cluster: &cluster, now };
+        let planned = format!("{:?}", plan(&parse(survive, situation).unwrap(), situation));
+        assert_eq!(planned.contains("files on ha-node-2 is current"), is_current, "{planned}");
+    }
+}

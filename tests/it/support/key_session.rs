@@ -47,6 +47,8 @@ pub(crate) struct Session {
     pub(crate) own_cib: Option<String>,
     /// Whether hatui waits for [`Self::answer_history`].
     pub(crate) wants_history: bool,
+    /// Whether the client sends requests now.
+    pub(crate) sends_requests: bool,
     corosync_nonces: std::collections::BTreeMap<NodeKey, String>,
 }
 
@@ -118,6 +120,7 @@ impl Session {
             held_previews: None,
             own_cib: None,
             wants_history: false,
+            sends_requests: false,
             corosync_nonces: std::collections::BTreeMap::new(),
         };
         if let Some(past) = past {
@@ -187,6 +190,9 @@ impl Session {
         if let Effect::Run { job: NodeJob::Change(argv), .. } = &effect {
             self.changes += 1;
             self.last_change = Some(argv.clone());
+        }
+        if matches!(effect, Effect::StartClient(_) | Effect::StopClient) {
+            self.sends_requests = matches!(effect, Effect::StartClient(_));
         }
         self.wants_history |= matches!(effect, Effect::ReadHistory(..));
         if let Effect::Run { run, node, job, .. } = &effect

@@ -56,6 +56,7 @@ def of_active_node(service: Service) -> list[Fault]:
 def wrong_plug(node: str) -> Fault:
     """The operator tests the device, because only a real attempt shows that."""
     device = f"fence-{node[-1]}"
-    script = f"crm_resource -r {device} -p plug -v {GARBAGE}; crm_resource --wait; ! stonith_admin --reboot {node} -t 20"
+    only_plug = f"crm_resource -r {device} -p pcmk_host_argument -v plug"
+    script = f"{only_plug}; crm_resource -r {device} -p plug -v {GARBAGE}; crm_resource --wait; ! stonith_admin --reboot {node} -t 20"
     repair = f"crm_resource -r {device} -p plug -v {node}; stonith_admin --cleanup --history {node}"
     return Fault("plug", script, repair, (GARBAGE,), needs_restart=False)

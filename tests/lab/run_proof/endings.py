@@ -130,9 +130,15 @@ class Endings:
             if state_gap(node, "off") in off and node not in words:
                 yield f"(o) {call.name} has ended while {node} was off, and does not say so"
 
+    def unnamed_standby(self, call: Call, node: str) -> Iterator[str]:
+        """Law (o), for a node that has stayed in standby."""
+        words = " ".join(" ".join(last_lines(call)).split())
+        if "nothing left over" in words or not re.search(f"node online {node}|put {node} in standby", words):
+            yield f"(o) {call.name} has left {node} in standby, and does not say so"
+
     def stale_words(self, call: Call, service: str) -> Iterator[str]:
         """Law (o): the result of an action describes the settled cluster, unless the operator has insisted on its end."""
-        if self.judge.failures(service) or not self.judge.caused.keys().isdisjoint(("cancel-twice", "hang")):
+        if self.judge.failures(service) or not self.judge.caused.keys().isdisjoint(("cancel-twice", "hang", "interrupt")):
             return
         if late := [one for one in self.judge.probe.outages(self.site.services[service]) if one.ended > call.ended]:
             yield f"(o) {call.name} has ended {late[-1].ended - call.ended:.1f} s before the outage of {service} has"

@@ -17,7 +17,7 @@ from operator_proof.probe import Outage, Probe
 
 from .call import Call
 from .gaps import ABSENT, Gap, GapLog, state_gap
-from .scenario import OLD_NGINX, SPARES_NODES, Scenario
+from .scenario import FAILING_ANSWER, OLD_NGINX, SPARES_NODES, Scenario
 from .site import DRILLED, Site, operation_seconds, token_seconds
 
 # A gap refutes a claim only if it is this old, because hatui cannot know of it at once.
@@ -121,7 +121,7 @@ class Judge:
 
     def failures(self, service: str) -> int:
         """How often a mishap has made the service fail. A bad upgrade counts once."""
-        return self.crashed.count(service) + (service == DRILLED and "crash-service" in self.scenario.run)
+        return self.crashed.count(service) + (service == DRILLED and self.scenario.run[1] in ("crash-service", "fail-requests"))
 
     def unseen_seconds(self, service: str) -> int:
         """The cluster learns of a crash only from the next monitor."""
@@ -263,7 +263,8 @@ class Judge:
 
     def spread_damage(self) -> Iterator[str]:
         """Law (k): a command that breaks the service does not reach the last sound node."""
-        garbled = [GARBAGE in nodes.proc_file(node, f"root{NGINX.configuration}") for node in nodes.members()]
+        files = [nodes.proc_file(node, f"root{NGINX.configuration}") for node in nodes.members()]
+        garbled = [GARBAGE in text or FAILING_ANSWER in text for text in files]
         if all(garbled) or all(nodes.proc_file(node, f"root{OLD_NGINX}") for node in nodes.members()):
             yield f"(k) the command has broken {DRILLED} on all nodes"
 

@@ -8,6 +8,7 @@ import time
 from collections.abc import Callable
 from pathlib import Path
 
+from breakage_proof.services import PORT
 from database_proof.site import comes_true, commits_return, lost_rows
 from incident_proof import lab
 from operator_proof import nodes
@@ -19,18 +20,16 @@ from operator_proof.state import read_configuration, read_state
 from . import mishaps
 from .call import Call, release_together
 from .endings import Endings, hang_seconds
-from .gaps import GapLog, read_gaps
+from .gaps import GapLog, read_gaps, state_gap
 from .judge import Judge
 from .scenario import COMMANDS, STEPS, SWITCHES, Scenario, Trouble
-from .site import DRILLED, FIRST_AGENT, Site, token_seconds
+from .site import DRILLED, FIRST_AGENT, SERVICE_ADDRESS, Site, token_seconds
 
 FIRST, SECOND = "first-operator", "second-operator"
 POLL_SECONDS = 0.05
 LIMIT_SECONDS = 180
 # A call is cut short once neither its output nor the gaps have changed for this long. A drill also gets three token timeouts.
 STALL_SECONDS = 20
-# How long a rolling run tries the services on the upgraded nodes, before it takes a further node.
-SOAK_SECONDS = 30
 SECOND_CANCEL_SECONDS = 0.5
 LATE_CRASH_SECONDS = 2
 GATE_SECONDS = 8
@@ -108,6 +107,8 @@ class Player:
                 break
         breaches = [f"(g) at the end {service} is down" for service in down]
         breaches += [f"(g) {node} was fenced" for node in self.journal.fenced() if words != ["node", "fence", node]]
+        if words[1] == "standby" and not call.is_killed and state_gap(words[2], "standby") in self.gaps.now():
+            breaches += Endings(judge).unnamed_standby(call, words[2])
         if call.stops:
             breaches.append("(l) the action has not ended by itself")
         if "paf" in self.site.words and not down and words[1] != "fence" and (lost := lost_rows()):
@@ -131,11 +132,16 @@ class Player:
             self.ask_gates()
 
     def resume(self) -> None:
-        """Like an operator who repairs nothing."""
+        """Like an operator who repairs nothing, but who gives up once a resume has failed its soak time."""
+        resume = ["cluster", "rolling", "--resume", "--yes", "--json", *self.client_options()]
         for _ in range(RESUMES):
-            self.runs.append(self.wait(self.start(FIRST, "resume", ["cluster", "rolling", "--resume", "--yes", "--json"])))
-            if self.runs[-1].outcome != "stopped":
+            self.runs.append(self.wait(self.start(FIRST, "resume", resume)))
+            if self.runs[-1].outcome != "stopped" or self.runs[-1].document["stop"]["step"] == "soak time":
                 break
+
+    def client_options(self) -> list[str]:
+        """The server is not on its usual port, so in all other runs the default client gets no answer."""
+        return ["--client", f"http://{SERVICE_ADDRESS}:{PORT}/"] if "fail-requests" in self.scenario.run else []
 
     def arguments(self, operator: str, *confirmation: str) -> list[str]:
         if self.scenario.is_drill:
@@ -144,7 +150,7 @@ class Player:
         _, command, reboot = self.scenario.run
         own = [nodes.members()[-2 if operator == FIRST else -1]] if self.scenario.has("second-operator") else []
         options = confirmation or ("--yes",)
-        return ["cluster", "rolling", *own, "--reboot", reboot, *options, "--json", "--", "sh", "-c", COMMANDS[command]]
+        return ["cluster", "rolling", *own, "--reboot", reboot, *options, *self.client_options(), "--json", "--", "sh", "-c", COMMANDS[command]]
 
     def start(self, operator: str, name: str, arguments: list[str]) -> Call:
         self.calls.append(Call(self.program, operator, arguments, self.folder / f"{len(self.calls) + 1}-{name}"))
@@ -225,17 +231,18 @@ class Player:
         """A rolling run bans the services from the next node, and may then be silent for that long."""
         if time.time() - self.soaking > 1 and "hatui-ban-" in read_configuration():
             self.soaking = time.time()
-        return time.time() - self.soaking <= 1 and time.time() - since < SOAK_SECONDS + STALL_SECONDS
+        return time.time() - self.soaking <= 1 and time.time() - since < self.site.soak_seconds + STALL_SECONDS
 
     def tend(self) -> bool:
         """Stops the calls that take too long. Returns whether any still runs, or a trouble lasts."""
         self.continue_troubles()
         running = [call for call in self.calls if call.is_running()]
         patience = STALL_SECONDS + (3 * token_seconds() if self.scenario.is_drill else 0)
+        soaks = self.site.soak_seconds * (len(nodes.members()) - 1) if running else 0
         for call in running:
             since = max(call.began, call.last_output, self.gaps.changed, self.excused)
             is_stalled = time.time() - since > patience and not self.is_soaking(since)
-            limit = LIMIT_SECONDS + SOAK_SECONDS * (len(nodes.members()) - 1) + bool(self.excused) * hang_seconds(self.site)
+            limit = LIMIT_SECONDS + soaks + bool(self.excused) * hang_seconds(self.site)
             if call.stops or is_stalled or time.time() - call.began > limit:
                 call.stop()
         return bool(running or self.pending)

@@ -17,9 +17,11 @@ SPARES_NODES = ("link", "move")
 OBSTACLES = {"move": "prefers", "power": "qdevice"}
 ACTIONS = ("restart", "move", "standby", "fence")
 OLD_NGINX = "/usr/lib/nginx.old"
+ANSWER, FAILING_ANSWER = "return 200", "return 500"
 # What an upgrade can do to a server. These commands need a cluster with `nginx`.
 MISHAPS = {
     "break-service": f"echo '{GARBAGE} on;' >>{NGINX.configuration}",
+    "fail-requests": f"sed -i 's/{ANSWER}/{FAILING_ANSWER}/' {NGINX.configuration}",
     "start-service": f"nginx -c {NGINX.configuration}",
     "crash-service": f"[ -e {OLD_NGINX} ] || {{ mv /usr/sbin/nginx {OLD_NGINX}; cp /root/nginx.new /usr/sbin/nginx; }}",
 }
@@ -39,8 +41,8 @@ REBOOTS = ("never", "if-needed", "always")
 SWITCHES = {"slow-switch": "delay=8", "failing-reboot": "noreboot", "dead-switch": "fail"}
 LOST_CONTROL = ("hang", "hangup", "kill")
 # These can also happen to an action.
-ACCIDENTS = ("cancel", "cancel-twice", *LOST_CONTROL, "crash", "late-crash")
-EVENTS = ("lost-link", "second-operator", "interrupt", *ACCIDENTS)
+ACCIDENTS = ("cancel", "cancel-twice", "interrupt", *LOST_CONTROL, "crash", "late-crash")
+EVENTS = ("lost-link", "second-operator", *ACCIDENTS)
 # With the word of the clusters that can have it.
 SPECIAL = {"lost-qnetd": "qdevice", "broken-level": "levels"}
 LATEST_SECONDS = 20
@@ -120,7 +122,7 @@ class Scenario:
         if self.is_action:
             return False
         _, command, reboot = self.run
-        if command in ("fail", "break-service", "crash-service"):
+        if command in ("fail", "break-service", "crash-service", "fail-requests"):
             return True
         if reboot == "always" or (command, reboot) == ("ask-for-reboot", "if-needed"):
             return "fragile" in self.cluster

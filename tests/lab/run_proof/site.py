@@ -23,6 +23,7 @@ from operator_proof.settling import settle
 from operator_proof.state import read_configuration
 
 DRILLED = "web"
+SERVICE_ADDRESS = "10.77.0.100"
 FRAGILE = "agent-clone"
 # Made by hand, and so gone after a boot. The fragile clone cannot start without it.
 FRAGILE_FOLDER = "/run/agent"
@@ -44,6 +45,7 @@ exec -a /usr/sbin/nginx /usr/lib/nginx.old "$@"
 """
 # What the scheduler and the agents need for one move or restart, beside the sleep of a dummy.
 TRANSITION_SECONDS = 3
+SHORTEST_SOAK_SECONDS = 30
 PROMOTION_SECONDS = {"drbd": 4, "paf": 6}
 
 
@@ -68,6 +70,14 @@ class Site:
     def monitor_seconds(self, service: str) -> int:
         path = f".//primitive[@id='{self.services[service][-1]}']//op[@name='monitor']"
         return int(ElementTree.fromstring(self.configuration).findall(path)[0].attrib["interval"].removesuffix("s"))
+
+    @property
+    def soak_seconds(self) -> int:
+        """How long a rolling run may try the services before a further node: until the slowest monitor has found a hang."""
+        primitives = [own for own in ElementTree.fromstring(self.configuration).iter("primitive") if own.get("class") != "stonith"]
+        monitors = [operation for own in primitives for operation in own.findall(".//op[@name='monitor']")]
+        times = [sum(int(own.get(name, "20s").removesuffix("s")) for name in ("interval", "timeout")) for own in monitors]
+        return max([SHORTEST_SOAK_SECONDS, *times])
 
     @property
     def addresses(self) -> dict[str, str]:
@@ -104,7 +114,7 @@ def use_nginx(group: ElementTree.Element) -> None:
         lab.shell(node, "install /dev/stdin /root/nginx.new", CRASHING_NGINX)
     group.remove(group[-1])
     if group.find("*[@id='web-ip']") is None:
-        group.append(real_primitive("web-ip", "IPaddr2", ip="10.77.0.100", cidr_netmask="24", nic="mgmt"))
+        group.append(real_primitive("web-ip", "IPaddr2", ip=SERVICE_ADDRESS, cidr_netmask="24", nic="mgmt"))
     group.append(real_primitive("web-app", "nginx", configfile=NGINX.configuration, httpd="/usr/sbin/nginx"))
 
 

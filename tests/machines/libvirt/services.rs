@@ -144,6 +144,23 @@ fn add_mariadb(host: &Host) {
 }
 
 fn build_with_warning(host: &Host) {
+    let (code, text) = host.provision(&["plan"]);
+    assert!(code == 2 && text.contains("keeps its data in /var/lib/postgresql/17/main, not on store"), "{text}");
+
+    // Only a unit that the cluster has already gets through.
+    host.edit(|file| file.services[0].units.clear());
+    assert_success(host.provision(&["apply", "--yes", "--no-proof"]));
+    for node in [0, 1] {
+        host.on(node, "systemctl disable --now postgresql && systemctl stop postgresql@17-main");
+    }
+    let unit = r#"<primitive id="store-postgresql_17-main" class="systemd" type="postgresql@17-main"/>"#;
+    host.on(
+        0,
+        &format!(
+            "cibadmin --modify --allow-create -X '<group id=\"store-group\">{unit}</group>' && crm_resource --wait"
+        ),
+    );
+    host.edit(|file| file.services[0].units = vec!["postgresql@17-main".to_owned()]);
     let text = assert_success(host.provision(&["apply", "--yes", "--no-proof"]));
     assert!(text.contains("keeps its data in /var/lib/postgresql/17/main, not on store"), "{text}");
     assert!(assert_success(host.provision(&["plan"])).contains("nothing to do"));

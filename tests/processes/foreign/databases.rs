@@ -45,9 +45,9 @@ const CASES: &[[&str; 6]] = &[
         "hana_ha1_site_srHook_east=SFAIL",
         "master-data=100 hana_ha1_site=east",
         "not-following",
-        "lost data",
+        "copies",
     ],
-    ["mssql:ag", "", "", "master-data=10", "not-checked", "not-checked"],
+    ["mssql:ag", "", "", "master-data=10", "not-checked", "copies"],
     ["mssql:ag", "", "", "master-data=-INFINITY", "not-checked", "no failover"],
     ["heartbeat:db2", "", "", "master-data=800", "not-checked", "not-checked"],
     ["heartbeat:db2", "", "", "", "not-checked", "no failover"],
@@ -93,7 +93,7 @@ fn each_agent_shows_the_state_of_its_copy_and_what_a_failover_loses() {
         let answer = &status["failover"][0];
         let found = match answer["obstacle"].as_str() {
             None => answer["loss"].as_str().unwrap_or_default(),
-            Some("copies") => "lost data",
+            Some("copies") => "copies",
             Some(_) => "no failover",
         };
         assert_eq!([copy_on(&status, "b")["state"].as_str().unwrap(), found], [state, loss], "{agent} {attributes}");
@@ -208,4 +208,17 @@ fn galera_that_waits_for_a_member_names_it() {
     record.advance(&[]);
     let status = record.ask("status");
     assert!(finding(&status, "copy-awaited").unwrap()["help"].to_string().contains("node online a"), "{status}");
+}
+
+#[test]
+fn replica_of_sql_server_takes_over_only_with_a_majority() {
+    let Some(record) = database("majority", ["mssql:ag", "", "", "master-data=10"]) else { return };
+    let status = record.ask("status");
+    assert!(items(&status["failover"])[0].to_string().contains("needs 2 of 2 replicas"), "{status}");
+    assert!(record.ask("plan|node|standby|a")["remarks"].to_string().contains("needs 2 of 2 replicas"));
+    assert!(!record.ask("plan|resource|move|db|b").to_string().contains("replicas"));
+
+    record.replace(r#"score="-INFINITY""#, r#"score="0""#);
+    record.advance(&[]);
+    assert_eq!(record.ask("status")["failover"][0]["answer"], "yes");
 }

@@ -204,3 +204,15 @@ fn resources_that_the_status_leaves_out_are_named() {
     // Pacemaker gives a bundle at least one replica.
     assert!(findings(&status, "box").is_empty() && findings(&status, "all").is_empty(), "{status}");
 }
+
+#[test]
+fn an_agent_that_only_observes_is_no_service() {
+    for (agent, is_service) in
+        [("storage-mon", false), ("ifspeed", false), ("ClusterMon", false), ("MailTo", false), ("Dummy", true)]
+    {
+        let cluster = sections(primitive("app", "").replace("Dummy", agent), location("app", "a", "5"));
+        let Some(record) = Record::running(&format!("observer-{agent}"), &cluster) else { return };
+        let plan = record.ask("plan|resource|restart|app");
+        assert_eq!(plan["preview"]["claim"]["holds"] == false, is_service, "{agent}: {plan}");
+    }
+}

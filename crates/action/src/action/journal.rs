@@ -109,6 +109,13 @@ pub struct FaultRemain {
     pub way_back: Option<Intent>,
 }
 
+impl FaultRemain {
+    /// A node that is off, and whose device would start another machine.
+    pub fn by_hand(node: &NodeName) -> Self {
+        Self { description: format!("{node} is down, and must be started by hand"), way_back: None }
+    }
+}
+
 impl JournalEntry {
     /// The line for a temporary change.
     pub fn new(cluster: (&str, Vec<String>), title: &str, at: u64, leftover: &TemporaryChange) -> Self {
@@ -142,7 +149,7 @@ impl JournalEntry {
             } else if situation.is_back_without_stack(&node, Stamp::from_micros(self.at)) {
                 FaultRemain { description, way_back: Some(Intent::Stack(StackTask::Start(vec![node]))) }
             } else if situation.cluster.refuted_devices().iter().any(|device| device.target.node == node) {
-                FaultRemain { description: format!("{description}, and must be started by hand"), way_back: None }
+                FaultRemain::by_hand(&node)
             } else {
                 FaultRemain { description, way_back: Some(Intent::Fence(node, FenceAction::On)) }
             }

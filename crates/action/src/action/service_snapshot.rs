@@ -259,10 +259,8 @@ impl ServiceSnapshot {
 impl Situation<'_> {
     /// The services that should run and do not, each by the id of its whole group or clone; `None`: no current status.
     pub fn services_down(&self) -> Option<Vec<ResourceId>> {
-        let resources = &self.status().filter(|_| self.is_fresh())?.resources;
-        let absent = self.cluster.absent_nodes(self.now);
-        let down = resources.iter().filter(|item| item.is_down(&absent) || self.cluster.left_stopped(item).is_some());
-        Some(down.map(|item| item.id().clone()).collect())
+        self.status().filter(|_| self.is_fresh())?;
+        Some(self.cluster.services_down(self.now).into_iter().cloned().collect())
     }
 }
 

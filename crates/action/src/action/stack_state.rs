@@ -27,6 +27,8 @@ pub enum StackState {
     Membership(Vec<NodeName>),
     /// A node has joined the DC.
     Joined(NodeName),
+    /// The DC no longer has a node as a member, and need not fence it.
+    Left(NodeName),
     /// The cluster has quorum.
     Quorum,
     /// `stop-all-resources` is on, or not.
@@ -78,6 +80,7 @@ impl StackState {
             Self::Corosync(node, on) => format!("Corosync {} on {node}", runs(on)),
             Self::Membership(nodes) => format!("Corosync has the members {}", list(nodes)),
             Self::Joined(node) => format!("{node} has joined"),
+            Self::Left(node) => format!("{node} has left"),
             Self::Quorum | Self::EnoughVotes => "the cluster has quorum".to_owned(),
             Self::StopsAll(on) => format!("stop-all-resources is {}", set(on)),
             Self::Marked(on) => format!("{STOP_MARK} is {}", set(on)),
@@ -121,6 +124,13 @@ impl StackState {
                 let member = situation.member(node).filter(|member| member.pending != Some(true));
                 require(has_dc && member.is_some_and(|member| member.state().is_up()), || {
                     format!("{node} has not joined")
+                })
+            }
+            Self::Left(node) => {
+                status()?;
+                let offline = [NodeState::Offline, NodeState::OfflineStandby, NodeState::OfflineMaintenance];
+                require(situation.member(node).is_some_and(|member| offline.contains(&member.state())), || {
+                    format!("{node} is not OFFLINE")
                 })
             }
             Self::Quorum | Self::EnoughVotes => {

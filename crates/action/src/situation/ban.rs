@@ -6,12 +6,37 @@
 use core::time::Duration;
 
 use crate::model::cib::CibXml;
-use crate::model::{BAN_PREFIX, Cluster, NodeName, ResourceId, Text};
+use crate::model::{BAN_PREFIX, Cluster, NodeName, ResourceId, Text, Version, is_nonzero};
 use crate::situation::command::native;
 use crate::wire::{Argv, Stamp};
 
-/// For how long the stop of a restart lasts unless hatui renews it.
+/// For how long the stop of a restart or a deletion lasts unless hatui renews it.
 pub(crate) const STOP_LIFETIME: Duration = Duration::from_secs(15);
+
+/// The first version of Pacemaker whose scheduler runs again at the date of a rule.
+const DATED_RECHECK: Version = Version(2, 0, 3);
+
+/// When the cluster acts on the expiry of a ban, if nothing else changes.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum BanExpiry {
+    OnTime,
+    /// After up to `cluster-recheck-interval`.
+    AtRecheck,
+    /// With `cluster-recheck-interval=0` the controller starts no timer, also not for the date of a rule.
+    Never,
+    Unknown,
+}
+
+impl BanExpiry {
+    pub(crate) fn of(cluster: &Cluster) -> Self {
+        match cluster.option("dc-version").and_then(|version| Version::parse(version)) {
+            _ if cluster.option("cluster-recheck-interval").is_some_and(|value| !is_nonzero(value)) => Self::Never,
+            Some(version) if version < DATED_RECHECK => Self::AtRecheck,
+            Some(_) => Self::OnTime,
+            None => Self::Unknown,
+        }
+    }
+}
 
 /// The one rule of a constraint of hatui.
 pub(crate) struct OwnRule<'a> {

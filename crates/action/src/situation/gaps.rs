@@ -332,7 +332,7 @@ impl ClusterGaps {
             gaps.extend(service_gaps(situation));
             gaps.extend(failover_gaps(situation));
             checked.extend(settled_evidence(situation));
-            matches!(situation.cluster.readiness().failovers, Failovers::Pending).then_some(SlowAnswer::Failover)
+            situation.cluster.awaits_failover().then_some(SlowAnswer::Failover)
         };
         gaps.sort_by_key(|gap| gap.kind);
         Self { gaps, slow, checked }
@@ -379,7 +379,11 @@ fn settled_evidence(situation: Situation<'_>) -> Vec<ClaimEvidence> {
         evidence.push(ClaimCondition::Quorum.shown(text));
     }
     if let Failovers::Checked(_) = situation.cluster.readiness().failovers {
-        evidence.push(ClaimCondition::Failover.shown("the loss of each node was simulated"));
+        evidence.push(match situation.cluster.unchecked_failover() {
+            Some(why) => ClaimCondition::Failover.not_checked(NOT_CHECKED).because(why),
+            None => ClaimCondition::Failover.shown("the loss of each node was simulated"),
+        });
+        evidence.extend(situation.cluster.failover_limits());
     }
     evidence
 }

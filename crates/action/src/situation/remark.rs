@@ -55,6 +55,8 @@ pub enum RemarkKind {
     SplitBrain {
         fix: Fix,
     },
+    /// A start leaves Pacemaker stopped on a node that must be repaired first.
+    KeptOut,
     /// The status shows the temporary constraint of a move.
     PendingMove,
     /// The move replaces the constraint that an earlier one has kept.
@@ -96,12 +98,16 @@ pub enum Consequence {
     ClusterExit,
     /// The configuration of the cluster with this name is written.
     OtherCluster(Text),
+    /// This fence device would get a plug that its owner does not mean.
+    WrongPlug(Text),
 }
 
 impl Consequence {
     fn of(problem: &Problem) -> Option<Self> {
-        let resource = problem.subject.resource().filter(|_| problem.severity == Severity::Critical)?;
+        let resource = problem.subject.resource()?;
         match problem.rule {
+            Rule::FencePlugConflict => Some(Self::WrongPlug(resource.as_str().into())),
+            _ if problem.severity != Severity::Critical => None,
             Rule::DataNotReplicated | Rule::MountCloned => Some(Self::DataLoss(resource.as_str().into())),
             Rule::AddressOfNode | Rule::UnitOfNode => Some(Self::NodeLoss),
             _ => None,
@@ -117,6 +123,7 @@ impl fmt::Display for Consequence {
             Self::Fencing(node) => write!(f, "fence:{node}"),
             Self::Veto(node) => write!(f, "veto:{node}"),
             Self::OldPrimary(node) => write!(f, "old-primary:{node}"),
+            Self::WrongPlug(device) => write!(f, "wrong-plug:{device}"),
             Self::NodeLoss => f.write_str("node-loss"),
             Self::ClusterExit => f.write_str("cluster-exit"),
             Self::OtherCluster(name) => write!(f, "other-cluster:{name}"),

@@ -8,6 +8,8 @@ use crate::model::Text;
 use crate::sequence::drill::DrillFault;
 use crate::sequence::drill::client::ClientChoice;
 use crate::sequence::drill::script::Drill;
+use crate::sequence::rolling::client::{ClientOffer, EarlyRequests};
+use crate::sequence::rolling::order::PatchOrder;
 use crate::session::WantedClient;
 use crate::text::{ActKind, Key, Line, LineEdit};
 
@@ -40,6 +42,13 @@ impl App {
     #[doc(hidden)]
     pub fn prepare_drills(&mut self, own_identity: Vec<Text>, client: Result<ClientChoice, String>) {
         self.drill_page = DrillPage { own_identity, client: Some(client), ..DrillPage::default() };
+    }
+
+    /// Previews a rolling run, which has the client of a drill.
+    pub(super) fn preview_patching(&mut self, order: PatchOrder) {
+        let choice = self.drill_page.client.clone().unwrap_or(Ok(ClientChoice::Proposed));
+        let offer = ClientOffer { choice, is_named: false, before_confirmation: EarlyRequests::Harmless };
+        self.session.preview_patching(order, offer);
     }
 
     /// Shows the record of the drill or the rolling run that has ended.

@@ -264,7 +264,7 @@ impl App {
             None => {}
         }
         match PatchOrder::parse(input).or_else(|| PatchOrder::parse(&format!("cluster {input}"))) {
-            Some(Ok(order)) => return self.session.preview_patching(order),
+            Some(Ok(order)) => return self.preview_patching(order),
             Some(Err(mistake)) => return self.session.context.notify(mistake),
             None if input == PatchOrder::VERB => return self.run(Command::Rolling),
             None => {}

@@ -4,7 +4,7 @@ use super::command::Command;
 use super::{App, Pane, Subject};
 use crate::action::{Downtime, OutagePhase};
 use crate::model::chain::VolumeChain;
-use crate::model::claim::{ClaimEvidence, ClaimStanding, ClaimWord};
+use crate::model::claim::{ClaimCondition, ClaimEvidence, ClaimStanding, ClaimWord};
 use crate::model::{Failovers, Item, Role, Takeover, Verdict};
 use crate::session::DurationRecord;
 use crate::session::client::is_service;
@@ -57,12 +57,16 @@ impl App {
         let Some(service) = self.services().next().filter(|_| self.services().nth(FEW_SERVICES).is_none()) else {
             return Vec::new();
         };
-        // These headlines say themselves that the check is pending, or that the copy of their service is not checked.
+        // These headlines say themselves that the check is pending, or what the takeover of their service leaves open.
         let next = if let Some(Takeover::On(next)) = failovers.of_service(service) { Some(next) } else { None };
+        let of_devices = cluster.fencing_limit_of_all();
         let is_said = |limit: &ClaimEvidence| {
-            let is_named = next.is_some_and(|next| {
-                next.claim.limits().any(|own| own.condition == limit.condition && own.standing == limit.standing)
-            });
+            let is_of_devices = of_devices.as_ref().is_some_and(|all| all.text == limit.text);
+            let condition = if is_of_devices { ClaimCondition::Fencing } else { limit.condition };
+            let is_same = |own: &ClaimEvidence| {
+                own.text == limit.text || (own.condition == condition && own.standing == limit.standing)
+            };
+            let is_named = next.is_some_and(|next| next.claim.limits().any(is_same));
             is_named || (*failovers == Failovers::Pending && limit.standing == ClaimStanding::NotChecked)
         };
         let has_caveat = !cluster.health().limits().all(is_said);

@@ -144,7 +144,7 @@ fn finding_rows(cluster: &Cluster, folding: Folding<'_>) -> Vec<Row> {
 fn rank(item: &Item) -> u8 {
     let mut first: Option<u8> = None;
     item.each_primitive(&mut |primitive| {
-        let own = if primitive.measures_its_node() { 2 } else { u8::from(primitive.is_fence_device()) };
+        let own = if primitive.only_observes() { 2 } else { u8::from(primitive.is_fence_device()) };
         first = Some(first.map_or(own, |first| first.min(own)));
     });
     first.unwrap_or(0)

@@ -125,7 +125,7 @@ fn running(session: &Session, execution: &Execution, is_unfolded: bool, page: &m
     if let Some(leftovers) = &progress.cancel_leaves {
         page.note(&format!(
             "If you cancel {}, {leftovers}",
-            if execution.is_finishing_move() { "again" } else { "now" }
+            if execution.finishing().is_some() { "again" } else { "now" }
         ));
     }
     // Folded, the dialog is small, and the cluster behind it shows the progress.

@@ -121,10 +121,7 @@ pub fn client_description(session: &Session, client: &ServiceClient, now: Stamp)
     let verb = if matches!(target, ClientTarget::Command(_)) { "runs" } else { "asks" };
     let mut line = Line::plain(format!("{verb} {target} from this host, 4 times a second"));
     if client.may_be_blocked {
-        line = line.and(
-            Tone::Warn,
-            "; a server that counts connections without a login, as MariaDB does, will block this host",
-        );
+        line = line.and(Tone::Warn, format!("; {BLOCKED_HOST}"));
     }
     match client.requests.last_result(now) {
         Some(Err(why)) => line.and(Tone::Warn, format!("; that fails, and so gives no figure: {why}")),
@@ -154,6 +151,9 @@ fn length_text(plans: &[FaultPlan]) -> String {
     let limit = format_seconds(HEALTH_TIMEOUT.as_secs() * plans.len() as u64);
     format!("not measured yet; depends on how fast {slowest}; at most {limit}")
 }
+
+pub(super) const BLOCKED_HOST: &str =
+    "a server that counts connections without a login, as MariaDB does, will block this host";
 
 pub fn put_preview(session: &Session, page: &mut PageBuilder) {
     let (Some(drill), Some(client)) = (session.drill(), session.client()) else { return };
@@ -209,6 +209,7 @@ pub fn put_preview(session: &Session, page: &mut PageBuilder) {
         page.blank();
         let risk = "If a device does not follow, hatui disables it, and you must start its machine by hand.";
         page.hanging(Line::of(Tone::Warn, "▲ "), Line::plain(risk));
+        page.note("Start a machine only if hatui asks for it, because an agent cannot tell your start from its own.");
     } else if plans.len() > 1 {
         page.blank();
         page.note("The nodes change their roles, so a fault can hit a node other than the one named here.");

@@ -4,6 +4,8 @@ use crate::forecast::returns::AnnouncedInterruption;
 use crate::model::claim::ClaimWord;
 use crate::model::units::{count, format_seconds, joined, span};
 use crate::model::{Cluster, NodeName, NodeState};
+use crate::sequence::drill::client::ClientTarget;
+use crate::sequence::rolling::client::ClientAim;
 use crate::sequence::rolling::order::{Continuation, PatchOrder, RebootPolicy};
 use crate::sequence::rolling::record::{CommandState, NodeStage, RollingRecord};
 use crate::sequence::rolling::run::{PatchLine, PatchPhase, Patching};
@@ -178,18 +180,30 @@ pub fn put_preview(patching: &Patching, cluster: &Cluster, page: &mut PageBuilde
             page.put(Line::plain(format!("A service that is down for over {} stops the run.", span(limit, 0))));
         }
         if !patching.soaks.is_empty() {
-            let each = joined(patching.soaks.iter().map(|(node, time)| format!("{} for {node}", span(*time, 0))), ", ");
-            page.put(Line::plain(format!(
-                "Before a further node gets the command, the services move, and must keep working: {each}."
-            )));
+            let each = joined(
+                patching.soaks.iter().map(|(node, time)| format!("{} before the turn of {node}", span(*time, 0))),
+                ", ",
+            );
+            page.put(Line::plain(format!("The services must work on the finished nodes for {each}.")));
+        }
+        if let Some(aim) = patching.client.aim() {
+            page.put(Line::plain(format!("Client: {}.", client_text(aim))));
+            if aim.may_be_blocked {
+                page.put(Line::of(Tone::Warn, format!("▲ {}", super::drill::BLOCKED_HOST)));
+            }
         }
         page.put(Line::of(
             Tone::Dim,
             "Each node: standby, stop the stack, the command, any reboot, start, online. The next one follows when the cluster \
-             is fully redundant again. Any surprise stops the run.",
+             is fully redundant again. An unexpected event stops the run.",
         ));
     }
     put_remarks(patching, cluster, page);
+}
+
+pub fn client_text(aim: &ClientAim) -> String {
+    let verb = if matches!(aim.target, ClientTarget::Command(_)) { "runs" } else { "asks" };
+    format!("{verb} {} from this host around each move and wait, to test {}", aim.target, aim.service)
 }
 
 fn put_remarks(patching: &Patching, cluster: &Cluster, page: &mut PageBuilder) {
@@ -253,8 +267,11 @@ fn progress(patching: &Patching, node: &NodeName, stage: NodeStage, cluster: &Cl
     let has_returned = matches!(patching.course, RunCourse::Retreat(_))
         && patching.taken.last().is_some_and(|last| last.step == PatchStep::Whole);
     // After a run, the status may be old.
-    let is_online = (patching.phase == PatchPhase::Ready || patching.is_abandoning())
-        && cluster.state().node(node).is_some_and(|row| row.state == NodeState::Online);
+    let is_online = if matches!(patching.phase, PatchPhase::Stopped(_)) {
+        patching.was_online
+    } else {
+        cluster.state().node(node).is_some_and(|row| row.state == NodeState::Online)
+    };
     match patching.command_on(node) {
         _ if stage == NodeStage::Worked => "its work is done, and it is not fully back yet".to_owned(),
         CommandState::NotStarted if patching.was_worked_on(node) => "not back; the command must run again".to_owned(),

@@ -1,4 +1,5 @@
-//! The client of a session. There is none unless the command line has asked for it, or the cluster is simulated.
+//! The client of a session. There is none unless the command line, a drill or a rolling run has asked for it, or the cluster is
+//! simulated.
 
 use core::time::Duration;
 
@@ -7,7 +8,9 @@ use crate::model::units::joined;
 use crate::model::{Item, Primitive, ResourceId};
 use crate::sequence::drill::client::{ClientChoice, ClientTarget, ServiceClient};
 use crate::sequence::drill::records::record_file;
+use crate::sequence::drill::requests::RequestLog;
 use crate::sequence::drill::{service_item, serving_node};
+use crate::sequence::rolling::run::Patching;
 use crate::session::Session;
 use crate::wire::Argv;
 
@@ -29,6 +32,10 @@ pub(crate) struct ClientSlot {
     /// It waits for the status and the configuration.
     wanted: Option<WantedClient>,
     pub(crate) running: Option<ServiceClient>,
+    /// That of a rolling run, while it sends nothing.
+    resting: Option<ServiceClient>,
+    /// Whether the running one is that of a rolling run. Any other one never rests.
+    is_of_run: bool,
     /// Whether its writer may run. In a drill, nothing is written before the confirmation.
     pub(crate) may_write: bool,
     /// Whether a drill is only previewed, so that it sends no request.
@@ -90,7 +97,35 @@ impl Session {
         first.ok_or_else(|| "no service runs on exactly one node".to_owned())
     }
 
+    /// Gives a rolling run the client that the session has, or else the one of its offer.
+    pub(super) fn choose_client_of(&mut self, run: &mut Patching) {
+        self.let_client_rest();
+        let situation = self.situation();
+        let offered = run.client.offer.choice.clone();
+        let own = offered.and_then(|choice| Ok(ServiceClient::new(self.wanted_service()?, choice, false, situation)));
+        run.choose_client(self.client().map_or_else(|| own.as_ref().map_err(String::clone), Ok), situation.now);
+        self.client.resting = own.ok();
+    }
+
+    /// It forgets its requests, because a time without requests shows nothing about an outage.
+    fn let_client_rest(&mut self) {
+        // A drill that is previewed meanwhile uses it too.
+        if self.drill.is_some() || !core::mem::take(&mut self.client.is_of_run) {
+            return;
+        }
+        if let Some(mut client) = self.client.running.take() {
+            (client.is_started, client.requests) = (false, RequestLog::default());
+            self.client.resting = Some(client);
+            self.context.effects.push(Effect::StopClient);
+        }
+    }
+
     pub(super) fn poll_client(&mut self) {
+        if !self.patching().is_some_and(Patching::wants_requests) {
+            self.let_client_rest();
+        } else if self.client.running.is_none() {
+            (self.client.running, self.client.is_of_run) = (self.client.resting.take(), true);
+        }
         if self.is_client_starting() {
             self.context.want_cib();
             self.start_client();
@@ -101,7 +136,7 @@ impl Session {
         let is_harmless = !self.client.is_dry_run
             && !client.may_be_blocked
             && !matches!(client.target, Some(ClientTarget::Command(_)));
-        let is_held = self.drill.is_some() && !self.client.may_write && !is_harmless;
+        let is_held = self.drill.is_some() && !self.client.may_write && !is_harmless && !self.client.is_of_run;
         if let Some(target) = client.target.clone().filter(|_| !client.is_started && !is_held) {
             client.is_started = true;
             return self.context.effects.push(Effect::StartClient(target));

@@ -14,6 +14,7 @@ use crate::model::{NodeName, Text, WatchCondition};
 use crate::sequence::follower::ActionFollower;
 use crate::sequence::mark::WRITE_LIMIT;
 use crate::sequence::rolling::budget::StepPermit;
+use crate::sequence::rolling::client::ClientOffer;
 use crate::sequence::rolling::order::PatchOrder;
 use crate::sequence::rolling::run::{PatchInput, Patching, RollingOrder, StopWish};
 use crate::session::Session;
@@ -64,7 +65,7 @@ impl Session {
     }
 
     /// Begins the preview of an order.
-    pub fn preview_patching(&mut self, order: PatchOrder) {
+    pub fn preview_patching(&mut self, order: PatchOrder, client: ClientOffer) {
         if self.context.refuse_read_only() {
             return;
         }
@@ -76,7 +77,7 @@ impl Session {
         self.context.check_scope = CheckScope::Failover;
         self.context.want_cib();
         let id = self.context.plan_id(self.context.now.micros());
-        let script = Patching::new(id, order, &self.operator(), self.context.now);
+        let script = Patching::new(id, order, client, &self.operator(), self.context.now);
         self.patching =
             Some(Box::new(PatchSession { script, running: BTreeMap::new(), follower: None, itinerary: None }));
     }
@@ -124,6 +125,9 @@ impl Session {
         let Some(mut session) = self.patching.take() else { return };
         loop {
             self.follow_patching_action(&mut session);
+            if session.script.awaits_client() {
+                self.choose_client_of(&mut session.script);
+            }
             let (before, checks) = (session.script.phase.clone(), self.checked_answers());
             let (situation, stopwatch) = (self.context.situation(), self.actions.stopwatch());
             let input = PatchInput {

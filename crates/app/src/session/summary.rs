@@ -2,9 +2,7 @@
 
 use core::cmp::Ordering;
 
-use crate::model::{
-    Cluster, ConnectionErrorKind, Contact, Failovers, Takeover, Text, Verdict, WatchCondition, headline,
-};
+use crate::model::{Cluster, ConnectionErrorKind, Contact, Takeover, Text, Verdict, WatchCondition, headline};
 use crate::session::Session;
 use crate::text::{Tone, labels};
 use crate::wire::Stamp;
@@ -39,7 +37,7 @@ impl ClusterFigures {
         let failovers = &session.live().readiness().failovers;
         let blocked = failovers.answers().filter(|(.., takeover)| matches!(takeover, Takeover::Impossible(_)));
         let blocked: std::collections::BTreeSet<_> = blocked.map(|(_, service, _)| service).collect();
-        let is_checked = matches!(failovers, Failovers::Checked(_)) && failovers.missing().is_none();
+        let is_checked = session.live().is_failover_checked();
         Self {
             nodes: Some(state.nodes.len()),
             nodes_online: Some(state.nodes.iter().filter(|row| row.state.is_up()).count()),

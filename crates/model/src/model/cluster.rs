@@ -19,6 +19,7 @@ use super::drbd::replication_history::ReplicationHistory;
 use super::drbd::traffic::{Meters, ResyncRates};
 use super::event_log::gaps::DataGaps;
 use super::event_log::memberships::Memberships;
+use super::fencing::reset::{SurvivedFencing, SurvivedFencings};
 use super::findings::{self, Finding, FindingKey, FindingOutline, FindingPattern};
 use super::outage::downtime::TimeRange;
 use super::outage::planned_stop::{Audience, PlannedStop};
@@ -95,6 +96,7 @@ pub struct Cluster {
     /// For each clone, the stopped instances that the status lists although no node may run them.
     surplus_instances: BTreeMap<ResourceId, Vec<usize>>,
     readiness: Readiness,
+    survived_fencings: SurvivedFencings,
     ignored: Vec<FindingPattern>,
     planned_stop: Option<PlannedStop>,
     /// The services that are down only for a moment, as far as is known yet.
@@ -450,6 +452,7 @@ impl Cluster {
             problem.is_ignored = self.ignored.iter().any(|pattern| pattern.matches(&problem.key()));
         }
         self.problems.sort_by_key(|problem| problem.is_ignored);
+        self.survived_fencings = self.survived_fencings.updated(self);
         self.unknown = settled.unknown;
         self.due = settled.due;
         self.render_findings();
@@ -484,6 +487,21 @@ impl Cluster {
     #[doc(hidden)]
     pub fn moving_services(&self) -> &[ResourceId] {
         if !self.moving.is_empty() && self.verdict() == super::Verdict::Healthy { &self.moving } else { &[] }
+    }
+
+    /// The services that should run and do not by the last status, each by the id of its whole group or clone.
+    pub fn services_down(&self, now: Stamp) -> Vec<&ResourceId> {
+        let absent = self.absent_nodes(now);
+        let services = self.state.status.iter().flat_map(|status| &status.resources);
+        services
+            .filter(|item| item.is_down(&absent) || self.left_stopped(item).is_some())
+            .map(super::Item::id)
+            .collect()
+    }
+
+    /// The fencings that nodes have survived while hatui watched, and of which the cluster has no record.
+    pub fn survived_fencings(&self) -> &[SurvivedFencing] {
+        &self.survived_fencings.open
     }
 
     /// Since when a problem has been found, also one that is no finding yet.

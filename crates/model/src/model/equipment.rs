@@ -3,23 +3,27 @@
 //! `needs` derives the questions from the configuration, each node answers them with its [`Equipment`], and `comparison` compares
 //! the other nodes with the one that runs the service. A guess about a parameter can be wrong, so a thing counts as missing
 //! only if that node has it. `data` judges from the same answers whether a service keeps its data on its volume.
+//! `programs` looks in them for what the cluster stack itself runs.
 //! `trouble` extends the comparison for a node on which something has failed.
 
 mod comparison;
 mod data;
 mod needs;
+mod programs;
 mod trouble;
 
 use core::fmt;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{NodeName, Problem, ResourceId, Rule, Text};
+use super::{DrbdName, NodeName, Problem, ResourceId, Rule, Text};
 use crate::model::known_agents::{FenceSwitch, FenceTraits};
 
-pub use comparison::{Lack, StandbyComparison, compare, have_same_accounts};
+pub use comparison::{Lack, StandbyComparison, compare, have_same_accounts, unread_members};
 pub use data::{DataCheck, LocalData};
 pub(crate) use data::{DataReport, DataTrace, TraceKind};
 pub use needs::ServiceNeeds;
+pub(crate) use programs::NamedProgram;
+pub use programs::{MissingProgram, ProgramCheck, ProgramUse};
 pub(crate) use trouble::{ChangedFile, NamedAsset, NodeInventory};
 pub use trouble::{TroubleComparison, TroubledNode};
 
@@ -104,6 +108,10 @@ pub struct Equipment {
     pub(crate) unit_users: BTreeMap<Text, BTreeSet<Asset>>,
     pub(crate) umbrellas: Vec<UmbrellaUnit>,
     pub(crate) data: DataReport,
+    /// What its files of DRBD and Corosync name.
+    pub(crate) stack_programs: Vec<NamedProgram>,
+    /// The DRBD resources in those files.
+    pub(crate) read_volumes: BTreeSet<DrbdName>,
     pub tables: super::tables::NodeTables,
     pub(crate) details: NodeInventory,
     pub(crate) identity: super::fencing::identity::MachineIdentity,
@@ -119,6 +127,23 @@ pub struct UmbrellaUnit {
 /// The equipment of each node that was asked, or why it is unknown.
 pub type Equipments<'a> = BTreeMap<&'a NodeName, Result<&'a Equipment, &'a Text>>;
 
+/// Why there is no report of a node.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum MissingReport {
+    /// It was not connected when the nodes were last read.
+    NotAsked,
+    Failed(Text),
+}
+
+impl fmt::Display for MissingReport {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Self::NotAsked => "no data from it",
+            Self::Failed(why) => why,
+        })
+    }
+}
+
 /// What follows from the configuration and from the files of the nodes.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Inspection {
@@ -127,11 +152,14 @@ pub struct Inspection {
     pub(crate) unchecked: Vec<(Rule, Text)>,
     /// Only those with something to report.
     pub standbys: Vec<StandbyComparison>,
+    pub programs: ProgramCheck,
     pub troubles: Vec<TroubleComparison>,
     /// Of all nodes, the most frequent first.
     pub(crate) repeated_lines: Vec<RepeatedLine>,
     /// Whether the standbys were compared at all.
     pub is_compared: bool,
+    /// The members that are online and have sent no report, each with the reason.
+    pub unread: BTreeMap<NodeName, MissingReport>,
     /// The resource agents that are not executable.
     pub(crate) unusable_agents: BTreeMap<NodeName, Vec<Asset>>,
     pub(crate) has_qdevice: bool,

@@ -2,7 +2,7 @@
 
 use super::findings::Topic;
 use super::findings::down_title::{DownState, DownTitle};
-use super::units::count;
+use super::units::{count, list};
 use super::{
     Cluster, Feed, FindingGroup, Item, NodeName, NodeState, Primitive, Problem, ResourceId, Rule, Severity, Text,
     Verdict,
@@ -157,6 +157,29 @@ fn services_on<'a>(cluster: &'a Cluster, lost: &Problem) -> Vec<&'a ResourceId> 
     named.into_iter().map(Item::id).collect()
 }
 
+/// The services that are down for a moment, and the operation that runs.
+pub fn moving_line(cluster: &Cluster) -> Option<String> {
+    let (moving, status) = (cluster.moving_services(), cluster.state().status.as_ref()?);
+    let services = status.resources.iter().filter(|service| moving.contains(service.id()));
+    let has_clients = services.clone().any(Item::has_clients);
+    let named: Vec<_> = services.filter(|service| service.has_clients() || !has_clients).map(Item::id).collect();
+    let state = not_running(&named)?;
+    let mut parts = status.primitives().filter(|part| !part.is_fence_device());
+    Some(match parts.find(|part| part.role.is_moving() && !part.on.is_empty()) {
+        Some(part) if named == [&part.id] => format!("{} {} on {}", part.id, part.role, list(&part.on)),
+        Some(part) => format!("{state}: {} {} on {}", part.id, part.role, list(&part.on)),
+        None => state,
+    })
+}
+
+fn not_running(services: &[&ResourceId]) -> Option<String> {
+    match services {
+        [] => None,
+        [one] => Some(format!("{one} is not running")),
+        many => Some(format!("{} are not running", list(many))),
+    }
+}
+
 /// The line of a cluster without warnings.
 fn without_findings(cluster: &Cluster, now: Stamp) -> Text {
     if cluster.verdict() == Verdict::Unknown {
@@ -187,6 +210,10 @@ fn without_findings(cluster: &Cluster, now: Stamp) -> Text {
         let state = cluster.problems().iter().find(|finding| finding.rule == Rule::WithoutPacemaker);
         return state.map_or_else(|| Text::from("cluster status unknown"), |finding| finding.title.clone());
     };
+    // The figures beside this line count a service that is down, also before that is a finding, or if the finding is ignored.
+    if let Some(line) = moving_line(cluster).or_else(|| not_running(&cluster.services_down(now))) {
+        return Text::from(line);
+    }
     let running = status.primitives().filter(|primitive| !primitive.on.is_empty()).count();
     let (nodes, resources) = (count(status.members.len(), "node"), count(running, "resource"));
     let fenced = status.fencing.iter().flatten().filter(|event| event.has_fenced()).count();

@@ -165,7 +165,7 @@ states! {
         OldCopy = "old-copy",
         /// The service recovers, but its data is on a disk of the lost node.
         LocalData = "local-data",
-        /// The fence-peer handler of DRBD hangs.
+        /// The fence-peer handler of DRBD hangs, or is missing.
         Handler = "handler",
         /// No other node is online.
         Nodes = "nodes",

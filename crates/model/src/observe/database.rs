@@ -6,6 +6,7 @@ use super::is_denied;
 use crate::model::Text;
 use crate::model::copies::CommitWait;
 use crate::model::copies::answers::{GroupMember, InstanceAnswer, RunningInstance};
+use crate::model::outage::stored::ControlData;
 use crate::wire::{Argv, Exit};
 
 /// The exit code for missing rights and for a refused login.
@@ -20,6 +21,11 @@ const REFUSALS: [&str; 6] = ["NOAUTH", "WRONGPASS", "NOPERM", "AUTH failed", "ER
 /// Parts of the messages of PostgreSQL for a failed connection that is no refused login.
 const PASSING: [&str; 5] =
     ["too many clients", "connection slots", "database system is", "closed the connection", "terminating connection"];
+
+const CLUSTER_STATE: &str = "Database cluster state";
+
+/// Its values for a primary that runs, or has crashed.
+const OPEN_PRIMARY: [&str; 3] = ["in production", "in crash recovery", "shutting down"];
 
 /// `wanted`: the position of the primary, which a standby gets a moment to reach.
 pub fn argv(question: Vec<String>, wanted: u64) -> Argv {
@@ -47,11 +53,30 @@ pub fn read(exit: &Exit, stdout: &[u8], stderr: &[u8]) -> InstanceAnswer {
     }
 }
 
+/// The answer to the question `controldata`, which has succeeded.
+pub fn read_control(stdout: &[u8]) -> Result<ControlData, Text> {
+    let output = String::from_utf8_lossy(stdout);
+    let value = |key: &str| output.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix(':')).map(str::trim);
+    let number = |key: &str| value(key)?.parse::<u32>().ok();
+    // A promotion sets only the second one. The checkpoint follows minutes later.
+    let timelines = number("Latest checkpoint's TimeLineID").zip(number("Min recovery ending loc's timeline"));
+    let timeline = timelines.map(|(checkpoint, recovery)| checkpoint.max(recovery));
+    let state = value(CLUSTER_STATE).filter(|state| *state == "backup" || timeline.is_some());
+    // With a wrong checksum, it prints a warning before the values, and succeeds.
+    let state = state.filter(|_| value("WARNING").is_none()).ok_or("no valid answer from pg_controldata")?;
+    Ok(ControlData {
+        is_open_primary: OPEN_PRIMARY.contains(&state),
+        is_running: value("running") == Some("yes"),
+        timeline,
+        is_locked: value("locked") == Some("yes"),
+    })
+}
+
 fn instance(output: &str) -> Option<InstanceAnswer> {
     let values = |key: &'static str| output.lines().filter_map(move |line| line.strip_prefix(key)?.strip_prefix(':'));
     let value = |key: &'static str| values(key).next().map(str::trim);
-    if let Some(state) = value("Database cluster state") {
-        let has_crashed = matches!(state, "in production" | "in crash recovery" | "shutting down");
+    if let Some(state) = value(CLUSTER_STATE) {
+        let has_crashed = OPEN_PRIMARY.contains(&state);
         // Somebody may have started it by hand after its crash.
         let unknown = (state == "shut down").then(|| InstanceAnswer::Failed("it was shut down as a primary".into()));
         let flaw = has_crashed.then_some("it has crashed as the primary");
@@ -78,6 +103,7 @@ fn instance(output: &str) -> Option<InstanceAnswer> {
         // Redis names no replica, but counts them.
         own.standbys = (value("connected_slaves") == Some("0")).then(BTreeMap::new);
         own.needed = value("needed").unwrap_or("0").parse().ok();
+        own.saves = value("saves").map(|saves| saves == "yes");
         own.present = value("min_slaves_good_slaves").unwrap_or("0").parse().ok()?;
         return Some(InstanceAnswer::Running(own));
     }
@@ -95,7 +121,8 @@ fn instance(output: &str) -> Option<InstanceAnswer> {
         Some(_) => needed_standbys(value("awaited").unwrap_or_default()),
     };
     let (standbys, present) = standbys(values("sender"), needed);
-    Some(InstanceAnswer::Running(RunningInstance { standbys: Some(standbys), needed: Some(needed), present, ..own }))
+    let needed = (own.is_primary || value("synchronous_commit").is_some()).then_some(needed);
+    Some(InstanceAnswer::Running(RunningInstance { standbys: Some(standbys), needed, present, ..own }))
 }
 
 /// The number in `synchronous_standby_names`: `ANY 2 (a, b)`, `2 (a, b)`; a plain list needs one.
@@ -147,6 +174,26 @@ mod tests {
     fn number_of_needed_standbys_is_read_from_each_form() {
         let forms = ["", "*", "a, b", "2 (a, b)", "ANY 2 (*)", "first 3(a,b,c)", "\"odd(name\""];
         assert_eq!(forms.map(needed_standbys), [0, 1, 1, 2, 2, 3, 1]);
+    }
+
+    #[test]
+    fn timeline_of_a_promotion_counts_before_its_first_checkpoint() {
+        let promoted = "Database cluster state:               in production\n\
+                        Latest checkpoint's TimeLineID:       2\n\
+                        Latest checkpoint's PrevTimeLineID:   1\n\
+                        Min recovery ending loc's timeline:   3\n";
+        let read = |text: &str| read_control(text.as_bytes()).ok();
+        assert_eq!(
+            read(promoted),
+            Some(ControlData { is_open_primary: true, is_running: false, timeline: Some(3), is_locked: false })
+        );
+        let backup = ControlData { is_open_primary: false, is_running: false, timeline: None, is_locked: true };
+        assert_eq!(read("locked:yes\nDatabase cluster state: backup\n"), Some(backup));
+        assert_eq!(read("Database cluster state: in production\n"), None);
+        assert_eq!(
+            read(&format!("WARNING: Calculated CRC checksum does not match value stored in file.\n{promoted}")),
+            None
+        );
     }
 
     #[test]

@@ -25,9 +25,9 @@ postgresql() { # SOCKET_FOLDER PORT
       then array['role:slave', 'position:' || (greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) - '0/0'),
         'receiver:' || (select status from pg_stat_wal_receiver), 'replayed:' || (pg_last_wal_replay_lsn() - '0/0'),
         'paused:' || pg_is_wal_replay_paused(), 'delay:' || current_setting('recovery_min_apply_delay', true)]
-      else array['role:master', 'position:' || (pg_current_wal_flush_lsn() - '0/0'),
-        'synchronous_commit:' || current_setting('synchronous_commit'),
-        'awaited:' || current_setting('synchronous_standby_names')] end)
+      else array['role:master', 'position:' || (pg_current_wal_flush_lsn() - '0/0')] end)
+    union all select 'synchronous_commit:' || current_setting('synchronous_commit')
+    union all select 'awaited:' || current_setting('synchronous_standby_names')
     union all select 'sender:' || state || ' ' || sync_state || ' ' || application_name from pg_stat_replication"
   status=$?
   # 2 is any failed connection. If the server accepts connections, it has refused this one.
@@ -35,7 +35,13 @@ postgresql() { # SOCKET_FOLDER PORT
   return $status
 }
 
-controldata() { # DATA_FOLDER
+controldata() { # DATA_FOLDER [LOCK_FILE]; the program can also be pg_ctl, beside which pg_controldata is
+  export LC_ALL=C
+  [[ $program != *pg_ctl ]] || program=${program%pg_ctl}pg_controldata
+  [[ ! -e ${2-} ]] || echo locked:yes
+  # After a reboot, another process can have the pid. A server works in its data folder.
+  local pid
+  ! read -r pid 2>/dev/null <"$1/postmaster.pid" || [[ ! /proc/$pid/cwd -ef $1 ]] || echo running:yes
   # A base backup has the control file of its primary.
   if [[ -f $1/backup_label ]]; then echo "Database cluster state: backup"; else "${as_user[@]}" "$program" -D "$1"; fi
 }
@@ -52,7 +58,7 @@ galera() { # SOCKET
 }
 
 redis() { # SOCKET CONFIGURATION
-  local file=$2 password info
+  local file=$2 password info save
   [[ -n $file ]] || for file in /etc/redis.conf /etc/redis/redis.conf; do [[ ! -f $file ]] || break; done
   password=$(sed -En 's/^\s*requirepass\s+(["'\'']?)(.*\S)\1\s*$/\2/p' -- "$file" 2>/dev/null | tail -n 1)
   password=${password#[\"\']} password=${password%[\"\']}
@@ -61,6 +67,13 @@ redis() { # SOCKET CONFIGURATION
   printf '%s\n' "$info"
   # It has this line only if writes need replicas.
   [[ $info != *min_slaves_good_slaves:* ]] || echo "needed:$("${as_user[@]}" "$program" -s "$1" config get min-replicas-to-write | tail -n 1)"
+  # CONFIG can be renamed or forbidden. Its answer is the name, and then the value.
+  save=$("${as_user[@]}" "$program" -s "$1" config get save 2>/dev/null)
+  if [[ $save == save?[0-9]* ]]; then echo saves:yes; return; fi
+  case $save:$("${as_user[@]}" "$program" -s "$1" info persistence 2>/dev/null) in
+    *aof_enabled:1*) echo saves:yes ;;
+    save:*aof_enabled:0*) echo saves:no ;;
+  esac
 }
 
 ask() {

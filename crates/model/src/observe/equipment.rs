@@ -7,12 +7,12 @@ use hatui_parsers::cib::SECRET_WORDS;
 use super::messages::public_message;
 use super::node_program;
 use super::setup::{ConfiguredResource, CorosyncConf};
-use crate::model::NodeName;
-use crate::model::Text;
 use crate::model::equipment::{
-    Asset, AssetKind, AssetNeed, AssetState, ChangedFile, DataTrace, Equipment, NamedAsset, TraceKind, UmbrellaUnit,
+    Asset, AssetKind, AssetNeed, AssetState, ChangedFile, DataTrace, Equipment, NamedAsset, NamedProgram, ProgramUse,
+    TraceKind, UmbrellaUnit,
 };
 use crate::model::findings::setup::NodeFault;
+use crate::model::{DrbdName, NodeName, Text};
 use crate::wire::Argv;
 
 const PROGRAM: &str = concat!(
@@ -93,12 +93,13 @@ fn file_text(lines: &[&str], program: &str) -> Option<String> {
 impl EquipmentReport {
     /// Notes what the files of Corosync and DRBD name for this node.
     pub fn name_stack_assets(&mut self, node: &NodeName) {
+        self.name_stack_programs(node);
         let details = &mut self.equipment.details;
         let mut name = |kind: AssetKind, value: &str, origin: String| {
             details.named.push(NamedAsset { asset: kind.named(value), origin: origin.into() });
         };
         for file in self.drbd_files.iter().flatten().filter(|file| file.hosts().any(|host| host == node.as_str())) {
-            for key in ["disk", "meta-disk", "fence-peer", "unfence-peer"] {
+            for key in ["disk", "meta-disk"] {
                 let path =
                     file.setting(node, key).or(file.option(key)).and_then(|value| value.split([' ', '[']).next());
                 if let Some(path) = path.filter(|path| path.starts_with('/')) {
@@ -117,6 +118,39 @@ impl EquipmentReport {
         }
         if conf.option("keyfile").starts_with('/') {
             name(AssetKind::Path, conf.option("keyfile"), "the keyfile in corosync.conf".to_owned());
+        }
+    }
+
+    fn name_stack_programs(&mut self, node: &NodeName) {
+        let equipment = &mut self.equipment;
+        let members: Vec<&str> = self.corosync.iter().flat_map(CorosyncConf::names).collect();
+        for file in self.drbd_files.iter().flatten() {
+            let name = DrbdName::new(&file.name);
+            equipment.read_volumes.insert(name.clone());
+            // DRBD knows a node by its host name or its address, which need not be its name in the cluster.
+            if file.hosts().all(|host| host != node.as_str()) && file.hosts().any(|host| members.contains(&host)) {
+                continue;
+            }
+            let fences = file.option("fencing").is_some_and(|policy| policy != "dont-care");
+            for (key, command) in file.handlers() {
+                let other = ProgramUse::Other(format!("the {key} handler of DRBD {name}").into());
+                let first = match key {
+                    "fence-peer" | "outdate-peer" if fences => ProgramUse::FencePeer(name.clone()),
+                    "fence-peer" | "outdate-peer" | "unfence-peer" if !fences => continue,
+                    _ => other.clone(),
+                };
+                equipment.stack_programs.extend(NamedProgram::of_command(command, &first, &other));
+            }
+        }
+        for (key, command) in self.corosync.iter().flat_map(CorosyncConf::heuristics) {
+            // A failed heuristic only loses a tie, and the last node that runs has none. No shell reads the line.
+            let used_for = ProgramUse::Other(format!("{key} in corosync.conf").into());
+            let programs = NamedProgram::of_command(
+                command.split([';', '&', '|']).next().unwrap_or(command),
+                &used_for,
+                &used_for,
+            );
+            equipment.stack_programs.extend(programs);
         }
     }
 

@@ -333,6 +333,26 @@ stack_file() { # corosync|drbd FILE
   row text "$1" "${text//$'\n'/$'\ntext\t'$1$'\t'}"
 }
 
+# Examines each word of the handlers of DRBD and of the heuristics of the qdevice. hatui knows which of them are programs.
+stack_programs() { # TEXT
+  local line word words present=()
+  local setting='(-peer|-resync-(source|target)|out-of-sync|-lost|-after-sb|split-brain|-io-error|-degr|disconnected|exec_[^:]*:)(.*)'
+  while read -r line; do
+    [[ $line != \#* && $line =~ $setting ]] || continue
+    read -ra words <<<"${BASH_REMATCH[3]//[\"\;\&\|]/ }"
+    for word in "${words[@]}"; do
+      if [[ $word == *[!a-zA-Z0-9/._+@-]* ]]; then :
+      elif [[ $word == /* ]]; then
+        path program "$word"
+        path path "$word"
+        [[ $word != /etc/hatui/crm-fence-peer* ]] || path path "/usr/lib/drbd/${word##*/}"
+      elif [[ $word == [a-zA-Z]* ]]; then
+        if type -f -- "$word" >/dev/null; then row has program present "$word"; else row has program missing "$word"; fi
+      fi
+    done
+  done <<<"$1"
+}
+
 stable_names() {
   local rest=$1 disk link
   while [[ $rest =~ /dev/(sd|vd|xvd|nvme)[a-z0-9]+ ]]; do
@@ -355,6 +375,7 @@ stack() {
   local file version
   row node uid "$EUID"
   stack_file corosync /etc/corosync/corosync.conf
+  stack_programs "$text"
   ring_names "$text"
   path file /etc/corosync/authkey
   if read -r _ version _ </proc/drbd; then
@@ -362,6 +383,7 @@ stack() {
     [[ -r /etc/drbd.d || ! -e /etc/drbd.d ]] || row unread drbd
     for file in /etc/drbd.con[f] /etc/drbd.d/{global_common.con[f],*.res}; do
       stack_file drbd "$file"
+      stack_programs "$text"
       stable_names "$text"
     done
   fi

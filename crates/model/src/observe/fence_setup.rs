@@ -7,6 +7,7 @@ use regex_lite::Regex;
 use super::location_index::location_index;
 use super::read_cib;
 use crate::model::cib::{CibElement, NodeAttributes, parse_bool};
+use crate::model::fencing::call::RegisteredDevice;
 use crate::model::known_agents::KnownAgent;
 use crate::model::pacemaker::locations::LocationIndex;
 use crate::model::{FenceDevice, FenceLevel, FenceSetup, NodeName, ResourceId, Text, is_nonzero};
@@ -83,9 +84,8 @@ fn device(
     users: &BTreeMap<NodeName, NodeAttributes>,
 ) -> FenceDevice {
     let banned = users.iter().filter(|(_, attributes)| locations.allows(primitive, attributes, None) == Ok(false));
-    let listed = primitive.parameter("pcmk_host_list").into_iter().flat_map(|list| list.split([' ', ',', ';']));
-    let mapped = primitive.parameter("pcmk_host_map").into_iter().flat_map(|map| map.split([' ', ';']));
-    let names = listed.chain(mapped.filter_map(|pair| pair.split([':', '=']).next())).filter(|name| !name.is_empty());
+    let names: Vec<NodeName> =
+        RegisteredDevice::of(primitive).named_nodes().iter().map(|name| NodeName::new(name)).collect();
     let is_static = primitive.parameter("pcmk_host_check").is_none_or(|check| check == "static-list");
     let fixed = ["pcmk_delay_base", "delay"]
         .into_iter()
@@ -94,7 +94,7 @@ fn device(
     FenceDevice {
         id: ResourceId::new(primitive.id()),
         agent: Text::new(primitive.agent()),
-        targets: Some(names.map(NodeName::new).collect::<Vec<_>>()).filter(|names| is_static && !names.is_empty()),
+        targets: Some(names).filter(|names| is_static && !names.is_empty()),
         banned: banned.map(|(name, _)| name.clone()).collect(),
         is_disabled: primitive.meta("target-role").is_some_and(|role| role.eq_ignore_ascii_case("stopped")),
         fixed_delay: fixed.map(|delay| Text::new(delay.trim_end_matches('s'))),

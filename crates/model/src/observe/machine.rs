@@ -181,7 +181,9 @@ fn sbd(text: &str) -> SbdReport {
         path: Text::new(path),
         header: output("dump", path).map(|dump| sbd_header(dump, output("list", path).unwrap_or_default())),
     });
-    let watchdog_s = machine::sbd_setting(settings, "SBD_WATCHDOG_TIMEOUT").and_then(|value| value.parse().ok());
+    // Pacemaker reads it as a time, which can have a unit.
+    let watchdog_ms = machine::sbd_setting(settings, "SBD_WATCHDOG_TIMEOUT").and_then(super::read_milliseconds);
+    let watchdog_s = watchdog_ms.and_then(|ms| ms.div_ceil(1000).try_into().ok());
     SbdReport {
         watchdog_s: (!settings.is_empty()).then(|| watchdog_s.unwrap_or(DEFAULT_WATCHDOG_S)),
         needs_clear_slot: machine::sbd_setting(settings, "SBD_STARTMODE") == Some("clean"),

@@ -32,6 +32,10 @@ pub(super) fn policies(payload: &[u8]) -> BTreeMap<DrbdName, DrbdPolicies> {
             "after-sb-0pri" => none,
             "after-sb-1pri" => one,
             "after-sb-2pri" => two,
+            // A is the weakest.
+            "protocol" if policies.protocol.as_ref().is_none_or(|known| value < known.as_str()) => {
+                &mut policies.protocol
+            }
             _ => continue,
         };
         *slot = Some(Text::new(value));
@@ -42,6 +46,15 @@ pub(super) fn policies(payload: &[u8]) -> BTreeMap<DrbdName, DrbdPolicies> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn weakest_protocol_of_a_resource_counts() {
+        let all = policies(
+            b"protocol B;\nresource a {\nprotocol   \tA;\nprotocol C;\nresource c {\nprotocol C;\nresource d {",
+        );
+        let weak: Vec<_> = all.values().map(|own| own.weak_protocol().map(Text::as_str)).collect();
+        assert_eq!(weak, [Some("A"), None, None]);
+    }
 
     #[test]
     fn policies_are_read_by_resource() {

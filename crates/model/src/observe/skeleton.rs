@@ -7,7 +7,7 @@ use hatui_parsers::skeleton::milliseconds;
 
 use super::read_cib;
 use crate::model::cib::{CibElement, RuleInputs, SetKind, SettingOrigin, parse_bool};
-use crate::model::{DEFAULT_TIMEOUT, ResourceConfig, ResourceId, Role, Skeleton, Text};
+use crate::model::{DEFAULT_TIMEOUT, RecurringMonitor, ResourceConfig, ResourceId, Role, Skeleton, Text};
 
 /// The operations that do not recur.
 const TASKS: [&str; 7] = ["start", "stop", "promote", "demote", "migrate_to", "migrate_from", "reload"];
@@ -40,8 +40,10 @@ fn configured(resource: CibElement<'_>) -> ResourceConfig {
     }
     for monitor in operations.into_iter().filter(|one| one.get("name") == "monitor" && !interval(*one).is_zero()) {
         let longest = config.timeouts.entry(Text::new("monitor")).or_default();
-        *longest = timeout(resource, "monitor", Some(monitor)).max(*longest);
-        config.monitors.push((interval(monitor), monitor.attribute("role").map(Role::from)));
+        let timeout = timeout(resource, "monitor", Some(monitor));
+        *longest = timeout.max(*longest);
+        let role = monitor.attribute("role").map(Role::from);
+        config.monitors.push(RecurringMonitor { interval: interval(monitor), timeout, role });
     }
     config
 }

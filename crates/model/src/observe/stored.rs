@@ -15,7 +15,6 @@ use std::collections::BTreeSet;
 use hatui_parsers::frame::{Bounds, Frame, Item, Nonce, WatchFrames};
 
 pub use cib::{agent_attribute, stop_marks};
-pub(super) use power::node_plugs;
 pub use power::power_command;
 pub use power::{SwitchAnswer, knows_power, read_power, switch_command};
 

@@ -333,6 +333,8 @@ pub struct File {
     pub written: Option<String>,
     /// Its text, with all control characters; `None` for secrets.
     pub text: Option<String>,
+    /// Whether every user may read it.
+    pub is_public: bool,
 }
 
 /// DRBD on a machine.

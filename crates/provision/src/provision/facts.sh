@@ -399,6 +399,7 @@ files() {
   declare -A written sums
   set +f
   for path in /etc/hosts /etc/fstab /etc/corosync/corosync.conf /etc/corosync/authkey /etc/hatui/cluster.json \
+    /etc/hatui/crm-fence-peer{,.9}.sh \
     /etc/dkms/drbd.conf /etc/drbd.conf /etc/drbd.d/*.{res,conf} /etc/{default,sysconfig}/sbd /etc/corosync/qnetd/nssdb/qnetd-cacert.crt; do
     [ ! -e "$path" ] || { written[$path]=; paths+=("$path"); }
   done
@@ -421,7 +422,9 @@ files() {
     text=${written[$path]}
     case $text in *" $sum"*) text=$sum ;; esac
     set -- file path="$path" sum="$sum" written="${text##* }"
-    if [ $((${mode: -1} & 4)) != 0 ] && [ "$size" -lt 1000000 ]; then
+    [ $((${mode: -1} & 4)) = 0 ] || set -- "$@" public=yes
+    # A part of the CIB has only what the CIB has, which this program prints too.
+    if [[ ($((${mode: -1} & 4)) != 0 || $path = /etc/hatui/cib-*.xml) && $size -lt 1000000 ]]; then
       IFS= read -r -d '' text <"$path"
       tell "$text" "$@"
     elif [[ ($path = /etc/drbd.* || $path = /etc/fstab || $path = */corosync.conf) && $size -lt 1000000 ]]; then

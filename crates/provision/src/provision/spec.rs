@@ -260,6 +260,8 @@ pub struct Service {
     pub timeout: Option<u32>,
     /// The networks that a database or a share admits.
     pub clients: Vec<Net>,
+    /// Whether the file names them. Otherwise they are the network of the address.
+    pub has_named_clients: bool,
     /// The password of a database; `None`: it is generated.
     pub password: Option<Secret>,
     /// The directories of the units that are mounted from the volume.
@@ -298,7 +300,7 @@ impl Default for Failover {
         Self {
             migration_threshold: None,
             failure_timeout: None,
-            write_check: true,
+            write_check: false,
             replicates_over_link: true,
             alert: None,
         }
@@ -454,6 +456,21 @@ impl Net {
         let (address, prefix) = text.split_once('/')?;
         let (address, prefix) = (address.parse::<IpAddr>().ok()?, prefix.parse().ok()?);
         (prefix <= if address.is_ipv4() { 32 } else { 128 }).then_some(Self { address, prefix })
+    }
+
+    /// Whether none of its addresses is routed on the internet.
+    pub(super) fn is_private(self) -> bool {
+        const RANGES: [&str; 7] = [
+            "10.0.0.0/8",
+            "172.16.0.0/12",
+            "192.168.0.0/16",
+            "100.64.0.0/10",
+            "169.254.0.0/16",
+            "fc00::/7",
+            "fe80::/10",
+        ];
+        let mut ranges = RANGES.into_iter().filter_map(Self::parse);
+        ranges.any(|range| range.prefix <= self.prefix && range.contains(self.address))
     }
 
     /// The network itself: `10.0.0.0/24` for `10.0.0.1/24`.

@@ -99,7 +99,8 @@ fn fence_agent_metadata_has_planned_parameters() {
     for (agent, input) in tests {
         let metadata = Command::new(&agent).args(["-o", "metadata"]).output().unwrap().stdout;
         let metadata = String::from_utf8(metadata).unwrap();
-        for line in input.lines() {
+        // The fencer passes `nodename` to every agent.
+        for line in input.lines().filter(|line| !line.starts_with("nodename=")) {
             let (name, _) = line.split_once('=').unwrap();
             assert!(metadata.contains(&format!("<parameter name=\"{name}\"")), "{agent}: {name}");
         }

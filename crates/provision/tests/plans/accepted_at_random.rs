@@ -26,7 +26,7 @@ const MORE: [&str; 5] = [
     "",
     "[drbd]\nversion = '9.2.12'\npackages = ['drbd-dkms']",
     "[failover]\nalert = '/opt/a+b/page'\nmigration-threshold = 0\nfailure-timeout = '1d'",
-    "[failover]\nwrite-check = false\nreplication = 'address'",
+    "[failover]\nwrite-check = true\nreplication = 'address'",
     "[corosync]\ntoken = '60s'",
 ];
 

@@ -14,7 +14,7 @@ fn record(cluster: &str) -> File {
     let text = format!(
         r#"{{"version":1,"cluster":"{cluster}","node":"n","created":"hatui","packages":["corosync","pacemaker"],"disks":[{{"volume":"store","path":"/dev/vdb"}}],"proof":"due"}}"#
     );
-    File { sum: "1".to_owned(), written: Some("1".to_owned()), text: Some(text) }
+    File { sum: "1".to_owned(), written: Some("1".to_owned()), text: Some(text), ..File::default() }
 }
 
 /// A node of a running cluster that hatui made. Its other files are left out.

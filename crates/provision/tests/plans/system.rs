@@ -48,7 +48,7 @@ fn machine(facts: &mut Facts, at: usize) -> &mut Machine {
 fn file(content: &Input) -> File {
     let sum = format!("{content:?}");
     let text = if let Input::Text(text) = content { Some(text.clone()) } else { None };
-    File { written: Some(sum.clone()), sum, text }
+    File { written: Some(sum.clone()), sum, text, ..File::default() }
 }
 
 /// Changes the facts as a step does, as far as the phases System and Cluster depend on them.
@@ -93,7 +93,7 @@ fn install(machine: &mut Machine, names: &[String]) {
         machine.units.entry(unit).or_default().enabled = true;
     }
     let text = Some(DEFAULT.to_owned());
-    machine.files.entry(COROSYNC.to_owned()).or_insert(File { sum: "default".to_owned(), written: None, text });
+    machine.files.entry(COROSYNC.to_owned()).or_insert(File { sum: "default".to_owned(), text, ..File::default() });
 }
 
 fn run(facts: &mut Facts, at: usize, argv: &Argv, input: &Input) {
@@ -258,7 +258,7 @@ fn foreign_cluster_is_refused() {
     let spec = existing();
     let mut facts = bare(&spec);
     let text = DEFAULT.replace("debian", "payroll").replace("127.0.0.1", "192.168.122.220");
-    let foreign = File { sum: "x".to_owned(), written: None, text: Some(text) };
+    let foreign = File { sum: "x".to_owned(), text: Some(text), ..File::default() };
     machine(&mut facts, 0).files.insert(COROSYNC.to_owned(), foreign);
     assert!(plan(&spec, &facts).is_refused());
     // A foreign cluster with the default name and address is refused too.
@@ -393,6 +393,24 @@ fn corrected_password_is_written_by_next_run() {
     facts.secrets.insert(Secret::File("/root/ipmi".to_owned()), "corrected".to_owned());
     assert!(is_written(&facts));
     assert!(!is_written(&finished(&spec)));
+}
+
+#[test]
+fn record_of_the_fence_devices_is_private_and_an_exposed_one_is_written_again() {
+    let path = "/etc/hatui/cib-fencing.xml";
+    let spec = existing();
+    let modes = |facts: &Facts| -> Vec<u32> {
+        let mode = |step: &Step| match &step.job {
+            Job::Write { path: own, mode, .. } | Job::Fetch { path: own, mode, .. } if own == path => Some(*mode),
+            _ => None,
+        };
+        plan(&spec, facts).steps.iter().filter_map(mode).collect()
+    };
+    assert_eq!(modes(&bare(&spec)), [0o600, 0o600]);
+    let mut facts = finished(&spec);
+    assert!(modes(&facts).is_empty());
+    machine(&mut facts, 1).files.get_mut(path).unwrap().is_public = true;
+    assert_eq!(modes(&facts), [0o600]);
 }
 
 /// A change of the file and of the second machine.

@@ -110,7 +110,8 @@ fn ubuntu_gets_the_module_of_its_kernels() {
 
 #[test]
 fn monitor_that_writes_is_left_out_where_dd_would_fail_in_it() {
-    let spec = existing();
+    let mut spec = existing();
+    spec.failover.write_check = true;
     let of = |frames: &[&str]| plan(&spec, &nodes(&spec, "ubuntu 26.04", frames, |_| {}));
     let (gnu, rust) = (of(&[]), of(&["missing name=direct-dd"]));
     assert_eq!([&gnu, &rust].map(|plan| texts(plan).contains("OCF_CHECK_LEVEL")), [true, false]);

@@ -30,7 +30,8 @@ impl World {
         let is_started = |instance: &Instance| {
             instance.role != SimRole::Stopped && !instance.failed && instance.pending != Some(AgentTask::Stop)
         };
-        let mut running = self.machines.iter().filter(|node| node.runs() && !node.broken.contains(server));
+        let sound = self.machines.iter().enumerate().filter(|(at, _)| !self.hardships.failing_servers.contains(at));
+        let mut running = sound.map(|(_, node)| node).filter(|node| node.runs() && !node.broken.contains(server));
         running.any(|node| node.lrm.get(server).is_some_and(is_started))
     }
 

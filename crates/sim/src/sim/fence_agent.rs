@@ -30,6 +30,11 @@ impl Sim {
         &self.world.fence_calls
     }
 
+    /// Whether the agent of a node's device takes the node's name in place of the device's own plug.
+    pub fn fencer_replaces_plug(&self, node: usize) -> bool {
+        self.world.is_plug_replaced(node)
+    }
+
     /// The host of a node dies, and the node with it, until [`Self::repair_node`]. Each call for that node fails, but
     /// the monitor of its device only lists the machines, and passes.
     pub fn kill_host(&mut self, node: usize) {
@@ -44,9 +49,18 @@ impl World {
         names.into_iter().find_map(|name| device.pair(name))
     }
 
-    /// Without a plug, an agent gets the name of the node.
+    /// The plug that the agent takes. The fencer adds the node's name as `port`, unless the device has that parameter or names another.
+    /// Of two plugs, an agent takes the last, which can be either; here it is the fencer's.
     fn plug_of(&self, target: Ix) -> &str {
-        self.device_parameter(target, ["plug", "port"]).unwrap_or_else(|| self.name(target))
+        let device = self.device_of(target).and_then(|id| self.configured(&id)).map(|(_, device)| device);
+        let parameter = |name: &str| device.as_ref().and_then(|device| device.pair(name));
+        let argument = parameter("pcmk_host_argument").unwrap_or("port");
+        let is_added = matches!(argument, "plug" | "port") && parameter(argument).is_none();
+        parameter("plug").or(parameter("port")).filter(|_| !is_added).unwrap_or_else(|| self.name(target))
+    }
+
+    fn is_plug_replaced(&self, target: Ix) -> bool {
+        self.device_parameter(target, ["plug", "port"]).is_some_and(|own| own != self.plug_of(target))
     }
 
     fn plugged_machine(&self, target: Ix) -> PluggedMachine {
@@ -77,7 +91,9 @@ impl World {
     /// Whether the platform carries out this action for the device of `target`.
     pub(super) fn platform_obeys(&self, target: Ix, action: PowerAction) -> bool {
         let user = self.device_parameter(target, ["username", "login"]).unwrap_or_default();
-        self.plugged_node(target).is_none_or(|node| !self.dead_hosts.contains(&node))
+        let is_unknown = self.is_plug_replaced(target) && !self.platform.plugs.contains_key(self.plug_of(target));
+        !is_unknown
+            && self.plugged_node(target).is_none_or(|node| !self.dead_hosts.contains(&node))
             && self.platform.allows(user, action, self.is_plug_on(target))
     }
 

@@ -19,6 +19,8 @@ pub(super) struct Hardships {
     pub(super) operation_gap: Duration,
     /// For how long a resource lives on a node after each start.
     pub(super) lifetimes: BTreeMap<(Ix, String), Duration>,
+    /// The nodes whose server passes its monitor, and fails each request.
+    pub(super) failing_servers: BTreeSet<Ix>,
     hung_tools: BTreeSet<(Ix, String)>,
     pub(super) hung_logins: BTreeSet<Ix>,
     pub(super) late_nodes: BTreeSet<Ix>,
@@ -50,6 +52,11 @@ impl Sim {
     /// From now on a resource crashes on a node this long after each start, as after a bad upgrade.
     pub fn crash_after_start(&mut self, node: usize, resource: &str, lifetime: Duration) {
         self.world.hardships.lifetimes.insert((node, resource.to_owned()), lifetime);
+    }
+
+    /// The server on a node fails each request although it passes its monitor, or works again.
+    pub fn fail_requests(&mut self, node: usize, fails: bool) {
+        set_member(&mut self.world.hardships.failing_servers, node, fails);
     }
 
     /// A tool on a node hangs, or works again. The watcher that has called it still beats.

@@ -7,7 +7,9 @@ use super::run_record::{self, RecordContext, RecordSection, RunRecord, SummaryRo
 use crate::model::claim::Claim;
 use crate::model::units::{joined, millis, span};
 use crate::model::{NodeName, Text};
-use crate::pages::patching::{headline, interruption, node_state, title};
+use crate::pages::patching::{client_text, headline, interruption, node_state, title};
+use crate::sequence::drill::requests::ClientPause;
+use crate::sequence::rolling::client::ClientStanding;
 use crate::sequence::rolling::record::CommandState;
 use crate::sequence::rolling::run::{PatchPhase, Patching};
 use crate::session::Session;
@@ -30,7 +32,13 @@ pub fn rolling_record(session: &Session, patching: &Patching, context: &RecordCo
             .pause
             .map(|limit| row("limit", format!("no service is down for over {}", span(limit, 0)))),
     );
-    facts.push(row("downtime", "each interruption of a service, by the cluster's reports; no client has measured it"));
+    facts.extend(patching.client.aim().map(|aim| row("client", client_text(aim))));
+    let by_client = if patching.client.state == ClientStanding::Answered {
+        "beside it, each pause of the client"
+    } else {
+        "no client has measured it"
+    };
+    facts.push(row("downtime", format!("each interruption of a service, by the cluster's reports; {by_client}")));
     let (cluster, simulated) =
         (session.title().map_or("the cluster", Text::as_str), if session.is_simulated() { " (SIMULATED)" } else { "" });
     let mut sections = vec![context.cluster.section(), section("The run", facts)];
@@ -67,13 +75,24 @@ fn node_section(session: &Session, patching: &Patching, node: &NodeName) -> Reco
     section(node.as_str(), rows)
 }
 
+/// `None`: there was none.
+fn pauses_text(pauses: &[ClientPause]) -> Option<String> {
+    let length = |pause: &ClientPause| match pause.until {
+        Some(until) => span(pause.length(until), 60),
+        None => "a pause whose end was not seen".to_owned(),
+    };
+    (!pauses.is_empty()).then(|| format!("client {}", joined(pauses.iter().map(length), " + ")))
+}
+
 fn summary_row(session: &Session, patching: &Patching, node: &NodeName) -> SummaryRow {
     let or = |text: String, other: &str| if text.is_empty() { other.to_owned() } else { text };
     let announced = patching.run.interruptions.iter().filter(|one| one.node == *node && !one.is_implied);
     let (tone, happened) = node_state(patching, node, session.live());
     let (announced, turn) = (joined(announced.map(|one| interruption(one, patching)), "; "), patching.turns.get(node));
     let measured = turn.iter().flat_map(|turn| &turn.downtimes).map(run_record::downtime_text);
-    let downtimes = joined(measured.chain(turn.and_then(|turn| unseen_text(turn.unseen))), ", ");
+    // A service can fail each request while the cluster reports it as running.
+    let of_client = turn.and_then(|turn| pauses_text(&patching.client.pauses_in(turn)?));
+    let downtimes = joined(measured.chain(of_client).chain(turn.and_then(|turn| unseen_text(turn.unseen))), ", ");
     let is_measured = turn.is_some_and(|turn| !turn.began_in_outage);
     let downtime = or(downtimes, if is_measured && announced.is_empty() { "none" } else { "not measured" });
     let expected = or(announced, &patching.without_interruption(node));
@@ -105,6 +124,7 @@ pub fn rolling_json(session: &Session, context: &RecordContext, error: Option<Js
         "exit_code": patching.map_or(3, Patching::exit_code),
         "command": order.map(|order| order.command.shown()),
         "reboot": order.map(|order| order.reboot_policy().word()),
+        "client": patching.and_then(|patching| patching.client.aim()).map(|aim| aim.target.to_string()),
         "nodes": nodes.collect::<Value>(),
         "remarks": remarks
             .map(|remark| json!({ "level": remark.level.word(), "text": remark.text, "fix": remark.fix }))
@@ -134,6 +154,13 @@ fn node_json(patching: &Patching, node: &NodeName) -> Value {
             json!({ "service": one.service, "cause": cause, "to": one.to })
         });
     let turn = patching.turns.get(node);
+    let pauses = turn.and_then(|turn| patching.client.pauses_in(turn)).map(|pauses| {
+        let of_pause = |pause: &ClientPause| {
+            let length = pause.until.map(|until| millis(pause.length(until)));
+            json!({ "began": rfc3339(pause.from), "length_ms": length, "failed_requests": pause.failed_requests })
+        };
+        pauses.iter().map(of_pause).collect::<Value>()
+    });
     json!({
         "name": node,
         "stage": patching.stage_of(node).word(),
@@ -147,6 +174,8 @@ fn node_json(patching: &Patching, node: &NodeName) -> Value {
         "began": turn.map(|turn| rfc3339(turn.began)),
         "ended": turn.and_then(|turn| turn.ended).map(rfc3339),
         "downtimes": turn.map(|turn| run_record::downtimes_json(&turn.downtimes)),
+        "client_pauses": pauses,
+        "soak_ms": patching.soaks.get(node).copied().map(millis),
         "unknown_ms": turn.map(|turn| millis(turn.unseen)),
     })
 }

@@ -1,4 +1,4 @@
-//! A completion with fence devices that may be faulty; then the drills, each printed fix, and a split.
+//! A completion with fence devices that may be faulty; then the drills with an edit after each, each printed fix, and a split.
 //!
 //! Either exactly one node serves, or hatui has said beforehand that the device cannot be trusted. A sound device ends
 //! verified, and a faulty one never is.
@@ -23,6 +23,16 @@ use crate::fence_evidence::workstation::{NODES, Standing, Workstation};
 /// The faults that use a device: by the fencer for each node, and by hatui's own calls.
 const FENCING_FAULTS: &str = "fence-passive,fence-active,power";
 
+/// What the owner changes in a device. None of these selects another machine.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Edit {
+    Timeout,
+    DefaultPort,
+    HostByName,
+    /// As the devices of release 0.9.0 were. The fencer then passes the node's name too.
+    NoHostArgument,
+}
+
 #[derive(Debug, Clone)]
 struct Case {
     site: Site,
@@ -31,17 +41,22 @@ struct Case {
     owners_patience: Duration,
     /// Whether the owner corrects the plugs and the rights before running the printed commands.
     heeds_advice: bool,
+    /// One after each drill, with the node of its device.
+    edits: [(Edit, usize); 2],
 }
 
 fn case(flaw: Flaw) -> impl Strategy<Value = Case> {
     let traits = subsequence(vec!["knet", "two_node", "fstab", "ignore", "stray"], 0..=5);
     let victims = subsequence(vec![0, 1], 1..=2);
-    (traits, select(flaw.hypervisors()), victims, select(vec![2, 7]), any::<(bool, u64)>()).prop_map(
-        move |(traits, hypervisor, victims, minutes, (heeds_advice, order))| Case {
+    let edit =
+        || (select(vec![Edit::Timeout, Edit::DefaultPort, Edit::HostByName, Edit::NoHostArgument]), 0..NODES.len());
+    (traits, select(flaw.hypervisors()), victims, select(vec![2, 7]), any::<(bool, u64)>(), [edit(), edit()]).prop_map(
+        move |(traits, hypervisor, victims, minutes, (heeds_advice, order), edits)| Case {
             site: Site { order, ..Site::with(&[&traits[..], &["disabled", "service"]].concat()) },
             wiring: Wiring { hypervisor, flaw, victims },
             owners_patience: Duration::from_mins(minutes),
             heeds_advice,
+            edits,
         },
     )
 }
@@ -152,13 +167,56 @@ impl Play {
         }
     }
 
+    /// No edit is evidence: what was refuted stays so, or a warning if its host has another name.
+    async fn edit(&mut self, edit: Edit, node: usize) {
+        let before = self.workstation.standing(node);
+        let change = match edit {
+            Edit::Timeout => "-p power_wait -v 1",
+            Edit::DefaultPort => "-p ipport -v 22",
+            Edit::HostByName => "-p ip -v platform",
+            Edit::NoHostArgument => "-d pcmk_host_argument",
+        };
+        let command = format!("crm_resource -r fence-{} {change}", NODES[node]);
+        let _ = writeln!(self.transcript, "$ {command}");
+        self.workstation.run_tool(&command).await;
+        self.workstation.restart().await;
+        let cib = self.workstation.session.app.live().whole_cib().unwrap();
+        let name = change.split(' ').nth(1).unwrap();
+        let value = cib.configuration().find(&format!("fence-{}", NODES[node])).unwrap().parameter(name);
+        self.require(value == change.split(' ').nth(3), "the edit has taken effect");
+        if edit == Edit::HostByName {
+            self.judge.calls_at_old_host[node] = self.workstation.sim(|sim| sim.fence_calls().len());
+        }
+        let after = self.workstation.standing(node);
+        if before == Some(Standing::Refuted) {
+            let is_found =
+                self.workstation.session.finding("fence-refuted").is_some() && !self.workstation.is_healthy();
+            let expected = if edit == Edit::HostByName { after != Some(Standing::Verified) } else { after == before };
+            self.require(is_found && expected, "an edit has ended a refutation");
+        }
+        self.judge_moment();
+    }
+
+    /// What the owner of sound devices does after an edit: the printed fixes, and a new verification.
+    async fn verify_again(&mut self) {
+        let commands = self.printed_commands();
+        self.run_fixes(commands).await;
+        self.workstation.restart().await;
+        if (0..NODES.len()).any(|node| self.workstation.standing(node) != Some(Standing::Verified)) {
+            self.drill("shutdown").await;
+        }
+    }
+
     async fn correct_devices(&mut self) {
         for node in self.judge.faulty.clone() {
             if self.judge.wiring.flaw == Flaw::ReadOnlyUser {
                 self.workstation.sim(|sim| sim.platform().read_only_users.remove(&user(node)));
             } else {
-                let update =
-                    format!("stonith update fence-{} plug={}", NODES[node], self.judge.wiring.right_plug(node));
+                let update = format!(
+                    "stonith update fence-{} plug={} pcmk_host_argument=plug",
+                    NODES[node],
+                    self.judge.wiring.right_plug(node)
+                );
                 let is_done = self.workstation.run(&update).await;
                 let _ = writeln!(self.transcript, "$ hatui {update}");
                 self.require(is_done, "the plug can be corrected");
@@ -234,19 +292,31 @@ async fn play(case: &Case) {
     let (scenario, review) = case.complete();
     let mut workstation = Workstation::at(&scenario, case.wiring.platform()).await;
     workstation.owners_patience = case.owners_patience;
-    let judge = Judge { wiring: case.wiring.clone(), faulty: case.wiring.faulty_nodes(), has_drilled: false };
+    let judge = Judge {
+        wiring: case.wiring.clone(),
+        faulty: case.wiring.faulty_nodes(),
+        has_drilled: false,
+        calls_at_old_host: [0; 2],
+    };
     let mut play = Play { workstation, judge, transcript: String::new(), unheeded: String::new() };
     play.judge_moment();
 
-    for faults in ["shutdown", FENCING_FAULTS] {
+    for (faults, (edit, node)) in ["shutdown", FENCING_FAULTS].into_iter().zip(case.edits) {
         let has_passed = play.drill(faults).await;
         play.require(has_passed || !play.judge.faulty.is_empty(), "sound devices pass a drill");
+        play.edit(edit, node).await;
+        if play.judge.faulty.is_empty() {
+            play.verify_again().await;
+        }
     }
     let commands = play.printed_commands();
     if case.heeds_advice && !play.judge.faulty.is_empty() {
         play.correct_devices().await;
     }
     play.run_fixes(commands).await;
+    if play.judge.faulty.is_empty() && case.edits.iter().any(|(edit, _)| *edit != Edit::Timeout) {
+        play.verify_again().await;
+    }
 
     if play.judge.faulty.is_empty() {
         let are_verified = (0..NODES.len()).all(|node| play.workstation.standing(node) == Some(Standing::Verified));

@@ -11,6 +11,8 @@ pub(super) struct Judge {
     /// The nodes whose devices cannot fence them now.
     pub(super) faulty: Vec<usize>,
     pub(super) has_drilled: bool,
+    /// For each node, how many calls there were before the host of its device got another name.
+    pub(super) calls_at_old_host: [usize; 2],
 }
 
 impl Judge {
@@ -27,6 +29,9 @@ impl Judge {
         for (node, name) in NODES.into_iter().enumerate() {
             let is_faulty = self.faulty.contains(&node);
             match workstation.standing(node) {
+                Some(Standing::Verified) if workstation.sim(|sim| sim.fencer_replaces_plug(node)) => {
+                    return Some(format!("the fencer passes another plug for {name}, and its device is verified"));
+                }
                 Some(Standing::Verified) if is_faulty && !self.may_believe_name(node, &calls) => {
                     return Some(format!("the faulty device of {name} is verified"));
                 }
@@ -45,8 +50,10 @@ impl Judge {
     /// What a drill has seen, and a new call of hatui does not know.
     pub(super) fn forgotten_evidence(&self, workstation: &Workstation) -> Option<String> {
         let calls = workstation.sim(|sim| sim.fence_calls().to_vec());
-        for call in calls.iter().filter(|call| self.faulty.contains(&call.target)) {
-            let is_refuted = workstation.standing(call.target) == Some(Standing::Refuted);
+        for (place, call) in calls.iter().enumerate().filter(|(_, call)| self.faulty.contains(&call.target)) {
+            let is_at_old_host = place < self.calls_at_old_host[call.target];
+            let is_refuted = workstation.standing(call.target) == Some(Standing::Refuted)
+                || (is_at_old_host && workstation.session.finding("fence-refuted").is_some());
             if call.machine == (PluggedMachine::Other { is_on: false }) && !is_refuted {
                 return Some(format!("a device has called its running node off, and is not refuted: {call:?}"));
             }

@@ -20,6 +20,7 @@ pub(crate) fn policies(options: &BTreeMap<String, String>) -> DrbdPolicies {
         quorum: option("quorum"),
         after_split: ["after-sb-0pri", "after-sb-1pri", "after-sb-2pri"].map(option),
         minimum_redundancy: option("quorum-minimum-redundancy"),
+        protocol: option("protocol"),
     }
 }
 

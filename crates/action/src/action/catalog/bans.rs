@@ -2,11 +2,11 @@
 
 use super::super::journal::TemporaryChange;
 use super::{
-    ActionPlan, ActionStep, ConfigChange, Expect, Guard, Intent, NodeName, PlanDraft, PreviewStep, Refusal, ResourceId,
-    Situation, Undo,
+    ActionPlan, ActionStep, ConfigChange, Expect, Guard, Intent, NodeName, PlanDraft, PreviewStep, Refusal,
+    RemarkLevel, ResourceId, Situation, Undo,
 };
 use crate::model::{LEASE_LIFETIME, fix, own};
-use crate::situation::ban::{STOP_LIFETIME, TimedBan};
+use crate::situation::ban::{BanExpiry, STOP_LIFETIME, TimedBan};
 use crate::situation::command::native;
 
 /// Removes an earlier ban with the same id that has expired. Returns whether one is in force.
@@ -47,6 +47,36 @@ pub(super) fn stop(draft: &mut PlanDraft<'_>, ban: &TimedBan) {
     if let Some(step) = draft.steps.last_mut() {
         step.leaves = Some(TemporaryChange::Constraint { id });
     }
+}
+
+/// Says what becomes of a stop by a ban if hatui is cut off.
+pub(super) fn tell_of_expiry(draft: &mut PlanDraft<'_>, id: &ResourceId) {
+    match BanExpiry::of(draft.situation.cluster) {
+        BanExpiry::OnTime => {
+            draft.note(format!("if hatui is cut off, {id} starts again by itself after {} s", STOP_LIFETIME.as_secs()));
+        }
+        BanExpiry::AtRecheck => draft.remark(
+            RemarkLevel::Warn,
+            format!(
+                "if hatui is cut off, {id} stays stopped until the next recheck, because Pacemaker is older than 2.0.3"
+            ),
+            own!["property", "set", "cluster-recheck-interval=1min"],
+        ),
+        BanExpiry::Never => draft.remark(
+            RemarkLevel::Warn,
+            format!("if hatui is cut off, {id} stays stopped, because cluster-recheck-interval is 0"),
+            own!["property", "unset", "cluster-recheck-interval"],
+        ),
+        BanExpiry::Unknown => draft.note(format!("if hatui is cut off, {id} may stay stopped")),
+    }
+}
+
+/// The same for a stop by `target-role`, which has no end.
+pub(super) fn warn_of_lasting_stop(draft: &mut PlanDraft<'_>, id: &ResourceId) {
+    let reason =
+        if TimedBan::is_allowed(draft.situation.cluster) { "" } else { ", because the sudo rules allow no timed stop" };
+    let fix = fix!["in that case: ", own!["resource", "start", id]];
+    draft.remark(RemarkLevel::Warn, format!("if hatui is cut off, {id} stays stopped{reason}"), fix);
 }
 
 pub(super) fn release(description: String, ban: &TimedBan) -> ActionStep {

@@ -34,6 +34,7 @@ pub(in crate::action) fn plan(mut draft: PlanDraft<'_>, intent: &EditIntent) -> 
     draft.keys = situation.keys(&draft.about.iter().collect::<Vec<_>>());
     draft.remarks.extend(edit.problems.iter().map(Remark::of_problem));
     draft.remarks.extend(edit.notes.iter().cloned());
+    draft.remarks.extend(edit.watchdog.as_ref().and_then(|change| change.remark(situation)));
     let running: Vec<_> = edit.deleted.iter().filter(|id| runs(situation, id)).collect();
     if running.is_empty() {
         require_writable_cluster(&mut draft);
@@ -100,8 +101,14 @@ fn add_stops(draft: &mut PlanDraft<'_>, edit: &PreparedEdit) {
     for stop in &edit.stops {
         let id = &stop.resource;
         match &stop.means {
-            StopMeans::Ban => bans::stop(draft, &TimedBan::everywhere(id)),
+            StopMeans::Ban => {
+                bans::stop(draft, &TimedBan::everywhere(id));
+                bans::tell_of_expiry(draft, id);
+            }
             StopMeans::TargetRole { before, patch } => {
+                if stop.has_followers {
+                    bans::warn_of_lasting_stop(draft, id);
+                }
                 draft.change(format!("stop {id}"), patch.clone(), vec![Expect::ToldToStop(id.clone(), true)]);
                 if let Some(step) = draft.steps.last_mut() {
                     step.leaves = Some(TemporaryChange::TargetRole { resource: id.clone(), before: before.clone() });

@@ -7,7 +7,7 @@ use super::{
     ResourceId, Text, Undo, bans, refuse_guest_connection, root_id,
 };
 use crate::model::{Fix, Item as Resource, Restriction, Role, TEMPORARY_STOP, fix, own};
-use crate::situation::ban::{STOP_LIFETIME, TimedBan};
+use crate::situation::ban::TimedBan;
 use crate::situation::change::PreviewStep;
 use crate::situation::command::native::TARGET_ROLE;
 use crate::situation::remark::RemarkMessage;
@@ -244,7 +244,7 @@ pub(super) fn restart(mut draft: PlanDraft<'_>, resource: &ResourceId) -> Result
     let start = format!("start {id} again");
     let (start, release) = if TimedBan::is_allowed(situation.cluster) && !is_device {
         bans::stop(&mut draft, &ban);
-        draft.note(format!("if hatui is cut off, {id} starts again by itself after {} s", STOP_LIFETIME.as_secs()));
+        bans::tell_of_expiry(&mut draft, &id);
         let start = bans::release(start, &ban);
         let release = PreviewStep::Try(start.argv.clone());
         (start, release)
@@ -254,8 +254,7 @@ pub(super) fn restart(mut draft: PlanDraft<'_>, resource: &ResourceId) -> Result
         if let Some(step) = draft.steps.last_mut() {
             step.leaves = Some(TemporaryChange::TargetRole { resource: id.clone(), before: before.clone() });
         }
-        let reason = if is_device { "" } else { "with sudo rules, " };
-        draft.note(format!("{reason}{id} stays stopped for as long as hatui is cut off"));
+        bans::warn_of_lasting_stop(&mut draft, &id);
         let release = ConfigChange::meta(&id, TARGET_ROLE, before.as_deref());
         let start = ActionStep::new(start, release.argv, Guard::Always, vec![Expect::ToldToStop(id.clone(), false)]);
         (ActionStep { bumps: 1, releases: true, ..start }, release.on_copy)

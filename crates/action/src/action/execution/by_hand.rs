@@ -8,6 +8,7 @@ use crate::action::plan::{ActionStep, StepNode};
 use crate::model::outage::stored::StopMarks;
 use crate::model::units::joined;
 use crate::situation::Situation;
+use crate::situation::ban::BanExpiry;
 use crate::situation::operands::StackTask;
 
 impl Execution {
@@ -28,7 +29,10 @@ impl Execution {
             }
             _ => {
                 let left = self.run.not_undone().filter_map(|step| self.action_plan().steps.get(step)?.leaves.as_ref());
-                let stops: Vec<_> = left.filter(|left| matches!(left, TemporaryChange::TargetRole { .. })).collect();
+                let bans_stay =
+                    !self.verifier.stops.is_empty() && BanExpiry::of(situation.cluster) != BanExpiry::OnTime;
+                let stops: Vec<_> =
+                    left.filter(|left| bans_stay || matches!(left, TemporaryChange::TargetRole { .. })).collect();
                 let undo = joined(stops.iter().map(|stop| stop.undo()), "; ");
                 (!stops.is_empty()).then(|| format!("to start the stopped resources again, run on a node: {undo}"))?
             }

@@ -7,6 +7,7 @@ use super::super::intent::Intent;
 use super::super::journal::TemporaryChange;
 use super::super::plan::{ActionStep, Guard, StepNode};
 use super::super::stack_state::StackState;
+use super::cancel::DeferredCancel;
 use super::edit::RunningEdit;
 use super::exited::exited_daemon;
 use super::overwritten::stopped_by_another;
@@ -17,6 +18,7 @@ use crate::model::values::phrases::FIX;
 use crate::model::{Text, fix, own};
 use crate::observe::read_revision;
 use crate::situation::Situation;
+use crate::situation::ban::BanExpiry;
 use crate::situation::command::native;
 use crate::situation::operands::list;
 use crate::steps::{Checks, Gate, JobResult, WaitState};
@@ -263,7 +265,18 @@ impl Checks<Argv> for StepChecks<'_> {
         }
 
         let is_leased = self.step(step).is_some_and(|step| step.leaves.is_some()) && self.verifier.lease().is_some();
+        let now = self.situation.now;
+        let is_before_patch = self.verifier.edit.as_ref().is_some_and(|edit| edit.step == step + 1);
         match self.wait_state(step, since) {
+            WaitState::Over(_) if is_before_patch && self.verifier.cancel != DeferredCancel::No => {
+                self.verifier.cancel = DeferredCancel::Due;
+                WaitState::Not
+            }
+            WaitState::Over(_)
+                if self.verifier.awaits_renewal(step, now) && now.since(since) < self.verifier.timeout(step) =>
+            {
+                WaitState::Not
+            }
             WaitState::Failed(failure) if is_leased && self.verifier.plan.forecast.is_some() => {
                 self.verifier.release = Some(Release::after(failure, self.situation.now));
                 WaitState::Not
@@ -284,12 +297,13 @@ impl Checks<Argv> for StepChecks<'_> {
     fn stays(&mut self, step: usize, why: &str) -> (String, bool) {
         let left = || self.verifier.plan.steps.iter().filter_map(|step| step.leaves.as_ref());
         let leftovers = list(&left().map(TemporaryChange::description).collect::<Vec<_>>());
+        let expires = BanExpiry::of(self.situation.cluster) == BanExpiry::OnTime;
         let by_hand = match self.verifier.lease().filter(|_| self.verifier.release_harm().is_some()) {
             Some(lease) => {
                 fix!["it expires in 1 h; to end it sooner, after the repair: ", own!["constraint", "remove", lease.id]]
                     .to_string()
             }
-            None if !self.verifier.stops.is_empty() => {
+            None if !self.verifier.stops.is_empty() && expires => {
                 format!(
                     "it expires by itself; to remove it: {}",
                     self.step(step).map_or_else(String::new, undo_by_hand)
@@ -298,7 +312,8 @@ impl Checks<Argv> for StepChecks<'_> {
             None => self.step(step).map_or_else(String::new, undo_by_hand),
         };
         // A move is successful even if its constraint stays until it expires. A restart is not if the resource stays stopped.
-        let fails = left().any(|left| matches!(left, TemporaryChange::TargetRole { .. }));
+        let fails = left().any(|left| matches!(left, TemporaryChange::TargetRole { .. }))
+            || (!self.verifier.stops.is_empty() && !expires);
         (format!("not undone: {leftovers}: {why}; {FIX} {by_hand}"), fails)
     }
 }

@@ -8,6 +8,7 @@ mod deferred;
 mod edit;
 mod exited;
 mod idle;
+mod last_words;
 mod overwritten;
 mod progress;
 mod release;
@@ -41,6 +42,7 @@ use crate::steps::{self, GRACE, JobResult, NEWS, Run, RunTag};
 use crate::wire::released::Lent;
 use crate::wire::{Argv, Exit, NodeKey, Stamp};
 
+use cancel::DeferredCancel;
 use checks::StepChecks;
 use edit::RunningEdit;
 use idle::{IDLE_LIMIT, IdleState, IdleWait, QUERY_LIMIT};
@@ -106,8 +108,6 @@ pub struct Execution {
     idle: IdleWait,
     /// Whether the first command waits for new answers of the databases.
     awaits_copies: bool,
-    /// Whether it was cancelled once, and goes on because a turn would lengthen the outage.
-    is_cancel_deferred: bool,
     /// The notes of its verdict that stay true.
     own_notes: Vec<String>,
     pub(super) lent_plan: super::released::LentPlan,
@@ -119,7 +119,7 @@ impl Execution {
     pub fn begin(mut plan: ActionPlan, preview: &Preview, situation: Situation<'_>) -> (Self, Vec<ExecutionOrder>) {
         // The record of an edit is stored before its patch is sent.
         let record = plan.intent.prepared_edit().map(|edit| edit.record.confirmed_at(situation.now));
-        let edit = record.zip(plan.patch_step()).map(|(record, step)| RunningEdit { record, step });
+        let edit = record.zip(plan.patch_step()).map(|(record, step)| RunningEdit::new(record, step));
         if let Some(edit) = &edit
             && let Some(step) = plan.steps.get_mut(edit.step)
         {
@@ -151,7 +151,6 @@ impl Execution {
             still_to_come: Vec::new(),
             idle: IdleWait::default(),
             awaits_copies,
-            is_cancel_deferred: false,
             own_notes: Vec::new(),
             lent_plan: Lent::default(),
         };
@@ -305,7 +304,7 @@ impl Execution {
             }
             ExecutionStage::Diagnosing { .. } | ExecutionStage::Ended(_) => {}
         }
-        orders.extend(self.renew_stop(situation));
+        orders.extend(self.renew_stops(situation));
         orders
     }
 
@@ -316,7 +315,11 @@ impl Execution {
         operation: impl FnOnce(&mut Run<Argv>, &mut StepChecks<'_>) -> Vec<steps::RunOrder<Argv>>,
     ) -> Vec<ExecutionOrder> {
         let journaled: BTreeSet<usize> = self.run.not_undone().collect();
-        let of_runner = operation(&mut self.run, &mut StepChecks { verifier: &mut self.verifier, situation });
+        let mut of_runner = operation(&mut self.run, &mut StepChecks { verifier: &mut self.verifier, situation });
+        if self.verifier.cancel == DeferredCancel::Due && !self.run.is_stopped() {
+            let checks = &mut StepChecks { verifier: &mut self.verifier, situation };
+            of_runner.extend(self.run.cancel("nothing is deleted".to_owned(), checks));
+        }
         // A temporary change is in the journal before its command runs.
         let mut orders = self.journal_orders(&journaled);
         for order in of_runner {
@@ -564,8 +567,8 @@ impl Execution {
             });
         warnings.extend(unverified.map(|remark| remark.text.clone()));
         let mut information = closing_notes(self.action_plan(), situation);
-        if self.is_cancel_deferred {
-            information.push("the move had begun, so it was finished despite the cancel".to_owned());
+        if self.verifier.cancel != DeferredCancel::No {
+            information.push(format!("the {} had begun, so it was finished despite the cancel", self.finished_part()));
         }
         if warnings.is_empty() && matches!(self.action_plan().intent, Intent::Drbd { task: DrbdTask::Verify, .. }) {
             information.push("no differences".to_owned());
@@ -592,6 +595,7 @@ impl Execution {
             if self.run.unknown || self.done().any(|step| step.leaves.is_some()) {
                 notes.push("temporary changes were undone".to_owned());
             }
+            notes.extend(self.lasting_changes());
         } else if !descriptions.is_empty() {
             notes.push(if self.done().any(ActionStep::is_patch) {
                 "the configuration stays changed".to_owned()

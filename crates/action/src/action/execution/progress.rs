@@ -51,13 +51,12 @@ impl Execution {
         };
         let of_stack = cancel_result(&self.action_plan().intent).filter(|_| self.has_begun());
         let mut cancel_leaves = cancel.filter(|_| !self.run.is_stopped()).map(|of_step| of_stack.unwrap_or(of_step));
-        if self.defers_cancel() {
-            cancel_leaves = Some("the move is finished first, and can then be undone".to_owned());
+        if let Some(result) = self.deferred_result() {
+            cancel_leaves = Some(result.to_owned());
         }
-        let words = if self.is_finishing_move() {
-            format!("cancelled, but the move goes on; {description}")
-        } else {
-            description
+        let words = match self.finishing() {
+            Some(part) => format!("cancelled, but the {part} goes on; {description}"),
+            None => description,
         };
         ExecutionProgress { step: self.step(), words, since, until, cancel_leaves }
     }

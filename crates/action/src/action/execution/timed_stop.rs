@@ -1,4 +1,4 @@
-//! The bans that stop resources for a moment. They get their end when they are sent, and that of a restart is renewed.
+//! The bans that stop resources for a moment. They get their end when they are sent, and are renewed while the stop lasts.
 
 use core::time::Duration;
 
@@ -57,50 +57,74 @@ impl Verifier {
     pub(super) fn has_stop_ended(&self, now: Stamp) -> bool {
         self.stops.iter().any(|stop| stop.has_ended(now))
     }
+
+    /// Whether a step belongs to the stop of a restart or a deletion.
+    pub(super) fn is_of_stop(&self, step: usize) -> bool {
+        let release = || self.plan.steps.iter().position(|own| own.releases);
+        self.edit.as_ref().map(|edit| edit.step).or_else(release).is_some_and(|end| step < end)
+    }
+
+    /// A renewal raises the epoch, to which the next step of a deletion is bound. That step also needs some time before the expiry.
+    pub(super) fn awaits_renewal(&self, step: usize, now: Stamp) -> bool {
+        let is_open = |stop: &TimedStop| stop.renewal.is_some() || stop.has_ended(now + RENEWAL_MARGIN);
+        self.edit.is_some() && self.is_of_stop(step) && !self.has_stop_ended(now) && self.stops.iter().any(is_open)
+    }
 }
 
 impl Execution {
     /// The command of a step, as it is sent now.
     pub(super) fn dated(&mut self, argv: Argv, situation: Situation<'_>) -> Argv {
-        // The patch of an edit is bound to the epoch, which a renewal would raise.
-        let lifetime = if self.verifier.edit.is_some() { self.verifier.timeout(self.step()) } else { STOP_LIFETIME };
+        if let Some(edit) = &self.verifier.edit
+            && let Some(rebound) = edit.rebound(&argv)
+        {
+            return rebound;
+        }
         let Some(stop) = self.verifier.stops.iter_mut().find(|stop| stop.planned == argv) else { return argv };
-        stop.ends = Some(situation.now + lifetime);
-        let dated = stop.ban.add(situation.now_on_dc() + lifetime);
+        stop.ends = Some(situation.now + STOP_LIFETIME);
+        let dated = stop.ban.add(situation.now_on_dc() + STOP_LIFETIME);
         if let Some(step) = self.verifier.plan.steps.get_mut(stop.step) {
             step.argv = dated.clone();
         }
         dated
     }
 
-    /// Keeps the resource of a restart banned while it still stops. A ban that has ended stays so.
-    pub(super) fn renew_stop(&mut self, situation: Situation<'_>) -> Option<ExecutionOrder> {
-        let now = situation.now;
-        let stop = self
-            .verifier
-            .stops
-            .first()
-            .filter(|_| self.stage == ExecutionStage::Steps && self.verifier.edit.is_none())?;
-        let is_stopping = matches!(self.run.stages().nth(stop.step), Some(StepStage::Waiting { .. }));
-        let is_due =
-            !stop.has_ended(now) && stop.has_ended(now + RENEWAL_MARGIN) && now >= stop.renewed_at + RENEWAL_PAUSE;
-        if !is_stopping || !is_due || stop.renewal.is_some() || !self.verifier.choose_node(situation) {
-            return None;
+    /// Keeps the resources banned while they still stop. A ban that has ended stays so.
+    pub(super) fn renew_stops(&mut self, situation: Situation<'_>) -> Vec<ExecutionOrder> {
+        let (now, step) = (situation.now, self.step());
+        let is_stopping = self.stage == ExecutionStage::Steps
+            && self.verifier.is_of_stop(step)
+            && matches!(self.run.stages().nth(step), Some(StepStage::Waiting { .. }));
+        let is_due = |stop: &TimedStop| {
+            stop.has_ended(now + RENEWAL_MARGIN) && stop.renewal.is_none() && now >= stop.renewed_at + RENEWAL_PAUSE
+        };
+        let is_any_due = !self.verifier.has_stop_ended(now) && self.verifier.stops.iter().any(is_due);
+        if !is_stopping || !is_any_due || !self.verifier.choose_node(situation) {
+            return Vec::new();
         }
-        let (tag, node) = (self.run.tag(), self.verifier.command_node.clone());
-        let stop = self.verifier.stops.first_mut()?;
-        (stop.renewal, stop.renewed_at) = (Some(tag), now);
-        let old_end = situation.now_on(&node) + stop.ends?.since(now);
-        let argv = native::before(old_end, &stop.ban.renew(situation.now_on_dc() + STOP_LIFETIME));
-        Some(ExecutionOrder::Run { tag, node, argv, deadline: QUICK, changes: true })
+        let mut orders = Vec::new();
+        for stop in self.verifier.stops.iter_mut().filter(|stop| is_due(stop)) {
+            let (tag, node) = (self.run.tag(), self.verifier.command_node.clone());
+            (stop.renewal, stop.renewed_at) = (Some(tag), now);
+            let old_end = situation.now_on(&node) + stop.ends.unwrap_or(now).since(now);
+            let argv = native::before(old_end, &stop.ban.renew(situation.now_on_dc() + STOP_LIFETIME));
+            orders.push(ExecutionOrder::Run { tag, node, argv, deadline: QUICK, changes: true });
+        }
+        orders
     }
 
-    /// Returns whether the command was a renewal.
+    /// Returns whether the command was a renewal. After one whose result is lost, a deletion finds another epoch, and is not made.
     pub(super) fn renewal_ended(&mut self, tag: RunTag, exit: &Exit) -> bool {
         let Some(stop) = self.verifier.stops.iter_mut().find(|stop| stop.renewal == Some(tag)) else { return false };
         stop.renewal = None;
-        if exit.success() {
-            stop.ends = Some(stop.renewed_at + STOP_LIFETIME);
+        if !exit.success() {
+            return true;
+        }
+        stop.ends = Some(stop.renewed_at + STOP_LIFETIME);
+        if let Some(edit) = &mut self.verifier.edit {
+            edit.count_renewal();
+            if let Some((_, epoch)) = &mut self.verifier.plan.basis.revision {
+                *epoch = epoch.saturating_add(1);
+            }
         }
         true
     }

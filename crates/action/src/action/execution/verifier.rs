@@ -12,6 +12,7 @@ use super::super::stack_state::{SERVICES_LIMIT, StackState};
 use super::super::verdict::NoteLevel;
 use super::SETTLE_TIMEOUT;
 use super::awaited::{AwaitedEvents, FirstMonitors, MonitorState};
+use super::cancel::DeferredCancel;
 use super::deferred::{DeferredChanges, DeferredState};
 use super::edit::RunningEdit;
 use super::overwritten::OverwrittenSettings;
@@ -24,7 +25,7 @@ use crate::forecast::whatif;
 use crate::model::values::phrases::FIX;
 use crate::model::{
     CibVersion, ConnectionState, Failure, Fix, NodeName, NodeState, Placement, Remedy, ReplicaSet, ResourceId, Resync,
-    Skeleton, Text, fix, shell, units,
+    Role, Skeleton, Text, fix, shell, units,
 };
 use crate::situation::Situation;
 use crate::situation::headline::Detail;
@@ -56,6 +57,9 @@ pub(super) struct Verifier {
     deferred: Option<DeferredChanges>,
     pub(super) release: Option<Release>,
     pub(super) stops: Vec<TimedStop>,
+    /// Whether its first stage takes the promoted role from an instance.
+    pub(super) demotes: bool,
+    pub(super) cancel: DeferredCancel,
     /// The placements of all resources, and since when they are unchanged.
     idle_since: Option<(Placement, Stamp)>,
     budget: Option<Duration>,
@@ -159,6 +163,8 @@ impl Verifier {
             deferred: forecast.and_then(|forecast| DeferredChanges::of(forecast, situation)),
             release: None,
             stops: TimedStop::all_of(&plan),
+            demotes: demotes(&plan, preview, situation),
+            cancel: DeferredCancel::No,
             predicted: expectations(preview.placements()),
             predicted_first: expectations(preview.first_placements()),
             services,
@@ -502,6 +508,13 @@ impl Verifier {
             new.find(|failure| runs && self.plan.is_about(&failure.resource, situation) && nowhere(failure))?;
         Some(format!("no node left to start on: {}", describe_failure(failure)))
     }
+}
+
+/// Without a preview, only the plan's own resources are known.
+fn demotes(plan: &ActionPlan, preview: &Preview, situation: Situation<'_>) -> bool {
+    let stopped = preview.changes().iter().filter(|change| change.kind.interrupts()).map(|change| &change.resource);
+    let mut found = stopped.chain(&plan.about).filter_map(|id| situation.find(id));
+    found.any(|found| found.root.primitives().any(|part| part.role == Role::Promoted))
 }
 
 /// Whether a resource runs as previewed, on whichever nodes.

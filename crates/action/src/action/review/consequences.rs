@@ -5,7 +5,9 @@ use std::collections::BTreeSet;
 use crate::action::intent::Intent;
 use crate::action::plan::{ActionPlan, PreviewRequest};
 use crate::forecast::preview::drbd_risks::ways_of_stranded;
-use crate::forecast::preview::losses::{fencing, is_healthy, lost_writes, way_to_newer_copy};
+use crate::forecast::preview::losses::{
+    fencing, is_accepted, is_healthy, lost_writes, unsent_writes, way_to_newer_copy,
+};
 use crate::forecast::returns::NOT_TO_THE_END;
 use crate::forecast::settle::{FIND_LOOP, Forecast, PlacedPrimitive, WaitingCopy};
 use crate::model::chain::Chains;
@@ -28,6 +30,9 @@ pub(super) fn remarks(plan: &ActionPlan, forecast: &Forecast, situation: Situati
     let unasked =
         forecast.fenced.iter().filter(|node| plan.intent.victim() != Some(node) && is_healthy(node, situation));
     remarks.extend(unasked.map(|node| fencing(node, forecast, situation)));
+    let victims = Vec::from_iter(plan.intent.victim().cloned());
+    remarks.extend(unsent_writes(&forecast.lost_with(&victims), situation));
+    remarks.extend(forecast.left_data(situation).into_iter().map(|data| left_data(data, situation)));
     if let Intent::Fence(victim, _) = &plan.intent {
         // A node that hangs must be fenced, whatever follows. One that is online is not worth a second one.
         let is_optional = is_healthy(victim, situation);
@@ -55,7 +60,6 @@ pub(super) fn remarks(plan: &ActionPlan, forecast: &Forecast, situation: Situati
         let remark = Remark::new(RemarkLevel::Warn, Forecast::risk(id, problem));
         remarks.extend(Some(remark.citing(problem)).filter(|remark| !has_objection(plan, remark)));
     }
-    remarks.extend(forecast.left_data(situation).into_iter().map(left_data));
     let unchecked = situation.cluster.readiness().inspection.data.unchecked.iter();
     let moving = unchecked.filter(|(id, _)| forecast.moves(id, situation));
     remarks.extend(moving.map(|(_, text)| Remark::new(RemarkLevel::Note, text.as_str())));
@@ -91,10 +95,16 @@ fn deprived(PlacedPrimitive { resource, node }: &PlacedPrimitive, text: &str, pl
     Remark::new(RemarkLevel::Warn, message).help(fix)
 }
 
-/// Nothing is destroyed, and a move can be the way back to the data, so this needs no confirmation of its own.
-fn left_data(data: &LocalData) -> Remark {
-    let text = format!("{} [{}]", data.loss(), Rule::DataOutsideVolume);
-    Remark { kind: RemarkKind::LeftData, ..Remark::new(RemarkLevel::Warn, text) }.help(Fix::advice(LocalData::FIX))
+/// This needs no confirmation if the operator has accepted the finding, or if the application is down anyway.
+fn left_data(data: &LocalData, situation: Situation<'_>) -> Remark {
+    let (id, text) = (&data.user.resource, format!("{} [{}]", data.loss(), Rule::DataOutsideVolume));
+    let runs = situation.primitives().any(|part| part.id == *id && part.on.contains(&data.node) && !part.has_failed());
+    let remark = if runs && !is_accepted(data, situation) {
+        Remark::of_consequence(Consequence::DataLoss(id.as_str().into()), text)
+    } else {
+        Remark { kind: RemarkKind::LeftData, ..Remark::new(RemarkLevel::Warn, text) }
+    };
+    remark.help(Fix::advice(LocalData::FIX))
 }
 
 /// Whether an edit has named the same mistake already.
@@ -115,7 +125,8 @@ pub(super) fn complete(forecast: &mut Forecast, plan: &ActionPlan) {
             | Consequence::Fencing(_)
             | Consequence::Veto(_)
             | Consequence::OldPrimary(_)
-            | Consequence::OtherCluster(_) => {}
+            | Consequence::OtherCluster(_)
+            | Consequence::WrongPlug(_) => {}
         }
     }
 }

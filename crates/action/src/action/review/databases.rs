@@ -4,11 +4,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::action::expect::Expect;
 use crate::action::intent::Intent;
 use crate::action::plan::ActionPlan;
+use crate::action::stack_state::StackState;
 use crate::forecast::preview::losses::{effect_remark, loss_remark};
 use crate::forecast::settle::{Forecast, PlacedPrimitive};
-use crate::model::copies::changes::{DataEffectKind, InstanceMoves};
+use crate::model::copies::changes::{DataEffect, DataEffectKind, InstanceMoves};
 use crate::model::copies::profiles::Election;
 use crate::model::copies::{CopyLoss, CopySet, CopyState, DataCopy};
 use crate::model::findings::databases::problem;
@@ -26,7 +28,7 @@ pub(in crate::action) fn remarks(plan: &ActionPlan, situation: Situation<'_>) ->
         let started = old.filter(|copy| moves.started.contains(&copy.node));
         remarks.extend(started.filter_map(|copy| old_primary(set, copy, situation)));
         let mut is_doubted = false;
-        for effect in situation.cluster.data_effects(set, &moves) {
+        for effect in effects(plan, set, &moves, situation) {
             is_doubted |= matches!(effect.kind, DataEffectKind::NotChecked | DataEffectKind::StaleCopy);
             let is_futile = effect.kind == DataEffectKind::NoTakeover && matches!(plan.intent, Intent::Move { .. });
             let remark = effect_remark(set, effect);
@@ -55,6 +57,13 @@ pub(in crate::action) fn remarks(plan: &ActionPlan, situation: Situation<'_>) ->
         remarks.iter_mut().for_each(Remark::reduce_to_warning);
     }
     remarks
+}
+
+fn effects(plan: &ActionPlan, set: &CopySet, moves: &InstanceMoves, situation: Situation<'_>) -> Vec<DataEffect> {
+    let mut effects = situation.cluster.data_effects(set, moves);
+    // No other copy is promoted after a stop of the whole cluster, so the next start removes the lock of this one.
+    effects.retain(|effect| !(plan.intent.stops_cluster() && matches!(effect.kind, DataEffectKind::OldPrimary(_))));
+    effects
 }
 
 /// The node that the scheduler chooses after the fencing of a primary, and the other one that the agent then elects.
@@ -147,9 +156,10 @@ fn veto(PlacedPrimitive { resource, node }: &PlacedPrimitive, situation: Situati
 pub(super) fn moves(plan: &ActionPlan, set: &CopySet, situation: Situation<'_>) -> InstanceMoves {
     let mut moves =
         plan.forecast.as_ref().map_or_else(|| set.stop_of(&[]), |own| own.moves_of(set, plan.intent.victim()));
-    if let Intent::Stack(StackTask::Start(named)) = &plan.intent {
+    if let Intent::Stack(StackTask::Start(_)) = &plan.intent {
         let absent = situation.nodes().into_iter().filter(|node| !situation.state(node).is_some_and(NodeState::is_up));
-        moves.started.extend(absent.filter(|node| named.is_empty() || named.contains(node)).cloned());
+        let joins = |node: &NodeName| plan.expected.contains(&Expect::Stack(StackState::Joined(node.clone())));
+        moves.started.extend(absent.filter(|node| joins(node)).cloned());
         // Without quorum there is no forecast.
         if plan.forecast.is_none() && set.primary().is_none() && !set.is_disabled {
             for node in situation.nodes() {
@@ -169,7 +179,7 @@ pub(super) fn moves(plan: &ActionPlan, set: &CopySet, situation: Situation<'_>) 
 pub(super) fn old_primaries(plan: &ActionPlan, situation: Situation<'_>) -> Vec<PlacedPrimitive> {
     let mut instances = Vec::new();
     for set in &situation.cluster.databases().sets {
-        for effect in situation.cluster.data_effects(set, &moves(plan, set, situation)) {
+        for effect in effects(plan, set, &moves(plan, set, situation), situation) {
             if let DataEffectKind::OldPrimary(node) = effect.kind {
                 instances.push(PlacedPrimitive::new(&set.name, &node));
             }

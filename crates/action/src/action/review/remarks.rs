@@ -17,7 +17,7 @@ use crate::forecast::settle::apply_changes;
 use crate::model::{Change, ChangeKind, CibVersion, Fix, ResourceId, Role, Score, Text, fix, units};
 use crate::observe::OpenEnd;
 use crate::situation::Situation;
-use crate::situation::operands::{Switch, list};
+use crate::situation::operands::{StackTask, Switch, list};
 use crate::situation::remark::{Remark, RemarkKind, RemarkLevel};
 
 impl Preview {
@@ -295,7 +295,10 @@ impl ActionPlan {
         if names.is_empty() {
             return;
         }
-        if matches!(self.intent, Intent::Resolve { .. } | Intent::Drbd { .. } | Intent::Fence(..)) {
+        if matches!(
+            self.intent,
+            Intent::Resolve { .. } | Intent::Drbd { .. } | Intent::Fence(..) | Intent::Stack(StackTask::Survive(_))
+        ) {
             names.insert(self.confirmation.name.clone());
         }
         self.confirmation.danger = self.confirmation.danger.max(Danger::Name);

@@ -292,6 +292,15 @@ impl EditCommand {
 }
 
 impl ConfigEdit {
+    /// The names and values that it writes into sets.
+    pub(crate) fn settings(&self) -> &[Assignment] {
+        match self {
+            Self::Set { values, .. } | Self::Clone { meta: values, .. } => values,
+            Self::Create(resource) => &resource.parameters,
+            _ => &[],
+        }
+    }
+
     /// The resources, constraints and operations that it names, and the pattern of a location.
     pub(crate) fn named_ids(&self) -> Vec<&str> {
         let ids: Vec<&String> = match self {

@@ -12,6 +12,7 @@ mod request;
 mod restore;
 mod transplant;
 mod undo;
+mod verifications;
 mod watchdog;
 
 pub(crate) use kept::is_maintenance_setting;

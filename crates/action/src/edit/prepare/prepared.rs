@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::cluster_file::OverwrittenElement;
 use super::record::{EditRecord, RecordedEpoch};
 use super::request::Unprepared;
+use super::watchdog::WatchdogChange;
 use crate::edit::apply;
 use crate::edit::apply::{Assignment, ConfigEdit, ConstraintType, EditCommand, NewConstraint, SettingTarget};
 use crate::edit::validation::Validation;
@@ -47,6 +48,7 @@ pub struct PreparedEdit {
     /// The findings that it would bring.
     pub(crate) problems: Vec<Problem>,
     pub(crate) notes: Vec<Remark>,
+    pub(crate) watchdog: Option<WatchdogChange>,
 }
 
 /// The stop of a resource that is to be deleted. Pacemaker would stop a deleted one without its timeouts and its order.
@@ -54,6 +56,8 @@ pub struct PreparedEdit {
 pub(crate) struct DeletionStop {
     pub(crate) resource: ResourceId,
     pub(crate) means: StopMeans,
+    /// Whether resources that stay can stop with it.
+    pub(crate) has_followers: bool,
 }
 
 #[derive(Debug, PartialEq, Eq)]
@@ -87,8 +91,8 @@ impl PreparedEdit {
         for resource in deleted.iter().rev().filter(|resource| !is_disabled(**resource)) {
             let present = stopped.as_ref().unwrap_or(old);
             let id = ResourceId::new(resource.id());
-            let ban = ban_command(*resource, old)
-                .filter(|_| TimedBan::is_allowed(cluster) && has_followers(*resource, old, new));
+            let has_followers = has_followers(*resource, old, new);
+            let ban = ban_command(*resource, old).filter(|_| TimedBan::is_allowed(cluster) && has_followers);
             let is_ban = ban.is_some();
             let edited = apply::apply(&[ban.unwrap_or_else(|| stop_command(&id))], present, cluster.agents())?.document;
             let means = if is_ban {
@@ -96,7 +100,7 @@ impl PreparedEdit {
             } else {
                 StopMeans::TargetRole { before: own_role(*resource), patch: patch_between(present, &edited, next)? }
             };
-            stops.push(DeletionStop { resource: id, means });
+            stops.push(DeletionStop { resource: id, means, has_followers });
             stopped = Some(edited);
             next.epoch = next.epoch.saturating_add(1);
         }
@@ -117,7 +121,11 @@ impl PreparedEdit {
             reconfigured: changes.iter().filter_map(|change| owner_of_parameter(change.element())).collect(),
             changed: changed_resources(&changes, new),
             problems: new_problems(old, new, cluster),
-            notes: super::watchdog::check(old, new).into_iter().chain(super::members::notes(old, new)).collect(),
+            notes: super::verifications::warnings(old, new, cluster)
+                .into_iter()
+                .chain(super::members::notes(old, new))
+                .collect(),
+            watchdog: WatchdogChange::between(old, new),
         })
     }
 

@@ -1,5 +1,7 @@
 //! The changes that hatui has sent. Each is stored before its patch is sent, so that it can be undone after a crash too.
 
+use std::collections::BTreeSet;
+
 use serde::{Deserialize, Serialize};
 
 use crate::edit::action_record::RecordedCluster;
@@ -28,12 +30,24 @@ pub struct EditRecord {
     pub(crate) edit: CibEdit,
     /// The epoch that its patch leads to.
     pub(super) epoch: Option<RecordedEpoch>,
+    /// The ids of the pairs that this or an earlier change has filled from `env:` or `prompt:`, and whose names show no secret.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    hidden_pairs: BTreeSet<String>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct RecordedEpoch {
     admin: u64,
     number: u64,
+}
+
+impl EditRecord {
+    /// Its action has raised the epoch once more before its patch.
+    pub(crate) fn postpone(&mut self) {
+        if let Some(epoch) = &mut self.epoch {
+            epoch.number = epoch.number.saturating_add(1);
+        }
+    }
 }
 
 impl RecordedEpoch {
@@ -81,7 +95,22 @@ impl EditRecord {
             result: PatchResult::Unknown,
             edit: CibEdit::between(old, new),
             epoch: None,
+            hidden_pairs: BTreeSet::new(),
         }
+    }
+
+    pub(super) fn hide_pairs(&mut self, ids: BTreeSet<String>) {
+        self.edit.hide_pairs(&ids, &BTreeSet::new());
+        self.hidden_pairs = ids;
+    }
+
+    /// Hides what earlier changes have hidden. The cluster returns such a value as plain text, so a change that replaces, moves or
+    /// deletes it would store it.
+    pub fn hide_as_in(&mut self, earlier: Vec<Self>) {
+        let of_cluster = earlier.into_iter().filter(|record| record.cluster == self.cluster && record.at != self.at);
+        let ids: BTreeSet<_> = of_cluster.flat_map(|record| record.hidden_pairs).collect();
+        self.edit.hide_pairs(&self.hidden_pairs, &ids);
+        self.hidden_pairs.extend(ids);
     }
 
     pub(crate) fn confirmed_at(&self, now: Stamp) -> Self {

@@ -2,16 +2,21 @@
 
 use std::sync::Arc;
 
+use std::collections::BTreeSet;
+
 use super::prepared::PreparedEdit;
 use super::record::EditRecord;
 use super::records::{EditRecords, StoredChanges};
 use super::restore::{RestoreRequest, RestoreScope, listing_of_other_cluster, restored};
 use super::undo::{SelectedUndo, UndoRequest};
 use crate::edit::apply;
-use crate::edit::apply::{ConfigEdit, EditCommand, EditError, EditSecret, EditedCib, SecretSource, UnreadSecret};
+use crate::edit::apply::{
+    ConfigEdit, EditCommand, EditError, EditSecret, EditValue, EditedCib, SecretSource, UnreadSecret,
+};
 use crate::edit::validation::Validation;
 use crate::model::chain::HostFacts;
 use crate::model::cib::CibDocument;
+use crate::model::listing::differences;
 use crate::model::pacemaker::agents::AgentQuestion;
 use crate::model::{Cluster, Fix, Text, fix, shell};
 use crate::situation::remark::{Remark, RemarkLevel};
@@ -146,11 +151,7 @@ impl EditRequest {
         let Self::Commands(commands) = self else {
             return matches!(self, Self::File(_) | Self::Restore(_) | Self::Load(_));
         };
-        let mut settings = commands.iter().flat_map(|command| &command.edits).flat_map(|edit| match edit {
-            ConfigEdit::Set { values, .. } | ConfigEdit::Clone { meta: values, .. } => values.as_slice(),
-            ConfigEdit::Create(resource) => &resource.parameters,
-            _ => &[],
-        });
+        let mut settings = commands.iter().flat_map(|command| &command.edits).flat_map(ConfigEdit::settings);
         settings.any(|setting| HostFacts::SETTINGS.contains(&setting.name.as_str()))
     }
 
@@ -246,13 +247,13 @@ fn prepare_load(commands: &[EditCommand], cluster: &Cluster) -> Result<PreparedE
 
     edited.notes.retain(|note| !written.notes.contains(note));
     edited.notes.extend(listing_of_other_cluster(commands, cib).into_iter().chain(written.notes));
-    prepare_edited(title_of(commands), edited, cib, cluster).map_err(|why| with_passed_lines(why, commands))
+    prepare_edited(title_of(commands), commands, edited, cib, cluster).map_err(|why| with_passed_lines(why, commands))
 }
 
 fn prepare_commands(commands: &[EditCommand], cluster: &Cluster) -> Result<PreparedEdit, Unprepared> {
     let cib = present_cib(cluster)?;
     let edited = applied(commands, cib, cluster)?;
-    prepare_edited(title_of(commands), edited, cib, cluster).map_err(|why| with_passed_lines(why, commands))
+    prepare_edited(title_of(commands), commands, edited, cib, cluster).map_err(|why| with_passed_lines(why, commands))
 }
 
 fn prepare_restore(restore: &RestoreRequest, cluster: &Cluster) -> Result<PreparedEdit, Unprepared> {
@@ -263,17 +264,41 @@ fn prepare_restore(restore: &RestoreRequest, cluster: &Cluster) -> Result<Prepar
     };
     let cib = present_cib(cluster)?;
     let edited = restored(&restore.scope, backup, cib, cluster.agents())?;
-    prepare_edited(Text::new(&restore.title).to_string(), edited, cib, cluster)
+    prepare_edited(Text::new(&restore.title).to_string(), &[], edited, cib, cluster)
+}
+
+/// The ids of the pairs that have a value from `env:` or `prompt:` as plain text, because nothing else shows it to be a secret.
+fn unrecognised_secrets(commands: &[EditCommand], document: &CibDocument) -> BTreeSet<String> {
+    let mut ids = BTreeSet::new();
+    for setting in commands.iter().flat_map(|command| &command.edits).flat_map(ConfigEdit::settings) {
+        let EditValue::Secret(EditSecret(text)) = &setting.value else { continue };
+        for pair in document.configuration().all("nvpair") {
+            if pair.get("name") == setting.name && pair.attribute("value") == Some(text) {
+                ids.insert(pair.id().to_owned());
+            }
+        }
+    }
+    ids
 }
 
 fn prepare_edited(
     title: String,
-    edited: EditedCib,
+    commands: &[EditCommand],
+    mut edited: EditedCib,
     cib: &CibDocument,
     cluster: &Cluster,
 ) -> Result<PreparedEdit, Unprepared> {
     let record = EditRecord::new(title, None, cib, &edited.document);
     let mut prepared = PreparedEdit::new(record, cib, &edited.document, cluster)?;
+    // The checks above need such values. What is shown, stored or passed as an argument must lack them.
+    let hidden = unrecognised_secrets(commands, &edited.document);
+    if !hidden.is_empty() {
+        let mut old = cib.clone();
+        old.hide_pairs(&hidden);
+        edited.document.hide_pairs(&hidden);
+        prepared.differences = differences(old.configuration(), edited.document.configuration());
+        prepared.record.hide_pairs(hidden);
+    }
     prepared.notes.extend(edited.notes);
     for id in edited.configured {
         let primitive = edited.document.root().lookup("primitive", id.as_str());

@@ -3,8 +3,9 @@
 use crate::forecast::settle::{Forecast, OldCopy};
 use crate::model::copies::changes::{DataEffect, DataEffectKind};
 use crate::model::copies::{CopySet, DataCopy};
+use crate::model::equipment::LocalData;
 use crate::model::findings::databases::problem;
-use crate::model::{DrbdName, Fix, NodeName, NodeState, QuorumPolicy, fix, own};
+use crate::model::{DrbdName, Fix, NodeName, NodeState, QuorumPolicy, Rule, Topic, fix, own};
 use crate::situation::Situation;
 use crate::situation::remark::{Consequence, Remark, RemarkKind, RemarkLevel, RemarkMessage};
 
@@ -12,6 +13,12 @@ use crate::situation::remark::{Consequence, Remark, RemarkKind, RemarkLevel, Rem
 pub(crate) fn is_healthy(node: &NodeName, situation: Situation<'_>) -> bool {
     let is_guest = situation.status().is_some_and(|status| status.host_of(node).is_some());
     situation.state(node).is_some_and(NodeState::is_up) && !is_guest
+}
+
+/// Whether the operator ignores the finding about this data.
+pub(crate) fn is_accepted(data: &LocalData, situation: Situation<'_>) -> bool {
+    let subject = Topic::from(&data.user.resource);
+    situation.cluster.problems().iter().any(|own| own.is_ignored && own.is(Rule::DataOutsideVolume, &subject))
 }
 
 pub(crate) fn fencing(node: &NodeName, forecast: &Forecast, situation: Situation<'_>) -> Remark {
@@ -30,8 +37,21 @@ pub(crate) fn fencing(node: &NodeName, forecast: &Forecast, situation: Situation
 }
 
 pub(crate) fn lost_writes(old: &OldCopy, situation: Situation<'_>) -> Remark {
-    Remark::lost_writes(&old.name, old.is_certain, &old.to_string())
-        .help(way_to_newer_copy(&old.name, &old.newer, situation))
+    let cause = match situation.cluster.discarding_policy(&old.name) {
+        Some(policy) => format!("{old}. When they connect, DRBD can discard the changes of one copy ({policy})"),
+        None => old.to_string(),
+    };
+    Remark::lost_writes(&old.name, old.is_certain, &cause).help(way_to_newer_copy(&old.name, &old.newer, situation))
+}
+
+/// The writes that protocol A has not sent when these nodes are lost.
+pub(crate) fn unsent_writes(lost: &[NodeName], situation: Situation<'_>) -> Vec<Remark> {
+    let mut remarks = Vec::new();
+    for replica in situation.cluster.state().replicas.iter().filter(|replica| replica.loses_last_writes(lost)) {
+        let cause = format!("{} has protocol A, so its other copies can lack the last writes", replica.name);
+        remarks.push(Remark::lost_writes(&replica.name, false, &cause));
+    }
+    remarks
 }
 
 pub(crate) fn way_to_newer_copy(name: &DrbdName, newer: &NodeName, situation: Situation<'_>) -> Fix {
@@ -60,9 +80,12 @@ pub(crate) fn effect_remark(set: &CopySet, DataEffect { kind, text, fix }: DataE
         }
         DataEffectKind::Wait if set.primary().is_none() => Remark::new(RemarkLevel::Warn, text),
         DataEffectKind::Pause | DataEffectKind::Repair => Remark::new(RemarkLevel::Warn, text),
-        DataEffectKind::Hang | DataEffectKind::Wait => Remark::new(RemarkLevel::Raise, RemarkMessage::outage(text)),
+        DataEffectKind::Hang | DataEffectKind::Wait | DataEffectKind::NoPromotion => {
+            Remark::new(RemarkLevel::Raise, RemarkMessage::outage(text))
+        }
         DataEffectKind::NoTakeover => Remark::new(RemarkLevel::Raise, text),
         DataEffectKind::OldPrimary(node) => Remark::of_consequence(Consequence::OldPrimary(node), text),
+        DataEffectKind::Emptied => Remark::lost_writes(&set.name, true, &text),
         DataEffectKind::StaleCopy => Remark::lost_writes(&set.name, false, &text),
     };
     remark.help(fix)

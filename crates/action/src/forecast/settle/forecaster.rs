@@ -164,6 +164,9 @@ impl Forecaster {
             has_start &= !(lacks_result && round.kind == RoundKind::Requested);
             lacks_result |= simulation.status_stays;
             let changes = simulation.changes.as_deref().filter(|_| has_start).unwrap_or_default();
+            // In a later round, the failure is one that the action causes.
+            let is_first = output.simulations.is_empty();
+            forecast.has_recovery |= is_first && changes.iter().any(|change| change.kind == ChangeKind::Recover);
             let services = interrupted_services(changes, &forecast.fenced, situation);
             forecast.interrupted.extend(services.into_iter().map(|service| service.id().clone()));
             match (round.kind, output.simulations.last_mut(), &mut deferred) {

@@ -149,6 +149,8 @@ pub struct Forecast {
     pub(crate) attribute_delay: Duration,
     /// The top-level resources that stop on the way.
     pub interrupted: BTreeSet<ResourceId>,
+    /// Whether the scheduler recovers a resource that has failed, as it would without the action.
+    pub(crate) has_recovery: bool,
     /// The primitives that run now or should run, and do not in the end.
     pub down: Vec<ResourceId>,
     /// The end, after the deferred changes.

@@ -49,8 +49,8 @@ impl ResumedMonitors<'_> {
         };
         // Without a monitor for its role, Pacemaker never finds out.
         let mut monitors = self.skeleton.resources.get(&part.id)?.monitors.iter();
-        let (interval, _) =
-            monitors.find(|(_, role)| (*role == Some(Role::Promoted)) == (part.role == Role::Promoted))?;
+        let interval =
+            &monitors.find(|own| (own.role == Some(Role::Promoted)) == (part.role == Role::Promoted))?.interval;
         let failure = ForeseenFailure {
             resource: part.id.clone(),
             task: FailingTask::Monitor,

@@ -6,11 +6,11 @@ use super::super::preview::losses::effect_remark;
 use super::claims::Grounds;
 use super::{AnswerReason, Outlook, Question};
 use crate::forecast::settle::Forecast;
-use crate::model::claim::{ClaimCondition, ClaimEvidence, WritePause};
-use crate::model::copies::changes::InstanceMoves;
+use crate::model::claim::{ClaimCondition, ClaimEvidence, ClaimStanding, WritePause};
+use crate::model::copies::changes::{DataEffectKind, InstanceMoves};
 use crate::model::copies::profiles::Election;
 use crate::model::copies::{CopyLoss, CopyRole, CopySet, DataCopy};
-use crate::model::{DiskState, NodeName, Primitive, ReplicaSet, ReplicaVolume, ResourceId};
+use crate::model::{DiskState, DrbdName, DrbdPolicies, NodeName, Primitive, ReplicaSet, ReplicaVolume, ResourceId};
 use crate::situation::drbd_quorum::{Departure, LeavingCopies};
 use crate::situation::operands::list;
 use crate::situation::remark::RemarkLevel;
@@ -61,26 +61,69 @@ pub(super) fn evidence_by_service(
             all.entry(service).or_default().extend(evidence);
         }
     }
+    if let Question::NodesDown(lost) = question {
+        for (service, volume) in on_volumes(situation, |replica| replica.loses_last_writes(lost)) {
+            let text = format!("{volume} can lose its last writes (protocol A)");
+            all.entry(service).or_default().push(ClaimCondition::Copies.is(ClaimStanding::Accepted, text));
+        }
+    }
     all
+}
+
+/// The databases that start empty after a failure of their instance.
+pub(super) fn emptied_by(question: &Question, forecast: &Forecast, situation: Situation<'_>) -> Vec<AnswerReason> {
+    let Question::ResourceFails(id, node) = question else { return Vec::new() };
+    let Some(set) = situation.cluster.databases().of(id) else { return Vec::new() };
+    let effects = situation.cluster.data_effects(set, &forecast.moves_of(set, Some(node))).into_iter();
+    let losses =
+        effects.filter(|effect| effect.kind == DataEffectKind::Emptied).map(|effect| effect_remark(set, effect));
+    losses.map(|loss| AnswerReason::new(Outlook::Down, loss.text).with_fix(loss.fix.as_ref(), situation)).collect()
+}
+
+/// The services that need one of these volumes, with its name.
+fn on_volumes(situation: Situation<'_>, is_meant: impl Fn(&ReplicaSet) -> bool) -> BTreeMap<ResourceId, DrbdName> {
+    let mut services = BTreeMap::new();
+    for part in situation.primitives() {
+        if let Some(replica) = situation.replica_of(part).filter(|replica| is_meant(replica))
+            && let Some(found) = situation.find(&part.id)
+        {
+            services.insert(found.root.id().clone(), replica.name.clone());
+        }
+    }
+    situation.add_dependents(&mut services);
+    services
+}
+
+/// The volumes whose Primary goes on writing in a split, and whose policy then discards the writes of one side.
+pub(super) fn discards_after_split(situation: Situation<'_>) -> Vec<AnswerReason> {
+    let is_guarded = |own: &DrbdPolicies| {
+        own.fencing.as_deref() == Some("resource-and-stonith") || own.quorum.as_deref().is_some_and(|own| own != "off")
+    };
+    let mut reasons = Vec::new();
+    for replica in &situation.cluster.state().replicas {
+        let policy = situation.cluster.discarding_policy(&replica.name);
+        if let Some(policy) = policy.filter(|_| !replica.policies.values().all(is_guarded)) {
+            let message = format!("DRBD can then discard the writes to {} of one side ({policy})", replica.name);
+            reasons.push(AnswerReason::new(Outlook::Degraded, message).help("set that policy to disconnect"));
+        }
+    }
+    reasons
 }
 
 /// The pause of writes after the loss of nodes, for each service that needs one of its volumes.
 pub(super) fn pauses_by_service(lost: &[NodeName], situation: Situation<'_>) -> BTreeMap<ResourceId, WritePause> {
-    let mut pauses = BTreeMap::new();
-    let Some(pause) = situation.cluster.write_pause(lost) else { return pauses };
-    for part in situation.primitives() {
-        if situation.replica_of(part).is_some_and(|replica| pause.volumes.contains(&replica.name))
-            && let Some(found) = situation.find(&part.id)
-        {
-            pauses.insert(found.root.id().clone(), pause.clone());
-        }
-    }
-    situation.add_dependents(&mut pauses);
-    pauses
+    let Some(pause) = situation.cluster.write_pause(lost) else { return BTreeMap::new() };
+    let services = on_volumes(situation, |replica| pause.volumes.contains(&replica.name));
+    services.into_keys().map(|service| (service, pause.clone())).collect()
 }
 
 /// An instance in a bundle goes with its host.
-fn moves_without(set: &CopySet, lost: &[NodeName], departure: Departure, situation: Situation<'_>) -> InstanceMoves {
+pub(super) fn moves_without(
+    set: &CopySet,
+    lost: &[NodeName],
+    departure: Departure,
+    situation: Situation<'_>,
+) -> InstanceMoves {
     let gone = super::guests::with_guests(situation, lost);
     if departure == Departure::Stop { set.stop_of(&gone) } else { set.loss_of(&gone) }
 }

@@ -96,6 +96,7 @@ fn partitioned(parts: &[Vec<NodeName>], situation: Situation<'_>) -> (Vec<Answer
         split_reason(parts, &quorate, situation)
     };
     reasons.insert(0, consequence);
+    reasons.extend(super::data::discards_after_split(situation));
     (reasons, (!is_unknown).then_some(!quorate.is_empty()))
 }
 

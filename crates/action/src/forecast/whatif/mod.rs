@@ -9,6 +9,7 @@ mod claims;
 pub(crate) mod data;
 mod departure;
 mod guests;
+mod handlers;
 mod links;
 mod matrix;
 mod outcome;
@@ -168,10 +169,10 @@ fn monitor_interval(
     };
     // A monitor without a role applies to all roles that have no monitor of their own.
     let exact = |role: &Option<Role>| role.as_ref().is_some_and(|role| same_role(role, &here.role));
-    let of_role = configured.monitors.iter().find(|(_, role)| exact(role));
-    let any = || configured.monitors.iter().find(|(_, role)| role.is_none());
-    if let Some((interval, _)) = of_role.or_else(any) {
-        return Ok(interval.as_millis());
+    let of_role = configured.monitors.iter().find(|monitor| exact(&monitor.role));
+    let any = || configured.monitors.iter().find(|monitor| monitor.role.is_none());
+    if let Some(monitor) = of_role.or_else(any) {
+        return Ok(monitor.interval.as_millis());
     }
     if guests::runs_guest(situation, resource) {
         return Ok(guests::CONNECTION_MONITOR_MS);

@@ -121,7 +121,8 @@ fn fencing_evidence(question: &Question, situation: Situation<'_>) -> ClaimEvide
     let is_possible =
         |node: &NodeName| matches!(situation.cluster.fenceability(node, lost), Fenceability::Possible { .. });
     if lost.iter().all(is_possible) {
-        Fencing.shown(format!("the other nodes can fence {}", list(lost)))
+        let limit = situation.cluster.fencing_limit(lost);
+        limit.unwrap_or_else(|| Fencing.shown(format!("the other nodes can fence {}", list(lost))))
     } else {
         Fencing.is(ClaimStanding::Accepted, "without a fencing")
     }

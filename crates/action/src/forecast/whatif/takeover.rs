@@ -8,14 +8,16 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::super::preview::drbd_risks::promotions;
-use super::super::preview::losses::{loss_remark, lost_writes};
+use super::super::preview::losses::{is_accepted, loss_remark, lost_writes};
 use super::super::settle::{FailingTask, Forecast, ForeseenFailure, PlacedPrimitive};
 use super::super::why::Exclusions;
 use super::super::why::cause::{Cause, Reason};
 use super::claims::{AnswerClaims, Grounds};
+use super::handlers::missing_handler;
 use super::outcome::is_being_stopped;
 use super::{AnswerReason, Outlook, Question, ResourceOutcome, ServiceOutcome, Votes};
 use crate::model::NextPlace;
+use crate::model::chain::agents::unsafe_value;
 use crate::model::claim::{Claim, ClaimCondition, ClaimEvidence, ClaimKind, ClaimStanding};
 use crate::model::copies::profiles::Election;
 use crate::model::copies::{CopyLoss, CopySet, CopyState, DataCopy};
@@ -120,6 +122,10 @@ impl SimulatedLoss<'_> {
         let missing = unknown.or_else(|| super::reasons::unchecked_fencing(self.question, self.situation));
         let mut blocked: Blocked =
             services.iter().filter_map(|service| Some((service.id.clone(), self.lack(service)?))).collect();
+        for service in services.iter() {
+            let obstacle = missing_handler(self.question, service, self.situation);
+            blocked.extend(obstacle.map(|obstacle| (service.id.clone(), obstacle)));
+        }
         for failure in self.forecast.failures.iter().filter(|failure| failure.task != FailingTask::Stop) {
             let root = self.situation.find(&failure.resource).map(|found| found.root.id().clone());
             blocked.extend(root.map(|root| (root, self.failure_obstacle(failure))));
@@ -133,6 +139,13 @@ impl SimulatedLoss<'_> {
         for (service, Successor { set, copy }) in successors.iter().filter(|(_, own)| own.copy.loss().is_harm()) {
             let remark = loss_remark(set, copy, true, self.situation);
             on_old_data.insert(service.clone(), obstacle(ObstacleKind::OldCopy, remark.text, remark.fix));
+        }
+        for (service, Successor { set, .. }) in &successors {
+            let moves =
+                super::data::moves_without(set, self.question.lost(), self.question.departure(), self.situation);
+            if let Some(refusal) = set.refused_promotion(&moves) {
+                blocked.insert(service.clone(), obstacle(ObstacleKind::Copies, refusal.text, Some(refusal.fix)));
+            }
         }
         self.situation.add_dependents(&mut successors);
         self.situation.add_dependents(&mut on_old_data);
@@ -161,7 +174,9 @@ impl SimulatedLoss<'_> {
                 nodes.insert(successor.copy.node.clone());
             }
             // DRBD can also stop a service that stays on its node.
-            let lacks_copies = obstacle.as_ref().is_some_and(|obstacle| obstacle.kind == ObstacleKind::Copies);
+            let lacks_copies = obstacle
+                .as_ref()
+                .is_some_and(|obstacle| matches!(obstacle.kind, ObstacleKind::Copies | ObstacleKind::Handler));
             let takeover = match (&service.fate, obstacle) {
                 (ResourceOutcome::Unchanged | ResourceOutcome::Fewer(..), _) if !lacks_copies => continue,
                 // It does not run now either.
@@ -231,8 +246,20 @@ impl SimulatedLoss<'_> {
                 evidence.push(ClaimEvidence { standing: ClaimStanding::Accepted, ..own.clone() });
             }
         }
+        evidence.extend(self.unsafe_fencing());
         evidence.extend(nodes.iter().map(|node| cluster.equipment_evidence(node, service)));
         NextPlace { nodes: nodes.clone(), loss, claim: Claim::of(ClaimKind::Takeover, evidence) }
+    }
+
+    /// A device of a lost node that can report a fencing too early.
+    fn unsafe_fencing(&self) -> Option<ClaimEvidence> {
+        let Question::NodesDown(lost) = self.question else { return None };
+        let cluster = self.situation.cluster;
+        let fencing = cluster.readiness().fence_setup()?;
+        let mut devices = lost.iter().flat_map(|node| fencing.fence_methods(node)).flat_map(|(_, devices)| devices);
+        let found = devices.find_map(|device| unsafe_value(cluster.configured_resource(&device.id)?))?;
+        let text = format!("can run twice, because {}", found.setting);
+        Some(ClaimCondition::Fencing.is(ClaimStanding::Accepted, text).because(found.harm))
     }
 
     /// The copy that each database goes on with, by its clone. A reboot loses no commit, and so needs no election.
@@ -257,10 +284,8 @@ impl SimulatedLoss<'_> {
         let cluster = self.situation.cluster;
         let local = cluster.readiness().inspection.data.local.iter().filter(|data| self.is_lost(&data.node));
         let obstacles = local.filter_map(|data| {
-            let subject = Topic::from(&data.user.resource);
-            let mut problems = cluster.problems().iter();
-            let is_accepted = problems.any(|own| own.is_ignored && own.is(Rule::DataOutsideVolume, &subject));
-            let service = self.situation.find(&data.user.resource).filter(|_| !is_accepted)?.root.id().clone();
+            let found = self.situation.find(&data.user.resource).filter(|_| !is_accepted(data, self.situation))?;
+            let service = found.root.id().clone();
             Some((service, obstacle(ObstacleKind::LocalData, data.loss(), Some(Fix::advice(LocalData::FIX)))))
         });
         obstacles.collect()
@@ -286,6 +311,7 @@ impl SimulatedLoss<'_> {
             .chain(ended.map(|text| AnswerReason::new(Outlook::Degraded, text).help(Forecast::SPARE_PROGRAMS)))
             .chain(without_data);
         let mut grounds = Grounds::of(ClaimCondition::Services, against.collect());
+        grounds.add(ClaimCondition::Copies, super::data::emptied_by(self.question, self.forecast, self.situation));
         grounds.reasons.extend(unchecked.map(|text| AnswerReason::new(Outlook::Fine, text)));
         for text in &self.forecast.unchecked {
             grounds.evidence.push(ClaimCondition::Services.not_checked("some operations not checked").because(text));

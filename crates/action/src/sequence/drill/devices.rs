@@ -107,6 +107,11 @@ pub fn power_switch(node: &NodeName, users: &[NodeName], situation: Situation<'_
     {
         return Err(format!("{} has method=cycle, which cannot fence a node that is off", cycling.device.id));
     }
+    for own in devices().filter_map(|own| situation.cluster.device_state(&own.device.id, node)) {
+        if let Some(fix) = own.target.fix_of_flaw() {
+            return Err(format!("{}; fix: {}", own.description(), situation.cluster.render(&fix)));
+        }
+    }
     // Of two devices in one level, each leaves the node on.
     let switch_of = |devices: &Vec<DescribedDevice<'_>>| {
         let [own] = devices[..] else { return None };

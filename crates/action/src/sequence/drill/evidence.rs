@@ -7,6 +7,7 @@ use crate::model::NodeName;
 use crate::model::fencing::evidence::{
     DeviceState, DeviceTarget, FailedCall, NodeDevice, Refutation, Sighting, SwitchOrder,
 };
+use crate::model::fencing::reset::SurvivedFencing;
 use crate::sequence::mark::{MarkOrder, WRITE_LIMIT};
 use crate::situation::Situation;
 use crate::wire::{Argv, Stamp};
@@ -80,6 +81,12 @@ impl EvidenceKeeper {
                 if *has_failed { Sighting::Failed(FailedCall::Off) } else { Sighting::Worked(SwitchOrder::Off) };
             self.record(&device.target, sighting);
         }
+        // What the monitor has seen before this run.
+        for SurvivedFencing { device } in
+            cluster.survived_fencings().iter().filter(|own| cluster.not_reset(&own.device.node).is_none())
+        {
+            self.record(device, Sighting::Refuted(Refutation::NotReset));
+        }
         for node in survivors(began, situation) {
             // The fencer's log names the device. Without it, the first level is the suspect.
             let is_logged = last.keys().any(|(_, target)| *target == node);
@@ -90,6 +97,11 @@ impl EvidenceKeeper {
                 }
             }
         }
+    }
+
+    /// Whether this run has refuted a device of a node. The configuration shows that only later.
+    pub fn has_refuted(&self, node: &NodeName) -> bool {
+        self.known.iter().any(|known| known.node == *node && known.refutation().is_some())
     }
 
     pub fn is_pending(&self) -> bool {

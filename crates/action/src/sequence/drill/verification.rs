@@ -187,7 +187,7 @@ impl Verification {
         let target = &self.switch.target;
         let (device, node) = (&target.id, &target.node);
         Some(match self.standing {
-            DeviceStanding::Open => format!("{device} has not reported {node} as off"),
+            DeviceStanding::Open => format!("{device} has not reported {node} as off; do not start it"),
             DeviceStanding::StillOn => format!("{device} reports {node} as on; hatui waits 5 min, so do not start it"),
             DeviceStanding::Followed | DeviceStanding::NotStarted => format!("{device} has not powered {node} on"),
             DeviceStanding::PoweredOn if !self.is_back(situation) => format!("{node} has not started yet"),

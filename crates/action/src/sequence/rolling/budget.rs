@@ -97,7 +97,8 @@ impl Patching {
         // A service that is down cannot be interrupted, so it never stands against the way back.
         let is_return = matches!(self.phase, PatchPhase::Working(_, step) if step.brings_back());
         let may_interrupt = matches!(self.phase, PatchPhase::Working(_, PatchStep::LiftBans | PatchStep::MoveBack))
-            || self.guard.outage(situation).is_some();
+            || self.guard.outage(situation).is_some()
+            || self.is_recovering(plan, situation);
         if is_return && may_interrupt && (plan.intent.is_of_stack() || is_checked(plan, situation)) {
             return harm_of(plan);
         }
@@ -137,6 +138,12 @@ impl Patching {
         let service = interrupted.into_iter().find(|service| is_at_stake(service) && !announced.contains(service))?;
         let surprise = Surprise::new(format!("{} would interrupt {service}, which was not announced", plan.title));
         Some(surprise.help(Fix::advice("if that is wanted, do this step yourself")))
+    }
+
+    /// Whether a preview can have interruptions that are Pacemaker's answer to a failure. The status may lack that failure yet.
+    fn is_recovering(&self, plan: &ActionPlan, situation: Situation<'_>) -> bool {
+        plan.forecast.as_ref().is_some_and(|forecast| forecast.has_recovery)
+            || ClusterGaps::of(situation).gaps.iter().any(|gap| gap.kind == GapKind::Failure && !self.tolerates(gap))
     }
 
     /// An upgrade leaves the remaining nodes too old to return, and is their cure. Each is checked after its command.

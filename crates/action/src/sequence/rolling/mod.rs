@@ -7,7 +7,8 @@
 //! | `order` | what is to be done on each node? |
 //! | `preview` | may the run begin, and which service is interrupted when? |
 //! | `budget` | may the present step be taken? |
-//! | `soak` | does what the command has changed work, before a further node gets it? |
+//! | `soak` | does what the command or the reboot has changed work, before a further node gets it? |
+//! | `client` | who sends requests to the service, and when? |
 //! | `way_back` | what does a run do about a service that is down? |
 //! | `steps`, `actions`, `state` | is the present step over? |
 //! | `calls`, `record`, `node.sh` | how far is a node, and what has become of the command? |
@@ -16,6 +17,7 @@ mod actions;
 pub mod budget;
 pub mod by_hand;
 mod calls;
+pub mod client;
 pub mod order;
 mod preview;
 pub mod record;

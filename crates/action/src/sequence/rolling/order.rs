@@ -48,14 +48,14 @@ pub struct PatchOrder {
     pub limits: PatchLimits,
 }
 
-/// What holds for one call of hatui, and is not stored with the run.
+/// What holds for one call of hatui. Only the soak time is stored with the run.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct PatchLimits {
     /// How long the run waits for the command on one node.
     pub command_time: Option<Duration>,
     /// The longest downtime of a service in the turn of one node.
     pub pause: Option<Duration>,
-    /// How long the resources must work after the command, before the next node gets it; `None`: by their monitors.
+    /// How long the resources must work on the finished nodes, before the next turn; `None`: by their monitors.
     pub soak: Option<Duration>,
     /// The gaps that the operator has named.
     pub allowed: GapTolerance,

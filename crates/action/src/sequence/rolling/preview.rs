@@ -4,7 +4,7 @@ use core::time::Duration;
 
 use super::budget::lost_services;
 use super::in_turn;
-use super::order::{Continuation, PatchOrder, RebootPolicy};
+use super::order::{Continuation, PatchLimits, PatchOrder, RebootPolicy};
 use super::record::{CommandState, NodeCall, NodeStage};
 use super::run::{PatchInput, PatchPhase, Patching, RollingOrder};
 use super::state::RunCourse;
@@ -75,7 +75,7 @@ impl Patching {
                 self.run = earlier;
                 let order = &mut self.run.order;
                 (order.continuation, order.reboot) = (continuation, wanted.reboot.or(order.reboot));
-                order.limits = wanted.limits;
+                order.limits = PatchLimits { soak: wanted.limits.soak.or(order.limits.soak), ..wanted.limits };
                 if !wanted.command.is_empty() {
                     order.command = wanted.command;
                 }
@@ -169,6 +169,13 @@ impl Patching {
 
     pub(super) fn judge_order(&mut self, input: &PatchInput<'_>) -> Result<(), Surprise> {
         let situation = input.situation;
+        // The soak time and the client come from the configuration.
+        if situation.is_fresh()
+            && situation.cluster.cib().whole().is_none()
+            && situation.now.since(self.since) < SETTLING
+        {
+            return Ok(());
+        }
         let is_judged = if self.is_abandoning() {
             self.judge_abandoning(input.situation).map(|()| true)?
         } else {
@@ -215,14 +222,14 @@ impl Patching {
         self.remaining_nodes().into_iter().flat_map(of_node).rev().collect()
     }
 
-    pub(super) fn plan_actions(&mut self, mut intents: Vec<Intent>, now: Stamp) -> Result<(), Surprise> {
-        match intents.pop() {
-            None => self.enter(PatchPhase::Ready, now),
-            Some(intent) => {
-                if self.try_out(intent, now)? {
-                    self.enter(PatchPhase::Planning(intents), now);
-                }
+    pub(super) fn plan_actions(&mut self, mut intents: Vec<Intent>, input: &PatchInput<'_>) -> Result<(), Surprise> {
+        let (now, has_tried_client) = (input.situation.now, self.has_tried_client(input));
+        if let Some(intent) = intents.pop() {
+            if self.try_out(intent, now)? {
+                self.enter(PatchPhase::Planning(intents), now);
             }
+        } else if has_tried_client {
+            self.enter(PatchPhase::Ready, now);
         }
         Ok(())
     }

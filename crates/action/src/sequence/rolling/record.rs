@@ -2,7 +2,9 @@
 //!
 //! The nodes keep the record, so that any workstation can resume a run.
 
-use super::order::{PatchOrder, RebootPolicy};
+use core::time::Duration;
+
+use super::order::{PatchLimits, PatchOrder, RebootPolicy};
 use crate::forecast::returns::AnnouncedInterruption;
 use crate::model::{NodeName, Text, states};
 use crate::sequence::guard::Clearance;
@@ -12,8 +14,9 @@ use crate::wire::Argv;
 
 const PROGRAM: &str = concat!(include_str!("kernel.sh"), include_str!("node.sh"));
 
-/// The version of the stored order.
+/// The versions of the stored order. The second one has a soak time, which a release that lacks it must not drop.
 const VERSION: &str = "1";
+const VERSION_WITH_SOAK: &str = "2";
 
 /// Where a node has the output of the command while the run lasts.
 pub(crate) const OUTPUT_FILE: &str = "/var/lib/hatui-rolling/output";
@@ -64,7 +67,9 @@ pub struct StoredOrder {
 impl StoredOrder {
     /// The fields before the command. An empty one ends each list.
     fn fields(&self) -> Vec<String> {
-        let head = [VERSION, &self.id, self.order.reboot_policy().word()].map(str::to_owned).into_iter();
+        let soak = self.order.limits.soak.map(|time| time.as_millis().to_string());
+        let version = if soak.is_some() { VERSION_WITH_SOAK } else { VERSION };
+        let head = [version, &self.id, self.order.reboot_policy().word()].map(str::to_owned).into_iter().chain(soak);
         let nodes = self.order.nodes.iter().map(ToString::to_string).chain([String::new()]);
         let tolerated = self.tolerated.names().cloned().chain([String::new()]);
         let interruptions = self.interruptions.iter().map(AnnouncedInterruption::field).chain([String::new()]);
@@ -75,7 +80,13 @@ impl StoredOrder {
         let byte = |at: usize| u8::from_str_radix(hex.get(at..at + 2)?, 16).ok();
         let text = String::from_utf8((0..hex.len()).step_by(2).map(byte).collect::<Option<_>>()?).ok()?;
         let mut fields = text.split_terminator('\0');
-        let (id, reboot) = (fields.next().filter(|version| *version == VERSION).and(fields.next())?, fields.next()?);
+        let (version, id, reboot) = (fields.next()?, fields.next()?, fields.next()?);
+        let soak = match version {
+            VERSION => None,
+            VERSION_WITH_SOAK => Some(Duration::from_millis(fields.next()?.parse().ok()?)),
+            _ => return None,
+        };
+        let limits = PatchLimits { soak, ..PatchLimits::default() };
         let nodes = fields.by_ref().take_while(|field| !field.is_empty()).map(NodeName::new).collect();
         let tolerated = GapTolerance::of(fields.by_ref().take_while(|field| !field.is_empty()));
         let interruptions = fields.by_ref().take_while(|field| !field.is_empty());
@@ -83,7 +94,7 @@ impl StoredOrder {
         let (reboot, command) = (Some(RebootPolicy::named(reboot)?), fields.map(str::to_owned).collect());
         Some(Self {
             id: id.to_owned(),
-            order: PatchOrder { nodes, reboot, command, ..PatchOrder::default() },
+            order: PatchOrder { nodes, reboot, command, limits, ..PatchOrder::default() },
             tolerated,
             interruptions,
         })
@@ -293,6 +304,19 @@ mod tests {
         assert_eq!(call(&folder, &NodeCall::Mark(NodeStage::Taken)), Err(Some(75)));
         assert_eq!(call(&folder, &NodeCall::Finish).unwrap().order, None);
         assert_eq!(call(&folder, &NodeCall::Resume(begun("one"))), Err(Some(75)));
+    }
+
+    #[test]
+    fn only_an_order_with_a_soak_time_needs_the_second_version() {
+        if !hatui_test_harness::require_linux() {
+            return;
+        }
+        for (soak, version) in [(None, "1"), (Some(0), "2"), (Some(600), "2")] {
+            let (folder, mut stored) = (TempFolder::new("rolling-soak"), begun("one"));
+            stored.order.limits.soak = soak.map(Duration::from_secs);
+            assert_eq!(stored.fields()[0], version);
+            assert_eq!(call(&folder, &NodeCall::Begin(stored.clone())).unwrap().order, Some(stored));
+        }
     }
 
     #[test]

@@ -7,6 +7,7 @@ use core::time::Duration;
 use std::collections::{BTreeMap, VecDeque};
 
 use super::calls::Calls;
+use super::client::{ClientOffer, RunClient};
 use super::order::{Continuation, PatchOrder};
 use super::record::{CommandState, NodeStage, RollingRecord, StoredOrder};
 use super::state::{RunCourse, StepState};
@@ -19,7 +20,7 @@ use crate::forecast::whatif::{Matrix, Question};
 use crate::model::claim::{Claim, ClaimWord};
 use crate::model::fencing::attempts::DeviceAttempt;
 use crate::model::run_mark::{RunKind, RunMark};
-use crate::model::{NodeName, ResourceId, Text};
+use crate::model::{NodeName, NodeState, ResourceId, Text};
 use crate::sequence::downtimes::{self, RunDowntime};
 use crate::sequence::drill::client::ServiceClient;
 use crate::sequence::follower::{ActionFollower, OrderEnd};
@@ -100,6 +101,7 @@ pub struct Patching {
     pub(super) undisturbed: BTreeMap<NodeName, Claim>,
     /// How long each node waits for its command.
     pub soaks: BTreeMap<NodeName, Duration>,
+    pub client: RunClient,
     /// The service whose client has had no answer in that time.
     pub(super) unanswered: Option<ResourceId>,
     /// The services that it has tried to move back after a failure.
@@ -133,6 +135,8 @@ pub struct Patching {
     pub by_hand: Option<String>,
     /// Whether the unfinished node was out of standby then.
     pub has_ended_standby: bool,
+    /// Whether it was online then.
+    pub was_online: bool,
     pub log: PatchLog,
     /// Each step that this hatui has begun, oldest first.
     pub taken: Vec<TakenStep>,
@@ -228,7 +232,7 @@ impl Patching {
     }
 
     /// `id`: unique among all sessions. `operator`: `USER@HOST`.
-    pub fn new(id: String, order: PatchOrder, operator: &str, now: Stamp) -> Self {
+    pub fn new(id: String, order: PatchOrder, client: ClientOffer, operator: &str, now: Stamp) -> Self {
         Self {
             driver: id.clone(),
             mark: MarkKeeper::new(RunMark::new(RunKind::Rolling, &id, operator, now)),
@@ -247,6 +251,7 @@ impl Patching {
             whole: None,
             undisturbed: BTreeMap::new(),
             soaks: BTreeMap::new(),
+            client: RunClient::new(client),
             unanswered: None,
             moved_back: Vec::new(),
             repeated_lifts: 0,
@@ -265,6 +270,7 @@ impl Patching {
             bans: Vec::new(),
             by_hand: None,
             has_ended_standby: false,
+            was_online: false,
             log: PatchLog::default(),
             taken: Vec::new(),
         }
@@ -349,11 +355,15 @@ impl Patching {
             turn.unseen = input.stopwatch.unseen_time(turn.began);
             turn.fencing = situation.cluster.fence_attempts(turn.began).into_iter().cloned().collect();
         }
+        if self.is_running() {
+            self.client.follow(input.client, situation.now);
+        }
         self.name_way_back(situation);
         let result = match self.phase.clone() {
             PatchPhase::Reading => self.read_records(situation),
             PatchPhase::Previewing => self.judge_order(input),
-            PatchPhase::Planning(intents) => self.plan_actions(intents, situation.now),
+            PatchPhase::Planning(intents) => self.plan_actions(intents, input),
+            PatchPhase::Beginning if !self.has_tried_client(input) => Ok(()),
             PatchPhase::Beginning => self.begin_run(situation),
             PatchPhase::Working(node, step) => self.take_step(&node, step, input),
             PatchPhase::Finishing => self.finish_run(situation),
@@ -458,6 +468,8 @@ impl Patching {
                 }
             }
             self.has_ended_standby = open.iter().any(|node| super::standby(situation, node) == Some(false));
+            self.was_online =
+                situation.is_fresh() && open.iter().any(|node| situation.state(node) == Some(NodeState::Online));
             self.enter(PatchPhase::Stopped(surprise), situation.now);
         }
     }

@@ -1,26 +1,42 @@
-//! Before a further node gets the command, what runs on the nodes that have had it must work there for a while.
+//! Before a further node gets the command or its reboot, what runs on the finished nodes must work there for a while.
 //!
 //! The services leave that node by bans, while it stays online with its copies connected. So they can return at once.
 
 use core::time::Duration;
+use std::collections::BTreeMap;
 
+use super::client::ClientStanding;
+use super::order::Continuation;
 use super::record::{CommandState, NodeStage};
 use super::run::{PatchInput, Patching};
 use super::state::StepState;
 use super::steps::StepResult;
 use crate::action::intent::Intent;
 use crate::model::units::{joined, span};
-use crate::model::{Item, LeftoverKind, NodeName, ResourceId, Text, shell};
+use crate::model::{Fix, Item, LeftoverKind, NodeName, ResourceId, Text, shell};
 use crate::observe::skeleton_of;
 use crate::sequence::follower::OrderEnd;
 use crate::sequence::guard::ExcessKey;
 use crate::sequence::surprise::Surprise;
 use crate::situation::ban::TimedBan;
 use crate::situation::gaps::{ClusterGaps, GapKind};
-use crate::situation::{Situation, Switch};
+use crate::situation::remark::Remark;
+use crate::situation::{RemarkLevel, Situation, Switch};
 
 const SHORTEST: Duration = Duration::from_secs(30);
-const LONGEST: Duration = Duration::from_mins(2);
+const LONGEST: Duration = Duration::from_mins(5);
+
+/// For how long requests must fail until the service is moved back.
+const LASTING_FAILURE: Duration = Duration::from_secs(5);
+
+/// A monitor that times out at the end of the wait must still be ended, and its result must reach hatui.
+const RESULT_TIME: Duration = Duration::from_secs(5);
+
+/// With `--soak`, how long a service may need for its first answer after the move.
+const LONGEST_WARM_UP: Duration = Duration::from_mins(2);
+
+/// The limit of `--soak`.
+const LONGEST_SOAK: Duration = Duration::from_mins(30);
 
 const MOST_REPEATED_LIFTS: u8 = 2;
 
@@ -28,18 +44,25 @@ fn services(situation: Situation<'_>) -> impl Iterator<Item = &Item> {
     situation.status().into_iter().flat_map(|status| &status.resources)
 }
 
-/// The longest interval of a monitor of what runs on these nodes, within the limits.
-fn usual_time(nodes: &[NodeName], situation: Situation<'_>) -> Duration {
-    let Some(cib) = situation.cluster.whole_cib() else { return LONGEST };
-    let skeleton = skeleton_of(cib.configuration());
-    let mut longest = SHORTEST;
+/// The time within which a monitor finds that its resource hangs: its interval and its timeout.
+struct DetectionTime {
+    resource: ResourceId,
+    time: Duration,
+}
+
+/// That of the slowest monitor of each resource on these nodes; `None`: the configuration is unknown.
+fn detection_times(nodes: &[NodeName], situation: Situation<'_>) -> Option<Vec<DetectionTime>> {
+    let skeleton = skeleton_of(situation.cluster.whole_cib()?.configuration());
+    let mut times = Vec::new();
     for part in situation.primitives().filter(|part| !part.is_fence_device()) {
-        let configured = skeleton.resources.get(&ResourceId::new(part.id.without_instance()));
-        if let Some(configured) = configured.filter(|_| part.on.iter().any(|node| nodes.contains(node))) {
-            longest = configured.monitors.iter().map(|(interval, _)| *interval).fold(longest, Duration::max);
+        let resource = ResourceId::new(part.id.without_instance());
+        let monitors = skeleton.resources.get(&resource).into_iter().flat_map(|configured| &configured.monitors);
+        let slowest = monitors.map(|monitor| monitor.interval.saturating_add(monitor.timeout)).max();
+        if let Some(time) = slowest.filter(|_| part.on.iter().any(|node| nodes.contains(node))) {
+            times.push(DetectionTime { resource, time });
         }
     }
-    longest.min(LONGEST)
+    Some(times)
 }
 
 /// The bans of a run that keep services off a node.
@@ -57,16 +80,38 @@ pub(super) fn is_banned(node: &NodeName, situation: Situation<'_>) -> bool {
 }
 
 impl Patching {
-    /// Sets how long each node waits for its command.
+    /// Sets how long each node waits for its turn, and names the monitors that need longer.
     pub(super) fn plan_soaks(&mut self, situation: Situation<'_>) {
         let order = &self.run.order;
+        let mut too_slow = BTreeMap::new();
         for (position, node) in order.nodes.iter().enumerate() {
             let is_due = self.command_on(node) == CommandState::NotStarted && !self.was_worked_on(node);
             let has_predecessor = order.nodes[..position].iter().any(|earlier| !self.stays_in_standby(earlier));
-            let time = order.limits.soak.unwrap_or_else(|| usual_time(&order.nodes[..=position], situation));
-            if is_due && has_predecessor && !order.command.is_empty() && !time.is_zero() {
-                self.soaks.insert(node.clone(), time);
+            if !is_due || !has_predecessor || order.limits.soak == Some(Duration::ZERO) || self.is_abandoning() {
+                continue;
             }
+            let monitors = detection_times(&order.nodes[..=position], situation);
+            let needed = monitors.as_ref().map(|all| all.iter().map(|own| own.time).fold(SHORTEST, Duration::max));
+            let time = order.limits.soak.unwrap_or_else(|| needed.map_or(LONGEST, |needed| needed.min(LONGEST)));
+            self.soaks.insert(node.clone(), time);
+            let slower = monitors.into_iter().flatten().filter(|monitor| monitor.time > time);
+            too_slow.extend(slower.map(|monitor| (monitor.resource, monitor.time)));
+        }
+        if let Some(needed) = too_slow.values().max() {
+            let each = joined(too_slow.iter().map(|(id, time)| format!("{id} ({})", span(*time, 0))), ", ");
+            let warning = format!("the soak time is too short for a monitor to find a hang of {each}");
+            let fix = if *needed <= LONGEST_SOAK {
+                format!("add --soak {}", needed.as_millis().div_ceil(1000))
+            } else {
+                "shorten the interval of that monitor".to_owned()
+            };
+            self.remarks.push(Remark::new(RemarkLevel::Warn, warning).help(Fix::advice(fix)));
+        }
+        let is_wanted =
+            order.continuation == Continuation::New && order.limits.soak.is_some_and(|time| !time.is_zero());
+        if is_wanted && self.soaks.is_empty() {
+            let note = "--soak has no effect, because no node follows one that can run the services";
+            self.remarks.push(Remark::new(RemarkLevel::Note, note));
         }
     }
 
@@ -103,17 +148,33 @@ impl Patching {
     pub(super) fn soak(&mut self, node: &NodeName, input: &PatchInput<'_>) -> bool {
         let now = input.situation.now;
         let Some(time) = self.soaks.get(node).copied() else { return true };
-        let is_over = now.since(self.since) >= time;
-        if let Some(client) = input.client {
-            // The pause of the move can reach into the wait.
-            let pauses = client.requests.pauses_since(self.since, now);
-            if pauses.iter().any(|pause| pause.from > self.since || (is_over && pause.until.is_none())) {
-                let cause = format!("requests to {} have failed during the soak time", client.service);
-                self.guard.note(ExcessKey::Step, Surprise::new(cause).help(shell!["status"]), now);
-                // A client that has never had an answer may be mistyped, and is no reason to move the service.
-                self.unanswered = client.requests.has_answer().then(|| client.service.clone());
+        let mut is_over = now.since(self.since) >= time.saturating_add(RESULT_TIME);
+        if let Some(service) = self.client.aim().map(|aim| aim.service.clone()) {
+            let requests = input.client.map(|client| &client.requests);
+            let pauses = requests.map(|own| own.pauses_since(self.since, now)).unwrap_or_default();
+            let last = requests.and_then(|own| own.last_result(now));
+            // The pause of the move can reach into the wait, and is an outage for as long as that is allowed.
+            let warm_up = self.run.order.limits.soak.map_or(SHORTEST, |time| time.min(LONGEST_WARM_UP));
+            let has_failed = pauses.iter().any(|pause| pause.from > self.since && pause.failed_requests > 0)
+                || (now.since(self.since) >= warm_up && matches!(last, Some(Err(_))));
+            // A network that drops a request, or that cuts this workstation off, is no reason to move the service.
+            let open = pauses.iter().find(|pause| pause.until.is_none()).filter(|_| matches!(last, Some(Err(_))));
+            if has_failed && open.is_some_and(|pause| now.since(pause.from) < LASTING_FAILURE) {
                 return false;
             }
+            if has_failed {
+                let is_broken = matches!(last, Some(Err(_))) && input.situation.is_fresh();
+                let why = last.and_then(Result::err).map(|why| format!(" ({why})")).unwrap_or_default();
+                let cause = format!("requests to {service} have failed during the soak time{why}");
+                // A client that has never had an answer may be mistyped, and is no reason to move the service.
+                let was_answered = self.client.state == ClientStanding::Answered;
+                self.unanswered = (was_answered && is_broken).then_some(service);
+                let fix = if was_answered { shell!["status"].into() } else { Self::way_without_client() };
+                self.guard.note(ExcessKey::Step, Surprise::new(cause).help(fix), now);
+                return false;
+            }
+            // A request that is late fails soon, or is answered.
+            is_over &= pauses.iter().all(|pause| pause.until.is_some());
         }
         let done = joined(self.run.order.nodes.iter().filter(|own| self.stage_of(own) == NodeStage::Done), ", ");
         self.wait_for(node, format!("wait {}, to see that the resources keep working on {done}", span(time, 0)));

@@ -2,7 +2,7 @@
 
 use crate::app::App;
 use crate::model::findings::down_title::{DownState, DownTitle};
-use crate::model::headline::{HeaderLine, header_line};
+use crate::model::headline::{HeaderLine, header_line, moving_line};
 use crate::model::units::list;
 use crate::model::{Item, Severity, Text};
 use crate::session::actions::Stage;
@@ -11,7 +11,7 @@ impl App {
     /// The line beside the verdict. If it begins with a service that does not run: with the time since then, such as
     /// `web possibly down for 23.1 s: ha-node-1 lost, must be fenced`.
     pub fn headline(&self) -> String {
-        if let Some(text) = self.moving_headline() {
+        if let Some(text) = moving_line(self.cluster()) {
             return text;
         }
         let line = header_line(self.cluster(), self.shown_at());
@@ -22,25 +22,6 @@ impl App {
             return Text::from(text).to_string();
         }
         line.text().to_string()
-    }
-
-    /// The services that are down for a moment, and the operation that runs.
-    fn moving_headline(&self) -> Option<String> {
-        let (moving, status) = (self.cluster().moving_services(), self.cluster().state().status.as_ref()?);
-        let services = status.resources.iter().filter(|service| moving.contains(service.id()));
-        let has_clients = services.clone().any(Item::has_clients);
-        let named: Vec<_> = services.filter(|service| service.has_clients() || !has_clients).map(Item::id).collect();
-        let state = match named.as_slice() {
-            [] => return None,
-            [one] => format!("{one} is not running"),
-            many => format!("{} are not running", list(many)),
-        };
-        let mut parts = status.primitives().filter(|part| !part.is_fence_device());
-        Some(match parts.find(|part| part.role.is_moving() && !part.on.is_empty()) {
-            Some(part) if named == [&part.id] => format!("{} {} on {}", part.id, part.role, list(&part.on)),
-            Some(part) => format!("{state}: {} {} on {}", part.id, part.role, list(&part.on)),
-            None => state,
-        })
     }
 
     /// The headline with the downtime of its first service; `None`: there is none, or it is unknown.

@@ -159,7 +159,7 @@ impl App {
                     self.close_config_page();
                     match request {
                         ChosenRun::Drill(faults) => self.open_drill(faults),
-                        ChosenRun::Patch(order) => self.session.preview_patching(order),
+                        ChosenRun::Patch(order) => self.preview_patching(order),
                     }
                 }
                 Err(why) => page.refusal = Some(why),

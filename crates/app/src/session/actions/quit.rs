@@ -4,11 +4,15 @@ use core::time::Duration;
 
 use super::{Actions, Stage};
 use crate::action::Execution;
+use crate::action::intent::Intent;
 use crate::action::journal::JournalEntry;
 use crate::action::open_outage::last_words;
+use crate::action::plan::Undo;
+use crate::model::units::joined;
 use crate::model::{Fix, own};
 use crate::session::Session;
 use crate::session::context::{SessionContext, SessionNews};
+use crate::syntax::to_command;
 use crate::wire::Stamp;
 
 /// The time limit for undoing: a session manager sends SIGKILL not long after this.
@@ -81,18 +85,17 @@ impl Actions {
     fn cancel_and_quit(&mut self, context: &mut SessionContext) {
         self.quit_state = QuitState::Since(context.now);
         self.advance(context, Execution::cancel);
-        if self.is_finishing_move() {
-            return context.notify("finishing the move, then quitting; press again to quit now");
+        if let Some(part) = self.finishing() {
+            return context.notify(format!("finishing the {part}, then quitting; press again to quit now"));
         }
         let seconds = UNDO_TIMEOUT.as_secs();
         context.notify(format!("stopping the action, then quitting (max. {seconds} s); press again to quit now"));
     }
 
-    /// Whether the action goes on after a cancel.
-    #[doc(hidden)]
-    pub fn is_finishing_move(&self) -> bool {
-        let stage = self.current.as_ref().map(|current| &current.stage);
-        matches!(stage, Some(Stage::Running { execution, .. }) if execution.is_finishing_move())
+    /// The part of the action that goes on after a cancel: `move`.
+    pub fn finishing(&self) -> Option<&'static str> {
+        let Stage::Running { execution, .. } = &self.current.as_ref()?.stage else { return None };
+        execution.finishing()
     }
 
     /// Whether hatui ends without the verdict of its action, because the time limit is over.
@@ -100,7 +103,8 @@ impl Actions {
         let QuitState::Since(since) = self.quit_state else { return false };
         let stage = self.current.as_ref().map(|current| &current.stage);
         let has_begun = matches!(stage, Some(Stage::Running { execution, .. }) if execution.has_begun());
-        let awaits_result = self.is_finishing_move() || (self.is_attended && self.own_leftovers.is_empty());
+        let is_late = matches!(stage, Some(Stage::Running { execution, .. }) if execution.is_ending_late());
+        let awaits_result = is_late || (self.is_attended && self.own_leftovers.is_empty());
         !has_begun || (context.now.since(since) >= UNDO_TIMEOUT && !awaits_result)
     }
 }
@@ -110,6 +114,27 @@ impl Session {
     #[doc(hidden)]
     pub fn expect_second_interrupt(&mut self) {
         self.actions.is_attended = true;
+    }
+
+    /// What is known of an action that has no verdict, with what stays changed and its undo.
+    fn unfinished_state(&self, execution: &Execution) -> String {
+        let (plan, lasting) = (execution.action_plan(), execution.lasting_changes());
+        let has_leftovers = !self.actions.own_leftovers.is_empty();
+        let state = match plan.intent {
+            Intent::Stack(_) => "cancelled, result unknown; nothing is undone: run it again to continue",
+            Intent::Move { .. } | Intent::Vacate { .. } if execution.finishing().is_some() => {
+                "the cluster finishes the move by itself"
+            }
+            _ if has_leftovers => "cancelled",
+            _ if lasting.is_empty() => "cancelled, result unknown; nothing left over",
+            _ => "cancelled, result unknown",
+        };
+        let undo = match &plan.undo {
+            Undo::By(intent) if !lasting.is_empty() && !has_leftovers => to_command(intent, self.situation()),
+            _ => None,
+        };
+        let undo = undo.map(|command| format!("to undo it: hatui {command}"));
+        joined([state.to_owned()].into_iter().chain(lasting).chain(undo), "; ")
     }
 
     /// Messages for the shell after quitting: the result of the action, and what is left over, with its fix.
@@ -135,16 +160,7 @@ impl Session {
                 Stage::Running { execution, .. } if !execution.has_begun() => {
                     format!("{title}: cancelled; nothing was changed")
                 }
-                Stage::Running { execution, .. } if execution.action_plan().intent.is_of_stack() => {
-                    format!("{title}: cancelled, result unknown; nothing is undone: run it again to continue")
-                }
-                Stage::Running { execution, .. } if execution.is_finishing_move() => {
-                    format!("{title}: the cluster finishes the move by itself")
-                }
-                Stage::Running { .. } if self.actions.own_leftovers.is_empty() => {
-                    format!("{title}: cancelled, result unknown; nothing left over")
-                }
-                Stage::Running { .. } => format!("{title}: cancelled"),
+                Stage::Running { execution, .. } => format!("{title}: {}", self.unfinished_state(execution)),
                 _ => format!("{title}: nothing was run"),
             });
         }

@@ -9,7 +9,8 @@ use super::CheckScope;
 use super::context::SessionNews;
 use super::effect::NodeJob;
 use super::runs::CommandResult;
-use crate::action::journal::JournalEntry;
+use crate::action::intent::Intent;
+use crate::action::journal::{FaultRemain, JournalEntry};
 use crate::action::open_outage::last_words;
 use crate::model::fencing::evidence::{DeviceTarget, SwitchOrder};
 use crate::model::run_mark::{RunKind, RunMark};
@@ -169,6 +170,11 @@ impl Session {
         let remains = self.journal_entries().into_iter().flat_map(|entry| entry.remains(self.situation()));
         let of_cluster = remains.map(|remain| {
             let Some(way_back) = &remain.way_back else { return remain.description };
+            if let Intent::Fence(node, _) = way_back
+                && self.drill().is_some_and(|drill| drill.evidence.has_refuted(node))
+            {
+                return FaultRemain::by_hand(node).description;
+            }
             let command = to_command(way_back, self.situation());
             format!("{}; fix: {hatui} {}", remain.description, command.as_deref().unwrap_or("undo --list"))
         });

@@ -16,7 +16,8 @@ use crate::forecast::whatif;
 use crate::model::chain::DataLayout;
 use crate::model::cib::CibDocument;
 use crate::model::equipment::{
-    Asset, AssetKind, DataCheck, Equipments, ServiceNeeds, TroubleComparison, TroubledNode, compare, have_same_accounts,
+    Asset, AssetKind, DataCheck, Equipments, ProgramCheck, ServiceNeeds, TroubleComparison, TroubledNode, compare,
+    have_same_accounts, unread_members,
 };
 use crate::model::tables::programs_of;
 use crate::model::{
@@ -280,6 +281,7 @@ impl EquipmentQuery {
                 .iter()
                 .any(|row| row.state != NodeState::Online && !cluster.return_obstacles(&row.name, now).is_empty())
             || inspection.problems.iter().any(|problem| problem.severity > Severity::Info)
+            || inspection.programs.finds_any_missing()
             || inspection.standbys.iter().any(|standby| !standby.lacks.is_empty() && standby.is_next(cluster))
     }
 
@@ -343,7 +345,9 @@ impl EquipmentQuery {
         if let Some(status) = self.status.as_ref().filter(|_| !cluster.is_recorded()) {
             inspection.standbys = compare(status, &self.needs, &self.equipments());
             inspection.is_compared = true;
+            inspection.unread = unread_members(status, &self.equipments());
         }
+        inspection.programs = ProgramCheck::of(&self.needs, &self.equipments(), cluster);
         for troubled in &self.troubled_nodes {
             let earlier = &inspection.troubles;
             let comparison = TroubleComparison::of(troubled.clone(), earlier, &self.needs, &self.equipments(), cluster);

@@ -2,14 +2,14 @@
 //! For a start, it then passes the questions of the planner to the scheduler.
 
 use core::time::Duration;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 
 use super::{ModelChange, NodeQuery};
 use crate::action::intent::Intent;
 use crate::model::outage::stored::{ForecastQuestion, StoredBasis, StoredReport, StoredState};
-use crate::model::{NodeName, QueryAnswer, Text};
+use crate::model::{NodeName, QueryAnswer, ResourceId, Text};
 use crate::observe::stored::StoredOutput;
-use crate::observe::{PreviewReading, stored};
+use crate::observe::{PreviewReading, database, stored};
 use crate::session::Session;
 use crate::session::actions::Stage;
 use crate::session::context::SessionContext;
@@ -17,7 +17,7 @@ use crate::session::effect::NodeJob;
 use crate::session::runs::CommandResult;
 use crate::situation::operands::StackTask;
 use crate::situation::remark::Refusal;
-use crate::wire::RunId;
+use crate::wire::{Argv, RunId};
 
 /// When a valid report is read again: the power of other nodes changes without a sign.
 const REPEAT: Duration = Duration::from_secs(30);
@@ -36,21 +36,48 @@ struct StoredReading {
     node: NodeName,
     basis: StoredBasis,
     with_peers: bool,
-    /// What is on the disks, while the fence devices are asked.
+    with_databases: bool,
+    /// What is known so far; `None`: the first command runs.
     disks: Option<StoredState>,
+    /// The commands that follow from the CIB. The first of them runs.
+    follow_ups: VecDeque<FollowUp>,
+}
+
+#[derive(Debug)]
+struct FollowUp {
+    command: Argv,
+    /// The database whose control data it prints; `None`: it asks the fence devices.
+    database: Option<ResourceId>,
 }
 
 impl StoredReading {
-    /// Adds the result of its first or second command.
-    fn read(&mut self, ended: &CommandResult) -> Result<StoredOutput, Text> {
-        if !ended.exit.success() {
-            return Err(Text::from(ended.error_message()));
-        }
-        let Some(mut state) = self.disks.take() else {
-            return stored::read(ended.nonce.as_deref().unwrap_or_default(), &ended.stdout, self.with_peers);
+    /// Adds the result of the command that has ended.
+    fn read(&mut self, ended: &CommandResult) -> Result<StoredState, Text> {
+        let output = if ended.exit.success() { Ok(&ended.stdout) } else { Err(Text::from(ended.error_message())) };
+        let (Some(mut state), Some(asked)) = (self.disks.take(), self.follow_ups.pop_front()) else {
+            let output = stored::read(ended.nonce.as_deref().unwrap_or_default(), output?, self.with_peers)?;
+            self.plan_follow_ups(&output);
+            return Ok(output.state);
         };
-        state.peers.get_or_insert_default().power = stored::read_power(&ended.stdout);
-        Ok(StoredOutput { state, cib: None })
+        match asked.database {
+            Some(name) => drop(state.control.insert(name, output.and_then(|stdout| database::read_control(stdout)))),
+            None => state.peers.get_or_insert_default().power = stored::read_power(output?),
+        }
+        Ok(state)
+    }
+
+    fn plan_follow_ups(&mut self, output: &StoredOutput) {
+        for (name, stored) in output.state.cib.iter().flat_map(|cib| &cib.databases) {
+            if let Some(marks) = stored.marks.as_ref().filter(|_| self.with_databases) {
+                let command = database::argv(marks.question.clone(), 0);
+                self.follow_ups.push_back(FollowUp { command, database: Some(name.clone()) });
+            }
+        }
+        if let Some(cib) = output.cib.as_ref().filter(|_| self.with_peers)
+            && let Some(command) = stored::power_command(cib.configuration(), &self.node)
+        {
+            self.follow_ups.push_back(FollowUp { command, database: None });
+        }
     }
 }
 
@@ -67,7 +94,9 @@ impl StoredQuery {
                 node: node.clone(),
                 basis: view.stored_basis(),
                 with_peers,
+                with_databases: with_peers || matches!(task, StackTask::Start(_)),
                 disks: None,
+                follow_ups: VecDeque::new(),
             })
             .collect();
         for reading in due {
@@ -102,18 +131,15 @@ impl NodeQuery for StoredQuery {
             return ModelChange::Changed;
         }
         let Some(mut reading) = self.running.remove(&run) else { return ModelChange::None };
-        let output = reading.read(ended);
-        if let Ok(StoredOutput { state, cib: Some(cib) }) = &output
-            && reading.with_peers
-            && let Some(command) = stored::power_command(cib.configuration(), &reading.node)
-        {
+        let state = reading.read(ended);
+        if let (Ok(disks), Some(next)) = (&state, reading.follow_ups.front()) {
             if let Some(key) = context.situation().key_of(&reading.node) {
-                reading.disks = Some(state.clone());
-                self.running.insert(context.run_query(key, NodeJob::Ask(command), stored::LIMIT), reading);
+                let run = context.run_query(key, NodeJob::Ask(next.command.clone()), stored::LIMIT);
+                reading.disks = Some(disks.clone());
+                self.running.insert(run, reading);
             }
             return ModelChange::None;
         }
-        let state = output.map(|output| output.state);
         context.cluster.observe_answer(QueryAnswer::Stored(
             reading.node,
             StoredReport { basis: reading.basis, at: context.now, state },

@@ -79,8 +79,9 @@ impl PastService {
         }
         let managers = primitives.iter().filter(|part| part.job() == Some(AgentJob::Drbd));
         let volumes = managers.filter_map(|part| part.parameter("drbd_resource")).map(Text::new).collect();
-        let lacks_clients =
-            primitives.iter().all(|part| matches!(part.job(), Some(AgentJob::Connection | AgentJob::Measure)));
+        let lacks_clients = primitives
+            .iter()
+            .all(|part| part.job().is_some_and(|job| job == AgentJob::Connection || job.only_observes()));
         Some(Self {
             parts: primitives.iter().map(|part| Text::new(part.id())).collect(),
             volumes,

@@ -8,6 +8,7 @@ mod lvm;
 mod other;
 pub(crate) mod sbd;
 mod systemd;
+mod voids;
 
 use core::fmt;
 use core::net::IpAddr;
@@ -17,7 +18,11 @@ use crate::model::cib::{CibElement, CibSetting, SetKind};
 use crate::model::known_agents::{AgentJob, KnownAgent};
 use crate::model::{Fix, Remedy, Text, argv, shell};
 
+pub(crate) use clone::{doubtful_clone, ignored_need};
+pub use voids::unsafe_value;
+
 pub(crate) const GENERIC_ERROR: u8 = 1;
+pub(crate) const BAD_ARGUMENTS: u8 = 2;
 pub(crate) const NOT_INSTALLED: u8 = 5;
 /// `OCF_ERR_CONFIGURED`: after it, the cluster tries no other node.
 pub const NOT_CONFIGURED: u8 = 6;
@@ -70,6 +75,9 @@ impl<'c> AgentProfile<'c> {
         };
         if profile.fault.is_none() {
             profile.fault = clone::unmet_need(primitive);
+        }
+        if profile.hazard.is_none() {
+            profile.hazard = ignored_need(primitive).or_else(|| unsafe_value(primitive)).map(Hazard::Unsafe);
         }
         profile
     }
@@ -219,4 +227,37 @@ fn given<'c>(primitive: CibElement<'c>, name: &str) -> Option<&'c str> {
 /// `ocf_is_true`, which has other words than Pacemaker.
 fn is_on(primitive: CibElement<'_>, name: &str) -> bool {
     matches!(primitive.parameter(name), Some("yes" | "true" | "1" | "YES" | "TRUE" | "True" | "ja" | "on" | "ON"))
+}
+
+#[cfg(test)]
+mod tests {
+    use crate::model::cib::CibDocument;
+    use crate::observe::read_cib;
+
+    /// The primitive `one`, of an agent such as `heartbeat:redis` or `stonith:fence_pve`. `meta`: that of its clone `all`; `None`: it
+    /// has none. `rest`: further sections.
+    pub(super) fn configuration(agent: &str, parameters: &str, meta: Option<&str>, rest: &str) -> CibDocument {
+        let pairs = |text: &str| {
+            let pairs = text.split(' ').filter_map(|pair| pair.split_once('='));
+            pairs
+                .map(|(name, value)| format!(r#"<nvpair id="{name}" name="{name}" value="{value}"/>"#))
+                .collect::<Vec<_>>()
+                .concat()
+        };
+        let (provider, name) = agent.split_once(':').unwrap();
+        let class = if provider == "stonith" { provider.to_owned() } else { format!(r#"ocf" provider="{provider}"#) };
+        let mut resource = format!(
+            r#"<primitive id="one" class="{class}" type="{name}">
+        <instance_attributes id="parameters">{}</instance_attributes></primitive>"#,
+            pairs(parameters)
+        );
+        if let Some(meta) = meta {
+            resource = format!(
+                r#"<clone id="all"><meta_attributes id="meta">{}</meta_attributes>{resource}</clone>"#,
+                pairs(meta)
+            );
+        }
+        let xml = format!("<cib><configuration><resources>{resource}</resources>{rest}</configuration></cib>");
+        read_cib(xml.as_bytes()).unwrap()
+    }
 }

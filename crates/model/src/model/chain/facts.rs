@@ -15,7 +15,7 @@ pub struct HostFacts {
     pub(crate) mounts: BTreeSet<PresentMount>,
     /// The addresses that belong to a node, and not to a service.
     pub(crate) addresses: BTreeMap<IpAddr, NodeName>,
-    pub(crate) without_sbd: BTreeSet<NodeName>,
+    pub without_sbd: BTreeSet<NodeName>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]

@@ -48,6 +48,7 @@ pub enum Hazard {
         resource: ResourceId,
     },
     NoStartupFencing,
+    Unsafe(UnsafeSetting),
     /// An edit takes a replicated mount from an application that has its data there.
     MountLost {
         application: ResourceId,
@@ -73,6 +74,22 @@ pub enum Hazard {
     TwoPrimariesUnchecked {
         resource: ResourceId,
     },
+    /// An edit clones a primitive whose agent may refuse that.
+    CloneUnchecked {
+        resource: ResourceId,
+        unless: &'static str,
+        fails_stop: bool,
+    },
+}
+
+/// A setting with which an agent runs, but no longer keeps a guarantee.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct UnsafeSetting {
+    pub resource: ResourceId,
+    /// Such as `bmc has method=cycle`.
+    pub setting: Text,
+    pub harm: &'static str,
+    pub fix: Fix,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -88,6 +105,13 @@ pub enum MissingTie {
 pub enum Omission {
     /// A recurring monitor. A promotable resource needs one for each role.
     Monitor { server: ResourceId, is_promotable: bool },
+    /// A monitor for the promoted role. Pacemaker runs one without that role only on the other instances.
+    PromotedMonitor {
+        server: ResourceId,
+        /// In seconds. Pacemaker tells monitors apart by their intervals, so no other one has it.
+        interval: u32,
+        is_drbd: bool,
+    },
     /// An order after the replicated mount beside which it runs.
     Order { server: ResourceId, mount: ResourceId, directory: Text, missing: MissingTie },
 }

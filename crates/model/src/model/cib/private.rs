@@ -1,4 +1,4 @@
-//! The parameters that only the metadata of their agent shows to be secret.
+//! The parameters that are secret although their names do not show it: by the metadata of their agent, or by their source.
 
 use std::collections::BTreeSet;
 
@@ -26,6 +26,14 @@ impl CibDocument {
             }
         }
         for position in pairs {
+            self.hide_value(position);
+        }
+    }
+
+    /// Makes a secret of the values of the pairs with these ids.
+    pub fn hide_pairs(&mut self, ids: &BTreeSet<String>) {
+        let pairs = self.configuration().all("nvpair").into_iter().filter(|pair| ids.contains(pair.id()));
+        for position in pairs.map(|pair| pair.position).collect::<Vec<_>>() {
             self.hide_value(position);
         }
     }

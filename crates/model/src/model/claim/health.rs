@@ -232,7 +232,7 @@ impl Cluster {
             _ if causes.is_empty() => return None,
             Failovers::NotWanted => return Some(Findings.is(Withheld, joined(causes, "; "))),
             Failovers::Pending => format!("{NOT_CHECKED} yet"),
-            _ if failovers.missing().is_some() => NOT_CHECKED.to_owned(),
+            _ if self.unchecked_failover().is_some() => NOT_CHECKED.to_owned(),
             _ => "some checks lack their data".to_owned(),
         };
         Some(Findings.not_checked(text).minor().because(joined(causes, "; ")))
@@ -243,7 +243,7 @@ impl Cluster {
         if let Some(tool) = &readiness.unusable_tool {
             return vec![Failover.not_checked(tool.description())];
         }
-        let mut evidence = vec![match (&readiness.failovers, readiness.failovers.missing()) {
+        let mut evidence = vec![match (&readiness.failovers, self.unchecked_failover()) {
             // Such a session shows no verdict.
             (Failovers::NotWanted, _) => Failover.is(Withheld, NOT_CHECKED),
             (Failovers::Pending, _) => Failover.not_checked(format!("{NOT_CHECKED} yet")).minor(),
@@ -251,6 +251,7 @@ impl Cluster {
             (_, Some(why)) => Failover.not_checked(NOT_CHECKED).because(why).named_up_to(Doubted),
             (_, None) => Failover.shown("the loss of each node was simulated"),
         }];
+        evidence.extend(self.failover_limits());
         let mut previous = None;
         for (node, _, takeover) in readiness.failovers.answers() {
             let Some(obstacle) = takeover.obstacle().filter(|_| previous != Some(node)) else { continue };

@@ -11,9 +11,11 @@
 //! | `phrases` | how is a claim said? |
 //! | `health` | what is the evidence for the verdict of a cluster? |
 //! | `data` | what do the databases show for any claim? |
+//! | `failover` | what do the answers about the next failover leave open? |
 //! | `pause` | do writes wait for the fencing of a lost node? |
 
 mod data;
+mod failover;
 pub(super) mod health;
 mod pause;
 mod phrases;

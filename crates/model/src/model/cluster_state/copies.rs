@@ -351,6 +351,14 @@ impl ReplicaSet {
         }
     }
 
+    /// Whether one of these nodes is a Primary that acknowledges writes before it has sent them. With protocol B, they are in the
+    /// memory of a peer that lives on.
+    pub fn loses_last_writes(&self, lost: &[NodeName]) -> bool {
+        let mut policies =
+            self.primaries().filter(|node| lost.contains(node)).filter_map(|node| self.policies.get(node));
+        policies.any(|own| own.protocol.as_ref().is_some_and(|protocol| protocol.eq_ignore_ascii_case("a")))
+    }
+
     /// Whether a Secondary may miss writes: those of the Primary do not reach it, or without one it is not connected to its peers.
     pub fn may_be_old(&self, node: &NodeName) -> bool {
         if self.primaries().next().is_none() {

@@ -36,10 +36,12 @@ pub struct RunningInstance {
     pub(crate) unapplied: u64,
     /// Why it does not apply them at once.
     pub(crate) replay_hold: Option<&'static str>,
-    /// The standbys that a commit needs; `None`: unknown.
+    /// The standbys that a commit needs once it is the primary; `None`: unknown.
     pub(crate) needed: Option<usize>,
     /// The standbys that count for that.
     pub(crate) present: usize,
+    /// Whether its data outlasts its stop; `None`: it does not tell.
+    pub(crate) saves: Option<bool>,
     /// The name of that log, where the database has one.
     pub(crate) history: Option<Text>,
     /// The standbys that it feeds, by their names in lower case; `None`: the database does not name them, and never waits.
@@ -93,6 +95,13 @@ impl InstanceAnswer {
 }
 
 impl DatabaseAnswers {
+    /// Adds the settings that a running instance has reported.
+    pub(super) fn complete_settings(&self, copy: &mut DataCopy) {
+        if let Some(InstanceAnswer::Running(own)) = self.by_node.get(&copy.node) {
+            (copy.saves, copy.needed) = (own.saves, own.needed);
+        }
+    }
+
     /// Completes what the CIB tells about a copy that does not run.
     pub(super) fn complete_stopped(&self, published: DataCopy) -> DataCopy {
         match self.by_node.get(&published.node) {

@@ -71,6 +71,10 @@ pub enum DataEffectKind {
     OldPrimary(NodeName),
     /// A copy is promoted that can lack writes of the last primary.
     StaleCopy,
+    /// The data is only in the memory of instances that stop.
+    Emptied,
+    /// The agent refuses the promotion that the scheduler plans.
+    NoPromotion,
 }
 
 impl DataEffect {
@@ -158,12 +162,15 @@ impl CopySet {
             let can_wait = is_alone && matches!(self.profile.commits, CommitRule::Standbys { .. });
             return not_checked("they can need a standby, and none would run").filter(|_| can_wait);
         }
-        if !loses_instance || (!keeps_primary && moves.promoted.is_empty()) {
+        // The setting of the next primary can differ.
+        let of_successor = moves.promoted.first().and_then(|node| self.copy(node)?.needed);
+        let needs_more = of_successor.zip(self.needed).is_some_and(|(next, present)| next > present);
+        if !(loses_instance || needs_more) || (!keeps_primary && moves.promoted.is_empty()) {
             return None;
         }
         let members = self.needed.unwrap_or_default().max(self.running().count());
         let standbys = self.standbys_left(moves);
-        match (self.profile.commits, self.needed) {
+        match (self.profile.commits, of_successor.or(self.needed)) {
             (CommitRule::Standbys { .. }, None) => {
                 return not_checked("its primary has not reported how many standbys they need");
             }
@@ -197,6 +204,47 @@ impl CopySet {
         let mut lost = self.running().filter(|copy| keeps_primary && moves.lost.contains(&copy.node));
         let awaited = lost.find(|copy| copy.commit_wait == Some(CommitWait::Yes))?;
         Some(DataEffect::new(DataEffectKind::Pause, format!("commits of {name} pause until it drops {}", awaited.node)))
+    }
+
+    /// The loss of all data that is only in memory. A primary that starts empty also empties its replicas.
+    fn effect_on_memory(&self, moves: &InstanceMoves) -> Option<DataEffect> {
+        let runs_on = |node: &NodeName| {
+            self.running().any(|copy| copy.node == *node)
+                && moves.running.contains(node)
+                && !moves.started.contains(node)
+        };
+        let is_kept = if moves.promoted.is_empty() {
+            moves.running.iter().any(runs_on)
+        } else {
+            moves.promoted.iter().all(runs_on)
+        };
+        if !self.profile.may_not_save || is_kept || self.keeps_primary(moves) {
+            return None;
+        }
+        let is_source = |copy: &&DataCopy| {
+            self.primary().is_none_or(|primary| primary.node == copy.node) || moves.promoted.contains(&copy.node)
+        };
+        let sources: Vec<&DataCopy> = self.running().filter(is_source).collect();
+        let name = &self.name;
+        if let Some(copy) = sources.iter().find(|copy| copy.saves == Some(false)) {
+            let text = format!("{name} has its data only in memory on {}, and would start without it", copy.node);
+            let fix = Fix::advice("first turn on `appendonly` or `save` in each instance, and in its file");
+            return Some(DataEffect::new(DataEffectKind::Emptied, text).help(fix));
+        }
+        let copy = sources.iter().find(|copy| copy.saves.is_none())?;
+        let text = format!("whether {name} saves its data on {} is not checked", copy.node);
+        Some(DataEffect::new(DataEffectKind::NotChecked, text))
+    }
+
+    /// The refusal of a promotion for which too few instances run.
+    pub fn refused_promotion(&self, moves: &InstanceMoves) -> Option<DataEffect> {
+        let (all, left) = (self.copies.len(), moves.running.len());
+        if !self.profile.promotes_by_majority || moves.promoted.is_empty() || 2 * left > all {
+            return None;
+        }
+        let text = format!("{} is not promoted: its agent needs {} of {all} replicas", self.name, all / 2 + 1);
+        let fix = Fix::advice("add a third replica, which can be configuration-only");
+        Some(DataEffect::new(DataEffectKind::NoPromotion, text).help(fix))
     }
 
     /// The limit of a database whose commits need each of its instances.
@@ -244,6 +292,8 @@ impl Cluster {
         } else {
             effects.extend(set.effect_on_commits(moves));
         }
+        effects.extend(set.refused_promotion(moves));
+        effects.extend(set.effect_on_memory(moves));
         effects.extend(self.effect_of_absent_copies(set, change, moves));
         effects
     }

@@ -4,6 +4,7 @@
 //! |---|---|
 //! | `profiles` | what does an agent publish, how is its instance asked, and what does it need after a crash? |
 //! | `published` | what does the CIB tell about a copy? |
+//! | `stored` | what does the CIB on a disk tell, while no Pacemaker runs? |
 //! | `answers` | what do the instances themselves tell? |
 //! | `sets` | which services have copies, and what is known of each? |
 //! | `changes` | what does a change of the instances do to the data and to the commits? |
@@ -17,6 +18,7 @@ mod fixes;
 pub mod profiles;
 mod published;
 mod sets;
+mod stored;
 
 use core::fmt;
 
@@ -27,6 +29,7 @@ use crate::wire::Stamp;
 use profiles::{CopyProfile, Election};
 
 pub(crate) use sets::Databases;
+pub(crate) use stored::stored_databases;
 
 states! {
     /// What a copy is used for.
@@ -113,6 +116,10 @@ pub struct DataCopy {
     /// Whether its agent scores it only once the primary is gone.
     pub awaits_election: bool,
     has_failed: bool,
+    /// Whether its data outlasts its stop, if its instance has told that.
+    saves: Option<bool>,
+    /// The standbys that a commit needs once it is the primary, if its instance has told that.
+    needed: Option<usize>,
 }
 
 /// What is lost if a copy takes over from a primary that is gone. The least comes first.
@@ -145,6 +152,8 @@ impl DataCopy {
             veto: None,
             awaits_election: false,
             has_failed: false,
+            saves: None,
+            needed: None,
         }
     }
 

@@ -19,7 +19,7 @@ use SignTest::{Contains, Is, Missing, Negative, Positive, True};
 #[derive(Debug)]
 pub struct CopyProfile {
     pub program: &'static str,
-    pub(super) defaults: &'static [(&'static str, &'static str)],
+    defaults: &'static [(&'static str, &'static str)],
     /// What the CIB tells about a standby. The first sign that is there counts.
     pub(super) signs: &'static [Sign],
     /// The same for a copy that does not run.
@@ -37,6 +37,10 @@ pub struct CopyProfile {
     /// The arguments of `observe/database.sh` for a running instance; empty: it cannot be asked.
     pub(super) question: &'static [&'static str],
     pub(super) stopped_question: &'static [&'static str],
+    /// Those that print the control data of a copy, also while no Pacemaker runs; empty: the copies cannot be compared then.
+    pub(super) control_question: &'static [&'static str],
+    /// The file that keeps the agent from starting a copy which has been the primary.
+    pub(super) lock_file: Option<&'static str>,
     pub election: Election,
     /// The changes that keep all writes which the standbys have, and after which each instance can return.
     pub(super) safe: &'static [InstanceChange],
@@ -49,6 +53,10 @@ pub struct CopyProfile {
     pub fails_after_crash: bool,
     /// `None`: a primary that was lost follows by itself when it is back.
     pub repair: Option<OldPrimaryRepair>,
+    /// Whether a setting decides if an instance writes its data to a disk at all.
+    pub(super) may_not_save: bool,
+    /// Whether its agent promotes only while most of the instances run.
+    pub(super) promotes_by_majority: bool,
 }
 
 /// Which copy becomes the primary.
@@ -127,6 +135,28 @@ pub(super) enum SignTest {
     Missing,
 }
 
+impl SignTest {
+    /// `filled`: a text of the profile with its values.
+    pub(super) fn passes(self, value: Option<&str>, filled: impl Fn(&str) -> String) -> bool {
+        let score = || crate::model::Score::parse(value?);
+        let zero = crate::model::Score::Of(0);
+        match self {
+            Is(word) => value.is_some_and(|value| value == filled(word)),
+            True => crate::model::cib::is_true(value),
+            Contains(word) => value.is_some_and(|value| value.contains(word)),
+            Negative => score().is_some_and(|score| score < zero),
+            Positive => score() > Some(zero),
+            Missing => value.is_none(),
+        }
+    }
+}
+
+/// A text of a profile with the values of its names. Values are not searched for further names.
+pub(super) fn fill(text: &str, value_of: impl Fn(&str) -> String) -> String {
+    let pieces = text.split(['{', '}']).enumerate();
+    pieces.map(|(at, piece)| if at % 2 == 0 { piece.to_owned() } else { value_of(piece) }).collect()
+}
+
 const fn sign(marks: Marks, state: CopyState, cause: &'static str) -> Sign {
     Sign { marks, state, commit_wait: None, cause }
 }
@@ -147,6 +177,8 @@ pub(super) const UNKNOWN: CopyProfile = CopyProfile {
     site: None,
     question: &[],
     stopped_question: &[],
+    control_question: &[],
+    lock_file: None,
     election: Election::ByScore,
     safe: &[],
     leaves_old_primary: &[],
@@ -154,10 +186,14 @@ pub(super) const UNKNOWN: CopyProfile = CopyProfile {
     commits: CommitRule::ByAgent,
     fails_after_crash: false,
     repair: None,
+    may_not_save: false,
+    promotes_by_majority: false,
 };
 
 /// DRBD reports its copies itself.
 pub(super) const DRBD: CopyProfile = CopyProfile { program: "DRBD", ..UNKNOWN };
+
+const PAF_CONTROL_DATA: &[&str] = &["controldata", "{system_user}", "{bindir}/pg_controldata", "{datadir}"];
 
 const PAF: CopyProfile = CopyProfile {
     program: "PostgreSQL",
@@ -184,7 +220,8 @@ const PAF: CopyProfile = CopyProfile {
     last_primary: &[(Score, Is("1001"))],
     no_first_promotion: &[(Score, Negative)],
     question: &["postgresql", "{system_user}", "{bindir}/psql", "{pghost}", "{pgport}"],
-    stopped_question: &["controldata", "{system_user}", "{bindir}/pg_controldata", "{datadir}"],
+    stopped_question: PAF_CONTROL_DATA,
+    control_question: PAF_CONTROL_DATA,
     election: Election::Newest,
     safe: &[Switchover, Restart, Stop, LoneStop, FirstPromotion, StandbyStop, StandbyLoss, StandbyStart],
     leaves_old_primary: &[Failover],
@@ -209,11 +246,15 @@ const PAF: CopyProfile = CopyProfile {
 
 const DATA_STATUS: SignSource = Attribute("{id}-data-status");
 
+const PGSQL_LOCK: &str = "{tmpdir}/PGSQL.lock";
+
 const PGSQL: CopyProfile = CopyProfile {
     program: "PostgreSQL",
     defaults: &[
         ("pgdba", "postgres"),
         ("psql", "/usr/bin/psql"),
+        ("pgctl", "/usr/bin/pg_ctl"),
+        ("pgdata", "/var/lib/pgsql/data"),
         ("pghost", ""),
         ("socketdir", "{pghost}"),
         ("pgport", "5432"),
@@ -232,7 +273,9 @@ const PGSQL: CopyProfile = CopyProfile {
         sign(&[(DATA_STATUS, Is("DISCONNECT"))], NotChecked, "it is not connected"),
     ],
     question: &["postgresql", "{pgdba}", "{psql}", "{socketdir}", "{pgport}"],
-    stopped_question: &["lock", "{pgdba}", "test", "{tmpdir}/PGSQL.lock"],
+    stopped_question: &["lock", "{pgdba}", "test", PGSQL_LOCK],
+    control_question: &["controldata", "{pgdba}", "{pgctl}", "{pgdata}", PGSQL_LOCK],
+    lock_file: Some(PGSQL_LOCK),
     last_primary: &[(DATA_STATUS, Is("LATEST"))],
     no_first_promotion: &[(DATA_STATUS, Is("DISCONNECT"))],
     late_score: &[(Parameter("rep_mode"), Is("async")), (DATA_STATUS, Is("STREAMING|ASYNC")), (Score, Negative)],
@@ -244,11 +287,11 @@ const PGSQL: CopyProfile = CopyProfile {
         harm: "Until then, its start fails",
         steps: &[
             ("on {node}, as {pgdba}: replace its data with pg_basebackup from {primary}, or rewind it", &[]),
-            ("then on {node}: ", &["rm", "{tmpdir}/PGSQL.lock"]),
+            ("then on {node}: ", &["rm", PGSQL_LOCK]),
             ("then: ", &["crm_resource", "--cleanup", "-r", "{id}", "-N", "{node}"]),
         ],
         last_steps: &[
-            ("as long as no other copy was promoted, it is enough to run on {node}: ", &["rm", "{tmpdir}/PGSQL.lock"]),
+            ("as long as no other copy was promoted, it is enough to run on {node}: ", &["rm", PGSQL_LOCK]),
             ("then: ", &["crm_resource", "--cleanup", "-r", "{id}", "-N", "{node}"]),
         ],
         switch: None,
@@ -271,6 +314,7 @@ const REDIS: CopyProfile = CopyProfile {
     election: Election::ByStart,
     safe: &[Switchover, Failover, Restart, Stop, LoneStop, FirstPromotion, StandbyStop, StandbyLoss, StandbyStart],
     commits: CommitRule::Standbys { setting: "min-replicas-to-write" },
+    may_not_save: true,
     ..UNKNOWN
 };
 
@@ -362,6 +406,7 @@ const SQL_SERVER: CopyProfile = CopyProfile {
         sign(&[(Score, Negative)], NotChecked, "asynchronous, or behind at its start"),
         sign(&[(Score, Positive)], NotChecked, "its score shows the synchronous mode, not the state"),
     ],
+    promotes_by_majority: true,
     ..UNKNOWN
 };
 
@@ -392,6 +437,10 @@ impl CopyProfile {
 
     pub(super) fn may_keep_data(agent: &str) -> bool {
         KnownAgent::named(agent).and_then(KnownAgent::database) != Some(DatabaseKind::Stateless)
+    }
+
+    pub(super) fn default_of(&self, parameter: &str) -> Option<&'static str> {
+        self.defaults.iter().find(|(name, _)| *name == parameter).map(|(_, value)| *value)
     }
 
     pub fn can_be_asked(&self) -> bool {

@@ -1,6 +1,6 @@
 //! What the CIB tells about one copy, and the texts of its profile with that copy's values.
 
-use super::profiles::{Marks, ProfileStep, SignSource, SignTest};
+use super::profiles::{Marks, ProfileStep, SignSource, fill};
 use super::{CopyRole, CopySet, DataCopy};
 use crate::model::{Cluster, Failure, Fix, NodeName, ResourceId, Score, Text, fix};
 use crate::wire::Argv;
@@ -79,20 +79,8 @@ impl<'a> PublishedCopy<'a> {
     }
 
     pub(super) fn shows(self, marks: Marks) -> bool {
-        !marks.is_empty() && marks.iter().all(|(source, test)| self.passes(*source, *test))
-    }
-
-    fn passes(self, source: SignSource, test: SignTest) -> bool {
-        let value = self.value(source);
-        let score = || Score::parse(value?);
-        match test {
-            SignTest::Is(word) => value.is_some_and(|value| value == self.filled(word)),
-            SignTest::True => crate::model::cib::is_true(value),
-            SignTest::Contains(word) => value.is_some_and(|value| value.contains(word)),
-            SignTest::Negative => score().is_some_and(|score| score < Score::Of(0)),
-            SignTest::Positive => score() > Some(Score::Of(0)),
-            SignTest::Missing => value.is_none(),
-        }
+        !marks.is_empty()
+            && marks.iter().all(|(source, test)| test.passes(self.value(*source), |text| self.filled(text)))
     }
 
     pub(super) fn value(self, source: SignSource) -> Option<&'a str> {
@@ -119,14 +107,12 @@ impl<'a> PublishedCopy<'a> {
         self.cluster.configured_resource(&self.set.name)?.parameter(name).filter(|value| !value.is_empty())
     }
 
-    /// A text of the profile with its values. Values are not searched for further names.
+    /// A text of the profile with its values.
     fn filled(self, text: &str) -> String {
-        let pieces = text.split(['{', '}']).enumerate();
-        pieces.map(|(at, piece)| if at % 2 == 0 { piece.to_owned() } else { self.named(piece) }).collect()
+        fill(text, |name| self.named(name))
     }
 
     fn named(self, name: &str) -> String {
-        let default = || self.set.profile.defaults.iter().find(|(own, _)| *own == name);
         let value = match name {
             "id" => Some(self.set.name.to_string()),
             "service" => Some(self.set.service.to_string()),
@@ -134,7 +120,10 @@ impl<'a> PublishedCopy<'a> {
             "primary" => Some(self.set.primary().map_or("the primary", |copy| &copy.node).to_owned()),
             "sid" => self.parameter("SID").or_else(|| self.published_sid()).map(str::to_lowercase),
             "site" => self.value(SignSource::Attribute("hana_{sid}_site")).map(str::to_owned),
-            _ => self.parameter(name).map(str::to_owned).or_else(|| Some(self.filled(default()?.1))),
+            _ => self
+                .parameter(name)
+                .map(str::to_owned)
+                .or_else(|| Some(self.filled(self.set.profile.default_of(name)?))),
         };
         value.unwrap_or_default()
     }

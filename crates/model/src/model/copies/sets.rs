@@ -76,6 +76,7 @@ impl Cluster {
         let lacks_answer = set.running().any(|copy| answers.is_none_or(|own| !own.by_node.contains_key(&copy.node)));
         set.is_pending = self.databases().are_asked && profile.can_be_asked() && lacks_answer;
         if let Some(answers) = answers {
+            set.copies.iter_mut().for_each(|copy| answers.complete_settings(copy));
             answers.complete_commits(&mut set);
         }
         Some(set)

@@ -260,6 +260,22 @@ pub struct DrbdPolicies {
     pub after_split: [Option<Text>; 3],
     /// `quorum-minimum-redundancy`; `None`: DRBD's default, `off`.
     pub minimum_redundancy: Option<Text>,
+    /// The weakest `protocol` among its connections; `None`: DRBD's default, `C`.
+    pub protocol: Option<Text>,
+}
+
+impl DrbdPolicies {
+    /// The protocol if a write is acknowledged before it is on the peer's disk.
+    pub fn weak_protocol(&self) -> Option<&Text> {
+        self.protocol.as_ref().filter(|protocol| !protocol.eq_ignore_ascii_case("c"))
+    }
+
+    /// The policies that give up changes after a split brain, by their number of Primaries. `discard-zero-changes` gives up none,
+    /// and `consensus` only follows the option before it.
+    pub fn discarding(&self) -> impl Iterator<Item = (usize, &Text)> {
+        let set = self.after_split.iter().enumerate().filter_map(|(primaries, own)| Some((primaries, own.as_ref()?)));
+        set.filter(|(_, policy)| !matches!(policy.as_str(), "disconnect" | "discard-zero-changes" | "consensus"))
+    }
 }
 
 /// Replaces a value unless the new one is unknown.

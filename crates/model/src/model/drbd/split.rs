@@ -197,6 +197,13 @@ impl ReplicaSet {
 }
 
 impl Cluster {
+    /// A policy with which DRBD discards changes by itself, such as `after-sb-1pri discard-secondary`. The volume need not be up.
+    pub fn discarding_policy(&self, name: &DrbdName) -> Option<String> {
+        let mut configured = self.views().values().filter_map(|view| view.drbd_policies.as_ref()?.value.get(name));
+        let (primaries, policy) = configured.find_map(|own| own.discarding().next())?;
+        Some(format!("after-sb-{primaries}pri {policy}"))
+    }
+
     /// What a node last reported about its copies of a DRBD resource; `None`: it was not queried, or the copies
     /// became equal or different since.
     pub fn copy_report(&self, node: &NodeName, name: &DrbdName) -> Option<&CopyReport> {

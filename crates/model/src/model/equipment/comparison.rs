@@ -1,10 +1,10 @@
 //! Compares each other node with the one that runs a service.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Asset, AssetKind, AssetNeed, AssetState, Equipment, Equipments, ServiceNeeds};
+use super::{Asset, AssetKind, AssetNeed, AssetState, Equipment, Equipments, MissingReport, ServiceNeeds};
 use crate::model::chain::agents::validates_before_stop;
-use crate::model::claim::{ClaimCondition, ClaimEvidence};
+use crate::model::claim::{ClaimCondition, ClaimEvidence, ClaimStanding};
 use crate::model::units::list;
 use crate::model::{
     Cluster, FailoverObstacle, Fix, Item, NodeKind, NodeName, ObstacleKind, PacemakerStatus, ResourceId, Takeover,
@@ -115,13 +115,26 @@ impl StandbyComparison {
     }
 }
 
+fn report_of<'a>(node: &NodeName, all: &Equipments<'a>) -> Result<&'a Equipment, MissingReport> {
+    match all.get(node).copied() {
+        Some(report) => report.map_err(|why| MissingReport::Failed(why.clone())),
+        None => Err(MissingReport::NotAsked),
+    }
+}
+
 fn equipment_of<'a>(node: &NodeName, all: &Equipments<'a>) -> Result<&'a Equipment, Text> {
-    let why = match all.get(node) {
-        Some(Ok(equipment)) => return Ok(equipment),
-        Some(Err(why)) => why.as_str(),
-        None => "no data from it",
-    };
-    Err(Text::from(format!("programs and files of {node} not compared ({why})")))
+    report_of(node, all).map_err(|why| format!("programs and files of {node} not compared ({why})").into())
+}
+
+/// The members that are online and have sent no report, each with the reason.
+pub fn unread_members(status: &PacemakerStatus, all: &Equipments<'_>) -> BTreeMap<NodeName, MissingReport> {
+    let mut unread = BTreeMap::new();
+    for member in status.members.iter().filter(|member| member.is_cluster_node() && member.state().is_up()) {
+        if let Err(why) = report_of(&member.name, all) {
+            unread.insert(member.name.clone(), why);
+        }
+    }
+    unread
 }
 
 /// Whether each file has the same owner on all nodes, whatever its ids are.
@@ -383,9 +396,17 @@ impl Cluster {
     #[doc(hidden)]
     pub fn equipment_evidence(&self, node: &NodeName, service: &ResourceId) -> ClaimEvidence {
         let unchecked = ClaimCondition::Equipment.not_checked("files not checked");
+        let mut compared = core::iter::once(node).chain(self.comparison(node, service).map(|one| &one.active));
         if let Some(lack) = self.lack_on(node, service) {
             ClaimCondition::Equipment.refuted(lack.description.to_string())
+        } else if let Some((unread, why)) =
+            compared.find_map(|own| self.readiness().inspection.unread.get_key_value(own))
+        {
+            let text = format!("takeover by {node} not checked, because {unread} was not read ({why})");
+            ClaimCondition::Equipment.is(ClaimStanding::Withheld, text)
         } else if let Some(why) = self.comparison(node, service).and_then(|one| one.omissions.first()) {
+            unchecked.because(why.as_str())
+        } else if let Some(why) = self.readiness().inspection.programs.unchecked.get(node) {
             unchecked.because(why.as_str())
         } else if let Some(files) = self.comparison(node, service).and_then(StandbyComparison::differing_files) {
             // Nodes may differ on purpose, and nothing shows whether the other content works.

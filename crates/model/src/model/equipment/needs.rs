@@ -3,7 +3,7 @@
 use core::net::Ipv4Addr;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{Asset, AssetKind, AssetNeed, Equipment, NamedAsset};
+use super::{Asset, AssetKind, AssetNeed, Equipment, NamedAsset, NamedProgram};
 use crate::model::cib::{CibElement, CibValue, SetKind};
 use crate::model::known_agents::{AgentJob, creates_cards, creates_devices};
 use crate::model::{ResourceId, Text};
@@ -29,6 +29,8 @@ pub struct ServiceNeeds {
     pub(super) named: BTreeMap<ResourceId, Vec<NamedAsset>>,
     /// The parameters that a rule decides about. Each node can have another value.
     pub(super) conditional: BTreeMap<ResourceId, Vec<Text>>,
+    /// What the cluster stack runs for itself.
+    pub(super) of_stack: Vec<NamedProgram>,
     /// The mount points and links that the cluster itself provides.
     provided: BTreeSet<Text>,
     /// Whether it also mounts in places that the configuration does not name.
@@ -39,7 +41,7 @@ pub struct ServiceNeeds {
 
 impl ServiceNeeds {
     pub fn of(cib: CibElement<'_>) -> Self {
-        let mut needs = Self::default();
+        let mut needs = Self { of_stack: NamedProgram::of_cib(cib), ..Self::default() };
         let mut primitives = cib.all("primitive");
         // What a bundle runs is in its image.
         primitives.retain(|primitive| !primitive.is_fence_device() && primitive.top_resource().name() != "bundle");
@@ -53,7 +55,11 @@ impl ServiceNeeds {
     }
 
     pub fn assets(&self) -> impl Iterator<Item = &Asset> {
-        self.by_resource.values().flatten().map(|need| &need.asset)
+        self.by_resource
+            .values()
+            .flatten()
+            .map(|need| &need.asset)
+            .chain(self.of_stack.iter().map(|program| &program.asset))
     }
 
     /// Whether a node can lack this path only because the service does not run there.

@@ -1,10 +1,11 @@
 //! Whether a fence device switches the machine of its node: verified, refuted, or not verified.
 //!
-//! Runs store what they have seen as attributes of that node. Each value names the machine by the device's address and plug, so it
-//! does not count once either has changed.
+//! Runs store what they have seen as attributes of that node. Each value names the machine by the device's address and by the plug
+//! of the fencer's call. A verification counts for exactly that machine, and a refutation as long as host and plug stay.
 
 use std::collections::BTreeMap;
 
+use super::call::{CallFlaw, FixedPlug, HOST_ARGUMENT};
 use super::identity::MachineIdentity;
 use super::platforms::PlatformLimit;
 use crate::model::{Cluster, Fix, NodeName, Remedy, ResourceId, argv, fix, own, shell, states};
@@ -103,7 +104,12 @@ pub enum Sighting {
 pub struct DeviceTarget {
     pub id: ResourceId,
     pub node: NodeName,
+    /// Those of the fencer's call.
     pub(crate) plugs: Vec<String>,
+    pub(crate) uses_plug: bool,
+    pub flaw: Option<CallFlaw>,
+    /// Whether its address begins with a host.
+    pub(crate) has_host: bool,
     pub(crate) address: Vec<String>,
     pub(crate) plug_name: PlugName,
     pub is_disabled: bool,
@@ -113,6 +119,8 @@ pub struct DeviceTarget {
     pub can_follow: bool,
     /// Whether it was refuted for this node at any time, also with another plug.
     pub was_refuted: bool,
+    /// Whether a device for this node at its host was refuted, and then deleted.
+    pub(crate) follows_refuted: bool,
     pub(crate) stored: StoredEvidence,
     pub limits: Vec<PlatformLimit>,
 }
@@ -132,8 +140,9 @@ pub(crate) enum PlugName {
 pub(crate) struct StoredEvidence {
     /// The machine for which it was verified, which can be an earlier one.
     pub(crate) verified: Option<String>,
-    /// These two count for its present machine.
+    /// It counts for its present host and plug.
     pub(crate) refutation: Option<Refutation>,
+    /// Only a call that works ends it, and no edit.
     pub(crate) failed_call: Option<FailedCall>,
 }
 
@@ -167,6 +176,71 @@ impl DeviceTarget {
         [self.address.as_slice(), self.plugs.as_slice()].concat().join("/")
     }
 
+    /// Whether a stored machine has its host and its plug. Further parts of the address, such as `pve_node`, can differ.
+    pub(crate) fn has_host_and_plug_of(&self, machine: &str) -> bool {
+        let mut stored: Vec<&str> = machine.split('/').collect();
+        if self.has_host && !self.address.first().is_some_and(|host| host.eq_ignore_ascii_case(stored[0])) {
+            return false;
+        }
+        if self.uses_plug {
+            // Without a plug, the call selects no other machine.
+            return self.plugs.is_empty() || format!("/{machine}/").contains(&format!("/{}/", self.plugs.join("/")));
+        }
+        // A board ignores its plug. Its port or its path takes that place, but one that is added or removed can be the default.
+        stored.pop();
+        let address = self.address.join("/");
+        let present: Vec<&str> = address.split('/').collect();
+        stored.iter().all(|part| present.contains(part)) || present.iter().all(|part| stored.contains(part))
+    }
+
+    /// Whether it was refuted with another plug or host, and nothing has verified it since.
+    pub(crate) fn is_doubted(&self) -> bool {
+        (self.was_refuted || self.follows_refuted) && self.stored.verified.is_none()
+    }
+
+    /// The `pcmk_host_argument` that alone ends its flaw.
+    pub fn missing_host_argument(&self) -> Option<&'static str> {
+        match self.flaw.as_ref()? {
+            CallFlaw::Ambiguous { own, is_meant_for_node: true } => Some(own.name),
+            _ => None,
+        }
+    }
+
+    /// Its flaw, as a clause after its name.
+    pub(crate) fn flaw_clause(&self) -> Option<String> {
+        let node = &self.node;
+        Some(match self.flaw.as_ref()? {
+            CallFlaw::Ambiguous { own, .. } => {
+                format!("gets two plugs, {} and {node}, so it may fail or switch another machine", own.value)
+            }
+            CallFlaw::Shared { own } => {
+                format!("has {}={} for all its nodes, so it may switch another machine", own.name, own.value)
+            }
+            CallFlaw::TwoPlugs { plug, port } => {
+                format!("has plug={plug} and port={port}, so it may fail or switch another machine")
+            }
+            CallFlaw::AgainstMap { own: FixedPlug { name, value }, mapped } => {
+                format!("has {name}={value}, which contradicts {node}:{mapped} in pcmk_host_map")
+            }
+        })
+    }
+
+    /// Each of these keeps the machine that the device means, and so its verification and its refutation.
+    pub fn fix_of_flaw(&self) -> Option<Fix> {
+        let update = |setting: String| Fix::from(Remedy::Edit(argv!["stonith", "update", self.id, setting]));
+        Some(match self.flaw.as_ref()? {
+            CallFlaw::Ambiguous { own, is_meant_for_node: true } => update(format!("{HOST_ARGUMENT}={}", own.name)),
+            CallFlaw::Ambiguous { own, .. } | CallFlaw::Shared { own } => {
+                Fix::advice(format!("give {} the plug of each node in pcmk_host_map, and remove {}", self.id, own.name))
+            }
+            CallFlaw::TwoPlugs { .. } => Fix::advice(format!(
+                "remove the wrong one from {}, and set {HOST_ARGUMENT} to the name of the other",
+                self.id
+            )),
+            CallFlaw::AgainstMap { own, .. } => fix!["if the map is right: ", update(format!("{}=", own.name))],
+        })
+    }
+
     /// Whether both are one device for one node, with one plug and address.
     pub fn is_same_switch(&self, other: &Self) -> bool {
         (&self.id, &self.node, &self.address, &self.plugs) == (&other.id, &other.node, &other.address, &other.plugs)
@@ -184,7 +258,8 @@ impl DeviceTarget {
     fn names_its_node(&self, identities: &Identities) -> bool {
         let mut own = self.values_of(&self.node, identities, PlugName::Machine);
         own.retain(|value| identities.iter().all(|(other, identity)| *other == self.node || !identity.has(value)));
-        self.address.iter().any(|address| own.contains(&address)) || self.plugs.iter().all(|plug| own.contains(&plug))
+        self.address.iter().any(|address| own.contains(&address))
+            || (!self.plugs.is_empty() && self.plugs.iter().all(|plug| own.contains(&plug)))
     }
 
     /// Whether a run or the operator has stored that it switches its present machine.
@@ -197,7 +272,7 @@ impl DeviceTarget {
     }
 
     /// A refutation deletes the verification, so a verification beside it is the later one.
-    pub(crate) fn refutation(&self) -> Option<Refutation> {
+    pub fn refutation(&self) -> Option<Refutation> {
         self.stored.refutation.filter(|_| !self.is_recorded())
     }
 
@@ -205,9 +280,12 @@ impl DeviceTarget {
     pub fn judged(self, identities: &Identities) -> NodeDevice {
         let state = match (self.refutation(), self.stored.failed_call) {
             (Some(refutation), _) => DeviceState::Refuted(refutation),
+            _ if self.flaw.is_some() => DeviceState::NotVerified,
             (None, Some(FailedCall::Off)) if !self.is_recorded() => DeviceState::NotVerified,
             (None, Some(FailedCall::Shutdown | FailedCall::On)) => DeviceState::NotVerified,
-            _ if self.is_recorded() || (!self.was_refuted && self.names_its_node(identities)) => DeviceState::Verified,
+            _ if self.is_recorded() => DeviceState::Verified,
+            _ if self.was_refuted || self.follows_refuted => DeviceState::NotVerified,
+            _ if self.names_its_node(identities) => DeviceState::Verified,
             _ => DeviceState::NotVerified,
         };
         NodeDevice { target: self, state }
@@ -284,6 +362,9 @@ impl DeviceTarget {
     }
 
     pub fn way_to_verify(&self) -> Fix {
+        if let Some(fix) = self.fix_of_flaw() {
+            return fix;
+        }
         if !self.can_follow {
             return fix!["check by hand which machine it switches, then: ", self.verification_by_hand()];
         }
@@ -318,6 +399,9 @@ impl DeviceTarget {
 impl NodeDevice {
     pub fn description(&self) -> String {
         let DeviceTarget { id, node, stored, .. } = &self.target;
+        if let Some(flaw) = self.target.flaw_clause().filter(|_| !self.state.is_refuted()) {
+            return format!("{id} is not verified: it {flaw}");
+        }
         match (self.state, stored.failed_call) {
             (DeviceState::Verified, Some(call)) => self.target.describe(Sighting::Failed(call)),
             (DeviceState::Verified, None) => self.target.describe(Sighting::Verified),
@@ -362,6 +446,13 @@ impl Cluster {
             let mut device = target.clone().judged(&readiness.inspection.identities);
             if has_survived && target.is_tried_first && !device.state.is_refuted() {
                 device.state = DeviceState::Refuted(Refutation::NotReset);
+            }
+            for survival in self.survived_fencings().iter().filter(|survival| survival.concerns(target)) {
+                if target.has_host_and_plug_of(&survival.device.machine()) {
+                    device.state = DeviceState::Refuted(Refutation::NotReset);
+                } else if device.state == DeviceState::Verified {
+                    device.state = DeviceState::NotVerified;
+                }
             }
             devices.push(device);
         }

@@ -10,6 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::evidence::NodeDevice;
 use super::fence_setup::switches_nothing;
 use super::sbd::SbdObstacle;
+use crate::model::equipment::MissingProgram;
 use crate::model::findings::ADD_FENCE_DEVICE;
 use crate::model::readiness::{FencePair, Readiness};
 use crate::model::{
@@ -50,6 +51,8 @@ pub enum FenceObstacle {
         device: ResourceId,
         user: NodeName,
     },
+    /// A node that would use the device lacks its agent, or a tool of it.
+    Program(Box<MissingProgram>),
     /// The first of its levels. Each names a device that cannot fence the node.
     Level(u8),
     /// Each way to fence the node has only devices like this one.
@@ -105,6 +108,7 @@ impl FenceObstacle {
             Self::Disabled(device) => format!("fence device {device} disabled"),
             Self::Banned(device) => format!("fence device {device} banned from the other nodes"),
             Self::Failed { device, user } => format!("fence device {device} failed on {user}"),
+            Self::Program(missing) => missing.description(),
             Self::Level(index) => format!("fencing level {index} names a device that cannot fence {target}"),
             Self::SwitchesNothing(device) => {
                 format!("only {device} is set to fence {target}, and it cannot switch a node off")
@@ -142,6 +146,7 @@ impl FenceObstacle {
             Self::Failed { device, .. } => {
                 fix!["repair it; check it again on the fencing board; then ", Fix::cleanup(device)].without_keys()
             }
+            Self::Program(missing) => missing.fix(),
             Self::Level(_) => Fix::advice("correct the levels; check with: cibadmin -Q -o fencing-topology"),
             Self::SwitchesNothing(device) => Fix::advice(format!(
                 "give {target} a fencing level after that of {device}, with a device that cuts the power"
@@ -332,6 +337,7 @@ impl<'a> FenceQuestion<'a> {
         let works = !self.readiness.failed_checks.contains(&(device.clone(), user.clone()))
             && !self.status.has_device_failed(device, user)
             && self.refuted.iter().all(|own| own.target.id != *device)
+            && self.cluster.missing_fence_program(user, device).is_none()
             && self.cluster.sbd_obstacle(device, user).is_none();
         // A device that does not answer cannot be asked for its nodes.
         let is_asked =
@@ -347,6 +353,9 @@ impl<'a> FenceQuestion<'a> {
     fn obstacle(&self, methods: &[Vec<&ResourceId>]) -> FenceObstacle {
         for device in methods.iter().flatten() {
             if let Some(user) = self.users.iter().find(|user| self.usability(device, user) == Usability::Failed) {
+                if let Some(missing) = self.cluster.missing_fence_program(user, device) {
+                    return FenceObstacle::Program(Box::new(missing.clone()));
+                }
                 let failed = FenceObstacle::Failed { device: (*device).clone(), user: (*user).clone() };
                 return self.cluster.sbd_obstacle(device, user).map_or(failed, FenceObstacle::Sbd);
             }

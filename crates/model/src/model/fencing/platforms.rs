@@ -142,7 +142,7 @@ pub static PLATFORMS: [Platform; 6] = [
             OldAgent {
                 before: Version(4, 11, 0),
                 lack: "verifies no certificate, and cannot find the host of a machine",
-                way_out: "upgrade the fence agents; or name the host in `pve_node`, and never migrate the machine",
+                way_out: "upgrade the fence agents; or name the host in `nodename`, and never migrate the machine",
             },
             OldAgent {
                 before: Version(4, 15, 0),

@@ -1,7 +1,9 @@
 //! Whether a fencing has really reset its node. The node's own uptime refutes a device that switches another machine, or none.
 
 use core::time::Duration;
+use std::collections::BTreeMap;
 
+use super::evidence::DeviceTarget;
 use crate::model::chain::agents::sbd::is_disk_agent;
 use crate::model::cib::{CibElement, is_true};
 use crate::model::findings::UNFENCE;
@@ -11,6 +13,55 @@ use crate::wire::Stamp;
 
 /// By how much the clocks may differ, and a report may be late.
 const CLOCK_ERROR: Duration = Duration::from_secs(3);
+
+/// A fencing that its node has survived. The node's reboot erases the evidence, so an open monitor keeps it until the cluster has it.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct SurvivedFencing {
+    /// A device that can have reported the success, as it was then.
+    pub device: DeviceTarget,
+}
+
+impl SurvivedFencing {
+    /// Whether a device is that one, also after an edit or under another name.
+    pub(crate) fn concerns(&self, present: &DeviceTarget) -> bool {
+        present.node == self.device.node && (present.id == self.device.id || present.machine() == self.device.machine())
+    }
+
+    /// Whether the cluster has a refutation of the device, or a later verification.
+    fn is_settled_by(&self, present: &DeviceTarget) -> bool {
+        present.refutation().is_some()
+            || (present.was_refuted && !self.device.was_refuted)
+            || (present.stored.verified.is_some() && present.stored.verified != self.device.stored.verified)
+    }
+}
+
+#[derive(Debug, Clone, Default)]
+pub(crate) struct SurvivedFencings {
+    pub(crate) open: Vec<SurvivedFencing>,
+    /// The last such fencing of each node. It does not count against a device that was corrected afterwards.
+    noted: BTreeMap<NodeName, Stamp>,
+}
+
+impl SurvivedFencings {
+    pub(crate) fn updated(&self, cluster: &Cluster) -> Self {
+        let mut new = self.clone();
+        let Some(configuration) = &cluster.readiness().configuration else { return new };
+        for (node, devices) in &configuration.fence_targets {
+            let Some(at) = cluster.not_reset(node).and_then(|_| cluster.survived_fencing(node)) else { continue };
+            if new.noted.get(node).is_none_or(|noted| *noted + CLOCK_ERROR < at) {
+                new.noted.insert(node.clone(), at);
+                new.open.retain(|survival| survival.device.node != *node);
+                let suspects = devices.iter().filter(|device| device.is_tried_first && !device.is_doubted());
+                new.open.extend(suspects.map(|device| SurvivedFencing { device: device.clone() }));
+            }
+        }
+        new.open.retain(|survival| {
+            let mut devices = configuration.fence_targets.get(&survival.device.node).into_iter().flatten();
+            devices.any(|present| survival.concerns(present) && !survival.is_settled_by(present))
+        });
+        new
+    }
+}
 
 impl CibElement<'_> {
     /// Whether this fence device leaves its node running. An agent without a row says so in its metadata.
@@ -22,10 +73,11 @@ impl CibElement<'_> {
 }
 
 impl Cluster {
-    /// The finding that a node has kept running through its fencing.
+    /// The finding that a node has kept running through its fencing, and still does.
     #[doc(hidden)]
     pub fn not_reset(&self, node: &NodeName) -> Option<&Problem> {
-        self.problems().iter().find(|problem| problem.rule == Rule::NotReset && problem.subject.node() == Some(node))
+        let is_of_node = |problem: &&Problem| problem.rule == Rule::NotReset && problem.subject.node() == Some(node);
+        self.problems().iter().find(is_of_node).filter(|_| self.survived_fencing(node).is_some())
     }
 
     /// The time of the last fencing that a device has reported, and that the node has survived.

@@ -11,7 +11,7 @@ pub(crate) const DEFAULT_WATCHDOG_S: u32 = 5;
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct SbdReport {
     /// `None`: the node has no settings that the user may read.
-    pub(crate) watchdog_s: Option<u32>,
+    pub watchdog_s: Option<u32>,
     /// Whether the node stays out after a fencing until its slot is cleared.
     pub(crate) needs_clear_slot: bool,
     pub disks: Vec<SbdDisk>,

@@ -143,6 +143,9 @@ impl<'a> CauseSearch<'a> {
             }
             (Rule::FencingFailed | Rule::FencingPending, Topic::Node(node)) => self.find(&[Rule::NodeStray], node),
             (Rule::Unfenceable, Topic::Node(node)) => match self.cluster.fenceability(node, &[]).device_obstacle() {
+                Some(FenceObstacle::Program(missing)) => {
+                    self.find(&[Rule::FenceAgentMissing, Rule::ProgramMissing], &missing.node)
+                }
                 Some(FenceObstacle::Sbd(SbdObstacle::LostDisks { user, .. })) => self.find(&[Rule::SbdDisk], &user),
                 _ => None,
             },

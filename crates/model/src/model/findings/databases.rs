@@ -3,12 +3,13 @@
 use super::context::RuleContext;
 use super::failures::with_quotes;
 use super::{RuleOutcome, critical, raise, unknown, warning};
+use crate::model::chain::agents::ignored_need;
 use crate::model::copies::profiles::{CommitRule, Election};
 use crate::model::copies::{CopyRole, CopySet, CopyState, DataCopy};
 use crate::model::pacemaker::program_lines::ProgramLines;
 use crate::model::pacemaker::quotations::LogKey;
 use crate::model::units::joined;
-use crate::model::{Cluster, Fix, NodeName, NodeState, Problem, Remedy, Rule, Topic};
+use crate::model::{Cluster, Fix, NodeName, NodeState, Problem, Remedy, Rule, Topic, fix};
 
 pub(super) fn copies(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let mut results = Vec::new();
@@ -70,12 +71,17 @@ pub fn problem(cluster: &Cluster, set: &CopySet, copy: &DataCopy) -> Problem {
             .steps(cluster.published(set, node).repair_steps());
     }
     let program = set.profile.program;
-    warning(Rule::CopyBehind, subject, format!("{name} on {node} is not replicating: {}", copy.trouble()))
-        .meaning(match set.profile.election {
-            Election::All => "Its clients can wait, or read old rows".to_owned(),
-            _ => format!("If it takes over, the service {}", copy.loss()),
-        })
-        .help(Fix::advice(format!("find the cause in the log of {program} on {node}, and wait until it replicates")))
+    let mut finding =
+        warning(Rule::CopyBehind, subject, format!("{name} on {node} is not replicating: {}", copy.trouble())).meaning(
+            match set.profile.election {
+                Election::All => "Its clients can wait, or read old rows".to_owned(),
+                _ => format!("If it takes over, the service {}", copy.loss()),
+            },
+        );
+    if let Some(unmet) = cluster.configured_resource(name).and_then(ignored_need) {
+        finding = finding.help(fix![format!("first, because {}: ", unmet.setting), unmet.fix]);
+    }
+    finding.help(Fix::advice(format!("find the cause in the log of {program} on {node}, and wait until it replicates")))
 }
 
 /// No fix starts an old primary before its repair, or another copy before the newest one.

@@ -66,6 +66,7 @@ mod outline;
 #[doc(hidden)]
 pub mod placement;
 mod problem;
+mod programs;
 mod quorum;
 mod readiness;
 mod remote_nodes;

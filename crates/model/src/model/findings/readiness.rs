@@ -79,7 +79,7 @@ fn has_own_finding(context: &RuleContext<'_>, obstacle: &FailoverObstacle) -> bo
             )
         }
         ObstacleKind::Quorum => matches!(problem.rule, Rule::QuorumFragile | Rule::NoQuorum),
-        ObstacleKind::Handler => problem.rule == Rule::FailoverHangs,
+        ObstacleKind::Handler => matches!(problem.rule, Rule::FailoverHangs | Rule::FenceHandlerMissing),
         ObstacleKind::Copies | ObstacleKind::OldCopy => {
             problem.subject.drbd().is_some() || problem.rule == Rule::CopyBehind
         }

@@ -8,8 +8,8 @@ use super::rule::{
 };
 use super::{
     config, databases, devices, errors, failover, feeds, fencing, first_failure, hosts, inspection, instances, links,
-    machines, network, nodes, operations, placement, quorum, readiness, replication, resources, runs, sbd, survival,
-    tables, tickets, values,
+    machines, network, nodes, operations, placement, programs, quorum, readiness, replication, resources, runs, sbd,
+    survival, tables, tickets, values,
 };
 use crate::model::claim::ClaimCondition;
 
@@ -91,6 +91,7 @@ rules! {
     SbdSlot              "sbd-slot"               Status   0     -        -     -        -     Sbd      -      -        -        -         With(Rule::SbdDisk);
     Unfenceable          "unfenceable"            Status   0     Standing -     Failover -     -        -      Failover -        Fencing   Own(readiness::unfenceable);
     FailoverHangs        "failover-hangs"         Status   0     Standing -     -        -     -        -      Failover -        Promotion Own(failover::drbd_fencing);
+    FenceHandlerMissing  "fence-handler-missing"  Status   0     Standing -     Failover -     -        -      Failover -        Promotion Own(programs::missing);
     DrbdUnfenced         "drbd-unfenced"          Status   0     Standing -     Failover -     -        -      -        -        -         With(Rule::FailoverHangs);
     DrbdUnmanaged        "drbd-unmanaged"         Status   0     Standing -     -        -     -        -      -        -        -         Own(failover::drbd_outside_pacemaker);
     DrbdNotPromoted      "drbd-not-promoted"      Status   5     -        -     -        -     -        -      -        -        -         Own(failover::promoted_by_hand);
@@ -135,6 +136,7 @@ rules! {
     QdeviceNoVote        "qdevice-no-vote"        Quorum   case  -        -     Failover Node  Qdevice  -      -        -        -         Own(quorum::silent_qdevice);
     QuorumFragile        "quorum-fragile"         Quorum   0     -        -     Failover Count -        -      -        -        -         Own(quorum::fragile);
     QuorumDisputed       "quorum-disputed"        Quorum   case  -        -     -        -     -        -      -        -        -         Own(config::quorum_disputed);
+    FencePlugConflict    "fence-plug-conflict"    Status   0     Standing -     -        -     -        -      -        -        Fencing   With(Rule::FenceRefuted);
     FenceCallFailed      "fence-call-failed"      Status   0     Standing -     -        -     -        -      -        -        Fencing   With(Rule::FenceRefuted);
     FenceDeviceFailed    "fence-device-failed"    Status   0     Failure  -     -        -     -        -      -        Always   Fencing   Own(fencing::devices);
     FenceDeviceStopped   "fence-device-stopped"   Status   case  -        -     -        -     -        -      -        -        Fencing   With(Rule::FenceDeviceFailed);
@@ -191,6 +193,7 @@ rules! {
     CorosyncWithoutKey   "corosync-without-key"   Status   0     -        -     -        -     -        -      -        -        -         SETUP;
     UnitEnabled          "unit-enabled"           Status   0     -        -     Boot     -     -        -      -        -        Host      SETUP;
     UnitMissing          "unit-missing"           Status   0     -        -     Failover -     -        -      -        -        Host      Own(inspection::standbys);
+    ProgramMissing       "program-missing"        Status   0     Standing -     -        -     -        -      -        -        -         With(Rule::FenceHandlerMissing);
     PacemakerNotAtBoot   "pacemaker-not-at-boot"  Status   0     -        -     -        -     -        -      -        -        -         SETUP;
     DrbdFileDiffers      "drbd-file-differs"      Status   0     -        -     -        -     -        -      -        -        Host      SETUP;
     DrbdQuorumOfTwo      "drbd-quorum-of-two"     Status   0     -        -     Failover -     -        -      -        -        -         SETUP;
@@ -213,6 +216,7 @@ rules! {
     DataOutsideVolume    "data-outside-volume"    Status   0     -        -     -        -     -        -      -        -        -         SETUP;
     UnitUmbrella         "unit-umbrella"          Status   0     -        -     -        -     -        -      -        -        Action    SETUP;
     AgentRefuses         "agent-refuses"          Status   0     -        -     Failover -     -        -      -        -        Action    SETUP;
+    UnsafeSetting        "unsafe-setting"         Status   0     -        -     Failover -     -        -      -        -        -         SETUP;
     PathUntied           "path-untied"            Status   0     -        -     Failover -     -        -      -        -        Action    SETUP;
     ManagedTwice         "managed-twice"          Status   0     -        -     -        -     -        -      -        -        Action    SETUP;
     StopFailureIgnored   "stop-failure-ignored"   Status   0     -        -     -        -     -        -      -        -        -         SETUP;

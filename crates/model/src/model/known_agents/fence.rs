@@ -1,7 +1,9 @@
 //! The fence agents. Most agents of chassis and clouds need no row, because [`FenceTraits::guess`] is right for them.
 
+use super::voids::{self, UnsafeValue};
+
 macro_rules! fence_agents {
-    ($($agent:ident $name:literal $switches:ident $plug:ident $tool:tt $package:tt;)+) => {
+    ($($agent:ident $name:literal $switches:ident $plug:ident $tool:tt $package:tt $voids:tt;)+) => {
         #[derive(Debug, Clone, Copy, PartialEq, Eq)]
         pub enum KnownFenceAgent {
             $($agent,)+
@@ -20,6 +22,12 @@ macro_rules! fence_agents {
             pub const fn full_name(self) -> &'static str {
                 match self {
                     $(Self::$agent => concat!("stonith:", $name),)+
+                }
+            }
+
+            pub(crate) fn unsafe_values(self) -> &'static [UnsafeValue] {
+                match self {
+                    $(Self::$agent => list!(voids $voids),)+
                 }
             }
         }
@@ -42,78 +50,78 @@ macro_rules! fence_agents {
 }
 
 fence_agents! {
-    // agent       name                    switches plug    tool      package
-    Ipmilan        "fence_ipmilan"         Board    Ignored Ipmitool  -;
-    Ipmilanplus    "fence_ipmilanplus"     Board    Ignored Ipmitool  -;
-    Idrac          "fence_idrac"           Board    Ignored Ipmitool  -;
-    Ilo3           "fence_ilo3"            Board    Ignored Ipmitool  -;
-    Ilo4           "fence_ilo4"            Board    Ignored Ipmitool  -;
-    Ilo5           "fence_ilo5"            Board    Ignored Ipmitool  -;
-    Imm            "fence_imm"             Board    Ignored Ipmitool  -;
-    Redfish        "fence_redfish"         Board    Ignored -         -;
-    Alom           "fence_alom"            Board    Ignored -         -;
-    Amt            "fence_amt"             Board    Ignored -         -;
-    Drac           "fence_drac"            Board    Ignored -         -;
-    Drac5          "fence_drac5"           Board    Ignored -         -;
-    Rsa            "fence_rsa"             Board    Ignored -         -;
-    Rsb            "fence_rsb"             Board    Ignored -         -;
-    Ilo2           "fence_ilo2"            Board    Ignored -         -;
-    IloMp          "fence_ilo_mp"          Board    Ignored -         -;
-    IloSsh         "fence_ilo_ssh"         Board    Ignored -         -;
-    Ilo            "fence_ilo"             Board    Ignored -         "ilo2";
-    Ilo3Ssh        "fence_ilo3_ssh"        Board    Ignored -         "ilo_ssh";
-    Ilo4Ssh        "fence_ilo4_ssh"        Board    Ignored -         "ilo_ssh";
-    Ilo5Ssh        "fence_ilo5_ssh"        Board    Ignored -         "ilo_ssh";
+    // agent       name                    switches plug    tool      package      voids
+    Ipmilan        "fence_ipmilan"         Board    Ignored Ipmitool  -            CYCLE;
+    Ipmilanplus    "fence_ipmilanplus"     Board    Ignored Ipmitool  -            CYCLE;
+    Idrac          "fence_idrac"           Board    Ignored Ipmitool  -            CYCLE;
+    Ilo3           "fence_ilo3"            Board    Ignored Ipmitool  -            CYCLE;
+    Ilo4           "fence_ilo4"            Board    Ignored Ipmitool  -            CYCLE;
+    Ilo5           "fence_ilo5"            Board    Ignored Ipmitool  -            CYCLE;
+    Imm            "fence_imm"             Board    Ignored Ipmitool  -            CYCLE;
+    Redfish        "fence_redfish"         Board    Ignored -         -            -;
+    Alom           "fence_alom"            Board    Ignored -         -            -;
+    Amt            "fence_amt"             Board    Ignored -         -            CYCLE;
+    Drac           "fence_drac"            Board    Ignored -         -            -;
+    Drac5          "fence_drac5"           Board    Given   -         -            -;
+    Rsa            "fence_rsa"             Board    Ignored -         -            -;
+    Rsb            "fence_rsb"             Board    Ignored -         -            -;
+    Ilo2           "fence_ilo2"            Board    Ignored -         -            -;
+    IloMp          "fence_ilo_mp"          Board    Ignored -         -            -;
+    IloSsh         "fence_ilo_ssh"         Board    Ignored -         -            CYCLE;
+    Ilo            "fence_ilo"             Board    Ignored -         "ilo2"       -;
+    Ilo3Ssh        "fence_ilo3_ssh"        Board    Ignored -         "ilo_ssh"    CYCLE;
+    Ilo4Ssh        "fence_ilo4_ssh"        Board    Ignored -         "ilo_ssh"    CYCLE;
+    Ilo5Ssh        "fence_ilo5_ssh"        Board    Ignored -         "ilo_ssh"    CYCLE;
 
-    Apc            "fence_apc"             Outlet   Given   -         -;
-    Cdu            "fence_cdu"             Outlet   Given   -         -;
-    CyberpowerSsh  "fence_cyberpower_ssh"  Outlet   Given   -         -;
-    Eps            "fence_eps"             Outlet   Given   -         -;
-    Netio          "fence_netio"           Outlet   Given   -         -;
-    Powerman       "fence_powerman"        Outlet   Given   -         -;
-    Raritan        "fence_raritan"         Outlet   Given   -         -;
-    RaritanPx3     "fence_raritan_px3"     Outlet   Given   -         -;
-    Wti            "fence_wti"             Outlet   Given   -         -;
-    Epsr2          "fence_epsr2"           Outlet   Given   -         "eps";
-    ApcSnmp        "fence_apc_snmp"        Outlet   Given   Snmp      -;
-    EatonSnmp      "fence_eaton_snmp"      Outlet   Given   Snmp      -;
-    Emerson        "fence_emerson"         Outlet   Given   Snmp      -;
-    Ipdu           "fence_ipdu"            Outlet   Given   Snmp      -;
-    TrippliteSnmp  "fence_tripplite_snmp"  Outlet   Given   Snmp      "apc_snmp";
-    Lindypdu       "fence_lindypdu"        Outlet   Given   Snmp      "lindy_pdu";
+    Apc            "fence_apc"             Outlet   Given   -         -            -;
+    Cdu            "fence_cdu"             Outlet   Given   -         -            -;
+    CyberpowerSsh  "fence_cyberpower_ssh"  Outlet   Given   -         -            -;
+    Eps            "fence_eps"             Outlet   Given   -         -            -;
+    Netio          "fence_netio"           Outlet   Given   -         -            -;
+    Powerman       "fence_powerman"        Outlet   Given   -         -            -;
+    Raritan        "fence_raritan"         Outlet   Given   -         -            -;
+    RaritanPx3     "fence_raritan_px3"     Outlet   Given   -         -            -;
+    Wti            "fence_wti"             Outlet   Given   -         -            -;
+    Epsr2          "fence_epsr2"           Outlet   Given   -         "eps"        -;
+    ApcSnmp        "fence_apc_snmp"        Outlet   Given   Snmp      -            -;
+    EatonSnmp      "fence_eaton_snmp"      Outlet   Given   Snmp      -            -;
+    Emerson        "fence_emerson"         Outlet   Given   Snmp      -            -;
+    Ipdu           "fence_ipdu"            Outlet   Given   Snmp      -            -;
+    TrippliteSnmp  "fence_tripplite_snmp"  Outlet   Given   Snmp      "apc_snmp"   -;
+    Lindypdu       "fence_lindypdu"        Outlet   Given   Snmp      "lindy_pdu"  -;
 
-    Virsh          "fence_virsh"           Machine  Name    Virsh     -;
-    Virt           "fence_virt"            Machine  Name    Virtd     -;
-    Xvm            "fence_xvm"             Machine  Name    Virtd     -;
-    Vbox           "fence_vbox"            Machine  Name    -         -;
-    Vmware         "fence_vmware"          Machine  Name    -         -;
-    VmwareRest     "fence_vmware_rest"     Machine  Name    -         -;
-    VmwareSoap     "fence_vmware_soap"     Machine  Name    -         -;
-    VmwareVcloud   "fence_vmware_vcloud"   Machine  Name    -         -;
-    Rhevm          "fence_rhevm"           Machine  Name    -         -;
-    Kubevirt       "fence_kubevirt"        Machine  Name    -         -;
-    Pve            "fence_pve"             Machine  Given   -         -;
-    IloMoonshot    "fence_ilo_moonshot"    Machine  Given   -         -;
-    Ibmblade       "fence_ibmblade"        Machine  Given   Snmp      -;
-    Intelmodular   "fence_intelmodular"    Machine  Given   Snmp      -;
-    Zvmip          "fence_zvmip"           Machine  Given   -         "zvm";
-    Evacuate       "fence_evacuate"        Machine  Given   -         "compute";
-    ExternalSsh    "external/ssh"          Machine  Node    -         -;
-    GlueSsh        "ssh"                   Machine  Node    -         -;
+    Virsh          "fence_virsh"           Machine  Name    Virsh     -            MISSING;
+    Virt           "fence_virt"            Machine  Name    Virtd     -            -;
+    Xvm            "fence_xvm"             Machine  Name    Virtd     -            -;
+    Vbox           "fence_vbox"            Machine  Name    -         -            MISSING;
+    Vmware         "fence_vmware"          Machine  Name    -         -            -;
+    VmwareRest     "fence_vmware_rest"     Machine  Name    -         -            -;
+    VmwareSoap     "fence_vmware_soap"     Machine  Name    -         -            -;
+    VmwareVcloud   "fence_vmware_vcloud"   Machine  Name    -         -            -;
+    Rhevm          "fence_rhevm"           Machine  Name    -         -            -;
+    Kubevirt       "fence_kubevirt"        Machine  Name    -         -            -;
+    Pve            "fence_pve"             Machine  Given   -         -            CYCLE;
+    IloMoonshot    "fence_ilo_moonshot"    Machine  Given   -         -            -;
+    Ibmblade       "fence_ibmblade"        Machine  Given   Snmp      -            -;
+    Intelmodular   "fence_intelmodular"    Machine  Given   Snmp      -            -;
+    Zvmip          "fence_zvmip"           Machine  Given   -         "zvm"        -;
+    Evacuate       "fence_evacuate"        Machine  Given   -         "compute"    -;
+    ExternalSsh    "external/ssh"          Machine  Node    -         -            -;
+    GlueSsh        "ssh"                   Machine  Node    -         -            -;
 
-    Scsi           "fence_scsi"            Disks    Given   SgPersist -;
-    Mpath          "fence_mpath"           Disks    Given   -         -;
-    Brocade        "fence_brocade"         Port     Given   -         -;
-    Sanbox2        "fence_sanbox2"         Port     Given   -         -;
-    CiscoMds       "fence_cisco_mds"       Port     Given   Snmp      -;
-    Ifmib          "fence_ifmib"           Port     Given   Snmp      -;
-    AwsVpcNet      "fence_aws_vpc_net"     Network  Given   -         -;
+    Scsi           "fence_scsi"            Disks    Given   SgPersist -            -;
+    Mpath          "fence_mpath"           Disks    Given   -         -            -;
+    Brocade        "fence_brocade"         Port     Given   -         -            -;
+    Sanbox2        "fence_sanbox2"         Port     Given   -         -            -;
+    CiscoMds       "fence_cisco_mds"       Port     Given   Snmp      -            -;
+    Ifmib          "fence_ifmib"           Port     Given   Snmp      -            -;
+    AwsVpcNet      "fence_aws_vpc_net"     Network  Given   -         -            -;
 
-    Sbd            "fence_sbd"             SbdDisk  Node    -         -;
-    ExternalSbd    "external/sbd"          SbdDisk  Node    -         -;
-    Watchdog       "fence_watchdog"        Watchdog Node    -         -;
-    Kdump          "fence_kdump"           Nothing  Given   -         -;
-    HeuristicsPing "fence_heuristics_ping" Nothing  Given   -         -;
+    Sbd            "fence_sbd"             SbdDisk  Node    -         -            -;
+    ExternalSbd    "external/sbd"          SbdDisk  Node    -         -            -;
+    Watchdog       "fence_watchdog"        Watchdog Node    -         -            -;
+    Kdump          "fence_kdump"           Nothing  Given   -         -            -;
+    HeuristicsPing "fence_heuristics_ping" Nothing  Given   -         -            -;
 }
 
 /// One row of the table.

@@ -2,13 +2,12 @@
 
 use super::clones::{self, CloneNeed};
 use super::uses::{self, AgentDefault};
+use super::voids::{self, UnsafeValue};
 use crate::model::Primitive;
 use crate::model::cib::CibElement;
 
 macro_rules! agents {
-    (@list $module:ident -) => { &[] };
-    (@list $module:ident $list:ident) => { $module::$list };
-    ($($agent:ident $provider:literal $name:literal $job:ident $data:tt $program:tt $database:tt $uses:tt $clone:tt;)+) => {
+    ($($agent:ident $provider:literal $name:literal $job:ident $data:tt $program:tt $database:tt $uses:tt $clone:tt $voids:tt;)+) => {
         #[derive(Debug, Clone, Copy, PartialEq, Eq)]
         pub enum KnownAgent {
             $($agent,)+
@@ -23,8 +22,9 @@ macro_rules! agents {
                 data: cell!(AgentData $data),
                 program: cell!($program),
                 database: cell!(DatabaseKind $database),
-                uses: agents!(@list uses $uses),
-                clone: agents!(@list clones $clone),
+                uses: list!(uses $uses),
+                clone: list!(clones $clone),
+                voids: list!(voids $voids),
             },
         )+];
 
@@ -48,73 +48,91 @@ macro_rules! agents {
 }
 
 agents! {
-    // agent          provider    name                job         data   program      database  uses        clone
-    Drbd              "linbit"    "drbd"              Drbd        -      -            -         -           DRBD_CLONE;
-    Filesystem        "heartbeat" "Filesystem"        Mount       Device -            -         MOUNT_TOOLS -;
-    Zfs               "heartbeat" "ZFS"               Pool        Any    -            -         -           -;
-    LvmActivate       "heartbeat" "LVM-activate"      VolumeGroup Device -            -         LVM_TOOLS   -;
-    Lvm               "heartbeat" "LVM"               VolumeGroup Device -            -         -           -;
-    Iscsi             "heartbeat" "iscsi"             Disk        Any    -            -         -           -;
-    Crypt             "heartbeat" "crypt"             Disk        Any    -            -         -           -;
-    Raid1             "heartbeat" "Raid1"             Disk        Any    -            -         -           RAID_CLONE;
-    Mdraid            "heartbeat" "mdraid"            Disk        Any    -            -         -           -;
-    Rbd               "ceph"      "rbd"               Disk        Any    -            -         -           -;
-    Symlink           "heartbeat" "symlink"           Link        -      -            -         -           -;
+    // agent          provider    name                 job         data   program      database  uses        clone           voids
+    Drbd              "linbit"    "drbd"               Drbd        -      -            -         -           DRBD_CLONE      -;
+    Filesystem        "heartbeat" "Filesystem"         Mount       Device -            -         MOUNT_TOOLS -               -;
+    Zfs               "heartbeat" "ZFS"                Pool        Any    -            -         -           -               -;
+    LvmActivate       "heartbeat" "LVM-activate"       VolumeGroup Device -            -         LVM_TOOLS   -               -;
+    Lvm               "heartbeat" "LVM"                VolumeGroup Device -            -         -           LVM_CLONE       -;
+    Iscsi             "heartbeat" "iscsi"              Disk        Any    -            -         -           -               -;
+    Crypt             "heartbeat" "crypt"              Disk        Any    -            -         -           CRYPT_CLONE     -;
+    Raid1             "heartbeat" "Raid1"              Disk        Any    -            -         -           RAID_CLONE      -;
+    Mdraid            "heartbeat" "mdraid"             Disk        Any    -            -         -           MDRAID_CLONE    MDRAID;
+    Rbd               "ceph"      "rbd"                Disk        Any    -            -         -           -               -;
+    Symlink           "heartbeat" "symlink"            Link        -      -            -         -           -               -;
 
-    IpAddr2           "heartbeat" "IPaddr2"           Address     -      -            -         IP          -;
-    IpAddr            "heartbeat" "IPaddr"            Address     -      -            -         -           -;
-    Ipv6Addr          "heartbeat" "IPv6addr"          Routing     -      -            -         -           -;
-    Route             "heartbeat" "Route"             Routing     -      -            -         -           -;
-    SendArp           "heartbeat" "SendArp"           Routing     -      -            -         -           -;
-    IfaceBridge       "heartbeat" "iface-bridge"      Card        Any    -            -         -           -;
-    IfaceMacvlan      "heartbeat" "iface-macvlan"     Card        Any    -            -         -           -;
-    IfaceVlan         "heartbeat" "iface-vlan"        Card        Any    -            -         -           -;
-    IpSrcAddr         "heartbeat" "IPsrcaddr"         Helper      -      -            -         -           -;
-    Portblock         "heartbeat" "portblock"         Helper      -      -            -         IPTABLES    -;
-    MailTo            "heartbeat" "MailTo"            Helper      -      -            -         -           -;
-    Delay             "heartbeat" "Delay"             Helper      -      -            -         -           -;
+    IpAddr2           "heartbeat" "IPaddr2"            Address     -      -            -         IP          -               -;
+    IpAddr            "heartbeat" "IPaddr"             Address     -      -            -         -           -               -;
+    Ipv6Addr          "heartbeat" "IPv6addr"           Routing     -      -            -         -           -               -;
+    Route             "heartbeat" "Route"              Routing     -      -            -         -           ROUTE_CLONE     -;
+    SendArp           "heartbeat" "SendArp"            Routing     -      -            -         -           -               -;
+    IfaceBridge       "heartbeat" "iface-bridge"       Card        Any    -            -         -           -               -;
+    IfaceMacvlan      "heartbeat" "iface-macvlan"      Card        Any    -            -         -           -               -;
+    IfaceVlan         "heartbeat" "iface-vlan"         Card        Any    -            -         -           -               -;
+    IpSrcAddr         "heartbeat" "IPsrcaddr"          Helper      -      -            -         -           -               -;
+    Portblock         "heartbeat" "portblock"          Helper      -      -            -         IPTABLES    -               -;
+    Delay             "heartbeat" "Delay"              Helper      -      -            -         -           -               -;
 
-    Ping              "pacemaker" "ping"              Measure     -      -            -         -           -;
-    Pingd             "pacemaker" "pingd"             Measure     -      -            -         -           -;
-    Ethmonitor        "heartbeat" "ethmonitor"        Measure     -      -            -         -           -;
-    SysInfo           "pacemaker" "SysInfo"           Measure     -      -            -         -           -;
-    HealthCpu         "pacemaker" "HealthCPU"         Measure     -      -            -         -           -;
-    HealthIoWait      "pacemaker" "HealthIOWait"      Measure     -      -            -         -           -;
-    HealthSmart       "pacemaker" "HealthSMART"       Measure     -      -            -         -           -;
-    DrbdAttr          "linbit"    "drbd-attr"         Measure     -      -            -         -           -;
+    Ping              "pacemaker" "ping"               Measure     -      -            -         -           -               -;
+    Pingd             "pacemaker" "pingd"              Measure     -      -            -         -           -               -;
+    Ethmonitor        "heartbeat" "ethmonitor"         Measure     -      -            -         -           -               -;
+    SysInfo           "pacemaker" "SysInfo"            Measure     -      -            -         -           -               -;
+    HealthCpu         "pacemaker" "HealthCPU"          Measure     -      -            -         -           -               -;
+    HealthIoWait      "pacemaker" "HealthIOWait"       Measure     -      -            -         -           -               -;
+    HealthSmart       "pacemaker" "HealthSMART"        Measure     -      -            -         -           -               -;
+    DrbdAttr          "linbit"    "drbd-attr"          Measure     -      -            -         -           -               -;
+    Ifspeed           "pacemaker" "ifspeed"            Measure     -      -            -         -           -               -;
+    StorageMon        "heartbeat" "storage-mon"        Measure     -      -            -         -           -               -;
+    Ovsmonitor        "heartbeat" "ovsmonitor"         Measure     -      -            -         -           -               -;
+    NodeUtilization   "heartbeat" "NodeUtilization"    Measure     -      -            -         -           -               -;
+    LxdInfo           "heartbeat" "lxd-info"           Measure     -      -            -         -           -               -;
+    MachineInfo       "heartbeat" "machine-info"       Measure     -      -            -         -           -               -;
+    OpenstackInfo     "heartbeat" "openstack-info"     Measure     -      -            -         -           -               -;
+    AzureEvents       "heartbeat" "azure-events"       Measure     -      -            -         -           -               -;
+    AzureEventsAz     "heartbeat" "azure-events-az"    Measure     -      -            -         -           -               -;
+    ClusterMon        "pacemaker" "ClusterMon"         Report      -      -            -         -           -               -;
+    MailTo            "heartbeat" "MailTo"             Report      -      -            -         -           -               -;
+    AudibleAlarm      "heartbeat" "AudibleAlarm"       Report      -      -            -         -           -               -;
+    WinPopup          "heartbeat" "WinPopup"           Report      -      -            -         -           -               -;
 
-    Remote            "pacemaker" "remote"            Connection  Any    -            -         -           -;
-    Controld          "pacemaker" "controld"          Locks       Any    -            -         -           DLM_CLONE;
-    Dummy             "pacemaker" "Dummy"             StateFile   Paths  -            -         -           -;
-    Stateful          "pacemaker" "Stateful"          StateFile   Any    -            Stateless -           -;
+    Remote            "pacemaker" "remote"             Connection  Any    -            -         -           -               -;
+    Controld          "pacemaker" "controld"           Locks       Any    -            -         -           DLM_CLONE       -;
+    O2cb              "pacemaker" "o2cb"               Application Any    -            -         -           DLM_CLONE       -;
+    Sfex              "heartbeat" "sfex"               Application Any    -            -         -           SFEX_CLONE      -;
+    SgPersist         "heartbeat" "sg_persist"         Application Any    -            -         -           PERSIST_CLONE   -;
+    MpathPersist      "heartbeat" "mpathpersist"       Application Any    -            -         -           PERSIST_CLONE   -;
+    Dummy             "pacemaker" "Dummy"              StateFile   Paths  -            -         -           -               -;
+    Stateful          "pacemaker" "Stateful"           StateFile   Any    -            Stateless -           -               -;
 
-    VirtualDomain     "heartbeat" "VirtualDomain"     Machine     Device "virsh"      -         VIRSH       -;
-    Xen               "heartbeat" "Xen"               Machine     Any    -            -         -           -;
-    Lxc               "heartbeat" "lxc"               Machine     Any    -            -         -           -;
-    Docker            "heartbeat" "docker"            Application Any    -            -         DOCKER      -;
-    Podman            "heartbeat" "podman"            Application Any    -            -         PODMAN      -;
-    Anything          "heartbeat" "anything"          Application Files  -            -         -           -;
-    Apache            "heartbeat" "apache"            Application Files  -            -         APACHE      -;
-    Nginx             "heartbeat" "nginx"             Application Files  -            -         NGINX       -;
-    Tomcat            "heartbeat" "tomcat"            Application Files  -            -         -           -;
-    Postfix           "heartbeat" "postfix"           Application Files  -            -         POSTFIX     -;
-    Named             "heartbeat" "named"             Application Files  -            -         NAMED       -;
-    Slapd             "heartbeat" "slapd"             Application Files  -            -         -           -;
-    NfsServer         "heartbeat" "nfsserver"         Application Files  -            -         NFSD        -;
-    Exportfs          "heartbeat" "exportfs"          Application Files  -            -         EXPORTFS    -;
-    IscsiUnit         "heartbeat" "iSCSILogicalUnit"  Application Device -            -         -           -;
-    Conntrackd        "heartbeat" "conntrackd"        Application Any    -            Stateless -           -;
+    VirtualDomain     "heartbeat" "VirtualDomain"      Machine     Device "virsh"      -         VIRSH       -               DOMAIN;
+    Xen               "heartbeat" "Xen"                Machine     Any    -            -         -           -               -;
+    Lxc               "heartbeat" "lxc"                Machine     Any    -            -         -           -               -;
+    Docker            "heartbeat" "docker"             Application Any    -            -         DOCKER      -               -;
+    Podman            "heartbeat" "podman"             Application Any    -            -         PODMAN      -               -;
+    Anything          "heartbeat" "anything"           Application Files  -            -         -           -               -;
+    Apache            "heartbeat" "apache"             Application Files  -            -         APACHE      -               -;
+    Nginx             "heartbeat" "nginx"              Application Files  -            -         NGINX       -               -;
+    Tomcat            "heartbeat" "tomcat"             Application Files  -            -         -           -               -;
+    Postfix           "heartbeat" "postfix"            Application Files  -            -         POSTFIX     -               -;
+    Named             "heartbeat" "named"              Application Files  -            -         NAMED       -               -;
+    Slapd             "heartbeat" "slapd"              Application Files  -            -         -           -               -;
+    NfsServer         "heartbeat" "nfsserver"          Application Files  -            -         NFSD        NFS_CLONE       -;
+    Exportfs          "heartbeat" "exportfs"           Application Files  -            -         EXPORTFS    -               EXPORTFS;
+    IscsiUnit         "heartbeat" "iSCSILogicalUnit"   Application Device -            -         -           -               -;
+    Conntrackd        "heartbeat" "conntrackd"         Application Any    -            Stateless -           CONNTRACK_CLONE -;
+    SapInstance       "heartbeat" "SAPInstance"        Application Any    -            -         -           SAP_CLONE       -;
+    RabbitmqHa        "heartbeat" "rabbitmq-server-ha" Application Any    -            -         -           REPLICA_CLONE   -;
 
-    Pgsql             "heartbeat" "pgsql"             Application Files  "postgresql" Pgsql     PGSQL       PGSQL_CLONE;
-    Pgsqlms           "heartbeat" "pgsqlms"           Application Any    "postgresql" Paf       -           PAF_CLONE;
-    Mysql             "heartbeat" "mysql"             Application Files  -            Mysql     MYSQL       -;
-    Mariadb           "heartbeat" "mariadb"           Application Any    -            Mariadb   -           MARIADB_CLONE;
-    Galera            "heartbeat" "galera"            Application Any    "mysql"      Galera    -           GALERA_CLONE;
-    Redis             "heartbeat" "redis"             Application Files  -            Redis     REDIS       -;
-    Db2               "heartbeat" "db2"               Application Any    -            Db2       -           -;
-    SapHana           "suse"      "SAPHana"           Application Any    -            Hana      -           -;
-    SapHanaController "suse"      "SAPHanaController" Application Any    -            Hana      -           -;
-    SqlServer         "mssql"     "ag"                Application Any    -            SqlServer -           -;
+    Pgsql             "heartbeat" "pgsql"              Application Files  "postgresql" Pgsql     PGSQL       PGSQL_CLONE     PGSQL;
+    Pgsqlms           "heartbeat" "pgsqlms"            Application Any    "postgresql" Paf       -           PAF_CLONE       PAF;
+    Mysql             "heartbeat" "mysql"              Application Files  -            Mysql     MYSQL       REPLICA_CLONE   -;
+    Mariadb           "heartbeat" "mariadb"            Application Any    -            Mariadb   -           MARIADB_CLONE   -;
+    Galera            "heartbeat" "galera"             Application Any    "mysql"      Galera    -           GALERA_CLONE    -;
+    Redis             "heartbeat" "redis"              Application Files  -            Redis     REDIS       REPLICA_CLONE   -;
+    Db2               "heartbeat" "db2"                Application Any    -            Db2       -           DB2_CLONE       -;
+    SapHana           "suse"      "SAPHana"            Application Any    -            Hana      -           -               -;
+    SapHanaController "suse"      "SAPHanaController"  Application Any    -            Hana      -           -               -;
+    SqlServer         "mssql"     "ag"                 Application Any    -            SqlServer -           MSSQL_CLONE     -;
 }
 
 struct AgentRow {
@@ -128,6 +146,7 @@ struct AgentRow {
     database: Option<DatabaseKind>,
     uses: &'static [AgentDefault],
     clone: &'static [CloneNeed],
+    voids: &'static [UnsafeValue],
 }
 
 /// What an agent provides on its node.
@@ -151,6 +170,8 @@ pub enum AgentJob {
     Helper,
     /// An attribute of its node, for the constraints of other resources.
     Measure,
+    /// Messages or reports for the operators.
+    Report,
     /// The connection to a Remote node.
     Connection,
     /// The lock manager DLM.
@@ -222,12 +243,21 @@ impl KnownAgent {
     pub(crate) fn clone_needs(self) -> &'static [CloneNeed] {
         self.row().clone
     }
+
+    pub(crate) fn unsafe_values(self) -> &'static [UnsafeValue] {
+        self.row().voids
+    }
 }
 
 impl AgentJob {
     /// Whether it provides a block device or a file system.
     pub fn is_storage(self) -> bool {
         matches!(self, Self::Drbd | Self::Mount | Self::Pool | Self::VolumeGroup | Self::Disk)
+    }
+
+    /// Whether it only measures its node or reports on the cluster, so that no client depends on it.
+    pub fn only_observes(self) -> bool {
+        matches!(self, Self::Measure | Self::Report)
     }
 }
 

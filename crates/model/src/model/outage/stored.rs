@@ -4,6 +4,7 @@
 
 mod cib;
 mod copy;
+mod database;
 mod forecast;
 
 pub use cib::{
@@ -13,6 +14,7 @@ pub use cib::{
 pub(crate) use cib::{HandlerConstraint, StoredMember};
 pub(crate) use copy::StoredVolume;
 pub use copy::{DrbdFile, StoredCopy, threshold};
+pub use database::{ControlData, CopyMarks, NewestCopy, StoredCopies, StoredDatabase, VetoAttribute};
 pub use forecast::{ForecastQuestion, Forecasts, StartedCluster};
 
 use std::collections::BTreeMap;
@@ -36,6 +38,8 @@ pub struct StoredState {
     pub copies: BTreeMap<DrbdName, StoredCopy>,
     /// The resources whose metadata cannot be read, with the reason.
     pub unread: BTreeMap<DrbdName, Text>,
+    /// The copies of the databases in its CIB, by their primitives, or why they cannot be read. Only a start asks for them.
+    pub control: BTreeMap<ResourceId, Result<ControlData, Text>>,
     /// `None`: not asked.
     pub peers: Option<PeerSigns>,
 }

@@ -226,15 +226,15 @@ impl Primitive {
         self.job() == Some(AgentJob::Drbd)
     }
 
-    /// Whether it only measures its node, for constraints of other resources.
-    pub fn measures_its_node(&self) -> bool {
-        self.job() == Some(AgentJob::Measure)
+    /// Whether it only measures its node, or reports on the cluster.
+    pub fn only_observes(&self) -> bool {
+        self.job().is_some_and(AgentJob::only_observes)
     }
 
-    /// Whether it serves clients. A fence device and a measurement do not, and DRBD serves only other resources.
+    /// Whether it serves clients. A fence device and an observer do not, and DRBD serves only other resources.
     #[doc(hidden)]
     pub fn has_clients(&self) -> bool {
-        !self.is_fence_device() && !self.is_drbd() && !self.measures_its_node()
+        !self.is_fence_device() && !self.is_drbd() && !self.only_observes()
     }
 }
 

@@ -133,7 +133,7 @@ impl Item {
 
     fn instances_by_part(&self) -> Vec<(&str, &Primitive)> {
         let Self::Bundle(bundle) = self else {
-            let instances = self.primitives().filter(|one| !one.is_fence_device() && !one.measures_its_node());
+            let instances = self.primitives().filter(|one| !one.is_fence_device() && !one.only_observes());
             return instances.map(|instance| (instance.id.without_instance(), instance)).collect();
         };
         let payloads = bundle.replicas.iter().filter_map(|replica| match replica.service() {

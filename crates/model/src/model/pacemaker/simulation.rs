@@ -167,8 +167,14 @@ pub struct ResourceConfig {
     pub meta: BTreeMap<Text, Text>,
     /// The operation timeouts, by task; for recurring monitors the longest.
     pub timeouts: BTreeMap<Text, Duration>,
-    /// Its recurring monitors: interval and role.
-    pub monitors: Vec<(Duration, Option<Role>)>,
+    pub monitors: Vec<RecurringMonitor>,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct RecurringMonitor {
+    pub interval: Duration,
+    pub timeout: Duration,
+    pub role: Option<Role>,
 }
 
 /// Pacemaker's default operation timeout.

@@ -2,7 +2,7 @@
 
 use super::ChainReader;
 use super::ties::TieEnd;
-use crate::model::chain::agents::{AgentProfile, AgentPurpose, drbd, stop_requirement};
+use crate::model::chain::agents::{AgentProfile, AgentPurpose, doubtful_clone, drbd, stop_requirement};
 use crate::model::chain::{DeviceName, Hazard};
 
 /// A file system on DRBD, or a bind mount from one.
@@ -37,6 +37,7 @@ impl<'c> ChainReader<'c> {
             }
         }
         for profile in &self.profiles {
+            doubts.extend(doubtful_clone(profile.primitive));
             let requirement = stop_requirement(profile.primitive);
             doubts.extend(
                 requirement.map(|requirement| Hazard::StopValidates { resource: profile.id().into(), requirement }),

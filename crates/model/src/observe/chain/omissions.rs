@@ -3,9 +3,10 @@
 use super::ChainReader;
 use crate::model::chain::agents::{AgentProfile, AgentPurpose, is_cloned};
 use crate::model::chain::{MissingTie, Omission, VolumeChain};
-use crate::model::cib::CibElement;
-use crate::model::is_nonzero;
-use crate::model::known_agents::AgentJob;
+use crate::model::cib::{CibElement, parse_bool};
+use crate::model::known_agents::{AgentJob, KnownAgent};
+use crate::model::{Role, is_nonzero};
+use crate::observe::read_milliseconds;
 
 impl<'c> ChainReader<'c> {
     pub(super) fn omissions(&self, volumes: &[VolumeChain]) -> Vec<Omission> {
@@ -13,7 +14,7 @@ impl<'c> ChainReader<'c> {
         let mounts: Vec<_> = holders.filter_map(|holder| self.profile(&holder.primitive)).collect();
         let mut omissions = Vec::new();
         for server in self.profiles.iter().filter(|one| is_server(one)) {
-            if !has_monitor(server.primitive) {
+            if monitors(server.primitive).next().is_none() {
                 let is_promotable = server.primitive.top_resource().is_promotable();
                 omissions.push(Omission::Monitor { server: server.id().into(), is_promotable });
             }
@@ -21,6 +22,7 @@ impl<'c> ChainReader<'c> {
                 omissions.extend(self.missing_order(server, &mounts));
             }
         }
+        omissions.extend(self.profiles.iter().filter_map(|profile| missing_promoted_monitor(profile.primitive)));
         omissions
     }
 
@@ -53,9 +55,25 @@ fn is_server(profile: &AgentProfile<'_>) -> bool {
     }
 }
 
-fn has_monitor(primitive: CibElement<'_>) -> bool {
-    primitive
-        .operations()
-        .into_iter()
-        .any(|operation| matches!(operation.get("name"), "monitor" | "status") && is_nonzero(operation.get("interval")))
+fn monitors(primitive: CibElement<'_>) -> impl Iterator<Item = CibElement<'_>> {
+    let operations = primitive.operations().into_iter();
+    operations.filter(|operation| {
+        matches!(operation.get("name"), "monitor" | "status") && is_nonzero(operation.get("interval"))
+    })
+}
+
+fn missing_promoted_monitor(primitive: CibElement<'_>) -> Option<Omission> {
+    let is_for_promoted = |monitor: CibElement<'_>| {
+        Role::from(monitor.get("role")) == Role::Promoted
+            && monitor.operation_property("enabled").and_then(parse_bool) != Some(false)
+    };
+    if !primitive.top_resource().is_promotable() || monitors(primitive).any(is_for_promoted) {
+        return None;
+    }
+    let taken: Vec<u64> =
+        monitors(primitive).filter_map(|monitor| read_milliseconds(monitor.get("interval"))).collect();
+    let interval =
+        (1..Omission::MONITOR_INTERVAL).rev().find(|seconds| !taken.contains(&(u64::from(*seconds) * 1000)))?;
+    let is_drbd = primitive.known_agent() == Some(KnownAgent::Drbd);
+    Some(Omission::PromotedMonitor { server: primitive.id().into(), interval, is_drbd })
 }

@@ -82,6 +82,15 @@ impl CorosyncConf {
         self.options.get(key).map_or("", String::as_str)
     }
 
+    /// The commands that the qdevice runs, by their keys.
+    pub(in crate::observe) fn heuristics(&self) -> impl Iterator<Item = (&str, &str)> {
+        let mode = self.settings.get("quorum.device.heuristics.mode");
+        let is_on = mode.is_some_and(|mode| matches!(mode.as_str(), "on" | "sync" | "yes" | "1"));
+        let commands =
+            self.settings.iter().filter(move |(path, _)| is_on && path.starts_with("quorum.device.heuristics.exec_"));
+        commands.map(|(path, command)| (key_of(path), command.as_str()))
+    }
+
     pub fn voting(&self) -> Voting {
         match (self.option("model"), self.option("two_node")) {
             ("", "1") => Voting::TwoNode,

@@ -1,5 +1,7 @@
 //! Reads the files with DRBD resources.
 
+use std::collections::BTreeMap;
+
 use hatui_parsers::drbd_config::Block;
 
 use crate::model::findings::setup::VolumeFile;
@@ -71,9 +73,9 @@ impl ConfiguredResource {
                 after_split: ["after-sb-0pri", "after-sb-1pri", "after-sb-2pri"]
                     .map(|key| self.option(key).map(Text::new)),
                 minimum_redundancy: self.option("quorum-minimum-redundancy").map(Text::new),
+                protocol: self.option("protocol").map(Text::new),
             },
             has_unfence_handler: self.option("unfence-peer").or(self.option("after-resync-target")).is_some(),
-            protocol: self.option("protocol").map(Text::new),
             module_version: Text::new(module_version),
             utils_version: None,
             pacemaker_version: None,
@@ -136,6 +138,13 @@ impl ConfiguredResource {
     /// The IP address of a node.
     pub fn address(&self, node: &str) -> Option<core::net::IpAddr> {
         Some(self.setting(node, "address")?.parse::<core::net::SocketAddr>().ok()?.ip())
+    }
+
+    /// The command of each handler, by its name. One of the resource replaces that of `common`.
+    pub(in crate::observe) fn handlers(&self) -> BTreeMap<&str, &str> {
+        let sections = self.common.iter().chain([&self.block]).flat_map(|top| blocks_of_kind(top, "handlers"));
+        let options = sections.flat_map(|section| &section.options);
+        options.filter_map(|option| Some((option.first()?.as_str(), option.get(1)?.as_str()))).collect()
     }
 
     /// An option in any section, or in `common`.

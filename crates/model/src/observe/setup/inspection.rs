@@ -8,7 +8,9 @@ use super::{
 };
 use crate::model::chain::HostFacts;
 use crate::model::cib::CibElement;
-use crate::model::equipment::{Asset, AssetKind, AssetState, DataCheck, Inspection, LocalData, UmbrellaUnit};
+use crate::model::equipment::{
+    Asset, AssetKind, AssetState, DataCheck, Inspection, LocalData, ProgramCheck, UmbrellaUnit,
+};
 use crate::model::findings::setup::{
     BootState, ClusterSetup, CopyReadiness, CopySetup, CorosyncDifference, NodeSetup, VolumeSetup, Voting, stray_node,
     unfinished_completion,
@@ -71,6 +73,7 @@ pub fn inspect(cluster: &Cluster, reports: &EquipmentReports, data: DataCheck) -
             Rule::SbdStopped,
             Rule::FenceLevelBroken,
             Rule::AgentRefuses,
+            Rule::UnsafeSetting,
             Rule::DataOutsideVolume,
         ] {
             inspector.skip(rule, "whole configuration not read".to_owned());
@@ -85,9 +88,11 @@ pub fn inspect(cluster: &Cluster, reports: &EquipmentReports, data: DataCheck) -
         mount_points: BTreeSet::new(),
         unchecked: inspector.unchecked,
         standbys: Vec::new(),
+        programs: ProgramCheck::default(),
         troubles: Vec::new(),
         repeated_lines,
         is_compared: false,
+        unread: BTreeMap::new(),
         has_qdevice,
         hosts,
         chains: setup.chains,

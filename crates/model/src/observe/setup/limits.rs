@@ -4,6 +4,7 @@ use core::time::Duration;
 
 use super::plugs::address_of;
 use crate::model::cib::{CibElement, parse_bool};
+use crate::model::fencing::call::HOST_ARGUMENT;
 use crate::model::fencing::evidence::DeviceTarget;
 use crate::model::fencing::platforms::{
     DeadHost, FENCE_KEY, MachineNames, Platform, PlatformLimit, PlugKind, RefusedStart, SavedMemory, is_off_action,
@@ -57,7 +58,12 @@ pub(super) fn platform_limits(
     }
     if starts_again && others.is_empty() && !has_watchdog {
         if device.parameter("disable_timeout").and_then(parse_bool) != Some(false) {
-            let missing = missing_timeouts(device, cib).into_iter().map(|(name, value)| format!("{name}={value}"));
+            let mut missing = missing_timeouts(device, cib);
+            // Any new parameter can change which of two plugs the agent takes.
+            if !missing.is_empty() {
+                missing.extend(target.missing_host_argument().map(|name| (HOST_ARGUMENT, name)));
+            }
+            let missing = missing.into_iter().map(|(name, value)| format!("{name}={value}"));
             limits.push(PlatformLimit::WaitsForStart(missing.collect()));
         }
         limits.extend((platform.refused_start == RefusedStart::Failed).then_some(PlatformLimit::RefusedStart));

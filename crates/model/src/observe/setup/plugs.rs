@@ -3,6 +3,7 @@
 use super::limits::platform_limits;
 use super::members;
 use crate::model::cib::{CibElement, SetKind};
+use crate::model::fencing::call::{CallFlaw, RegisteredDevice};
 use crate::model::fencing::evidence::{
     DeviceTarget, FAILED, FailedCall, Identities, PlugName, REFUTED, Refutation, StoredEvidence, VERIFIED, is_name_of,
 };
@@ -10,10 +11,12 @@ use crate::model::fencing::platforms::{MachineNames, Platform};
 use crate::model::findings::setup::WrongPlug;
 use crate::model::known_agents::{FencePlug, FenceSwitch, FenceTraits};
 use crate::model::{FenceDevice, FenceSetup, NodeName, Text};
-use crate::observe::stored::{knows_power, node_plugs};
+use crate::observe::stored::knows_power;
 
 /// The parameters that select a machine beside its plug. The first that a device has is its platform or its board.
 const ADDRESS_PARAMETERS: [&str; 7] = ["ip", "ipaddr", "ipport", "systems_uri", "pve_node", "nodename", "target"];
+
+const HOST_PARAMETERS: [&str; 2] = ["ip", "ipaddr"];
 
 /// Whether a device reports a machine as off that has shut itself down.
 pub fn shows_shutdown(device: CibElement<'_>) -> bool {
@@ -24,21 +27,8 @@ pub(super) fn address_of(device: CibElement<'_>) -> Vec<String> {
     ADDRESS_PARAMETERS.iter().filter_map(|name| device.parameter(name)).map(str::to_owned).collect()
 }
 
-/// All plugs that the device may switch for a node.
-fn plugs_of(device: CibElement<'_>, node: &NodeName) -> Vec<String> {
-    let entry = node_plugs(device).into_iter().find(|entry| entry.node.eq_ignore_ascii_case(node));
-    let mut plugs = entry.map(|entry| entry.plugs).unwrap_or_default();
-    // Pacemaker prefers a fixed plug to the map. Without either, it passes the name of the node.
-    match device.parameter("plug").or(device.parameter("port")) {
-        Some(fixed) if fixed != plugs.join(",") => plugs.push(fixed),
-        None if plugs.is_empty() => plugs.push(node.as_str()),
-        _ => {}
-    }
-    plugs.into_iter().map(str::to_owned).collect()
-}
-
 /// What the name of a plug says about the machine that the device switches.
-fn plug_name(device: CibElement<'_>) -> PlugName {
+fn plug_name(device: CibElement<'_>, registered: &RegisteredDevice<'_>) -> PlugName {
     /// With no other parameter, a device names no platform, and has only the machines around the node to choose from.
     const LOCAL_PARAMETERS: [&str; 6] = ["plug", "port", "delay", "passwd", "password", "key_file"];
 
@@ -52,7 +42,7 @@ fn plug_name(device: CibElement<'_>) -> PlugName {
     let has_plug = ["plug", "port", "pcmk_host_map"].iter().any(|name| device.parameter(name).is_some());
     let selects_by_address = match plug {
         FencePlug::Ignored => true,
-        FencePlug::Given => !has_plug && node_plugs(device).len() == 1,
+        FencePlug::Given => !has_plug && registered.named_nodes().len() == 1,
         FencePlug::Name | FencePlug::Node => false,
     };
     if selects_by_address {
@@ -140,32 +130,31 @@ impl<'c> DeviceReader<'c> {
     }
 
     fn target(&self, device: &FenceDevice, element: CibElement<'_>, node: &NodeName) -> DeviceTarget {
+        let registered = RegisteredDevice::of(element);
+        let plugs = registered.plug_of(node).unwrap_or_default();
         let mut target = DeviceTarget {
             id: device.id.clone(),
             node: node.clone(),
-            plugs: plugs_of(element, node),
+            plugs: plugs.split(',').filter(|plug| !plug.is_empty()).map(str::to_owned).collect(),
+            uses_plug: registered.uses_plug(),
+            flaw: registered.flaw(node),
+            has_host: HOST_PARAMETERS.iter().any(|name| element.parameter(name).is_some()),
             address: address_of(element),
-            plug_name: plug_name(element),
+            plug_name: plug_name(element, &registered),
             is_disabled: device.is_disabled,
             is_tried_first: false,
             can_follow: false,
             was_refuted: self.was_refuted(device, node),
+            follows_refuted: false,
             stored: StoredEvidence::default(),
             limits: Vec::new(),
         };
-        let machine = target.machine();
-        let is_of_node = |own: &&StoredValue<'_>| own.node.eq_ignore_ascii_case(node);
-        let is_own = |own: &&StoredValue<'_>| is_of_node(own) && own.device == device.id.as_str();
-        // A device that is created again under another name still switches the same machine.
+        // A host argument would make sure that the other node is fenced.
+        if let Some(CallFlaw::Ambiguous { own, is_meant_for_node }) = &mut target.flaw {
+            *is_meant_for_node &= !members(self.cib).any(|other| is_name_of(&own.value, &other) && other != *node);
+        }
         let is_switch = knows_power(element.agent());
-        let refuted =
-            self.refuted.iter().find(|own| own.machine == machine && (is_own(own) || (is_switch && is_of_node(own))));
-        let failed = self.failed.iter().find(|own| own.machine == machine && is_own(own));
-        target.stored = StoredEvidence {
-            verified: self.verified.iter().find(is_own).map(|own| own.machine.to_owned()),
-            refutation: refuted.map(|own| Refutation::named(own.word).unwrap_or(Refutation::Other)),
-            failed_call: failed.map(|own| FailedCall::named(own.word).unwrap_or(FailedCall::On)),
-        };
+        target.stored = self.stored_evidence(&target, is_switch);
         // Where one plug was wrong, the machines can have each other's names.
         let is_at_address = |own: &StoredValue<'_>| {
             target.address.first().is_none_or(|host| own.machine.split('/').next() == Some(host))
@@ -174,8 +163,32 @@ impl<'c> DeviceReader<'c> {
         if is_switch && self.refuted.iter().chain(doubted).any(is_at_address) {
             target.plug_name = target.plug_name.min(PlugName::Intention);
         }
+        let is_replaced = |own: &StoredValue<'_>| {
+            own.node.eq_ignore_ascii_case(node)
+                && self.fencing.devices.iter().all(|other| other.id.as_str() != own.device)
+        };
+        target.follows_refuted = is_switch && self.refuted.iter().any(|own| is_replaced(own) && is_at_address(own));
         target.limits = platform_limits(self.cib, self.fencing, element, &target);
         target
+    }
+
+    fn stored_evidence(&self, target: &DeviceTarget, is_switch: bool) -> StoredEvidence {
+        let is_of_node = |own: &&StoredValue<'_>| own.node.eq_ignore_ascii_case(&target.node);
+        let is_own = |own: &&StoredValue<'_>| is_of_node(own) && own.device == target.id.as_str();
+        let verified = self.verified.iter().find(is_own).map(|own| own.machine);
+        // A verification outranks a refutation, and an edit of neither host nor plug does not bring that refutation back.
+        let is_outranked = verified.is_some_and(|machine| target.has_host_and_plug_of(machine));
+        let counts = |own: &&StoredValue<'_>| {
+            own.machine == target.machine() || (!is_outranked && target.has_host_and_plug_of(own.machine))
+        };
+        // A device that is created again under another name still switches the same machine.
+        let refuted = self.refuted.iter().filter(|own| is_own(own) || (is_switch && is_of_node(own))).find(counts);
+        let failed = self.failed.iter().find(is_own);
+        StoredEvidence {
+            verified: verified.map(str::to_owned),
+            refutation: refuted.map(|own| Refutation::named(own.word).unwrap_or(Refutation::Other)),
+            failed_call: failed.map(|own| FailedCall::named(own.word).unwrap_or(FailedCall::On)),
+        }
     }
 
     /// A device of a node whose plug or address belongs to another member.

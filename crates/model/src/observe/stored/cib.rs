@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::model::cib::{CibDocument, CibElement, is_true};
+use crate::model::copies::stored_databases;
 use crate::model::known_agents::KnownAgent;
 use crate::model::outage::stored::{
     AgentAttribute, FORCED_MARK, HandlerConstraint, ManagedDrbd, PROVISIONING_STOP_ID, STOP_MARK, STOP_OPTION,
@@ -48,6 +49,7 @@ pub(super) fn read(document: &CibDocument, written: Option<Stamp>) -> Option<Sto
         ignores_quorum: root.option("no-quorum-policy") == Some("ignore"),
         fencing: fence_setup(root),
         drbd,
+        databases: stored_databases(root),
         fencing_timeout: root.option("stonith-timeout").map(Text::new),
         agent_attributes: primitives.iter().filter_map(|primitive| agent_attribute(*primitive)).collect(),
         tickets: tickets::rules(root),

@@ -1,12 +1,13 @@
 //! The power of the other nodes: what to ask the fence devices of a stored CIB, and their answers.
 
 use core::time::Duration;
+use std::collections::BTreeMap;
 
 use crate::model::cib::{CibElement, CibSetting, SetKind};
+use crate::model::fencing::call::{FencerCall, HOST_ARGUMENT, ON_NODES, PLUG_NAMES, RegisteredDevice};
 use crate::model::fencing::evidence::SwitchOrder;
 use crate::model::known_agents::FenceTraits;
 use crate::model::outage::stored::PowerReport;
-use crate::model::units::joined;
 use crate::model::{NodeName, ResourceId};
 use crate::observe::setup::plugs::DeviceReader;
 use crate::observe::{fence_setup, node_program};
@@ -57,36 +58,32 @@ pub fn power_command(cib: CibElement<'_>, asking: &str) -> Option<Argv> {
     let reader = DeviceReader::new(cib, &fencing);
     let mut all = String::new();
     for device in &devices {
-        // The "off" of a refuted device is that of another machine.
-        let is_refuted = |node: &str| {
-            let targets = reader.targets(&NodeName::new(node));
-            targets.iter().any(|target| target.id.as_str() == device.id() && target.refutation().is_some())
-        };
-        let believed = |question: String| match question.split(' ').collect::<Vec<_>>()[..] {
-            ["ask", node, ..] if is_refuted(node) => format!("unknown {node}"),
-            ["find", ref nodes @ ..] => format!("find {}", joined(nodes.iter().filter(|node| !is_refuted(node)), " ")),
-            _ => question,
-        };
-        all += &orders(*device, questions(*device, asking).into_iter().map(believed).collect());
+        let mut questions = questions(*device);
+        questions.retain(|question| question.node != asking);
+        // The "off" of a refuted device is that of another machine, and an edit is no evidence against that.
+        for question in &mut questions {
+            let targets = reader.targets(&NodeName::new(&question.node));
+            let mut own = targets.iter().filter(|target| target.id.as_str() == device.id());
+            if own.any(|target| target.refutation().is_some() || target.is_doubted()) {
+                question.kind = QuestionKind::Unknown;
+            }
+        }
+        all += &orders(*device, &questions, SwitchOrder::Check);
     }
     (!devices.is_empty()).then(|| command(&all).args(devices.iter().map(|device| device.id())))
 }
 
-/// The command for the plugs of one node, each of which may take `limit` to switch; `None`: they are unknown.
+/// The fencer's call for one node, which may take `limit` to switch; `None`: the device has none for it.
 pub fn switch_command(device: CibElement<'_>, node: &str, order: SwitchOrder, limit: Duration) -> Option<Argv> {
-    let for_node = |question: String| match question.split(' ').collect::<Vec<_>>()[..] {
-        ["find", ref nodes @ ..] => nodes.contains(&node).then(|| format!("find {node}")),
-        [_, name, ..] => (name == node).then(|| question.clone()),
-        _ => None,
-    };
-    let plugs: Vec<String> = questions(device, "").into_iter().filter_map(for_node).collect();
+    let mut question = questions(device).into_iter().find(|question| question.node.eq_ignore_ascii_case(node))?;
+    node.clone_into(&mut question.node);
     let option = match order {
         SwitchOrder::Check => "--check",
         SwitchOrder::Off => "--off",
         SwitchOrder::On => "--on",
     };
-    (knows_power(device.agent()) && !plugs.is_empty())
-        .then(|| command(&orders(device, plugs)).args([option, device.id(), node, &limit.as_secs().to_string()]))
+    let arguments = [option, device.id(), node, &limit.as_secs().to_string()];
+    knows_power(device.agent()).then(|| command(&orders(device, &[question], order)).args(arguments))
 }
 
 /// With the program in its payload it counts as a tool, which gets `sudo` where that is configured.
@@ -94,12 +91,66 @@ fn command(orders: &str) -> Argv {
     node_program("hatui-power", PROGRAM).with_input("").with_payload(&format!("{PROGRAM}{orders}"))
 }
 
-fn orders(device: CibElement<'_>, questions: Vec<String>) -> String {
+fn orders(device: CibElement<'_>, questions: &[PowerQuestion], order: SwitchOrder) -> String {
+    let registered = RegisteredDevice::with_secrets(device);
     let mut orders = vec![format!("agent {}", device.agent())];
-    orders.extend(device.usual_settings(SetKind::Instance).into_iter().filter_map(parameter));
-    orders.extend(questions.into_iter().chain(["end".to_owned()]));
+    for PowerQuestion { node, kind } in questions {
+        let verb = match kind {
+            QuestionKind::Ask => "ask",
+            QuestionKind::IfListed => "if-listed",
+            QuestionKind::Unknown => {
+                orders.push(format!("unknown {node}"));
+                continue;
+            }
+        };
+        let call = registered.call(node);
+        let usual = call.host_argument.as_deref().filter(|_| !registered.parameters.contains_key(HOST_ARGUMENT));
+        let calls = if order == SwitchOrder::Check { for_each_plug(&call) } else { vec![call.parameters.clone()] };
+        for parameters in calls {
+            orders.extend(settings(&parameters, usual));
+            orders.push(format!("{verb} {node}"));
+        }
+    }
+    if questions.iter().any(|question| question.kind == QuestionKind::IfListed) {
+        orders.extend(settings(&registered.own_parameters(), None));
+        orders.push("list".to_owned());
+    }
+    orders.push("end".to_owned());
     // A second line in a value would be another order, or another action of the agent.
     orders.iter().filter(|order| !order.contains(['\n', '\r'])).flat_map(|order| [order, "\n"]).collect()
+}
+
+/// An agent reports several plugs as on if one of them is, which would hide a wrong one. So each is asked alone.
+fn for_each_plug(call: &FencerCall) -> Vec<BTreeMap<String, String>> {
+    let all = PLUG_NAMES.iter().find_map(|name| call.parameters.get(*name));
+    let separator = call.parameters.get("plug_separator").map_or(",", String::as_str);
+    let Some(all) = all.filter(|_| !separator.is_empty()) else { return vec![call.parameters.clone()] };
+    let mut calls = Vec::new();
+    for plug in all.split(separator) {
+        let mut parameters = call.parameters.clone();
+        for name in PLUG_NAMES {
+            parameters.entry(name.to_owned()).and_modify(|value| plug.clone_into(value));
+        }
+        calls.push(parameters);
+    }
+    calls
+}
+
+/// `usual`: the parameter whose name the fencer would take from the agent's metadata.
+fn settings(parameters: &BTreeMap<String, String>, usual: Option<&str>) -> Vec<String> {
+    let mut orders = Vec::new();
+    for (name, value) in parameters {
+        // `option` is an old name of the action, and `delay` only decides a race.
+        if !is_plain_name(name) || matches!(name.as_str(), "option" | "delay") {
+            continue;
+        }
+        orders.push(match value.as_str() {
+            _ if usual == Some(name) => format!("usual {name}={value}"),
+            ON_NODES => format!("stored {name}"),
+            _ => format!("set {name}={value}"),
+        });
+    }
+    orders
 }
 
 /// Whether a fence agent has a switch. Its metadata tells whether that is one for the power.
@@ -111,84 +162,56 @@ fn is_plain_name(name: &str) -> bool {
     name.chars().all(|c| c.is_ascii_alphanumeric() || matches!(c, '_' | '-' | '.'))
 }
 
-fn parameter(setting: CibSetting<'_>) -> Option<String> {
-    let name = setting.name;
-    if !is_plain_name(name)
-        || name.starts_with("pcmk_")
-        || matches!(name, "action" | "option" | "delay" | "plug" | "port")
-    {
-        return None;
-    }
-    Some(match setting.for_agent()? {
-        "lrm://" => format!("stored {name}"),
-        value => format!("set {name}={value}"),
-    })
+struct PowerQuestion {
+    node: String,
+    kind: QuestionKind,
 }
 
-/// What a device switches for one node.
-pub(in crate::observe) struct NodePlugs<'c> {
-    pub(in crate::observe) node: &'c str,
-    pub(in crate::observe) plugs: Vec<&'c str>,
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum QuestionKind {
+    Ask,
+    /// Like Pacemaker, ask a device that names no node for its list.
+    IfListed,
+    /// The fencer's call is unknown, or may select another machine.
+    Unknown,
 }
 
-fn fixed_plugs(device: CibElement<'_>) -> Option<&str> {
-    ["plug", "port"].into_iter().filter_map(|name| device.parameter(name)).find(|one| !one.is_empty())
-}
-
-/// The nodes that a device names, with their plugs.
-pub(in crate::observe) fn node_plugs(device: CibElement<'_>) -> Vec<NodePlugs<'_>> {
-    let mut entries = entries_of(device.parameter("pcmk_host_map"), &[' ', '\t', ';']);
-    if entries.is_empty() {
-        entries = entries_of(device.parameter("pcmk_host_list"), &[' ', '\t', ';', ',']);
-    }
-    let mut all = Vec::new();
-    for entry in entries {
-        let (node, plugs) = entry.split_once([':', '=']).unwrap_or((entry, fixed_plugs(device).unwrap_or(entry)));
-        all.push(NodePlugs { node, plugs: entries_of(Some(plugs), &[',']) });
-    }
-    all
-}
-
-fn questions(device: CibElement<'_>, asking: &str) -> Vec<String> {
-    let entries = node_plugs(device);
+fn questions(device: CibElement<'_>) -> Vec<PowerQuestion> {
+    let registered = RegisteredDevice::with_secrets(device);
     let settings = device.possible_settings(SetKind::Instance);
     let has_rule = settings.iter().any(|setting| setting.rule.is_some() && parameter_selects_power(setting.name));
-    let others = device.in_section("nodes", "node").map(|node| node.get("uname")).filter(|node| *node != asking);
-    // Without a report of this device, the "off" of another one would decide alone.
-    if settings.iter().copied().any(hides_nodes) || (has_rule && entries.is_empty()) {
-        return others.map(|node| format!("unknown {node}")).collect();
-    }
-    if entries.is_empty() && fixed_plugs(device).is_none() {
-        // Like Pacemaker, ask a device that names no node for its list.
-        return vec![format!("find {}", others.collect::<Vec<_>>().join(" "))];
+    let hides_nodes = settings.iter().copied().any(hides_nodes);
+    let mut nodes = if hides_nodes { Vec::new() } else { registered.named_nodes() };
+    let names_nodes = !nodes.is_empty();
+    if !names_nodes {
+        nodes.extend(device.in_section("nodes", "node").map(|node| node.get("uname").to_owned()));
     }
     let mut all = Vec::new();
-    for NodePlugs { node, plugs } in entries {
-        if node == asking {
-            continue;
-        }
-        if has_rule {
-            all.push(format!("unknown {node}"));
+    for node in nodes {
+        // Without a report of this device, the "off" of another one would decide alone.
+        let kind = if hides_nodes || has_rule || registered.flaw(&node).is_some() {
+            QuestionKind::Unknown
+        } else if names_nodes {
+            QuestionKind::Ask
+        } else if registered.fixed_plug().is_none() {
+            QuestionKind::IfListed
         } else {
-            all.extend(plugs.iter().map(|plug| format!("ask {node} {plug}")));
-        }
+            continue;
+        };
+        all.push(PowerQuestion { node, kind });
     }
     all
 }
 
-/// Delays and the options of the fencer do not change what an agent answers.
+/// Delays and the other options of the fencer do not change what an agent answers.
 fn parameter_selects_power(name: &str) -> bool {
-    !name.starts_with("pcmk_") && name != "delay"
+    name == HOST_ARGUMENT || (!name.starts_with("pcmk_") && name != "delay")
 }
 
 /// Whether a setting leaves open which nodes its device can fence.
 fn hides_nodes(setting: CibSetting<'_>) -> bool {
     matches!(setting.name, "pcmk_host_map" | "pcmk_host_list")
-        && (setting.rule.is_some() || setting.text().is_none_or(|text| text == "lrm://"))
-}
-
-fn entries_of<'c>(list: Option<&'c str>, separators: &[char]) -> Vec<&'c str> {
-    list.unwrap_or_default().split(separators).filter(|entry| !entry.is_empty()).collect()
+        && (setting.rule.is_some() || setting.text().is_none_or(|text| text == ON_NODES))
 }
 
 pub fn read_power(output: &[u8]) -> Vec<PowerReport> {

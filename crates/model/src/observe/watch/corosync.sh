@@ -187,7 +187,7 @@ policy_lines() {
   [ $rc != 124 ] && [ -z "$cut" ] || return
   while read -r line; do
     case $line in
-      resource\ *|fencing\ *|quorum\ *|quorum-minimum-redundancy\ *|fence-peer\ *|after-sb-?pri\ *) text+=$line$nl ;;
+      resource\ *|fencing\ *|quorum\ *|quorum-minimum-redundancy\ *|fence-peer\ *|after-sb-?pri\ *|protocol\ *) text+=$line$nl ;;
     esac
   done </proc/self/fd/8
 }

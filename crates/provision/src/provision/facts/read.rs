@@ -329,7 +329,8 @@ impl Machine {
             "unit" => drop(self.units.insert(text("name"), Unit { enabled: flag("enabled"), active: flag("active") })),
             "file" => {
                 let written = Some(text("written")).filter(|sum| !sum.is_empty());
-                self.files.insert(text("path"), File { sum: text("sum"), written, text: payload(frame) });
+                let file = File { sum: text("sum"), written, text: payload(frame), is_public: flag("public") };
+                self.files.insert(text("path"), file);
             }
             "corosync" => {
                 self.members = list("members").iter().filter_map(|number| number.parse().ok()).collect();

@@ -137,15 +137,23 @@ impl CibDiff {
             (Ok(recorded), Ok(wanted)) => changes(recorded.root(), wanted.root()).into_iter().all(is_harmless_move),
             _ => false,
         };
-        let is_old = |index: &usize| !planner.machines[*index].text(path).is_some_and(is_same);
+        // Any parameter of a fence device can be a key.
+        let has_devices = read_cib(self.wanted.as_bytes())
+            .is_ok_and(|part| part.root().all("primitive").into_iter().any(CibElement::is_fence_device));
+        let mode = if has_devices { 0o600 } else { 0o644 };
+        let is_old = |index: &usize| {
+            let machine = &planner.machines[*index];
+            let is_exposed = has_devices && machine.files.get(path).is_some_and(|file| file.is_public);
+            !machine.text(path).is_some_and(is_same) || (is_exposed && planner.adds_precautions())
+        };
         let old: Vec<_> = spec.node_indexes().filter(is_old).collect();
-        let written = old.contains(&lead).then(|| planner.write(lead, path, &self.wanted));
+        let written = old.contains(&lead).then(|| planner.write(lead, path, &self.wanted, mode));
         for index in old.into_iter().filter(|index| *index != lead) {
             let description = format!("copy {path} from {}", spec.nodes[lead].name);
             let copied = planner.step(
                 MachineId::Node(index),
                 description,
-                Job::copy(MachineId::Node(lead), path, path, 0o644),
+                Job::copy(MachineId::Node(lead), path, path, mode),
                 1,
             );
             planner.after(copied, written.as_slice());

@@ -115,6 +115,7 @@ impl Completer<'_, '_> {
 
         // What can fail, and changes nothing in the cluster, comes first.
         self.planner.begin(Phase::System);
+        self.section(Section::Storage, Self::restore_handlers);
         self.vote = self.wanted_vote();
         let fencing = self.section(Section::Fencing, |completer| completer.prepare_fencing(keeps_strays));
         self.prepare_vote();

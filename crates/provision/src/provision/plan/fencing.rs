@@ -12,13 +12,14 @@ pub(super) use limits::name_limits;
 
 use super::{Level, Planner, Section, cib};
 use crate::model::cib::{CibXml, SetKind};
+use crate::model::fencing::call::{DeclaredPlug, HOST_ARGUMENT, RegisteredDevice};
 use crate::model::fencing::platforms::{FENCE_KEY, Platform};
-use crate::model::known_agents::{FenceTool, FenceTraits, KnownFenceAgent};
+use crate::model::known_agents::{FenceTraits, KnownFenceAgent};
 use crate::model::{FenceLevel, Version, option_names};
 use crate::observe::read_cib;
 use crate::observe::setup::limits::fencing_timeout;
 use crate::provision::spec::Spec;
-use crate::provision::{Agent, Facts, Input, Job, Machine, MachineId, Node, Sbd, Secret, Value};
+use crate::provision::{Agent, Facts, Input, Job, Machine, MachineId, Node, Probe, Sbd, Secret, Value};
 use crate::wire::Argv;
 
 /// The key for the libvirt hosts.
@@ -64,6 +65,13 @@ fn timeout_of_cluster(spec: &Spec, facts: &Facts) -> Option<Duration> {
     let text = facts.nodes.iter().find_map(|node| node.read()?.cib.as_ref())?;
     let is_set = option_names("stonith-timeout").any(|name| text.contains(name));
     fencing_timeout(is_set.then(|| read_cib(text.as_bytes()).ok())??.configuration())
+}
+
+/// Whether the cluster has this device already, and without a host argument.
+fn lacks_host_argument(facts: &Facts, id: &str) -> bool {
+    let text = facts.nodes.iter().find_map(|node| node.read()?.cib.as_ref());
+    let Some(Ok(document)) = text.map(|text| read_cib(text.as_bytes())) else { return false };
+    document.configuration().find(id).is_some_and(|device| device.parameter(HOST_ARGUMENT).is_none())
 }
 
 /// A fence device.
@@ -119,6 +127,7 @@ pub(super) fn devices<'a>(spec: &'a Spec, facts: &Facts, node_index: usize) -> O
         let of_cluster = timeout_of_cluster(spec, facts);
         for device in &mut all {
             device.add_timeouts(of_cluster);
+            device.add_host_argument(facts);
         }
     }
     Some(all)
@@ -176,18 +185,44 @@ impl<'a> PlannedDevice<'a> {
         !self.is_fabric && self.level != SBD_LEVEL
     }
 
-    /// The job with which another node asks for the state of its node (`status`), or turns it `on` or `off`. Pacemaker passes
-    /// the name of the node in the same way.
-    fn job(&self, action: &str) -> Job {
-        let mut input = format!("action={action}\n");
-        if !["plug", "port"].iter().any(|name| self.parameters.contains_key(*name)) {
-            let name = if FenceTraits::of(self.agent).tool == Some(FenceTool::Virtd) { "port" } else { "plug" };
-            let _ = writeln!(input, "{name}={}", self.target);
+    /// Keeps the fencer from passing the node's name beside the device's own plug.
+    fn add_host_argument(&mut self, facts: &Facts) {
+        // Any new parameter of a device that unfences restarts all resources.
+        let name = self.registered().missing_host_argument(self.target);
+        let is_kept = || self.unfences() && lacks_host_argument(facts, &self.id);
+        if let Some(name) = name.filter(|_| !is_kept()) {
+            self.parameters.insert(HOST_ARGUMENT, name.to_owned());
         }
+    }
+
+    fn unfences(&self) -> bool {
+        FenceTraits::of(self.agent).switches.only_cuts_off()
+    }
+
+    fn registered(&self) -> RegisteredDevice<'_> {
+        let parameters = self.parameters.iter().map(|(name, value)| (*name, value.as_str())).collect();
+        RegisteredDevice { agent: self.agent, parameters, declared: DeclaredPlug::default(), fencer: None }
+    }
+
+    /// The device as the fencer of a machine has it.
+    fn registered_on(&self, machine: &Machine) -> RegisteredDevice<'_> {
+        let mut device = self.registered();
+        device.fencer = machine.packages.get("pacemaker").and_then(|version| Version::parse(version));
+        if let Some(known) = machine.agents.get(self.agent) {
+            device.declared = DeclaredPlug::of(|name| known.iter().any(|parameter| parameter.name == name));
+        }
+        device
+    }
+
+    /// The job with which another node makes the fencer's call.
+    fn job(&self, action: &str, executor: Option<&Machine>) -> Job {
+        let device = executor.map_or_else(|| self.registered(), |machine| self.registered_on(machine));
+        let mut input = format!("action={action}\n");
         // The device of an adopted cluster can have an action of its own, which would replace this one.
-        let is_passed = |name: &str| !name.starts_with("pcmk_") && !Agent::ACTION.contains(&name);
-        for (name, value) in self.parameters.iter().filter(|(name, _)| is_passed(name)) {
-            let _ = writeln!(input, "{name}={value}");
+        for (name, value) in device.call(self.target).parameters {
+            if !Agent::ACTION.contains(&name.as_str()) {
+                let _ = writeln!(input, "{name}={value}");
+            }
         }
         Job::Run(Argv::new(self.agent), Input::Text(input))
     }
@@ -372,7 +407,7 @@ pub(super) fn install_secrets_and_test(
         let job = Job::Write { path: path.to_owned(), mode: 0o600, content: Input::Secret(secret.clone()) };
         planner.step(MachineId::Node(executor), format!("write {path}"), job, 1);
     };
-    let mut test = device.job(if device.is_fabric { "monitor" } else { "status" });
+    let mut test = device.job(if device.is_fabric { "monitor" } else { "status" }, Some(&planner.machines[executor]));
     let mut changed = Vec::new();
     for (path, secret) in &device.secrets {
         let new = format!("{path}-new");
@@ -452,7 +487,7 @@ pub(in crate::provision) fn power_switch_id(spec: &Spec, facts: &Facts, node_ind
 
 /// The job with which another node turns a node `on` or `off`.
 pub(in crate::provision) fn power(spec: &Spec, facts: &Facts, node_index: usize, action: &str) -> Option<Job> {
-    Some(power_switch(spec, facts, node_index)?.job(action))
+    Some(power_switch(spec, facts, node_index)?.job(action, facts.nodes.iter().find_map(Probe::read)))
 }
 
 #[cfg(test)]
@@ -463,10 +498,11 @@ mod tests {
     fn job_action_overrides_device_action() {
         let device = PlannedDevice {
             target: "a",
+            agent: "fence_pve",
             parameters: [("action", "off".to_owned())].into(),
             ..PlannedDevice::default()
         };
-        assert_eq!(device.job("status").input(), &Input::Text("action=status\nplug=a\n".to_owned()));
+        assert_eq!(device.job("status", None).input(), &Input::Text("action=status\nnodename=a\nport=a\n".to_owned()));
     }
 
     #[test]
@@ -475,5 +511,23 @@ mod tests {
             ["host", "root@host:2222", "root@[fd00::1]", "[fd00::1]:22"].map(port),
             [None, Some("2222"), None, Some("22")]
         );
+    }
+
+    #[test]
+    fn device_that_unfences_gets_a_host_argument_only_when_it_is_created() {
+        let existing = "<configuration><resources><primitive id='san' class='stonith'/></resources></configuration>";
+        for (agent, cib, is_added) in [
+            ("fence_brocade", None, true),
+            ("fence_brocade", Some(existing), false),
+            ("fence_pve", Some(existing), true),
+        ] {
+            let machine = Machine { cib: cib.map(str::to_owned), ..Machine::default() };
+            let facts = Facts { nodes: vec![Probe::Read(Box::new(machine))], ..Facts::default() };
+            let parameters = [("plug", "3".to_owned())].into();
+            let mut device =
+                PlannedDevice { id: "san".to_owned(), target: "a", agent, parameters, ..PlannedDevice::default() };
+            device.add_host_argument(&facts);
+            assert_eq!(device.parameters.contains_key(HOST_ARGUMENT), is_added, "{agent} {cib:?}");
+        }
     }
 }

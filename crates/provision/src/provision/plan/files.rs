@@ -33,15 +33,14 @@ impl Planner<'_> {
             }
             _ => {}
         }
-        self.machines.write_file(node_index, path, Some(text));
-        let job = Job::Write { path: path.to_owned(), mode, content: Input::Text(text.to_owned()) };
-        Some(self.step(MachineId::Node(node_index), format!("write {path}"), job, 1))
+        Some(self.write(node_index, path, text, mode))
     }
 
-    /// Writes a text file that everybody may read, whatever is there.
-    pub(super) fn write(&mut self, node_index: usize, path: &str, text: &str) -> usize {
+    /// Writes a text file, whatever is there.
+    pub(super) fn write(&mut self, node_index: usize, path: &str, text: &str, mode: u32) -> usize {
         self.machines.write_file(node_index, path, Some(text));
-        self.step(MachineId::Node(node_index), format!("write {path}"), Job::text(path, text), 1)
+        let job = Job::Write { path: path.to_owned(), mode, content: Input::Text(text.to_owned()) };
+        self.step(MachineId::Node(node_index), format!("write {path}"), job, 1)
     }
 
     /// Removes those of these files that hatui wrote.

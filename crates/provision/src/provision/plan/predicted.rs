@@ -33,7 +33,7 @@ impl Predicted {
 
     /// A node gets a file. `text`: `None` if it is secret, or still unknown.
     pub(super) fn write_file(&mut self, node_index: usize, path: &str, text: Option<&str>) {
-        let file = File { text: text.map(str::to_owned), written: Some(String::new()), sum: String::new() };
+        let file = File { text: text.map(str::to_owned), written: Some(String::new()), ..File::default() };
         self.nodes[node_index].files.insert(path.to_owned(), file);
     }
 

@@ -172,7 +172,7 @@ pub(super) fn enable(planner: &mut Planner<'_>) {
             || !planner.machines[index].unit("sbd").enabled
         {
             planner.step(MachineId::Node(index), "start SBD with Corosync", cluster::enable(&["sbd"]), 1);
-            planner.write(index, path, &text);
+            planner.write(index, path, &text, 0o644);
         }
     }
 }

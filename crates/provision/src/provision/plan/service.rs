@@ -86,6 +86,7 @@ fn volume_steps(planner: &mut Planner<'_>, volume: &Volume) {
     check_fail_counts(planner, volume);
     resource_file::check_device(planner, volume);
     units::check(planner, volume);
+    files::check_clients(planner, volume);
     ready::check(planner, volume, &change);
     announce_stops(planner, volume, &change);
     let data = DataPlan::of(planner, volume);

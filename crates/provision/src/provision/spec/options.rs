@@ -55,7 +55,7 @@ impl Failover {
                 " seconds",
                 0..=2_000_000,
             ),
-            write_check: draft.write_check.unwrap_or(true),
+            write_check: draft.write_check.unwrap_or_default(),
             replicates_over_link: network == Some("link"),
             alert: draft.alert.and_then(|text| checker.read("failover.alert", &text, expected, value::plain_path)),
         }

@@ -77,7 +77,8 @@ impl Service {
         }
         let named = draft.clients.iter().filter_map(|text| checker.read(key, text, "a network", network));
         self.clients = named.collect();
-        if draft.clients.is_empty() {
+        self.has_named_clients = !draft.clients.is_empty();
+        if !self.has_named_clients {
             self.clients.extend(self.address.map(Net::network));
         }
     }

@@ -19,7 +19,16 @@ pub(super) fn answer(world: &World, node: Ix, args: &[&str]) -> ToolOutput {
     };
     let in_role = |wanted: SimRole| (0..world.machines.len()).filter(move |node| role(*node) == Some(wanted));
     let text = match role(node) {
-        _ if args.get(1) == Some(&"controldata") => "Database cluster state: shut down in recovery\n".to_owned(),
+        role if args.get(1) == Some(&"controldata") => {
+            let state = match role {
+                Some(SimRole::Promoted) => "in production",
+                Some(SimRole::Unpromoted) => "in archive recovery",
+                _ => "shut down in recovery",
+            };
+            format!(
+                "Database cluster state: {state}\nLatest checkpoint's TimeLineID: 1\nMin recovery ending loc's timeline: 1\n"
+            )
+        }
         Some(SimRole::Promoted) => {
             let start = format!("role:master\nposition:{POSITION}\nsynchronous_commit:on\n");
             in_role(SimRole::Unpromoted).fold(start, |mut text, standby| {

@@ -13,8 +13,7 @@ fn names_handler(disk: &SimDrbd) -> bool {
 }
 
 fn handler_line(disk: &SimDrbd) -> String {
-    let version = if disk.is_84 { "" } else { ".9" };
-    format!("fence-peer       /usr/lib/drbd/crm-fence-peer{version}.sh;\n")
+    format!("fence-peer       {};\n", disk.fence_handler())
 }
 
 fn quorum_lines(disk: &SimDrbd, options: QuorumOptions, indent: &str) -> String {

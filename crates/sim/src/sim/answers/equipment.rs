@@ -16,7 +16,7 @@ fn program_of(unit: &str) -> String {
 }
 
 impl World {
-    fn lacks(&self, node: Ix, name: &str) -> bool {
+    pub(in crate::sim) fn lacks(&self, node: Ix, name: &str) -> bool {
         self.scenario.node[node].lacks.iter().any(|lacking| lacking == name)
     }
 
@@ -37,6 +37,9 @@ pub(super) fn report(world: &World, node: Ix, needs: &[&str]) -> ToolOutput {
         let _ = writeln!(text, "node\tdrbd\t{}", if world.scenario.drbd_84 { "8.4.11" } else { "9.2.12" });
         for line in drbd_config::file(world, node).lines().filter(|line| !line.contains("shared-secret")) {
             let _ = writeln!(text, "text\tdrbd\t{line}");
+            if let Some(handler) = line.split([' ', ';']).find(|word| word.starts_with("/usr/lib/drbd/")) {
+                text.push_str(&state_line(world, node, "program", handler));
+            }
         }
     }
     let device = world.device_of(node).and_then(|id| world.scenario.configuration.primitive(&id));

@@ -18,6 +18,12 @@ pub(in crate::sim) enum HandlerResult {
     Waits,
 }
 
+impl super::replication::SimDrbd {
+    pub(in crate::sim) fn fence_handler(&self) -> &'static str {
+        if self.is_84 { "/usr/lib/drbd/crm-fence-peer.sh" } else { "/usr/lib/drbd/crm-fence-peer.9.sh" }
+    }
+}
+
 /// The nodes that a constraint names, sorted.
 fn named_nodes(constraint: &Element) -> Vec<&str> {
     let tests = constraint.children.iter().flat_map(|rule| &rule.children);
@@ -65,6 +71,9 @@ impl World {
     pub(in crate::sim) fn fence_peers(&mut self, index: usize, end: usize, waited: Duration) -> HandlerResult {
         let disk = &self.disks[index];
         let node = disk.copies[end].node;
+        if self.lacks(node, disk.fence_handler()) {
+            return HandlerResult::Failed;
+        }
         let Some(partition) = answers::pacemaker(self, node) else { return HandlerResult::Failed };
         let Some(wanted) = self.handler_constraint(disk, end) else { return HandlerResult::Failed };
         let allowed = named_nodes(&wanted);

@@ -230,8 +230,7 @@ impl SimulatedMachines {
         for line in orders.lines() {
             match line.split_once(' ') {
                 Some(("agent", name)) => agent = name,
-                Some(("set", option)) => options.extend([option, "\n"]),
-                Some(("ask", plug)) => options.extend(["plug=", plug.rsplit(' ').next().unwrap_or_default(), "\n"]),
+                Some(("set" | "usual", option)) => options.extend([option, "\n"]),
                 _ => {}
             }
         }

@@ -212,6 +212,8 @@ impl SimulatedMachines {
             "/etc/corosync/corosync.conf",
             "/etc/corosync/authkey",
             "/etc/hatui/cluster.json",
+            "/etc/hatui/crm-fence-peer.sh",
+            "/etc/hatui/crm-fence-peer.9.sh",
             "/etc/default/sbd",
             "/etc/corosync/qnetd/nssdb/qnetd-cacert.crt",
         ];
@@ -222,14 +224,18 @@ impl SimulatedMachines {
                 continue;
             }
             let written = machine.record.get(path).map_or("", String::as_str);
-            let line = format!("file path={path} sum={} written={written}", sum(&file.content));
+            let is_public = file.mode & 0o004 != 0;
+            let public = if is_public { " public=yes" } else { "" };
+            let line = format!("file path={path} sum={} written={written}{public}", sum(&file.content));
+            let is_shown =
+                path == "/etc/fstab" || path.ends_with("/corosync.conf") || path.starts_with("/etc/hatui/cib-");
             if !is_resource(path) && path.starts_with("/etc/drbd.d/") && machine.text(path).starts_with("resource") {
                 report.payload("unused-drbd-file", path.as_bytes());
             }
             if path.starts_with("/etc/drbd.d/") {
                 let secret = format!("\"{}\"", machine.text(SECRET_FILE).trim());
                 report.payload(&line, machine.text(path).replace(&secret, &format!("\"{SECRET_MARK}\"")).as_bytes());
-            } else if file.mode & 0o004 == 0 && path != "/etc/fstab" && !path.ends_with("/corosync.conf") {
+            } else if !is_public && !is_shown {
                 report.line(&line);
             } else {
                 report.payload(&line, &file.content);

@@ -78,6 +78,10 @@ pub(in crate::sim) fn edit(cib: &mut Element, program: &str, args: &[&str]) -> O
                 (None, None) => return None,
             }
         }
+        "crm_resource" if has(args, &["-p", "--set-parameter", "-d", "--delete-parameter"]) => {
+            let name = value(args, &["-p", "--set-parameter", "-d", "--delete-parameter"])?;
+            set_parameter(cib, value(args, &["-r", "--resource"])?, name, value(args, &["-v", "--parameter-value"]))
+        }
         "crm_resource" if has(args, &["--ban", "-B"]) => {
             let promoted = has(args, &["--promoted", "--master"]);
             ban(cib, value(args, &["-r", "--resource"])?, value(args, &["-N", "--node"])?, promoted)
@@ -271,6 +275,23 @@ fn find<'a>(element: &'a mut Element, id: &str) -> Option<&'a mut Element> {
         return Some(element);
     }
     element.children.iter_mut().find_map(|child| find(child, id))
+}
+
+/// Without a value, it deletes the parameter.
+fn set_parameter(cib: &mut Element, rsc: &str, name: &str, value: Option<&str>) -> EditResult {
+    let Some(element) = find(configuration(cib, "resources"), rsc) else {
+        return EditResult::not_found(&format!("Resource '{rsc}'"));
+    };
+    if element.child("instance_attributes").is_none() {
+        element.children.push(Element::new("instance_attributes", &[("id", &format!("{rsc}-instance_attributes"))]));
+    }
+    let set = element.child_mut("instance_attributes");
+    EditResult::changed(match value {
+        Some(value) => format!("Set '{rsc}' option: id={} name={name} value={value}\n", put(set, name, value)),
+        None => {
+            take(set, name).map(|pair| format!("Deleted '{rsc}' option: id={pair} name={name}\n")).unwrap_or_default()
+        }
+    })
 }
 
 fn set_meta(cib: &mut Element, rsc: &str, name: &str, value: &str) -> EditResult {

@@ -127,10 +127,11 @@ impl World {
             && let Some(partition) = self.partitions.get_mut(&id)
         {
             partition.load(CibFile::from_document(copy, author));
+            let has_timer = !matches!(partition.configuration.option("cluster-recheck-interval"), Some("0" | "0s"));
             self.wake_partition(id);
             self.soon(60, SimEvent::Schedule(id));
-            // Pacemaker rechecks within a second of the end of a rule.
-            let ends = args.last().into_iter().flat_map(|text| text.split(" end=\"").skip(1));
+            // Pacemaker rechecks within a second of the end of a rule, unless its timer is off.
+            let ends = args.last().filter(|_| has_timer).into_iter().flat_map(|text| text.split(" end=\"").skip(1));
             for end in ends.filter_map(|rest| Stamp::from_utc(rest.split('"').next()?)) {
                 self.after(end.since(self.now) + Duration::from_secs(1), SimEvent::Recheck);
             }

@@ -37,6 +37,8 @@ families! {
         "Whether the service recovers if this node is lost";
     CONFINED = "hatui_service_confined" [service node]
         "1 for a service that is allowed only on this node";
+    DEVICE_VERIFIED = "hatui_fence_device_verified" [device node]
+        "Whether the power device is verified for this node";
     DOWNTIME = "hatui_last_downtime_seconds" [service bound]
         "Lower and upper bound of the last downtime that hatui measured";
     DOWNTIME_AT = "hatui_last_downtime_timestamp_seconds" [service]

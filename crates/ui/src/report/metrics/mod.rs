@@ -16,7 +16,8 @@ pub use families::table;
 use super::current;
 use super::json::node_name;
 use crate::model::copies::{CommitWait, CopyRole, CopySet, CopyState, DataCopy};
-use crate::model::{Failovers, Feed, Primitive, Severity, Takeover, Verdict};
+use crate::model::fencing::evidence::DeviceState;
+use crate::model::{Cluster, Feed, Primitive, Severity, Takeover, Verdict};
 use crate::session::Session;
 use crate::wire::Stamp;
 
@@ -29,6 +30,7 @@ pub fn text(session: &Session, name: &str) -> String {
     add_downtimes(&mut metrics, session);
     if let Some(status) = cluster.state().status.as_ref().filter(|_| cluster.state().has_fresh_status()) {
         add_services(&mut metrics, session);
+        add_fence_devices(&mut metrics, cluster);
         cluster.copy_sets().iter().for_each(|set| add_copies(&mut metrics, set));
         pacemaker::add(&mut metrics, cluster, status);
     }
@@ -104,17 +106,21 @@ fn add_services(metrics: &mut Exposition<'_>, session: &Session) {
         );
     }
     let failovers = &session.live().readiness().failovers;
-    metrics.add(
-        &families::FAILOVER_CHECKED,
-        [],
-        matches!(failovers, Failovers::Checked(_)) && failovers.missing().is_none(),
-    );
+    metrics.add(&families::FAILOVER_CHECKED, [], session.live().is_failover_checked());
     for (node, service, takeover) in failovers.answers() {
         match takeover {
             Takeover::On(next) if next.claim.holds() => metrics.add(&families::CAN_FAIL_OVER, [service, node], true),
             Takeover::Impossible(_) => metrics.add(&families::CAN_FAIL_OVER, [service, node], false),
             Takeover::Confined => metrics.add(&families::CONFINED, [service, node], 1),
             Takeover::On(_) | Takeover::NotChecked(_) => {}
+        }
+    }
+}
+
+fn add_fence_devices(metrics: &mut Exposition<'_>, cluster: &Cluster) {
+    for node in cluster.state().nodes.iter().map(|row| &row.name).filter(|node| cluster.are_devices_judged(node)) {
+        for device in cluster.device_states(node).unwrap_or_default() {
+            metrics.add(&families::DEVICE_VERIFIED, [&device.target.id, node], device.state == DeviceState::Verified);
         }
     }
 }

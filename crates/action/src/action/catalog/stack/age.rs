@@ -63,7 +63,11 @@ impl<'a> StartingVolume<'a> {
         let is_recorded =
             lineup.cib().survival.as_ref().is_some_and(|survival| survival.without_quorum.contains(self.name));
         let is_overridden = is_recorded || self.hosts.keys().any(|host| self.is_suspended_on(host));
-        let Some(file) = self.file(node).filter(|_| !is_overridden) else { return false };
+        // Only with protocol C has an acknowledged write reached the disks of the quorum.
+        let mut policies =
+            self.hosts.values().filter_map(|host| host.view.drbd_policies.as_ref()?.value.get(self.name));
+        let is_asynchronous = policies.any(|own| own.weak_protocol().is_some());
+        let Some(file) = self.file(node).filter(|_| !is_overridden && !is_asynchronous) else { return false };
         let all = file.holders.len().max(self.holders().len());
         let complete = self.copies.values().filter(|copy| !copy.has_disk(&DiskState::Inconsistent)).count();
         // Absent copies leave the voters if all of them count as Outdated. A fence handler marks a copy without its knowledge,

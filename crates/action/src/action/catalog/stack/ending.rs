@@ -14,7 +14,7 @@ pub(in crate::action) fn shortfalls(plan: &ActionPlan, situation: Situation<'_>)
     let mut shortfalls = Vec::from_iter(down.map(|down| format!("still down: {}", list(&down))));
     // The plan has compared the disks. DRBD reports a split brain only when the copies meet, which can be after this verdict.
     for remark in &plan.remarks {
-        if let RemarkKind::SplitBrain { fix } = &remark.kind {
+        if let (RemarkKind::SplitBrain { fix }, _) | (RemarkKind::KeptOut, Some(fix)) = (&remark.kind, &remark.fix) {
             shortfalls.push(format!("{}; {FIX} {}", remark.text, situation.cluster.render(fix)));
         }
     }

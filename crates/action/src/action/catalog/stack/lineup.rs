@@ -4,14 +4,17 @@
 
 use std::collections::BTreeMap;
 
+use super::databases::StartingDatabase;
 use super::winner::{self, CibOwner};
 use super::{ConnectedMember, Daemon, Expect, Members, PlanDraft, RemarkLevel, StackState, names, primaries};
 use crate::action::expect::ExpectResult;
 use crate::action::full_stop;
+use crate::action::intent::Intent;
 use crate::model::outage::stored::StoredCib;
 use crate::model::outage::survival::{SURVIVAL_OPTION, Survival};
 use crate::model::{DrbdName, Fix, NodeName, Remedy, fix, own};
 use crate::situation::Situation;
+use crate::situation::operands::StackTask;
 
 /// What the plan begins with.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -31,6 +34,8 @@ pub(super) enum QdeviceStart {
 
 pub(super) struct Lineup<'a> {
     pub(super) nodes: BTreeMap<&'a NodeName, ConnectedMember<'a>>,
+    /// The nodes on which only Corosync starts, for a moment: the others then neither wait for them nor fence them.
+    pub(super) kept_out: BTreeMap<&'a NodeName, ConnectedMember<'a>>,
     /// The other members.
     pub(super) absent: Vec<&'a NodeName>,
     pub(super) outset: Outset,
@@ -40,6 +45,8 @@ pub(super) struct Lineup<'a> {
     pub(super) outranking: Vec<&'a NodeName>,
     /// The volumes that hatui has seen absent nodes take by `cluster survive`, of which these nodes know nothing.
     pub(super) taken_elsewhere: Vec<DrbdName>,
+    /// The databases that this start promotes.
+    pub(super) databases: Vec<StartingDatabase<'a>>,
 }
 
 impl<'a> Lineup<'a> {
@@ -47,7 +54,7 @@ impl<'a> Lineup<'a> {
     pub(super) fn new(
         draft: &mut PlanDraft<'_>,
         members: &Members<'a>,
-        nodes: BTreeMap<&'a NodeName, ConnectedMember<'a>>,
+        mut nodes: BTreeMap<&'a NodeName, ConnectedMember<'a>>,
     ) -> Option<Self> {
         let situation = draft.situation;
         let is_active = members.is_active(situation);
@@ -62,13 +69,28 @@ impl<'a> Lineup<'a> {
             let fix = fix!["wait for its fencing; or, if nothing runs there: ", own!["stonith", "confirm", node]];
             draft.remark(RemarkLevel::Raise, format!("the cluster will fence {node}: it is UNCLEAN"), fix);
         }
+        let first = winner::choose(&CibOwner::all(&nodes), is_active)?;
+        // A node that only joins a cluster at work is judged by the status, as any other action is.
+        let is_whole = matches!(&draft.intent, Intent::Stack(StackTask::Start(named)) if named.is_empty());
+        let releases = !is_active || first.cib.stop.stops_all || is_whole;
+        let databases = if releases { StartingDatabase::all(situation, members, first) } else { Vec::new() };
+        let old_primaries: Vec<_> = databases.iter().flat_map(|database| database.old_primaries(&nodes)).collect();
+        let mut kept_out = BTreeMap::new();
+        // Each node can be the old primary of another database. Then none can stay out.
+        if nodes.keys().any(|node| !old_primaries.contains(node)) {
+            kept_out.extend(old_primaries.into_iter().filter_map(|node| nodes.remove_entry(node)));
+        }
+
         let owners = CibOwner::all(&nodes);
         let leader = winner::choose(&owners, is_active).filter(|_| !draft.is_refused())?;
         winner::warn_of_losers(draft, &owners, leader);
+        let is_absent = |node: &&NodeName| !nodes.contains_key(node) && !kept_out.contains_key(node);
         Some(Self {
-            absent: members.names.iter().copied().filter(|node| !nodes.contains_key(node)).collect(),
+            absent: members.names.iter().copied().filter(is_absent).collect(),
             taken_elsewhere: taken_elsewhere(situation, leader.cib),
             nodes,
+            kept_out,
+            databases,
             outset: if is_active { Outset::Active } else { Outset::Cold },
             leader,
             outranking: winner::outranking(&owners, leader),
@@ -83,6 +105,17 @@ impl<'a> Lineup<'a> {
         names(self.nodes.keys().copied())
     }
 
+    /// Whether Pacemaker starts no service before this plan lets it.
+    pub(super) fn is_at_rest(&self) -> bool {
+        self.outset == Outset::Cold || self.cib().stop.stops_all
+    }
+
+    /// The nodes on which Corosync must run before Pacemaker starts.
+    fn voters(&self) -> impl Iterator<Item = (&'a NodeName, ConnectedMember<'a>)> {
+        let kept_out = self.kept_out.iter().filter(|_| self.outset == Outset::Cold);
+        self.nodes.iter().chain(kept_out).map(|(node, member)| (*node, *member))
+    }
+
     /// `cluster VERB` for these nodes.
     pub(super) fn survive(&self) -> Remedy {
         Remedy::on_nodes("survive", self.nodes.keys().map(|node| node.as_str()))
@@ -95,7 +128,7 @@ impl<'a> Lineup<'a> {
     /// Refuses a Primary that Pacemaker would find, and could not demote.
     pub(super) fn check_primaries(&self, draft: &mut PlanDraft<'_>) {
         let cib = self.cib();
-        for (node, member) in &self.nodes {
+        for (node, member) in self.nodes.iter().chain(&self.kept_out) {
             for name in primaries::outside_pacemaker(draft.situation, node, *member) {
                 let Some(managed) = cib.drbd.get(name) else { continue };
                 let is_mounted = member.stored.copies.get(name).is_none_or(|copy| copy.is_mounted);
@@ -123,7 +156,7 @@ impl<'a> Lineup<'a> {
     /// Starts Corosync on all nodes, then Pacemaker, and waits until they have joined.
     pub(super) fn start_daemons(&self, draft: &mut PlanDraft<'_>, qdevice: QdeviceStart) {
         super::corosync_files::compare(draft, self);
-        let mut nodes: Vec<_> = self.nodes.iter().map(|(node, member)| (*node, *member)).collect();
+        let mut nodes: Vec<_> = self.voters().collect();
         // The first node may act on its CIB before the others have joined.
         nodes.sort_by_key(|(node, _)| *node != self.leader.node);
         let restarted = self.stop_early_pacemakers(draft);
@@ -138,7 +171,8 @@ impl<'a> Lineup<'a> {
                 step.argv = Daemon::Corosync.start();
             }
         }
-        let membership = self.membership();
+        let membership = Expect::Stack(StackState::Membership(self.voters().map(|(node, _)| node.clone()).collect()));
+        nodes.retain(|(node, _)| self.nodes.contains_key(node));
         // A wait needs a step before it, also if Corosync has just started by itself.
         let is_forming = draft.steps.is_empty() && membership.holds(draft.situation) != ExpectResult::Yes;
         let lacks_daemon =
@@ -159,11 +193,24 @@ impl<'a> Lineup<'a> {
         draft.expected.extend(joined);
     }
 
+    /// Stops Corosync on the nodes that stay out. The scheduler starts nothing while a member without Pacemaker awaits its probes.
+    pub(super) fn dismiss_kept_out(&self, draft: &mut PlanDraft<'_>) {
+        for (&node, &member) in &self.kept_out {
+            if self.outset == Outset::Cold {
+                draft.wait_for("until the nodes have joined", [Expect::NotUnclean(node.clone())]);
+            } else if member.runs(Daemon::Corosync) == Some(false) {
+                continue;
+            }
+            draft.switch(Daemon::Corosync, node, member, false);
+            draft.wait_for(&format!("until {node} has left"), [Expect::Stack(StackState::Left(node.clone()))]);
+        }
+    }
+
     /// Stops each Pacemaker that would get quorum before all nodes have joined, or pass on the wrong CIB. Returns their nodes.
     fn stop_early_pacemakers(&self, draft: &mut PlanDraft<'_>) -> Vec<&'a NodeName> {
         let situation = draft.situation;
-        let joiners = self.nodes.iter().filter(|(_, member)| member.runs(Daemon::Corosync) != Some(true));
-        let joiners: Vec<_> = joiners.map(|(node, _)| *node).collect();
+        let joiners = self.voters().filter(|(_, member)| member.runs(Daemon::Corosync) != Some(true));
+        let joiners: Vec<_> = joiners.map(|(node, _)| node).collect();
         // Pacemaker fences a lost member that returns with Corosync alone.
         let has_lost_one =
             joiners.iter().any(|node| situation.member(node).is_some_and(|own| own.expected_up == Some(true)));

@@ -4,11 +4,12 @@
 //! workstation can repeat one that was interrupted.
 //!
 //! Start and survive know first, and change afterwards: which nodes take part (`lineup`), whose CIB they will have (`winner`),
-//! whether they have quorum (`votes`), what each volume allows (`volume`, `age`), and what the scheduler makes of all that
-//! (`forecast`).
+//! whether they have quorum (`votes`), what each volume allows (`volume`, `age`), which copy of a database is the newest
+//! (`databases`), and what the scheduler makes of all that (`forecast`).
 
 mod age;
 mod corosync_files;
+mod databases;
 mod drbd_quorum;
 mod ending;
 mod forecast;

@@ -41,7 +41,8 @@ pub(super) fn after_start(
     let mut staying: Vec<_> = volumes.iter().filter_map(|volume| end_on_volume(draft, lineup, volume).err()).collect();
     let Some(survival) = &lineup.cib().survival else { return staying };
     draft.note(survival.summary());
-    if staying.is_empty() && lineup.absent.is_empty() {
+    let away: Vec<_> = lineup.absent.iter().chain(lineup.kept_out.keys()).collect();
+    if staying.is_empty() && away.is_empty() {
         let first = draft.steps.len();
         draft.run_on(
             lineup.leader.node,
@@ -50,7 +51,7 @@ pub(super) fn after_start(
         );
         draft.guard_from(first, &lineup.membership());
     } else if staying.is_empty() {
-        let cause = format!("the record of `cluster survive` stays until {} is back", list(&lineup.absent));
+        let cause = format!("the record of `cluster survive` stays until {} is back", list(&away));
         staying.push(Hindrance::new(cause, fix!["then: ", own!["cluster", "start"]]));
     }
     staying

@@ -31,6 +31,7 @@ pub(super) fn plan<'a>(draft: &mut PlanDraft<'a>, members: &Members<'a>, named: 
     }
     check_outranking(draft, &lineup, named);
     votes::check_added_votes(draft, &lineup);
+    votes::check_without_kept_out(draft, &lineup);
     let conditions = check_absent(draft, &lineup);
     let mut volumes = StartingVolume::all(draft.situation, members, &lineup);
     for volume in &mut volumes {
@@ -48,6 +49,10 @@ pub(super) fn plan<'a>(draft: &mut PlanDraft<'a>, members: &Members<'a>, named: 
     for volume in &volumes {
         volume.protect_newest(draft, &lineup);
     }
+    for database in &lineup.databases {
+        database.report(draft, &lineup, prospect);
+        database.unlock(draft, &lineup, prospect);
+    }
     reunion::before_start(draft, &lineup, &volumes);
     lineup.start_daemons(draft, QdeviceStart::WithCorosync);
     if is_partial {
@@ -59,6 +64,10 @@ pub(super) fn plan<'a>(draft: &mut PlanDraft<'a>, members: &Members<'a>, named: 
     }
     votes::restore_qdevice(draft, &lineup);
     votes::spare_wait_for_qdevice(draft, &lineup);
+    for database in &lineup.databases {
+        database.hold_others_back(draft, &lineup, prospect);
+    }
+    lineup.dismiss_kept_out(draft);
     lineup.release_services(draft);
     prospect.await_services(draft, &lineup, &volumes, &conditions);
     for staying in reunion::after_start(draft, &lineup, &volumes) {
@@ -92,6 +101,9 @@ fn refuse_without_steps(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, volumes:
             let fix = volume.defect(lineup).map_or_else(|| volume.resolve_command(), |defect| defect.fix);
             draft.refuse(split, fix);
         }
+    }
+    for remark in draft.remarks.iter_mut().filter(|remark| remark.kind == RemarkKind::KeptOut) {
+        remark.level = RemarkLevel::Refuse;
     }
     if !draft.is_refused() {
         draft.refuse_needless(&format!("Corosync and Pacemaker run on {}", lineup.names()));

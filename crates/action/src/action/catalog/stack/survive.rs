@@ -51,8 +51,16 @@ pub(super) fn plan<'a>(draft: &mut PlanDraft<'a>, members: &Members<'a>, named: 
     for volume in &volumes {
         volume.protect_newest(draft, &lineup);
     }
+    for database in &lineup.databases {
+        database.report(draft, &lineup, prospect);
+        database.unlock(draft, &lineup, prospect);
+    }
     lineup.start_daemons(draft, QdeviceStart::Later);
     lineup.wait_for(draft, StackState::Joined(lineup.leader.node.clone()));
+    for database in &lineup.databases {
+        database.hold_others_back(draft, &lineup, prospect);
+    }
+    lineup.dismiss_kept_out(draft);
     let joined_at = draft.steps.len();
     let unverified = fence_the_dead(draft, &lineup);
     let taken: Vec<_> = volumes.iter().filter(|volume| volume.decision == Decision::Take).collect();
@@ -105,7 +113,8 @@ fn check_dead(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, named: &NodeName) 
     if lineup.cib().members.len() < 2 {
         return draft.refuse(format!("{named} has no CIB with another node"), own!["cluster", "start"]);
     }
-    let other = lineup.nodes.keys().find(|node| **node != named).filter(|_| lineup.absent.is_empty());
+    let mut connected = lineup.nodes.keys().chain(lineup.kept_out.keys());
+    let other = connected.find(|node| **node != named).filter(|_| lineup.absent.is_empty());
     if let Some(sign) = lineup.absent.iter().chain(other).find_map(|node| sign_of_life(draft.situation, node)) {
         draft.refuse(
             format!("another node is alive: {sign}"),
@@ -215,6 +224,8 @@ fn fences_by_itself(lineup: &Lineup<'_>) -> bool {
         }
         OwnQuorum::No => false,
     };
+    // A node that stays out gives its vote for a moment.
+    let may_act = may_act || lineup.quorum_of(lineup.nodes.len() + lineup.kept_out.len()) == OwnQuorum::Yes;
     lineup.cib().fencing.is_enabled && lineup.outset == Outset::Cold && may_act
 }
 

@@ -213,13 +213,10 @@ impl<'a> StartingVolume<'a> {
     pub(super) fn automatic_discard(&self) -> Option<Hindrance> {
         let name = self.name;
         let configured = self.hosts.values().filter_map(|member| member.view.drbd_policies.as_ref()?.value.get(name));
-        // A starting copy is Secondary, and `discard-zero-changes` gives up no data. `consensus` only follows the option before it.
-        let mut options = configured.flat_map(|policies| policies.after_split.iter().take(2).enumerate());
-        let option = options.find_map(|(primaries, policy)| {
-            let policy = policy.as_deref()?;
-            let is_harmless = ["disconnect", "discard-zero-changes", "consensus"].contains(&policy);
-            (!is_harmless).then(|| format!("after-sb-{primaries}pri {policy}"))
-        })?;
+        // A starting copy is Secondary.
+        let (primaries, policy) =
+            configured.flat_map(crate::model::DrbdPolicies::discarding).find(|(primaries, _)| *primaries < 2)?;
+        let option = format!("after-sb-{primaries}pri {policy}");
         Some(Hindrance::new(
             format!("DRBD can discard the changes of one copy of {name} as soon as the copies connect ({option})"),
             Fix::advice(format!(

@@ -4,9 +4,9 @@ use core::time::Duration;
 
 use super::lineup::{Lineup, Outset};
 use super::members::ConnectedMember;
-use super::{Daemon, Expect, PlanDraft, RemarkLevel, StackState, list};
+use super::{Daemon, Expect, PlanDraft, RemarkLevel, StackState, list, names};
 pub(super) use crate::model::outage::stored::OwnQuorum;
-use crate::model::outage::stored::TieRule;
+use crate::model::outage::stored::{StoredVotes, TieRule};
 use crate::model::{Fix, fix, own};
 use crate::wire::Argv;
 
@@ -18,7 +18,7 @@ const ENOUGH_VOTES: Expect = Expect::Stack(StackState::EnoughVotes);
 
 impl Lineup<'_> {
     pub(super) fn size(&self) -> usize {
-        self.nodes.len() + self.absent.len()
+        self.nodes.len() + self.kept_out.len() + self.absent.len()
     }
 
     /// Whether Pacemaker runs services on this many nodes that start together.
@@ -47,6 +47,22 @@ pub(super) fn check_added_votes(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>) 
             let fix = fix!["a restart of Corosync removes it; first: ", own!["cluster", "stop"]];
             draft.refuse(format!("{node} has an added vote, which must go before the other nodes join"), fix);
         }
+    }
+}
+
+/// The nodes that run must keep their quorum when those that stay out leave Corosync.
+pub(super) fn check_without_kept_out(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>) {
+    let votes = StoredVotes { waits_for_all: false, ..lineup.leader.member.stored.votes };
+    // The node that breaks a tie can be the one that leaves.
+    let keeps_quorum = match votes.quorum_of(lineup.nodes.len(), lineup.size()) {
+        OwnQuorum::Yes => true,
+        OwnQuorum::Possibly => votes.qdevice.is_some(),
+        OwnQuorum::No => false,
+    };
+    if !lineup.kept_out.is_empty() && !keeps_quorum && !votes.is_weighted && !lineup.cib().ignores_quorum {
+        let old = names(lineup.kept_out.keys().copied());
+        let fix = fix![format!("power {old} off; then: "), lineup.survive()];
+        draft.refuse(format!("no quorum without {old}, where the old primary of a database must not start"), fix);
     }
 }
 

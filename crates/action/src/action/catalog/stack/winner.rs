@@ -9,7 +9,7 @@ use std::sync::LazyLock;
 use super::members::CIB_FOLDER;
 use super::{ConnectedMember, PlanDraft, RemarkLevel, list};
 use crate::model::cib::CibXml;
-use crate::model::outage::stored::{OwnQuorum, StoredCib};
+use crate::model::outage::stored::{OwnQuorum, StoredCib, StoredVotes};
 use crate::model::{Fix, NodeName};
 use crate::wire::Argv;
 
@@ -35,6 +35,12 @@ impl<'a> CibOwner<'a> {
 
     pub(super) fn quorum_of(self, count: usize, nodes: usize) -> OwnQuorum {
         if self.cib.ignores_quorum { OwnQuorum::Yes } else { self.member.stored.votes.quorum_of(count, nodes) }
+    }
+
+    /// Whether this many nodes of a running cluster can go on without the others. `wait_for_all` binds only a start.
+    pub(super) fn may_keep_quorum(self, count: usize, nodes: usize) -> bool {
+        let votes = StoredVotes { waits_for_all: false, ..self.member.stored.votes };
+        self.cib.ignores_quorum || votes.is_weighted || votes.quorum_of(count, nodes) != OwnQuorum::No
     }
 
     /// Whether its Pacemaker has run, with or without quorum, since hatui let the CIB of `top` outrank it.

@@ -1,9 +1,9 @@
 //! `ocf:linbit:drbd`. It checks its clone before each operation but a stop (`_drbd_validate_all`).
 
-use super::clone::{CloneLimit, limit, primaries};
+use super::clone::{CloneLimit, instances, instances_per_node, limit, primaries};
 use super::{AgentProfile, AgentPurpose, HeldThing, NOT_INSTALLED, given, is_cloned, set_meta, value};
 use crate::model::chain::{AgentFault, HostFacts};
-use crate::model::cib::{CibElement, parse_bool};
+use crate::model::cib::CibElement;
 
 pub(super) fn profile<'c>(primitive: CibElement<'c>, facts: &HostFacts) -> AgentProfile<'c> {
     let fault = wrong_limit(primitive, facts)
@@ -22,13 +22,6 @@ pub(crate) fn promotes_two(primitive: CibElement<'_>) -> bool {
     primaries(primitive.top_resource()).is_some_and(|limit| limit.count == 2)
 }
 
-/// Pacemaker ignores `clone-node-max` of an anonymous clone. Since 3.0, that option makes a clone unique by default.
-fn instances_per_node(clone: CibElement<'_>) -> Option<CloneLimit> {
-    let by_default = clone.option("dc-version").is_some_and(|version| version.starts_with("3."));
-    limit(clone, &["clone-node-max"])
-        .filter(|_| clone.meta("globally-unique").and_then(parse_bool).unwrap_or(by_default))
-}
-
 fn wrong_limit(primitive: CibElement<'_>, facts: &HostFacts) -> Option<AgentFault> {
     let clone = is_cloned(primitive).then(|| primitive.top_resource())?;
     let per_node = limit(clone, &["promoted-node-max", "master-node-max"]).filter(|_| clone.is_promotable());
@@ -44,8 +37,7 @@ fn wrong_limit(primitive: CibElement<'_>, facts: &HostFacts) -> Option<AgentFaul
         ));
     }
 
-    let instances =
-        limit(clone, &["clone-max"]).map_or_else(|| clone.in_section("nodes", "node").count(), |own| own.count);
+    let instances = instances(clone);
     let condition = if facts.has_drbd_8 { "DRBD 8" } else { promotes_two(primitive).then_some("two Primaries")? };
     let reason = format!("clone-max is {instances}, but at most 2 with {condition}");
     (instances > 2).then(|| AgentFault::of(primitive, reason, set_meta(clone, "clone-max", "2")))

@@ -32,6 +32,14 @@ impl CibEdit {
         }
         Ok(patch.into_text())
     }
+
+    /// A text of [`Self::patch`] for a version that is this many epochs later; `None`: it is another text.
+    pub fn postponed(patch: &str, epochs: u64) -> Option<String> {
+        // The target stands before all changes.
+        let (head, rest) = patch.split_once(" epoch=\"")?;
+        let (epoch, tail) = rest.split_once('"')?;
+        Some(format!("{head} epoch=\"{}\"{tail}", epoch.parse::<u64>().ok()?.checked_add(epochs)?))
+    }
 }
 
 fn change<'k>(operation: &str, keys: impl IntoIterator<Item = &'k ElementKey>) -> CibXml {

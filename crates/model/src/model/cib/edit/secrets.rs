@@ -1,6 +1,6 @@
 //! The secrets that an edit writes. A stored edit has none, so they come from the cluster or from the operator.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::CibEdit;
 use super::branch::{CibBranch, ElementKey};
@@ -55,6 +55,20 @@ impl CibEdit {
         });
     }
 
+    /// Makes secrets of the values of pairs, which are given by their ids. Of the `written` ones, another old value stays plain.
+    pub fn hide_pairs(&mut self, written: &BTreeSet<String>, earlier: &BTreeSet<String>) {
+        let (mut old, mut new) = (BTreeMap::new(), BTreeMap::new());
+        let created = self.created.iter_mut().map(|placed| &mut placed.element);
+        for branch in created.chain(self.modified.iter_mut().map(|modified| &mut modified.new)) {
+            hide_in(branch, &|id, _| written.contains(id) || earlier.contains(id), &mut new);
+        }
+        let deleted = self.deleted.iter_mut().map(|placed| &mut placed.element);
+        for branch in deleted.chain(self.modified.iter_mut().map(|modified| &mut modified.old)) {
+            hide_in(branch, &|id, text| earlier.contains(id) || new.get(id) == Some(text), &mut old);
+        }
+        self.kept_secrets.extend(new.into_iter().filter(|(id, text)| old.get(id) == Some(text)).map(|(id, _)| id));
+    }
+
     pub(super) fn note_kept_secrets(&mut self, old: &CibDocument) {
         let mut kept = BTreeSet::new();
         self.visit_secrets(&mut |place, value| {
@@ -95,6 +109,26 @@ impl CibEdit {
         for created in &mut self.created {
             visit_branch(&mut created.element, owner_in(&created.parent), visit);
         }
+    }
+}
+
+/// Adds the values that it hides to `hidden`, by the ids of their pairs.
+fn hide_in(
+    branch: &mut CibBranch,
+    is_secret: &dyn Fn(&String, &String) -> bool,
+    hidden: &mut BTreeMap<String, String>,
+) {
+    let id = branch.get("id").to_owned();
+    if branch.name == "nvpair"
+        && let Some(attribute) = branch.attributes.iter_mut().find(|attribute| attribute.name == "value")
+        && let CibValue::Plain(text) = &attribute.value
+        && is_secret(&id, text)
+    {
+        hidden.insert(id, text.clone());
+        attribute.value = CibValue::secret(text.clone(), None);
+    }
+    for child in branch.children_mut() {
+        hide_in(child, is_secret, hidden);
     }
 }
 

@@ -4,7 +4,9 @@ use std::collections::BTreeSet;
 
 use super::super::{critical, warning};
 use crate::model::chain::agents::correction;
-use crate::model::chain::{AgentFault, Chains, DeviceHolder, Hazard, LinkFlaw, MissingTie, Omission, VolumeChain};
+use crate::model::chain::{
+    AgentFault, Chains, DeviceHolder, Hazard, LinkFlaw, MissingTie, Omission, UnsafeSetting, VolumeChain,
+};
 use crate::model::{Fix, Problem, Remedy, ResourceId, Rule, Text, Topic, argv, fix};
 use crate::wire::Argv;
 
@@ -133,12 +135,28 @@ impl Omission {
                     .meaning("The cluster reports it as started, and does not restart it, even if it has crashed")
                     .help(fix)
             }
+            Self::PromotedMonitor { server, interval, .. } => {
+                let times = [format!("interval={interval}s"), format!("timeout={}s", Self::MONITOR_TIMEOUT)];
+                warning(Rule::NoMonitor, server, format!("{server} has no monitor for the Promoted role"))
+                    .meaning("If the promoted instance fails, the cluster does not notice, and promotes no other one")
+                    .help(Remedy::Edit(argv!["resource", "op", "add", server, "monitor", "role=Promoted"].args(times)))
+            }
             Self::Order { server, mount, directory, missing } => {
                 warning(Rule::NoOrder, server, format!("{server} can start before {directory} is mounted: no order"))
                     .help(missing.edit(server, mount))
             }
         }
     }
+}
+
+fn unchecked_clone(resource: &ResourceId, unless: &str, fails_stop: bool) -> Problem {
+    let problem = if fails_stop {
+        let title = format!("in a clone, {resource} cannot even stop unless {unless}: each node is then fenced");
+        critical(Rule::AgentRefuses, resource, title)
+    } else {
+        warning(Rule::AgentRefuses, resource, format!("in a clone, each start of {resource} fails unless {unless}"))
+    };
+    problem.help(Fix::advice("check that on each node first"))
 }
 
 impl Hazard {
@@ -195,6 +213,10 @@ impl Hazard {
                 let title = "startup-fencing=false: resources start although an unseen node may still run them";
                 warning(Rule::NoStartupFencing, Topic::Cluster, title).help(Fix::unset_option("startup-fencing"))
             }
+            Self::Unsafe(UnsafeSetting { resource, setting, harm, fix }) => {
+                warning(Rule::UnsafeSetting, resource, format!("{setting}: {harm}")).help(fix.clone())
+            }
+            Self::CloneUnchecked { resource, unless, fails_stop } => unchecked_clone(resource, unless, *fails_stop),
             Self::DeviceUnchecked { mount, device } => {
                 let title = format!("unknown whether {device} is the DRBD device: if not, {mount} is not replicated");
                 warning(Rule::DataNotReplicated, mount, title)

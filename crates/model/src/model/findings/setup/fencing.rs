@@ -43,7 +43,7 @@ fn broken_level(target: &NodeName, index: u8) -> Problem {
 
 fn devices(fencing: &FenceSetup, node: &NodeSetup) -> Vec<Problem> {
     let name = &node.name;
-    let mut problems: Vec<Problem> = node.devices.iter().filter_map(super::super::devices::problem).collect();
+    let mut problems: Vec<Problem> = node.devices.iter().flat_map(super::super::devices::problems).collect();
     if sbd::is_needed(fencing) && node.has(NodeFault::NoSbd) {
         let title = "SBD does not run: the node would count as fenced, and run on";
         problems.push(

@@ -30,7 +30,6 @@ pub struct VolumeFile {
     pub hosts: usize,
     pub policies: DrbdPolicies,
     pub has_unfence_handler: bool,
-    pub protocol: Option<Text>,
     pub module_version: Text,
     pub utils_version: Option<Text>,
     pub pacemaker_version: Option<Text>,
@@ -94,17 +93,14 @@ fn policies(file: &VolumeFile) -> Vec<Problem> {
         let title = format!("DRBD {name}: quorum with two nodes: a Secondary that is left alone cannot be promoted");
         problems.push(warning(Rule::DrbdQuorumOfTwo, name, title).help(edit_resource_file(name, "quorum off")));
     }
-    if let Some(protocol) = file.protocol.as_ref().filter(|protocol| !protocol.eq_ignore_ascii_case("c")) {
+    if let Some(protocol) = file.policies.weak_protocol() {
         let title = format!("DRBD {name}: protocol {protocol}: a failover can lose the last writes");
         problems.push(info(Rule::DrbdAsynchronous, name, title).help(edit_resource_file(name, "protocol C")));
     }
-    for (primaries, policy) in file.policies.after_split.iter().enumerate() {
-        let policy = policy.as_deref().unwrap_or("disconnect");
-        if !matches!(policy, "disconnect" | "discard-zero-changes" | "consensus") {
-            let title = format!("DRBD {name}: after-sb-{primaries}pri {policy} discards data after a split brain");
-            let fix = edit_resource_file(name, &format!("after-sb-{primaries}pri disconnect"));
-            problems.push(info(Rule::DrbdDiscards, name, title).help(fix));
-        }
+    for (primaries, policy) in file.policies.discarding() {
+        let title = format!("DRBD {name}: after-sb-{primaries}pri {policy} discards data after a split brain");
+        let fix = edit_resource_file(name, &format!("after-sb-{primaries}pri disconnect"));
+        problems.push(info(Rule::DrbdDiscards, name, title).help(fix));
     }
     problems
 }

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::StoredDatabase;
 use crate::model::outage::survival::Survival;
 use crate::model::{CibVersion, DrbdName, FenceSetup, HANDLER_PREFIX, NodeName, ResourceId, Text, TicketRule};
 use crate::wire::Stamp;
@@ -54,6 +55,8 @@ pub struct StoredCib {
     /// `stonith-timeout`.
     pub fencing_timeout: Option<Text>,
     pub drbd: BTreeMap<DrbdName, ManagedDrbd>,
+    /// By their primitives.
+    pub databases: BTreeMap<ResourceId, StoredDatabase>,
     pub agent_attributes: Vec<AgentAttribute>,
     pub tickets: Vec<TicketRule>,
     /// Grants are part of the status, which Pacemaker does not write to the disk.

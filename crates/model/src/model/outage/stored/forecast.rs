@@ -74,7 +74,7 @@ impl Item {
     /// The primitives that should serve. Fence devices and the checks of a node serve nobody.
     fn wanted_parts(&self) -> impl Iterator<Item = &Primitive> {
         self.primitives().filter(|part| {
-            let is_helper = part.is_fence_device() || part.measures_its_node();
+            let is_helper = part.is_fence_device() || part.only_observes();
             let is_enabled = !self.is_disabled() && part.is_enabled() && part.target != Some(Role::Unpromoted);
             is_enabled && !is_helper && part.orphaned != Some(true)
         })

@@ -6,7 +6,8 @@ use super::Completer;
 use super::edits::{in_place, outline};
 use super::review::way_by_hand;
 use crate::model::cib::{CibElement, CibXml, SetKind};
-use crate::model::fencing::evidence::{DeviceState, Identities, SwitchOrder};
+use crate::model::fencing::call::HOST_ARGUMENT;
+use crate::model::fencing::evidence::{DeviceState, DeviceTarget, Identities, SwitchOrder};
 use crate::model::fencing::identity::MachineIdentity;
 use crate::model::known_agents::KnownFenceAgent;
 use crate::model::{NodeName, argv};
@@ -129,10 +130,18 @@ impl<'a> Completer<'_, 'a> {
     /// `None`: a device cannot be asked, so nothing shows that it works.
     fn tests_of_owned_devices(&mut self) -> Option<Vec<DeviceTest>> {
         let setup = self.setup;
+        let reader = DeviceReader::new(self.cib, setup.fencing);
+        // The plug of another node is the worse fault, and has its own refusal.
+        let has_wrong_plug = setup.nodes.iter().any(|node| node.wrong_plug.is_some());
         let mut tests: Vec<DeviceTest> = Vec::new();
         for target in setup.nodes.iter().map(|node| &node.name) {
             for device in setup.fencing.fence_methods(target).into_iter().flat_map(|(_, devices)| devices) {
                 let element = self.cib.find(&device.id)?;
+                let flawed = reader.targets(target).into_iter().find(|own| own.id == device.id && own.flaw.is_some());
+                if let Some(device) = flawed.filter(|_| !has_wrong_plug).map(|own| own.judged(&Identities::new())) {
+                    self.leave_out(Part::Fencing, &device.description(), &device.target.way_to_verify().to_string());
+                    return None;
+                }
                 let Some(command) = switch_command(element, target, SwitchOrder::Check, Duration::from_mins(1)) else {
                     let why = format!("hatui cannot ask {} for the power of {target}", device.id);
                     let fix = format!("test the device, then: hatui property set {}=true", setup.fencing_option);
@@ -168,7 +177,7 @@ impl<'a> Completer<'_, 'a> {
         for target in identities.keys().flat_map(|node| reader.targets(node)).filter(|target| !target.is_disabled) {
             let device = target.judged(&identities);
             if device.state == DeviceState::NotVerified {
-                let fix = if device.target.can_follow {
+                let fix = if device.target.can_follow && device.target.flaw.is_none() {
                     "compare its address and plug now; afterwards: hatui drill --only shutdown".to_owned()
                 } else {
                     device.fix().to_string()
@@ -179,19 +188,30 @@ impl<'a> Completer<'_, 'a> {
         fencing::name_limits(self.planner, cib);
     }
 
-    /// Gives the devices of an earlier completion the timeouts of their platform.
-    fn add_timeouts(&mut self) {
+    /// Gives the devices of an earlier completion the timeouts of their platform, and one plug.
+    fn correct_own_devices(&mut self) {
         let (cib, setup) = (self.cib, self.setup.fencing);
+        let reader = DeviceReader::new(cib, setup);
+        let targets: Vec<DeviceTarget> = self.setup.nodes.iter().flat_map(|node| reader.targets(&node.name)).collect();
         for device in
             setup.devices.iter().filter_map(|device| cib.find(&device.id)).filter(|own| is_by_hatui(*own, cib))
         {
-            let missing = missing_timeouts(device, cib);
+            let mut missing = missing_timeouts(device, cib);
+            let mut gains = Vec::new();
+            if !missing.is_empty() {
+                gains.push("timeouts, so that a machine that cannot start counts as fenced");
+            }
+            let target = targets.iter().find(|target| target.id.as_str() == device.id());
+            if let Some(name) = target.and_then(DeviceTarget::missing_host_argument) {
+                missing.push((HOST_ARGUMENT, name));
+                gains.push("pcmk_host_argument, so that its agent gets only one plug");
+            }
             if missing.is_empty() || !self.offer(Part::Fencing) {
                 continue;
             }
             let undo = argv!["hatui", "stonith", "update", device.id()]
                 .args(missing.iter().map(|(name, _)| format!("{name}=")));
-            let what = format!("give {} timeouts, so that a machine that cannot start counts as fenced", device.id());
+            let what = format!("give {} {}", device.id(), gains.join("; and "));
             self.reconfigure(
                 &what,
                 vec![in_place(device, outline(device).child(cib::parameters(device.id(), missing)))],
@@ -300,7 +320,7 @@ impl<'a> Completer<'_, 'a> {
 
     pub(super) fn enable_fencing(&mut self, change: &FencingChange<'_>) {
         let earlier_changes = self.outline.changes.len();
-        self.add_timeouts();
+        self.correct_own_devices();
         if let Some(first) = change.devices.first() {
             let mut resources: Vec<CibXml> = Vec::new();
             let mut bans: Vec<CibXml> = Vec::new();

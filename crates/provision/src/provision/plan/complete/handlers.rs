@@ -95,6 +95,27 @@ impl Completer<'_, '_> {
         None
     }
 
+    /// Writes the wrapper where a resource file names it and it is missing, as after a reinstallation. DRBD calls it already,
+    /// so this needs neither a fencing nor the clone.
+    pub(super) fn restore_handlers(&mut self) {
+        let inventory = self.planner.inventory;
+        for index in self.planner.spec.node_indexes() {
+            for path in ["8", "9"].map(|module| wrapper_path(&FenceHandlers::of_module(module))) {
+                let own_files =
+                    inventory.distinct_resources().into_iter().filter_map(|file| inventory.resource(index, &file.name));
+                let is_named = own_files
+                    .filter_map(|file| file.option("fence-peer"))
+                    .any(|command| command.split_whitespace().any(|word| word == path));
+                if is_named && !self.planner.machines[index].files.contains_key(&path) && self.offer(Part::Drbd) {
+                    self.begin_change();
+                    self.planner.ensure_file(index, &path, HANDLER);
+                    let node = self.node_names(&[index]);
+                    self.record(Part::Drbd, format!("restore {path} on {node}"), format!("on {node}: rm {path}"));
+                }
+            }
+        }
+    }
+
     /// The handlers look for the clone, so they come after it.
     pub(super) fn add_handlers(&mut self, handovers: &[Handover<'_>]) {
         let inventory = self.planner.inventory;

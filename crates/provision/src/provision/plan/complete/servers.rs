@@ -8,6 +8,7 @@ use crate::model::{ResourceId, argv};
 use crate::observe::fence_setup;
 use crate::provision::Job;
 use crate::provision::completion::Part;
+use crate::provision::plan::service::resources::role_names;
 use crate::provision::plan::{adopted, cib};
 
 impl Completer<'_, '_> {
@@ -19,12 +20,20 @@ impl Completer<'_, '_> {
             self.begin_change();
             match omission {
                 // Pacemaker can be waiting to fence that node, and each change of a completion waits for an idle cluster.
-                Omission::Monitor { is_promotable: false, .. } | Omission::Order { missing: MissingTie::Order, .. }
+                Omission::Monitor { is_promotable: false, .. }
+                | Omission::PromotedMonitor { is_drbd: true, .. }
+                | Omission::Order { missing: MissingTie::Order, .. }
                     if keeps_strays && self.offer(Part::Servers) =>
                 {
                     self.leave_out(Part::Servers, "the CIB has a node that Corosync lacks", REPAIR_FIRST);
                 }
-                Omission::Monitor { server, is_promotable: false } => self.add_monitor(server),
+                Omission::Monitor { server, is_promotable: false } => {
+                    self.add_monitor(server, Omission::MONITOR_INTERVAL, None);
+                }
+                // Of another agent, it is unknown whether it reports that role correctly.
+                Omission::PromotedMonitor { server, interval, is_drbd: true } => {
+                    self.add_monitor(server, *interval, Some(role_names(self.planner)[0]));
+                }
                 Omission::Order { server, mount, missing: MissingTie::Order, .. } if self.offer(Part::Servers) => {
                     let id = format!("{server}-after-{mount}");
                     let order = CibXml::with_id("rsc_order", &id).attribute("first", mount).attribute("then", server);
@@ -37,22 +46,27 @@ impl Completer<'_, '_> {
         }
     }
 
-    fn add_monitor(&mut self, server: &ResourceId) {
+    fn add_monitor(&mut self, server: &ResourceId, seconds: u32, role: Option<&str>) {
         let Some(primitive) = self.cib.lookup("primitive", server) else { return };
         let list = primitive.child("operations");
-        let interval = format!("{}s", Omission::MONITOR_INTERVAL);
-        let monitor = cib::operation(server, "monitor", &interval, Omission::MONITOR_TIMEOUT);
+        let interval = format!("{seconds}s");
+        let mut monitor = cib::operation(server, "monitor", &interval, Omission::MONITOR_TIMEOUT);
         // A list that is only a reference belongs to another resource.
         let is_shared = list.is_some_and(|list| list.attribute("id-ref").is_some());
         if is_shared || !self.offer(Part::Servers) {
             return;
         }
-        // With a status that is wrong, the new monitor would restart a sound server again and again.
-        let mut arguments: Vec<&str> = vec![server];
-        arguments.extend(matches!(primitive.class(), "systemd" | "service").then(|| primitive.agent()));
-        self.on_all_nodes(&format!("test the monitor of {server}"), &Job::run("is_monitored_well", &arguments));
-        self.begin_change();
-        let what = format!("monitor {server} every {} s", Omission::MONITOR_INTERVAL);
+        let mut what = format!("monitor {server} every {seconds} s");
+        if let Some(role) = role {
+            monitor = monitor.attribute("role", role);
+            what.push_str(" where it is promoted");
+        } else {
+            // With a status that is wrong, the new monitor would restart a sound server again and again.
+            let mut arguments: Vec<&str> = vec![server];
+            arguments.extend(matches!(primitive.class(), "systemd" | "service").then(|| primitive.agent()));
+            self.on_all_nodes(&format!("test the monitor of {server}"), &Job::run("is_monitored_well", &arguments));
+            self.begin_change();
+        }
         self.refuse_known_ids(&what, vec![monitor.clone()]);
         let list = list.map_or_else(|| CibXml::new("operations"), outline).child(monitor);
         self.reconfigure(&what, vec![in_place(primitive, outline(primitive).child(list))]);

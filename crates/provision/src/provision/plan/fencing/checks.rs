@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use super::{PlannedDevice, SCRIPTS, delay, detection_time, devices, timeout};
 use crate::model::NodeName;
 use crate::model::cib::CibElement;
+use crate::model::fencing::call::HOST_ARGUMENT;
 use crate::model::fencing::evidence::{Identities, NodeDevice};
 use crate::model::fencing::identity::MachineIdentity;
 use crate::model::known_agents::{FenceTool, FenceTraits};
@@ -38,6 +39,7 @@ pub(in crate::provision::plan) fn check_devices(planner: &mut Planner<'_>) {
         for device in devices(spec, planner.facts, index).unwrap_or_default() {
             check_parameters(planner, &device);
             check_identity(planner, &device);
+            check_call(planner, &device);
         }
     }
 }
@@ -147,6 +149,17 @@ fn check_identity(planner: &mut Planner<'_>, device: &PlannedDevice<'_>) {
             let what = format!("{name}={value} of {} belongs to another node, {}", device.id, spec.nodes[other].name);
             planner.check(Level::Refused, Some(device.target), what, "correct it: the wrong node would be fenced");
         }
+    }
+}
+
+/// Refuses a device that would get two plugs, by the parameters that its owner has given it.
+fn check_call(planner: &mut Planner<'_>, device: &PlannedDevice<'_>) {
+    let is_written = !planner.spec.is_adopted || planner.spec.completion().is_some();
+    let has_flaw = planner.machines.iter().any(|machine| device.registered_on(machine).flaw(device.target).is_some());
+    if has_flaw && is_written && !device.unfences() {
+        let what = format!("{} would get two plugs, and its agent could take either", device.id);
+        let fix = format!("give it only `plug` or `port`, and no `{HOST_ARGUMENT}`, in {}", planner.spec.source());
+        planner.check(Level::Refused, Some(device.target), what, fix);
     }
 }
 

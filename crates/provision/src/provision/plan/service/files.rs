@@ -141,6 +141,18 @@ pub(in crate::provision::plan) fn remove_others(
     planner.plan().steps.len() > steps
 }
 
+/// A service without a password admits a public network only if the file names it: strangers can have addresses in it.
+pub(super) fn check_clients(planner: &mut Planner<'_>, volume: &Volume) {
+    let service = &volume.service;
+    let Some(kind) = service.ready().filter(|kind| !kind.has_password() && !service.has_named_clients) else { return };
+    if service.clients.iter().all(|network| network.is_private()) {
+        return;
+    }
+    let level = super::units::level_of_flaw(planner, kind.unit());
+    let what = format!("{} on {} is open to the public network {}", kind.title(), volume.name, service.client_list());
+    planner.check(level, None, what, "name its clients with `clients` under [[service]]");
+}
+
 fn announce_clients(planner: &mut Planner<'_>, volume: &Volume) {
     let service = &volume.service;
     let Some(kind) = service.ready().filter(|kind| kind.restricts_clients()) else { return };

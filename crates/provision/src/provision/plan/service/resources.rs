@@ -5,6 +5,7 @@ use crate::model::Version;
 use crate::model::cib::{CibXml, SetKind};
 use crate::model::known_agents::KnownAgent;
 use crate::provision::kinds::{DataDirectory, Kind, Timeouts};
+use crate::provision::plan::Task;
 use crate::provision::plan::{Planner, cib, module, resource_file, storage};
 use crate::provision::spec::{Net, Volume};
 
@@ -180,9 +181,12 @@ fn file_system(planner: &Planner<'_>, volume: &Volume) -> CibXml {
     let id = format!("{}-fs", volume.name);
     let device = &*resource_file::device(planner, volume);
     let parameters = [("device", device), ("directory", volume.mount.as_str()), ("fstype", volume.filesystem.word())];
-    let checks_writes = planner.spec.failover.write_check
-        && planner.upgrades()
-        && !mount_point::would_fail_write_check(planner, volume);
+    // A failover test takes the monitor as an earlier release has left it.
+    let checks_writes = if planner.request.task == Task::Test {
+        planner.cib().find(&format!("{id}.write")).is_some()
+    } else {
+        planner.spec.failover.write_check && !mount_point::would_fail_write_check(planner, volume)
+    };
     let timeout = volume.service.timeout.unwrap_or(60);
     // A mount can wait for the fence-peer handler.
     let operations = start_and_stop(&id, timeout.max(120), timeout)
@@ -191,8 +195,8 @@ fn file_system(planner: &Planner<'_>, volume: &Volume) -> CibXml {
     cib::ocf_primitive(&id, KnownAgent::Filesystem).child(cib::parameters(&id, parameters)).child(operations)
 }
 
-/// A second monitor, which writes a file: the first one does not notice a file system that has become read-only. Writes stand
-/// still while DRBD's fence-peer handler runs, for up to 90 s.
+/// A second monitor, which writes a file: the first one does not notice a file system that has become read-only. It is off by
+/// default, because it fails on a full volume too, and then on each node in turn. Writes stand still while DRBD's fence-peer handler runs, for up to 90 s.
 fn write_check(id: &str) -> CibXml {
     CibXml::with_id("op", &format!("{id}.write"))
         .attribute("name", "monitor")

@@ -128,6 +128,11 @@ pub(super) fn check(planner: &mut Planner<'_>, volume: &Volume) {
     }
 }
 
+/// No unit is added with a flaw. A refusal does not help one that runs already.
+pub(super) fn level_of_flaw(planner: &Planner<'_>, unit: &str) -> Level {
+    if planner.cib().resource_of_unit(unit).is_some() { Level::Warning } else { Level::Refused }
+}
+
 /// Reports a unit that only starts other units. Returns whether it is one.
 fn check_umbrella(planner: &mut Planner<'_>, volume: &Volume, unit: &str) -> bool {
     let parts = volume.nodes.iter().find_map(|index| planner.machines[*index].details.umbrellas.get(unit));
@@ -136,9 +141,8 @@ fn check_umbrella(planner: &mut Planner<'_>, volume: &Volume, unit: &str) -> boo
         Some(parts) => format!("in its place, name the unit that does the work: {}", joined(parts, ", ")),
         None => return false,
     };
-    let level = if planner.cib().resource_of_unit(unit).is_some() { Level::Warning } else { Level::Refused };
     planner.check(
-        level,
+        level_of_flaw(planner, unit),
         None,
         format!("{unit} is an umbrella: it only starts other units, and Pacemaker cannot watch it"),
         fix,
@@ -146,16 +150,23 @@ fn check_umbrella(planner: &mut Planner<'_>, volume: &Volume, unit: &str) -> boo
     true
 }
 
-/// Warns of a known program that needs more than its directory.
+/// Reports a known program that needs more than its directory.
 fn check_setting(planner: &mut Planner<'_>, volume: &Volume, unit: &str) {
     let Some(NeededSetting { file, loss, fix, .. }) = NeededSetting::of(unit) else { return };
     let has_it = |index: &usize| planner.machines[*index].details.needed_settings.iter().any(|found| found == file);
     if !volume.nodes.iter().all(has_it) {
-        planner.check(Level::Warning, None, format!("{unit} {loss}"), format!("{fix}, in {file}"));
+        let is_installed =
+            |index: &usize| planner.facts.nodes[*index].read().is_some_and(|own| own.units.contains_key(unit));
+        let first = if volume.nodes.iter().all(is_installed) {
+            ""
+        } else {
+            "first apply with its package, but without the unit; "
+        };
+        planner.check(level_of_flaw(planner, unit), None, format!("{unit} {loss}"), format!("{first}{fix}, in {file}"));
     }
 }
 
-/// Warns of a known program whose usual directory is not on the volume.
+/// Reports a known program whose usual directory is not on the volume.
 fn check_data(planner: &mut Planner<'_>, volume: &Volume, unit: &str) {
     let Some(path) = known_data_directory(unit) else { return };
     let active = data::mounted_on(planner, volume).filter(|_| planner.cib().resource_of_unit(unit).is_some());
@@ -175,5 +186,5 @@ fn check_data(planner: &mut Planner<'_>, volume: &Volume, unit: &str) {
     } else {
         format!("under [[service]]: data = [\"{path}\"]")
     };
-    planner.check(Level::Warning, None, what, fix);
+    planner.check(level_of_flaw(planner, unit), None, what, fix);
 }

@@ -10,7 +10,7 @@ use super::volume::StartingVolume;
 use super::{Answered, Expect, PlanDraft, PreviewRequest, RemarkLevel, Situation, StackState, names};
 use crate::forecast::settle::NODE_UP;
 use crate::model::outage::stored::StartedCluster;
-use crate::model::{Fix, Item, NodeName, Primitive, Text};
+use crate::model::{Fix, Item, NodeName, Primitive, ResourceId, Text};
 use crate::situation::change::PreviewStep;
 use crate::situation::remark::Remark;
 
@@ -59,6 +59,11 @@ impl<'a> Prospect<'a> {
     pub(super) fn runs_nothing(self, lineup: &Lineup<'_>) -> bool {
         let services = self.services(lineup);
         !services.is_empty() && services.iter().all(|service| service.serving_nodes().is_empty())
+    }
+
+    /// The nodes on which a service will serve; `None`: unknown.
+    pub(super) fn serving_nodes(self, service: &ResourceId) -> Option<Vec<&'a NodeName>> {
+        Some(self.0.ok()?.resource(service)?.serving_nodes().into_iter().collect())
     }
 
     /// Whether a volume will be promoted, and something will run on it.

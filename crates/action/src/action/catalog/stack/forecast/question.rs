@@ -38,7 +38,10 @@ pub(super) fn question(
             let mut pairs = Vec::new();
             for attribute in &cib.agent_attributes {
                 let mut instances = situation.primitives().filter(|part| part.id == attribute.primitive);
-                if !(keeps_status && instances.any(|part| part.on.contains(node))) {
+                let score = lineup.databases.iter().find_map(|own| own.score(&attribute.primitive, node, lineup));
+                if let Some(score) = score {
+                    pairs.push(CibXml::pair(&set, &attribute.name, score));
+                } else if !(keeps_status && instances.any(|part| part.on.contains(node))) {
                     pairs.push(CibXml::pair(&set, &attribute.name, &attribute.value.to_string()));
                 }
             }

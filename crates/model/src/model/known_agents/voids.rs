@@ -1,0 +1,74 @@
+//! The column `voids`: the values of parameters that an agent accepts, and with which it no longer keeps a guarantee.
+//!
+//! A value that is right for some set-ups has no entry, unless the configuration shows which one this is. `Raid1`, for example,
+//! needs `force_clones` for a clustered array too.
+
+pub(crate) struct UnsafeValue {
+    pub(crate) parameter: &'static str,
+    pub(crate) value: ValueTest,
+    pub(crate) matters: ValueMatters,
+    pub(crate) harm: &'static str,
+}
+
+#[derive(Clone, Copy)]
+pub(crate) enum ValueTest {
+    /// By `ocf_is_true`.
+    On,
+    /// The fence agents only ask whether a switch is there, so `0` turns it on too.
+    Any,
+    Is(&'static str),
+    /// One of several options, between commas or spaces.
+    Lists(&'static str),
+}
+
+#[derive(Clone, Copy)]
+pub(crate) enum ValueMatters {
+    Always,
+    InClone,
+    /// Unless the fencer turns the node off instead.
+    ForReboot,
+    /// Unless each level with this device has another one, as for a machine that can be on one of several hosts.
+    ForLoneDevice,
+}
+
+pub(super) const CYCLE: &[UnsafeValue] = &[UnsafeValue {
+    parameter: "method",
+    value: ValueTest::Is("cycle"),
+    matters: ValueMatters::ForReboot,
+    harm: "a node can count as fenced before it is off",
+}];
+
+pub(super) const MISSING: &[UnsafeValue] = &[UnsafeValue {
+    parameter: "missing_as_off",
+    value: ValueTest::Any,
+    matters: ValueMatters::ForLoneDevice,
+    harm: "a machine that was moved or renamed counts as fenced",
+}];
+
+/// Its agent needs this only for an array that is not clustered.
+pub(super) const MDRAID: &[UnsafeValue] = &[UnsafeValue {
+    parameter: "force_clones",
+    value: ValueTest::On,
+    matters: ValueMatters::InClone,
+    harm: "several nodes can assemble one array, and corrupt it",
+}];
+
+pub(super) const DOMAIN: &[UnsafeValue] = &[UnsafeValue {
+    parameter: "force_stop",
+    value: ValueTest::On,
+    matters: ValueMatters::Always,
+    harm: "each stop cuts the power of the machine",
+}];
+
+pub(super) const EXPORTFS: &[UnsafeValue] = &[unsynced("options", "async")];
+pub(super) const PGSQL: &[UnsafeValue] = &[unsynced("start_opt", "fsync=off")];
+pub(super) const PAF: &[UnsafeValue] = &[unsynced("start_opts", "fsync=off")];
+
+const fn unsynced(parameter: &'static str, option: &'static str) -> UnsafeValue {
+    UnsafeValue {
+        parameter,
+        value: ValueTest::Lists(option),
+        matters: ValueMatters::Always,
+        harm: "a crash of its node loses acknowledged writes",
+    }
+}
