@@ -28,7 +28,7 @@ fn warns_of_discard(session: &Session, command: &str, values: [&str; 2]) -> bool
     let situation = Situation { cluster: &cluster, now };
     let remarks = plan(&parse(command, situation).unwrap(), situation)
         .map_or_else(|refusal| refusal.reasons, |plan| plan.remarks);
-    remarks.iter().any(|remark| remark.level >= RemarkLevel::Raise && remark.text.contains("DRBD can discard"))
+    remarks.iter().any(|remark| remark.consequence().is_some() && remark.text.contains("DRBD can discard"))
 }
 
 #[tokio::test(start_paused = true)]

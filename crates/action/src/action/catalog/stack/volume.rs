@@ -13,6 +13,7 @@ use super::{
 use crate::model::outage::stored::{DrbdFile, HELD, ManagedDrbd, StoredCopy, handler_constraint_id};
 use crate::model::{DiskState, DrbdName, DrbdRole, Fix, NodeName, ResourceId, argv, fix, own};
 use crate::situation::operands::DrbdTask;
+use crate::situation::remark::Remark;
 use crate::wire::Argv;
 
 pub(super) type NodeSet<'a> = BTreeSet<&'a NodeName>;
@@ -326,7 +327,7 @@ impl<'a> StartingVolume<'a> {
     pub(super) fn protect_newest(&self, draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>) {
         let name = self.name;
         if let Some(discard) = self.automatic_discard().filter(|_| !self.parted.is_empty()) {
-            draft.remark(RemarkLevel::Raise, discard.cause, discard.fix);
+            draft.remarks.push(Remark::lost_writes(name.as_str(), false, &discard.cause).help(discard.fix));
         }
         let older: Vec<_> =
             self.copies.iter().filter(|(node, _)| !self.newest.contains(node) && !self.parted.contains(node)).collect();
