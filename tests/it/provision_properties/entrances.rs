@@ -285,6 +285,17 @@ fn each_planned_agent_gets_one_plug() {
     }
 }
 
+#[test]
+fn no_device_is_written_that_reports_success_before_its_node_is_off() {
+    let addresses = ["ip = '10.0.0.11'", "ip = '10.0.0.12'"];
+    for (more, is_refused) in [("", true), ("pcmk_reboot_action = 'off'", false)] {
+        for text in both_plans(&format!("agent = 'fence_ipmilan'\nmethod = 'cycle'\n{more}"), addresses) {
+            assert_eq!(text.starts_with("my_cluster: refused"), is_refused, "{text}");
+            assert_eq!(text.contains("before the node is off"), is_refused, "{text}");
+        }
+    }
+}
+
 /// A cluster with two devices, whose bans have ids with this end.
 fn with_devices(ban: &str, nodes: &str) -> HandMade {
     let device = |node: u8| {

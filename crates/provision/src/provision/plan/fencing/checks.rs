@@ -31,15 +31,12 @@ pub(in crate::provision::plan) fn check_devices(planner: &mut Planner<'_>) {
             planner.check(Level::Refused, None, what, "use `password`; for SNMP, version 3");
         }
     }
-    if spec.fence_parameters().any(|(name, value)| name == "method" && *value == Value::Plain("cycle".to_owned())) {
-        let what = "fencing: with method = \"cycle\", the agent can report success before the node is off";
-        planner.check(Level::Warning, None, what, format!("remove `method` from {}", spec.source()));
-    }
     for index in spec.node_indexes() {
         for device in devices(spec, planner.facts, index).unwrap_or_default() {
             check_parameters(planner, &device);
             check_identity(planner, &device);
             check_call(planner, &device);
+            check_method(planner, &device);
         }
     }
 }
@@ -152,14 +149,29 @@ fn check_identity(planner: &mut Planner<'_>, device: &PlannedDevice<'_>) {
     }
 }
 
+fn writes_devices(planner: &Planner<'_>) -> bool {
+    !planner.spec.is_adopted || planner.spec.completion().is_some()
+}
+
 /// Refuses a device that would get two plugs, by the parameters that its owner has given it.
 fn check_call(planner: &mut Planner<'_>, device: &PlannedDevice<'_>) {
-    let is_written = !planner.spec.is_adopted || planner.spec.completion().is_some();
     let has_flaw = planner.machines.iter().any(|machine| device.registered_on(machine).flaw(device.target).is_some());
-    if has_flaw && is_written && !device.unfences() {
+    if has_flaw && writes_devices(planner) && !device.unfences() {
         let what = format!("{} would get two plugs, and its agent could take either", device.id);
         let fix = format!("give it only `plug` or `port`, and no `{HOST_ARGUMENT}`, in {}", planner.spec.source());
         planner.check(Level::Refused, Some(device.target), what, fix);
+    }
+}
+
+/// No device is added that can report success too early. A refusal does not help one that the cluster has already.
+fn check_method(planner: &mut Planner<'_>, device: &PlannedDevice<'_>) {
+    let has = |name: &str, value: &str| device.parameters.get(name).is_some_and(|own| own == value);
+    if has("method", "cycle") && !has("pcmk_reboot_action", "off") {
+        let is_present = planner.cib().root().is_some_and(|cib| cib.resources().any(|own| own.id() == device.id));
+        let level = if writes_devices(planner) && !is_present { Level::Refused } else { Level::Warning };
+        let what = format!("with method = \"cycle\", {} can report success before the node is off", device.id);
+        let fix = format!("remove `method` from {}", planner.spec.source());
+        planner.check(level, Some(device.target), what, fix);
     }
 }
 
