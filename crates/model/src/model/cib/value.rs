@@ -32,6 +32,11 @@ impl CibValue {
         }
     }
 
+    /// The program of a command, if it is named by its path. That is no secret, even if its arguments are.
+    pub(crate) fn program(&self) -> Option<&str> {
+        self.exact()?.split_whitespace().next().filter(|word| word.starts_with('/'))
+    }
+
     /// The value as the cluster has it; `None`: it is withheld.
     pub(super) fn exact(&self) -> Option<&str> {
         match self {

@@ -20,6 +20,8 @@ pub enum ProgramUse {
     FenceAgent(ResourceId),
     /// A parameter of a fence device. Its name only suggests a program, so it counts if another node has it.
     FenceTool(ResourceId),
+    /// It prints a password of a fence device.
+    FenceScript(ResourceId),
     /// DRBD neither promotes a copy nor resumes its writes until this handler has fenced the lost peer.
     FencePeer(DrbdName),
     /// No failover needs it. The text says what names it: `the alert mail`.
@@ -55,14 +57,16 @@ impl NamedProgram {
             let agent = Asset::of_agent(&device.agent_name());
             programs.extend(agent.map(|asset| Self { asset, used_for: ProgramUse::FenceAgent(id.clone()) }));
             for setting in device.usual_settings(SetKind::Instance) {
-                let is_tool = setting.name.replace('-', "_").ends_with("_path") && !setting.pair.has_secret_value();
-                let path = setting.text().and_then(|value| value.split_whitespace().next());
-                if let Some(path) = path.filter(|path| is_tool && path.starts_with('/')) {
-                    programs.push(Self {
-                        asset: AssetKind::Program.named(path),
-                        used_for: ProgramUse::FenceTool(id.clone()),
-                    });
-                }
+                let name = setting.name.replace('-', "_");
+                let used_for = if name.ends_with("_script") {
+                    ProgramUse::FenceScript(id.clone())
+                } else if name.ends_with("_path") && !setting.pair.has_secret_value() {
+                    ProgramUse::FenceTool(id.clone())
+                } else {
+                    continue;
+                };
+                let path = setting.value.program().filter(|path| is_program_name(path));
+                programs.extend(path.map(|path| Self { asset: AssetKind::Program.named(path), used_for }));
             }
         }
         for alert in cib.in_section("alerts", "alert").filter(|alert| alert.get("path").starts_with('/')) {
@@ -99,7 +103,10 @@ impl NamedProgram {
     }
 
     fn runs_on(&self, node: &NodeName, cluster: &Cluster) -> bool {
-        let (ProgramUse::FenceAgent(id) | ProgramUse::FenceTool(id)) = &self.used_for else { return true };
+        let (ProgramUse::FenceAgent(id) | ProgramUse::FenceTool(id) | ProgramUse::FenceScript(id)) = &self.used_for
+        else {
+            return true;
+        };
         let mut devices = cluster.readiness().fence_setup().into_iter().flat_map(|setup| &setup.devices);
         devices.any(|device| device.id == *id && device.serves(node))
     }
@@ -174,7 +181,9 @@ impl MissingProgram {
     /// `n2 lacks /usr/lib/drbd/crm-fence-peer.sh, the fence-peer handler of DRBD store`.
     pub fn description(&self) -> String {
         let purpose = match &self.used_for {
-            ProgramUse::FenceAgent(id) | ProgramUse::FenceTool(id) => format!("which {id} runs"),
+            ProgramUse::FenceAgent(id) | ProgramUse::FenceTool(id) | ProgramUse::FenceScript(id) => {
+                format!("which {id} runs")
+            }
             ProgramUse::FencePeer(name) => format!("the fence-peer handler of DRBD {name}"),
             ProgramUse::Other(origin) => format!("which {origin} runs"),
         };
@@ -209,7 +218,7 @@ impl Cluster {
         let mut all = self.readiness().inspection.programs.missing.iter();
         all.find(|own| {
             own.node == *node
-                && matches!(&own.used_for, ProgramUse::FenceAgent(id) | ProgramUse::FenceTool(id) if id == device)
+                && matches!(&own.used_for, ProgramUse::FenceAgent(id) | ProgramUse::FenceTool(id) | ProgramUse::FenceScript(id) if id == device)
         })
     }
 }

@@ -29,7 +29,9 @@ pub(super) fn missing(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
                 results.push(raise(finding.help(missing.fix())));
             }
             ProgramUse::FencePeer(_) => {}
-            ProgramUse::FenceTool(_) | ProgramUse::Other(_) => others.entry(&missing.node).or_default().push(missing),
+            ProgramUse::FenceTool(_) | ProgramUse::FenceScript(_) | ProgramUse::Other(_) => {
+                others.entry(&missing.node).or_default().push(missing)
+            }
         }
     }
     for (node, all) in others {
