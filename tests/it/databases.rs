@@ -216,6 +216,18 @@ async fn commits_hang_if_the_standbys_that_they_wait_for_are_stalled() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn commits_hang_on_a_paused_replay_only_if_they_wait_for_it() {
+    const PAUSED: &str = "role:slave|receiver:streaming|paused:true";
+    const APPLIED: &str = "role:master|synchronous_commit:remote_apply|awaited:*|sender:streaming sync ha-node-2|sender:streaming async ha-node-3";
+    const FLUSHED: &str =
+        "role:master|synchronous_commit:on|awaited:*|sender:streaming sync ha-node-2|sender:streaming async ha-node-3";
+    let hangs = async |answers| with_answers(answers).await.finding("commits-hang").is_some();
+    assert!(hangs(&[("ha-node-1", APPLIED), ("ha-node-2", PAUSED)]).await);
+    assert!(!hangs(&[("ha-node-1", APPLIED), ("ha-node-3", PAUSED)]).await);
+    assert!(!hangs(&[("ha-node-1", FLUSHED), ("ha-node-2", PAUSED)]).await);
+}
+
+#[tokio::test(start_paused = true)]
 async fn paused_replay_and_an_upstream_are_shown_without_an_alarm() {
     let mut session = with_answers(&[
         ("ha-node-1", "role:master|synchronous_commit:on|sender:streaming async ha-node-2"),

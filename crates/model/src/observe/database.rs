@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::is_denied;
 use crate::model::Text;
 use crate::model::copies::CommitWait;
-use crate::model::copies::answers::{GroupMember, InstanceAnswer, RunningInstance};
+use crate::model::copies::answers::{GroupMember, InstanceAnswer, ReplayHold, RunningInstance};
 use crate::model::outage::stored::ControlData;
 use crate::wire::{Argv, Exit};
 
@@ -112,10 +112,11 @@ fn instance(output: &str) -> Option<InstanceAnswer> {
     own.is_linked = value("receiver") == Some("streaming");
     own.unapplied = own.position.saturating_sub(value("replayed").and_then(|at| at.parse().ok()).unwrap_or(u64::MAX));
     if value("paused") == Some("true") {
-        own.replay_hold = Some("replay paused");
+        own.replay_hold = Some(ReplayHold::Paused);
     } else if value("delay").is_some_and(|delay| delay != "0") {
-        own.replay_hold = Some("replay delayed");
+        own.replay_hold = Some(ReplayHold::Delayed);
     }
+    own.awaits_replay = value("synchronous_commit") == Some("remote_apply");
     let needed = match value("synchronous_commit") {
         None | Some("off" | "local") => 0,
         Some(_) => needed_standbys(value("awaited").unwrap_or_default()),

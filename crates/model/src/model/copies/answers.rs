@@ -35,7 +35,9 @@ pub struct RunningInstance {
     /// The bytes that it has received, and not applied.
     pub(crate) unapplied: u64,
     /// Why it does not apply them at once.
-    pub(crate) replay_hold: Option<&'static str>,
+    pub(crate) replay_hold: Option<ReplayHold>,
+    /// Whether a commit waits until the standbys have applied it.
+    pub(crate) awaits_replay: bool,
     /// The standbys that a commit needs once it is the primary; `None`: unknown.
     pub(crate) needed: Option<usize>,
     /// The standbys that count for that.
@@ -46,6 +48,12 @@ pub struct RunningInstance {
     pub(crate) history: Option<Text>,
     /// The standbys that it feeds, by their names in lower case; `None`: the database does not name them, and never waits.
     pub(crate) standbys: Option<BTreeMap<String, CommitWait>>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum ReplayHold {
+    Paused,
+    Delayed,
 }
 
 /// An instance of a database in which all take writes.
@@ -192,10 +200,23 @@ fn standby(
         DataCopy { commit_wait: None, ..copy.because(CopyState::Apart, "not connected") }
     } else if has_same_log == Some(false) {
         copy.because(CopyState::Apart, "it follows another server")
+    } else if let Some((primary, own)) = related
+        && primary.awaits_replay
+        && own.replay_hold == Some(ReplayHold::Paused)
+        && copy.commit_wait != Some(CommitWait::No)
+    {
+        DataCopy {
+            lag: Some(own.unapplied),
+            ..copy.because(CopyState::Behind, "replay paused, and commits wait for it")
+        }
     } else if copy.lag == Some(0)
         && let Some(own) = instance.filter(|own| own.replay_hold.is_some() || own.unapplied > USUAL_UNAPPLIED)
     {
-        let cause = own.replay_hold.unwrap_or("replay slow");
+        let cause = match own.replay_hold {
+            Some(ReplayHold::Paused) => "replay paused",
+            Some(ReplayHold::Delayed) => "replay delayed",
+            None => "replay slow",
+        };
         DataCopy { lag: Some(own.unapplied), ..copy.because(CopyState::Unapplied, cause) }
     } else if let Some(lag) = copy.lag {
         let cause = upstream.map(|node| format!("it streams from {node}").into());
