@@ -21,6 +21,8 @@ const FURTHER: &[DatabaseScene] = &[
     DatabaseScene { name: "redis: runs", lab: REDIS_PAIR, play: runs },
     DatabaseScene { name: "paf: a crashed primary", lab: PAF_TRIO, play: crashed_primary },
     DatabaseScene { name: "paf: starts of the whole cluster", lab: PAF_PAIR, play: starts },
+    DatabaseScene { name: "paf: the primary survives a power cut", lab: PAF_PAIR, play: |lab| survives(lab, NODES[0]) },
+    DatabaseScene { name: "paf: the standby survives a power cut", lab: PAF_PAIR, play: |lab| survives(lab, NODES[1]) },
 ];
 
 pub(super) fn some_keep_their_rows() {
@@ -135,4 +137,20 @@ fn starts(lab: &Lab) {
     expect(lab, START, 1, "Pacemaker stays stopped on ha-node-1");
     assert_no_lost_row(lab);
     assert_eq!(lab.fencings(), fencings);
+}
+
+fn survives(lab: &Lab, survivor: &str) {
+    let succeeds = |command: &[&str]| lab.output(&[&["exec", survivor], command].concat()).status.success();
+    let dead = NODES[usize::from(survivor == NODES[0])];
+    wait_until("the standby", || lab.output(&["copy", NODES[1], "follows"]).status.success());
+    lab.run(&["exec", survivor, "systemctl", "disable", "corosync", "pacemaker"]);
+    lab.run(&["blackout"]);
+    lab.run(&["fence-fault", dead, "noboot"]);
+    lab.run(&["power", "on", survivor]);
+    wait_until("the boot", || succeeds(&["true"]));
+
+    let command = format!("cluster survive {survivor} --yes --wait 60 --confirm {dead}");
+    expect(lab, &command, 2, "data-loss:pgsqld");
+    expect(lab, &format!("{command},data-loss:pgsqld"), 0, "");
+    assert!(succeeds(&["sh", "-c", "ip address | grep -q 10.77.0.100"]));
 }

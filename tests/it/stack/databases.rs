@@ -195,6 +195,24 @@ async fn survivors_need_the_confirmation_only_if_a_dead_node_can_have_a_newer_co
 }
 
 #[tokio::test(start_paused = true)]
+async fn survivor_gets_quorum_before_pacemaker_only_for_a_crashed_copy_of_paf() {
+    const QUORUM: &str = "expect only the votes of ha-node-1";
+    const PACEMAKER: &str = "start Pacemaker on ha-node-1";
+    let standby = Disk("990", CRASHED_STANDBY, 2);
+    for (agent, own, order) in [
+        ("pgsqlms", Disk("1001", CRASHED, 2), [QUORUM, PACEMAKER]),
+        ("pgsqlms", Disk("1000", CRASHED_STANDBY, 2), [QUORUM, PACEMAKER]),
+        ("pgsqlms", Disk("1001", STOPPED, 2), [PACEMAKER, QUORUM]),
+        ("pgsql", Disk("LATEST", CRASHED, 2), [PACEMAKER, QUORUM]),
+    ] {
+        let mut session = after_power_cut(agent, [own, standby, standby], "a").await;
+        let (text, _) = preview(&mut session, "cluster survive ha-node-1").await;
+        assert_in_order(&text, &order);
+        assert_eq!(text.contains("as soon as Pacemaker runs"), order[0] == QUORUM, "{text}");
+    }
+}
+
+#[tokio::test(start_paused = true)]
 async fn lock_of_pgsql_is_removed_only_on_the_copy_that_is_known_to_be_the_newest() {
     const REMOVAL: &str = "rm -f -- /var/lib/pgsql/tmp/PGSQL.lock";
     let standby = Disk("STREAMING|ASYNC", CRASHED_STANDBY, 2);

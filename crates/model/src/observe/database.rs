@@ -66,6 +66,7 @@ pub fn read_control(stdout: &[u8]) -> Result<ControlData, Text> {
     let state = state.filter(|_| value("WARNING").is_none()).ok_or("no valid answer from pg_controldata")?;
     Ok(ControlData {
         is_open_primary: OPEN_PRIMARY.contains(&state),
+        is_open_standby: state == "in archive recovery",
         is_running: value("running") == Some("yes"),
         timeline,
         is_locked: value("locked") == Some("yes"),
@@ -186,9 +187,21 @@ mod tests {
         let read = |text: &str| read_control(text.as_bytes()).ok();
         assert_eq!(
             read(promoted),
-            Some(ControlData { is_open_primary: true, is_running: false, timeline: Some(3), is_locked: false })
+            Some(ControlData {
+                is_open_primary: true,
+                is_open_standby: false,
+                is_running: false,
+                timeline: Some(3),
+                is_locked: false
+            })
         );
-        let backup = ControlData { is_open_primary: false, is_running: false, timeline: None, is_locked: true };
+        let backup = ControlData {
+            is_open_primary: false,
+            is_open_standby: false,
+            is_running: false,
+            timeline: None,
+            is_locked: true,
+        };
         assert_eq!(read("locked:yes\nDatabase cluster state: backup\n"), Some(backup));
         assert_eq!(read("Database cluster state: in production\n"), None);
         assert_eq!(

@@ -49,6 +49,7 @@ impl<'c> ConfiguredDatabase<'c> {
         CopyMarks {
             question: profile.control_question.iter().map(|text| self.filled(text)).collect(),
             lock_file: profile.lock_file.map(|path| self.filled(path)),
+            fails_after_crash: profile.fails_after_crash,
             need: profile.repair.map_or("repaired", |repair| repair.need),
             holders: self.nodes(has_value),
             last_primaries: self.nodes(|node| self.shows(node, profile.last_primary)),

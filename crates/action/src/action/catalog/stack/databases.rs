@@ -58,6 +58,11 @@ impl<'a> StartingDatabase<'a> {
         old_primaries.iter().copied().filter(is_stopped).filter(|_| nodes.contains_key(node)).collect()
     }
 
+    /// Whether Pacemaker must have quorum when it starts on this node. Without it, the crashed copy would only be stopped, which fails.
+    pub(super) fn needs_quorum_on(&self, node: &NodeName) -> bool {
+        self.compared.as_ref().is_some_and(|own| own.copies.marks.fails_after_crash && own.copies.has_crashed(node))
+    }
+
     /// The node with the newest copy; `None`: any copy will do, or they are not compared. `Err`: why another one may be promoted.
     fn source(&self, lineup: &Lineup<'_>) -> Result<Option<&'a NodeName>, String> {
         let Some(ComparedCopies { copies, newest }) = &self.compared else { return Ok(None) };

@@ -38,7 +38,7 @@ pub(in crate::action) fn cancel_result(intent: &Intent) -> Option<String> {
             (format!("{node} still leaves the cluster, and is not safe to power off"), own!["cluster", "stop", node])
         }
         StackTask::Start(nodes) => (
-            "started daemons keep running, and may start services".to_owned(),
+            "started daemons keep running, and services may start or stay down".to_owned(),
             Remedy::on_nodes("start", nodes.iter().map(NodeName::as_str)),
         ),
         StackTask::Survive(node) => (

@@ -125,6 +125,17 @@ impl<'a> Lineup<'a> {
         Expect::Stack(StackState::Membership(self.nodes.keys().copied().cloned().collect()))
     }
 
+    fn membership_of_voters(&self) -> Expect {
+        Expect::Stack(StackState::Membership(self.voters().map(|(node, _)| node.clone()).collect()))
+    }
+
+    /// Whether survivors are given quorum before Pacemaker starts. A node that stays out must first have left.
+    pub(super) fn needs_quorum_first(&self) -> bool {
+        let mut stopped = self.nodes.iter().filter(|(_, member)| !member.runs_pacemaker());
+        self.kept_out.is_empty()
+            && stopped.any(|(node, _)| self.databases.iter().any(|database| database.needs_quorum_on(node)))
+    }
+
     /// Refuses a Primary that Pacemaker would find, and could not demote.
     pub(super) fn check_primaries(&self, draft: &mut PlanDraft<'_>) {
         let cib = self.cib();
@@ -153,8 +164,8 @@ impl<'a> Lineup<'a> {
         }
     }
 
-    /// Starts Corosync on all nodes, then Pacemaker, and waits until they have joined.
-    pub(super) fn start_daemons(&self, draft: &mut PlanDraft<'_>, qdevice: QdeviceStart) {
+    /// Starts Corosync on all nodes, and waits for their membership. Returns the nodes on which Pacemaker is to start then.
+    pub(super) fn start_corosync(&self, draft: &mut PlanDraft<'_>, qdevice: QdeviceStart) -> Vec<&'a NodeName> {
         super::corosync_files::compare(draft, self);
         let mut nodes: Vec<_> = self.voters().collect();
         // The first node may act on its CIB before the others have joined.
@@ -171,7 +182,7 @@ impl<'a> Lineup<'a> {
                 step.argv = Daemon::Corosync.start();
             }
         }
-        let membership = Expect::Stack(StackState::Membership(self.voters().map(|(node, _)| node.clone()).collect()));
+        let membership = self.membership_of_voters();
         nodes.retain(|(node, _)| self.nodes.contains_key(node));
         // A wait needs a step before it, also if Corosync has just started by itself.
         let is_forming = draft.steps.is_empty() && membership.holds(draft.situation) != ExpectResult::Yes;
@@ -180,14 +191,18 @@ impl<'a> Lineup<'a> {
         if let Some((node, member)) = nodes.iter().find(|(_, member)| is_forming && lacks_daemon(*member)) {
             draft.switch(Daemon::Corosync, node, *member, true);
         }
-        draft.wait_for(&format!("until {}", membership.description()), [membership.clone()]);
-        for (node, member) in nodes {
-            if restarted.contains(&node) || !member.runs_pacemaker() {
-                let first = draft.steps.len();
-                draft.switch(Daemon::Pacemaker, node, member, true);
-                draft.guard_from(first, &membership);
-            }
+        draft.wait_for(&format!("until {}", membership.description()), [membership]);
+        nodes.retain(|(node, member)| restarted.contains(node) || !member.runs_pacemaker());
+        nodes.into_iter().map(|(node, _)| node).collect()
+    }
+
+    /// Starts Pacemaker on these nodes, and waits until all have joined.
+    pub(super) fn start_pacemaker(&self, draft: &mut PlanDraft<'_>, nodes: &[&'a NodeName]) {
+        let first = draft.steps.len();
+        for node in nodes {
+            draft.switch(Daemon::Pacemaker, node, self.nodes[node], true);
         }
+        draft.guard_from(first, &self.membership_of_voters());
         let joined: Vec<_> = self.nodes.keys().map(|node| Expect::Stack(StackState::Joined((*node).clone()))).collect();
         draft.wait_for("until the nodes have joined", joined.clone());
         draft.expected.extend(joined);

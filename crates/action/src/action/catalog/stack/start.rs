@@ -51,10 +51,13 @@ pub(super) fn plan<'a>(draft: &mut PlanDraft<'a>, members: &Members<'a>, named: 
     }
     for database in &lineup.databases {
         database.report(draft, &lineup, prospect);
-        database.unlock(draft, &lineup, prospect);
     }
     reunion::before_start(draft, &lineup, &volumes);
-    lineup.start_daemons(draft, QdeviceStart::WithCorosync);
+    let stopped = lineup.start_corosync(draft, QdeviceStart::WithCorosync);
+    for database in &lineup.databases {
+        database.unlock(draft, &lineup, prospect);
+    }
+    lineup.start_pacemaker(draft, &stopped);
     if is_partial {
         // Nodes that get no quorum must not outrank a cluster that has it.
         if !lineup.cib().ignores_quorum {
@@ -195,7 +198,11 @@ fn decide(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, volume: &StartingVolum
         && !volume.newest.iter().any(|node| lineup.nodes.contains_key(node))
     {
         let message = format!("the newest copy of {name} is on {}", list(&volume.newest));
-        draft.refuse(message, fix!["start all nodes: ", own!["cluster", "start"]]);
+        let first = match volume.newest.iter().find(|node| lineup.kept_out.contains_key(*node)) {
+            Some(old) => format!("rewind or rebuild the old primary of the database on {old}; then: "),
+            None => "start all nodes: ".to_owned(),
+        };
+        draft.refuse(message, fix![first, own!["cluster", "start"]]);
     }
     for (node, member) in lineup.nodes.iter().filter(|(node, _)| volume.user.is_none() && volume.unseen.contains(node))
     {

@@ -2,6 +2,7 @@
 //!
 //! Quorum comes last, so that an interrupted plan has started nothing. Before it, the return of the dead nodes is made safe: the
 //! survivors' CIB outranks theirs, and allows a promotion only here. Else a node that ran longer would bring its own constraint.
+//! Only for a crashed database that cannot be stopped, quorum comes first. The survivors then start like those that have their own.
 
 use core::time::Duration;
 
@@ -53,9 +54,17 @@ pub(super) fn plan<'a>(draft: &mut PlanDraft<'a>, members: &Members<'a>, named: 
     }
     for database in &lineup.databases {
         database.report(draft, &lineup, prospect);
+    }
+    let stopped = lineup.start_corosync(draft, QdeviceStart::Later);
+    for database in &lineup.databases {
         database.unlock(draft, &lineup, prospect);
     }
-    lineup.start_daemons(draft, QdeviceStart::Later);
+    if lineup.needs_quorum_first() {
+        let first = draft.steps.len();
+        votes::gain_quorum(draft, &lineup);
+        draft.guard_from(first, &lineup.membership());
+    }
+    lineup.start_pacemaker(draft, &stopped);
     lineup.wait_for(draft, StackState::Joined(lineup.leader.node.clone()));
     for database in &lineup.databases {
         database.hold_others_back(draft, &lineup, prospect);
@@ -69,7 +78,9 @@ pub(super) fn plan<'a>(draft: &mut PlanDraft<'a>, members: &Members<'a>, named: 
     for volume in &taken {
         take(draft, &lineup, volume);
     }
-    votes::gain_quorum(draft, &lineup);
+    if !lineup.needs_quorum_first() {
+        votes::gain_quorum(draft, &lineup);
+    }
     if lineup.nodes.len() > 1 {
         draft.guard_from(joined_at, &lineup.membership());
     }
@@ -225,7 +236,9 @@ fn fences_by_itself(lineup: &Lineup<'_>) -> bool {
         OwnQuorum::No => false,
     };
     // A node that stays out gives its vote for a moment.
-    let may_act = may_act || lineup.quorum_of(lineup.nodes.len() + lineup.kept_out.len()) == OwnQuorum::Yes;
+    let may_act = may_act
+        || lineup.needs_quorum_first()
+        || lineup.quorum_of(lineup.nodes.len() + lineup.kept_out.len()) == OwnQuorum::Yes;
     lineup.cib().fencing.is_enabled && lineup.outset == Outset::Cold && may_act
 }
 
@@ -335,7 +348,8 @@ fn take(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, volume: &StartingVolume<
     }
     let forced = volume.keeper(&volume.running).filter(|keeper| volume.needs_force(keeper, &volume.running));
     // Where Pacemaker brings DRBD up by itself, a second `drbdadm` at the same time would fail.
-    let is_started = lineup.own_quorum() == OwnQuorum::Yes && !lineup.cib().stop.stops_all;
+    let has_quorum = lineup.own_quorum() == OwnQuorum::Yes || lineup.needs_quorum_first();
+    let is_started = has_quorum && !lineup.cib().stop.stops_all;
     // It could also promote the forced copy just before this plan demotes it, and the mount would fail.
     let is_held = is_started && forced.is_some();
     if is_held {

@@ -25,6 +25,8 @@ pub struct CopyMarks {
     pub question: Vec<String>,
     /// The file that keeps the agent from starting a copy which has been the primary.
     pub lock_file: Option<String>,
+    /// Whether the probe of a crashed copy fails. The agent recovers it only in a transition that starts it again.
+    pub fails_after_crash: bool,
     /// What an old primary needs, after "must be".
     pub need: &'static str,
     /// The nodes on which the agent has seen a copy.
@@ -44,9 +46,12 @@ pub struct VetoAttribute {
 
 /// What `pg_controldata` prints of one copy.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[expect(clippy::struct_excessive_bools, reason = "separate lines of its answer")]
 pub struct ControlData {
     /// Whether it has run as a primary, and was not shut down since.
     pub is_open_primary: bool,
+    /// The same as a standby.
+    pub is_open_standby: bool,
     /// Whether a server runs on it.
     pub is_running: bool,
     /// `None`: a base backup that was never started. That of a standby can lag behind the log that it has received.
@@ -161,6 +166,11 @@ impl<'a> StoredCopies<'a> {
 
     pub fn control(&self, node: &NodeName) -> Option<ControlData> {
         self.disks.get(node)?.control.get(self.name)?.as_ref().ok().copied()
+    }
+
+    pub fn has_crashed(&self, node: &NodeName) -> bool {
+        self.control(node)
+            .is_some_and(|control| (control.is_open_primary || control.is_open_standby) && !control.is_running)
     }
 
     fn timeline(&self, node: &NodeName) -> Option<u32> {
