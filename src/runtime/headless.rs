@@ -429,7 +429,7 @@ pub(crate) async fn read_within(
         session.perform(effects);
         session.wait_for_data(limit).await;
         session.settle().await;
-        session.wait_while(limit, Session::is_checking).await;
+        session.wait_while(limit, |session| session.is_checking() || awaits_status_for_failover(session)).await;
     };
     if timeout_at(end, reading).await.is_err() {
         session.inner.set_out_of_time(true);
@@ -439,6 +439,13 @@ pub(crate) async fn read_within(
     // The findings of this answer are made. A session that goes on has time for the next ones.
     session.inner.set_out_of_time(false);
     Ok(session)
+}
+
+/// The check of the failover rests while the status is overdue, as it can be for a moment on a busy node.
+fn awaits_status_for_failover(session: &Session) -> bool {
+    let has_status = |view: &View| view.is_connected() && view.status().is_some();
+    let cluster = session.live();
+    cluster.awaits_failover() && !session.situation().is_fresh() && cluster.views().values().any(has_status)
 }
 
 fn needs_more_time(session: &Session, began: crate::wire::Stamp) -> bool {
@@ -459,7 +466,7 @@ mod tests {
     use crate::observe::FeedOptions;
     use crate::session::ClusterKind;
     use crate::sim::{Scenario, Sim};
-    use crate::transport::SimulatedCluster;
+    use crate::transport::{Lane, SimulatedCluster};
     use crate::wire::Stamp;
 
     async fn gathered(limit: Option<Duration>) -> HeadlessSession {
@@ -569,6 +576,52 @@ mod tests {
         assert!(instant() - began < 2 * limit);
         let report = crate::report::json(session.inner.live(), None, true, session.inner.now());
         assert!(report.contains("no simulation (timed out"), "{report}");
+    }
+
+    /// The same events, but those that `is_held` selects arrive only after this time.
+    fn hold_back(
+        session: &mut HeadlessSession,
+        time: Duration,
+        mut is_held: impl FnMut(&ClusterEvent) -> bool + Send + 'static,
+    ) {
+        let (sender, events) = mpsc::channel(1000);
+        let mut prompt = core::mem::replace(&mut session.events, events);
+        let due = instant() + time;
+        tokio::spawn(async move {
+            let mut held = Vec::new();
+            while let Some(event) = prompt.recv().await {
+                held.push(event);
+                for event in held.extract_if(.., |event| instant() >= due || !is_held(event)) {
+                    let _ = sender.try_send(event);
+                }
+            }
+        });
+    }
+
+    async fn is_checked_in_one_answer(session: HeadlessSession) -> bool {
+        let session = read_within(Duration::from_secs(30), async { Ok(session) }).await.unwrap();
+        session.inner.live().is_failover_checked()
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn one_answer_checks_again_if_the_configuration_changes_meanwhile() {
+        let mut session = gathered(None).await;
+        hold_back(&mut session, Duration::from_secs(5), |event| matches!(event, ClusterEvent::Ran { .. }));
+        let transport = session.pool.nodes().remove(0).transport;
+        tokio::spawn(async move {
+            tokio::time::sleep(Duration::from_secs(1)).await;
+            let change = Argv::new("crm_attribute").args(["-t", "crm_config", "-n", "cluster-delay", "-v", "70s"]);
+            let limit = Duration::from_secs(5);
+            transport.connect(limit).await.unwrap().run(&change, Lane::Command, limit).await
+        });
+        assert!(is_checked_in_one_answer(session).await);
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn one_answer_waits_for_a_status_that_becomes_overdue_during_the_check() {
+        let mut session = gathered(None).await;
+        hold_back(&mut session, Duration::from_secs(9), |_| true);
+        assert!(is_checked_in_one_answer(session).await);
     }
 
     #[tokio::test(start_paused = true)]

@@ -243,7 +243,9 @@ impl FailoverCheck {
         let age = context.now.since(*ended);
         let is_pending = context.cluster.readiness().failovers == Failovers::Pending;
         let pause = ended.since(round.began) * if is_pending { PENDING_PAUSE_FACTOR } else { PAUSE_FACTOR };
-        let is_pausing = !context.wanted.is_failover_awaited && age < pause;
+        // A command with one answer ends as soon as nothing is checked.
+        let is_awaited = context.wanted.is_failover_awaited || (is_pending && !context.is_watching());
+        let is_pausing = !is_awaited && age < pause;
         if context.budget.gives_way(context.now) || is_pausing {
             return false;
         }
@@ -252,6 +254,15 @@ impl FailoverCheck {
         }
         let is_in_doubt = self.failed_rounds > 0 || round.basis.losses.keys().any(|node| is_unfenceable(context, node));
         age >= if is_in_doubt { RETRY } else { REPEAT } || round.basis != RoundBasis::of(context)
+    }
+
+    fn start_what_is_due(&mut self, context: &mut SessionContext) {
+        if self.running.is_none() && self.is_due(context) {
+            self.running = self.new_round(context);
+        }
+        if let Some(round) = &mut self.running {
+            round.start_queries(&self.denied, context);
+        }
     }
 
     fn new_round(&self, context: &SessionContext) -> Option<CheckRound> {
@@ -347,13 +358,10 @@ impl NodeQuery for FailoverCheck {
             self.running.take_if(|round| is_outdated(round));
             self.last.take_if(|(round, _)| situation.is_cluster_idle() && is_outdated(round));
         }
-        if !situation.is_cluster_idle() || has_no_node {
-            self.running = None;
-        } else if self.running.is_none() && self.is_due(context) {
-            self.running = self.new_round(context);
-        }
-        if let Some(round) = &mut self.running {
-            round.start_queries(&self.denied, context);
+        let can_ask = situation.is_cluster_idle() && !has_no_node;
+        self.running.take_if(|_| !can_ask);
+        if can_ask {
+            self.start_what_is_due(context);
         }
         if let Some(round) = self.running.take_if(|round| round.open_queries() == 0) {
             context.cluster.observe_answer(QueryAnswer::UnusableTool(round.unusable_tool.clone()));
@@ -363,7 +371,11 @@ impl NodeQuery for FailoverCheck {
         }
         let Some(failovers) = self.new_answers(context) else { return ModelChange::None };
         let change = ModelChange::when(failovers != context.cluster.readiness().failovers);
+        let is_outdated = failovers == Failovers::Pending;
         context.cluster.observe_answer(QueryAnswer::Failovers(failovers));
+        if can_ask && is_outdated && self.running.is_none() {
+            self.start_what_is_due(context);
+        }
         change
     }
 
