@@ -6,7 +6,7 @@ use hatui::app::actions::Stage;
 use hatui::app::command::Command;
 use hatui::model::reports::observation::{Observation, Observed};
 use hatui::model::{DrbdName, DrbdPolicies, Text};
-use hatui::situation::{RemarkLevel, Situation};
+use hatui::situation::Situation;
 use hatui::syntax::parse;
 use hatui::wire::Argv;
 

@@ -7,8 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::lineup::{Lineup, Outset};
 use super::{
-    ConnectedMember, Expect, Hindrance, Members, PlanDraft, RemarkLevel, Situation, StackState, list, names, native,
-    primaries,
+    ConnectedMember, Expect, Hindrance, Members, PlanDraft, Situation, StackState, list, names, native, primaries,
 };
 use crate::model::outage::stored::{DrbdFile, HELD, ManagedDrbd, StoredCopy, handler_constraint_id};
 use crate::model::{DiskState, DrbdName, DrbdRole, Fix, NodeName, ResourceId, argv, fix, own};
