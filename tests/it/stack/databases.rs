@@ -188,10 +188,36 @@ async fn survivors_need_the_confirmation_only_if_a_dead_node_can_have_a_newer_co
         let (text, names) = preview(&mut session, &format!("cluster survive {survivor}")).await;
         assert_eq!(names, expected, "{text}");
     }
-    let mut session = after_power_cut("pgsqlms", after_failover, "ab").await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn crashed_copy_of_paf_does_not_start_on_the_vote_of_an_old_primary() {
+    let after_failover = |state| [Disk("1001", CRASHED, 2), Disk("1001", state, 3), Disk("1000", CRASHED_STANDBY, 2)];
+    let mut session = after_power_cut("pgsqlms", after_failover(STOPPED), "ab").await;
     let (text, names) = preview(&mut session, "cluster survive ha-node-2").await;
     assert_eq!(names, "ha-node-3", "{text}");
     assert_in_order(&text, &["stop Corosync on ha-node-1", "expect only the votes of ha-node-2"]);
+
+    let mut session = after_power_cut("pgsqlms", after_failover(CRASHED), "ab").await;
+    enter(&mut session, "cluster survive ha-node-2").await;
+    pass(&mut session, 15).await;
+    assert_in_order(&shown(&session.app), &["no quorum without ha-node-1", "power ha-node-1 off"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn start_in_standby_needs_the_confirmation_if_the_newest_copy_is_unknown() {
+    for (timeline, expected) in [(2, ""), (3, "data-loss:db")] {
+        let disks = [Disk("1001", STOPPED, 2), Disk("1000", STOPPED, timeline), Disk("990", STOPPED, 2)];
+        let mut session = running("pgsqlms", disks).await;
+        for node in NODES {
+            session.run_on_first_node(Argv::new("crm_standby").args(["-N", node, "-v", "on"]));
+        }
+        pass(&mut session, 20).await;
+        complete(&mut session, "cluster stop").await;
+        answer_with(&mut session, disks);
+        let (text, names) = preview(&mut session, "cluster start").await;
+        assert_eq!(names, expected, "{text}");
+    }
 }
 
 #[tokio::test(start_paused = true)]
@@ -208,6 +234,7 @@ async fn survivor_gets_quorum_before_pacemaker_only_for_a_crashed_copy_of_paf() 
         let mut session = after_power_cut(agent, [own, standby, standby], "a").await;
         let (text, _) = preview(&mut session, "cluster survive ha-node-1").await;
         assert_in_order(&text, &order);
+        assert_in_order(&text, &["record who has survived", "let this CIB outrank", QUORUM]);
         assert_eq!(text.contains("as soon as Pacemaker runs"), order[0] == QUORUM, "{text}");
     }
 }

@@ -107,10 +107,13 @@ impl<'a> StartingDatabase<'a> {
             }
         }
         let promoted = prospect.serving_nodes(self.service);
-        if promoted.as_ref().is_some_and(Vec::is_empty) {
+        let source = self.source(lineup);
+        // The start of a further node compares the copies again. The end of a standby does not.
+        let is_last_comparison = lineup.absent.is_empty();
+        if promoted.as_ref().is_some_and(Vec::is_empty) && (source.is_ok() || !is_last_comparison) {
             return;
         }
-        let (cause, fix) = match (self.source(lineup), promoted) {
+        let (cause, fix) = match (source, promoted) {
             (Ok(None), _) => return,
             (Ok(Some(source)), Some(promoted)) if !promoted.contains(&source) => (
                 format!("{name} would be promoted on {}, but its newest copy is on {source}", names(promoted)),

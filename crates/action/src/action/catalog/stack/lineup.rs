@@ -129,11 +129,15 @@ impl<'a> Lineup<'a> {
         Expect::Stack(StackState::Membership(self.voters().map(|(node, _)| node.clone()).collect()))
     }
 
-    /// Whether survivors are given quorum before Pacemaker starts. A node that stays out must first have left.
-    pub(super) fn needs_quorum_first(&self) -> bool {
+    /// Whether Pacemaker is to start on a crashed copy that it could not stop.
+    pub(super) fn has_copy_that_needs_quorum(&self) -> bool {
         let mut stopped = self.nodes.iter().filter(|(_, member)| !member.runs_pacemaker());
-        self.kept_out.is_empty()
-            && stopped.any(|(node, _)| self.databases.iter().any(|database| database.needs_quorum_on(node)))
+        stopped.any(|(node, _)| self.databases.iter().any(|database| database.needs_quorum_on(node)))
+    }
+
+    /// Whether survivors are given quorum before Pacemaker starts. Beside a node that stays out, they must have their own.
+    pub(super) fn needs_quorum_first(&self) -> bool {
+        self.kept_out.is_empty() && self.has_copy_that_needs_quorum()
     }
 
     /// Refuses a Primary that Pacemaker would find, and could not demote.

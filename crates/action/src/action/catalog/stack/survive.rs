@@ -2,7 +2,7 @@
 //!
 //! Quorum comes last, so that an interrupted plan has started nothing. Before it, the return of the dead nodes is made safe: the
 //! survivors' CIB outranks theirs, and allows a promotion only here. Else a node that ran longer would bring its own constraint.
-//! Only for a crashed database that cannot be stopped, quorum comes first. The survivors then start like those that have their own.
+//! Only for a crashed database that cannot be stopped, quorum comes before Pacemaker. The record and the rank then go into the CIB's file.
 
 use core::time::Duration;
 
@@ -39,6 +39,9 @@ pub(super) fn plan<'a>(draft: &mut PlanDraft<'a>, members: &Members<'a>, named: 
     let Some(lineup) = Lineup::new(draft, members, members.connected.clone()) else { return Ok(()) };
     check_dead(draft, &lineup, named);
     votes::check_countable(draft, &lineup);
+    if lineup.has_copy_that_needs_quorum() {
+        votes::check_without_kept_out(draft, &lineup);
+    }
     lineup.check_primaries(draft);
     if draft.is_refused() {
         return Ok(());
@@ -54,6 +57,14 @@ pub(super) fn plan<'a>(draft: &mut PlanDraft<'a>, members: &Members<'a>, named: 
     }
     for database in &lineup.databases {
         database.report(draft, &lineup, prospect);
+    }
+    let taken: Vec<_> = volumes.iter().filter(|volume| volume.decision == Decision::Take).collect();
+    if lineup.needs_quorum_first() {
+        let first = draft.steps.len();
+        prepare_return_of_the_dead(draft, &lineup, &taken);
+        for step in &mut draft.steps[first..] {
+            step.argv = lineup.leader.member.on_cib(step.argv.clone());
+        }
     }
     let stopped = lineup.start_corosync(draft, QdeviceStart::Later);
     for database in &lineup.databases {
@@ -72,9 +83,9 @@ pub(super) fn plan<'a>(draft: &mut PlanDraft<'a>, members: &Members<'a>, named: 
     lineup.dismiss_kept_out(draft);
     let joined_at = draft.steps.len();
     let unverified = fence_the_dead(draft, &lineup);
-    let taken: Vec<_> = volumes.iter().filter(|volume| volume.decision == Decision::Take).collect();
-    write_record(draft, &lineup, &taken);
-    winner::outrank_absent(draft, lineup.leader, &lineup.absent);
+    if !lineup.needs_quorum_first() {
+        prepare_return_of_the_dead(draft, &lineup, &taken);
+    }
     for volume in &taken {
         take(draft, &lineup, volume);
     }
@@ -308,6 +319,11 @@ fn sbd_can_fence(lineup: &Lineup<'_>, node: &NodeName) -> bool {
         || (fencing.relies_on_watchdog(node)
             && lineup.nodes.len() > lineup.absent.len()
             && !lineup.cib().ignores_quorum)
+}
+
+fn prepare_return_of_the_dead(draft: &mut PlanDraft<'_>, lineup: &Lineup<'_>, taken: &[&StartingVolume<'_>]) {
+    write_record(draft, lineup, taken);
+    winner::outrank_absent(draft, lineup.leader, &lineup.absent);
 }
 
 /// The record comes before what it lists, so that an interrupted plan leaves nothing unrecorded.
