@@ -256,15 +256,19 @@ async fn drill_verifies_a_corrected_plug_and_ends_the_warning() {
 }
 
 /// The passive node survives its fencing, and is then restarted by hand.
-async fn with_rebooted_survivor() -> Workstation {
-    let mut workstation = pair("fence_virsh", NAMESAKE).await;
-    fence_by_hand(&mut workstation).await;
+async fn survive_fencing_and_reboot(workstation: &mut Workstation) {
+    fence_by_hand(workstation).await;
     let first_fix = workstation.session.finding("not-reset").unwrap().help[0].to_string();
     assert!(first_fix.contains("hatui-refuted-fence-ha-node-2=not-reset:"), "{first_fix}");
     workstation.sim(|sim| sim.power_off(PASSIVE));
     workstation.wait(Duration::from_secs(10)).await;
     workstation.start_by_hand(PASSIVE);
     workstation.wait(Duration::from_mins(2)).await;
+}
+
+async fn with_rebooted_survivor() -> Workstation {
+    let mut workstation = pair("fence_virsh", NAMESAKE).await;
+    survive_fencing_and_reboot(&mut workstation).await;
     workstation
 }
 
@@ -292,6 +296,18 @@ async fn survival_stays_a_warning_after_a_new_plug_until_a_drill_verifies_that()
     assert_eq!(workstation.standing(PASSIVE), Some(NotVerified));
     let end = drill(&mut workstation, "shutdown").await;
     assert!(end.has_passed && workstation.is_healthy(), "{}\n{}", end.text, workstation.status());
+}
+
+#[tokio::test(start_paused = true)]
+async fn survival_refutes_a_device_again_whose_plug_was_changed_before() {
+    let mut workstation = pair("fence_virsh", NAMESAKE).await;
+    assert!(workstation.run("node attribute ha-node-2 hatui-refuted-fence-ha-node-2=not-reset:host/old").await);
+    workstation.wait(Duration::from_secs(20)).await;
+    assert_eq!(workstation.standing(PASSIVE), Some(NotVerified));
+
+    survive_fencing_and_reboot(&mut workstation).await;
+    assert_eq!(severity(&workstation, "not-reset"), Some(Severity::Critical), "{}", workstation.status());
+    assert_eq!(workstation.standing(PASSIVE), Some(Refuted));
 }
 
 #[tokio::test(start_paused = true)]

@@ -452,7 +452,7 @@ impl Cluster {
             problem.is_ignored = self.ignored.iter().any(|pattern| pattern.matches(&problem.key()));
         }
         self.problems.sort_by_key(|problem| problem.is_ignored);
-        self.survived_fencings = self.survived_fencings.updated(self);
+        self.survived_fencings = self.survived_fencings.updated(self, now);
         self.unknown = settled.unknown;
         self.due = settled.due;
         self.render_findings();
@@ -502,6 +502,10 @@ impl Cluster {
     /// The fencings that nodes have survived while hatui watched, and of which the cluster has no record.
     pub fn survived_fencings(&self) -> &[SurvivedFencing] {
         &self.survived_fencings.open
+    }
+
+    pub(super) fn may_have_fenced_with(&self, device: &super::fencing::evidence::DeviceTarget, at: Stamp) -> bool {
+        self.survived_fencings.may_have_used(device, at)
     }
 
     /// Since when a problem has been found, also one that is no finding yet.

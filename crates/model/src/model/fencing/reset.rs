@@ -8,7 +8,7 @@ use crate::model::chain::agents::sbd::is_disk_agent;
 use crate::model::cib::{CibElement, is_true};
 use crate::model::findings::UNFENCE;
 use crate::model::known_agents::FenceTraits;
-use crate::model::{Cluster, NodeName, Problem, Rule};
+use crate::model::{Cluster, NodeName, Problem, Rule, Stamped};
 use crate::wire::Stamp;
 
 /// By how much the clocks may differ, and a report may be late.
@@ -40,18 +40,36 @@ pub(crate) struct SurvivedFencings {
     pub(crate) open: Vec<SurvivedFencing>,
     /// The last such fencing of each node. It does not count against a device that was corrected afterwards.
     noted: BTreeMap<NodeName, Stamp>,
+    /// The devices that were refuted with another plug or host, and since when they are seen with their present one.
+    corrected: Vec<Stamped<DeviceTarget>>,
 }
 
 impl SurvivedFencings {
-    pub(crate) fn updated(&self, cluster: &Cluster) -> Self {
+    /// Whether a fencing at this time can have used the device as it is now. A corrected one can be younger than the fencing.
+    pub(crate) fn may_have_used(&self, device: &DeviceTarget, at: Stamp) -> bool {
+        !device.is_doubted() || self.corrected_since(device).is_some_and(|since| since + CLOCK_ERROR < at)
+    }
+
+    fn corrected_since(&self, device: &DeviceTarget) -> Option<Stamp> {
+        self.corrected.iter().find(|known| known.value.is_same_switch(device)).map(|known| known.since)
+    }
+
+    pub(crate) fn updated(&self, cluster: &Cluster, now: Stamp) -> Self {
         let mut new = self.clone();
         let Some(configuration) = &cluster.readiness().configuration else { return new };
+        new.corrected.clear();
+        for device in configuration.fence_targets.values().flatten() {
+            if device.is_doubted() && device.refutation().is_none() {
+                new.corrected
+                    .push(Stamped { value: device.clone(), since: self.corrected_since(device).unwrap_or(now) });
+            }
+        }
         for (node, devices) in &configuration.fence_targets {
             let Some(at) = cluster.not_reset(node).and_then(|_| cluster.survived_fencing(node)) else { continue };
             if new.noted.get(node).is_none_or(|noted| *noted + CLOCK_ERROR < at) {
                 new.noted.insert(node.clone(), at);
                 new.open.retain(|survival| survival.device.node != *node);
-                let suspects = devices.iter().filter(|device| device.is_tried_first && !device.is_doubted());
+                let suspects = devices.iter().filter(|device| device.is_tried_first && self.may_have_used(device, at));
                 new.open.extend(suspects.map(|device| SurvivedFencing { device: device.clone() }));
             }
         }

@@ -16,7 +16,7 @@ pub(super) fn not_reset(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
         let mut finding =
             critical(Rule::NotReset, name, format!("{name} was reported as fenced, but has not rebooted"));
         for device in context.cluster.unverified_devices(name).unwrap_or_default() {
-            if device.state.is_refuted() && !device.target.is_doubted() {
+            if device.state.is_refuted() && context.cluster.may_have_fenced_with(&device.target, at) {
                 let keep = device.target.refutation_by_hand(Refutation::NotReset);
                 finding = finding.help(fix!["store this finding, because a reboot erases its evidence: ", keep]);
             }
