@@ -189,7 +189,47 @@ async fn saved_command_runs_only_after_the_confirmation_and_reaches_no_node() {
     assert!(session.app.session.commands().all(|(_, line)| !line.words.contains("own-probe")));
 
     let mut session = restarted(session).await;
-    assert!(preview(&mut session, "--resume").await.contains("Client: asks http://10.10.0.100/"));
+    let other = ClientTarget::Url("http://10.10.0.100/shop".to_owned());
+    session.app.prepare_drills(Vec::new(), Ok(ClientChoice::Given(other)));
+    assert!(preview(&mut session, "--resume").await.contains("Client: asks http://10.10.0.100/shop"));
+}
+
+#[tokio::test(start_paused = true)]
+async fn resume_does_not_replace_a_chosen_client_by_the_default() {
+    let mut session = Session::start("two-nodes").await;
+    let shop = ClientTarget::Url("http://10.10.0.100/shop".to_owned());
+    session.app.prepare_drills(Vec::new(), Ok(ClientChoice::Given(shop)));
+    begin(&mut session, "-- true").await;
+    until_shown(&mut session, "to see that").await;
+
+    let mut session = restarted(session).await;
+    order(&mut session, "--resume");
+    let refusal = until_shown(&mut session, "this run began with a client of its own").await;
+    assert!(refusal.contains("--client none") && !refusal.contains("confirms all steps"), "{refusal}");
+
+    let mut session = restarted(session).await;
+    session.app.prepare_drills(Vec::new(), Ok(ClientChoice::Nothing));
+    begin(&mut session, "--resume").await;
+    until_shown(&mut session, DONE).await;
+}
+
+#[tokio::test(start_paused = true)]
+async fn client_tests_the_service_whose_address_it_asks() {
+    const WEB: &str = r#"<group id="web">"#;
+    const MAIL: &str = r#"<primitive id="mail-ip" class="ocf" provider="heartbeat" type="IPaddr2">
+        <instance_attributes id="mail-values"><nvpair id="mail-address" name="ip" value="10.10.0.101"/></instance_attributes>
+        <operations><op name="monitor" interval="10s" id="mail-monitor"/></operations></primitive>"#;
+    let given = |address: &str| ClientChoice::Given(ClientTarget::Url(format!("http://{address}/")));
+    for (choice, expected) in [
+        (ClientChoice::Proposed, "to test web"),
+        (given("10.10.0.100"), "to test web"),
+        (given("10.10.0.101"), "to test mail-ip"),
+    ] {
+        let mut session = pair_with(WEB, &format!("{MAIL}{WEB}")).await;
+        session.app.prepare_drills(Vec::new(), Ok(choice));
+        let preview = preview(&mut session, "-- true").await;
+        assert!(preview.contains(expected), "{preview}");
+    }
 }
 
 /// The failure comes when the sound node has left, and Pacemaker restarts the service while that node returns.

@@ -12,6 +12,7 @@ use crate::sequence::drill::requests::RequestLog;
 use crate::sequence::drill::{service_item, serving_node};
 use crate::sequence::rolling::run::Patching;
 use crate::session::Session;
+use crate::situation::Situation;
 use crate::wire::Argv;
 
 const REMOVAL_TIMEOUT: Duration = Duration::from_secs(20);
@@ -102,9 +103,19 @@ impl Session {
         self.let_client_rest();
         let situation = self.situation();
         let offered = run.client.offer.choice.clone();
-        let own = offered.and_then(|choice| Ok(ServiceClient::new(self.wanted_service()?, choice, false, situation)));
+        let own = offered.and_then(|choice| self.client_of_run(&choice, situation));
         run.choose_client(self.client().map_or_else(|| own.as_ref().map_err(String::clone), Ok), situation.now);
         self.client.resting = own.ok();
+    }
+
+    /// The client of the service whose address it asks, and else that of the first service.
+    fn client_of_run(&self, choice: &ClientChoice, situation: Situation<'_>) -> Result<ServiceClient, String> {
+        let first = self.wanted_service()?;
+        let resources = situation.status().into_iter().flat_map(|status| &status.resources);
+        let others = resources.filter(|item| is_service(item) && item.only_node().is_some());
+        let client_of = |service| ServiceClient::new(service, choice.clone(), false, situation);
+        let owner = [first].into_iter().chain(others).map(client_of).find(|client| client.asks_service_address);
+        Ok(owner.unwrap_or_else(|| client_of(first)))
     }
 
     /// It forgets its requests, because a time without requests shows nothing about an outage.

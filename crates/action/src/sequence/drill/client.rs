@@ -109,7 +109,7 @@ pub struct ServiceClient {
     /// Whether it connects to a port of which hatui does not know that this is harmless.
     pub may_be_blocked: bool,
     /// Whether it sends its requests to an address that moves with the service.
-    pub(super) asks_service_address: bool,
+    pub asks_service_address: bool,
     /// Whether its requests have begun.
     pub is_started: bool,
     pub requests: RequestLog,

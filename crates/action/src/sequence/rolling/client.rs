@@ -1,6 +1,6 @@
 //! The client of a run: whether it has one, when that sends its requests, and what they have shown.
 //!
-//! The workstation chooses the client. A node stores only that it had no answer, because a client can be a command.
+//! The workstation chooses the client. A node stores only whether it was the default or had no answer, because a client can be a command.
 
 use core::time::Duration;
 
@@ -10,6 +10,7 @@ use super::steps::PatchStep;
 use crate::model::{Fix, ResourceId};
 use crate::sequence::drill::client::{ClientChoice, ClientTarget, ServiceClient};
 use crate::sequence::drill::requests::{ClientPause, REQUEST_TIMEOUT};
+use crate::sequence::surprise::Surprise;
 use crate::situation::gaps::{ClusterGap, GapKind};
 use crate::situation::remark::Remark;
 use crate::situation::{RemarkLevel, Situation};
@@ -111,6 +112,11 @@ fn silence() -> ClusterGap {
     ClusterGap::new(GapKind::Answer, &["@client"], "")
 }
 
+/// What a stored order lists if the run has begun with a client other than the default.
+fn own_client() -> ClusterGap {
+    ClusterGap::new(GapKind::Answer, &["@own-client"], "")
+}
+
 impl Patching {
     /// Whether [`Self::choose_client`] is due.
     pub fn awaits_client(&self) -> bool {
@@ -124,6 +130,16 @@ impl Patching {
         let only_returns = self.is_rescue() || self.obstacle.is_some();
         if self.is_abandoning() || only_returns || self.client.offer.choice == Ok(ClientChoice::Nothing) {
             return;
+        }
+        let is_given = matches!(self.client.offer.choice, Ok(ClientChoice::Given(_)));
+        if self.run.order.continuation == Continuation::New {
+            if is_given {
+                self.run.tolerated.add(&[own_client()]);
+            }
+        } else if !is_given && !self.client.offer.is_named && self.run.tolerated.has_listed(&own_client()) {
+            let refusal =
+                Surprise::new("this run began with a client of its own, and the default one may miss a failure");
+            return self.refuse(refusal.help(Fix::advice("name it again with --client, or add `--client none`")), now);
         }
         let aim = client.and_then(|client| {
             let unknown = || format!("{} has no address with a port that is known to be harmless", client.service);
