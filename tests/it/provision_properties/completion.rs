@@ -489,13 +489,17 @@ fn completed_cluster_gets_the_current_fencing_script_and_nothing_else() {
 fn node_that_has_lost_the_fence_handler_gets_it_again_and_nothing_else() {
     let site = Site::with(&[]);
     let mut deployment = assert_completed(&site, site.start());
-    let mut facts = deployment.read();
-    let Probe::Read(node) = &mut facts.nodes[1] else { panic!("no node") };
-    node.files.retain(|path, _| !path.starts_with("/etc/hatui/crm-fence-peer"));
-    let steps = plan(&deployment.spec, &facts).steps;
-    let is_handler =
-        |job: &Job| matches!(job, Job::Write { path, .. } if path.starts_with("/etc/hatui/crm-fence-peer"));
-    assert!(steps.len() == 1 && is_handler(&steps[0].job), "{steps:?}");
+    for is_empty in [false, true] {
+        let mut facts = deployment.read();
+        let Probe::Read(node) = &mut facts.nodes[1] else { panic!("no node") };
+        let handler = node.files.keys().find(|path| path.starts_with("/etc/hatui/crm-fence-peer")).unwrap().clone();
+        let file = node.files.remove(&handler).unwrap();
+        if is_empty {
+            node.files.insert(handler.clone(), hatui::provision::File { text: Some(String::new()), ..file });
+        }
+        let steps = plan(&deployment.spec, &facts).steps;
+        assert!(steps.len() == 1 && matches!(&steps[0].job, Job::Write { path, .. } if *path == handler), "{steps:?}");
+    }
 }
 
 #[test]

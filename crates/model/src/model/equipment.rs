@@ -83,6 +83,8 @@ pub(crate) enum AssetState {
     Missing,
     /// A masked unit, a program that is not executable, or a file in the place of a mount point.
     Unusable,
+    /// A script that is empty, or whose interpreter is missing.
+    Broken,
     /// The user may not read it.
     Hidden,
 }

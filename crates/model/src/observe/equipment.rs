@@ -264,6 +264,7 @@ fn asset_state(keyword: &str) -> Option<AssetState> {
         "enabled" => AssetState::Enabled,
         "missing" => AssetState::Missing,
         "unusable" => AssetState::Unusable,
+        "broken" => AssetState::Broken,
         "hidden" => AssetState::Hidden,
         _ => return None,
     })

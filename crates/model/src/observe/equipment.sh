@@ -333,6 +333,15 @@ stack_file() { # corosync|drbd FILE
   row text "$1" "${text//$'\n'/$'\ntext\t'$1$'\t'}"
 }
 
+# An empty script succeeds without doing its job, and one without its interpreter does not start.
+examine_script() { # PATH
+  local first='' pattern='^#![[:blank:]]*(/[[:graph:]]+)'
+  ! is_on_volume "$1" && [[ ${present[*]: -1} = "$1" && -f $1 && -r $1 ]] || return 0
+  [[ -s $1 ]] || row has path broken "$1"
+  IFS= read -r -n 256 first <"$1"
+  if [[ ! -s $1 ]] || [[ $first =~ $pattern && ! -e ${BASH_REMATCH[1]} ]]; then row has program broken "$1"; fi
+}
+
 # Examines each word of the handlers of DRBD and of the heuristics of the qdevice. hatui knows which of them are programs.
 stack_programs() { # TEXT
   local line word words present=()
@@ -345,6 +354,7 @@ stack_programs() { # TEXT
       elif [[ $word == /* ]]; then
         path program "$word"
         path path "$word"
+        examine_script "$word"
         [[ $word != /etc/hatui/crm-fence-peer* ]] || path path "/usr/lib/drbd/${word##*/}"
       elif [[ $word == [a-zA-Z]* ]]; then
         if type -f -- "$word" >/dev/null; then row has program present "$word"; else row has program missing "$word"; fi

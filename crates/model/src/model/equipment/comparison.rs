@@ -45,6 +45,7 @@ impl From<String> for StandbyDifference {
 pub enum Lack {
     Missing(Asset),
     Unusable(Asset),
+    Broken(Asset),
     /// The symbolic link that leads this path to a volume.
     Link {
         path: Text,
@@ -226,7 +227,8 @@ impl Comparer<'_> {
         }
         match (self.active.state(asset), self.standby.state(asset)) {
             // The service runs without it.
-            (Some(AssetState::Missing | AssetState::Unusable), _) | (_, None) => {}
+            (Some(AssetState::Missing | AssetState::Unusable | AssetState::Broken), _) | (_, None) => {}
+            (_, Some(AssetState::Broken)) => self.result.lacks.extend([Lack::Broken(asset.clone())]),
             (_, Some(AssetState::Unusable)) if self.leads_to_transient(&asset.name) => {}
             (Some(AssetState::Hidden), _) | (_, Some(AssetState::Hidden)) => self.not_permitted(asset),
             (_, Some(AssetState::Missing | AssetState::Unusable)) if !need.is_required => {
@@ -440,6 +442,7 @@ impl Lack {
                 AssetKind::MountPoint => format!("{asset} (no directory)"),
                 _ => format!("{asset} (not executable)"),
             },
+            Self::Broken(asset) => format!("{asset} (empty, or without its interpreter)"),
             Self::Link { path, target } => format!("the link that leads {path} to {target}"),
             Self::OtherId { user, id, volume } => format!("id {id} for user {user}, who owns files in {volume}"),
             Self::Port { port, program } => format!("a free port {port} ({program} listens on it)"),
@@ -462,6 +465,7 @@ impl Lack {
                 }
                 _ => format!("copy {asset} from {active}"),
             }),
+            Self::Broken(asset) => Fix::advice(format!("install {asset} again, and the program in its first line")),
             Self::Unusable(asset) => match asset.kind {
                 AssetKind::Unit => argv!["systemctl", "unmask", asset.name].into(),
                 AssetKind::Program => argv!["chmod", "+x", asset.name].into(),

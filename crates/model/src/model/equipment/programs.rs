@@ -14,6 +14,9 @@ const OWN_HANDLER: &str = "/etc/hatui/crm-fence-peer";
 
 const INTERPRETERS: [&str; 6] = ["sh", "bash", "dash", "python", "python3", "perl"];
 
+/// These run the command that follows their options.
+const LAUNCHERS: [&str; 7] = ["env", "exec", "ionice", "nice", "nohup", "setsid", "timeout"];
+
 /// What a program is run for.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum ProgramUse {
@@ -84,20 +87,8 @@ impl NamedProgram {
         };
         let mut programs = Vec::new();
         for (position, command) in plain.split([';', '&', '|']).enumerate() {
-            let mut words = command.split_whitespace().skip_while(|word| word.contains('='));
-            let Some(program) = words.next().filter(|word| is_program_name(word)) else { continue };
-            let mut assets = vec![AssetKind::Program.named(program)];
-            let is_interpreter = program.rsplit('/').next().is_some_and(|name| INTERPRETERS.contains(&name));
-            if let Some(script) =
-                words.next().filter(|word| is_interpreter && word.starts_with('/') && is_program_name(word))
-            {
-                assets.push(AssetKind::Path.named(script));
-                if script.starts_with(OWN_HANDLER) {
-                    assets.push(AssetKind::Path.named(&script.replacen("/etc/hatui/", "/usr/lib/drbd/", 1)));
-                }
-            }
             let used_for = if position == 0 { first } else { later };
-            programs.extend(assets.into_iter().map(|asset| Self { asset, used_for: used_for.clone() }));
+            programs.extend(assets_of(command).into_iter().map(|asset| Self { asset, used_for: used_for.clone() }));
         }
         programs
     }
@@ -110,6 +101,29 @@ impl NamedProgram {
         let mut devices = cluster.readiness().fence_setup().into_iter().flat_map(|setup| &setup.devices);
         devices.any(|device| device.id == *id && device.serves(node))
     }
+}
+
+/// The program of one command, the one that it launches, and the script of an interpreter.
+fn assets_of(command: &str) -> Vec<Asset> {
+    let mut assets = Vec::new();
+    let mut words = command.split_whitespace().filter(|word| !word.contains('='));
+    let mut next = words.next();
+    while let Some(program) = next.take().filter(|word| is_program_name(word)) {
+        assets.push(AssetKind::Program.named(program));
+        let name = program.rsplit('/').next().unwrap_or(program);
+        if LAUNCHERS.contains(&name) {
+            // Their options and the values of these begin with a dash, a digit or a capital: `-s KILL 60`.
+            next = words.find(|word| word.starts_with(|letter: char| letter == '/' || letter.is_ascii_lowercase()));
+        } else if INTERPRETERS.contains(&name)
+            && let Some(script) = words.next().filter(|word| word.starts_with('/') && is_program_name(word))
+        {
+            assets.push(AssetKind::Path.named(script));
+            if script.starts_with(OWN_HANDLER) {
+                assets.push(AssetKind::Path.named(&script.replacen("/etc/hatui/", "/usr/lib/drbd/", 1)));
+            }
+        }
+    }
+    assets
 }
 
 /// The same pattern as in `equipment.sh`.
@@ -150,6 +164,7 @@ impl ProgramCheck {
             Some(AssetState::Present | AssetState::Enabled) => return,
             Some(AssetState::Missing) => Lack::Missing(asset.clone()),
             Some(AssetState::Unusable) => Lack::Unusable(asset.clone()),
+            Some(AssetState::Broken) => Lack::Broken(asset.clone()),
             Some(AssetState::Hidden) | None => {
                 if !matches!(used_for, ProgramUse::Other(_)) {
                     self.unchecked
@@ -193,7 +208,7 @@ impl MissingProgram {
     pub fn fix(&self) -> Fix {
         let node = &self.node;
         match &self.lack {
-            Lack::Missing(asset) if asset.name.starts_with(OWN_HANDLER) => fix![
+            Lack::Missing(asset) | Lack::Broken(asset) if asset.name.starts_with(OWN_HANDLER) => fix![
                 shell!["provision", "complete"],
                 "; or, for a cluster from a cluster file: ",
                 shell!["provision", "apply"]
@@ -235,6 +250,8 @@ mod tests {
             ("bash /etc/hatui/crm-fence-peer.sh", "bash /etc/hatui/crm-fence-peer.sh /usr/lib/drbd/crm-fence-peer.sh"),
             ("/bin/notify root; echo b > /proc/sysrq-trigger ; reboot -f", "/bin/notify echo reboot"),
             ("LANG=C /bin/own >/tmp/out 2>&1 || /bin/other", "/bin/own /bin/other"),
+            ("/usr/bin/timeout -s KILL 60 /opt/fence /var/log/x", "/usr/bin/timeout /opt/fence"),
+            ("env LANG=C nice -n 5 sh /opt/fence", "env nice sh /opt/fence"),
             ("logger 'lost; call the operator'", "logger"),
             ("/opt/$HOSTNAME/handler", ""),
             ("./handler", ""),

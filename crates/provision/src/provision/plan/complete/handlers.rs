@@ -95,7 +95,7 @@ impl Completer<'_, '_> {
         None
     }
 
-    /// Writes the wrapper where a resource file names it and it is missing, as after a reinstallation. DRBD calls it already,
+    /// Writes the wrapper where a resource file names it and it is missing or empty, as after a reinstallation. DRBD calls it already,
     /// so this needs neither a fencing nor the clone.
     pub(super) fn restore_handlers(&mut self) {
         let inventory = self.planner.inventory;
@@ -106,9 +106,11 @@ impl Completer<'_, '_> {
                 let is_named = own_files
                     .filter_map(|file| file.option("fence-peer"))
                     .any(|command| command.split_whitespace().any(|word| word == path));
-                if is_named && !self.planner.machines[index].files.contains_key(&path) && self.offer(Part::Drbd) {
+                let file = self.planner.machines[index].files.get(&path);
+                let is_lost = file.is_none_or(|file| file.text.as_deref() == Some(""));
+                if is_named && is_lost && self.offer(Part::Drbd) {
                     self.begin_change();
-                    self.planner.ensure_file(index, &path, HANDLER);
+                    self.planner.write(index, &path, HANDLER, 0o644);
                     let node = self.node_names(&[index]);
                     self.record(Part::Drbd, format!("restore {path} on {node}"), format!("on {node}: rm {path}"));
                 }
