@@ -60,9 +60,14 @@ fn has_switched(sim: &mut Sim) -> bool {
     sim.fence_calls().iter().any(|call| call.action != PowerAction::Status)
 }
 
-/// What the fencing board, what-if and a drill say about the passive node.
-async fn views(workstation: &mut Workstation) -> [String; 3] {
-    [workstation.board().await, workstation.what_if_down(PASSIVE).await, drill(workstation, "fence-passive").await.text]
+/// What the fencing board, what-if, its matrix and a drill say about the passive node.
+async fn views(workstation: &mut Workstation) -> [String; 4] {
+    [
+        workstation.board().await,
+        workstation.what_if_down(PASSIVE).await,
+        workstation.what_if_each_down(&[ACTIVE, PASSIVE]).await,
+        drill(workstation, "fence-passive").await.text,
+    ]
 }
 
 #[tokio::test(start_paused = true)]

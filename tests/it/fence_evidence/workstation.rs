@@ -111,8 +111,12 @@ impl Workstation {
     }
 
     pub(crate) async fn what_if_down(&mut self, node: usize) -> String {
-        let question = Question::NodesDown(vec![NodeName::new(NODES[node])]);
-        for effect in self.session.app.session.simulate(QueryKind::Matrix, vec![question]) {
+        self.what_if_each_down(&[node]).await
+    }
+
+    pub(crate) async fn what_if_each_down(&mut self, nodes: &[usize]) -> String {
+        let questions = nodes.iter().map(|node| Question::NodesDown(vec![NodeName::new(NODES[*node])])).collect();
+        for effect in self.session.app.session.simulate(QueryKind::Matrix, questions) {
             self.session.perform(effect);
         }
         self.session.until("the answer", LIMIT, |app| app.queries().is_over(QueryKind::Matrix)).await;

@@ -100,7 +100,10 @@ fn state(session: &Session, context: &PageContext<'_>, query: &Query, page: &mut
         let text = format!("▲ stopped: {done} of {total} cases simulated");
         page.put(Line::of(Tone::Warn, text));
     } else if matrix.is_over() {
-        let line = totals(session, matrix);
+        let mut line = totals(session, matrix);
+        if let Some(limit) = session.live().fencing_limit_of_all() {
+            line = line.and(Tone::Dim, format!("; {}", limit.text));
+        }
         let cib = matrix.revision().map_or_else(String::new, |version| format!(", CIB {version}"));
         let when = format!(" · source: {node} at {}{cib}", context.time(query.since));
         page.put(line.and(Tone::Dim, when));
