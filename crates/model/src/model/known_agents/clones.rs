@@ -3,7 +3,8 @@
 //! Advice in an agent's description is no need. No agent here reads `interleave`. A need that depends on the nodes or on the value of
 //! a parameter, such as DRBD's limits or the type of a cloned file system, stands with that agent in `chain/agents`.
 //!
-//! `docker`, `podman`, `rkt`, `portblock`, `SysInfo` and `rabbitmq-cluster` test for a clone or a notification too, but work without.
+//! `portblock`, `SysInfo` and `rabbitmq-cluster` test for a clone or a notification too, but work without. `rkt` has no row, because
+//! its runtime is discontinued.
 
 use crate::model::chain::agents::{BAD_ARGUMENTS, GENERIC_ERROR, NOT_CONFIGURED, NOT_INSTALLED};
 use CloneDemand::{Anonymous, NoClone, NotPromotable, Notify, OnePerNode, OnePromoted, Promotable, TwoInstances};
@@ -109,6 +110,7 @@ pub(super) const PERSIST_CLONE: &[CloneNeed] =
 
 pub(super) const DLM_CLONE: &[CloneNeed] = &[refuses(Anonymous, Always, StartAndMonitor, NOT_CONFIGURED)];
 pub(super) const ROUTE_CLONE: &[CloneNeed] = &[refuses(OnePerNode, Always, Start, NOT_CONFIGURED)];
+pub(super) const POD_CLONE: &[CloneNeed] = &[refuses(OnePerNode, Set("name"), All, NOT_CONFIGURED)];
 pub(super) const NFS_CLONE: &[CloneNeed] = &[refuses(NoClone, Set("nfs_shared_infodir"), All, NOT_CONFIGURED)];
 
 pub(super) const SAP_CLONE: &[CloneNeed] = &[

@@ -107,8 +107,8 @@ agents! {
     VirtualDomain     "heartbeat" "VirtualDomain"      Machine     Device "virsh"      -         VIRSH       -               DOMAIN;
     Xen               "heartbeat" "Xen"                Machine     Any    -            -         -           -               -;
     Lxc               "heartbeat" "lxc"                Machine     Any    -            -         -           -               -;
-    Docker            "heartbeat" "docker"             Application Any    -            -         DOCKER      -               -;
-    Podman            "heartbeat" "podman"             Application Any    -            -         PODMAN      -               -;
+    Docker            "heartbeat" "docker"             Application Any    -            -         DOCKER      POD_CLONE       -;
+    Podman            "heartbeat" "podman"             Application Any    -            -         PODMAN      POD_CLONE       -;
     Anything          "heartbeat" "anything"           Application Files  -            -         -           -               -;
     Apache            "heartbeat" "apache"             Application Files  -            -         APACHE      -               -;
     Nginx             "heartbeat" "nginx"              Application Files  -            -         NGINX       -               -;
@@ -125,8 +125,8 @@ agents! {
 
     Pgsql             "heartbeat" "pgsql"              Application Files  "postgresql" Pgsql     PGSQL       PGSQL_CLONE     PGSQL;
     Pgsqlms           "heartbeat" "pgsqlms"            Application Any    "postgresql" Paf       -           PAF_CLONE       PAF;
-    Mysql             "heartbeat" "mysql"              Application Files  -            Mysql     MYSQL       REPLICA_CLONE   -;
-    Mariadb           "heartbeat" "mariadb"            Application Any    -            Mariadb   -           MARIADB_CLONE   -;
+    Mysql             "heartbeat" "mysql"              Application Files  -            Mysql     MYSQL       REPLICA_CLONE   INNODB;
+    Mariadb           "heartbeat" "mariadb"            Application Any    -            Mariadb   -           MARIADB_CLONE   INNODB;
     Galera            "heartbeat" "galera"             Application Any    "mysql"      Galera    -           GALERA_CLONE    -;
     Redis             "heartbeat" "redis"              Application Files  -            Redis     REDIS       REPLICA_CLONE   -;
     Db2               "heartbeat" "db2"                Application Any    -            Db2       -           DB2_CLONE       -;

@@ -16,9 +16,11 @@ pub(crate) enum ValueTest {
     On,
     /// The fence agents only ask whether a switch is there, so `0` turns it on too.
     Any,
-    Is(&'static str),
-    /// One of several options, between commas or spaces.
-    Lists(&'static str),
+    IsOneOf(&'static [&'static str]),
+    /// One of its options, between commas or spaces, is one of these.
+    Lists(&'static [&'static str]),
+    /// One of its options turns this setting of PostgreSQL off.
+    TurnsOff(&'static str),
 }
 
 #[derive(Clone, Copy)]
@@ -33,10 +35,22 @@ pub(crate) enum ValueMatters {
 
 pub(super) const CYCLE: &[UnsafeValue] = &[UnsafeValue {
     parameter: "method",
-    value: ValueTest::Is("cycle"),
+    value: ValueTest::IsOneOf(&["cycle"]),
     matters: ValueMatters::ForReboot,
     harm: "a node can count as fenced before it is off",
 }];
+
+/// The fencer's own parameters, for each agent. In a level of several devices, one can have the job to switch on.
+pub(crate) const ANY_DEVICE: &[UnsafeValue] = &[no_switch("pcmk_reboot_action"), no_switch("pcmk_off_action")];
+
+const fn no_switch(parameter: &'static str) -> UnsafeValue {
+    UnsafeValue {
+        parameter,
+        value: ValueTest::IsOneOf(&["on", "status", "monitor", "list", "metadata"]),
+        matters: ValueMatters::ForLoneDevice,
+        harm: "a node counts as fenced while it still runs",
+    }
+}
 
 pub(super) const MISSING: &[UnsafeValue] = &[UnsafeValue {
     parameter: "missing_as_off",
@@ -60,14 +74,28 @@ pub(super) const DOMAIN: &[UnsafeValue] = &[UnsafeValue {
     harm: "each stop cuts the power of the machine",
 }];
 
-pub(super) const EXPORTFS: &[UnsafeValue] = &[unsynced("options", "async")];
-pub(super) const PGSQL: &[UnsafeValue] = &[unsynced("start_opt", "fsync=off")];
-pub(super) const PAF: &[UnsafeValue] = &[unsynced("start_opts", "fsync=off")];
+pub(super) const EXPORTFS: &[UnsafeValue] = &[unsynced("options", ValueTest::Lists(&["async"]))];
+pub(super) const PGSQL: &[UnsafeValue] = &postgresql("start_opt");
+pub(super) const PAF: &[UnsafeValue] = &postgresql("start_opts");
 
-const fn unsynced(parameter: &'static str, option: &'static str) -> UnsafeValue {
+pub(super) const INNODB: &[UnsafeValue] = &[unsynced(
+    "additional_parameters",
+    ValueTest::Lists(&["--innodb-flush-log-at-trx-commit=0", "--innodb-flush-log-at-trx-commit=2"]),
+)];
+
+const fn postgresql(parameter: &'static str) -> [UnsafeValue; 4] {
+    [
+        unsynced(parameter, ValueTest::TurnsOff("fsync")),
+        unsynced(parameter, ValueTest::Lists(&["-F"])),
+        unsynced(parameter, ValueTest::TurnsOff("full-page-writes")),
+        unsynced(parameter, ValueTest::TurnsOff("synchronous-commit")),
+    ]
+}
+
+const fn unsynced(parameter: &'static str, value: ValueTest) -> UnsafeValue {
     UnsafeValue {
         parameter,
-        value: ValueTest::Lists(option),
+        value,
         matters: ValueMatters::Always,
         harm: "a crash of its node loses acknowledged writes",
     }

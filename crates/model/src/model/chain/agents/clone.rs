@@ -190,6 +190,12 @@ mod tests {
             ),
             ("heartbeat:nfsserver", "nfs_shared_infodir=/srv", Some(""), "its agent refuses to run in a clone"),
             ("heartbeat:LVM", "exclusive=true", Some(""), "its agent refuses to run in a clone"),
+            (
+                "heartbeat:podman",
+                "name=a",
+                Some("globally-unique=true clone-node-max=2"),
+                "its agent refuses clone-node-max=2",
+            ),
             ("heartbeat:sfex", "", Some(""), "its agent refuses to run in a clone"),
             ("heartbeat:sg_persist", "", None, "it needs a promotable clone"),
             ("heartbeat:pgsql", "rep_mode=slave", Some("promotable=true"), "its agent refuses promotable=true"),

@@ -3,7 +3,7 @@
 use super::{given, is_cloned, is_on};
 use crate::model::chain::UnsafeSetting;
 use crate::model::cib::CibElement;
-use crate::model::known_agents::voids::{UnsafeValue, ValueMatters, ValueTest};
+use crate::model::known_agents::voids::{ANY_DEVICE, UnsafeValue, ValueMatters, ValueTest};
 use crate::model::known_agents::{KnownAgent, KnownFenceAgent};
 use crate::model::{Fix, argv};
 
@@ -13,7 +13,9 @@ pub fn unsafe_value(primitive: CibElement<'_>) -> Option<UnsafeSetting> {
     } else {
         primitive.original_agent().map(KnownAgent::unsafe_values)
     };
-    values?.iter().filter(|value| matters(primitive, value.matters)).find_map(|value| setting(primitive, value))
+    let of_fencer = if primitive.is_fence_device() { ANY_DEVICE } else { &[] };
+    let all = of_fencer.iter().chain(values.unwrap_or_default());
+    all.filter(|value| matters(primitive, value.matters)).find_map(|value| setting(primitive, value))
 }
 
 fn setting(
@@ -21,22 +23,32 @@ fn setting(
     &UnsafeValue { parameter, value, harm, .. }: &UnsafeValue,
 ) -> Option<UnsafeSetting> {
     let (id, text) = (primitive.id(), given(primitive, parameter)?);
-    let is_there = match value {
-        ValueTest::On => is_on(primitive, parameter),
-        ValueTest::Any => true,
-        ValueTest::Is(wrong) => text.eq_ignore_ascii_case(wrong),
-        ValueTest::Lists(option) => text.split([',', ' ']).any(|own| own == option),
+    // The servers read a dash and an underscore in a name alike.
+    let option_with = |test: &dyn Fn(&str) -> bool| text.split([',', ' ']).find(|own| test(&own.replace('_', "-")));
+    let option = match value {
+        ValueTest::On if is_on(primitive, parameter) => None,
+        ValueTest::IsOneOf(wrong) if wrong.iter().any(|one| text.eq_ignore_ascii_case(one)) => None,
+        ValueTest::On | ValueTest::IsOneOf(_) => return None,
+        ValueTest::Any => None,
+        ValueTest::Lists(wrong) => Some(option_with(&|option| wrong.contains(&option))?),
+        ValueTest::TurnsOff(name) => Some(option_with(&|option| turns_off(option, name))?),
     };
-    if !is_there {
-        return None;
-    }
-    let (setting, fix) = if let ValueTest::Lists(option) = value {
+    let (setting, fix) = if let Some(option) = option {
         (format!("{id} has {option} in {parameter}"), Fix::advice(format!("remove {option} from {parameter} of {id}")))
     } else {
         let edit = argv!["resource", "update", id, format!("{parameter}=")];
         (format!("{id} has {parameter}={text}"), Fix::edit(edit, argv!["crm_resource", "-r", id, "-d", parameter]))
     };
     Some(UnsafeSetting { resource: id.into(), setting: setting.into(), harm, fix })
+}
+
+/// `fsync=off`, `-cfsync=0` or `--fsync=false`.
+fn turns_off(option: &str, name: &str) -> bool {
+    let option = option.to_ascii_lowercase();
+    let Some((own, value)) = option.trim_start_matches("--").trim_start_matches("-c").split_once('=') else {
+        return false;
+    };
+    own == name && ["off", "of", "false", "f", "no", "n", "0"].contains(&value)
 }
 
 fn matters(primitive: CibElement<'_>, condition: ValueMatters) -> bool {
@@ -79,6 +91,23 @@ mod tests {
             ("stonith:fence_virsh", "missing_as_off=1", None, &level("one"), "one has missing_as_off=1"),
             ("heartbeat:mdraid", "force_clones=yes", Some(""), "", "one has force_clones=yes"),
             ("heartbeat:exportfs", "options=rw,async", None, "", "one has async in options"),
+            ("stonith:fence_own", "pcmk_reboot_action=status", None, "", "one has pcmk_reboot_action=status"),
+            ("heartbeat:pgsql", "start_opt=-F", None, "", "one has -F in start_opt"),
+            ("heartbeat:pgsqlms", "start_opts=--fsync=False", None, "", "one has --fsync=False in start_opts"),
+            (
+                "heartbeat:pgsql",
+                "start_opt=-cfull_page_writes=0",
+                None,
+                "",
+                "one has -cfull_page_writes=0 in start_opt",
+            ),
+            (
+                "heartbeat:mysql",
+                "additional_parameters=--innodb_flush_log_at_trx_commit=0",
+                None,
+                "",
+                "one has --innodb_flush_log_at_trx_commit=0 in additional_parameters",
+            ),
             ("heartbeat:VirtualDomain", "force_stop=1", None, "", "one has force_stop=1"),
         ] {
             assert_eq!(setting(agent, parameters, meta, rest).as_deref(), Some(expected));
@@ -96,6 +125,8 @@ mod tests {
             ("stonith:fence_sbd", "method=cycle", ""),
             ("stonith:fence_virsh", "missing_as_off=1", &level("one,two")),
             ("heartbeat:mdraid", "force_clones=yes", ""),
+            ("stonith:fence_apc", "pcmk_reboot_action=on", &level("two,one")),
+            ("heartbeat:pgsql", "start_opt=--fsync=on", ""),
             ("heartbeat:exportfs", "options=rw,sync", ""),
             ("heartbeat:VirtualDomain", "force_stop=false", ""),
         ] {
