@@ -201,7 +201,10 @@ impl Patching {
     /// Moves each service that has failed after the command to the node that has not had it.
     pub(super) fn move_back(&mut self, node: &NodeName, situation: Situation<'_>) -> bool {
         if let Some(service) = self.moved_back.last().cloned().filter(|_| self.state.has_asked()) {
-            let result = self.bring_back(self.move_to(node, service, situation), situation.now);
+            let result = self.bring_back(self.move_to(node, service.clone(), situation), situation.now);
+            if let Err(surprise) = &result {
+                self.log.add(node, format!("{service} was not moved back: {}", surprise.cause), false);
+            }
             self.noting(result, situation);
             if !matches!(self.state, StepState::Acted(_)) {
                 return false;
