@@ -145,7 +145,6 @@ fn survives(lab: &Lab, survivor: &str) {
     wait_until("the standby", || lab.output(&["copy", NODES[1], "follows"]).status.success());
     lab.run(&["exec", survivor, "systemctl", "disable", "corosync", "pacemaker"]);
     lab.run(&["blackout"]);
-    lab.run(&["fence-fault", dead, "noboot"]);
     lab.run(&["power", "on", survivor]);
     wait_until("the boot", || succeeds(&["true"]));
 
@@ -153,4 +152,5 @@ fn survives(lab: &Lab, survivor: &str) {
     expect(lab, &command, 2, "data-loss:pgsqld");
     expect(lab, &format!("{command},data-loss:pgsqld"), 0, "");
     assert!(succeeds(&["sh", "-c", "ip address | grep -q 10.77.0.100"]));
+    assert!(!lab.output(&["exec", dead, "true"]).status.success(), "the cluster has powered {dead} on");
 }
