@@ -12,7 +12,7 @@ use crate::config::file::Config;
 use crate::error::UserError;
 use crate::model::Text;
 use crate::provision::spec::Spec;
-use crate::provision::{EXAMPLE, Facts, Probe, adoption_obstacle, describe_cluster};
+use crate::provision::{EXAMPLE, Facts, Probe, adoption_obstacle, describe_cluster_hiding};
 use crate::runtime::Clock;
 use crate::runtime::provision::{Connections, Endpoint};
 use crate::runtime::select::{prepare_ssh, requested_nodes};
@@ -65,7 +65,7 @@ pub(super) async fn adopt_cluster(context: &Context, file: &Path) -> Result<Exit
     let facts = connections.read().await;
     connections.close().await;
     require_read(names, &facts)?;
-    let mut draft = describe_cluster(&facts);
+    let mut draft = describe_cluster_hiding(&facts, &context.state(false)?.hidden_pairs());
     for (node, name) in draft.nodes.iter_mut().zip(names) {
         node.ssh = Some(name.clone()).filter(|name| *name != format!("root@{}", node.address));
     }

@@ -2,6 +2,7 @@
 //!
 //! Each ended action adds a line with the one key `action`. Release 0.3.0 skips such a line.
 
+use std::collections::BTreeSet;
 use std::io;
 
 use serde::{Deserialize, Serialize};
@@ -31,6 +32,13 @@ impl StateDir {
         record.result = result;
         record.hide_as_in(self.directory.as_deref().map(|directory| EDITS.read(directory)).unwrap_or_default());
         self.append(EDITS, &record)
+    }
+
+    /// The ids of the pairs that an edit of any cluster has filled from `env:` or `prompt:`.
+    pub(crate) fn hidden_pairs(&self) -> BTreeSet<String> {
+        let edits: Vec<EditRecord> =
+            self.directory.as_deref().map(|directory| EDITS.read(directory)).unwrap_or_default();
+        edits.into_iter().flat_map(|record| record.hidden_pairs).collect()
     }
 
     pub(in crate::runtime) fn record_action(&self, action: ActionRecord) -> PendingWrite {

@@ -128,6 +128,19 @@ fn adopted_cluster_needs_no_change() {
 }
 
 #[test]
+fn value_that_an_edit_has_hidden_is_not_in_the_file_and_is_no_drift() {
+    let job = r#"<resources><primitive id="job" class="ocf" provider="pacemaker" type="Dummy"><instance_attributes id="j1">
+        <nvpair id="j2" name="fake" value="Zebra9"/><nvpair id="j3" name="state" value="/run/a"/></instance_attributes></primitive>"#;
+    let facts = running("<resources>", job);
+    let file = hatui::provision::describe_cluster_hiding(&facts, &["j2".to_owned()].into()).text();
+    assert!(file.contains("fake=(hidden) state=/run/a") && !file.contains("Zebra9"), "{file}");
+    for (facts, drift) in [(facts, 0), (running("<resources>", &job.replace("/run/a", "/run/b")), 1)] {
+        let checks = plan(&Spec::parse(&file).unwrap(), &facts).checks;
+        assert_eq!(checks.iter().filter(|check| check.level == Level::Drift).count(), drift, "{checks:?}");
+    }
+}
+
+#[test]
 fn file_without_the_values_of_a_template_has_no_drift() {
     let with_template = r#"<resources><template id="base" class="ocf" provider="pacemaker" type="Dummy">
         <instance_attributes id="b1"><nvpair id="b2" name="fake" value="1"/></instance_attributes></template>

@@ -2,7 +2,7 @@
 
 pub(super) mod describe;
 
-pub use describe::describe_cluster;
+pub use describe::{describe_cluster, describe_cluster_hiding};
 
 use super::inventory::COROSYNC_CONF;
 use super::{Facts, Probe};

@@ -74,7 +74,7 @@ mod untested;
 
 pub use adopt::adoption_obstacle;
 #[doc(hidden)]
-pub use adopt::describe_cluster;
+pub use adopt::{describe_cluster, describe_cluster_hiding};
 pub use apply::{Apply, ApplyOrder, ApplyOutcome, PlanFn, RunningStep};
 pub(crate) use draft::PackagesDraft;
 pub use draft::{

@@ -32,7 +32,7 @@ pub struct EditRecord {
     pub(super) epoch: Option<RecordedEpoch>,
     /// The ids of the pairs that this or an earlier change has filled from `env:` or `prompt:`, and whose names show no secret.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
-    hidden_pairs: BTreeSet<String>,
+    pub hidden_pairs: BTreeSet<String>,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]

@@ -131,6 +131,18 @@ impl CibDocument {
         }
     }
 
+    /// Puts a text in the place of the values of the pairs with these ids.
+    pub fn replace_values(&mut self, ids: &BTreeSet<String>, text: &str) {
+        let pairs = self.configuration().all("nvpair").into_iter().filter(|pair| ids.contains(pair.id()));
+        for position in pairs.map(|pair| pair.position).collect::<Vec<_>>() {
+            if let CibContent::Element { attributes, .. } = &mut self.parts[position].content
+                && let Some(attribute) = attributes.iter_mut().find(|attribute| attribute.name == "value")
+            {
+                attribute.value = CibValue::Plain(text.to_owned());
+            }
+        }
+    }
+
     fn at(&self, position: usize) -> CibElement<'_> {
         CibElement { document: self, part: &self.parts[position], position }
     }

@@ -1,7 +1,7 @@
 //! The cluster file of a running cluster.
 
 use core::net::IpAddr;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::input::is_secret;
 use crate::model::cib::{CibDocument, CibElement, SetKind};
@@ -17,11 +17,22 @@ use crate::provision::{
 };
 use crate::wire::without_domain;
 
+/// What stands for a value that the file must not have. It matches any value of the cluster.
+pub(in crate::provision) const HIDDEN: &str = "(hidden)";
+
 /// The cluster file of a running cluster. What the cluster lacks is missing there too; secrets are left out.
 pub fn describe_cluster(facts: &Facts) -> Draft {
+    describe_cluster_hiding(facts, &BTreeSet::new())
+}
+
+/// The same, without the values of the pairs with these ids.
+pub fn describe_cluster_hiding(facts: &Facts, pairs: &BTreeSet<String>) -> Draft {
     let with_cib = facts.nodes.iter().filter_map(Probe::read).filter(|machine| machine.cib.is_some());
     let text = with_cib.max_by_key(|machine| machine.online.len()).and_then(|machine| machine.cib.as_deref());
-    let document = text.and_then(|text| read_cib(text.as_bytes()).ok());
+    let mut document = text.and_then(|text| read_cib(text.as_bytes()).ok());
+    if let Some(document) = &mut document {
+        document.replace_values(pairs, HIDDEN);
+    }
     describe_with(facts, document.as_ref().map(CibDocument::configuration))
 }
 
@@ -67,7 +78,7 @@ fn summary(entry: CibElement<'_>) -> String {
         tokens.extend(
             parameters(entry)
                 .iter()
-                .map(|(name, value)| format!("{name}={}", if is_plain(value) { value } else { "(hidden)" })),
+                .map(|(name, value)| format!("{name}={}", if is_plain(value) { value } else { HIDDEN })),
         );
         tokens.extend(
             Some(entry.top_resource())

@@ -6,7 +6,7 @@ use crate::model::NodeName;
 use crate::model::cib::{CibDocument, CibElement};
 use crate::observe::{fence_setup, public_value};
 use crate::provision::Value;
-use crate::provision::adopt::describe::{describe_with, devices_of, parameters};
+use crate::provision::adopt::describe::{HIDDEN, describe_with, devices_of, parameters};
 use crate::provision::plan::{Level, Planner};
 use crate::provision::spec::Spec;
 
@@ -109,9 +109,17 @@ fn differences(spec: &Spec, found: &Spec, cib: CibElement<'_>) -> Vec<String> {
     let mut all = Vec::new();
     for key in file.keys().chain(actual.keys()).collect::<BTreeSet<_>>() {
         let [file, actual] = [&file, &actual].map(|values| values.get(key).map_or("none", String::as_str));
-        if file != actual {
+        if !is_same(file, actual) {
             all.push(format!("{key}: {actual} in the cluster, {file} in the file"));
         }
     }
     all
+}
+
+/// Whether two descriptions differ only where the file hides a value.
+fn is_same(file: &str, actual: &str) -> bool {
+    let Some((before, after)) = file.split_once(HIDDEN) else { return file == actual };
+    let Some(rest) = actual.strip_prefix(before) else { return false };
+    let value_end = rest.find(' ').unwrap_or(rest.len());
+    is_same(after, &rest[value_end..])
 }
