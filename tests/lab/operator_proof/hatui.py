@@ -94,9 +94,11 @@ class Hatui:
             words = ["edit", str(self.folder / "changes")]
         for _ in range(ATTEMPTS):
             action = self.preview_and_run(words, insist=insist)
+            # A consequence can end between the preview and the run, which then refuses its name.
+            has_ended = bool(action.preview.document.get("consequences")) and action.result.document.get("consequences") == []
             if offered := OFFERED_NODE.search(action.result.stderr):
                 words.append(offered[1])
-            elif action.result.exit_code != CLUSTER_CHANGED:
+            elif action.result.exit_code != CLUSTER_CHANGED and (action.result.has_run or not has_ended):
                 break
         return action
 
