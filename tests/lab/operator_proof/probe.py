@@ -93,8 +93,12 @@ class Probe:
     def outages(self, primitives: list[str]) -> list[Outage]:
         """The times in which one of them served nowhere."""
         samples = list(self.samples)
+        seen = [sample.serving.issuperset(primitives) for sample in samples]
+        if any(name in self.addresses for name in primitives):
+            # Before a start, the agent runs `nginx -t`, which listens for a moment and answers nothing.
+            seen = [serves and not (0 < at < len(seen) - 1 and not seen[at - 1] and not seen[at + 1]) for at, serves in enumerate(seen)]
         outages = []
-        for serves, run in groupby(range(len(samples)), lambda at: samples[at].serving.issuperset(primitives)):
+        for serves, run in groupby(range(len(samples)), lambda at: seen[at]):
             positions = list(run)
             first, last = positions[0], positions[-1]
             if not serves:
