@@ -39,6 +39,7 @@ class Before(NamedTuple):
     serves: bool
     roles: dict[str, str]
     missing: set[str]
+    vetoed: set[str]
 
 
 @dataclass
@@ -60,7 +61,7 @@ class Judge:
     def before_action(self) -> Before:
         serves, roles, missing = site.commits_return(), self.site.roles(), self.site.missing(set(nodes.members()))
         self.current |= dict.fromkeys(roles.keys() - missing, time.time())
-        return Before(time.time(), serves, roles, missing)
+        return Before(time.time(), serves, roles, missing, set(filter(self.site.is_vetoed, roles)))
 
     def after_refusal(self, command: str, preview: Json, before: Before) -> None:
         reasons = [self.danger(name, before) for name in preview.get("consequences") or []] or [self.obstacle(command, before)]
@@ -76,6 +77,8 @@ class Judge:
             return "an old primary"
         if kind == "veto" and node in before.missing:
             return "a replica that does not follow"
+        if kind == "veto" and node in before.vetoed:
+            return "a veto of the agent"
         if kind == "data-loss" and before.missing and ("Promoted" not in before.roles.values() or before.missing & before.roles.keys()):
             return "an old replica could be promoted"
         return None
@@ -96,6 +99,8 @@ class Judge:
             return "nothing to do"
         if verb == "move" and rest[0] in before.missing:
             return "a replica that does not follow"
+        if verb == "move" and rest[0] in before.vetoed:
+            return "a veto of the agent"
         if verb == "move" and self.site.database == "redis" and self.site.score(rest[0]) < max(map(self.site.score, before.roles)):
             return "the role would move back"
         return None

@@ -57,6 +57,11 @@ class Site:
     def score(self, node: str) -> float:
         return float(nodes.ask_cluster(f"crm_attribute -N {node} -l reboot -n master-{self.primitive} -G -q") or "-inf")
 
+    def is_vetoed(self, node: str) -> bool:
+        """Whether the agent has set a negative score. It stays until the next monitor, also if the replica follows again."""
+        query = f"crm_attribute -N {node} -n master-{self.primitive} -G -q -l"
+        return (nodes.ask_cluster(f"{query} reboot || {query} forever") or "").strip().startswith("-")
+
     def missing(self, expected: set[str]) -> set[str]:
         """Those of these nodes whose instance is neither a primary, nor follows one."""
         roles = self.roles()
