@@ -205,6 +205,19 @@ async fn crashed_copy_of_paf_does_not_start_on_the_vote_of_an_old_primary() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn primary_that_has_lost_its_quorum_gets_the_other_nodes_as_its_fix() {
+    let disks = [Disk("1001", STOPPED, 2), Disk("1000", STOPPED, 2), Disk("990", STOPPED, 2)];
+    let mut session = running("pgsqlms", disks).await;
+    for node in &NODES[1..] {
+        enter(&mut session, &format!("cluster stop {node}")).await;
+        session.run_until_verdict(node).await;
+    }
+    pass(&mut session, 30).await;
+    let finding = session.finding("no-quorum").unwrap();
+    assert!(finding.help.iter().any(|step| step.contains("cluster start")), "{finding:?}");
+}
+
+#[tokio::test(start_paused = true)]
 async fn start_in_standby_needs_the_confirmation_if_the_newest_copy_is_unknown() {
     for (timeline, expected) in [(2, ""), (3, "data-loss:db")] {
         let disks = [Disk("1001", STOPPED, 2), Disk("1000", STOPPED, timeline), Disk("990", STOPPED, 2)];

@@ -1,7 +1,7 @@
 //! Keeps the fixes of other subjects from starting an instance that must not start yet.
 
 use super::{CopyRole, CopySet, CopyState, DataCopy};
-use crate::model::{Cluster, Fix, NodeName, NodeState, Remedy, fix, own};
+use crate::model::{Cluster, Dc, Fix, NodeName, NodeState, Remedy, fix, own};
 
 impl Cluster {
     /// The fix, or what must come before it.
@@ -20,6 +20,8 @@ impl Cluster {
                 }
                 (Some(_), Some(newest)) => return self.way_to_copy(set, newest),
                 (Some(old), None) => return set.before_start(old).unwrap_or(fix),
+                // The newest copy only waits for the votes of the other nodes.
+                (None, Some(newest)) if is_online(newest) && self.awaits_votes(set, newest) => {}
                 (None, Some(newest)) if !starts(newest) && self.state().nodes.iter().any(|row| starts(&row.name)) => {
                     return self.way_to_copy(set, newest);
                 }
@@ -27,6 +29,12 @@ impl Cluster {
             }
         }
         fix
+    }
+
+    fn awaits_votes(&self, set: &CopySet, node: &NodeName) -> bool {
+        let dc = self.state().status.as_ref().map(|status| &status.dc);
+        matches!(dc, Some(Dc::Node { with_quorum: Some(false), .. }))
+            && set.copy(node).is_some_and(|copy| copy.state != CopyState::OldPrimary)
     }
 
     /// What brings back a copy that the database needs.
