@@ -24,6 +24,7 @@ pub enum InstanceAnswer {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
+#[expect(clippy::struct_excessive_bools, reason = "separate columns of its answer")]
 pub struct RunningInstance {
     pub(crate) is_primary: bool,
     /// The bytes of its log.

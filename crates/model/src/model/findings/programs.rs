@@ -30,7 +30,7 @@ pub(super) fn missing(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
             }
             ProgramUse::FencePeer(_) => {}
             ProgramUse::FenceTool(_) | ProgramUse::FenceScript(_) | ProgramUse::Other(_) => {
-                others.entry(&missing.node).or_default().push(missing)
+                others.entry(&missing.node).or_default().push(missing);
             }
         }
     }
