@@ -16,11 +16,12 @@ mod measure;
 use core::time::Duration;
 
 use criterion::{Criterion, criterion_group, criterion_main};
+use hatui::app::App;
 use hatui::app::event::Event;
-use hatui::app::{App, Key};
 use hatui::session::ClusterEvent;
 use hatui::ui::{self, Appearance};
 use hatui::wire::Stamp;
+use hatui_app::text::Key;
 use ratatui::Terminal;
 use ratatui::backend::TestBackend;
 

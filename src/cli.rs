@@ -1,18 +1,14 @@
 //! The options and commands of the command line. Their doc comments are the text of `--help` and of the manual.
 
 mod agents;
-#[doc(hidden)]
 pub mod command;
 mod config;
 mod drill;
 mod from;
 mod history;
 mod monitoring;
-#[doc(hidden)]
 pub mod provision;
-#[doc(hidden)]
 pub mod query;
-mod released;
 mod rolling;
 mod scope;
 mod seconds;
@@ -24,13 +20,11 @@ use clap::{Args, ValueEnum};
 
 pub(crate) use agents::AgentsArgs;
 pub(crate) use config::ConfigArgs;
-#[doc(hidden)]
 pub use drill::DrillArgs;
 pub(crate) use from::{GivenFiles, RecordsNeed};
 pub use history::HistoryArgs;
 pub use monitoring::{CheckArgs, MetricsArgs};
 pub(crate) use monitoring::{MonitoringArgs, UnreachableState};
-pub use released::*;
 pub(crate) use rolling::{GateArgs, RollingArgs};
 pub(crate) use scope::options_with_value;
 pub(crate) use status::{PartArgs, StatusPart};
@@ -181,7 +175,6 @@ pub struct ConfirmArgs {
 
 /// A sudo, by the rules that it accepts.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, ValueEnum)]
-#[doc(hidden)]
 pub enum SudoDialect {
     /// sudo 1.9.10 or later.
     #[default]

@@ -12,13 +12,9 @@
 //! slow-interval = 30
 //! ```
 
-#[doc(hidden)]
 pub mod file;
-mod released;
 
 use core::fmt;
-
-pub use released::{ClusterConfig, Config};
 
 use crate::error::UserError;
 use crate::input::{self, quoted};

@@ -1,12 +1,8 @@
 //! Errors for the user: what failed, the cause, and how to fix it.
 
-mod released;
-
 use core::fmt;
 
 use color_eyre::eyre::Report;
-
-pub use released::*;
 
 /// The kind of an error; it determines the exit code.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -1,10 +1,12 @@
 //! hatui with the data of a cluster with 1,000 resource instances on four nodes.
 
+use hatui::app::App;
 use hatui::app::event::Event;
-use hatui::app::{App, ClusterKind, Key};
 use hatui::model::{Contact, Feed};
 use hatui::session::ClusterEvent;
 use hatui::wire::{NodeKey, Stamp};
+use hatui_app::session::ClusterKind;
+use hatui_app::text::Key;
 
 const NONCE: &str = "0123456789abcdef";
 const NODES: [&str; 4] = ["db-north-1", "db-north-2", "db-south-1", "db-south-2"];

@@ -21,7 +21,6 @@ seed() { # target, then find's tests
 seed crm_mon -name '*crm_mon*.xml'
 seed cib -name '*cib*.xml'
 seed simulate -name 'crm_simulate*'
-seed skeleton -name 'skeleton*'
 seed why -name 'crm_resource_why*'
 seed events2 -name '*events2*'
 seed cfgtool -name '*cfgtool*'

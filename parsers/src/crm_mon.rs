@@ -14,7 +14,6 @@ use crate::ParseError;
 use crate::xml::{self, Element, Fault, Text};
 
 pub use history::{Failure, FenceEvent, Operation, ResourceHistory};
-#[doc(hidden)]
 pub use nodes::PoorConnectivity;
 pub use nodes::{Ban, Node, NodeAttribute};
 pub use resources::Resource;
@@ -46,13 +45,11 @@ impl<'a> Document<'a> {
         self.body.as_ref().filter(|_| !failed)
     }
 
-    #[doc(hidden)]
     pub fn poor_connectivity(&self) -> &[PoorConnectivity<'a>] {
         self.poor_connectivity.as_deref().unwrap_or_default()
     }
 
     /// How many resources the summary counts and the list lacks, as without `--inactive` or with `--group-by-node`.
-    #[doc(hidden)]
     pub fn unlisted_resources(&self) -> usize {
         let listed = self.body.iter().flat_map(|status| &status.resources).flatten().map(instances).sum();
         self.counted.map_or(0, |counted| counted.saturating_sub(listed))

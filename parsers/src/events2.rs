@@ -241,7 +241,6 @@ pub fn parse_line(line: &[u8]) -> Result<Line<'_>, ParseError> {
 }
 
 /// The keys and values of a line, also those that no [`Object`] has.
-#[doc(hidden)]
 pub fn pairs(line: &str) -> impl Iterator<Item = (&str, &str)> {
     line.split(' ').filter_map(|word| word.split_once(':'))
 }

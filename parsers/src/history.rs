@@ -2,14 +2,11 @@
 
 mod head;
 mod input;
-#[doc(hidden)]
 pub mod meaning;
-mod message;
 mod time;
 
 pub use head::{LogLine, log_line};
 pub use input::{Input, input};
-pub use message::{MESSAGE_PATTERN, Message, message};
 pub use time::{CalendarTime, WrittenTime, month_number, take_time, zone_offset};
 
 use crate::ParseError;
@@ -51,7 +48,6 @@ pub fn fencings(document: &[u8]) -> Result<Vec<Fencing<'_>>, ParseError> {
 }
 
 /// An extended regular expression for the words that a secret follows after a space.
-#[doc(hidden)]
 pub const SECRET_KEYWORDS: &str = "requirepass|masterauth|auth[-_]pass|shared-secret|identified by|bearer";
 
 /// An extended regular expression for the start of a secret within a text in lower case: `passwd=`, `"password" :`,

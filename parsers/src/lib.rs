@@ -9,7 +9,6 @@
 //! | [`crm_mon`] | `crm_mon --output-as=xml` and the legacy `crm_mon --as-xml` |
 //! | [`cib`] | `cibadmin -Q -n`, `cibadmin -Q -o SECTION`, `--xpath` |
 //! | [`simulate`] | `crm_simulate --output-as=xml`, and its text output |
-//! | [`skeleton`] | the resources, operations and defaults of `cibadmin -Q`, as hatui's preview extracts them |
 //! | [`why`] | `crm_resource --why --output-as=xml` |
 //! | [`events2`] | `drbdsetup events2`, all modes |
 //! | [`proc_drbd`] | `/proc/drbd` of DRBD 8.4 |
@@ -19,45 +18,28 @@
 //! | [`cmap`] | `corosync-cmapctl -m stats` |
 //! | [`log`] | the journal, log files of Pacemaker, Corosync and syslog, `dmesg -r` |
 //! | [`frame`] | the stream of hatui's watcher and preview → lines and frames |
-//!
-//! # Stability
-//!
-//! Every documented public item stays in later releases, with its signature; a renamed one keeps its old name too. From 0.2.0 on,
-//! no struct, enum or variant gains a field or a variant, unless it is `#[non_exhaustive]` or has private fields. Where a released
-//! type cannot hold newer data, the function returns an error instead of losing it.
-//!
-//! Hidden items, `Debug` output and the texts of errors can change at any time.
+#![allow(missing_docs, reason = "most items are public only for the other crates of hatui")]
 
-#[doc(hidden)]
 pub mod agent;
-#[doc(hidden)]
 pub mod agent_runs;
 pub mod cfgtool;
 pub mod cib;
 pub mod cmap;
 pub mod crm_mon;
 pub mod drbd_config;
-#[doc(hidden)]
 pub mod drbd_log;
-#[doc(hidden)]
 pub mod drbd_xml;
 mod error;
 pub mod events2;
-#[doc(hidden)]
 pub mod firewall;
 pub mod frame;
-#[doc(hidden)]
 pub mod graph;
-#[doc(hidden)]
 pub mod history;
 pub mod log;
-#[doc(hidden)]
 pub mod machine;
 pub mod proc_drbd;
 pub mod quorumtool;
-mod released;
 pub mod simulate;
-pub mod skeleton;
 mod text;
 pub mod why;
 pub mod xml;

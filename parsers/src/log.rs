@@ -116,7 +116,6 @@ fn entry_with_name_first(line: &str) -> Option<Entry<'_>> {
 
 /// A message without the details that Pacemaker writes after `| `, and does not send to syslog. Within brackets, the bar is
 /// part of what an agent has printed.
-#[doc(hidden)]
 pub fn without_details(message: &str) -> &str {
     let mut depth = 0_usize;
     for (at, byte) in message.bytes().enumerate() {

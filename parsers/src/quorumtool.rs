@@ -99,7 +99,6 @@ pub fn status(input: &[u8]) -> Result<Status, ParseError> {
 }
 
 /// The members that have registered no quorum device: `NR` in the column `Qdevice`, which only a node with one prints.
-#[doc(hidden)]
 pub fn members_without_qdevice(input: &[u8]) -> Vec<u32> {
     let text = String::from_utf8_lossy(input);
     let id_of = |line: &str| match line.split_whitespace().collect::<Vec<_>>()[..] {

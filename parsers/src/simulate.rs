@@ -67,7 +67,6 @@ fn is_xml(output: &[u8]) -> bool {
 
 /// Parses the XML of `--run`, which has no cluster afterwards: `revised` is the cluster before the plan, in which the nodes
 /// of `--node-fail` are offline.
-#[doc(hidden)]
 pub fn parse_with_initial_status(output: &[u8]) -> Result<Simulation<'_>, ParseError> {
     if !is_xml(output) {
         return text::read(output);

@@ -26,13 +26,11 @@ use crate::runtime::{crash, log_file, output_queue, start_folder};
 use crate::transport::Borrowing;
 
 /// Runs hatui with the command line of this process. It is public only for the binary.
-#[doc(hidden)]
 pub fn main() -> ExitCode {
     main_with(std::env::args_os().collect(), Builder::new_multi_thread().worker_threads(2))
 }
 
 /// Runs hatui with this command line and this kind of runtime. The test of the manual gives one whose time is paused.
-#[doc(hidden)]
 pub fn main_with(arguments: Vec<OsString>, runtime: &mut Builder) -> ExitCode {
     crash::install(is_stderr_coloured());
     let arguments = Arguments::new(arguments);

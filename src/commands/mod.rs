@@ -20,7 +20,6 @@ mod edit_words;
 mod events;
 mod from_files;
 mod gates;
-#[doc(hidden)]
 pub mod help;
 mod history;
 mod ignore;
@@ -37,7 +36,6 @@ mod plan;
 mod provision;
 mod question;
 mod reading_verbs;
-mod released;
 mod rolling;
 mod status;
 pub mod sudoers;
@@ -49,14 +47,11 @@ mod why;
 
 use std::io::ErrorKind;
 
-#[doc(hidden)]
 pub use arguments::parse_command_line;
 pub use connect::connect;
 pub use context::Context;
 pub use demo::scenarios;
-#[doc(hidden)]
 pub use dispatch::{main, main_with};
-pub use released::*;
 
 use crate::cli::query::QueryArgs;
 use crate::error::UserError;

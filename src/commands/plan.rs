@@ -298,12 +298,12 @@ impl ActionCall<'_> {
     }
 
     fn print_stage(&self) -> Result<(), UserError> {
-        send(&if self.args.json { report::action_json(&self.session.inner, None).into() } else { self.stage_text() })
+        send(&if self.args.json { report::plan_json(&self.session.inner, None).into() } else { self.stage_text() })
             .map(drop)
     }
 
     fn print_json_error(&self, error: &UserError) {
-        print_json_error(self.args, error, |failed| report::action_json(&self.session.inner, Some(failed)));
+        print_json_error(self.args, error, |failed| report::plan_json(&self.session.inner, Some(failed)));
     }
 
     fn stage_text(&self) -> Outgoing {

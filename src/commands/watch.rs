@@ -83,13 +83,13 @@ pub(super) fn session(
     terminal::install_panic_hook(move |message| {
         let _ = sender.try_send(ClusterEvent::Failed(Text::from(message)));
     });
-    let state = match context.state(demo.is_some() || app.live().is_recorded()) {
+    let state = match context.state(demo.is_some() || app.session.live().is_recorded()) {
         // On a broken node whose disk is read-only, hatui must still show the cluster.
-        Err(_) if app.is_read_only() => StateDir::nowhere(),
+        Err(_) if app.session.is_read_only() => StateDir::nowhere(),
         state => state?,
     };
     let options = &context.options;
-    let appearance = context.appearance(&config, app.utc_offset_s());
+    let appearance = context.appearance(&config, app.session.utc_offset_s());
     let asks_background = context.asks_background(&config);
     let mouse = context.has_mouse(&config);
     let mut app = app.checking(CheckScope::Failover).on_service().on_stage(options.stage);

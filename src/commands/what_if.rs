@@ -38,14 +38,14 @@ async fn print_answers(
     args: &QueryArgs,
 ) -> Result<ExitCode, UserError> {
     if let Err(error) = require_status(session) {
-        print_json_error(args, &error, |failed| report::answers_json(&session.inner, Err(failed)));
+        print_json_error(args, &error, |failed| report::what_if_json(&session.inner, Err(failed)));
         return Err(error);
     }
     let (kind, questions) = questions(&session.inner, question, names)?;
     session.settle().await;
     let outlook = query(session, kind, questions, context.progress_lines()).await;
     let text = if args.json {
-        report::answers_json(&session.inner, Ok(kind)).into()
+        report::what_if_json(&session.inner, Ok(kind)).into()
     } else {
         context.render(report::what_if_lines(&session.inner, kind, text_width(), CommandLayout::Whole))
     };

@@ -85,7 +85,7 @@ async fn print_explanation(
                 send(&context.render(report::open_incident_lines(&session.inner, None, prose_width())))?;
             }
             let scope = name.map(ResourceId::new).map(ExplanationScope::Resource).unwrap_or_default();
-            print_json_error(args, &error, |failed| report::explanation_json(&session.inner, &scope, Some(failed)));
+            print_json_error(args, &error, |failed| report::why_json(&session.inner, &scope, Some(failed)));
             return Err(error);
         }
     };
@@ -105,12 +105,12 @@ async fn print_explanation(
         && session.step().await == StepResult::Handled
     {}
     let text = if args.json {
-        report::explanation_json(&session.inner, &scope, None).into()
+        report::why_json(&session.inner, &scope, None).into()
     } else {
         context.render(report::incident_lines(&session.inner, prose_width()))
     };
     send(&text)?;
-    let lacks_scores = |explanation: &Explanation| explanation.why.as_ref().is_none_or(|why| why.missing.is_some());
+    let lacks_scores = |explanation: &Explanation| explanation.answer.as_ref().is_none_or(|why| why.missing.is_some());
     let is_unknown =
         session.inner.explanation().map_or(session.inner.live().verdict() == Verdict::Unknown, lacks_scores);
     Ok(ExitCode::from(if is_unknown { 3 } else { 0 }))

@@ -108,24 +108,21 @@ fn save_report(history: &History, incident: Option<usize>, format: ReportFormat)
 }
 
 /// Gives an app that waits for its history the records in a file or folder, in UTC: for tests of the page.
-#[doc(hidden)]
 pub fn answer_history_from(app: &mut App, path: PathBuf) {
-    let state = match files::read(&[path], app.now(), &mut |_| {}) {
+    let state = match files::read(&[path], app.session.now(), &mut |_| {}) {
         Ok(records) => HistoryState::Read(Arc::new(History::of(records, Period::default(), TimeZone::UTC))),
         Err(error) => HistoryState::Failed(error.in_one_line()),
     };
-    app.handle(Event::History(state), app.now());
+    app.handle(Event::History(state), app.session.now());
 }
 
 /// Gives an app that waits for its history the last day of the nodes: for tests that have no terminal.
-#[doc(hidden)]
 pub async fn answer_history_from_nodes(app: &mut App, pool: &NodePool, clock: Clock) {
     let state = read_last_day(pool.nodes(), clock).await;
     app.handle(Event::History(state), clock.now());
 }
 
 /// The history of the last day: for tests that go on while it is read.
-#[doc(hidden)]
 pub async fn read_last_day(nodes: Vec<MonitoredNode>, clock: Clock) -> HistoryState {
     history_state(&nodes, Period::days_before(clock.now(), 1), clock, None, |_| ()).await
 }

@@ -2,8 +2,6 @@
 
 use core::time::Duration;
 
-pub use super::released::in_backoff::*;
-
 /// The pause after `failures` failed attempts: 1 s, 2 s, 4 s, 8 s, then 15 s. `jitter` from 0 to 1 varies it by ±25 %, so
 /// that not all nodes are retried at the same time.
 pub fn pause(failures: u32, jitter: f64) -> Duration {

@@ -11,8 +11,6 @@ use crate::model::Text;
 use crate::session::effect::{Effect, NodeJob};
 use crate::session::{ClusterEvent, Recipient};
 
-pub use super::released::in_effects::*;
-
 /// Passes each effect to `perform`, the events that this returns to the app, and so on.
 pub(super) fn dispatch(
     app: &mut impl Recipient,
@@ -31,7 +29,6 @@ pub(super) fn dispatch(
 /// Performs an effect. Those that only the monitor has, such as effects on the terminal, are returned as `Err`, for the caller.
 ///
 /// A failure is reported to the app as an event, returned or sent later.
-#[doc(hidden)]
 pub fn carry_out(effect: Effect, pool: &mut NodePool, state: &StateDir) -> Result<Option<ClusterEvent>, Box<Effect>> {
     Ok(match effect {
         Effect::Pace { node, headers_only } => {

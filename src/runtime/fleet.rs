@@ -97,12 +97,12 @@ impl Fleet {
             Err(UserError { what, cause, .. }) => return ClusterSummary::invalid(name, &what, &cause),
         };
         let began = instant();
-        let is_logging_in = |app: &Session| {
-            let views = app.live().views();
+        let is_logging_in = |session: &Session| {
+            let views = session.live().views();
             let logins = views.values().filter(|view| view.contact.value == Contact::Connecting).count();
             report(if logins > 0 && began.elapsed() < USUAL_LOGIN {
                 ReadingLoad::Logins(logins)
-            } else if app.live().incomplete_nodes().is_empty() {
+            } else if session.live().incomplete_nodes().is_empty() {
                 ReadingLoad::Nothing
             } else {
                 ReadingLoad::Data

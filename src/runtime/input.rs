@@ -6,8 +6,6 @@ use crate::app::event::{Event, Mouse};
 use crate::text::Key;
 use crate::ui::hits::HitMap;
 
-pub use super::released::in_input::*;
-
 /// The event for a terminal event; `None` if hatui does not use it. `hits`: those of the frame on the terminal.
 pub(super) fn event_of(raw: &Raw, hits: &HitMap) -> Option<Event> {
     match raw {

@@ -44,7 +44,6 @@ pub(crate) mod prompt;
 pub(crate) mod provision;
 pub(crate) mod reader;
 pub(crate) mod record_files;
-mod released;
 pub mod runs;
 mod screen;
 pub mod select;
@@ -59,12 +58,10 @@ pub(crate) mod user_file;
 
 pub use appearance::{Environment, appearance_for};
 pub(crate) use background::Background;
-#[doc(hidden)]
 pub use background::{answer_history_from, answer_history_from_nodes, read_last_day};
 pub use clock::Clock;
 pub(crate) use home::{base_folder, home_dir, state_folder};
 pub use node_pool::NodePool;
-#[doc(hidden)]
 pub use provision::{EffectRunner, WizardEnding, scenario_from_spec};
 pub(crate) use screen::{MonitorSession, run_session};
 
@@ -72,8 +69,6 @@ use crate::app::FaultOffer;
 use crate::model::Text;
 use crate::sim;
 use crate::transport::SimulatedCluster;
-
-pub use released::*;
 
 /// Converts the faults of the simulator for the app; the two modules are independent.
 pub fn fault_offers(offers: &[sim::FaultMenuEntry]) -> Vec<FaultOffer> {

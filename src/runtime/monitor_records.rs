@@ -66,7 +66,7 @@ impl RecordedRun {
         }
         let mut page = PageBuilder::new(app.record_width());
         let is_kept = files.finish(&app.session, &mut page).unwrap_or(false);
-        if !is_kept && files.has_record(&app.session) && !app.is_simulated() {
+        if !is_kept && files.has_record(&app.session) && !app.session.is_simulated() {
             page.put(Line::of(Tone::Warn, "This record could not be written to the state directory: copy it with Y"));
         }
         *self = Self::Shown;

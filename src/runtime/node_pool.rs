@@ -60,7 +60,6 @@ struct NodeTask {
 
 impl NodePool {
     /// Starts a task for each node. Their events arrive on the returned channel.
-    #[doc(hidden)]
     pub fn connect(
         nodes: Vec<MonitoredNode>,
         clock: Clock,
@@ -252,7 +251,6 @@ impl NodePool {
     /// Stops all node tasks and waits for them, for at most three seconds.
     ///
     /// This closes the standard input of the watchers on the nodes, which ends them, and stops the ssh masters.
-    #[doc(hidden)]
     pub async fn close<E>(self, mut receiver: mpsc::Receiver<E>) {
         for node_task in self.tasks.values() {
             let _ = node_task.stop.send(true);

@@ -25,8 +25,6 @@ use crate::session::{ClusterEvent, CommandLine};
 use crate::transport::{Connection, Lane, Process, SshTarget, Transport, spawn_task};
 use crate::wire::{Exit, NodeKey, Output};
 
-pub use super::released::in_node_task::*;
-
 /// The timeout of a connection attempt.
 pub(super) const CONNECT_TIMEOUT: Duration = Duration::from_secs(20);
 

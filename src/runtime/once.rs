@@ -14,10 +14,7 @@ use crate::model::Contact;
 use crate::session::effect::Effect;
 use crate::session::{ClusterEvent, Recipient, Session};
 
-pub use super::released::in_once::*;
-
 /// Processes events until the data is complete or `wait` is over. `perform` runs the effects.
-#[doc(hidden)]
 pub async fn gather_data(
     app: &mut impl Recipient,
     events: &mut mpsc::Receiver<ClusterEvent>,
@@ -35,7 +32,6 @@ pub async fn gather_data(
 }
 
 /// Reads a cluster as `hatui check` does, and returns the session with its answer: for tests that have no process.
-#[doc(hidden)]
 pub async fn read_once(
     session: Session,
     nodes: Vec<MonitoredNode>,
@@ -113,7 +109,7 @@ pub(super) mod tests {
     #[tokio::test(start_paused = true)]
     async fn slow_node_is_waited_for() {
         let app = read_with_delay(Duration::from_millis(1900)).await;
-        assert!(app.live().views().values().all(|view| view.quorum.is_some()));
+        assert!(app.session.live().views().values().all(|view| view.quorum.is_some()));
     }
 
     #[tokio::test(start_paused = true)]
@@ -129,6 +125,6 @@ pub(super) mod tests {
         let text = check::result(&app.session, &options).text;
         assert!(text.starts_with("HATUI UNKNOWN: data of ha-node-2 incomplete |"), "{text}");
         assert_eq!(ClusterSummary::of("slow", &app.session).verdict, Verdict::Unknown);
-        assert!(crate::report::json(app.live(), None, false, app.now()).contains(r#""exit_code": 3"#));
+        assert!(crate::report::json(app.session.live(), None, false, app.session.now()).contains(r#""exit_code": 3"#));
     }
 }

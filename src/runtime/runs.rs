@@ -10,8 +10,6 @@ use super::clock::instant;
 use crate::transport::{Connection, Finished, Lane, spawn_task};
 use crate::wire::{Argv, Exit};
 
-pub use super::released::in_runs::*;
-
 /// How long a command may wait for its node task. A later start could be after the verdict of its action.
 const MAX_QUEUE_TIME: Duration = Duration::from_secs(20);
 

@@ -42,15 +42,15 @@ const FRAME: Duration = Duration::from_millis(33);
 /// The longest wait for a recorded state before its screen opens.
 const PAST_WAIT: Duration = Duration::from_secs(2);
 
-/// A session of the monitor. `E` is what its channel carries: that of the released `run` has keys too.
+/// A session of the monitor.
 #[derive(Debug)]
-pub(crate) struct MonitorSession<E = ClusterEvent> {
+pub(crate) struct MonitorSession {
     /// The application state.
     pub(crate) app: App,
     /// The connections to the nodes.
     pub(crate) pool: NodePool,
     /// Their events.
-    pub(crate) events: mpsc::Receiver<E>,
+    pub(crate) events: mpsc::Receiver<ClusterEvent>,
     /// The simulator, if the cluster is simulated.
     pub(crate) demo: Option<SimulatedCluster>,
     /// Colours and symbols.
@@ -69,7 +69,7 @@ pub(crate) struct MonitorSession<E = ClusterEvent> {
 }
 
 /// Runs a session until the user quits. Returns what the user has switched to.
-pub(crate) async fn run_session(mut session: MonitorSession<impl Into<Event>>) -> io::Result<Option<NextScreen>> {
+pub(crate) async fn run_session(mut session: MonitorSession) -> io::Result<Option<NextScreen>> {
     session.app.set_cluster_names(session.background.cluster_names());
     let mut guard = FullScreen::take(session.mouse)?;
     let outcome = show(&mut session, &mut guard).await;
@@ -97,7 +97,7 @@ struct SharedTerminal<'a> {
 type WantedState = Option<(Arc<History>, usize)>;
 
 /// Shows a session, and the recorded states that the user opens from it.
-async fn show(session: &mut MonitorSession<impl Into<Event>>, guard: &mut FullScreen) -> io::Result<()> {
+async fn show(session: &mut MonitorSession, guard: &mut FullScreen) -> io::Result<()> {
     let mut console = SharedTerminal {
         guard,
         keys: TerminalInput::new(session.asks_background),
@@ -144,7 +144,7 @@ async fn show_past(
             carry_out(effect, &mut pool, &state).ok().flatten()
         })
         .await;
-        let appearance = Appearance { clock: app.utc_offset_s(), ..appearance };
+        let appearance = Appearance { clock: app.session.utc_offset_s(), ..appearance };
         let mut past = MonitorSession {
             app: app.checking(CheckScope::Failover),
             pool,
@@ -165,10 +165,7 @@ async fn show_past(
     Ok(())
 }
 
-async fn event_loop(
-    session: &mut MonitorSession<impl Into<Event>>,
-    console: &mut SharedTerminal<'_>,
-) -> io::Result<WantedState> {
+async fn event_loop(session: &mut MonitorSession, console: &mut SharedTerminal<'_>) -> io::Result<WantedState> {
     let SharedTerminal { guard, keys, interrupts, is_gone, is_ending } = console;
     let mut continued = signal(SignalKind::from_raw(rustix::process::Signal::CONT.as_raw()))?;
     let mut tick = interval(Duration::from_secs(1));
@@ -276,7 +273,7 @@ fn watch_tick() -> Interval {
     tick
 }
 
-impl<E: Into<Event>> MonitorSession<E> {
+impl MonitorSession {
     /// Leaves the screen for the prompts of ssh and sudo. An action or a run goes on. Returns a signal that came meanwhile.
     async fn log_in(
         &mut self,
@@ -343,7 +340,7 @@ impl<E: Into<Event>> MonitorSession<E> {
     /// Follows the begin and the end of summer time. A recorded state keeps the zone of its own time.
     fn follow_zone(&mut self, known: &mut i32) {
         let offset = super::clock::utc_offset_seconds();
-        if core::mem::replace(known, offset) != offset && !self.app.live().is_recorded() {
+        if core::mem::replace(known, offset) != offset && !self.app.session.live().is_recorded() {
             self.app.session.set_utc_offset(offset);
             self.appearance.clock = offset;
         }
@@ -406,7 +403,7 @@ impl<E: Into<Event>> MonitorSession<E> {
         }
         LoopAction {
             quit: effects.contains(&Effect::Quit),
-            draw: self.app.take_changed() || !effects.is_empty(),
+            draw: self.app.session.take_changed() || !effects.is_empty(),
             logs_in: effects.iter().find(|effect| matches!(effect, Effect::LogIn | Effect::UseSudo(_))).cloned(),
         }
     }

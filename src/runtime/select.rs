@@ -18,8 +18,6 @@ use crate::runtime::user_file;
 use crate::transport::{Finished, Lane, SshOptions, SshTarget, Transport, is_overridden, runtime_directory};
 use crate::wire::{Exit, NodeKey, without_domain};
 
-pub use super::released::in_select::*;
-
 /// The selected nodes and their settings.
 #[derive(Debug, Clone)]
 pub struct Selection {

@@ -24,8 +24,6 @@ use crate::format::{Document, NewerFormat, with_deprecated_keys};
 use crate::session::{Audit, ClusterEvent, DurationRecord};
 use crate::transport::{OwnFolder, private_file};
 
-pub use super::released::in_state::*;
-
 /// The number of times that are read.
 const KEPT_TIMES: usize = 200;
 
@@ -106,7 +104,6 @@ impl StateDir {
 
     /// Reads the times, and what earlier sessions left behind; `None` if the state is not saved. Entries of running sessions
     /// are skipped.
-    #[doc(hidden)]
     pub fn read_past(&self) -> Option<ClusterEvent> {
         let directory = self.directory.as_ref()?;
         let mut times = stored_times(directory);
@@ -134,7 +131,6 @@ impl StateDir {
     }
 
     /// Records a change that may have to be undone. It is on disk when this returns.
-    #[doc(hidden)]
     pub fn add_to_journal(&self, entry: &JournalEntry) -> io::Result<()> {
         let Some(directory) = &self.directory else { return Ok(()) };
         let session = self.session_name(directory)?;
@@ -142,7 +138,6 @@ impl StateDir {
     }
 
     /// Removes the entry of a change that was undone.
-    #[doc(hidden)]
     pub fn remove_from_journal(&self, undone: &JournalEntry) -> io::Result<()> {
         let Some(directory) = &self.directory else { return Ok(()) };
         let path = directory.join(JOURNAL.name);

@@ -19,8 +19,6 @@ use ratatui::backend::CrosstermBackend;
 use ratatui::layout::{Rect, Size};
 use ratatui::{Frame, Terminal};
 
-pub use super::released::in_terminal::*;
-
 /// Whether the terminal is set up for hatui. Restoring it twice must do nothing.
 static TAKEN: AtomicBool = AtomicBool::new(false);
 

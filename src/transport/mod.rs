@@ -15,7 +15,6 @@ mod logins;
 mod machines;
 mod master;
 mod recorded;
-mod released;
 mod reserve;
 mod settings;
 mod simulated;
@@ -41,7 +40,6 @@ pub use lanes::Lane;
 pub(crate) use lasting::{LoginFailure, NewHostKeys, close_all_kept};
 pub(crate) use logins::Borrowing;
 pub use machines::SharedMachines;
-#[doc(hidden)]
 pub use recorded::RecordedCib;
 pub use simulated::{NoSuchFault, SimulatedCluster};
 pub use ssh::{SshOptions, SshTarget};
@@ -59,8 +57,6 @@ use reserve::ReservedSession;
 use simulated::SimulatedConnection;
 use ssh::SshConnection;
 use streams::{ClosedSignal, Streams};
-
-pub use released::*;
 
 /// The number of output pieces in the queue of a program. If it is full, only this program waits.
 const QUEUE_CAPACITY: usize = 16;
@@ -274,7 +270,6 @@ impl Connection {
     }
 
     /// Like [`Self::run`], but a query leaves no process after its timeout, or after the end of hatui. A change runs to its end.
-    #[doc(hidden)]
     pub async fn run_attended(&self, argv: &Argv, lane: Lane, limit: Duration) -> Finished {
         let is_simulated = matches!(self.kind, ConnectionKind::Simulated(_) | ConnectionKind::Machine(_));
         let abandoned = if lane == Lane::Action || is_simulated { IfAbandoned::Close } else { IfAbandoned::Kill };

@@ -103,7 +103,6 @@ impl SimulatedCluster {
     }
 
     /// Lets a test read or change the simulation behind hatui's back.
-    #[doc(hidden)]
     pub fn with_sim<T>(&self, work: impl FnOnce(&mut Sim) -> T) -> T {
         self.shared.advance();
         let result = work(&mut self.shared.lock().sim);
@@ -117,7 +116,6 @@ impl SimulatedCluster {
     }
 
     /// Injects what has this key, in either part of the menu.
-    #[doc(hidden)]
     pub fn press(&self, key: char) -> Result<(), NoSuchFault> {
         self.shared.advance();
         if !self.shared.lock().sim.inject_outage(key) {

@@ -9,13 +9,14 @@ mod verb_cases;
 
 use std::time::Duration;
 
+use hatui::app::App;
 use hatui::app::actions::Stage;
 use hatui::app::event::Event;
 use hatui::app::screen::Overlay;
-use hatui::app::{App, Key};
 use hatui::runtime::state::StateDir;
 use hatui::session::ClusterEvent;
 use hatui::sim::{Fault, FaultTarget, Scenario};
+use hatui_app::text::Key;
 use hatui_test_harness::case_count;
 use hatui_test_harness::random_cib::Rng;
 

@@ -7,13 +7,14 @@ use crate::support::key_session::{Session, is_page_stable, stage};
 use crate::support::paint::{golden, painted};
 use hatui::action::intent::Intent;
 use hatui::action::{Danger, Outcome};
+use hatui::app::App;
 use hatui::app::actions::Stage;
 use hatui::app::event::Event;
 use hatui::app::pages::page;
 use hatui::app::screen::Overlay;
-use hatui::app::{App, Key};
 use hatui::model::NodeState;
 use hatui::ui::{Appearance, Symbols, Theme};
+use hatui_app::text::Key;
 
 const MINUTE: Duration = Duration::from_mins(1);
 const SIZES: [(u16, u16); 2] = [(80, 24), (120, 30)];
@@ -30,8 +31,8 @@ fn assert_screen(name: &str, session: &mut Session) {
 
 /// Waits 10 s, so that all nodes have sent their data.
 async fn wait_for_data(session: &mut Session) {
-    let deadline = session.app.now() + Duration::from_secs(10);
-    session.until("ten seconds", MINUTE, |app| app.now() >= deadline).await;
+    let deadline = session.app.session.now() + Duration::from_secs(10);
+    session.until("ten seconds", MINUTE, |app| app.session.now() >= deadline).await;
 }
 
 fn keys(text: &str) -> Vec<Key> {
@@ -61,7 +62,7 @@ async fn expect_verdict(session: &mut Session, outcome: &Outcome) {
 /// The text and the keys of the page of the action.
 fn action_page(app: &App) -> (String, Vec<(&'static str, &'static str)>) {
     let page = page(app, &Overlay::Action { scroll: 0 }, 200).expect("a page");
-    let text: Vec<String> = page.lines.iter().map(hatui::app::Line::text).collect();
+    let text: Vec<String> = page.lines.iter().map(hatui_app::text::Line::text).collect();
     (text.join("\n"), page.keys.to_vec())
 }
 
@@ -139,7 +140,7 @@ async fn a_refused_action_is_planned_again_once_it_is_possible() {
     let mut session = Session::start("two-nodes").await;
     wait_for_data(&mut session).await;
     session.demo.inject('k').unwrap();
-    let fenced = |app: &App| app.live().state().nodes.iter().any(|row| row.state == NodeState::Offline);
+    let fenced = |app: &App| app.session.live().state().nodes.iter().any(|row| row.state == NodeState::Offline);
     session.until("the fenced node", MINUTE, fenced).await;
     type_command(&mut session, "resource move web ha-node-1");
     let Some(Stage::Refused { refusal, .. }) = stage(&session.app) else { panic!("it is not refused") };
@@ -233,7 +234,7 @@ async fn confirming_a_fenced_node_needs_a_name_and_a_statement() {
     // Its fence device is broken: only a person can check that it is off.
     session.demo.inject('1').unwrap();
     session.demo.inject('k').unwrap();
-    let unclean = |app: &App| app.live().state().nodes.iter().any(|row| row.state.is_unclean());
+    let unclean = |app: &App| app.session.live().state().nodes.iter().any(|row| row.state.is_unclean());
     session.until("an unclean node", MINUTE, unclean).await;
     wait_for_data(&mut session).await;
     expect_preview(&mut session, "stonith confirm ha-node-1", Danger::Statement).await;
@@ -246,8 +247,9 @@ async fn confirmation_without_quorum_has_a_preview_and_says_that_nothing_recover
     wait_for_data(&mut session).await;
     session.demo.inject('k').unwrap();
     session.demo.inject('k').unwrap();
-    let unclean =
-        |app: &App| app.live().state().nodes.iter().find(|row| row.state.is_unclean()).map(|row| row.name.clone());
+    let unclean = |app: &App| {
+        app.session.live().state().nodes.iter().find(|row| row.state.is_unclean()).map(|row| row.name.clone())
+    };
     session.until("an unclean node", MINUTE, |app| unclean(app).is_some()).await;
     wait_for_data(&mut session).await;
     let node = unclean(&session.app).unwrap();
@@ -271,7 +273,7 @@ async fn move_to_a_node_in_resync_does_not_offer_to_keep_the_constraint() {
         wait_for_data(&mut session).await;
     }
     session.demo.inject('c').unwrap();
-    session.until("the resync", MINUTE, |app| app.live().state().replicas[0].resyncs().next().is_some()).await;
+    session.until("the resync", MINUTE, |app| app.session.live().state().replicas[0].resyncs().next().is_some()).await;
     type_command(&mut session, "resource move web ha-node-2");
     let has_ended = |app: &App| matches!(stage(app), Some(Stage::Ready { .. } | Stage::Refused { .. }));
     session.until("the refusal", MINUTE, has_ended).await;
@@ -323,8 +325,8 @@ async fn node_failure_during_move_ends_not_done_without_undo() {
 
 /// Whether all copies are connected and UpToDate, and no constraint of DRBD's handler is left.
 fn is_healthy_again(app: &App) -> bool {
-    let left = app.situation().location_ids().unwrap_or_default();
-    app.live().state().replicas.iter().all(hatui::model::ReplicaSet::is_in_sync)
+    let left = app.session.situation().location_ids().unwrap_or_default();
+    app.session.live().state().replicas.iter().all(hatui::model::ReplicaSet::is_in_sync)
         && !left.iter().any(|id| id.starts_with("drbd-fence-by-handler"))
 }
 
@@ -334,11 +336,11 @@ async fn split_brain_screens_match_goldens_from_finding_to_resync() {
     wait_for_data(&mut session).await;
     assert_screen("split-brain-found", &mut session);
     session.press(&keys("6d"));
-    let read = |app: &App| app.copies().is_some_and(|copies| !copies.is_running());
+    let read = |app: &App| app.session.copies().is_some_and(|copies| !copies.is_running());
     session.until("the copies", MINUTE, read).await;
     assert_screen("split-brain-copies", &mut session);
     session.press(&keys("f"));
-    session.until("the files", MINUTE, |app| app.copies().unwrap().files.values().all(Option::is_some)).await;
+    session.until("the files", MINUTE, |app| app.session.copies().unwrap().files.values().all(Option::is_some)).await;
     assert_screen("split-brain-files", &mut session);
     // Both copies have changed: none is proposed.
     session.press(&[Key::Tab, Key::Enter]);
@@ -355,11 +357,14 @@ async fn split_brain_screens_match_goldens_from_finding_to_resync() {
     expect_verdict(&mut session, &Outcome::Done).await;
     assert_screen("split-brain-over", &mut session);
     session.until("both copies", MINUTE, is_healthy_again).await;
-    assert!(session.app.live().state().replicas[0].is_primary(&"ha-node-1".into()), "the service has moved");
+    assert!(session.app.session.live().state().replicas[0].is_primary(&"ha-node-1".into()), "the service has moved");
     session.press(&[Key::Esc]);
-    session.until("the copies, read again", MINUTE, |app| read(app) && app.copies().unwrap().files.is_empty()).await;
+    session
+        .until("the copies, read again", MINUTE, |app| read(app) && app.session.copies().unwrap().files.is_empty())
+        .await;
     assert_screen("split-brain-copies-after", &mut session);
-    let kept = |app: &App| app.live().findings().iter().find(|finding| finding.key.rule == "snapshot-kept").cloned();
+    let kept =
+        |app: &App| app.session.live().findings().iter().find(|finding| finding.key.rule == "snapshot-kept").cloned();
     session.until("the finding about the snapshot", MINUTE * 2, |app| kept(app).is_some()).await;
     assert!(kept(&session.app).unwrap().help[0].contains("on ha-node-2: lvremove vg0/store-before-"));
 }
@@ -373,8 +378,9 @@ async fn a_verify_ends_with_its_result_or_fails_with_the_connection() {
         wait_for_data(&mut session).await;
         type_command(&mut session, "drbd verify store ha-node-1");
         session.confirm("the verify").await;
-        let is_running =
-            |app: &App| app.live().state().replicas[0].volumes[0].syncs.iter().any(|sync| sync.done > Some(1000));
+        let is_running = |app: &App| {
+            app.session.live().state().replicas[0].volumes[0].syncs.iter().any(|sync| sync.done > Some(1000))
+        };
         session.until("progress", MINUTE, is_running).await;
         assert!(action_page(&session.app).0.contains("verify at 1"));
         if is_cut {
@@ -394,9 +400,9 @@ async fn the_copy_of_a_lost_node_is_not_compared() {
         session.demo.inject(fault).unwrap();
     }
     let later = session.clock.now() + MINUTE / 2;
-    session.until("half a minute", MINUTE, |app| app.now() >= later).await;
+    session.until("half a minute", MINUTE, |app| app.session.now() >= later).await;
     session.press(&keys("D"));
-    session.until("the copies", MINUTE, |app| !app.copies().unwrap().is_running()).await;
+    session.until("the copies", MINUTE, |app| !app.session.copies().unwrap().is_running()).await;
     assert_screen("copies-of-a-lost-node", &mut session);
 }
 
@@ -405,7 +411,7 @@ async fn split_brain_resolve_promotes_kept_copy() {
     let mut session = Session::start("two-nodes").await;
     wait_for_data(&mut session).await;
     session.demo.inject('b').unwrap();
-    let split = |app: &App| app.live().state().replicas[0].split().is_some();
+    let split = |app: &App| app.session.live().state().replicas[0].split().is_some();
     session.until("a split brain", MINUTE, split).await;
     // The copies are read first.
     type_command(&mut session, "drbd resolve store --keep ha-node-2");
@@ -416,5 +422,8 @@ async fn split_brain_resolve_promotes_kept_copy() {
     let Some(Stage::Over { verdict, .. }) = stage(&session.app) else { panic!("no verdict") };
     assert_eq!(verdict.outcome, Outcome::Done, "{verdict:?}");
     session.until("both copies", MINUTE, is_healthy_again).await;
-    assert!(session.app.live().state().replicas[0].is_primary(&"ha-node-2".into()), "the service has not moved");
+    assert!(
+        session.app.session.live().state().replicas[0].is_primary(&"ha-node-2".into()),
+        "the service has not moved"
+    );
 }

@@ -2,12 +2,15 @@
 
 use std::time::Duration;
 
-use hatui::app::{App, CheckScope, Key};
+use crate::support::reports::why_text;
+use hatui::app::App;
 use hatui::model::ResourceId;
-use hatui::report::{TextOptions, text, why_text};
+use hatui::report::{TextOptions, text};
 use hatui::runtime::state::StateDir;
 use hatui::sim::{Fault, FaultTarget, Scenario};
 use hatui::wire::Argv;
+use hatui_app::session::CheckScope;
+use hatui_app::text::Key;
 
 use crate::failover::checked;
 use crate::node_programs::output_after;
@@ -16,7 +19,7 @@ use crate::support::key_session::Session;
 const WIDTH: usize = 400;
 
 pub(crate) fn status(app: &App) -> String {
-    text(app.live(), None, app.now(), &TextOptions { width: WIDTH, ..TextOptions::default() })
+    text(app.session.live(), None, app.session.now(), &TextOptions { width: WIDTH, ..TextOptions::default() })
 }
 
 async fn status_with(session: &mut Session, part: &str) -> String {
@@ -34,7 +37,7 @@ pub(crate) async fn why(session: &mut Session, resource: &str) -> String {
     for effect in session.app.session.explain(&ResourceId::new(resource)) {
         session.perform(effect);
     }
-    session.until("the answer", Duration::from_mins(1), |app| app.explanation().unwrap().is_over()).await;
+    session.until("the answer", Duration::from_mins(1), |app| app.session.explanation().unwrap().is_over()).await;
     why_text(&session.app, WIDTH, false)
 }
 
@@ -275,7 +278,7 @@ async fn node_that_is_powered_on_gets_its_verdict() {
     session.run_on_first_node(Argv::new("stonith_admin").args(["--fence", "ha-node-2"]));
     status_with(&mut session, "fenced by").await;
     session.press(&":node fence ha-node-2 on".chars().map(Key::Char).chain([Key::Enter]).collect::<Vec<_>>());
-    let began = session.app.now();
+    let began = session.app.session.now();
     session.run_action("the power").await;
-    assert!(session.app.now().since(began) < Duration::from_mins(1), "{}", status(&session.app));
+    assert!(session.app.session.now().since(began) < Duration::from_mins(1), "{}", status(&session.app));
 }

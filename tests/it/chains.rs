@@ -3,13 +3,15 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use hatui::app::{App, CheckScope, Key};
-use hatui::report::plan_text;
+use crate::support::reports::plan_text;
+use hatui::app::App;
 use hatui::runtime::Clock;
 use hatui::runtime::state::StateDir;
 use hatui::sim::{Scenario, Sim};
 use hatui::transport::SimulatedCluster;
 use hatui::wire::Stamp;
+use hatui_app::session::CheckScope;
+use hatui_app::text::Key;
 use regex::Regex;
 use serde::Deserialize;
 
@@ -69,16 +71,16 @@ impl Case {
         for effect in session.app.session.check(CheckScope::Fencing) {
             session.perform(effect);
         }
-        let start = session.app.now();
-        session.until("the reports", MINUTE, |app| app.now().since(start) > Duration::from_secs(2)).await;
+        let start = session.app.session.now();
+        session.until("the reports", MINUTE, |app| app.session.now().since(start) > Duration::from_secs(2)).await;
         session
     }
 }
 
 async fn preview(session: &mut Session, edit: &str) -> String {
     session.press(&format!(":{edit}").chars().map(Key::Char).chain([Key::Enter]).collect::<Vec<_>>());
-    let start = session.app.now();
-    let is_shown = |app: &App| is_page_stable(app) && app.now().since(start) > Duration::from_secs(2);
+    let start = session.app.session.now();
+    let is_shown = |app: &App| is_page_stable(app) && app.session.now().since(start) > Duration::from_secs(2);
     session.until(edit, MINUTE, is_shown).await;
     // The findings that the target has already are no objection to the action.
     regex::Regex::new(r"Findings about the target:\n(  .*\n)*")

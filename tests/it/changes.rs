@@ -2,11 +2,12 @@
 
 use std::time::Duration;
 
+use crate::support::reports::plan_text;
 use hatui::action::Outcome;
+use hatui::app::App;
 use hatui::app::actions::Stage;
-use hatui::app::{App, Key};
-use hatui::report::plan_text;
 use hatui::wire::Argv;
+use hatui_app::text::Key;
 
 use crate::support::key_session::{Session, is_page_stable, stage};
 
@@ -61,7 +62,14 @@ fn write_as_someone_else(session: &mut Session, resource: &str, value: &str) {
 }
 
 fn runs(app: &App, id: &str) -> bool {
-    app.live().state().status.as_ref().unwrap().primitives().any(|part| part.id.as_str() == id && !part.on.is_empty())
+    app.session
+        .live()
+        .state()
+        .status
+        .as_ref()
+        .unwrap()
+        .primitives()
+        .any(|part| part.id.as_str() == id && !part.on.is_empty())
 }
 
 #[tokio::test(start_paused = true)]
@@ -99,7 +107,7 @@ async fn undo_leaves_a_later_stop_in_the_set_that_its_change_has_created() {
         assert_preview(&mut session, line, &[]).await;
         make(&mut session).await;
     }
-    let resources = session.output_on_first_node(hatui::action::native::resources()).await;
+    let resources = session.output_on_first_node(hatui_action::situation::native::resources()).await;
     assert!(resources.contains("target-role") && !resources.contains("priority"), "{resources}");
 }
 

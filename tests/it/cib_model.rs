@@ -130,22 +130,3 @@ fn diff_finds_each_kind_of_change_and_ignores_notation() {
     });
     assert_eq!(found.collect::<Vec<_>>(), [["added", "5"], ["moved", "1"], ["modified", "4"], ["removed", "3"]]);
 }
-
-/// The parsers keep these readers because they are released. They know neither scores nor `id-ref`.
-#[test]
-fn no_layer_reads_the_configuration_past_the_model() {
-    let readers = [
-        "cib::Entry",
-        "cib::{Entry",
-        "cib::configuration",
-        "skeleton::parse",
-        "cib::parse(",
-        "cib::Constraints",
-        "cib::Property",
-    ];
-    let sources = [in_project("src"), in_project("crates")].concat();
-    for path in sources.into_iter().filter(|path| path.extension().is_some_and(|extension| extension == "rs")) {
-        let code = std::fs::read_to_string(&path).unwrap();
-        assert_eq!(readers.into_iter().find(|reader| code.contains(reader)), None, "{}", path.display());
-    }
-}

@@ -3,13 +3,14 @@
 use std::path::Path;
 use std::time::Duration;
 
+use hatui::app::App;
 use hatui::app::actions::Stage;
-use hatui::app::{App, QueryKind};
 use hatui::forecast::whatif::{self, Question};
 use hatui::model::{NodeName, ResourceId};
 use hatui::report;
 use hatui::sequence::departure::gate_obstacles;
 use hatui::ui::Appearance;
+use hatui_app::session::QueryKind;
 use hatui_test_harness::random_cib::Rng;
 use hatui_test_harness::{case_count, seeds};
 use regex::Regex;
@@ -92,26 +93,28 @@ async fn what_if(session: &mut Session, kind: QueryKind, question: Question) -> 
     for effect in session.app.session.simulate(kind, vec![question]) {
         session.perform(effect);
     }
-    session.until("the what-if", LIMIT, |app| app.queries().is_over(kind)).await;
-    serde_json::from_str::<Value>(&report::what_if_json(&session.app, Ok(kind))).unwrap()["answers"][0].take()
+    session.until("the what-if", LIMIT, |app| app.session.queries().is_over(kind)).await;
+    serde_json::from_str::<Value>(&report::what_if_json(&session.app.session, Ok(kind))).unwrap()["answers"][0].take()
 }
 
 async fn preview(session: &mut Session, action: &str) -> Value {
-    let Ok(intent) = hatui::syntax::parse(action, session.app.situation()) else { return Value::Null };
+    let Ok(intent) = hatui::syntax::parse(action, session.app.session.situation()) else { return Value::Null };
     for effect in session.app.preview_action(&intent) {
         session.perform(effect);
     }
     let is_over = |app: &App| matches!(stage(app), Some(Stage::Ready { .. } | Stage::Refused { .. }));
     session.until(action, LIMIT, is_over).await;
-    serde_json::from_str(&report::plan_json(&session.app, None)).unwrap()
+    serde_json::from_str(&hatui::report::plan_json(&session.app.session, None)).unwrap()
 }
 
 async fn why(session: &mut Session, service: &str) -> String {
     for effect in session.app.session.explain(&ResourceId::new(service)) {
         session.perform(effect);
     }
-    session.until("why", LIMIT, |app| app.explanation().is_some_and(hatui::app::Explanation::is_over)).await;
-    report::why_text(&session.app, 400, false)
+    session
+        .until("why", LIMIT, |app| app.session.explanation().is_some_and(hatui_app::session::Explanation::is_over))
+        .await;
+    crate::support::reports::why_text(&session.app, 400, false)
 }
 
 /// Asks each view about one node. Returns the contradictions.
@@ -123,7 +126,7 @@ async fn contradictions(session: &mut Session, node: &NodeName) -> Vec<String> {
     let screen = screen_text(&painted(&mut session.app, Appearance::default(), 240, 40));
     let header = screen.lines().next().unwrap();
     let loss = what_if(session, QueryKind::Matrix, Question::NodesDown(vec![node.clone()])).await;
-    let loss_text = report::what_if_text(&session.app, QueryKind::Matrix, 400, false);
+    let loss_text = crate::support::reports::what_if_text(&session.app, QueryKind::Matrix, 400, false);
     require(header.contains("HEALTHY") == (status["claim"]["holds"] == true), header);
 
     for answer in &answers {
@@ -146,9 +149,9 @@ async fn contradictions(session: &mut Session, node: &NodeName) -> Vec<String> {
 
     let standby = preview(session, &format!("node standby {node}")).await;
     let reboot = what_if(session, QueryKind::Reboots, Question::Reboot(node.clone())).await;
-    let text = report::what_if_text(&session.app, QueryKind::Reboots, 2000, false);
-    let checks = &session.app.queries().of(QueryKind::Reboots).unwrap().matrix;
-    let obstacles = gate_obstacles(node, checks, session.app.situation());
+    let text = crate::support::reports::what_if_text(&session.app, QueryKind::Reboots, 2000, false);
+    let checks = &session.app.session.queries().of(QueryKind::Reboots).unwrap().matrix;
+    let obstacles = gate_obstacles(node, checks, session.app.session.situation());
     if let Some(yes) = text.lines().find(|line| line.contains(&format!("{node}: yes"))) {
         require(items(&standby["consequences"]).is_empty(), "it is safe to reboot, and its standby is not");
         for gap in &obstacles {
@@ -166,8 +169,8 @@ async fn play(seed: u64) -> usize {
     let session = &mut checked(["two-nodes", "postgresql", "three-nodes"][usize::try_from(seed % 3).unwrap()]).await;
     let (mut story, mut compared) = (Vec::new(), 0);
     for _ in 0..4 {
-        for node in whatif::members(session.app.situation()) {
-            let state = |app: &App| (app.live().findings().len(), status(app)["failover"].take());
+        for node in whatif::members(session.app.session.situation()) {
+            let state = |app: &App| (app.session.live().findings().len(), status(app)["failover"].take());
             let before = state(&session.app);
             if !before.1.is_array() {
                 continue;

@@ -3,13 +3,13 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use hatui::app::Key;
 use hatui::app::actions::Stage;
 use hatui::app::command::KEYS;
 use hatui::app::event::{Event, Hit};
 use hatui::app::screen::Overlay;
 use hatui::ui::Appearance;
 use hatui::ui::hits::HitMap;
+use hatui_app::text::Key;
 
 use crate::config_pages::{expect, type_keys};
 use crate::failover::checked;

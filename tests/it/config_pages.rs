@@ -2,7 +2,6 @@
 
 use std::time::Duration;
 
-use hatui::app::Key;
 use hatui::app::actions::Stage;
 use hatui::app::event::{Effect, Event};
 use hatui::model::listing::differences;
@@ -10,6 +9,7 @@ use hatui::observe::read_cib;
 use hatui::session::ClusterEvent;
 use hatui::ui::{Appearance, Symbols, Theme};
 use hatui::wire::Exit;
+use hatui_app::text::Key;
 
 use crate::failover::checked;
 use crate::support::golden::assert_golden;
@@ -45,8 +45,10 @@ pub(crate) async fn expect(session: &mut Session, keys: &str, wanted: &str) {
         if screen(session).contains(wanted) {
             return;
         }
-        let before = session.app.now();
-        session.until("a moment", Duration::from_secs(5), |app| app.now().since(before).as_millis() >= 400).await;
+        let before = session.app.session.now();
+        session
+            .until("a moment", Duration::from_secs(5), |app| app.session.now().since(before).as_millis() >= 400)
+            .await;
     }
     panic!("after {keys:?}, never shown: {wanted}\n{}", screen(session));
 }

@@ -6,13 +6,15 @@ use std::time::Duration;
 
 use hatui::action::intent::Intent;
 use hatui::action::plan::ActionPlan;
+use hatui::app::App;
 use hatui::app::actions::Stage;
-use hatui::app::{App, CheckScope, Key};
 use hatui::model::Verdict;
 use hatui::session::ClusterEvent;
 use hatui::sim::Scenario;
 use hatui::ui::{Appearance, Symbols, Theme};
 use hatui::wire::Argv;
+use hatui_app::session::CheckScope;
+use hatui_app::text::Key;
 use serde_json::Value;
 
 use crate::failover::status;
@@ -40,7 +42,7 @@ async fn ask(session: &mut Session) {
 }
 
 async fn previewed(session: &mut Session, action: &str) -> ActionPlan {
-    let intent: Intent = hatui::syntax::parse(action, session.app.situation()).unwrap();
+    let intent: Intent = hatui::syntax::parse(action, session.app.session.situation()).unwrap();
     for effect in session.app.preview_action(&intent) {
         session.perform(effect);
     }
@@ -93,7 +95,7 @@ async fn lagging_standby_is_named_in_each_view() {
 async fn asynchronous_standbys_that_keep_up_are_no_warning() {
     let mut session = changed("ha-node-3 = 31_744", "").await;
     ask(&mut session).await;
-    assert_eq!(session.app.live().verdict(), Verdict::Healthy);
+    assert_eq!(session.app.session.live().verdict(), Verdict::Healthy);
 }
 
 #[tokio::test(start_paused = true)]
@@ -148,7 +150,7 @@ async fn monitor_asks_once_a_minute_and_repeats_no_refused_login() {
 
     answer.replace(Some("NOAUTH Authentication required.\n"));
     pass(&mut session, 240).await;
-    assert_eq!((questions.get(), session.app.live().verdict()), (4, Verdict::Healthy));
+    assert_eq!((questions.get(), session.app.session.live().verdict()), (4, Verdict::Healthy));
     assert_eq!(status(&session.app)["copies"][0]["copies"][1]["state"], "not-checked");
     let plan = previewed(&mut session, "resource move db-clone ha-node-2").await;
     assert!(remarks(&plan).contains("the copy of db on ha-node-2 is not checked: NOAUTH"), "{}", remarks(&plan));
@@ -163,7 +165,7 @@ async fn primary_without_its_synchronous_standby_is_critical() {
         (node.as_str() == "ha-node-1" && is_question(argv)).then(|| answer.to_owned())
     });
     ask(&mut session).await;
-    assert!(session.finding("commits-hang").is_some() && session.app.live().verdict() == Verdict::Critical);
+    assert!(session.finding("commits-hang").is_some() && session.app.session.live().verdict() == Verdict::Critical);
 }
 
 /// A session in which a node gives this answer. Its position defaults to that of the simulated primary.
@@ -182,10 +184,10 @@ async fn standby_that_commits_need_is_not_stopped_without_a_warning() {
     const ANY_TWO: &str = "role:master|synchronous_commit:on|awaited:ANY 2 (*)|sender:streaming quorum ha-node-2|\
                            sender:streaming quorum ha-node-3";
     let mut session = with_answers(&[("ha-node-1", ANY_TWO)]).await;
-    assert_eq!(session.app.live().verdict(), Verdict::Healthy);
+    assert_eq!(session.app.session.live().verdict(), Verdict::Healthy);
     let plan = previewed(&mut session, "node standby ha-node-3").await;
     assert!(remarks(&plan).contains("would hang: they need 2 standbys, and have 1"), "{}", remarks(&plan));
-    assert!(!hatui::report::plan_text(&session.app, 200, false).contains("no service interrupted"));
+    assert!(!crate::support::reports::plan_text(&session.app, 200, false).contains("no service interrupted"));
 }
 
 const ANY_ONE: &str = "role:master|synchronous_commit:on|awaited:ANY 1 (*)|sender:streaming quorum ha-node-2|sender:streaming quorum ha-node-3";
@@ -201,7 +203,7 @@ async fn standby_that_is_stalled_or_silent_does_not_replace_a_sound_one() {
         assert!(session.finding("commits-hang").is_none());
         let plan = previewed(&mut session, "node standby ha-node-2").await;
         assert!(remarks(&plan).contains(remark), "{}", remarks(&plan));
-        assert!(!hatui::report::plan_text(&session.app, 200, false).contains("no service interrupted"));
+        assert!(!crate::support::reports::plan_text(&session.app, 200, false).contains("no service interrupted"));
         assert!(!remarks(&previewed(&mut session, "node standby ha-node-3").await).contains("commits"));
     }
 }
@@ -237,7 +239,7 @@ async fn paused_replay_and_an_upstream_are_shown_without_an_alarm() {
     let copies = &status(&session.app)["copies"][0]["copies"];
     assert!(copies[1]["state"] == "not-replayed" && copies[1]["lag_bytes"] == 1 << 30, "{copies}");
     assert!(copies[2]["state"] == "follows" && copies[2]["cause"] == "it streams from ha-node-2", "{copies}");
-    assert_eq!(session.app.live().verdict(), Verdict::Healthy);
+    assert_eq!(session.app.session.live().verdict(), Verdict::Healthy);
     assert!(remarks(&previewed(&mut session, "resource move db-clone ha-node-2").await).contains("replay paused"));
 }
 
@@ -247,7 +249,7 @@ async fn database_whose_commits_hang_counts_as_down() {
     previewed(&mut session, "node maintenance ha-node-3").await;
     session.confirm("the action").await;
     session.pass(Duration::from_secs(90)).await;
-    let page = hatui::report::plan_text(&session.app, 200, false);
+    let page = crate::support::reports::plan_text(&session.app, 200, false);
     assert!(page.contains(" is down; fix: bring a standby back"), "{page}");
 }
 
@@ -266,7 +268,7 @@ async fn fencing_shows_the_copy_that_the_agent_elects() {
             "{}",
             remarks(&plan)
         );
-        let page = hatui::report::plan_text(&session.app, 200, false);
+        let page = crate::support::reports::plan_text(&session.app, 200, false);
         for name in ["db (Promoted) ", "db-ip "] {
             let row = page.lines().find(|line| line.contains(name) && line.contains('→'));
             assert!(row.is_some_and(|row| row.ends_with(elected)), "{page}");
@@ -278,7 +280,7 @@ async fn fencing_shows_the_copy_that_the_agent_elects() {
 async fn switchover_counts_the_standbys_that_the_next_primary_needs() {
     const NEEDS_THREE: &str = "role:slave|receiver:streaming|synchronous_commit:on|awaited:ANY 3 (*)";
     let mut session = with_answers(&[("ha-node-1", ANY_ONE), ("ha-node-2", NEEDS_THREE)]).await;
-    assert_eq!(session.app.live().verdict(), Verdict::Healthy);
+    assert_eq!(session.app.session.live().verdict(), Verdict::Healthy);
     for (node, hangs) in [("ha-node-2", true), ("ha-node-3", false)] {
         let text = remarks(&previewed(&mut session, &format!("resource move db-clone {node}")).await);
         assert_eq!(text.contains("would hang: they need 3 standbys"), hangs, "{text}");

@@ -2,15 +2,15 @@
 
 use std::time::Duration;
 
+use crate::support::reports::plan_text;
 use hatui::action::catalog::plan;
-use hatui::app::QueryKind;
 use hatui::forecast::preview::Preview;
 use hatui::forecast::whatif::{Answer, Outlook, Question, ResourceOutcome};
 use hatui::model::NodeName;
-use hatui::report::plan_text;
 use hatui::situation::RemarkLevel;
 use hatui::situation::remark::Remark;
 use hatui::syntax::parse;
+use hatui_app::session::QueryKind;
 
 use crate::previews::short_simulations::preview_output;
 use crate::support::key_session::Session;
@@ -69,7 +69,7 @@ fn answer(world: &World, question: Question) -> Answer {
     let mut app = world.app();
     let effects = app.session.simulate(QueryKind::Matrix, vec![question]);
     answer_all(&mut app, effects);
-    app.queries().of(QueryKind::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap()
+    app.session.queries().of(QueryKind::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap()
 }
 
 #[test]
@@ -177,14 +177,14 @@ fn copy_that_reports_no_quorum_gets_no_promotion_score_in_a_forecast() {
 }
 
 async fn pass(session: &mut Session, seconds: u64) {
-    let end = session.app.now() + Duration::from_secs(seconds);
-    session.until("some time", Duration::from_mins(1), |app| app.now() >= end).await;
+    let end = session.app.session.now() + Duration::from_secs(seconds);
+    session.until("some time", Duration::from_mins(1), |app| app.session.now() >= end).await;
 }
 
 /// Plans a command on the simulator, and returns its page after the preview.
 async fn enter(session: &mut Session, command: &str) -> String {
     pass(session, 20).await;
-    for effect in session.app.preview_action(&parse(command, session.app.situation()).unwrap()) {
+    for effect in session.app.preview_action(&parse(command, session.app.session.situation()).unwrap()) {
         session.perform(effect);
     }
     pass(session, 4).await;
@@ -218,5 +218,5 @@ async fn the_fix_of_the_refusal_works_without_a_fencing() {
     ] {
         complete(&mut session, command).await;
     }
-    assert_eq!(session.app.live().state().status.as_ref().unwrap().fencing.iter().flatten().count(), 0);
+    assert_eq!(session.app.session.live().state().status.as_ref().unwrap().fencing.iter().flatten().count(), 0);
 }

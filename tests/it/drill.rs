@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use hatui::app::{App, Key, WantedClient};
+use hatui::app::App;
 use hatui::model::Text;
 use hatui::runtime::state::StateDir;
 use hatui::sequence::drill::DrillFault;
@@ -11,6 +11,8 @@ use hatui::session::ClusterEvent;
 use hatui::sim::{Fault, FaultTarget, Scenario};
 use hatui::ui::{Appearance, Symbols, Theme};
 use hatui::wire::Argv;
+use hatui_app::session::WantedClient;
+use hatui_app::text::Key;
 use hatui_test_harness::TempFolder;
 
 use crate::config_pages::type_keys;
@@ -84,8 +86,8 @@ pub(crate) async fn ask(session: &mut Session, key: char) -> String {
 
 /// Takes the second that a person needs for a new box.
 async fn pause_to_read(session: &mut Session) {
-    let end = session.app.now() + Duration::from_secs(1);
-    session.until("the end of a look", Duration::from_secs(5), |app| app.now() >= end).await;
+    let end = session.app.session.now() + Duration::from_secs(1);
+    session.until("the end of a look", Duration::from_secs(5), |app| app.session.now() >= end).await;
 }
 
 async fn cause(session: &mut Session, key: char) {
@@ -105,7 +107,7 @@ async fn assert_refused(session: &mut Session, key: char, reason: &str) {
 
 fn has_changed_cluster(app: &App) -> bool {
     let changes = ["--off", "hatui-drill cut", "pkill", "systemctl kill", "--reboot"];
-    app.commands().any(|(_, command)| changes.iter().any(|change| command.words.contains(change)))
+    app.session.commands().any(|(_, command)| changes.iter().any(|change| command.words.contains(change)))
 }
 
 #[tokio::test(start_paused = true)]
@@ -122,10 +124,10 @@ async fn slow_check_of_the_failover_does_not_delay_the_end_of_a_fault() {
         session.perform(effect);
     }
 
-    let began = session.app.now();
+    let began = session.app.session.now();
     cause(&mut session, 'm').await;
     until_shown(&mut session, WHOLE).await;
-    let took = session.app.now().since(began);
+    let took = session.app.session.now().since(began);
     assert!(took < Duration::from_mins(1), "{took:?}");
 }
 
@@ -176,7 +178,7 @@ async fn killed_application_leaves_no_failure() {
     let mut session = two_nodes().await;
     cause(&mut session, 'a').await;
     until_shown(&mut session, WHOLE).await;
-    assert_eq!(session.app.live().state().status.as_ref().unwrap().failures, []);
+    assert_eq!(session.app.session.live().state().status.as_ref().unwrap().failures, []);
 }
 
 #[tokio::test(start_paused = true)]
@@ -257,7 +259,10 @@ async fn lost_terminal_ends_hatui_after_the_present_fault() {
     session.pass(Duration::from_secs(10)).await;
     assert!(!session.quit);
     while !session.quit {
-        assert!(session.app.now().since(session.app.live().first_status().unwrap()) < Duration::from_mins(3));
+        assert!(
+            session.app.session.now().since(session.app.session.live().first_status().unwrap())
+                < Duration::from_mins(3)
+        );
         session.pass(Duration::from_secs(1)).await;
     }
     assert!(session.app.session.journal_entries().is_empty());
@@ -306,7 +311,8 @@ async fn fail_count_that_a_killed_drill_has_left_is_offered_at_the_next_start() 
     session.until_live().await;
     let mut session = begin_drill(session, &[]).await;
     cause(&mut session, 'a').await;
-    let has_failed = |app: &App| app.live().state().status.as_ref().is_some_and(|status| !status.failures.is_empty());
+    let has_failed =
+        |app: &App| app.session.live().state().status.as_ref().is_some_and(|status| !status.failures.is_empty());
     session.until("the failure", Duration::from_mins(1), has_failed).await;
     until_shown(&mut session.kill_and_restart(state()), "clean up failures of web-app  from: drill: kill nginx").await;
 }
@@ -350,7 +356,7 @@ async fn power_is_restored_although_the_fencing_fails() {
     demo.with_sim(|sim| sim.inject(&Fault { what: FaultTarget::Fencing(0), repairs: false }));
     session.until("the power", Duration::from_mins(3), |_| is_powered()).await;
     until_shown(&mut session, "unexpected: cut the power of ha-node-1").await;
-    assert!(session.app.commands().all(|(_, command)| !command.words.contains("--confirm")));
+    assert!(session.app.session.commands().all(|(_, command)| !command.words.contains("--confirm")));
 }
 
 #[tokio::test(start_paused = true)]
@@ -447,7 +453,7 @@ async fn confirm_drill(session: &mut Session, faults: &str) -> String {
 }
 
 fn has_sent(session: &Session, words: &str) -> bool {
-    session.app.commands().any(|(_, command)| command.words.contains(words))
+    session.app.session.commands().any(|(_, command)| command.words.contains(words))
 }
 
 #[tokio::test(start_paused = true)]
@@ -498,6 +504,6 @@ async fn device_that_does_not_follow_is_disabled_and_switches_nothing() {
     session.pass(Duration::from_secs(30)).await;
     assert!(has_sent(session, "fence-ha-node-2 --meta -p target-role -v Stopped"));
     assert!(!has_sent(session, "--off") && !has_sent(session, "--on ") && !has_sent(session, "hatui-verified"));
-    assert_eq!(session.app.commands().filter(|(_, command)| command.words.contains("poweroff")).count(), 1);
+    assert_eq!(session.app.session.commands().filter(|(_, command)| command.words.contains("poweroff")).count(), 1);
     assert_eq!(session.app.session.drill_leftovers("hatui"), ["ha-node-2 is down, and must be started by hand"]);
 }

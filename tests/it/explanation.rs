@@ -51,7 +51,7 @@ fn joined(lines: &[Line]) -> String {
 /// What `status` has before its first empty line.
 fn top(session: &Session) -> String {
     let options = TextOptions { width: WIDTH, ..TextOptions::default() };
-    let status = joined(&short_status_lines(session.app.live(), None, session.app.now(), &options));
+    let status = joined(&short_status_lines(session.app.session.live(), None, session.app.session.now(), &options));
     status.split("\n\n").next().unwrap().to_owned()
 }
 
@@ -69,7 +69,7 @@ async fn reason_of_the_scheduler_and_the_last_change_are_in_each_view() {
     pass(session, 5).await;
 
     let cause = "web is banned on ha-node-1 (constraint not-on-1)";
-    assert!(headline(session.app.live(), session.app.now()).contains(cause), "{}", top(session));
+    assert!(headline(session.app.session.live(), session.app.session.now()).contains(cause), "{}", top(session));
     for text in [top(session), why(session, "web").await, page_of(session, ExplanationScope::Cluster)] {
         let parts = [cause, "last change: added rsc_location not-on-1", "constraint remove not-on-1"];
         let places = parts.map(|part| text.find(part));

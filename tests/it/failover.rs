@@ -4,11 +4,13 @@ use std::time::Duration;
 
 use crate::support::key_session::Session;
 use crate::support::paint;
-use hatui::app::{App, CheckScope, Key, QueryKind};
+use hatui::app::App;
 use hatui::forecast::whatif::Outlook;
 use hatui::model::Verdict;
 use hatui::ui::{Appearance, Symbols, Theme};
 use hatui::wire::Argv;
+use hatui_app::session::{CheckScope, QueryKind};
+use hatui_app::text::Key;
 use serde_json::Value;
 
 /// A session that checks the failover, with its first answers.
@@ -28,7 +30,7 @@ pub(crate) async fn with_check(mut session: Session) -> Session {
 }
 
 pub(crate) fn status(app: &App) -> Value {
-    serde_json::from_str(&hatui::report::json(app.live(), None, true, app.now())).unwrap()
+    serde_json::from_str(&hatui::report::json(app.session.live(), None, true, app.session.now())).unwrap()
 }
 
 async fn wait(session: &mut Session, what: &str, wanted: impl Fn(&App) -> bool) {
@@ -36,7 +38,7 @@ async fn wait(session: &mut Session, what: &str, wanted: impl Fn(&App) -> bool) 
 }
 
 fn has_finding(app: &App, rule: &str) -> bool {
-    app.live().findings().iter().any(|finding| finding.key.rule == rule)
+    app.session.live().findings().iter().any(|finding| finding.key.rule == rule)
 }
 
 fn screen(session: &mut Session, columns: u16, rows: u16) -> String {
@@ -59,7 +61,7 @@ fn run(session: &mut Session, program: &str, arguments: &[&str]) {
 #[tokio::test(start_paused = true)]
 async fn healthy_cluster_shows_where_each_service_goes() {
     let mut session = checked("two-nodes").await;
-    assert_eq!(session.app.live().verdict(), Verdict::Healthy);
+    assert_eq!(session.app.session.live().verdict(), Verdict::Healthy);
     assert_eq!(
         (&answer(&session.app)["node"], &answer(&session.app)["to"][0]),
         (&"ha-node-1".into(), &"ha-node-2".into())
@@ -73,9 +75,11 @@ async fn healthy_cluster_shows_where_each_service_goes() {
 #[tokio::test(start_paused = true)]
 async fn quiet_cluster_is_not_asked_again() {
     let mut session = checked("three-nodes").await;
-    let (commands, start) = (session.app.commands().count(), session.app.now());
-    session.until("ten minutes", Duration::from_mins(11), |app| app.now().since(start) > Duration::from_mins(10)).await;
-    assert_eq!(session.app.commands().count(), commands);
+    let (commands, start) = (session.app.session.commands().count(), session.app.session.now());
+    session
+        .until("ten minutes", Duration::from_mins(11), |app| app.session.now().since(start) > Duration::from_mins(10))
+        .await;
+    assert_eq!(session.app.session.commands().count(), commands);
 }
 
 #[tokio::test(start_paused = true)]
@@ -84,10 +88,10 @@ async fn nothing_is_simulated_while_a_node_is_unclean() {
     session.demo.inject('1').unwrap();
     session.demo.inject('k').unwrap();
     wait(&mut session, "the lost node", |app| has_finding(app, "node-unclean")).await;
-    let (commands, start) = (session.app.commands().count(), session.app.now());
-    wait(&mut session, "a minute", |app| app.now().since(start) > Duration::from_mins(1)).await;
-    let new = session.app.commands().count() - commands;
-    let mut lines = session.app.commands().take(new).map(|(_, line)| &line.words);
+    let (commands, start) = (session.app.session.commands().count(), session.app.session.now());
+    wait(&mut session, "a minute", |app| app.session.now().since(start) > Duration::from_mins(1)).await;
+    let new = session.app.session.commands().count() - commands;
+    let mut lines = session.app.session.commands().take(new).map(|(_, line)| &line.words);
     assert!(lines.all(|line| !line.contains("--node-fail")) && status(&session.app)["failover"].is_null());
 }
 
@@ -97,12 +101,12 @@ async fn failed_check_of_a_device_changes_every_answer() {
     session.demo.inject('1').unwrap();
     session.press(&[Key::Char('B'), Key::Char('r')]);
     wait(&mut session, "the finding", |app| has_finding(app, "unfenceable")).await;
-    assert_eq!(session.app.live().verdict(), Verdict::Degraded);
+    assert_eq!(session.app.session.live().verdict(), Verdict::Degraded);
     assert!(screen(&mut session, 120, 40).contains("its resources stay down"));
     wait(&mut session, "the answer", |app| answer(app)["obstacle"] == "fencing").await;
     session.press(&[Key::Esc, Key::Char('W')]);
-    wait(&mut session, "the matrix", |app| app.queries().is_over(QueryKind::Matrix)).await;
-    let rows = session.app.queries().of(QueryKind::Matrix).unwrap().matrix.rows();
+    wait(&mut session, "the matrix", |app| app.session.queries().is_over(QueryKind::Matrix)).await;
+    let rows = session.app.session.queries().of(QueryKind::Matrix).unwrap().matrix.rows();
     let outlooks: Vec<_> = rows.iter().take(2).map(|row| row.answer.as_ref().unwrap().outlook).collect();
     assert_eq!(outlooks, [Outlook::Down, Outlook::Fine]);
 }
@@ -114,7 +118,10 @@ async fn service_without_another_node_is_a_finding_until_its_fix_has_run() {
     wait(&mut session, "the end of the old answer", |app| status(app)["failover"].is_null()).await;
     wait(&mut session, "the finding", |app| has_finding(app, "no-failover")).await;
     session.press(&[Key::Char('6'), Key::Char('s')]);
-    assert!(session.app.actions().current_action().is_none(), "its subject is the node that still runs the service");
+    assert!(
+        session.app.session.actions().current_action().is_none(),
+        "its subject is the node that still runs the service"
+    );
     assert!(screen(&mut session, 120, 40).contains("no failover"));
     let answer = answer(&session.app);
     assert_eq!(answer["cause"], "web is banned on ha-node-2");
@@ -122,7 +129,7 @@ async fn service_without_another_node_is_a_finding_until_its_fix_has_run() {
     let ban = r#"<rsc_location id="cli-ban-web-on-ha-node-2"/>"#;
     run(&mut session, "cibadmin", &["--delete", "--scope", "constraints", "--xml-text", ban]);
     wait(&mut session, "a healthy cluster", |app| {
-        app.live().verdict() == Verdict::Healthy && self::answer(app)["answer"] == "yes"
+        app.session.live().verdict() == Verdict::Healthy && self::answer(app)["answer"] == "yes"
     })
     .await;
 }
@@ -133,7 +140,7 @@ async fn confined_service_is_no_finding() {
     let ban = r#"<rsc_location id="licence" rsc="web" node="ha-node-2" score="-INFINITY"/>"#;
     run(&mut session, "cibadmin", &["--create", "--scope", "constraints", "--xml-text", ban]);
     wait(&mut session, "the answer", |app| answer(app)["answer"] == "confined").await;
-    assert_eq!(session.app.live().verdict(), Verdict::Healthy);
+    assert_eq!(session.app.session.live().verdict(), Verdict::Healthy);
 }
 
 #[tokio::test(start_paused = true)]
@@ -150,7 +157,7 @@ async fn data_of_a_dead_node_is_last_known_from_the_moment_it_is_lost() {
     wait(&mut session, "the lost node", |app| has_finding(app, "node-unclean")).await;
     let first = screen(&mut session, 140, 44);
     assert!(first.contains("ha-node-1 was Connected") && !first.contains("ha-node-1: connected"), "{first}");
-    wait(&mut session, "the new ring", |app| app.live().state().is_partitioned()).await;
+    wait(&mut session, "the new ring", |app| app.session.live().state().is_partitioned()).await;
     let second = screen(&mut session, 140, 44);
     assert!(second.contains("partition 2  last known"), "{second}");
 }
@@ -169,7 +176,7 @@ async fn command_in_a_fix_works_on_the_why_page() {
     run(&mut session, "crm_standby", &["-N", "ha-node-2", "-v", "on"]);
     wait(&mut session, "the standby", |app| has_finding(app, "node-standby") && answer(app)["answer"] == "no").await;
     session.press(&[Key::Char('2'), Key::Char('w')]);
-    wait(&mut session, "the cause", |app| app.explanation().is_some_and(|shown| shown.why.is_some())).await;
+    wait(&mut session, "the cause", |app| app.session.explanation().is_some_and(|shown| shown.answer.is_some())).await;
     let page = screen(&mut session, 140, 40);
     let (_, fix) = page.split_once("fix: ").unwrap_or_else(|| panic!("no fix:\n{page}"));
     let (command, _) = fix.split_once(", or: ").unwrap();
@@ -208,13 +215,13 @@ async fn manual_confirmation_ends_the_failed_fencing() {
     let mut session = checked("two-nodes").await;
     session.demo.inject('1').unwrap();
     session.demo.inject('k').unwrap();
-    let is_retried = |app: &App| app.live().findings().iter().any(|one| one.words.contains("last attempt"));
+    let is_retried = |app: &App| app.session.live().findings().iter().any(|one| one.words.contains("last attempt"));
     wait(&mut session, "a second attempt", is_retried).await;
     session.press(&":stonith confirm ha-node-1".chars().map(Key::Char).chain([Key::Enter]).collect::<Vec<_>>());
     session.run_action("the confirmation").await;
     wait(&mut session, "the offline node", |app| has_finding(app, "node-offline")).await;
 
-    let findings: Vec<_> = session.app.live().findings().iter().map(|finding| finding.words.as_str()).collect();
+    let findings: Vec<_> = session.app.session.live().findings().iter().map(|finding| finding.words.as_str()).collect();
     assert!(
         findings.contains(&"ha-node-1 OFFLINE, fenced") && !has_finding(&session.app, "fencing-failed"),
         "{findings:?}"

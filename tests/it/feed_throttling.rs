@@ -1,10 +1,11 @@
 //! In a large cluster one node of a partition sends documents, the others the versions of their CIBs only.
 
+use hatui::app::App;
 use hatui::app::event::Effect;
-use hatui::app::{App, ClusterKind};
 use hatui::model::{Cluster, Feed};
 use hatui::session::ClusterEvent;
 use hatui::wire::{Exit, NodeKey, Stamp};
+use hatui_app::session::ClusterKind;
 
 const NONCE: &str = "0123456789abcdef";
 /// 500 instances on four nodes.

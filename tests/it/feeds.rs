@@ -4,7 +4,7 @@ use std::path::Path;
 use std::time::Duration;
 
 use crate::support::paint;
-use hatui::app::{App, ClusterKind};
+use hatui::app::App;
 use hatui::model::reports::observation::{Observation, Observed};
 use hatui::model::{
     Cluster, ConnectionErrorKind, ConnectionState, DiskState, DrbdStatus, Feed, LinkState, NodeConnection, NodeName,
@@ -14,6 +14,7 @@ use hatui::observe::decode::Decoded;
 use hatui::observe::{FeedDecoder, RawOutput, read_preview};
 use hatui::ui::{Appearance, Symbols, Theme};
 use hatui::wire::{NodeKey, Stamp};
+use hatui_app::session::ClusterKind;
 
 mod first_reading;
 mod mesh;

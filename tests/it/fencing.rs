@@ -6,11 +6,12 @@ use crate::support::golden::assert_golden;
 use crate::support::key_session::Session;
 use crate::support::paint;
 use hatui::action::OutagePhase;
+use hatui::app::App;
 use hatui::app::pages::page;
-use hatui::app::{App, Key, Line};
 use hatui::model::NodeName;
 use hatui::observe::read_fence_setup;
 use hatui::ui::{Appearance, Symbols, Theme};
+use hatui_app::text::{Key, Line};
 
 fn page_text(app: &App) -> String {
     let page = app.screen_state().overlays.last().and_then(|top| page(app, top, 200)).unwrap_or_default();
@@ -46,7 +47,7 @@ async fn a_fencing_test_is_previewed_timed_and_shown_as_the_last_success() {
     session.press(&[Key::Char('B'), Key::Char('F'), Key::Enter]);
     session.run_until_verdict("the fencing test").await;
     assert!(page_text(&session.app).contains("fenced"), "{}", page_text(&session.app));
-    let interruption = session.app.actions().stopwatch().latest().unwrap();
+    let interruption = session.app.session.actions().stopwatch().latest().unwrap();
     let fenced = interruption.marks.iter().find(|mark| mark.phase == OutagePhase::Fenced).unwrap().at;
     assert!(
         !interruption.down.is_empty() && interruption.down.values().all(|outage| outage.from.latest <= fenced),

@@ -1,13 +1,15 @@
 //! The first line is the worst line: of each preview and each answer, in each situation, as text and as JSON.
 
+use crate::support::reports::{plan_text, what_if_text};
+use hatui::app::App;
 use hatui::app::actions::Stage;
 use hatui::app::pages::page;
 use hatui::app::screen::Overlay;
-use hatui::app::{App, QueryKind};
 use hatui::forecast::whatif::{self, Outlook, Question, ResourceOutcome};
-use hatui::report::{plan_json, plan_text, what_if_json, what_if_text};
+use hatui::report::{plan_json, what_if_json};
 use hatui::situation::RemarkLevel;
 use hatui::syntax::parse;
+use hatui_app::session::QueryKind;
 use serde_json::Value;
 
 use crate::drbd_quorum::{REDUNDANCY, two_copies};
@@ -58,7 +60,7 @@ fn each_preview_begins_with_its_worst_line() {
                 }
                 _ => {}
             }
-            let json: Value = serde_json::from_str(&plan_json(&app, None)).unwrap();
+            let json: Value = serde_json::from_str(&plan_json(&app.session, None)).unwrap();
             let headline = json["headline"].as_str();
             assert!(headline.map_or(plan.remarks.is_empty(), |headline| first.ends_with(headline)), "{context}");
         }
@@ -74,8 +76,8 @@ fn each_answer_begins_with_its_worst_reason() {
         let effects =
             app.session.simulate(QueryKind::Matrix, [Question::LinkDown(0)].into_iter().chain(losses).collect());
         answer_all(&mut app, effects);
-        let json: Value = serde_json::from_str(&what_if_json(&app, Ok(QueryKind::Matrix))).unwrap();
-        let matrix = &app.queries().of(QueryKind::Matrix).unwrap().matrix;
+        let json: Value = serde_json::from_str(&what_if_json(&app.session, Ok(QueryKind::Matrix))).unwrap();
+        let matrix = &app.session.queries().of(QueryKind::Matrix).unwrap().matrix;
         let mut worst_lines = Vec::new();
         for (row, answer) in matrix.rows().iter().map(|row| row.answer.as_ref().unwrap()).enumerate() {
             let first = page(&app, &Overlay::Answer { row, scroll: 0 }, WIDTH).unwrap().lines[0].text();

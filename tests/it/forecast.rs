@@ -13,15 +13,17 @@ mod volumes;
 
 use std::time::Duration;
 
+use crate::support::reports::{plan_text, what_if_text};
 use hatui::app::actions::Stage;
-use hatui::app::{CheckScope, Key, QueryKind};
 use hatui::forecast::whatif::Question;
-use hatui::report::{plan_json, plan_text, what_if_text};
+use hatui::report::plan_json;
 use hatui::runtime::Clock;
 use hatui::runtime::state::StateDir;
 use hatui::sim::{Scenario, Sim};
 use hatui::transport::SimulatedCluster;
 use hatui::wire::Stamp;
+use hatui_app::session::{CheckScope, QueryKind};
+use hatui_app::text::Key;
 use serde_json::Value;
 
 use crate::support::key_session::{Session, is_page_stable, stage};
@@ -65,7 +67,7 @@ impl Pair {
     }
 
     fn json(&self) -> Value {
-        serde_json::from_str(&plan_json(&self.0.app, None)).unwrap()
+        serde_json::from_str(&plan_json(&self.0.app.session, None)).unwrap()
     }
 
     /// `ROLE on NODE` for each instance at the end of the forecast.

@@ -2,11 +2,11 @@
 
 use std::time::Duration;
 
-use hatui::app::Key;
 use hatui::app::screen::Overlay;
 use hatui::sim::{Scenario, Sim};
 use hatui::ui::Appearance;
 use hatui::wire::{Argv, RunId, Stamp};
+use hatui_app::text::Key;
 use hatui_test_harness::random_cib::Rng;
 use hatui_test_harness::{case_count, seeds};
 
@@ -45,7 +45,7 @@ async fn cause_trouble(session: &Session, rng: &mut Rng) -> String {
 /// The events of resources and fencings. Only an open monitor can know how nodes, links and copies differ from before.
 fn events_since(session: &Session, since: Stamp) -> Vec<String> {
     let kinds = ["Started on", "Stopped on", "Promoted on", "Unpromoted on", "failed on", "fencing:"];
-    let events = session.app.live().log().newest_first().filter(|event| event.at >= since);
+    let events = session.app.session.live().log().newest_first().filter(|event| event.at >= since);
     let events = events.filter(|event| kinds.iter().any(|kind| event.words.starts_with(kind)));
     events.map(|event| format!("{} {} {}", event.at.micros(), event.subject, event.words)).collect()
 }
@@ -61,7 +61,7 @@ async fn times(session: &mut Session) -> Vec<String> {
     watch(session, 2).await;
     let page = hatui::app::pages::page(&session.app, &Overlay::Times { scroll: 0 }, 120).unwrap();
     session.press(&[Key::Esc]);
-    page.lines.iter().rev().skip(1).rev().map(hatui::app::Line::text).collect()
+    page.lines.iter().rev().skip(1).rev().map(hatui_app::text::Line::text).collect()
 }
 
 /// Returns whether the gap had a downtime.

@@ -3,10 +3,11 @@
 use std::fmt::Write;
 use std::time::Duration;
 
+use hatui::app::App;
 use hatui::app::event::{Effect, Event, Mouse};
-use hatui::app::{App, Key};
 use hatui::sim::{Scenario, Sim};
 use hatui::ui::{self, Appearance, Symbols, Theme};
+use hatui_app::text::Key;
 use hatui_test_harness::TempFolder;
 
 use crate::support::golden::assert_golden;
@@ -164,11 +165,11 @@ fn the_mouse_selects_in_each_panel_and_the_story_is_copied() {
         let row = screen.lines().position(|line| line.contains(target)).unwrap();
         let column = screen.lines().nth(row).unwrap().split(target).next().unwrap().chars().count();
         let hit = ui::hits::hit(&app, &DARK, column as u16, row as u16);
-        app.handle(Event::Mouse(Mouse::Click(hit)), app.now());
+        app.handle(Event::Mouse(Mouse::Click(hit)), app.session.now());
         assert_shown(&mut app, "", wanted);
     }
-    app.handle(Event::Mouse(Mouse::Wheel(ui::hits::hit(&app, &DARK, 5, 20), 3)), app.now());
-    let effects = app.handle(Event::ScriptedKey(Key::Char('Y')), app.now());
+    app.handle(Event::Mouse(Mouse::Wheel(ui::hits::hit(&app, &DARK, 5, 20), 3)), app.session.now());
+    let effects = app.handle(Event::ScriptedKey(Key::Char('Y')), app.session.now());
     assert!(
         matches!(&effects[..], [Effect::Copy(text)] if text.contains("ha-node-2 fenced ha-node-1 [")),
         "{effects:?}"

@@ -9,12 +9,13 @@ use crate::support::situations::named;
 use hatui::app::command::Command;
 use hatui::app::event::{Effect, Event, Hit, Mouse};
 use hatui::app::screen::Overlay;
-use hatui::app::{App, FaultOffer, Key, Pane, Subject};
+use hatui::app::{App, FaultOffer, Pane, Subject};
 use hatui::model::reports::observation::Observed;
 use hatui::model::{Cluster, Contact};
 use hatui::session::ClusterEvent;
 use hatui::ui::{Appearance, Symbols, Theme};
 use hatui::wire::NodeKey;
+use hatui_app::text::Key;
 
 const APPEARANCE: Appearance = Appearance { theme: Theme::NoColor, symbols: Symbols::Ascii, clock: 0 };
 const LOST: &str = "a lost node is UNCLEAN";
@@ -300,7 +301,7 @@ const TABLE: &[(&str, &str, Expected)] = &[
 fn press_keys(app: &mut App, pressed: &str) -> (String, Vec<Effect>) {
     let mut effects = Vec::new();
     for key in keys(pressed) {
-        let now = app.now();
+        let now = app.session.now();
         effects = app.handle(Event::ScriptedKey(key), now);
     }
     let screen = screen_text(&painted(app, APPEARANCE, 120, 40));
@@ -331,7 +332,7 @@ fn a_terminal_that_is_too_small_takes_only_quit() {
     for (columns, rows) in [(59, 24), (80, 15)] {
         let mut app = scene(HEALTHY);
         press_keys(&mut app, "F");
-        let now = app.now();
+        let now = app.session.now();
         app.handle(Event::Resize { columns, rows }, now);
         let before = app.screen_state().clone();
         let clicks = [Hit::Footer(Command::Fence), Hit::Pane(Pane::Events, None)].map(Mouse::Click).map(Event::Mouse);
@@ -395,7 +396,7 @@ fn faults_are_only_for_the_demo_and_a_drill() {
 fn a_paused_display_does_not_change() {
     let mut app = demo(HEALTHY);
     let (before, _) = press_keys(&mut app, "P");
-    let later = app.now() + core::time::Duration::from_secs(20);
+    let later = app.session.now() + core::time::Duration::from_secs(20);
     app.handle(ClusterEvent::Tick, later);
     let (screen, _) = press_keys(&mut app, "");
     assert!(before.contains("HEALTHY") && screen.contains("HEALTHY"), "{screen}");
@@ -485,7 +486,7 @@ fn action_key_is_ignored_for_1_s_after_row_change() {
     // The row no longer matches the filter.
     press_keys(&mut app, "1/connection lost<enter>");
     assert_eq!(app.selected(), Some(Subject::Node("ha-node-1".into())));
-    let now = app.now();
+    let now = app.session.now();
     app.handle(ClusterEvent::Contact(NodeKey::new("ha-node-1"), Contact::Connected), now);
     assert_eq!(app.selected(), None);
     let (screen, effects) = press_keys(&mut app, "m");
@@ -507,7 +508,7 @@ fn action_key_is_ignored_for_1_s_after_marked_rows_vanish() {
     // The filter matches all nodes: one with a lost connection, two with live data. The first one is marked.
     press_keys(&mut app, "1/ l<enter> ");
     assert_eq!(app.selected(), Some(Subject::Node("ha-node-2".into())));
-    let now = app.now();
+    let now = app.session.now();
     app.handle(ClusterEvent::Contact(NodeKey::new("ha-node-1"), Contact::Connected), now);
     assert_eq!(app.selected(), Some(Subject::Node("ha-node-2".into())));
     let (screen, effects) = press_keys(&mut app, "s");
@@ -531,15 +532,15 @@ fn palette_keeps_chosen_entry_after_cluster_change() {
 fn fault_of_the_demo_acts_at_once() {
     let mut app = demo(LOST);
     let offer = FaultOffer { key: 'k', words: "power off ha-node-2".into(), repairs: false };
-    app.handle(Event::Faults(vec![offer]), app.now());
-    app.handle(Event::Key(Key::Char('!')), app.now());
-    assert_eq!(app.handle(Event::Key(Key::Char('k')), app.now()), [Effect::Inject('k')]);
+    app.handle(Event::Faults(vec![offer]), app.session.now());
+    app.handle(Event::Key(Key::Char('!')), app.session.now());
+    assert_eq!(app.handle(Event::Key(Key::Char('k')), app.session.now()), [Effect::Inject('k')]);
 }
 
 #[test]
 fn an_error_box_can_be_closed_after_a_second() {
     let mut app = scene(HEALTHY);
-    let now = app.now();
+    let now = app.session.now();
     press_keys(&mut app, ":sh");
     app.handle(ClusterEvent::Failed("the audit cannot be written: no space".into()), now);
     for pressed in ["o", "1", "<enter>", "q", "<esc>"] {
@@ -562,7 +563,7 @@ fn an_error_box_can_be_closed_after_a_second() {
 #[test]
 fn a_repeated_error_has_one_box() {
     let mut app = scene(HEALTHY);
-    let now = app.now();
+    let now = app.session.now();
     for second in 0..3 {
         app.handle(ClusterEvent::Failed("no space left".into()), now + Duration::from_secs(second));
     }

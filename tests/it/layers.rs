@@ -1,6 +1,6 @@
 //! Checks the imports of all crates against the table of ARCHITECTURE.md, and that only the table of agents has their names.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
@@ -42,7 +42,7 @@ static CRATES: LazyLock<BTreeSet<String>> = LazyLock::new(|| {
     names.filter(|name| *name != "log").map(|name| name.replace('-', "_")).collect()
 });
 
-/// The modules of `action`, from the bottom up: each imports only those listed before it. `released` converts for all.
+/// The modules of `action`, from the bottom up: each imports only those listed before it.
 #[rustfmt::skip]
 const ACTION: &[&str] = &[
     "intent", "full_stop", "lease", "stack_state", "expect", "basis", "danger", "journal", "plan", "evidence", "review", "draft", "catalog",
@@ -129,8 +129,7 @@ fn imports_go_downwards_only() {
             found.push(file);
         }
         files += found.len();
-        // A released path stays where it was, so it can name an item that has moved to a higher layer.
-        for path in found.into_iter().filter(|path| !path.iter().any(|part| part == "released")) {
+        for path in found {
             for violation in violations(layer, &code(&path)) {
                 bad.push(format!("{}: {violation}", path.display()));
             }
@@ -171,11 +170,10 @@ fn action_modules_have_no_import_cycle() {
     let modules = Module::all(&[source_folder_of("action")]);
     let inner = modules.iter().filter(|module| module.path.starts_with("crate::action::"));
     let mut bad = Vec::new();
-    for module in inner.filter(|module| module.released_layer().is_none()) {
+    for module in inner {
         let own = height_in_action(&module.path).unwrap_or_else(|| panic!("{} has no place in the order", module.path));
         let paths = module.paths().into_iter().filter(|path| path.starts_with("crate::action::"));
-        let upward = paths
-            .filter(|path| !path.contains("::released::") && height_in_action(path).is_none_or(|height| height > own));
+        let upward = paths.filter(|path| height_in_action(path).is_none_or(|height| height > own));
         bad.extend(upward.map(|path| format!("{} may not import {path}", module.path)));
     }
     assert!(bad.is_empty(), "{bad:#?}");
@@ -236,22 +234,6 @@ impl Module {
         modules.collect()
     }
 
-    /// The layer whose released items it has; `None`: it is working code.
-    fn released_layer(&self) -> Option<&str> {
-        self.path.split_once("::released")?.0.rsplit("::").next()
-    }
-
-    /// The names of the public items that it defines, or gives to others.
-    fn public_names(&self) -> impl Iterator<Item = &str> {
-        let defined = self.code.lines().filter_map(|line| {
-            let item = line.strip_prefix("pub ")?.trim_start_matches("async ");
-            ["struct ", "enum ", "type ", "fn ", "const "].iter().find_map(|keyword| item.strip_prefix(keyword))
-        });
-        let reexports = self.code.lines().filter(|line| line.trim_start().starts_with("pub use "));
-        let renamed = reexports.filter_map(|line| Some(line.split_once(" as ")?.1));
-        defined.chain(renamed).filter_map(|rest| rest.split(|c: char| !c.is_alphanumeric() && c != '_').next())
-    }
-
     /// The paths in its code, without braces and without `super`.
     fn paths(&self) -> Vec<String> {
         let mut paths = Vec::new();
@@ -279,62 +261,6 @@ impl Module {
             }
         }
     }
-
-    fn uses_of(&self, twins: &Twins) -> Vec<String> {
-        let used = self.paths().into_iter().filter(|path| twins.is_named_by(path));
-        used.map(|path| format!("{} uses {path}", self.path)).collect()
-    }
-}
-
-/// The released items that working code must not use, each behind the module that exports it: `action::Intent`.
-struct Twins(BTreeSet<String>);
-
-impl Twins {
-    fn of(modules: &[Module]) -> Self {
-        let mut twins = BTreeSet::new();
-        for module in modules {
-            let Some(layer) = module.released_layer() else { continue };
-            twins.extend(module.public_names().map(|name| format!("{layer}::{name}")));
-
-            // `mod in_why { … }` is exported by the module `why`.
-            for block in module.code.split(" mod in_").skip(1) {
-                let (exporter, items) = block.split("\n}").next().unwrap().split_once(" {").unwrap();
-                let lists = items.split(';').filter_map(|item| item.rsplit("::").next()?.rsplit(" as ").next());
-                let names = lists.flat_map(|list| list.split([',', '{', '}']).map(str::trim));
-                twins.extend(names.filter(|name| !name.is_empty()).map(|name| format!("{exporter}::{name}")));
-            }
-        }
-        // The name of a function can be that of a module too.
-        twins.retain(|twin| !modules.iter().any(|module| module.path.ends_with(&format!("::{twin}"))));
-        Self(twins)
-    }
-
-    /// Working code may name a twin only as the type of a field that keeps it for a released method: `released::LentPlan`.
-    fn is_named_by(&self, path: &str) -> bool {
-        let names: Vec<_> = path.split("::").collect();
-        !names.contains(&"released") && names.windows(2).any(|pair| self.0.contains(&pair.join("::")))
-    }
-}
-
-/// The compiler reports the use of a deprecated method.
-#[test]
-fn only_released_modules_use_released_twins() {
-    let examples = [
-        (
-            source_folders(),
-            ["action::Intent", "app::Event", "why::Cause", "effects::perform", "model::Sight"].as_slice(),
-        ),
-        (vec![Path::new(env!("CARGO_MANIFEST_DIR")).join("parsers/src")], &["skeleton::truth"]),
-    ];
-    for (folders, known) in examples {
-        let modules = Module::all(&folders);
-        let twins = Twins::of(&modules);
-        assert!(known.iter().all(|twin| twins.0.contains(*twin)), "{:?}", twins.0);
-
-        let working = modules.iter().filter(|module| module.released_layer().is_none());
-        let bad: Vec<_> = working.flat_map(|module| module.uses_of(&twins)).collect();
-        assert!(bad.is_empty(), "{bad:#?}");
-    }
 }
 
 #[test]
@@ -343,7 +269,7 @@ fn a_cluster_changes_only_by_observations() {
     let changing = Regex::new(r"pub(?:\([a-z: ]+\))? fn (\w+)\(\s*&mut self").unwrap();
     let (mut methods, mut fields) = (BTreeSet::new(), String::new());
     for module in Module::all(&source_folders()) {
-        if module.released_layer().is_some() || !module.path.contains("model") {
+        if !module.path.contains("model") {
             continue;
         }
         for code in block.find_iter(&module.code) {
@@ -355,38 +281,6 @@ fn a_cluster_changes_only_by_observations() {
     }
     assert_eq!(Vec::from_iter(methods), ["observe", "observe_answer", "observe_condition", "refresh"]);
     assert!(fields.contains("views:") && !fields.contains("pub"), "{fields}");
-}
-
-#[test]
-fn no_two_types_of_the_working_code_have_one_name() {
-    let definition = regex::Regex::new(r"(?m)^(?:pub(?:\([a-z: ]+\))? )?(?:struct|enum|trait) (\w+)").unwrap();
-    let mut places: BTreeMap<String, Vec<String>> = BTreeMap::new();
-    for module in Module::all(&source_folders()) {
-        if module.released_layer().is_some() {
-            continue;
-        }
-        for found in definition.captures_iter(&module.code) {
-            places.entry(found[1].to_owned()).or_default().push(module.path.clone());
-        }
-    }
-    assert!(places.contains_key("Intent"));
-    places.retain(|_, modules| modules.len() > 1);
-    assert!(places.is_empty(), "{places:#?}");
-}
-
-#[test]
-fn use_of_a_twin_is_detected_in_every_form() {
-    let code = "pub use crate::action::ActionStep as Step;\npub enum Intent {}".to_owned();
-    let twins = Twins::of(&[Module { path: "crate::action::released".to_owned(), code }]);
-    for (code, uses) in [
-        ("use crate::action::Intent;", 1),
-        ("use crate::{action::{ActionStep, Step}, wire};", 1),
-        ("fn f() { super::super::Intent::Stop }", 1),
-        ("use crate::action::intent::Intent;", 0),
-    ] {
-        let module = Module { path: "crate::action::why::cause".to_owned(), code: code.to_owned() };
-        assert_eq!(module.uses_of(&twins).len(), uses, "{code}");
-    }
 }
 
 #[test]

@@ -7,7 +7,7 @@ use hatui::action::intent::Intent;
 use hatui::action::journal::JournalEntry;
 use hatui::app::event::{Effect, Event, NodeJob};
 use hatui::app::screen::Overlay;
-use hatui::app::{App, Key, KeyTarget};
+use hatui::app::{App, KeyTarget};
 use hatui::model::{Contact, NodeName, ResourceId, Role, Text};
 use hatui::observe::FeedOptions;
 use hatui::runtime::effects::carry_out;
@@ -17,6 +17,7 @@ use hatui::runtime::{Clock, NodePool};
 use hatui::session::ClusterEvent;
 use hatui::transport::Transport;
 use hatui::wire::{Argv, Exit, NodeKey, RunId};
+use hatui_app::text::Key;
 use hatui_test_harness::TempFolder;
 
 use crate::support::key_session::{Session, is_page_stable, stage};
@@ -53,7 +54,7 @@ async fn begin(session: &mut Session, intent: &Intent) {
 }
 
 fn leases(app: &App) -> Vec<String> {
-    let views = app.live().views().values();
+    let views = app.session.live().views().values();
     let locations = views.filter_map(|view| view.locations.as_ref()).flat_map(|locations| &locations.value);
     locations.map(|location| location.id.to_string()).filter(|id| id.starts_with("hatui-move-")).collect()
 }
@@ -71,13 +72,13 @@ async fn wait_for_offer(session: &mut Session) {
     session.until("the offer", MINUTE, |app| !offers(app).is_empty()).await;
     session.press(&[Key::Char('1'), Key::Enter]);
     assert_eq!(offers(&session.app).len(), 1, "a key that was meant for something else");
-    let is_stable = |app: &App| app.screen_state().is_stable(KeyTarget::Box, app.now());
+    let is_stable = |app: &App| app.screen_state().is_stable(KeyTarget::Box, app.session.now());
     session.until("an offer that stands", MINUTE, is_stable).await;
 }
 
 fn runs(app: &App, id: &str, node: &str) -> bool {
     let mut runs = false;
-    for item in app.live().state().status.iter().flat_map(|status| &status.resources) {
+    for item in app.session.live().state().status.iter().flat_map(|status| &status.resources) {
         item.each_primitive(&mut |primitive| {
             runs |= primitive.id.as_str() == id && primitive.on.contains(&NodeName::new(node));
         });
@@ -87,7 +88,7 @@ fn runs(app: &App, id: &str, node: &str) -> bool {
 
 fn target(app: &App, id: &str) -> Option<Role> {
     let mut target = None;
-    for item in &app.live().state().status.as_ref().unwrap().resources {
+    for item in &app.session.live().state().status.as_ref().unwrap().resources {
         item.each_primitive(&mut |primitive| {
             if primitive.id.as_str() == id {
                 target.clone_from(&primitive.target);
@@ -153,7 +154,7 @@ async fn service_that_a_restart_has_left_stopped_is_down_until_either_fix() {
         next.pass(MINUTE).await;
         let finding = format!("{:?}", next.finding("resource-down").unwrap());
         assert!(finding.contains("Critical") && finding.contains(&format!("resource start {id}")), "{finding}");
-        assert_eq!(next.app.situation().services_down(), Some(vec![web()]));
+        assert_eq!(next.app.session.situation().services_down(), Some(vec![web()]));
 
         begin(&mut next, &if starts { Intent::Start(resource) } else { Intent::Stop(resource) }).await;
         next.pass(MINUTE).await;
@@ -518,7 +519,7 @@ async fn demotion_persists_until_undo() {
     let store = ResourceId::new("store-clone");
     let promoted = |app: &App| {
         let mut promoted = false;
-        for item in &app.live().state().status.as_ref().unwrap().resources {
+        for item in &app.session.live().state().status.as_ref().unwrap().resources {
             item.each_primitive(&mut |primitive| promoted |= primitive.role == Role::Promoted);
         }
         promoted

@@ -2,16 +2,18 @@
 
 use std::time::Duration;
 
-use hatui::app::{App, Key};
+use crate::support::reports::plan_text;
+use hatui::app::App;
 use hatui::model::Verdict;
 use hatui::report::check::{self, CheckOptions};
-use hatui::report::{metrics, plan_text};
+use hatui::report::metrics;
 use hatui::runtime::Clock;
 use hatui::runtime::state::StateDir;
 use hatui::sim::{FencePlatform, Scenario, Sim};
 use hatui::transport::SimulatedCluster;
 use hatui::ui::Appearance;
 use hatui::wire::Argv;
+use hatui_app::text::Key;
 use serde_json::Value;
 
 use crate::failover::{checked, status};
@@ -61,7 +63,7 @@ async fn without_report_of(scenario: &str, unread: &'static str) -> Session {
         (node.as_str() == unread && argv.arguments().iter().any(|word| word == "hatui-equipment")).then(String::new)
     });
     session.until_live().await;
-    for effect in session.app.session.check(hatui::app::CheckScope::Failover) {
+    for effect in session.app.session.check(hatui_app::session::CheckScope::Failover) {
         session.perform(effect);
     }
     session.pass(Duration::from_secs(20)).await;
@@ -133,7 +135,7 @@ async fn check_names_the_service_that_it_counts_as_down_and_stays_ok_in_a_short_
     for _ in 0..100 {
         session.pass(Duration::from_millis(200)).await;
         let line = check_line(&session.app);
-        if session.app.live().verdict() == Verdict::Healthy && !line.contains("services_down=0") {
+        if session.app.session.live().verdict() == Verdict::Healthy && !line.contains("services_down=0") {
             assert!(line.contains("not running") && !line.contains("resources running"), "{line}");
             moments += 1;
         }

@@ -1,7 +1,6 @@
 //! The meaning of log lines, as they are and after the filter on a node.
 
 use hatui_parsers::history::meaning::{Meaning, meaning};
-use hatui_parsers::history::{MESSAGE_PATTERN, message};
 use hatui_parsers::log;
 
 use super::node_programs::records_after;
@@ -37,12 +36,10 @@ fn filtered(log: &str) -> Option<String> {
 
 #[test]
 fn each_wording_has_its_meaning() {
-    let released_filter = regex::Regex::new(MESSAGE_PATTERN).unwrap();
     for Row { line, expected } in rows() {
         let entry = &log::file(&line)[0];
         let found = format!("{:?}", meaning(entry));
         assert!(found.contains(expected) && (found == "None") == (expected == "None"), "{line}{found}");
-        assert!(message(entry).is_none() || released_filter.is_match(&line), "{line}");
     }
 }
 

@@ -5,14 +5,15 @@ use std::time::Duration;
 use crate::support::key_session::Session;
 use crate::support::paint::{painted, screen_text};
 use crate::support::situations::named;
+use hatui::app::App;
 use hatui::app::event::{Effect, Event, NodeJob};
 use hatui::app::pages::page;
 use hatui::app::screen::Overlay;
-use hatui::app::{App, Key, Line, Page, Tone};
 use hatui::model::ResourceId;
 use hatui::session::ClusterEvent;
 use hatui::ui::{Appearance, Symbols, Theme};
 use hatui::wire::{Argv, Exit, RunId};
+use hatui_app::text::{Key, Line, Page, Tone};
 
 const HEALTHY: &str = "two nodes with DRBD 9, healthy";
 const NONCE: &str = "0123456789abcdef";
@@ -25,7 +26,7 @@ fn keys(text: &str) -> Vec<Key> {
 }
 
 fn press(app: &mut App, text: &str) -> Vec<Effect> {
-    let now = app.now();
+    let now = app.session.now();
     let mut effects = Vec::new();
     for key in keys(text) {
         effects = app.handle(Event::ScriptedKey(key), now);
@@ -45,7 +46,7 @@ fn log_requests(effects: &[Effect]) -> Vec<(String, RunId)> {
 fn answer(app: &mut App, run: RunId, exit: Exit, stdout: &str) {
     let nonce = Some(NONCE.to_owned());
     let event = ClusterEvent::Ran { run, exit, stdout: stdout.as_bytes().to_vec(), stderr: Vec::new(), nonce };
-    let now = app.now();
+    let now = app.session.now();
     app.handle(event, now);
 }
 
@@ -145,9 +146,9 @@ fn lines_of_a_node_stay_when_it_no_longer_answers() {
 /// How often a node is asked for its logs in half a minute.
 async fn readings_in_half_a_minute(session: &mut Session) -> usize {
     let logs = NodeJob::Logs.to_string();
-    let count = |app: &App| app.commands().filter(|(_, line)| line.words.as_str() == logs).count();
-    let (before, end) = (count(&session.app), session.app.now() + Duration::from_secs(30));
-    session.until("half a minute", Duration::from_mins(1), |app| app.now() >= end).await;
+    let count = |app: &App| app.session.commands().filter(|(_, line)| line.words.as_str() == logs).count();
+    let (before, end) = (count(&session.app), session.app.session.now() + Duration::from_secs(30));
+    session.until("half a minute", Duration::from_mins(1), |app| app.session.now() >= end).await;
     count(&session.app) - before
 }
 
@@ -156,7 +157,7 @@ async fn the_page_follows_new_lines_while_its_end_is_shown() {
     let (session, minute) = (&mut Session::start("two-nodes").await, Duration::from_mins(1));
     session.handle(Event::Resize { columns: 80, rows: 16 });
     session.press(&keys(":logs ha-node-1\n"));
-    session.until("the logs", minute, |app| app.logs().is_some_and(|logs| logs.answered)).await;
+    session.until("the logs", minute, |app| app.session.logs().is_some_and(|logs| logs.answered)).await;
     let stop = "stop operation for web-app";
     assert!(!page_text(&session.app).contains(stop));
     let arguments = "-r web-app --meta -p target-role -v Stopped".split(' ');
@@ -206,15 +207,15 @@ async fn the_list_of_resources_shows_their_addresses() {
     const APPEARANCE: Appearance = Appearance { theme: Theme::NoColor, symbols: Symbols::Ascii, clock: 0 };
     let mut session = Session::start("two-nodes").await;
     let (ip, minute) = (ResourceId::new("web-ip"), Duration::from_mins(1));
-    let query_count = |app: &App| app.commands().filter(|(_, line)| line.words.contains("--xpath")).count();
+    let query_count = |app: &App| app.session.commands().filter(|(_, line)| line.words.contains("--xpath")).count();
     session.handle(ClusterEvent::Tick);
     assert_eq!(query_count(&session.app), 0, "no terminal, no list");
     painted(&mut session.app, APPEARANCE, 200, 60);
-    session.until("the address", minute, |app| app.address_of(&ip).is_some()).await;
+    session.until("the address", minute, |app| app.session.address_of(&ip).is_some()).await;
     let screen = screen_text(&painted(&mut session.app, APPEARANCE, 200, 60));
     assert!(screen.lines().any(|line| line.contains("web-ip") && line.contains("10.10.0.100")), "{screen}");
-    let later = session.app.now() + minute / 2;
-    session.until("half a minute", minute, |app| app.now() >= later).await;
+    let later = session.app.session.now() + minute / 2;
+    session.until("half a minute", minute, |app| app.session.now() >= later).await;
     assert_eq!(query_count(&session.app), 1, "the configuration did not change");
 }
 
@@ -230,7 +231,7 @@ fn active_drbd_options_are_compared_with_file() {
     }"#;
     let mut app = named(HEALTHY).app();
     press(&mut app, "3\n");
-    let now = app.now();
+    let now = app.session.now();
     let effects = app.handle(ClusterEvent::Tick, now);
     let queries = effects.into_iter().filter_map(|effect| match effect {
         Effect::Run { run, node, job: NodeJob::Ask(argv), .. } => Some((run, node, argv.to_string())),

@@ -2,11 +2,13 @@
 
 use std::time::Duration;
 
-use hatui::app::{CheckScope, Key};
+use crate::support::reports::plan_text;
 use hatui::model::Verdict;
-use hatui::report::{metrics, plan_text};
+use hatui::report::metrics;
 use hatui::sim::Scenario;
 use hatui::wire::Argv;
+use hatui_app::session::CheckScope;
+use hatui_app::text::Key;
 
 use crate::causes::{status, why};
 use crate::support::key_session::{Session, is_page_stable};
@@ -55,7 +57,7 @@ async fn after(session: &mut Session, node: usize, head: &str, payload: &str) ->
 
 /// Logs an error at each of these times, in seconds before now.
 pub(crate) async fn log(session: &mut Session, program: &str, message: &str, ages: &[u64]) -> String {
-    let now = session.app.now().secs();
+    let now = session.app.session.now().secs();
     let entry = |age: &u64| {
         format!(
             "__REALTIME_TIMESTAMP={}000000\nSYSLOG_IDENTIFIER={program}\nPRIORITY=3\nMESSAGE={message}\n\n",
@@ -135,13 +137,13 @@ async fn machine_has_its_figures_and_findings_before_an_outage() {
 async fn stall_of_corosync_counts_for_an_hour() {
     let mut session = cluster(&[]).await;
     for (age, verdict) in [(60, Verdict::Degraded), (600, Verdict::Healthy), (3700, Verdict::Healthy)] {
-        let at = session.app.now().secs() - age;
+        let at = session.app.session.now().secs() - age;
         let keys = format!("stats.schedmiss.0.delay (flt) = 11261.371094\nstats.schedmiss.0.timestamp (u64) = {at}191");
         let text = after(&mut session, 0, "stalls rc=0", &keys).await;
-        assert_eq!(session.app.live().verdict(), verdict, "{text}");
+        assert_eq!(session.app.session.live().verdict(), verdict, "{text}");
         assert_eq!(text.contains("[corosync-stalled]"), age < 3600, "{text}");
     }
-    let at = session.app.now().secs() - 60;
+    let at = session.app.session.now().secs() - 60;
     let keys = format!("stats.schedmiss.0.delay (flt) = 9000.0\nstats.schedmiss.0.timestamp (u64) = {at}191");
     session.send_frame(0, "stalls rc=0", &keys);
     let booted = "machine load=0.10 load5=0.10 cpus=2 memory=4000000 available=3000000 up=180";
@@ -253,7 +255,8 @@ async fn objection_to_an_edit_is_a_finding_too() {
 
     let sticky = r#"<group id="web"><meta_attributes id="m"><nvpair id="n" name="resource-stickiness" value="high"/></meta_attributes>"#;
     let session = cluster(&[[r#"<group id="web">"#, sticky]]).await;
-    let finding = session.app.live().findings().iter().find(|finding| finding.key.rule == "config-mistake").unwrap();
+    let finding =
+        session.app.session.live().findings().iter().find(|finding| finding.key.rule == "config-mistake").unwrap();
     assert_has(&refusal, &[finding.words.trim_start_matches("web: ")]);
 }
 

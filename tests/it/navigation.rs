@@ -5,8 +5,9 @@ use std::time::Duration;
 
 use hatui::app::actions::Stage;
 use hatui::app::command::{Command, HelpGroup, KEYS, KeyPage};
-use hatui::app::{App, Key, Pane};
+use hatui::app::{App, Pane};
 use hatui::ui::{self, Appearance};
+use hatui_app::text::Key;
 
 use crate::config_pages::{expect, type_keys};
 use crate::failover::checked;

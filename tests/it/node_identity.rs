@@ -4,7 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use hatui::app::event::{Effect, Event};
-use hatui::app::{App, ClusterKind, Key, completions};
+use hatui::app::{App, completions};
 use hatui::model::reports::observation::{Observation, Observed};
 use hatui::model::{
     Cluster, ConnectionErrorKind, Contact, Freshness, Member, NodeConnection, NodeKind, NodeName, PacemakerStatus,
@@ -17,6 +17,8 @@ use hatui::session::ClusterEvent;
 use hatui::sim::{Scenario, Sim};
 use hatui::transport::{SimulatedCluster, Transport};
 use hatui::wire::{NodeKey, Stamp};
+use hatui_app::session::ClusterKind;
+use hatui_app::text::Key;
 use tokio::sync::mpsc::Receiver;
 use tokio::time::{Instant, timeout_at};
 
@@ -81,13 +83,13 @@ impl Session {
 
     async fn until(&mut self, what: &str, limit: Duration, wanted: impl Fn(&App) -> bool) {
         let reached = self.run_while(limit, |app| !wanted(app)).await;
-        assert!(reached, "waited {limit:?} for: {what}\n{:#?}", self.app.live().state().nodes);
+        assert!(reached, "waited {limit:?} for: {what}\n{:#?}", self.app.session.live().state().nodes);
     }
 }
 
 /// The nodes that are not monitored because they belong to another cluster, and why.
 fn foreign_nodes(app: &App) -> Vec<(String, String)> {
-    let views = app.live().views().iter();
+    let views = app.session.live().views().iter();
     let others = views.filter_map(|(key, view)| match &view.contact.value {
         Contact::Refused(error) if error.kind == ConnectionErrorKind::OtherCluster => {
             Some((key.to_string(), error.cause.to_string()))
@@ -98,7 +100,7 @@ fn foreign_nodes(app: &App) -> Vec<(String, String)> {
 }
 
 fn live(app: &App, name: &str) -> bool {
-    let row = app.live().state().node(&NodeName::new(name));
+    let row = app.session.live().state().node(&NodeName::new(name));
     row.is_some_and(|row| matches!(row.sight, NodeConnection::Connected(Freshness::Live, _)))
 }
 
@@ -111,15 +113,15 @@ async fn a_node_has_its_cluster_node_name_at_any_address() {
     let mut session = Session::start(&nodes, clock);
     session
         .until("both nodes and their copies", Duration::from_secs(20), |app| {
-            let copies = app.live().state().replicas.first().map(|replica| replica.volumes[0].copies.len());
+            let copies = app.session.live().state().replicas.first().map(|replica| replica.volumes[0].copies.len());
             live(app, "ha-node-1") && live(app, "ha-node-2") && copies == Some(2)
         })
         .await;
-    let rows: Vec<_> = session.app.live().state().nodes.iter().collect();
+    let rows: Vec<_> = session.app.session.live().state().nodes.iter().collect();
     let addresses: Vec<_> = rows.iter().map(|row| (row.name.as_str(), row.key.as_ref().unwrap().as_str())).collect();
     assert_eq!(addresses, [("ha-node-1", "ha-node-2"), ("ha-node-2", "192.0.2.7")]);
     // The data of a node appears under its cluster node name.
-    let copies = &session.app.live().state().replicas[0].volumes[0].copies;
+    let copies = &session.app.session.live().state().replicas[0].volumes[0].copies;
     let names: Vec<_> = copies.iter().map(|copy| copy.node.as_str()).collect();
     assert_eq!(names, ["ha-node-1", "ha-node-2"]);
 }
@@ -146,12 +148,13 @@ async fn the_first_named_node_selects_the_cluster() {
     assert_eq!(keys(&foreign), ["a-base-1", "b-base-2"]);
     assert!(foreign[0].1.contains("not in its node list"), "{foreign:?}");
     // The data of the other cluster's nodes is dropped.
-    let state = session.app.live().state();
+    let state = session.app.session.live().state();
     assert_eq!(state.status.as_ref().unwrap().members.len(), 2);
     assert!(live(&session.app, "ha-node-1") && live(&session.app, "ha-node-2"));
-    let findings: Vec<_> = session.app.live().findings().iter().map(|finding| finding.words.to_string()).collect();
+    let findings: Vec<_> =
+        session.app.session.live().findings().iter().map(|finding| finding.words.to_string()).collect();
     assert!(findings.iter().any(|title| title == "a-base-1 belongs to another cluster: not monitored"), "{findings:?}");
-    assert!(session.app.raw_of(&NodeKey::new("a-base-1")).next().is_none());
+    assert!(session.app.session.raw_of(&NodeKey::new("a-base-1")).next().is_none());
 }
 
 #[tokio::test(start_paused = true)]
@@ -194,10 +197,10 @@ async fn both_sides_of_a_split_are_one_cluster() {
         let mut session = Session::start(&nodes, clock);
         session.until("all nodes", Duration::from_secs(20), |app| keys.iter().all(|key| live(app, key.as_str()))).await;
         cluster.inject('s').unwrap();
-        session.until("the split", Duration::from_secs(20), |app| app.live().state().is_partitioned()).await;
+        session.until("the split", Duration::from_secs(20), |app| app.session.live().state().is_partitioned()).await;
         session.run_while(Duration::from_mins(3), |app| foreign_nodes(app).is_empty()).await;
         assert_eq!(foreign_nodes(&session.app), []);
-        assert!(session.app.live().state().is_partitioned());
+        assert!(session.app.session.live().state().is_partitioned());
     }
 }
 
@@ -241,5 +244,8 @@ fn members_can_be_monitored_but_remote_and_guest_nodes_cannot() {
     assert_eq!(run_command(":watch ha-node-2"), [Effect::Watch(NodeKey::new("ha-node-2"))]);
     // The node's row changes only when a connection starts: its address may be unknown.
     app.handle(ClusterEvent::Tick, now);
-    assert_eq!(app.live().state().node(&NodeName::new("ha-node-2")).unwrap().sight, NodeConnection::NotMonitored);
+    assert_eq!(
+        app.session.live().state().node(&NodeName::new("ha-node-2")).unwrap().sight,
+        NodeConnection::NotMonitored
+    );
 }

@@ -2,9 +2,10 @@
 
 use std::time::Duration;
 
-use hatui::app::{CheckScope, Key};
-use hatui::report::plan_text;
+use crate::support::reports::plan_text;
 use hatui::wire::Argv;
+use hatui_app::session::CheckScope;
+use hatui_app::text::Key;
 
 use crate::causes::{status, why};
 use crate::support::key_session::Session;

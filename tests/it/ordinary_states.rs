@@ -3,12 +3,14 @@
 use std::collections::BTreeMap;
 
 use crate::support::world::World;
+use hatui::app::App;
 use hatui::app::event::Event;
 use hatui::app::screen::Overlay;
-use hatui::app::{App, ClusterKind, Key};
 use hatui::model::reports::observation::{Observation, Observed};
 use hatui::model::{Cluster, ConnectionError, ConnectionErrorKind, Contact, NodeId, Text, Verdict, headline};
 use hatui::wire::{NodeKey, Stamp};
+use hatui_app::session::ClusterKind;
+use hatui_app::text::Key;
 
 /// The healthy pair with DRBD, after `change` has replaced or dropped each observation. No node reports a cluster node name.
 fn pair(change: impl Fn(Observed) -> Option<Observed>) -> (Cluster, Stamp) {

@@ -9,11 +9,14 @@ use crate::support::replicated::{change_connection, replicated};
 use crate::support::situations::{Situation, all, named};
 use hatui::app::pages::page;
 use hatui::app::screen::Overlay;
-use hatui::app::{App, ClusterKind, CommandLine, Page, Pane, ResourcePath, Subject, Tone};
+use hatui::app::{App, Pane, Subject};
 use hatui::model::reports::observation::Observed;
 use hatui::model::*;
 use hatui::session::ClusterEvent;
 use hatui::wire::{Exit, NodeKey, Stamp};
+use hatui_app::session::{ClusterKind, CommandLine};
+use hatui_app::text::{Page, Tone};
+use hatui_model::model::pacemaker::tree::ResourcePath;
 use unicode_width::UnicodeWidthStr;
 
 fn show(app: &App, overlay: &Overlay, width: usize) -> Page {
@@ -128,7 +131,7 @@ fn command_log_shows_end_on_restart_or_lost_connection() {
         ClusterEvent::Logged(CommandLine { node: NodeKey::new("ha-node-1"), words: command.into(), ended: None })
     };
     for command in ["sh hatui-watch drbd", "sh hatui-watch pacemaker", "sh hatui-watch pacemaker"] {
-        app.handle(line(command), app.now());
+        app.handle(line(command), app.session.now());
     }
     let text = page_text(&show(&app, &Overlay::CommandLog { scroll: 0 }, 78));
     assert!(text.contains("pacemaker (ended: restarted)"), "{text}");
@@ -348,7 +351,7 @@ fn the_per_node_view_shows_differences_first() {
     golden!("per-node-split-narrow", show(&app, &per_node(true), 40));
     let whole = show(&app, &per_node(false), 78);
     let rows = &whole.lines[whole.fixed..];
-    let highlighted = |line: &hatui::app::Line| line.0.first().is_some_and(|(tone, _)| *tone == Tone::Differs);
+    let highlighted = |line: &hatui_app::text::Line| line.0.first().is_some_and(|(tone, _)| *tone == Tone::Differs);
     let number = rows.iter().filter(|line| highlighted(line)).count();
     assert!(number > 0 && rows.iter().take(number).all(highlighted), "differences are not first");
     let lost = show(&named("a lost node is UNCLEAN").app(), &per_node(false), 78);
@@ -381,7 +384,7 @@ fn the_help_lists_every_command_in_one_or_two_columns() {
 #[test]
 fn the_log_shows_the_end_of_each_command() {
     let mut app = named("three nodes, healthy").app();
-    let now = app.now();
+    let now = app.session.now();
     let log = |command: &str, ended| {
         let line = CommandLine { node: NodeKey::new("ha-node-1"), words: command.into(), ended };
         ClusterEvent::Logged(line)

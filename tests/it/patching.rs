@@ -4,14 +4,15 @@ mod evidence;
 
 use std::time::Duration;
 
+use hatui::app::App;
 use hatui::app::event::Event;
 use hatui::app::screen::Overlay;
-use hatui::app::{App, Key};
 use hatui::runtime::state::StateDir;
 use hatui::session::ClusterEvent;
 use hatui::sim::{Fault, FaultTarget, Scenario};
 use hatui::ui::Appearance;
 use hatui::wire::Argv;
+use hatui_app::text::Key;
 
 use crate::support::key_session::Session;
 use crate::support::paint::{painted, screen_text};
@@ -260,7 +261,7 @@ async fn node_without_its_qdevice_refuses_a_run() {
     session.run_on(1, Argv::new("systemctl").args(["stop", "corosync-qdevice"]));
     session.pass(Duration::from_secs(20)).await;
     session.pass(Duration::from_secs(20)).await;
-    assert!(session.finding("qdevice-no-vote").is_some(), "{:#?}", session.app.live().findings());
+    assert!(session.finding("qdevice-no-vote").is_some(), "{:#?}", session.app.session.live().findings());
     order(&mut session, UPGRADE);
     until_shown(&mut session, "refused: the cluster is not fully redundant: ha-node-2 does not run corosync-qdevice")
         .await;
@@ -296,7 +297,7 @@ async fn other_operator_sees_the_run_and_gets_no_advice_against_it() {
     second.pass(Duration::from_secs(30)).await;
     let mark = second.finding("run-in-progress").unwrap();
     assert!(mark.words.contains("rolling run") && mark.words.contains("ha-node-2"), "{mark:#?}");
-    let all = format!("{:?}", second.app.live().findings());
+    let all = format!("{:?}", second.app.session.live().findings());
     assert!(all.contains("cluster rolling --resume") && !all.contains("cluster start"), "{all}");
     order(&mut second, "ha-node-1 -- true");
     until_shown(&mut second, "refused: ").await;
@@ -558,10 +559,10 @@ async fn bans_of_a_killed_run_are_no_way_back_to_an_old_copy() {
         }
         session.demo.with_sim(|sim| sim.kill_node(1));
         session.pass(Duration::from_mins(1)).await;
-        let cluster = session.app.live();
+        let cluster = session.app.session.live();
         let mut services = cluster.state().status.iter().flat_map(|status| &status.resources);
         let web = services.find(|service| service.id().as_str() == "web").unwrap();
-        assert_eq!(cluster.way_back(web, session.app.now()).is_none(), is_old, "{:#?}", cluster.findings());
+        assert_eq!(cluster.way_back(web, session.app.session.now()).is_none(), is_old, "{:#?}", cluster.findings());
     }
 }
 
@@ -575,7 +576,7 @@ async fn expired_bans_let_no_resume_skip_its_checks() {
     session.pass(Duration::from_mins(1)).await;
     begin(&mut session, "--resume").await;
     let result = until_shown(&mut session, "stopped at ha-node-1").await;
-    assert!(session.app.live().state().nodes.iter().all(|row| row.state.word() == "online"), "{result}");
+    assert!(session.app.session.live().state().nodes.iter().all(|row| row.state.word() == "online"), "{result}");
 }
 
 #[tokio::test(start_paused = true)]

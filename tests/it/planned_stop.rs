@@ -2,11 +2,11 @@
 
 use std::time::Duration;
 
-use hatui::app::{Key, clock};
 use hatui::model::Verdict;
 use hatui::runtime::state::StateDir;
 use hatui::ui::{Appearance, Symbols, Theme};
 use hatui::wire::Argv;
+use hatui_app::text::{Key, clock};
 
 use crate::support::key_session::Session;
 use crate::support::paint::{painted, screen_text};
@@ -15,7 +15,7 @@ const DARK: Appearance = Appearance { theme: Theme::Dark, symbols: Symbols::Unic
 
 async fn pass(session: &mut Session, seconds: u64) {
     let end = session.clock.now() + Duration::from_secs(seconds);
-    session.until("some time", Duration::from_mins(5), |app| app.now() >= end).await;
+    session.until("some time", Duration::from_mins(5), |app| app.session.now() >= end).await;
 }
 
 async fn run(session: &mut Session, command: &str) {
@@ -46,14 +46,14 @@ async fn a_stop_after_a_fencing_does_not_bring_back_the_view_of_the_dead_node() 
 async fn a_later_session_knows_the_stop_and_its_time_until_the_next_start() {
     let mut session = Session::start("two-nodes").await;
     run(&mut session, "cluster stop").await;
-    let time = clock::time(session.app.now(), 7200);
+    let time = clock::time(session.app.session.now(), 7200);
     let (minute, _) = time.rsplit_once(':').unwrap();
     pass(&mut session, 70).await;
     let mut session = session.kill_and_restart(StateDir::nowhere());
     session.app = session.app.utc_offset(7200);
     pass(&mut session, 2).await;
     assert_eq!(session.app.headline(), format!("stopped by hatui at {minute}; `hatui cluster start` starts it"));
-    assert_eq!(session.app.live().verdict(), Verdict::Critical);
+    assert_eq!(session.app.session.live().verdict(), Verdict::Critical);
     let shown = screen(&mut session).await;
     assert!(shown.contains("○ PLANNED") && !shown.contains('✗'), "{shown}");
     assert_eq!(shown.lines().filter(|line| line.contains("stopped by hatui")).count(), 1, "{shown}");

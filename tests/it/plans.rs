@@ -10,9 +10,9 @@ use crate::support::world::{NodeData, World};
 use hatui::action::catalog::plan;
 use hatui::action::plan::{ActionPlan, Undo};
 use hatui::action::{ActionStep, Danger, Guard, PreviewRequest, StepNode, TemporaryChange};
+use hatui::app::App;
 use hatui::app::actions::Stage;
 use hatui::app::event::{Effect, Event};
-use hatui::app::{App, ClusterKind, Key};
 use hatui::forecast::preview::PreviewStep;
 use hatui::model::reports::observation::Observed;
 use hatui::model::{Cluster, Contact, Dc, Feed, RingId};
@@ -21,6 +21,8 @@ use hatui::situation::RemarkLevel;
 use hatui::situation::remark::Refusal;
 use hatui::syntax::parse;
 use hatui::wire::{Exit, NodeKey};
+use hatui_app::session::ClusterKind;
+use hatui_app::text::Key;
 
 fn level(level: RemarkLevel) -> &'static str {
     match level {
@@ -298,7 +300,8 @@ fn cleanup_fix_names_the_commands_of_hatui_and_pacemaker() {
     for key in [Key::Char('c'), Key::Down, Key::Down, Key::Enter] {
         app.handle(Event::ScriptedKey(key), world.now);
     }
-    let title = app.actions().current_action().and_then(|current| current.stage.plan()).map(|plan| plan.title.as_str());
+    let title =
+        app.session.actions().current_action().and_then(|current| current.stage.plan()).map(|plan| plan.title.as_str());
     assert_eq!(title, Some("clean up failures of web-ip"));
 }
 
@@ -431,7 +434,7 @@ fn a_plan_that_waits_for_its_confirmation_is_refused_if_the_situation_changes() 
     let (now, cluster) = (world.now, world.cluster.clone());
     let lost = cluster.views()[&key].contact.value.clone();
     let mut app = App::new(ClusterKind::Simulated("test".to_owned()), None, &keys, now).with_cluster(cluster);
-    let intent = parse("stonith confirm ha-node-1", app.situation()).expect("words that are understood");
+    let intent = parse("stonith confirm ha-node-1", app.session.situation()).expect("words that are understood");
     // No node can run the preview.
     let fail_previews = |app: &mut App, effects: Vec<Effect>| {
         for effect in effects {
@@ -447,7 +450,7 @@ fn a_plan_that_waits_for_its_confirmation_is_refused_if_the_situation_changes() 
     for key in "ha-node-1".chars() {
         app.handle(Event::ScriptedKey(Key::Char(key)), now);
     }
-    let stage = |app: &App| app.actions().current_action().map(|current| current.stage.clone());
+    let stage = |app: &App| app.session.actions().current_action().map(|current| current.stage.clone());
     let ready = |app: &App| matches!(stage(app), Some(Stage::Ready { plan, .. }) if !plan.refused());
     assert!(ready(&app), "{:?}", stage(&app));
     // The lost node reports again; no fact in the cluster has changed.
@@ -463,7 +466,7 @@ fn a_plan_that_waits_for_its_confirmation_is_refused_if_the_situation_changes() 
     let effects = app.handle(ClusterEvent::Contact(key, lost), now);
     fail_previews(&mut app, effects);
     assert!(ready(&app), "{:?}", stage(&app));
-    let current = app.actions().current_action().expect("an action");
+    let current = app.session.actions().current_action().expect("an action");
     assert_eq!((current.typed.text(), current.stated), ("ha-node-1", false));
     let reason = current.refreshed.as_ref();
     assert!(reason.is_some_and(|reason| reason.contains("possible now")), "{reason:?}");

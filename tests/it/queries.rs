@@ -3,12 +3,14 @@
 use std::path::Path;
 use std::time::Duration;
 
+use hatui::app::App;
 use hatui::app::event::{Effect, Event, NodeJob};
-use hatui::app::{App, CheckScope, Key};
 use hatui::runtime::state::StateDir;
 use hatui::session::ClusterEvent;
 use hatui::ui::{Appearance, Symbols, Theme};
 use hatui::wire::{Argv, Exit};
+use hatui_app::session::CheckScope;
+use hatui_app::text::Key;
 use hatui_test_harness::{TempFolder, secrets};
 
 use crate::support::key_session::Session;
@@ -26,12 +28,12 @@ fn screen(app: &mut App) -> String {
 }
 
 fn readings(app: &App) -> usize {
-    app.commands().filter(|(_, line)| line.words.starts_with("cibadmin -Q")).count()
+    app.session.commands().filter(|(_, line)| line.words.starts_with("cibadmin -Q")).count()
 }
 
 async fn pass(session: &mut Session, seconds: u64) {
-    let later = session.app.now() + Duration::from_secs(seconds);
-    session.until("some seconds", MINUTE, |app| app.now() >= later).await;
+    let later = session.app.session.now() + Duration::from_secs(seconds);
+    session.until("some seconds", MINUTE, |app| app.session.now() >= later).await;
 }
 
 fn create_vault(session: &mut Session) {
@@ -80,7 +82,7 @@ async fn failed_reading_is_repeated_soon_and_then_seldom() {
 
 #[tokio::test(start_paused = true)]
 async fn monitor_repeats_its_check_only_when_the_cib_is_quiet() {
-    let checks = |app: &App| app.commands().filter(|(_, line)| line.words.starts_with("crm_verify")).count();
+    let checks = |app: &App| app.session.commands().filter(|(_, line)| line.words.starts_with("crm_verify")).count();
     let mut session = Session::start("two-nodes").await;
     screen(&mut session.app);
     for effect in session.app.session.check(CheckScope::Failover) {
@@ -124,7 +126,7 @@ async fn undo_of_a_deletion_restores_each_secret_and_stores_none() {
 /// Types keys, and answers each command that follows; `None` is a refusal by sudo. Returns the screen after each answer.
 fn screens_with(typed: &str, answer: fn(&str) -> Option<&'static str>) -> Vec<String> {
     let mut app = named("two nodes with DRBD 9, healthy").app();
-    let now = app.now();
+    let now = app.session.now();
     let events = keys(typed).into_iter().map(Event::ScriptedKey).chain([ClusterEvent::Tick.into()]);
     let mut effects: Vec<_> = events.flat_map(|event| app.handle(event, now)).collect();
     let mut screens = Vec::new();

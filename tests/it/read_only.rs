@@ -11,16 +11,17 @@ use hatui::app::command::{Command, HelpGroup, KeyPage};
 use hatui::app::event::{Effect, Event, Hit, Mouse};
 use hatui::app::pages::page;
 use hatui::app::screen::Overlay;
-use hatui::app::{App, Key, completions};
+use hatui::app::{App, completions};
 use hatui::model::Text;
 use hatui::session::ClusterEvent;
 use hatui::ui::{Appearance, Symbols, Theme};
+use hatui_app::text::Key;
 
 const APPEARANCE: Appearance = Appearance { theme: Theme::NoColor, symbols: Symbols::Ascii, clock: 0 };
 const HEALTHY: &str = "two nodes with DRBD 9, healthy";
 
 fn send(app: &mut App, event: impl Into<Event>) -> Vec<Effect> {
-    let now = app.now();
+    let now = app.session.now();
     app.handle(event, now)
 }
 
@@ -43,7 +44,7 @@ fn render(app: &mut App) -> String {
 /// Asserts that nothing was requested, offered or started, and that the refusal is shown.
 fn assert_refused(app: &mut App, effects: &[Effect], label: &str) {
     assert!(effects.is_empty(), "{label}: {effects:?}");
-    assert!(app.actions().current_action().is_none() && app.rolling().is_none(), "{label}");
+    assert!(app.session.actions().current_action().is_none() && app.rolling().is_none(), "{label}");
     let offers = |overlay: &Overlay| matches!(overlay, Overlay::Choose { .. } | Overlay::Action { .. });
     assert!(!app.screen_state().overlays.iter().any(offers), "{label}: {:?}", app.screen_state().overlays);
     assert!(app.screen_state().notice.is_some(), "{label}: nothing is said");
@@ -96,7 +97,7 @@ fn screen_hides_actions_and_shows_read_only() {
     }
     assert!(!render(&mut scene(HEALTHY)).contains("READ-ONLY"));
     let help = page(&app, &Overlay::Help { scroll: 0 }, 100).expect("a page");
-    let text = |line: &hatui::app::Line| line.0.iter().map(|(_, text)| text.as_str()).collect::<String>();
+    let text = |line: &hatui_app::text::Line| line.0.iter().map(|(_, text)| text.as_str()).collect::<String>();
     let help: String = help.lines.iter().map(|line| text(line) + "\n").collect();
     for entry in KeyPage::Any.entries().iter().filter(|entry| entry.group == HelpGroup::Act) {
         assert!(!help.contains(entry.doc), "the help tells of {}", entry.word);

@@ -72,7 +72,7 @@ fn the_text_shows_the_time_zone() {
 }
 
 fn line_of(situation: &Situation, title: &str, options: &TextOptions) -> String {
-    let state = hatui::action::Situation { cluster: &situation.cluster, now: situation.now };
+    let state = hatui_action::situation::Situation { cluster: &situation.cluster, now: situation.now };
     line(state, Some(title), options)
 }
 

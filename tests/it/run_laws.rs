@@ -5,11 +5,11 @@
 
 use std::time::Duration;
 
-use hatui::app::Key;
 use hatui::runtime::state::StateDir;
 use hatui::session::ClusterEvent;
 use hatui::sim::{Fault, FaultTarget, NodeTruth, Scenario};
 use hatui::wire::Argv;
+use hatui_app::text::Key;
 use hatui_test_harness::case_count;
 use hatui_test_harness::random_cib::Rng;
 

@@ -12,10 +12,11 @@ use crate::support::scenes::{SCENES, demo, denied, many, press, scene};
 use crate::support::situations::{all, named};
 use crate::support::{hostile, paint, situations};
 use hatui::app::event::Hit;
-use hatui::app::{App, Key, MIN_SIZE, Pane, Subject};
+use hatui::app::{App, MIN_SIZE, Pane, Subject};
 use hatui::model::reports::observation::Observed;
 use hatui::model::{Item, Latency, NodeId, PacemakerStatus, Primitive, Text};
 use hatui::ui::{self, Appearance, Symbols, Theme};
+use hatui_app::text::Key;
 use ratatui::buffer::{Buffer, Cell};
 use ratatui::style::{Color, Modifier};
 use unicode_width::UnicodeWidthStr;
@@ -70,7 +71,7 @@ fn every_overlay_fits_every_size() {
             let overview = painted(&mut plain, DARK, columns, rows);
             let context = format!("{keys} at {columns} x {rows}:\n{}", screen_text(&buffer));
             assert_eq!(paint::row(&buffer, 0), paint::row(&overview, 0), "the header is covered: {context}");
-            if columns < MIN_SIZE.0 || app.screen().overlays.is_empty() {
+            if columns < MIN_SIZE.0 || app.screen_state().overlays.is_empty() {
                 continue;
             }
 

@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
+use hatui::app::App;
 use hatui::app::event::{Effect, Event, NodeJob};
-use hatui::app::{App, ClusterKind, Key};
 use hatui::model::{ConnectionErrorKind, Contact, Freshness, NodeConnection};
 use hatui::observe::FeedOptions;
 use hatui::runtime::effects::carry_out;
@@ -16,6 +16,8 @@ use hatui::sim::{Scenario, Sim};
 use hatui::transport::{Finished, Lane, SimulatedCluster, Transport};
 use hatui::ui::{Appearance, Symbols, Theme, draw};
 use hatui::wire::{Argv, Exit, NodeKey, RunId, Stamp};
+use hatui_app::session::ClusterKind;
+use hatui_app::text::Key;
 use ratatui::Terminal;
 use ratatui::backend::TestBackend;
 use tokio::sync::mpsc::Receiver;
@@ -95,12 +97,13 @@ impl Session {
 
     async fn all_live(&mut self) {
         self.until("all nodes live", Duration::from_secs(10), |app| {
-            app.live()
+            app.session
+                .live()
                 .state()
                 .nodes
                 .iter()
                 .all(|row| matches!(row.sight, NodeConnection::Connected(Freshness::Live, _)))
-                && app.live().state().status.is_some()
+                && app.session.live().state().status.is_some()
         })
         .await;
     }
@@ -114,7 +117,7 @@ fn screen(app: &App, columns: u16, rows: u16) -> String {
 }
 
 fn connection_of<'a>(app: &'a App, node: &str) -> &'a NodeConnection {
-    let rows = &app.live().state().nodes;
+    let rows = &app.session.live().state().nodes;
     &rows.iter().find(|row| row.key.as_ref().is_some_and(|key| key.as_str() == node)).unwrap().sight
 }
 
@@ -153,7 +156,7 @@ async fn a_dead_node_is_lost_with_a_reason_and_returns() {
     session.keys("!k");
     session
         .until("the connection lost", Duration::from_secs(40), |app| {
-            let contact = &app.live().views()[&NodeKey::new("ha-node-1")].contact.value;
+            let contact = &app.session.live().views()[&NodeKey::new("ha-node-1")].contact.value;
             matches!(contact, Contact::Lost { trouble: error, .. } if error.kind == ConnectionErrorKind::Unreachable)
         })
         .await;
@@ -174,10 +177,10 @@ async fn a_dead_node_is_lost_with_a_reason_and_returns() {
         .await;
     // The node's data from before the fencing does not count. Alone in its ring, it is not a second partition.
     let assert_not_split = |app: &App| {
-        let rules: Vec<_> = app.live().findings().iter().map(|finding| finding.key.rule).collect();
+        let rules: Vec<_> = app.session.live().findings().iter().map(|finding| finding.key.rule).collect();
         let forbidden = ["split-cluster", "drbd-two-primaries", "links-down"];
         assert!(!rules.iter().any(|rule| forbidden.contains(rule)), "{rules:?}");
-        assert!(!app.live().state().is_partitioned(), "{:?}", app.live().state().partitions);
+        assert!(!app.session.live().state().is_partitioned(), "{:?}", app.session.live().state().partitions);
     };
     let back = |app: &App| {
         assert_not_split(app);
@@ -186,18 +189,29 @@ async fn a_dead_node_is_lost_with_a_reason_and_returns() {
     session.until("the node back and live", Duration::from_mins(2), back).await;
     let resync = |app: &App| {
         assert_not_split(app);
-        app.live().findings().iter().find(|finding| finding.key.rule == "drbd-resync").map(|it| it.words.to_string())
+        app.session
+            .live()
+            .findings()
+            .iter()
+            .find(|finding| finding.key.rule == "drbd-resync")
+            .map(|it| it.words.to_string())
     };
     session.until("the resync", Duration::from_mins(1), |app| resync(app).is_some()).await;
     let begins = resync(&session.app).unwrap();
     assert!(begins.contains("resync, ") || begins.contains("resync 0.0 %"), "{begins}");
     let healthy = |app: &App| {
         assert_not_split(app);
-        app.live().verdict() == hatui::model::Verdict::Healthy
+        app.session.live().verdict() == hatui::model::Verdict::Healthy
     };
     session.until("healthy again", Duration::from_secs(200), healthy).await;
-    let log: Vec<String> =
-        session.app.live().log().newest_first().map(|event| format!("{} {}", event.subject, event.words)).collect();
+    let log: Vec<String> = session
+        .app
+        .session
+        .live()
+        .log()
+        .newest_first()
+        .map(|event| format!("{} {}", event.subject, event.words))
+        .collect();
     for expected in ["ha-node-1 UNCLEAN (offline)", "store Promoted on ha-node-2", "ha-node-1 online"] {
         assert!(log.iter().any(|line| line == expected), "{expected} is not in {log:#?}");
     }
@@ -208,15 +222,16 @@ async fn a_disconnect_of_drbd_8_4_is_in_the_event_log_at_once_and_its_resync_has
     let scenario = format!("drbd_84 = true\n{}", include_str!("../../crates/sim/src/sim/scenarios/two-nodes.toml"));
     let mut session = Session::with_scenario("two-nodes", &Scenario::from_toml(&scenario).unwrap());
     session.all_live().await;
-    let live = |app: &App| app.live().verdict() == hatui::model::Verdict::Healthy;
+    let live = |app: &App| app.session.live().verdict() == hatui::model::Verdict::Healthy;
     session.until("healthy", Duration::from_secs(10), live).await;
     session.keys("!d");
-    let logged =
-        |app: &App| app.live().log().newest_first().any(|event| event.words == "ha-node-2 to ha-node-1 StandAlone");
+    let logged = |app: &App| {
+        app.session.live().log().newest_first().any(|event| event.words == "ha-node-2 to ha-node-1 StandAlone")
+    };
     let took = session.until("the event", Duration::from_secs(10), logged).await;
     assert!(took <= Duration::from_millis(300), "{took:?}");
     // Only /proc/drbd has these numbers.
-    let volume = |app: &App| app.live().state().replicas[0].volumes[0].clone();
+    let volume = |app: &App| app.session.live().state().replicas[0].volumes[0].clone();
     session.until("changes", Duration::from_mins(30), |app| volume(app).out_of_sync_kib > Some(100_000)).await;
     session.keys("!w!c");
     let is_halfway = |app: &App| volume(app).syncs.iter().any(|sync| sync.done > Some(3000) && sync.eta_s.is_some());
@@ -262,7 +277,7 @@ async fn on_demand_command_always_gets_exit_status() {
     // A connection without data for 15 s is closed: a running command is reported as lost by then.
     let (exit, took) = wait_for_exit(&mut session, lost).await;
     assert!(exit == Exit::Lost && (1..=15).contains(&took.as_secs()), "{exit} {took:?}");
-    assert!(matches!(session.app.live().views()[&other].contact.value, Contact::Connected));
+    assert!(matches!(session.app.session.live().views()[&other].contact.value, Contact::Connected));
     session
         .until("the loss told", Duration::from_secs(15), |app| {
             matches!(connection_of(app, "ha-node-1"), NodeConnection::Lost { .. })
@@ -291,7 +306,7 @@ async fn the_same_inputs_give_the_same_screen() {
     session.keys("2jj!k");
     session
         .until("the promotion elsewhere", Duration::from_mins(1), |app| {
-            app.live().log().newest_first().any(|entry| entry.words == "Promoted on ha-node-2")
+            app.session.live().log().newest_first().any(|entry| entry.words == "Promoted on ha-node-2")
         })
         .await;
     session.keys("v");

@@ -3,10 +3,11 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use hatui::app::App;
 use hatui::app::actions::Stage;
 use hatui::app::event::Event;
-use hatui::app::{App, Key};
 use hatui::ui::Appearance;
+use hatui_app::text::Key;
 
 use crate::config_pages::type_keys;
 use crate::failover::checked;

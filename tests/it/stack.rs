@@ -8,13 +8,14 @@ mod reports;
 use std::time::Duration;
 
 use hatui::action::{Danger, Outcome, Statement};
+use hatui::app::App;
 use hatui::app::actions::Stage;
 use hatui::app::pages::action_to_copy;
-use hatui::app::{App, Key};
 use hatui::model::Verdict;
 use hatui::runtime::state::StateDir;
 use hatui::sim::Scenario;
 use hatui::wire::Argv;
+use hatui_app::text::Key;
 
 use crate::support::key_session::{Session, is_page_stable, stage};
 
@@ -22,7 +23,7 @@ const MINUTES: Duration = Duration::from_mins(5);
 
 async fn pass(session: &mut Session, seconds: u64) {
     let end = session.clock.now() + Duration::from_secs(seconds);
-    session.until("some time", MINUTES, |app| app.now() >= end).await;
+    session.until("some time", MINUTES, |app| app.session.now() >= end).await;
 }
 
 /// Types a command, and returns its preview or its refusal.
@@ -49,15 +50,15 @@ async fn complete(session: &mut Session, command: &str) -> String {
 }
 
 async fn assert_healthy_without_fencing(session: &mut Session) {
-    session.until("a healthy cluster", MINUTES, |app| app.live().verdict() == Verdict::Healthy).await;
-    assert_eq!(session.app.live().state().status.as_ref().unwrap().fencing.iter().flatten().count(), 0);
+    session.until("a healthy cluster", MINUTES, |app| app.session.live().verdict() == Verdict::Healthy).await;
+    assert_eq!(session.app.session.live().state().status.as_ref().unwrap().fencing.iter().flatten().count(), 0);
 }
 
 /// Kills hatui when a command has reached a step, and starts it again.
 async fn interrupt(mut session: Session, command: &str, step: usize) -> Session {
     enter(&mut session, command).await;
     session.confirm(command).await;
-    let is_reached = |app: &App| !matches!(stage(app), Some(Stage::Running { execution, .. }) if execution.progress(app.now()).step < step);
+    let is_reached = |app: &App| !matches!(stage(app), Some(Stage::Running { execution, .. }) if execution.progress(app.session.now()).step < step);
     session.until("the step", MINUTES, is_reached).await;
     let mut session = session.kill_and_restart(StateDir::nowhere());
     pass(&mut session, 30).await;
@@ -120,7 +121,7 @@ async fn survivor_of_a_pair_keeps_a_third_vote_that_is_there() {
         enter(&mut session, "cluster survive ha-node-1").await;
         session.run_until_verdict("cluster survive").await;
         pass(&mut session, 20).await;
-        let quorum = session.app.live().state().quorum.clone().unwrap();
+        let quorum = session.app.session.live().state().quorum.clone().unwrap();
         assert_eq!((quorum.quorate, quorum.has_flag("Qdevice")), (Some(true), has_qnetd), "{}", shown(&session.app));
     }
 }
@@ -218,7 +219,7 @@ async fn survive_can_be_repeated_after_each_step_and_an_old_copy_never_becomes_c
         let preview = enter(&mut session, "cluster survive ha-node-1").await;
         assert!(preview.contains("Lost: ") || preview.contains("nothing to do"), "step {step}: {preview}");
         complete(&mut session, "cluster survive ha-node-1").await;
-        assert_eq!(session.app.situation().services_down(), Some(Vec::new()), "step {step}");
+        assert_eq!(session.app.session.situation().services_down(), Some(Vec::new()), "step {step}");
     }
 }
 

@@ -10,9 +10,11 @@ use crate::support::world::World;
 use hatui::app::actions::Stage;
 use hatui::app::event::Event;
 use hatui::app::screen::Overlay;
-use hatui::app::{App, ClusterKind, FaultOffer, Key};
+use hatui::app::{App, FaultOffer};
 use hatui::model::{Member, NodeName};
 use hatui::ui::{Appearance, Symbols, Theme};
+use hatui_app::session::ClusterKind;
+use hatui_app::text::Key;
 
 const DARK: Appearance = Appearance { theme: Theme::Dark, symbols: Symbols::Unicode, clock: 0 };
 const ASCII: Appearance = Appearance { theme: Theme::NoColor, symbols: Symbols::Ascii, clock: 0 };
@@ -32,9 +34,11 @@ async fn until_shown(session: &mut Session, wanted: &str) -> Vec<String> {
     let mut screens = vec![text(session)];
     while !screens.last().unwrap().contains(wanted) {
         assert!(screens.len() < 600, "never shown: {wanted}\n{}", screens.last().unwrap());
-        let before = session.app.now();
+        let before = session.app.session.now();
         session
-            .until("a moment", Duration::from_secs(5), |app| app.now().since(before) >= Duration::from_millis(400))
+            .until("a moment", Duration::from_secs(5), |app| {
+                app.session.now().since(before) >= Duration::from_millis(400)
+            })
             .await;
         screens.push(text(session));
     }
@@ -59,8 +63,8 @@ async fn power_loss_is_shown_phase_by_phase() {
     snapshot(&mut session, "lost");
     until_shown(&mut session, "● lost ── ● fenced ── ● taken over ── ○ started").await;
     until_shown(&mut session, "web recovered in").await;
-    let now = session.app.now();
-    let (_, downtime) = session.app.actions().stopwatch().latest().unwrap().longest(now).unwrap();
+    let now = session.app.session.now();
+    let (_, downtime) = session.app.session.actions().stopwatch().latest().unwrap().longest(now).unwrap();
     assert!(text(&mut session).contains(&format!("web recovered in {downtime}")));
     snapshot(&mut session, "recovered");
     until_shown(&mut session, "▓").await;
@@ -73,7 +77,7 @@ async fn caption_tells_the_failover_and_the_dead_node_waits_for_a_key() {
     assert!(text(&mut session).contains("application web-app"));
     session.app.handle(
         Event::Faults(vec![FaultOffer { key: 'K', words: "power off ha-node-1".into(), repairs: false }]),
-        session.app.now(),
+        session.app.session.now(),
     );
     session.press(&[Key::Char('!'), Key::Char('K')]);
     assert!(text(&mut session).contains("Power off ha-node-1"));
@@ -84,8 +88,10 @@ async fn caption_tells_the_failover_and_the_dead_node_waits_for_a_key() {
     {
         until_shown(&mut session, caption).await;
     }
-    let since = session.app.now();
-    session.until("two minutes", Duration::from_mins(3), |app| app.now().since(since) > Duration::from_mins(2)).await;
+    let since = session.app.session.now();
+    session
+        .until("two minutes", Duration::from_mins(3), |app| app.session.now().since(since) > Duration::from_mins(2))
+        .await;
     assert!(text(&mut session).contains("✗ fenced"));
 
     session.demo.inject('p').unwrap();
@@ -148,7 +154,7 @@ async fn pause_holds_the_counter() {
     session.press(&[Key::Char('P')]);
     let picture = |screen: String| screen.lines().skip(2).take(24).collect::<Vec<_>>().join("\n");
     let paused = picture(text(&mut session));
-    let is_over = |app: &App| app.actions().stopwatch().latest().is_some_and(|outage| !outage.is_down());
+    let is_over = |app: &App| app.session.actions().stopwatch().latest().is_some_and(|outage| !outage.is_down());
     session.until("the recovery", Duration::from_mins(2), is_over).await;
     assert_eq!(picture(text(&mut session)), paused);
 }
@@ -196,7 +202,7 @@ async fn other_keys_reach_no_hidden_row() {
         assert!(matches!(session.app.screen_state().overlays.last(), Some(Overlay::Choose { .. })), "{key}");
         session.press(&[Key::Esc]);
     }
-    assert!(session.app.actions().current_action().is_none() && session.app.screen_state().selected.is_empty());
+    assert!(session.app.session.actions().current_action().is_none() && session.app.screen_state().selected.is_empty());
     assert_eq!(session.app.screen_state().overlays, [Overlay::Stage]);
     session.press(&[Key::Char('S')]);
     assert!(session.app.screen_state().overlays.is_empty());

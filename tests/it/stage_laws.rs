@@ -3,9 +3,10 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use hatui::app::{Key, WantedClient};
 use hatui::sequence::drill::client::ClientChoice;
 use hatui::ui::Appearance;
+use hatui_app::session::WantedClient;
+use hatui_app::text::Key;
 use hatui_test_harness::random_cib::Rng;
 use hatui_test_harness::{case_count, seeds};
 

@@ -4,13 +4,15 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
+use hatui::app::App;
 use hatui::app::actions::Stage;
-use hatui::app::{App, CheckScope, Key};
 use hatui::runtime::Clock;
 use hatui::runtime::state::StateDir;
 use hatui::sim::{Scenario, Sim};
 use hatui::transport::SimulatedCluster;
 use hatui::wire::{Argv, NodeKey, Stamp};
+use hatui_app::session::CheckScope;
+use hatui_app::text::Key;
 use serde::Deserialize;
 use serde_json::Value;
 
@@ -90,9 +92,9 @@ impl Case {
         for effect in session.app.session.check(CheckScope::Failover) {
             session.perform(effect);
         }
-        let start = session.app.now();
+        let start = session.app.session.now();
         // The DC is still busy at the first reading, so a difference counts only with the second one.
-        let is_over = |app: &App| app.now().since(start) > Duration::from_secs(13);
+        let is_over = |app: &App| app.session.now().since(start) > Duration::from_secs(13);
         session.until("the answers", Duration::from_mins(1), is_over).await;
         session
     }
@@ -150,7 +152,7 @@ async fn move_to_a_node_without_the_program_of_pgsql_is_a_fencing() {
     let mut session = case.checked(cases().sound).await;
     session.press(&":node standby ha-node-1".chars().map(Key::Char).chain([Key::Enter]).collect::<Vec<_>>());
     let warns = |app: &App| {
-        format!("{:?}", app.actions().current_action()).contains("fails to stop too, and ha-node-2 is fenced")
+        format!("{:?}", app.session.actions().current_action()).contains("fails to stop too, and ha-node-2 is fenced")
     };
     session.until("the warning", Duration::from_mins(1), warns).await;
 }
@@ -189,12 +191,16 @@ async fn start_of_a_node_whose_agent_is_not_executable_is_a_fencing_and_no_fix()
     let mut session = Case { active: active.to_owned(), ..Case::default() }.checked(cases().sound).await;
     session.run_on_first_node(Argv::new("systemctl").args(["stop", "pacemaker"]));
     let is_told = |app: &App| {
-        app.live().findings().iter().any(|own| own.key.rule == "node-offline" && own.help[0].contains("chmod +x"))
+        app.session
+            .live()
+            .findings()
+            .iter()
+            .any(|own| own.key.rule == "node-offline" && own.help[0].contains("chmod +x"))
     };
     session.until("the fix", Duration::from_mins(2), is_told).await;
     session.press(&":cluster start".chars().map(Key::Char).chain([Key::Enter]).collect::<Vec<_>>());
     let warns = |app: &App| {
-        format!("{:?}", app.actions().current_action()).contains("would be interrupted, and ha-node-1 fenced")
+        format!("{:?}", app.session.actions().current_action()).contains("would be interrupted, and ha-node-1 fenced")
     };
     session.until("the warning", Duration::from_mins(1), warns).await;
 }
@@ -205,11 +211,13 @@ async fn answer_and_preview_of_the_demo_come_true() {
     assert_eq!(answer_for_web(&status(&session.app))["cause"], "ha-node-2 lacks /usr/sbin/nginx");
     let keys: Vec<_> = ":node standby ha-node-1".chars().map(Key::Char).chain([Key::Enter]).collect();
     session.press(&keys);
-    let warns =
-        |app: &App| format!("{:?}", app.actions().current_action()).contains("web would not start: ha-node-2 lacks");
+    let warns = |app: &App| {
+        format!("{:?}", app.session.actions().current_action()).contains("web would not start: ha-node-2 lacks")
+    };
     session.until("the warning", Duration::from_mins(1), warns).await;
     session.run_on_first_node(Argv::new("crm_standby").args(["-N", "ha-node-1", "-v", "on"]));
-    let has_failed = |app: &App| app.live().findings().iter().any(|finding| finding.key.rule == "resource-failed");
+    let has_failed =
+        |app: &App| app.session.live().findings().iter().any(|finding| finding.key.rule == "resource-failed");
     session.until("the failed start", Duration::from_mins(1), has_failed).await;
 }
 

@@ -72,7 +72,7 @@ async fn status_fits_after_each_fault_of_each_scenario() {
             for step in 1..=6 {
                 session.pass(Duration::from_secs(step * 2)).await;
                 let name = format!("{scenario}, {}, step {step}", fault.words);
-                shortened += assert_fits(session.app.live(), session.app.now(), &name);
+                shortened += assert_fits(session.app.session.live(), session.app.session.now(), &name);
             }
         }
     }
@@ -83,14 +83,19 @@ async fn status_fits_after_each_fault_of_each_scenario() {
 async fn services_of_a_lost_node_come_before_its_fence_device() {
     let mut session = Session::start("two-nodes").await;
     session.demo.inject('k').unwrap();
-    let is_lost = |app: &App| app.live().state().nodes.iter().any(|row| row.state.is_unclean());
+    let is_lost = |app: &App| app.session.live().state().nodes.iter().any(|row| row.state.is_unclean());
     session.until("a lost node", Duration::from_mins(1), is_lost).await;
 
     let mut without_device = 0;
     for rows in 10..40 {
         let size = TerminalSize { columns: 80, rows };
-        let lines =
-            texts(&fitted_status_lines(session.app.live(), None, session.app.now(), &TextOptions::default(), size));
+        let lines = texts(&fitted_status_lines(
+            session.app.session.live(),
+            None,
+            session.app.session.now(),
+            &TextOptions::default(),
+            size,
+        ));
         let has_row = |id: &str| lines.iter().any(|line| line.starts_with(id) && line.contains("(UNCLEAN)"));
         assert!(has_row("  store-clone ") || !has_row("  fence-"), "{lines:#?}");
         without_device += usize::from(has_row("  web ") && !has_row("  fence-"));

@@ -9,6 +9,7 @@ pub(crate) mod paint;
 #[path = "../../crates/provision/tests/plans/support/mod.rs"]
 pub(crate) mod provisioning;
 pub(crate) mod replicated;
+pub(crate) mod reports;
 pub(crate) mod scenes;
 pub(crate) mod seeds;
 pub(crate) mod situations;

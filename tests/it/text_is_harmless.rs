@@ -3,13 +3,14 @@
 use std::time::Duration;
 
 use hatui::action::Outcome;
+use hatui::app::App;
 use hatui::app::actions::Stage;
 use hatui::app::event::Event;
 use hatui::app::screen::Overlay;
-use hatui::app::{App, Key};
 use hatui::runtime::fault_offers;
 use hatui::session::ClusterEvent;
 use hatui::text::MOMENT;
+use hatui_app::text::Key;
 use hatui_test_harness::seeds;
 use proptest::sample::select;
 

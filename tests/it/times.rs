@@ -3,11 +3,13 @@
 use std::time::Duration;
 
 use hatui::action::intent::Intent;
+use hatui::app::App;
 use hatui::app::actions::Stage;
 use hatui::app::screen::Overlay;
-use hatui::app::{App, DurationRecord, Key};
 use hatui::model::{NodeName, NodeState, ResourceId, Verdict};
 use hatui::runtime::state::StateDir;
+use hatui_app::session::DurationRecord;
+use hatui_app::text::Key;
 use hatui_test_harness::TempFolder;
 
 use crate::support::key_session::{Session, stage};
@@ -41,18 +43,18 @@ fn recorded_times(session: &Session) -> Vec<(String, Option<String>)> {
 #[tokio::test(start_paused = true)]
 async fn power_cut_downtime_range_is_narrow_and_contains_actual() {
     let mut session = Session::start("two-nodes").await;
-    let quiet = session.app.now() + Duration::from_secs(10);
-    session.until("ten quiet seconds", MINUTE, |app| app.now() >= quiet).await;
+    let quiet = session.app.session.now() + Duration::from_secs(10);
+    session.until("ten quiet seconds", MINUTE, |app| app.session.now() >= quiet).await;
     session.demo.inject('k').unwrap();
     let cut = session.clock.now();
     let runs = |app: &App| {
-        let mut log = app.live().log().newest_first();
+        let mut log = app.session.live().log().newest_first();
         log.any(|event| event.subject == "web-app" && event.words == "Started on ha-node-2")
     };
     session.until("the service on the other node", 2 * MINUTE, runs).await;
     let actual = session.clock.now().since(cut);
-    let outage = session.app.actions().stopwatch().latest().unwrap();
-    let (id, downtime) = outage.longest(session.app.now()).unwrap();
+    let outage = session.app.session.actions().stopwatch().latest().unwrap();
+    let (id, downtime) = outage.longest(session.app.session.now()).unwrap();
     assert_eq!(id.as_str(), "web-app");
     // The status arrives a few hundredths of a second later.
     let (least, most) = (downtime.least(), downtime.most() + Duration::from_millis(200));
@@ -64,7 +66,7 @@ async fn power_cut_downtime_range_is_narrow_and_contains_actual() {
 async fn an_outage_has_the_same_phases_in_a_later_session() {
     let page = |app: &App| {
         let page = hatui::app::pages::page(app, &Overlay::Times { scroll: 0 }, 120).unwrap();
-        page.lines.iter().map(hatui::app::Line::text).filter(|line| line.contains(['█', '▓'])).collect::<Vec<_>>()
+        page.lines.iter().map(hatui_app::text::Line::text).filter(|line| line.contains(['█', '▓'])).collect::<Vec<_>>()
     };
     let folder = Folder(TempFolder::new("times"));
     let mut session = Session::start("two-nodes").await;
@@ -97,16 +99,16 @@ async fn a_node_that_joins_again_interrupts_nothing() {
     let mut session = Session::start("two-nodes").await;
     session.demo.inject('k').unwrap();
     let is_logged = |app: &App, message: &str| {
-        app.live().log().newest_first().any(|event| event.subject == "web-app" && event.words == message)
+        app.session.live().log().newest_first().any(|event| event.subject == "web-app" && event.words == message)
     };
     session.until("the failover", 2 * MINUTE, |app| is_logged(app, "Started on ha-node-2")).await;
-    let recovered = session.app.now();
-    let state = |app: &App| app.live().state().node(&NodeName::new("ha-node-1")).map(|row| row.state);
+    let recovered = session.app.session.now();
+    let state = |app: &App| app.session.live().state().node(&NodeName::new("ha-node-1")).map(|row| row.state);
     session.until("the node back", 3 * MINUTE, |app| state(app) == Some(NodeState::Online)).await;
-    let quiet = session.app.now() + Duration::from_secs(10);
-    session.until("ten quiet seconds", MINUTE, |app| app.now() >= quiet).await;
+    let quiet = session.app.session.now() + Duration::from_secs(10);
+    session.until("ten quiet seconds", MINUTE, |app| app.session.now() >= quiet).await;
     assert!(!is_logged(&session.app, "Stopped on ha-node-2"));
-    let stopwatch = session.app.actions().stopwatch();
+    let stopwatch = session.app.session.actions().stopwatch();
     let mut outages =
         stopwatch.over().iter().chain(stopwatch.running()).flat_map(|interruption| interruption.down.values());
     assert!(outages.all(|outage| outage.from.latest <= recovered), "{:?}", stopwatch.latest());
@@ -123,7 +125,11 @@ async fn the_downtime_of_a_move_is_shown_as_planned_until_the_service_is_back() 
     session.until("the planned downtime", MINUTE, planned).await;
     let over = |app: &App| {
         let runs = matches!(stage(app), Some(Stage::Running { .. }));
-        assert!(!runs || app.live().verdict() != Verdict::Critical || planned(app), "{:?}", app.live().findings());
+        assert!(
+            !runs || app.session.live().verdict() != Verdict::Critical || planned(app),
+            "{:?}",
+            app.session.live().findings()
+        );
         !runs
     };
     session.until("the verdict", 5 * MINUTE, over).await;
@@ -132,7 +138,7 @@ async fn the_downtime_of_a_move_is_shown_as_planned_until_the_service_is_back() 
     let mut session = Session::start("two-nodes").await;
     begin(&mut session, &move_to("ha-node-2")).await;
     session.demo.inject('k').unwrap();
-    let critical = |app: &App| app.live().verdict() == Verdict::Critical && app.planned_downtime().is_none();
+    let critical = |app: &App| app.session.live().verdict() == Verdict::Critical && app.planned_downtime().is_none();
     session.until("the accident", MINUTE, critical).await;
 }
 
@@ -165,7 +171,7 @@ async fn estimate_uses_only_completed_actions_of_this_cluster() {
     let done = ("move web to ha-node-2".to_owned(), Some("done".to_owned()));
     assert_eq!(recorded_times(&session), core::slice::from_ref(&done));
     let constraint_removed = |app: &App| {
-        let mut locations = app.live().views().values().filter_map(|view| view.locations.as_ref());
+        let mut locations = app.session.live().views().values().filter_map(|view| view.locations.as_ref());
         locations.all(|locations| locations.value.iter().all(|location| !location.id.starts_with("hatui-")))
     };
     session.until("no constraint", MINUTE, constraint_removed).await;
@@ -190,11 +196,11 @@ async fn split_that_the_passive_node_loses_is_no_outage() {
     let mut session = Session::start("two-nodes").await;
     session.demo.inject('s').unwrap();
     let is_fenced = |app: &App| {
-        let marks = app.actions().stopwatch().running().into_iter().flat_map(|outage| &outage.marks);
+        let marks = app.session.actions().stopwatch().running().into_iter().flat_map(|outage| &outage.marks);
         marks.map(|mark| mark.phase.word()).any(|phase| phase == "fenced")
     };
     session.until("the fencing", MINUTE, is_fenced).await;
-    let outage = session.app.actions().stopwatch().running().unwrap();
+    let outage = session.app.session.actions().stopwatch().running().unwrap();
     assert_eq!((outage.title.as_str(), outage.down.len()), ("ha-node-2 lost", 0), "{outage:#?}");
     session.pass(3 * MINUTE).await;
     assert_eq!(recorded_times(&session), []);

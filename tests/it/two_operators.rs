@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
+use crate::support::reports::plan_text;
 use hatui::action::Outcome;
 use hatui::app::App;
 use hatui::app::actions::Stage;
-use hatui::report::plan_text;
 use hatui::runtime::state::StateDir;
 use hatui::syntax::parse;
 
@@ -20,7 +20,7 @@ async fn second_session(first: &Session) -> Session {
 }
 
 async fn preview(session: &mut Session, command: &str) -> String {
-    let intent = parse(command, session.app.situation()).unwrap();
+    let intent = parse(command, session.app.session.situation()).unwrap();
     for effect in session.app.preview_action(&intent) {
         session.perform(effect);
     }

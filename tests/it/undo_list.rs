@@ -2,12 +2,14 @@
 
 use std::time::Duration;
 
+use crate::support::reports::plan_text;
+use hatui::app::App;
 use hatui::app::actions::Stage;
 use hatui::app::pages::page;
 use hatui::app::screen::Overlay;
-use hatui::app::{App, CheckScope, Key};
-use hatui::report::plan_text;
 use hatui::runtime::state::StateDir;
+use hatui_app::session::CheckScope;
+use hatui_app::text::Key;
 use hatui_test_harness::TempFolder;
 
 use crate::support::golden::assert_golden;

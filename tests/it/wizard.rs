@@ -12,8 +12,8 @@ use std::sync::Arc;
 use crate::support::golden::assert_golden;
 use crate::support::paint;
 use crate::support::provision_fixtures;
+use hatui::app::FaultOffer;
 use hatui::app::event::{Hit, Mouse};
-use hatui::app::{FaultOffer, Key};
 use hatui::provision::draft::Draft;
 use hatui::provision::facts::MachineDetails;
 use hatui::provision::plan::plan_erasing;
@@ -23,6 +23,7 @@ use hatui::ui::{Appearance, Symbols, Theme, draw_wizard, draw_wizard_with_hits};
 use hatui::wire::{Exit, Stamp};
 use hatui::wizard::event::{Discovery, WizardEffect, WizardEvent};
 use hatui::wizard::{Wizard, WizardPage};
+use hatui_app::text::Key;
 use ratatui::Terminal;
 use ratatui::backend::TestBackend;
 

@@ -6,11 +6,12 @@ use std::os::unix::fs::PermissionsExt as _;
 use std::process::Command;
 use std::time::Duration;
 
-use hatui::action::{ActionTarget, DrbdTask, FenceAction, Lease, native};
+use hatui::action::Lease;
 use hatui::commands::sudoers::{Allow, text as sudoers};
 use hatui::model::{CibVersion, ConnectionErrorKind, DrbdName, NodeName, ResourceId};
 use hatui::observe::{sudo_refused, tool_error};
 use hatui::wire::{Argv, Stamp};
+use hatui_action::situation::{ActionTarget, DrbdTask, FenceAction, native};
 use hatui_test_harness::{Sandbox, TempFolder, require_file};
 use regex::Regex;
 

@@ -3,7 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use hatui::provision::draft::Draft;
-use hatui::provision::{Facts, Input, Job, MachineId, NewKeys, Probe, Spec, expected_host, plan, spec};
+use hatui::provision::{Facts, Input, Job, MachineId, NewKeys, Probe, spec};
+use hatui_provision::provision::plan::{expected_host, plan};
+use hatui_provision::provision::spec::Spec;
 use regex::Regex;
 
 use crate::{RELEASE_0_4, released};

@@ -3,15 +3,17 @@
 use std::path::Path;
 use std::time::Duration;
 
-use hatui::action::{Downtime, JournalEntry};
-use hatui::app::{Audit, DurationRecord, Event};
-use hatui::config::Config;
+use hatui::action::Downtime;
+use hatui::config::file::Config;
 use hatui::model::Text;
-use hatui::provision::{
-    Draft, Facts, Job, Level, Probe, Spec, destroy, plan, read_host, read_machine, record_failover_test, replace,
-};
+use hatui::provision::{Facts, Job, Level, Probe, read_host, read_machine};
 use hatui::runtime::state::StateDir;
 use hatui::wire::{Argv, Exit, NodeKey, Stamp};
+use hatui_action::action::journal::JournalEntry;
+use hatui_app::session::{Audit, ClusterEvent, DurationRecord};
+use hatui_provision::provision::draft::Draft;
+use hatui_provision::provision::plan::{destroy, plan, record_failover_test, replace};
+use hatui_provision::provision::spec::Spec;
 use serde_json::{Value, json};
 
 use crate::{
@@ -32,7 +34,7 @@ fn state_of(release: &str, test: &str) -> (Home, StateDir) {
 }
 
 fn read(state: &StateDir) -> (Vec<JournalEntry>, Vec<DurationRecord>) {
-    let Some(Event::Past { left, times }) = state.read() else { panic!("no state") };
+    let Some(ClusterEvent::Past { left, times }) = state.read_past() else { panic!("no state") };
     (left, times)
 }
 
@@ -100,7 +102,7 @@ fn journals_open_whole_and_their_entries_can_be_removed() {
         let stored = records(release, "journal.jsonl");
         let entries = read(&state).0;
         assert_eq!(json!(entries), json!(stored));
-        state.forget(&entries[0]).unwrap();
+        state.remove_from_journal(&entries[0]).unwrap();
         assert_eq!(std::fs::read_to_string(home.0.join("journal.jsonl")).unwrap(), "");
     }
 }
@@ -163,7 +165,7 @@ fn lines_of_a_later_release_are_named_and_kept() {
         std::fs::write(directory.join(name), later(name)).unwrap();
     }
     assert_eq!(read(&state), (Vec::new(), Vec::new()));
-    state.forget(&serde_json::from_str(&released(RELEASE_0_1, "journal.jsonl")).unwrap()).unwrap();
+    state.remove_from_journal(&serde_json::from_str(&released(RELEASE_0_1, "journal.jsonl")).unwrap()).unwrap();
     let stderr = String::from_utf8(home.hatui("run --node 127.0.0.1:1 --wait 1 resource cleanup").stderr).unwrap();
     for name in ["times.jsonl", "journal.jsonl"] {
         assert!(stderr.contains(&format!("{name} not read: format version 9 is from a later release")), "{stderr}");
@@ -216,7 +218,7 @@ fn cluster_files_open_whole() {
         let text = released(release, name);
         let draft = Draft::parse(&text).unwrap();
         assert_eq!(draft.text().parse::<toml::Table>(), text.parse::<toml::Table>(), "{name}");
-        Spec::of(&draft).unwrap();
+        Spec::from_draft(&draft).unwrap();
         assert_eq!(Draft::parse(&format!("version = 1\n{text}")).unwrap(), draft);
         let later = Draft::parse(&format!("version = 2\nnew-key = true\n{text}")).unwrap_err();
         assert!(later.why.starts_with("format version 2 is from a later release"), "{later}");
@@ -286,7 +288,7 @@ fn cluster_of_release_0_2_needs_only_the_current_fencing_script_and_timeouts() {
     let [step, others @ ..] = &plan.steps[..] else { panic!("{plan:?}") };
     assert!(matches!(&step.job, Job::Write { path, .. } if path == "/usr/local/sbin/hatui-fence"), "{step:?}");
     assert!(others.iter().all(|step| step.words.contains("fenc")), "{others:?}");
-    let json = hatui::report::provision_json(&spec, &facts, &plan);
+    let json = hatui_ui::report::provision::provision_json(&spec, &facts, &plan);
     assert!(json.contains(r#"name=\"power_timeout\" value=\"35\""#), "{json}");
     assert!(plan.exit_code() == 1 && plan.checks.iter().all(|check| check.level != Level::Downtime), "{plan:?}");
 }
@@ -297,13 +299,15 @@ fn clusters_of_the_releases_are_known_as_own() {
         let (spec, facts) = built_cluster(release, |report| report);
         let removal = destroy(&spec, &facts, &["store".to_owned()]);
         assert!(!removal.is_refused() && removal.steps.len() > 6, "{removal:?}");
-        let json = serde_json::from_str(&hatui::report::provision_json(&spec, &facts, &plan(&spec, &facts))).unwrap();
+        let json =
+            serde_json::from_str(&hatui_ui::report::provision::provision_json(&spec, &facts, &plan(&spec, &facts)))
+                .unwrap();
         assert!(
             shape(&serde_json::from_str(&released(release, "provision-plan.json")).unwrap()).is_subset(&shape(&json))
         );
         for (node, line) in spec.nodes.iter().zip(released(release, "provision/my_cluster.known_hosts").lines()) {
             let key = line.strip_prefix(&format!("{} ", node.address)).unwrap();
-            assert!(hatui::provision::host_key(&spec, &facts, node).unwrap().starts_with(key));
+            assert!(hatui_provision::provision::plan::host_key(&spec, &facts, node).unwrap().starts_with(key));
         }
         let config = Config::parse(&released(release, "clusters.toml"), Path::new("clusters.toml")).unwrap();
         let logins: Vec<_> = spec.nodes.iter().map(|node| format!("root@{}", node.address)).collect();
@@ -349,7 +353,7 @@ fn full_volume_of_the_release_gets_no_monitor_that_writes() {
         let path = format!("@hatui 00000000 path kind={kind} bytes=10\n/srv/store\n@hatui 00000000 bye");
         let (_, facts) = built_cluster(RELEASE_0_1, |report| report.replace("@hatui 00000000 bye", &path));
         let spec = with_write_check(RELEASE_0_1);
-        hatui::report::provision_json(&spec, &facts, &plan(&spec, &facts)).contains("OCF_CHECK_LEVEL")
+        hatui_ui::report::provision::provision_json(&spec, &facts, &plan(&spec, &facts)).contains("OCF_CHECK_LEVEL")
     };
     assert_eq!([writes("mounted"), writes("unwritable")], [true, false]);
 }

@@ -50,7 +50,7 @@ fn describe(path: &str, command: &clap::Command, lines: &mut BTreeSet<String>) {
 
 #[test]
 fn commands_options_findings_and_scenarios_of_the_release_exist() {
-    let mut command = hatui::cli::Cli::command();
+    let mut command = hatui::cli::command::Cli::command();
     command.build();
     let mut present = BTreeSet::new();
     describe("hatui", &command, &mut present);

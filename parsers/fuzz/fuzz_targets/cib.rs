@@ -4,8 +4,9 @@
 use libfuzzer_sys::fuzz_target;
 
 fuzz_target!(|document: &[u8]| {
-    let _ = hatui_parsers::cib::parts(document, &["cib", "constraints"], hatui_parsers::cib::Extent::Whole);
-    if let Err(error) = hatui_parsers::cib::parse(document) {
+    let _ = hatui_parsers::cib::parse_header(document);
+    if let Err(error) = hatui_parsers::cib::parts(document, &["cib", "constraints"], hatui_parsers::cib::Extent::Whole)
+    {
         assert!(!error.to_string().chars().any(char::is_control));
     }
 });

@@ -1,7 +1,8 @@
 //! `history`: no scheduler input, fence history or log makes it panic, and no error quotes a CIB.
 #![no_main]
 
-use hatui_parsers::history::{fencings, input, message};
+use hatui_parsers::history::meaning::meaning;
+use hatui_parsers::history::{fencings, input};
 use libfuzzer_sys::fuzz_target;
 
 fuzz_target!(|bytes: &[u8]| {
@@ -10,10 +11,9 @@ fuzz_target!(|bytes: &[u8]| {
     }
     let _ = fencings(bytes);
     for line in String::from_utf8_lossy(bytes).lines().filter_map(hatui_parsers::history::log_line) {
-        let _ = message(&line.entry());
+        let _ = meaning(&line.entry());
     }
     for entry in hatui_parsers::log::file(&String::from_utf8_lossy(bytes)) {
-        let _ = message(&entry);
-        let _ = hatui_parsers::history::meaning::meaning(&entry);
+        let _ = meaning(&entry);
     }
 });

@@ -1,4 +1,4 @@
-//! A CIB, or a piece of one, as a flat list that loses nothing. It is the only reader of the configuration that hatui uses.
+//! A CIB, or a piece of one, as a flat list that loses nothing.
 
 use super::read;
 use crate::ParseError;

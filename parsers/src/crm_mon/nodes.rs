@@ -49,7 +49,6 @@ pub struct NodeAttribute<'a> {
 }
 
 /// A node that does not reach all hosts of its `ping` resource.
-#[doc(hidden)]
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PoorConnectivity<'a> {
     pub node: Text<'a>,

@@ -8,7 +8,6 @@ mod golden;
 mod handmade;
 mod hostile;
 mod simulations;
-mod skeletons;
 mod why_output;
 
 /// The CPU time of this thread. Unlike the clock, it does not depend on the load of the machine.

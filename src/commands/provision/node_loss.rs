@@ -11,7 +11,7 @@ use crate::session::QueryKind;
 /// A check for each node whose loss would leave a service down.
 pub(super) async fn simulate(provisioning: &ProvisionContext, progress: ProgressLines) -> Vec<Check> {
     let mut session = provisioning.connections.monitor(&provisioning.spec.name, StateDir::nowhere()).await;
-    let nodes = whatif::members(session.inner.situation());
+    let nodes = whatif::members(session.inner.session.situation());
     let questions = nodes.iter().map(|node| Question::NodesDown(vec![node.clone()])).collect();
     query(&mut session, QueryKind::Matrix, questions, progress).await;
     let mut checks = Vec::new();
@@ -21,6 +21,7 @@ pub(super) async fn simulate(provisioning: &ProvisionContext, progress: Progress
     }
     let rows = session
         .inner
+        .session
         .queries()
         .of(QueryKind::Matrix)
         .map(|matrix_query| matrix_query.matrix.rows())

@@ -79,7 +79,7 @@ pub(super) async fn test_failover(
             follower = None;
             failover_test.handle(TestEvent::Ended(ended), clock.now());
         }
-        match failover_test.next_order(session.inner.situation(), session.inner.actions().stopwatch()) {
+        match failover_test.next_order(session.inner.session.situation(), session.inner.session.actions().stopwatch()) {
             Some(TestOrder::Act(intent)) => follower = Some(ActionFollower::new(intent, Duration::ZERO, clock.now())),
             Some(TestOrder::Write(at)) => {
                 let task = write(
@@ -103,7 +103,7 @@ pub(super) async fn test_failover(
             Some(order) => perform(order, connections, clock, events.clone()),
             None => {}
         }
-        while let Some(step) = failover_test.next_evidence(session.inner.situation()) {
+        while let Some(step) = failover_test.next_evidence(session.inner.session.situation()) {
             if let Err(why) = run(connections, &step).await {
                 failover_test.evidence_failed(&step, &why);
             }

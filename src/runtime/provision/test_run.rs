@@ -59,8 +59,8 @@ impl TestRun {
         let mut session = connections.monitor(&spec.name, state).await;
         let mut test = FailoverTest::with_parts(&spec, facts.clone(), parts, clock.now());
         Box::pin(test_failover(&mut test, &mut session, connections, clock, Some(&log), &mut view)).await;
-        let cluster = session.inner.live();
-        let state = format!("{}: {}", verdict_word(cluster), headline(cluster, session.inner.now()));
+        let cluster = session.inner.session.live();
+        let state = format!("{}: {}", verdict_word(cluster), headline(cluster, session.inner.session.now()));
         session.stop().await;
         let mut errors = Vec::new();
         for step in test.cleaning() {

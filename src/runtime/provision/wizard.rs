@@ -85,7 +85,6 @@ impl From<driver::DriverEvent> for LoopEvent {
 }
 
 /// How the user has left the wizard.
-#[doc(hidden)]
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum WizardEnding {
     Quit,
@@ -93,7 +92,6 @@ pub enum WizardEnding {
 }
 
 /// Performs the effects of the wizard.
-#[doc(hidden)]
 pub struct EffectRunner {
     backend: Backend,
     clock: Clock,

@@ -80,7 +80,6 @@ impl StateDir {
     }
 
     /// [`StateDir::read_past`] outside the event loop, without a timeout.
-    #[doc(hidden)]
     pub async fn load_past(&self) -> Option<ClusterEvent> {
         self.in_background(Self::read_past).await.ok().flatten()
     }

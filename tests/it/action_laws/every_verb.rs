@@ -5,13 +5,13 @@
 use std::time::Duration;
 
 use hatui::action::Outcome;
-use hatui::app::Key;
 use hatui::app::actions::Stage;
 use hatui::app::event::Event;
 use hatui::runtime::state::StateDir;
 use hatui::session::ClusterEvent;
 use hatui::sim::{Fault, FaultTarget, Scenario};
 use hatui::wire::Argv;
+use hatui_app::text::Key;
 use hatui_test_harness::case_count;
 use hatui_test_harness::random_cib::Rng;
 

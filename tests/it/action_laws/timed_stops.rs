@@ -85,6 +85,6 @@ async fn deletion_after_renewed_stops_is_made_and_can_be_undone() {
         let result = dialog(&session.app);
         assert!(result.contains(": done in"), "{result}");
         assert_eq!(session.demo.with_sim(|sim| sim.is_configured(0, "web-ip")), is_configured);
-        session.press(&[hatui::app::Key::Esc]);
+        session.press(&[hatui_app::text::Key::Esc]);
     }
 }

@@ -26,7 +26,9 @@ async fn slow_move_and_slow_recovery_get_no_call_until_they_end() {
             play.cause(Mishap::Slow { resource, task, seconds: 8 }).await;
         }
         play.cause(mishap).await;
-        assert!(play.watch_for(|app| app.situation().services_down().is_some_and(|down| !down.is_empty())).await);
+        assert!(
+            play.watch_for(|app| app.session.situation().services_down().is_some_and(|down| !down.is_empty())).await
+        );
         let noticed = play.open.clock.now();
         play.watch_ms(80_000).await;
         let back = play.truth.outages().iter().find(|outage| outage.service == "web").unwrap().back.unwrap();

@@ -3,10 +3,11 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
-use hatui::app::{Key, QueryKind};
 use hatui::forecast::whatif::Question;
 use hatui::model::{Failovers, NodeName};
 use hatui::report;
+use hatui_app::session::QueryKind;
+use hatui_app::text::Key;
 use serde_json::Value;
 
 use super::mishaps::Mishap;
@@ -25,25 +26,25 @@ impl Play {
         for effect in self.open.app.session.simulate(QueryKind::Matrix, vec![Question::NodesDown(vec![node.clone()])]) {
             self.open.perform(effect);
         }
-        self.watch_for(|app| app.queries().is_over(QueryKind::Matrix)).await;
-        let json = report::what_if_json(&self.open.app, Ok(QueryKind::Matrix));
+        self.watch_for(|app| app.session.queries().is_over(QueryKind::Matrix)).await;
+        let json = report::what_if_json(&self.open.app.session, Ok(QueryKind::Matrix));
         serde_json::from_str::<Value>(&json).unwrap()["answers"][0].take()
     }
 
     pub(super) async fn compare_cost_of_loss(&mut self, index: usize) {
         // The rules for watching withhold the scheduler's answers.
-        let is_in_sync = self.open.app.live().state().replicas.iter().all(hatui::model::ReplicaSet::is_in_sync);
+        let is_in_sync = self.open.app.session.live().state().replicas.iter().all(hatui::model::ReplicaSet::is_in_sync);
         if self.setting.has_sudo_rules || !self.truth.now().is_sound() || !is_in_sync {
             return;
         }
         let (node, began) = (NodeName::new(self.nodes[index].as_str()), self.open.clock.now());
-        if !self.watch_for(|app| matches!(app.live().readiness().failovers, Failovers::Checked(_))).await {
+        if !self.watch_for(|app| matches!(app.session.live().readiness().failovers, Failovers::Checked(_))).await {
             return self.complain("open monitor", "the next failover of a sound cluster stays unchecked");
         }
         let once = self.read_once().await;
         let what_if = self.what_if_lost(&node).await;
         let has_preview = self.preview(&format!("node fence {node}")).await;
-        let preview: Value = serde_json::from_str(&report::plan_json(&self.open.app, None)).unwrap();
+        let preview: Value = serde_json::from_str(&hatui::report::plan_json(&self.open.app.session, None)).unwrap();
         self.open.press(&[Key::Esc]);
         if !self.truth.is_quiet_for(self.open.clock.now().since(began) + Duration::from_secs(5)) {
             return;
@@ -69,7 +70,7 @@ impl Play {
         if costs_something && has_preview && preview["preview"]["claim"]["holds"] == true {
             self.complain(&node, "what-if names a cost, and the preview of the fencing none");
         }
-        if costs_something && self.open.app.live().undisturbed_without(&node).holds() {
+        if costs_something && self.open.app.session.live().undisturbed_without(&node).holds() {
             self.complain(&node, "what-if names a cost, and the next failovers none");
         }
 

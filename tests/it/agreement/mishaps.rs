@@ -189,7 +189,7 @@ impl Play {
                 }
             }
             self.watch_ms(1_000).await;
-            let has_all_data = self.open.app.live().state().nodes.iter().all(|row| row.sight.is_fresh());
+            let has_all_data = self.open.app.session.live().state().nodes.iter().all(|row| row.sight.is_fresh());
             if has_all_data && self.truth.is_quiet_for(Duration::from_secs(11)) {
                 return;
             }

@@ -49,7 +49,7 @@ impl Entry {
 
 impl Play {
     fn item_of(&self, part: &str) -> Option<&Item> {
-        let items = &self.open.app.live().state().status.as_ref()?.resources;
+        let items = &self.open.app.session.live().state().status.as_ref()?.resources;
         items.iter().find(|item| item.has_part(&ResourceId::new(part)))
     }
 

@@ -2,9 +2,9 @@
 
 use std::time::Duration;
 
+use hatui::app::App;
 use hatui::app::actions::Stage;
 use hatui::app::event::Event;
-use hatui::app::{App, ClusterKind};
 use hatui::model::{Verdict, verdict_word};
 use hatui::observe::FeedOptions;
 use hatui::runtime::Clock;
@@ -15,6 +15,7 @@ use hatui::sim::{Scenario, Sim};
 use hatui::transport::SimulatedCluster;
 use hatui::ui::Appearance;
 use hatui::wire::{NodeKey, Stamp};
+use hatui_app::session::ClusterKind;
 
 use super::mishaps::Mishap;
 use super::statements::{Progress, Statement};
@@ -161,7 +162,7 @@ impl Play {
 
     /// Prints the truth and what the monitor shows, if either has changed.
     fn trace(&mut self) {
-        let (truth, state) = (self.truth.now(), self.open.app.live().state());
+        let (truth, state) = (self.truth.now(), self.open.app.session.live().state());
         let serving: Vec<_> = truth.serves.iter().filter(|(_, serves)| **serves).map(|(service, _)| service).collect();
         let rings: Vec<_> = truth.rings.iter().map(|ring| (&ring.members, ring.dc)).collect();
         let parts = state.status.iter().flat_map(|status| status.primitives()).filter(|part| !part.on.is_empty());
@@ -176,7 +177,7 @@ impl Play {
     fn faults_of_monitor(&self, app: &App, progress: &mut Progress) -> Vec<String> {
         let statement = Statement::of_monitor(&app.session);
         let mut faults = statement.faults(&self.truth, progress);
-        if statement.has_down_service() && verdict_word(app.live()) == Verdict::Healthy.word() {
+        if statement.has_down_service() && verdict_word(app.session.live()) == Verdict::Healthy.word() {
             faults.push("HEALTHY beside a service that is down".to_owned());
         }
         faults
@@ -235,7 +236,7 @@ impl Play {
 
     /// Returns whether the action can be confirmed.
     pub(super) async fn preview(&mut self, action: &str) -> bool {
-        let Ok(intent) = hatui::syntax::parse(action, self.open.app.situation()) else { return false };
+        let Ok(intent) = hatui::syntax::parse(action, self.open.app.session.situation()) else { return false };
         for effect in self.open.app.preview_action(&intent) {
             self.open.perform(effect);
         }
@@ -252,7 +253,7 @@ impl Play {
 
     /// Asks `status`, `check`, the metrics and a new monitor. In a quiet cluster, all have the verdict of the open monitor.
     pub(super) async fn ask_new_views(&mut self) {
-        let is_in_sync = self.open.app.live().state().replicas.iter().all(hatui::model::ReplicaSet::is_in_sync);
+        let is_in_sync = self.open.app.session.live().state().replicas.iter().all(hatui::model::ReplicaSet::is_in_sync);
         let was_quiet = is_in_sync && self.truth.is_quiet_for(Duration::from_secs(11));
         let began = self.open.clock.now();
         let once = self.read_once().await;
@@ -278,7 +279,7 @@ impl Play {
         }
 
         if was_quiet && self.truth.is_quiet_for(self.open.clock.now().since(began)) {
-            let views = [self.open.app.live(), new.app.live(), once.live()];
+            let views = [self.open.app.session.live(), new.app.session.live(), once.live()];
             if views.iter().any(|cluster| cluster.verdict() != views[0].verdict()) {
                 let headlines = views.map(|cluster| (cluster.verdict(), hatui::model::headline(cluster, began)));
                 self.complain("open monitor, new monitor and status", &format!("{headlines:?}"));

@@ -5,8 +5,8 @@
 
 use std::time::Duration;
 
+use hatui::app::App;
 use hatui::app::event::{Effect, Event};
-use hatui::app::{App, CheckScope, ClusterKind, Key, WantedClient};
 use hatui::runtime::state::StateDir;
 use hatui::runtime::{Clock, fault_offers};
 use hatui::sequence::drill::client::ClientChoice;
@@ -15,6 +15,8 @@ use hatui::sim::{Scenario, Sim};
 use hatui::transport::SimulatedCluster;
 use hatui::ui::{Appearance, Symbols, Theme};
 use hatui::wire::Stamp;
+use hatui_app::session::{CheckScope, ClusterKind, WantedClient};
+use hatui_app::text::Key;
 
 use super::read;
 use super::tables::assert_generated;
@@ -72,7 +74,7 @@ impl Monitor {
     async fn glance(&mut self) {
         self.0.handle(Event::Faults(fault_offers(&self.0.demo.faults())));
         let end = self.0.clock.now() + GLANCE;
-        self.0.until("the end of a glance", PATIENCE, |app| app.now() >= end).await;
+        self.0.until("the end of a glance", PATIENCE, |app| app.session.now() >= end).await;
     }
 
     async fn wait_for(&mut self, texts: &[&str]) {

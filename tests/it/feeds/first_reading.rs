@@ -1,9 +1,10 @@
 //! What the first data of a node must already show, because a command may get no more.
 
-use hatui::app::{App, ClusterKind};
+use hatui::app::App;
 use hatui::model::Feed;
 use hatui::session::ClusterEvent;
 use hatui::wire::{NodeKey, Stamp};
+use hatui_app::session::ClusterKind;
 
 use super::{NONCE, fixture, frame, hello};
 
@@ -30,7 +31,7 @@ fn first_reading(document: &[u8], epoch: u64) -> App {
 #[test]
 fn unreadable_status_is_in_the_first_line_with_the_version() {
     let app = first_reading(b"<new-format/>", 1_000_000);
-    let line = hatui::model::headline(app.live(), app.now());
+    let line = hatui::model::headline(app.session.live(), app.session.now());
     assert!(line.starts_with("cluster status unknown: unreadable pacemaker 9.0.1 output on node-2"), "{line}");
 }
 
@@ -40,7 +41,7 @@ fn slow_operation_is_found_in_the_first_status() {
     let document = fixture("pacemaker-2.1.5-namespaces/standby-transition/node-1/crm_mon.xml");
     let is_found = [50, 70].map(|age| {
         let app = first_reading(&document, STOP_BEGAN + age);
-        app.live().findings().iter().any(|finding| finding.key.rule == "operation-slow")
+        app.session.live().findings().iter().any(|finding| finding.key.rule == "operation-slow")
     });
     assert_eq!(is_found, [false, true]);
 }

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 use std::path::Path;
 use std::sync::Arc;
 
+use hatui::app::App;
 use hatui::app::event::Event;
-use hatui::app::{App, ClusterKind};
 use hatui::model::cib::CibReading;
 use hatui::model::reports::values::Soundness;
 use hatui::model::{Cluster, Feed, Severity, Verdict};
@@ -16,6 +16,7 @@ use hatui::session::ClusterEvent;
 use hatui::text::Key;
 use hatui::ui::{Appearance, Symbols, Theme};
 use hatui::wire::NodeKey;
+use hatui_app::session::ClusterKind;
 use serde_json::Value;
 
 use super::{NONCE, at, decode, fixture, frame, hello};
@@ -94,8 +95,8 @@ fn with_resources(app: &App, resources: &str) -> App {
     let reading = CibReading::Whole(Arc::new(read_cib(xml.as_bytes()).unwrap()));
     cluster.observe_answer(hatui::model::QueryAnswer::Cib { reading, configuration: None, fail_counts: Vec::new() });
     cluster.observe_answer(hatui::model::QueryAnswer::CibIsCurrent(true));
-    cluster.refresh(app.now());
-    App::new(ClusterKind::Real, None, &[], app.now()).with_cluster(cluster)
+    cluster.refresh(app.session.now());
+    App::new(ClusterKind::Real, None, &[], app.session.now()).with_cluster(cluster)
 }
 
 /// The ids of the findings that count, but for the one that the cluster has anyway: its DRBD is outside Pacemaker.
@@ -109,14 +110,14 @@ fn pane(app: &mut App, number: char) -> String {
     let appearance = Appearance { theme: Theme::NoColor, symbols: Symbols::Unicode, clock: 0 };
     paint::painted(app, appearance, 80, 24);
     for key in [number, 'z'] {
-        app.handle(Event::ScriptedKey(Key::Char(key)), app.now());
+        app.handle(Event::ScriptedKey(Key::Char(key)), app.session.now());
     }
     // The first line repeats the worst finding.
     paint::screen_text(&paint::painted(app, appearance, 80, 24)).split_once('\n').unwrap().1.to_owned()
 }
 
 fn status(app: &App) -> String {
-    report::text(app.cluster(), None, app.now(), &TextOptions { width: 200, ..TextOptions::default() })
+    report::text(app.cluster(), None, app.session.now(), &TextOptions { width: 200, ..TextOptions::default() })
 }
 
 /// The words of a field, and one that it lacks.
@@ -405,7 +406,7 @@ fn members_are_the_same_under_any_printed_name() {
 
 /// The names of the members in the JSON of the quorum, in that of the partition, and in the metrics of both reporters.
 fn members_for_scripts(app: &App) -> [Vec<String>; 3] {
-    let json: Value = serde_json::from_str(&report::json(app.cluster(), None, false, app.now())).unwrap();
+    let json: Value = serde_json::from_str(&report::json(app.cluster(), None, false, app.session.now())).unwrap();
     let names = |list: &Value, pointer: &str| {
         let members = list.as_array().unwrap().iter();
         members.map(|member| member.pointer(pointer).unwrap().as_str().unwrap().to_owned()).collect()

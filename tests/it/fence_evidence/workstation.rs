@@ -2,18 +2,19 @@
 
 use std::time::Duration;
 
+use crate::support::reports::what_if_text;
 use hatui::app::actions::Stage;
 use hatui::app::pages::page;
-use hatui::app::{CheckScope, Key, Line, QueryKind};
 use hatui::forecast::whatif::Question;
 use hatui::model::fencing::evidence::{DeviceState, NodeDevice};
 use hatui::model::{NodeName, Verdict};
-use hatui::report::what_if_text;
 use hatui::runtime::state::StateDir;
 use hatui::sequence::drill::engine::DrillOutcome;
 use hatui::sequence::drill::script::Drill;
 use hatui::sim::{FencePlatform, Scenario, Sim};
 use hatui::wire::Argv;
+use hatui_app::session::{CheckScope, QueryKind};
+use hatui_app::text::{Key, Line};
 
 use crate::config_pages::type_keys;
 use crate::support::key_session::{Session, stage};
@@ -84,7 +85,7 @@ impl Workstation {
 
     /// `None`: the configuration is unread.
     pub(crate) fn device(&self, node: usize) -> Option<NodeDevice> {
-        self.session.app.live().device_states(&NodeName::new(NODES[node]))?.pop()
+        self.session.app.session.live().device_states(&NodeName::new(NODES[node]))?.pop()
     }
 
     pub(crate) fn standing(&self, node: usize) -> Option<Standing> {
@@ -96,7 +97,7 @@ impl Workstation {
     }
 
     pub(crate) fn is_healthy(&self) -> bool {
-        self.session.app.live().verdict() == Verdict::Healthy
+        self.session.app.session.live().verdict() == Verdict::Healthy
     }
 
     pub(crate) fn status(&self) -> String {
@@ -119,7 +120,7 @@ impl Workstation {
         for effect in self.session.app.session.simulate(QueryKind::Matrix, questions) {
             self.session.perform(effect);
         }
-        self.session.until("the answer", LIMIT, |app| app.queries().is_over(QueryKind::Matrix)).await;
+        self.session.until("the answer", LIMIT, |app| app.session.queries().is_over(QueryKind::Matrix)).await;
         what_if_text(&self.session.app, QueryKind::Matrix, WIDTH, false)
     }
 

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use hatui::app::Key;
+use hatui_app::text::Key;
 
 use super::{Pair, WITH_FENCING, assert_has};
 

@@ -166,7 +166,9 @@ async fn verdict_waits_for_other_work_also_if_the_dc_cannot_be_asked() {
             answer_for_dc(&mut pair, "");
         }
         pair.run("resource refresh fence-ha-node-1").await;
-        assert!(pair.0.app.live().state().status.as_ref().unwrap().primitives().all(|part| !part.role.is_moving()));
+        assert!(
+            pair.0.app.session.live().state().status.as_ref().unwrap().primitives().all(|part| !part.role.is_moving())
+        );
     }
 }
 
@@ -185,12 +187,12 @@ async fn setting_that_was_overwritten_is_not_waited_for() {
         }
         pair.preview(last).await;
         pair.0.confirm(last).await;
-        let (began, (program, arguments)) = (pair.0.app.now(), foreign.split_once(' ').unwrap());
+        let (began, (program, arguments)) = (pair.0.app.session.now(), foreign.split_once(' ').unwrap());
         pair.0.pass(Duration::from_millis(20)).await;
         pair.0.run_on_first_node(Argv::new(program).args(arguments.split(' ')));
 
         assert_has(&pair.verdict().await, &expected);
-        assert!(pair.0.app.now().since(began) < Duration::from_secs(20), "{last}");
+        assert!(pair.0.app.session.now().since(began) < Duration::from_secs(20), "{last}");
     }
 }
 

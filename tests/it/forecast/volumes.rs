@@ -3,9 +3,10 @@
 use std::time::Duration;
 
 use hatui::action::intent::Intent;
+use hatui::app::Subject;
 use hatui::app::actions::Stage;
-use hatui::app::{Key, Subject};
 use hatui::model::{DrbdName, NodeName};
+use hatui_app::text::Key;
 
 use super::{Pair, WITH_FENCING};
 use crate::support::key_session::stage;
@@ -36,7 +37,7 @@ async fn with_two_volumes(is_second_managed: bool) -> Pair {
 
 /// What a key does on the Secondary copy of a volume.
 async fn intent_of(pair: &mut Pair, volume: &str, key: char) -> Option<Intent> {
-    let replicas = &pair.0.app.live().state().replicas;
+    let replicas = &pair.0.app.session.live().state().replicas;
     let replica = replicas.iter().find(|replica| replica.name.as_str() == volume).unwrap();
     let node = ["ha-node-2", "ha-node-1"].map(NodeName::new).into_iter().find(|node| !replica.is_primary(node));
     let copy = Subject::Copy(DrbdName::new(volume), 0, node.unwrap());

@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 use std::time::Duration;
 
 use hatui::action::plan::ActionPlan;
+use hatui::app::App;
 use hatui::app::actions::Stage;
 use hatui::app::event::{Effect, NodeJob};
-use hatui::app::{App, ClusterKind};
 use hatui::model::{Contact, Feed};
 use hatui::observe::{connection_error, copies_argv, files_argv, keepalive, logs_argv, preview_argv, tool_argv};
 use hatui::session::ClusterEvent;
@@ -14,6 +14,7 @@ use hatui::situation::RemarkLevel;
 use hatui::situation::remark::Remark;
 use hatui::syntax::parse;
 use hatui::wire::{Argv, Exit, NodeKey, Output, RunId, Stamp};
+use hatui_app::session::ClusterKind;
 
 use super::site::Site;
 
@@ -75,11 +76,11 @@ impl Workstation {
     }
 
     pub(super) fn stage(&self) -> &Stage {
-        &self.app.actions().current_action().unwrap().stage
+        &self.app.session.actions().current_action().unwrap().stage
     }
 
     pub(super) fn enter(&mut self, site: &mut Site, command: &str) -> Shown {
-        match parse(command, self.app.situation()) {
+        match parse(command, self.app.session.situation()) {
             Ok(intent) => {
                 let effects = self.app.preview_action(&intent);
                 self.perform(site, effects);
@@ -133,9 +134,9 @@ impl Workstation {
         for (run, exit) in ends {
             self.end(site, run, exit);
         }
-        if !self.app.take_changed() {
+        if !self.app.session.take_changed() {
             self.handle(site, ClusterEvent::Tick);
-            self.app.take_changed();
+            self.app.session.take_changed();
         }
     }
 

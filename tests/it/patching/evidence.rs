@@ -2,12 +2,12 @@
 
 use std::time::Duration;
 
-use hatui::app::Key;
 use hatui::report::rolling::{rolling_json, rolling_record};
 use hatui::report::run_record::RecordContext;
 use hatui::sequence::drill::client::{ClientChoice, ClientTarget};
 use hatui::sim::{Fault, FaultTarget, Scenario};
 use hatui::wire::Argv;
+use hatui_app::text::Key;
 
 use super::{TWO_NODES, begin, order, page, restarted, serves, until_shown};
 use crate::support::key_session::Session;
@@ -50,7 +50,7 @@ async fn services_work_on_the_finished_node_before_the_next_one_leaves() {
             assert!(preview.contains(&format!("{wait} s before the turn of ha-node-1")), "{preview}");
             until_shown(&mut session, &format!("wait {wait} s, to see")).await;
             session.pass(Duration::from_secs(wait + 2)).await;
-            let state = session.app.live().state();
+            let state = session.app.session.live().state();
             assert!(serves(&session, 1) && state.nodes.iter().all(|row| row.state.word() == "online"));
             assert!(state.replicas.iter().all(hatui::model::ReplicaSet::is_in_sync));
         }
@@ -245,7 +245,7 @@ async fn recovery_of_a_service_does_not_keep_the_sound_node_in_standby() {
             sim.inject(&Fault { what: FaultTarget::Resource("web-app".into()), repairs: false });
         });
         let result = until_shown(&mut session, "stopped at ha-node-1").await;
-        let is_online = session.app.live().state().nodes.iter().all(|row| row.state.word() == "online");
+        let is_online = session.app.session.live().state().nodes.iter().all(|row| row.state.word() == "online");
         assert!(is_online && !result.contains("would interrupt"), "{seconds}: {result}");
     }
 }

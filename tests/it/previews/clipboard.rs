@@ -2,16 +2,17 @@
 
 use hatui::action::Danger;
 use hatui::action::intent::Intent;
+use hatui::app::App;
 use hatui::app::actions::Stage;
 use hatui::app::event::{Effect, Event};
-use hatui::app::{App, Key};
 use hatui::syntax::parse;
+use hatui_app::text::Key;
 
 use super::real::{answer_preview, app};
 
 fn previewed_app(command: &str) -> App {
     let mut app = app("moved-cli-prefer/node-1");
-    let intent: Intent = parse(command, app.situation()).unwrap();
+    let intent: Intent = parse(command, app.session.situation()).unwrap();
     let effects = app.preview_action(&intent);
     answer_preview(
         &mut app,
@@ -23,12 +24,12 @@ fn previewed_app(command: &str) -> App {
 }
 
 fn press(app: &mut App, key: Key) -> Vec<Effect> {
-    let now = app.now();
+    let now = app.session.now();
     app.handle(Event::ScriptedKey(key), now)
 }
 
 fn typed(app: &App) -> &str {
-    app.actions().current_action().unwrap().typed.text()
+    app.session.actions().current_action().unwrap().typed.text()
 }
 
 #[test]
@@ -39,13 +40,16 @@ fn the_commands_are_copied_as_they_are_run() {
         assert_eq!(effects, [Effect::Copy("crm_standby -N node-2 -v on".to_owned())]);
         assert!(app.screen_state().notice.as_deref().unwrap_or_default().contains("clipboard"));
     }
-    assert!(matches!(app.actions().current_action().unwrap().stage, Stage::Ready { .. }), "nothing was confirmed");
+    assert!(
+        matches!(app.session.actions().current_action().unwrap().stage, Stage::Ready { .. }),
+        "nothing was confirmed"
+    );
 }
 
 #[test]
 fn letters_go_to_name_field_during_confirmation() {
     let mut app = previewed_app("fence node-3");
-    let Stage::Ready { plan, .. } = &app.actions().current_action().unwrap().stage else { panic!() };
+    let Stage::Ready { plan, .. } = &app.session.actions().current_action().unwrap().stage else { panic!() };
     assert!(plan.confirmation.danger > Danger::Confirm);
     assert_eq!(press(&mut app, Key::Char('Y')), []);
     assert_eq!(typed(&app), "Y");
@@ -68,7 +72,7 @@ fn each_command_has_its_own_line() {
 #[test]
 fn a_page_without_commands_is_copied_as_text() {
     let mut app = app("moved-cli-prefer/node-1");
-    let intent = parse("node online node-2", app.situation()).unwrap();
+    let intent = parse("node online node-2", app.session.situation()).unwrap();
     app.preview_action(&intent);
     let effects = press(&mut app, Key::Char('Y'));
     assert!(matches!(effects.as_slice(), [Effect::Copy(text)] if text.contains("nothing to do: ")), "{effects:?}");

@@ -162,7 +162,7 @@ fn preview_changes_cib_copy_like_real_command() {
         "resource unmanage ms-db",
         "resource ban slow node-1",
     ] {
-        let (items, command) = preview_args(input, app.situation());
+        let (items, command) = preview_args(input, app.session.situation());
         std::fs::copy(&cib, &file).unwrap();
         let changed = Command::new(tool_path(&command[0])).args(&command[1..]).env("CIB_file", &file).output().unwrap();
         assert!(changed.status.success(), "{input}: {changed:?}");

@@ -2,15 +2,16 @@
 
 use hatui::action::intent::Intent;
 use hatui::action::plan::ActionPlan;
+use hatui::app::App;
 use hatui::app::actions::Stage;
 use hatui::app::event::Event;
-use hatui::app::{App, Key};
 use hatui::syntax::parse;
+use hatui_app::text::Key;
 
 use super::real::{answer_preview, app};
 
 fn ready(app: &App) -> &ActionPlan {
-    let Some(Stage::Ready { plan, .. }) = app.actions().current_action().map(|current| &current.stage) else {
+    let Some(Stage::Ready { plan, .. }) = app.session.actions().current_action().map(|current| &current.stage) else {
         panic!("no plan")
     };
     plan
@@ -20,7 +21,7 @@ fn ready(app: &App) -> &ActionPlan {
 fn a_move_that_would_return_is_refused_unless_its_constraint_is_kept() {
     let cluster = "banned-cli-ban/node-1";
     let mut app = app(cluster);
-    let intent = parse("resource move g-web node-2", app.situation()).unwrap();
+    let intent = parse("resource move g-web node-2", app.session.situation()).unwrap();
     let effects = app.preview_action(&intent);
     answer_preview(&mut app, cluster, &effects, &[("simulate", "lease-moves"), ("simulate", "lease-ends")]);
     let plan = ready(&app);
@@ -29,11 +30,11 @@ fn a_move_that_would_return_is_refused_unless_its_constraint_is_kept() {
     assert!(remark.text.contains("constraint l-web prefers node-1"), "{remark:?}");
     let fix = remark.fix.as_ref().unwrap().to_string();
     let (_, command) = fix.split_once(": hatui ").unwrap();
-    let kept = parse(command, app.situation()).unwrap();
+    let kept = parse(command, app.session.situation()).unwrap();
     assert!(matches!(kept, Intent::Move { keep: true, .. }), "{kept:?}");
     // A script cannot bypass the refusal.
     assert_eq!(app.confirm_action("g-web", true), []);
-    let now = app.now();
+    let now = app.session.now();
     let effects = app.handle(Event::ScriptedKey(Key::Enter), now);
     answer_preview(&mut app, cluster, &effects, &[("simulate", "lease-moves")]);
     let plan = ready(&app);

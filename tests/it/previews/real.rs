@@ -4,16 +4,17 @@
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use crate::support::reports::plan_text;
+use hatui::app::App;
 use hatui::app::actions::Stage;
 use hatui::app::event::{Effect, NodeJob};
-use hatui::app::{App, ClusterKind};
 use hatui::forecast::preview::{PROGRAM, Preview};
 use hatui::model::Feed;
 use hatui::observe::read_preview;
-use hatui::report::plan_text;
 use hatui::session::ClusterEvent;
 use hatui::syntax::parse;
 use hatui::wire::{Exit, NodeKey, RunId, Stamp};
+use hatui_app::session::ClusterKind;
 use hatui_test_harness::{TempFolder, require_command, write_executable};
 
 use crate::support::golden::assert_golden;
@@ -106,13 +107,7 @@ fn preview_request(effects: &[Effect]) -> (RunId, Vec<String>) {
 /// The output of the preview program for this output of `crm_simulate`.
 fn program_output(cluster: &str, args: &[String], simulations: &[(&str, &str)]) -> String {
     let cib = fixture(&format!("pacemaker-2.1.5-namespaces/{cluster}/cibadmin-Q.xml"));
-    let head = cib.lines().find(|line| line.starts_with("<cib ")).unwrap().replace('>', "/>");
-    let mut out = format!("@hatui {NONCE} hello v=1 node=node-1\n") + &frame("cib rc=0", &head);
-    let skeleton = cluster.split('/').next().unwrap();
-    let skeleton = format!("parsers/fixtures/pacemaker-2.1.5-skeletons/{skeleton}/skeleton.txt");
-    if let Ok(skeleton) = std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join(skeleton)) {
-        out += &frame("skeleton", &skeleton);
-    }
+    let mut out = format!("@hatui {NONCE} hello v=1 node=node-1\n") + &frame("cib rc=0", &cib);
     let mut left = simulations.iter();
     let (mut number, mut args) = (0, args.iter());
     while let Some(word) = args.next() {
@@ -152,7 +147,7 @@ pub(crate) fn answer_preview(app: &mut App, cluster: &str, effects: &[Effect], s
     crate::whatif::stub_scheduler::answer_side_queries(app, effects);
     let (run, args) = preview_request(effects);
     let stdout = program_output(cluster, &args, simulations).into_bytes();
-    let now = app.now();
+    let now = app.session.now();
     let nonce = Some(NONCE.to_owned());
     let effects = app.handle(ClusterEvent::Ran { run, exit: Exit::Code(0), stdout, stderr: Vec::new(), nonce }, now);
     let asks_again = effects.iter().any(|effect| matches!(effect, Effect::Run { job: NodeJob::Preview { .. }, .. }));
@@ -168,9 +163,11 @@ pub(crate) fn answer_preview(app: &mut App, cluster: &str, effects: &[Effect], s
 fn the_output_of_the_real_scheduler_gives_the_golden_previews() {
     for (name, cluster, command, simulations) in ROWS {
         let mut app = app(cluster);
-        let intent = parse(command, app.situation()).unwrap_or_else(|error| panic!("{command}: {error}"));
+        let intent = parse(command, app.session.situation()).unwrap_or_else(|error| panic!("{command}: {error}"));
         let effects = app.preview_action(&intent);
-        if let Some(Stage::Refused { refusal, .. }) = app.actions().current_action().map(|current| &current.stage) {
+        if let Some(Stage::Refused { refusal, .. }) =
+            app.session.actions().current_action().map(|current| &current.stage)
+        {
             panic!("{command}: {refusal}");
         }
         answer_preview(&mut app, cluster, &effects, simulations);
@@ -211,7 +208,7 @@ fn if_the_scheduler_aborts_the_last_stage_is_unknown() {
     // The scheduler uses the real time: an expired constraint has no effect.
     let now = std::time::SystemTime::now().duration_since(std::time::UNIX_EPOCH).unwrap();
     let mut app = app_at(cluster, Stamp::from_secs(now.as_secs()));
-    let intent = parse("resource move g-web node-3", app.situation()).unwrap();
+    let intent = parse("resource move g-web node-3", app.session.situation()).unwrap();
     let (_, args) = preview_request(&app.preview_action(&intent));
     for aborts in [false, true] {
         let folder = TempFolder::new("previews");

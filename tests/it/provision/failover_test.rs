@@ -4,7 +4,6 @@ use std::io::Write as _;
 use std::process::{Command, Stdio};
 use std::time::Duration;
 
-use hatui::app::Key;
 use hatui::app::actions::Stage;
 use hatui::model::{NodeConnection, NodeName};
 use hatui::provision::failover_test::client::ClientEvent;
@@ -13,6 +12,7 @@ use hatui::provision::spec::ServiceKind;
 use hatui::provision::{FailoverTest, Input, Job, Step, TestEvent, TestOutcome, TestPart, writer_argv};
 use hatui::report::failover_test::{failover_test_json, failover_test_text};
 use hatui::wire::{Argv, Stamp};
+use hatui_app::text::Key;
 use hatui_test_harness::{Sandbox, require_command};
 use regex::Regex;
 
@@ -56,7 +56,7 @@ async fn run_test_with(
         session.pass(Duration::from_millis(pause)).await;
         let now = session.clock.now();
         for (at, name) in ["ha-node-1", "ha-node-2"].into_iter().enumerate() {
-            let row = session.app.live().state().node(&NodeName::new(name));
+            let row = session.app.session.live().state().node(&NodeName::new(name));
             let is_off = row.is_some_and(|row| matches!(row.sight, NodeConnection::Lost { .. }));
             boots[at] += u32::from(is_lost[at] && !is_off);
             is_lost[at] = is_off;
@@ -73,7 +73,7 @@ async fn run_test_with(
             *number += 1;
             test.handle_client(0, ClientEvent::Acknowledged(*number), now);
         }
-        match test.next_order(session.app.situation(), session.app.actions().stopwatch()) {
+        match test.next_order(session.app.session.situation(), session.app.session.actions().stopwatch()) {
             Some(TestOrder::Act(intent)) => {
                 is_writing = false;
                 for effect in session.app.preview_action(&intent) {
@@ -257,7 +257,7 @@ async fn nothing_is_tested_on_a_cluster_that_is_not_healthy() {
 async fn failed_operation_ends_failover_test_at_once() {
     let mut session = two_nodes().await;
     session.demo.inject('a').unwrap();
-    let has_failed = |app: &hatui::app::App| !app.live().state().status.as_ref().unwrap().failures.is_empty();
+    let has_failed = |app: &hatui::app::App| !app.session.live().state().status.as_ref().unwrap().failures.is_empty();
     session.until("the failure", Duration::from_mins(1), has_failed).await;
     let began = session.clock.now();
     let mut test = failover_test(&[TestPart::Move], began);

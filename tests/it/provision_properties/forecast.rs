@@ -2,12 +2,12 @@
 
 use std::time::Duration;
 
-use hatui::app::Key;
 use hatui::forecast::preview::PreviewStep;
 use hatui::provision::plan::{forecast_steps, plan};
 use hatui::report::overview_text;
 use hatui::sim::Scenario;
 use hatui::wire::Argv;
+use hatui_app::text::Key;
 
 use super::changes::edit;
 use super::operator::Operator;

@@ -4,7 +4,8 @@ use hatui::action::catalog::plan;
 use hatui::app::actions::Stage;
 use hatui::app::command::Command;
 use hatui::app::screen::Overlay;
-use hatui::app::{App, Key, Pane};
+use hatui::app::{App, Pane};
+use hatui_app::text::Key;
 use proptest::prelude::*;
 use proptest::sample::Index;
 
@@ -28,14 +29,14 @@ fn footer(app: &mut App, columns: u16) -> Vec<String> {
 fn refusal(mut app: App, hint: &str) -> Option<String> {
     let key = if hint.starts_with("Enter ") { Key::Enter } else { Key::Char(hint.chars().next().unwrap()) };
     press(&mut app, &[key]);
-    if let Some(Stage::Refused { refusal, .. }) = app.actions().current_action().map(|current| &current.stage) {
+    if let Some(Stage::Refused { refusal, .. }) = app.session.actions().current_action().map(|current| &current.stage) {
         // The plan of an edit waits for the configuration, which no node sends here.
         return Some(format!("{refusal:?}")).filter(|text| !text.contains("reading the configuration"));
     }
     // The plan of a start waits for what the nodes have on their disks.
     if let Some(Overlay::Choose { offers, .. }) = app.screen_state().overlays.last()
         && Command::of_key(key) != Some(Command::Stack)
-        && offers.iter().all(|offer| plan(&offer.intent, app.situation()).is_err())
+        && offers.iter().all(|offer| plan(&offer.intent, app.session.situation()).is_err())
     {
         return Some("each entry of the menu is refused".to_owned());
     }

@@ -1,9 +1,10 @@
 //! Golden screens, text and styles: every pane and overlay, in each size and theme.
 
-use hatui::app::{App, Key, Pane, Subject};
+use hatui::app::{App, Pane, Subject};
 use hatui::model::Text;
 use hatui::session::ClusterEvent;
 use hatui::ui::{Appearance, Symbols, Theme};
+use hatui_app::text::Key;
 
 use super::{DARK, SIZES, appearance};
 use crate::support::golden::assert_golden;
@@ -164,7 +165,7 @@ fn overlays_match_goldens() {
     for size in SIZES {
         let mut app = demo(LOST);
         let failed = ClusterEvent::Failed(Text::new("the watcher of ha-node-1 could not be started: no such program"));
-        app.handle(failed, app.now());
+        app.handle(failed, app.session.now());
         golden!("over-failure", app, DARK, size);
     }
 }

@@ -1,6 +1,6 @@
 //! Narrow screens keep the meaning of texts, and what is normal is quiet.
 
-use hatui::app::Key;
+use hatui_app::text::Key;
 
 use super::DARK;
 use crate::support::paint::{painted, row, screen_text};

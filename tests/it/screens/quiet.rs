@@ -2,9 +2,10 @@
 
 use std::time::Duration;
 
-use hatui::app::{App, Key, Pane};
+use hatui::app::{App, Pane};
 use hatui::model::{Verdict, units};
 use hatui::ui::{self, Appearance, Theme};
+use hatui_app::text::Key;
 use ratatui::style::{Color, Modifier};
 
 use super::DARK;

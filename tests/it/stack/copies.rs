@@ -16,10 +16,10 @@ use crate::support::key_session::{Session, stage};
 
 /// Whether the previewed command would warn of a discarded copy, with these values of `after-sb-0pri` and `after-sb-1pri`.
 fn warns_of_discard(session: &Session, command: &str, values: [&str; 2]) -> bool {
-    let now = session.app.now();
+    let now = session.app.session.now();
     let after_split = [Some(Text::new(values[0])), Some(Text::new(values[1])), None];
     let policies = [(DrbdName::new("store"), DrbdPolicies { after_split, ..DrbdPolicies::default() })];
-    let mut cluster = session.app.live().clone();
+    let mut cluster = session.app.session.live().clone();
     cluster.observe(&Observation {
         node: session.demo.nodes().remove(0),
         at: now,
@@ -107,7 +107,7 @@ async fn quorum_proves_a_copy_current_only_with_protocol_c() {
         let survive = "cluster survive ha-node-2 ha-node-3";
         enter(&mut session, survive).await;
 
-        let (now, mut cluster) = (session.app.now(), session.app.live().clone());
+        let (now, mut cluster) = (session.app.session.now(), session.app.session.live().clone());
         let policies = DrbdPolicies { protocol: Some(Text::new(protocol)), ..DrbdPolicies::default() };
         let seen = Observed::DrbdPolicies([(DrbdName::new("files"), policies)].into());
         cluster.observe(&Observation { node: session.demo.nodes().remove(1), at: now, seen });

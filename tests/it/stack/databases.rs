@@ -90,8 +90,8 @@ async fn crashed_old_primary_gets_only_corosync_and_is_not_fenced() {
     let Some(Stage::Over { verdict, .. }) = stage(&session.app) else { unreachable!() };
     assert_eq!(verdict.outcome, Outcome::DoneWithWarnings, "{}", shown(&session.app));
     assert_in_order(&verdict.notes[0], &["Pacemaker stays stopped on ha-node-1", "rewound or rebuilt"]);
-    assert_eq!(session.app.situation().services_down(), Some(Vec::new()));
-    assert_eq!(session.app.live().state().status.as_ref().unwrap().fencing.iter().flatten().count(), 0);
+    assert_eq!(session.app.session.situation().services_down(), Some(Vec::new()));
+    assert_eq!(session.app.session.live().state().status.as_ref().unwrap().fencing.iter().flatten().count(), 0);
 }
 
 #[tokio::test(start_paused = true)]

@@ -30,14 +30,14 @@ fn example_of_the_manual(command: &str) -> Vec<&'static str> {
 }
 
 fn survived(session: &Session) -> Option<String> {
-    let mut findings = session.app.live().findings().iter();
+    let mut findings = session.app.session.live().findings().iter();
     findings
         .find(|finding| finding.key.rule == "survived")
         .map(|finding| format!("{} {}", finding.words, finding.help[0]))
 }
 
 async fn assert_healthy(session: &mut Session) {
-    session.until("a healthy cluster", MINUTES, |app| app.live().verdict() == Verdict::Healthy).await;
+    session.until("a healthy cluster", MINUTES, |app| app.session.live().verdict() == Verdict::Healthy).await;
 }
 
 #[tokio::test(start_paused = true)]
@@ -65,7 +65,7 @@ async fn two_survivors_take_the_current_volume_first_and_the_doubtful_one_on_req
         &["store on ha-node-2 is possibly old", "primary --force store"],
     );
     complete(&mut session, survive).await;
-    assert_eq!(session.app.situation().services_down(), Some(Vec::new()));
+    assert_eq!(session.app.session.situation().services_down(), Some(Vec::new()));
 }
 
 #[tokio::test(start_paused = true)]
@@ -92,7 +92,10 @@ async fn start_ends_what_a_lone_survivor_has_set() {
     // The watcher reports only with its next round that DRBD's quorum is on again.
     for seconds in [1, 75] {
         pass(&mut session, seconds).await;
-        assert!(session.app.live().findings().iter().all(|finding| finding.key.rule != "drbd-unfenced"), "{seconds}");
+        assert!(
+            session.app.session.live().findings().iter().all(|finding| finding.key.rule != "drbd-unfenced"),
+            "{seconds}"
+        );
     }
     assert_healthy(&mut session).await;
     assert!(enter(&mut session, "cluster start").await.contains("nothing to do"));

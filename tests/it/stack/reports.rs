@@ -3,12 +3,12 @@
 use std::cell::RefCell;
 use std::time::Duration;
 
+use crate::support::reports::plan_text;
 use hatui::action::Outcome;
-use hatui::app::Key;
 use hatui::app::actions::Stage;
-use hatui::report::plan_text;
 use hatui::sim::Scenario;
 use hatui::wire::Argv;
+use hatui_app::text::Key;
 
 use super::outage::{assert_in_order, faults};
 use super::{MINUTES, complete, enter, pass, shown};
@@ -45,7 +45,7 @@ async fn headline_follows_the_stop() {
             app.headline().starts_with("stopped by hatui")
         })
         .await;
-    assert!(session.app.live().views().values().all(|view| view.quorum.is_none()), "Corosync still runs");
+    assert!(session.app.session.live().views().values().all(|view| view.quorum.is_none()), "Corosync still runs");
     let mut headlines = headlines.into_inner();
     headlines.dedup();
     assert_in_order(&headlines.join("\n"), &["is stopping the services", "services stopped by", "Corosync runs on"]);
@@ -57,7 +57,9 @@ async fn cancelled_stop_says_that_the_services_stay_down_and_its_fix_works() {
     enter(&mut session, "cluster stop").await;
     session.confirm("the stop").await;
     session
-        .until("a stopped service", MINUTES, |app| app.situation().services_down().is_some_and(|down| !down.is_empty()))
+        .until("a stopped service", MINUTES, |app| {
+            app.session.situation().services_down().is_some_and(|down| !down.is_empty())
+        })
         .await;
     session.press(&[Key::Char('x')]);
     pass(&mut session, 15).await;
@@ -65,7 +67,7 @@ async fn cancelled_stop_says_that_the_services_stay_down_and_its_fix_works() {
     assert_eq!(verdict.outcome, Outcome::Cancelled);
     assert_in_order(&verdict.notes[0], &["stay down", "not safe to power off", "again: hatui cluster start"]);
     complete(&mut session, "cluster start").await;
-    assert_eq!(session.app.situation().services_down(), Some(Vec::new()));
+    assert_eq!(session.app.session.situation().services_down(), Some(Vec::new()));
 }
 
 #[tokio::test(start_paused = true)]
@@ -75,7 +77,7 @@ async fn downtime_includes_the_time_in_which_nodes_answered_without_pacemaker() 
     faults(&mut session, "KBCa").await;
     complete(&mut session, "cluster survive ha-node-1").await;
     let now = session.clock.now();
-    let downtime = session.app.actions().stopwatch().down_since(cut, now).unwrap();
+    let downtime = session.app.session.actions().stopwatch().down_since(cut, now).unwrap();
     assert!(downtime.most() + Duration::from_secs(5) > now.since(cut), "{downtime} of {:?}", now.since(cut));
 }
 

@@ -5,7 +5,7 @@ use std::time::Duration;
 use hatui::action::Danger;
 use hatui::app::actions::Stage;
 use hatui::app::event::{Effect, Event, Mouse, NodeJob};
-use hatui::app::{App, ClusterKind, Key, KeyTarget};
+use hatui::app::{App, KeyTarget};
 use hatui::model::{Freshness, NodeConnection};
 use hatui::observe::FeedOptions;
 use hatui::runtime::effects::carry_out;
@@ -18,6 +18,8 @@ use hatui::transport::{Lane, SimulatedCluster, Transport};
 use hatui::ui::Appearance;
 use hatui::ui::hits::hit;
 use hatui::wire::{Argv, Exit, NodeKey, RunId, Stamp};
+use hatui_app::session::ClusterKind;
+use hatui_app::text::Key;
 use tokio::sync::mpsc::Receiver;
 use tokio::time::{Instant, timeout_at};
 
@@ -137,7 +139,7 @@ impl Session {
     }
 
     pub(crate) fn finding(&self, id: &str) -> Option<&hatui::model::Finding> {
-        self.app.live().findings().iter().find(|finding| finding.key.rule == id)
+        self.app.session.live().findings().iter().find(|finding| finding.key.rule == id)
     }
 
     /// A new session on the same cluster; this one ends as by SIGKILL.
@@ -149,13 +151,13 @@ impl Session {
 
     pub(crate) async fn until_live(&mut self) {
         let live = |app: &App| {
-            let state = app.live().state();
+            let state = app.session.live().state();
             let is_live =
                 |connection: &NodeConnection| matches!(connection, NodeConnection::Connected(Freshness::Live, _));
             let has_no_drbd = |view: &hatui::model::View| view.drbd_mode == Some(hatui::model::DrbdMode::Absent);
             state.status.is_some()
                 && state.quorum.is_some()
-                && (!state.replicas.is_empty() || app.live().views().values().all(has_no_drbd))
+                && (!state.replicas.is_empty() || app.session.live().views().values().all(has_no_drbd))
                 && state.nodes.iter().all(|row| is_live(&row.sight))
         };
         self.until("all nodes live", Duration::from_secs(20), live).await;
@@ -289,7 +291,7 @@ impl Session {
             assert!(
                 start.elapsed() < limit,
                 "waited {limit:?} for its end\n{:#?}",
-                self.app.actions().current_action()
+                self.app.session.actions().current_action()
             );
             if let Ok(event) = timeout_at(Instant::now() + Duration::from_millis(500), self.events.recv()).await {
                 self.handle(event.unwrap());
@@ -306,7 +308,7 @@ impl Session {
         let mut tick = start;
         while !wanted(&self.app) {
             let rolling_phase = || self.app.rolling().map(|rolling| (rolling.node().cloned(), rolling.phase().clone()));
-            let current = || self.app.actions().current_action();
+            let current = || self.app.session.actions().current_action();
             assert!(start.elapsed() < limit, "waited {limit:?} for: {what}\n{:?}\n{:#?}", rolling_phase(), current());
             if let Ok(event) = timeout_at(tick, self.events.recv()).await {
                 self.handle(event.unwrap());
@@ -364,10 +366,11 @@ impl Session {
 
 /// Whether the page of the action accepts keys again after its last change.
 pub(crate) fn is_page_stable(app: &App) -> bool {
-    app.actions().current_action().is_some() && app.screen_state().is_stable(KeyTarget::Action, app.now())
+    app.session.actions().current_action().is_some()
+        && app.screen_state().is_stable(KeyTarget::Action, app.session.now())
 }
 
 /// The stage of the action on the screen.
 pub(crate) fn stage(app: &App) -> Option<&Stage> {
-    app.actions().current_action().map(|current| &current.stage)
+    app.session.actions().current_action().map(|current| &current.stage)
 }

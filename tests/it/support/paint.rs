@@ -13,7 +13,7 @@ use ratatui::style::{Color, Modifier, Style};
 
 /// Draws an app in a given size; the app gets the size as an event, as from a terminal.
 pub(crate) fn painted(app: &mut App, appearance: Appearance, columns: u16, rows: u16) -> Buffer {
-    let now: Stamp = app.now();
+    let now: Stamp = app.session.now();
     app.handle(Event::Resize { columns, rows }, now);
     let mut terminal = Terminal::new(TestBackend::new(columns, rows)).expect("a terminal in memory");
     // `Terminal::draw` would also compare each cell with an empty screen, and copy it.

@@ -5,13 +5,15 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use hatui::app::event::Event;
-use hatui::app::{App, ClusterKind, CommandLine, FaultOffer, Key};
+use hatui::app::{App, FaultOffer};
 use hatui::model::reports::observation::Observed;
 use hatui::model::{
     ConnectionError, ConnectionErrorKind, Feed, Item, NodeName, PacemakerStatus, Primitive, Role, Text,
 };
 use hatui::session::ClusterEvent;
 use hatui::wire::{Exit, NodeKey};
+use hatui_app::session::{ClusterKind, CommandLine};
+use hatui_app::text::Key;
 
 use crate::support::situations::named;
 
@@ -73,7 +75,7 @@ pub(crate) fn denied() -> App {
 
 /// Adds commands to the log, one failed and one running, and the output of a tool.
 pub(crate) fn with_command_log(mut app: App) -> App {
-    let now = app.now();
+    let now = app.session.now();
     let node = NodeKey::new("ha-node-2");
     let ended = |exit, millis| Some((exit, Duration::from_millis(millis)));
     for (command, ended) in [
@@ -117,7 +119,7 @@ pub(crate) fn many(resources: usize) -> App {
 /// Presses keys.
 pub(crate) fn press(app: &mut App, keys: &[Key]) {
     for key in keys {
-        let now = app.now();
+        let now = app.session.now();
         app.handle(Event::ScriptedKey(*key), now);
     }
 }

@@ -1,10 +1,11 @@
 //! The situations of the findings, played to their end, for other tests.
 
 use crate::support::cases::play::{OUTCOMES, Outcome};
-use hatui::app::{App, ClusterKind, Pane, Subject};
+use hatui::app::{App, Pane, Subject};
 use hatui::model::Cluster;
 use hatui::model::reports::observation::{Observation, Observed};
 use hatui::wire::{NodeKey, Stamp};
+use hatui_app::session::ClusterKind;
 
 /// A cluster after all steps of a situation.
 #[derive(Clone)]

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use hatui::app::Key;
+use hatui_app::text::Key;
 use proptest::prelude::*;
 use proptest::sample::{Index, select};
 use proptest::strategy::ValueTree as _;

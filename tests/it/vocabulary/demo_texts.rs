@@ -3,12 +3,14 @@
 use std::collections::BTreeSet;
 use std::time::Duration;
 
+use hatui::app::App;
 use hatui::app::actions::Stage;
-use hatui::app::{App, CheckScope, Explanation, Key, QueryKind};
 use hatui::forecast::whatif::Question;
 use hatui::model::ResourceId;
 use hatui::report::{self, TextOptions};
 use hatui::sim::FaultMenuEntry;
+use hatui_app::session::{CheckScope, Explanation, QueryKind};
+use hatui_app::text::Key;
 
 use crate::support::key_session::{Session, is_page_stable, stage};
 
@@ -65,7 +67,7 @@ impl<'a> Collector<'a> {
     fn add_status(&mut self) {
         let app = &self.session.app;
         let options = TextOptions { width: WIDTH, ..TextOptions::default() };
-        let texts = [app.headline(), report::text(app.live(), None, app.now(), &options)];
+        let texts = [app.headline(), report::text(app.session.live(), None, app.session.now(), &options)];
         self.add(&texts.join("\n"));
     }
 
@@ -74,15 +76,15 @@ impl<'a> Collector<'a> {
         for effect in self.session.app.session.explain(&ResourceId::new(&self.service)) {
             self.session.perform(effect);
         }
-        self.session.until("why", LIMIT, |app| app.explanation().is_none_or(Explanation::is_over)).await;
-        self.add(&report::why_text(&self.session.app, WIDTH, false));
+        self.session.until("why", LIMIT, |app| app.session.explanation().is_none_or(Explanation::is_over)).await;
+        self.add(&crate::support::reports::why_text(&self.session.app, WIDTH, false));
 
         let losses = ["ha-node-1", "ha-node-2"].map(|node| Question::NodesDown(vec![node.into()]));
         for effect in self.session.app.session.simulate(QueryKind::Matrix, losses.into()) {
             self.session.perform(effect);
         }
-        self.session.until("what-if", LIMIT, |app| app.queries().is_over(QueryKind::Matrix)).await;
-        self.add(&report::what_if_text(&self.session.app, QueryKind::Matrix, WIDTH, false));
+        self.session.until("what-if", LIMIT, |app| app.session.queries().is_over(QueryKind::Matrix)).await;
+        self.add(&crate::support::reports::what_if_text(&self.session.app, QueryKind::Matrix, WIDTH, false));
 
         for command in PREVIEWED {
             self.preview(command).await;
@@ -93,21 +95,21 @@ impl<'a> Collector<'a> {
     async fn preview(&mut self, command: &str) -> bool {
         self.session.press(&[Key::Esc, Key::Esc]);
         let command = command.replace("SERVICE", &self.service);
-        let Ok(intent) = hatui::syntax::parse(&command, self.session.app.situation()) else { return false };
+        let Ok(intent) = hatui::syntax::parse(&command, self.session.app.session.situation()) else { return false };
         for effect in self.session.app.preview_action(&intent) {
             self.session.perform(effect);
         }
         let is_shown =
             |app: &App| is_page_stable(app) && matches!(stage(app), Some(Stage::Ready { .. } | Stage::Refused { .. }));
         self.session.until(&command, LIMIT, is_shown).await;
-        self.add(&report::plan_text(&self.session.app, WIDTH, false));
+        self.add(&crate::support::reports::plan_text(&self.session.app, WIDTH, false));
         matches!(stage(&self.session.app), Some(Stage::Ready { .. }))
     }
 
     async fn act(&mut self, command: &str) {
         if self.preview(command).await {
             self.session.run_until_verdict(command).await;
-            self.add(&report::plan_text(&self.session.app, WIDTH, false));
+            self.add(&crate::support::reports::plan_text(&self.session.app, WIDTH, false));
             self.add_status();
         }
     }

@@ -1,14 +1,17 @@
 //! Golden screens and texts.
 
+use crate::support::reports::what_if_text;
+use hatui::app::App;
 use hatui::app::event::{Effect, Event};
 use hatui::app::pages::page;
 use hatui::app::screen::Overlay;
-use hatui::app::{App, DurationRecord, Key, QueryKind};
 use hatui::model::reports::observation::Observed;
 use hatui::model::{Item, NodeName, Primitive, Role};
-use hatui::report::{what_if_json, what_if_text};
+use hatui::report::what_if_json;
 use hatui::session::ClusterEvent;
 use hatui::ui::{Appearance, Symbols, Theme};
+use hatui_app::session::{DurationRecord, QueryKind};
+use hatui_app::text::Key;
 
 use super::stub_scheduler::{answer_all, preview_run, reply};
 use crate::support::golden::assert_golden;
@@ -36,13 +39,13 @@ macro_rules! golden_text {
 }
 
 fn press(app: &mut App, key: Key) -> Vec<Effect> {
-    let now = app.now();
+    let now = app.session.now();
     app.handle(Event::ScriptedKey(key), now)
 }
 
 fn sized_app(start: &str, (columns, rows): (u16, u16)) -> App {
     let mut app = named(start).app();
-    let now = app.now();
+    let now = app.session.now();
     app.handle(Event::Resize { columns, rows }, now);
     app
 }
@@ -101,7 +104,7 @@ fn many_services_leave_room_for_the_summary_only() {
         situation.observe(node, [Observed::Pacemaker(status.clone())]);
     }
     let mut app = situation.app();
-    let now = app.now();
+    let now = app.session.now();
     app.handle(Event::Resize { columns: 80, rows: 24 }, now);
     let effects = press(&mut app, Key::Char('W'));
     answer_all(&mut app, effects);
@@ -155,10 +158,10 @@ fn reboot_answer_reports_downtime_of_moved_service() {
     };
     // A failover takes longer than a move, because of the fencing.
     let times = vec![past("move web to ha-node-2", "move web", 7200), past("ha-node-1 lost", "", 30_000)];
-    let now = app.now();
+    let now = app.session.now();
     app.handle(ClusterEvent::Past { left: Vec::new(), times }, now);
     assert_contains(&app, "ha-node-1: yes; web down about 7 s");
-    let json = what_if_json(&app, Ok(QueryKind::Reboots));
+    let json = what_if_json(&app.session, Ok(QueryKind::Reboots));
     let value: serde_json::Value = serde_json::from_str(&json).unwrap();
     let interrupted = &value["answers"][0]["interrupted"];
     assert_eq!(
@@ -194,21 +197,21 @@ fn matrix_ignores_keys_of_other_pages() {
 fn text_and_json_reports_match_golden() {
     let app = answered_app(THREE, 'W', (80, 24));
     golden_text!("what-if-matrix.text", what_if_text(&app, QueryKind::Matrix, 100, false));
-    let json = what_if_json(&app, Ok(QueryKind::Matrix));
+    let json = what_if_json(&app.session, Ok(QueryKind::Matrix));
     let value: serde_json::Value = serde_json::from_str(&json).unwrap();
     assert_eq!(value["hatui-what-if"], 1);
     assert_eq!((value["exit_code"].as_u64(), value["outlook"].as_str()), (Some(2), Some("down")));
     assert_eq!(value["answers"].as_array().map(Vec::len), Some(14));
     let app = answered_app(TWO, 'b', (80, 24));
     golden_text!("what-if-reboot.text", what_if_text(&app, QueryKind::Reboots, 100, true));
-    golden_text!("what-if-reboot.json", what_if_json(&app, Ok(QueryKind::Reboots)));
+    golden_text!("what-if-reboot.json", what_if_json(&app.session, Ok(QueryKind::Reboots)));
 }
 
 /// The document lists every key of the JSON, as `key` or `path.key`.
 #[test]
 fn every_json_key_is_documented() {
     let app = answered_app(THREE, 'W', (80, 24));
-    let json = what_if_json(&app, Ok(QueryKind::Matrix));
+    let json = what_if_json(&app.session, Ok(QueryKind::Matrix));
     let value: serde_json::Value = serde_json::from_str(&json).unwrap();
     let document = std::fs::read_to_string(
         std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/reference/json/what-if.md"),

@@ -4,9 +4,10 @@ use hatui::forecast::whatif::{self, Answer, Outlook, Question, ResourceOutcome};
 use hatui::session::ClusterEvent;
 use std::time::Duration;
 
-use hatui::app::{App, QueryKind};
+use hatui::app::App;
 use hatui::model::reports::observation::Observed;
 use hatui::model::{ConnectionError, ConnectionErrorKind, Feed, NodeName, Text};
+use hatui_app::session::QueryKind;
 
 use super::stub_scheduler::{NONCE, answer_all, answer_with, finish_run, frame, preview_run};
 use crate::support::situations::{Situation, named};
@@ -25,7 +26,7 @@ fn lost(nodes: &[&str]) -> Question {
 fn answer_to(app: &mut App, question: Question) -> Answer {
     let effects = app.session.simulate(QueryKind::Matrix, vec![question]);
     answer_all(app, effects);
-    app.queries().of(QueryKind::Matrix).unwrap().matrix.rows()[0].answer.clone().expect("an answer")
+    app.session.queries().of(QueryKind::Matrix).unwrap().matrix.rows()[0].answer.clone().expect("an answer")
 }
 
 fn outcome<'a>(answer: &'a Answer, id: &str) -> &'a ResourceOutcome {
@@ -44,7 +45,7 @@ fn a_lost_node_is_fenced_and_its_services_are_recovered() {
     assert_eq!(queries[0], ["plan", "0"], "first what it does anyway");
     assert_eq!(queries[1], ["plan", "5", "--node-fail", "ha-node-1", "--quorum", "1", "--show-scores"]);
     assert_eq!(queries.len(), 2);
-    let query = app.queries().of(QueryKind::Matrix).unwrap();
+    let query = app.session.queries().of(QueryKind::Matrix).unwrap();
     let answer = query.matrix.rows()[0].answer.as_ref().unwrap();
     assert_eq!(answer.outlook, Outlook::Fine, "{:?}", answer.reasons);
     assert_eq!(*outcome(answer, "web"), ResourceOutcome::Recovered([node("ha-node-2")].into()));
@@ -64,7 +65,7 @@ fn losing_two_of_three_nodes_loses_quorum_and_services() {
         queries[1],
         ["plan", "7", "--node-fail", "ha-node-1", "--node-fail", "ha-node-2", "--quorum", "0", "--show-scores"]
     );
-    let answer = app.queries().of(QueryKind::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap();
+    let answer = app.session.queries().of(QueryKind::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap();
     assert_eq!((answer.outlook, answer.quorum), (Outlook::Down, Some(false)));
     // Resources that still appear on an unfenced node do not count.
     assert_eq!(*outcome(&answer, "web"), ResourceOutcome::Down);
@@ -122,7 +123,7 @@ fn quorum_accounts_for_qdevice_and_tie_breaker() {
 #[test]
 fn the_loss_of_the_last_up_to_date_copy_is_reported() {
     let mut app = named("a resync with the time to redundancy").app();
-    let nodes: Vec<NodeName> = whatif::members(app.situation());
+    let nodes: Vec<NodeName> = whatif::members(app.session.situation());
     let outlooks: Vec<(NodeName, Answer)> =
         nodes.iter().map(|name| (name.clone(), answer_to(&mut app, Question::NodesDown(vec![name.clone()])))).collect();
     let bad: Vec<_> =
@@ -143,7 +144,7 @@ fn the_loss_of_the_last_up_to_date_copy_is_reported() {
 #[test]
 fn resource_failure_uses_monitor_of_its_role() {
     let mut app = named(THREE).app();
-    let questions = whatif::failures(app.situation(), &"db-clone".into(), None).unwrap();
+    let questions = whatif::failures(app.session.situation(), &"db-clone".into(), None).unwrap();
     assert_eq!(questions.len(), 3, "each copy");
     let effects = app.session.simulate(QueryKind::Matrix, questions);
     let queries = answer_all(&mut app, effects);
@@ -153,7 +154,7 @@ fn resource_failure_uses_monitor_of_its_role() {
         ["db_monitor_10000@ha-node-1=7", "db_monitor_11000@ha-node-2=7", "db_monitor_11000@ha-node-3=7"],
         "the promoted copy by the monitor of that role"
     );
-    let matrix = &app.queries().of(QueryKind::Matrix).unwrap().matrix;
+    let matrix = &app.session.queries().of(QueryKind::Matrix).unwrap().matrix;
     assert_eq!(matrix.outlook(), Outlook::Fine, "{matrix:?}");
     let answer = matrix.rows()[1].answer.as_ref().unwrap();
     assert_eq!(
@@ -166,11 +167,11 @@ fn resource_failure_uses_monitor_of_its_role() {
 #[test]
 fn a_failure_without_a_monitor_is_not_detected() {
     let mut app = named(THREE).app();
-    let questions = whatif::failures(app.situation(), &"web-ip".into(), None).unwrap();
+    let questions = whatif::failures(app.session.situation(), &"web-ip".into(), None).unwrap();
     let effects = app.session.simulate(QueryKind::Matrix, questions);
     let queries = answer_all(&mut app, effects);
     assert_eq!(queries.len(), 1, "only what is configured was asked for");
-    let answer = app.queries().of(QueryKind::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap();
+    let answer = app.session.queries().of(QueryKind::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap();
     assert_eq!(answer.outlook, Outlook::Down);
     assert!(has_reason(&answer, "failure not detected"), "{:?}", answer.reasons);
 }
@@ -178,11 +179,11 @@ fn a_failure_without_a_monitor_is_not_detected() {
 #[test]
 fn a_failure_that_the_scheduler_ignores_is_unknown() {
     let mut app = named(THREE).app();
-    let questions = whatif::failures(app.situation(), &"web-fs".into(), None).unwrap();
+    let questions = whatif::failures(app.session.situation(), &"web-fs".into(), None).unwrap();
     let effects = app.session.simulate(QueryKind::Matrix, questions);
     // The scheduler's output ignores the failure.
     answer_with(&mut app, effects, |app, _| super::stub_scheduler::reply(app, &["plan".into(), "0".into()]));
-    let answer = app.queries().of(QueryKind::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap();
+    let answer = app.session.queries().of(QueryKind::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap();
     assert_eq!(answer.outlook, Outlook::Unknown, "{:?}", answer.reasons);
 }
 
@@ -191,21 +192,21 @@ fn link_question_is_answered_without_simulation() {
     let mut app = named(THREE).app();
     let effects = app.session.simulate(QueryKind::Matrix, vec![Question::LinkDown(0)]);
     assert!(effects.is_empty());
-    let answer = app.queries().of(QueryKind::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap();
+    let answer = app.session.queries().of(QueryKind::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap();
     assert_eq!((answer.outlook, answer.quorum), (Outlook::Fine, Some(true)));
     assert!(has_reason(&answer, "ha-node-1 and ha-node-2: only link 1 left"), "{:?}", answer.reasons);
-    assert!(whatif::link_down(app.situation(), 7).is_err());
+    assert!(whatif::link_down(app.session.situation(), 7).is_err());
     // Link 0 of ha-node-3 is already down.
     let mut app = named("the cable of one node").app();
     let links = |app: &App| {
-        let rows = &app.live().state().links;
+        let rows = &app.session.live().state().links;
         let down = rows.iter().filter(|row| row.state().is_some_and(|state| state.word() != "connected"));
         down.map(|row| row.number).collect::<std::collections::BTreeSet<u32>>()
     };
     let out = *links(&app).first().expect("a link that is down");
     let other = 1 - out;
     app.session.simulate(QueryKind::Matrix, vec![Question::LinkDown(other)]);
-    let answer = app.queries().of(QueryKind::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap();
+    let answer = app.session.queries().of(QueryKind::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap();
     assert_eq!((answer.outlook, answer.quorum), (Outlook::Degraded, Some(true)), "{:?}", answer.reasons);
     assert!(
         has_reason(&answer, "would be a partition without quorum")
@@ -218,7 +219,7 @@ fn link_question_is_answered_without_simulation() {
 #[test]
 fn the_matrix_has_every_node_every_pair_and_every_resource() {
     let app = named(THREE).app();
-    let questions: Vec<String> = whatif::everything(app.situation()).iter().map(Question::title).collect();
+    let questions: Vec<String> = whatif::everything(app.session.situation()).iter().map(Question::title).collect();
     assert_eq!(
         questions,
         [
@@ -238,7 +239,7 @@ fn the_matrix_has_every_node_every_pair_and_every_resource() {
             "db fails on ha-node-3",
         ]
     );
-    let two = whatif::everything(named(TWO).app().situation());
+    let two = whatif::everything(named(TWO).app().session.situation());
     let lost = two.iter().filter(|question| matches!(question, Question::NodesDown(_))).count();
     assert_eq!(lost, 2, "both of two is no question");
 }
@@ -246,23 +247,23 @@ fn the_matrix_has_every_node_every_pair_and_every_resource() {
 #[test]
 fn one_question_is_pending_at_a_time_and_a_cancel_ends_the_list() {
     let mut app = named(THREE).app();
-    let questions = whatif::everything(app.situation());
+    let questions = whatif::everything(app.session.situation());
     let total = questions.len();
     let first = app.session.simulate(QueryKind::Matrix, questions);
     let (run, args) = preview_run(&first).unwrap();
     assert_eq!(args, ["plan", "0"]);
     // Another query waits for the pending one.
-    let reboots = whatif::reboots(app.situation(), None).unwrap();
+    let reboots = whatif::reboots(app.session.situation(), None).unwrap();
     assert_eq!(app.session.simulate(QueryKind::Reboots, reboots), [], "one at a time");
     let stdout = super::stub_scheduler::reply(&app, &args);
     let next = finish_run(&mut app, run, stdout);
     let (run, args) = preview_run(&next).unwrap();
-    app.cancel_query(QueryKind::Matrix);
-    app.cancel_query(QueryKind::Reboots);
-    assert!(!app.queries().is_over(QueryKind::Matrix) || args == ["plan", "0"]);
+    app.session.cancel_query(QueryKind::Matrix);
+    app.session.cancel_query(QueryKind::Reboots);
+    assert!(!app.session.queries().is_over(QueryKind::Matrix) || args == ["plan", "0"]);
     let stdout = super::stub_scheduler::reply(&app, &args);
     assert_eq!(finish_run(&mut app, run, stdout), [], "nothing more");
-    let matrix = &app.queries().of(QueryKind::Matrix).unwrap().matrix;
+    let matrix = &app.session.queries().of(QueryKind::Matrix).unwrap().matrix;
     assert!(matrix.is_over() && matrix.is_cancelled());
     assert!(matrix.progress().0 < total && matrix.outlook() == Outlook::Unknown);
 }
@@ -291,7 +292,7 @@ fn without_a_simulation_the_answer_is_unknown_but_has_the_votes() {
         out.into_bytes()
     });
     assert_eq!(queries.len(), 1, "not asked again and again");
-    let matrix = &app.queries().of(QueryKind::Matrix).unwrap().matrix;
+    let matrix = &app.session.queries().of(QueryKind::Matrix).unwrap().matrix;
     let answer = matrix.rows()[0].answer.as_ref().unwrap();
     assert_eq!((answer.outlook, answer.quorum), (Outlook::Unknown, Some(true)));
     assert!(has_reason(answer, "permission denied") && has_reason(answer, "quorum kept"), "{:?}", answer.reasons);
@@ -303,21 +304,21 @@ fn without_current_data_no_question_is_asked() {
     let mut app = named("all nodes fall silent").app();
     let effects = app.session.simulate(QueryKind::Matrix, vec![lost(&["ha-node-1"])]);
     assert_eq!(effects, []);
-    let is_over = |app: &App| app.queries().of(QueryKind::Matrix).unwrap().matrix.is_over();
+    let is_over = |app: &App| app.session.queries().of(QueryKind::Matrix).unwrap().matrix.is_over();
     assert!(!is_over(&app), "one may be about to connect");
-    let later = |seconds: u64| app.now() + Duration::from_secs(seconds);
+    let later = |seconds: u64| app.session.now() + Duration::from_secs(seconds);
     let (soon, late) = (later(4), later(5));
     assert_eq!(app.handle(ClusterEvent::Tick, soon), []);
     assert!(!is_over(&app));
     assert_eq!(app.handle(ClusterEvent::Tick, late), []);
-    let matrix = &app.queries().of(QueryKind::Matrix).unwrap().matrix;
+    let matrix = &app.session.queries().of(QueryKind::Matrix).unwrap().matrix;
     assert!(matrix.is_over() && matrix.outlook() == Outlook::Unknown);
 }
 
 #[test]
 fn unknown_names_are_refused() {
     let app = named(THREE).app();
-    let situation = app.situation();
+    let situation = app.session.situation();
     assert_eq!(whatif::nodes_down(situation, &[node("x")]), Err("no such node: x".to_owned()));
     assert_eq!(whatif::failures(situation, &"x".into(), None), Err("no such resource: x".to_owned()));
     assert_eq!(
@@ -326,8 +327,8 @@ fn unknown_names_are_refused() {
     );
     assert!(whatif::reboots(situation, Some(&node("x"))).is_err());
     let offline = named("a node that left cleanly").app();
-    let names = offline.live().state().nodes.iter().find(|row| !row.state.is_up()).unwrap().name.clone();
-    assert!(whatif::nodes_down(offline.situation(), &[names]).unwrap_err().contains("OFFLINE"));
+    let names = offline.session.live().state().nodes.iter().find(|row| !row.state.is_up()).unwrap().name.clone();
+    assert!(whatif::nodes_down(offline.session.situation(), &[names]).unwrap_err().contains("OFFLINE"));
 }
 
 #[test]
@@ -344,7 +345,7 @@ fn without_data_from_corosync_quorum_is_unknown() {
     let effects = app.session.simulate(QueryKind::Matrix, vec![lost(&["ha-node-1"])]);
     let queries = answer_all(&mut app, effects);
     assert_eq!(queries[1], ["plan", "3", "--node-fail", "ha-node-1", "--show-scores"], "no claim about unknown quorum");
-    let answer = app.queries().of(QueryKind::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap();
+    let answer = app.session.queries().of(QueryKind::Matrix).unwrap().matrix.rows()[0].answer.clone().unwrap();
     assert_eq!((answer.quorum, answer.outlook >= Outlook::Unknown), (None, true), "{:?}", answer.reasons);
     let answer = reboot_answer(&mut app, "ha-node-1");
     assert_eq!((answer.quorum, answer.outlook), (None, Outlook::Unknown), "{:?}", answer.reasons);
@@ -356,10 +357,10 @@ fn reboot_answer_in(start: &str, name: &str) -> Answer {
 }
 
 fn reboot_answer(app: &mut App, name: &str) -> Answer {
-    let questions = whatif::reboots(app.situation(), Some(&node(name))).unwrap();
+    let questions = whatif::reboots(app.session.situation(), Some(&node(name))).unwrap();
     let effects = app.session.simulate(QueryKind::Reboots, questions);
     answer_all(app, effects);
-    app.queries().of(QueryKind::Reboots).unwrap().matrix.rows()[0].answer.clone().unwrap()
+    app.session.queries().of(QueryKind::Reboots).unwrap().matrix.rows()[0].answer.clone().unwrap()
 }
 
 #[test]

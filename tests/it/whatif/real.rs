@@ -3,12 +3,13 @@
 use std::path::Path;
 use std::process::Command;
 
-use hatui::app::{App, ClusterKind, QueryKind};
+use hatui::app::App;
 use hatui::forecast::preview::PROGRAM;
 use hatui::forecast::whatif::{self, Outlook, Question, ResourceOutcome};
 use hatui::model::{Feed, NodeName};
 use hatui::session::ClusterEvent;
 use hatui::wire::{NodeKey, Stamp};
+use hatui_app::session::{ClusterKind, QueryKind};
 use hatui_test_harness::{TempFolder, require_command, write_executable};
 
 use super::stub_scheduler::{NONCE, answer_with, frame};
@@ -78,13 +79,13 @@ fn the_real_scheduler_answers_every_question() {
     }
     let folder = stub();
     let mut app = app();
-    assert_eq!(whatif::members(app.situation()).len(), 3, "{:?}", app.live().state());
-    let questions = whatif::everything(app.situation());
+    assert_eq!(whatif::members(app.session.situation()).len(), 3, "{:?}", app.session.live().state());
+    let questions = whatif::everything(app.session.situation());
     let total = questions.len();
     let effects = app.session.simulate(QueryKind::Matrix, questions);
     let queries = answer_with(&mut app, effects, |_, args| run(&folder, args));
     assert_eq!(queries.len(), total + 1, "each once, after what it does anyway");
-    let matrix = &app.queries().of(QueryKind::Matrix).unwrap().matrix;
+    let matrix = &app.session.queries().of(QueryKind::Matrix).unwrap().matrix;
     assert!(matrix.is_over() && matrix.busy().is_empty(), "{:?}", matrix.busy());
     let answer = |question: &Question| {
         let row = matrix.rows().iter().find(|row| row.question == *question).unwrap_or_else(|| panic!("{question:?}"));
@@ -124,11 +125,11 @@ fn the_real_scheduler_answers_every_question() {
     }
     assert_eq!(outcome(&failed("web-app", "node-1"), "g-web"), ResourceOutcome::Recovered([node("node-1")].into()));
     // A reboot.
-    let questions = whatif::reboots(app.situation(), Some(&node("node-1"))).unwrap();
+    let questions = whatif::reboots(app.session.situation(), Some(&node("node-1"))).unwrap();
     let effects = app.session.simulate(QueryKind::Reboots, questions);
     let queries = answer_with(&mut app, effects, |_, args| run(&folder, args));
     assert_eq!(queries[1][..5], ["set", "node", "node-1", "standby", "on"]);
-    let reboot = app.queries().of(QueryKind::Reboots).unwrap().matrix.rows()[0].answer.clone().unwrap();
+    let reboot = app.session.queries().of(QueryKind::Reboots).unwrap().matrix.rows()[0].answer.clone().unwrap();
     assert_eq!(reboot.outlook, Outlook::Fine, "{:?}", reboot.reasons);
     assert!(reboot.reasons.iter().any(|reason| reason.words.contains("g-web away")), "{reboot:?}");
 }

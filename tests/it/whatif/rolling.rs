@@ -2,14 +2,16 @@
 
 use std::sync::Arc;
 
-use hatui::action::rolling::{Rolling, RollingNodeState, RollingPhase};
+use hatui::app::App;
 use hatui::app::event::{Effect, Event};
 use hatui::app::screen::Overlay;
-use hatui::app::{App, ClusterKind, Key};
 use hatui::model::reports::observation::Observed;
 use hatui::model::{Item, PacemakerStatus};
 use hatui::session::ClusterEvent;
 use hatui::wire::Stamp;
+use hatui_action::sequence::rolling::by_hand::{Rolling, RollingNodeState, RollingPhase};
+use hatui_app::session::ClusterKind;
+use hatui_app::text::Key;
 
 use super::stub_scheduler::{answer_all, preview_run};
 use crate::support::situations::{Situation, named};
@@ -17,7 +19,7 @@ use crate::support::situations::{Situation, named};
 const THREE: &str = "three nodes, healthy";
 
 fn press(app: &mut App, key: Key) -> Vec<Effect> {
-    let now = app.now();
+    let now = app.session.now();
     app.handle(Event::ScriptedKey(key), now)
 }
 
@@ -55,7 +57,7 @@ impl Fixture {
 
     fn observe(&mut self, observed: impl IntoIterator<Item = Observed>) {
         // The clock never goes back, and all nodes keep reporting.
-        self.situation.now = self.situation.now.max(self.app.now());
+        self.situation.now = self.situation.now.max(self.app.session.now());
         let beats = hatui::model::Feed::ALL.map(Observed::Beat);
         let names: Vec<String> = self.situation.cluster.views().keys().map(ToString::to_string).collect();
         for observed in beats.into_iter().chain(observed) {
@@ -70,7 +72,7 @@ impl Fixture {
     }
 
     fn tick(&mut self) {
-        let now = self.app.now();
+        let now = self.app.session.now();
         let effects = self.app.handle(ClusterEvent::Tick, now);
         if preview_run(&effects).is_some() {
             answer_all(&mut self.app, effects);
@@ -198,7 +200,7 @@ fn resources_that_stay_on_a_node_are_shown_with_the_reason() {
 /// The text of the page.
 fn page_text(app: &App) -> String {
     let page = hatui::app::pages::page(app, &Overlay::Rolling { scroll: 0 }, 100).expect("a page");
-    let text = |line: &hatui::app::Line| line.0.iter().map(|(_, text)| text.as_str()).collect::<String>() + "\n";
+    let text = |line: &hatui_app::text::Line| line.0.iter().map(|(_, text)| text.as_str()).collect::<String>() + "\n";
     page.lines.iter().map(text).collect()
 }
 

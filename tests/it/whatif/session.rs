@@ -3,8 +3,9 @@
 use std::process::Command;
 use std::time::Duration;
 
-use hatui::action::rolling::{RollingNodeState, RollingPhase};
-use hatui::app::{App, Key};
+use hatui::app::App;
+use hatui_action::sequence::rolling::by_hand::{RollingNodeState, RollingPhase};
+use hatui_app::text::Key;
 use hatui_test_harness::TempFolder;
 
 use crate::support::key_session::Session;
@@ -26,7 +27,7 @@ async fn rolling_maintenance_of_a_simulated_cluster_waits_for_its_resyncs() {
         session.until("the node idle", minute, |app| *phase(app) == RollingPhase::Work).await;
         let runs = |app: &App| {
             let mut runs = false;
-            for item in &app.live().state().status.as_ref().unwrap().resources {
+            for item in &app.session.live().state().status.as_ref().unwrap().resources {
                 item.each_primitive(&mut |primitive| runs |= primitive.on.contains(&node));
             }
             runs
@@ -39,7 +40,7 @@ async fn rolling_maintenance_of_a_simulated_cluster_waits_for_its_resyncs() {
             stops.iter().any(|stop| stop.node == node && stop.state == RollingNodeState::Done)
         };
         session.until("the node whole again", 10 * minute, is_done).await;
-        let replicas = &session.app.live().state().replicas;
+        let replicas = &session.app.session.live().state().replicas;
         let volumes = replicas.iter().flat_map(|replica| &replica.volumes);
         assert!(volumes.into_iter().all(|volume| volume.up_to_date() == 2), "{replicas:?}");
     }

@@ -55,7 +55,7 @@ pub(crate) fn answer_side_queries(app: &mut App, effects: &[Effect]) {
 pub(crate) fn finish_run(app: &mut App, run: RunId, stdout: Vec<u8>) -> Vec<Effect> {
     let event =
         ClusterEvent::Ran { run, exit: Exit::Code(0), stdout, stderr: Vec::new(), nonce: Some(NONCE.to_owned()) };
-    let now = app.now();
+    let now = app.session.now();
     app.handle(event, now)
 }
 
@@ -65,10 +65,13 @@ pub(crate) fn frame(head: &str, payload: &str) -> String {
 
 /// The output of the program for these arguments. It has only the first round, but for a return, which changes nothing.
 pub(crate) fn reply(app: &App, args: &[String]) -> Vec<u8> {
-    let status = app.live().state().status.clone().expect("a status");
+    let status = app.session.live().state().status.clone().expect("a status");
     let mut out = format!("@hatui {NONCE} hello v=1 node=ha-node-1\n");
-    out += &frame("cib rc=0", "<cib admin_epoch=\"0\" epoch=\"12\" num_updates=\"30\"/>");
-    out += &frame("skeleton", &skeleton(&status));
+    let cib = format!(
+        "<cib admin_epoch='0' epoch='12' num_updates='30'><configuration>{}</configuration></cib>",
+        skeleton(&status)
+    );
+    out += &frame("cib rc=0", &cib);
     let mut wanted = Assumptions::default();
     let mut rest = args.iter().map(String::as_str).peekable();
     while let Some(word) = rest.next() {

@@ -3,9 +3,10 @@
 use hatui::app::event::{Effect, Event, NodeJob};
 use hatui::app::pages::page;
 use hatui::app::screen::Overlay;
-use hatui::app::{App, Key, Subject};
+use hatui::app::{App, Subject};
 use hatui::session::ClusterEvent;
 use hatui::wire::{Exit, RunId};
+use hatui_app::text::Key;
 
 use crate::support::situations::named;
 
@@ -45,12 +46,12 @@ fn finish_run(app: &mut App, run: RunId, stdout: String) {
         stderr: Vec::new(),
         nonce: Some(NONCE.to_owned()),
     };
-    let now = app.now();
+    let now = app.session.now();
     app.handle(event, now);
 }
 
 fn press(app: &mut App, keys: &str) -> Vec<Effect> {
-    let now = app.now();
+    let now = app.session.now();
     let mut effects = Vec::new();
     for key in keys.chars() {
         let key = if key == '\n' { Key::Enter } else { Key::Char(key) };
@@ -75,7 +76,6 @@ fn why_command_queries_node_and_shows_answer() {
     let frames = [
         format!("@hatui {NONCE} hello v=1 node=ha-node-1\n"),
         frame("cib rc=0", "<cib admin_epoch=\"0\" epoch=\"12\" num_updates=\"30\"/>"),
-        frame("skeleton", "<resources>\n</resources>"),
         frame("plan n=1 how=run rc=0", SCORES),
         format!("@hatui {NONCE} bye why=done\n"),
     ];
@@ -100,7 +100,7 @@ fn why_key_explains_selected_resource() {
     press(&mut app, "q2");
     let Some(Subject::Resource(selected)) = app.selected() else { panic!("{:?}", app.selected()) };
     runs(&press(&mut app, "w"));
-    assert_eq!(app.explanation().expect("a question").resource, selected.id);
+    assert_eq!(app.session.explanation().expect("a question").resource, selected.id);
     press(&mut app, ":why nothing\n");
     assert_eq!(app.screen_state().notice.as_deref(), Some("no such node or resource: nothing"));
 }

@@ -5,15 +5,15 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::process::{Command, Output};
 
-use hatui::app::{App, ClusterKind};
-use hatui::forecast::why::{NodeAnswer, WhyAnswer, explain};
+use hatui::app::App;
 use hatui::model::{Feed, ResourceId};
 use hatui::observe::read_preview;
 use hatui::session::ClusterEvent;
 use hatui::wire::{NodeKey, Stamp};
-use hatui_test_harness::{TempFolder, case_count, require_pacemaker_2_1_5};
+use hatui_action::forecast::why::answer::{FurtherEvidence, NodeAnswer, WhyAnswer, explain};
+use hatui_app::session::ClusterKind;
+use hatui_test_harness::{TempFolder, case_count, random_cib, require_pacemaker_2_1_5};
 
-use hatui_test_harness::random_cib;
 
 const NONCE: &str = "0123456789abcdef";
 
@@ -114,8 +114,7 @@ fn check(seed: u64, folder: &Path) -> (Vec<String>, usize) {
     let header = cib.lines().next().unwrap().replace('>', "/>");
     let frames = [
         format!("@hatui {NONCE} hello v=1 node=node-1\n"),
-        frame("cib rc=0", &header),
-        frame("skeleton", element(&cib, "resources")),
+        frame("cib rc=0", &cib),
         frame("plan n=1 how=simulate rc=0", &simulated),
         format!("@hatui {NONCE} bye why=done\n"),
     ];
@@ -124,7 +123,8 @@ fn check(seed: u64, folder: &Path) -> (Vec<String>, usize) {
     let (app, oracle) = (app_with(&cib, &header, &status), Oracle::read(&simulated));
     let (mut bad, mut checked) = (Vec::new(), 0);
     for id in &oracle.primitives {
-        let why: WhyAnswer = explain(app.situation(), &ResourceId::new(id), &previewed).unwrap();
+        let why: WhyAnswer =
+            explain(app.session.situation(), &ResourceId::new(id), &previewed, &FurtherEvidence::default()).unwrap();
         assert_eq!(why.missing, None, "seed {seed}");
         for place in &why.nodes {
             let key = (id.clone(), place.node.to_string());

@@ -5,7 +5,6 @@
 
 use std::sync::Arc;
 
-use hatui::forecast::why::{Reason, explain};
 use hatui::model::reports::observation::Observed;
 use hatui::model::{
     Ban, CloneSet, Colocation, Count, FailCount, Group, Item, Location, NodeName, NodeScore, PacemakerStatus,
@@ -13,6 +12,8 @@ use hatui::model::{
     StartOrder, Text,
 };
 use hatui::situation::Situation;
+use hatui_action::forecast::why::answer::{FurtherEvidence, explain};
+use hatui_action::forecast::why::cause::Reason;
 
 use crate::support::situations::named;
 
@@ -138,7 +139,7 @@ impl World {
             );
         }
         let current = Situation { cluster: &situation.cluster, now: situation.now };
-        let why = explain(current, &ResourceId::new(resource), &self.previewed).unwrap();
+        let why = explain(current, &ResourceId::new(resource), &self.previewed, &FurtherEvidence::default()).unwrap();
         let place = why.nodes.iter().find(|place| place.node.as_str() == node).unwrap();
         let mut lines: Vec<String> = why.fencing.iter().map(|node| format!("waits for fencing of {node}")).collect();
         lines.push(place.standing.word().to_owned());

@@ -3,12 +3,12 @@
 use std::sync::Arc;
 use std::time::Duration;
 
-use hatui::app::Key;
 use hatui::provision::plan::plan_erasing;
 use hatui::provision::spec::Spec;
 use hatui::runtime::{Clock, EffectRunner, WizardEnding, scenario_from_spec};
 use hatui::wizard::event::WizardEvent;
 use hatui::wizard::{DEMO_SPEED, Wizard, WizardPage};
+use hatui_app::text::Key;
 
 use super::{NOW, drawn, running_text};
 use crate::failover::with_check;
@@ -218,8 +218,8 @@ async fn monitor_finds_the_data_of_a_built_service_on_its_volume() {
         let spec = Spec::parse(&[include_str!("../../libvirt/cluster.toml"), service].concat()).unwrap();
         let mut session = with_check(Session::start_in(&scenario_from_spec(&spec).unwrap(), |_| ()).await).await;
         let end = session.clock.now() + Duration::from_secs(20);
-        session.until("the comparison of the nodes", Duration::from_mins(1), |app| app.now() >= end).await;
-        let findings = session.app.live().findings();
+        session.until("the comparison of the nodes", Duration::from_mins(1), |app| app.session.now() >= end).await;
+        let findings = session.app.session.live().findings();
         let has_finding = findings.iter().any(|finding| finding.key.rule == "data-outside-volume");
         assert!(if is_outside { has_finding } else { findings.is_empty() }, "{service}: {findings:#?}");
     }

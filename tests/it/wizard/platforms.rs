@@ -4,12 +4,12 @@ use std::io::{BufRead as _, BufReader};
 use std::net::TcpListener;
 use std::process::{Command, Stdio};
 
-use hatui::app::Key;
 use hatui::provision::first_login::{Handshake, ListFailure};
 use hatui::provision::platforms::ListedMachine;
 use hatui::provision::{Machine, Value};
 use hatui::wizard::WizardPage;
 use hatui::wizard::event::{WizardEffect, WizardEvent};
+use hatui_app::text::Key;
 use hatui_test_harness::{TempFolder, require_command};
 
 use super::{ADDRESSES, NOW, Session, report, running_text};

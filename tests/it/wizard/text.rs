@@ -2,10 +2,10 @@
 
 use std::time::Duration;
 
-use hatui::app::Key;
 use hatui::runtime::WizardEnding;
 use hatui::wizard::WizardPage;
 use hatui::wizard::event::WizardEvent;
+use hatui_app::text::Key;
 use hatui_test_harness::seeds;
 use tokio::time::{Instant, timeout_at};
 

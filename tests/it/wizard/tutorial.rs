@@ -3,9 +3,9 @@
 
 use std::path::{Path, PathBuf};
 
-use hatui::app::Key;
 use hatui::runtime::WizardEnding;
 use hatui::wizard::WizardPage;
+use hatui_app::text::Key;
 
 use super::demo::DemoSession;
 

@@ -45,7 +45,6 @@ impl TemporaryChange {
     }
 
     /// The action that undoes it after its own action has ended.
-    #[doc(hidden)]
     pub fn undo_intent(&self) -> Intent {
         match self.clone() {
             Self::Constraint { id } => Intent::Clear(vec![id]),

@@ -25,26 +25,18 @@
 //!   scores that follow from the copies.
 
 mod basis;
-#[doc(hidden)]
 pub mod catalog;
 mod danger;
 mod draft;
 mod evidence;
 mod execution;
 pub(crate) mod expect;
-#[doc(hidden)]
 pub mod full_stop;
-#[doc(hidden)]
 pub mod intent;
-#[doc(hidden)]
 pub mod journal;
 mod lease;
-#[doc(hidden)]
 pub mod open_outage;
-#[doc(hidden)]
 pub mod plan;
-mod released;
-#[doc(hidden)]
 pub mod review;
 mod service_snapshot;
 mod stack_state;
@@ -66,7 +58,4 @@ pub use verdict::{ActionVerdict, Outcome};
 
 pub use crate::steps::RunTag;
 
-pub use released::*;
-
-#[doc(hidden)]
 pub use stopwatch::{PhaseHints, PhaseLength, ServiceInterruption, phase_lengths, stored_end, stored_phase_lengths};

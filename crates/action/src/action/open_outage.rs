@@ -63,7 +63,6 @@ impl fmt::Display for OpenOutage {
 impl ActionVerdict {
     /// Puts what is down now around the action's own notes, and returns the services. The outcome stays that of the action, which
     /// may have nothing to do with them.
-    #[doc(hidden)]
     pub fn describe_present(
         &mut self,
         own_notes: &[String],

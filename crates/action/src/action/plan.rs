@@ -101,7 +101,6 @@ impl ActionStep {
     }
 
     /// The purpose with the node that runs the command, unless it names that node already.
-    #[doc(hidden)]
     pub fn description_on(&self, node: &NodeName) -> String {
         let is_named = format!("{} ", self.words).contains(&format!(" on {node} "));
         if is_named { self.words.clone() } else { format!("{} (via {node})", self.words) }

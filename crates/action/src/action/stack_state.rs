@@ -201,7 +201,6 @@ impl Situation<'_> {
     }
 
     /// What a start must know, and a node that is booting does not report at once.
-    #[doc(hidden)]
     pub fn missing_stack_state(&self) -> Option<String> {
         // A slow node must not be taken for a dead one.
         let slow = self.cluster.views().iter().find(|(key, view)| match view.contact.value {

@@ -145,7 +145,6 @@ impl Stopwatch {
     }
 
     /// For how long no node had a current status since a moment. A service may have been down then.
-    #[doc(hidden)]
     pub fn unseen_time(&self, since: Stamp) -> Duration {
         let later = self.unseen.iter().filter(|period| period.latest > since);
         later.map(|period| period.latest.since(period.earliest.max(since))).sum()
@@ -201,7 +200,6 @@ impl Stopwatch {
     }
 
     /// Drops a finished outage that the nodes' records tell better.
-    #[doc(hidden)]
     pub fn forget(&mut self, began: Stamp) {
         self.finished.retain(|outage| outage.began != began);
     }
@@ -213,7 +211,6 @@ impl Stopwatch {
     }
 
     /// The entries for the lists of the services that have ended or changed since the last call.
-    #[doc(hidden)]
     pub fn take_entries(&mut self) -> Vec<OutageTimeline> {
         let mut entries = core::mem::take(&mut self.ended_entries);
         entries.extend(self.take_news().iter().flat_map(OutageTimeline::entries));

@@ -45,7 +45,6 @@ impl ActionVerdict {
     }
 
     /// The outcome with the first note.
-    #[doc(hidden)]
     pub fn headline(&self) -> String {
         let word = self.outcome.word();
         self.notes.first().map_or_else(|| word.to_owned(), |note| format!("{word}: {note}"))

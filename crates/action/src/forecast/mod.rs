@@ -15,7 +15,6 @@
 
 pub mod impact;
 pub mod preview;
-mod released;
 pub mod returns;
 pub mod settle;
 pub mod whatif;

@@ -55,7 +55,6 @@ pub fn gate(
 }
 
 /// What keeps the gate of a node closed, for the tests that compare it with the other answers.
-#[doc(hidden)]
 pub fn gate_obstacles(node: &NodeName, checks: &Matrix, situation: Situation<'_>) -> Vec<String> {
     gate(Some(node), Some(checks), &GapTolerance::default(), situation).err().map(|own| own.texts()).unwrap_or_default()
 }

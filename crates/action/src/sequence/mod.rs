@@ -12,7 +12,6 @@
 //! | `user_command` | can the user's command run at all? |
 //! | `drill`, `rolling` | which step is next? |
 
-#[doc(hidden)]
 pub mod departure;
 pub mod downtimes;
 pub mod drill;
@@ -20,7 +19,6 @@ pub mod follower;
 pub mod guard;
 pub mod logins;
 pub mod mark;
-pub(crate) mod released;
 pub mod rolling;
 pub mod surprise;
 pub mod user_command;

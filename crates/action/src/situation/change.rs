@@ -98,7 +98,6 @@ pub enum Owner {
 
 impl PreviewStep {
     /// What the preview program reads from its standard input for this step.
-    #[doc(hidden)]
     pub fn payload(&self) -> &str {
         if let Self::Try(argv) = self { argv.payload() } else { "" }
     }

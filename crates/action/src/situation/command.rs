@@ -209,7 +209,6 @@ pub mod native {
     ///
     /// The claim makes `num_updates` leap further than changes of the status do. The next change of the configuration resets that
     /// counter, so nothing is left, and the epoch still counts the real changes. It is no lock: the new version can be claimed too.
-    #[doc(hidden)]
     pub fn claim(version: CibVersion) -> Argv {
         const LEAP: u64 = 100_000;
         let CibVersion { admin_epoch, epoch, num_updates } = version;
@@ -220,13 +219,11 @@ pub mod native {
     }
 
     /// Queries the state of a node's controller. That of the DC is `S_IDLE` once no transition runs or is due.
-    #[doc(hidden)]
     pub fn controller_state(node: &NodeName) -> Argv {
         tool("crmadmin", &["-S", node.as_str()])
     }
 
     /// Queries the status as the watchers do, so that their sudo rule allows it.
-    #[doc(hidden)]
     pub fn status() -> Argv {
         tool("crm_mon", &["-1", "--output-as=xml", "-r", "-R", "--fence-history=3"])
     }
@@ -247,7 +244,6 @@ pub mod native {
     }
 
     /// Asks the fencer of a node for the devices with which it can fence another one.
-    #[doc(hidden)]
     pub fn fence_devices(target: &NodeName) -> Argv {
         tool("stonith_admin", &["--list", target.as_str()])
     }

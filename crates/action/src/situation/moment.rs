@@ -86,13 +86,11 @@ pub struct RemainingResource<'a> {
 
 impl<'a> Situation<'a> {
     /// The Pacemaker status of the source node, possibly stale.
-    #[doc(hidden)]
     pub fn status(&self) -> Option<&'a PacemakerStatus> {
         self.cluster.state().status.as_deref()
     }
 
     /// Whether the Pacemaker status is current.
-    #[doc(hidden)]
     pub fn is_fresh(&self) -> bool {
         self.cluster.state().has_fresh_status()
     }
@@ -108,13 +106,11 @@ impl<'a> Situation<'a> {
     }
 
     /// The state of a node; `None`: no such node.
-    #[doc(hidden)]
     pub fn state(&self, node: &NodeName) -> Option<NodeState> {
         self.member(node).map(Member::state)
     }
 
     /// All nodes, in order.
-    #[doc(hidden)]
     pub fn nodes(&self) -> Vec<&'a NodeName> {
         self.status().into_iter().flat_map(|status| &status.members).map(|member| &member.name).collect()
     }
@@ -133,7 +129,6 @@ impl<'a> Situation<'a> {
     }
 
     /// The nodes with pending fencing.
-    #[doc(hidden)]
     pub fn being_fenced(&self) -> Vec<&'a NodeName> {
         let events = self.status().and_then(|status| status.fencing.as_ref()).into_iter().flatten();
         events.filter(|event| event.status == FenceStatus::Pending).map(|event| &event.target).collect()
@@ -156,7 +151,6 @@ impl<'a> Situation<'a> {
     }
 
     /// A resource by its id: top-level, a member of a group, or a primitive or group in a clone.
-    #[doc(hidden)]
     pub fn find(&self, id: &ResourceId) -> Option<FoundResource<'a>> {
         let roots = &self.status()?.resources;
         if let Some(root) = roots.iter().find(|root| root.id() == id) {
@@ -179,14 +173,12 @@ impl<'a> Situation<'a> {
     }
 
     /// Whether the status of a node is a moment late. No command goes to that node, but its next beat changes that.
-    #[doc(hidden)]
     pub fn is_delayed(&self) -> bool {
         let mut with_status = self.cluster.views().values().filter(|view| view.status().is_some());
         with_status.any(|view| view.feed_freshness(Feed::Pacemaker, self.now) == Freshness::Late)
     }
 
     /// The best node for commands: with current data, as far as known in the partition with quorum, and not in `excluded`.
-    #[doc(hidden)]
     pub fn command_node(&self, excluded: &[&NodeName]) -> Option<(NodeKey, NodeName)> {
         // Only nodes of the shown partition: others would change another partition. If the ring of a node is unknown, its
         // own quorum state decides.
@@ -224,7 +216,6 @@ impl<'a> Situation<'a> {
     }
 
     /// The key of a node, if it is connected.
-    #[doc(hidden)]
     pub fn key_of(&self, node: &NodeName) -> Option<NodeKey> {
         let row = self.cluster.state().node(node)?;
         row.key.clone().filter(|_| row.sight.is_fresh())
@@ -268,7 +259,6 @@ impl<'a> Situation<'a> {
     }
 
     /// Whether the status is current, and shows no election, no fencing and no running operation.
-    #[doc(hidden)]
     pub fn is_cluster_idle(&self) -> bool {
         self.is_fresh()
             && self.status().is_some_and(|status| status.dc.name().is_some())
@@ -277,7 +267,6 @@ impl<'a> Situation<'a> {
             && self.being_fenced().is_empty()
     }
 
-    #[doc(hidden)]
     pub fn has_running_operation(&self) -> bool {
         let is_busy =
             |part: &Primitive| part.role.is_moving() || part.pending.as_ref().is_some_and(|task| task != "Monitoring");
@@ -355,7 +344,6 @@ impl<'a> Situation<'a> {
     }
 
     /// Whether hatui has no data from any node.
-    #[doc(hidden)]
     pub fn is_cut_off(&self) -> bool {
         let is_silent = |view: &crate::model::View| Freshness::of(view.last_update(), self.now) > Freshness::Late;
         self.cluster.views().values().all(is_silent)
@@ -475,7 +463,6 @@ impl<'a> Situation<'a> {
     }
 
     /// The placements of all primitives.
-    #[doc(hidden)]
     pub fn placements(&self) -> crate::model::Placement {
         self.status().map(|status| placements_of(&status.resources)).unwrap_or_default()
     }
@@ -505,7 +492,6 @@ impl<'a> Situation<'a> {
     }
 
     /// Whether a node runs Corosync. Remote and guest nodes do not, and have no vote.
-    #[doc(hidden)]
     pub fn is_member(&self, node: &NodeName) -> bool {
         self.member(node).is_some_and(Member::is_cluster_node)
     }

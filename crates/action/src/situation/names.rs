@@ -46,12 +46,10 @@ impl<'a> Situation<'a> {
     }
 
     /// The names of nodes, resources and DRBD resources.
-    #[doc(hidden)]
     pub fn all_names(&self) -> Vec<&'a str> {
         [self.node_names(), self.resource_names(), self.drbd_names()].concat()
     }
 
-    #[doc(hidden)]
     pub fn names_of(&self, kind: OperandKind) -> Vec<&'a str> {
         match kind {
             OperandKind::Resource => self.resource_names(),
@@ -60,13 +58,11 @@ impl<'a> Situation<'a> {
         }
     }
 
-    #[doc(hidden)]
     pub fn no_such_operand(&self, kinds: &[OperandKind], typed: &str) -> String {
         let label = joined(kinds.iter().map(|kind| kind.label()), " or ");
         no_such(&label, typed, kinds.iter().flat_map(|kind| self.names_of(*kind)))
     }
 
-    #[doc(hidden)]
     pub fn no_such_resource(&self, typed: &str) -> String {
         self.no_such_operand(&[OperandKind::Resource], typed)
     }
@@ -75,7 +71,6 @@ impl<'a> Situation<'a> {
         self.no_such_operand(&[OperandKind::Node], typed)
     }
 
-    #[doc(hidden)]
     pub fn no_such_node_or_resource(&self, typed: &str) -> String {
         no_such("node or resource", typed, self.all_names())
     }

@@ -36,14 +36,12 @@ impl<'a> Situation<'a> {
     }
 
     /// The nodes that must not simulate the cluster without these nodes. Empty also if no other node can.
-    #[doc(hidden)]
     pub fn wrong_schedulers(&self, leaving: &[NodeName]) -> Vec<&'a NodeName> {
         let wrong = self.next_dc(leaving).map(|dc| self.nodes_unlike(dc)).unwrap_or_default();
         if self.command_node(&wrong).is_some() { wrong } else { Vec::new() }
     }
 
     /// The best node for that simulation.
-    #[doc(hidden)]
     pub fn simulation_node(&self, leaving: &[NodeName]) -> Option<(NodeKey, NodeName)> {
         self.command_node(&self.wrong_schedulers(leaving))
     }

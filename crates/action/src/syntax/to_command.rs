@@ -7,7 +7,6 @@ use crate::situation::Situation;
 use crate::situation::operands::{ActionTarget, FenceAction, ResyncAtStop, StackTask, Switch};
 
 /// The command for an intent; `None`: no command means it in this situation.
-#[doc(hidden)]
 pub fn to_command(intent: &Intent, situation: Situation<'_>) -> Option<String> {
     // No command sets these target roles. Each allows the promotion, as a clone without a target role does.
     if let Intent::PutBack { resource, role: Some(role) } = intent

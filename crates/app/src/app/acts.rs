@@ -130,7 +130,6 @@ impl App {
     }
 
     /// When the app needs a tick, because a key takes effect or a text ends then.
-    #[doc(hidden)]
     pub fn wake_at(&self) -> Option<Stamp> {
         self.guard.due_at()
     }
@@ -151,20 +150,17 @@ impl App {
     }
 
     /// Notes that the present state is on the terminal.
-    #[doc(hidden)]
     pub fn frame_drawn(&mut self) {
         self.frame_sent();
         self.frame_taken(self.session.now());
     }
 
     /// Notes that the present state was sent to the terminal.
-    #[doc(hidden)]
     pub fn frame_sent(&mut self) {
         self.guard.mark_sent();
     }
 
     /// Notes that the terminal has taken all frames.
-    #[doc(hidden)]
     pub fn frame_taken(&mut self, at: Stamp) {
         self.guard.mark_taken(at);
     }
@@ -180,8 +176,8 @@ impl App {
         let screen = self.screen_state();
         let of_drill = |drill: &Drill| if drill.is_ready() { OpenQuestion::Run } else { OpenQuestion::Coming };
         let question = match screen.overlays.last()? {
-            Overlay::Action { .. } => match self.actions().current_action()?.stage {
-                Stage::Ready { .. } => OpenQuestion::Action(self.actions().plan_number()),
+            Overlay::Action { .. } => match self.session.actions().current_action()?.stage {
+                Stage::Ready { .. } => OpenQuestion::Action(self.session.actions().plan_number()),
                 Stage::Previewing { .. } | Stage::Refused { .. } => OpenQuestion::Coming,
                 Stage::Running { .. } | Stage::Over { .. } => return None,
             },

@@ -43,18 +43,15 @@ impl ClusterList {
 }
 
 impl App {
-    #[doc(hidden)]
     pub fn set_cluster_names(&mut self, names: &[String]) {
         self.clusters.names = names.to_vec();
     }
 
-    #[doc(hidden)]
     pub fn allow_completion(&mut self) {
         self.clusters.can_complete = true;
     }
 
     /// What the user has switched to.
-    #[doc(hidden)]
     pub fn next_screen(&self) -> Option<&NextScreen> {
         self.clusters.next.as_ref()
     }
@@ -107,9 +104,9 @@ impl App {
     }
 
     pub(super) fn completion_obstacle(&self) -> Option<&'static str> {
-        if self.is_read_only() {
+        if self.session.is_read_only() {
             Some("refused: this monitor is read-only")
-        } else if self.is_simulated() {
+        } else if self.session.is_simulated() {
             Some("the demo has a cluster of its own for that: hatui demo complete")
         } else if !self.clusters.can_complete {
             Some("run it in a shell: hatui provision complete")

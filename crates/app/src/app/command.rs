@@ -329,7 +329,6 @@ pub(super) fn remedy_key(remedy: &Remedy) -> Option<String> {
 
 impl Key {
     /// The key that is written so.
-    #[doc(hidden)]
     pub fn of_label(label: &str) -> Option<Self> {
         use Key::{BackTab, Backspace, Delete, Down, End, Enter, Esc, Home, Left, PageDown, PageUp, Right, Tab, Up};
         let last = label.chars().next_back()?;

@@ -26,7 +26,6 @@ fn key_of(fault: DrillFault) -> char {
 
 impl App {
     /// Starts the client, and puts these faults into the menu.
-    #[doc(hidden)]
     pub fn drill_on_stage(&mut self, own_identity: Vec<Text>, client: WantedClient, faults: &[DrillFault]) {
         self.session.allow_drills(own_identity);
         self.session.want_client(client);

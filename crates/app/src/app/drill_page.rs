@@ -39,7 +39,6 @@ pub(super) fn faults_in(input: &str) -> Option<Result<Vec<DrillFault>, String>> 
 
 impl App {
     /// Tells what a drill needs to know of this host and of `clusters.toml`.
-    #[doc(hidden)]
     pub fn prepare_drills(&mut self, own_identity: Vec<Text>, client: Result<ClientChoice, String>) {
         self.drill_page = DrillPage { own_identity, client: Some(client), ..DrillPage::default() };
     }
@@ -52,20 +51,17 @@ impl App {
     }
 
     /// Shows the record of the drill or the rolling run that has ended.
-    #[doc(hidden)]
     pub fn show_record(&mut self, lines: Vec<Line>) {
         self.run_record = lines;
         self.session.changed = true;
     }
 
     /// The columns for the lines of that record.
-    #[doc(hidden)]
     pub fn record_width(&self) -> usize {
         self.screen_state().page_width()
     }
 
     /// Whether a drill is asked for, and its preview has not begun.
-    #[doc(hidden)]
     pub fn awaits_drill(&self) -> bool {
         self.drill_page.wanted.is_some()
     }
@@ -121,7 +117,7 @@ impl App {
         {
             self.session.stop_client();
         }
-        let can_begin = self.session.client().is_some() && self.live().whole_cib().is_some();
+        let can_begin = self.session.client().is_some() && self.session.live().whole_cib().is_some();
         if let Some(faults) = self.drill_page.wanted.take_if(|_| can_begin) {
             self.session.preview_drill(&faults);
             self.session.changed = true;

@@ -101,7 +101,6 @@ impl HistoryBrowser {
 
 impl App {
     /// Makes this the app of a recorded state.
-    #[doc(hidden)]
     pub fn show_recorded(&mut self, history: Arc<History>, position: usize) {
         let second = history.states.get(position).and_then(|state| state.at).map(Stamp::secs);
         let incident = history
@@ -121,7 +120,6 @@ impl App {
         }
     }
 
-    #[doc(hidden)]
     pub fn set_nested(&mut self) {
         self.past.is_nested = true;
     }
@@ -133,8 +131,8 @@ impl App {
     /// Whether a command has a meaning for this kind of cluster: live, simulated or recorded.
     pub(crate) fn has_command(&self, command: Command) -> bool {
         match command {
-            Command::Earlier | Command::Later => self.live().is_recorded(),
-            Command::Faults => self.has_faults() && !self.live().is_recorded(),
+            Command::Earlier | Command::Later => self.session.live().is_recorded(),
+            Command::Faults => self.has_faults() && !self.session.live().is_recorded(),
             Command::Clusters
             | Command::Logs
             | Command::Fencing
@@ -144,7 +142,7 @@ impl App {
             | Command::Times
             | Command::Undo
             | Command::LogIn
-            | Command::Pause => !self.live().is_recorded(),
+            | Command::Pause => !self.session.live().is_recorded(),
             _ => true,
         }
     }
@@ -155,25 +153,21 @@ impl App {
     }
 
     /// The time of the recorded state; `None`: the cluster is live.
-    #[doc(hidden)]
     pub fn recorded_moment(&self) -> Option<String> {
         self.recorded()
             .map(|(history, state)| state.at.map_or_else(|| "time unknown".to_owned(), |at| history.moment(at)))
     }
 
     /// Whether the records are logs without any state of the cluster.
-    #[doc(hidden)]
     pub fn has_only_logs(&self) -> bool {
         self.past.shown.is_some() && self.recorded().is_none()
     }
 
     /// The file of the recorded state.
-    #[doc(hidden)]
     pub fn recorded_file(&self) -> Option<String> {
         self.recorded().map(|(_, state)| state.source.file.to_string())
     }
 
-    #[doc(hidden)]
     pub fn take_wanted_state(&mut self) -> Option<(Arc<History>, usize)> {
         let position = self.past.wanted.take()?;
         Some((Arc::clone(self.past.history()?), position))
@@ -201,22 +195,20 @@ impl App {
         self.read_history();
     }
 
-    #[doc(hidden)]
     pub fn history_state(&self) -> Option<&HistoryState> {
         self.past.state.as_ref()
     }
 
     /// Starts to read the records of the nodes.
-    #[doc(hidden)]
     pub fn read_history(&mut self) {
         if self.past.shown.is_none() && !matches!(self.past.state, Some(HistoryState::Reading(_))) {
             self.past.state = Some(HistoryState::Reading(0));
-            self.past.read_at = Some(self.now());
+            self.past.read_at = Some(self.session.now());
             self.past.read_for = self.newest_estimate();
             self.session
                 .context
                 .effects
-                .push(Effect::ReadHistory(Period::days_before(self.now(), DAYS[self.past.period])));
+                .push(Effect::ReadHistory(Period::days_before(self.session.now(), DAYS[self.past.period])));
         }
     }
 

@@ -236,7 +236,7 @@ impl App {
 
     /// Handles an action key: opens the preview of the only possible action, or a menu.
     fn start_action(&mut self, command: Command) {
-        if self.live().state().status.is_none() && self.offers_of(command).is_empty() {
+        if self.session.live().state().status.is_none() && self.offers_of(command).is_empty() {
             return self.session.context.notify("no cluster status yet");
         }
         let is_on_stage = self.screen.overlays.last() == Some(&Overlay::Stage);
@@ -393,8 +393,9 @@ impl App {
             _ => None,
         };
         let source = state.source.as_ref().map(|(key, _)| key);
-        let has_any = |key: &&NodeKey| self.raw_of(key).next().is_some();
-        let shown = selected.into_iter().chain(source).find(has_any).or_else(|| self.raw_nodes().first().copied());
+        let has_any = |key: &&NodeKey| self.session.raw_of(key).next().is_some();
+        let shown =
+            selected.into_iter().chain(source).find(has_any).or_else(|| self.session.raw_nodes().first().copied());
         if let Some(node) = shown.cloned() {
             self.screen.open(Overlay::Raw { node, which: 0, scroll: 0 });
         }
@@ -403,8 +404,8 @@ impl App {
     /// Changes the tool or the node of the raw output; `false`: the command has its usual meaning.
     fn run_on_raw(&mut self, command: Command) -> bool {
         let Some(Overlay::Raw { node, which, .. }) = self.screen.overlays.last() else { return false };
-        let outputs = self.raw_of(node).count().max(1);
-        let nodes = self.raw_nodes();
+        let outputs = self.session.raw_of(node).count().max(1);
+        let nodes = self.session.raw_nodes();
         let at = nodes.iter().position(|known| *known == node).unwrap_or(0);
         let next = |step: usize| (*nodes.get((at + step) % nodes.len().max(1)).unwrap_or(&node)).clone();
         let (node, which) = match command {

@@ -18,76 +18,58 @@
 //! - **Pasted text is no keys** (`paste.rs`). In a field, `runtime/unmarked_paste.rs` recognises lines on a terminal
 //!   that does not mark them.
 
-#[doc(hidden)]
 pub mod actions;
 mod acts;
 mod answers;
 mod clusters;
-#[doc(hidden)]
 pub mod command;
 mod configure;
 mod drill_menu;
 mod drill_page;
-#[doc(hidden)]
 pub mod event;
 mod filter_text;
 mod folding;
 mod footer;
-#[doc(hidden)]
 pub mod form;
 mod history;
 mod joined_key;
 mod keys;
-#[doc(hidden)]
 pub mod menu;
 mod mouse;
 mod navigate;
 mod news;
 mod obstacles;
-#[doc(hidden)]
 pub mod pages;
 mod palette;
 mod paste;
-mod released;
 mod rolling;
-#[doc(hidden)]
 pub mod screen;
 mod service;
 mod stage;
 mod subject;
-#[doc(hidden)]
 pub mod tabs;
 mod update;
 
 pub use actions::StatusLine;
-#[doc(hidden)]
 pub use clusters::NextScreen;
-#[doc(hidden)]
 pub use configure::{ConfigView, DETAIL_OPTIONS, shown_by};
 pub use event::FaultOffer;
-#[doc(hidden)]
 pub use history::{HistoryState, PanelPlace, PanelView};
 pub use pages::action_to_copy;
 pub use palette::{Completion, MAX_COMPLETIONS, completions};
 pub use screen::{KeyTarget, MIN_SIZE};
-#[doc(hidden)]
 pub use stage::{ClientPicture, NodeTrouble, PlacedService, Presence, Recovery, RequestSign, StackPart, StageFigure};
 pub use subject::{Pane, Row, Subject};
 
 use crate::model::{Cluster, Text};
-use crate::session::Session;
+use crate::session::{ClusterKind, Session, CheckScope};
 use crate::wire::{NodeKey, Stamp};
-
-#[doc(hidden)]
-pub use crate::session::{CheckScope, WantedClient};
-pub use released::*;
 
 /// The state of hatui: a session, and its screen.
 #[derive(Debug)]
 pub struct App {
-    #[doc(hidden)]
     pub session: Box<Session>,
-    screen: StoredScreen,
+    screen: screen::Screen,
     /// While the display is paused: the cluster that is shown, and when it was paused.
     paused: Option<(Box<Cluster>, Stamp)>,
     rolling: Option<crate::sequence::rolling::by_hand::Rolling>,
@@ -117,11 +99,10 @@ impl App {
     }
 
     /// A screen for a session.
-    #[doc(hidden)]
     pub fn showing(session: Session) -> Self {
         Self {
             session: Box::new(session),
-            screen: screen::Screen { size: (80, 24), ..screen::Screen::default() }.into(),
+            screen: screen::Screen { size: (80, 24), ..screen::Screen::default() },
             paused: None,
             rolling: None,
             faults: Vec::new(),
@@ -157,7 +138,6 @@ impl App {
     }
 
     /// Sets what a session that has not begun will check by itself.
-    #[doc(hidden)]
     #[must_use]
     pub fn checking(mut self, scope: CheckScope) -> Self {
         self.session.context.check_scope = scope;
@@ -188,7 +168,6 @@ impl App {
     }
 
     /// The state of the screen.
-    #[doc(hidden)]
     pub fn screen_state(&self) -> &screen::Screen {
         &self.screen
     }

@@ -19,11 +19,11 @@ impl App {
     pub(super) fn login_effect(&self) -> Option<Effect> {
         let mut denied: Vec<NodeKey> = Vec::new();
         let mut has_refused_key = false;
-        for (key, view) in self.live().views() {
+        for (key, view) in self.session.live().views() {
             match &view.contact.value {
                 Contact::Refused(error) if awaits_prompt(error) => return Some(Effect::LogIn),
                 Contact::Refused(error) if error.kind == ConnectionErrorKind::Login => has_refused_key = true,
-                _ if view.denial(&Feed::ALL).is_some() && !self.is_simulated() => denied.push(key.clone()),
+                _ if view.denial(&Feed::ALL).is_some() && !self.session.is_simulated() => denied.push(key.clone()),
                 _ => {}
             }
         }
@@ -32,15 +32,14 @@ impl App {
 
     /// Whether there is a menu of faults.
     pub(super) fn has_faults(&self) -> bool {
-        self.is_simulated() || self.session.is_drill_on_stage()
+        self.session.is_simulated() || self.session.is_drill_on_stage()
     }
 
     /// What prevents a command, whatever is selected.
-    #[doc(hidden)]
     pub fn obstacle(&self, command: Command) -> Option<&'static str> {
         Some(match command {
-            _ if self.is_read_only() && command.changes_cluster() => "read-only: nothing can be changed",
-            _ if self.live().is_recorded() && !self.has_command(command) => "this needs a live cluster",
+            _ if self.session.is_read_only() && command.changes_cluster() => "read-only: nothing can be changed",
+            _ if self.session.live().is_recorded() && !self.has_command(command) => "this needs a live cluster",
             Command::Faults if !self.has_faults() => "only `hatui demo` and `hatui drill --stage` can break things",
             Command::Action if self.session.actions.current_action().is_none() => "no action running",
             Command::Apply if self.session.collected_edits().is_empty() => {
@@ -49,14 +48,14 @@ impl App {
             Command::LeftOver if self.session.actions.left_over_offers(&self.session.context).is_empty() => {
                 "nothing left over"
             }
-            Command::Rolling | Command::Patch | Command::Drill if self.live().state().status.is_none() => {
+            Command::Rolling | Command::Patch | Command::Drill if self.session.live().state().status.is_none() => {
                 "no cluster status yet"
             }
             Command::Drill if self.session.is_drill_on_stage() => "this monitor is a drill already: ! lists its faults",
             Command::StageDetails if self.current_view() != Command::Stage && !self.is_action_on_stage() => {
                 "first open the stage (S)"
             }
-            Command::Clusters if self.is_simulated() => "the demo has one cluster",
+            Command::Clusters if self.session.is_simulated() => "the demo has one cluster",
             Command::LogIn if self.login_effect().is_none() => "no node needs a login",
             Command::Raw if self.session.feeds.raw.is_empty() => "no output yet",
             _ => return None,
@@ -66,7 +65,7 @@ impl App {
     /// Why the key of an action offers nothing for the selection.
     pub(super) fn why_no_offer(&self, command: Command) -> &'static str {
         match command {
-            _ if self.live().state().status.is_none() => "no cluster status yet",
+            _ if self.session.live().state().status.is_none() => "no cluster status yet",
             Command::Drbd if self.cluster().state().replicas.is_empty() => "no DRBD resource",
             Command::Drbd => "select a DRBD resource (3)",
             Command::Fence | Command::Standby => "select a node (1)",
@@ -78,7 +77,7 @@ impl App {
 
     /// The first reason for which the planner refuses an action.
     pub(super) fn refusal_of(&self, intent: &Intent) -> Option<String> {
-        let reason = match plan(intent, self.situation()) {
+        let reason = match plan(intent, self.session.situation()) {
             Ok(plan) => plan.remarks.into_iter().find(|remark| remark.level == RemarkLevel::Refuse),
             Err(refusal) => refusal.reasons.into_iter().next(),
         };

@@ -115,14 +115,14 @@ pub fn completions(app: &App) -> Vec<Completion> {
 fn candidates(app: &App, typed: &str) -> Vec<Completion> {
     let offer = |text: String, doc: &str| Completion { words: text, doc: doc.to_owned() };
     let builtin = KeyPage::Any.entries().iter().filter(|entry| {
-        let allowed = !entry.command.changes_cluster() || !app.is_read_only();
+        let allowed = !entry.command.changes_cluster() || !app.session.is_read_only();
         app.has_command(entry.command) && allowed && !is_key_only(entry.command)
     });
     let mut offers: Vec<Completion> = builtin.map(|entry| offer(entry.word.to_owned(), entry.doc)).collect();
     let aliases = ALIASES.iter().filter_map(|alias| Some(offer(alias.words.to_owned(), alias.command.entry()?.doc)));
     offers.extend(aliases);
-    if !app.is_read_only() {
-        let mut actions = syntax::completions(&typed.to_lowercase(), app.situation());
+    if !app.session.is_read_only() {
+        let mut actions = syntax::completions(&typed.to_lowercase(), app.session.situation());
         actions.extend(syntax::edit_completions(
             typed,
             app.session.document_with_collected().as_deref(),
@@ -130,10 +130,10 @@ fn candidates(app: &App, typed: &str) -> Vec<Completion> {
         ));
         offers.extend(actions.into_iter().map(|(text, doc)| offer(text, doc)));
     }
-    if typed.starts_with("drill") && !app.is_read_only() {
+    if typed.starts_with("drill") && !app.session.is_read_only() {
         offers.extend(DrillFault::ALL.map(|fault| offer(format!("drill --only {}", fault.word()), fault.label())));
     }
-    if typed.starts_with("prov") && !app.is_read_only() {
+    if typed.starts_with("prov") && !app.session.is_read_only() {
         offers.push(offer(COMPLETE.to_owned(), "add what a cluster that was made by hand lacks"));
     }
     if typed.starts_with(PatchOrder::VERB) {
@@ -218,7 +218,7 @@ impl App {
         if !matches!(self.screen.overlays.last(), Some(Overlay::Palette { .. })) {
             self.held_lines.clear();
         }
-        if !self.is_read_only() && syntax::is_edit(line.text()) {
+        if !self.session.is_read_only() && syntax::is_edit(line.text()) {
             self.session.context.want_cib();
             if let Some(question) =
                 syntax::completion_question(line.text(), self.session.document_with_collected().as_deref())
@@ -272,7 +272,7 @@ impl App {
         if self.session.run_edit_input(input) {
             return;
         }
-        match syntax::parse(input, self.situation()) {
+        match syntax::parse(input, self.session.situation()) {
             Ok(intent) => return self.session.begin_action(&intent),
             Err(syntax::SyntaxError::NoAction) => {}
             Err(error) => return self.session.context.notify(error.to_string()),
@@ -280,9 +280,9 @@ impl App {
         match input.split_once(' ').map(|(verb, name)| (verb, name.trim())) {
             Some(("watch", name)) => return self.watch(name),
             Some(("why", name)) => return self.show_why(&ResourceId::new(name)),
-            Some(("logs", name)) => match self.logs_of(name) {
+            Some(("logs", name)) => match self.session.logs_of(name) {
                 Some(subject) => return self.show_logs(subject),
-                None => return self.session.context.notify(self.situation().no_such_node_or_resource(name)),
+                None => return self.session.context.notify(self.session.situation().no_such_node_or_resource(name)),
             },
             Some(("show", name)) if self.show(name) => return,
             _ => {}
@@ -307,16 +307,17 @@ impl App {
         if command_of(input).is_some_and(|command| !command.is_in(HelpGroup::Configure)) {
             return false;
         }
-        if let Some(request) = syntax::parse_request(input, self.situation()) {
+        if let Some(request) = syntax::parse_request(input, self.session.situation()) {
             return request.is_err() || input.ends_with('=');
         }
-        matches!(syntax::parse(input, self.situation()), Err(syntax::SyntaxError::Wrong { .. }))
+        matches!(syntax::parse(input, self.session.situation()), Err(syntax::SyntaxError::Wrong { .. }))
     }
 
     /// The members that are not monitored.
     fn unmonitored(&self) -> impl Iterator<Item = &NodeName> {
         let rows = self.cluster().state().nodes.iter();
-        rows.filter(|row| row.sight == NodeConnection::NotMonitored && !self.live().is_recorded()).map(|row| &row.name)
+        rows.filter(|row| row.sight == NodeConnection::NotMonitored && !self.session.live().is_recorded())
+            .map(|row| &row.name)
     }
 
     /// Monitors a member that was not named by the user. The name must work as an ssh destination.

@@ -7,7 +7,6 @@ use crate::text::{Key, LineEdit};
 
 impl App {
     /// Whether a letter is text now, and no command.
-    #[doc(hidden)]
     pub fn is_typing(&self) -> bool {
         match self.screen.overlays.last() {
             _ if self.screen.is_too_small() => false,
@@ -20,7 +19,6 @@ impl App {
     }
 
     /// Puts one line into the open field, or previews several as one change. The end of a line confirms nothing.
-    #[doc(hidden)]
     pub fn paste(&mut self, text: &str) {
         let line = text.trim_matches(['\r', '\n']);
         if line.contains(['\r', '\n']) {

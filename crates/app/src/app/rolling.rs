@@ -30,7 +30,7 @@ impl App {
         // Nodes can also be marked after the page was first opened.
         let replaced = |rolling: &Rolling| rolling.is_over() || (!marked.is_empty() && rolling.is_untouched());
         if self.rolling.as_ref().is_none_or(replaced) {
-            let rolling = Rolling::new(self.situation(), &marked);
+            let rolling = Rolling::new(self.session.situation(), &marked);
             if !marked.is_empty() && rolling.stops().is_empty() {
                 return self.session.context.notify("rolling maintenance: no full cluster node is marked");
             }

@@ -14,7 +14,6 @@ const FEW_SERVICES: usize = 3;
 
 impl App {
     /// Selects the first service as soon as the status has arrived, unless a key comes first.
-    #[doc(hidden)]
     #[must_use]
     pub fn on_service(mut self) -> Self {
         self.awaits_service = true;
@@ -39,7 +38,6 @@ impl App {
     }
 
     /// The service of the selected row. For a node that is online, one that runs there, or else the first one.
-    #[doc(hidden)]
     pub fn shown_service(&self) -> Option<&Item> {
         match self.selected()? {
             Subject::Node(node) if self.is_online(&node) => {
@@ -50,7 +48,6 @@ impl App {
     }
 
     /// The headline of a healthy cluster about its first service, the longest form first. Empty if the usual headline has more to say.
-    #[doc(hidden)]
     pub fn service_headlines(&self) -> Vec<String> {
         let cluster = self.cluster();
         let failovers = &cluster.readiness().failovers;

@@ -85,7 +85,6 @@ impl Subject {
     }
 
     /// The database that it is, or is a copy of.
-    #[doc(hidden)]
     pub fn database<'a>(&self, cluster: &'a Cluster) -> Option<&'a CopySet> {
         let name = self.replica()?;
         cluster.databases().sets.iter().find(|set| set.service.as_str() == name.as_str())

@@ -96,14 +96,12 @@ impl Screen {
 
 impl App {
     /// The command of the view that is shown.
-    #[doc(hidden)]
     pub fn current_view(&self) -> Command {
         let mut views = self.screen_state().overlays.iter().rev().filter_map(Overlay::view);
         views.find(|view| *view != Command::Config || !self.shows_run_form()).unwrap_or(Command::Overview)
     }
 
     /// Whether the tabs and the menu work now. A preview, a form and a box must be answered or closed first.
-    #[doc(hidden)]
     pub fn can_navigate(&self) -> bool {
         match self.screen_state().overlays.last() {
             Some(Overlay::Config) => self.is_on_config_list(),

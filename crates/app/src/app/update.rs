@@ -24,7 +24,6 @@ impl Recipient for App {
 
 impl App {
     /// Handles an event at the time `at` and returns the effects.
-    #[doc(hidden)]
     pub fn handle(&mut self, event: impl Into<Event>, at: Stamp) -> Vec<Effect> {
         let Some(event) = self.admit(event.into(), at) else { return Vec::new() };
         let is_of_user = matches!(event, Event::Key(_) | Event::JoinedKey(_) | Event::ScriptedKey(_) | Event::Mouse(_));
@@ -105,7 +104,6 @@ impl App {
         }
     }
 
-    #[doc(hidden)]
     pub fn take_effects(&mut self) -> Vec<Effect> {
         self.follow_news();
         self.follow_question();

@@ -45,7 +45,6 @@ pub(crate) struct ClientSlot {
 }
 
 impl Session {
-    #[doc(hidden)]
     pub fn want_client(&mut self, wanted: WantedClient) {
         self.client.may_write = self.is_simulated() && self.drill.is_none();
         self.client.wanted = Some(wanted);

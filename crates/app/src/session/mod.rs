@@ -29,7 +29,6 @@ mod openers;
 pub mod outage_figure;
 mod patching;
 pub(crate) mod queries;
-mod released;
 pub(crate) mod runs;
 mod summary;
 pub mod undo_list;

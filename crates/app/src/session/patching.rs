@@ -45,13 +45,11 @@ impl Session {
         self.patching.as_ref().map(|session| &session.script)
     }
 
-    #[doc(hidden)]
     pub fn is_patching(&self) -> bool {
         self.patching().is_some_and(Patching::is_running)
     }
 
     /// Sets the machine that hatui runs on, and the name of its user.
-    #[doc(hidden)]
     pub fn set_host(&mut self, host: OwnHost, user: &str) {
         self.context.cluster.observe_condition(WatchCondition::OwnHost(host));
         self.own_user = Some(Text::new(user));

@@ -11,8 +11,6 @@ impl Session {
     pub const NOT_SUSPENDED: &str = "not suspended: a drill or rolling maintenance is still running";
 
     pub fn take_effects(&mut self) -> Vec<Effect> {
-        self.actions.lent.clear();
-        self.actions.lent_entries.clear();
         self.queries.start_wanted(&mut self.context);
         core::mem::take(&mut self.context.effects)
     }

@@ -40,21 +40,18 @@ impl Line {
     }
 
     /// A line with one plain piece.
-    #[doc(hidden)]
     pub fn plain(text: impl Into<String>) -> Self {
         Self::of(Tone::Plain, text)
     }
 
     /// The line with one more plain piece.
     #[must_use]
-    #[doc(hidden)]
     pub fn then(self, text: impl Into<String>) -> Self {
         self.and(Tone::Plain, text)
     }
 
     /// The line with another line appended.
     #[must_use]
-    #[doc(hidden)]
     pub fn joined(mut self, other: Self) -> Self {
         self.0.extend(other.0);
         self

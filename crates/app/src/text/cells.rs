@@ -4,7 +4,6 @@ use super::{Line, Tone, columns, cut};
 
 impl Line {
     /// The line with one more column of fixed width; longer text is cut.
-    #[doc(hidden)]
     pub fn cell(self, room: usize, tone: Tone, text: &str) -> Self {
         let fitted = cut(text, room);
         let pad = room.saturating_sub(columns(&fitted));
@@ -12,7 +11,6 @@ impl Line {
     }
 
     /// The line with one more column of fixed width, aligned to the right.
-    #[doc(hidden)]
     pub fn right(self, room: usize, tone: Tone, text: &str) -> Self {
         let fitted = cut(text, room);
         let pad = room.saturating_sub(columns(&fitted));
@@ -20,7 +18,6 @@ impl Line {
     }
 
     /// The line with empty columns appended.
-    #[doc(hidden)]
     pub fn space(self, count: usize) -> Self {
         if count == 0 { self } else { self.and(Tone::Plain, " ".repeat(count)) }
     }

@@ -8,7 +8,6 @@ const CONDITION_WIDTH: usize = 11;
 const STATE_WIDTH: usize = 13;
 
 impl Tone {
-    #[doc(hidden)]
     pub fn of_claim(claim: &Claim) -> Self {
         match claim.objection().map(|evidence| evidence.standing) {
             None => Self::Good,

@@ -8,7 +8,6 @@ use crate::wire::{Stamp, civil};
 const MAX_OFFSET_S: i32 = 24 * 3600;
 
 /// The time without a status, in the place of a downtime; `None`: there was none.
-#[doc(hidden)]
 pub fn unseen_text(unseen: Duration) -> Option<String> {
     (!unseen.is_zero()).then(|| format!("unknown for {} s", unseen.as_secs().max(1)))
 }

@@ -27,7 +27,6 @@ impl LineEdit {
     }
 
     /// Whether typing replaces the text.
-    #[doc(hidden)]
     pub fn is_proposed(&self) -> bool {
         self.is_proposed
     }

@@ -35,7 +35,6 @@ pub use burst::KeyRole;
 pub use context::PageContext;
 pub use fit::{FittedPage, Importance, OmittedTopic, RankedRow, TerminalSize};
 pub use key::Key;
-#[doc(hidden)]
 pub use key_guard::MOMENT;
 pub use key_guard::{ActKind, DeliberateAct, KeyGuard, KeyRuling};
 pub use line::{Line, Page, Tone};

@@ -5,19 +5,15 @@
 
 mod cancel;
 mod journal;
-mod released;
 mod run;
 
 use core::time::Duration;
 
-#[doc(hidden)]
 pub use cancel::Cancel;
 pub use journal::JournalRecord;
 pub use run::{GRACE, LOST, NEWS, Run, StepStage, UnsureCause};
 
 use crate::wire::{Exit, NodeKey, Stamp};
-
-pub use released::*;
 
 /// One step on one node. `J` is the type of its job, such as a command.
 #[derive(Debug, Clone, PartialEq, Eq)]

@@ -212,7 +212,6 @@ impl<J: Clone> Run<J> {
     }
 
     /// The indexes of the steps whose effect may remain.
-    #[doc(hidden)]
     pub fn not_undone(&self) -> impl Iterator<Item = usize> {
         self.parts.iter().enumerate().filter(|(_, part)| part.needs_undo).map(|(at, _)| at)
     }

@@ -49,7 +49,6 @@ impl Argv {
     }
 
     /// The command with data on its standard input, after [`Self::input`]. The data is never printed or logged.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_payload(mut self, data: &str) -> Self {
         if !data.is_empty() {
@@ -59,31 +58,26 @@ impl Argv {
     }
 
     /// The command as a query that gives way to the other work of its node.
-    #[doc(hidden)]
     pub fn with_niceness(mut self, niceness: u8) -> Self {
         Arc::make_mut(self.attachment.get_or_insert_default()).niceness = niceness;
         self
     }
 
-    #[doc(hidden)]
     pub fn niceness(&self) -> u8 {
         self.attachment.as_ref().map_or(0, |own| own.niceness)
     }
 
     /// The data for its standard input, which can contain secrets; empty for most commands.
-    #[doc(hidden)]
     pub fn payload(&self) -> &str {
         self.attachment.as_ref().map_or("", |attachment| &attachment.payload)
     }
 
     /// The command with what its undo needs, as JSON. It is not started unless that was stored.
-    #[doc(hidden)]
     pub fn with_undo_record(mut self, record: String) -> Self {
         Arc::make_mut(self.attachment.get_or_insert_default()).undo_record = Some(record);
         self
     }
 
-    #[doc(hidden)]
     pub fn undo_record(&self) -> Option<&str> {
         self.attachment.as_ref()?.undo_record.as_deref()
     }
@@ -103,14 +97,12 @@ impl Argv {
     }
 
     /// The command with the user's own command at its end, whose secrets are never shown.
-    #[doc(hidden)]
     pub fn user_args(mut self, command: &[String]) -> Self {
         Arc::make_mut(self.attachment.get_or_insert_default()).user_words = command.len();
         self.args(command)
     }
 
     /// Its words for the screen, a record or a log.
-    #[doc(hidden)]
     pub fn shown(&self) -> Vec<String> {
         let user_words = self.attachment.as_ref().map_or(0, |own| own.user_words);
         let (own, of_user) = self.words.split_at(self.words.len().saturating_sub(user_words));

@@ -5,8 +5,6 @@
 mod argv;
 mod checksum;
 mod host;
-#[doc(hidden)]
-pub mod released;
 mod stamp;
 mod stepwise;
 mod sudo;
@@ -15,32 +13,23 @@ use core::fmt;
 use std::sync::Arc;
 
 pub use argv::Argv;
-#[doc(hidden)]
 pub use argv::shell_word;
-#[doc(hidden)]
 pub use checksum::sha256_hex;
-#[doc(hidden)]
 pub use host::without_domain;
 pub use stamp::{Stamp, civil};
-#[doc(hidden)]
 pub use stepwise::Stepwise;
-#[doc(hidden)]
 pub use sudo::SudoRefusal;
 
 /// The cause of a refusal that only the user can end. The released kinds of errors have none for it.
-#[doc(hidden)]
 pub const LOGIN_NEEDED: &str = "ssh asks for a password or a code";
 
 /// A part of what ssh says of a host that it does not know yet.
-#[doc(hidden)]
 pub const UNKNOWN_HOST_KEY: &str = "host key is known for";
 
 /// The cause of a failure on a shared connection that is full.
-#[doc(hidden)]
 pub const NO_FREE_SESSION: &str = "too few free sessions on the ssh connection (MaxSessions of sshd)";
 
 /// The start of the text of [`Exit::NotStarted`].
-#[doc(hidden)]
 pub const NOT_STARTED: &str = "not started: ";
 
 /// The address of a node: the host as given by the user, `clusters.toml` or the cluster's node list.

@@ -53,13 +53,11 @@ fn is_broken(part: &Primitive) -> bool {
 }
 
 impl Cluster {
-    #[doc(hidden)]
     pub fn has_many_nodes(&self) -> bool {
         self.state().nodes.len() > MANY_NODES
     }
 
     /// The nodes in their own order. Of many, those that are not online come first, and guest nodes last.
-    #[doc(hidden)]
     pub fn nodes_by_attention(&self) -> Vec<&NodeRow> {
         let mut rows: Vec<&NodeRow> = self.state().nodes.iter().collect();
         if self.has_many_nodes() {

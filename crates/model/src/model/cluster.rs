@@ -142,13 +142,11 @@ impl Cluster {
         &self.state
     }
 
-    #[doc(hidden)]
     pub fn volume_agents(&self) -> &VolumeAgents {
         &self.volume_agents
     }
 
     /// What is known about the next failover.
-    #[doc(hidden)]
     pub fn readiness(&self) -> &Readiness {
         &self.readiness
     }
@@ -159,13 +157,11 @@ impl Cluster {
     }
 
     /// The rates of a running resync in KiB/s, oldest first: a point every 2 s.
-    #[doc(hidden)]
     pub fn resync_rates(&self, name: &DrbdName, target: &NodeName) -> &[u64] {
         self.resync_rates.trail(name, target)
     }
 
     /// When the last points of the trail of a link were measured, oldest first.
-    #[doc(hidden)]
     pub fn latency_times(&self, link: &super::LinkRow) -> &[Stamp] {
         let source = self.views.values().find(|view| view.latency_trail.values().any(|trail| *trail == link.trail));
         source.map_or(&[], |view| &view.latency_times)
@@ -182,75 +178,62 @@ impl Cluster {
     }
 
     /// The findings with their types, in the same order.
-    #[doc(hidden)]
     pub fn problems(&self) -> &[Problem] {
         &self.problems
     }
 
     /// The findings by their causes.
-    #[doc(hidden)]
     pub fn outline(&self) -> &FindingOutline {
         &self.outline
     }
 
     /// The findings in the order of the outline: each cause before what follows from it.
-    #[doc(hidden)]
     pub fn findings_by_cause(&self) -> impl Iterator<Item = &Finding> {
         self.outline.groups.iter().flat_map(findings::FindingGroup::positions).filter_map(|at| self.findings.get(at))
     }
 
-    #[doc(hidden)]
     pub fn counted_problems(&self) -> impl Iterator<Item = &Problem> {
         self.problems.iter().filter(|problem| !problem.is_ignored)
     }
 
     /// The problem behind a finding that is shown.
-    #[doc(hidden)]
     pub fn problem(&self, key: &FindingKey) -> Option<&Problem> {
         self.problems.get(self.findings.iter().position(|finding| finding.key == *key)?)
     }
 
     /// What stands against the return of a node after a reboot, ignored or not.
-    #[doc(hidden)]
     pub fn boot_problems<'a>(&'a self, node: &'a NodeName) -> impl Iterator<Item = &'a Problem> {
         self.problems.iter().filter(move |problem| problem.rule.shows_at_boot() && problem.subject.host() == Some(node))
     }
 
-    #[doc(hidden)]
     pub fn has_problem(&self, rule: Rule) -> bool {
         self.problems.iter().any(|problem| problem.rule == rule)
     }
 
-    #[doc(hidden)]
     pub fn findings_about(&self, is_wanted: impl Fn(&Topic) -> bool) -> Vec<&Finding> {
         let wanted = self.problems.iter().zip(&self.findings).filter(|(problem, _)| is_wanted(&problem.subject));
         wanted.map(|(_, finding)| finding).collect()
     }
 
     /// Whether this is one CIB of the past, without data of Corosync and DRBD.
-    #[doc(hidden)]
     pub fn is_recorded(&self) -> bool {
         self.is_recorded
     }
 
     /// The patterns of ignored findings that match none of the current ones.
-    #[doc(hidden)]
     pub fn unmatched_patterns(&self) -> impl Iterator<Item = &FindingPattern> {
         self.ignored.iter().filter(|pattern| !self.findings.iter().any(|finding| pattern.matches(&finding.key)))
     }
 
-    #[doc(hidden)]
     pub fn is_ignored(&self, finding: &Finding) -> bool {
         self.ignored.iter().any(|pattern| pattern.matches(&finding.key))
     }
 
     /// The findings that are not ignored, worst first.
-    #[doc(hidden)]
     pub fn counted_findings(&self) -> impl Iterator<Item = &Finding> {
         self.findings.iter().filter(|finding| !self.is_ignored(finding))
     }
 
-    #[doc(hidden)]
     pub fn ignored_findings(&self) -> impl Iterator<Item = &Finding> {
         self.findings.iter().filter(|finding| self.is_ignored(finding))
     }
@@ -271,7 +254,6 @@ impl Cluster {
     }
 
     /// Whether a problem of this kind was found that is no finding yet.
-    #[doc(hidden)]
     pub fn is_about_to_find(&self, rule: Rule) -> bool {
         let shown = self.problems.iter().filter(|problem| problem.rule == rule).count();
         self.since.keys().filter(|key| key.rule == rule.id()).count() > shown
@@ -304,19 +286,16 @@ impl Cluster {
     }
 
     /// The last period in which no node reported.
-    #[doc(hidden)]
     pub fn last_gap(&self) -> Option<TimeRange> {
         self.gaps.last
     }
 
     /// Whether the states that arrive now can be those of a gap that has just ended. They give no event and no downtime.
-    #[doc(hidden)]
     pub fn is_catching_up(&self, now: Stamp) -> bool {
         self.gaps.is_catching_up(self.source(), now)
     }
 
     /// The positions of the instances of a clone that no node may run. The status lists one for each node.
-    #[doc(hidden)]
     pub fn surplus_instances(&self, clone: &ResourceId) -> &[usize] {
         self.surplus_instances.get(clone).map_or(&[], Vec::as_slice)
     }
@@ -327,7 +306,6 @@ impl Cluster {
     }
 
     /// Whether Pacemaker is known to run on no node: it is stopped, or not installed.
-    #[doc(hidden)]
     pub fn is_without_pacemaker(&self) -> bool {
         let is_absent = |view: &View| {
             matches!(view.no_status(), Some(ConnectionErrorKind::NotRunning | ConnectionErrorKind::Missing))
@@ -364,20 +342,17 @@ impl Cluster {
     }
 
     /// The per-node view with only these facts.
-    #[doc(hidden)]
     pub fn per_node_of(&self, keys: &[FactKey], now: Stamp) -> PerNodeView {
         let is_reported = |key: &&FactKey| self.facts.values().any(|facts| facts.contains_key(*key));
         side_by_side(keys.iter().filter(is_reported).collect(), &self.facts, &self.views, now)
     }
 
     /// The stop by hatui that the cluster is in, as of the last [`refresh`](Self::refresh).
-    #[doc(hidden)]
     pub fn planned_stop(&self) -> Option<&PlannedStop> {
         self.planned_stop.as_ref()
     }
 
     /// Adds an observation. The cluster state changes with the next [`refresh`](Self::refresh).
-    #[doc(hidden)]
     pub fn observe(&mut self, observation: &Observation) {
         let view = self
             .views
@@ -484,7 +459,6 @@ impl Cluster {
     }
 
     /// The services that are down while the verdict is still healthy, as in a short move.
-    #[doc(hidden)]
     pub fn moving_services(&self) -> &[ResourceId] {
         if !self.moving.is_empty() && self.verdict() == super::Verdict::Healthy { &self.moving } else { &[] }
     }
@@ -536,7 +510,6 @@ impl Cluster {
     }
 
     /// The version of a component on a node.
-    #[doc(hidden)]
     pub fn version_on(&self, node: &NodeName, component: &str) -> Option<&Text> {
         self.views.values().find(|view| view.name() == Some(node))?.version_of(component)
     }
@@ -571,19 +544,16 @@ impl Cluster {
     }
 
     /// Whether the status has a start, a stop, a probe or another single operation without a result.
-    #[doc(hidden)]
     pub fn has_running_operations(&self) -> bool {
         self.source().is_some_and(|view| !view.running_operations.is_empty())
     }
 
     /// Whether a primitive is stopped only for a restart or a deletion, by any session of hatui.
-    #[doc(hidden)]
     pub fn is_stopped_temporarily(&self, id: &super::ResourceId) -> bool {
         self.source().is_some_and(|view| view.temporary_stops.contains(id))
     }
 
     /// What must be started if a temporary stop keeps this service down: the service, or a member of its group.
-    #[doc(hidden)]
     pub fn left_stopped<'a>(&self, service: &'a super::Item) -> Option<&'a super::ResourceId> {
         let marked = || service.primitives().filter(|part| !part.is_enabled() && self.is_stopped_temporarily(&part.id));
         let first = marked().next()?;
@@ -606,7 +576,6 @@ impl Cluster {
     }
 
     /// Whether any node reports its votes now. The watcher of a stopped Corosync is current too, but reports none.
-    #[doc(hidden)]
     pub fn has_current_quorum(&self, now: Stamp) -> bool {
         self.views.values().any(|view| view.is_fresh(Feed::Corosync, now) && view.quorum.is_some())
             && !self.has_refuted_votes()

@@ -137,7 +137,6 @@ pub struct LinkRow {
 
 impl LinkRow {
     /// Whether no end reports a problem, and at least one reports.
-    #[doc(hidden)]
     pub fn is_up(&self) -> bool {
         self.state() == Some(&LinkState::Connected)
     }
@@ -159,7 +158,6 @@ impl LinkRow {
 impl ClusterState {
     /// Whether all DRBD copies are connected and UpToDate, among them those that this constraint of DRBD's handler protects. A
     /// DRBD resource that is down on all nodes has no entry.
-    #[doc(hidden)]
     pub fn is_in_sync_for(&self, fence_constraint: &super::Location) -> bool {
         let protected = fence_constraint.fenced_drbd();
         self.replicas.iter().any(|replica| Some(replica.name.as_str()) == protected)
@@ -172,7 +170,6 @@ impl ClusterState {
     }
 
     /// Whether the Pacemaker status is current, or only a little late.
-    #[doc(hidden)]
     pub fn has_fresh_status(&self) -> bool {
         self.source.as_ref().is_some_and(|(_, freshness)| *freshness <= Freshness::Late)
     }

@@ -16,28 +16,24 @@ use crate::wire::Argv;
 pub use remedy::Remedy;
 
 /// Joins advice, commands and other fixes to one line: `fix!["repair the disk, then: ", argv!["drbdadm", "attach", name]]`.
-#[doc(hidden)]
 #[macro_export]
 macro_rules! fix {
     ($($part:expr),+ $(,)?) => { $crate::model::Fix::default()$(.and($part))+ };
 }
 
 /// A command. Each value is one argument, whatever it contains.
-#[doc(hidden)]
 #[macro_export]
 macro_rules! argv {
     ($program:expr $(, $argument:expr)* $(,)?) => { $crate::model::fixes::command($program, &[$(&$argument),*]) };
 }
 
 /// An action of hatui: `own!["node", "online", node]`. The shell shows `hatui node online …`, and the screen `:node online …`.
-#[doc(hidden)]
 #[macro_export]
 macro_rules! own {
     ($($word:expr),+ $(,)?) => { $crate::model::Remedy::Action($crate::model::argv![$($word),+]) };
 }
 
 /// A command of hatui that is typed into a shell, also by the reader of a screen: `shell!["sudoers", "--act"]`.
-#[doc(hidden)]
 #[macro_export]
 macro_rules! shell {
     ($($word:expr),+ $(,)?) => { $crate::model::Remedy::Shell($crate::model::argv![$($word),+]) };
@@ -240,13 +236,11 @@ pub fn quoted(argument: &str) -> String {
 
 impl Cluster {
     /// A fix as text for the reader of this session.
-    #[doc(hidden)]
     pub fn render(&self, fix: &Fix) -> String {
         fix.render(self.audience().reader)
     }
 
     /// The fix, or what must come before it, because it would start an old copy or rely on a refuted fence device.
-    #[doc(hidden)]
     pub fn safe_fix(&self, fix: Fix) -> Fix {
         self.safe_for_fencing(self.safe_for_copies(fix))
     }

@@ -37,58 +37,35 @@
 //! | how long was a service down? | `outage/downtime.rs`, with the times of `action/stopwatch.rs` or `history/uptime.rs`; for an incident, `history/downtime.rs` |
 
 mod attention;
-#[doc(hidden)]
 pub mod chain;
-#[doc(hidden)]
 pub mod cib;
-#[doc(hidden)]
 pub mod claim;
 mod cluster;
 mod cluster_state;
-#[doc(hidden)]
 pub mod copies;
-#[doc(hidden)]
 pub mod drbd;
-#[doc(hidden)]
 pub mod equipment;
 mod event_log;
-#[doc(hidden)]
 pub mod fencing;
 pub mod findings;
-#[doc(hidden)]
 pub mod fixes;
-#[doc(hidden)]
 pub mod headline;
-#[doc(hidden)]
 pub mod known_agents;
-#[doc(hidden)]
 pub mod listing;
 mod obstacles;
-#[doc(hidden)]
 pub mod open_incident;
-#[doc(hidden)]
 pub mod outage;
-#[doc(hidden)]
 pub mod own_host;
-#[doc(hidden)]
 pub mod pacemaker;
 mod readiness;
-mod released;
-#[doc(hidden)]
 pub mod reports;
-#[doc(hidden)]
 pub mod returns;
-#[doc(hidden)]
 pub mod run_mark;
-#[doc(hidden)]
 pub mod tables;
-#[doc(hidden)]
 pub mod values;
-#[doc(hidden)]
 pub mod votes;
 
 pub use cluster::Cluster;
-#[doc(hidden)]
 pub use cluster::inputs::{QueryAnswer, WatchCondition};
 pub use cluster_state::*;
 pub use drbd::generations;
@@ -96,21 +73,18 @@ pub use drbd::generations::{Generations, Relation};
 pub use drbd::options::*;
 pub use drbd::replication::*;
 pub use drbd::split::*;
-#[doc(hidden)]
 pub use drbd::traffic::TRAFFIC_STEP;
 pub use drbd::traffic::Traffic;
 pub use event_log::events::{EventLog, LogEvent};
 pub use fencing::fence_setup::{FenceDevice, FenceLevel, FenceSetup, is_nonzero};
 pub use findings::{Evidence, Finding, FindingKey, Severity, Verdict};
 pub use headline::{headline, verdict_word};
-#[doc(hidden)]
 pub use pacemaker::agents;
 pub use pacemaker::config::*;
 pub use pacemaker::member::*;
 pub use pacemaker::resource::*;
 pub use pacemaker::simulation::*;
 pub use pacemaker::status::*;
-#[doc(hidden)]
 pub use reports::access::access_fix;
 pub use reports::cluster_identity::cluster_mismatch;
 pub use reports::connection::*;
@@ -123,48 +97,29 @@ pub use values::ids::*;
 pub use values::text::Text;
 pub use values::{bounds, units};
 
-#[doc(hidden)]
 pub use attention::Attention;
-#[doc(hidden)]
 pub use fencing::fenceability::{FenceObstacle, Fenceability, QuorumPolicy};
-#[doc(hidden)]
 pub use findings::{FindingGroup, GroupRelation};
-#[doc(hidden)]
 pub use findings::{Problem, Rule, Topic};
-#[doc(hidden)]
 pub use fixes::Fix;
-#[doc(hidden)]
 pub use fixes::{FixReader, Remedy, argv, fix, own, shell};
-#[doc(hidden)]
 pub use obstacles::StartObstacle;
 pub(crate) use outage::planned_stop::LastCib;
-#[doc(hidden)]
 pub use pacemaker::options::{old_option_name, option_name_in_force, option_names};
 pub(crate) use pacemaker::placement_rules::TicketRule;
-#[doc(hidden)]
 pub use pacemaker::placement_rules::{AttributeColocation, Dependencies, LocationRule, PlacementRules, Utilization};
-#[doc(hidden)]
 pub use pacemaker::resource_index::{Prerequisites, ResourceIndex};
 pub(crate) use pacemaker::restrictions::MetaAttributes;
-#[doc(hidden)]
 pub use pacemaker::restrictions::{Restriction, RestrictionOrigin};
-#[doc(hidden)]
 pub use pacemaker::serving::{ServicePart, ServiceShape};
-#[doc(hidden)]
 pub use pacemaker::status::exit_code_label;
-#[doc(hidden)]
 pub use pacemaker::tickets::TicketState;
 pub(crate) use pacemaker::tickets::TicketStates;
 pub(crate) use pacemaker::transition::PlannedAction;
-#[doc(hidden)]
 pub use pacemaker::transition::TransitionGraph;
 pub(crate) use readiness::ConfiguredTimes;
-#[doc(hidden)]
 pub use readiness::{
     Configuration, FailoverObstacle, Failovers, FencePair, NextPlace, ObstacleKind, Takeover, Takeovers, UnusableTool,
 };
-pub use released::*;
-#[doc(hidden)]
 pub use values::state_macros::states;
-#[doc(hidden)]
 pub use values::version::Version;

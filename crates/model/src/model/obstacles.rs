@@ -181,7 +181,6 @@ fn lifting(restriction: Restriction, origin: &RestrictionOrigin) -> Fix {
 
 impl Cluster {
     /// `None`: the node can run resources, or is not in the cluster.
-    #[doc(hidden)]
     pub fn node_obstacle(&self, node: &NodeName) -> Option<StartObstacle> {
         let row = self.state().node(node)?;
         if row.state.is_up() && row.member.as_ref().is_some_and(|member| member.shutdown == Some(true)) {
@@ -191,7 +190,6 @@ impl Cluster {
     }
 
     /// Why the cluster neither starts nor stops these parts of the resource `id`. Its own maintenance mode is left to the caller.
-    #[doc(hidden)]
     pub fn management_obstacle(&self, root: &Item, id: &ResourceId, parts: &[&Primitive]) -> Option<StartObstacle> {
         // The status shows a blocked resource as unmanaged too.
         if let Some(blocked) = self.blocked(parts) {
@@ -230,7 +228,6 @@ impl Cluster {
     }
 
     /// A restriction of a part, with the place where it is set. Without the configuration, that is taken to be `owner`.
-    #[doc(hidden)]
     pub fn restricted(&self, restriction: Restriction, part: &Primitive, owner: &ResourceId) -> StartObstacle {
         let origin = match self.meta().and_then(|meta| meta.origin(&part.id, restriction)) {
             Some(origin) => origin,
@@ -240,7 +237,6 @@ impl Cluster {
     }
 
     /// What keeps a top-level resource off one node besides the state of that node. Only the health can pass by itself.
-    #[doc(hidden)]
     pub fn obstacles_on(&self, root: &Item, node: &NodeName) -> Vec<StartObstacle> {
         let Some(status) = self.state().status.as_deref() else { return Vec::new() };
         let is_own = |id: &ResourceId| root.has_part(id);
@@ -262,7 +258,6 @@ impl Cluster {
     }
 
     /// The first obstacle of each node; empty if a node has none.
-    #[doc(hidden)]
     pub fn obstacles_everywhere(&self, root: &Item) -> Vec<StartObstacle> {
         let first =
             |node: &NodeName| self.node_obstacle(node).or_else(|| self.obstacles_on(root, node).into_iter().next());
@@ -304,7 +299,6 @@ impl Cluster {
     }
 
     /// Whether this is a fence constraint of DRBD that its handler should have removed. That of a survival has its own way out.
-    #[doc(hidden)]
     pub fn is_obsolete_drbd_fence(&self, location: &super::Location) -> bool {
         self.state().is_in_sync_for(location)
             && self.problems().iter().all(|problem| problem.rule != super::Rule::Survived)

@@ -115,7 +115,6 @@ impl PastIncident {
 
 impl Cluster {
     /// When the newest trouble began; `None`: there is none.
-    #[doc(hidden)]
     pub fn newest_trouble(&self) -> Option<Stamp> {
         let troubles = self
             .counted_problems()
@@ -124,7 +123,6 @@ impl Cluster {
     }
 
     /// Whether one status shows a move or a first recovery under way: operations run, none is old, and nothing has happened twice.
-    #[doc(hidden)]
     pub fn is_making_progress(&self, now: Stamp) -> bool {
         let Some((view, status)) = self.source().zip(self.state().status.as_ref()) else { return false };
         let starts = view.running_operations.iter().map(|running| self.by_clock_of(&running.node, running.began_epoch));
@@ -145,14 +143,12 @@ impl Cluster {
     }
 
     /// The configuration in force, or else the last one in the records.
-    #[doc(hidden)]
     pub fn last_known_cib(&self) -> Option<&Arc<CibDocument>> {
         let recorded = self.past().filter(|_| self.has_problem(Rule::ClusterDown));
         self.whole_cib().or_else(|| recorded?.last_cib.as_ref())
     }
 
     /// Of those with the best reason, the newest.
-    #[doc(hidden)]
     pub fn open_incident(&self, now: Stamp) -> Option<&PastIncident> {
         let mut best: Option<(OpenReason, &PastIncident)> = None;
         let mut down_since: Option<Stamp> = None;
@@ -198,7 +194,6 @@ impl Cluster {
     }
 
     /// Whether the service with this id, or with this part, is down.
-    #[doc(hidden)]
     pub fn is_down(&self, id: &ResourceId, now: Stamp) -> bool {
         let mut services = self.state().status.iter().flat_map(|status| &status.resources);
         self.has_problem(Rule::ClusterDown)

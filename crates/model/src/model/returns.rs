@@ -53,14 +53,12 @@ impl WayBack {
 
 impl Cluster {
     /// Whether DRBD or a database keeps copies on several nodes, so that a node can return with old data.
-    #[doc(hidden)]
     pub fn has_copies(&self) -> bool {
         let mut parts = self.state().status.iter().flat_map(|status| status.primitives());
         parts.any(Primitive::is_drbd) || !self.databases().sets.is_empty()
     }
 
     /// For a service that no node can run: all steps that let a node run it, if none of them risks data or a fencing.
-    #[doc(hidden)]
     pub fn way_back(&self, service: &Item, now: Stamp) -> Option<WayBack> {
         let members = &self.state().status.as_ref()?.members;
         let away = members.iter().filter_map(|member| self.node_obstacle(&member.name));
@@ -203,7 +201,6 @@ impl Cluster {
     }
 
     /// The worst first. A node in standby has been probed already.
-    #[doc(hidden)]
     pub fn return_obstacles(&self, node: &NodeName, now: Stamp) -> Vec<ReturnObstacle> {
         let mut found = Vec::new();
         let member = self.state().status.as_ref().and_then(|status| status.member(node));

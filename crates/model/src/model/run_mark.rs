@@ -95,13 +95,11 @@ impl fmt::Display for RunMark {
 }
 
 impl Cluster {
-    #[doc(hidden)]
     pub fn run_mark(&self) -> Option<RunMark> {
         self.option(RUN_MARK).map(|value| RunMark::parse(value))
     }
 
     /// `a drill by root@desk, begun at 14:02, is working on ha-node-1`.
-    #[doc(hidden)]
     pub fn describe_run(&self, mark: &RunMark, now: Stamp) -> String {
         let begun = self
             .audience()

@@ -56,20 +56,17 @@ impl Cluster {
     }
 
     /// The lowest total that one of these members counts; `None`: there is none, or their votes are unknown.
-    #[doc(hidden)]
     pub fn least_total<'v>(&self, voters: impl IntoIterator<Item = &'v Voter>) -> Option<u32> {
         voters.into_iter().map(|voter| self.total_of(voter)).min().flatten()
     }
 
     /// Corosync may not list a quorum device whose daemon has never run.
-    #[doc(hidden)]
     pub fn has_qdevice(&self) -> bool {
         let mut reports = self.views().values().filter_map(|view| view.quorum.as_ref());
         self.readiness().inspection.has_qdevice || reports.any(|report| report.value.qdevice_votes.is_some())
     }
 
     /// The members of the shown ring that have no vote from a configured quorum device.
-    #[doc(hidden)]
     pub fn qdevice_faults(&self) -> Vec<(&NodeName, QdeviceFault)> {
         let Some(shown) = self.state().quorum.as_ref().filter(|_| self.has_qdevice()) else { return Vec::new() };
         let fault_of = |voter: &Voter| {
@@ -88,7 +85,6 @@ impl Cluster {
         shown.members.iter().filter_map(|voter| Some((&voter.name, fault_of(voter)?))).collect()
     }
 
-    #[doc(hidden)]
     pub fn qdevice_fix(&self) -> Fix {
         match self.qdevice_faults()[..] {
             [(node, fault)] => fault.fix(node),
@@ -97,7 +93,6 @@ impl Cluster {
     }
 
     /// Whether all nodes vote, and one of them lacks the vote of the quorum device.
-    #[doc(hidden)]
     pub fn lacks_only_qdevice(&self) -> bool {
         let members = self.state().status.iter().flat_map(|status| &status.members);
         let nodes = members.filter(|member| member.kind == NodeKind::Member).count();
@@ -106,7 +101,6 @@ impl Cluster {
     }
 
     /// Whether a node that boots and finds no other one can run services; `None`: its votes are unknown.
-    #[doc(hidden)]
     pub fn may_run_alone(&self, node: &NodeName) -> Option<bool> {
         if self.ignores_quorum() {
             return Some(true);

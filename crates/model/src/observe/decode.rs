@@ -110,7 +110,6 @@ impl FeedDecoder {
     }
 
     /// Decodes bytes, and passes the items to `emit` in order.
-    #[doc(hidden)]
     pub fn decode(&mut self, bytes: &[u8], at: Stamp, mut emit: impl FnMut(Decoded)) {
         self.frames.push(bytes);
         let before = self.line_count;
@@ -124,7 +123,6 @@ impl FeedDecoder {
     }
 
     /// Ends the stream, and reports an incomplete frame.
-    #[doc(hidden)]
     pub fn end(&mut self, at: Stamp, mut emit: impl FnMut(Decoded)) {
         if let Some(message) = self.frames.finish() {
             emit(self.observation(Observed::Unreadable(self.feed, Text::from(message)), at));

@@ -6,11 +6,8 @@
 //!   (the layer `secrets`). The history also masks on the node, with the coarser pattern of `parsers/src/history.rs`.
 //! - **Programs on the nodes collect, and Rust interprets.** Those that answer once in frames begin with `prelude.sh`.
 //! - **`dependencies.rs`** says which resource depends on which: it turns all constraints into pairs.
-//! - **The other CIB readers of `hatui-parsers`** are forms of `cib::read` that stay because they are released. hatui
-//!   uses none.
 
 mod agent_log;
-#[doc(hidden)]
 pub mod agents;
 mod answers;
 mod chain;
@@ -18,9 +15,7 @@ mod cib;
 mod configuration;
 mod copies;
 mod corosync;
-#[doc(hidden)]
 pub mod database;
-#[doc(hidden)]
 pub mod decode;
 mod dependencies;
 mod drbd;
@@ -35,42 +30,31 @@ mod journal;
 mod location_index;
 mod logs;
 mod machine;
-#[doc(hidden)]
 pub mod members;
-#[doc(hidden)]
 pub mod messages;
 mod migration;
 mod needs;
-#[doc(hidden)]
 pub mod openers;
 mod pacemaker;
 mod policies;
 mod preview;
 mod program_log;
-#[doc(hidden)]
 pub mod reader;
 mod recorded_operations;
-mod released;
 mod secrecy;
 mod sections;
-#[doc(hidden)]
 pub mod setup;
 mod skeleton;
 mod sources;
-#[doc(hidden)]
 pub mod stored;
-#[doc(hidden)]
 pub mod survival;
 mod tables;
 mod tickets;
-#[doc(hidden)]
 pub mod values;
 
 pub use crate::secrets::without_secrets;
-#[doc(hidden)]
 pub use agents::read_agent_metadata;
 pub use answers::{read_parameters, read_revision, read_why};
-#[doc(hidden)]
 pub use cib::{read_cib, read_cib_piece};
 pub use copies::{COPIES_LIMIT, copies_argv, read_copies};
 pub use decode::{FeedDecoder, RawOutput};
@@ -78,63 +62,35 @@ pub use drbd_options::read_drbd_options;
 pub use errors::{connection_error, read_permission_hint, sudo_refused, tool_error};
 pub use fence_setup::read_fence_setup;
 pub use files::{FILES_LIMIT, files_argv, read_files};
-#[doc(hidden)]
 pub use logs::read_fence_attempts;
 pub use logs::{LOGS_LIMIT, logs_argv, read_logs};
-#[doc(hidden)]
 pub use preview::OpenEnd;
 pub use preview::{PREVIEW_LIMIT, preview_argv, read_preview};
-#[doc(hidden)]
 pub use sources::WatcherBudget;
-#[doc(hidden)]
 pub use sources::root_program;
 pub use sources::{FeedOptions, KEEPALIVE, STREAM_DEADLINE, keepalive, node_program, tool_argv, tool_path, watch_argv};
-#[doc(hidden)]
 pub use stored::power_command;
 
-#[doc(hidden)]
 pub use agent_log::{agent_log_argv, agent_run, read_agent_log};
-#[doc(hidden)]
 pub use answers::{parameters_of, read_fence_devices, read_is_idle, read_status};
-#[doc(hidden)]
 pub use chain::{HostReport, HostSource, chains, data_layout, facts_of_nodes};
-#[doc(hidden)]
 pub use cib::read_cib_sections;
-#[doc(hidden)]
 pub use configuration::configuration_of;
-#[doc(hidden)]
 pub use dependencies::{followers, required_orders};
 pub(crate) use equipment::EquipmentReport;
-#[doc(hidden)]
 pub use equipment::{equipment_argv, read_equipment};
-#[doc(hidden)]
 pub use errors::is_denied;
-#[doc(hidden)]
 pub use fail_counts::read_fail_counts;
-#[doc(hidden)]
 pub use fence_setup::fence_setup;
-#[doc(hidden)]
-pub use hatui_parsers::skeleton::milliseconds as read_milliseconds;
-#[doc(hidden)]
+pub use hatui_parsers::cib::milliseconds as read_milliseconds;
 pub use journal::{journal_argv, read_journal};
-#[doc(hidden)]
 pub use location_index::location_index;
-#[doc(hidden)]
 pub use machine::read_verify_errors;
-#[doc(hidden)]
 pub use needs::resource_needs;
-#[doc(hidden)]
 pub use preview::graph::read_graph;
-#[doc(hidden)]
 pub use preview::{PreviewReading, preview_argv_within};
-#[doc(hidden)]
 pub use recorded_operations::read_recorded_operations;
-#[doc(hidden)]
 pub use secrecy::{is_mask, public_value, shown_value};
 pub(crate) use sections::locations;
-#[doc(hidden)]
 pub use setup::new_problems;
-#[doc(hidden)]
 pub use skeleton::of as skeleton_of;
-
-pub use released::*;

@@ -125,11 +125,6 @@ impl PreviewReading {
                 let fix = read_permission_hint(payload);
                 self.fail(format!("cibadmin could not read the CIB (exit {rc}): {}{fix}", message(payload)));
             }
-            // Only the program of release 0.2.0 and before sends this frame.
-            ("skeleton", _) => match skeleton::read(payload) {
-                Ok(found) => self.output.skeleton = found,
-                Err(error) => self.fail(format!("unreadable configuration: {error}")),
-            },
             ("tried", 0) => {}
             // cibadmin prints the whole CIB then, and does not name the mistake.
             ("tried", 78) if payload.trim_ascii_start().starts_with(b"1 <cib") => self.fail(

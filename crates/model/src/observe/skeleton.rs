@@ -2,21 +2,13 @@
 
 use core::time::Duration;
 
-use hatui_parsers::ParseError;
-use hatui_parsers::skeleton::milliseconds;
+use hatui_parsers::cib::milliseconds;
 
-use super::read_cib;
 use crate::model::cib::{CibElement, RuleInputs, SetKind, SettingOrigin, parse_bool};
 use crate::model::{DEFAULT_TIMEOUT, RecurringMonitor, ResourceConfig, ResourceId, Role, Skeleton, Text};
 
 /// The operations that do not recur.
 const TASKS: [&str; 7] = ["start", "stop", "promote", "demote", "migrate_to", "migrate_from", "reload"];
-
-/// The extract has the resources and the defaults, and no root.
-pub(super) fn read(extract: &[u8]) -> Result<Skeleton, ParseError> {
-    let document = read_cib(&[b"<configuration>", extract, b"</configuration>"].concat())?;
-    Ok(of(document.configuration()))
-}
 
 pub fn of(cib: CibElement<'_>) -> Skeleton {
     let resources = cib.resources().map(|resource| (ResourceId::new(resource.id()), configured(resource)));

@@ -390,7 +390,6 @@ impl Apply {
     }
 
     /// What to repair after a failure; `None`: only the output of the step tells.
-    #[doc(hidden)]
     pub fn failure_fix(&self) -> Option<&'static str> {
         const CHECK_DEVICE: &str = "check the address, the login and the plug of that device, then try again";
         let failed = self.tries.iter().rfind(|attempt| !attempt.succeeded)?;
@@ -424,13 +423,11 @@ impl Apply {
     }
 
     /// How long a step is expected to take, by the speed of the machines so far.
-    #[doc(hidden)]
     pub fn expected(&self, step: &Step) -> Duration {
         self.pace.expected(step)
     }
 
     /// How long the steps that are left are expected to take.
-    #[doc(hidden)]
     pub fn remaining(&self, now: Stamp) -> Duration {
         let running = self.running();
         pace::total(&self.planned, |step| {

@@ -70,7 +70,6 @@ impl Spec {
     }
 
     /// Whether a device may not be verified yet. A test leaves out the fencing through such a device.
-    #[doc(hidden)]
     pub fn may_need_verification(&self) -> bool {
         match self.completion() {
             Some(completion) => completion.wants(Part::Fencing) && !self.fences_by_host(),

@@ -16,7 +16,6 @@ pub enum StepEffect {
 
 impl Step {
     /// `None`: another plan can undo it.
-    #[doc(hidden)]
     pub fn effect(&self) -> Option<StepEffect> {
         match &self.job {
             Job::Erase(disk, _) if disk.signatures.is_empty() => Some(StepEffect::Formats),
@@ -46,7 +45,6 @@ fn effect_of(argv: &Argv) -> Option<StepEffect> {
 
 impl Plan {
     /// Whether a step deletes or overwrites something.
-    #[doc(hidden)]
     pub fn destroys(&self) -> bool {
         self.steps.iter().any(|step| step.effect() == Some(StepEffect::Destroys))
     }

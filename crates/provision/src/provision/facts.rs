@@ -38,7 +38,6 @@ pub struct Facts {
 
 impl Facts {
     /// The index of the libvirt host that has this address in the network of its machines.
-    #[doc(hidden)]
     pub fn host_at(&self, address: core::net::IpAddr) -> Option<usize> {
         let has_it =
             |index: &usize| self.host(*index).is_some_and(|host| host.network.iter().any(|net| net.address == address));

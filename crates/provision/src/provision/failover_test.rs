@@ -6,12 +6,10 @@
 //! The test follows `apply` only if that run made the machines and the file system (`Plan::is_new`): then nobody can be
 //! using the cluster.
 
-#[doc(hidden)]
 pub mod client;
 mod estimate;
 mod health;
 mod improvements;
-#[doc(hidden)]
 pub mod order;
 mod parts;
 mod script;
@@ -35,7 +33,6 @@ use crate::sequence::drill::records::VolumeRecords;
 use crate::sequence::guard::RunGuard;
 use crate::situation::{FenceAction, Situation};
 use crate::wire::Stamp;
-use crate::wire::released::Lent;
 
 pub use crate::sequence::drill::engine::DrillOutcome as TestOutcome;
 pub use estimate::failover_test_estimate;
@@ -100,12 +97,10 @@ pub struct FailoverTest {
     clients: Vec<Client>,
     passed: Vec<PassedTest>,
     checks: Vec<Check>,
-    pub(super) lent_volume: Lent<super::released::Volume>,
 }
 
 impl FailoverTest {
     /// A failover test with these parts. `facts`: the machines of the finished cluster.
-    #[doc(hidden)]
     pub fn with_parts(spec: &Spec, facts: Facts, parts: &[TestPart], now: Stamp) -> Self {
         let spec = Arc::new(spec.anchored_by(&facts));
         let mut remaining = VecDeque::new();
@@ -134,12 +129,10 @@ impl FailoverTest {
             evidence: EvidenceKeeper::default(),
             records: VolumeRecords::default(),
             passed: Vec::new(),
-            lent_volume: Lent::default(),
         }
     }
 
     /// The volume that is tested.
-    #[doc(hidden)]
     pub fn tested_volume(&self) -> &Volume {
         &self.spec.volumes[self.volume]
     }
@@ -158,7 +151,6 @@ impl FailoverTest {
     }
 
     /// Handles an event of the client for the volume with this index.
-    #[doc(hidden)]
     pub fn handle_client(&mut self, volume: usize, event: ClientEvent, at: Stamp) {
         let Some(client) = self.clients.iter_mut().find(|client| client.volume == volume) else { return };
         let Err(why) = client.handle(event, at) else { return };
@@ -201,7 +193,6 @@ impl FailoverTest {
     }
 
     /// Returns the next order, if any. Call it after each event, and about once a second.
-    #[doc(hidden)]
     pub fn next_order(&mut self, situation: Situation<'_>, stopwatch: &Stopwatch) -> Option<TestOrder> {
         self.watch(situation, stopwatch);
         self.watch_devices(situation);
@@ -211,14 +202,12 @@ impl FailoverTest {
     }
 
     /// The next step that stores in the cluster what a fence device was seen to do. It is due also after the outcome.
-    #[doc(hidden)]
     pub fn next_evidence(&mut self, situation: Situation<'_>) -> Option<Step> {
         let member = self.course.nodes.iter().position(|node| situation.state(node) == Some(NodeState::Online))?;
         Some(steps::store(member, self.evidence.take_write()?))
     }
 
     /// Takes the failure of such a step.
-    #[doc(hidden)]
     pub fn evidence_failed(&mut self, step: &Step, why: &str) {
         if let Job::Run(command, _) = &step.job {
             self.warn(format!("failed to {}: {why}; on a node, run: {command}", step.words));
@@ -226,7 +215,6 @@ impl FailoverTest {
     }
 
     /// How the running test has exceeded its budget.
-    #[doc(hidden)]
     pub fn surprise(&self) -> Option<String> {
         Some(self.course.current.as_ref()?.fault.guard.surprise()?.cause)
     }
@@ -314,7 +302,6 @@ impl FailoverTest {
     }
 
     /// When the running test began; `None`: no test runs.
-    #[doc(hidden)]
     pub fn began(&self) -> Option<Stamp> {
         self.course.current.as_ref().map(|current| current.began)
     }
@@ -355,7 +342,6 @@ impl FailoverTest {
     }
 
     /// What the clients have shown, each with the name of its volume.
-    #[doc(hidden)]
     pub fn client_results(&self) -> impl Iterator<Item = (&str, ClientResult)> {
         self.clients.iter().map(|client| (self.spec.volumes[client.volume].name.as_str(), client.result(&self.spec)))
     }
@@ -378,7 +364,6 @@ impl FailoverTest {
         self.proof().exit_code()
     }
 
-    #[doc(hidden)]
     pub fn proof(&self) -> Claim {
         let mut evidence = vec![TestOutcome::evidence(self.course.outcome.as_ref())];
         if self.checks.iter().any(|check| check.level == Level::Warning) {

@@ -180,7 +180,6 @@ impl<'a> MachineInventory<'a> {
 
 impl Facts {
     /// Whether Pacemaker manages a volume.
-    #[doc(hidden)]
     pub fn manages(&self, volume: &str) -> bool {
         Inventory::of(self).cib().manages(volume)
     }

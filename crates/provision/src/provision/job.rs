@@ -36,7 +36,6 @@ pub enum MachineId {
 
 impl MachineId {
     /// The name of the machine, for the screen.
-    #[doc(hidden)]
     pub fn name_in(self, spec: &Spec) -> &str {
         match self {
             Self::Host(index) => spec.hosts().get(index).and_then(Option::as_deref).unwrap_or("libvirt"),
@@ -45,7 +44,6 @@ impl MachineId {
     }
 
     /// Its node, if it is one.
-    #[doc(hidden)]
     pub fn node_in(self, spec: &Spec) -> Option<&Node> {
         match self {
             Self::Node(index) => spec.nodes.get(index),

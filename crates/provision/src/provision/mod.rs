@@ -38,18 +38,13 @@
 
 mod adopt;
 mod apply;
-#[doc(hidden)]
 pub mod completion;
-#[doc(hidden)]
 pub mod draft;
 mod drbd_ways;
 mod effect;
 mod erase;
-#[doc(hidden)]
 pub mod facts;
-#[doc(hidden)]
 pub mod failover_test;
-#[doc(hidden)]
 pub mod first_login;
 mod inventory;
 mod job;
@@ -57,62 +52,44 @@ mod kinds;
 mod medium;
 mod os;
 mod plain_secrets;
-#[doc(hidden)]
 pub mod plan;
-#[doc(hidden)]
 pub mod platforms;
 mod pool;
-mod released;
 mod session;
-#[doc(hidden)]
 pub mod signature;
-#[doc(hidden)]
 pub mod spec;
-#[doc(hidden)]
 pub mod survey;
 mod untested;
 
 pub use adopt::adoption_obstacle;
-#[doc(hidden)]
 pub use adopt::{describe_cluster, describe_cluster_hiding};
 pub use apply::{Apply, ApplyOrder, ApplyOutcome, PlanFn, RunningStep};
 pub(crate) use draft::PackagesDraft;
 pub use draft::{
     CorosyncDraft, DrbdDraft, FailoverDraft, FenceDraft, FencingDraft, MachinesDraft, NodeDraft, SbdDraft, VolumeDraft,
 };
-#[doc(hidden)]
 pub use drbd_ways::DrbdWay;
-#[doc(hidden)]
 pub use effect::StepEffect;
 pub use erase::Erasure;
 pub use facts::{
     Address, Disk, Domain, Drbd, DrbdCopy, Facts, File, Host, HostDetails, KeyPair, Machine, MachineDetails, NewKeys,
     Parameter, Probe, Unit, read_host, read_machine,
 };
-#[doc(hidden)]
 pub use failover_test::failover_test_estimate;
 pub use failover_test::{FailoverTest, PassedTest, TestEvent, TestOutcome, TestPart, writer_argv};
 pub use job::{ExpectedDisk, Input, Job, MachineId, step_argv};
-#[doc(hidden)]
 pub use medium::Medium;
 pub use medium::is_image;
-#[doc(hidden)]
 pub use os::install_hint;
-#[doc(hidden)]
 pub use plain_secrets::without_plain_secrets;
 pub use plan::{Check, Level, Phase, Plan, PlanState, Section, Step, is_recorded, is_tested};
-#[doc(hidden)]
 pub use plan::{Request, Task, Workstation, refused_values};
-#[doc(hidden)]
 pub use session::{ProvisionSession, SessionEvent, SessionGoal, SessionOrder, SessionStage};
 pub use spec::{
     Agent, Corosync, Failover, Fence, Filesystem, Machines, Module, ModuleSource, Net, Node, Sbd, Secret, SpecError,
     Value, size,
 };
-#[doc(hidden)]
 pub use untested::untested_routes;
-
-pub use released::*;
 
 /// A commented cluster file.
 pub const EXAMPLE: &str = include_str!("example.toml");

@@ -13,7 +13,6 @@ use core::net::IpAddr;
 use core::time::Duration;
 use std::collections::BTreeMap;
 
-#[doc(hidden)]
 pub use fence_parameters::is_switched_off;
 pub(super) use objection::{Objected, Objection, is_system_unit, network_flaw};
 pub use origin::Origin;
@@ -474,7 +473,6 @@ impl Net {
     }
 
     /// The network itself: `10.0.0.0/24` for `10.0.0.1/24`.
-    #[doc(hidden)]
     pub fn network(self) -> Self {
         let prefix = u32::from(self.prefix);
         let address = match self.address {
@@ -515,7 +513,6 @@ pub struct SpecError {
 
 impl SpecError {
     /// This error as a mistake in the text of its file.
-    #[doc(hidden)]
     pub fn located(&self, text: &str) -> Mistake {
         let key = self.key.rsplit('.').next().unwrap_or_default();
         let span = input::locate(text, &self.key, |item| self.why.starts_with(&input::quoted(item.trim())));

@@ -16,7 +16,6 @@ const COROSYNC_PORT: usize = 5405;
 
 impl Sim {
     /// Whether a request to the address of the service is answered now.
-    #[doc(hidden)]
     pub fn answers_client(&self) -> bool {
         self.world.answers_client()
     }

@@ -19,7 +19,6 @@ pub struct FenceCall {
     pub has_failed: bool,
 }
 
-#[doc(hidden)]
 impl Sim {
     pub const fn platform(&mut self) -> &mut FencePlatform {
         &mut self.world.platform

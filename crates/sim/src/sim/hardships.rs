@@ -37,7 +37,6 @@ fn set_member<T: Ord>(set: &mut BTreeSet<T>, member: T, is_in: bool) {
     }
 }
 
-#[doc(hidden)]
 impl Sim {
     /// From now on an operation such as `stop` hangs for this long, or until its timeout.
     pub fn slow_down_operation(&mut self, resource: &str, task: &str, duration: Duration) {

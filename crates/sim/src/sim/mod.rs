@@ -23,7 +23,6 @@ mod outage_faults;
 mod pacemaker;
 mod platform;
 mod policy;
-mod released;
 mod rng;
 mod rolling;
 mod scenario;
@@ -32,25 +31,18 @@ mod truth;
 mod watcher;
 mod world;
 
-#[doc(hidden)]
 pub use built::{BuiltCluster, BuiltDelays, BuiltNode, BuiltResource};
 pub use drbd::data::{Acknowledged, CopyTruth};
 pub use faults::{Fault, FaultMenuEntry, FaultTarget};
-#[doc(hidden)]
 pub use fence_agent::FenceCall;
-#[doc(hidden)]
 pub use outage_faults::OutageMenuEntry;
-#[doc(hidden)]
 pub use platform::{FencePlatform, PluggedMachine, PowerAction};
 pub use policy::{SimulateOutput, Unsupported, simulate};
 pub use scenario::{Scenario, ScenarioError};
-#[doc(hidden)]
 pub use truth::{FencingTruth, NodeTruth, RecordedService, RingTruth};
 
 use crate::wire::{Argv, NodeKey, Output, RunId, Stamp};
 use world::World;
-
-pub use released::*;
 
 /// A simulated cluster.
 #[derive(Debug)]

@@ -33,7 +33,6 @@ impl OutageMenuEntry {
 
 impl Sim {
     /// The entries that follow those of [`Self::faults`].
-    #[doc(hidden)]
     pub fn outage_faults(&self) -> Vec<OutageMenuEntry> {
         let world = &self.world;
         let mut menu = Vec::new();
@@ -65,7 +64,6 @@ impl Sim {
     }
 
     /// Returns whether [`Self::outage_faults`] has this key.
-    #[doc(hidden)]
     pub fn inject_outage(&mut self, key: char) -> bool {
         let Some(entry) = self.outage_faults().into_iter().find(|entry| entry.key == key) else { return false };
         let world = &mut self.world;

@@ -198,7 +198,6 @@ impl core::error::Error for ScenarioError {}
 
 impl Scenario {
     /// The scenario of `hatui demo` without a name.
-    #[doc(hidden)]
     pub const DEFAULT: &str = "recovered";
 
     /// The names of the scenarios that come with hatui.

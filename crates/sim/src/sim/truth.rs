@@ -9,7 +9,6 @@ use super::{Sim, answers};
 use crate::wire::Stamp;
 
 /// The real state of a node.
-#[doc(hidden)]
 #[derive(Debug, Clone, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "each is so or not by itself")]
 pub struct NodeTruth {
@@ -26,7 +25,6 @@ pub struct NodeTruth {
 }
 
 /// A fencing that was carried out.
-#[doc(hidden)]
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct FencingTruth {
     pub target: usize,
@@ -34,7 +32,6 @@ pub struct FencingTruth {
 }
 
 /// What a ring has recorded. A crash or the loss of a node enters it only when the cluster notices.
-#[doc(hidden)]
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RingTruth {
     pub members: BTreeSet<usize>,
@@ -46,7 +43,6 @@ pub struct RingTruth {
     pub services: BTreeMap<String, RecordedService>,
 }
 
-#[doc(hidden)]
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RecordedService {
     /// The names of the nodes on which any part of it is active.
@@ -91,7 +87,6 @@ impl World {
     }
 }
 
-#[doc(hidden)]
 impl Sim {
     /// The rings that have a node which runs.
     pub fn ring_truths(&self) -> Vec<RingTruth> {
@@ -161,13 +156,11 @@ impl Sim {
     }
 
     /// Each start of a resource fails on a node from now on, as after a bad upgrade.
-    #[doc(hidden)]
     pub fn break_configuration(&mut self, node: usize, resource: &str) {
         self.world.misconfigured.insert((node, resource.to_owned()));
     }
 
     /// A program is deleted on a node. What it has started keeps running.
-    #[doc(hidden)]
     pub fn remove_program(&mut self, node: usize, path: &str) {
         self.world.scenario.node[node].lacks.push(path.to_owned());
     }

@@ -125,7 +125,7 @@ fn verdict_json(current: &CurrentAction) -> Option<Value> {
 }
 
 /// The current action as JSON, or the error before its plan.
-pub fn action_json(session: &Session, error: Option<JsonError<'_>>) -> String {
+pub fn plan_json(session: &Session, error: Option<JsonError<'_>>) -> String {
     let current = session.actions().current_action().filter(|_| error.is_none());
     let stage = current.map(|current| &current.stage);
     let plan = stage.and_then(Stage::plan);

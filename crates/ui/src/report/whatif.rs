@@ -104,7 +104,7 @@ fn time_json(answer: &Answer, claims: &AnswerClaims, session: &Session) -> Optio
 }
 
 /// The answers as JSON, or the error before the first question.
-pub fn answers_json(session: &Session, kind: Result<QueryKind, JsonError<'_>>) -> String {
+pub fn what_if_json(session: &Session, kind: Result<QueryKind, JsonError<'_>>) -> String {
     let query = kind.ok().and_then(|kind| session.queries().of(kind));
     let matrix = query.map(|query| &query.matrix);
     let outlook = matrix.map_or(Outlook::Unknown, Matrix::outlook);

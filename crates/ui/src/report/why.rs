@@ -88,7 +88,7 @@ fn incident(cluster: &Cluster, explanation: &IncidentExplanation) -> Value {
 }
 
 /// The explanation for a resource, a node or the cluster as JSON, or the error before it.
-pub fn explanation_json(session: &Session, scope: &ExplanationScope, error: Option<JsonError<'_>>) -> String {
+pub fn why_json(session: &Session, scope: &ExplanationScope, error: Option<JsonError<'_>>) -> String {
     let (resource, node) = match scope {
         ExplanationScope::Resource(id) => (Some(id), None),
         ExplanationScope::Node(node) => (None, Some(node)),

@@ -79,7 +79,7 @@ fn last_downtime(scene: &Scene<'_>) -> Line {
     let app = scene.app;
     let newest = app.newest_outages(1, |_| true).pop();
     // After a gap, the nodes' records can have a later one.
-    let watched_until = app.actions().stopwatch().latest().map(|outage| outage.last.micros());
+    let watched_until = app.session.actions().stopwatch().latest().map(|outage| outage.last.micros());
     let figure =
         match app.recovery().filter(|_| newest.is_none_or(|record| watched_until.is_none_or(|at| record.at <= at))) {
             _ if app.session.running_figure(scene.now).is_some() => None,

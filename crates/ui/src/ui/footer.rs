@@ -149,7 +149,7 @@ fn action_line(status: &StatusLine, room: u16, scene: &Scene<'_>) -> Line {
         _ => symbols::MARK,
     };
     let span = status.since.map_or_else(String::new, |since| {
-        format!(", {}", units::format_seconds(scene.app.now().since(since).as_secs()))
+        format!(", {}", units::format_seconds(scene.app.session.now().since(since).as_secs()))
     });
     let title = scene.shortener().fit(&status.title, usize::from(room / 2));
     let start = Line::of(status.tone, format!(" {sign} {title}: "));
@@ -163,7 +163,7 @@ pub(super) fn draw_status(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
     let filter = &scene.app.screen_state().filter;
     let mut rest = area;
     if let Some(since) = scene.app.paused_since() {
-        let age = units::format_seconds(scene.app.now().since(since).as_secs());
+        let age = units::format_seconds(scene.app.session.now().since(since).as_secs());
         let at = clock::time(since, scene.utc_offset_s);
         let text = format!(" PAUSED at {at}, {age} ago (P: resume) ");
         buffer.set_style(area, scene.part(ScreenPart::Paused));

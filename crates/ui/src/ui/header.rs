@@ -29,7 +29,7 @@ fn title_line(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
         title = title.and(Tone::Good, verdict_word(scene.cluster));
     }
     put_line(buffer, area, &title, scene);
-    let clock = format!(" {} ", clock::time(scene.app.now(), scene.utc_offset_s));
+    let clock = format!(" {} ", clock::time(scene.app.session.now(), scene.utc_offset_s));
     draw_right_end(buffer, area, banners(scene, area.width < 100), &clock, scene);
 }
 
@@ -66,7 +66,7 @@ pub(super) fn banners(scene: &Scene<'_>, short: bool) -> Vec<(ScreenPart, String
     }
     if let Some(moment) = scene.app.recorded_moment() {
         banners.push((ScreenPart::Paused, format!(" PAST {moment} ")));
-    } else if scene.app.is_read_only() {
+    } else if scene.app.session.is_read_only() {
         banners.push((ScreenPart::Banner, " READ-ONLY ".to_owned()));
     }
     if is_in_maintenance(scene) && !is_only_in_maintenance(scene) {
@@ -75,7 +75,7 @@ pub(super) fn banners(scene: &Scene<'_>, short: bool) -> Vec<(ScreenPart, String
     if scene.app.session.is_drill_on_stage() {
         banners.push((ScreenPart::Paused, " DRILL ".to_owned()));
     }
-    if scene.app.is_simulated() {
+    if scene.app.session.is_simulated() {
         banners.push((ScreenPart::Banner, " DEMO ".to_owned()));
     }
     banners
@@ -83,7 +83,7 @@ pub(super) fn banners(scene: &Scene<'_>, short: bool) -> Vec<(ScreenPart, String
 
 /// The name of the cluster; without one, the name of the scenario or `cluster`.
 pub(super) fn name<'a>(scene: &Scene<'a>) -> &'a str {
-    match (scene.app.title(), scene.app.source()) {
+    match (scene.app.title(), scene.app.session.source()) {
         (Some(title), _) => title,
         (None, ClusterKind::Simulated(name)) => name,
         (None, ClusterKind::Real) => "cluster",
@@ -96,7 +96,7 @@ fn verdict_line(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
     let mut clock = match scene.app.paused_since() {
         _ if scene.cluster.is_recorded() => String::new(),
         Some(_) if short => String::new(),
-        _ => format!(" {} ", clock::time(scene.app.now(), scene.utc_offset_s)),
+        _ => format!(" {} ", clock::time(scene.app.session.now(), scene.utc_offset_s)),
     };
     let banners = banners(scene, short);
     let (tone, sign, word, text) = if let Some(text) = scene.app.planned_downtime() {

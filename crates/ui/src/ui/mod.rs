@@ -8,13 +8,11 @@ mod facts;
 mod finish;
 mod footer;
 mod header;
-#[doc(hidden)]
 pub mod hits;
 mod layout;
 mod outlook;
 mod overlays;
 mod panes;
-mod released;
 mod scene;
 mod stage;
 mod symbols;
@@ -27,19 +25,15 @@ use ratatui::Frame;
 use ratatui::buffer::Buffer;
 use ratatui::layout::Position;
 
-#[doc(hidden)]
 pub use coloured_text::coloured_text;
 pub use layout::{DetailsArea, PaneArea, Regions, layout};
 pub use symbols::Symbols;
 pub use theme::Theme;
 pub use wizard::draw_wizard;
-#[doc(hidden)]
 pub use wizard::draw_wizard_with_hits;
 
 use crate::app::App;
 use scene::Scene;
-
-pub use released::*;
 
 /// The options for drawing.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
@@ -58,7 +52,6 @@ pub fn draw(frame: &mut Frame<'_>, app: &App, appearance: &Appearance) {
 }
 
 /// Draws the app into a frame, and returns what takes a click there.
-#[doc(hidden)]
 pub fn draw_with_hits(frame: &mut Frame<'_>, app: &App, appearance: Appearance) -> hits::HitMap {
     let scene = Scene::new(app, appearance);
     let cursor = paint(frame.buffer_mut(), &scene);

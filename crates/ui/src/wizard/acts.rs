@@ -114,7 +114,6 @@ impl Wizard {
     }
 
     /// Notes that the present state was sent to the terminal.
-    #[doc(hidden)]
     pub fn frame_sent(&mut self) {
         self.has_frame_reports = true;
         self.guard.mark_sent();

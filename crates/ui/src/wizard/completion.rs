@@ -25,7 +25,6 @@ pub(super) struct CompletionState {
 
 impl Wizard {
     /// `found`: the report for that description.
-    #[doc(hidden)]
     pub fn completing(mut draft: Draft, found: Discovery, is_demo: bool, planner: WizardPlanFn) -> Self {
         let outline = Outline::of(&found.spec, &found.facts);
         if let Some(name) = outline.new_mounts.first() {
@@ -59,14 +58,12 @@ impl Wizard {
     }
 
     /// The text of an answers file for the next start; `None`: nothing was answered, or the run has reached its end.
-    #[doc(hidden)]
     pub fn answers_to_keep(&self) -> Option<String> {
         let proposed = &self.completion.as_ref()?.proposed;
         (self.draft != *proposed && self.page != WizardPage::Proof).then(|| Answers::of(&self.draft, proposed).text())
     }
 
     /// Takes the answers of an earlier start, as far as their questions are still open.
-    #[doc(hidden)]
     pub fn restore_answers(&mut self, text: &str) {
         let (Some(state), Ok(answers)) = (&self.completion, Answers::read(text)) else { return };
         let mut kept = self.draft.clone();
@@ -132,13 +129,11 @@ impl Wizard {
         }
     }
 
-    #[doc(hidden)]
     pub fn begun_changes(&self) -> &[PlannedChange] {
         self.completion.as_ref().map_or(&[], |state| &state.begun)
     }
 
     /// Whether a run has begun, and has not reached its end.
-    #[doc(hidden)]
     pub fn is_unfinished(&self) -> bool {
         let outcome = self.session.as_ref().and_then(|session| session.apply().outcome());
         let has_run =

@@ -84,7 +84,6 @@ impl TestFrame {
 }
 
 impl Wizard {
-    #[doc(hidden)]
     pub fn take_test_frame(&mut self, frame: TestFrame) {
         self.failover_test.frame = Some(frame);
     }

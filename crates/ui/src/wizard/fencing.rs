@@ -192,13 +192,11 @@ impl Wizard {
     }
 
     /// The password that stands for the variable [`TYPED_PASSWORD`].
-    #[doc(hidden)]
     pub fn typed_password(&self) -> Option<&str> {
         Some(self.fencing.password.as_str()).filter(|password| !password.is_empty())
     }
 
     /// Whether the next reading should ask the agent for its machines. Each wrong password can count against the account.
-    #[doc(hidden)]
     pub fn needs_machine_list(&self) -> bool {
         self.page == WizardPage::Fencing
             && (self.fencing.list.is_none() || self.asks_again())
@@ -215,7 +213,6 @@ impl Wizard {
     }
 
     /// Takes the list for the login of a description, and keeps the page open, so that the user sees the matches.
-    #[doc(hidden)]
     pub fn take_machine_list(&mut self, spec: &Spec, mut list: Result<Vec<ListedMachine>, ListFailure>) {
         if self.requested.as_ref() != Some(spec) || self.checked_spec().as_ref() != Some(spec) {
             return;

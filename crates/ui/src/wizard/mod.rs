@@ -17,7 +17,6 @@ mod acts;
 mod answers;
 mod choices;
 mod completion;
-#[doc(hidden)]
 pub mod event;
 mod failover_test;
 mod fencing;
@@ -25,7 +24,6 @@ mod fields;
 mod pages;
 mod picture;
 mod questions;
-mod released;
 mod review;
 mod run;
 mod suggest;
@@ -33,7 +31,6 @@ mod suggest;
 use std::collections::BTreeSet;
 
 pub(crate) use failover_test::DowntimeCounter;
-#[doc(hidden)]
 pub use failover_test::TestFrame;
 pub use pages::WizardView;
 pub(crate) use pages::{MAX_WIDTH, WizardScreen};
@@ -56,8 +53,6 @@ use fencing::FencingPage;
 use fields::Field;
 use questions::ShelvedAnswers;
 use run::RunOutput;
-
-pub use released::*;
 
 /// How many times as fast as real time the simulated machines run.
 pub const DEMO_SPEED: u32 = 4;
@@ -156,14 +151,12 @@ pub struct Wizard {
 impl Wizard {
     /// A new cluster. `libvirt`: whether new virtual machines on this host are proposed. `file`: the name of the cluster file;
     /// `None`: the machines are simulated, and nothing is saved.
-    #[doc(hidden)]
     pub fn blank(libvirt: bool, file: Option<String>, planner: event::WizardPlanFn) -> Self {
         let machines = libvirt.then(local_machines);
         Self::with(Draft { machines, ..Draft::default() }, BTreeSet::new(), file, planner)
     }
 
     /// Continues with a cluster file, at the first page without an answer.
-    #[doc(hidden)]
     pub fn from_draft(draft: Draft, file: String, planner: event::WizardPlanFn) -> Self {
         let creates_machines = draft.machines.is_some();
         let answered = [
@@ -237,7 +230,6 @@ impl Wizard {
     }
 
     /// The description of the cluster, if it is complete.
-    #[doc(hidden)]
     pub fn checked_spec(&self) -> Option<Spec> {
         Spec::from_draft(&self.draft).ok()
     }
@@ -248,7 +240,6 @@ impl Wizard {
     }
 
     /// Takes an event at the time `now`, and returns the effects.
-    #[doc(hidden)]
     pub fn handle(&mut self, event: event::WizardEvent, now: Stamp) -> Vec<event::WizardEffect> {
         use event::WizardEvent;
 
@@ -305,7 +296,6 @@ impl Wizard {
     }
 
     /// Puts pasted text into the open field. The end of a line separates values, and confirms nothing.
-    #[doc(hidden)]
     pub fn paste(&mut self, text: &str) {
         self.guard.note_paste();
         let text = text.trim().replace("\r\n", "\n");
@@ -410,7 +400,6 @@ impl Wizard {
     }
 
     /// The description, once every question is answered.
-    #[doc(hidden)]
     pub fn final_spec(&self) -> Option<Spec> {
         self.checked_spec().filter(|_| self.page == WizardPage::Review)
     }

@@ -244,13 +244,11 @@ impl Wizard {
     }
 
     /// Whether the next reading of the machines should include a survey.
-    #[doc(hidden)]
     pub fn needs_survey(&self) -> bool {
         !self.is_completing() && (self.page == WizardPage::Machines || self.found.is_none())
     }
 
     /// Takes the survey of the machines of a description. Their report follows.
-    #[doc(hidden)]
     pub fn take_survey(&mut self, spec: &Spec, survey: Survey) {
         if self.requested.as_ref() == Some(spec) {
             self.survey = survey;

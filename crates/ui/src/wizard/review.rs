@@ -50,7 +50,6 @@ impl Wizard {
     }
 
     /// Makes the plans for a description, with the permissions that the user has given.
-    #[doc(hidden)]
     pub fn planner_for(&self, spec: Arc<Spec>) -> PlanFn {
         let planner = Arc::clone(&self.planner);
         let erase = self.erase.clone();
@@ -109,7 +108,6 @@ impl Wizard {
     }
 
     /// How far the user has cancelled the run or its failover test.
-    #[doc(hidden)]
     pub fn cancel(&self) -> Cancel {
         self.session.as_ref().map_or(Cancel::No, ProvisionSession::cancel)
     }

@@ -3,7 +3,7 @@
 use std::fmt::Debug;
 use std::path::{Path, PathBuf};
 
-use hatui_parsers::{ParseError, cib, crm_mon, simulate, skeleton, why};
+use hatui_parsers::{ParseError, cib, crm_mon, simulate, why};
 
 /// One file of a tool's verbatim output.
 pub(crate) struct Fixture {
@@ -32,12 +32,11 @@ pub(crate) fn all() -> Vec<Fixture> {
     found
 }
 
-/// Text output of `crm_simulate` and skeletons of CIBs, sorted by name. A truncated one may still be valid.
+/// Text output of `crm_simulate`, sorted by name. A truncated one may still be valid.
 pub(crate) fn texts() -> Vec<Fixture> {
     let root = crate_root().join("fixtures");
     let mut found = Vec::new();
     collect(&root, &root, "crm_simulate", "txt", &mut found);
-    collect(&root, &root, "skeleton", "txt", &mut found);
     found.sort_by(|a, b| a.name.cmp(&b.name));
     assert!(found.len() > 15, "only {} texts found under {}", found.len(), root.display());
     found
@@ -62,6 +61,11 @@ impl Fixture {
         self.name.rsplit('/').next().unwrap()
     }
 
+    /// A CIB has no facts here: the model interprets its parts.
+    pub(crate) fn is_cib(&self) -> bool {
+        self.file().starts_with("cibadmin")
+    }
+
     /// Parses the fixture with the grammar of its tool, and returns the result as debug text.
     pub(crate) fn facts(&self) -> Result<String, ParseError> {
         read_as(self.file(), &self.bytes)
@@ -82,12 +86,8 @@ fn read_as(file: &str, bytes: &[u8]) -> Result<String, ParseError> {
     fn show(facts: impl Debug) -> String {
         format!("{facts:#?}")
     }
-    if file.starts_with("cibadmin") {
-        cib::parse(bytes).map(show)
-    } else if file.starts_with("crm_simulate") {
+    if file.starts_with("crm_simulate") {
         simulate::parse(bytes).map(show)
-    } else if file.starts_with("skeleton") {
-        skeleton::parse(bytes).map(show)
     } else if file == "crm_resource_why.xml" {
         why::parse(bytes).map(show)
     } else {
@@ -97,11 +97,9 @@ fn read_as(file: &str, bytes: &[u8]) -> Result<String, ParseError> {
 
 fn read_quietly(file: &str, bytes: &[u8]) -> Result<(), ParseError> {
     if file.starts_with("cibadmin") {
-        cib::parse(bytes).map(drop)
+        cib::parts(bytes, &["cib", "crm_config", "nodes", "constraints"], cib::Extent::Whole).map(drop)
     } else if file.starts_with("crm_simulate") {
         simulate::parse(bytes).map(drop)
-    } else if file.starts_with("skeleton") {
-        skeleton::parse(bytes).map(drop)
     } else if file == "crm_resource_why.xml" {
         why::parse(bytes).map(drop)
     } else {

@@ -176,91 +176,11 @@ fn unknown_elements_and_attributes_are_skipped() {
 }
 
 #[test]
-fn cib_secrets_appear_in_neither_facts_nor_errors() {
-    let document = r#"<crm_config><cluster_property_set id="s"><nvpair id="a" name="my-password" value="S3cret"/>
-        <nvpair id="b" value="S3cret"/><nvpair id="c" value="S3cret" name="API_KEY"/><nvpair id="d" name="plain" value="v"/></cluster_property_set></crm_config>"#;
-    let parsed = cib::parse(document.as_bytes()).unwrap();
-    assert!(!format!("{parsed:?}").contains("S3cret"));
-    let values: Vec<Option<&str>> =
-        parsed.crm_config.iter().flatten().map(|property| property.value.as_ref()?.plain()).collect();
-    assert_eq!(values, [None, None, None, Some("v")]);
-
+fn cib_secrets_appear_in_no_error() {
     for broken in
         ["<cib epoch='S3cret'/>", "<cib><nvpair value='S3cret' value='S3cret'/></cib>", "<cib>S3cret<S3cret</cib>"]
     {
-        let error = cib::parse(broken.as_bytes()).unwrap_err();
+        let error = cib::parse_header(broken.as_bytes()).unwrap_err();
         assert!(!format!("{error:?} {error}").contains("S3cret"), "{error:?}");
     }
-}
-
-#[test]
-fn location_rules_yield_node_and_expiry() {
-    let document = r##"<constraints>
-      <rsc_location id="cli-prefer-x" rsc="x" role="Started"><rule id="r" score="INFINITY" boolean-op="and">
-        <expression id="e" attribute="#uname" operation="eq" value="n1" type="string"/>
-        <date_expression id="d" operation="lt" end="2026-11-23 09:36:35Z"/></rule></rsc_location>
-      <rsc_location id="old" rsc="x" node="n2" score="5"><lifetime><rule id="l"><date_expression id="d2" end="2026-11-24"/></rule></lifetime></rsc_location>
-      <rsc_location id="either" rsc="x"><rule id="o" boolean-op="or" score="1"><expression id="f" attribute="#uname" operation="eq" value="n1"/>
-        <date_expression id="d3" operation="lt" end="2026-11-23"/></rule></rsc_location>
-      <rsc_location id="starts" rsc="x"><rule id="p" score="#red"><date_expression id="d4" operation="gt" start="2026-11-23" end="2026-11-24"/></rule></rsc_location>
-    </constraints>"##;
-    let parsed = cib::parse(document.as_bytes()).unwrap();
-    let locations = parsed.constraints.unwrap().locations;
-    let found: Vec<_> = locations
-        .iter()
-        .map(|location| (location.node.as_deref(), location.ends.as_ref().and_then(|end| end.at)))
-        .collect();
-    assert_eq!(
-        found,
-        [(Some("n1"), Some(1_795_426_595)), (Some("n2"), Some(1_795_478_400)), (None, None), (None, None)]
-    );
-    assert_eq!(locations[0].score.as_deref(), Some("INFINITY"));
-    assert_eq!(locations[3].score.as_deref(), Some("#red"));
-}
-
-/// The expected roles are those that `crm_simulate` applies.
-#[test]
-fn location_role_comes_from_rule_if_present() {
-    let node = r##"<expression id="e" attribute="#uname" operation="eq" value="n1"/>"##;
-    let document = format!(
-        r#"<constraints><rsc_location id="a" rsc="x"><rule id="r" role="master" score="-INFINITY">{node}</rule></rsc_location>
-        <rsc_location id="b" rsc="x" role="Promoted"><rule id="s" score="-INFINITY">{node}</rule></rsc_location>
-        <rsc_location id="c" rsc="x" role="Promoted" node="n1" score="-INFINITY"/>
-        <rsc_location id="d" rsc="x" role="Started" node="n1" score="-INFINITY"/></constraints>"#
-    );
-    let parsed = cib::parse(document.as_bytes()).unwrap();
-    let locations = parsed.constraints.unwrap().locations;
-    let roles: Vec<_> = locations.iter().map(|location| location.role.as_deref()).collect();
-    assert_eq!(roles, [Some("master"), None, Some("Promoted"), None]);
-}
-
-#[test]
-fn temporary_constraint_has_resource_node_score_and_expiry() {
-    let path = "fixtures/pacemaker-2.1.5-namespaces/leases/copy/cibadmin-constraints.xml";
-    let document = std::fs::read(super::fixtures::crate_root().join(path)).unwrap();
-    let parsed = cib::parse(&document).unwrap();
-    let locations = parsed.constraints.unwrap().locations;
-    let leases: Vec<_> = locations
-        .iter()
-        .filter(|location| location.id.as_deref().is_some_and(|id| id.starts_with("hatui-move-")))
-        .map(|location| {
-            assert_eq!(location.score.as_deref(), Some("INFINITY"));
-            (location.rsc.as_deref(), location.node.as_deref(), location.ends.as_ref().and_then(|end| end.at))
-        })
-        .collect();
-    let end = Some(1_795_644_000);
-    assert_eq!(leases, [(Some("slow"), Some("node-2"), end), (Some("ms-db"), Some("node-1"), end)]);
-}
-
-#[test]
-fn full_cib_yields_permanent_node_attributes() {
-    let document = r#"<cib admin_epoch="0" epoch="9" num_updates="3"><configuration><nodes><node id="1" uname="a">
-        <instance_attributes id="i"><nvpair id="n" name="standby" value="on"/></instance_attributes></node></nodes></configuration>
-        <status><node_state id="2" uname="b" in_ccm="true"><transient_attributes id="2"><instance_attributes id="s">
-        <nvpair id="m" name="standby" value="on"/></instance_attributes></transient_attributes><lrm id="2"/></node_state></status></cib>"#;
-    let parsed = cib::parse(document.as_bytes()).unwrap();
-    assert_eq!(parsed.header.unwrap().version, Some([0, 9, 3]));
-    let nodes = parsed.nodes.unwrap();
-    assert_eq!((nodes.len(), nodes[0].name.as_deref()), (1, Some("a")));
-    assert_eq!(nodes[0].attributes[0].name.as_deref(), Some("standby"));
 }

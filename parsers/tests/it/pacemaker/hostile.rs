@@ -15,8 +15,7 @@ const EXHAUSTIVE: &str = "pacemaker-2.1.5-namespaces/";
 const SAMPLES: usize = 12;
 
 /// A file of each grammar.
-const FILES: [&str; 5] =
-    ["x/crm_mon.xml", "x/cibadmin-Q.xml", "x/crm_simulate.xml", "x/skeleton.txt", "x/crm_resource_why.xml"];
+const FILES: [&str; 4] = ["x/crm_mon.xml", "x/cibadmin-Q.xml", "x/crm_simulate.xml", "x/crm_resource_why.xml"];
 
 fn long() -> bool {
     std::env::var_os("HATUI_LONG").is_some()

@@ -130,7 +130,7 @@ impl Play {
 
     /// The commands of the fixes that were printed since the last call, and of those that `status` has now.
     fn printed_commands(&mut self) -> Vec<String> {
-        let findings = self.workstation.session.app.live().findings();
+        let findings = self.workstation.session.app.session.live().findings();
         self.unheeded.extend(findings.iter().flat_map(|finding| &finding.help).flat_map(|fix| [fix.as_str(), "\n"]));
         let commands = fixes::commands_in(&std::mem::take(&mut self.unheeded));
         for node in (0..NODES.len()).filter(|node| self.workstation.standing(*node) == Some(Standing::Refuted)) {
@@ -180,7 +180,7 @@ impl Play {
         let _ = writeln!(self.transcript, "$ {command}");
         self.workstation.run_tool(&command).await;
         self.workstation.restart().await;
-        let cib = self.workstation.session.app.live().whole_cib().unwrap();
+        let cib = self.workstation.session.app.session.live().whole_cib().unwrap();
         let name = change.split(' ').nth(1).unwrap();
         let value = cib.configuration().find(&format!("fence-{}", NODES[node])).unwrap().parameter(name);
         self.require(value == change.split(' ').nth(3), "the edit has taken effect");

@@ -15,7 +15,7 @@ mod running;
 mod stack;
 
 pub(super) use cleanup::followers_of_probes;
-pub(super) use stack::{AFTERWARDS, SPLIT_BRAIN, cancel_result, closing_notes, shortfalls};
+pub(super) use stack::{AFTERWARDS, cancel_result, closing_notes, shortfalls};
 
 use std::collections::BTreeMap;
 

@@ -13,7 +13,6 @@ use crate::situation::operands::StackTask;
 
 impl Execution {
     /// While no node answers, what the cluster does not do by itself; `None`: nothing, or a node answers.
-    #[doc(hidden)]
     pub fn by_hand(&self, situation: Situation<'_>) -> Option<String> {
         if !self.has_begun() || self.verdict().is_some() || !situation.is_cut_off() {
             return None;

@@ -39,7 +39,6 @@ use crate::situation::headline::{Detail, WorstFirst};
 use crate::situation::operands::{DrbdTask, list};
 use crate::situation::remark::{Consequence, Remark, RemarkKind, RemarkLevel};
 use crate::steps::{self, GRACE, JobResult, NEWS, Run, RunTag};
-use crate::wire::released::Lent;
 use crate::wire::{Argv, Exit, NodeKey, Stamp};
 
 use cancel::DeferredCancel;
@@ -110,12 +109,10 @@ pub struct Execution {
     awaits_copies: bool,
     /// The notes of its verdict that stay true.
     own_notes: Vec<String>,
-    pub(super) lent_plan: super::released::LentPlan,
 }
 
 impl Execution {
     /// Starts a plan at `situation.now`.
-    #[doc(hidden)]
     pub fn begin(mut plan: ActionPlan, preview: &Preview, situation: Situation<'_>) -> (Self, Vec<ExecutionOrder>) {
         // The record of an edit is stored before its patch is sent.
         let record = plan.intent.prepared_edit().map(|edit| edit.record.confirmed_at(situation.now));
@@ -152,13 +149,11 @@ impl Execution {
             idle: IdleWait::default(),
             awaits_copies,
             own_notes: Vec::new(),
-            lent_plan: Lent::default(),
         };
         let orders = execution.run_steps(situation);
         (execution, orders)
     }
 
-    #[doc(hidden)]
     pub fn awaits_copies(&self) -> bool {
         self.awaits_copies
     }
@@ -190,19 +185,16 @@ impl Execution {
     }
 
     /// The plan.
-    #[doc(hidden)]
     pub fn action_plan(&self) -> &ActionPlan {
         &self.verifier.plan
     }
 
     /// The change of the configuration, with what is known about its patch; `None`: it is another action.
-    #[doc(hidden)]
     pub fn edit_record(&self) -> Option<&EditRecord> {
         self.verifier.edit.as_ref().map(|edit| &edit.record)
     }
 
     /// Whether only the configuration can tell if a patch took effect.
-    #[doc(hidden)]
     pub fn needs_configuration(&self) -> bool {
         self.verifier.edit.is_some() && self.run.stages().any(|stage| matches!(stage, steps::StepStage::Unsure { .. }))
     }
@@ -537,13 +529,11 @@ impl Execution {
     }
 
     /// The notes of the verdict without those about the present state of the cluster.
-    #[doc(hidden)]
     pub fn own_notes(&self) -> &[String] {
         &self.own_notes
     }
 
     /// Whether a node that the action brings back has failed itself, or someone has undone its change.
-    #[doc(hidden)]
     pub fn must_not_repeat(&self, situation: Situation<'_>) -> bool {
         self.verifier.overwritten.is_undone
             || self.verifier.exited.is_some()

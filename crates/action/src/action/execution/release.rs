@@ -50,14 +50,12 @@ impl Verifier {
 
 impl Execution {
     /// The steps for the forecast of the removal; `None`: none is needed.
-    #[doc(hidden)]
     pub fn release_question(&self) -> Option<Vec<PreviewStep>> {
         let lease = self.verifier.release.as_ref().and(self.verifier.lease())?;
         Some(vec![PreviewStep::Plan(Vec::new()), PreviewStep::Try(lease.remove()), PreviewStep::Plan(Vec::new())])
     }
 
     /// Takes the answer to [`Self::release_question`].
-    #[doc(hidden)]
     pub fn release_forecast(&mut self, settled: &Settled, situation: Situation<'_>) -> Vec<ExecutionOrder> {
         if let Some(release) = &mut self.verifier.release {
             release.is_forecast = true;

@@ -7,7 +7,6 @@ use crate::situation::operands::FenceAction;
 
 impl Preview {
     /// The preview with the requested action. The scheduler only simulates the loss of the node, and names `stonith-action`.
-    #[doc(hidden)]
     pub fn with_fence_action(mut self, intent: &Intent) -> Self {
         let Intent::Fence(victim, action @ (FenceAction::Off | FenceAction::Reboot)) = intent else { return self };
         let Some(simulation) = &mut self.simulation else { return self };

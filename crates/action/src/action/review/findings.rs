@@ -10,7 +10,6 @@ use crate::situation::dependencies::contained_ids;
 
 impl ActionPlan {
     /// The findings about its nodes and resources, the worst first, without those that the operator ignores.
-    #[doc(hidden)]
     pub fn findings_of_target<'a>(&self, situation: Situation<'a>) -> Vec<&'a Problem> {
         let cluster = situation.cluster;
         let nodes: Vec<_> =

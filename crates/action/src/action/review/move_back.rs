@@ -13,13 +13,11 @@ use crate::wire::Argv;
 
 impl Preview {
     /// Whether a move is refused only because its resource would return: with a lasting constraint it can run.
-    #[doc(hidden)]
     pub fn needs_lasting_constraint(&self, plan: &ActionPlan, situation: Situation<'_>) -> bool {
         self.move_back_refusal(plan, situation).is_some_and(|refusal| plan.remarks.contains(&refusal))
     }
 
     /// The refusal of a move whose resource would be interrupted a second time; `None`: it stays, or this is unknown.
-    #[doc(hidden)]
     pub fn move_back_refusal(&self, plan: &ActionPlan, situation: Situation<'_>) -> Option<Remark> {
         let Intent::Move { resource, to, keep: false } = &plan.intent else { return None };
         let interrupts = |change: &&Change| {

@@ -101,7 +101,6 @@ impl PlaceComparison<'_> {
 
 impl Preview {
     /// From now to the end of the forecast; `None`: that end is unknown.
-    #[doc(hidden)]
     pub fn place_changes(&self, plan: &ActionPlan, situation: Situation<'_>) -> Option<Vec<PlaceChange>> {
         let mut after = self.final_placements(situation).filter(|_| !plan.has_no_end())?;
         let mut down = plan.stopped_by_drbd(situation);

@@ -22,7 +22,6 @@ use crate::situation::remark::{Remark, RemarkKind, RemarkLevel};
 
 impl Preview {
     /// The remarks that follow from the preview.
-    #[doc(hidden)]
     pub fn remarks_on(&self, plan: &ActionPlan, situation: Situation<'_>) -> Vec<Remark> {
         let mut remarks = Vec::new();
         if let Some(why) = &self.missing {

@@ -93,7 +93,6 @@ fn without_repeats(lines: WorstFirst<SummaryLevel>) -> WorstFirst<SummaryLevel> 
 
 impl Preview {
     /// The summary of a previewed plan. `last_downtime` gives the downtime of primitives at their last move.
-    #[doc(hidden)]
     pub fn summary(
         &self,
         plan: &ActionPlan,
@@ -181,7 +180,6 @@ impl Preview {
     }
 
     /// Whether no client notices an action.
-    #[doc(hidden)]
     pub fn undisturbed(&self, plan: &ActionPlan, situation: Situation<'_>) -> Claim {
         let services = self.service_evidence(plan, situation);
         let victims = if matches!(plan.intent, Intent::Fence(..)) { plan.intent.leaving() } else { &[] };

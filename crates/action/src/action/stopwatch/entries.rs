@@ -46,7 +46,6 @@ impl InterruptedService<'_> {
 impl OutageTimeline {
     /// One outage for each interruption of a service with clients; itself if there is at most one. Each keeps its beginning and its
     /// title while this one goes on.
-    #[doc(hidden)]
     pub fn entries(&self) -> Vec<Self> {
         let all = self.interrupted_services();
         if all.len() < 2 {
@@ -58,7 +57,6 @@ impl OutageTimeline {
     }
 
     /// Its parts as the newest entry of each service has them, of those that have begun by `now`.
-    #[doc(hidden)]
     pub fn newest_parts(&self, now: Stamp) -> BTreeMap<ResourceId, ServiceOutage> {
         let mut all = self.interrupted_services();
         if all.len() < 2 {

@@ -35,7 +35,6 @@ impl PhaseHints {
 impl OutageTimeline {
     /// The first event of each kind, and all else that divides a downtime which ends at `end`. Each word has its time since
     /// the beginning, in milliseconds.
-    #[doc(hidden)]
     pub fn stored_phases(&self, end: Option<Stamp>) -> Vec<(String, u64)> {
         let mut seen = BTreeSet::new();
         let first = self.marks.iter().filter(|mark| seen.insert(mark.phase));

@@ -52,7 +52,6 @@ pub struct ServiceOutage {
     /// Whether it has only vanished from the status, without a stop that a node has reported.
     pub(super) has_vanished: bool,
     /// Where it ran before its first stop.
-    #[doc(hidden)]
     pub ran_on: BTreeSet<NodeName>,
     /// Whether it first came back on another node; `None`: it has not come back.
     pub(super) has_moved: Option<bool>,
@@ -114,7 +113,6 @@ impl ServiceOutage {
     }
 
     /// The downtime from its last stop until this time.
-    #[doc(hidden)]
     pub fn last_span(&self, until: TimeRange) -> Downtime {
         let span = Downtime::of(self.from, until);
         // A stop within the gap has its time from the nodes, and is the last one there.
@@ -188,7 +186,6 @@ impl OutageTimeline {
     }
 
     /// Whether a service can have been down during a period.
-    #[doc(hidden)]
     pub fn overlaps(&self, period: TimeRange) -> bool {
         let began = self.down.values().map(|service| service.from.earliest).fold(self.began, Stamp::min);
         began <= period.latest && self.ended.is_none_or(|ended| ended >= period.earliest)

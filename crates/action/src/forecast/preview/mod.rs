@@ -20,8 +20,6 @@ use crate::situation::Situation;
 pub use super::settle::interrupted;
 pub use crate::situation::change::{Owner, PreviewStep};
 
-pub use crate::forecast::released::in_preview::*;
-
 /// The program that runs on a node; its contract is `PROTOCOL.md` beside it.
 pub const PROGRAM: &str = concat!(include_str!("prelude.sh"), include_str!("scheduler.sh"), include_str!("preview.sh"));
 
@@ -132,7 +130,6 @@ impl Preview {
     }
 
     /// A forecast with the primitives that stay down.
-    #[doc(hidden)]
     pub fn completed(&self, mut forecast: Forecast, situation: Situation<'_>) -> Forecast {
         forecast.down = self.stays_down(situation);
         forecast.down.retain(|id| forecast.placements.get(id).is_some_and(BTreeSet::is_empty));

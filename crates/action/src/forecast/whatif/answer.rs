@@ -119,13 +119,11 @@ pub struct Answer {
 
 impl Answer {
     /// The worst reason, if one speaks against the answer.
-    #[doc(hidden)]
     pub fn objection(&self) -> Option<&str> {
         Headline::of(&self.reasons).filter(|worst| worst.level() > Outlook::Fine).map(Headline::text)
     }
 
     /// The first line: that reason, or the claim.
-    #[doc(hidden)]
     pub fn headline(&self, claim: &Claim) -> String {
         self.objection().map_or_else(|| claim.statement(ClaimWord::AllRecover), str::to_owned)
     }

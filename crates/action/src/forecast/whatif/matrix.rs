@@ -53,7 +53,6 @@ pub struct Matrix {
     config_changed: bool,
     cancelled: bool,
     /// What keeps the DRBD devices open.
-    #[doc(hidden)]
     pub openers: Openers,
 }
 
@@ -130,7 +129,6 @@ impl Matrix {
     }
 
     /// Holds the yes to the reboot of an online member back until [`Self::return_answered`]; `false`: there is none.
-    #[doc(hidden)]
     pub fn await_return(&mut self, node: &NodeName, situation: Situation<'_>) -> bool {
         let question = Question::Reboot(node.clone());
         let returns = situation.is_member(node) && situation.state(node) == Some(NodeState::Online);
@@ -143,7 +141,6 @@ impl Matrix {
         true
     }
 
-    #[doc(hidden)]
     pub fn return_answered(&mut self, answer: &ReturnAnswer, situation: Situation<'_>) {
         let Some(held) = self.held.take() else { return };
         if let Some(row) = self.rows.iter_mut().find(|row| row.question == held.answer.question && row.answer.is_none())
@@ -153,7 +150,6 @@ impl Matrix {
     }
 
     /// The input for the first question while the initial query is pending, by the configuration that the session has read.
-    #[doc(hidden)]
     pub fn first_input(&self, situation: Situation<'_>) -> Option<Vec<PreviewStep>> {
         let first = self.rows.first().filter(|_| self.pending == Some(PendingQuestion::Baseline))?;
         let document = situation.cluster.current_cib().and_then(Result::ok);
@@ -165,7 +161,6 @@ impl Matrix {
     }
 
     /// Takes the answer to [`Self::first_input`]. If the simulated configuration needs another input, the question stays open.
-    #[doc(hidden)]
     pub fn first_answered(&mut self, input: Vec<PreviewStep>, previewed: PreviewOutput, situation: Situation<'_>) {
         let needed = self.rows.first().map(|row| row.question.method(situation, &previewed.skeleton));
         if previewed.failed.is_none() && needed != Some(AnswerMethod::Simulated(input)) {
@@ -229,12 +224,10 @@ impl Matrix {
         }
     }
 
-    #[doc(hidden)]
     pub fn answers(&self) -> impl Iterator<Item = &Answer> + Clone {
         self.rows.iter().filter_map(|row| row.answer.as_ref())
     }
 
-    #[doc(hidden)]
     pub fn claims(&self, question: &Question) -> Cow<'_, AnswerClaims> {
         self.claims.get(question).map_or_else(|| Cow::Owned(AnswerClaims::none(question)), Cow::Borrowed)
     }

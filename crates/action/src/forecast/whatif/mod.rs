@@ -16,7 +16,6 @@ mod outcome;
 mod reasons;
 mod reboot;
 mod takeover;
-#[doc(hidden)]
 pub mod timing;
 mod votes;
 
@@ -24,7 +23,6 @@ use std::collections::BTreeSet;
 
 pub use answer::{Answer, AnswerReason, Outlook, ResourceOutcome, ServiceOutcome};
 use assessment::Assessment;
-#[doc(hidden)]
 pub use claims::AnswerClaims;
 pub(crate) use departure::{loss_steps, shutdown_steps};
 pub use matrix::{Matrix, MatrixRow};
@@ -40,8 +38,6 @@ use crate::situation::Situation;
 use crate::situation::drbd_quorum::Departure;
 use crate::situation::operands::list;
 use crate::wire::NodeKey;
-
-pub use crate::forecast::released::in_whatif::*;
 
 /// A what-if question.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
@@ -119,13 +115,11 @@ fn with_scores(mut steps: Vec<PreviewStep>) -> Vec<PreviewStep> {
 }
 
 /// The input of the preview program for the loss of a node.
-#[doc(hidden)]
 pub fn loss_arguments(situation: Situation<'_>, node: &NodeName) -> Vec<String> {
     with_scores(loss_steps(situation, core::slice::from_ref(node))).iter().flat_map(PreviewStep::args).collect()
 }
 
 /// What becomes of each service if a node is lost, from the output for [`loss_arguments`].
-#[doc(hidden)]
 pub fn takeovers(situation: Situation<'_>, node: &NodeName, previewed: &PreviewOutput) -> Takeovers {
     Assessment::of(Question::NodesDown(vec![node.clone()]), previewed, &previewed.skeleton, &Openers::new(), situation)
         .claims
@@ -133,7 +127,6 @@ pub fn takeovers(situation: Situation<'_>, node: &NodeName, previewed: &PreviewO
 }
 
 /// What [`takeovers`] depends on and the CIB does not contain. While it stays the same, so do they.
-#[doc(hidden)]
 pub fn live_reasons(situation: Situation<'_>, node: &NodeName) -> Vec<AnswerReason> {
     let question = Question::NodesDown(vec![node.clone()]);
     let mut reasons =
@@ -201,7 +194,6 @@ pub fn members(situation: Situation<'_>) -> Vec<NodeName> {
 }
 
 /// The nodes that can be lost: the active full members, then the active Remote nodes.
-#[doc(hidden)]
 pub fn machines(situation: Situation<'_>) -> Vec<NodeName> {
     let all = situation.status().into_iter().flat_map(|status| &status.members);
     let remotes = all.filter(|member| member.kind == NodeKind::Remote && member.state().is_up());

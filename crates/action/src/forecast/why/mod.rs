@@ -3,11 +3,9 @@
 //! The scores of the scheduler decide. The configuration and the status explain them. A reason that contradicts a score is
 //! dropped, and a score without a known reason is shown as unexplained.
 
-#[doc(hidden)]
 pub mod answer;
 mod attraction;
 mod capacity;
-#[doc(hidden)]
 pub mod cause;
 mod chain;
 mod constraints;
@@ -21,7 +19,6 @@ mod promotion;
 mod reasons;
 mod requirements;
 mod settings;
-#[doc(hidden)]
 pub mod stops;
 mod stranded;
 mod text;
@@ -31,8 +28,6 @@ pub use answer::PlacementStatus;
 pub(super) use exclusion::Exclusions;
 
 use super::preview::PreviewStep;
-
-pub use crate::forecast::released::in_why::*;
 
 /// The input for the preview program: the scores, the next changes of the cluster, and their order.
 pub fn question() -> Vec<String> {

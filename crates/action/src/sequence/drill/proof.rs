@@ -10,7 +10,6 @@ use crate::model::units::count;
 
 impl DrillOutcome {
     /// `None`: the run has no end yet.
-    #[doc(hidden)]
     pub fn evidence(outcome: Option<&Self>) -> ClaimEvidence {
         match outcome {
             Some(Self::Proved) => Faults.shown("each went as forecast, and was repaired"),

@@ -134,7 +134,6 @@ impl Rolling {
     }
 
     /// Continues after an update of the model. `acting`: an action is running, or waits for its confirmation.
-    #[doc(hidden)]
     pub fn advance(&mut self, situation: Situation<'_>, acting: bool) -> Request {
         let Some(node) = self.node().cloned() else {
             if let RollingPhase::Aborted(Some(left)) = &self.phase
@@ -197,7 +196,6 @@ impl Rolling {
     }
 
     /// Continues, on request of the operator.
-    #[doc(hidden)]
     pub fn next_step(&mut self, situation: Situation<'_>) -> Request {
         let node = self.node().cloned();
         match (&self.phase, node) {
@@ -232,7 +230,6 @@ impl Rolling {
     }
 
     /// Skips the current node, if it is not in standby yet.
-    #[doc(hidden)]
     pub fn skip_node(&mut self, situation: Situation<'_>) -> Request {
         match self.phase {
             RollingPhase::Checking | RollingPhase::Held(_) | RollingPhase::Ready(_) => {
@@ -248,7 +245,6 @@ impl Rolling {
     }
 
     /// Cancels the sequence. A node that is still in standby is reported. `acting`: an action is running.
-    #[doc(hidden)]
     pub fn cancel(&mut self, situation: Situation<'_>, acting: bool) -> Request {
         if matches!(self.phase, RollingPhase::Done | RollingPhase::Aborted(_)) {
             return Request::Nothing;

@@ -29,7 +29,7 @@ impl App {
 
     /// Whether the page of the action asks for a name or a secret.
     pub(in crate::app) fn action_takes_text(&self) -> bool {
-        match self.actions().current_action().map(|current| &current.stage) {
+        match self.session.actions().current_action().map(|current| &current.stage) {
             Some(Stage::Ready { plan, .. }) => !plan.refused() && plan.confirmation.danger > Danger::Confirm,
             _ => matches!(self.session.edit_need(), Some(EditNeed::Prompt(_))),
         }

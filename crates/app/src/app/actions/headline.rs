@@ -33,7 +33,7 @@ impl App {
             item.id().as_str() == service || item.primitives().any(|primitive| primitive.id.as_str() == service)
         };
         let item = items.find(is_service)?;
-        let figure = self.session.running_figure(self.now())?;
+        let figure = self.session.running_figure(self.session.now())?;
         let parts = item.service_parts();
         let stopped = &self.session.actions.stopwatch.latest()?.down;
         let is_stopped = parts.iter().any(|part| stopped.get(&part.id).is_some_and(|down| down.back.is_none()));
@@ -61,7 +61,7 @@ impl App {
             let mut changes = preview.changes().iter().chain(deferred).filter(|change| change.kind.interrupts());
             changes.any(|change| item.primitives().any(|part| part.id == change.resource))
         };
-        let services = self.situation().services_down()?;
+        let services = self.session.situation().services_down()?;
         let mut items = cluster.state().status.iter().flat_map(|status| &status.resources);
         let planned = findings.all(|finding| finding.rule.is_stop())
             && items.all(|item| !services.contains(item.id()) || interrupts(item));

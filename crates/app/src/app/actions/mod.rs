@@ -19,14 +19,12 @@ pub use status_line::StatusLine;
 
 impl App {
     /// Plans an action and starts its preview.
-    #[doc(hidden)]
     pub fn preview_action(&mut self, intent: &Intent) -> Vec<Effect> {
         self.session.begin_action(intent);
         self.take_effects()
     }
 
     /// Confirms the action, for scripts: `typed` is the name to confirm, `stated` confirms the statement of the plan.
-    #[doc(hidden)]
     pub fn confirm_action(&mut self, typed: &str, stated: bool) -> Vec<Effect> {
         let effects = self.session.confirm_action(typed, stated);
         self.follow_news();

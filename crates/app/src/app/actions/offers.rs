@@ -36,7 +36,6 @@ fn titled(intent: Intent, doc: &str) -> Offer {
 
 impl App {
     /// The actions of a key for the current target; empty in read-only mode, or if there are none.
-    #[doc(hidden)]
     pub fn offers_of(&self, command: Command) -> Vec<Offer> {
         self.offers_for(command, &self.targets_of(command))
     }
@@ -63,13 +62,13 @@ impl App {
     }
 
     fn offers_for(&self, command: Command, targets: &[Subject]) -> Vec<Offer> {
-        if command == Command::Stack && !self.is_read_only() {
+        if command == Command::Stack && !self.session.is_read_only() {
             return self.stack_offers();
         }
         let is_for_drbd = matches!(command, Command::Drbd | Command::Promote) && self.cluster().is_without_pacemaker();
         let nothing = PacemakerStatus::default();
         let status = self.cluster().state().status.as_deref().or(is_for_drbd.then_some(&nothing));
-        let Some(status) = status.filter(|_| !self.is_read_only()) else { return Vec::new() };
+        let Some(status) = status.filter(|_| !self.session.is_read_only()) else { return Vec::new() };
         let nodes: Vec<NodeName> = targets
             .iter()
             .filter_map(|subject| if let Subject::Node(name) = subject { Some(name.clone()) } else { None })
@@ -216,7 +215,7 @@ impl App {
     }
 
     fn maintenance_offers(&self, targets: &[Subject]) -> Vec<Offer> {
-        let in_maintenance = |scope: &ActionTarget| is_in_maintenance(scope, self.situation());
+        let in_maintenance = |scope: &ActionTarget| is_in_maintenance(scope, self.session.situation());
         let mut offers = switch_offers(
             self.scopes(targets, true),
             in_maintenance,
@@ -259,7 +258,7 @@ impl App {
 
     /// A cleanup for each resource that has failed.
     pub(in crate::app) fn cleanups_of_failures(&self) -> Vec<Offer> {
-        let Some(status) = self.live().state().status.as_deref() else { return Vec::new() };
+        let Some(status) = self.session.live().state().status.as_deref() else { return Vec::new() };
         let failed: BTreeSet<&ResourceId> = status.failed_resources().collect();
         let cleanup = |id: &ResourceId| Intent::Cleanup(vec![ActionTarget::Resource(id.clone())]);
         failed
@@ -280,7 +279,7 @@ impl App {
             offers.push(titled(Intent::Stop(id.clone()), "stays stopped until started"));
             offers.push(titled(Intent::Restart(id.clone()), ""));
             if root.is_promotable()
-                && Expect::ToldToDemote(id.clone(), true).holds(self.situation()) == ExpectResult::Yes
+                && Expect::ToldToDemote(id.clone(), true).holds(self.session.situation()) == ExpectResult::Yes
             {
                 let label = format!("allow promotion of {id} again");
                 offers.push(offer(Intent::PutBack { resource: id, role: None }, label, ""));
@@ -296,7 +295,9 @@ impl App {
     }
 
     fn clear_offers(&self, targets: &[Subject]) -> Vec<Offer> {
-        let Some(locations) = self.live().source().and_then(|view| view.locations.as_ref()) else { return Vec::new() };
+        let Some(locations) = self.session.live().source().and_then(|view| view.locations.as_ref()) else {
+            return Vec::new();
+        };
         let resources: Vec<&ResourceId> =
             targets.iter().filter_map(|subject| self.resource_of(subject)).map(|(root, _)| root.id()).collect();
         let named = targets.iter().filter_map(|subject| match subject {
@@ -305,7 +306,7 @@ impl App {
         });
         let named: Vec<_> = named.collect();
         let is_target = |location: &&Location| {
-            location.is_left_over(self.now())
+            location.is_left_over(self.session.now())
                 && (resources.is_empty() || location.resource.as_ref().is_some_and(|id| resources.contains(&id)))
                 && (named.is_empty() || named.contains(&&location.id))
         };

@@ -10,11 +10,11 @@ use crate::situation::operands::{ResyncAtStop, StackTask};
 impl App {
     /// What starts something comes first.
     pub(super) fn stack_offers(&self) -> Vec<Offer> {
-        let cluster = self.live();
+        let cluster = self.session.live();
         let nodes: Vec<_> = cluster.connected().collect();
         let stopped: Vec<_> = nodes.iter().filter(|(_, view)| view.runs_pacemaker() == Some(false)).collect();
         let running: Vec<_> = nodes.iter().filter(|(_, view)| view.runs_corosync() != Some(false)).collect();
-        let is_serving = self.situation().services_down().is_some_and(|down| down.is_empty());
+        let is_serving = self.session.situation().services_down().is_some_and(|down| down.is_empty());
         let mut offers = Vec::new();
         let mut offer = |task, doc: &str| {
             let intent = Intent::Stack(task);

@@ -21,7 +21,6 @@ pub struct StatusLine {
 
 impl App {
     /// Whether the page of the action shows the stage. It does so only while the action runs.
-    #[doc(hidden)]
     pub fn is_action_on_stage(&self) -> bool {
         self.screen.shows_action() && self.session.actions.is_running() && !self.session.actions.shows_commands
     }
@@ -34,7 +33,7 @@ impl App {
 
     fn has_outage_since_verdict(&self) -> bool {
         let finished_at = self.session.actions.finished_at;
-        self.actions().stopwatch().latest().is_some_and(|outage| outage.began > finished_at)
+        self.session.actions().stopwatch().latest().is_some_and(|outage| outage.began > finished_at)
     }
 
     /// The action whose page is closed; `None`: no action, or its page is open.

@@ -16,7 +16,7 @@ impl App {
             None => self.marked_or_selected(),
             Some(Overlay::Details { subject, .. }) => vec![subject.clone()],
             Some(Overlay::Why { .. }) => {
-                self.explanation().and_then(|shown| self.resource_row(&shown.resource)).into_iter().collect()
+                self.session.explanation().and_then(|shown| self.resource_row(&shown.resource)).into_iter().collect()
             }
             Some(Overlay::Stage) => self.movable_services(),
             Some(_) => self.matrix_targets(),
@@ -37,7 +37,7 @@ impl App {
             return vec![carrier];
         }
         let is_on_why = matches!(self.screen_state().overlays.last(), Some(Overlay::Why { .. }));
-        let Some(why) = self.explanation().and_then(|shown| shown.answer.as_ref()).filter(|_| is_on_why) else {
+        let Some(why) = self.session.explanation().and_then(|shown| shown.answer.as_ref()).filter(|_| is_on_why) else {
             return targets;
         };
         match command {
@@ -108,7 +108,7 @@ impl App {
             Some(Overlay::Answer { row, .. }) => *row,
             _ => return Vec::new(),
         };
-        let rows = self.queries().of(QueryKind::Matrix).map_or(&[][..], |query| query.matrix.rows());
+        let rows = self.session.queries().of(QueryKind::Matrix).map_or(&[][..], |query| query.matrix.rows());
         let lost = rows.get(row).map_or(&[][..], |row| row.question.lost());
         lost.iter().cloned().map(Subject::Node).collect()
     }

@@ -10,7 +10,6 @@ impl App {
     }
 
     /// The records that have a downtime and are wanted, newest first. Each frame asks for a few, so it sorts none.
-    #[doc(hidden)]
     pub fn newest_outages(&self, most: usize, is_wanted: impl Fn(&DurationRecord) -> bool) -> Vec<&DurationRecord> {
         let mut newest: Vec<&DurationRecord> = Vec::new();
         for time in self.session.unsorted_times().filter(|time| time.down.is_some()) {

@@ -46,11 +46,11 @@ impl App {
         let Some(Overlay::Copies { name, keep, .. }) = self.screen.overlays.last().cloned() else {
             return false;
         };
-        let replicas = &self.live().state().replicas;
+        let replicas = &self.session.live().state().replicas;
         let Some(replica) = replicas.iter().find(|replica| replica.name == name) else { return false };
         match command {
             Command::NextNode | Command::PreviousNode => {
-                let choices = self.live().choices(replica);
+                let choices = self.session.live().choices(replica);
                 let current = self.session.node_to_keep(&name, keep.as_ref());
                 let at = choices.iter().position(|choice| Some(&choice.keep) == current.as_ref());
                 let step = if command == Command::PreviousNode { choices.len().max(1) - 1 } else { 1 };

@@ -35,7 +35,7 @@ impl App {
     /// Whose logs the key shows. A page without a subject leaves that to the selection of the overview.
     pub(in crate::app) fn log_target(&self) -> Option<LogSubject> {
         match self.screen.overlays.last() {
-            Some(Overlay::Logs { .. }) => self.logs().map(|logs| logs.of.clone()),
+            Some(Overlay::Logs { .. }) => self.session.logs().map(|logs| logs.of.clone()),
             Some(Overlay::History { .. }) if let Some(logs) = self.logs_of_history() => Some(logs),
             _ => self.logs_about(&self.targets().into_iter().next().or_else(|| self.selected())?),
         }
@@ -43,8 +43,8 @@ impl App {
 
     /// The logs of the subject of the selected incident. Without one, those of the DC, which has made the decisions.
     fn logs_of_history(&self) -> Option<LogSubject> {
-        self.incident_subject().and_then(|subject| self.logs_of(&subject)).or_else(|| {
-            let dc = self.live().state().status.as_ref()?.dc.name()?;
+        self.incident_subject().and_then(|subject| self.session.logs_of(&subject)).or_else(|| {
+            let dc = self.session.live().state().status.as_ref()?.dc.name()?;
             self.logs_about(&Subject::Node(dc.clone()))
         })
     }
@@ -52,7 +52,7 @@ impl App {
     /// Opens the page at its end, where the newest lines are.
     pub(in crate::app) fn show_logs(&mut self, of: LogSubject) {
         self.screen.open(Overlay::Logs { scroll: END });
-        if self.logs().is_none_or(|logs| logs.of != of) {
+        if self.session.logs().is_none_or(|logs| logs.of != of) {
             self.screen.page_filter.clear();
         }
         self.session.queries.query_logs(of, &mut self.session.context);
@@ -62,19 +62,19 @@ impl App {
         match subject {
             // A resource may have the same name.
             Subject::Node(name) => Some(LogSubject { name: Text::new(name), names: BTreeSet::new() }),
-            Subject::Resource(path) => self.logs_of(&path.id),
+            Subject::Resource(path) => self.session.logs_of(&path.id),
             Subject::Replica(name) | Subject::Copy(name, ..) | Subject::Sync(name, ..) | Subject::Tie(name, ..) => {
-                self.logs_of(name)
+                self.session.logs_of(name)
             }
             Subject::Finding(key) => {
                 let topic = &self.cluster().problem(key)?.subject;
                 match (topic.resource(), topic.drbd()) {
-                    (Some(resource), _) => self.logs_of(resource),
-                    (None, Some(name)) => self.logs_of(name),
+                    (Some(resource), _) => self.session.logs_of(resource),
+                    (None, Some(name)) => self.session.logs_of(name),
                     (None, None) => self.logs_about(&Subject::Node(topic.host()?.clone())),
                 }
             }
-            Subject::Happening(at) => self.logs_of(&self.cluster().log().get(*at)?.subject),
+            Subject::Happening(at) => self.session.logs_of(&self.cluster().log().get(*at)?.subject),
             Subject::Quorum | Subject::Partition(_) | Subject::Link(..) => None,
         }
     }

@@ -41,8 +41,8 @@ impl App {
             }
             Command::Open => {}
             Command::Cancel => {
-                self.cancel_query(QueryKind::Matrix);
-                self.cancel_query(QueryKind::Reboots);
+                self.session.cancel_query(QueryKind::Matrix);
+                self.session.cancel_query(QueryKind::Reboots);
             }
             Command::Refresh => self.session.query_matrix(),
             _ => return false,
@@ -54,7 +54,7 @@ impl App {
     pub(in crate::app) fn run_on_reboots(&mut self, command: Command) -> bool {
         match command {
             Command::Refresh => self.open_reboots(),
-            Command::Cancel => self.cancel_query(QueryKind::Reboots),
+            Command::Cancel => self.session.cancel_query(QueryKind::Reboots),
             _ => return false,
         }
         true

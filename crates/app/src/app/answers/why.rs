@@ -25,13 +25,13 @@ impl App {
     /// Opens the page for a resource, or for the node with that name.
     pub(in crate::app) fn show_why(&mut self, resource: &ResourceId) {
         let node = NodeName::new(resource);
-        if answer::can_explain(self.situation(), resource) {
+        if answer::can_explain(self.session.situation(), resource) {
             self.screen.open(Overlay::Why { scroll: 0 });
             self.session.start_explanation(resource);
-        } else if self.live().state().node(&node).is_some() {
+        } else if self.session.live().state().node(&node).is_some() {
             self.show_incidents(ExplanationScope::Node(node));
         } else {
-            self.session.context.notify(self.situation().no_such_node_or_resource(resource));
+            self.session.context.notify(self.session.situation().no_such_node_or_resource(resource));
         }
     }
 

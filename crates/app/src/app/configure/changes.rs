@@ -40,10 +40,11 @@ impl App {
     }
 
     /// The key that the footer of the overview offers before all others, with its label.
-    #[doc(hidden)]
     pub fn likely_config_key(&self) -> Option<(Command, String)> {
         match self.session.collected_edits().len() {
-            _ if self.is_read_only() || self.session.actions.is_running() || self.paused_since().is_some() => None,
+            _ if self.session.is_read_only() || self.session.actions.is_running() || self.paused_since().is_some() => {
+                None
+            }
             0 if self.selected_fix() == Some(Remedy::Complete) && self.completion_obstacle().is_some() => None,
             0 => self.selected_fix().map(|_| (Command::Edit, "fix".to_owned())),
             changes => Some((Command::Apply, format!("apply {}", count(changes, "change")))),
@@ -103,7 +104,7 @@ impl App {
             (Command::Edit, Some(Remedy::Complete)) => return self.request_stop(Act::OpenCompletion),
             _ => {}
         }
-        if let Some(Err(why)) = self.live().cib().whole() {
+        if let Some(Err(why)) = self.session.live().cib().whole() {
             return self.session.context.notify(format!("cannot read the configuration: {why}"));
         }
         self.update_listing();
@@ -140,7 +141,7 @@ impl App {
     /// Opens a form, at the field with this label.
     pub(super) fn open_form(&mut self, subject: FormSubject, label: Option<String>) {
         let Some(listing) = &self.config.listing else { return };
-        match FormPage::new(subject, label, listing, self.live()) {
+        match FormPage::new(subject, label, listing, self.session.live()) {
             Ok(form) => self.open_config_page(ConfigPage::Form(Box::new(form))),
             Err(why) => self.session.context.notify(why),
         }

@@ -193,7 +193,7 @@ impl App {
     }
 
     fn listed_document(&self) -> Option<Arc<CibDocument>> {
-        match self.live().cib() {
+        match self.session.live().cib() {
             CibReading::Whole(document) => {
                 self.session.document_with_collected().or_else(|| Some(Arc::clone(document)))
             }
@@ -205,11 +205,12 @@ impl App {
     fn update_listing(&mut self) {
         let Some(document) = self.listed_document() else { return };
         let is_current = self.config.listing.as_ref().is_some_and(|listing| {
-            let is_same = Arc::ptr_eq(&listing.document, &document) && self.now().since(listing.at) < RULE_INTERVAL;
+            let is_same =
+                Arc::ptr_eq(&listing.document, &document) && self.session.now().since(listing.at) < RULE_INTERVAL;
             is_same || self.paused_since().is_some()
         });
         if !is_current {
-            let listing = ConfigListing::new(document, self.live(), self.now());
+            let listing = ConfigListing::new(document, self.session.live(), self.session.now());
             let follows_change = self.screen_state().shows_action() || !self.session.collected_edits().is_empty();
             self.config.show(listing, follows_change);
             self.session.changed = true;

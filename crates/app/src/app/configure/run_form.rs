@@ -125,7 +125,7 @@ impl App {
         };
         let marked = &self.screen_state().marked;
         let has_marks = marked.iter().any(|subject| matches!(subject, Subject::Node(_)));
-        let members = self.live().state().status.iter().flat_map(|status| &status.members);
+        let members = self.session.live().state().status.iter().flat_map(|status| &status.members);
         let nodes = members.filter(|member| member.kind == NodeKind::Member).map(|member| {
             let is_ticked = !has_marks || marked.contains(&Subject::Node(member.name.clone()));
             FormField {

@@ -80,7 +80,6 @@ impl ConfigView {
 
 impl App {
     /// The page on top; `None`: the configuration is not open.
-    #[doc(hidden)]
     pub fn config_view(&self) -> Option<ConfigView> {
         let page = self.config.pages.last()?;
         let mut view = self.config_banner();
@@ -101,13 +100,13 @@ impl App {
                 list.put(&mut view, size);
                 view.keys = self.list_keys(list);
             }
-            ConfigPage::Menu(menu) => menu.put(&mut view, size, self.live().agents()),
+            ConfigPage::Menu(menu) => menu.put(&mut view, size, self.session.live().agents()),
             ConfigPage::Form(form) => {
                 let keys = match self.session.collected_edits() {
                     [] => vec![Command::Open.label("preview"), KeyPage::Form.label(&[Command::Collect], "apply later")],
                     _ => vec![Command::Open.label("collect")],
                 };
-                form.put(&mut view, size, listing, self.live(), keys);
+                form.put(&mut view, size, listing, self.session.live(), keys);
             }
             ConfigPage::Run(_) => {}
         }
@@ -139,14 +138,14 @@ impl App {
         let PageSize { width, height } = self.page_size();
         let mut view = ConfigView::default();
         let has_rows = self.config.listing.is_some();
-        match self.live().cib() {
+        match self.session.live().cib() {
             CibReading::Failed(why) if has_rows => {
                 view.put_text(Tone::Warn, &format!("last known configuration: {why}"), width, 2);
             }
             CibReading::Failed(why) => {
                 view.put_text(Tone::Warn, &format!("cannot read the configuration: {why}"), width, height);
             }
-            _ if !self.live().state().has_fresh_status() => {
+            _ if !self.session.live().state().has_fresh_status() => {
                 let state = if has_rows { "last known configuration" } else { "configuration unknown" };
                 view.put_text(Tone::Warn, &format!("{state}: no current cluster status"), width, 1);
             }
@@ -178,7 +177,8 @@ impl App {
                 Command::Back.label("clear"),
             ];
         }
-        let editable = self.config.listing.as_ref().filter(|listing| listing.denied.is_none() && !self.is_read_only());
+        let editable =
+            self.config.listing.as_ref().filter(|listing| listing.denied.is_none() && !self.session.is_read_only());
         let is_collecting = !self.session.collected_edits().is_empty();
         let mut keys = if is_collecting {
             vec![Command::Apply.label("apply"), Command::Undo.label("drop last")]

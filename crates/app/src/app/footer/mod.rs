@@ -42,7 +42,6 @@ impl FooterKey {
 
 impl App {
     /// The keys that work now, the likeliest first.
-    #[doc(hidden)]
     pub fn footer_keys(&self) -> impl Iterator<Item = FooterKey> {
         let mut offered = Vec::new();
         self.footer_candidates().into_iter().filter(move |key| {
@@ -53,19 +52,17 @@ impl App {
     }
 
     /// The keys of hatui itself, which end each footer.
-    #[doc(hidden)]
     pub fn program_keys(&self) -> Vec<FooterKey> {
         let quit = if self.is_nested() { FooterKey::page(Command::Back, "back") } else { FooterKey::of(Command::Quit) };
         let others = [Command::Menu, Command::Undo, Command::Faults, Command::Palette, Command::Help].into_iter();
         others
-            .filter(|command| self.has_command(*command) && !(*command == Command::Undo && self.is_read_only()))
+            .filter(|command| self.has_command(*command) && !(*command == Command::Undo && self.session.is_read_only()))
             .map(FooterKey::of)
             .chain([quit])
             .collect()
     }
 
     /// Whether a key has an action for the current target that is not refused: only then the footer shows it.
-    #[doc(hidden)]
     pub fn has_offer(&self, command: Command) -> bool {
         self.is_possible(FooterKey::action(command, "", |_| true))
     }

@@ -14,7 +14,6 @@ use crate::session::effect::{Effect, ReportFormat, ReportRequest};
 
 impl App {
     /// The keys for the footer, the likeliest first.
-    #[doc(hidden)]
     pub fn history_keys(&self) -> Vec<KeyLabel> {
         use Command::{
             Back, Copy, Down, Filter, Help, Left, NextPane, NextPeriod, Open, Refresh, Right, SaveMarkdown, Up, Zoom,

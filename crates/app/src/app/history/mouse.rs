@@ -4,7 +4,6 @@ use super::layout::HistoryPanel;
 use super::view::{ClickTargets, PanelView};
 use crate::app::App;
 use crate::app::event::{Hit, LineHit};
-use crate::app::screen::Overlay;
 
 impl PanelView {
     /// The parts of its lines that select a row. Their columns include the frame and its margin.
@@ -31,10 +30,6 @@ impl PanelView {
 }
 
 impl App {
-    pub(in crate::app) fn is_history_on_top(&self) -> bool {
-        matches!(self.screen_state().overlays.last(), Some(Overlay::History { .. } | Overlay::Incident { .. }))
-    }
-
     pub(in crate::app) fn click_history(&mut self, panel: HistoryPanel, row: Option<usize>) {
         self.remember_history_view();
         match panel {

@@ -14,19 +14,17 @@ const MAX_RESOURCES: usize = 16;
 
 impl App {
     /// Whether the overview has the timeline and the next failovers below its panes.
-    #[doc(hidden)]
     pub fn shows_outlook(&self) -> bool {
         let screen = self.screen_state();
         let status = self.cluster().state().status.as_deref();
         screen.size.0 >= MIN_SIZE.0
             && screen.size.1 >= MIN_SIZE.1
             && !screen.zoomed
-            && !self.live().is_recorded()
+            && !self.session.live().is_recorded()
             && !self.cluster().has_many_nodes()
             && status.is_some_and(|status| status.primitives().nth(MAX_RESOURCES).is_none())
     }
 
-    #[doc(hidden)]
     pub fn outlook_timeline(&self, place: PanelPlace) -> PanelView {
         let Some(history) = &self.past.last else {
             let text = match &self.past.state {

@@ -25,8 +25,8 @@ impl App {
             return self.read_history();
         }
         let read_at = self.past.read_at;
-        let stopwatch = self.actions().stopwatch();
-        let is_after_gap = self.live().last_gap().map(|gap| gap.latest) > read_at;
+        let stopwatch = self.session.actions().stopwatch();
+        let is_after_gap = self.session.live().last_gap().map(|gap| gap.latest) > read_at;
         let is_outdated = match self.screen_state().overlays.last() {
             Some(Overlay::Times { .. }) if self.past.state.is_none() => return self.read_history(),
             Some(Overlay::Times { .. }) => is_after_gap,
@@ -34,7 +34,7 @@ impl App {
             None if self.shows_outlook() => {
                 let last_end = stopwatch.over().last().and_then(|outage| outage.ended);
                 let pause = if is_after_gap { AFTER_GAP } else { REFRESH };
-                read_at.is_none_or(|at| self.now().since(at) >= pause || last_end > Some(at))
+                read_at.is_none_or(|at| self.session.now().since(at) >= pause || last_end > Some(at))
             }
             None => false,
         };
@@ -42,7 +42,7 @@ impl App {
             return;
         }
 
-        let is_busy = !self.situation().is_cluster_idle() || self.session.context.defers_checks();
+        let is_busy = !self.session.situation().is_cluster_idle() || self.session.context.defers_checks();
         if stopwatch.running().is_none() && !is_busy {
             self.read_history();
         }
@@ -50,9 +50,9 @@ impl App {
 
     /// Whether a trouble has begun since the last reading, and the recovery has ended, stalled or failed.
     fn needs_open_incident(&self) -> bool {
-        let (now, read_at) = (self.now(), self.past.read_at);
-        let Some(began) = self.live().newest_trouble() else { return false };
-        let is_known = self.live().past().is_some() && read_at >= Some(began);
+        let (now, read_at) = (self.session.now(), self.past.read_at);
+        let Some(began) = self.session.live().newest_trouble() else { return false };
+        let is_known = self.session.live().past().is_some() && read_at >= Some(began);
         let is_shown = matches!(self.screen_state().overlays.last(), None | Some(Overlay::Why { .. }));
         let is_busy = self.session.context.defers_checks() || self.session.is_drilling() || self.session.is_patching();
         self.session.context.wanted.has_screen
@@ -65,14 +65,14 @@ impl App {
     /// The start of the last outage that hatui has not seen, and that the records have not told yet.
     pub(super) fn newest_estimate(&self) -> Option<Stamp> {
         let record = self.session.measured_times().find(|record| record.is_unwatched() && !record.still_down)?;
-        Some(Stamp::from_micros(record.at)).filter(|began| self.now().since(*began) < REACH)
+        Some(Stamp::from_micros(record.at)).filter(|began| self.session.now().since(*began) < REACH)
     }
 
     /// Whether the last reading lacked the records for a recent outage, and is worth another try.
     fn awaits_missing_records(&self) -> bool {
         let lacks_records = self.past.history().is_none_or(|history| !history.unread.is_empty());
         lacks_records
-            && self.past.read_at.is_some_and(|at| self.now().since(at) >= AFTER_GAP)
-            && self.newest_estimate().is_some_and(|began| self.now().since(began) < REFRESH)
+            && self.past.read_at.is_some_and(|at| self.session.now().since(at) >= AFTER_GAP)
+            && self.newest_estimate().is_some_and(|began| self.session.now().since(began) < REFRESH)
     }
 }

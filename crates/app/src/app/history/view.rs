@@ -117,7 +117,6 @@ impl HistoryView<'_> {
 
 impl App {
     /// The panels of the page; `None`: no history is read.
-    #[doc(hidden)]
     pub fn history_panels(&self) -> Option<Vec<(HistoryPanel, PanelView)>> {
         let view = self.history_view()?;
         Some(view.places.iter().map(|(panel, place)| (*panel, view.panel(*panel, *place))).collect())

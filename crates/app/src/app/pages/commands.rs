@@ -13,7 +13,7 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
     let mut page = PageBuilder::new(width);
     let mut number = 0_usize;
     let mut newer = BTreeSet::new();
-    for (at, line) in app.commands() {
+    for (at, line) in app.session.commands() {
         // A node runs one feed of each kind, and a feed ends with its connection.
         let restarted = !newer.insert((&line.node, &line.words));
         let contact = app.cluster().views().get(&line.node).map(|view| &view.contact.value);
@@ -21,7 +21,7 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
         let (tone, ended) = match &line.ended {
             None if restarted => (Tone::Dim, "ended: restarted".to_owned()),
             None if disconnected => (Tone::Dim, "ended: connection lost".to_owned()),
-            None => (Tone::Accent, format!("running for {}", span(app.now().since(*at)))),
+            None => (Tone::Accent, format!("running for {}", span(app.session.now().since(*at)))),
             Some((exit, took)) if exit.success() => (Tone::Good, format!("{exit} after {}", span(*took))),
             Some((exit, took)) => (Tone::Bad, format!("{exit} after {}", span(*took))),
         };
@@ -29,7 +29,7 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
             continue;
         }
         number += 1;
-        let start = Line::of(Tone::Dim, format!("{} ", time(*at, app.utc_offset_s())));
+        let start = Line::of(Tone::Dim, format!("{} ", time(*at, app.session.utc_offset_s())));
         let body = Line::of(Tone::Accent, line.node.to_string()).then(format!(" {}", line.words));
         page.hanging(start, body.then(" ").and(tone, format!("({ended})")));
     }

@@ -37,7 +37,7 @@ pub(super) fn page(
         put_choice(&choices, kept.as_ref(), &mut page);
     }
     let fixed = page.line_count();
-    let read = app.copies().filter(|copies| copies.name == *name);
+    let read = app.session.copies().filter(|copies| copies.name == *name);
     if only_disconnected {
         page.put(Line::of(Tone::Good, "no split brain: the copies are only disconnected"));
         page.fix(2, &[Text::new("connect them (d): DRBD resyncs the older copy")]);
@@ -156,7 +156,7 @@ fn columns(app: &App, context: &PageContext<'_>, replica: &ReplicaSet, nodes: &[
         if replica.replicates(node) {
             return Some("no".to_owned());
         }
-        let copies = app.copies().filter(|copies| copies.name == *name)?;
+        let copies = app.session.copies().filter(|copies| copies.name == *name)?;
         copies.lost.get(node).map(|at| context.since(*at))
     };
     let generation = |node: &NodeName| {
@@ -183,7 +183,7 @@ fn columns(app: &App, context: &PageContext<'_>, replica: &ReplicaSet, nodes: &[
 /// What Pacemaker runs on the copy of a node.
 fn services(app: &App, replica: &ReplicaSet, node: &NodeName) -> Option<String> {
     let status = app.cluster().state().status.as_deref()?;
-    let situation = app.situation();
+    let situation = app.session.situation();
     let is_own = |primitive: &&Primitive| {
         primitive.on.contains(node) && situation.replica_of(primitive).is_some_and(|other| other.name == replica.name)
     };

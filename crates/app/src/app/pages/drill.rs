@@ -43,7 +43,7 @@ pub(super) fn page(app: &App, width: usize) -> Page {
 }
 
 fn waiting_line(app: &App) -> Line {
-    match (app.session.wanted_service(), app.live().cib().whole()) {
+    match (app.session.wanted_service(), app.session.live().cib().whole()) {
         (Err(why), _) => Line::of(Tone::Bad, format!("refused: {why}")),
         (_, Some(Err(_))) => Line::of(Tone::Bad, "refused: the configuration cannot be read; a drill needs root"),
         _ => Line::of(Tone::Dim, "checking the cluster…"),
@@ -65,7 +65,7 @@ fn put_progress(app: &App, drill: &Drill, page: &mut PageBuilder) {
     }
     crate::pages::drill::put_failed_calls(drill, page);
     if drill.is_running() && !drill.course.missing.is_empty() {
-        let waited = format_seconds(app.now().since(drill.course.since).as_secs());
+        let waited = format_seconds(app.session.now().since(drill.course.since).as_secs());
         page.item(4, Line::of(Tone::Dim, format!("waiting for {waited}: {}", drill.course.missing)));
     }
     if drill.is_running() && drill.course.is_cancelled {

@@ -154,7 +154,8 @@ fn sections(app: &App) -> Vec<HelpSection> {
 }
 
 fn is_listed(app: &App, entry: &CommandEntry) -> bool {
-    (app.has_faults() || entry.command != Command::Faults) && !(entry.command.changes_cluster() && app.is_read_only())
+    (app.has_faults() || entry.command != Command::Faults)
+        && !(entry.command.changes_cluster() && app.session.is_read_only())
 }
 
 fn rows_of(tone: Tone, table: &[(&str, &'static str)]) -> Vec<HelpRow> {

@@ -9,9 +9,9 @@ use crate::text::{Line, Page, PageBuilder, PageContext, Tone};
 
 /// The page of log lines.
 pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
-    let Some(logs) = app.logs() else { return Page::placeholder("logs", "no logs yet", width) };
+    let Some(logs) = app.session.logs() else { return Page::placeholder("logs", "no logs yet", width) };
     let mut page = PageBuilder::new(width);
-    let today = date(app.now(), context.utc_offset_s);
+    let today = date(app.session.now(), context.utc_offset_s);
     let mut shown = 0;
     for (node, line) in &logs.lines {
         let tone = log_tone(line.level);

@@ -27,19 +27,19 @@ mod rolling;
 pub mod service;
 mod times;
 
-#[doc(hidden)]
 pub use help::page_keys;
 
 /// The page of an overlay, in lines of at most `width` columns; `None`: it is a menu, an input line or the stage.
 pub fn page(app: &App, overlay: &Overlay, width: usize) -> Option<Page> {
     let layout = CommandLayout::Folded;
     let filter = &app.screen_state().page_filter;
-    let context = PageContext { cluster: app.cluster(), now: app.shown_at(), utc_offset_s: app.utc_offset_s(), filter };
+    let context =
+        PageContext { cluster: app.cluster(), now: app.shown_at(), utc_offset_s: app.session.utc_offset_s(), filter };
     match overlay {
         Overlay::Help { .. } => Some(help::page(app, &context, width)),
         Overlay::Details { subject, .. } => {
             let drbd = subject.replica().and_then(|name| app.session.drbd_settings(name));
-            let mut page = details::page(&context, subject, app.live().cib(), drbd, width);
+            let mut page = details::page(&context, subject, app.session.live().cib(), drbd, width);
             page.keys = details::keys(app, subject);
             if let super::Subject::Finding(key) = subject {
                 page.lines.extend(action::clear_preview(&app.session, key, width));

@@ -19,13 +19,13 @@ const TAB: usize = 8;
 /// The page: output number `which` of `node`, or of the first node that has output.
 pub(super) fn page(app: &App, context: &PageContext<'_>, node: &NodeKey, which: usize, width: usize) -> Page {
     let keys = &[("h l", "other tool"), ("Tab", "other node")];
-    let nodes = app.raw_nodes();
+    let nodes = app.session.raw_nodes();
     let node = if nodes.contains(&node) { Some(node) } else { nodes.first().copied() };
     let Some(node) = node else {
         return Page::placeholder("raw output", "no output yet", width);
     };
-    let number = app.raw_of(node).count();
-    let Some(raw) = app.raw_of(node).nth(which % number.max(1)) else { return Page::default() };
+    let number = app.session.raw_of(node).count();
+    let Some(raw) = app.session.raw_of(node).nth(which % number.max(1)) else { return Page::default() };
     let text = String::from_utf8_lossy(&raw.bytes);
     let lines =
         || text.strip_suffix('\n').unwrap_or(&text).split('\n').take(if text.is_empty() { 0 } else { usize::MAX });

@@ -67,7 +67,7 @@ fn nodes(rolling: &Rolling, app: &App, page: &mut PageBuilder) {
 }
 
 fn claim_of(app: &App, answer: &Answer) -> Claim {
-    app.queries().claims(QueryKind::Check, &answer.question).whole(app.situation())
+    app.session.queries().claims(QueryKind::Check, &answer.question).whole(app.session.situation())
 }
 
 /// The state of the current node.
@@ -87,7 +87,7 @@ fn phase_label(phase: &RollingPhase, app: &App) -> String {
 }
 
 fn phase(rolling: &Rolling, app: &App, page: &mut PageBuilder) -> RollingKeys {
-    let situation = app.situation();
+    let situation = app.session.situation();
     let node = rolling.node().map(ToString::to_string).unwrap_or_default();
     match rolling.phase() {
         RollingPhase::Done => {

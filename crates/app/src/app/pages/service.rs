@@ -16,8 +16,12 @@ const MAX_OUTAGES: usize = 10;
 const MAX_PARTS: usize = 12;
 
 pub fn page(app: &App, service: &Item, width: usize) -> Page {
-    let context =
-        PageContext { cluster: app.cluster(), now: app.shown_at(), utc_offset_s: app.utc_offset_s(), filter: "" };
+    let context = PageContext {
+        cluster: app.cluster(),
+        now: app.shown_at(),
+        utc_offset_s: app.session.utc_offset_s(),
+        filter: "",
+    };
     let mut page = PageBuilder::new(width);
 
     page.put(place(&context, service));
@@ -81,7 +85,7 @@ fn volume_row(context: &PageContext<'_>, volume: &VolumeChain) -> Vec<(Tone, Str
 
 fn part_row(app: &App, part: &Primitive, volumes: &[&VolumeChain]) -> Vec<(Tone, String)> {
     let holder = volumes.iter().flat_map(|volume| &volume.holders).find(|holder| holder.primitive == part.id);
-    let detail = holder.and_then(|holder| holder.directory.as_ref()).or_else(|| app.address_of(&part.id));
+    let detail = holder.and_then(|holder| holder.directory.as_ref()).or_else(|| app.session.address_of(&part.id));
     let agent = part.agent.strip_prefix("ocf:heartbeat:").unwrap_or(&part.agent);
     vec![
         (Tone::Plain, format!("  {}", part.id)),

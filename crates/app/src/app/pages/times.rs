@@ -13,9 +13,9 @@ use crate::wire::Stamp;
 /// The page of durations.
 pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
     let mut page = PageBuilder::new(width);
-    if let Some(outage) = app.actions().stopwatch().running() {
+    if let Some(outage) = app.session.actions().stopwatch().running() {
         page.put(Line::of(Tone::Accent, format!("now: {}", outage.title)));
-        timeline(&mut page, outage, app.now(), context.utc_offset_s);
+        timeline(&mut page, outage, app.session.now(), context.utc_offset_s);
         page.blank();
     }
     let incidents: Vec<_> = app.session.recorded_times().collect();
@@ -50,7 +50,7 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
         phases::put(&mut page, 2, &figure.map(|figure| figure.phases).unwrap_or_default());
         page.blank();
     }
-    if app.times().next().is_none() && app.actions().stopwatch().running().is_none() {
+    if app.times().next().is_none() && app.session.actions().stopwatch().running().is_none() {
         page.put(Line::of(Tone::Dim, "nothing measured yet"));
     }
     page.blank();

@@ -45,7 +45,6 @@ pub(super) fn with_verb<T: AsRef<str>>(names: &[T], [one, several]: [&str; 2]) -
 
 impl App {
     /// The gravest news comes first.
-    #[doc(hidden)]
     pub fn caption(&self) -> Caption {
         let of_fault = || Some(Caption::new(Tone::Warn, &self.unnoticed_fault()?.label));
         let news = self.node_caption().or_else(|| self.service_caption()).or_else(of_fault);
@@ -68,7 +67,7 @@ impl App {
         let now = self.shown_at();
         let fault =
             self.caused_fault.as_ref().filter(|fault| fault.at <= now && now.since(fault.at) < ANNOUNCED_FOR)?;
-        let mut marks = self.actions().stopwatch().latest().into_iter().flat_map(|outage| &outage.marks);
+        let mut marks = self.session.actions().stopwatch().latest().into_iter().flat_map(|outage| &outage.marks);
         (!marks.any(|mark| (fault.at..=now).contains(&mark.at))).then_some(fault)
     }
 
@@ -159,14 +158,14 @@ impl App {
     /// Whether a resource ran on another node before the last outage.
     fn has_run_elsewhere(&self, part: &Primitive, node: &NodeName) -> bool {
         let id = ResourceId::new(part.id.without_instance());
-        let outage = self.actions().stopwatch().latest().and_then(|outage| outage.down.get(&id));
+        let outage = self.session.actions().stopwatch().latest().and_then(|outage| outage.down.get(&id));
         outage.is_some_and(|outage| !outage.ran_on.contains(node))
     }
 
     /// The step that the cluster has just finished. The status shows nothing under way until the next one begins.
     fn last_step(&self, service: &Item) -> Option<String> {
         let (id, now) = (service.id(), self.shown_at());
-        let mark = self.actions().stopwatch().latest()?.marks.iter().rfind(|mark| mark.at <= now)?;
+        let mark = self.session.actions().stopwatch().latest()?.marks.iter().rfind(|mark| mark.at <= now)?;
         if now.since(mark.at) > LONGEST_PAUSE {
             return None;
         }

@@ -30,7 +30,6 @@ pub enum RequestSign {
 
 impl App {
     /// With at most this many requests; `None`: no client sends any.
-    #[doc(hidden)]
     pub fn client_picture(&self, most: usize) -> Option<ClientPicture<'_>> {
         let (client, now) = (self.session.client()?, self.shown_at());
         let (target, log) = (client.target.as_ref()?.to_string(), &client.requests);

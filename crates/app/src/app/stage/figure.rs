@@ -17,7 +17,6 @@ pub struct StageFigure {
 
 impl App {
     /// `None`: nothing was interrupted. The client sees an outage before the cluster does.
-    #[doc(hidden)]
     pub fn stage_figure(&self, recovery: Option<&Recovery<'_>>) -> Option<StageFigure> {
         let (client, now) = (self.session.client(), self.shown_at());
         let since = recovery.map_or(now, |recovery| recovery.began);

@@ -99,7 +99,6 @@ fn presence(service: &Item, node: &NodeName) -> Option<Presence> {
 
 impl App {
     /// The keys of the stage, with their labels. `can_fail_over`: whether `f` is among them.
-    #[doc(hidden)]
     pub fn stage_keys(&self, can_fail_over: bool) -> Vec<KeyLabel> {
         if self.is_action_on_stage() {
             let page = KeyPage::RunningAction;
@@ -110,7 +109,7 @@ impl App {
         let all = [
             (Command::Failover, "move", can_fail_over),
             (Command::Faults, "break", self.has_faults()),
-            (Command::Action, "action and its commands", self.actions().current_action().is_some()),
+            (Command::Action, "action and its commands", self.session.actions().current_action().is_some()),
             (Command::Times, "times", self.recovery().is_some()),
             (Command::StageDetails, "details", true),
             (Command::Pause, "pause", true),
@@ -121,7 +120,6 @@ impl App {
 
     /// Opens the stage at the start.
     #[must_use]
-    #[doc(hidden)]
     pub fn on_stage(mut self, is_wanted: bool) -> Self {
         if is_wanted {
             self.toggle_stage();
@@ -137,7 +135,6 @@ impl App {
     }
 
     /// The services of the cluster, in the order of the configuration.
-    #[doc(hidden)]
     pub fn services(&self) -> impl Iterator<Item = &Item> {
         Stepwise(
             self.cluster().state().status.iter().flat_map(|status| &status.resources).filter(|item| is_service(item)),
@@ -152,9 +149,8 @@ impl App {
     }
 
     /// The service in question: that of the client, or one that the last outage has interrupted, or the first.
-    #[doc(hidden)]
     pub fn staged_service(&self) -> Option<&Item> {
-        let outage = self.actions().stopwatch().latest();
+        let outage = self.session.actions().stopwatch().latest();
         self.services().min_by_key(|service| {
             let was_down =
                 outage.is_some_and(|outage| service.primitives().any(|part| outage.down.contains_key(&part.id)));
@@ -163,7 +159,6 @@ impl App {
     }
 
     /// The DRBD resources of that service; all, if it has none.
-    #[doc(hidden)]
     pub fn staged_replicas(&self) -> Vec<&ReplicaSet> {
         let volumes = self.staged_service().into_iter().flat_map(|service| self.volumes_of(service));
         let names: Vec<_> = volumes.filter_map(|volume| volume.name.as_ref()).collect();
@@ -172,7 +167,6 @@ impl App {
     }
 
     /// Whether the stage has the operator's header and words.
-    #[doc(hidden)]
     pub fn has_stage_details(&self) -> bool {
         self.has_stage_details
     }
@@ -183,7 +177,6 @@ impl App {
     }
 
     /// The members of the service in question, in the order of their start; empty unless that is a group.
-    #[doc(hidden)]
     pub fn stack_on(&self, node: &NodeName) -> Vec<StackPart<'_>> {
         let Some(group @ Item::Group(_)) = self.staged_service() else { return Vec::new() };
         let is_known = self.is_known(node);
@@ -195,7 +188,7 @@ impl App {
             } else {
                 "application"
             };
-            let name = self.address_of(&part.id).map_or(part.id.as_str(), |address| address.as_str());
+            let name = self.session.address_of(&part.id).map_or(part.id.as_str(), |address| address.as_str());
             let presence = presence_of(&[part], 1).filter(|_| part.on.contains(node));
             StackPart { kind, name, presence: presence.map(|known| if is_known { known } else { Presence::Unknown }) }
         });
@@ -203,7 +196,6 @@ impl App {
     }
 
     /// The services on a node, then those that would fail over to it.
-    #[doc(hidden)]
     pub fn services_on(&self, node: &NodeName) -> Vec<PlacedService<'_>> {
         let cluster = self.cluster();
         let is_known = self.is_known(node);

@@ -17,7 +17,6 @@ pub enum NodeTrouble {
 
 impl App {
     /// `None`: it has none, though it can be in standby or stopped.
-    #[doc(hidden)]
     pub fn trouble_of(&self, row: &NodeRow) -> Option<NodeTrouble> {
         let status = self.cluster().state().status.as_deref();
         let mut findings = self.cluster().problems().iter();
@@ -38,7 +37,6 @@ impl App {
     }
 
     /// Whether a node is lost, also before the cluster status shows it.
-    #[doc(hidden)]
     pub fn is_lost(&self, node: &NodeName) -> bool {
         let trouble = self.cluster().state().node(node).and_then(|row| self.trouble_of(row));
         matches!(trouble, Some(NodeTrouble::Silent | NodeTrouble::BeingFenced | NodeTrouble::FencingFailed))
@@ -61,7 +59,7 @@ impl App {
 
     /// Whether a node that is away was fenced in the last outage.
     fn is_fenced(&self, row: &NodeRow) -> bool {
-        let mut marks = self.actions().stopwatch().latest().into_iter().flat_map(|outage| &outage.marks);
+        let mut marks = self.session.actions().stopwatch().latest().into_iter().flat_map(|outage| &outage.marks);
         !row.state.is_up()
             && marks.any(|mark| {
                 mark.phase == OutagePhase::Fenced && mark.of == row.name.as_str() && mark.at <= self.shown_at()

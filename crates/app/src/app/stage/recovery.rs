@@ -66,9 +66,8 @@ fn has_happened(outage: &OutageTimeline, phase: OutagePhase, now: Stamp) -> bool
 
 impl App {
     /// The last outage that interrupted a service, or the present loss of a node; `None`: there was none.
-    #[doc(hidden)]
     pub fn recovery(&self) -> Option<Recovery<'_>> {
-        let (stopwatch, now) = (self.actions().stopwatch(), self.shown_at());
+        let (stopwatch, now) = (self.session.actions().stopwatch(), self.shown_at());
         // The loser of a split reports the loss of the winner, and no one knows yet which is which.
         if self.is_undecided_split() {
             return None;
@@ -79,7 +78,8 @@ impl App {
         };
         let outage = stopwatch.over().iter().chain(stopwatch.running()).rfind(is_shown)?;
         // While an action runs, the recovery from an earlier outage would look like its result.
-        if let Some(Stage::Running { execution, .. }) = self.actions().current_action().map(|current| &current.stage)
+        if let Some(Stage::Running { execution, .. }) =
+            self.session.actions().current_action().map(|current| &current.stage)
             && outage.began < execution.began()
             && !outage.is_down()
             && !is_open(outage, now)

@@ -194,7 +194,6 @@ impl Session {
     }
 
     /// The last successful action of the same kind. Edits differ too much to have one.
-    #[doc(hidden)]
     pub fn last_duration(&self, intent: &Intent) -> Option<&DurationRecord> {
         let kind = kind(intent);
         // After a gap, the duration is that of the gap.

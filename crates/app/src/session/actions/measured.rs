@@ -27,7 +27,6 @@ pub(crate) struct RecordedTime {
 
 impl DurationRecord {
     /// `None`: it has no downtime with an end.
-    #[doc(hidden)]
     pub fn measurement(&self) -> Option<MeasuredDowntime> {
         Some(MeasuredDowntime {
             resource: Text::new(self.service.as_deref()?),

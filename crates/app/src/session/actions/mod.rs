@@ -68,8 +68,6 @@ pub struct Actions {
     /// When the last action got its verdict.
     pub(crate) finished_at: Stamp,
     times: VecDeque<DurationRecord>,
-    pub(crate) lent: super::released::LentAction,
-    pub(crate) lent_entries: super::released::LentEntries,
 }
 
 /// An entry in a menu of actions.
@@ -155,13 +153,11 @@ impl Stage {
 
 impl Actions {
     /// The current action.
-    #[doc(hidden)]
     pub fn current_action(&self) -> Option<&CurrentAction> {
         self.current.as_ref()
     }
 
     /// A number that rises each time an action is planned, also when its preview is refreshed.
-    #[doc(hidden)]
     pub fn plan_number(&self) -> u64 {
         self.plan_number
     }
@@ -204,14 +200,12 @@ impl Session {
     }
 
     /// Plans an action and starts its preview.
-    #[doc(hidden)]
     pub fn preview_action(&mut self, intent: &Intent) -> Vec<Effect> {
         self.begin_action(intent);
         self.take_effects()
     }
 
     /// Confirms the action, for scripts: `typed` is the name to confirm, `stated` confirms the statement of the plan.
-    #[doc(hidden)]
     pub fn confirm_action(&mut self, typed: &str, stated: bool) -> Vec<Effect> {
         if let Some(current) = &mut self.actions.current {
             (current.typed, current.stated) = (LineEdit::new(typed), stated);
@@ -221,7 +215,6 @@ impl Session {
     }
 
     /// The left-over changes in this cluster, of earlier sessions and of this one.
-    #[doc(hidden)]
     pub fn journal_entries(&self) -> Vec<&JournalEntry> {
         self.actions.leftovers(&self.context)
     }

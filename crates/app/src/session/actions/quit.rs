@@ -111,7 +111,6 @@ impl Actions {
 
 impl Session {
     /// A person has interrupted hatui, and can do so again. So a cancelled action gets the time for its result.
-    #[doc(hidden)]
     pub fn expect_second_interrupt(&mut self) {
         self.actions.is_attended = true;
     }

@@ -147,7 +147,6 @@ impl Session {
     }
 
     /// Whether a confirmed drill has not ended, or still removes its records.
-    #[doc(hidden)]
     pub fn is_drilling(&self) -> bool {
         let writing = self.client().and_then(|client| client.writing.as_ref());
         self.drill().is_some_and(Drill::is_running) || writing.is_some_and(|writing| writing.removal.is_some())

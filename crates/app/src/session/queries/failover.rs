@@ -50,7 +50,6 @@ const RECORDED_AT_ONCE: usize = 2;
 const NOT_PERMITTED: &str = "no permission to read the whole configuration";
 
 /// What a session checks by itself.
-#[doc(hidden)]
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub enum CheckScope {
     /// Nothing.
@@ -415,7 +414,6 @@ impl NodeQuery for FailoverCheck {
 
 impl Session {
     /// Lets the session check this by itself from now on.
-    #[doc(hidden)]
     pub fn check(&mut self, scope: CheckScope) -> Vec<Effect> {
         self.context.check_scope = scope;
         let cluster = &self.context.cluster;

@@ -31,7 +31,6 @@ impl NodeQuery for ImpactQuery {
 
 impl Session {
     /// Starts the forecast for these steps on a copy of the CIB.
-    #[doc(hidden)]
     pub fn forecast_impact(&mut self, steps: Vec<PreviewStep>) -> Vec<Effect> {
         let situation = self.context.situation();
         let inputs = impact::inputs(&steps, situation);
@@ -45,7 +44,6 @@ impl Session {
     }
 
     /// Its result; `None`: there is none yet.
-    #[doc(hidden)]
     pub fn impact(&self) -> Option<&Impact> {
         if let ImpactQuery::Answered(impact) = &self.queries.impact { Some(impact) } else { None }
     }

@@ -214,7 +214,6 @@ impl Session {
     }
 
     /// Reads the logs of one node, or those of all nodes for a resource.
-    #[doc(hidden)]
     pub fn read_logs(&mut self, of: LogSubject) -> Vec<Effect> {
         self.queries.query_logs(of, &mut self.context);
         self.take_effects()

@@ -230,7 +230,6 @@ impl NodeQuery for SeriesQuery {
 
 impl Session {
     /// Runs simulations for these cases, one after the other.
-    #[doc(hidden)]
     pub fn simulate(&mut self, kind: QueryKind, questions: Vec<Question>) -> Vec<Effect> {
         self.queries.series.start(kind, questions, &mut self.context);
         self.take_effects()

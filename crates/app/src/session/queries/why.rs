@@ -30,12 +30,9 @@ pub struct Explanation {
     pub node: Option<NodeName>,
     /// When it was started.
     pub since: Stamp,
-    /// The result; `None`: none yet, or no such resource.
-    pub why: Option<crate::session::released::WhyAnswer>,
     /// The output of `crm_resource --why`.
     pub settings: Vec<Text>,
-    /// The result that hatui reads. `why` is its released copy.
-    #[doc(hidden)]
+    /// The result; `None`: none yet, or no such resource.
     pub answer: Option<answer::WhyAnswer>,
     preview_run: Option<RunId>,
     tool_run: Option<RunId>,
@@ -60,7 +57,7 @@ impl Explanation {
         let previewed = ended.preview_output();
         let graph = read_graph(ended.nonce.as_deref().unwrap_or_default(), &ended.stdout);
         let evidence = FurtherEvidence { graph, fail_counts: Vec::new() };
-        self.set_answer(answer::explain(context.situation(), &self.resource, &previewed, &evidence));
+        self.answer = answer::explain(context.situation(), &self.resource, &previewed, &evidence);
         if self.answer.as_ref().is_some_and(answer::WhyAnswer::has_gaps)
             && context.cluster.whole_cib().is_some()
             && let Some((key, _)) = whatif::command_node(context.situation())
@@ -68,11 +65,6 @@ impl Explanation {
             let run = context.run_query(key, NodeJob::WholeCib, TIMEOUT);
             self.second_attempt = Some(Box::new(SecondAttempt { run, previewed, evidence }));
         }
-    }
-
-    fn set_answer(&mut self, answer: Option<answer::WhyAnswer>) {
-        self.why = answer.as_ref().map(answer::WhyAnswer::published);
-        self.answer = answer;
     }
 }
 
@@ -86,7 +78,6 @@ fn explain(last: &mut Option<Explanation>, resource: &ResourceId, context: &mut 
         resource: resource.clone(),
         node: None,
         since: context.now,
-        why: None,
         settings: Vec::new(),
         answer: None,
         preview_run: None,
@@ -94,7 +85,7 @@ fn explain(last: &mut Option<Explanation>, resource: &ResourceId, context: &mut 
         second_attempt: None,
     };
     if let Some(before) = last.take().filter(|before| before.resource == *resource) {
-        explanation.set_answer(before.answer);
+        explanation.answer = before.answer;
         explanation.settings = before.settings;
     }
     if let Some((key, name)) = whatif::command_node(context.situation()) {
@@ -104,7 +95,7 @@ fn explain(last: &mut Option<Explanation>, resource: &ResourceId, context: &mut 
             Some(context.run_query(key, NodeJob::Ask(native::why(&explanation.resource, None)), TIMEOUT));
     } else {
         let failed = PreviewOutput { failed: Some(Text::new(NO_NODE)), ..PreviewOutput::default() };
-        explanation.set_answer(answer::explain(context.situation(), resource, &failed, &FurtherEvidence::default()));
+        explanation.answer = answer::explain(context.situation(), resource, &failed, &FurtherEvidence::default());
     }
     *last = Some(explanation);
 }
@@ -133,7 +124,7 @@ impl NodeQuery for Option<Explanation> {
             attempt.evidence.fail_counts = read_fail_counts(&ended.stdout);
             let answer =
                 answer::explain(context.situation(), &explanation.resource, &attempt.previewed, &attempt.evidence);
-            explanation.set_answer(answer);
+            explanation.answer = answer;
         } else if explanation.tool_run.take_if(|running| *running == run).is_some() {
             explanation.settings = read_why(&ended.stdout);
         }
@@ -148,19 +139,16 @@ impl Session {
     }
 
     /// Explains a resource. The old result stays until the new one is there.
-    #[doc(hidden)]
     pub fn explain(&mut self, resource: &ResourceId) -> Vec<Effect> {
         self.start_explanation(resource);
         self.take_effects()
     }
 
     /// Makes a node, or the whole cluster, the subject. Its incidents need no query of their own.
-    #[doc(hidden)]
     pub fn explain_scope(&mut self, scope: ExplanationScope) {
         (self.queries.why, self.context.wanted.why_scope) = (None, scope);
     }
 
-    #[doc(hidden)]
     pub fn explanation_scope(&self) -> ExplanationScope {
         match self.explanation() {
             Some(explanation) => ExplanationScope::Resource(explanation.resource.clone()),

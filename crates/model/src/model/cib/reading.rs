@@ -44,26 +44,22 @@ impl CibReading {
 
 impl Cluster {
     /// The configuration to show. It stays while that of the next epoch is read.
-    #[doc(hidden)]
     pub fn cib(&self) -> &CibReading {
         static UNREAD: CibReading = CibReading::Unread;
         if self.cib_store().awaited_agents.is_empty() { &self.cib_store().reading } else { &UNREAD }
     }
 
     /// The configuration to change: the whole one of the present epoch. `None`: it has not arrived.
-    #[doc(hidden)]
     pub fn current_cib(&self) -> Option<Result<&Arc<CibDocument>, &Text>> {
         self.cib().whole().filter(|_| self.cib_store().is_current)
     }
 
     /// The fail counts that were read with the configuration. They change within an epoch, so they count only for that very version.
-    #[doc(hidden)]
     pub fn fail_counts_at(&self, version: CibVersion) -> Option<&[FailCount]> {
         (self.whole_cib()?.version()? == version).then_some(&self.cib_store().fail_counts)
     }
 
     /// The configuration to judge: the last whole one.
-    #[doc(hidden)]
     pub fn whole_cib(&self) -> Option<&Arc<CibDocument>> {
         self.cib_store().reading.whole()?.ok()
     }

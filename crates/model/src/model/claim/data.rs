@@ -26,7 +26,6 @@ impl CopyLoss {
 
 impl ClusterState {
     /// What it shows if no copy is found at fault. `None`: Pacemaker runs DRBD, and no node has reported a copy.
-    #[doc(hidden)]
     pub fn reported_copies(&self) -> Option<ClaimEvidence> {
         let mut parts = self.status.iter().flat_map(|status| status.primitives());
         let is_unread = self.replicas.is_empty() && parts.any(|part| part.is_drbd() && !part.on.is_empty());
@@ -36,7 +35,6 @@ impl ClusterState {
 
 impl Cluster {
     /// What the clients of a database notice of a change, beside the plan of the scheduler.
-    #[doc(hidden)]
     pub fn data_evidence(&self, set: &CopySet, moves: &InstanceMoves) -> Vec<ClaimEvidence> {
         let mut evidence = Vec::new();
         for effect in self.data_effects(set, moves) {
@@ -64,7 +62,6 @@ impl Cluster {
     }
 
     /// Whether no client notices the loss of a node, by the last check of the failovers.
-    #[doc(hidden)]
     pub fn undisturbed_without(&self, node: &NodeName) -> Claim {
         let takeovers = if let Failovers::Checked(all) = &self.readiness().failovers { all.get(node) } else { None };
         let services = match takeovers.map(|all| all.keys().next()) {
@@ -77,7 +74,6 @@ impl Cluster {
     }
 
     /// The claim after an event in which the stopwatch has seen no downtime. It cannot see commits or writes that wait.
-    #[doc(hidden)]
     pub fn undisturbed_so_far(&self) -> Claim {
         let state = self.state();
         let unclean = state.nodes.iter().filter(|row| row.state.is_unclean());
@@ -98,7 +94,6 @@ impl Cluster {
     }
 
     /// Whether no client notices a change. `services`: what the scheduler shows. `lost`: the nodes that fail or are fenced.
-    #[doc(hidden)]
     pub fn undisturbed(
         &self,
         services: ClaimEvidence,

@@ -26,7 +26,6 @@ states! {
 
 impl Verdict {
     /// Its place in a list that begins with the worst.
-    #[doc(hidden)]
     pub fn rank(self) -> u8 {
         match self {
             Self::Critical => 0,
@@ -53,7 +52,6 @@ impl Verdict {
         Claim::of(ClaimKind::Healthy, evidence).verdict()
     }
 
-    #[doc(hidden)]
     pub fn standing(self) -> ClaimStanding {
         match self {
             Self::Healthy => Shown,
@@ -137,7 +135,6 @@ impl Cluster {
     }
 
     /// The conditions of the verdict.
-    #[doc(hidden)]
     pub fn health(&self) -> Claim {
         let state = self.state();
         let mut evidence = self.ignored_evidence();

@@ -77,7 +77,6 @@ impl ReplicaSet {
 
 impl Cluster {
     /// The pause if these nodes fail or are fenced.
-    #[doc(hidden)]
     pub fn write_pause(&self, lost: &[NodeName]) -> Option<WritePause> {
         let mut pause = WritePause { volumes: Vec::new(), until_fenced: Vec::new(), is_certain: true };
         for replica in &self.state().replicas {

@@ -8,7 +8,6 @@ use super::{
 use crate::model::NodeName;
 use crate::model::open_incident::PastIncidents;
 
-#[doc(hidden)]
 impl Cluster {
     pub fn audience(&self) -> Audience {
         self.audience

@@ -131,7 +131,6 @@ impl View {
 }
 
 impl Cluster {
-    #[doc(hidden)]
     pub fn contradictions(&self, now: Stamp) -> Vec<Contradiction> {
         let mut all = Vec::new();
         for (node, view) in &self.views {
@@ -185,7 +184,6 @@ impl Cluster {
     }
 
     /// Whether Pacemaker has reported other members than the votes that are shown, and Corosync has not answered since.
-    #[doc(hidden)]
     pub fn has_refuted_votes(&self) -> bool {
         let Some(shown) = &self.state.quorum else { return false };
         let is_shown = |view: &&View| view.quorum.as_ref().is_some_and(|votes| votes.value.ring == shown.ring);

@@ -104,7 +104,6 @@ pub enum WatchCondition {
 
 impl Cluster {
     /// Adds the result of a query. The findings change with the next [`refresh`](Self::refresh).
-    #[doc(hidden)]
     pub fn observe_answer(&mut self, answer: QueryAnswer) {
         let (readiness, details) = (&mut self.readiness, &mut self.failure_details);
         match answer {
@@ -171,7 +170,6 @@ impl Cluster {
         }
     }
 
-    #[doc(hidden)]
     pub fn observe_condition(&mut self, condition: WatchCondition) {
         match condition {
             WatchCondition::Working(is_working) => self.is_working = is_working,

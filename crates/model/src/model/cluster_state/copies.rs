@@ -78,7 +78,6 @@ impl Resync {
     }
 
     /// Whether DRBD reports the pause that `pause-sync` causes. During a congestion, its state does not show that.
-    #[doc(hidden)]
     pub fn is_suspended(&self) -> bool {
         self.state.is_paused() || (self.state.is_congested() && !self.paused_on.is_empty())
     }
@@ -105,7 +104,6 @@ impl Resync {
     }
 
     /// When it counts as stalled, unless it makes progress before.
-    #[doc(hidden)]
     pub fn stalls_at(&self) -> Option<Stamp> {
         let still_since = self.still_since.filter(|_| !self.is_paused() && self.left_kib.is_some())?;
         // DRBD 8.4 reports a verify in steps of 0.1 %: on a large volume, one takes minutes.
@@ -248,7 +246,6 @@ impl ReplicaSet {
     }
 
     /// Whether the writes of one node reach another one.
-    #[doc(hidden)]
     pub fn sends_writes(&self, from: &NodeName, to: &NodeName) -> bool {
         let reports = self.volumes.iter().flat_map(|volume| &volume.pairs).flat_map(CopyPair::reports);
         let between = reports.filter(|(by, peer, _)| [(from, to), (to, from)].contains(&(by, peer)));
@@ -401,7 +398,6 @@ impl ReplicaSet {
         self.way_out_of_split_brain(connection).render(FixReader::Shell)
     }
 
-    #[doc(hidden)]
     pub fn way_out_of_split_brain(&self, connection: &DrbdConnection) -> Fix {
         let advice = format!("compare the copies of {} and {}: ", connection.a, connection.b);
         fix![advice, Remedy::Resolve(self.name.clone())].without_keys()

@@ -280,7 +280,6 @@ impl CopySet {
 
 impl Cluster {
     /// Empty: no instance changes, or the change is safe. The state of a standby that is promoted is not judged here.
-    #[doc(hidden)]
     pub fn data_effects(&self, set: &CopySet, moves: &InstanceMoves) -> Vec<DataEffect> {
         let Some(change) = set.change(moves) else { return Vec::new() };
         let mut effects = Vec::from_iter(self.effect_on_primary(set, change));

@@ -14,7 +14,6 @@ pub struct PublishedCopy<'a> {
 }
 
 impl Cluster {
-    #[doc(hidden)]
     pub fn published<'a>(&'a self, set: &'a CopySet, node: &'a NodeName) -> PublishedCopy<'a> {
         PublishedCopy { cluster: self, set, node }
     }
@@ -33,13 +32,11 @@ impl Cluster {
     }
 
     /// The promotion score that an agent has set on a node.
-    #[doc(hidden)]
     pub fn promotion_score(&self, id: &ResourceId, node: &NodeName) -> Option<&str> {
         self.node_attribute(node, &format!("master-{}", id.without_instance()))
     }
 
     /// That score if it is negative: the agent's veto against a promotion.
-    #[doc(hidden)]
     pub fn veto(&self, id: &ResourceId, node: &NodeName) -> Option<Score> {
         Score::parse(self.promotion_score(id, node)?).filter(|score| *score < Score::Of(0))
     }

@@ -39,7 +39,6 @@ impl Databases {
 
 impl Cluster {
     /// The copies of DRBD and of the databases.
-    #[doc(hidden)]
     pub fn copy_sets(&self) -> Vec<CopySet> {
         self.state().replicas.iter().map(of_drbd).chain(self.databases().sets.iter().cloned()).collect()
     }

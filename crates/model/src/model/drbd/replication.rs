@@ -209,13 +209,11 @@ impl Replication {
     }
 
     /// Whether DRBD holds back the writes because the link is congested (`on-congestion pull-ahead`). A resync follows.
-    #[doc(hidden)]
     pub fn is_congested(&self) -> bool {
         matches!(self, Self::Ahead | Self::Behind)
     }
 
     /// Whether one end lacks data that the other will send.
-    #[doc(hidden)]
     pub fn lacks_data(&self) -> bool {
         self.is_resync() || self.is_congested()
     }

@@ -28,7 +28,6 @@ pub struct LeftCopy {
 }
 
 impl Cluster {
-    #[doc(hidden)]
     pub fn stranded_volumes(&self, now: Stamp) -> Vec<StrandedVolume> {
         let status = self
             .state()

@@ -389,13 +389,11 @@ impl StandbyComparison {
 
 impl Cluster {
     /// How a node differs from the one that runs a top-level resource; `None`: in nothing that is known.
-    #[doc(hidden)]
     pub fn comparison(&self, node: &NodeName, service: &ResourceId) -> Option<&StandbyComparison> {
         self.readiness().inspection.standbys.iter().find(|one| one.standby == *node && one.service == *service)
     }
 
     /// Whether a node has the programs and files for a top-level resource.
-    #[doc(hidden)]
     pub fn equipment_evidence(&self, node: &NodeName, service: &ResourceId) -> ClaimEvidence {
         let unchecked = ClaimCondition::Equipment.not_checked("files not checked");
         let mut compared = core::iter::once(node).chain(self.comparison(node, service).map(|one| &one.active));
@@ -421,7 +419,6 @@ impl Cluster {
     }
 
     /// What a node lacks to start a top-level resource.
-    #[doc(hidden)]
     pub fn lack_on(&self, node: &NodeName, service: &ResourceId) -> Option<FailoverObstacle> {
         self.comparison(node, service)?.obstacle()
     }

@@ -81,7 +81,6 @@ pub struct DifferingFile {
 
 impl Cluster {
     /// The node of the first failure comes first.
-    #[doc(hidden)]
     pub fn troubled_nodes(&self, now: Stamp) -> Vec<TroubledNode> {
         let mut all: Vec<TroubledNode> = Vec::new();
         let mut add = |node: &NodeName, id: Option<&ResourceId>, since: Stamp| {

@@ -50,7 +50,6 @@ impl fmt::Display for DeviceAttempt {
 
 impl Cluster {
     /// Oldest first. They are read only during a run.
-    #[doc(hidden)]
     pub fn fence_attempts(&self, since: Stamp) -> Vec<&DeviceAttempt> {
         let all = self.readiness().fence_attempts.values().flatten();
         let mut attempts: Vec<&DeviceAttempt> = all.filter(|own| own.at + CLOCK_SLACK >= since).collect();

@@ -435,7 +435,6 @@ impl NodeDevice {
 
 impl Cluster {
     /// The devices that can cut the power of a node, on any level; `None`: the configuration is unread.
-    #[doc(hidden)]
     pub fn device_states(&self, node: &NodeName) -> Option<Vec<NodeDevice>> {
         let readiness = self.readiness();
         let targets = readiness.configuration.as_deref()?.fence_targets.get(node).into_iter().flatten();
@@ -459,13 +458,11 @@ impl Cluster {
         Some(devices)
     }
 
-    #[doc(hidden)]
     pub fn device_state(&self, id: &ResourceId, node: &NodeName) -> Option<NodeDevice> {
         self.device_states(node)?.into_iter().find(|device| device.target.id == *id)
     }
 
     /// Those that Pacemaker may use for a node, and that are refuted or not verified.
-    #[doc(hidden)]
     pub fn unverified_devices(&self, node: &NodeName) -> Option<Vec<NodeDevice>> {
         let mut devices = self.device_states(node)?;
         devices.retain(|device| device.state != DeviceState::Verified && !device.target.is_disabled);
@@ -473,7 +470,6 @@ impl Cluster {
     }
 
     /// Those of all nodes.
-    #[doc(hidden)]
     pub fn refuted_devices(&self) -> Vec<NodeDevice> {
         let nodes = self.readiness().configuration.iter().flat_map(|configuration| configuration.fence_targets.keys());
         let devices = nodes.filter_map(|node| self.device_states(node)).flatten();
@@ -481,14 +477,12 @@ impl Cluster {
     }
 
     /// Whether all is read that can verify the devices of a node.
-    #[doc(hidden)]
     pub fn are_devices_judged(&self, node: &NodeName) -> bool {
         let has_reported = self.readiness().inspection.identities.contains_key(node);
         self.unverified_devices(node).is_some_and(|devices| devices.is_empty() || has_reported)
     }
 
     /// `Err`: why hatui's own tests must not get this node fenced.
-    #[doc(hidden)]
     pub fn require_verified(&self, node: &NodeName) -> Result<(), String> {
         match self.unverified_devices(node).ok_or("the fence devices are unknown")?.first() {
             Some(device) => {
@@ -499,7 +493,6 @@ impl Cluster {
     }
 
     /// The fix, or the repair of a refuted device that it would start or use.
-    #[doc(hidden)]
     pub fn safe_for_fencing(&self, fix: Fix) -> Fix {
         if !fix.may_change_cluster() {
             return fix;

@@ -106,7 +106,6 @@ impl FenceSetup {
     }
 
     /// The devices of those ways that switch something.
-    #[doc(hidden)]
     pub fn switching_methods(&self, target: &NodeName) -> Vec<Vec<&FenceDevice>> {
         let methods = self.fence_methods(target).into_iter().map(|(_, devices)| devices);
         methods.filter(|devices| devices.iter().any(|device| device.switches())).collect()

@@ -164,7 +164,6 @@ impl FenceObstacle {
 
 impl Cluster {
     /// Whether `target` can be fenced if it is lost together with the nodes in `lost`.
-    #[doc(hidden)]
     pub fn fenceability(&self, target: &NodeName, lost: &[NodeName]) -> Fenceability {
         let Some(status) = self.state().status.as_deref() else { return Fenceability::Unknown };
         if status.options.fencing_enabled == Some(false) {
@@ -201,7 +200,6 @@ impl Cluster {
     }
 
     /// Whether fencing is enabled without any means for it. The scheduler then starts nothing.
-    #[doc(hidden)]
     pub fn lacks_fence_device(&self) -> bool {
         let Some(status) = self.state().status.as_deref() else { return false };
         status.options.fencing_enabled == Some(true)
@@ -211,19 +209,16 @@ impl Cluster {
     }
 
     /// Whether only a majority of the votes can fence; `None`: unknown.
-    #[doc(hidden)]
     pub fn fencing_needs_majority(&self) -> Option<bool> {
         let quorum = self.state().quorum.as_ref()?;
         Some(quorum.quorum? > quorum.expected_votes? / 2 && !self.ignores_quorum())
     }
 
     /// Whether a partition without quorum goes on as if it had it.
-    #[doc(hidden)]
     pub fn ignores_quorum(&self) -> bool {
         self.quorum_policy() == QuorumPolicy::Ignore
     }
 
-    #[doc(hidden)]
     pub fn quorum_policy(&self) -> QuorumPolicy {
         match self.state().status.as_ref().and_then(|status| status.options.no_quorum_policy.as_deref()) {
             Some("ignore") => QuorumPolicy::Ignore,
@@ -248,7 +243,6 @@ pub enum QuorumPolicy {
 
 impl PacemakerStatus {
     /// Whether a fence device has failed on a node, and does not run there again.
-    #[doc(hidden)]
     pub fn has_device_failed(&self, device: &ResourceId, user: &NodeName) -> bool {
         let runs = |part: &Primitive| part.id == *device && part.on.contains(user) && part.failed != Some(true);
         self.failures.iter().any(|failure| failure.resource == *device && failure.node == *user)

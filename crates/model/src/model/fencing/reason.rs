@@ -22,7 +22,6 @@ pub struct FenceDecision {
 
 impl Cluster {
     /// The last fencing of a node, while it is recent or the node has not returned.
-    #[doc(hidden)]
     pub fn fencing_to_explain(&self, node: &NodeName, now: Stamp) -> Option<&FenceEvent> {
         let last = self.fencings_of(node).next()?;
         let is_recent = now.since(self.time_of_fencing(last)?) < SHOWN_FOR;
@@ -38,7 +37,6 @@ impl Cluster {
     }
 
     /// The first decision since the fencing before this one, with the node that has logged it. A later DC only sees the node gone.
-    #[doc(hidden)]
     pub fn fence_decision(&self, event: &FenceEvent) -> Option<(&NodeName, &FenceDecision)> {
         let ended = self.time_of_fencing(event).filter(|_| event.requester().is_none())?;
         let mut from = ended.before(LONGEST_FENCING);
@@ -59,7 +57,6 @@ impl Cluster {
     }
 
     /// `None`: no log that could be read has it.
-    #[doc(hidden)]
     pub fn fence_reason(&self, event: &FenceEvent) -> Option<String> {
         if let Some(program) = event.requester() {
             let place = event.origin.as_ref().map_or_else(String::new, |node| format!(" on {node}"));
@@ -71,7 +68,6 @@ impl Cluster {
 
 impl FenceEvent {
     /// The program that has asked for it, unless that was the cluster itself.
-    #[doc(hidden)]
     pub fn requester(&self) -> Option<&str> {
         self.client.as_ref()?.split('.').next().filter(|program| !matches!(*program, "pacemaker-controld" | "crmd"))
     }

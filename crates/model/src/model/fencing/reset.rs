@@ -92,7 +92,6 @@ impl CibElement<'_> {
 
 impl Cluster {
     /// The finding that a node has kept running through its fencing, and still does.
-    #[doc(hidden)]
     pub fn not_reset(&self, node: &NodeName) -> Option<&Problem> {
         let is_of_node = |problem: &&Problem| problem.rule == Rule::NotReset && problem.subject.node() == Some(node);
         self.problems().iter().find(is_of_node).filter(|_| self.survived_fencing(node).is_some())

@@ -15,7 +15,6 @@ pub const SHORT_WAIT: Duration = Duration::from_millis(3500);
 
 impl Cluster {
     /// Whether the findings can still change by time alone, for a command that has had all data since `began`.
-    #[doc(hidden)]
     pub fn needs_more_time(&self, began: Stamp, now: Stamp) -> bool {
         let resyncs =
             self.state().replicas.iter().flat_map(|replica| &replica.volumes).flat_map(|volume| &volume.syncs);

@@ -150,21 +150,18 @@ impl IncidentExplanation {
 
 impl Cluster {
     /// The explanation of the trouble in the headline.
-    #[doc(hidden)]
     pub fn first_explanation(&self, now: Stamp) -> Option<IncidentExplanation> {
         let group = self.outline().groups.first().filter(|group| group.severity > Severity::Info)?;
         self.explanation_of(group, now)
     }
 
     /// `None`: its finding is ignored.
-    #[doc(hidden)]
     pub fn explanation_of(&self, group: &FindingGroup, now: Stamp) -> Option<IncidentExplanation> {
         let index = ResourceIndex::of(self);
         Some(OpenIncident::of(self, &index, group, now)?.explain())
     }
 
     /// The incidents in a scope, the worst first. One that is an entry of an earlier one is left out.
-    #[doc(hidden)]
     pub fn explanations(&self, scope: &ExplanationScope, now: Stamp) -> Vec<IncidentExplanation> {
         let index = ResourceIndex::of(self);
         let asked = match scope {

@@ -13,7 +13,6 @@ pub struct TroubledAction<'a> {
 
 impl Cluster {
     /// The position of that finding. One about the resource itself comes before one about its node.
-    #[doc(hidden)]
     pub fn foretelling(&self, action: &TroubledAction<'_>) -> Option<usize> {
         let problems = self.counted_problems().enumerate();
         let found = problems.filter(|(_, problem)| self.foretells(problem, action));

@@ -32,17 +32,12 @@ mod checks;
 mod config;
 mod context;
 mod copies;
-#[doc(hidden)]
 pub mod databases;
-#[doc(hidden)]
 pub mod delays;
 mod devices;
-#[doc(hidden)]
 pub mod down_title;
 mod errors;
-#[doc(hidden)]
 pub mod explanation;
-#[doc(hidden)]
 pub mod failover;
 mod failures;
 mod feeds;
@@ -63,7 +58,6 @@ pub(crate) mod network;
 mod nodes;
 mod operations;
 mod outline;
-#[doc(hidden)]
 pub mod placement;
 mod problem;
 mod programs;
@@ -77,7 +71,6 @@ mod rule;
 mod rules;
 mod runs;
 mod sbd;
-#[doc(hidden)]
 pub mod setup;
 mod stranded;
 mod survival;
@@ -89,30 +82,21 @@ mod values;
 
 pub use checks::names as rule_names;
 pub(crate) use config::drbd_fence_removal;
-#[doc(hidden)]
 pub use fencing::{ADD_FENCE_DEVICE, manual_fencing_steps};
 pub use finding::{Evidence, Finding, FindingKey};
-#[doc(hidden)]
 pub use foretold::TroubledAction;
-#[doc(hidden)]
 pub use ignored::{FindingPattern, PatternError};
 pub(super) use instances::surplus_instances;
 pub(super) use involved::chain_of;
 pub(crate) use nodes::SHOW_HEALTH;
 pub(crate) use outline::FindingOutline;
-#[doc(hidden)]
 pub use outline::{FindingGroup, GroupRelation};
-#[doc(hidden)]
 pub use problem::{Problem, Quote};
-#[doc(hidden)]
 pub use rules::Rule;
-#[doc(hidden)]
 pub use topic::Topic;
-#[doc(hidden)]
 pub use unfencing::{UNFENCE, Unfencing};
 
 pub use super::claim::health::Verdict;
-pub use super::released::in_findings::*;
 pub(super) use checks::{named, run_rules};
 
 states! {

@@ -50,7 +50,6 @@ pub(super) fn kept_off(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
 
 impl Cluster {
     /// The top-level resources that are stopped, wholly or in part, for no reason but what the scheduler can tell.
-    #[doc(hidden)]
     pub fn unexplained_stops(&self) -> BTreeSet<ResourceId> {
         let mut found = BTreeSet::new();
         for (position, problem) in self.counted_problems().enumerate() {

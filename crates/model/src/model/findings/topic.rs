@@ -120,7 +120,6 @@ impl Topic {
 
 impl Cluster {
     /// Whether a subject is this resource, or the DRBD resource or Remote node that it manages.
-    #[doc(hidden)]
     pub fn concerns(&self, subject: &Topic, resource: &ResourceId) -> bool {
         subject.resource() == Some(resource)
             || subject.drbd().is_some_and(|name| self.volume_agents().agent_of(name) == Some(resource))

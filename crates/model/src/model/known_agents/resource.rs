@@ -279,12 +279,10 @@ impl CibElement<'_> {
 
 impl Primitive {
     /// The row of its agent, under any provider.
-    #[doc(hidden)]
     pub fn known_agent(&self) -> Option<KnownAgent> {
         KnownAgent::named(self.agent.strip_prefix("ocf:")?)
     }
 
-    #[doc(hidden)]
     pub fn job(&self) -> Option<AgentJob> {
         self.known_agent().map(KnownAgent::job)
     }

@@ -14,7 +14,6 @@ const SECOND: Duration = Duration::from_secs(1);
 
 impl PacemakerStatus {
     /// The nodes that have left the cluster: shut down, fenced or lost.
-    #[doc(hidden)]
     pub fn gone_nodes(&self) -> BTreeSet<NodeName> {
         self.members.iter().filter(|member| member.state().is_gone()).map(|member| member.name.clone()).collect()
     }
@@ -22,7 +21,6 @@ impl PacemakerStatus {
 
 impl Cluster {
     /// On a busy machine, Pacemaker records a loss long after Corosync, and lists the resources of a dead node until then.
-    #[doc(hidden)]
     pub fn absent_nodes(&self, now: Stamp) -> BTreeSet<NodeName> {
         let rows = self.state().nodes.iter().filter(|row| row.member.is_some());
         let absent = rows.filter(|row| row.state.is_gone() || self.has_left(row, now) || self.is_just_fenced(row, now));
@@ -30,25 +28,21 @@ impl Cluster {
     }
 
     /// The last report of a node to hatui; `None`: it has sent none.
-    #[doc(hidden)]
     pub fn last_report(&self, node: &NodeName) -> Option<Stamp> {
         self.views().values().find(|view| view.name() == Some(node))?.last_update()
     }
 
-    #[doc(hidden)]
     pub fn is_silent(&self, node: &NodeName, now: Stamp) -> bool {
         matches!(Freshness::of(self.last_report(node), now), Freshness::Late | Freshness::Silent)
     }
 
     /// Since when the Corosync of the source has not listed a node; `None`: it does, or that is unknown.
-    #[doc(hidden)]
     pub fn unlisted_since(&self, node: &NodeName, now: Stamp) -> Option<Stamp> {
         let has_id = self.state().node(node).is_some_and(|row| row.id.is_some());
         self.membership(now).filter(|_| has_id && !self.is_listed(node, now)).map(|quorum| quorum.since)
     }
 
     /// Whether the Corosync of the source lists a node now.
-    #[doc(hidden)]
     pub fn is_listed(&self, node: &NodeName, now: Stamp) -> bool {
         let id = self.state().node(node).and_then(|row| row.id);
         self.membership(now).is_some_and(|quorum| quorum.value.members.iter().any(|voter| Some(voter.id) == id))

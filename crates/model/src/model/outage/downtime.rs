@@ -45,7 +45,6 @@ pub struct Downtime {
 }
 
 /// Where the bounds of a downtime come from.
-#[doc(hidden)]
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum DowntimeSource {
@@ -85,27 +84,23 @@ impl Downtime {
     }
 
     /// A downtime that is known exactly.
-    #[doc(hidden)]
     pub fn from_millis(milliseconds: u64) -> Self {
         Self { least_ms: milliseconds, most_ms: milliseconds, ..Self::default() }
     }
 
     /// The same after a time without data. The service can have run for `unseen` of its least time.
-    #[doc(hidden)]
     #[must_use]
     pub fn with_gap(self, unseen: Duration) -> Self {
         Self { source: DowntimeSource::Gap, least_ms: self.least_ms.saturating_sub(millis(unseen)), ..self }
     }
 
     /// The same bounds, as the nodes' records give them. Without a likeliest length they stay a range.
-    #[doc(hidden)]
     #[must_use]
     pub fn of_records(self, likeliest: Option<Duration>) -> Self {
         Self { source: DowntimeSource::Records, likeliest_ms: likeliest.map(millis), ..self }
     }
 
     /// The same without what hatui has seen to be too short or too long.
-    #[doc(hidden)]
     #[must_use]
     pub fn within(self, least: Duration, most: Duration) -> Self {
         let most_ms = self.most_ms.min(millis(most));
@@ -113,13 +108,11 @@ impl Downtime {
         Self { least_ms, most_ms, likeliest_ms: self.likeliest_ms.map(|ms| ms.clamp(least_ms, most_ms)), ..self }
     }
 
-    #[doc(hidden)]
     pub fn source(self) -> DowntimeSource {
         self.source
     }
 
     /// How far apart its bounds are.
-    #[doc(hidden)]
     pub fn width(self) -> Duration {
         self.most().saturating_sub(self.least())
     }
@@ -135,13 +128,11 @@ impl Downtime {
     }
 
     /// The likeliest value of a measurement.
-    #[doc(hidden)]
     pub fn middle(self) -> Duration {
         Duration::from_millis(self.likeliest_ms.unwrap_or(self.least_ms.midpoint(self.most_ms)))
     }
 
     /// The figure as it is written, rounded down; `None`: only its bounds are.
-    #[doc(hidden)]
     pub fn as_shown(self) -> Option<Duration> {
         let ms = self.figure_ms()?;
         let unit = if self.has_tenths(ms) { 100 } else { self.unit().0 };
@@ -153,7 +144,6 @@ impl Downtime {
     }
 
     /// Both bounds, however close they are: `0.4–0.7 s`, `28–30 s`.
-    #[doc(hidden)]
     pub fn bounds_text(self) -> String {
         if self.most_ms < 10_000 {
             let least = self.least_ms / 100;
@@ -181,7 +171,6 @@ impl Downtime {
     }
 
     /// The figure, with its bounds if they are not close: `7.2 s`, `29 s (28–30 s)`.
-    #[doc(hidden)]
     pub fn with_bounds(self) -> String {
         if self.is_exact() || self.figure_ms().is_none() {
             self.to_string()
@@ -250,7 +239,6 @@ pub struct PhaseLength {
 }
 
 /// The names of the phases.
-#[doc(hidden)]
 impl PhaseLength {
     pub const DETECTION: &'static str = "detection";
     pub const DETECTION_AND_FENCING: &'static str = "detection and fencing";

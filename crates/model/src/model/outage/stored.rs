@@ -142,7 +142,6 @@ impl StoredState {
 
 impl View {
     /// Whether Pacemaker runs on this node; `None`: unknown.
-    #[doc(hidden)]
     pub fn runs_pacemaker(&self) -> Option<bool> {
         match self.no_status() {
             Some(ConnectionErrorKind::NotRunning) => Some(false),
@@ -153,7 +152,6 @@ impl View {
     }
 
     /// Whether Corosync runs on this node; `None`: unknown.
-    #[doc(hidden)]
     pub fn runs_corosync(&self) -> Option<bool> {
         if self.quorum.is_some() { Some(true) } else { self.is_not_running(Feed::Corosync).then_some(false) }
     }
@@ -164,7 +162,6 @@ impl View {
             .any(|((own, _), failure)| *own == feed && failure.value.kind == ConnectionErrorKind::NotRunning)
     }
 
-    #[doc(hidden)]
     pub fn stored_basis(&self) -> StoredBasis {
         let resources = || self.drbd.iter().flat_map(|status| status.value.resources.values());
         let own = resources().flat_map(|resource| resource.volumes.values()).map(|volume| volume.disk.clone());
@@ -181,19 +178,16 @@ impl View {
 
 impl Cluster {
     /// The nodes that hatui is connected to.
-    #[doc(hidden)]
     pub fn connected(&self) -> impl Iterator<Item = (&NodeName, &View)> {
         let views = self.views().values().filter(|view| view.is_connected());
         views.filter_map(|view| Some((view.name()?, view)))
     }
 
-    #[doc(hidden)]
     pub fn connected_view(&self, node: &NodeName) -> Option<&View> {
         self.connected().find(|(name, _)| *name == node).map(|(_, view)| view)
     }
 
     /// The valid report of a node.
-    #[doc(hidden)]
     pub fn stored(&self, node: &NodeName) -> Option<&StoredReport> {
         let basis = self.connected_view(node)?.stored_basis();
         self.stored_reports().get(node).filter(|report| report.basis == basis)

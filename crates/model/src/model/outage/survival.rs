@@ -121,7 +121,6 @@ impl fmt::Display for Survival {
 
 impl CibVersion {
     /// When hatui let this CIB outrank those of absent nodes: it sets `admin_epoch` to the minutes since 1970.
-    #[doc(hidden)]
     pub fn raised_at(self) -> Option<Stamp> {
         (FIRST_MINUTE..2 * FIRST_MINUTE).contains(&self.admin_epoch).then(|| Stamp::from_secs(self.admin_epoch * 60))
     }

@@ -12,16 +12,13 @@ use crate::wire::Stamp;
 pub const LEASE_PREFIX: &str = "hatui-move-";
 
 /// The prefix of the ids of the bans that hatui creates for a restart or a rolling run. Each expires.
-#[doc(hidden)]
 pub const BAN_PREFIX: &str = "hatui-ban-";
 
 /// The target role of a resource that hatui stops only for a restart or a deletion, and without a ban. Pacemaker ignores the case, so the spelling is
 /// the mark: it is written and removed with the stop itself, the status shows it, and the stop of any other tool replaces it.
-#[doc(hidden)]
 pub const TEMPORARY_STOP: &str = "STOPPED";
 
 /// The prefix of the ids of the constraints that DRBD's fence handler creates.
-#[doc(hidden)]
 pub const HANDLER_PREFIX: &str = "drbd-fence-by-handler-";
 
 /// The lifetime of a temporary constraint that hatui cannot remove.
@@ -49,7 +46,6 @@ pub struct Location {
 
 impl Location {
     /// The DRBD resource that this constraint of DRBD's handler protects. Its id ends with that name and the id of the clone.
-    #[doc(hidden)]
     pub fn fenced_drbd(&self) -> Option<&str> {
         let names = self.id.strip_prefix(HANDLER_PREFIX)?;
         Some(names.strip_suffix(&format!("-{}", self.resource.as_ref()?)).unwrap_or(names))
@@ -72,7 +68,6 @@ impl Location {
     }
 
     /// Whether its time is over, whoever has created it.
-    #[doc(hidden)]
     pub fn has_ended(&self, now: Stamp) -> bool {
         self.ends.as_deref().and_then(crate::model::cib::printed_time).is_some_and(|end| end <= now.secs())
     }

@@ -54,7 +54,6 @@ impl UnitJournal {
 
 impl Failure {
     /// The time in which its cause lies, in seconds since 1970 by the clock of its node.
-    #[doc(hidden)]
     pub fn period(&self) -> Option<RangeInclusive<u64>> {
         let at = self.epoch()?;
         let margin = self.exec_ms.unwrap_or(0) / 1000 + MARGIN_S;
@@ -62,7 +61,6 @@ impl Failure {
         Some(at.saturating_sub(margin + self.interval_ms.unwrap_or(0) / 1000)..=at.saturating_add(margin))
     }
 
-    #[doc(hidden)]
     pub fn key(&self) -> LogKey {
         LogKey::of_resource(&self.resource, &self.node)
     }
@@ -70,13 +68,11 @@ impl Failure {
 
 impl Cluster {
     /// When an operation failed, by hatui's clock.
-    #[doc(hidden)]
     pub fn time_of_failure(&self, failure: &Failure) -> Option<Stamp> {
         Some(self.by_clock_of(&failure.node, failure.epoch()?))
     }
 
     /// A failure with the agent's reason, which the status lacks for a probe.
-    #[doc(hidden)]
     pub fn with_exit_reason(&self, failure: &Failure) -> Failure {
         let recorded = self.failure_details().operations.exit_reasons.get(&failure.key());
         let recorded = recorded.filter(|_| failure.task.as_deref() == Some("probe"));
@@ -84,7 +80,6 @@ impl Cluster {
     }
 
     /// The unit of a failed resource, if it is only an umbrella.
-    #[doc(hidden)]
     pub fn umbrella_of(&self, failure: &Failure) -> Option<&UmbrellaUnit> {
         self.readiness().inspection.umbrellas.get(&failure.resource)
     }
@@ -103,7 +98,6 @@ impl Cluster {
     }
 
     /// The newest fencing of a node, if it succeeded and nothing shows that the node has been a member since.
-    #[doc(hidden)]
     pub fn standing_fencing(&self, node: &NodeName) -> Option<&FenceEvent> {
         let status = self.state().status.as_ref()?;
         let mut events =
@@ -115,14 +109,12 @@ impl Cluster {
 
     /// The fencing that a device has failed at, while none of that node has succeeded since. Without a delegate no device was tried, and
     /// the present lists of the devices are the better evidence.
-    #[doc(hidden)]
     pub fn standing_fence_failure(&self, node: &NodeName) -> Option<&FenceEvent> {
         let failed = self.state().status.as_ref()?.failed_fencing(node)?;
         (failed.delegate.is_some() && failed.action != UNFENCE).then_some(failed)
     }
 
     /// The operation of another service that the recovery of a resource waits for: Pacemaker plans again only when all have ended.
-    #[doc(hidden)]
     pub fn awaited_operation(&self, id: &ResourceId) -> Option<String> {
         let items = &self.state().status.as_ref()?.resources;
         let (own, others): (Vec<_>, Vec<_>) =
@@ -134,7 +126,6 @@ impl Cluster {
         Some(format!("its recovery waits for {}, which is {} on {}", part.id, part.role, part.on.first()?))
     }
 
-    #[doc(hidden)]
     pub fn time_of_fencing(&self, event: &FenceEvent) -> Option<Stamp> {
         Some(self.by_clock_of(event.delegate.as_ref().unwrap_or(&event.target), event.completed_epoch?))
     }

@@ -112,13 +112,11 @@ fn score_of(rule: CibElement<'_>, inputs: &RuleInputs<'_>) -> Result<Score, Miss
 
 impl Cluster {
     /// The entry of a resource, or of an instance of it; `None`: the configuration is not read, or Pacemaker makes the resource itself.
-    #[doc(hidden)]
     pub fn configured_resource(&self, id: &ResourceId) -> Option<CibElement<'_>> {
         self.whole_cib()?.root().section("resources")?.find(id.without_instance())
     }
 
     /// The scores of the constraints that name this very resource; empty if the configuration is not read.
-    #[doc(hidden)]
     pub fn location_scores(&self, id: &ResourceId, node: &NodeName, now: Stamp) -> Vec<LocationScore> {
         let Some((resource, rules)) = self.configured_resource(id).zip(self.readiness().rules()) else {
             return Vec::new();

@@ -98,7 +98,6 @@ impl NodeState {
     }
 
     /// The state after the word "is": `in standby`, `OFFLINE`.
-    #[doc(hidden)]
     pub fn phrase(self) -> String {
         let is_mode = matches!(self, Self::Standby | Self::StandbyOnFail | Self::Maintenance);
         format!("{}{}", if is_mode { "in " } else { "" }, self.word())
@@ -116,8 +115,27 @@ impl NodeState {
 }
 
 impl Member {
+    /// A node of which only the name is known.
+    pub fn named(name: &str) -> Self {
+        Self {
+            name: NodeName::new(name),
+            id: None,
+            kind: NodeKind::Member,
+            online: None,
+            standby: None,
+            standby_on_fail: None,
+            maintenance: None,
+            pending: None,
+            unclean: None,
+            health: None,
+            shutdown: None,
+            expected_up: None,
+            resources_running: None,
+            feature_set: None,
+        }
+    }
+
     /// Whether it runs Corosync itself, unlike a Remote or guest node.
-    #[doc(hidden)]
     pub fn is_cluster_node(&self) -> bool {
         matches!(self.kind, NodeKind::Member | NodeKind::Other(_))
     }

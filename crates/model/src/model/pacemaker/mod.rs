@@ -1,6 +1,5 @@
 //! What Pacemaker reports: nodes, resources, constraints, agents and simulations.
 
-#[doc(hidden)]
 pub mod agents;
 pub(super) mod config;
 pub mod failure_details;

@@ -35,7 +35,6 @@ pub(in crate::model) fn option_in<'a>(options: &'a [ClusterOption], name: &str) 
 
 impl Cluster {
     /// The value of a cluster option in the CIB, by its old name; `None`: it is not set, or the options are unknown.
-    #[doc(hidden)]
     pub fn option(&self, name: &str) -> Option<&Text> {
         let of_source = self.source().and_then(|view| view.options.as_ref());
         let of_all = self.views().values().filter_map(|view| view.options.as_ref());
@@ -44,13 +43,11 @@ impl Cluster {
     }
 
     /// The name that a command must use for the option with this old name.
-    #[doc(hidden)]
     pub fn option_name<'n>(&self, name: &'n str) -> &'n str {
         option_name_in_force(name, |name| self.option(name).is_some())
     }
 
     /// Whether a lost node counts as reset by its watchdog after a time: diskless SBD.
-    #[doc(hidden)]
     pub fn has_watchdog_fencing(&self) -> bool {
         self.option("stonith-watchdog-timeout").is_some_and(|value| is_nonzero(value))
     }

@@ -19,7 +19,6 @@ pub struct FailureOutlook {
 
 impl Cluster {
     /// `None`: the failure has no fail count, or Pacemaker does not decide by it.
-    #[doc(hidden)]
     pub fn outlook(&self, failure: &Failure, now: Stamp) -> Option<FailureOutlook> {
         let (id, node) = (&failure.resource, &failure.node);
         let status = self.state().status.as_ref()?;

@@ -132,7 +132,6 @@ impl LogKey {
 
 impl Cluster {
     /// What a failed operation adds to its exit reason.
-    #[doc(hidden)]
     pub fn quotation_of(&self, failure: &Failure) -> Vec<LoggedLine> {
         let task = match failure.task.as_deref() {
             Some("monitor") if failure.interval_ms == Some(0) => "probe",
@@ -150,7 +149,6 @@ impl Cluster {
         lines
     }
 
-    #[doc(hidden)]
     pub fn log_key(&self, failure: &Failure) -> LogKey {
         let recorded = self.last_known_cib().and_then(|cib| cib.configuration().find(&failure.resource));
         let device = if let Some(element) = recorded {

@@ -40,7 +40,6 @@ impl Role {
 
 impl ResourceId {
     /// The id in the configuration: `db` for the numbered instance `db:0`.
-    #[doc(hidden)]
     pub fn without_instance(&self) -> &str {
         self.split_once(':').map_or(self.as_str(), |(configured, _)| configured)
     }
@@ -82,13 +81,11 @@ impl Item {
     }
 
     /// Whether it is a clone whose instances can be promoted.
-    #[doc(hidden)]
     pub fn is_promotable(&self) -> bool {
         matches!(self, Self::Clone(set) if set.promotable)
     }
 
     /// Whether it is a promotable clone or bundle. The status shows that of a bundle only by the roles of its instances.
-    #[doc(hidden)]
     pub fn has_roles(&self) -> bool {
         let roles = [Role::Promoted, Role::Unpromoted, Role::Promoting, Role::Demoting];
         self.is_promotable()
@@ -96,7 +93,6 @@ impl Item {
     }
 
     /// The node of a service that runs on exactly one. Of a clone only the promoted instance counts.
-    #[doc(hidden)]
     pub fn only_node(&self) -> Option<&NodeName> {
         let serves = |part: &&Primitive| match self {
             Self::Clone(_) => part.role == Role::Promoted,
@@ -164,20 +160,36 @@ pub struct Primitive {
 }
 
 impl Primitive {
+    /// A stopped resource with only an id and an agent.
+    pub fn named(id: &str, agent: &str) -> Self {
+        Self {
+            id: ResourceId::new(id),
+            agent: Text::new(agent),
+            role: Role::Stopped,
+            target: None,
+            on: Vec::new(),
+            pending: None,
+            managed: Some(true),
+            blocked: Some(false),
+            failed: Some(false),
+            failure_ignored: Some(false),
+            orphaned: Some(false),
+            maintenance: None,
+            locked_to: None,
+        }
+    }
+
     /// Whether its `target-role` lets it run.
-    #[doc(hidden)]
     pub fn is_enabled(&self) -> bool {
         self.target != Some(Role::Stopped)
     }
 
     /// Whether it is active on more than one node; during a live migration, on more than its source and its target.
-    #[doc(hidden)]
     pub fn is_on_too_many_nodes(&self) -> bool {
         self.on.len() > if self.role == Role::Migrating || self.is_arriving() { 2 } else { 1 }
     }
 
     /// Whether it is between the two halves of a live migration, where its role is Started on both nodes.
-    #[doc(hidden)]
     pub fn is_arriving(&self) -> bool {
         self.role == Role::Started && self.pending.as_deref() == Some(Role::Migrating.word())
     }
@@ -205,7 +217,6 @@ impl Primitive {
     }
 
     /// Whether its agent mounts a file system: `ocf:heartbeat:Filesystem`.
-    #[doc(hidden)]
     pub fn is_mount(&self) -> bool {
         self.job() == Some(AgentJob::Mount)
     }
@@ -216,7 +227,6 @@ impl Primitive {
     }
 
     /// Whether it is the connection to a Remote node, which has its name.
-    #[doc(hidden)]
     pub fn is_remote_connection(&self) -> bool {
         self.agent == KnownAgent::Remote.full_name()
     }
@@ -232,7 +242,6 @@ impl Primitive {
     }
 
     /// Whether it serves clients. A fence device and an observer do not, and DRBD serves only other resources.
-    #[doc(hidden)]
     pub fn has_clients(&self) -> bool {
         !self.is_fence_device() && !self.is_drbd() && !self.only_observes()
     }

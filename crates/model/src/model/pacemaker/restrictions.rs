@@ -210,13 +210,11 @@ impl MetaAttributes {
 
 impl Cluster {
     /// The meta attributes; `None`: the configuration is not read.
-    #[doc(hidden)]
     pub fn meta(&self) -> Option<&MetaAttributes> {
         self.readiness().rules().map(|rules| &rules.meta)
     }
 
     /// The value that lifts a restriction from a resource; `None`: removing the attribute does that.
-    #[doc(hidden)]
     pub fn value_against(&self, id: &ResourceId, restriction: Restriction) -> Option<&'static str> {
         let meta = self.meta()?;
         let stays = matches!(meta.origin(id, restriction), Some(RestrictionOrigin::OverDefault(_)));
@@ -224,7 +222,6 @@ impl Cluster {
     }
 
     /// The command that lifts a restriction from a resource, if hatui's actions and `crm_resource` cannot.
-    #[doc(hidden)]
     pub fn contested_lifting(&self, id: &ResourceId, restriction: Restriction) -> Option<Argv> {
         let origin = self.meta()?.origin(id, restriction)?;
         matches!(origin, RestrictionOrigin::Contested { .. }).then(|| restriction.fix(&origin))

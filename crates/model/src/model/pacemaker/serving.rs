@@ -79,7 +79,6 @@ impl ServicePart<'_> {
 }
 
 impl Item {
-    #[doc(hidden)]
     pub fn shape(&self) -> ServiceShape {
         match self {
             _ if self.has_roles() => ServiceShape::Promotable,
@@ -90,7 +89,6 @@ impl Item {
     }
 
     /// Its parts, in the order in which they start.
-    #[doc(hidden)]
     pub fn service_parts(&self) -> Vec<ServicePart<'_>> {
         let shape = self.shape();
         let is_allowed = !self.is_disabled() && !self.is_kept_unpromoted();
@@ -108,19 +106,16 @@ impl Item {
     }
 
     /// Whether a part of it should serve, and does not.
-    #[doc(hidden)]
     pub fn is_down(&self, lost: &BTreeSet<NodeName>) -> bool {
         self.service_parts().iter().any(|part| part.is_down(lost))
     }
 
     /// A DRBD resource, a fence device and a measurement have none.
-    #[doc(hidden)]
     pub fn has_clients(&self) -> bool {
         self.primitives().any(Primitive::has_clients)
     }
 
     /// Whether this is its own id, or that of one of its primitives.
-    #[doc(hidden)]
     pub fn has_part(&self, id: &ResourceId) -> bool {
         id == self.id() || self.primitives().any(|part| part.id == *id)
     }

@@ -40,7 +40,6 @@ pub struct Simulation {
 
 impl Simulation {
     /// The nodes that would be fenced. The action `on` is an unfencing.
-    #[doc(hidden)]
     pub fn fenced_nodes(&self) -> impl Iterator<Item = &NodeName> {
         let fencings = self.nodes.iter().filter(|(_, task, _)| task.starts_with("fencing") && !task.ends_with("(on)"));
         fencings.map(|(node, ..)| node)

@@ -51,7 +51,6 @@ const LONGEST_FENCING_S: u64 = 600;
 impl PacemakerStatus {
     /// Why the other nodes would refuse a node with this feature set. The oldest of them is their DC, and it accepts no older
     /// minor version. `None`: they accept it, or a feature set is unknown.
-    #[doc(hidden)]
     pub fn join_obstacle(&self, node: &NodeName, feature_set: &str) -> Option<String> {
         let level = |set: &str| Version::parse(set).map(|Version(major, minor, _)| (major, minor));
         let others = self.members.iter().filter(|other| other.name != *node && other.state().is_up());
@@ -63,7 +62,6 @@ impl PacemakerStatus {
     }
 
     /// The resource of each failed operation and of each fail count.
-    #[doc(hidden)]
     pub fn failed_resources(&self) -> impl Iterator<Item = &ResourceId> {
         let counted = self.fail_counts.iter().map(|count| &count.resource);
         self.failures.iter().map(|failure| &failure.resource).chain(counted)
@@ -80,7 +78,6 @@ impl PacemakerStatus {
     }
 
     /// The blocked part that runs on several nodes, in the top-level resource that has this one.
-    #[doc(hidden)]
     pub fn part_active_twice(&self, id: &ResourceId) -> Option<&Primitive> {
         let root = self.resources.iter().find(|item| item.primitives().any(|part| part.id == *id))?;
         root.primitives().find(|part| part.on.len() > 1 && part.blocked == Some(true))
@@ -202,7 +199,6 @@ pub struct Failure {
 
 /// An operation that has no result yet.
 #[derive(Debug, Clone, PartialEq, Eq)]
-#[doc(hidden)]
 pub struct RunningOperation {
     pub(crate) resource: ResourceId,
     pub(crate) node: NodeName,
@@ -211,7 +207,6 @@ pub struct RunningOperation {
 }
 
 /// The exit code of an agent, with its meaning by the OCF standard: `rc 5 (not installed)`.
-#[doc(hidden)]
 pub fn exit_code_label(code: u32) -> String {
     let meaning = match code {
         0 => "ok",
@@ -233,7 +228,6 @@ pub fn exit_code_label(code: u32) -> String {
 
 impl Failure {
     /// The status of the execution, unless it only says that the agent has ended: `complete`, from Pacemaker 3.0 on `Done`.
-    #[doc(hidden)]
     pub fn unusual_status(&self) -> Option<&str> {
         self.status.as_deref().filter(|status| !matches!(*status, "complete" | "done" | "Done"))
     }
@@ -244,13 +238,11 @@ impl Failure {
     }
 
     /// Whether it belongs to a resource, or to a numbered instance of it (`db:0`).
-    #[doc(hidden)]
     pub fn is_of(&self, id: &ResourceId) -> bool {
         self.resource == *id || self.resource.split_once(':').is_some_and(|(base, _)| base == id.as_str())
     }
 
     /// When it happened, in seconds since 1970, by the clock of the node.
-    #[doc(hidden)]
     pub fn epoch(&self) -> Option<u64> {
         crate::model::cib::printed_time(self.last_change.as_ref()?).filter(|seconds| *seconds > 0)
     }
@@ -263,14 +255,12 @@ impl Failure {
     }
 
     /// The summary, and the agent's reason if it gave one.
-    #[doc(hidden)]
     pub fn summary_with_reason(&self) -> String {
         let reason = self.reason.as_ref().filter(|reason| !reason.is_empty());
         reason.map_or_else(|| self.summary(), |reason| format!("{}: {reason}", self.summary()))
     }
 
     /// The operation and its result: `monitor rc 7, not running`.
-    #[doc(hidden)]
     pub fn description(&self) -> String {
         let task = self.task.as_deref().unwrap_or("operation");
         let code = self.code.map_or_else(String::new, |code| format!(" rc {code}"));
@@ -378,13 +368,11 @@ pub struct FenceEvent {
 
 impl FenceEvent {
     /// Whether it has cut its node off. Unfencing, the action `on`, is in the same history.
-    #[doc(hidden)]
     pub fn has_fenced(&self) -> bool {
         self.status == FenceStatus::Success && self.action != UNFENCE
     }
 
     /// Action and status: `reboot done by ha-node-2`.
-    #[doc(hidden)]
     pub fn description(&self) -> Text {
         Text::from(format!("{} {}", self.action, self.outcome()))
     }

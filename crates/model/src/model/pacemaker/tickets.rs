@@ -34,19 +34,16 @@ pub struct TicketFreeze<'a> {
 }
 
 impl Cluster {
-    #[doc(hidden)]
     pub fn lacks_ticket(&self, name: &str) -> bool {
         self.ticket(name).is_some_and(|state| state != TicketState::Granted)
     }
 
     /// `None`: there is no status. It need not list a ticket that was never granted.
-    #[doc(hidden)]
     pub fn ticket(&self, name: &str) -> Option<TicketState> {
         Some(self.source()?.tickets.as_ref()?.get(name).copied().unwrap_or(TicketState::Revoked))
     }
 
     /// The missing ticket that explains why a primitive is blocked; `None`: there is none, or a stop has failed too.
-    #[doc(hidden)]
     pub fn freeze_of(&self, id: &ResourceId) -> Option<TicketFreeze<'_>> {
         let mut failures = self.state().status.as_ref()?.failures.iter();
         if failures.any(|failure| failure.is_of(id) && failure.task.as_deref() == Some("stop")) {

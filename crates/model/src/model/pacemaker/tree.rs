@@ -89,7 +89,6 @@ impl<'a> Branch<'a> {
 
 impl<'a> Branch<'a> {
     /// The kind of set: group, clone, promotable or bundle; empty for a primitive.
-    #[doc(hidden)]
     pub fn kind(self) -> &'static str {
         match self {
             Self::Member(_) | Self::Item(Item::Primitive(_)) => "",
@@ -101,7 +100,6 @@ impl<'a> Branch<'a> {
     }
 
     /// Whether the resource is managed, disabled, in maintenance; `None`: unknown.
-    #[doc(hidden)]
     pub fn flags(self) -> [Option<bool>; 3] {
         match self {
             Self::Member(primitive) | Self::Item(Item::Primitive(primitive)) => [
@@ -116,7 +114,6 @@ impl<'a> Branch<'a> {
     }
 
     /// The primitives of the resource, in order.
-    #[doc(hidden)]
     pub fn primitives(self) -> Vec<&'a Primitive> {
         let mut found = Vec::new();
         match self {

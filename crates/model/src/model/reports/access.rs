@@ -31,7 +31,6 @@ pub fn access_fix(error: &ConnectionError, user: Option<&str>) -> Fix {
 
 impl View {
     /// The first error that a permission is missing, for a connection or for a tool of these feeds.
-    #[doc(hidden)]
     pub fn denial(&self, feeds: &[Feed]) -> Option<&ConnectionError> {
         if let Contact::Refused(error) = &self.contact.value {
             return (error.kind == ConnectionErrorKind::Denied).then_some(error);
@@ -53,7 +52,6 @@ impl View {
         }
     }
 
-    #[doc(hidden)]
     pub fn access_fix(&self, error: &ConnectionError) -> Fix {
         access_fix(error, self.login_user.as_deref())
     }
@@ -61,7 +59,6 @@ impl View {
 
 impl Cluster {
     /// Whether no node can be read, so that all else that is unknown follows from that.
-    #[doc(hidden)]
     pub fn is_unread(&self) -> bool {
         let state = self.state();
         let has_data = state.status.is_some() || state.quorum.is_some() || !state.replicas.is_empty();

@@ -107,7 +107,6 @@ impl View {
     }
 
     /// The last update of a feed; while its tool is overdue, the start of that query.
-    #[doc(hidden)]
     pub fn last_answer(&self, feed: Feed) -> Option<Stamp> {
         let update = *self.updated.get(&feed)?;
         let overdue = self.awaited_since(feed).filter(|_| self.vouched_until(feed) < Some(update));
@@ -115,7 +114,6 @@ impl View {
     }
 
     /// The last moment at which its status is known to have been the state of its Pacemaker.
-    #[doc(hidden)]
     pub fn status_confirmed_at(&self) -> Option<Stamp> {
         self.looked.max(self.answers.status_asked)
     }
@@ -127,19 +125,16 @@ impl View {
     }
 
     /// Whether its tools run with `sudo -n`, by rules for single commands.
-    #[doc(hidden)]
     pub fn has_sudo_rules(&self) -> bool {
         self.answers.lacks_triggers && !self.answers.has_broad_sudo
     }
 
     /// For how long a change can have gone unnoticed before the query for its status.
-    #[doc(hidden)]
     pub fn polling_delay(&self) -> Duration {
         if self.answers.lacks_triggers { POLLING_INTERVAL } else { Duration::ZERO }
     }
 
     /// Whether the query for its status is overdue, or was killed.
-    #[doc(hidden)]
     pub fn has_hung_status(&self) -> bool {
         self.has_timed_out(Feed::Pacemaker)
             || self.last_answer(Feed::Pacemaker) < self.updated.get(&Feed::Pacemaker).copied()

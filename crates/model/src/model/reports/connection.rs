@@ -56,25 +56,21 @@ pub struct ConnectionError {
 
 impl ConnectionError {
     /// Whether only the user can log in.
-    #[doc(hidden)]
     pub fn needs_login(&self) -> bool {
         self.cause.as_str() == crate::wire::LOGIN_NEEDED
     }
 
     /// Whether ssh would ask the user to confirm the host key.
-    #[doc(hidden)]
     pub fn is_unknown_host(&self) -> bool {
         self.kind == ConnectionErrorKind::HostKey && self.cause.contains(crate::wire::UNKNOWN_HOST_KEY)
     }
 
     /// Whether the node or its jump host was reached, and the login has not passed.
-    #[doc(hidden)]
     pub fn is_refused_login(&self) -> bool {
         matches!(self.kind, ConnectionErrorKind::HostKey | ConnectionErrorKind::Login)
     }
 
     /// The problem in a few words.
-    #[doc(hidden)]
     pub fn word(&self) -> &'static str {
         match self.cause.as_str() {
             crate::wire::LOGIN_NEEDED => "login needed",
@@ -85,7 +81,6 @@ impl ConnectionError {
     }
 
     /// The problem as that of a tool: `crm_mon timed out`.
-    #[doc(hidden)]
     pub fn of_tool(&self, tool: &str) -> String {
         match self.kind {
             ConnectionErrorKind::NotRunning => format!("{tool} cannot reach its daemon"),

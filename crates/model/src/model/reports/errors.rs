@@ -72,7 +72,6 @@ impl LoggedError {
 
 impl Cluster {
     /// The errors of all nodes before their warnings, each with the newest first.
-    #[doc(hidden)]
     pub fn logged_errors(&self, now: Stamp) -> Vec<NodeError<'_>> {
         let mut all = Vec::new();
         for machine in self.machines(now) {
@@ -93,7 +92,6 @@ impl Cluster {
     }
 
     /// The recent errors that no finding quotes.
-    #[doc(hidden)]
     pub fn other_errors(&self, now: Stamp) -> Vec<NodeError<'_>> {
         let mut errors = self.logged_errors(now);
         errors.retain(|error| {
@@ -109,7 +107,6 @@ impl Cluster {
     }
 
     /// Whether the runs of its agent were read. They tell which lines belong to a failure, and which are older.
-    #[doc(hidden)]
     pub fn is_told_by_operation(&self, error: &NodeError<'_>) -> bool {
         let mut logs = self
             .failure_details()

@@ -5,7 +5,6 @@ use crate::model::{Cluster, DrbdMode, Feed, View};
 
 impl Cluster {
     /// The connected nodes from which data of the first round is still to come.
-    #[doc(hidden)]
     pub fn incomplete_nodes(&self) -> Vec<&str> {
         let is_complete = |view: &View| {
             // A recorded state has only Pacemaker's data, of which the status comes last.
@@ -16,7 +15,6 @@ impl Cluster {
     }
 
     /// How many resources the status counts, but does not list.
-    #[doc(hidden)]
     pub fn unlisted_resources(&self) -> usize {
         let source = self.state().source.as_ref().and_then(|(node, _)| self.views().get(node));
         source.map_or(0, |view| view.unlisted_resources)

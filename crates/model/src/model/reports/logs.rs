@@ -77,7 +77,6 @@ const SUFFIXES: [&str; 11] = [
 ];
 
 /// Whether a text names a resource, as a separate word or within one of Pacemaker's: `web_monitor_10000`, `fail-count-web`.
-#[doc(hidden)]
 pub fn mentions(text: &str, name: &str) -> bool {
     let is_name_char = |c: char| c.is_ascii_alphanumeric() || c == '-' || c == '_';
     text.match_indices(name).any(|(at, _)| {

@@ -142,39 +142,33 @@ impl FillLevel {
 
 impl Cluster {
     /// The nodes with current data.
-    #[doc(hidden)]
     pub fn machines(&self, now: Stamp) -> impl Iterator<Item = NodeMachine<'_>> {
         let fresh = self.views().iter().filter(move |(_, view)| view.is_fresh(Feed::Corosync, now));
         fresh.filter_map(|(key, view)| Some(NodeMachine { key, name: view.name()?, report: &view.machine }))
     }
 
-    #[doc(hidden)]
     pub fn machine(&self, name: &NodeName, now: Stamp) -> Option<NodeMachine<'_>> {
         self.machines(now).find(|machine| machine.name == name)
     }
 
     /// Why Corosync refuses its configuration, unless the file is sound and a name in it does not resolve.
-    #[doc(hidden)]
     pub fn corosync_objection<'a>(&self, machine: NodeMachine<'a>) -> Option<&'a Text> {
         let is_of_name = self.tables().nodes.get(machine.name).is_some_and(|tables| tables.unresolved_name().is_some());
         if is_of_name { None } else { machine.report.corosync_objection.as_ref() }
     }
 
     /// Whether a file system has the data of a service.
-    #[doc(hidden)]
     pub fn is_volume(&self, level: &FillLevel) -> bool {
         level.device.starts_with("/dev/drbd") || self.readiness().inspection.mount_points.contains(&level.mount_point)
     }
 
     /// The file systems of a node that the cluster depends on.
-    #[doc(hidden)]
     pub fn fill_levels<'a>(&'a self, machine: NodeMachine<'a>) -> impl Iterator<Item = &'a FillLevel> {
         let all = machine.report.file_systems.iter().flatten().flatten();
         all.filter(|level| !level.stack_folders.is_empty() || self.is_volume(level))
     }
 
     /// The fullest mounted volume of a DRBD resource.
-    #[doc(hidden)]
     pub fn fill_level_of(&self, name: &crate::model::DrbdName, now: Stamp) -> Option<&FillLevel> {
         let mounted = self.machines(now).flat_map(|machine| {
             let resource = self.views().get(machine.key).and_then(|view| view.drbd.as_ref()?.value.resources.get(name));

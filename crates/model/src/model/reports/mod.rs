@@ -1,7 +1,6 @@
 //! The data of each node, with its source and its age.
 
 pub(super) mod access;
-#[doc(hidden)]
 pub mod answers;
 pub(super) mod cluster_identity;
 pub(super) mod connection;
@@ -10,11 +9,8 @@ pub mod errors;
 pub(super) mod facts;
 pub(super) mod first_round;
 pub mod logs;
-#[doc(hidden)]
 pub mod machine;
-#[doc(hidden)]
 pub mod observation;
 pub(super) mod status_refresh;
-#[doc(hidden)]
 pub mod values;
 pub(super) mod view;

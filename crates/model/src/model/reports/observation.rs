@@ -200,7 +200,6 @@ pub struct KernelMismatch {
 }
 
 /// The timers that are in force in Corosync, beside its token.
-#[doc(hidden)]
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
 pub struct TotemTimers {
     /// How long the members wait for each other after the token is lost.

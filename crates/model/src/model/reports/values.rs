@@ -61,7 +61,6 @@ impl fmt::Display for ToolValue {
 
 impl Cluster {
     /// The current values, each with the node that reports it. Those of Pacemaker come from the source of the status.
-    #[doc(hidden)]
     pub fn tool_values(&self, now: Stamp) -> Vec<(&NodeName, &ToolValue)> {
         let of_drbd = self.views().values().filter(|view| view.drbd.is_some()).map(|view| (view, Feed::Drbd));
         let mut all = Vec::new();
@@ -92,7 +91,6 @@ impl Cluster {
     }
 
     /// What the line of a DRBD copy must show beside its role and its disk.
-    #[doc(hidden)]
     pub fn copy_notes(&self, name: &DrbdName, volume: u32, node: &NodeName, now: Stamp) -> Vec<String> {
         let mut notes = Vec::new();
         if self.volumes_without_quorum(name, node, now).contains(&volume) {
@@ -110,7 +108,6 @@ impl Cluster {
     }
 
     /// The volumes for which a node itself reports that it has no DRBD quorum.
-    #[doc(hidden)]
     pub fn volumes_without_quorum(&self, name: &DrbdName, node: &NodeName, now: Stamp) -> Vec<u32> {
         let view = self.views().values().find(|view| view.name() == Some(node) && view.is_fresh(Feed::Drbd, now));
         let Some(resource) = view.and_then(|view| view.drbd.as_ref()?.value.resources.get(name)) else {

@@ -59,10 +59,8 @@ pub struct View {
     /// Whether it sends only the CIB header, because another node of its partition sends the status.
     pub headers_only: bool,
     /// Whether it runs Pacemaker Remote. It then sends no header either.
-    #[doc(hidden)]
     pub is_remote: bool,
     /// When it was last reached by a login that has needed a password or a code.
-    #[doc(hidden)]
     pub prompted_login: Option<Stamp>,
     /// The user that ssh logs in as.
     pub(crate) login_user: Option<Text>,
@@ -71,10 +69,8 @@ pub struct View {
     /// The duration of the query for the next Pacemaker status.
     query_duration: Option<core::time::Duration>,
     /// How long its last status query took.
-    #[doc(hidden)]
     pub status_time: core::time::Duration,
     /// The processor time of that query.
-    #[doc(hidden)]
     pub status_price: core::time::Duration,
     /// The Pacemaker status that is held back while the cluster collects it again, and since when.
     held_status: Option<Stamped<Arc<PacemakerStatus>>>,
@@ -100,7 +96,6 @@ pub struct View {
     /// Whether its status is from a watcher that has ended.
     pub(in crate::model) awaits_status: bool,
     pub(crate) machine: MachineReport,
-    #[doc(hidden)]
     pub timers: super::observation::TotemTimers,
     /// How many resources its status counts, but does not list.
     pub(in crate::model) unlisted_resources: usize,
@@ -162,13 +157,11 @@ impl View {
         self.identity.as_ref().and_then(|identity| identity.name.as_ref()).or_else(by_corosync).or_else(by_host)
     }
 
-    #[doc(hidden)]
     pub fn host(&self) -> Option<&NodeName> {
         self.host.as_ref()
     }
 
     /// Why there is no Pacemaker status; `None`: there is one, or no answer yet.
-    #[doc(hidden)]
     pub fn no_status(&self) -> Option<ConnectionErrorKind> {
         Some(self.pacemaker.as_ref()?.value.as_ref().err()?.kind)
     }
@@ -183,7 +176,6 @@ impl View {
     }
 
     /// Whether hatui has a connection to the node.
-    #[doc(hidden)]
     pub fn is_connected(&self) -> bool {
         self.contact.value == Contact::Connected
     }
@@ -277,7 +269,6 @@ impl View {
     }
 
     /// Applies an observation of this node.
-    #[doc(hidden)]
     pub fn observe(&mut self, observation: &Observation) {
         let at = observation.at;
         if matches!(observation.seen, Observed::Hello(..)) {
@@ -388,7 +379,6 @@ impl View {
     }
 
     /// Whether an observation only continues a measurement: a heartbeat, a further latency, or more traffic of DRBD.
-    #[doc(hidden)]
     pub fn is_only_measurement(&self, seen: &Observed) -> bool {
         match seen {
             Observed::Beat(_) | Observed::Waiting(..) => true,
@@ -445,7 +435,6 @@ impl View {
 
     /// A member's name or address as Corosync prints it, or else its node name. Scripts and time series get this one, because
     /// it does not depend on whether Pacemaker runs.
-    #[doc(hidden)]
     pub fn corosync_name<'a>(&'a self, voter: &'a Voter) -> &'a NodeName {
         self.printed_names.get(&voter.id).unwrap_or(&voter.name)
     }

@@ -55,7 +55,6 @@ pub struct ClusterTables {
 
 impl Cluster {
     /// What a node has of the services, for people; `None`: it was not read.
-    #[doc(hidden)]
     pub fn things_on(&self, node: &NodeName) -> Option<Vec<String>> {
         let tables = self.tables().nodes.get(node)?;
         let claims = self.readiness().inspection.chains.holdings.iter().map(|holding| &holding.claim);

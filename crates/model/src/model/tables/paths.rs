@@ -48,7 +48,6 @@ impl BrokenPath<'_> {
 }
 
 impl Cluster {
-    #[doc(hidden)]
     pub fn broken_paths(&self) -> Vec<BrokenPath<'_>> {
         let mut paths = Vec::new();
         for link in &self.state().links {

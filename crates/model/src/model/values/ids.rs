@@ -74,7 +74,6 @@ name! {
 
 impl DrbdName {
     /// What `drbdadm` takes this name for, if not for one resource.
-    #[doc(hidden)]
     pub fn other_meaning(name: &str) -> Option<&'static str> {
         if name == "all" {
             Some("drbdadm reads it as all resources of the node")
@@ -115,7 +114,6 @@ pub struct CibVersion {
 
 impl CibVersion {
     /// The version of the configuration alone: `admin_epoch` and `epoch`.
-    #[doc(hidden)]
     pub fn epochs(self) -> (u64, u64) {
         (self.admin_epoch, self.epoch)
     }

@@ -45,7 +45,6 @@ macro_rules! named_states {
 }
 
 /// Declares an enum of hatui's own states, with the word shown for each.
-#[doc(hidden)]
 #[macro_export]
 macro_rules! states {
     ($(#[$about:meta])* $name:ident { $( $(#[$doc:meta])* $variant:ident = $word:literal ),+ $(,)? }) => {

@@ -38,7 +38,6 @@ impl Text {
     }
 
     /// Free text from a node, a file or a program, without its secrets. [`Self::new`] is for names, and for hatui's own sentences.
-    #[doc(hidden)]
     pub fn foreign(raw: &str) -> Self {
         Self::new(&hidden(raw))
     }

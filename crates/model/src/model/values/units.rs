@@ -2,8 +2,6 @@
 
 use core::time::Duration;
 
-pub use crate::model::released::in_units::*;
-
 /// A size, from KiB: `12 KiB`, `3.5 MiB`, `120 GiB`.
 pub fn size(kib: u64) -> String {
     let (unit, name) = match kib {
@@ -93,7 +91,6 @@ pub fn list(names: &[impl AsRef<str>]) -> String {
     }
 }
 
-#[doc(hidden)]
 pub fn capitalized(text: &str) -> String {
     let mut characters = text.chars();
     characters.next().map(|first| first.to_ascii_uppercase()).into_iter().chain(characters).collect()

@@ -93,8 +93,8 @@ pub fn agent_attribute(primitive: CibElement<'_>) -> Option<AgentAttribute> {
         Some(KnownAgent::Ping | KnownAgent::Pingd) => {
             let (name, value) = primitive.full_ping_attribute()?;
             (attribute.name, attribute.value) = (name.to_owned(), value);
-            attribute.delay_ms = hatui_parsers::skeleton::milliseconds(primitive.parameter("dampen").unwrap_or("5s"))
-                .unwrap_or_default();
+            attribute.delay_ms =
+                hatui_parsers::cib::milliseconds(primitive.parameter("dampen").unwrap_or("5s")).unwrap_or_default();
         }
         Some(KnownAgent::Ethmonitor) => {
             let default = format!("ethmonitor-{}", primitive.parameter("interface")?);

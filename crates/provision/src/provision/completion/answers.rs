@@ -65,7 +65,6 @@ impl Answers {
     }
 
     /// The keys that `read` takes, for the help.
-    #[doc(hidden)]
     pub fn describe_keys() -> String {
         input::describe_keys(FIELDS)
     }

@@ -201,7 +201,6 @@ pub struct HostDetails {
     /// The size of the disk in that image, in bytes; `None`: unknown.
     pub(in crate::provision) source_capacity: Option<u64>,
     /// The pool at libvirt's usual folder. It is read only if the pool of the machines is missing or off.
-    #[doc(hidden)]
     pub usual_pool: Option<String>,
     /// Whether the network of the machines stays off after a boot of the host.
     pub(in crate::provision) has_manual_network: bool,
@@ -291,7 +290,6 @@ pub(in crate::provision) struct DiskLayer {
 
 impl super::Host {
     /// Adds the address at which each machine was known, by its public host key.
-    #[doc(hidden)]
     pub fn recall_addresses(&mut self, address_of: impl Fn(&str) -> Option<IpAddr>) {
         for (name, domain) in &self.domains {
             self.details.domains.entry(name.clone()).or_default().known_address = address_of(&domain.host_key);

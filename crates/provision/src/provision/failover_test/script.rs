@@ -162,7 +162,6 @@ impl DrillScript for FailoverTest {
             // The writer on the next volume starts first.
             self.remaining.push_front((volume, test));
             (self.volume, self.earlier_records, self.records) = (volume, self.records(), VolumeRecords::default());
-            self.lent_volume.clear();
             return None;
         }
 

@@ -86,7 +86,6 @@ fn set(owner: Owner, name: &str, value: &str) -> PreviewStep {
 
 impl Facts {
     /// Adds the answer to [`forecast_steps`].
-    #[doc(hidden)]
     pub fn add_impact(&mut self, impact: &Impact) {
         for node in &mut self.nodes {
             if let Probe::Read(machine) = node {

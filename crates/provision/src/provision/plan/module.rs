@@ -87,7 +87,6 @@ pub(super) fn command(planner: &mut Planner<'_>, node_index: usize, args: &[&str
 
 impl Step {
     /// Whether it compiles the module.
-    #[doc(hidden)]
     pub fn builds_drbd(&self) -> bool {
         matches!(&self.job, Job::Run(argv, _) if argv.arguments().iter().take(2).eq([PROGRAM, "build"]))
     }

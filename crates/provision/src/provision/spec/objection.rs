@@ -41,7 +41,6 @@ pub(in crate::provision) enum Objected {
 
 impl Spec {
     /// The parameters of fence devices that cannot work.
-    #[doc(hidden)]
     pub fn fencing_objections(&self) -> Vec<SpecError> {
         let objections = self.origin.objections.iter().filter(|objection| objection.about == Objected::Fencing);
         objections.map(|objection| objection.error.clone()).collect()

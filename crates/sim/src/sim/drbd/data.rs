@@ -156,7 +156,6 @@ impl World {
 }
 
 /// For tests. Volumes and nodes are identified by their index in the scenario.
-#[doc(hidden)]
 impl Sim {
     pub fn power_off(&mut self, node: usize) {
         self.world.power_off(node);
@@ -204,7 +203,6 @@ impl Sim {
     }
 
     /// Starts a program outside the cluster that keeps a file on a volume open.
-    #[doc(hidden)]
     pub fn open_file_by_hand(&mut self, volume: usize, node: usize) {
         if let Some(end) = self.world.accessible_end(volume, node).filter(|end| self.world.is_mounted(volume, *end)) {
             self.world.disks[volume].copies[end].is_busy = true;

@@ -50,7 +50,6 @@ const TUTORIAL_RESOURCE: &str = "resource store {
 ";
 
 /// What the owner has written. The default is the end of the classic tutorial.
-#[doc(hidden)]
 #[derive(Debug, Clone)]
 pub struct HandMade {
     pub corosync: String,

@@ -160,7 +160,6 @@ impl SimulatedMachines {
     }
 }
 
-#[doc(hidden)]
 impl SimulatedMachines {
     /// Gives a machine a user with this id.
     pub fn add_user(&mut self, hostname: &str, name: &str, id: u32) {

@@ -8,7 +8,6 @@ use super::pool::{self, PoolVolume};
 use crate::sim::FencePlatform;
 
 /// A read that fails on a machine that runs.
-#[doc(hidden)]
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum ReadFault {
     /// `corosync-quorumtool` cannot reach Corosync. It says the same if Corosync does not run.
@@ -32,11 +31,9 @@ pub enum ReadFault {
 }
 
 /// A snapshot of all disks of a machine.
-#[doc(hidden)]
 #[derive(Debug, Clone)]
 pub struct SavedMachine(SimMachine);
 
-#[doc(hidden)]
 impl SimulatedMachines {
     pub(super) fn index_of(&self, hostname: &str) -> Option<usize> {
         self.machines.iter().position(|machine| machine.name == hostname)

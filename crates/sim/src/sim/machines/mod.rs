@@ -33,15 +33,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::pacemaker::xml::Element;
 use super::platform::FencePlatform;
 use crate::wire::{Argv, Exit, Stamp};
-#[doc(hidden)]
 pub use by_hand::HandMade;
 use host::SimHost;
 use machine::{Power, SimDisk, SimMachine};
 pub use mishaps::{ReadFault, SavedMachine};
 use pool::PoolVolume;
 pub use survival::SurviveRelease;
-
-pub use super::released::in_machines::*;
 
 /// The name of the local libvirt host.
 pub const HOST: &str = "libvirt";

@@ -71,7 +71,6 @@ pub(super) fn listing(program: &str, args: &[&str]) -> Option<CommandOutput> {
 
 impl SimulatedMachines {
     /// Gives each host more files, and its address in the network that the new machines use.
-    #[doc(hidden)]
     pub fn furnish_hosts(&mut self, network: &str) {
         for (index, host) in &mut self.hosts {
             host.volumes.retain(|path, _| path.starts_with(&pool::path("default", "")));

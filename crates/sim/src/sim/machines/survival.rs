@@ -4,7 +4,6 @@ use super::SimulatedMachines;
 use crate::sim::pacemaker::xml::Element;
 
 /// The release whose `cluster survive` ran.
-#[doc(hidden)]
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum SurviveRelease {
     /// 0.2.0 wrote no record, and let the operator turn DRBD's quorum off.
@@ -13,7 +12,6 @@ pub enum SurviveRelease {
     WithRecord,
 }
 
-#[doc(hidden)]
 impl SimulatedMachines {
     /// Lets a node run a volume alone. Nothing happens unless it is alone, has a complete copy, and is the first survivor.
     pub fn survive(&mut self, hostname: &str, volume: &str, release: SurviveRelease) {

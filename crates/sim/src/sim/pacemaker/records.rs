@@ -219,7 +219,6 @@ impl Sim {
     const NIGHT: Duration = Duration::from_hours(12);
 
     /// Like [`Self::new`], with logs and scheduler inputs, and after the past of the scenario.
-    #[doc(hidden)]
     pub fn with_records(scenario: &Scenario, seed: u64, start: Stamp) -> Self {
         let mut sim =
             Self::new(scenario, seed, if scenario.past_night.is_some() { start.before(Self::NIGHT) } else { start });
@@ -270,7 +269,6 @@ impl Sim {
     }
 
     /// The cluster as a scheduler input has it, or the current CIB; nothing happens in it.
-    #[doc(hidden)]
     pub fn at_input(&self, file: &str) -> Option<Self> {
         let saved = self.world.records.as_ref()?.inputs.iter().find(|(number, _)| input_name(**number) == file);
         let current =

@@ -114,7 +114,7 @@ fn state_line(branch: Branch<'_>, row: &Row, columns: &ResourceColumns, room: us
         }
         // A truncated address would be a different one.
         let gap = if wanted > 0 { 2 } else { 0 };
-        if let Some(address) = scene.app.address_of(&primitive.id)
+        if let Some(address) = scene.app.session.address_of(&primitive.id)
             && cells.columns() + gap + width(address) <= room
         {
             cells = cells.space(gap).and(Tone::Dim, address.as_str());

@@ -28,7 +28,7 @@ mod winner;
 
 pub(in crate::action) use ending::{cancel_result, closing_notes, shortfalls};
 use members::{ConnectedMember, Members};
-pub(in crate::action) use volume::{AFTERWARDS, SPLIT_BRAIN};
+pub(in crate::action) use volume::AFTERWARDS;
 
 use super::{ActionPlan, Expect, Intent, PlanDraft, PreviewRequest, Refusal, RemarkLevel, Undo};
 use crate::action::full_stop::Daemon;

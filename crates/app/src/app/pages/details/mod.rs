@@ -18,10 +18,10 @@ mod resource;
 /// The keys on the page of a subject.
 pub(super) fn keys(app: &App, subject: &Subject) -> &'static [(&'static str, &'static str)] {
     match subject {
-        Subject::Resource(_) | Subject::Node(_) if app.is_read_only() => &[("L", "logs"), ("o", "config")],
+        Subject::Resource(_) | Subject::Node(_) if app.session.is_read_only() => &[("L", "logs"), ("o", "config")],
         Subject::Resource(_) => &[("L", "logs"), ("o", "config"), ("E", "edit"), ("+", "add"), ("-", "delete")],
         Subject::Node(_) => &[("L", "logs"), ("o", "config"), ("E", "edit")],
-        _ if !app.is_read_only() && app.fix_of(subject).is_some() => &[("E", "fix")],
+        _ if !app.session.is_read_only() && app.fix_of(subject).is_some() => &[("E", "fix")],
         _ => &[],
     }
 }

@@ -81,7 +81,6 @@ impl Item {
     }
 
     /// The nodes on which it serves; none unless each of its parts does.
-    #[doc(hidden)]
     pub fn serving_nodes(&self) -> BTreeSet<&NodeName> {
         let needs_promotion = matches!(self, Self::Clone(set) if set.promotable);
         let mut parts: BTreeMap<&ResourceId, Vec<&NodeName>> = BTreeMap::new();

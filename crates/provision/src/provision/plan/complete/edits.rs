@@ -32,12 +32,10 @@ impl Step {
         matches!(&self.job, Job::Run(argv, _) if [AMEND, RECONFIGURE].contains(&argv.program()))
     }
 
-    #[doc(hidden)]
     pub fn asks_fence_device(&self) -> bool {
         matches!(&self.job, Job::Run(argv, _) if argv.program() == "is_powered" || argv.program().starts_with("fence_"))
     }
 
-    #[doc(hidden)]
     pub fn file_edit(&self) -> Option<FileEdit<'_>> {
         match &self.job {
             Job::Run(argv, Input::Text(diff)) if argv.program() == AMEND => {

@@ -1,46 +1,6 @@
-//! Names and values: cluster options and node attributes, without secrets.
-
-use crate::xml::{Element, Text};
-
-/// `nvpair`.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Property<'a> {
-    /// Its name.
-    pub name: Option<Text<'a>>,
-    /// Its value.
-    pub value: Option<Value<'a>>,
-}
-
-/// The value of a [`Property`].
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Value<'a> {
-    /// The text.
-    Plain(Text<'a>),
-    /// A secret, by its name: the value is dropped.
-    Redacted,
-}
-
-impl Value<'_> {
-    /// The value, unless it is a secret.
-    pub fn plain(&self) -> Option<&str> {
-        match self {
-            Self::Plain(text) => Some(text),
-            Self::Redacted => None,
-        }
-    }
-}
-
-/// `node` of `nodes`.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct NodeEntry<'a> {
-    /// Its name.
-    pub name: Option<Text<'a>>,
-    /// Its permanent attributes, such as `standby`, `maintenance` and `#health-…`.
-    pub attributes: Vec<Property<'a>>,
-}
+//! The names of parameters and options whose values are secrets.
 
 /// Parts of the names of secrets in fence agents and resource agents (`passwd`, `secret_key`, `community`, …).
-#[doc(hidden)]
 pub const SECRET_WORDS: &[&str] = &[
     "pass",
     "pwd",
@@ -101,23 +61,6 @@ fn may_be_secret(name: &str) -> bool {
                 || letters.ends_with(b"pw")
                 || SECRET_WORDS.iter().any(|word| word.as_bytes().first_chunk() == Some(&letters))
         })
-}
-
-/// The names and values in the sets of an element.
-pub(super) fn properties<'a>(e: Element<'_, 'a>, set: &str) -> Vec<Property<'a>> {
-    e.each(set).flat_map(|set| set.each("nvpair")).map(property).collect()
-}
-
-pub(crate) fn property<'a>(e: Element<'_, 'a>) -> Property<'a> {
-    let name = e.text("name");
-    // A value without a name may be a secret.
-    let secret = name.as_deref().is_none_or(is_secret);
-    let value = e.text("value").map(|text| if secret { Value::Redacted } else { Value::Plain(text) });
-    Property { name, value }
-}
-
-pub(super) fn node<'a>(e: Element<'_, 'a>) -> NodeEntry<'a> {
-    NodeEntry { name: e.text("uname"), attributes: properties(e, "instance_attributes") }
 }
 
 #[cfg(test)]
