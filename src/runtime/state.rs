@@ -20,7 +20,7 @@ use lines::{AUDIT, JOURNAL, LineFile, TIMES};
 pub use writer::PendingWrite;
 
 use crate::action::journal::JournalEntry;
-use crate::format::{Document, NewerFormat, with_deprecated_keys};
+use crate::format::NewerFormat;
 use crate::session::{Audit, ClusterEvent, DurationRecord};
 use crate::transport::{OwnFolder, private_file};
 
@@ -188,7 +188,7 @@ impl StateDir {
             plan: &audit.plan,
             title: &audit.title,
         };
-        self.append(AUDIT, &with_deprecated_keys(Document::Audit, serde_json::to_value(line)?))
+        self.append(AUDIT, &line)
     }
 
     /// Records the time of an action or failover.
@@ -289,7 +289,7 @@ mod tests {
         let wanted = serde_json::json!({
             "time": "2027-01-15T08:00:00.000Z", "user": "night", "host": "desk", "cluster": "shop", "node": "ha-node-1",
             "argv": ["crm_standby", "-N", "ha-node-2"], "exit": "exit 1", "stderr": "no such node", "ms": 42,
-            "plan": "6-1", "title": "standby ha-node-2", "version": 2, "said": "no such node",
+            "plan": "6-1", "title": "standby ha-node-2", "version": 2,
         });
         assert_eq!(lines.first(), Some(&wanted));
         assert_eq!(lines.get(1).map(|line| line["exit"].clone()), Some("unknown: hatui ended first".into()));

@@ -135,10 +135,7 @@ fn keys(value: &Value, path: &str, found: &mut BTreeSet<String>) {
                 let path =
                     path.replace("members[].members", "members").replace("resources[].members[].", "resources[].");
                 found.insert(path.clone());
-                // The deprecated keys are copies of objects that are documented.
-                if !["witness", "said", "feeds"].contains(&key.as_str()) {
                     keys(value, &path, found);
-                }
             }
         }
         Value::Array(list) => {

@@ -164,8 +164,7 @@ fn no_text_uses_a_replaced_term() {
     paths.extend(documents.map(|name| root.join(name)));
     let mut found = Vec::new();
     for path in paths {
-        // Deprecated keys keep their spelling.
-        let file = std::fs::read_to_string(&path).unwrap().replace("`witness`", "").replace("\"witness\"", "\"\"");
+        let file = std::fs::read_to_string(&path).unwrap();
         let text = searchable_text(&file, path.extension().is_some_and(|end| end == "rs").then_some(&code));
         for (term, instead) in TERMS {
             if let Some(rest) = find(&text, term) {

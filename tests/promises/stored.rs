@@ -150,7 +150,11 @@ fn audit_logs_stay_whole_and_new_lines_have_all_their_keys() {
         let stored = released(release, "audit.jsonl");
         let text = std::fs::read_to_string(home.0.join("audit.jsonl")).unwrap();
         let added = &json_lines(text.strip_prefix(&stored).unwrap())[0];
-        assert!(json_lines(&stored).iter().all(|line| shape(line).is_subset(&shape(added))), "{added}");
+        for mut line in json_lines(&stored) {
+            // `stderr` has taken its place.
+            line.as_object_mut().unwrap().remove("said");
+            assert!(shape(&line).is_subset(&shape(added)), "{added}");
+        }
         assert_eq!(added["version"], 2);
     }
 }

@@ -1,4 +1,6 @@
-//! Commands, options, exit codes, JSON keys, finding ids, metrics and performance data of the releases.
+//! Commands, options, exit codes, JSON keys, finding ids, metrics and performance data that the releases have promised.
+//!
+//! `released/ORIGIN.md` describes the lists in `surface`.
 
 use std::collections::BTreeSet;
 
@@ -6,27 +8,8 @@ use clap::CommandFactory as _;
 use regex::Regex;
 use serde_json::Value;
 
-use crate::{
-    EARLIER_RELEASE, Home, RELEASE_0_1, RELEASE_0_2, RELEASE_0_3, RELEASE_0_4, RELEASE_0_5, RELEASE_0_6, RELEASE_0_7,
-    RELEASE_0_8, RELEASE_0_9, released, shape,
-};
+use crate::{Home, RELEASE_0_7, released, shape};
 
-/// The lines of all releases, because each release lists only what it has added.
-fn whole_list(name: &str) -> String {
-    [
-        RELEASE_0_1,
-        RELEASE_0_2,
-        RELEASE_0_3,
-        RELEASE_0_4,
-        RELEASE_0_5,
-        RELEASE_0_6,
-        RELEASE_0_7,
-        RELEASE_0_8,
-        RELEASE_0_9,
-    ]
-    .map(|release| released(release, name))
-    .concat()
-}
 
 /// Adds a line for a command, each spelling of its options and each of their values, and does the same for its subcommands.
 fn describe(path: &str, command: &clap::Command, lines: &mut BTreeSet<String>) {
@@ -56,7 +39,7 @@ fn commands_options_findings_and_scenarios_of_the_release_exist() {
     describe("hatui", &command, &mut present);
     present.extend(hatui::model::findings::rule_names().map(|id| format!("finding {id}")));
     present.extend(hatui::sim::Scenario::names().iter().map(|name| format!("scenario {name}")));
-    let promised = whole_list("names.txt");
+    let promised = include_str!("surface/names.txt");
     let gone: Vec<&str> = promised.lines().filter(|line| !present.contains(*line)).collect();
     assert!(gone.is_empty() && promised.lines().count() >= 1000, "gone: {gone:#?}");
 }
@@ -83,17 +66,16 @@ fn performance_data(output: &str) -> Vec<String> {
         .collect()
 }
 
-/// Keys that could always be `null`, and now are in the recorded calls, because their figure was a guess. `upgrading.md` lists them.
-const NOW_NULL: [&str; 2] = [".faults[].forecast_ms number", ".preview[].forecast_ms number"];
 
-/// Repeats the recorded calls of a release. Each is `$ ARGUMENTS`, its exit code if that is promised, and the shape of its output.
-fn assert_calls(release: &str) {
-    let home = Home::new(&format!("calls-{release}"));
+/// Each recorded call is `$ ARGUMENTS`, its exit code if that is promised, and the shape of its output.
+#[test]
+fn calls_keep_their_exit_codes_json_keys_and_metrics() {
+    let home = Home::new("calls");
     std::fs::write(home.0.join("invalid.toml"), "name = ").unwrap();
     std::fs::write(home.0.join("unreachable.toml"), "[cluster.shop]\nnodes = ['127.0.0.1:1']").unwrap();
-    let recorded = released(release, "calls.txt");
+    let recorded = include_str!("surface/calls.txt");
     let mut calls: Vec<&str> = recorded.split("$ ").skip(1).collect();
-    assert!(calls.len() > 5);
+    assert!(calls.len() > 100);
     // Without ssh, `check` cannot tell that a node is unreachable.
     calls.retain(|call| !call.starts_with("check -H ") || hatui_test_harness::require_ssh());
     let assert_call = |call: &str| {
@@ -108,77 +90,36 @@ fn assert_calls(release: &str) {
         }
         present.insert(format!("exit {}", output.status.code().unwrap()));
         let gone: Vec<&str> =
-            promised.lines().filter(|line| !present.contains(*line) && !NOW_NULL.contains(line)).collect();
+            promised.lines().filter(|line| !present.contains(*line)).collect();
         assert!(gone.is_empty(), "hatui {arguments}: {}: gone: {gone:#?}", output.status);
     };
     // The calls on a simulated cluster wait for it, and do not depend on each other. All at once, they would exceed their timeouts.
     let simulated: Vec<_> = calls.extract_if(.., |call| call.contains(" --demo ")).collect();
     std::thread::scope(|scope| {
-        for share in simulated.chunks(simulated.len().div_ceil(3)) {
+        for share in simulated.chunks(simulated.len().div_ceil(12)) {
             scope.spawn(|| share.iter().copied().for_each(assert_call));
         }
         calls.into_iter().for_each(assert_call);
     });
 }
 
-#[test]
-fn calls_of_release_0_9_keep_their_exit_codes_and_json_keys() {
-    assert_calls(RELEASE_0_9);
-}
 
-#[test]
-fn calls_of_release_0_8_keep_their_exit_codes_and_json_keys() {
-    assert_calls(RELEASE_0_8);
-}
 
-#[test]
-fn calls_of_release_0_7_keep_their_exit_codes_and_json_keys() {
-    assert_calls(RELEASE_0_7);
-}
 
-#[test]
-fn calls_of_release_0_6_keep_their_exit_codes_json_keys_and_metrics() {
-    assert_calls(RELEASE_0_6);
-}
 
-#[test]
-fn calls_of_release_0_5_keep_their_exit_codes_json_keys_and_metrics() {
-    assert_calls(RELEASE_0_5);
-}
 
-#[test]
-fn calls_of_release_0_4_keep_their_exit_codes_and_json_keys() {
-    assert_calls(RELEASE_0_4);
-}
 
-#[test]
-fn calls_of_release_0_3_keep_their_exit_codes_and_json_keys() {
-    assert_calls(RELEASE_0_3);
-}
 
-#[test]
-fn calls_of_release_0_2_keep_their_exit_codes_json_keys_metrics_and_performance_data() {
-    assert_calls(RELEASE_0_2);
-}
 
-#[test]
-fn calls_of_release_0_1_keep_their_exit_codes_and_json_keys() {
-    assert_calls(RELEASE_0_1);
-}
 
-#[test]
-fn calls_of_the_earlier_release_keep_their_json_keys() {
-    assert_calls(EARLIER_RELEASE);
-}
 
 /// The simulator does not print every key. Other tests hold these documents to the output for all situations.
 #[test]
 fn documented_json_keys_of_the_release_are_still_documented() {
-    let promised = whole_list("documented-keys.txt");
+    let promised = include_str!("surface/documented-keys.txt");
     assert!(promised.lines().count() > 300);
     for line in promised.lines() {
-        let (document, key) = line.split_once(' ').unwrap();
-        let page = document.replace("-json", "");
+        let (page, key) = line.split_once(' ').unwrap();
         let text =
             std::fs::read_to_string(format!("{}/docs/reference/json/{page}", env!("CARGO_MANIFEST_DIR"))).unwrap();
         assert!(text.contains(&format!("\n| `{key}`")), "{line}");
@@ -188,8 +129,7 @@ fn documented_json_keys_of_the_release_are_still_documented() {
 /// The simulator has no sample of some metrics. Another test holds this document to the code.
 #[test]
 fn documented_metrics_keep_their_names_and_labels() {
-    let promised =
-        [RELEASE_0_2, RELEASE_0_5, RELEASE_0_6].map(|release| released(release, "documented-metrics.txt")).concat();
+    let promised = include_str!("surface/documented-metrics.txt");
     let gone: Vec<&str> =
         promised.lines().filter(|row| !include_str!("../../docs/reference/metrics.md").contains(row)).collect();
     assert!(gone.is_empty() && promised.lines().count() > 40, "gone: {gone:#?}");

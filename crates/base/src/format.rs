@@ -1,12 +1,8 @@
-//! The formats that hatui stores and prints: their versions, and the keys that earlier releases had.
-
-mod deprecated;
+//! The versions of the formats that hatui stores.
 
 use core::fmt;
 
 use serde::Deserialize;
-
-pub use deprecated::{Document, with_deprecated_keys};
 
 /// A stored format.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

@@ -12,7 +12,7 @@
 
 use hatui_action::{action, forecast, sequence, situation};
 use hatui_app::{app, pages, session, text};
-use hatui_base::{format, secrets, steps, wire};
+use hatui_base::{secrets, steps, wire};
 use hatui_history::history;
 use hatui_model::model;
 use hatui_provision::provision;

@@ -10,7 +10,6 @@ use crate::action::review::SummaryLevel;
 use crate::action::{ActionStep, Danger, StepNode};
 use crate::forecast::preview::{Preview, phrase};
 use crate::forecast::settle::{Forecast, ForeseenFailure};
-use crate::format::{Document, with_deprecated_keys};
 use crate::model::claim::Claim;
 use crate::model::listing::ConfigDifference;
 use crate::model::units::millis;
@@ -179,7 +178,7 @@ pub fn plan_json(session: &Session, error: Option<JsonError<'_>>) -> String {
         "verdict": current.and_then(verdict_json),
         "error": error,
     });
-    format!("{:#}\n", with_deprecated_keys(Document::Plan, json))
+    format!("{json:#}\n")
 }
 
 /// The worst line of a refusal, a preview or a verdict.

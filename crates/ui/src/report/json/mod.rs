@@ -4,7 +4,6 @@
 //! (`verdict`, `severity`, `freshness`, …) are lower case.
 
 use super::{current, exit_code, failover};
-use crate::format::{Document, with_deprecated_keys};
 use crate::model::{Cluster, NodeName, Text, headline};
 use crate::text::clock::rfc3339;
 use crate::wire::{NodeKey, Stamp};
@@ -54,7 +53,7 @@ pub fn json(cluster: &Cluster, title: Option<&str>, simulated: bool, now: Stamp)
         "replication": current::replication(cluster, now).then(|| replication::replication(cluster)),
         "copies": replication::copies(cluster),
     });
-    format!("{:#}\n", with_deprecated_keys(Document::Status, all))
+    format!("{all:#}\n")
 }
 
 /// The cluster's name of a node; until that is known, the address given by the user.
