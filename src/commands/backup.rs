@@ -129,7 +129,7 @@ mod tests {
         complete_preview(session).await.unwrap();
         let effects = session.inner.confirm_action("", true);
         session.perform(effects);
-        while session.inner.actions().current_action().unwrap().stage.is_running() {
+        while session.inner.actions().current().unwrap().stage.is_running() {
             session.step().await;
         }
     }

@@ -37,7 +37,7 @@ pub(super) async fn complete_preview(session: &mut HeadlessSession) -> Result<()
 }
 
 fn is_incomplete(session: &Session) -> bool {
-    let is_previewing = session.actions().current_action().is_some_and(|current| match current.stage {
+    let is_previewing = session.actions().current().is_some_and(|current| match current.stage {
         Stage::Previewing { .. } => true,
         // The plan is made again when the late node is back.
         Stage::Refused { .. } => session.situation().is_delayed() && session.situation().command_node(&[]).is_none(),
@@ -107,7 +107,7 @@ mod tests {
     }
 
     fn stage(session: &HeadlessSession) -> &Stage {
-        &session.inner.actions().current_action().unwrap().stage
+        &session.inner.actions().current().unwrap().stage
     }
 
     #[tokio::test(start_paused = true)]
@@ -118,7 +118,7 @@ mod tests {
         let mut session = previewed(&cluster, &folder, "stonith delete fence-ha-node-1").await;
         let effects = session.inner.confirm_action("fence-ha-node-1", true);
         session.perform(effects);
-        while !session.inner.commands().any(|(_, line)| line.words.contains("--patch")) {
+        while !session.inner.commands().any(|(_, line)| line.description.contains("--patch")) {
             assert!(stage(&session).is_running());
             session.step().await;
         }

@@ -102,7 +102,7 @@ impl ActionCall<'_> {
         self.execute(name, is_stated(confirming, &plan.confirmation)).await;
         // The new preview is not waited for, and only that would show the reason.
         if is_planned_again(self.session)
-            && let Some(reason) = self.session.inner.actions().current_action().and_then(|own| own.refreshed.as_ref())
+            && let Some(reason) = self.session.inner.actions().current().and_then(|own| own.refreshed.as_ref())
         {
             print_notice(&format!("hatui: {reason}"));
         }
@@ -357,7 +357,7 @@ fn invalid_action_error(error: SyntaxError, command: &str, action: &str) -> User
 
 /// The stage of the action.
 fn stage(session: &HeadlessSession) -> Option<&Stage> {
-    session.inner.actions().current_action().map(|current| &current.stage)
+    session.inner.actions().current().map(|current| &current.stage)
 }
 
 /// Waits until `is_done` accepts the stage, and passes each new step to `on_progress`.
@@ -374,7 +374,7 @@ async fn wait_for_stage(
     while !is_done(stage(session)) {
         if let Some(Stage::Running { execution, .. }) = stage(session) {
             let by_hand = execution.by_hand(session.inner.situation());
-            let message = by_hand.unwrap_or_else(|| execution.progress(session.inner.now()).words);
+            let message = by_hand.unwrap_or_else(|| execution.progress(session.inner.now()).description);
             if message != last_message {
                 on_progress(&message);
                 last_message = message;

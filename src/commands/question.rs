@@ -34,7 +34,7 @@ struct PreviewIdentity {
 
 impl PreviewIdentity {
     fn of(session: &Session) -> Option<Self> {
-        let Stage::Ready { plan, .. } = &session.actions().current_action()?.stage else { return None };
+        let Stage::Ready { plan, .. } = &session.actions().current()?.stage else { return None };
         let warnings = plan.remarks.iter().filter(|remark| remark.level != RemarkLevel::Note).count();
         Some(Self { plan_number: session.actions().plan_number(), warnings })
     }

@@ -17,7 +17,7 @@ use crate::runtime::monitor_records::RunRecorder;
 use crate::runtime::select::Selection;
 use crate::runtime::state::StateDir;
 use crate::runtime::stream::Stream;
-use crate::runtime::{Background, MonitorSession, NodePool, run_session, terminal};
+use crate::runtime::{Background, MonitorSession, NodePool, run, terminal};
 use crate::session::{CheckScope, ClusterEvent, WantedClient};
 
 /// The longest wait for each cluster of the list.
@@ -115,5 +115,5 @@ pub(super) fn session(
 
 /// Runs a session until the user quits. Returns what the user has switched to.
 pub(super) async fn show(session: MonitorSession) -> eyre::Result<Option<NextScreen>> {
-    Box::pin(test_panic::during(run_session(session))).await.wrap_err("the monitor cannot use the terminal")
+    Box::pin(test_panic::during(run(session))).await.wrap_err("the monitor cannot use the terminal")
 }

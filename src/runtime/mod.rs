@@ -63,7 +63,7 @@ pub use clock::Clock;
 pub(crate) use home::{base_folder, home_dir, state_folder};
 pub use node_pool::NodePool;
 pub use provision::{EffectRunner, WizardEnding, scenario_from_spec};
-pub(crate) use screen::{MonitorSession, run_session};
+pub(crate) use screen::{MonitorSession, run};
 
 use crate::app::FaultOffer;
 use crate::model::Text;
@@ -74,7 +74,7 @@ use crate::transport::SimulatedCluster;
 pub fn fault_offers(offers: &[sim::FaultMenuEntry]) -> Vec<FaultOffer> {
     let offer = |offer: &sim::FaultMenuEntry| FaultOffer {
         key: offer.key,
-        words: Text::new(&offer.words),
+        description: Text::new(&offer.description),
         repairs: offer.fault.repairs,
     };
     offers.iter().map(offer).collect()
@@ -86,7 +86,7 @@ fn fault_menu(demo: &SimulatedCluster) -> Vec<FaultOffer> {
     for entry in demo.outage_faults() {
         // `K` stands behind `k`.
         let twin = menu.iter().position(|offer| offer.key == entry.key.to_ascii_lowercase());
-        let offer = FaultOffer { key: entry.key, words: Text::new(&entry.label), repairs: entry.repairs() };
+        let offer = FaultOffer { key: entry.key, description: Text::new(&entry.label), repairs: entry.repairs() };
         menu.insert(twin.map_or(menu.len(), |twin| twin + 1), offer);
     }
     menu

@@ -378,7 +378,7 @@ impl Watchers<'_> {
         let node = self.watched.key.clone();
         self.send(ClusterEvent::FeedStarted { node: node.clone(), feed, nonce }).await?;
         let command = Text::from(format!("sh -c '…' hatui-watch {feed}"));
-        self.send(ClusterEvent::Logged(CommandLine { node, words: command, ended: None })).await?;
+        self.send(ClusterEvent::Logged(CommandLine { node, description: command, ended: None })).await?;
         let started = timeout(START_TIMEOUT, self.connection.start(&argv, Lane::Stream)).await;
         let now = instant();
         match started {

@@ -69,7 +69,7 @@ pub(crate) struct MonitorSession {
 }
 
 /// Runs a session until the user quits. Returns what the user has switched to.
-pub(crate) async fn run_session(mut session: MonitorSession) -> io::Result<Option<NextScreen>> {
+pub(crate) async fn run(mut session: MonitorSession) -> io::Result<Option<NextScreen>> {
     session.app.set_cluster_names(session.background.cluster_names());
     let mut guard = FullScreen::take(session.mouse)?;
     let outcome = show(&mut session, &mut guard).await;

@@ -75,7 +75,7 @@ async fn move_screens_match_goldens_from_menu_to_verdict() {
     let mut session = Session::start("two-nodes").await;
     wait_for_data(&mut session).await;
     session.press(&keys("m"));
-    assert!(matches!(session.app.screen_state().overlays.last(), Some(Overlay::Choose { .. })));
+    assert!(matches!(session.app.screen().overlays.last(), Some(Overlay::Choose { .. })));
     assert_screen("choose", &mut session);
     session.press(&[Key::Esc]);
     type_command(&mut session, "resource move web ha-node-1");
@@ -114,7 +114,7 @@ async fn preview_scrolls_by_letter_keys_and_resets_on_confirm() {
     wait_for_data(&mut session).await;
     expect_preview(&mut session, "resource move web ha-node-2", Danger::Confirm).await;
     session.press(&keys("@"));
-    let scrolled = |app: &App| match app.screen_state().overlays.last() {
+    let scrolled = |app: &App| match app.screen().overlays.last() {
         Some(Overlay::Action { scroll }) => *scroll,
         other => panic!("not the page of the action: {other:?}"),
     };
@@ -208,7 +208,7 @@ async fn result_within_a_rolling_maintenance_offers_to_continue() {
 
     wait_for_data(&mut session).await;
     session.press(&[Key::Enter]);
-    assert!(matches!(session.app.screen_state().overlays.last(), Some(Overlay::Rolling { .. })));
+    assert!(matches!(session.app.screen().overlays.last(), Some(Overlay::Rolling { .. })));
 }
 
 #[tokio::test(start_paused = true)]
@@ -220,7 +220,7 @@ async fn wrong_confirmation_name_runs_nothing() {
     session.press(&keys("ha-node-1"));
     session.press(&[Key::Enter]);
     assert!(matches!(stage(&session.app), Some(Stage::Ready { .. })), "the action was started");
-    assert!(session.app.screen_state().notice.as_deref().unwrap().contains("wrong name"));
+    assert!(session.app.screen().notice.as_deref().unwrap().contains("wrong name"));
     assert_screen("wrong-name", &mut session);
     session.press(&[Key::Backspace, Key::Char('2'), Key::Enter]);
     session.until("the first step", MINUTE, has_begun).await;
@@ -352,7 +352,7 @@ async fn split_brain_screens_match_goldens_from_finding_to_resync() {
     session.press(&keys("ha-node-1"));
     session.press(&[Key::Enter]);
     assert!(matches!(stage(&session.app), Some(Stage::Ready { .. })), "the action was started");
-    assert!(session.app.screen_state().notice.as_deref().unwrap().contains("wrong name"));
+    assert!(session.app.screen().notice.as_deref().unwrap().contains("wrong name"));
     session.press(&[Key::Backspace, Key::Char('2'), Key::Enter]);
     expect_verdict(&mut session, &Outcome::Done).await;
     assert_screen("split-brain-over", &mut session);

@@ -185,6 +185,6 @@ async fn read_only_refuses_each_way_in() {
     for line in [":resource delete web", ":collect resource delete web", ":undo", ":edit changes.txt"] {
         enter(&mut session, line);
         assert!(stage(&session.app).is_none(), "{line}");
-        assert!(session.app.screen_state().notice.as_ref().unwrap().starts_with("read-only"), "{line}");
+        assert!(session.app.screen().notice.as_ref().unwrap().starts_with("read-only"), "{line}");
     }
 }

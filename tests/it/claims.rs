@@ -182,7 +182,7 @@ async fn play(seed: u64) -> usize {
             }
         }
         let faults = session.demo.faults();
-        story.push(session.demo.inject(faults[rng.below(faults.len())].key).unwrap().words);
+        story.push(session.demo.inject(faults[rng.below(faults.len())].key).unwrap().description);
         for _ in 0..15 + rng.below(45) {
             session.pass(Duration::from_secs(1)).await;
             let status = status(&session.app);

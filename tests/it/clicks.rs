@@ -127,7 +127,7 @@ async fn rows_completions_and_fields_take_a_click() {
     expect(session, "W", "9 cases").await;
     for is_open in [false, true] {
         click(session, "ha-node-2 lost");
-        assert_eq!(matches!(session.app.screen_state().overlays.last(), Some(Overlay::Answer { .. })), is_open);
+        assert_eq!(matches!(session.app.screen().overlays.last(), Some(Overlay::Answer { .. })), is_open);
     }
 
     type_keys(session, "0:confi");
@@ -162,10 +162,10 @@ async fn a_click_beside_a_list_closes_it() {
     type_keys(session, "F");
     a_moment(session).await;
     session.click(0, 4);
-    assert_eq!(session.app.screen_state().overlays, []);
+    assert_eq!(session.app.screen().overlays, []);
     session.press(&[Key::Char('M')]);
     click(session, "Esc back");
-    assert_eq!(session.app.screen_state().overlays, []);
+    assert_eq!(session.app.screen().overlays, []);
 }
 
 #[tokio::test(start_paused = true)]

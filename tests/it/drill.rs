@@ -107,7 +107,7 @@ async fn assert_refused(session: &mut Session, key: char, reason: &str) {
 
 fn has_changed_cluster(app: &App) -> bool {
     let changes = ["--off", "hatui-drill cut", "pkill", "systemctl kill", "--reboot"];
-    app.session.commands().any(|(_, command)| changes.iter().any(|change| command.words.contains(change)))
+    app.session.commands().any(|(_, command)| changes.iter().any(|change| command.description.contains(change)))
 }
 
 #[tokio::test(start_paused = true)]
@@ -356,7 +356,7 @@ async fn power_is_restored_although_the_fencing_fails() {
     demo.with_sim(|sim| sim.inject(&Fault { what: FaultTarget::Fencing(0), repairs: false }));
     session.until("the power", Duration::from_mins(3), |_| is_powered()).await;
     until_shown(&mut session, "unexpected: cut the power of ha-node-1").await;
-    assert!(session.app.session.commands().all(|(_, command)| !command.words.contains("--confirm")));
+    assert!(session.app.session.commands().all(|(_, command)| !command.description.contains("--confirm")));
 }
 
 #[tokio::test(start_paused = true)]
@@ -453,7 +453,7 @@ async fn confirm_drill(session: &mut Session, faults: &str) -> String {
 }
 
 fn has_sent(session: &Session, words: &str) -> bool {
-    session.app.session.commands().any(|(_, command)| command.words.contains(words))
+    session.app.session.commands().any(|(_, command)| command.description.contains(words))
 }
 
 #[tokio::test(start_paused = true)]
@@ -504,6 +504,9 @@ async fn device_that_does_not_follow_is_disabled_and_switches_nothing() {
     session.pass(Duration::from_secs(30)).await;
     assert!(has_sent(session, "fence-ha-node-2 --meta -p target-role -v Stopped"));
     assert!(!has_sent(session, "--off") && !has_sent(session, "--on ") && !has_sent(session, "hatui-verified"));
-    assert_eq!(session.app.session.commands().filter(|(_, command)| command.words.contains("poweroff")).count(), 1);
+    assert_eq!(
+        session.app.session.commands().filter(|(_, command)| command.description.contains("poweroff")).count(),
+        1
+    );
     assert_eq!(session.app.session.drill_leftovers("hatui"), ["ha-node-2 is down, and must be started by hand"]);
 }

@@ -210,7 +210,7 @@ fn journal_tells_steps_with_the_same_description_apart() {
     let mut world = World::named("three nodes, healthy");
     let intent = parse("resource restart web", world.situation()).expect("an action");
     let mut plan = plan(&intent, world.situation()).expect("a plan");
-    plan.steps[1].words = plan.steps[0].words.clone();
+    plan.steps[1].description = plan.steps[0].description.clone();
     let (mut execution, orders) = Execution::begin(plan, &Preview::default(), world.situation());
     let [ExecutionOrder::Remember(_), ExecutionOrder::Run { tag, .. }] = orders.as_slice() else {
         panic!("{orders:?}")

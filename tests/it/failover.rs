@@ -91,7 +91,7 @@ async fn nothing_is_simulated_while_a_node_is_unclean() {
     let (commands, start) = (session.app.session.commands().count(), session.app.session.now());
     wait(&mut session, "a minute", |app| app.session.now().since(start) > Duration::from_mins(1)).await;
     let new = session.app.session.commands().count() - commands;
-    let mut lines = session.app.session.commands().take(new).map(|(_, line)| &line.words);
+    let mut lines = session.app.session.commands().take(new).map(|(_, line)| &line.description);
     assert!(lines.all(|line| !line.contains("--node-fail")) && status(&session.app)["failover"].is_null());
 }
 
@@ -118,10 +118,7 @@ async fn service_without_another_node_is_a_finding_until_its_fix_has_run() {
     wait(&mut session, "the end of the old answer", |app| status(app)["failover"].is_null()).await;
     wait(&mut session, "the finding", |app| has_finding(app, "no-failover")).await;
     session.press(&[Key::Char('6'), Key::Char('s')]);
-    assert!(
-        session.app.session.actions().current_action().is_none(),
-        "its subject is the node that still runs the service"
-    );
+    assert!(session.app.session.actions().current().is_none(), "its subject is the node that still runs the service");
     assert!(screen(&mut session, 120, 40).contains("no failover"));
     let answer = answer(&session.app);
     assert_eq!(answer["cause"], "web is banned on ha-node-2");
@@ -215,13 +212,15 @@ async fn manual_confirmation_ends_the_failed_fencing() {
     let mut session = checked("two-nodes").await;
     session.demo.inject('1').unwrap();
     session.demo.inject('k').unwrap();
-    let is_retried = |app: &App| app.session.live().findings().iter().any(|one| one.words.contains("last attempt"));
+    let is_retried =
+        |app: &App| app.session.live().findings().iter().any(|one| one.description.contains("last attempt"));
     wait(&mut session, "a second attempt", is_retried).await;
     session.press(&":stonith confirm ha-node-1".chars().map(Key::Char).chain([Key::Enter]).collect::<Vec<_>>());
     session.run_action("the confirmation").await;
     wait(&mut session, "the offline node", |app| has_finding(app, "node-offline")).await;
 
-    let findings: Vec<_> = session.app.session.live().findings().iter().map(|finding| finding.words.as_str()).collect();
+    let findings: Vec<_> =
+        session.app.session.live().findings().iter().map(|finding| finding.description.as_str()).collect();
     assert!(
         findings.contains(&"ha-node-1 OFFLINE, fenced") && !has_finding(&session.app, "fencing-failed"),
         "{findings:?}"

@@ -163,7 +163,7 @@ fn the_links_to_a_lost_node_are_in_the_log_once() {
         cluster.refresh(at(10));
     }
     let links = cluster.log().newest_first().filter(|event| event.subject.starts_with("link "));
-    let messages: Vec<_> = links.map(|event| event.words.as_str()).collect();
+    let messages: Vec<_> = links.map(|event| event.description.as_str()).collect();
     assert_eq!(messages, ["ha-node-1 to ha-node-3 disconnected"; 2]);
 }
 
@@ -237,7 +237,7 @@ fn finding_for_endless_output_names_tool_and_limit() {
     cluster.refresh(at(10));
     cluster.refresh(at(13));
     let finding = cluster.findings().iter().find(|finding| finding.key.rule == "tool-failed");
-    assert_eq!(finding.map(|finding| finding.words.as_str()), Some("a: crm_mon failed: output cut at 16 MiB"));
+    assert_eq!(finding.map(|finding| finding.description.as_str()), Some("a: crm_mon failed: output cut at 16 MiB"));
 }
 
 #[test]
@@ -324,7 +324,11 @@ fn while_the_dc_collects_the_history_again_no_resource_counts_as_stopped() {
     }
     let start = || cluster(&[node_feeds("healthy", "ha-node-1")]);
     let stops = |cluster: &Cluster| {
-        cluster.log().newest_first().filter(|event| !event.from_history && event.words.starts_with("Stopped")).count()
+        cluster
+            .log()
+            .newest_first()
+            .filter(|event| !event.from_history && event.description.starts_with("Stopped"))
+            .count()
     };
     // Collecting the history takes a moment. If it takes longer, the resources are really stopped.
     let mut cluster = start();

@@ -14,7 +14,7 @@ use hatui::ui::{Appearance, Symbols, Theme};
 use hatui_app::text::{Key, Line};
 
 fn page_text(app: &App) -> String {
-    let page = app.screen_state().overlays.last().and_then(|top| page(app, top, 200)).unwrap_or_default();
+    let page = app.screen().overlays.last().and_then(|top| page(app, top, 200)).unwrap_or_default();
     page.lines.iter().map(Line::text).collect()
 }
 
@@ -36,7 +36,7 @@ async fn golden(session: &mut Session, key: char, text: &str, name: &str) {
 async fn a_check_finds_a_broken_device_before_the_cluster_does() {
     let mut session = Session::start("two-nodes").await;
     golden(&mut session, 'B', "race risk", "board").await;
-    let fault = session.demo.faults().into_iter().find(|fault| fault.words.contains("fence device of ha-node-1"));
+    let fault = session.demo.faults().into_iter().find(|fault| fault.description.contains("fence device of ha-node-1"));
     session.demo.inject(fault.unwrap().key).unwrap();
     golden(&mut session, 'r', "failed at", "broken-device").await;
 }

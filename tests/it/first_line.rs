@@ -84,7 +84,7 @@ fn each_answer_begins_with_its_worst_reason() {
             let context = format!("{}\n{first}\n{:?}", world.name, answer.reasons);
             let worst = answer.reasons.iter().rev().max_by_key(|reason| reason.level).unwrap();
             assert_eq!(answer.outlook, worst.level, "{context}");
-            assert!(worst.level == Outlook::Fine || first.ends_with(&worst.words), "{context}");
+            assert!(worst.level == Outlook::Fine || first.ends_with(&worst.description), "{context}");
             assert!(first.ends_with(json["answers"][row]["headline"].as_str().unwrap()), "{context}");
             for service in answer.services.iter().filter(|service| !service.fence_device) {
                 assert!(service.fate != ResourceOutcome::Down || first.contains(service.id.as_str()), "{context}");

@@ -31,7 +31,7 @@ async fn cause_trouble(session: &Session, rng: &mut Rng) -> String {
     };
     let key = ['k', 'a', 'z', 'S'][rng.below(4)];
     let trouble = if let Ok(fault) = session.demo.inject(key) {
-        fault.words
+        fault.description
     } else {
         set_standby("on");
         tokio::time::sleep(Duration::from_secs(30)).await;
@@ -46,8 +46,8 @@ async fn cause_trouble(session: &Session, rng: &mut Rng) -> String {
 fn events_since(session: &Session, since: Stamp) -> Vec<String> {
     let kinds = ["Started on", "Stopped on", "Promoted on", "Unpromoted on", "failed on", "fencing:"];
     let events = session.app.session.live().log().newest_first().filter(|event| event.at >= since);
-    let events = events.filter(|event| kinds.iter().any(|kind| event.words.starts_with(kind)));
-    events.map(|event| format!("{} {} {}", event.at.micros(), event.subject, event.words)).collect()
+    let events = events.filter(|event| kinds.iter().any(|kind| event.description.starts_with(kind)));
+    events.map(|event| format!("{} {} {}", event.at.micros(), event.subject, event.description)).collect()
 }
 
 fn last_downtime(session: &mut Session) -> Option<String> {

@@ -334,15 +334,11 @@ fn a_terminal_that_is_too_small_takes_only_quit() {
         press_keys(&mut app, "F");
         let now = app.session.now();
         app.handle(Event::Resize { columns, rows }, now);
-        let before = app.screen_state().clone();
+        let before = app.screen().clone();
         let clicks = [Hit::Footer(Command::Fence), Hit::Pane(Pane::Events, None)].map(Mouse::Click).map(Event::Mouse);
         for event in keys("j2<enter>1<esc>:<tab>").into_iter().map(Event::ScriptedKey).chain(clicks) {
             let effects = app.handle(event.clone(), now);
-            assert!(
-                effects.is_empty() && *app.screen_state() == before,
-                "{event:?}: {effects:?}, {:?}",
-                app.screen_state()
-            );
+            assert!(effects.is_empty() && *app.screen() == before, "{event:?}: {effects:?}, {:?}", app.screen());
         }
         assert_eq!(app.handle(Event::ScriptedKey(Key::Char('q')), now), [Effect::Quit]);
     }
@@ -464,11 +460,7 @@ fn an_action_on_the_whole_cluster_always_needs_a_choice() {
     let mut app = scene(HEALTHY);
     let (screen, effects) = press_keys(&mut app, "4m");
     assert!(screen.contains("maintenance of the whole cluster") && effects.is_empty(), "{effects:?}\n{screen}");
-    assert!(
-        matches!(app.screen_state().overlays.last(), Some(Overlay::Choose { .. })),
-        "{:?}",
-        app.screen_state().overlays
-    );
+    assert!(matches!(app.screen().overlays.last(), Some(Overlay::Choose { .. })), "{:?}", app.screen().overlays);
 }
 
 #[test]
@@ -531,7 +523,7 @@ fn palette_keeps_chosen_entry_after_cluster_change() {
 #[test]
 fn fault_of_the_demo_acts_at_once() {
     let mut app = demo(LOST);
-    let offer = FaultOffer { key: 'k', words: "power off ha-node-2".into(), repairs: false };
+    let offer = FaultOffer { key: 'k', description: "power off ha-node-2".into(), repairs: false };
     app.handle(Event::Faults(vec![offer]), app.session.now());
     app.handle(Event::Key(Key::Char('!')), app.session.now());
     assert_eq!(app.handle(Event::Key(Key::Char('k')), app.session.now()), [Effect::Inject('k')]);

@@ -60,7 +60,7 @@ fn leases(app: &App) -> Vec<String> {
 }
 
 fn offers(app: &App) -> Vec<String> {
-    let offers = app.screen_state().overlays.iter().find_map(|overlay| match overlay {
+    let offers = app.screen().overlays.iter().find_map(|overlay| match overlay {
         Overlay::Choose { title, offers, .. } if title.starts_with("left over") => Some(offers),
         _ => None,
     });
@@ -72,7 +72,7 @@ async fn wait_for_offer(session: &mut Session) {
     session.until("the offer", MINUTE, |app| !offers(app).is_empty()).await;
     session.press(&[Key::Char('1'), Key::Enter]);
     assert_eq!(offers(&session.app).len(), 1, "a key that was meant for something else");
-    let is_stable = |app: &App| app.screen_state().is_stable(KeyTarget::Box, app.session.now());
+    let is_stable = |app: &App| app.screen().is_stable(KeyTarget::Box, app.session.now());
     session.until("an offer that stands", MINUTE, is_stable).await;
 }
 
@@ -204,11 +204,11 @@ async fn quitting_during_an_action_needs_two_keys_and_undoes_temporary_changes()
             session
                 .app
                 .action_status()
-                .is_some_and(|status_line| status_line.words.starts_with("wait until web is stopped"))
+                .is_some_and(|status_line| status_line.description.starts_with("wait until web is stopped"))
         );
         session.press(&[key]);
         assert!(!session.quit, "asked once more");
-        let notice = session.app.screen_state().notice.clone().unwrap_or_default();
+        let notice = session.app.screen().notice.clone().unwrap_or_default();
         assert!(notice.starts_with("action still running: press again to cancel it"), "{notice}");
         // Any other key: still running; the question comes again.
         session.press(&[Key::Esc, key]);
@@ -234,7 +234,7 @@ async fn after_a_signal_temporary_changes_are_undone_within_seconds() {
     assert_eq!(folder.journal(), "");
     // If no node answers, hatui prints what is left and the command to undo it, and exits.
     let mut session = restarting(&folder).await;
-    while session.demo.faults().iter().any(|offer| offer.words.starts_with("freeze")) {
+    while session.demo.faults().iter().any(|offer| offer.description.starts_with("freeze")) {
         session.demo.inject('z').unwrap();
     }
     session.handle(ClusterEvent::Terminate);
@@ -348,7 +348,7 @@ async fn a_running_action_is_not_suspended() {
     session.press(&[Key::Esc]);
     let effects = session.app.handle(Event::ScriptedKey(Key::Ctrl('z')), session.clock.now());
     assert!(!effects.contains(&Effect::Suspend));
-    let notice = session.app.screen_state().notice.clone().unwrap_or_default();
+    let notice = session.app.screen().notice.clone().unwrap_or_default();
     assert!(notice.starts_with("not suspended"), "{notice}");
 }
 
@@ -530,11 +530,7 @@ async fn demotion_persists_until_undo() {
     assert!(!promoted(&session.app));
     // The verdict is still available if the page was closed just before the end.
     session.press(&[Key::Esc]);
-    assert!(
-        over(&session.app) && session.app.screen_state().overlays.is_empty(),
-        "{:?}",
-        session.app.screen_state().overlays
-    );
+    assert!(over(&session.app) && session.app.screen().overlays.is_empty(), "{:?}", session.app.screen().overlays);
     session.until("a verdict that stands", MINUTE, is_page_stable).await;
     // `u` on the page undoes the action.
     session.press(&[Key::Char('a'), Key::Char('u')]);

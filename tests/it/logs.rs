@@ -51,7 +51,7 @@ fn answer(app: &mut App, run: RunId, exit: Exit, stdout: &str) {
 }
 
 fn top_page(app: &App) -> Page {
-    page(app, app.screen_state().overlays.last().expect("a page"), 400).expect("a page")
+    page(app, app.screen().overlays.last().expect("a page"), 400).expect("a page")
 }
 
 fn page_text(app: &App) -> String {
@@ -90,13 +90,11 @@ fn the_logs_of_a_node_are_merged_by_time_and_errors_are_coloured() {
     assert!(top_page(&app).lines.iter().all(|line| bad(line) == line.text().contains(": error: ")), "{text}");
     // The page opens at its end, where the newest line is; `k` scrolls up by one line.
     press(&mut app, "k");
-    let Some(Overlay::Logs { scroll }) = app.screen_state().overlays.last().cloned() else {
-        panic!("{:?}", app.screen_state())
-    };
+    let Some(Overlay::Logs { scroll }) = app.screen().overlays.last().cloned() else { panic!("{:?}", app.screen()) };
     press(&mut app, "kj");
-    assert_eq!(app.screen_state().overlays.last(), Some(&Overlay::Logs { scroll }));
+    assert_eq!(app.screen().overlays.last(), Some(&Overlay::Logs { scroll }));
     press(&mut app, "j");
-    assert_eq!(app.screen_state().overlays.last(), Some(&Overlay::Logs { scroll: usize::MAX }));
+    assert_eq!(app.screen().overlays.last(), Some(&Overlay::Logs { scroll: usize::MAX }));
     press(&mut app, "/pcmk_delay\n");
     assert_eq!(page_text(&app).lines().count(), 3, "{}", page_text(&app));
     // Read again, once for a repeated key; the earlier lines stay until the answer arrives.
@@ -146,7 +144,7 @@ fn lines_of_a_node_stay_when_it_no_longer_answers() {
 /// How often a node is asked for its logs in half a minute.
 async fn readings_in_half_a_minute(session: &mut Session) -> usize {
     let logs = NodeJob::Logs.to_string();
-    let count = |app: &App| app.session.commands().filter(|(_, line)| line.words.as_str() == logs).count();
+    let count = |app: &App| app.session.commands().filter(|(_, line)| line.description.as_str() == logs).count();
     let (before, end) = (count(&session.app), session.app.session.now() + Duration::from_secs(30));
     session.until("half a minute", Duration::from_mins(1), |app| app.session.now() >= end).await;
     count(&session.app) - before
@@ -207,7 +205,8 @@ async fn the_list_of_resources_shows_their_addresses() {
     const APPEARANCE: Appearance = Appearance { theme: Theme::NoColor, symbols: Symbols::Ascii, clock: 0 };
     let mut session = Session::start("two-nodes").await;
     let (ip, minute) = (ResourceId::new("web-ip"), Duration::from_mins(1));
-    let query_count = |app: &App| app.session.commands().filter(|(_, line)| line.words.contains("--xpath")).count();
+    let query_count =
+        |app: &App| app.session.commands().filter(|(_, line)| line.description.contains("--xpath")).count();
     session.handle(ClusterEvent::Tick);
     assert_eq!(query_count(&session.app), 0, "no terminal, no list");
     painted(&mut session.app, APPEARANCE, 200, 60);

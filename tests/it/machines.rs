@@ -257,7 +257,7 @@ async fn objection_to_an_edit_is_a_finding_too() {
     let session = cluster(&[[r#"<group id="web">"#, sticky]]).await;
     let finding =
         session.app.session.live().findings().iter().find(|finding| finding.key.rule == "config-mistake").unwrap();
-    assert_has(&refusal, &[finding.words.trim_start_matches("web: ")]);
+    assert_has(&refusal, &[finding.description.trim_start_matches("web: ")]);
 }
 
 #[tokio::test(start_paused = true)]

@@ -29,7 +29,7 @@ pub(crate) fn rows(session: &mut Session) -> Vec<String> {
 /// The words in the tabs and the footer, and the keys in an open menu.
 fn hints(session: &mut Session) -> BTreeSet<String> {
     let screen = rows(session);
-    let header = usize::from(session.app.screen_state().header_height());
+    let header = usize::from(session.app.screen().header_height());
     let tokens = (1..header).chain([23]).flat_map(|y| screen[y].split([' ', '[', '/']));
     let mut hints: BTreeSet<String> = tokens.map(str::to_owned).collect();
 

@@ -152,7 +152,7 @@ async fn the_first_named_node_selects_the_cluster() {
     assert_eq!(state.status.as_ref().unwrap().members.len(), 2);
     assert!(live(&session.app, "ha-node-1") && live(&session.app, "ha-node-2"));
     let findings: Vec<_> =
-        session.app.session.live().findings().iter().map(|finding| finding.words.to_string()).collect();
+        session.app.session.live().findings().iter().map(|finding| finding.description.to_string()).collect();
     assert!(findings.iter().any(|title| title == "a-base-1 belongs to another cluster: not monitored"), "{findings:?}");
     assert!(session.app.session.raw_of(&NodeKey::new("a-base-1")).next().is_none());
 }
@@ -231,7 +231,7 @@ fn members_can_be_monitored_but_remote_and_guest_nodes_cannot() {
         text.chars().map(Key::Char).flat_map(|key| app.handle(Event::ScriptedKey(key), now)).collect()
     };
     typed(":watch");
-    let offers: Vec<_> = completions(&app).into_iter().map(|offer| offer.words).collect();
+    let offers: Vec<_> = completions(&app).into_iter().map(|offer| offer.description).collect();
     assert_eq!(offers.iter().filter(|text| text.starts_with("watch ")).collect::<Vec<_>>(), ["watch ha-node-2"]);
     let mut run_command = |text: &str| -> Vec<Effect> {
         let mut effects = app.handle(Event::ScriptedKey(Key::Esc), now);

@@ -70,11 +70,7 @@ fn drbd_without_pacemaker_has_its_menu() {
     for key in ['3', 'd'] {
         app.handle(Event::ScriptedKey(Key::Char(key)), now);
     }
-    assert!(
-        matches!(app.screen_state().overlays.last(), Some(Overlay::Choose { .. })),
-        "{:?}",
-        app.screen_state().notice
-    );
+    assert!(matches!(app.screen().overlays.last(), Some(Overlay::Choose { .. })), "{:?}", app.screen().notice);
 }
 
 #[test]

@@ -128,7 +128,7 @@ fn a_disconnected_copy_is_not_shown_as_current() {
 fn command_log_shows_end_on_restart_or_lost_connection() {
     let mut app = named("all nodes fall silent").app();
     let line = |command: &str| {
-        ClusterEvent::Logged(CommandLine { node: NodeKey::new("ha-node-1"), words: command.into(), ended: None })
+        ClusterEvent::Logged(CommandLine { node: NodeKey::new("ha-node-1"), description: command.into(), ended: None })
     };
     for command in ["sh hatui-watch drbd", "sh hatui-watch pacemaker", "sh hatui-watch pacemaker"] {
         app.handle(line(command), app.session.now());
@@ -386,7 +386,7 @@ fn the_log_shows_the_end_of_each_command() {
     let mut app = named("three nodes, healthy").app();
     let now = app.session.now();
     let log = |command: &str, ended| {
-        let line = CommandLine { node: NodeKey::new("ha-node-1"), words: command.into(), ended };
+        let line = CommandLine { node: NodeKey::new("ha-node-1"), description: command.into(), ended };
         ClusterEvent::Logged(line)
     };
     app.handle(log("sh hatui-watch pacemaker", None), now);
@@ -505,7 +505,7 @@ fn hostile_text_fits_and_has_no_control_characters() {
     let mut app = situation.app();
     let line = CommandLine {
         node: NodeKey::new("\x1b[2J"),
-        words: "x\x1b[2J".into(),
+        description: "x\x1b[2J".into(),
         ended: Some((Exit::NotStarted("\x1b[2J\n".into()), Duration::MAX)),
     };
     app.handle(ClusterEvent::Logged(line), situation.now);

@@ -210,7 +210,7 @@ async fn signal_leaves_the_mark_of_a_stopped_run() {
     session.until_quit(LIMIT).await;
     assert!(session.app.exit_messages().concat().contains("cluster rolling --resume"));
     let session = restarted(session).await;
-    assert!(session.finding("run-in-progress").unwrap().words.contains("has stopped at ha-node-2"));
+    assert!(session.finding("run-in-progress").unwrap().description.contains("has stopped at ha-node-2"));
 }
 
 #[tokio::test(start_paused = true)]
@@ -296,7 +296,7 @@ async fn other_operator_sees_the_run_and_gets_no_advice_against_it() {
     let mut second = first.second().await;
     second.pass(Duration::from_secs(30)).await;
     let mark = second.finding("run-in-progress").unwrap();
-    assert!(mark.words.contains("rolling run") && mark.words.contains("ha-node-2"), "{mark:#?}");
+    assert!(mark.description.contains("rolling run") && mark.description.contains("ha-node-2"), "{mark:#?}");
     let all = format!("{:?}", second.app.session.live().findings());
     assert!(all.contains("cluster rolling --resume") && !all.contains("cluster start"), "{all}");
     order(&mut second, "ha-node-1 -- true");
@@ -405,7 +405,7 @@ async fn form_leads_to_the_preview_of_its_command_and_nodes() {
     let preview = until_shown(session, "confirms all steps").await;
     assert!(preview.contains("/root/upgrade.sh 'a b'") && preview.contains("1. ha-node-2"), "{preview}");
     assert!(!preview.contains("2. ha-node-1"), "{preview}");
-    assert_eq!(session.app.screen_state().overlays, [Overlay::Rolling { scroll: 0 }]);
+    assert_eq!(session.app.screen().overlays, [Overlay::Rolling { scroll: 0 }]);
 }
 
 #[tokio::test(start_paused = true)]

@@ -39,7 +39,7 @@ fn write_remark(text: &mut String, remark: &hatui::situation::remark::Remark) {
 }
 
 fn write_step(text: &mut String, number: usize, step: &ActionStep, plan: &ActionPlan) {
-    let _ = writeln!(text, "  {number}. {}", step.words);
+    let _ = writeln!(text, "  {number}. {}", step.description);
     let _ = writeln!(text, "       {}", step.argv);
     let at = match &step.at {
         StepNode::Asked => format!("on {} (best node)", plan.asked.1),
@@ -71,7 +71,8 @@ fn write_step(text: &mut String, number: usize, step: &ActionStep, plan: &Action
     }
     if let Some(wait) = &step.wait {
         let until: Vec<String> = wait.until.iter().map(hatui::action::Expect::description).collect();
-        let _ = writeln!(text, "       waits {} ({} s): {}", wait.words, wait.at_most.as_secs(), until.join("; "));
+        let _ =
+            writeln!(text, "       waits {} ({} s): {}", wait.description, wait.at_most.as_secs(), until.join("; "));
         let _ = writeln!(text, "       after a cancel: {}", wait.cancel_leaves);
     }
 }
@@ -301,7 +302,7 @@ fn cleanup_fix_names_the_commands_of_hatui_and_pacemaker() {
         app.handle(Event::ScriptedKey(key), world.now);
     }
     let title =
-        app.session.actions().current_action().and_then(|current| current.stage.plan()).map(|plan| plan.title.as_str());
+        app.session.actions().current().and_then(|current| current.stage.plan()).map(|plan| plan.title.as_str());
     assert_eq!(title, Some("clean up failures of web-ip"));
 }
 
@@ -450,7 +451,7 @@ fn a_plan_that_waits_for_its_confirmation_is_refused_if_the_situation_changes() 
     for key in "ha-node-1".chars() {
         app.handle(Event::ScriptedKey(Key::Char(key)), now);
     }
-    let stage = |app: &App| app.session.actions().current_action().map(|current| current.stage.clone());
+    let stage = |app: &App| app.session.actions().current().map(|current| current.stage.clone());
     let ready = |app: &App| matches!(stage(app), Some(Stage::Ready { plan, .. }) if !plan.refused());
     assert!(ready(&app), "{:?}", stage(&app));
     // The lost node reports again; no fact in the cluster has changed.
@@ -466,7 +467,7 @@ fn a_plan_that_waits_for_its_confirmation_is_refused_if_the_situation_changes() 
     let effects = app.handle(ClusterEvent::Contact(key, lost), now);
     fail_previews(&mut app, effects);
     assert!(ready(&app), "{:?}", stage(&app));
-    let current = app.session.actions().current_action().expect("an action");
+    let current = app.session.actions().current().expect("an action");
     assert_eq!((current.typed.text(), current.stated), ("ha-node-1", false));
     let reason = current.refreshed.as_ref();
     assert!(reason.is_some_and(|reason| reason.contains("possible now")), "{reason:?}");

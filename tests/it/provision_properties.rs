@@ -224,7 +224,7 @@ proptest! {
         let mut facts = deployment.read();
         facts.hosts.clear();
         let draft = describe_cluster(&facts);
-        let spec = Spec::from_draft(&draft);
+        let spec = Spec::of(&draft);
         prop_assert!(spec.is_ok(), "{spec:?}\n{draft:#?}");
         let spec = spec.unwrap();
         let plan = plan(&spec, &facts);

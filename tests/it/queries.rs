@@ -28,7 +28,7 @@ fn screen(app: &mut App) -> String {
 }
 
 fn readings(app: &App) -> usize {
-    app.session.commands().filter(|(_, line)| line.words.starts_with("cibadmin -Q")).count()
+    app.session.commands().filter(|(_, line)| line.description.starts_with("cibadmin -Q")).count()
 }
 
 async fn pass(session: &mut Session, seconds: u64) {
@@ -82,7 +82,8 @@ async fn failed_reading_is_repeated_soon_and_then_seldom() {
 
 #[tokio::test(start_paused = true)]
 async fn monitor_repeats_its_check_only_when_the_cib_is_quiet() {
-    let checks = |app: &App| app.session.commands().filter(|(_, line)| line.words.starts_with("crm_verify")).count();
+    let checks =
+        |app: &App| app.session.commands().filter(|(_, line)| line.description.starts_with("crm_verify")).count();
     let mut session = Session::start("two-nodes").await;
     screen(&mut session.app);
     for effect in session.app.session.check(CheckScope::Failover) {

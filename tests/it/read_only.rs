@@ -44,10 +44,10 @@ fn render(app: &mut App) -> String {
 /// Asserts that nothing was requested, offered or started, and that the refusal is shown.
 fn assert_refused(app: &mut App, effects: &[Effect], label: &str) {
     assert!(effects.is_empty(), "{label}: {effects:?}");
-    assert!(app.session.actions().current_action().is_none() && app.rolling().is_none(), "{label}");
+    assert!(app.session.actions().current().is_none() && app.rolling().is_none(), "{label}");
     let offers = |overlay: &Overlay| matches!(overlay, Overlay::Choose { .. } | Overlay::Action { .. });
-    assert!(!app.screen_state().overlays.iter().any(offers), "{label}: {:?}", app.screen_state().overlays);
-    assert!(app.screen_state().notice.is_some(), "{label}: nothing is said");
+    assert!(!app.screen().overlays.iter().any(offers), "{label}: {:?}", app.screen().overlays);
+    assert!(app.screen().notice.is_some(), "{label}: nothing is said");
 }
 
 fn action_commands() -> impl Iterator<Item = (Command, Key, &'static str)> {
@@ -107,7 +107,7 @@ fn screen_hides_actions_and_shows_read_only() {
         for c in start.chars() {
             send(&mut app, Event::ScriptedKey(Key::Char(c)));
         }
-        let offered: Vec<String> = completions(&app).into_iter().map(|completion| completion.words).collect();
+        let offered: Vec<String> = completions(&app).into_iter().map(|completion| completion.description).collect();
         let is_action = |label: &String| {
             action_commands().any(|(_, _, word)| word == label)
                 || label.starts_with("node standby")

@@ -71,7 +71,7 @@ fn every_overlay_fits_every_size() {
             let overview = painted(&mut plain, DARK, columns, rows);
             let context = format!("{keys} at {columns} x {rows}:\n{}", screen_text(&buffer));
             assert_eq!(paint::row(&buffer, 0), paint::row(&overview, 0), "the header is covered: {context}");
-            if columns < MIN_SIZE.0 || app.screen_state().overlays.is_empty() {
+            if columns < MIN_SIZE.0 || app.screen().overlays.is_empty() {
                 continue;
             }
 
@@ -105,7 +105,7 @@ fn panes_do_not_overlap() {
                 assert_eq!(details.area.intersection(regions.body), details.area);
                 assert!(!regions.panes.iter().any(|pane| pane.area.intersects(details.area)));
             }
-            assert!(regions.panes.iter().any(|pane| pane.pane == app.screen_state().focus));
+            assert!(regions.panes.iter().any(|pane| pane.pane == app.screen().focus));
             let (shown, hidden) = (regions.panes.len(), regions.hidden.len());
             assert_eq!(shown + hidden, Pane::ALL.len());
         }

@@ -194,7 +194,7 @@ async fn a_dead_node_is_lost_with_a_reason_and_returns() {
             .findings()
             .iter()
             .find(|finding| finding.key.rule == "drbd-resync")
-            .map(|it| it.words.to_string())
+            .map(|it| it.description.to_string())
     };
     session.until("the resync", Duration::from_mins(1), |app| resync(app).is_some()).await;
     let begins = resync(&session.app).unwrap();
@@ -210,7 +210,7 @@ async fn a_dead_node_is_lost_with_a_reason_and_returns() {
         .live()
         .log()
         .newest_first()
-        .map(|event| format!("{} {}", event.subject, event.words))
+        .map(|event| format!("{} {}", event.subject, event.description))
         .collect();
     for expected in ["ha-node-1 UNCLEAN (offline)", "store Promoted on ha-node-2", "ha-node-1 online"] {
         assert!(log.iter().any(|line| line == expected), "{expected} is not in {log:#?}");
@@ -226,7 +226,7 @@ async fn a_disconnect_of_drbd_8_4_is_in_the_event_log_at_once_and_its_resync_has
     session.until("healthy", Duration::from_secs(10), live).await;
     session.keys("!d");
     let logged = |app: &App| {
-        app.session.live().log().newest_first().any(|event| event.words == "ha-node-2 to ha-node-1 StandAlone")
+        app.session.live().log().newest_first().any(|event| event.description == "ha-node-2 to ha-node-1 StandAlone")
     };
     let took = session.until("the event", Duration::from_secs(10), logged).await;
     assert!(took <= Duration::from_millis(300), "{took:?}");
@@ -306,7 +306,7 @@ async fn the_same_inputs_give_the_same_screen() {
     session.keys("2jj!k");
     session
         .until("the promotion elsewhere", Duration::from_mins(1), |app| {
-            app.session.live().log().newest_first().any(|entry| entry.words == "Promoted on ha-node-2")
+            app.session.live().log().newest_first().any(|entry| entry.description == "Promoted on ha-node-2")
         })
         .await;
     session.keys("v");

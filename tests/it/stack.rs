@@ -129,7 +129,7 @@ async fn survivor_of_a_pair_keeps_a_third_vote_that_is_there() {
 #[tokio::test(start_paused = true)]
 async fn key_stops_the_cluster_and_undo_starts_it() {
     let mut session = Session::start("two-nodes").await;
-    session.until("both nodes", MINUTES, |app| app.offers_of(hatui::app::command::Command::Stack).len() == 3).await;
+    session.until("both nodes", MINUTES, |app| app.offers(hatui::app::command::Command::Stack).len() == 3).await;
     session.press(&[Key::Char('O'), Key::Char('3')]);
     let mut pages = String::new();
     for what in ["stop", "start"] {

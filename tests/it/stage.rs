@@ -76,7 +76,7 @@ async fn caption_tells_the_failover_and_the_dead_node_waits_for_a_key() {
     let mut session = on_stage("two-nodes").await;
     assert!(text(&mut session).contains("application web-app"));
     session.app.handle(
-        Event::Faults(vec![FaultOffer { key: 'K', words: "power off ha-node-1".into(), repairs: false }]),
+        Event::Faults(vec![FaultOffer { key: 'K', description: "power off ha-node-1".into(), repairs: false }]),
         session.app.session.now(),
     );
     session.press(&[Key::Char('!'), Key::Char('K')]);
@@ -164,14 +164,14 @@ async fn failover_from_the_stage_runs_on_the_stage() {
     let mut session = on_stage("two-nodes").await;
     session.press(&[Key::Char('f')]);
     session.confirm("the move").await;
-    assert_eq!(session.app.screen_state().overlays, [Overlay::Stage]);
+    assert_eq!(session.app.screen().overlays, [Overlay::Stage]);
     assert!(text(&mut session).contains("a action and its commands"));
     let screens = until_shown(&mut session, "web recovered in").await;
     assert!(screens.iter().any(|screen| screen.contains("web stopping")));
     assert!(screens.iter().any(|screen| screen.contains("web starting")));
     session.until("the verdict", Duration::from_mins(2), |app| matches!(stage(app), Some(Stage::Over { .. }))).await;
     session.press(&[Key::Char('a')]);
-    assert!(matches!(session.app.screen_state().overlays.last(), Some(Overlay::Action { .. })));
+    assert!(matches!(session.app.screen().overlays.last(), Some(Overlay::Action { .. })));
 }
 
 #[tokio::test(start_paused = true)]
@@ -199,13 +199,13 @@ async fn other_keys_reach_no_hidden_row() {
     session.press(&[Key::Char('j'), Key::Char('G')]);
     for key in "Fsmct".chars() {
         session.press(&[Key::Char(key)]);
-        assert!(matches!(session.app.screen_state().overlays.last(), Some(Overlay::Choose { .. })), "{key}");
+        assert!(matches!(session.app.screen().overlays.last(), Some(Overlay::Choose { .. })), "{key}");
         session.press(&[Key::Esc]);
     }
-    assert!(session.app.session.actions().current_action().is_none() && session.app.screen_state().selected.is_empty());
-    assert_eq!(session.app.screen_state().overlays, [Overlay::Stage]);
+    assert!(session.app.session.actions().current().is_none() && session.app.screen().selected.is_empty());
+    assert_eq!(session.app.screen().overlays, [Overlay::Stage]);
     session.press(&[Key::Char('S')]);
-    assert!(session.app.screen_state().overlays.is_empty());
+    assert!(session.app.screen().overlays.is_empty());
 }
 
 #[test]

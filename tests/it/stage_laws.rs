@@ -103,7 +103,7 @@ async fn play(seed: u64) -> usize {
         let is_dull = |key: char| "lLwdbc".contains(key);
         let key = core::iter::repeat_with(|| faults[rng.below(faults.len())].key).take(2).find(|key| !is_dull(*key));
         let mut serving: Vec<usize> = (0..nodes.len()).filter(|node| serves(session, *node, demo)).collect();
-        story.push(session.demo.inject(key.unwrap_or(faults[0].key)).unwrap().words);
+        story.push(session.demo.inject(key.unwrap_or(faults[0].key)).unwrap().description);
 
         let mut blamed = Vec::new();
         let frames = if rng.once_in(4) { 3 } else { FRAMES_PER_FAULT };

@@ -152,7 +152,7 @@ async fn move_to_a_node_without_the_program_of_pgsql_is_a_fencing() {
     let mut session = case.checked(cases().sound).await;
     session.press(&":node standby ha-node-1".chars().map(Key::Char).chain([Key::Enter]).collect::<Vec<_>>());
     let warns = |app: &App| {
-        format!("{:?}", app.session.actions().current_action()).contains("fails to stop too, and ha-node-2 is fenced")
+        format!("{:?}", app.session.actions().current()).contains("fails to stop too, and ha-node-2 is fenced")
     };
     session.until("the warning", Duration::from_mins(1), warns).await;
 }
@@ -200,7 +200,7 @@ async fn start_of_a_node_whose_agent_is_not_executable_is_a_fencing_and_no_fix()
     session.until("the fix", Duration::from_mins(2), is_told).await;
     session.press(&":cluster start".chars().map(Key::Char).chain([Key::Enter]).collect::<Vec<_>>());
     let warns = |app: &App| {
-        format!("{:?}", app.session.actions().current_action()).contains("would be interrupted, and ha-node-1 fenced")
+        format!("{:?}", app.session.actions().current()).contains("would be interrupted, and ha-node-1 fenced")
     };
     session.until("the warning", Duration::from_mins(1), warns).await;
 }
@@ -211,9 +211,8 @@ async fn answer_and_preview_of_the_demo_come_true() {
     assert_eq!(answer_for_web(&status(&session.app))["cause"], "ha-node-2 lacks /usr/sbin/nginx");
     let keys: Vec<_> = ":node standby ha-node-1".chars().map(Key::Char).chain([Key::Enter]).collect();
     session.press(&keys);
-    let warns = |app: &App| {
-        format!("{:?}", app.session.actions().current_action()).contains("web would not start: ha-node-2 lacks")
-    };
+    let warns =
+        |app: &App| format!("{:?}", app.session.actions().current()).contains("web would not start: ha-node-2 lacks");
     session.until("the warning", Duration::from_mins(1), warns).await;
     session.run_on_first_node(Argv::new("crm_standby").args(["-N", "ha-node-1", "-v", "on"]));
     let has_failed =

@@ -71,7 +71,7 @@ async fn status_fits_after_each_fault_of_each_scenario() {
             session.demo.inject(fault.key).unwrap();
             for step in 1..=6 {
                 session.pass(Duration::from_secs(step * 2)).await;
-                let name = format!("{scenario}, {}, step {step}", fault.words);
+                let name = format!("{scenario}, {}, step {step}", fault.description);
                 shortened += assert_fits(session.app.session.live(), session.app.session.now(), &name);
             }
         }

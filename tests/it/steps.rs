@@ -65,7 +65,7 @@ fn write(path: &str, content: &str) -> Job {
 /// Packages, a key and a service on two machines. Services are blocked during the set-up, and must be released at the end.
 fn steps() -> Vec<RunStep<Job>> {
     let step = |description: &str, on: &str, job: Job, after: &[usize]| RunStep {
-        words: format!("{description} on {on}"),
+        description: format!("{description} on {on}"),
         job,
         after: after.to_vec(),
         deadline: Duration::from_secs(20),
@@ -131,7 +131,7 @@ impl Checks<Job> for World {
     }
 
     fn node(&mut self, step: usize, _tries: u32) -> Option<NodeKey> {
-        self.steps[step].words.split(' ').next_back().map(NodeKey::new)
+        self.steps[step].description.split(' ').next_back().map(NodeKey::new)
     }
 
     fn holds(&mut self, step: usize) -> Option<bool> {
@@ -189,7 +189,7 @@ impl World {
 
     fn start_job(&mut self, tag: RunTag, node: &NodeKey, job: &Job) {
         let mut steps = self.steps.iter();
-        let step = steps.position(|step| step.job == *job && step.words.ends_with(node.as_str())).unwrap();
+        let step = steps.position(|step| step.job == *job && step.description.ends_with(node.as_str())).unwrap();
         let seconds = if self.steps[step].lingers { 60 } else { 2 };
         let fault = self.faults.iter().position(|(_, at)| *at == step).map(|at| self.faults.remove(at).0);
         let not_started = || Exit::NotStarted("no connection".to_owned());

@@ -135,7 +135,7 @@ fn is_running(app: &App) -> bool {
 }
 
 fn notice(session: &Session) -> &str {
-    session.app.screen_state().notice.as_deref().unwrap_or_default()
+    session.app.screen().notice.as_deref().unwrap_or_default()
 }
 
 #[tokio::test(start_paused = true)]
@@ -279,7 +279,7 @@ async fn a_preview_that_text_has_opened_closes_when_the_text_ends() {
         type_text(session, &evenly(text, 500)).await;
         assert!(stage(&session.app).is_some(), "{text:?} has not ended yet");
         wait(session, MOMENT).await;
-        assert!(stage(&session.app).is_none() && session.app.screen_state().overlays.is_empty(), "{text:?}");
+        assert!(stage(&session.app).is_none() && session.app.screen().overlays.is_empty(), "{text:?}");
         assert!(notice(session).contains("the preview was closed"), "{text:?}: {}", notice(session));
     }
     for (text, way) in TEXTS.into_iter().flat_map(|text| [(text, "1"), (text, "2")]) {
@@ -291,7 +291,7 @@ async fn a_preview_that_text_has_opened_closes_when_the_text_ends() {
 }
 
 fn shows_preview(session: &Session) -> bool {
-    matches!(session.app.screen_state().overlays.last(), Some(Overlay::Action { .. }))
+    matches!(session.app.screen().overlays.last(), Some(Overlay::Action { .. }))
 }
 
 #[tokio::test(start_paused = true)]
@@ -388,7 +388,7 @@ async fn each_esc_cancels_and_an_answer_or_a_tail_after_it_opens_nothing() {
             type_escape(session, &mut typist, &[Key::Enter, Key::Char('y'), Key::Up]).await;
             pause_to_read(session).await;
             assert!(session.changes == 0 && stage(&session.app).is_none(), "{way:?} {before:?}");
-            assert_eq!(session.app.screen_state().overlays, [], "{way:?} {before:?}");
+            assert_eq!(session.app.screen().overlays, [], "{way:?} {before:?}");
         }
     }
 }
@@ -410,13 +410,13 @@ async fn no_key_that_is_joined_to_esc_confirms_or_ends_anything() {
         let is_ready = |app: &App| way == "1s\t" || patching::page(app).contains("confirms all steps");
         session.until("the preview", LIMIT, is_ready).await;
         pause_to_read(session).await;
-        let preview = session.app.screen_state().overlays.clone();
+        let preview = session.app.screen().overlays.clone();
         for key in keys() {
             type_keys(session, "?");
             session.handle(Event::JoinedKey(key));
             assert!(notice(session).ends_with("was ignored"), "{way:?} {key:?}: {}", notice(session));
             assert_unchanged(session, &key.label()).await;
-            assert_eq!(session.app.screen_state().overlays, preview, "{key:?}");
+            assert_eq!(session.app.screen().overlays, preview, "{key:?}");
         }
     }
 }
@@ -427,10 +427,10 @@ async fn key_that_is_joined_to_esc_opens_what_it_would_open_alone() {
     for key in "wWboZ!S:?M/L3".chars() {
         go(session, "2").await;
         type_and_look(session, &key.to_string()).await;
-        let alone = session.app.screen_state().clone();
+        let alone = session.app.screen().clone();
         go(session, "2\n").await;
         session.handle(Event::JoinedKey(Key::Char(key)));
-        let joined = session.app.screen_state();
+        let joined = session.app.screen();
         assert_eq!((&joined.overlays, joined.focus), (&alone.overlays, alone.focus), "{key}");
     }
 

@@ -49,7 +49,7 @@ async fn power_cut_downtime_range_is_narrow_and_contains_actual() {
     let cut = session.clock.now();
     let runs = |app: &App| {
         let mut log = app.session.live().log().newest_first();
-        log.any(|event| event.subject == "web-app" && event.words == "Started on ha-node-2")
+        log.any(|event| event.subject == "web-app" && event.description == "Started on ha-node-2")
     };
     session.until("the service on the other node", 2 * MINUTE, runs).await;
     let actual = session.clock.now().since(cut);
@@ -99,7 +99,7 @@ async fn a_node_that_joins_again_interrupts_nothing() {
     let mut session = Session::start("two-nodes").await;
     session.demo.inject('k').unwrap();
     let is_logged = |app: &App, message: &str| {
-        app.session.live().log().newest_first().any(|event| event.subject == "web-app" && event.words == message)
+        app.session.live().log().newest_first().any(|event| event.subject == "web-app" && event.description == message)
     };
     session.until("the failover", 2 * MINUTE, |app| is_logged(app, "Started on ha-node-2")).await;
     let recovered = session.app.session.now();

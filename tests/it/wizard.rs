@@ -137,7 +137,7 @@ impl Session {
         while let Some(effect) = self.effects.pop_front() {
             let WizardEffect::Run(ApplyOrder::Run { tag, step, .. }) = effect else { continue };
             self.handle(WizardEvent::Said(tag, b"Reading package lists...\nE: No space left\n".to_vec()));
-            let result = format!("{}: {exit}", step.words);
+            let result = format!("{}: {exit}", step.description);
             self.handle(WizardEvent::Ended { tag, exit, result, last: "E: No space left".to_owned() });
             exit = Exit::Code(0);
         }
@@ -369,13 +369,13 @@ fn saved_draft_resumes_on_same_page() {
         session.key(Key::Enter);
         let draft = Draft::parse(&session.file).unwrap();
         assert_eq!(draft.text(), session.file);
-        let later = Session::with(Wizard::from_draft(draft, "cluster.toml".to_owned(), Arc::new(plan_erasing)));
+        let later = Session::with(Wizard::resume(draft, "cluster.toml".to_owned(), Arc::new(plan_erasing)));
         assert_eq!((session.wizard.page(), later.wizard.page()), (page, page), "{}", session.file);
     }
     let session = Session::reviewed();
     let draft = Draft::parse(&session.file).unwrap();
-    assert_eq!(Spec::from_draft(&draft).ok(), session.wizard.checked_spec());
-    let later = Session::with(Wizard::from_draft(draft, "cluster.toml".to_owned(), Arc::new(plan_erasing)));
+    assert_eq!(Spec::of(&draft).ok(), session.wizard.checked_spec());
+    let later = Session::with(Wizard::resume(draft, "cluster.toml".to_owned(), Arc::new(plan_erasing)));
     assert_eq!(later.wizard.page(), WizardPage::Review);
 }
 
@@ -541,7 +541,11 @@ fn every_size_can_be_drawn() {
 fn fault_keys_work_only_in_demo() {
     for (file, is_demo) in [(None, true), (Some("cluster.toml".to_owned()), false)] {
         let mut session = Session::with(Wizard::blank(true, file, Arc::new(plan_erasing)));
-        session.handle(WizardEvent::Faults(vec![FaultOffer { key: 'k', words: "power off a".into(), repairs: false }]));
+        session.handle(WizardEvent::Faults(vec![FaultOffer {
+            key: 'k',
+            description: "power off a".into(),
+            repairs: false,
+        }]));
         session.text("!");
         assert_eq!(session.shows("power off a"), is_demo);
         session.text("x!k");
@@ -585,7 +589,7 @@ fn pasted_lines_are_values_and_a_third_one_is_named() {
 #[test]
 fn other_kind_of_machines_replaces_a_file_only_after_confirmation() {
     let draft = Draft::parse(&Session::reviewed().file).unwrap();
-    let mut session = Session::with(Wizard::from_draft(draft, "cluster.toml".to_owned(), Arc::new(plan_erasing)));
+    let mut session = Session::with(Wizard::resume(draft, "cluster.toml".to_owned(), Arc::new(plan_erasing)));
     (0..6).for_each(|_| session.key(Key::Esc));
     session.key(Key::Up);
     (0..2).for_each(|_| session.key(Key::Enter));

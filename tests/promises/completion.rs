@@ -23,7 +23,7 @@ fn continued(release: &str, moment: &str, fencing: Option<&str>) -> Plan {
     let facts = Facts { nodes: nodes.map(|node| Probe::Read(Box::new(node))).into(), ..Facts::default() };
     let mut draft = describe_for_completion(&facts);
     draft.fencing = fencing.map(|answer| toml::from_str(answer).unwrap());
-    plan(&Spec::from_draft(&draft).unwrap(), &facts)
+    plan(&Spec::of(&draft).unwrap(), &facts)
 }
 
 #[test]
@@ -40,7 +40,7 @@ fn killed_completions_of_release_0_7_are_continued() {
         assert!(!plan.is_refused(), "{plan:?}");
         assert!(plan.steps.iter().any(|step| step.job == Job::Remove(vec![marker.to_owned()])), "{plan:?}");
         for words in due {
-            assert!(plan.steps.iter().any(|step| step.words.ends_with(words)), "{words}: {plan:?}");
+            assert!(plan.steps.iter().any(|step| step.description.ends_with(words)), "{words}: {plan:?}");
         }
     }
 }
@@ -54,7 +54,7 @@ fn third_vote_of_release_0_8_is_finished_without_an_answer() {
     for (moment, is_stopped) in [("stopped", true), ("delays", false)] {
         let plan = continued(RELEASE_0_8, moment, None);
         assert!(!plan.is_refused(), "{plan:?}");
-        let position = |words: &&str| plan.steps.iter().position(|step| step.words.ends_with(words));
+        let position = |words: &&str| plan.steps.iter().position(|step| step.description.ends_with(words));
         assert!(restart.iter().all(|words| position(words).is_some() == is_stopped), "{moment}: {plan:?}");
         assert!(last.iter().all(|words| position(words).is_some()), "{moment}: {plan:?}");
         assert!(restart.iter().chain(&last).filter_map(position).is_sorted(), "{moment}: {plan:?}");

@@ -222,7 +222,7 @@ fn cluster_files_open_whole() {
         let text = released(release, name);
         let draft = Draft::parse(&text).unwrap();
         assert_eq!(draft.text().parse::<toml::Table>(), text.parse::<toml::Table>(), "{name}");
-        Spec::from_draft(&draft).unwrap();
+        Spec::of(&draft).unwrap();
         assert_eq!(Draft::parse(&format!("version = 1\n{text}")).unwrap(), draft);
         let later = Draft::parse(&format!("version = 2\nnew-key = true\n{text}")).unwrap_err();
         assert!(later.why.starts_with("format version 2 is from a later release"), "{later}");
@@ -291,7 +291,7 @@ fn cluster_of_release_0_2_needs_only_the_current_fencing_script_and_timeouts() {
     let plan = plan(&spec, &facts);
     let [step, others @ ..] = &plan.steps[..] else { panic!("{plan:?}") };
     assert!(matches!(&step.job, Job::Write { path, .. } if path == "/usr/local/sbin/hatui-fence"), "{step:?}");
-    assert!(others.iter().all(|step| step.words.contains("fenc")), "{others:?}");
+    assert!(others.iter().all(|step| step.description.contains("fenc")), "{others:?}");
     let json = hatui_ui::report::provision::provision_json(&spec, &facts, &plan);
     assert!(json.contains(r#"name=\"power_timeout\" value=\"35\""#), "{json}");
     assert!(plan.exit_code() == 1 && plan.checks.iter().all(|check| check.level != Level::Downtime), "{plan:?}");

@@ -211,7 +211,7 @@ fn print_result(provisioning: &ProvisionContext, apply: &Apply, log: &Log) -> Re
             return Err(UserError::unknown(format!("{name}: stopped"), Text::new(why).as_str(), again));
         }
         None => {
-            let running: Vec<&str> = apply.running().iter().map(|current| current.step.words.as_str()).collect();
+            let running: Vec<&str> = apply.running().iter().map(|current| current.step.description.as_str()).collect();
             (
                 3,
                 format!(

@@ -45,7 +45,7 @@ impl FileText {
     }
 
     pub(super) fn spec(&self, home: Option<&Path>) -> Result<Spec, UserError> {
-        Spec::from_draft(&self.draft(home)?).map_err(|errors| self.invalid_values(&errors))
+        Spec::of(&self.draft(home)?).map_err(|errors| self.invalid_values(&errors))
     }
 
     /// Fails for the values that only a cluster that exists may have, unless it does.
@@ -61,7 +61,7 @@ impl FileText {
     /// Takes it for the answers of a completion, and puts them into the description of the cluster.
     pub(super) fn answer(&self, draft: &mut Draft) -> Result<(), UserError> {
         let mistakes = match self.answers()?.put_into(draft) {
-            Ok(()) => Spec::from_draft(draft).err().unwrap_or_default(),
+            Ok(()) => Spec::of(draft).err().unwrap_or_default(),
             Err(mistake) => vec![mistake],
         };
         if mistakes.is_empty() { Ok(()) } else { Err(self.invalid_answers(&self.locate(&mistakes))) }

@@ -84,11 +84,11 @@ fn existing_files<'a>(spec: &'a Spec, facts: &'a Facts) -> impl Iterator<Item = 
 fn file_of<'a>(spec: &Spec, step: &'a Step) -> Option<(PathBuf, &'a str)> {
     match &step.job {
         Job::Write { path, content: Input::Text(text), .. } if !text.trim().is_empty() => {
-            Some((Path::new(step.place.name_in(spec)).join(path.trim_start_matches('/')), text.as_str()))
+            Some((Path::new(step.place.name(spec)).join(path.trim_start_matches('/')), text.as_str()))
         }
         Job::Run(argv, Input::Text(text)) if argv.arguments().iter().any(|word| word == "define") => {
             let node = spec.nodes.iter().find(|node| text.contains(&format!("<name>{}</name>", node.name)))?;
-            Some((Path::new(step.place.name_in(spec)).join(format!("{}.xml", node.name)), text.as_str()))
+            Some((Path::new(step.place.name(spec)).join(format!("{}.xml", node.name)), text.as_str()))
         }
         _ => None,
     }

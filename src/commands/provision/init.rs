@@ -70,7 +70,7 @@ pub(super) async fn adopt_cluster(context: &Context, file: &Path) -> Result<Exit
         node.ssh = Some(name.clone()).filter(|name| *name != format!("root@{}", node.address));
     }
     let spec_error =
-        || Some((Spec::from_draft(&draft).err()?.first()?.to_string(), "hatui status works without a file".to_owned()));
+        || Some((Spec::of(&draft).err()?.first()?.to_string(), "hatui status works without a file".to_owned()));
     if let Some((what, fix)) = adoption_obstacle(&facts).or_else(spec_error) {
         print_notice(&format!("refused: {}\n  fix: {}", Text::new(&what), Text::new(&fix)));
         return Ok(ExitCode::from(2));

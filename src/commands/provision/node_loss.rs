@@ -31,7 +31,7 @@ pub(super) async fn simulate(provisioning: &ProvisionContext, progress: Progress
         let reason = row.answer.iter().flat_map(|answer| &answer.reasons).find(|reason| reason.level == outlook);
         if outlook >= Outlook::Unknown {
             let level = if outlook == Outlook::Down { Level::Critical } else { Level::Warning };
-            let what = format!("if {node} is lost: {}", reason.map_or("unknown", |reason| &reason.words));
+            let what = format!("if {node} is lost: {}", reason.map_or("unknown", |reason| &reason.description));
             add(level, what, format!("find the cause: hatui what-if node-down {node}"));
         }
     }

@@ -83,7 +83,7 @@ fn open(planner: WizardPlanFn, home: Option<&Path>) -> Result<(Wizard, Option<St
             "edit the file, then run `hatui provision plan` and `hatui provision apply`",
         ));
     }
-    Ok((Wizard::from_draft(draft, FILE.to_owned(), planner), Some(file.text)))
+    Ok((Wizard::resume(draft, FILE.to_owned(), planner), Some(file.text)))
 }
 
 pub(super) fn planner(context: &Context) -> WizardPlanFn {

@@ -25,7 +25,7 @@ impl<'c> RunningCluster<'c> {
     }
 
     pub(crate) fn spec(&self) -> Result<Arc<Spec>, UserError> {
-        match Spec::from_draft(&self.draft) {
+        match Spec::of(&self.draft) {
             Ok(spec) => Ok(Arc::new(spec)),
             Err(errors) => Err(UserError::outside(
                 "cannot complete this cluster",
@@ -61,7 +61,7 @@ impl<'c> RunningCluster<'c> {
 
 /// A completed cluster as `adopt` describes it, for the failover test; `None`: that test has no volume to write to.
 pub(super) async fn as_adopted(connections: &Connections) -> Option<(Arc<Spec>, Arc<Connections>)> {
-    let spec = Arc::new(Spec::from_draft(&describe_cluster(&connections.read().await)).ok()?);
+    let spec = Arc::new(Spec::of(&describe_cluster(&connections.read().await)).ok()?);
     spec.volumes.first()?;
     let adopted = connections.described_by(&spec, Purpose::Change).ok()?;
     Some((spec, Arc::new(adopted)))

@@ -111,7 +111,7 @@ impl Connections {
         let users = Arc::new(prepare_ssh(ssh_config, &[], paths)?);
         let mut targets = BTreeMap::new();
         for (place, address) in addresses(spec)? {
-            let target = match (address, place.node_in(spec)) {
+            let target = match (address, place.node(spec)) {
                 (None, _) => Endpoint { transport: Transport::Local, sudo: false },
                 (Some(address), None) => Endpoint { sudo: false, ..Endpoint::ssh(address, &users, false) },
                 (Some(address), Some(node)) => {
@@ -150,7 +150,7 @@ impl Connections {
     pub(crate) fn simulated(spec: &Arc<Spec>, machines: &SharedMachines, clock: Clock) -> Self {
         let target =
             |name: &str| Endpoint { transport: Transport::Machine(machines.clone(), name.to_owned()), sudo: false };
-        let name = |place: MachineId| place.node_in(spec).map_or(HOST, |node| &node.name);
+        let name = |place: MachineId| place.node(spec).map_or(HOST, |node| &node.name);
         let targets = spec.machine_ids().into_iter().map(|place| (place, target(name(place)))).collect();
         let new_keys = OnceCell::from(new_keys::simulated(&spec.names()));
         Self {
@@ -352,7 +352,7 @@ impl Connections {
         let spec = self.spec.as_deref();
         if let Some(spec) = spec
             && spec.machines.is_some()
-            && let Some(node) = place.node_in(spec)
+            && let Some(node) = place.node(spec)
             && let Some(host) = facts.host(node.host)
         {
             let is_running = host.domains.get(&node.name).is_some_and(|domain| domain.running);
@@ -507,7 +507,7 @@ fn addresses(spec: &Spec) -> Result<Vec<(MachineId, Option<NodeAddress>)>, UserE
         host: address.to_string(),
         port: None,
     };
-    let address = |place: MachineId| match (place, place.node_in(spec)) {
+    let address = |place: MachineId| match (place, place.node(spec)) {
         (_, Some(node)) => {
             node.ssh.as_deref().map_or_else(|| Ok(at(&node.user, node.address)), NodeAddress::parse).map(Some)
         }

@@ -68,7 +68,7 @@ impl Demo {
         ];
         let possible = offers.into_iter().filter(|(is_possible, ..)| *is_possible);
         possible
-            .map(|(_, key, description, repairs)| FaultOffer { key, words: Text::from(description), repairs })
+            .map(|(_, key, description, repairs)| FaultOffer { key, description: Text::from(description), repairs })
             .collect()
     }
 

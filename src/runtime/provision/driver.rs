@@ -121,17 +121,17 @@ pub(super) fn log_output(output: &[u8], result: &str, log: Option<&Log>) -> Text
 fn report_start(step: &Step, log: &Log, lines: &mut ProgressLines) {
     log_start(step, log);
     if lines.width().is_none() {
-        lines.print(&format!("{} …", step.words));
+        lines.print(&format!("{} …", step.description));
     }
 }
 
 /// Logs the command of a step.
 pub(super) fn log_start(step: &Step, log: &Log) {
-    let argv = step_argv(&step.words, &step.job);
+    let argv = step_argv(&step.description, &step.job);
     // The program itself and the description come first.
     let args = argv.iter().flat_map(Argv::as_slice).skip_while(|word| *word != "hatui-step").skip(2);
     let job: Vec<&str> = args.map(String::as_str).collect();
-    log.write(&format!("{} [{}]", step.words, job.join(" ")));
+    log.write(&format!("{} [{}]", step.description, job.join(" ")));
 }
 
 /// Performs an order in a task of its own, which reports the result.
@@ -149,7 +149,7 @@ pub(super) fn perform<E: From<DriverEvent> + Send + 'static>(
                 let began = clock.now();
                 let on_output = |bytes: &[u8]| drop(events.send(DriverEvent::Output(tag, bytes.to_vec()).into()));
                 let (exit, output) = step::run(&connections, &step, deadline, &on_output).await;
-                DriverEvent::Ended { tag, description: step.words, took: clock.now().since(began), exit, output }
+                DriverEvent::Ended { tag, description: step.description, took: clock.now().since(began), exit, output }
             }
         };
         // The receiver is closed after the user left.

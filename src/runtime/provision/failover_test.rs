@@ -82,13 +82,8 @@ pub(super) async fn test_failover(
         match failover_test.next_order(session.inner.session.situation(), session.inner.session.actions().stopwatch()) {
             Some(TestOrder::Act(intent)) => follower = Some(ActionFollower::new(intent, Duration::ZERO, clock.now())),
             Some(TestOrder::Write(at)) => {
-                let task = write(
-                    Arc::clone(connections),
-                    at,
-                    failover_test.tested_volume().mount.clone(),
-                    events.clone(),
-                    clock,
-                );
+                let task =
+                    write(Arc::clone(connections), at, failover_test.volume().mount.clone(), events.clone(), clock);
                 if let Some(old) = writer.replace(spawn_task(task)) {
                     old.abort();
                 }
@@ -158,7 +153,7 @@ fn perform(order: TestOrder, connections: &Arc<Connections>, clock: Clock, event
 /// Runs steps one after the other, until one fails.
 pub(super) async fn run_all(connections: &Connections, steps: impl IntoIterator<Item = Step>) -> Result<(), String> {
     for step in steps {
-        run(connections, &step).await.map_err(|why| format!("{}: {why}", step.words))?;
+        run(connections, &step).await.map_err(|why| format!("{}: {why}", step.description))?;
     }
     Ok(())
 }

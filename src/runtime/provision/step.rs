@@ -33,7 +33,7 @@ pub(super) async fn run(
         return (Exit::NotStarted("the cluster is read-only".to_owned()), output);
     }
     let work = async {
-        match step_argv(&step.words, &step.job) {
+        match step_argv(&step.description, &step.job) {
             Some(argv) => change(connections, step, &argv, &mut output, on_output).await,
             None => connect(connections, step.place, &mut output, on_output).await,
         }

@@ -57,7 +57,7 @@ impl TestRun {
         let Self { spec, facts, clock, mut view } = self;
         let log = Log::of(&spec.name, folder, clock)?;
         let mut session = connections.monitor(&spec.name, state).await;
-        let mut test = FailoverTest::with_parts(&spec, facts.clone(), parts, clock.now());
+        let mut test = FailoverTest::new(&spec, facts.clone(), parts, clock.now());
         Box::pin(test_failover(&mut test, &mut session, connections, clock, Some(&log), &mut view)).await;
         let cluster = session.inner.session.live();
         let state = format!("{}: {}", verdict_word(cluster), headline(cluster, session.inner.session.now()));
@@ -82,7 +82,7 @@ impl TestRun {
         let mut session =
             HeadlessSession::connect(app, connections.watched(), clock, StateDir::nowhere(), ReadMode::Watch);
         let parts = [TestPart::Move, TestPart::FenceSecondary, TestPart::FencePrimary];
-        let mut test = FailoverTest::with_parts(&spec, facts, &parts, clock.now());
+        let mut test = FailoverTest::new(&spec, facts, &parts, clock.now());
         Box::pin(test_failover(&mut test, &mut session, &connections, clock, None, &mut view)).await;
 
         let mut times: Vec<_> = session.inner.times().cloned().collect();

@@ -328,7 +328,7 @@ impl EffectRunner {
                         Ok(log) => self.log = Some(log),
                         Err(error) => {
                             let output = format!("{}; {}", error.what, error.hint).into_bytes();
-                            let (tag, description) = (*tag, step.words.clone());
+                            let (tag, description) = (*tag, step.description.clone());
                             let (took, exit) = (Duration::ZERO, Exit::Code(1));
                             let ended = driver::DriverEvent::Ended { tag, description, took, exit, output };
                             let _ = self.events.send(ended.into());

@@ -125,7 +125,7 @@ async fn play(case: VerbCase, stop: Duration, mishap: Option<Mishap>) -> PlayRes
     type_command(&mut session, case.command);
     session.confirm(case.command).await;
     let plan = stage(&session.app).and_then(Stage::plan).unwrap();
-    let steps: Vec<String> = plan.steps.iter().map(|step| step.words.clone()).collect();
+    let steps: Vec<String> = plan.steps.iter().map(|step| step.description.clone()).collect();
     let (title, began) = (plan.title.clone(), session.clock.now());
     let (mut pause, mut reached, mut ending) = (Duration::ZERO, None, None);
     while let Some(Stage::Running { execution, .. }) = stage(&session.app).filter(|_| !session.quit) {

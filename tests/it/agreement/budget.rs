@@ -12,7 +12,8 @@ use super::play::Play;
 fn calls(play: &Play, from: Stamp, to: Stamp) -> Vec<String> {
     let is_within = |at: &Stamp| (from..to).contains(at);
     let commands = play.open.app.session.commands().filter(|(at, _)| is_within(at));
-    let commands = commands.map(|(_, line)| line.words.to_string()).filter(|words| !words.contains("hatui-watch"));
+    let commands =
+        commands.map(|(_, line)| line.description.to_string()).filter(|words| !words.contains("hatui-watch"));
     commands.chain(play.history_readings.iter().filter(|at| is_within(at)).map(|_| "history".to_owned())).collect()
 }
 

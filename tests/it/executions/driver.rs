@@ -146,14 +146,13 @@ pub(crate) fn drive(action: &ActionCase, fault: Fault, at: usize) -> Report {
     let Run { execution, ran, left, world, ran_on_fence_target, .. } = run;
     let verdict = execution.verdict().expect("a verdict").clone();
     let locations = world.nodes.values().filter_map(|node| node.locations.as_ref()).flatten();
-    let own = |id: &str| {
-        execution.action_plan().steps.iter().any(|step| step.leaves.is_some()) && id.starts_with("hatui-move-")
-    };
+    let own =
+        |id: &str| execution.plan().steps.iter().any(|step| step.leaves.is_some()) && id.starts_with("hatui-move-");
     let foreign = matches!(fault, Fault::LeaseOfAnother | Fault::LeaseOfAnotherLost);
     // The constraint of an earlier move does not count.
     let lease_exists =
         !foreign && locations.into_iter().any(|location| own(&location.id) && !location.is_over(world.now));
-    let steps = &execution.action_plan().steps;
+    let steps = &execution.plan().steps;
     let undo_steps = (0..steps.len()).filter(|at| steps[*at].releases).collect();
     Report { verdict, ran, undo_steps, left, lease_exists, ran_on_fence_target }
 }
@@ -228,7 +227,7 @@ impl Run<'_> {
     /// Applies the effect of a command.
     fn apply_effect(&mut self, number: usize, follows: bool) {
         let effect = self.action.steps[number];
-        let bumps = self.execution.action_plan().steps[number].bumps;
+        let bumps = self.execution.plan().steps[number].bumps;
         let immediate = effect.immediate.replace("{until}", &self.until);
         if bumps > 0 && self.fault != Fault::EpochStays {
             self.world.bump_epoch(bumps);
@@ -245,7 +244,7 @@ impl Run<'_> {
             self.world.bump_epoch(1);
             return self.send_result(tag, &Exit::Code(0), "", "");
         }
-        let plan = self.execution.action_plan();
+        let plan = self.execution.plan();
         let same: Vec<usize> = (0..plan.steps.len()).filter(|at| plan.steps[*at].argv == *argv).collect();
         // Two steps may have the same command: this is the next one, or else the last one again.
         let due = self.ran.last().map_or(0, |(last, exit)| last + usize::from(!exit.starts_with("not started")));
@@ -280,7 +279,7 @@ impl Run<'_> {
                 self.resume_at = Some(self.second + 30);
             }
             Fault::LeaseOfAnother | Fault::LeaseOfAnotherLost
-                if self.execution.action_plan().steps[number].leaves.is_some() =>
+                if self.execution.plan().steps[number].leaves.is_some() =>
             {
                 self.world.bump_epoch(1);
                 self.world.apply("locations = [\"hatui-move-web web ha-node-3 INFINITY until=2027-01-15_09:30:00Z\", \"hatui-move-store-clone store-clone ha-node-1 INFINITY until=2027-01-15_09:30:00Z\"]");

@@ -210,8 +210,8 @@ fn old_fencing_is_no_event_when_a_split_ends() {
     for events in [old.to_owned(), format!("'reboot ha-node-1 pending from ha-node-2', {old}"), old.to_owned()] {
         story.play(&format!("fencing = [{events}]"), 1);
     }
-    let fencings = story.world.cluster.log().newest_first().filter(|event| event.words.starts_with("fencing"));
-    assert_eq!(fencings.map(|event| event.words.as_str()).collect::<Vec<_>>(), ["fencing: reboot pending"]);
+    let fencings = story.world.cluster.log().newest_first().filter(|event| event.description.starts_with("fencing"));
+    assert_eq!(fencings.map(|event| event.description.as_str()).collect::<Vec<_>>(), ["fencing: reboot pending"]);
 }
 
 #[test]

@@ -400,7 +400,7 @@ fn members_are_the_same_under_any_printed_name() {
         output.quorum = output.quorum.replace("ha-node-1", if me == 1 { "first.example" } else { "10.0.0.1" });
     });
     let cluster = app.cluster();
-    assert_eq!(cluster.log().newest_first().find(|event| event.words.contains("membership")), None);
+    assert_eq!(cluster.log().newest_first().find(|event| event.description.contains("membership")), None);
     assert_eq!((cluster.disagreements(at(24)).count(), alarms(&app).len()), (0, 0));
 }
 
@@ -467,10 +467,10 @@ fn deleted_resource_has_an_event_and_the_selection_a_notice() {
     }
     app.handle(ClusterEvent::Tick, at(26));
 
-    let removed = app.cluster().log().newest_first().filter(|event| event.words.contains("removed"));
+    let removed = app.cluster().log().newest_first().filter(|event| event.description.contains("removed"));
     assert_eq!(removed.map(|event| event.subject.as_str()).collect::<Vec<_>>(), ["batch"]);
     let notice = format!("batch is gone: the keys now act on {}", app.target().unwrap());
-    assert_eq!(app.screen_state().notice.as_deref(), Some(notice.as_str()));
+    assert_eq!(app.screen().notice.as_deref(), Some(notice.as_str()));
 }
 
 /// `status` reads the configuration last, and prints at once.

@@ -107,7 +107,7 @@ impl Workstation {
     /// The text of the page that is open.
     pub(crate) fn page(&self) -> String {
         let app = &self.session.app;
-        let page = app.screen_state().overlays.last().and_then(|top| page(app, top, WIDTH)).unwrap_or_default();
+        let page = app.screen().overlays.last().and_then(|top| page(app, top, WIDTH)).unwrap_or_default();
         page.lines.iter().map(Line::text).collect::<Vec<_>>().join("\n")
     }
 

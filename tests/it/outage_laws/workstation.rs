@@ -76,7 +76,7 @@ impl Workstation {
     }
 
     pub(super) fn stage(&self) -> &Stage {
-        &self.app.session.actions().current_action().unwrap().stage
+        &self.app.session.actions().current().unwrap().stage
     }
 
     pub(super) fn enter(&mut self, site: &mut Site, command: &str) -> Shown {

@@ -186,7 +186,7 @@ async fn saved_command_runs_only_after_the_confirmation_and_reaches_no_node() {
     session.press(&[Key::Char('y')]);
     until_shown(&mut session, "to see that").await;
     assert!(session.sends_requests);
-    assert!(session.app.session.commands().all(|(_, line)| !line.words.contains("own-probe")));
+    assert!(session.app.session.commands().all(|(_, line)| !line.description.contains("own-probe")));
 
     let mut session = restarted(session).await;
     let other = ClientTarget::Url("http://10.10.0.100/shop".to_owned());

@@ -29,7 +29,7 @@ fn press(app: &mut App, key: Key) -> Vec<Effect> {
 }
 
 fn typed(app: &App) -> &str {
-    app.session.actions().current_action().unwrap().typed.text()
+    app.session.actions().current().unwrap().typed.text()
 }
 
 #[test]
@@ -38,18 +38,15 @@ fn the_commands_are_copied_as_they_are_run() {
     for key in [Key::Char('Y'), Key::Ctrl('y')] {
         let effects = press(&mut app, key);
         assert_eq!(effects, [Effect::Copy("crm_standby -N node-2 -v on".to_owned())]);
-        assert!(app.screen_state().notice.as_deref().unwrap_or_default().contains("clipboard"));
+        assert!(app.screen().notice.as_deref().unwrap_or_default().contains("clipboard"));
     }
-    assert!(
-        matches!(app.session.actions().current_action().unwrap().stage, Stage::Ready { .. }),
-        "nothing was confirmed"
-    );
+    assert!(matches!(app.session.actions().current().unwrap().stage, Stage::Ready { .. }), "nothing was confirmed");
 }
 
 #[test]
 fn letters_go_to_name_field_during_confirmation() {
     let mut app = previewed_app("fence node-3");
-    let Stage::Ready { plan, .. } = &app.session.actions().current_action().unwrap().stage else { panic!() };
+    let Stage::Ready { plan, .. } = &app.session.actions().current().unwrap().stage else { panic!() };
     assert!(plan.confirmation.danger > Danger::Confirm);
     assert_eq!(press(&mut app, Key::Char('Y')), []);
     assert_eq!(typed(&app), "Y");

@@ -11,7 +11,7 @@ use hatui_app::text::Key;
 use super::real::{answer_preview, app};
 
 fn ready(app: &App) -> &ActionPlan {
-    let Some(Stage::Ready { plan, .. }) = app.session.actions().current_action().map(|current| &current.stage) else {
+    let Some(Stage::Ready { plan, .. }) = app.session.actions().current().map(|current| &current.stage) else {
         panic!("no plan")
     };
     plan

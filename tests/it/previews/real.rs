@@ -165,9 +165,7 @@ fn the_output_of_the_real_scheduler_gives_the_golden_previews() {
         let mut app = app(cluster);
         let intent = parse(command, app.session.situation()).unwrap_or_else(|error| panic!("{command}: {error}"));
         let effects = app.preview_action(&intent);
-        if let Some(Stage::Refused { refusal, .. }) =
-            app.session.actions().current_action().map(|current| &current.stage)
-        {
+        if let Some(Stage::Refused { refusal, .. }) = app.session.actions().current().map(|current| &current.stage) {
             panic!("{command}: {refusal}");
         }
         answer_preview(&mut app, cluster, &effects, simulations);

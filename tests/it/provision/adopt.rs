@@ -295,7 +295,7 @@ fn a_fix_names_the_option_that_is_in_force() {
 #[test]
 fn shared_bmc_is_critical() {
     let facts = running("10.0.0.12", "10.0.0.11");
-    let plan = plan(&Spec::from_draft(&describe_cluster(&facts)).unwrap(), &facts);
+    let plan = plan(&Spec::of(&describe_cluster(&facts)).unwrap(), &facts);
     assert!(plan.exit_code() == 1 && plan.checks[0].what.contains("the wrong node is fenced"), "{plan:?}");
 }
 

@@ -88,7 +88,7 @@ fn planner() -> PlanFn {
             Step {
                 phase,
                 place: MachineId::Node(node),
-                words: format!("node-{node}: write {file}"),
+                description: format!("node-{node}: write {file}"),
                 job: Job::Write { path: file.to_owned(), mode: 0o644, content: Input::Text("text\n".to_owned()) },
                 after: after.collect(),
                 lasts: Duration::from_secs(20),
@@ -172,12 +172,17 @@ impl World {
     }
 
     fn start_step(&mut self, tag: RunTag, step: &Step) {
-        let is_this_step =
-            |(_, node, file, _): &(Phase, usize, &str, &[usize])| step.words == format!("node-{node}: write {file}");
+        let is_this_step = |(_, node, file, _): &(Phase, usize, &str, &[usize])| {
+            step.description == format!("node-{node}: write {file}")
+        };
         let at = STEPS.iter().position(is_this_step).unwrap();
         let node = STEPS[at].1;
-        assert_eq!(self.busy(node), None, "{} was started while another step ran", step.words);
-        assert!(STEPS[at].3.iter().all(|before| self.applied.contains(before)), "{} ran before its turn", step.words);
+        assert_eq!(self.busy(node), None, "{} was started while another step ran", step.description);
+        assert!(
+            STEPS[at].3.iter().all(|before| self.applied.contains(before)),
+            "{} ran before its turn",
+            step.description
+        );
         let fault =
             self.faults.iter().position(|(_, step_index)| *step_index == at).map(|found| self.faults.remove(found).0);
         // For each end of the step: the duration in seconds, whether it takes effect, and the reported result.
@@ -388,7 +393,11 @@ fn every_job() -> Plan {
     let step = |(at, (phase, place, args, job)): (usize, (Phase, MachineId, &str, Job))| Step {
         phase,
         place,
-        words: if let MachineId::Node(node) = place { format!("{}: {args}", names[node]) } else { args.to_owned() },
+        description: if let MachineId::Node(node) = place {
+            format!("{}: {args}", names[node])
+        } else {
+            args.to_owned()
+        },
         job,
         after: if matches!(at, 3 | 10) { vec![at - 1] } else { Vec::new() },
         lasts: Duration::from_secs(10),
@@ -474,7 +483,7 @@ fn a_downtime_that_was_not_confirmed_stops_the_run() {
         let step = Step {
             phase: Phase::Machines,
             place: MachineId::Node(0),
-            words: facts.nodes.len().to_string(),
+            description: facts.nodes.len().to_string(),
             job: Job::Connect,
             after: Vec::new(),
             lasts: Duration::ZERO,

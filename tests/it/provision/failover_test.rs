@@ -23,7 +23,7 @@ use crate::support::provisioning::in_sandbox::InSandbox as _;
 fn failover_test(parts: &[TestPart], now: Stamp) -> FailoverTest {
     let spec = existing();
     let facts = facts(crate::support::provisioning::volumes::with_files(&spec, [blank(&spec, 0), blank(&spec, 1)]));
-    FailoverTest::with_parts(&spec, facts, parts, now)
+    FailoverTest::new(&spec, facts, parts, now)
 }
 
 async fn two_nodes() -> Session {
@@ -89,13 +89,14 @@ async fn run_test_with(
             Some(TestOrder::Run(step)) => {
                 is_writing = false;
                 // The demo offers to cut the power of the node with the service only.
-                let name = step.words.rsplit(' ').next().unwrap();
-                let is_offered = session.demo.faults().iter().any(|offer| offer.words == format!("power off {name}"));
-                let ended = if step.words.starts_with("cut the links") {
+                let name = step.description.rsplit(' ').next().unwrap();
+                let is_offered =
+                    session.demo.faults().iter().any(|offer| offer.description == format!("power off {name}"));
+                let ended = if step.description.starts_with("cut the links") {
                     session.demo.inject('s').unwrap();
                     restored = Some(now + Duration::from_mins(2));
                     Ok(String::new())
-                } else if step.words.starts_with("turn ") {
+                } else if step.description.starts_with("turn ") {
                     Ok(String::new())
                 } else if is_offered {
                     session.demo.inject('k').unwrap();
@@ -155,7 +156,7 @@ async fn report_with_client(network: &str, found: impl FnMut(u64) -> Option<u64>
     spec.volumes[0].service.kind = Some(ServiceKind::Postgresql);
     spec.volumes[0].service.clients = hatui::provision::Net::parse(network).into_iter().collect();
     let mut session = two_nodes().await;
-    let mut test = FailoverTest::with_parts(&spec, facts, &[TestPart::Move], session.clock.now());
+    let mut test = FailoverTest::new(&spec, facts, &[TestPart::Move], session.clock.now());
     run_test_with(&mut session, &mut test, |boots| boots.to_string(), found).await;
     failover_test_text(&spec, &test, session.clock.now(), false)
 }
@@ -209,7 +210,7 @@ fn sbd_alone_has_no_tested_device() {
     let mut spec = existing();
     let facts = facts(crate::support::provisioning::volumes::with_files(&spec, [blank(&spec, 0), blank(&spec, 1)]));
     spec.fencing = None;
-    assert!(!FailoverTest::with_parts(&spec, facts, &TestPart::ALL, Stamp::from_secs(0)).has_tested_devices());
+    assert!(!FailoverTest::new(&spec, facts, &TestPart::ALL, Stamp::from_secs(0)).has_tested_devices());
 }
 
 #[tokio::test(start_paused = true)]
@@ -224,7 +225,7 @@ async fn cut_links_are_restored_and_the_fenced_node_returns() {
         "{text}"
     );
     assert_eq!(test.cleaning().len(), 2, "the volume may be on each node");
-    assert_rules(steps.iter().find(|step| step.words.starts_with("cut the links")).unwrap());
+    assert_rules(steps.iter().find(|step| step.description.starts_with("cut the links")).unwrap());
 }
 
 /// The kernel accepts the rules that cut the links.

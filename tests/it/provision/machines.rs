@@ -47,7 +47,7 @@ fn finished(host: &mut Host) {
 /// The steps of the phase, without those on the nodes if `on_host`.
 fn descriptions(plan: &Plan, on_host: bool) -> Vec<&str> {
     let steps = plan.steps.iter().filter(|step| step.phase == Phase::Machines);
-    steps.filter(|step| !on_host || step.place == MachineId::Host(0)).map(|step| step.words.as_str()).collect()
+    steps.filter(|step| !on_host || step.place == MachineId::Host(0)).map(|step| step.description.as_str()).collect()
 }
 
 fn refusals(spec: &Spec, facts: &Facts) -> String {
@@ -155,7 +155,8 @@ fn interrupted_machine_creation_is_resumed() {
     });
     let plan = plan(&spec, &unstarted);
     assert_eq!(descriptions(&plan, true)[0], "ha-node-1: start the machine");
-    let Job::Run(_, Input::Text(xml)) = &plan.steps.iter().find(|step| step.words.contains("without")).unwrap().job
+    let Job::Run(_, Input::Text(xml)) =
+        &plan.steps.iter().find(|step| step.description.contains("without")).unwrap().job
     else {
         panic!("no description");
     };

@@ -112,7 +112,7 @@ fn each_node_is_fenced_via_own_host_and_needs_fallback() {
     assert!(refusals(planned("")).contains("whose libvirt host has failed"));
     let plan = planned(PDUS);
     let job = |description: &str| {
-        format!("{:?}", plan.steps.iter().find(|step| step.words.starts_with(description)).unwrap().job)
+        format!("{:?}", plan.steps.iter().find(|step| step.description.starts_with(description)).unwrap().job)
     };
     assert!(job("root@kvm-2: ha-node-2: define").contains("<name>ha-node-2<"));
     assert!(job("root@kvm-2: allow").contains(r#""my_cluster", "ha-node-2"]"#));

@@ -29,7 +29,7 @@ fn new_machines(medium: &str, tables: &str) -> Spec {
 }
 
 fn job<'p>(plan: &'p Plan, description: &str) -> &'p Job {
-    let step = plan.steps.iter().find(|step| step.words.contains(description));
+    let step = plan.steps.iter().find(|step| step.description.contains(description));
     &step.unwrap_or_else(|| panic!("no step `{description}`: {}", checks_text(&plan.checks))).job
 }
 
@@ -149,7 +149,8 @@ fn sources_of_a_node_move_to_the_archive_and_then_to_the_mirror_of_the_site() {
         // Without nodes and volumes, no address is probed.
         let read = sandbox.facts_within(Some(&Spec { nodes: Vec::new(), volumes: Vec::new(), ..spec.clone() }), 30);
         let machines = [0, 1].map(|index| Machine { details: read.details.clone(), ..blank(&spec, index) });
-        for step in plan(&spec, &facts(machines)).steps.iter().filter(|step| step.words.starts_with("ha-node-1: use "))
+        for step in
+            plan(&spec, &facts(machines)).steps.iter().filter(|step| step.description.starts_with("ha-node-1: use "))
         {
             assert_eq!(sandbox.step(&step.job, ""), (Some(0), String::new()));
         }
@@ -167,7 +168,7 @@ fn source_of_a_vendor_is_not_replaced_by_the_mirror() {
     for (folder, is_replaced) in [("tools", false), ("debian", true)] {
         let frame = format!("apt-source file=/etc/apt/sources.list url=http://apt.example.org/{folder}");
         let plan = plan(&spec, &nodes(&spec, "debian 12", &[&frame], |_| {}));
-        assert_eq!(plan.steps.iter().any(|step| step.words.contains("sources.list")), is_replaced);
+        assert_eq!(plan.steps.iter().any(|step| step.description.contains("sources.list")), is_replaced);
         assert_eq!(checks_text(&plan.checks).contains("`mirror` is not used"), !is_replaced);
     }
 }

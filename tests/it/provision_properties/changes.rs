@@ -360,7 +360,7 @@ fn assert_no_loss(before: &str, after: &str, order: u64, disk: Option<usize>, ac
     let disks: Vec<_> = steps
         .iter()
         .filter_map(|step| match &step.job {
-            Job::Erase(blank, _) => Some((step.place.name_in(&deployment.spec).to_owned(), blank.path.as_str())),
+            Job::Erase(blank, _) => Some((step.place.name(&deployment.spec).to_owned(), blank.path.as_str())),
             _ => None,
         })
         .collect();
@@ -454,7 +454,7 @@ fn a_changed_password_is_tested_before_it_replaces_the_old_one() {
     };
     assert_eq!(with(true).state(), PlanState::Done);
     let plan = with(false);
-    let steps: Vec<_> = plan.steps.iter().filter_map(|step| step.words.strip_prefix("ha-node-1: ")).collect();
+    let steps: Vec<_> = plan.steps.iter().filter_map(|step| step.description.strip_prefix("ha-node-1: ")).collect();
     let (path, test) = ("/etc/hatui/fence-ha-node-2.password", "test the fence device fence-ha-node-2");
     let (cleanup, wait) = ("clean up fence-ha-node-2", "wait until fence-ha-node-2 runs");
     let [new, old, remove] = [format!("write {path}-new"), format!("write {path}"), format!("remove {path}-new")];
@@ -463,7 +463,7 @@ fn a_changed_password_is_tested_before_it_replaces_the_old_one() {
     assert_eq!(steps, [&due, &new, test, &old, &remove, cleanup, wait, &settled]);
     assert!(format!("{:?}", plan.steps[2].job).contains(&format!("password_script=cat {path}-new")));
     let resumed = replanned("", "", |facts| drop(node(facts, 0).files.insert(mark.to_owned(), File::default())));
-    assert!(resumed.steps[0].words.ends_with(cleanup), "{resumed:?}");
+    assert!(resumed.steps[0].description.ends_with(cleanup), "{resumed:?}");
 }
 
 #[test]
@@ -481,7 +481,7 @@ fn service_that_cannot_start_refuses_apply() {
 fn connection_timeout_names_required_ports() {
     for (description, port) in [("wait for quorum", "UDP 5405"), ("wait until store is connected", "TCP from 7788")] {
         let mut plan = replanned("-", "", |_| ());
-        plan.steps.retain(|step| step.words.ends_with(description));
+        plan.steps.retain(|step| step.description.ends_with(description));
         plan.steps.truncate(1);
         plan.steps[0].after.clear();
         let mut apply = Apply::new(Vec::new(), std::sync::Arc::new(move |_| plan.clone()));
@@ -536,7 +536,7 @@ fn foreign_resources_refuse_plan() {
 fn the_service_stops_before_its_copies_are_disconnected() {
     let mut deployment = simulate("", "", 0);
     let mut facts = deployment.read();
-    assert_eq!(destroy(&deployment.spec, &facts, &[]).steps[2].words, "ha-node-1: stop all services");
+    assert_eq!(destroy(&deployment.spec, &facts, &[]).steps[2].description, "ha-node-1: stop all services");
     node(&mut facts, 1).drbd.replicas.clear();
     let warning = &destroy(&deployment.spec, &facts, &[]).checks[0];
     assert!(warning.node.as_deref() == Some("ha-node-1") && warning.what.contains("newest data"), "{warning:?}");

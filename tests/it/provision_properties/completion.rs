@@ -159,7 +159,7 @@ impl Site {
 
     fn deploy(&self, mut world: SimulatedMachines) -> Deployment {
         let keys = provision_fixtures::facts([Machine::default(), Machine::default()]).fresh;
-        Deployment::new(Spec::from_draft(&self.draft(&mut world)).unwrap(), world, keys, self.order)
+        Deployment::new(Spec::of(&self.draft(&mut world)).unwrap(), world, keys, self.order)
     }
 
     fn start(&self) -> Deployment {
@@ -363,7 +363,7 @@ fn transport_of_running_services_changes_only_on_request_and_announces_the_stop(
         let mut deployment = site.deploy(world.clone());
         let mut draft = site.draft(&mut deployment.world);
         draft.completion.as_mut().unwrap().choices.clear();
-        deployment.spec = Spec::from_draft(&draft).unwrap();
+        deployment.spec = Spec::of(&draft).unwrap();
         assert!(plan_text(&mut deployment).contains("downtime: store-clone, store-group down"));
         let end = deployment.apply(Some((step, Interruption::Killed)));
         deployment.world.advance(Duration::from_mins(1));
@@ -389,7 +389,7 @@ fn with_vote(site: &Site, mut world: SimulatedMachines) -> Deployment {
     let mut draft = site.draft(&mut world);
     draft.corosync.get_or_insert_default().qdevice = Some(QNETD.to_owned());
     let mut deployment = site.deploy(world);
-    deployment.spec = Spec::from_draft(&draft).unwrap();
+    deployment.spec = Spec::of(&draft).unwrap();
     deployment
 }
 
@@ -508,7 +508,7 @@ fn completed_cluster_is_not_destroyed() {
     let facts = read(&mut assert_completed(&site, site.start()).world);
     for adopted in [true, false] {
         let draft = Draft { adopted, other: std::collections::BTreeMap::new(), ..describe_cluster(&facts) };
-        let removal = destroy(&Spec::from_draft(&draft).unwrap(), &facts, &[]);
+        let removal = destroy(&Spec::of(&draft).unwrap(), &facts, &[]);
         assert!(removal.is_refused() || removal.steps.is_empty(), "{removal:?}");
     }
 }
@@ -530,7 +530,7 @@ fn unsafe_states_and_answers_are_refused() {
         let mut draft = site.draft(&mut deployment.world);
         draft.services[0] =
             ServiceDraft { address: Some(address.to_owned()), units: vec![unit.to_owned()], ..ServiceDraft::default() };
-        deployment.spec = Spec::from_draft(&draft).unwrap();
+        deployment.spec = Spec::of(&draft).unwrap();
         let End::Refused(checks) = deployment.apply(None) else { panic!("{refusal}") };
         assert!(checks.iter().any(|check| check.level == Level::Refused && check.what.contains(refusal)), "{checks:?}");
     }
@@ -580,7 +580,7 @@ fn answer_that_names_the_other_machine_is_refused_before_fencing_is_enabled() {
         draft.nodes[0]
             .fence
             .extend([("ip", "203.0.113.99"), (name, value)].map(|(name, value)| (name.to_owned(), value.to_owned())));
-        deployment.spec = Spec::from_draft(&draft).unwrap();
+        deployment.spec = Spec::of(&draft).unwrap();
         let End::Refused(checks) = deployment.apply(None) else { panic!("{value}") };
         let what = format!("{name}={value} of fence-ha-node-1 belongs to another node, ha-node-2");
         assert!(checks.iter().any(|check| check.what == what), "{checks:?}");

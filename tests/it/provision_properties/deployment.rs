@@ -106,7 +106,7 @@ impl Deployment {
                 Task::Destroy => Some(destroy(&self.spec, &facts, &[])),
             };
             let plan = first.unwrap_or_else(|| plan_erasing(&self.spec, &facts, &self.allowed));
-            let descriptions: std::collections::BTreeSet<_> = plan.steps.iter().map(|step| &step.words).collect();
+            let descriptions: std::collections::BTreeSet<_> = plan.steps.iter().map(|step| &step.description).collect();
             assert!(
                 plan.is_refused() || descriptions.len() == plan.steps.len(),
                 "{}",
@@ -128,10 +128,10 @@ impl Deployment {
             let Some(phase) = phase else { return End::Done };
             // Like `Apply`, fails if a completed step is planned again.
             for step in steps.iter().filter(|step| step.phase == phase) {
-                if done.contains(&(step.words.clone(), step.job.clone())) && !self.had_fault {
-                    return End::Failed(format!("planned again: {}", step.words));
+                if done.contains(&(step.description.clone(), step.job.clone())) && !self.had_fault {
+                    return End::Failed(format!("planned again: {}", step.description));
                 }
-                done.push((step.words.clone(), step.job.clone()));
+                done.push((step.description.clone(), step.job.clone()));
             }
             if let Err(end) = self.run_phase(&steps, phase, &mut interruption) {
                 return end;
@@ -154,7 +154,7 @@ impl Deployment {
             let is_ready = |at: &usize| !waiting.contains(at) && !steps[*at].after.iter().any(|one| open.contains(one));
             let ready: Vec<usize> = open.iter().copied().filter(is_ready).collect();
             let Some(at) = self.choose(&ready) else {
-                return Err(End::Failed(format!("it waits in vain: {}", steps[open[0]].words)));
+                return Err(End::Failed(format!("it waits in vain: {}", steps[open[0]].description)));
             };
             let step = &steps[at];
             match interruption {
@@ -170,7 +170,7 @@ impl Deployment {
             let (exit, output) = self.run(step);
             if let Some(round) = self.rounds.last_mut() {
                 round.steps += 1;
-                let _ = writeln!(round.ran, "  {}: {exit}: {}", step.words, output.trim_end());
+                let _ = writeln!(round.ran, "  {}: {exit}: {}", step.description, output.trim_end());
             }
             match exit {
                 Exit::Code(0) => {
@@ -179,7 +179,7 @@ impl Deployment {
                 }
                 _ if self.had_fault => return Err(End::Interrupted),
                 Exit::Code(1..=126) if matches!(step.job, Job::Await(..)) => waiting.push(at),
-                exit => return Err(End::Failed(format!("{}: {exit}: {output}", step.words))),
+                exit => return Err(End::Failed(format!("{}: {exit}: {output}", step.description))),
             }
         }
         Ok(())
@@ -193,7 +193,7 @@ impl Deployment {
 
     pub(crate) fn run(&mut self, step: &Step) -> (Exit, String) {
         let place = self.machine_name(step.place);
-        let Some(argv) = step_argv(&step.words, &step.job) else { return (self.connect(&place), String::new()) };
+        let Some(argv) = step_argv(&step.description, &step.job) else { return (self.connect(&place), String::new()) };
         let input = match &step.job {
             Job::Run(_, input) | Job::Write { content: input, .. } => bytes(input, self.secret),
             Job::Fetch { from, argv, .. } => match self.world.run(&self.machine_name(*from), argv, b"") {
@@ -226,14 +226,14 @@ impl Deployment {
         if machine == MachineId::Qnetd && self.spec.corosync.qdevice == Some([192, 168, 122, 1].into()) {
             return HOST.to_owned();
         }
-        machine.node_in(&self.spec).map_or(machine.name_in(&self.spec), at_address).to_owned()
+        machine.node(&self.spec).map_or(machine.name(&self.spec), at_address).to_owned()
     }
 
     /// The names of all machines.
     pub(crate) fn machine_names(&self) -> Vec<String> {
         // A removed virtual machine may be gone.
         let exists = |place: &MachineId| self.spec.machines.is_none() || !matches!(place, MachineId::Leaving(_));
-        self.spec.machine_ids().into_iter().filter(exists).map(|place| place.name_in(&self.spec).to_owned()).collect()
+        self.spec.machine_ids().into_iter().filter(exists).map(|place| place.name(&self.spec).to_owned()).collect()
     }
 
     /// Reads all machines when no step runs any more. A machine that cannot be read may be starting.
@@ -270,8 +270,8 @@ impl Deployment {
         let argv = facts_argv(NONCE, Some(&self.spec));
         for place in self.spec.machine_ids().into_iter().skip(facts.hosts.len()) {
             let (name, now) = (self.machine_name(place), self.world.now());
-            let host = place.node_in(&self.spec).and_then(|node| facts.host(node.host));
-            let runs = |host: &Host| host.domains.get(place.name_in(&self.spec)).is_some_and(|domain| domain.running);
+            let host = place.node(&self.spec).and_then(|node| facts.host(node.host));
+            let runs = |host: &Host| host.domains.get(place.name(&self.spec)).is_some_and(|domain| domain.running);
             let is_off = self.spec.machines.is_some()
                 && host.is_some_and(|host| !runs(host) || (self.waits_for_boot && !self.world.is_reachable(&name)));
             facts.add(

@@ -25,7 +25,7 @@ fn completion(made: &HandMade, answers: &str) -> Deployment {
     let facts = provision_fixtures::facts(nodes);
     let mut draft = describe_for_completion(&facts);
     Answers::read(answers).unwrap().put_into(&mut draft).unwrap();
-    Deployment::new(Spec::from_draft(&draft).unwrap(), world, facts.fresh, 0)
+    Deployment::new(Spec::of(&draft).unwrap(), world, facts.fresh, 0)
 }
 
 fn text(spec: &Spec, facts: &Facts) -> String {

@@ -32,7 +32,7 @@ pub(super) fn assert_has(plan: &Plan, level: Level, text: &str) {
 fn plan_after(features: &str, edit: impl FnOnce(&mut Draft)) -> Plan {
     let (mut deployment, mut file) = (Operator::of(features).deployment, draft(features));
     edit(&mut file);
-    deployment.spec = Spec::from_draft(&file).unwrap();
+    deployment.spec = Spec::of(&file).unwrap();
     let facts = deployment.read();
     plan(&deployment.spec, &facts)
 }
@@ -41,7 +41,7 @@ fn plan_after(features: &str, edit: impl FnOnce(&mut Draft)) -> Plan {
 fn written(features: &str, edit: impl FnOnce(&mut Draft)) -> String {
     let (mut deployment, mut file) = (simulate("-", features, 0), draft(features));
     edit(&mut file);
-    let (spec, facts) = (Spec::from_draft(&file).unwrap(), deployment.read());
+    let (spec, facts) = (Spec::of(&file).unwrap(), deployment.read());
     let steps = plan(&spec, &facts).steps;
     steps
         .iter()
@@ -63,7 +63,7 @@ fn survivor_of_a_quorum_must_be_shown_to_be_current() {
 fn old_disk_of_a_replaced_node_is_deleted_only_after_the_resync() {
     let Transcript { ran, outcome, plan } = play("made", Mishap::NodeDies, Slip::None, Move::ReplaceSubject);
     assert_eq!(outcome, Some(ApplyOutcome::Done), "{}", checks_text(&plan.checks));
-    let position = |text: &str| ran.iter().position(|step| step.words.contains(text)).expect(text);
+    let position = |text: &str| ran.iter().position(|step| step.description.contains(text)).expect(text);
     let order = ["aside as ha-node-1-store.replaced-", "start the machine", "delete its old disk"].map(position);
     assert!(order.is_sorted(), "{order:?}");
 }
@@ -117,7 +117,7 @@ fn removal_by(edit: impl FnOnce(&mut Draft)) -> Plan {
     let (mut deployment, mut file) = (Operator::of("made").deployment, draft("made third"));
     file.nodes.iter_mut().for_each(|node| node.address = node.address.replace(".22", ".12"));
     edit(&mut file);
-    deployment.spec = Spec::from_draft(&file).unwrap();
+    deployment.spec = Spec::of(&file).unwrap();
     let facts = deployment.read();
     destroy(&deployment.spec, &facts, &[])
 }
@@ -153,7 +153,7 @@ fn files_of_a_new_package_do_not_stop_the_run() {
     let mut deployment = simulate("-", "unit", 0);
     let facts = deployment.read();
     let steps = plan(&deployment.spec, &facts).steps;
-    for step in steps.iter().filter(|step| step.words.ends_with("write /etc/hatui/due-mount-store")) {
+    for step in steps.iter().filter(|step| step.description.ends_with("write /etc/hatui/due-mount-store")) {
         deployment.run(step);
     }
     deployment.world.fill_folder("ha-node-1", "/srv/store");
@@ -179,7 +179,7 @@ fn new_machine_needs_an_address_and_a_gateway_that_work() {
     let (mut deployment, mut file) = (simulate("-", "made", 0), draft("made"));
     "192.168.122.255".clone_into(&mut file.nodes[0].address);
     file.machines.as_mut().unwrap().gateway = Some("10.9.9.9".to_owned());
-    let plan = plan(&Spec::from_draft(&file).unwrap(), &deployment.read());
+    let plan = plan(&Spec::of(&file).unwrap(), &deployment.read());
     assert_has(&plan, Level::Refused, "192.168.122.255 is the address of the network or its broadcast");
     assert_has(&plan, Level::Refused, "the gateway 10.9.9.9 is not in the network");
 }
@@ -225,7 +225,7 @@ fn drbd_service_stays_for_a_foreign_resource() {
     });
     assert_has(&plan, Level::Warning, "drbd.service stays enabled for old");
     let disabled: Vec<_> =
-        plan.steps.iter().filter_map(|step| step.words.strip_suffix(": leave DRBD to Pacemaker")).collect();
+        plan.steps.iter().filter_map(|step| step.description.strip_suffix(": leave DRBD to Pacemaker")).collect();
     assert_eq!(disabled, ["ha-node-2"]);
 }
 
@@ -268,7 +268,7 @@ fn resource_file_keeps_the_stable_name_that_was_given() {
         (disk.link, disk.aliases) = (String::new(), [stable.to_owned()].into_iter().skip(index).collect());
     }
     (file.nodes[0].disk, file.nodes[1].disk) = (Some(stable.to_owned()), Some("/dev/vdb".to_owned()));
-    let spec = Spec::from_draft(&file).unwrap();
+    let spec = Spec::of(&file).unwrap();
     let plan = plan(&spec, &facts);
     assert!(provision_text(&spec, &facts, &plan).contains(&format!("{stable};")));
     assert_has(&plan, Level::Warning, "store is on /dev/vdb, a name that a reboot can give to another disk");
@@ -293,7 +293,7 @@ fn copies_that_differ_are_not_converted() {
     };
     let transcript = operator.play(round);
     assert!(
-        transcript.ran.iter().all(|step| !step.words.contains("convert")),
+        transcript.ran.iter().all(|step| !step.description.contains("convert")),
         "{}",
         checks_text(&transcript.plan.checks)
     );
@@ -385,7 +385,7 @@ fn failover_settings_are_changed_without_downtime() {
     let outages = deployment.world.outages();
     edit(&mut file);
     for file in [file, draft("")] {
-        deployment.spec = Spec::from_draft(&file).unwrap();
+        deployment.spec = Spec::of(&file).unwrap();
         apply_and_check(&mut deployment);
     }
     assert_eq!(deployment.world.outages(), outages);

@@ -297,7 +297,7 @@ impl Operator {
         self.assert(self.machines_without_files() == lacking, "law 7: a machine depends on a file of the operator");
         let mut file = self.file.clone();
         round.slip.apply_to(&mut file);
-        self.deployment.spec = Spec::from_draft(&file).unwrap();
+        self.deployment.spec = Spec::of(&file).unwrap();
         let command = match round.command {
             Move::Apply => Command::Apply(Vec::new()),
             Move::RepeatFirst { has_uuids } => Command::Apply(first_permissions(has_uuids)),
@@ -323,7 +323,7 @@ impl Operator {
         let (outages, was_down) = (self.deployment.world.outages(), self.deployment.world.service().is_err());
         let transcript = shell::run(&mut self.deployment, command);
         let Transcript { plan, ran, outcome } = &transcript;
-        let steps: Vec<_> = ran.iter().map(|step| &step.words).collect();
+        let steps: Vec<_> = ran.iter().map(|step| &step.description).collect();
         let _ = writeln!(self.diary, "-- {command:?}\n{}{steps:#?}\n{outcome:?}", checks_text(&plan.checks));
         self.wait();
         let violations = self.deployment.world.violations();
@@ -336,7 +336,7 @@ impl Operator {
             "law 7: a downtime that was not announced",
         );
 
-        let changes = |step: &Step| step.job != Job::Connect && !step.words.ends_with("start the machine");
+        let changes = |step: &Step| step.job != Job::Connect && !step.description.ends_with("start the machine");
         self.assert(
             round.slip != Slip::SecondFile || !ran.iter().any(changes),
             "law 8: another file changed the cluster",

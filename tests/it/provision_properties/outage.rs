@@ -73,7 +73,7 @@ fn restart_stops_the_services_with_the_mark_of_cluster_stop_although_the_option_
             operator.shell(SURVIVOR, "cibadmin -M -c", OLD_STOP);
         }
         operator.deployment.spec = spec("udpu");
-        let stop = operator.plan().steps.iter().position(|step| step.words.ends_with("stop Pacemaker")).unwrap();
+        let stop = operator.plan().steps.iter().position(|step| step.description.ends_with("stop Pacemaker")).unwrap();
         operator.deployment.apply(Some((stop, Interruption::Killed)));
         assert!(operator.deployment.world.service().is_err() && operator.cib().contains("hatui-stopped"));
         assert_has(&operator.plan(), Level::Warning, "this plan starts them");

@@ -312,7 +312,7 @@ fn share_admits_a_public_network_only_by_its_name() {
         let mut deployment = machines(lines, 0);
         let mut file = Draft::parse(&EXISTING.replace("[[service]]", &format!("[[service]]\n{lines}"))).unwrap();
         file.services[0].address = Some(address.to_owned());
-        deployment.spec = Spec::from_draft(&file).unwrap();
+        deployment.spec = Spec::of(&file).unwrap();
         checks(&mut deployment).lines().any(|line| line.starts_with("refused") && line.contains("public network"))
     };
     assert!(is_open(NFS.lines, "203.0.113.9/24") && is_open(NFS.lines, "172.16.9.9/8"));

@@ -29,18 +29,18 @@ fn footer(app: &mut App, columns: u16) -> Vec<String> {
 fn refusal(mut app: App, hint: &str) -> Option<String> {
     let key = if hint.starts_with("Enter ") { Key::Enter } else { Key::Char(hint.chars().next().unwrap()) };
     press(&mut app, &[key]);
-    if let Some(Stage::Refused { refusal, .. }) = app.session.actions().current_action().map(|current| &current.stage) {
+    if let Some(Stage::Refused { refusal, .. }) = app.session.actions().current().map(|current| &current.stage) {
         // The plan of an edit waits for the configuration, which no node sends here.
         return Some(format!("{refusal:?}")).filter(|text| !text.contains("reading the configuration"));
     }
     // The plan of a start waits for what the nodes have on their disks.
-    if let Some(Overlay::Choose { offers, .. }) = app.screen_state().overlays.last()
+    if let Some(Overlay::Choose { offers, .. }) = app.screen().overlays.last()
         && Command::of_key(key) != Some(Command::Stack)
         && offers.iter().all(|offer| plan(&offer.intent, app.session.situation()).is_err())
     {
         return Some("each entry of the menu is refused".to_owned());
     }
-    app.screen_state().notice.clone()
+    app.screen().notice.clone()
 }
 
 #[test]

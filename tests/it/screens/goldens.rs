@@ -113,7 +113,7 @@ fn details(start: &str, pane: Pane, wanted: RowPredicate) -> App {
     for _ in 0..app.rows(pane).len() {
         if app.selected().is_some_and(|subject| wanted(&subject)) {
             press(&mut app, &[Key::Enter]);
-            assert_eq!(app.screen_state().overlays.len(), 1);
+            assert_eq!(app.screen().overlays.len(), 1);
             return app;
         }
         press(&mut app, &[Key::Down]);

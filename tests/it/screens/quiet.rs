@@ -39,7 +39,7 @@ fn trouble_colours_only_the_frame_of_the_findings() {
     let is_coloured = |pane: &&ui::PaneArea| buffer[(pane.area.x, pane.area.y)].fg != Color::Indexed(240);
     let regions = ui::layout((120, 35), &app);
     let coloured: Vec<Pane> = regions.panes.iter().filter(is_coloured).map(|pane| pane.pane).collect();
-    assert_eq!(coloured, [app.screen_state().focus, Pane::Findings]);
+    assert_eq!(coloured, [app.screen().focus, Pane::Findings]);
 }
 
 #[test]
@@ -135,7 +135,7 @@ async fn an_old_success_leaves_the_screen_with_the_next_outage() {
     type_command(&mut session, "resource restart web");
     session.confirm("the restart").await;
     session.press(&[Key::Esc]);
-    let is_done = |app: &App| app.action_status().is_some_and(|status| status.words.starts_with("done"));
+    let is_done = |app: &App| app.action_status().is_some_and(|status| status.description.starts_with("done"));
     session.until("its result", Duration::from_mins(1), is_done).await;
     session.pass(Duration::from_secs(5)).await;
     assert!(is_done(&session.app));

@@ -77,7 +77,7 @@ async fn stop_that_waits_for_a_resync_names_the_stop_that_does_not() {
     session.run_on_first_node(Argv::new("drbdadm").args(["invalidate", "store"]));
     pass(&mut session, 2).await;
     assert_in_order(&enter(&mut session, "cluster stop").await, &["until the resync", "cluster stop --no-wait"]);
-    assert_eq!(session.app.offers_of(Command::Stack).last().unwrap().label, "stop the whole cluster at once");
+    assert_eq!(session.app.offers(Command::Stack).last().unwrap().label, "stop the whole cluster at once");
 
     let result = complete(&mut session, "cluster stop --no-wait").await;
     assert_in_order(&result, &["the only complete copy of store is on ha-node-2", "safe to power off"]);

@@ -33,7 +33,7 @@ fn survived(session: &Session) -> Option<String> {
     let mut findings = session.app.session.live().findings().iter();
     findings
         .find(|finding| finding.key.rule == "survived")
-        .map(|finding| format!("{} {}", finding.words, finding.help[0]))
+        .map(|finding| format!("{} {}", finding.description, finding.help[0]))
 }
 
 async fn assert_healthy(session: &mut Session) {

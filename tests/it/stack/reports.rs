@@ -115,7 +115,7 @@ fn survival_by_release_0_2_needs_its_rule_and_a_raised_admin_epoch() {
         let mut world = World::named("two nodes with DRBD 9, healthy");
         world.apply(&format!("admin_epoch = {admin_epoch}\nbans = {bans:?}"));
         let finding = world.situation().cluster.findings().iter().find(|finding| finding.key.rule == "survived");
-        assert_eq!(finding.map(|finding| finding.words.as_str()), expected, "{admin_epoch} {bans:?}");
+        assert_eq!(finding.map(|finding| finding.description.as_str()), expected, "{admin_epoch} {bans:?}");
     }
 }
 

@@ -291,7 +291,7 @@ impl Session {
             assert!(
                 start.elapsed() < limit,
                 "waited {limit:?} for its end\n{:#?}",
-                self.app.session.actions().current_action()
+                self.app.session.actions().current()
             );
             if let Ok(event) = timeout_at(Instant::now() + Duration::from_millis(500), self.events.recv()).await {
                 self.handle(event.unwrap());
@@ -308,7 +308,7 @@ impl Session {
         let mut tick = start;
         while !wanted(&self.app) {
             let rolling_phase = || self.app.rolling().map(|rolling| (rolling.node().cloned(), rolling.phase().clone()));
-            let current = || self.app.session.actions().current_action();
+            let current = || self.app.session.actions().current();
             assert!(start.elapsed() < limit, "waited {limit:?} for: {what}\n{:?}\n{:#?}", rolling_phase(), current());
             if let Ok(event) = timeout_at(tick, self.events.recv()).await {
                 self.handle(event.unwrap());
@@ -366,11 +366,10 @@ impl Session {
 
 /// Whether the page of the action accepts keys again after its last change.
 pub(crate) fn is_page_stable(app: &App) -> bool {
-    app.session.actions().current_action().is_some()
-        && app.screen_state().is_stable(KeyTarget::Action, app.session.now())
+    app.session.actions().current().is_some() && app.screen().is_stable(KeyTarget::Action, app.session.now())
 }
 
 /// The stage of the action on the screen.
 pub(crate) fn stage(app: &App) -> Option<&Stage> {
-    app.session.actions().current_action().map(|current| &current.stage)
+    app.session.actions().current().map(|current| &current.stage)
 }

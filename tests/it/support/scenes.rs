@@ -40,7 +40,7 @@ pub(crate) fn demo(start: &str) -> App {
     let situation = named(start);
     let app = App::new(ClusterKind::Simulated("two-nodes".to_owned()), Some("my_cluster"), &[], situation.now);
     let mut app = app.with_cluster(situation.cluster);
-    let offer = |key, label: &str, repairs| FaultOffer { key, words: Text::new(label), repairs };
+    let offer = |key, label: &str, repairs| FaultOffer { key, description: Text::new(label), repairs };
     let offers = vec![
         offer('k', "power off ha-node-1", false),
         offer('l', "cut link 0 of ha-node-2", false),
@@ -83,7 +83,7 @@ pub(crate) fn with_command_log(mut app: App) -> App {
         ("sh hatui-watch drbd", ended(Exit::Code(20), 5200)),
         ("crm_node -n", ended(Exit::Code(0), 140)),
     ] {
-        let line = CommandLine { node: node.clone(), words: command.into(), ended };
+        let line = CommandLine { node: node.clone(), description: command.into(), ended };
         app.handle(ClusterEvent::Logged(line), now);
     }
     let nonce = "0123456789abcdef".to_owned();

@@ -113,7 +113,7 @@ fn many_services_leave_room_for_the_summary_only() {
     press(&mut app, Key::Char('g'));
     press(&mut app, Key::PageDown);
     assert!(
-        matches!(app.screen_state().overlays.last(), Some(Overlay::Matrix { chosen, scroll }) if scroll <= chosen && *chosen > 9)
+        matches!(app.screen().overlays.last(), Some(Overlay::Matrix { chosen, scroll }) if scroll <= chosen && *chosen > 9)
     );
 }
 
@@ -188,9 +188,9 @@ fn matrix_ignores_keys_of_other_pages() {
         press(&mut app, key);
     }
     press(&mut app, Key::Char('W'));
-    assert!(matches!(app.screen_state().overlays.last(), Some(Overlay::Matrix { .. })), "shown again, not asked again");
+    assert!(matches!(app.screen().overlays.last(), Some(Overlay::Matrix { .. })), "shown again, not asked again");
     press(&mut app, Key::Esc);
-    assert!(app.screen_state().overlays.is_empty());
+    assert!(app.screen().overlays.is_empty());
 }
 
 #[test]

@@ -34,7 +34,7 @@ fn outcome<'a>(answer: &'a Answer, id: &str) -> &'a ResourceOutcome {
 }
 
 fn has_reason(answer: &Answer, text: &str) -> bool {
-    answer.reasons.iter().any(|reason| reason.words.contains(text))
+    answer.reasons.iter().any(|reason| reason.description.contains(text))
 }
 
 #[test]

@@ -131,5 +131,5 @@ fn the_real_scheduler_answers_every_question() {
     assert_eq!(queries[1][..5], ["set", "node", "node-1", "standby", "on"]);
     let reboot = app.session.queries().of(QueryKind::Reboots).unwrap().matrix.rows()[0].answer.clone().unwrap();
     assert_eq!(reboot.outlook, Outlook::Fine, "{:?}", reboot.reasons);
-    assert!(reboot.reasons.iter().any(|reason| reason.words.contains("g-web away")), "{reboot:?}");
+    assert!(reboot.reasons.iter().any(|reason| reason.description.contains("g-web away")), "{reboot:?}");
 }

@@ -119,7 +119,7 @@ fn nodes_are_maintained_in_turn_with_dc_last() {
         assert!(matches!(phase(&fixture.app), RollingPhase::Ready(_)), "{node}: {:?}", phase(&fixture.app));
         // Enter starts a normal action: plan, preview, confirmation.
         let effects = press(&mut fixture.app, Key::Enter);
-        assert!(matches!(fixture.app.screen_state().overlays.last(), Some(Overlay::Action { .. })));
+        assert!(matches!(fixture.app.screen().overlays.last(), Some(Overlay::Action { .. })));
         let (_, args) = preview_run(&effects).expect("a preview");
         assert!(args.contains(&node.to_owned()), "{args:?}");
         assert_eq!(*phase(&fixture.app), RollingPhase::Leaving);
@@ -141,7 +141,7 @@ fn nodes_are_maintained_in_turn_with_dc_last() {
         });
         press(&mut fixture.app, Key::Enter);
         assert_eq!(*phase(&fixture.app), RollingPhase::Work);
-        assert!(fixture.app.screen_state().notice.as_ref().is_some_and(|args| args.contains("back in the cluster")));
+        assert!(fixture.app.screen().notice.as_ref().is_some_and(|args| args.contains("back in the cluster")));
         fixture.change_status(|status| {
             status.members.iter_mut().filter(|member| member.name.as_str() == node).for_each(|member| {
                 member.online = Some(true);
@@ -211,7 +211,7 @@ fn an_action_that_is_not_confirmed_leads_back_to_the_check() {
     answer_all(&mut fixture.app, effects);
     press(&mut fixture.app, Key::Enter);
     press(&mut fixture.app, Key::Esc);
-    assert!(matches!(fixture.app.screen_state().overlays.last(), Some(Overlay::Rolling { .. })));
+    assert!(matches!(fixture.app.screen().overlays.last(), Some(Overlay::Rolling { .. })));
     fixture.tick();
     assert!(matches!(phase(&fixture.app), RollingPhase::Ready(_)), "asked again: {:?}", phase(&fixture.app));
 }
@@ -225,7 +225,7 @@ fn the_sequence_continues_after_a_standby_by_someone_else() {
     fixture.change_status(|status| standby(status, "ha-node-2", true));
     assert_eq!(*phase(&fixture.app), RollingPhase::Leaving);
     press(&mut fixture.app, Key::Char('n'));
-    let notice = fixture.app.screen_state().notice.clone().unwrap_or_default();
+    let notice = fixture.app.screen().notice.clone().unwrap_or_default();
     assert!(notice.contains("already in standby"), "a node in standby cannot be skipped: {notice}");
 }
 
@@ -277,7 +277,7 @@ fn quitting_asks_again_while_a_node_is_in_standby() {
     fixture.change_status(|status| standby(status, "ha-node-2", true));
     press(&mut fixture.app, Key::Esc);
     let effects = press(&mut fixture.app, Key::Char('q'));
-    let notice = fixture.app.screen_state().notice.clone().unwrap_or_default();
+    let notice = fixture.app.screen().notice.clone().unwrap_or_default();
     assert!(!effects.contains(&Effect::Quit) && notice.contains("ha-node-2 stays in standby"), "{effects:?}, {notice}");
     assert!(press(&mut fixture.app, Key::Char('q')).contains(&Effect::Quit));
 }
@@ -325,7 +325,7 @@ fn rolling_maintenance_is_not_available_in_read_only_mode() {
     let situation = named(THREE);
     let mut app = situation.app().read_only(true);
     press(&mut app, Key::Char('R'));
-    assert!(app.rolling().is_none() && app.screen_state().notice.is_some());
+    assert!(app.rolling().is_none() && app.screen().notice.is_some());
     // Questions change nothing.
     let effects = press(&mut app, Key::Char('W'));
     assert!(preview_run(&effects).is_some());

@@ -50,7 +50,7 @@ async fn rolling_maintenance_of_a_simulated_cluster_waits_for_its_resyncs() {
 #[tokio::test(start_paused = true)]
 async fn marks_are_removed_when_the_action_starts() {
     let mut session = Session::start("three-nodes").await;
-    let marked = |session: &Session| session.app.screen_state().marked.len();
+    let marked = |session: &Session| session.app.screen().marked.len();
     session.press(&[Key::Char(' '), Key::Char('s'), Key::Esc]);
     assert_eq!(marked(&session), 1, "the action was not started");
     session.press(&[Key::Char('s')]);

@@ -61,7 +61,7 @@ fn press(app: &mut App, keys: &str) -> Vec<Effect> {
 }
 
 fn page_text(app: &App) -> String {
-    let overlay = app.screen_state().overlays.last().expect("a page");
+    let overlay = app.screen().overlays.last().expect("a page");
     let lines = page(app, overlay, 100).expect("a page").lines;
     lines.iter().map(|line| line.text() + "\n").collect()
 }
@@ -70,7 +70,7 @@ fn page_text(app: &App) -> String {
 fn why_command_queries_node_and_shows_answer() {
     let mut app = named("two nodes with DRBD 9, healthy").app();
     let effects = press(&mut app, ":why web\n");
-    assert!(matches!(app.screen_state().overlays.last(), Some(Overlay::Why { .. })));
+    assert!(matches!(app.screen().overlays.last(), Some(Overlay::Why { .. })));
     let (preview, tool) = runs(&effects);
     assert!(page_text(&app).contains("refreshing"), "{}", page_text(&app));
     let frames = [
@@ -95,12 +95,12 @@ fn why_command_queries_node_and_shows_answer() {
 fn why_key_explains_selected_resource() {
     let mut app = named("two nodes with DRBD 9, healthy").app();
     assert!(press(&mut app, "1w").is_empty());
-    let page = hatui::app::pages::page(&app, app.screen_state().overlays.last().unwrap(), 100).unwrap();
+    let page = hatui::app::pages::page(&app, app.screen().overlays.last().unwrap(), 100).unwrap();
     assert!(page.lines[0].text().starts_with("No finding needs an action on "), "{:?}", page.lines);
     press(&mut app, "q2");
     let Some(Subject::Resource(selected)) = app.selected() else { panic!("{:?}", app.selected()) };
     runs(&press(&mut app, "w"));
     assert_eq!(app.session.explanation().expect("a question").resource, selected.id);
     press(&mut app, ":why nothing\n");
-    assert_eq!(app.screen_state().notice.as_deref(), Some("no such node or resource: nothing"));
+    assert_eq!(app.screen().notice.as_deref(), Some("no such node or resource: nothing"));
 }

@@ -24,7 +24,7 @@ impl ActionStep {
     /// A short command on the best connected node, which does not change the configuration.
     pub(super) fn new(description: impl Into<String>, argv: Argv, guard: Guard, effect: Vec<Expect>) -> Self {
         Self {
-            words: description.into(),
+            description: description.into(),
             argv,
             at: StepNode::Asked,
             deadline: QUICK,
@@ -260,7 +260,7 @@ impl<'a> PlanDraft<'a> {
         if let Some(step) = self.steps.last_mut() {
             let (description, cancel_leaves) = (description.into(), cancel_leaves.into());
             step.wait =
-                Some(Wait { words: description, until, at_least: Duration::ZERO, at_most: WAIT, cancel_leaves });
+                Some(Wait { description: description, until, at_least: Duration::ZERO, at_most: WAIT, cancel_leaves });
         }
     }
 

@@ -74,7 +74,7 @@ pub enum Undo {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct ActionStep {
     /// The purpose, as an imperative phrase.
-    pub words: String,
+    pub description: String,
     /// The command, without environment and sudo.
     pub argv: Argv,
     /// Where it runs.
@@ -102,8 +102,8 @@ impl ActionStep {
 
     /// The purpose with the node that runs the command, unless it names that node already.
     pub fn description_on(&self, node: &NodeName) -> String {
-        let is_named = format!("{} ", self.words).contains(&format!(" on {node} "));
-        if is_named { self.words.clone() } else { format!("{} (via {node})", self.words) }
+        let is_named = format!("{} ", self.description).contains(&format!(" on {node} "));
+        if is_named { self.description.clone() } else { format!("{} (via {node})", self.description) }
     }
 }
 
@@ -131,7 +131,7 @@ pub enum Guard {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Wait {
     /// The goal as text: `until web runs on ha-node-2`.
-    pub words: String,
+    pub description: String,
     /// The states, all of them.
     pub until: Vec<Expect>,
     /// The shortest duration: some states look the same before the command takes effect.

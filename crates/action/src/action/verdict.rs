@@ -36,7 +36,7 @@ impl ActionVerdict {
             Some(NoteLevel::Failure) => Outcome::NotDone,
             Some(NoteLevel::Unknown) => Outcome::Unknown,
         };
-        Self { outcome, took, notes: notes.into_lines().into_iter().map(|note| note.words).collect() }
+        Self { outcome, took, notes: notes.into_lines().into_iter().map(|note| note.description).collect() }
     }
 
     /// The verdict of an action that was not started, because of these changes since its preview.

@@ -19,7 +19,7 @@ pub(crate) fn gaps(node: &NodeName, answer: &Answer, situation: Situation<'_>) -
     let is_reduced = answer.outlook == Outlook::Degraded && (!is_explained || answer.quorum == Some(false));
     if answer.outlook > Outlook::Degraded || is_reduced {
         let worst = answer.reasons.iter().filter(|reason| reason.level == answer.outlook);
-        let cause = joined(worst.map(|reason| &reason.words), "; ");
+        let cause = joined(worst.map(|reason| &reason.description), "; ");
         gaps.push(match answer.quorum {
             Some(false) => ClusterGap::of_needed_vote(node, cause),
             _ => ClusterGap::of_needed_node(node, cause),

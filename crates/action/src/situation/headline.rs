@@ -10,7 +10,7 @@ pub struct Detail<L = RemarkLevel> {
     /// The level.
     pub level: L,
     /// The fact, without a full stop.
-    pub words: String,
+    pub description: String,
     /// The next step: a command or an instruction.
     pub helps: Option<String>,
 }
@@ -18,7 +18,7 @@ pub struct Detail<L = RemarkLevel> {
 impl<L> Detail<L> {
     /// A detail.
     pub fn new(level: L, message: impl Into<String>) -> Self {
-        Self { level, words: message.into(), helps: None }
+        Self { level, description: message.into(), helps: None }
     }
 
     /// Adds the next step.
@@ -48,7 +48,7 @@ impl<'a, L: Ord + Copy> Headline<'a, L> {
     }
 
     pub fn text(self) -> &'a str {
-        &self.0.words
+        &self.0.description
     }
 }
 

@@ -173,10 +173,10 @@ impl App {
     }
 
     pub(super) fn open_question(&self) -> Option<OpenQuestion> {
-        let screen = self.screen_state();
+        let screen = self.screen();
         let of_drill = |drill: &Drill| if drill.is_ready() { OpenQuestion::Run } else { OpenQuestion::Coming };
         let question = match screen.overlays.last()? {
-            Overlay::Action { .. } => match self.session.actions().current_action()?.stage {
+            Overlay::Action { .. } => match self.session.actions().current()?.stage {
                 Stage::Ready { .. } => OpenQuestion::Action(self.session.actions().plan_number()),
                 Stage::Previewing { .. } | Stage::Refused { .. } => OpenQuestion::Coming,
                 Stage::Running { .. } | Stage::Over { .. } => return None,
@@ -195,14 +195,14 @@ impl App {
 
     /// Whether letters are no commands now. In the list of a form, they find a choice.
     fn is_in_field(&self) -> bool {
-        let has_form = matches!(self.screen_state().overlays.last(), Some(Overlay::Config | Overlay::Drill { .. }));
+        let has_form = matches!(self.screen().overlays.last(), Some(Overlay::Config | Overlay::Drill { .. }));
         self.is_typing() || (has_form && !self.can_navigate())
     }
 
     /// Whether a question is open, and this is a character that it has no use for.
     fn is_stray(&self, key: Key) -> bool {
         let Key::Char(letter) = key else { return false };
-        let page = match (self.open_question(), self.screen_state().overlays.last()) {
+        let page = match (self.open_question(), self.screen().overlays.last()) {
             (None, _) => return false,
             (_, Some(Overlay::Action { .. })) => KeyPage::Preview,
             (_, Some(Overlay::Rolling { .. })) => KeyPage::Rolling,
@@ -251,7 +251,7 @@ impl App {
         self.screen.overlays.pop();
         self.session.context.effects.push(Effect::Inject(key));
         if let Some(offer) = self.faults.iter().find(|offer| offer.key == key) {
-            self.announce_fault(crate::model::units::capitalized(&offer.words), offer.repairs);
+            self.announce_fault(crate::model::units::capitalized(&offer.description), offer.repairs);
         }
     }
 }

@@ -31,8 +31,11 @@ impl App {
         self.session.want_client(client);
         let Some(session) = &mut self.session.drill else { return };
         session.is_on_stage = true;
-        let offer =
-            |fault: &DrillFault| FaultOffer { key: key_of(*fault), words: Text::new(fault.label()), repairs: false };
+        let offer = |fault: &DrillFault| FaultOffer {
+            key: key_of(*fault),
+            description: Text::new(fault.label()),
+            repairs: false,
+        };
         self.faults = faults.iter().map(offer).collect();
         // The records were in the preview that the name of the cluster has confirmed.
         self.session.client.may_write = true;

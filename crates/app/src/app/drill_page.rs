@@ -58,7 +58,7 @@ impl App {
 
     /// The columns for the lines of that record.
     pub fn record_width(&self) -> usize {
-        self.screen_state().page_width()
+        self.screen().page_width()
     }
 
     /// Whether a drill is asked for, and its preview has not begun.
@@ -106,7 +106,7 @@ impl App {
         if self.session.is_drill_on_stage() || self.session.drill.is_none() {
             return;
         }
-        let is_open = self.screen_state().overlays.iter().any(|overlay| matches!(overlay, Overlay::Drill { .. }));
+        let is_open = self.screen().overlays.iter().any(|overlay| matches!(overlay, Overlay::Drill { .. }));
         let is_confirmed = self.session.drill().is_some_and(|drill| drill.is_confirmed);
         if !is_open && !is_confirmed {
             (self.session.drill, self.drill_page.wanted) = (None, None);

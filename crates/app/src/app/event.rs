@@ -102,7 +102,7 @@ pub struct FaultOffer {
     /// The key after `!`.
     pub key: char,
     /// What it does.
-    pub words: Text,
+    pub description: Text,
     /// Whether it is a repair.
     pub repairs: bool,
 }

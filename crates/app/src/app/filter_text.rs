@@ -66,11 +66,11 @@ pub(super) fn search_text(cluster: &Cluster, subject: &Subject) -> Option<String
         }
         Subject::Happening(at) => {
             let primitive = cluster.log().get(*at)?;
-            format!("{} {} {}", primitive.source, primitive.subject, primitive.words)
+            format!("{} {} {}", primitive.source, primitive.subject, primitive.description)
         }
         Subject::Finding(key) => {
             let finding = cluster.findings().iter().find(|finding| finding.key == *key)?;
-            format!("{} {} {}", finding.severity.word(), key.subject, finding.words)
+            format!("{} {} {}", finding.severity.word(), key.subject, finding.description)
         }
     })
 }

@@ -35,7 +35,7 @@ impl App {
         if can_confirm || !self.can_navigate() || self.open_question().is_some() {
             return false;
         }
-        let page = self.screen_state().overlays.last().and_then(Overlay::key_page);
+        let page = self.screen().overlays.last().and_then(Overlay::key_page);
         match page.and_then(|page| page.command(key)).or_else(|| Command::of_key(key)) {
             None | Some(Back | Copy | LogIn | Mark | Pause | Quit | Suspend) => false,
             // On the configuration, it drops the last collected change.

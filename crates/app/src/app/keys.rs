@@ -53,7 +53,7 @@ impl App {
 
     /// Passes the command of a key to the page on top; `false`: the key has its usual meaning.
     fn press_on_page(&mut self, key: Key) -> bool {
-        let top = self.screen_state().overlays.last();
+        let top = self.screen().overlays.last();
         // The stage hides the selection, which must not move.
         if top == Some(&Overlay::Stage) {
             return Command::of_key(key).is_some_and(|command| delta(command, 1).is_some());
@@ -103,7 +103,7 @@ impl App {
 
     /// Nothing would undo the temporary changes of an action, or power a node on again.
     fn suspend(&mut self) {
-        if self.session.actions.current_action().is_some_and(|current| current.stage.is_running()) {
+        if self.session.actions.current().is_some_and(|current| current.stage.is_running()) {
             self.session.context.notify("not suspended: action still running (press a)");
         } else if self.session.is_drilling() || self.session.is_patching() {
             self.session.context.notify(crate::session::Session::NOT_SUSPENDED);
@@ -190,7 +190,7 @@ impl App {
             Command::Later => self.step_state(1),
             Command::Clusters => self.open_clusters(),
             Command::Stack => {
-                let (title, offers) = ("stop or start".to_owned(), self.offers_of(command));
+                let (title, offers) = ("stop or start".to_owned(), self.offers(command));
                 self.screen.open(Overlay::Choose { title, offers, chosen: 0 });
             }
             Command::Matrix => self.open_matrix(),
@@ -236,7 +236,7 @@ impl App {
 
     /// Handles an action key: opens the preview of the only possible action, or a menu.
     fn start_action(&mut self, command: Command) {
-        if self.session.live().state().status.is_none() && self.offers_of(command).is_empty() {
+        if self.session.live().state().status.is_none() && self.offers(command).is_empty() {
             return self.session.context.notify("no cluster status yet");
         }
         let is_on_stage = self.screen.overlays.last() == Some(&Overlay::Stage);
@@ -260,7 +260,7 @@ impl App {
         {
             return self.open_copies(&name);
         }
-        let mut offers = self.offers_of(command);
+        let mut offers = self.offers(command);
         // The selection follows a service out of a standby, so a second `s` may mean the node that it left.
         let is_ambiguous = command == Command::Standby
             && self.cluster().state().nodes.iter().any(|row| row.state == NodeState::Standby);
@@ -345,7 +345,7 @@ impl App {
     /// The fix on the page of an action can name the key of the cleanup. The cleanup replaces that action.
     fn clean_up_instead(&mut self) {
         let offers = self.cleanups_of_failures();
-        let is_running = self.session.actions.current_action().is_some_and(|current| current.stage.is_running());
+        let is_running = self.session.actions.current().is_some_and(|current| current.stage.is_running());
         if !is_running && !offers.is_empty() {
             self.screen.open(Overlay::Choose { title: "cleanup".to_owned(), offers, chosen: 0 });
         }
@@ -470,12 +470,12 @@ impl App {
             Some(Command::Complete) => {
                 if let Some(completion) = offered.get(chosen.unwrap_or(0)) {
                     // The next key begins the next word.
-                    let line = super::palette::continued(&completion.words);
+                    let line = super::palette::continued(&completion.description);
                     self.open_palette(line);
                 }
             }
             Some(Command::Open) => {
-                let picked = chosen.and_then(|at| offered.get(at)).map(|completion| completion.words.clone());
+                let picked = chosen.and_then(|at| offered.get(at)).map(|completion| completion.description.clone());
                 let input = picked.as_deref().unwrap_or(line.text()).trim().to_owned();
                 // An action without its arguments is completed, not run.
                 if picked.is_some() && self.needs_arguments(&input) {

@@ -113,7 +113,7 @@ impl App {
     }
 
     pub(super) fn press_menu(&mut self, key: Key) {
-        let page = self.screen_state().page_height();
+        let page = self.screen().page_height();
         let Some(Overlay::Menu(menu)) = self.screen.overlays.last_mut() else { return };
         if menu.press_search(key) {
             return;
@@ -136,7 +136,7 @@ impl App {
     }
 
     pub(super) fn run_menu_entry(&mut self, index: usize) {
-        let Some(Overlay::Menu(menu)) = self.screen_state().overlays.last() else { return };
+        let Some(Overlay::Menu(menu)) = self.screen().overlays.last() else { return };
         let Some(entry) = menu.entries.get(index).cloned() else { return };
         self.screen.overlays.pop();
 

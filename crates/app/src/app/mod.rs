@@ -62,7 +62,7 @@ pub use stage::{ClientPicture, NodeTrouble, PlacedService, Presence, Recovery, R
 pub use subject::{Pane, Row, Subject};
 
 use crate::model::{Cluster, Text};
-use crate::session::{ClusterKind, Session, CheckScope};
+use crate::session::{CheckScope, ClusterKind, Session};
 use crate::wire::{NodeKey, Stamp};
 
 /// The state of hatui: a session, and its screen.
@@ -168,7 +168,7 @@ impl App {
     }
 
     /// The state of the screen.
-    pub fn screen_state(&self) -> &screen::Screen {
+    pub fn screen(&self) -> &screen::Screen {
         &self.screen
     }
 

@@ -11,7 +11,7 @@ impl App {
     pub(super) fn mouse(&mut self, mouse: Mouse) {
         self.screen.notice = None;
         match mouse {
-            _ if self.screen_state().is_too_small() => {}
+            _ if self.screen().is_too_small() => {}
             // The keys of the footer move when the selection changes.
             Mouse::Click(Hit::Footer(command)) => {
                 if !self.screen.is_too_soon(KeyTarget::Row, &mut self.session.context) {

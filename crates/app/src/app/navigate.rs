@@ -27,7 +27,7 @@ pub(super) fn delta(command: Command, page: usize) -> Option<isize> {
 impl App {
     /// The rows of a pane that match the filter, with their parents.
     pub fn rows(&self, pane: Pane) -> Vec<Row> {
-        let screen = self.screen_state();
+        let screen = self.screen();
         let mut rows = subject::rows(self.cluster(), pane, Folding { screen, choices: &self.folds });
         if !screen.filter.is_empty() {
             // Parents of a match stay, to show where it belongs.
@@ -48,18 +48,18 @@ impl App {
     /// Whether a row matches the filter.
     fn matches(&self, row: &Row) -> bool {
         let text = search_text(self.cluster(), &row.subject).unwrap_or_default();
-        text.to_lowercase().contains(&self.screen_state().filter.to_lowercase())
+        text.to_lowercase().contains(&self.screen().filter.to_lowercase())
     }
 
     /// The index of the selected row of a pane; `None`: the pane is empty.
     pub fn selected_row(&self, pane: Pane, rows: &[Row]) -> Option<usize> {
-        let wanted = self.screen_state().selected.get(&pane);
+        let wanted = self.screen().selected.get(&pane);
         (!rows.is_empty()).then(|| wanted.and_then(|wanted| index_of(rows, wanted)).unwrap_or(0))
     }
 
     /// The selection of the focused pane.
     pub fn selected(&self) -> Option<Subject> {
-        let screen = self.screen_state();
+        let screen = self.screen();
         // Called for each key of the footer, in each frame: while no row is hidden, the search through all rows is not needed.
         if let Some(Subject::Resource(path)) = screen.selected.get(&screen.focus)
             && screen.focus == Pane::Resources
@@ -76,7 +76,7 @@ impl App {
     }
 
     pub(super) fn focus_next(&mut self, step: isize) {
-        let at = Pane::ALL.iter().position(|pane| *pane == self.screen_state().focus).unwrap_or(0);
+        let at = Pane::ALL.iter().position(|pane| *pane == self.screen().focus).unwrap_or(0);
         let next = at.cast_signed().saturating_add(step).rem_euclid(Pane::ALL.len().cast_signed());
         if let Some(pane) = Pane::ALL.get(next.cast_unsigned()) {
             self.screen.focus = *pane;
@@ -89,7 +89,7 @@ impl App {
         if let Some(delta) = delta(command, PAGE.min(range.height))
             && !self.scroll_overlay(delta, range.last)
         {
-            self.move_selection(self.screen_state().focus, delta);
+            self.move_selection(self.screen().focus, delta);
         }
     }
 
@@ -115,10 +115,10 @@ impl App {
 
     /// Selects the next or previous row that matches the filter; wraps around.
     pub(super) fn match_step(&mut self, forward: bool) {
-        if self.screen_state().filter.is_empty() {
+        if self.screen().filter.is_empty() {
             return self.session.context.notify("no filter set (press /)");
         }
-        let pane = self.screen_state().focus;
+        let pane = self.screen().focus;
         let rows = self.rows(pane);
         let Some(at) = self.selected_row(pane, &rows) else { return };
         let (before, after) = rows.split_at(at + usize::from(forward));
@@ -129,7 +129,7 @@ impl App {
 
     /// Opens or closes the selected branch; closing a row without a branch selects its parent.
     pub(super) fn fold(&mut self, open: bool) {
-        let pane = self.screen_state().focus;
+        let pane = self.screen().focus;
         let rows = self.rows(pane);
         let Some(at) = self.selected_row(pane, &rows) else { return };
         let Some(row) = rows.get(at) else { return };

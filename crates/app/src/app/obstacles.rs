@@ -41,7 +41,7 @@ impl App {
             _ if self.session.is_read_only() && command.changes_cluster() => "read-only: nothing can be changed",
             _ if self.session.live().is_recorded() && !self.has_command(command) => "this needs a live cluster",
             Command::Faults if !self.has_faults() => "only `hatui demo` and `hatui drill --stage` can break things",
-            Command::Action if self.session.actions.current_action().is_none() => "no action running",
+            Command::Action if self.session.actions.current().is_none() => "no action running",
             Command::Apply if self.session.collected_edits().is_empty() => {
                 "no collected changes: Ctrl-S in a form collects one"
             }

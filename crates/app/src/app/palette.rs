@@ -23,7 +23,7 @@ pub const MAX_COMPLETIONS: usize = 50;
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Completion {
     /// The completed text.
-    pub words: String,
+    pub description: String,
     /// What it does.
     pub doc: String,
 }
@@ -36,7 +36,7 @@ const COMPLETE: &str = "provision complete";
 /// Another name of a command.
 #[derive(Clone, Copy)]
 struct Alias {
-    words: &'static str,
+    description: &'static str,
     command: Command,
     /// The filter of the page that the command opens.
     filter: Option<&'static str>,
@@ -55,13 +55,13 @@ impl Alias {
 
     fn matches(self, input: &str) -> bool {
         let mut typed = input.split_whitespace();
-        self.words.split(' ').all(|word| typed.next().is_some_and(|own| own.eq_ignore_ascii_case(word)))
+        self.description.split(' ').all(|word| typed.next().is_some_and(|own| own.eq_ignore_ascii_case(word)))
             && (self.takes_arguments || typed.next().is_none())
     }
 }
 
-const fn alias(words: &'static str, command: Command) -> Alias {
-    Alias { words, command, filter: None, takes_arguments: false }
+const fn alias(description: &'static str, command: Command) -> Alias {
+    Alias { description, command, filter: None, takes_arguments: false }
 }
 
 /// Commands of the cluster's tools that only show something, and `q` of vi.
@@ -107,19 +107,20 @@ fn command_of(input: &str) -> Option<Command> {
 
 /// The completions on the screen, best first.
 pub fn completions(app: &App) -> Vec<Completion> {
-    let Some(Overlay::Palette { offered, .. }) = app.screen_state().overlays.last() else { return Vec::new() };
+    let Some(Overlay::Palette { offered, .. }) = app.screen().overlays.last() else { return Vec::new() };
     offered.clone()
 }
 
 /// All possible completions, before the match with the typed text.
 fn candidates(app: &App, typed: &str) -> Vec<Completion> {
-    let offer = |text: String, doc: &str| Completion { words: text, doc: doc.to_owned() };
+    let offer = |text: String, doc: &str| Completion { description: text, doc: doc.to_owned() };
     let builtin = KeyPage::Any.entries().iter().filter(|entry| {
         let allowed = !entry.command.changes_cluster() || !app.session.is_read_only();
         app.has_command(entry.command) && allowed && !is_key_only(entry.command)
     });
     let mut offers: Vec<Completion> = builtin.map(|entry| offer(entry.word.to_owned(), entry.doc)).collect();
-    let aliases = ALIASES.iter().filter_map(|alias| Some(offer(alias.words.to_owned(), alias.command.entry()?.doc)));
+    let aliases =
+        ALIASES.iter().filter_map(|alias| Some(offer(alias.description.to_owned(), alias.command.entry()?.doc)));
     offers.extend(aliases);
     if !app.session.is_read_only() {
         let mut actions = syntax::completions(&typed.to_lowercase(), app.session.situation());
@@ -207,7 +208,7 @@ fn ranked(app: &App, typed: &str, measure: fn(&str, &str) -> Option<usize>) -> V
     let all = candidates(app, typed.trim_start()).into_iter();
     let typed = typed.trim_start().to_lowercase();
     let mut ranked: Vec<_> =
-        all.filter_map(|offer| Some((measure(&offer.words.to_lowercase(), &typed)?, offer))).collect();
+        all.filter_map(|offer| Some((measure(&offer.description.to_lowercase(), &typed)?, offer))).collect();
     ranked.sort_by_key(|(rank, _)| *rank);
     ranked
 }
@@ -295,7 +296,7 @@ impl App {
         }
         let near = ranked(self, input, distance);
         let best = near.first().map_or(0, |(distance, _)| *distance);
-        let near = near.into_iter().filter(|(distance, _)| *distance <= best + 1).map(|(_, offer)| offer.words);
+        let near = near.into_iter().filter(|(distance, _)| *distance <= best + 1).map(|(_, offer)| offer.description);
         let near = near.take(MAX_SUGGESTIONS).collect::<Vec<_>>().join(", ");
         let near = if near.is_empty() { near } else { format!("; nearest: {near}") };
         self.session.context.notify(format!("unknown command `{input}`{near}"));

@@ -26,7 +26,7 @@ impl App {
         }
         self.session.patching = None;
         let name = |subject: &Subject| if let Subject::Node(name) = subject { Some(name.clone()) } else { None };
-        let marked: Vec<NodeName> = self.screen_state().marked.iter().filter_map(name).collect();
+        let marked: Vec<NodeName> = self.screen().marked.iter().filter_map(name).collect();
         // Nodes can also be marked after the page was first opened.
         let replaced = |rolling: &Rolling| rolling.is_over() || (!marked.is_empty() && rolling.is_untouched());
         if self.rolling.as_ref().is_none_or(replaced) {

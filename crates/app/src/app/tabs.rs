@@ -97,13 +97,13 @@ impl Screen {
 impl App {
     /// The command of the view that is shown.
     pub fn current_view(&self) -> Command {
-        let mut views = self.screen_state().overlays.iter().rev().filter_map(Overlay::view);
+        let mut views = self.screen().overlays.iter().rev().filter_map(Overlay::view);
         views.find(|view| *view != Command::Config || !self.shows_run_form()).unwrap_or(Command::Overview)
     }
 
     /// Whether the tabs and the menu work now. A preview, a form and a box must be answered or closed first.
     pub fn can_navigate(&self) -> bool {
-        match self.screen_state().overlays.last() {
+        match self.screen().overlays.last() {
             Some(Overlay::Config) => self.is_on_config_list(),
             // Until then, letters are the name that confirms it.
             Some(Overlay::Drill { .. }) => self.session.drill().is_some_and(|drill| drill.is_confirmed),

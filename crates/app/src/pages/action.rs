@@ -36,7 +36,7 @@ const COPY: ActionKey = ("Y", "copy");
 
 /// The page of the current action. With [`CommandLayout::Whole`] a preview has its commands at the end.
 pub fn page(session: &Session, width: usize, layout: CommandLayout, is_in_rolling: bool) -> Page {
-    let Some(current) = session.actions().current_action() else {
+    let Some(current) = session.actions().current() else {
         return Page::placeholder("action", "no action running", width);
     };
     let mut page = PageBuilder::with_layout(width, layout);
@@ -73,7 +73,7 @@ pub fn page(session: &Session, width: usize, layout: CommandLayout, is_in_rollin
             (plan.title.clone(), keys)
         }
         Stage::Running { execution, .. } => {
-            (execution.action_plan().title.clone(), running(session, execution, current.is_unfolded, &mut page))
+            (execution.plan().title.clone(), running(session, execution, current.is_unfolded, &mut page))
         }
         Stage::Over { plan, .. } => {
             if is_in_rolling {
@@ -102,7 +102,7 @@ fn refused(page: &mut PageBuilder, refusal: &Refusal, cluster: &Cluster) {
 
 /// The progress of a running action; returns the keys.
 fn running(session: &Session, execution: &Execution, is_unfolded: bool, page: &mut PageBuilder) -> ActionKeys {
-    let plan = execution.action_plan();
+    let plan = execution.plan();
     let progress = execution.progress(session.now());
     let total = plan.steps.len();
     let step = (progress.step + 1).min(total);
@@ -112,7 +112,7 @@ fn running(session: &Session, execution: &Execution, is_unfolded: bool, page: &m
     if resyncs.is_empty() {
         times = format!("{times}; timeout in {}", span(progress.until.since(session.now())));
     }
-    page.put(Line::of(Tone::Accent, format!("Step {step} of {total}: {}", progress.words)).and(Tone::Dim, times));
+    page.put(Line::of(Tone::Accent, format!("Step {step} of {total}: {}", progress.description)).and(Tone::Dim, times));
     for resync in &resyncs {
         let done = resync.done.map_or_else(|| "started".to_owned(), |done| format!("at {}", percent(done)));
         let left = resync.eta_s.map(|left| format!(", {} left", format_seconds(left))).unwrap_or_default();

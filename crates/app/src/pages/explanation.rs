@@ -15,7 +15,7 @@ const MOST_OF_KIND: usize = 12;
 pub fn put_quote(context: &PageContext<'_>, Quote { line, .. }: &Quote, indent: usize, page: &mut PageBuilder) {
     let at = moment(line.at, context.now, context.utc_offset_s);
     let source = Line::of(Tone::Dim, format!("{at} {}:", context.node_name(&line.node)));
-    page.quotation(indent, source.then(format!(" {}", line.words)));
+    page.quotation(indent, source.then(format!(" {}", line.description)));
 }
 
 /// Its time, its label and its title.

@@ -233,7 +233,7 @@ fn put_answer(session: &Session, answer: &Answer, page: &mut PageBuilder) {
     let headline = answer.headline(&claim);
     page.put(Line::of_claim(&claim, &format!("if {}: ", answer.question.title())).then(&headline));
     // The first line is repeated only for its fix.
-    for reason in answer.reasons.iter().filter(|reason| reason.words != headline || reason.helps.is_some()) {
+    for reason in answer.reasons.iter().filter(|reason| reason.description != headline || reason.helps.is_some()) {
         put_reason(reason, 2, page);
     }
     let time = FailoverTime::of(answer, &claims, None, session.situation());
@@ -279,7 +279,7 @@ fn put_answer(session: &Session, answer: &Answer, page: &mut PageBuilder) {
 pub(crate) fn put_reason(reason: &AnswerReason, indent: usize, page: &mut PageBuilder) {
     let (tone, sign) = if reason.level == Outlook::Fine { (Tone::Dim, "·") } else { sign(reason.level) };
     let space = " ".repeat(indent);
-    page.hanging(Line::plain(space.as_str()).and(tone, format!("{sign} ")), Line::plain(reason.words.as_str()));
+    page.hanging(Line::plain(space.as_str()).and(tone, format!("{sign} ")), Line::plain(reason.description.as_str()));
     if let Some(fix) = reason.helps.as_deref().filter(|fix| !fix.is_empty()) {
         page.hanging(Line::plain(format!("{space}  ")), Line::fix(fix));
     }

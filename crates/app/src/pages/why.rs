@@ -177,8 +177,10 @@ fn failures(context: &PageContext<'_>, why: &WhyAnswer, entries: &[&ExplanationE
         let at = at.map_or_else(String::new, |at| format!(", at {at}"));
         page.item(2, Line::plain(format!("{} on {}{at}{result}", failure.resource, failure.node)));
         let quotes = || entries.iter().flat_map(|entry| entry.quotes.iter().chain(&entry.further_quotes));
-        for line in
-            cluster.quotation_of(failure).iter().filter(|line| quotes().all(|own| *own.line.words != line.quote()))
+        for line in cluster
+            .quotation_of(failure)
+            .iter()
+            .filter(|line| quotes().all(|own| *own.line.description != line.quote()))
         {
             page.item(4, Line::plain(line.quote()));
         }

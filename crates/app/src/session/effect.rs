@@ -21,7 +21,7 @@ pub struct CommandLine {
     /// The node.
     pub node: NodeKey,
     /// The command as typed in a shell; a long script is replaced by its name.
-    pub words: Text,
+    pub description: Text,
     /// Its exit and its duration; `None`: still running.
     pub ended: Option<(Exit, Duration)>,
 }

@@ -156,7 +156,7 @@ impl SessionContext {
     ) -> RunId {
         self.runs.last_id += 1;
         let run = RunId(self.runs.last_id);
-        let line = CommandLine { node: node.clone(), words: Text::from(job.to_string()), ended: None };
+        let line = CommandLine { node: node.clone(), description: Text::from(job.to_string()), ended: None };
         self.log(line.clone());
         let first = if audit.is_some() { self.runs.pending_entry.take() } else { None };
         self.runs.running.insert(run, RunningCommand { at: self.now, line, audit, journal_entry: first.clone() });

@@ -42,7 +42,7 @@ impl<J: Clone> Run<J> {
             let (JournalRecord::Begins { step: description, .. }
             | JournalRecord::Done { step: description }
             | JournalRecord::Gone { step: description }) = record;
-            let Some(part) = run.parts.iter_mut().find(|part| part.step.words == *description) else {
+            let Some(part) = run.parts.iter_mut().find(|part| part.step.description == *description) else {
                 if let JournalRecord::Begins { .. } = record {
                     run.notes.push(format!("unknown step in the journal: \"{description}\""));
                 }

@@ -19,7 +19,7 @@ use crate::wire::{Exit, NodeKey, Stamp};
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RunStep<J> {
     /// The description, unique in a run: the journal identifies the step by it.
-    pub words: String,
+    pub description: String,
     /// The job.
     pub job: J,
     /// The indexes of the earlier steps that must end before it starts.

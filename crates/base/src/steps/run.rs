@@ -359,7 +359,7 @@ impl<J: Clone> Run<J> {
         };
         let held_before = checks.holds(at) == Some(true);
         self.parts[at].begin(held_before);
-        let (step, now) = (self.parts[at].step.words.clone(), checks.now());
+        let (step, now) = (self.parts[at].step.description.clone(), checks.now());
         self.orders.push(RunOrder::Write(JournalRecord::Begins { step, at: now.micros(), held_before }));
         self.command(at, node, now);
     }
@@ -406,7 +406,7 @@ impl<J: Clone> Run<J> {
         } else {
             self.parts[at].effect = TookEffect::No;
             self.mark_undone(at);
-            let message = format!("\"{}\" not started: {why}", self.parts[at].step.words);
+            let message = format!("\"{}\" not started: {why}", self.parts[at].step.description);
             self.try_again(at, message, checks);
         }
     }
@@ -455,7 +455,7 @@ impl<J: Clone> Run<J> {
     }
 
     fn complete(&mut self, at: usize) {
-        let step = self.parts[at].step.words.clone();
+        let step = self.parts[at].step.description.clone();
         self.orders.push(RunOrder::Write(JournalRecord::Done { step }));
         self.parts[at].succeed();
     }
@@ -470,7 +470,7 @@ impl<J: Clone> Run<J> {
     fn mark_undone(&mut self, at: usize) {
         if let Some(part) = self.parts.get_mut(at).filter(|part| part.needs_undo) {
             part.needs_undo = false;
-            self.orders.push(RunOrder::Write(JournalRecord::Gone { step: part.step.words.clone() }));
+            self.orders.push(RunOrder::Write(JournalRecord::Gone { step: part.step.description.clone() }));
         }
     }
 
@@ -503,7 +503,7 @@ impl<J: Clone> Run<J> {
     /// Starts an undo step again that has had no effect, because a service may be down until it has. Its gate decides again.
     fn resend_undo(&mut self, at: usize, why: &str, checks: &mut impl Checks<J>) {
         let part = &mut self.parts[at];
-        let (losses, lost) = (part.losses + 1, format!("{why} during \"{}\"", part.step.words));
+        let (losses, lost) = (part.losses + 1, format!("{why} during \"{}\"", part.step.description));
         if losses >= TRIES {
             return self.give_up(at, &format!("{lost}: it did not take effect in {TRIES} attempts"), checks);
         }
@@ -519,7 +519,7 @@ impl<J: Clone> Run<J> {
         let StepStage::Unsure { since, absent, why, missed, settled, patience, .. } = part.stage.clone() else {
             return;
         };
-        let (step, held_before, undoes) = (part.step.words.clone(), part.held_before, part.step.undoes.is_some());
+        let (step, held_before, undoes) = (part.step.description.clone(), part.held_before, part.step.undoes.is_some());
         let (now, holds) = (checks.now(), checks.holds(at));
         // An effect that existed before proves nothing. For an undo step, the absence of the other effect is enough.
         if holds == Some(true) && (!held_before || undoes) {

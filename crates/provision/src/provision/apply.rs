@@ -250,7 +250,7 @@ impl Apply {
             self.phases.push((phase, now));
         }
         let parts = steps.iter().enumerate().map(|(job, step)| steps::RunStep {
-            words: step.words.clone(),
+            description: step.description.clone(),
             job,
             after: step.after.clone(),
             deadline: deadline(step),
@@ -265,8 +265,8 @@ impl Apply {
 
     /// Why a step must not run again. The facts show no effect of a step that succeeded, unless a node was restarted since.
     fn retry_obstacle(&self, step: &Step, boot_ids: &[String]) -> Option<String> {
-        let description = &step.words;
-        let mut before = self.tries.iter().filter(|before| before.step.words == *description);
+        let description = &step.description;
+        let mut before = self.tries.iter().filter(|before| before.step.description == *description);
         if before.clone().any(|before| before.succeeded && before.step.job == step.job && before.boot_ids == *boot_ids)
         {
             return Some(format!("{description}: succeeded, but {}", missing_effect(&step.job)));
@@ -293,7 +293,7 @@ impl Apply {
             // Its time is over.
             self.planned
                 .iter_mut()
-                .filter(|planned| planned.words == step.words)
+                .filter(|planned| planned.description == step.description)
                 .for_each(|planned| planned.lasts = Duration::ZERO);
         }
         let result = JobResult { exit, stdout: b"", message: output }.summary();
@@ -304,7 +304,7 @@ impl Apply {
             _ => false,
         };
         if is_known && !exit.success() {
-            running.failed.get_or_insert_with(|| format!("{}: {result}{}", step.words, firewall_hint(&step.job)));
+            running.failed.get_or_insert_with(|| format!("{}: {result}{}", step.description, firewall_hint(&step.job)));
         }
         self.tries.push(Attempt { step, boot_ids: running.boot_ids.clone(), result, succeeded: exit.success() });
         let exit = match (is_known, exit.success()) {
@@ -385,8 +385,8 @@ impl Apply {
 
     /// Whether the step with this description has been started.
     pub(crate) fn has_begun(&self, description: &str) -> bool {
-        self.tries.iter().any(|attempt| attempt.step.words == description)
-            || self.running().iter().any(|current| current.step.words == description)
+        self.tries.iter().any(|attempt| attempt.step.description == description)
+            || self.running().iter().any(|current| current.step.description == description)
     }
 
     /// What to repair after a failure; `None`: only the output of the step tells.
@@ -431,7 +431,7 @@ impl Apply {
     pub fn remaining(&self, now: Stamp) -> Duration {
         let running = self.running();
         pace::total(&self.planned, |step| {
-            let current = running.iter().find(|current| current.step.words == step.words);
+            let current = running.iter().find(|current| current.step.description == step.description);
             let elapsed = current.map_or(Duration::ZERO, |current| now.since(current.since));
             // A step that is overdue is not about to end.
             self.expected(step).saturating_sub(elapsed).max(elapsed / 4)

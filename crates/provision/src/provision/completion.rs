@@ -111,7 +111,7 @@ pub fn describe_for_completion(facts: &Facts) -> Draft {
     for file in inventory.distinct_resources() {
         let mut larger = draft.clone();
         larger.volumes.extend(volume(&inventory, &draft.nodes, file));
-        if Spec::from_draft(&larger).is_ok() {
+        if Spec::of(&larger).is_ok() {
             draft = larger;
         }
     }

@@ -1,4 +1,4 @@
-//! The cluster file as the user writes it: text only, checked by [`super::spec::Spec::from_draft`].
+//! The cluster file as the user writes it: text only, checked by [`super::spec::Spec::of`].
 
 mod edit;
 pub(super) mod fields;

@@ -60,7 +60,7 @@ pub enum TestEvent {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct PassedTest {
     /// What was done: `fence ha-node-1 (Primary)`.
-    pub words: String,
+    pub description: String,
     /// The downtime of the service; `None`: it was not down.
     pub down: Option<Downtime>,
     /// The longest time without a write to the volume, while the service stayed on its node.
@@ -101,7 +101,7 @@ pub struct FailoverTest {
 
 impl FailoverTest {
     /// A failover test with these parts. `facts`: the machines of the finished cluster.
-    pub fn with_parts(spec: &Spec, facts: Facts, parts: &[TestPart], now: Stamp) -> Self {
+    pub fn new(spec: &Spec, facts: Facts, parts: &[TestPart], now: Stamp) -> Self {
         let spec = Arc::new(spec.anchored_by(&facts));
         let mut remaining = VecDeque::new();
         for index in 0..spec.volumes.len() {
@@ -133,7 +133,7 @@ impl FailoverTest {
     }
 
     /// The volume that is tested.
-    pub fn tested_volume(&self) -> &Volume {
+    pub fn volume(&self) -> &Volume {
         &self.spec.volumes[self.volume]
     }
 
@@ -159,7 +159,7 @@ impl FailoverTest {
         }
         // The records are verified after a test has been counted.
         let running = self.course.current.as_ref().map(|current| current.description.clone());
-        let test = running.or_else(|| self.passed.pop().map(|passed| passed.words));
+        let test = running.or_else(|| self.passed.pop().map(|passed| passed.description));
         let test = test.unwrap_or_else(|| "before the first test".to_owned());
         self.course.fail(format!("{test}: data lost by the service on {}: {why}", self.spec.volumes[volume].name));
     }
@@ -210,7 +210,7 @@ impl FailoverTest {
     /// Takes the failure of such a step.
     pub fn evidence_failed(&mut self, step: &Step, why: &str) {
         if let Job::Run(command, _) = &step.job {
-            self.warn(format!("failed to {}: {why}; on a node, run: {command}", step.words));
+            self.warn(format!("failed to {}: {why}; on a node, run: {command}", step.description));
         }
     }
 
@@ -221,7 +221,7 @@ impl FailoverTest {
 
     /// The node on which the tested volume is Primary.
     fn active(&self, situation: Situation<'_>) -> Result<usize, String> {
-        let volume = &self.tested_volume().name;
+        let volume = &self.volume().name;
         health::active_node(&self.spec, volume, situation).ok_or_else(|| format!("{volume} is Primary on no node"))
     }
 
@@ -269,7 +269,7 @@ impl FailoverTest {
         }
         Ok(match test {
             TestCase::Move => {
-                let service = health::service(&self.spec, &self.facts, self.tested_volume(), situation, active);
+                let service = health::service(&self.spec, &self.facts, self.volume(), situation, active);
                 let resource = service.ok_or("no resource mounts the volume")?;
                 TestOrder::Act(Intent::Move { resource, to: node, keep: false })
             }
@@ -280,7 +280,7 @@ impl FailoverTest {
                 TestOrder::Run(Box::new(step))
             }
             TestCase::Card => {
-                let step = steps::cut_card(&self.spec, &self.facts, self.tested_volume(), target);
+                let step = steps::cut_card(&self.spec, &self.facts, self.volume(), target);
                 TestOrder::Run(Box::new(step.ok_or("no network card has the network of the service address")?))
             }
             TestCase::Links => TestOrder::Run(Box::new(steps::cut_links(&self.spec, &self.facts, target))),

@@ -36,15 +36,15 @@ pub enum MachineId {
 
 impl MachineId {
     /// The name of the machine, for the screen.
-    pub fn name_in(self, spec: &Spec) -> &str {
+    pub fn name(self, spec: &Spec) -> &str {
         match self {
             Self::Host(index) => spec.hosts().get(index).and_then(Option::as_deref).unwrap_or("libvirt"),
-            _ => self.node_in(spec).map_or("qnetd", |node| &node.name),
+            _ => self.node(spec).map_or("qnetd", |node| &node.name),
         }
     }
 
     /// Its node, if it is one.
-    pub fn node_in(self, spec: &Spec) -> Option<&Node> {
+    pub fn node(self, spec: &Spec) -> Option<&Node> {
         match self {
             Self::Node(index) => spec.nodes.get(index),
             Self::Leaving(index) => spec.leaving.get(index),

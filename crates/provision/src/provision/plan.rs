@@ -199,7 +199,7 @@ pub struct Step {
     /// Where it runs.
     pub place: MachineId,
     /// The description, unique in a plan: `ha-node-1: install corosync and pacemaker`.
-    pub words: String,
+    pub description: String,
     /// The job.
     pub job: Job,
     /// The indexes of the earlier steps of the same phase that must end before it starts.
@@ -211,6 +211,13 @@ pub struct Step {
 impl Step {
     /// A step outside a plan.
     pub(super) fn standalone(place: MachineId, description: String, job: Job) -> Self {
-        Self { phase: Phase::Service, place, words: description, job, after: Vec::new(), lasts: Duration::from_secs(5) }
+        Self {
+            phase: Phase::Service,
+            place,
+            description: description,
+            job,
+            after: Vec::new(),
+            lasts: Duration::from_secs(5),
+        }
     }
 }

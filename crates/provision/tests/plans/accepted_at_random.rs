@@ -108,7 +108,7 @@ fn real_tools_accept_whatever_the_plan_accepts() {
                 }
                 _ => continue,
             };
-            prop_assert_eq!(code, Some(0), "{}: {}", step.words, output);
+            prop_assert_eq!(code, Some(0), "{}: {}", step.description, output);
         }
         let (node, module) = (&spec.nodes[0], if spec.module.is_some() { "9.2.12" } else { "8.4.11" });
         let (name, addresses) = (&node.name, node.link.into_iter().chain([node.address]));

@@ -66,7 +66,8 @@ fn shared_packages_are_not_purged() {
     let record = machines[0].files.get_mut("/etc/hatui/cluster.json").unwrap();
     record.text = record.text.as_ref().map(|text| text.replace(r#"["corosync","#, r#"["psmisc","corosync","#));
     let plan = destroy(&spec, &facts(machines), &[]);
-    let purged = plan.steps.iter().filter(|step| step.words.contains("purge")).map(|step| step.words.as_str());
+    let purged =
+        plan.steps.iter().filter(|step| step.description.contains("purge")).map(|step| step.description.as_str());
     let expected = ["ha-node-1", "ha-node-2"].map(|node| format!("{node}: purge corosync, pacemaker"));
     assert_eq!(purged.collect::<Vec<_>>(), expected);
     assert!(plan.checks.iter().any(|check| check.what.ends_with(": psmisc")));
@@ -121,7 +122,7 @@ fn the_service_stops_before_its_machines_are_removed() {
     let mut facts = facts([node(&spec, 0), node(&spec, 1)]);
     facts.hosts = vec![Probe::Read(Box::new(host()))];
     let plan = destroy(&spec, &facts, &[]);
-    let steps: Vec<&str> = plan.steps.iter().take(4).map(|step| step.words.as_str()).collect();
+    let steps: Vec<&str> = plan.steps.iter().take(4).map(|step| step.description.as_str()).collect();
     let stopped = ["pacemaker", "corosync"]
         .map(|unit| ["ha-node-1", "ha-node-2"].map(|node| format!("{node}: stop and disable {unit}")));
     assert_eq!(steps, stopped.concat());

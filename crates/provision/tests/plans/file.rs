@@ -11,7 +11,7 @@ use crate::support::fixtures::{EXISTING, blank, facts};
 fn errors_after(change: impl Fn(&mut Draft)) -> String {
     let mut draft = Draft::parse(EXAMPLE).unwrap();
     change(&mut draft);
-    let errors = Spec::from_draft(&draft).err().unwrap_or_default();
+    let errors = Spec::of(&draft).err().unwrap_or_default();
     errors.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n")
 }
 
@@ -111,7 +111,7 @@ fn numbers_and_switches_of_a_fence_agent_need_no_quotes() {
 fn refusals_after(change: impl Fn(&mut Draft)) -> String {
     let mut draft = Draft::parse(EXISTING).unwrap();
     change(&mut draft);
-    let spec = Spec::from_draft(&draft).unwrap();
+    let spec = Spec::of(&draft).unwrap();
     let plan = plan(&spec, &facts([blank(&spec, 0), blank(&spec, 1)]));
     let refusals = plan.checks.iter().filter(|check| check.level == Level::Refused);
     refusals.map(|check| check.what.clone()).collect::<Vec<_>>().join("\n")

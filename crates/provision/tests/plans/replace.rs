@@ -69,7 +69,10 @@ fn a_dead_node_is_replaced_only_if_no_data_can_be_lost() {
     assert_eq!(add("virtual machine deleted", &virtual_spec, &lost(&virtual_spec, None), "ha-node-1"), None);
     let off = lost(&virtual_spec, Some(false));
     let plan = add("virtual machine off", &virtual_spec, &off, "ha-node-1").unwrap();
-    assert!(!plan.is_refused() && plan.steps.iter().all(|step| step.words.starts_with("ha-node-1: ")), "{plan:?}");
+    assert!(
+        !plan.is_refused() && plan.steps.iter().all(|step| step.description.starts_with("ha-node-1: ")),
+        "{plan:?}"
+    );
 
     let mut refused = |name: &str, spec: &Spec, change: &dyn Fn(&mut Facts), node: &str| {
         let mut facts = lost(spec, Some(true));
@@ -99,7 +102,7 @@ fn a_new_node_has_its_copy_before_pacemaker_starts_and_is_resynced() {
     );
     let steps = plan(&spec, &facts).steps;
     let position = |description: &str| {
-        steps.iter().position(|step| step.words.starts_with(&format!("ha-node-1: {description}"))).unwrap()
+        steps.iter().position(|step| step.description.starts_with(&format!("ha-node-1: {description}"))).unwrap()
     };
     assert!(
         ["create DRBD metadata", "start Corosync", "start Pacemaker", "wait for the resync"].map(position).is_sorted()

@@ -24,7 +24,7 @@ pub(crate) fn describe_phase(spec: &Spec, plan: &Plan, phase: Phase) -> String {
             Job::Remove(paths) => paths.join(" "),
             other => format!("{other:?}"),
         };
-        let _ = writeln!(text, "  {}: {job}", step.words);
+        let _ = writeln!(text, "  {}: {job}", step.description);
     }
     if text.is_empty() { "  nothing\n".to_owned() } else { text }
 }
@@ -54,9 +54,9 @@ fn assert_only_blank_disks(plan: &Plan, machines: &[Machine; 2], name: &str) {
     for step in &plan.steps {
         let (MachineId::Node(at), Job::Erase(blank, _)) = (step.place, &step.job) else { continue };
         let disk = machines[at].disks.iter().find(|disk| disk.path == blank.path || disk.link == blank.path);
-        assert!(disk.is_none_or(Disk::is_free), "{name}: {}", step.words);
-        assert!(disk.is_some() || blank.path == "/dev/drbd0", "{name}: {}", step.words);
-        assert!(blank.signatures.is_empty(), "{name}: {}", step.words);
+        assert!(disk.is_none_or(Disk::is_free), "{name}: {}", step.description);
+        assert!(disk.is_some() || blank.path == "/dev/drbd0", "{name}: {}", step.description);
+        assert!(blank.signatures.is_empty(), "{name}: {}", step.description);
     }
 }
 
@@ -160,7 +160,7 @@ fn a_changed_resource_file_is_written_again_and_applied() {
     (file.sum, file.text) = ("2".to_owned(), Some(text.replace("resource-and-stonith", "dont-care")));
     let plan = plan(&spec, machines);
     let steps = plan.steps.iter().filter(|step| step.phase == Phase::Storage);
-    let steps: Vec<&str> = steps.map(|step| step.words.as_str()).collect();
+    let steps: Vec<&str> = steps.map(|step| step.description.as_str()).collect();
     assert_eq!(
         steps,
         [

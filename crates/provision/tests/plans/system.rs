@@ -24,7 +24,7 @@ fn system_steps(plan: &Plan) -> impl Iterator<Item = &Step> {
 
 /// The checks and the steps of these phases.
 fn describe(plan: &Plan) -> String {
-    let steps: Vec<_> = system_steps(plan).map(|step| format!("{}\n", step.words)).collect();
+    let steps: Vec<_> = system_steps(plan).map(|step| format!("{}\n", step.description)).collect();
     checks(plan) + &steps.concat()
 }
 
@@ -160,7 +160,7 @@ fn finish(spec: &Spec, facts: &mut Facts) {
             *facts != before
         });
         if !is_changed {
-            assert_eq!(system_steps(&plan).map(|step| step.words.as_str()).collect::<Vec<_>>(), [""; 0]);
+            assert_eq!(system_steps(&plan).map(|step| step.description.as_str()).collect::<Vec<_>>(), [""; 0]);
             return;
         }
     }
@@ -301,7 +301,7 @@ fn transport_change_stops_corosync() {
     facts.nodes.swap(0, 1);
     finish(&other, &mut facts.clone());
     other.corosync.udpu = true;
-    assert!(plan(&other, &facts).steps.iter().any(|step| step.words == "ha-node-1: stop Corosync"));
+    assert!(plan(&other, &facts).steps.iter().any(|step| step.description == "ha-node-1: stop Corosync"));
 }
 
 #[test]
@@ -350,14 +350,15 @@ fn other_hosts_entries_are_preserved() {
         .files
         .insert("/etc/hosts".to_owned(), hosts(Some("127.0.1.1 ha-node-1\n10.0.0.8 printer\n")));
     let planned = plan(&spec, &facts);
-    let written = system_steps(&planned).find(|step| step.words.contains("/etc/hosts")).map(|step| step.job.input());
+    let written =
+        system_steps(&planned).find(|step| step.description.contains("/etc/hosts")).map(|step| step.job.input());
     let expected = "10.0.0.8 printer\n192.168.122.220 HA-Node-1\n192.168.122.222 ha-node-2\n";
     assert_eq!(written, Some(&Input::Text(expected.to_owned())));
     // The content of the file is unknown.
     machine(&mut facts, 0).files.insert("/etc/hosts".to_owned(), hosts(None));
     let refused = plan(&spec, &facts);
     assert!(
-        refused.is_refused() && !system_steps(&refused).any(|step| step.words.contains("/etc/hosts")),
+        refused.is_refused() && !system_steps(&refused).any(|step| step.description.contains("/etc/hosts")),
         "{}",
         checks(&refused)
     );
@@ -371,7 +372,7 @@ fn passwords_reach_neither_arguments_nor_the_configuration() {
     let written = system_steps(&plan)
         .filter(|step| matches!(&step.job, Job::Write { mode: 0o600, content, .. } if *content == secret));
     // Each node has the password for the device of the other one.
-    let written: Vec<_> = written.map(|step| step.words.as_str()).collect();
+    let written: Vec<_> = written.map(|step| step.description.as_str()).collect();
     let expected = [
         "ha-node-1: write /etc/hatui/fence-ha-node-2.password",
         "ha-node-2: write /etc/hatui/fence-ha-node-1.password",
@@ -544,7 +545,7 @@ fn each_system_gets_its_own_packages() {
             let machine = machine(&mut facts, at);
             (machine.system, machine.version) = (system.to_owned(), version.to_owned());
         }
-        for step in plan(&spec, &facts).steps.iter().filter(|step| step.words == "ha-node-1: install packages") {
+        for step in plan(&spec, &facts).steps.iter().filter(|step| step.description == "ha-node-1: install packages") {
             text.extend([system, " ", version, ": ", &format!("{:?}\n", step.job)]);
         }
     }

@@ -242,7 +242,7 @@ fn source_is_fetched_from_a_path_with_its_submodule() {
 fn installer_gets_the_answers_for_its_content_whatever_its_name() {
     let answers = |path: &str, kind: &str| {
         let plan = on_host(&with_installer(path), &[&format!("installer kind={kind}")]);
-        match plan.steps.iter().find(|step| step.words.contains("with virt-install")).unwrap().job.input() {
+        match plan.steps.iter().find(|step| step.description.contains("with virt-install")).unwrap().job.input() {
             Input::Text(text) => text.clone(),
             Input::Hidden(disk) => String::from_utf8_lossy(disk).into_owned(),
             other => panic!("{other:?}"),

@@ -44,7 +44,7 @@ pub struct FaultMenuEntry {
     /// The key, unique in the menu.
     pub key: char,
     /// The label.
-    pub words: String,
+    pub description: String,
     /// The fault to inject.
     pub fault: Fault,
 }
@@ -144,7 +144,7 @@ impl World {
     pub(super) fn offers(&self) -> Vec<FaultMenuEntry> {
         let mut offers = Vec::new();
         let mut offer = |key: char, repairs: bool, label: String, what: FaultTarget| {
-            offers.push(FaultMenuEntry { key, words: label, fault: Fault { what, repairs } });
+            offers.push(FaultMenuEntry { key, description: label, fault: Fault { what, repairs } });
         };
         let first = |wanted: fn(&SimNode) -> bool| {
             let index = self.machines.iter().position(wanted);

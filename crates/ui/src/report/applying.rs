@@ -15,11 +15,11 @@ use crate::wire::Stamp;
 /// `width` columns.
 pub fn progress_lines(spec: &Spec, apply: &Apply, now: Stamp, width: usize) -> Vec<String> {
     let machine_ids = spec.machine_ids();
-    let column = machine_ids.iter().map(|place| place.name_in(spec).len()).max().unwrap_or_default();
+    let column = machine_ids.iter().map(|place| place.name(spec).len()).max().unwrap_or_default();
     let running = apply.running();
     let mut lines = Vec::new();
     for place in machine_ids {
-        let mut line = format!("{:column$}  ", place.name_in(spec));
+        let mut line = format!("{:column$}  ", place.name(spec));
         if let Some(current) = running.iter().find(|current| current.step.place == place) {
             let (took, usual) = (now.since(current.since).as_secs(), apply.expected(current.step).as_secs().max(1));
             let _ = write!(

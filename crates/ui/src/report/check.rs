@@ -42,7 +42,7 @@ pub fn result(session: &Session, options: &CheckOptions) -> CheckResult {
     if let Some(tool) = &cluster.readiness().unusable_tool {
         text.push(format!("{}; see hatui status", tool.description()));
     }
-    for Finding { key, severity, words, help, .. } in cluster.findings_by_cause().take(LISTED) {
+    for Finding { key, severity, description: words, help, .. } in cluster.findings_by_cause().take(LISTED) {
         text.push(format!("{severity}: {words} [{}:{}]", key.rule, key.subject));
         text.extend(help.iter().filter(|_| options.with_fixes).map(|fix| {
             // Without its pipe, it would be another command.

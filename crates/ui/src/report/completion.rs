@@ -18,7 +18,7 @@ pub(super) fn diff_lines(spec: &Spec, plan: &Plan) -> Vec<Line> {
             continue;
         }
         let alike = plan.steps.iter().filter(|other| other.file_edit() == step.file_edit());
-        let nodes: Vec<&str> = alike.map(|other| other.place.name_in(spec)).collect();
+        let nodes: Vec<&str> = alike.map(|other| other.place.name(spec)).collect();
         lines.push(Line::default());
         put(&mut lines, Tone::Title, &format!("{} on {}", edit.path, nodes.join(", ")));
         for line in edit.diff.lines() {

@@ -52,7 +52,7 @@ fn json_line(context: &PageContext<'_>, event: &LogEvent) -> String {
         at: rfc3339(event.at),
         severity: event.severity,
         subject: &event.subject,
-        event: &event.words,
+        event: &event.description,
         node: context.node_name(&event.source),
         from_history: event.from_history,
     };
@@ -63,6 +63,6 @@ fn text_line(context: &PageContext<'_>, event: &LogEvent) -> Line {
     let offset = context.utc_offset_s;
     Line::of(Tone::Dim, format!("{} {} {}  ", date(event.at, offset), time(event.at, offset), zone(offset)))
         .and(labels::severity_tone(event.severity), format!("{:8}", event.severity.word()))
-        .then(format!("  {} {}", event.subject, event.words))
+        .then(format!("  {} {}", event.subject, event.description))
         .and(Tone::Dim, source_note(context, event))
 }

@@ -77,7 +77,7 @@ pub fn failover_test_text(spec: &Spec, failover_test: &FailoverTest, now: Stamp,
 
 /// The passed tests with their downtimes.
 pub fn passed_lines(failover_test: &FailoverTest) -> Vec<String> {
-    failover_test.passed().iter().map(|test| format!("{}: {}", test.words, result(test))).collect()
+    failover_test.passed().iter().map(|test| format!("{}: {}", test.description, result(test))).collect()
 }
 
 fn untested(failover_test: &FailoverTest) -> Vec<&'static str> {
@@ -133,7 +133,7 @@ fn headline(failover_test: &FailoverTest) -> String {
 pub fn failover_test_json(spec: &Spec, failover_test: &FailoverTest, now: Stamp) -> String {
     let test = |test: &PassedTest| {
         json!({
-            "words": test.words,
+            "words": test.description,
             "down": test.down.map(|down| json!({ "least_ms": millis(down.least()), "most_ms": millis(down.most()) })),
             "pause_ms": millis(test.pause),
         })

@@ -77,7 +77,7 @@ pub(super) fn others(context: &PageContext<'_>, page: &mut PageBuilder) {
             let (finding, rule) = (&cluster.findings()[*position], cluster.problems()[*position].rule);
             let step = finding.help.first().filter(|step| !printed.contains(step));
             if rule == Rule::FirstFailure
-                || ((top.contains(finding.words.as_str()) || at_top.contains(position)) && step.is_none())
+                || ((top.contains(finding.description.as_str()) || at_top.contains(position)) && step.is_none())
             {
                 continue;
             }
@@ -85,7 +85,7 @@ pub(super) fn others(context: &PageContext<'_>, page: &mut PageBuilder) {
                 page.heading(if told.is_some() { "OTHER FINDINGS" } else { "FINDINGS" });
             }
             let (severity, title) =
-                if is_first { (finding.severity, &finding.words) } else { (group.severity, &group.title) };
+                if is_first { (finding.severity, &finding.description) } else { (group.severity, &group.title) };
             let title = if top.contains(title.as_str()) { &finding.key.subject } else { title };
             page.rank(if severity > Severity::Info { Importance::Trouble } else { Importance::Detail });
             page.item(2, label(severity).then(format!(" {title} [{}]", finding.key.rule)));
@@ -176,14 +176,14 @@ fn lead(context: &PageContext<'_>, group: &FindingGroup, page: &mut PageBuilder)
         page.item(6, Line::plain(meaning.to_string()));
     }
     let reports = finding.evidence.iter().skip(problem.quotes.len());
-    for evidence in reports.filter(|evidence| !repeats_title(&evidence.words, &problem.title)) {
+    for evidence in reports.filter(|evidence| !repeats_title(&evidence.description, &problem.title)) {
         let node_name = context.node_name(&evidence.node);
         let since = match evidence.at {
             at if is_failure && at == finding.since => String::new(),
             at if is_failure => format!(", {}", time_of_failure(context, at)),
             at => format!(", {}", context.since(at)),
         };
-        page.item(6, Line::plain(format!("{node_name} reports {}{since}", evidence.words)));
+        page.item(6, Line::plain(format!("{node_name} reports {}{since}", evidence.description)));
     }
     if !is_first || finding.help.len() > FIRST_STEPS {
         page.fix(6, &finding.help);
@@ -238,7 +238,7 @@ fn members(context: &PageContext<'_>, group: &FindingGroup, page: &mut PageBuild
     page.item(6, Line::of(Tone::Dim, heading));
     let listed = if group.severity == Severity::Info { 0 } else { MOST_LINES };
     for finding in all.iter().take(listed) {
-        page.item(8, label(finding.severity).then(format!(" {} [{}]", finding.words, finding.key.rule)));
+        page.item(8, label(finding.severity).then(format!(" {} [{}]", finding.description, finding.key.rule)));
         let is_new = context.cluster.findings().get(group.lead).is_none_or(|lead| lead.help != finding.help);
         if is_new
             && context.cluster.problem(&finding.key).is_some_and(|problem| has_own_fix(problem.rule, group.relation))

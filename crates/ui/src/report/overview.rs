@@ -67,7 +67,7 @@ pub(crate) fn overview_with_machines(
                 &mut lines,
                 "steps",
                 Tone::Plain,
-                &plan.steps.iter().map(|step| step.words.clone()).collect::<Vec<_>>(),
+                &plan.steps.iter().map(|step| step.description.clone()).collect::<Vec<_>>(),
             );
         } else {
             row(&mut lines, "makes", Tone::Plain, &made(&spec.anchored_by(facts), facts, plan));
@@ -118,8 +118,8 @@ fn row(lines: &mut Vec<Line>, label: &str, tone: Tone, items: &[String]) {
 /// The description of a step, with the disk that it writes to.
 fn with_disk(step: &Step) -> String {
     match &step.job {
-        Job::Erase(disk, _) => format!("{}; the disk: {}", step.words, disk_text(disk)),
-        _ => step.words.clone(),
+        Job::Erase(disk, _) => format!("{}; the disk: {}", step.description, disk_text(disk)),
+        _ => step.description.clone(),
     }
 }
 
@@ -127,12 +127,7 @@ fn with_disk(step: &Step) -> String {
 fn formatted_disk(spec: &Spec, step: &Step) -> Option<String> {
     let Job::Erase(disk, _) = &step.job else { return None };
     (disk.size > 0).then(|| {
-        format!(
-            "{}: {} ({})",
-            step.place.name_in(spec),
-            disk.path.trim_start_matches("/dev/disk/by-id/"),
-            disk_text(disk)
-        )
+        format!("{}: {} ({})", step.place.name(spec), disk.path.trim_start_matches("/dev/disk/by-id/"), disk_text(disk))
     })
 }
 
@@ -173,6 +168,6 @@ fn changed(spec: &Spec, plan: &Plan) -> Vec<String> {
     let counts = [(packages.len(), "package"), (files.len(), "file")].into_iter().filter(|(number, _)| *number > 0);
     let counts: Vec<_> =
         counts.map(|(number, noun)| count(number, noun)).chain(["the configuration".to_owned()]).collect();
-    let names: Vec<_> = machines.into_iter().map(|place| place.name_in(spec)).collect();
+    let names: Vec<_> = machines.into_iter().map(|place| place.name(spec)).collect();
     vec![format!("{} of {}", counts.join(", "), names.join(", "))]
 }

@@ -125,7 +125,7 @@ fn verdict_json(current: &CurrentAction) -> Option<Value> {
 
 /// The current action as JSON, or the error before its plan.
 pub fn plan_json(session: &Session, error: Option<JsonError<'_>>) -> String {
-    let current = session.actions().current_action().filter(|_| error.is_none());
+    let current = session.actions().current().filter(|_| error.is_none());
     let stage = current.map(|current| &current.stage);
     let plan = stage.and_then(Stage::plan);
     let refusal = if let Some(Stage::Refused { refusal, .. }) = stage { Some(refusal) } else { None };
@@ -201,15 +201,14 @@ fn remark(remark: &Remark) -> Value {
 
 fn command(plan: &ActionPlan, step: &ActionStep) -> Value {
     let node = if let StepNode::Node(node) = &step.at { node } else { &plan.asked.1 };
-    json!({ "words": step.words, "node": node, "argv": step.argv.as_slice() })
+    json!({ "words": step.description, "node": node, "argv": step.argv.as_slice() })
 }
 
 /// The current action as lines of at most `width` columns. Commands and fixes are not wrapped.
 pub fn plan_lines(session: &Session, width: usize) -> Vec<Line> {
     let page = crate::pages::action::page(session, width, crate::text::CommandLayout::Whole, false);
     // A refusal and a verdict begin with the action; a preview has it only in the frame of the page.
-    let is_preview =
-        session.actions().current_action().is_some_and(|current| matches!(current.stage, Stage::Ready { .. }));
+    let is_preview = session.actions().current().is_some_and(|current| matches!(current.stage, Stage::Ready { .. }));
     let title = is_preview.then(|| Line::of(Tone::Title, format!("Preview: {}", page.title)));
     // The fixed lines are the keys for the confirmation, which do not work here.
     let lines = page.lines.into_iter().skip(page.fixed).skip_while(|line| line.0.is_empty());
@@ -218,7 +217,7 @@ pub fn plan_lines(session: &Session, width: usize) -> Vec<Line> {
 
 /// The dangers, interruptions and warnings of the current preview, the worst first.
 pub fn warning_lines(session: &Session) -> Vec<Line> {
-    let Some(Stage::Ready { plan, preview }) = session.actions().current_action().map(|current| &current.stage) else {
+    let Some(Stage::Ready { plan, preview }) = session.actions().current().map(|current| &current.stage) else {
         return Vec::new();
     };
     let mut lines = Vec::new();
@@ -237,7 +236,7 @@ pub fn warning_lines(session: &Session) -> Vec<Line> {
         if line.level == SummaryLevel::LostData {
             label = label.and(Tone::Differs, DATA_LOSS).then(" ");
         }
-        lines.push(label.then(line.words));
+        lines.push(label.then(line.description));
         lines.extend(line.helps.map(|fix| Line::plain(format!("  fix: {fix}"))));
     }
     lines

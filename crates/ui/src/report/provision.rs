@@ -56,7 +56,7 @@ pub fn step_lines(spec: &Spec, facts: &Facts, plan: &Plan, details: bool) -> Vec
         for place in spec.machine_ids() {
             let mut steps = of_phase().filter(|step| step.place == place).peekable();
             if steps.peek().is_some() {
-                put(&mut lines, Tone::Accent, &format!("  {}", place.name_in(spec)));
+                put(&mut lines, Tone::Accent, &format!("  {}", place.name(spec)));
             }
             for step in steps {
                 let tone = if let Job::Erase(expected, _) = &step.job { disk_effect(expected).0 } else { Tone::Plain };
@@ -155,8 +155,8 @@ fn share_a_line(one: &Check, other: &Check) -> bool {
 
 /// The description of a step without the name of its machine.
 pub(crate) fn short_description<'a>(spec: &Spec, step: &'a Step) -> &'a str {
-    let stripped = step.words.strip_prefix(step.place.name_in(spec)).and_then(|rest| rest.strip_prefix(": "));
-    stripped.unwrap_or(&step.words)
+    let stripped = step.description.strip_prefix(step.place.name(spec)).and_then(|rest| rest.strip_prefix(": "));
+    stripped.unwrap_or(&step.description)
 }
 
 pub(super) fn level(level: Level) -> &'static str {
@@ -179,7 +179,7 @@ fn job_lines(spec: &Spec, facts: &Facts, step: &Step) -> Vec<(Tone, String)> {
         Job::Write { path, mode, .. } => vec![format!("{path}, mode {mode:04o}")],
         Job::Remove(paths) => vec![format!("$ rm {}", paths.join(" "))],
         Job::Fetch { from, argv, path, mode } => {
-            vec![format!("{path}, mode {mode:04o}: output of `{argv}` on {}", from.name_in(spec))]
+            vec![format!("{path}, mode {mode:04o}: output of `{argv}` on {}", from.name(spec))]
         }
         Job::Await(limit, argv) => {
             vec![format!("until `{argv}` succeeds, at most {}", format_seconds(limit.as_secs()))]
@@ -277,9 +277,9 @@ pub(super) fn plan_json(spec: &Spec, facts: &Facts, plan: &Plan) -> Value {
     let step = |step: &Step| {
         json!({
             "phase": step.phase.word(),
-            "node": step.place.node_in(spec).map(|node| &node.name),
-            "machine": step.place.name_in(spec),
-            "words": step.words,
+            "node": step.place.node(spec).map(|node| &node.name),
+            "machine": step.place.name(spec),
+            "words": step.description,
             "after": step.after,
             "lasts_ms": millis(step.lasts),
             "effect": step.effect().map(|effect| match effect {
@@ -346,7 +346,7 @@ fn job(spec: &Spec, facts: &Facts, step: &Step) -> Value {
         Job::Remove(paths) => json!({ "kind": "remove", "paths": paths }),
         Job::Fetch { from, argv, path, mode } => json!({
             "kind": "fetch",
-            "from": from.name_in(spec),
+            "from": from.name(spec),
             "argv": argv.as_slice(),
             "path": path,
             "mode": format!("{mode:04o}"),

@@ -75,7 +75,7 @@ fn answer_json(session: &Session, matrix: &Matrix, row: &MatrixRow) -> Value {
             .map(|(id, parts)| json!({ "service": id, "last": session.last_downtime(&parts) }))
             .collect::<Value>(),
         "reasons": reasons
-            .map(|reason| json!({ "weight": reason.level.word(), "words": reason.words, "helps": reason.helps }))
+            .map(|reason| json!({ "weight": reason.level.word(), "words": reason.description, "helps": reason.helps }))
             .collect::<Value>(),
         "changes": changes_to_json(answer.map(|answer| answer.changes.as_slice()).unwrap_or_default()),
         "time": answer.and_then(|answer| time_json(answer, &claims, session)),
@@ -150,7 +150,7 @@ pub fn what_if_lines(session: &Session, kind: QueryKind, width: usize, layout: C
         lines.push(Line::default());
         lines.push(Line::plain(format!("{}: {}", answer.question.title(), answer.outlook.word())));
         let reasons = answer.reasons.iter().filter(|reason| reason.level > Outlook::Fine);
-        lines.extend(reasons.map(|reason| Line::plain(format!("  {}", reason.words))));
+        lines.extend(reasons.map(|reason| Line::plain(format!("  {}", reason.description))));
     }
     lines
 }

@@ -50,7 +50,7 @@ fn wait(reason: &Reason, node: &NodeName) -> Value {
 }
 
 fn split_brain(finding: &Finding) -> Value {
-    json!({ "words": finding.words, "fix": finding.help.first() })
+    json!({ "words": finding.description, "fix": finding.help.first() })
 }
 
 fn on_node(cluster: &Cluster, place: &NodeAnswer) -> Value {
@@ -75,7 +75,7 @@ fn split_brains(cluster: &Cluster) -> impl Iterator<Item = &Finding> {
 
 fn incident(cluster: &Cluster, explanation: &IncidentExplanation) -> Value {
     let entries = explanation.entries.iter().map(|entry| {
-        let quotes = entry.quotes.iter().chain(&entry.further_quotes).map(|quote| &quote.line.words);
+        let quotes = entry.quotes.iter().chain(&entry.further_quotes).map(|quote| &quote.line.description);
         json!({
             "kind": entry.kind.word(),
             "words": entry.title,

@@ -46,15 +46,15 @@ pub(super) fn draw(buffer: &mut Buffer, regions: &Regions, scene: &Scene<'_>) {
     if let Some(area) = regions.status.filter(|_| !overlays::hides_overview(scene)) {
         draw_status(buffer, area, scene);
     }
-    if let Some(Overlay::FilterInput { .. }) = scene.app.screen_state().overlays.last() {
+    if let Some(Overlay::FilterInput { .. }) = scene.app.screen().overlays.last() {
         return;
     }
-    if let Some(notice) = &scene.app.screen_state().notice {
+    if let Some(notice) = &scene.app.screen().notice {
         let line = Line::of(Tone::Warn, format!(" {} ", symbols::WARN)).and(Tone::Plain, notice.as_str());
         put_line(buffer, regions.footer, &line, scene);
         return;
     }
-    if !scene.app.screen_state().overlays.is_empty() {
+    if !scene.app.screen().overlays.is_empty() {
         return;
     }
     for hint in key_hints(regions.footer, scene) {
@@ -155,12 +155,12 @@ fn action_line(status: &StatusLine, room: u16, scene: &Scene<'_>) -> Line {
     let start = Line::of(status.tone, format!(" {sign} {title}: "));
     let end = Line::plain(span).and(Tone::Dim, "  (").and(Tone::Key, "a").and(Tone::Dim, ": details)");
     let room = usize::from(room).saturating_sub(start.columns() + end.columns());
-    start.then(scene.shortener().fit(&status.words, room)).joined(end)
+    start.then(scene.shortener().fit(&status.description, room)).joined(end)
 }
 
 /// Draws the pause, the action whose page is closed, and the filter.
 pub(super) fn draw_status(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
-    let filter = &scene.app.screen_state().filter;
+    let filter = &scene.app.screen().filter;
     let mut rest = area;
     if let Some(since) = scene.app.paused_since() {
         let age = units::format_seconds(scene.app.session.now().since(since).as_secs());

@@ -15,7 +15,7 @@ pub struct HitMap(Vec<(Rect, Hit)>);
 impl HitMap {
     /// That of the next frame of an app.
     pub fn of(app: &App, appearance: &Appearance) -> Self {
-        let (columns, rows) = app.screen_state().size;
+        let (columns, rows) = app.screen().size;
         let scene = Scene::new(app, *appearance);
         super::paint(&mut Buffer::empty(Rect::new(0, 0, columns, rows)), &scene);
         scene.into_hits()

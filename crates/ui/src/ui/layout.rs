@@ -133,7 +133,7 @@ struct SidePane {
 pub fn layout(size: (u16, u16), app: &App) -> Regions {
     let (columns, rows) = size;
     let line = |y: u16| Rect { x: 0, y, width: columns, height: 1 };
-    let header = app.screen_state().header_height();
+    let header = app.screen().header_height();
     let mut regions = Regions {
         too_small: columns < MIN_SIZE.0 || rows < MIN_SIZE.1,
         header: Rect { height: header.min(rows), ..line(0) },
@@ -149,12 +149,12 @@ pub fn layout(size: (u16, u16), app: &App) -> Regions {
         return regions;
     }
     let mut room = regions.body;
-    if app.paused_since().is_some() || !app.screen_state().filter.is_empty() || app.action_status().is_some() {
+    if app.paused_since().is_some() || !app.screen().filter.is_empty() || app.action_status().is_some() {
         room.height -= 1;
         regions.status = Some(line(room.bottom()));
     }
-    let focus = app.screen_state().focus;
-    if app.screen_state().zoomed {
+    let focus = app.screen().focus;
+    if app.screen().zoomed {
         place_column(app, &mut regions, room, vec![need(app, focus, columns - 2)], true);
         return regions;
     }
@@ -208,7 +208,7 @@ fn need(app: &App, pane: Pane, width: u16) -> PaneHeight {
     // No screen shows more than 300 rows.
     let height = if pane == Pane::Findings && rows.len() <= FEW_FINDINGS { panes::whole_height } else { panes::height };
     let wanted: u16 = rows.iter().take(300).map(|row| height(app, pane, row, width).min(MAX_ROW_HEIGHT)).sum();
-    let screen = app.screen_state();
+    let screen = app.screen();
     let is_at_top = matches!(screen.focus, Pane::Nodes | Pane::Resources);
     let (min, useful) = match pane {
         // Trouble adds rows to the other panes. The few resources of a pair must not make room for them.
@@ -222,8 +222,8 @@ fn need(app: &App, pane: Pane, width: u16) -> PaneHeight {
     };
     let wanted = if rows.is_empty() { panes::empty_height(app, pane, width).max(1) } else { wanted };
     // Many nodes must leave room for the resources. Those that are not online come first.
-    let is_folded = pane == Pane::Nodes && app.cluster().has_many_nodes() && !app.screen_state().zoomed;
-    let wanted = if is_folded { wanted.min(useful.max(app.screen_state().size.1 / 5)) } else { wanted };
+    let is_folded = pane == Pane::Nodes && app.cluster().has_many_nodes() && !app.screen().zoomed;
+    let wanted = if is_folded { wanted.min(useful.max(app.screen().size.1 / 5)) } else { wanted };
     PaneHeight {
         pane,
         rows,
@@ -244,7 +244,7 @@ impl PaneHeight {
     /// Whether it is shown only in rows that the other panes do not need.
     fn is_optional(&self, app: &App) -> bool {
         match self.pane {
-            pane if pane == app.screen_state().focus => false,
+            pane if pane == app.screen().focus => false,
             Pane::Nodes | Pane::Resources => false,
             Pane::Replication => self.rows.is_empty(),
             Pane::Findings => self.rows.is_empty() && app.cluster().verdict() == Verdict::Healthy,
@@ -262,7 +262,7 @@ impl PaneHeight {
 /// Places panes below each other: the focused one first, the others by rank, as many as fit.
 fn place_column(app: &App, regions: &mut Regions, room: Rect, mut needs: Vec<PaneHeight>, boxed: bool) {
     let frame: u16 = if boxed { BOX_FRAME } else { 1 };
-    let focus = app.screen_state().focus;
+    let focus = app.screen().focus;
     let place = |panes: &[Pane], need: &PaneHeight| panes.iter().position(|pane| *pane == need.pane);
     let order: Vec<Pane> = needs.iter().map(|need| need.pane).collect();
     needs.sort_by_key(|need| (!need.has(focus), need.is_optional(app), place(&RANKS, need)));

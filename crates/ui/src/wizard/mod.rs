@@ -157,7 +157,7 @@ impl Wizard {
     }
 
     /// Continues with a cluster file, at the first page without an answer.
-    pub fn from_draft(draft: Draft, file: String, planner: event::WizardPlanFn) -> Self {
+    pub fn resume(draft: Draft, file: String, planner: event::WizardPlanFn) -> Self {
         let creates_machines = draft.machines.is_some();
         let answered = [
             (WizardPage::Machines, creates_machines || draft.nodes.iter().any(|node| !node.address.is_empty())),
@@ -231,7 +231,7 @@ impl Wizard {
 
     /// The description of the cluster, if it is complete.
     pub fn checked_spec(&self) -> Option<Spec> {
-        Spec::from_draft(&self.draft).ok()
+        Spec::of(&self.draft).ok()
     }
 
     /// Whether the machines are simulated.
@@ -384,7 +384,7 @@ impl Wizard {
     }
 
     fn errors(&self) -> Vec<SpecError> {
-        Spec::from_draft(&self.draft).map_or_else(|errors| errors, |spec| spec.fencing_objections())
+        Spec::of(&self.draft).map_or_else(|errors| errors, |spec| spec.fencing_objections())
     }
 
     fn open(&mut self, page: WizardPage) {

@@ -30,7 +30,7 @@ impl RunOutput {
     /// Remembers the machine of a new step.
     pub(super) fn track(&mut self, order: &ApplyOrder, spec: &Spec) {
         if let ApplyOrder::Run { tag, step, .. } = order {
-            self.running.insert(*tag, (step.place.name_in(spec).to_owned(), Vec::new()));
+            self.running.insert(*tag, (step.place.name(spec).to_owned(), Vec::new()));
         }
     }
 

@@ -68,7 +68,7 @@ impl Case {
         let mut draft = self.site.draft(&mut world);
         self.wiring.answer(&mut draft);
         let mut deployment = self.site.deploy(world);
-        deployment.spec = Spec::from_draft(&draft).unwrap();
+        deployment.spec = Spec::of(&draft).unwrap();
         deployment
     }
 

@@ -136,10 +136,13 @@ fn outcome(name: &str, mut cluster: Cluster, now: Stamp) -> Outcome {
     cluster.refresh(now + Duration::from_millis(1));
     let findings = cluster.findings();
     let line = |finding: &Finding| {
-        format!("{} {} {}: {}", finding.severity.word(), finding.key.rule, finding.key.subject, finding.words)
+        format!("{} {} {}: {}", finding.severity.word(), finding.key.rule, finding.key.subject, finding.description)
     };
-    let mut log: Vec<String> =
-        cluster.log().newest_first().map(|it| format!("{} {}: {}", it.severity.word(), it.subject, it.words)).collect();
+    let mut log: Vec<String> = cluster
+        .log()
+        .newest_first()
+        .map(|it| format!("{} {}: {}", it.severity.word(), it.subject, it.description))
+        .collect();
     log.reverse();
     Outcome {
         name: name.to_owned(),

@@ -267,7 +267,7 @@ fn confirm(mut draft: PlanDraft<'_>, node: &NodeName, state: NodeState) -> Resul
     for copies in whatif::data::reasons_without(draft.situation, core::slice::from_ref(node), Departure::Loss) {
         // The preview warns about the others.
         if copies.level == Outlook::Fine {
-            draft.note(copies.words);
+            draft.note(copies.description);
         }
     }
     let expect = Expect::NotUnclean(node.clone());

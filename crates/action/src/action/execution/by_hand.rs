@@ -18,7 +18,7 @@ impl Execution {
             return None;
         }
         let start = Daemon::Pacemaker.start();
-        let commands = match &self.action_plan().intent {
+        let commands = match &self.plan().intent {
             Intent::Resolve { .. } => self.remaining_commands()?,
             Intent::Stack(StackTask::Stop(node)) => format!("to bring {node} back, run there: {start}"),
             Intent::Stack(StackTask::StopAll(_)) => {
@@ -27,7 +27,7 @@ impl Execution {
                 format!("to bring the services back, run on each node: {start}; then on one: {release}")
             }
             _ => {
-                let left = self.run.not_undone().filter_map(|step| self.action_plan().steps.get(step)?.leaves.as_ref());
+                let left = self.run.not_undone().filter_map(|step| self.plan().steps.get(step)?.leaves.as_ref());
                 let bans_stay =
                     !self.verifier.stops.is_empty() && BanExpiry::of(situation.cluster) != BanExpiry::OnTime;
                 let stops: Vec<_> =
@@ -41,7 +41,7 @@ impl Execution {
 
     /// The commands that were not run, to end a split brain by hand.
     pub(super) fn remaining_commands(&self) -> Option<String> {
-        let plan = self.action_plan();
+        let plan = self.plan();
         if !matches!(plan.intent, Intent::Resolve { .. }) || !self.has_begun() {
             return None;
         }

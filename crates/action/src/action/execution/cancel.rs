@@ -52,7 +52,7 @@ impl Execution {
     }
 
     pub(super) fn finished_part(&self) -> &'static str {
-        match self.action_plan().intent {
+        match self.plan().intent {
             Intent::Restart(_) => "restart",
             Intent::Edit(_) => "stop",
             _ => "move",
@@ -61,7 +61,7 @@ impl Execution {
 
     /// The result of a cancel that would wait now; `None`: it would not.
     pub(super) fn deferred_result(&self) -> Option<&'static str> {
-        let plan = self.action_plan();
+        let plan = self.plan();
         let is_sent = |stage: &StepStage| {
             !matches!(stage, StepStage::Due | StepStage::Asking { .. } | StepStage::Reaching { .. })
         };

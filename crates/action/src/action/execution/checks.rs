@@ -140,7 +140,12 @@ impl StepChecks<'_> {
                 list(&unreached(&verifier.predicted_first, situation))
             )))
         } else if timed_out {
-            WaitState::Failed(format!("timeout: waited {} s {}; {}", at_most.as_secs(), wait.words, list(&missing)))
+            WaitState::Failed(format!(
+                "timeout: waited {} s {}; {}",
+                at_most.as_secs(),
+                wait.description,
+                list(&missing)
+            ))
         } else {
             WaitState::Not
         }

@@ -7,9 +7,9 @@ impl Execution {
     pub fn lasting_changes(&self) -> Vec<String> {
         let (mut done, mut sent) = (Vec::new(), Vec::new());
         for at in self.run.not_undone() {
-            let step = self.action_plan().steps.get(at).filter(|step| step.leaves.is_none() && !step.releases);
+            let step = self.plan().steps.get(at).filter(|step| step.leaves.is_none() && !step.releases);
             let list = if self.run.done().any(|own| own == at) { &mut done } else { &mut sent };
-            list.extend(step.map(|step| step.words.as_str()));
+            list.extend(step.map(|step| step.description.as_str()));
         }
         let mut lines = Vec::new();
         for (state, steps) in [("already done", done), ("perhaps done", sent)] {

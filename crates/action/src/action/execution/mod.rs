@@ -125,7 +125,7 @@ impl Execution {
         // Temporary changes are undone in the order in which they were made.
         let mut temporary = plan.steps.iter().enumerate().filter(|(_, step)| step.leaves.is_some()).map(|(at, _)| at);
         let steps = plan.steps.iter().enumerate().map(|(at, step)| steps::RunStep {
-            words: step.words.clone(),
+            description: step.description.clone(),
             job: step.argv.clone(),
             after: at.checked_sub(1).into_iter().collect(),
             deadline: step.deadline,
@@ -165,7 +165,7 @@ impl Execution {
                 return Vec::new();
             }
             self.awaits_copies = false;
-            let plan = self.action_plan();
+            let plan = self.plan();
             let is_new = |remark: &Remark| {
                 let is_harm = remark.level >= RemarkLevel::Raise || remark.kind == RemarkKind::UncheckedCopy;
                 let is_same = |own: &Remark| {
@@ -185,7 +185,7 @@ impl Execution {
     }
 
     /// The plan.
-    pub fn action_plan(&self) -> &ActionPlan {
+    pub fn plan(&self) -> &ActionPlan {
         &self.verifier.plan
     }
 
@@ -231,7 +231,7 @@ impl Execution {
 
     /// The node of the current step.
     fn node(&self, situation: Situation<'_>) -> Option<NodeName> {
-        match &self.action_plan().steps.get(self.step())?.at {
+        match &self.plan().steps.get(self.step())?.at {
             StepNode::Node(name) => Some(name.clone()),
             StepNode::Asked => situation.cluster.views().get(&self.verifier.command_node)?.name().cloned(),
         }
@@ -239,7 +239,7 @@ impl Execution {
 
     /// The steps that took effect.
     fn done(&self) -> impl Iterator<Item = &ActionStep> {
-        self.run.done().filter_map(move |at| self.action_plan().steps.get(at))
+        self.run.done().filter_map(move |at| self.plan().steps.get(at))
     }
 
     /// Takes the result of a command.
@@ -341,7 +341,7 @@ impl Execution {
     /// The orders that bring the journal up to date, which has the temporary changes of these steps.
     fn journal_orders(&self, journaled: &BTreeSet<usize>) -> Vec<ExecutionOrder> {
         let present: BTreeSet<usize> = self.run.not_undone().collect();
-        let change_of = |step: &usize| self.action_plan().steps.get(*step)?.leaves.clone();
+        let change_of = |step: &usize| self.plan().steps.get(*step)?.leaves.clone();
         let undone = journaled.difference(&present).filter_map(change_of).map(ExecutionOrder::Forget);
         let begun = present.difference(journaled).filter_map(change_of).map(ExecutionOrder::Remember);
         undone.chain(begun).collect()
@@ -349,7 +349,7 @@ impl Execution {
 
     fn record_reached(&mut self, situation: Situation<'_>) {
         if self.has_begun() {
-            let last = self.step() + 1 >= self.action_plan().steps.len();
+            let last = self.step() + 1 >= self.plan().steps.len();
             let is_waiting =
                 matches!(self.run.stages().last(), Some(steps::StepStage::Waiting { .. } | steps::StepStage::Over));
             self.verifier.surprises.track(is_waiting, situation);
@@ -368,7 +368,7 @@ impl Execution {
         }
         let required = self.verifier.required().to_vec();
         let overwritten = self.verifier.overwritten.check(&self.verifier.plan, &required, since, situation);
-        if let Some(failure) = self.verifier.surprises.first(self.action_plan(), situation).or(overwritten) {
+        if let Some(failure) = self.verifier.surprises.first(self.plan(), situation).or(overwritten) {
             self.run.failed = Some(failure);
             return self.conclude(situation, orders);
         }
@@ -389,14 +389,14 @@ impl Execution {
             self.idle.restart();
         }
         let is_idle =
-            is_idle || may_be_over && idle::ends_idle(&self.action_plan().intent) && self.await_idle(situation, orders);
+            is_idle || may_be_over && idle::ends_idle(&self.plan().intent) && self.await_idle(situation, orders);
         if is_reached {
             // An undo and the next move use a constraint with the same id: wait until the status shows that this one is
             // removed.
             let removed = self.done().any(|step| step.releases);
             let is_lease_gone =
                 !(removed && self.verifier.is_lease_visible(situation)) || situation.now.since(since) >= NEWS;
-            if self.verifier.surprises.is_blind(situation) && self.action_plan().intent.victim().is_none() {
+            if self.verifier.surprises.is_blind(situation) && self.plan().intent.victim().is_none() {
                 if timed_out {
                     self.still_to_come = vec![Detail::new(NoteLevel::Unknown, "no current status of the cluster")];
                     self.conclude(situation, orders);
@@ -404,7 +404,7 @@ impl Execution {
             } else if is_lease_gone && let Some(notes) = self.verifier.outlook(situation) {
                 self.still_to_come = notes;
                 // What is known to come later can keep the DC busy.
-                let may_stay_busy = !self.still_to_come.is_empty() && !self.action_plan().intent.brings_nodes();
+                let may_stay_busy = !self.still_to_come.is_empty() && !self.plan().intent.brings_nodes();
                 if may_stay_busy || self.await_idle(situation, orders) {
                     self.conclude(situation, orders);
                 }
@@ -413,7 +413,7 @@ impl Execution {
             // Between two operations of the deferred changes, the status shows only that something is stopped.
             self.verifier.begin_deferred();
             self.stage = ExecutionStage::Settling { since: situation.now };
-        } else if let Some(stuck) = self.verifier.stuck(since, &self.action_plan().expected, situation) {
+        } else if let Some(stuck) = self.verifier.stuck(since, &self.plan().expected, situation) {
             if missing.is_empty() {
                 self.run.notes.push(stuck);
                 self.run.failed = down;
@@ -422,7 +422,7 @@ impl Execution {
             }
             self.conclude(situation, orders);
         } else if (timed_out || is_idle) && missing.is_empty() {
-            let is_restart_asked_for = matches!(self.action_plan().intent, Intent::Restart(_) | Intent::Edit(_));
+            let is_restart_asked_for = matches!(self.plan().intent, Intent::Restart(_) | Intent::Edit(_));
             if may_be_over && !is_restart_asked_for {
                 let note = format!("fewer interruptions than previewed: {}", list(&not_reached));
                 self.still_to_come.push(Detail::new(NoteLevel::Information, note));
@@ -440,7 +440,7 @@ impl Execution {
     /// Continues the wait for an idle cluster; `true`: it is over.
     fn await_idle(&mut self, situation: Situation<'_>, orders: &mut Vec<ExecutionOrder>) -> bool {
         // A fencing that has failed is repeated without an end, and its operator must be free to act.
-        let intent = &self.action_plan().intent;
+        let intent = &self.plan().intent;
         let is_recovering = matches!(intent, Intent::Fence(..)) && self.run.cancelled.is_some();
         if !idle::ends_idle(intent) && !is_recovering {
             return true;
@@ -483,7 +483,7 @@ impl Execution {
             && (!has_dc || situation.cluster.counted_problems().any(|problem| problem.rule.is_node_lost()));
         let is_early =
             matches!(self.stage, ExecutionStage::Calming { since } if situation.now.since(since) < IDLE_LIMIT);
-        if is_recovering && is_early && self.verifier.exited.is_none() && idle::ends_idle(&self.action_plan().intent) {
+        if is_recovering && is_early && self.verifier.exited.is_none() && idle::ends_idle(&self.plan().intent) {
             return self.idle.restart();
         }
         // Without a DC nobody can be asked, and a daemon that has exited starts nothing.
@@ -494,7 +494,7 @@ impl Execution {
 
     /// Ends the action. If it failed, the cause is queried first.
     fn diagnose(&mut self, situation: Situation<'_>, orders: &mut Vec<ExecutionOrder>) {
-        let about = self.action_plan().about.first().cloned().filter(|_| self.run.failed.is_some() && self.has_begun());
+        let about = self.plan().about.first().cloned().filter(|_| self.run.failed.is_some() && self.has_begun());
         let query = match &self.verifier.exited {
             Some(daemon) => situation.key_of(&daemon.node).map(|node| (node, daemon.query())),
             None => about
@@ -524,7 +524,7 @@ impl Execution {
             if self.run.is_stopped() { self.notes_of_stop(situation) } else { self.notes_of_success(situation) };
         let mut verdict = ActionVerdict::of(WorstFirst::new(notes), situation.now.since(self.began));
         self.own_notes.clone_from(&verdict.notes);
-        verdict.describe_present(&self.own_notes, &self.action_plan().intent, situation);
+        verdict.describe_present(&self.own_notes, &self.plan().intent, situation);
         self.stage = ExecutionStage::Ended(verdict);
     }
 
@@ -537,30 +537,30 @@ impl Execution {
     pub fn must_not_repeat(&self, situation: Situation<'_>) -> bool {
         self.verifier.overwritten.is_undone
             || self.verifier.exited.is_some()
-            || self.verifier.surprises.is_own_node_fenced(self.action_plan(), situation)
+            || self.verifier.surprises.is_own_node_fenced(self.plan(), situation)
     }
 
     /// The notes on an action that has reached its required result.
     fn notes_of_success(&self, situation: Situation<'_>) -> Vec<Detail<NoteLevel>> {
         // Services that are down come before the other warnings.
         let mut warnings = Vec::from_iter(self.verifier.services.warning());
-        warnings.extend(shortfalls(self.action_plan(), situation));
+        warnings.extend(shortfalls(self.plan(), situation));
         warnings.extend(self.verifier.recovery_without_quorum(situation));
         warnings.extend(self.run.notes.iter().cloned());
         warnings.extend(self.verifier.overwritten.warnings());
-        warnings.extend(self.verifier.surprises.foreseen_failure(self.action_plan()));
+        warnings.extend(self.verifier.surprises.foreseen_failure(self.plan()));
         warnings.extend(self.verifier.surprises.foreseen_restarts(situation));
         // These come after the last status that hatui waits for.
         let unverified =
-            self.action_plan().remarks.iter().filter(|remark| {
+            self.plan().remarks.iter().filter(|remark| {
                 matches!(remark.consequence(), Some(Consequence::ClusterExit | Consequence::NodeLoss))
             });
         warnings.extend(unverified.map(|remark| remark.text.clone()));
-        let mut information = closing_notes(self.action_plan(), situation);
+        let mut information = closing_notes(self.plan(), situation);
         if self.verifier.cancel != DeferredCancel::No {
             information.push(format!("the {} had begun, so it was finished despite the cancel", self.finished_part()));
         }
-        if warnings.is_empty() && matches!(self.action_plan().intent, Intent::Drbd { task: DrbdTask::Verify, .. }) {
+        if warnings.is_empty() && matches!(self.plan().intent, Intent::Drbd { task: DrbdTask::Verify, .. }) {
             information.push("no differences".to_owned());
         }
         // The result of an undo can be unknown although the action has succeeded.
@@ -579,7 +579,7 @@ impl Execution {
         } else {
             notes.push("nothing was changed".to_owned());
         }
-        let descriptions: Vec<&str> = self.done().map(|step| step.words.as_str()).collect();
+        let descriptions: Vec<&str> = self.done().map(|step| step.description.as_str()).collect();
         if self.done().any(|step| step.releases) {
             // A change that did not take effect was not undone either.
             if self.run.unknown || self.done().any(|step| step.leaves.is_some()) {
@@ -595,7 +595,7 @@ impl Execution {
             notes.extend(self.verifier.recovery_without_quorum(situation));
         }
         notes.extend(self.remaining_commands());
-        notes.extend(self.still_to_come.iter().map(|note| note.words.clone()));
+        notes.extend(self.still_to_come.iter().map(|note| note.description.clone()));
         let level = match self.run.failed {
             _ if self.run.unknown => NoteLevel::Unknown,
             Some(_) => NoteLevel::Failure,

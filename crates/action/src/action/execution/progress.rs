@@ -13,7 +13,7 @@ pub struct ExecutionProgress {
     /// The current step, counted from 0; the number of steps once all are done.
     pub step: usize,
     /// The current activity, as an imperative phrase.
-    pub words: String,
+    pub description: String,
     /// Its start time.
     pub since: Stamp,
     /// Its latest end.
@@ -41,24 +41,24 @@ impl Execution {
             }
             ExecutionStage::Calming { since } => {
                 let cause = self.run.failed.as_deref().unwrap_or("cancelled");
-                let words = format!("{cause}; wait until the cluster is idle");
+                let description = format!("{cause}; wait until the cluster is idle");
                 let cancel_leaves = Some("the result is shown at once".to_owned());
                 let (step, since, until) = (self.step(), *since, *since + super::IDLE_LIMIT);
-                return ExecutionProgress { step, words, since, until, cancel_leaves };
+                return ExecutionProgress { step, description, since, until, cancel_leaves };
             }
             ExecutionStage::Diagnosing { since, .. } => ("query the cause".to_owned(), *since, *since + QUICK, None),
             ExecutionStage::Ended(verdict) => (verdict.outcome.word().to_owned(), now, now, None),
         };
-        let of_stack = cancel_result(&self.action_plan().intent).filter(|_| self.has_begun());
+        let of_stack = cancel_result(&self.plan().intent).filter(|_| self.has_begun());
         let mut cancel_leaves = cancel.filter(|_| !self.run.is_stopped()).map(|of_step| of_stack.unwrap_or(of_step));
         if let Some(result) = self.deferred_result() {
             cancel_leaves = Some(result.to_owned());
         }
-        let words = match self.finishing() {
+        let description = match self.finishing() {
             Some(part) => format!("cancelled, but the {part} goes on; {description}"),
             None => description,
         };
-        ExecutionProgress { step: self.step(), words, since, until, cancel_leaves }
+        ExecutionProgress { step: self.step(), description, since, until, cancel_leaves }
     }
 
     /// The resyncs or verifies that the action waits for, unless they are stalled.
@@ -69,7 +69,7 @@ impl Execution {
     /// The activity of the current step, its start, its latest end, and the result of a cancel.
     fn progress_of_step(&self, now: Stamp) -> (String, Stamp, Stamp, Option<String>) {
         let at = self.step();
-        let step = self.action_plan().steps.get(at);
+        let step = self.plan().steps.get(at);
         let wait = step.and_then(|step| step.wait.as_ref());
         let stays = "completed steps stay in effect";
         let so_far = if self.has_begun() { stays } else { "nothing was changed" };
@@ -78,7 +78,7 @@ impl Execution {
                 ("check for changes since the preview".to_owned(), *since, *until, Some(so_far.to_owned()))
             }
             Some(steps::StepStage::Running { since, until, .. }) => {
-                let description = step.map_or_else(String::new, |step| step.words.clone());
+                let description = step.map_or_else(String::new, |step| step.description.clone());
                 // An undo cannot be cancelled.
                 let leaves = step
                     .filter(|step| !step.releases)
@@ -95,7 +95,7 @@ impl Execution {
                 (format!("wait for a node to undo temporary changes: {why}"), *since, *since + LOST, None)
             }
             Some(steps::StepStage::Waiting { since }) => {
-                let description = wait.map_or_else(String::new, |wait| format!("wait {}", wait.words));
+                let description = wait.map_or_else(String::new, |wait| format!("wait {}", wait.description));
                 let leaves = wait.map(|wait| wait.cancel_leaves.clone());
                 let last = self.verifier.last_sync.map_or(*since, |synced| synced.max(*since));
                 (description, *since, last + self.verifier.timeout(at), leaves)

@@ -42,7 +42,11 @@ fn summary_line(remark: &Remark, situation: Situation<'_>) -> Detail<SummaryLeve
         RemarkLevel::Raise if remark.consequence().is_some() => SummaryLevel::Consequence,
         RemarkLevel::Raise => SummaryLevel::Danger,
     };
-    Detail { level, words: remark.text.clone(), helps: remark.fix.as_ref().map(|fix| situation.cluster.render(fix)) }
+    Detail {
+        level,
+        description: remark.text.clone(),
+        helps: remark.fix.as_ref().map(|fix| situation.cluster.render(fix)),
+    }
 }
 
 fn pause_line(pause: &WritePause) -> Detail<SummaryLevel> {
@@ -81,9 +85,9 @@ fn without_repeats(lines: WorstFirst<SummaryLevel>) -> WorstFirst<SummaryLevel> 
     let mut kept: Vec<Detail<SummaryLevel>> = Vec::new();
     for mut line in lines.into_lines() {
         line.helps.take_if(|fix| fix.is_empty() || kept.iter().any(|earlier| earlier.helps.as_ref() == Some(&*fix)));
-        let is_repeated = kept
-            .iter()
-            .any(|earlier| earlier.words == line.words || [earlier.level, line.level] == [SummaryLevel::Outage; 2]);
+        let is_repeated = kept.iter().any(|earlier| {
+            earlier.description == line.description || [earlier.level, line.level] == [SummaryLevel::Outage; 2]
+        });
         if !is_repeated {
             kept.push(line);
         }
@@ -208,7 +212,7 @@ impl Preview {
         if let Some(service) = stopped.next() {
             services.refuted(format!("{service} will be interrupted"))
         } else if let Some(line) = deferred {
-            services.refuted(line.words)
+            services.refuted(line.description)
         } else if matches!(plan.intent, Intent::Refresh(_)) {
             services.not_checked("no forecast knows what the probes will find")
         } else if let Some(why) = forecast.doubt() {

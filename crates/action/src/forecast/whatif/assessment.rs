@@ -104,7 +104,7 @@ impl Assessment {
         answer.outlook = claims.outlook();
         answer.reasons = WorstFirst::new(all.reasons).into_lines();
         let mut known = BTreeSet::new();
-        answer.reasons.retain(|reason| known.insert(reason.words.clone()));
+        answer.reasons.retain(|reason| known.insert(reason.description.clone()));
         self
     }
 

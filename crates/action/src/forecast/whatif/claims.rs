@@ -25,7 +25,7 @@ impl Grounds {
 
     pub(super) fn add(&mut self, condition: ClaimCondition, reasons: impl IntoIterator<Item = AnswerReason>) {
         for reason in reasons {
-            self.evidence.push(condition.is(reason.level.standing(), reason.words.clone()));
+            self.evidence.push(condition.is(reason.level.standing(), reason.description.clone()));
             self.reasons.push(reason);
         }
     }

@@ -118,7 +118,7 @@ fn split_reason(parts: &[Vec<NodeName>], active: &[&Vec<NodeName>], situation: S
         _ if !has_fencing => AnswerReason::new(Outlook::Down, "the cluster splits without fencing: services run twice")
             .help("configure fencing"),
         (_, Some([obstacle, ..])) => AnswerReason {
-            words: format!("the cluster splits, and nothing is recovered: {}", obstacle.description),
+            description: format!("the cluster splits, and nothing is recovered: {}", obstacle.description),
             ..takeover::as_reason(obstacle, Outlook::Down, situation)
         },
         ([winner], _) => {

@@ -60,7 +60,7 @@ pub(super) fn without_scheduler(question: &Question, votes: &Votes, situation: S
     // The services have moved before the vote is gone.
     if matches!(question, Question::Reboot(_)) && votes.stops_recovery() && !votes.stops_services() {
         of_votes.level = Outlook::Degraded;
-        of_votes.words.push_str(": services keep running, but are not recovered");
+        of_votes.description.push_str(": services keep running, but are not recovered");
     }
     let mut grounds = Grounds::of(Quorum, vec![of_votes]);
     grounds.append(data::grounds_without(situation, question.lost(), question.departure()));

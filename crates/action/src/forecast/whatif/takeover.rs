@@ -435,7 +435,7 @@ impl SimulatedLoss<'_> {
         Takeover::Impossible(match reason {
             _ if self.votes.stops_recovery() => {
                 let votes = self.votes.reason();
-                obstacle(ObstacleKind::Quorum, votes.words, votes.helps.map(Fix::advice))
+                obstacle(ObstacleKind::Quorum, votes.description, votes.helps.map(Fix::advice))
             }
             Some(reason) => {
                 let kind = match reason.cause {

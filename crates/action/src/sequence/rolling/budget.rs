@@ -82,7 +82,7 @@ impl Patching {
                 Some(advice) => Fix::advice(advice),
                 None => shell!["what-if", "reboot", node].into(),
             };
-            return Err(Surprise::new(&reason.words).help(fix));
+            return Err(Surprise::new(&reason.description).help(fix));
         }
         let runs = |id: &ResourceId| {
             situation.find(id).is_some_and(|found| found.root.primitives().any(|part| !part.on.is_empty()))

@@ -234,7 +234,7 @@ impl Rolling {
         match self.phase {
             RollingPhase::Checking | RollingPhase::Held(_) | RollingPhase::Ready(_) => {
                 let reason = if let RollingPhase::Held(answer) = &self.phase { answer.reasons.first() } else { None };
-                let why = reason.map_or_else(|| "by the operator".to_owned(), |reason| reason.words.clone());
+                let why = reason.map_or_else(|| "by the operator".to_owned(), |reason| reason.description.clone());
                 self.mark(RollingNodeState::Skipped, why);
                 self.next_stop();
                 self.advance(situation, false)

@@ -29,7 +29,7 @@ impl App {
 
     /// Whether the page of the action asks for a name or a secret.
     pub(in crate::app) fn action_takes_text(&self) -> bool {
-        match self.session.actions().current_action().map(|current| &current.stage) {
+        match self.session.actions().current().map(|current| &current.stage) {
             Some(Stage::Ready { plan, .. }) => !plan.refused() && plan.confirmation.danger > Danger::Confirm,
             _ => matches!(self.session.edit_need(), Some(EditNeed::Prompt(_))),
         }
@@ -38,7 +38,7 @@ impl App {
     /// Copies the commands of the action on top, one per line; else the page on top, or the details of the selection.
     pub(in crate::app) fn copy(&mut self) {
         let top = self.screen.overlays.last();
-        let action = self.session.actions.current_action().filter(|_| matches!(top, Some(Overlay::Action { .. })));
+        let action = self.session.actions.current().filter(|_| matches!(top, Some(Overlay::Action { .. })));
         // The commands of a change are of no use without their patches, which can contain secrets.
         let plan = action.and_then(|current| current.stage.plan()).filter(|plan| !plan.intent.is_edit());
         let commands: Vec<String> = plan.into_iter().flat_map(ActionPlan::commands).map(ToString::to_string).collect();

@@ -56,7 +56,7 @@ impl App {
         let down = outage.down.iter().filter(|(_, service_outage)| service_outage.back.is_none());
         let (id, _) = down.max_by_key(|(_, service_outage)| service_outage.span(now).most())?;
         let mut findings = cluster.problems().iter().filter(|finding| finding.severity == Severity::Critical);
-        let deferred = execution.action_plan().forecast.as_ref().map(|own| own.deferred_changes()).unwrap_or_default();
+        let deferred = execution.plan().forecast.as_ref().map(|own| own.deferred_changes()).unwrap_or_default();
         let interrupts = |item: &Item| {
             let mut changes = preview.changes().iter().chain(deferred).filter(|change| change.kind.interrupts());
             changes.any(|change| item.primitives().any(|part| part.id == change.resource))
@@ -65,7 +65,7 @@ impl App {
         let mut items = cluster.state().status.iter().flat_map(|status| &status.resources);
         let planned = findings.all(|finding| finding.rule.is_stop())
             && items.all(|item| !services.contains(item.id()) || interrupts(item));
-        let title = &execution.action_plan().title;
+        let title = &execution.plan().title;
         (planned && self.paused.is_none()).then(|| match self.session.running_figure(now) {
             Some(figure) => format!("{} down {}: {title}", figure.service, figure.length),
             None => format!("{}: {title}", self.session.service_name(id)),

@@ -36,7 +36,7 @@ fn titled(intent: Intent, doc: &str) -> Offer {
 
 impl App {
     /// The actions of a key for the current target; empty in read-only mode, or if there are none.
-    pub fn offers_of(&self, command: Command) -> Vec<Offer> {
+    pub fn offers(&self, command: Command) -> Vec<Offer> {
         self.offers_for(command, &self.targets_of(command))
     }
 

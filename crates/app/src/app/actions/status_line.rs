@@ -14,7 +14,7 @@ pub struct StatusLine {
     /// Its title.
     pub title: String,
     /// Its progress or result.
-    pub words: String,
+    pub description: String,
     /// When it started; `None`: not running.
     pub since: Option<Stamp>,
 }
@@ -47,7 +47,7 @@ impl App {
         let title = current.stage.plan().map_or_else(String::new, |plan| plan.title.clone());
         let (tone, message, since) = match &current.stage {
             Stage::Running { execution, .. } => {
-                (Tone::Key, execution.progress(self.session.context.now).words, Some(execution.began()))
+                (Tone::Key, execution.progress(self.session.context.now).description, Some(execution.began()))
             }
             // An old success would read as the result of the new outage.
             Stage::Over { verdict, .. } if verdict.outcome == Outcome::Done && self.has_outage_since_verdict() => {
@@ -66,6 +66,6 @@ impl App {
             Stage::Previewing { since, .. } => (Tone::Key, "preview running".to_owned(), Some(*since)),
             Stage::Ready { .. } => (Tone::Warn, "preview refreshed, not confirmed".to_owned(), None),
         };
-        Some(StatusLine { tone, title, words: message, since })
+        Some(StatusLine { tone, title, description: message, since })
     }
 }

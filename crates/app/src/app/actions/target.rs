@@ -11,7 +11,7 @@ impl App {
     /// The target of actions: the visible marked rows of the focused pane, else its selection; with a page on top, the subject
     /// of the page. Empty if the page on top has no subject.
     pub(in crate::app) fn targets(&self) -> Vec<Subject> {
-        match self.screen_state().overlays.last() {
+        match self.screen().overlays.last() {
             Some(Overlay::Config) => self.config_subject().into_iter().collect(),
             None => self.marked_or_selected(),
             Some(Overlay::Details { subject, .. }) => vec![subject.clone()],
@@ -30,13 +30,13 @@ impl App {
         if matches!(command, Cleanup | Fence | Maintenance | Restart | Standby | StartStop | Why) {
             targets = targets.into_iter().map(|target| self.subject_of_finding(&target).unwrap_or(target)).collect();
         }
-        if self.screen_state().overlays.is_empty()
+        if self.screen().overlays.is_empty()
             && let [only] = targets.as_slice()
             && let Some(carrier) = self.carrier_of(only, command)
         {
             return vec![carrier];
         }
-        let is_on_why = matches!(self.screen_state().overlays.last(), Some(Overlay::Why { .. }));
+        let is_on_why = matches!(self.screen().overlays.last(), Some(Overlay::Why { .. }));
         let Some(why) = self.session.explanation().and_then(|shown| shown.answer.as_ref()).filter(|_| is_on_why) else {
             return targets;
         };
@@ -94,16 +94,16 @@ impl App {
     /// The visible marked rows of the focused pane.
     pub(in crate::app) fn marked(&self) -> Vec<Subject> {
         // Called for each key of the footer, in each frame: without marks, no rows are needed.
-        if self.screen_state().marked.is_empty() {
+        if self.screen().marked.is_empty() {
             return Vec::new();
         }
-        let rows = self.rows(self.screen_state().focus).into_iter().map(|row| row.subject);
-        rows.filter(|subject| self.screen_state().marked.contains(subject)).collect()
+        let rows = self.rows(self.screen().focus).into_iter().map(|row| row.subject);
+        rows.filter(|subject| self.screen().marked.contains(subject)).collect()
     }
 
     /// The lost nodes of the selected case of the matrix.
     fn matrix_targets(&self) -> Vec<Subject> {
-        let row = match self.screen_state().overlays.last() {
+        let row = match self.screen().overlays.last() {
             Some(Overlay::Matrix { chosen, .. }) => *chosen,
             Some(Overlay::Answer { row, .. }) => *row,
             _ => return Vec::new(),
@@ -115,7 +115,7 @@ impl App {
 
     /// Whether the page on top hides the target of a key. The stage has one only for a failover.
     pub(in crate::app) fn hides_target_of(&self, command: Command) -> bool {
-        let top = self.screen_state().overlays.last();
+        let top = self.screen().overlays.last();
         top.is_some_and(|top| self.targets().is_empty() || (*top == Overlay::Stage && command != Command::Failover))
     }
 
@@ -144,7 +144,7 @@ impl App {
     pub(in crate::app) fn missing_subject(&self) -> Option<String> {
         let state = self.cluster().state();
         let status = state.status.as_deref()?;
-        let Some(Overlay::Details { subject, .. }) = self.screen_state().overlays.last() else { return None };
+        let Some(Overlay::Details { subject, .. }) = self.screen().overlays.last() else { return None };
         match subject {
             Subject::Resource(path) => path.find(&status.resources).is_none().then(|| path.id.to_string()),
             Subject::Node(name) => state.node(name).is_none().then(|| name.to_string()),

@@ -12,7 +12,7 @@ const END: usize = usize::MAX;
 impl App {
     /// Whether the page follows new lines. It does not while the user reads older ones, which would move away.
     pub(in crate::app) fn follows_logs(&self) -> bool {
-        self.paused_since().is_none() && self.screen_state().overlays.contains(&Overlay::Logs { scroll: END })
+        self.paused_since().is_none() && self.screen().overlays.contains(&Overlay::Logs { scroll: END })
     }
 
     /// Keeps the page at its end, if it was scrolled to the position `last`.

@@ -74,10 +74,10 @@ impl App {
     /// The details of something lead to its own configuration, and the overview leads to the whole one.
     fn show_selection(&mut self) {
         let name = self.selected_name();
-        if let Some(Overlay::Details { .. } | Overlay::Why { .. }) = self.screen_state().overlays.last() {
+        if let Some(Overlay::Details { .. } | Overlay::Why { .. }) = self.screen().overlays.last() {
             return self.open_config(name.into_iter().collect(), None);
         }
-        let has_moved = self.screen_state().selected.contains_key(&self.screen_state().focus);
+        let has_moved = self.screen().selected.contains_key(&self.screen().focus);
         self.open_config(Vec::new(), name.filter(|_| has_moved));
     }
 
@@ -95,8 +95,7 @@ impl App {
     }
 
     fn change_selection(&mut self, command: Command) {
-        if self.screen_state().overlays.is_empty() && self.screen.is_too_soon(KeyTarget::Row, &mut self.session.context)
-        {
+        if self.screen().overlays.is_empty() && self.screen.is_too_soon(KeyTarget::Row, &mut self.session.context) {
             return;
         }
         match (command, self.selected_fix()) {

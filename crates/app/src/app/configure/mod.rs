@@ -93,7 +93,7 @@ impl App {
 
     /// Whether it also gets the keys.
     pub(super) fn is_config_on_top(&self) -> bool {
-        self.screen_state().overlays.last() == Some(&Overlay::Config)
+        self.screen().overlays.last() == Some(&Overlay::Config)
     }
 
     /// Whether its page is the form of a drill or a rolling run, which needs no configuration and belongs to no tab.
@@ -211,7 +211,7 @@ impl App {
         });
         if !is_current {
             let listing = ConfigListing::new(document, self.session.live(), self.session.now());
-            let follows_change = self.screen_state().shows_action() || !self.session.collected_edits().is_empty();
+            let follows_change = self.screen().shows_action() || !self.session.collected_edits().is_empty();
             self.config.show(listing, follows_change);
             self.session.changed = true;
         }

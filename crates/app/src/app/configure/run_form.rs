@@ -123,7 +123,7 @@ impl App {
                 .to_owned(),
             ..FormField::default()
         };
-        let marked = &self.screen_state().marked;
+        let marked = &self.screen().marked;
         let has_marks = marked.iter().any(|subject| matches!(subject, Subject::Node(_)));
         let members = self.session.live().state().status.iter().flat_map(|status| &status.members);
         let nodes = members.filter(|member| member.kind == NodeKind::Member).map(|member| {

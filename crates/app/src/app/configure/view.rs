@@ -124,7 +124,7 @@ impl App {
     }
 
     fn page_size(&self) -> PageSize {
-        PageSize { width: self.screen_state().page_width(), height: self.screen_state().page_height() }
+        PageSize { width: self.screen().page_width(), height: self.screen().page_height() }
     }
 
     /// The room below the banner.

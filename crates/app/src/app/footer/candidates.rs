@@ -71,7 +71,7 @@ impl App {
         // With this command, a finding stands for its node or resource.
         if let Some(subject) = self.targets_of(Command::Why).first() {
             let row = self.row_keys(subject);
-            let is_finding = self.screen_state().focus == Pane::Findings;
+            let is_finding = self.screen().focus == Pane::Findings;
             keys.extend(is_finding.then(|| FooterKey::of(Command::Open)));
             keys.extend(row.likely);
             keys.push(FooterKey::of(Command::Open));

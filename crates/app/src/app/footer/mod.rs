@@ -80,7 +80,7 @@ impl App {
     }
 
     fn can_plan(&self, command: Command, is_meant: fn(&Intent) -> bool) -> bool {
-        let mut intents: Vec<Intent> = self.offers_of(command).into_iter().map(|offer| offer.intent).collect();
+        let mut intents: Vec<Intent> = self.offers(command).into_iter().map(|offer| offer.intent).collect();
         intents.retain(is_meant);
         // Moves to nodes that are away must not use up the plans.
         intents.sort_by_key(|intent| matches!(intent, Intent::Move { to, .. } if !self.is_online(to)));

@@ -33,7 +33,7 @@ impl App {
         keys.extend(can_read.then(|| page.label(&[NextPeriod], ["week", "month", "day"][self.past.period])));
         keys.extend([Help.label("help"), NextPane.label("panel"), Zoom.label("zoom")]);
         keys.extend(can_read.then(|| page.label(&[Refresh], "refresh")));
-        let clears = focus != Story && !self.screen_state().page_filter.is_empty();
+        let clears = focus != Story && !self.screen().page_filter.is_empty();
         keys.extend([Copy.label("copy"), Back.label(if clears { "clear" } else { "back" })]);
         keys
     }
@@ -90,7 +90,7 @@ impl App {
             (Command::NextMatch, _) => self.select_entry(if position < oldest { position + 1 } else { 1 }),
             (Command::PreviousMatch, _) => self.select_entry(if position > 1 { position - 1 } else { oldest }),
             (Command::Zoom, _) => self.past.is_zoomed = !self.past.is_zoomed,
-            (Command::Back, List | Timeline) if !self.screen_state().page_filter.is_empty() => {
+            (Command::Back, List | Timeline) if !self.screen().page_filter.is_empty() => {
                 self.screen.page_filter.clear();
             }
             (Command::Back, _) if self.past.is_zoomed => self.past.is_zoomed = false,

@@ -15,7 +15,7 @@ const MAX_RESOURCES: usize = 16;
 impl App {
     /// Whether the overview has the timeline and the next failovers below its panes.
     pub fn shows_outlook(&self) -> bool {
-        let screen = self.screen_state();
+        let screen = self.screen();
         let status = self.cluster().state().status.as_deref();
         screen.size.0 >= MIN_SIZE.0
             && screen.size.1 >= MIN_SIZE.1

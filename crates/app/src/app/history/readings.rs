@@ -27,7 +27,7 @@ impl App {
         let read_at = self.past.read_at;
         let stopwatch = self.session.actions().stopwatch();
         let is_after_gap = self.session.live().last_gap().map(|gap| gap.latest) > read_at;
-        let is_outdated = match self.screen_state().overlays.last() {
+        let is_outdated = match self.screen().overlays.last() {
             Some(Overlay::Times { .. }) if self.past.state.is_none() => return self.read_history(),
             Some(Overlay::Times { .. }) => is_after_gap,
             Some(_) => return,
@@ -53,7 +53,7 @@ impl App {
         let (now, read_at) = (self.session.now(), self.past.read_at);
         let Some(began) = self.session.live().newest_trouble() else { return false };
         let is_known = self.session.live().past().is_some() && read_at >= Some(began);
-        let is_shown = matches!(self.screen_state().overlays.last(), None | Some(Overlay::Why { .. }));
+        let is_shown = matches!(self.screen().overlays.last(), None | Some(Overlay::Why { .. }));
         let is_busy = self.session.context.defers_checks() || self.session.is_drilling() || self.session.is_patching();
         self.session.context.wanted.has_screen
             && !is_known

@@ -123,7 +123,7 @@ impl App {
     }
 
     pub(super) fn history_focus(&self) -> HistoryPanel {
-        if self.screen_state().above_config().iter().any(|overlay| matches!(overlay, Overlay::Incident { .. })) {
+        if self.screen().above_config().iter().any(|overlay| matches!(overlay, Overlay::Incident { .. })) {
             HistoryPanel::Story
         } else if self.past.is_on_timeline {
             HistoryPanel::Timeline
@@ -135,7 +135,7 @@ impl App {
     pub(super) fn history_view(&self) -> Option<HistoryView<'_>> {
         let browser = &self.past;
         let history = browser.history()?;
-        let screen = self.screen_state();
+        let screen = self.screen();
         let entries = listed(history, &screen.page_filter);
         let newest = usize::from(entries.len() > 1);
         let position = entries.iter().position(|entry| *entry == browser.selected).unwrap_or(newest);

@@ -95,7 +95,7 @@ impl App {
     }
 
     fn selection_heading(&self) -> String {
-        if self.screen_state().overlays.last() == Some(&Overlay::Stage) {
+        if self.screen().overlays.last() == Some(&Overlay::Stage) {
             return "Services".to_owned();
         }
         self.target().map_or_else(|| "Selection".to_owned(), |name| format!("Selection: {name}"))
@@ -110,7 +110,7 @@ impl App {
 
     /// A key with more actions than there are digits keeps its one entry, which opens their list.
     fn with_offers(&self, command: Command, entry: MenuEntry) -> Vec<MenuEntry> {
-        let offers = self.offers_of(command);
+        let offers = self.offers(command);
         let digits = KeyPage::Choice.keys(Command::Pick);
         let is_split = command == Command::Drbd && self.selected_split_brain().is_some();
         if entry.obstacle.is_some() || is_split || !(1..=digits.len()).contains(&offers.len()) {
@@ -144,7 +144,7 @@ impl App {
             (Command::Edit, _) if self.selected_fix() == Some(Remedy::Complete) => self.completion_obstacle(),
             (Command::Edit, _) if self.selected_fix().is_some() => None,
             (Command::Drbd, _) if self.selected_split_brain().is_some() => None,
-            _ => self.offers_of(command).is_empty().then(|| self.why_no_offer(command)),
+            _ => self.offers(command).is_empty().then(|| self.why_no_offer(command)),
         }
     }
 
@@ -154,7 +154,7 @@ impl App {
         let entry = MenuEntry::of_row(KeyPage::Any, row)?;
         let is_taken = self.top_key_page().is_some_and(|page| page.command(entry.key).is_some());
         let needs_panes = matches!(command, Command::Open | Command::Zoom | Command::Mark | Command::Quit);
-        if is_taken || (needs_panes && !self.screen_state().overlays.is_empty()) {
+        if is_taken || (needs_panes && !self.screen().overlays.is_empty()) {
             return None;
         }
 
@@ -180,7 +180,7 @@ impl App {
     }
 
     fn top_key_page(&self) -> Option<KeyPage> {
-        self.screen_state().overlays.last().and_then(Overlay::key_page)
+        self.screen().overlays.last().and_then(Overlay::key_page)
     }
 }
 

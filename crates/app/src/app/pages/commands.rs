@@ -15,7 +15,7 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
     let mut newer = BTreeSet::new();
     for (at, line) in app.session.commands() {
         // A node runs one feed of each kind, and a feed ends with its connection.
-        let restarted = !newer.insert((&line.node, &line.words));
+        let restarted = !newer.insert((&line.node, &line.description));
         let contact = app.cluster().views().get(&line.node).map(|view| &view.contact.value);
         let disconnected = contact.is_some_and(|contact| matches!(contact, Contact::Lost { .. } | Contact::Refused(_)));
         let (tone, ended) = match &line.ended {
@@ -25,12 +25,12 @@ pub(super) fn page(app: &App, context: &PageContext<'_>, width: usize) -> Page {
             Some((exit, took)) if exit.success() => (Tone::Good, format!("{exit} after {}", span(*took))),
             Some((exit, took)) => (Tone::Bad, format!("{exit} after {}", span(*took))),
         };
-        if !context.matches(&format!("{} {} ({ended})", line.node, line.words)) {
+        if !context.matches(&format!("{} {} ({ended})", line.node, line.description)) {
             continue;
         }
         number += 1;
         let start = Line::of(Tone::Dim, format!("{} ", time(*at, app.session.utc_offset_s())));
-        let body = Line::of(Tone::Accent, line.node.to_string()).then(format!(" {}", line.words));
+        let body = Line::of(Tone::Accent, line.node.to_string()).then(format!(" {}", line.description));
         page.hanging(start, body.then(" ").and(tone, format!("({ended})")));
     }
     if newer.is_empty() {

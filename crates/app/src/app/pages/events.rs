@@ -15,7 +15,7 @@ pub(super) fn page(context: &PageContext<'_>, width: usize) -> Page {
     let mut shown = 0;
     for event in log.newest_first() {
         let source = source_note(context, event);
-        if !context.matches(&format!("{} {}{source}", event.subject, event.words)) {
+        if !context.matches(&format!("{} {}{source}", event.subject, event.description)) {
             continue;
         }
         shown += 1;
@@ -31,7 +31,7 @@ pub(super) fn page(context: &PageContext<'_>, width: usize) -> Page {
         };
         let tone = severity_tone(event.severity);
         let start = Line::of(Tone::Dim, format!("{} ", context.time(event.at))).and(tone, sign);
-        let body = Line::of(tone, format!("{} {}", event.subject, event.words)).and(Tone::Dim, source);
+        let body = Line::of(tone, format!("{} {}", event.subject, event.description)).and(Tone::Dim, source);
         page.hanging(start, body);
     }
     if log.is_empty() {

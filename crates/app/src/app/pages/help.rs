@@ -191,7 +191,7 @@ fn first_screen(app: &App) -> Vec<HelpSection> {
 
 /// The keys of the page below the help.
 fn current_keys(app: &App) -> Vec<KeyLabel> {
-    let below = app.screen_state().overlays.iter().take_while(|overlay| !matches!(overlay, Overlay::Help { .. }));
+    let below = app.screen().overlays.iter().take_while(|overlay| !matches!(overlay, Overlay::Help { .. }));
     match below.last().and_then(Overlay::key_page) {
         Some(KeyPage::Configuration) => [KeyPage::Configuration.help(), KeyPage::Form.help()].concat(),
         page => page.map(KeyPage::help).unwrap_or_default(),

@@ -32,7 +32,7 @@ pub use help::page_keys;
 /// The page of an overlay, in lines of at most `width` columns; `None`: it is a menu, an input line or the stage.
 pub fn page(app: &App, overlay: &Overlay, width: usize) -> Option<Page> {
     let layout = CommandLayout::Folded;
-    let filter = &app.screen_state().page_filter;
+    let filter = &app.screen().page_filter;
     let context =
         PageContext { cluster: app.cluster(), now: app.shown_at(), utc_offset_s: app.session.utc_offset_s(), filter };
     match overlay {
@@ -54,7 +54,7 @@ pub fn page(app: &App, overlay: &Overlay, width: usize) -> Option<Page> {
         Overlay::Changes { .. } => Some(changes::page(&app.session, width)),
         Overlay::Times { .. } => Some(times::page(app, &context, width)),
         Overlay::Matrix { chosen, .. } => {
-            let (height, is_tab) = (app.screen_state().page_height(), app.current_view() == Command::Matrix);
+            let (height, is_tab) = (app.screen().page_height(), app.current_view() == Command::Matrix);
             Some(matrix::page(&app.session, &context, MatrixPlace { chosen: Some(*chosen), height, is_tab }, width))
         }
         Overlay::Answer { row, .. } => Some(matrix::answer(&app.session, *row, width, layout)),
@@ -86,14 +86,14 @@ pub fn action_to_copy(app: &App, width: usize) -> Page {
 
 /// Whether a rolling maintenance waits behind this page.
 fn is_part_of_rolling(app: &App) -> bool {
-    matches!(app.screen_state().overlays.as_slice(), [.., Overlay::Rolling { .. }, Overlay::Action { .. }])
+    matches!(app.screen().overlays.as_slice(), [.., Overlay::Rolling { .. }, Overlay::Action { .. }])
         && app.rolling().is_some_and(|rolling| !rolling.is_over())
 }
 
 impl App {
     fn top_page(&self) -> Option<Page> {
-        let top = self.screen_state().overlays.last()?;
-        page(self, top, self.screen_state().text_width(top))
+        let top = self.screen().overlays.last()?;
+        page(self, top, self.screen().text_width(top))
     }
 
     /// Scrolls the page on top, which has one line for each row, until a row is visible.
@@ -117,7 +117,7 @@ impl App {
 
     /// This builds the page on top, so a key asks once.
     pub(super) fn scroll_range(&self) -> ScrollRange {
-        let room = self.screen_state().page_height();
+        let room = self.screen().page_height();
         let (lines, fixed) = self.top_page().map_or((0, 0), |page| (page.lines.len(), page.fixed));
         ScrollRange { height: room.saturating_sub(fixed).max(1), last: lines.saturating_sub(room.max(fixed + 1)) }
     }

@@ -25,7 +25,7 @@ pub(super) fn page(app: &App, width: usize) -> Page {
             patching,
             &app.run_record,
             width,
-            app.screen_state().page_height(),
+            app.screen().page_height(),
         );
     }
     let Some(rolling) = app.rolling() else { return Page::placeholder(title, "no rolling maintenance", width) };

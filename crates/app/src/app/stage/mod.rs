@@ -109,7 +109,7 @@ impl App {
         let all = [
             (Command::Failover, "move", can_fail_over),
             (Command::Faults, "break", self.has_faults()),
-            (Command::Action, "action and its commands", self.session.actions().current_action().is_some()),
+            (Command::Action, "action and its commands", self.session.actions().current().is_some()),
             (Command::Times, "times", self.recovery().is_some()),
             (Command::StageDetails, "details", true),
             (Command::Pause, "pause", true),

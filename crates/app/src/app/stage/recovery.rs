@@ -78,8 +78,7 @@ impl App {
         };
         let outage = stopwatch.over().iter().chain(stopwatch.running()).rfind(is_shown)?;
         // While an action runs, the recovery from an earlier outage would look like its result.
-        if let Some(Stage::Running { execution, .. }) =
-            self.session.actions().current_action().map(|current| &current.stage)
+        if let Some(Stage::Running { execution, .. }) = self.session.actions().current().map(|current| &current.stage)
             && outage.began < execution.began()
             && !outage.is_down()
             && !is_open(outage, now)

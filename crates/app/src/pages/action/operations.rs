@@ -89,7 +89,7 @@ pub(super) fn put_commands(page: &mut PageBuilder, plan: &ActionPlan, at: Option
         let sign = step_sign(number, at);
         match page.layout() {
             CommandLayout::Folded => {
-                page.hanging(sign, Line::plain(step.words.as_str()));
+                page.hanging(sign, Line::plain(step.description.as_str()));
                 let prompt = Line::plain("    ").and(Tone::Dim, format!("{host}# "));
                 page.hanging(prompt, Line::of(Tone::Dim, step.argv.to_string()));
             }
@@ -99,7 +99,7 @@ pub(super) fn put_commands(page: &mut PageBuilder, plan: &ActionPlan, at: Option
             }
         }
         if let Some(wait) = &step.wait {
-            page.hanging(Line::plain("    "), Line::of(Tone::Dim, format!("wait {}", wait.words)));
+            page.hanging(Line::plain("    "), Line::of(Tone::Dim, format!("wait {}", wait.description)));
         }
     }
 }

@@ -31,7 +31,7 @@ pub(super) struct PreviewPage<'a> {
 /// The current preview for a shell, without its commands.
 pub fn short_preview_lines(session: &Session, width: usize) -> Vec<Line> {
     let mut page = PageBuilder::with_layout(width, CommandLayout::Whole);
-    if let Some(current) = session.actions().current_action()
+    if let Some(current) = session.actions().current()
         && let Stage::Ready { plan, preview } = &current.stage
     {
         page.heading(&format!("Preview: {}", plan.title));
@@ -186,7 +186,7 @@ fn put_summary_line(page: &mut PageBuilder, line: &Detail<SummaryLevel>) {
         SummaryLevel::NoInterruption => (Line::of(Tone::Good, "●"), Tone::Good),
         SummaryLevel::Note => (Line::of(Tone::Dim, "·"), Tone::Plain),
     };
-    page.hanging(Line::plain("  ").joined(sign).then(" "), Line::of(tone, line.words.as_str()));
+    page.hanging(Line::plain("  ").joined(sign).then(" "), Line::of(tone, line.description.as_str()));
     if let Some(fix) = &line.helps {
         page.hanging(Line::plain("    "), Line::fix(fix));
     }

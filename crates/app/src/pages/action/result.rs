@@ -59,7 +59,7 @@ pub(super) fn put(
 
 /// An ended action for a shell: the undo as arguments of `hatui`, and the verdict last. `None`: no action has ended.
 pub fn result_lines(session: &Session, width: usize, hatui: &Argv) -> Option<Vec<Line>> {
-    let current = session.actions().current_action()?;
+    let current = session.actions().current()?;
     let Stage::Over { plan, verdict, course } = &current.stage else { return None };
     let mut page = PageBuilder::with_layout(width, CommandLayout::Whole);
     // After a success nobody needs the commands again.

@@ -162,7 +162,7 @@ impl Actions {
 
     fn perform(&mut self, orders: Vec<ExecutionOrder>, context: &mut SessionContext) {
         let Some(CurrentAction { stage: Stage::Running { execution, .. }, .. }) = &self.current else { return };
-        let title = execution.action_plan().title.clone();
+        let title = execution.plan().title.clone();
         if self.release.is_none()
             && let Some(steps) = execution.release_question()
             && let Some((node, _)) = context.situation().command_node(&[])
@@ -205,7 +205,7 @@ impl Actions {
         self.edits.finish(execution);
         let (own_notes, must_not_repeat) =
             (execution.own_notes().to_vec(), execution.must_not_repeat(context.situation()));
-        let (plan, has_begun, started_at) = (execution.action_plan().clone(), execution.has_begun(), execution.began());
+        let (plan, has_begun, started_at) = (execution.plan().clone(), execution.has_begun(), execution.began());
         if has_begun && !matches!(verdict.outcome, Outcome::Moved(_)) {
             self.stopwatch.settle(context.now);
         } else {

@@ -141,7 +141,7 @@ impl Stage {
         match self {
             Self::Refused { .. } => None,
             Self::Previewing { plan, .. } | Self::Ready { plan, .. } | Self::Over { plan, .. } => Some(plan),
-            Self::Running { execution, .. } => Some(execution.action_plan()),
+            Self::Running { execution, .. } => Some(execution.plan()),
         }
     }
 
@@ -153,7 +153,7 @@ impl Stage {
 
 impl Actions {
     /// The current action.
-    pub fn current_action(&self) -> Option<&CurrentAction> {
+    pub fn current(&self) -> Option<&CurrentAction> {
         self.current.as_ref()
     }
 

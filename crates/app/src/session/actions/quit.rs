@@ -117,7 +117,7 @@ impl Session {
 
     /// What is known of an action that has no verdict, with what stays changed and its undo.
     fn unfinished_state(&self, execution: &Execution) -> String {
-        let (plan, lasting) = (execution.action_plan(), execution.lasting_changes());
+        let (plan, lasting) = (execution.plan(), execution.lasting_changes());
         let has_leftovers = !self.actions.own_leftovers.is_empty();
         let state = match plan.intent {
             Intent::Stack(_) => "cancelled, result unknown; nothing is undone: run it again to continue",
@@ -142,7 +142,7 @@ impl Session {
         let unfinished = self.is_patching().then(|| format!("rolling maintenance has not ended; fix: {resume}"));
         let mut messages = Vec::from_iter(unfinished);
         let is_acting = matches!(self.actions.current.as_ref().map(|own| &own.stage), Some(Stage::Running { execution, .. })
-            if execution.has_begun() && !execution.action_plan().intent.stops_cluster());
+            if execution.has_begun() && !execution.plan().intent.stops_cluster());
         // A drill has its own.
         let is_unfinished = (self.is_patching() || is_acting) && !self.is_drilling();
         let present = if is_unfinished { last_words(self.situation(), None) } else { Vec::new() };

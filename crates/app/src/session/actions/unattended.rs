@@ -34,7 +34,7 @@ impl Session {
     }
 
     fn action_state(&self, intent: &Intent) -> ActionState<'_> {
-        let Some(current) = self.actions.current_action().filter(|_| self.actions.has_intent(intent)) else {
+        let Some(current) = self.actions.current().filter(|_| self.actions.has_intent(intent)) else {
             let other = ActionState::Other { is_running: self.actions.is_running() };
             return if self.actions.is_active() { other } else { ActionState::Absent };
         };
@@ -43,7 +43,7 @@ impl Session {
             Stage::Refused { .. } if self.is_reading_for_action() => ActionState::Planning,
             Stage::Refused { refusal, .. } => ActionState::Refused(refusal),
             Stage::Ready { plan, .. } => ActionState::Ready(plan),
-            Stage::Running { execution, .. } => ActionState::Running(execution.progress(self.context.now).words),
+            Stage::Running { execution, .. } => ActionState::Running(execution.progress(self.context.now).description),
             Stage::Over { verdict, .. } => ActionState::Over { verdict, must_not_repeat: current.must_not_repeat },
         }
     }

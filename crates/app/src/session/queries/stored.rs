@@ -159,20 +159,18 @@ impl Session {
     pub(in crate::session) fn poll_stored(&mut self) {
         let is_stopped = || self.context.cluster.connected().all(|(_, view)| view.runs_pacemaker() != Some(true));
         let has_dc = || self.context.cluster.state().status.as_ref().is_some_and(|status| status.dc.name().is_some());
-        let stage = self.actions.current_action().map(|current| &current.stage);
+        let stage = self.actions.current().map(|current| &current.stage);
         let intent = match stage {
             Some(Stage::Refused { intent, .. }) => &**intent,
             Some(Stage::Ready { plan, .. }) => &plan.intent,
-            Some(Stage::Running { execution, .. })
-                if execution.action_plan().intent.stops_cluster() && is_stopped() =>
-            {
-                &execution.action_plan().intent
+            Some(Stage::Running { execution, .. }) if execution.plan().intent.stops_cluster() && is_stopped() => {
+                &execution.plan().intent
             }
             // The election takes long enough for a dead node to return. Later, a reading would lock DRBD's metadata.
             Some(Stage::Running { execution, .. })
-                if matches!(execution.action_plan().intent, Intent::Stack(StackTask::Survive(_))) && !has_dc() =>
+                if matches!(execution.plan().intent, Intent::Stack(StackTask::Survive(_))) && !has_dc() =>
             {
-                &execution.action_plan().intent
+                &execution.plan().intent
             }
             _ => return,
         };
@@ -185,7 +183,7 @@ impl Session {
     }
 
     fn is_action_refused(&self) -> bool {
-        self.actions.current_action().is_some_and(|current| matches!(current.stage, Stage::Refused { .. }))
+        self.actions.current().is_some_and(|current| matches!(current.stage, Stage::Refused { .. }))
     }
 
     /// Whether the plan of the current action waits for a reading of the nodes.

@@ -20,7 +20,7 @@ pub struct LogEvent {
     /// The node, resource or link; `cluster` for the whole cluster.
     pub subject: Text,
     /// What happened, to be read after the subject.
-    pub words: Text,
+    pub description: Text,
     /// The severity; [`Severity::Info`] for normal operation.
     pub severity: Severity,
     /// Whether it comes from the history of the cluster.
@@ -157,7 +157,7 @@ impl EventLog {
                 at,
                 source: source.clone(),
                 subject,
-                words: description,
+                description: description,
                 severity,
                 from_history: false,
             });
@@ -306,7 +306,7 @@ mod tests {
             at: Stamp::default(),
             source: NodeKey::new("ha-node-1"),
             subject: Text::new("web"),
-            words: Text::from(number.to_string()),
+            description: Text::from(number.to_string()),
             severity: Severity::Info,
             from_history: false,
         };

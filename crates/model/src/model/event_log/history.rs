@@ -21,7 +21,7 @@ pub(in crate::model) fn read(
         at,
         source: source.clone(),
         subject: Text::new(subject),
-        words: Text::from(description),
+        description: Text::from(description),
         severity,
         from_history: true,
     };
@@ -106,8 +106,9 @@ mod tests {
             cluster.refresh(now);
         }
         let read = cluster.log().newest_first().filter(|event| event.from_history);
-        let read: Vec<String> =
-            read.map(|event| format!("-{} {} {}", now.since(event.at).as_secs(), event.subject, event.words)).collect();
+        let read: Vec<String> = read
+            .map(|event| format!("-{} {} {}", now.since(event.at).as_secs(), event.subject, event.description))
+            .collect();
         assert_eq!(read, ["-48 web-ip Started on ha-node-2", "-60 ha-node-1 fencing: reboot done by ha-node-2"]);
     }
 }

@@ -163,7 +163,7 @@ fn add_quote(problem: &mut Problem, error: &NodeError<'_>) {
 /// An agent logs its exit reason too.
 fn is_known(problem: &Problem, error: &NodeError<'_>) -> bool {
     let text = error.logged.text.trim_end_matches(['.', '…']);
-    problem.title.contains(text) || problem.all_evidence().any(|one| one.words.contains(text))
+    problem.title.contains(text) || problem.all_evidence().any(|one| one.description.contains(text))
 }
 
 fn going_on(error: &NodeError<'_>) -> Problem {

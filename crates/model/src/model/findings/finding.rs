@@ -27,7 +27,7 @@ pub struct Finding {
     /// The severity.
     pub severity: Severity,
     /// The title: state and cause in one line, without a full stop.
-    pub words: Text,
+    pub description: Text,
     /// The consequence, unless the title contains it.
     pub meaning: Option<Text>,
     /// The facts it is based on, with their sources.
@@ -47,5 +47,5 @@ pub struct Evidence {
     /// Since when it reports it, by hatui's clock.
     pub at: Stamp,
     /// The fact, in the words of the tool.
-    pub words: Text,
+    pub description: Text,
 }

@@ -199,7 +199,9 @@ pub(super) fn settle(
         let before = old.iter().find(|known| known.is(finding.rule, &finding.subject));
         for evidence in finding.quotes.iter_mut().map(|quote| &mut quote.line).chain(&mut finding.evidence) {
             let known = before.and_then(|known| {
-                known.all_evidence().find(|earlier| earlier.node == evidence.node && earlier.words == evidence.words)
+                known
+                    .all_evidence()
+                    .find(|earlier| earlier.node == evidence.node && earlier.description == evidence.description)
             });
             evidence.at = known.map_or(evidence.at, |known| known.at.min(evidence.at));
         }

@@ -93,7 +93,7 @@ impl FindingOutline {
 
 impl FindingGroup {
     fn new(cluster: &Cluster, lead: usize, members: Vec<usize>) -> Self {
-        let Finding { severity, words: title, .. } = &cluster.findings()[lead];
+        let Finding { severity, description: title, .. } = &cluster.findings()[lead];
         let mut group = Self {
             lead,
             members,

@@ -91,7 +91,7 @@ impl Problem {
 
     /// Adds a fact that a node has reported since `at`.
     pub(super) fn evidence(mut self, node: &NodeKey, at: Stamp, text: impl AsRef<str>) -> Self {
-        self.evidence.push(Evidence { node: node.clone(), at, words: Text::new(text.as_ref()) });
+        self.evidence.push(Evidence { node: node.clone(), at, description: Text::new(text.as_ref()) });
         self
     }
 
@@ -99,7 +99,7 @@ impl Problem {
     pub(super) fn add_quotes(&mut self, node: &NodeKey, at: Stamp, lines: impl IntoIterator<Item = LoggedLine>) {
         for line in lines {
             if !self.quotes.iter().any(|known| known.shape == line.shape) {
-                let evidence = Evidence { node: node.clone(), at, words: line.quote().into() };
+                let evidence = Evidence { node: node.clone(), at, description: line.quote().into() };
                 self.quotes.push(Quote { line: evidence, weight: line.weight, shape: line.shape });
             }
         }
@@ -114,7 +114,7 @@ impl Problem {
         let best = self.quotes.iter().map(|quote| quote.weight).max().unwrap_or(LineWeight::Routine);
         let mut telling: Vec<&Quote> = self.quotes.iter().collect();
         telling.retain(|quote| quote.weight >= best.min(LineWeight::Closing));
-        let has_reason = |quote: &Quote| SYSTEM_ERRORS.iter().any(|error| quote.line.words.contains(error));
+        let has_reason = |quote: &Quote| SYSTEM_ERRORS.iter().any(|error| quote.line.description.contains(error));
         let of_agent =
             telling.iter().copied().find(|quote| quote.weight == LineWeight::Error && best == LineWeight::OfProgram);
         let mut numbered: Vec<(usize, &Quote)> = telling.into_iter().enumerate().collect();
@@ -201,7 +201,11 @@ impl Problem {
         Finding {
             key: self.key(),
             severity: self.severity,
-            words: if self.is_ignored { Text::from(format!("ignored: {}", self.title)) } else { self.title.clone() },
+            description: if self.is_ignored {
+                Text::from(format!("ignored: {}", self.title))
+            } else {
+                self.title.clone()
+            },
             meaning: self.meaning.clone(),
             evidence: self.all_evidence().cloned().collect(),
             since: self.since,

@@ -101,7 +101,7 @@ impl Cluster {
                 && now.since(error.last) < RECENT
                 && !self.is_told_by_operation(error)
                 && !self.is_repaired(error)
-                && !evidence.any(|one| one.node == *error.key && one.words == quote.as_str())
+                && !evidence.any(|one| one.node == *error.key && one.description == quote.as_str())
         });
         errors
     }

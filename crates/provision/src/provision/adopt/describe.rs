@@ -118,7 +118,7 @@ impl PartialDraft {
     fn add(&mut self, entries: Vec<CibElement<'_>>, part: impl FnOnce(&mut Draft)) {
         let mut draft = self.0.clone();
         part(&mut draft);
-        if Spec::from_draft(&draft).is_ok() {
+        if Spec::of(&draft).is_ok() {
             self.0 = draft;
             self.1.extend(entries.into_iter().map(|entry| entry.id().to_owned()));
         }

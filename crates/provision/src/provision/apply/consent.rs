@@ -38,7 +38,7 @@ impl Consent {
             level: Level::Refused,
             section: Section::Storage,
             node: None,
-            what: format!("{}: {why}", step.words),
+            what: format!("{}: {why}", step.description),
             fix: "run the command again to confirm it".to_owned(),
         })
     }

@@ -73,9 +73,8 @@ impl FailoverTest {
 
     /// The downtime of other services on the target is part of the result, so the description names them.
     fn description(&self, test: TestCase, target: usize, situation: Situation<'_>) -> String {
-        let mut description = test.description(&self.spec, self.tested_volume(), target);
-        let others =
-            self.spec.volumes.iter().filter(|other| test.restarts() && other.name != self.tested_volume().name);
+        let mut description = test.description(&self.spec, self.volume(), target);
+        let others = self.spec.volumes.iter().filter(|other| test.restarts() && other.name != self.volume().name);
         for other in others.filter(|other| health::active_node(&self.spec, &other.name, situation) == Some(target)) {
             description = format!("{description}, with the service on {}", other.name);
         }
@@ -146,7 +145,7 @@ impl DrillScript for FailoverTest {
         }
         let pause = core::mem::take(&mut self.records.pause);
         let down = stopwatch.down_since(ended.running.began, situation.now);
-        self.passed.push(PassedTest { words: description.clone(), down, pause, test: *test });
+        self.passed.push(PassedTest { description: description.clone(), down, pause, test: *test });
     }
 
     fn begin_next(&mut self, _: WholeCluster, situation: Situation<'_>) -> Option<TestOrder> {
@@ -165,7 +164,7 @@ impl DrillScript for FailoverTest {
             return None;
         }
 
-        let target = test.target(&self.spec, self.tested_volume(), active);
+        let target = test.target(&self.spec, self.volume(), active);
         let description = self.description(test, target, situation);
         let order = match self.order(test, target, situation, active) {
             Ok(order) => order,

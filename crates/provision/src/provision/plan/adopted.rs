@@ -35,7 +35,7 @@ pub(super) fn check(planner: &mut Planner<'_>) {
     let cib = document.configuration();
     let setup = fence_setup(cib);
     findings::report_all(planner, cib, &setup);
-    match Spec::from_draft(&describe_cluster(planner.facts)) {
+    match Spec::of(&describe_cluster(planner.facts)) {
         Ok(found) => drift::check(planner, &found, document),
         Err(errors) => {
             for spec_error in errors {

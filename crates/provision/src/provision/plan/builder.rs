@@ -57,9 +57,9 @@ impl<'a> PlanBuilder<'a> {
     }
 
     pub(super) fn step(&mut self, place: MachineId, description: String, job: Job, estimate: Duration) -> usize {
-        let words = match place {
+        let description = match place {
             MachineId::Host(_) if self.spec.hosts().len() < 2 => description,
-            _ => format!("{}: {description}", place.name_in(self.spec)),
+            _ => format!("{}: {description}", place.name(self.spec)),
         };
         let phase = self.phase;
         let last =
@@ -68,7 +68,7 @@ impl<'a> PlanBuilder<'a> {
             Some(before) if before >= self.barrier => vec![before],
             _ => self.spec.machine_ids().into_iter().filter_map(|place| last(place, self.barrier)).collect(),
         };
-        self.plan.steps.push(Step { phase, place, words, job, after, lasts: estimate });
+        self.plan.steps.push(Step { phase, place, description, job, after, lasts: estimate });
         self.plan.steps.len() - 1
     }
 

@@ -231,7 +231,7 @@ impl Completer<'_, '_> {
 
     /// Names the change that the steps since the last one make.
     fn record(&mut self, part: Part, what: impl Into<String>, undo: impl Into<String>) {
-        let steps = self.planner.plan().steps[self.next_change..].iter().map(|step| step.words.clone()).collect();
+        let steps = self.planner.plan().steps[self.next_change..].iter().map(|step| step.description.clone()).collect();
         self.outline.changes.push(PlannedChange { part, what: what.into(), undo: undo.into(), steps });
         self.begin_change();
     }

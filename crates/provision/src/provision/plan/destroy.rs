@@ -62,7 +62,7 @@ pub(super) fn steps(planner: &mut Planner<'_>, delete: &[String]) {
         } else if !delete.is_empty() && machine.report.disks.iter().any(Disk::has_metadata) {
             let what = format!("no data deleted: the record of which disk has {} is gone", delete.join(", "));
             let fix = "find the disk with `lsblk --fs`, then: wipefs --all DISK";
-            planner.check(Level::Warning, Some(place.name_in(spec)), what, fix);
+            planner.check(Level::Warning, Some(place.name(spec)), what, fix);
         }
     }
 }
@@ -145,7 +145,7 @@ fn clean_volume(
     is_deleting: bool,
 ) {
     let machine = found.report;
-    let (node, volume) = (Some(place.name_in(planner.spec)), &recorded.volume);
+    let (node, volume) = (Some(place.name(planner.spec)), &recorded.volume);
     if machine.replica(volume).is_up() {
         planner.step(place, format!("stop {volume}"), Job::run("drbdadm", &["down", volume]), 1);
     }
@@ -184,7 +184,7 @@ pub(super) fn clean(
     delete: &[String],
 ) {
     let (spec, machine) = (planner.spec, found.report);
-    let node = Some(place.name_in(spec));
+    let node = Some(place.name(spec));
     for disk in &record.disks {
         clean_volume(planner, place, found, disk, delete.contains(&disk.volume));
     }

@@ -11,7 +11,7 @@ pub(super) fn report(planner: &mut Planner<'_>) {
     for place in spec.machine_ids() {
         for gap in inventory.machine(place).iter().flat_map(|machine| &machine.gaps) {
             let Some(level) = level(planner, place, gap) else { continue };
-            let (Gap { what, why, .. }, name) = (gap, Some(place.name_in(spec)));
+            let (Gap { what, why, .. }, name) = (gap, Some(place.name(spec)));
             let fix = if level == Level::Unread { "repair it, then try again" } else { "" };
             if matches!(gap.about, UnknownFact::Storage | UnknownFact::Copy(_)) && level == Level::Unread {
                 let what = format!("{what} cannot be read ({why}): it may have the newest copy");

@@ -12,7 +12,7 @@ pub(super) fn check_versions(planner: &mut Planner<'_>) -> bool {
     for place in spec.machine_ids() {
         let text = facts.machine(place).and_then(|machine| machine.text(RECORD));
         if let Some(newer) = text.and_then(|text| NODE_RECORD.check_json(text.as_bytes()).err()) {
-            planner.check(Level::Refused, Some(place.name_in(spec)), format!("{RECORD}: {newer}"), NewerFormat::FIX);
+            planner.check(Level::Refused, Some(place.name(spec)), format!("{RECORD}: {newer}"), NewerFormat::FIX);
         }
     }
     !planner.is_refused()

@@ -143,11 +143,11 @@ pub(super) fn is_system_path(path: &str) -> bool {
 impl Spec {
     /// Parses and checks the text of a cluster file.
     pub fn parse(text: &str) -> Result<Self, Vec<SpecError>> {
-        Self::from_draft(&Draft::parse(text).map_err(|error| vec![error])?)
+        Self::of(&Draft::parse(text).map_err(|error| vec![error])?)
     }
 
     /// Checks a draft, and reports everything that is wrong.
-    pub fn from_draft(draft: &Draft) -> Result<Self, Vec<SpecError>> {
+    pub fn of(draft: &Draft) -> Result<Self, Vec<SpecError>> {
         Self::checked(draft).map_err(|mut errors| {
             for (index, node) in draft.nodes.iter().enumerate() {
                 let prefix = format!("node.{index}.");

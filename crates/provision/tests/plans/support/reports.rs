@@ -41,7 +41,7 @@ pub(crate) fn checks(plan: &Plan, level: Level) -> String {
 pub(crate) fn texts(plan: &Plan) -> String {
     plan.steps.iter().fold(String::new(), |mut all, step| {
         if let Input::Text(text) = step.job.input() {
-            let _ = write!(all, "{}\n{text}", step.words);
+            let _ = write!(all, "{}\n{text}", step.description);
         }
         all
     })

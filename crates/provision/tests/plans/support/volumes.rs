@@ -14,7 +14,7 @@ pub(crate) fn plan(spec: &Spec, machines: [Machine; 2]) -> Plan {
 
 /// The machines with all files that the plan writes.
 pub(crate) fn with_files(spec: &Spec, mut machines: [Machine; 2]) -> [Machine; 2] {
-    for step in plan(spec, machines.clone()).steps.into_iter().filter(|step| !step.words.contains("/cib-")) {
+    for step in plan(spec, machines.clone()).steps.into_iter().filter(|step| !step.description.contains("/cib-")) {
         if let (MachineId::Node(at), Job::Write { path, content: Input::Text(text), .. }) = (step.place, step.job) {
             let file = File { sum: "1".to_owned(), written: Some("1".to_owned()), text: Some(text), ..File::default() };
             machines[at].files.insert(path, file);

@@ -13,7 +13,7 @@ pub(super) fn findings(cluster: &Cluster) -> Value {
         json!({
             "node": node_name(cluster, &item.node),
             "since": rfc3339(item.at),
-            "words": item.words,
+            "words": item.description,
         })
     };
     let to_json = |(position, finding): (usize, &Finding)| {
@@ -23,7 +23,7 @@ pub(super) fn findings(cluster: &Cluster) -> Value {
             "rule": finding.key.rule,
             "subject": finding.key.subject,
             "ignored": cluster.is_ignored(finding),
-            "words": finding.words,
+            "words": finding.description,
             "cause": link.and_then(|link| id(cluster, link.direct)),
             "first_cause": link.and_then(|link| id(cluster, link.first)),
             "meaning": finding.meaning,

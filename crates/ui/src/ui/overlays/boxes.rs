@@ -106,7 +106,7 @@ fn faults(rows: usize, scene: &Scene<'_>) -> Vec<Line> {
         lines.extend(of_kind.peek().map(|_| Line::of(Tone::Title, heading)));
         lines.extend(of_kind.map(|offer| {
             let line = Line::of(Tone::Key, format!("  {}  ", offer.key)).and(tone, format!("{sign} "));
-            line.and(Tone::Plain, offer.words.as_str())
+            line.and(Tone::Plain, offer.description.as_str())
         }));
     }
     if lines.is_empty() {

@@ -30,7 +30,7 @@ pub(super) fn dock(room: Rect, lines: usize) -> Rect {
 
 /// Whether an action runs, so that one watches the cluster behind its dialog.
 pub(super) fn is_watched(scene: &Scene<'_>) -> bool {
-    scene.app.session.actions().current_action().is_some_and(|current| current.stage.is_running())
+    scene.app.session.actions().current().is_some_and(|current| current.stage.is_running())
 }
 
 /// Takes the focus from all that is drawn, and dims it. It takes no click any more. While an action runs, the cluster keeps its colours.

@@ -24,12 +24,12 @@ use crate::ui::widgets::line::{put_line, put_lines};
 /// The index of the last text page: it covers everything below it.
 fn top_page(scene: &Scene<'_>) -> Option<usize> {
     let is_stage = |overlay: &Overlay| matches!(overlay, Overlay::Action { .. }) && scene.app.is_action_on_stage();
-    scene.app.screen_state().overlays.iter().rposition(|overlay| overlay.is_page() || is_stage(overlay))
+    scene.app.screen().overlays.iter().rposition(|overlay| overlay.is_page() || is_stage(overlay))
 }
 
 /// Whether the stage is shown without the operator's header and words.
 pub(super) fn is_for_audience(scene: &Scene<'_>) -> bool {
-    let top = top_page(scene).and_then(|index| scene.app.screen_state().overlays.get(index));
+    let top = top_page(scene).and_then(|index| scene.app.screen().overlays.get(index));
     matches!(top, Some(Overlay::Stage | Overlay::Action { .. })) && !scene.app.has_stage_details()
 }
 
@@ -42,7 +42,7 @@ pub(super) fn hides_overview(scene: &Scene<'_>) -> bool {
 pub(super) fn draw(buffer: &mut Buffer, regions: &Regions, scene: &Scene<'_>) -> Option<Position> {
     let mut cursor = None;
     let mut keys = None;
-    for overlay in scene.app.screen_state().overlays.iter().skip(top_page(scene).unwrap_or(0)) {
+    for overlay in scene.app.screen().overlays.iter().skip(top_page(scene).unwrap_or(0)) {
         if matches!(overlay, Overlay::Action { .. }) && !scene.app.is_action_on_stage() {
             dialog::recede(buffer, regions.body, scene);
             (keys, cursor) = (Some(page::draw_dialog(buffer, regions.body, overlay, scene)), None);
@@ -94,7 +94,7 @@ pub(super) fn draw(buffer: &mut Buffer, regions: &Regions, scene: &Scene<'_>) ->
             }
         };
     }
-    if let Some(mut keys) = keys.filter(|_| scene.app.screen_state().notice.is_none()) {
+    if let Some(mut keys) = keys.filter(|_| scene.app.screen().notice.is_none()) {
         if scene.app.can_navigate() {
             keys.insert(0, Command::Menu.label("menu"));
         }

@@ -15,7 +15,7 @@ use crate::ui::widgets::line::{put_lines, width};
 const MIN_DIALOG_WIDTH: usize = 56;
 
 fn content(overlay: &Overlay, scene: &Scene<'_>) -> Page {
-    page(scene.app, overlay, scene.app.screen_state().text_width(overlay)).unwrap_or_default()
+    page(scene.app, overlay, scene.app.screen().text_width(overlay)).unwrap_or_default()
 }
 
 /// The place of a page that is only as large as its text.

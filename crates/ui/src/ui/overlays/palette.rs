@@ -48,13 +48,13 @@ pub(super) fn draw(
     let inner = boxes::draw(buffer, area, (&title, &place), scene);
     let cursor = draw_input(buffer, Rect { height: 1, ..inner }, ":", line, scene);
     let text_width =
-        offered.iter().map(|offer| width(&offer.words)).max().unwrap_or(0).min(usize::from(inner.width) / 2);
+        offered.iter().map(|offer| width(&offer.description)).max().unwrap_or(0).min(usize::from(inner.width) / 2);
     for (index, offer) in offered.iter().enumerate().skip(from).take(room) {
         let Ok(down) = u16::try_from(index - from) else { break };
         let place = Rect { y: inner.y + 1 + down, height: 1, ..inner };
         let sign = if chosen == Some(index) { symbols::CURSOR } else { " " };
         let line = Line::of(Tone::Key, format!("{sign} "))
-            .cell(text_width, Tone::Plain, &offer.words)
+            .cell(text_width, Tone::Plain, &offer.description)
             .space(2)
             .and(Tone::Dim, offer.doc.as_str());
         put_line(buffer, place, &line, scene);

@@ -27,7 +27,7 @@ pub(in crate::ui) fn draw(buffer: &mut Buffer, area: Rect, scene: &Scene<'_>) {
         (Tone::Dim, "columns x rows; q: quit".to_owned()),
     ];
     // The notice asks for confirmation when quitting during an action.
-    let notice_lines = scene.app.screen_state().notice.iter();
+    let notice_lines = scene.app.screen().notice.iter();
     let notice_lines = notice_lines.flat_map(|notice| wrap(notice, usize::from(area.width), 4));
     for ((tone, text), line) in notice_lines.map(|line| (Tone::Warn, line)).chain(text).zip(lines) {
         let wide = u16::try_from(width(&text)).unwrap_or(u16::MAX).min(line.width);

@@ -29,7 +29,7 @@ pub(super) fn lines(pane: Pane, room: usize, scene: &Scene<'_>) -> Vec<Line> {
 }
 
 fn why(pane: Pane, scene: &Scene<'_>) -> Vec<TonedText> {
-    let filter = &scene.app.screen_state().filter;
+    let filter = &scene.app.screen().filter;
     if !filter.is_empty() && has_any(pane, scene) {
         return vec![(Tone::Dim, format!("no match for \"{filter}\""))];
     }

@@ -37,7 +37,7 @@ impl EventColumns {
 pub(super) fn whole_height(at: usize, room: usize, scene: &Scene<'_>) -> usize {
     let Some(event) = scene.cluster.log().get(at) else { return 1 };
     let start = scene.event_time(event.at).len() + 4 + width(&event.subject).min(room / 3);
-    wrap(&event.words, room.saturating_sub(start), usize::MAX).len()
+    wrap(&event.description, room.saturating_sub(start), usize::MAX).len()
 }
 
 /// The lines of an event, at most `max_lines` of them.
@@ -49,14 +49,14 @@ pub(super) fn lines(at: usize, columns: &EventColumns, room: usize, max_lines: u
         Line::of(Tone::Dim, format!("{:>1$} ", scene.event_time(event.at), columns.when)).and(tone, sign).space(1);
     let room = room.saturating_sub(start.columns() + 1);
     // The alignment is given up before the text is shortened.
-    let is_aligned = columns.subject + width(&event.words) <= room;
+    let is_aligned = columns.subject + width(&event.description) <= room;
     let subject = if is_aligned { columns.subject } else { width(&event.subject).min(columns.subject) };
     let room = room.saturating_sub(subject);
     let start = start.cell(subject, Tone::Plain, &event.subject).space(1);
     let mut texts = if max_lines > 1 {
-        wrap(&event.words, room, max_lines)
+        wrap(&event.description, room, max_lines)
     } else {
-        vec![scene.shortener().fit(&event.words, room)]
+        vec![scene.shortener().fit(&event.description, room)]
     };
     let further = texts.split_off(1);
     let text = texts.concat();

@@ -30,7 +30,7 @@ impl<'a> FindingRow<'a> {
         let group = row.open.and_then(|_| cluster.outline().group_of(position));
         Some(Self {
             finding,
-            title: group.map_or(&finding.words, |group| &group.title).as_str(),
+            title: group.map_or(&finding.description, |group| &group.title).as_str(),
             severity: group.map_or(finding.severity, |group| group.severity),
             prefix: match row.open {
                 Some(false) => format!("{} ", symbols::CLOSED),

@@ -99,7 +99,7 @@ fn empty_room(width: u16) -> usize {
 
 /// Draws a pane.
 pub(super) fn draw(buffer: &mut Buffer, pane: &PaneArea, scene: &Scene<'_>) {
-    let focused = scene.app.screen_state().focus == pane.pane;
+    let focused = scene.app.screen().focus == pane.pane;
     let title = title(pane, focused, scene);
     let right = note(pane.pane, scene);
     let (set, mut style) = scene.frame(focused);
@@ -120,7 +120,7 @@ pub(super) fn draw(buffer: &mut Buffer, pane: &PaneArea, scene: &Scene<'_>) {
     }
     for (at, row, place) in pane.visible_rows(scene.app) {
         let chosen = focused && selected == Some(at);
-        let marked = scene.app.screen_state().marked.contains(&row.subject);
+        let marked = scene.app.screen().marked.contains(&row.subject);
         let sign = match (chosen, marked) {
             (true, true) => symbols::MARK_CURSOR,
             (true, false) => symbols::CURSOR,

@@ -77,7 +77,7 @@ pub(in crate::ui) fn summarize(pane: Pane, room: usize, scene: &Scene<'_>) -> (T
             Some(event) => {
                 let at = scene.event_time(event.at);
                 let tone = symbols::severity(event.severity).0;
-                let text = format!("{} {}", event.subject, event.words);
+                let text = format!("{} {}", event.subject, event.description);
                 let short = scene.shortener().with_short_names(&text);
                 let whole = first_fitting([format!("{at} {text}"), format!("{at} {short}"), short], room);
                 (tone, whole.unwrap_or_else(|| format!("last at {at}")))

@@ -208,7 +208,7 @@ impl Wizard {
     fn faults_screen(&self) -> WizardScreen {
         let mut screen = self.empty_screen("Break or repair the simulated machines", 0);
         for offer in &self.faults {
-            screen.view.lines.push(Line::of(Tone::Key, format!("  {}  ", offer.key)).then(offer.words.as_str()));
+            screen.view.lines.push(Line::of(Tone::Key, format!("  {}  ", offer.key)).then(offer.description.as_str()));
         }
         if self.faults.is_empty() {
             screen.view.lines.push(Line::of(Tone::Dim, "no faults available now"));

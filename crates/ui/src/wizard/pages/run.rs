@@ -63,11 +63,11 @@ impl Wizard {
         let spec = session.spec();
         let apply = session.apply();
         let running = apply.running();
-        let name_width = spec.machine_ids().iter().map(|machine| machine.name_in(spec).len() + 2).max().unwrap_or(0);
+        let name_width = spec.machine_ids().iter().map(|machine| machine.name(spec).len() + 2).max().unwrap_or(0);
         let idle = if running.is_empty() && apply.held().is_none() { "checking the result" } else { "waiting" };
         let mut rows = Vec::new();
         for machine in spec.machine_ids() {
-            let name = machine.name_in(spec);
+            let name = machine.name(spec);
             let Some(current) = running.iter().find(|current| current.step.place == machine) else {
                 rows.push(Line::of(Tone::Dim, padded(name, name_width) + idle));
                 continue;

@@ -13,7 +13,7 @@ pub(super) fn write(context: &PageContext<'_>, key: &FindingKey, page: &mut Page
         return;
     };
     let tone = severity_tone(finding.severity);
-    page.put(Line::of(tone, format!("{}: ", finding.severity.word())).then(finding.words.to_string()));
+    page.put(Line::of(tone, format!("{}: ", finding.severity.word())).then(finding.description.to_string()));
     page.note(&context.since(finding.since));
     if let Some(meaning) = &finding.meaning {
         page.heading("Meaning:");
@@ -35,8 +35,8 @@ pub(super) fn write(context: &PageContext<'_>, key: &FindingKey, page: &mut Page
         let age = last_update.map_or_else(String::new, |last_update| {
             format!(", last update {} ago", span(context.now.since(last_update)))
         });
-        let line =
-            Line::of(Tone::Accent, context.node_name(&evidence.node)).then(format!(" reports {}", evidence.words));
+        let line = Line::of(Tone::Accent, context.node_name(&evidence.node))
+            .then(format!(" reports {}", evidence.description));
         page.item(2, line.and(Tone::Dim, age));
     }
     page.heading("Identification:");
@@ -50,7 +50,7 @@ fn relations(context: &PageContext<'_>, key: &FindingKey, page: &mut PageBuilder
     let Some(position) = cluster.findings().iter().position(|finding| finding.key == *key) else { return };
     if let Some(cause) = cluster.outline().link(position).and_then(|link| cluster.findings().get(link.first)) {
         page.heading("Cause:");
-        page.item(2, Line::plain(cause.words.to_string()));
+        page.item(2, Line::plain(cause.description.to_string()));
     }
     let explanation = cluster.outline().group_of(position).and_then(|group| cluster.explanation_of(group, context.now));
     if let Some(explanation) = explanation.filter(|explanation| explanation.top().len() > 1) {
@@ -63,7 +63,7 @@ fn relations(context: &PageContext<'_>, key: &FindingKey, page: &mut PageBuilder
     if let Some(group) = group.filter(|group| !group.members.is_empty()) {
         page.heading("Follows from it:");
         for member in group.members.iter().filter_map(|at| cluster.findings().get(*at)) {
-            page.item(2, Line::of(severity_tone(member.severity), member.words.to_string()));
+            page.item(2, Line::of(severity_tone(member.severity), member.description.to_string()));
         }
     }
 }

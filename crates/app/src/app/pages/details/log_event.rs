@@ -15,7 +15,7 @@ pub(super) fn write(context: &PageContext<'_>, at: usize, page: &mut PageBuilder
         return;
     };
     let tone = severity_tone(event.severity);
-    page.put(Line::of(tone, format!("{} {}", event.subject, event.words)));
+    page.put(Line::of(tone, format!("{} {}", event.subject, event.description)));
     let moment =
         format!("{} {} {}", date(event.at, context.utc_offset_s), context.time(event.at), zone(context.utc_offset_s));
     let meaning = if event.from_history {
@@ -31,7 +31,7 @@ pub(super) fn write(context: &PageContext<'_>, at: usize, page: &mut PageBuilder
     let from = at.saturating_sub(AROUND);
     for near in (from..=at.saturating_add(AROUND)).rev() {
         let Some(other) = log.get(near) else { continue };
-        let text = format!("{} {}", other.subject, other.words);
+        let text = format!("{} {}", other.subject, other.description);
         let tone = if near == at { Tone::Accent } else { severity_tone(other.severity) };
         let mark = if near == at { "  > " } else { "    " };
         let start =

@@ -121,7 +121,7 @@ fn findings_about(context: &PageContext<'_>, about: impl Fn(&Topic) -> bool, pag
 /// A finding with its severity and since when it is there.
 fn finding_line(context: &PageContext<'_>, finding: &Finding) -> Line {
     Line::of(severity_tone(finding.severity), format!("{}: ", finding.severity.word()))
-        .then(format!("{},", finding.words))
+        .then(format!("{},", finding.description))
         .and(Tone::Dim, format!(" {}", context.since(finding.since)))
 }
 

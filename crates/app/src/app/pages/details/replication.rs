@@ -138,7 +138,7 @@ fn fixes(findings: &[&Finding], page: &mut PageBuilder) {
     for finding in findings.iter().filter(|finding| !finding.help.is_empty()) {
         page.blank();
         if findings.len() > 1 {
-            page.put(Line::of(Tone::Dim, format!("{}:", finding.words)));
+            page.put(Line::of(Tone::Dim, format!("{}:", finding.description)));
         }
         page.fix(0, &finding.help);
     }
@@ -153,7 +153,7 @@ fn history(context: &PageContext<'_>, name: &DrbdName, page: &mut PageBuilder) {
     for event in events.by_ref().take(EVENTS) {
         shown += 1;
         let start = Line::of(Tone::Dim, format!("  {} ", context.time(event.at)));
-        page.hanging(start, Line::of(labels::severity_tone(event.severity), event.words.as_str()));
+        page.hanging(start, Line::of(labels::severity_tone(event.severity), event.description.as_str()));
     }
     match events.count() {
         0 if shown == 0 => page.note("no events"),

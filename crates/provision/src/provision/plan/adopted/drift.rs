@@ -76,7 +76,7 @@ pub(super) fn check(planner: &mut Planner<'_>, found: &Spec, document: &CibDocum
 /// The differences in what is written in each resource itself. The files of releases up to 0.2.0 contain no more.
 fn own_differences(planner: &Planner<'_>, document: &CibDocument) -> Option<Vec<String>> {
     let document = document.clone().without_inheritance();
-    let found = Spec::from_draft(&describe_with(planner.facts, Some(document.configuration()))).ok()?;
+    let found = Spec::of(&describe_with(planner.facts, Some(document.configuration()))).ok()?;
     Some(differences(planner.spec, &found, document.configuration()))
 }
 

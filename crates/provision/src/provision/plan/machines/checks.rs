@@ -15,7 +15,7 @@ const LIBVIRT_FIX: &str =
 
 /// The name of a host for a check; `None`: it is the only one.
 pub(super) fn label(spec: &Spec, host_index: usize) -> Option<&str> {
-    (spec.hosts().len() > 1).then(|| MachineId::Host(host_index).name_in(spec))
+    (spec.hosts().len() > 1).then(|| MachineId::Host(host_index).name(spec))
 }
 
 /// Reports the libvirt hosts that cannot be read. Without them nothing is known about their machines.
