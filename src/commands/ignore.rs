@@ -33,7 +33,7 @@ pub(super) fn note_mistyped_subjects(situation: Situation<'_>) {
         let Some(subject) = subject.as_deref().filter(|subject| !situation.all_names().contains(subject)) else {
             continue;
         };
-        let of_rule = situation.cluster.counted_problems().filter(|problem| problem.rule == *rule);
+        let of_rule = situation.cluster.counted_findings().filter(|problem| problem.rule == *rule);
         let subjects: Vec<_> = of_rule.map(|problem| problem.subject.to_string()).collect();
         if let Some(meant) = closest(subject, subjects.iter().map(String::as_str)) {
             print_notice(&format!("note: no finding {rule}:{subject} to ignore; did you mean {rule}:{meant}?"));

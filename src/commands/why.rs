@@ -80,7 +80,7 @@ async fn print_explanation(
     let scope = match scope_of(session, name) {
         Ok(scope) => scope,
         Err(error) => {
-            if !args.json && session.inner.live().has_problem(Rule::ClusterDown) {
+            if !args.json && session.inner.live().has_finding(Rule::ClusterDown) {
                 read_trouble(session, context).await;
                 send(&context.render(report::open_incident_lines(&session.inner, None, prose_width())))?;
             }

@@ -364,9 +364,9 @@ async fn split_brain_screens_match_goldens_from_finding_to_resync() {
         .await;
     assert_screen("split-brain-copies-after", &mut session);
     let kept =
-        |app: &App| app.session.live().findings().iter().find(|finding| finding.key.rule == "snapshot-kept").cloned();
+        |app: &App| app.session.live().findings().iter().find(|finding| finding.rule.id() == "snapshot-kept").cloned();
     session.until("the finding about the snapshot", MINUTE * 2, |app| kept(app).is_some()).await;
-    assert!(kept(&session.app).unwrap().help[0].contains("on ha-node-2: lvremove vg0/store-before-"));
+    assert!(kept(&session.app).unwrap().fix()[0].contains("on ha-node-2: lvremove vg0/store-before-"));
 }
 
 #[tokio::test(start_paused = true)]

@@ -80,7 +80,7 @@ async fn lagging_standby_is_named_in_each_view() {
     let mut session = Session::start("postgresql").await;
     ask(&mut session).await;
     let finding = session.finding("copy-behind").unwrap();
-    assert_eq!(finding.description.as_str(), "db on ha-node-3 is not replicating: 31.0 MiB behind");
+    assert_eq!(finding.title.as_str(), "db on ha-node-3 is not replicating: 31.0 MiB behind");
     let status = status(&session.app);
     assert_eq!(status["copies"][0]["copies"][2]["lag_bytes"], 31 << 20);
     assert_eq!(status["failover"][0]["loss"], "last-commits");

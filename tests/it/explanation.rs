@@ -147,7 +147,7 @@ async fn warning_that_foretold_a_hang_leads() {
     let session =
         &mut cluster(&TWO_NODES.replace(r#"name="notify" value="true""#, r#"name="notify" value="false""#)).await;
     pass(session, 30).await;
-    let warning = session.finding("agent-refuses").unwrap().description.to_string();
+    let warning = session.finding("agent-refuses").unwrap().title.to_string();
     session.demo.with_sim(|sim| sim.slow_down_operation("store", "promote", Duration::from_secs(80)));
     session.run_on(0, Argv::new("crm_standby").args(["-N", "ha-node-1", "-v", "on"]));
     pass(session, 30).await;
@@ -167,7 +167,7 @@ async fn node_that_answers_is_not_called_stopped() {
     session.run_on(1, Argv::new("systemctl").args(["stop", "corosync"]));
     pass(session, 120).await;
     let finding = session.finding("node-offline").unwrap();
-    assert!(finding.description.starts_with("ha-node-2 up, ") && !finding.help[0].contains("power"), "{finding:?}");
+    assert!(finding.title.starts_with("ha-node-2 up, ") && !finding.fix()[0].contains("power"), "{finding:?}");
 }
 
 #[tokio::test(start_paused = true)]

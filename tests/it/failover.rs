@@ -38,7 +38,7 @@ async fn wait(session: &mut Session, what: &str, wanted: impl Fn(&App) -> bool) 
 }
 
 fn has_finding(app: &App, rule: &str) -> bool {
-    app.session.live().findings().iter().any(|finding| finding.key.rule == rule)
+    app.session.live().findings().iter().any(|finding| finding.rule.id() == rule)
 }
 
 fn screen(session: &mut Session, columns: u16, rows: u16) -> String {
@@ -212,15 +212,13 @@ async fn manual_confirmation_ends_the_failed_fencing() {
     let mut session = checked("two-nodes").await;
     session.demo.inject('1').unwrap();
     session.demo.inject('k').unwrap();
-    let is_retried =
-        |app: &App| app.session.live().findings().iter().any(|one| one.description.contains("last attempt"));
+    let is_retried = |app: &App| app.session.live().findings().iter().any(|one| one.title.contains("last attempt"));
     wait(&mut session, "a second attempt", is_retried).await;
     session.press(&":stonith confirm ha-node-1".chars().map(Key::Char).chain([Key::Enter]).collect::<Vec<_>>());
     session.run_action("the confirmation").await;
     wait(&mut session, "the offline node", |app| has_finding(app, "node-offline")).await;
 
-    let findings: Vec<_> =
-        session.app.session.live().findings().iter().map(|finding| finding.description.as_str()).collect();
+    let findings: Vec<_> = session.app.session.live().findings().iter().map(|finding| finding.title.as_str()).collect();
     assert!(
         findings.contains(&"ha-node-1 OFFLINE, fenced") && !has_finding(&session.app, "fencing-failed"),
         "{findings:?}"

@@ -236,8 +236,8 @@ fn finding_for_endless_output_names_tool_and_limit() {
     decode(Feed::Pacemaker, "a", &bytes, 9).0.iter().for_each(|observation| cluster.observe(observation));
     cluster.refresh(at(10));
     cluster.refresh(at(13));
-    let finding = cluster.findings().iter().find(|finding| finding.key.rule == "tool-failed");
-    assert_eq!(finding.map(|finding| finding.description.as_str()), Some("a: crm_mon failed: output cut at 16 MiB"));
+    let finding = cluster.findings().iter().find(|finding| finding.rule.id() == "tool-failed");
+    assert_eq!(finding.map(|finding| finding.title.as_str()), Some("a: crm_mon failed: output cut at 16 MiB"));
 }
 
 #[test]
@@ -279,9 +279,9 @@ fn node_without_version_causes_no_mixed_versions_finding() {
     // crm_mon prints mixed_version="true" here, because Pacemaker is not running on ha-node-3.
     let cluster = cluster(&[node_feeds("corosync-without-pacemaker", "ha-node-1")]);
     assert_eq!(cluster.state().status.as_ref().unwrap().mixed_version, Some(false));
-    assert!(!cluster.findings().iter().any(|finding| finding.key.rule == "versions-mixed"));
+    assert!(!cluster.findings().iter().any(|finding| finding.rule.id() == "versions-mixed"));
     // The first status may be the only one.
-    assert!(cluster.findings().iter().any(|finding| finding.key.rule == "no-pacemaker"), "{:?}", cluster.findings());
+    assert!(cluster.findings().iter().any(|finding| finding.rule.id() == "no-pacemaker"), "{:?}", cluster.findings());
     assert_eq!(cluster.verdict(), Verdict::Degraded);
 }
 
@@ -363,7 +363,7 @@ fn one_node(options: &str, resources: &str) -> Cluster {
 
 /// The rules of the findings of [`one_node`].
 fn rules_of_one_node(options: &str, resources: &str) -> Vec<&'static str> {
-    one_node(options, resources).findings().iter().map(|finding| finding.key.rule).collect()
+    one_node(options, resources).findings().iter().map(|finding| finding.rule.id()).collect()
 }
 
 #[test]
@@ -386,7 +386,7 @@ fn an_unmanaged_group_is_one_finding_with_the_command_for_the_group() {
         "`hatui resource manage web`, or: crm_resource -r web --meta -d is-managed",
         "if it stays unmanaged: crm_resource -r web --meta -d maintenance",
     ];
-    assert_eq!(finding.help, help.map(Text::new));
+    assert_eq!(finding.fix(), help.map(Text::new));
 }
 
 #[test]

@@ -263,7 +263,7 @@ async fn drill_verifies_a_corrected_plug_and_ends_the_warning() {
 /// The passive node survives its fencing, and is then restarted by hand.
 async fn survive_fencing_and_reboot(workstation: &mut Workstation) {
     fence_by_hand(workstation).await;
-    let first_fix = workstation.session.finding("not-reset").unwrap().help[0].to_string();
+    let first_fix = workstation.session.finding("not-reset").unwrap().fix()[0].to_string();
     assert!(first_fix.contains("hatui-refuted-fence-ha-node-2=not-reset:"), "{first_fix}");
     workstation.sim(|sim| sim.power_off(PASSIVE));
     workstation.wait(Duration::from_secs(10)).await;

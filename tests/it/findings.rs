@@ -37,12 +37,13 @@ fn every_case_has_exactly_its_findings() {
         };
         differ("findings", &case.findings, &outcome.findings);
         if let Some(fix) = &case.fix {
-            let steps: Vec<String> = outcome.raw.iter().flat_map(|it| &it.help).map(ToString::to_string).collect();
+            let steps: Vec<String> =
+                outcome.raw.iter().flat_map(hatui::model::Finding::fix).map(|step| step.to_string()).collect();
             if !steps.contains(fix) {
                 differ("fix", std::slice::from_ref(fix), &steps);
             }
         }
-        let steps = outcome.raw.iter().flat_map(|finding| &finding.help).map(ToString::to_string);
+        let steps = outcome.raw.iter().flat_map(hatui::model::Finding::fix).map(|step| step.to_string());
         let with_keys: Vec<_> = steps.filter(|step| step.contains("press ") || step.starts_with(':')).collect();
         differ("keys of the screen in a text", &[], &with_keys);
         if let Some(log) = &case.log {
@@ -166,8 +167,8 @@ fn titles_fit_a_line_of_eighty_columns() {
 fn every_finding_has_evidence_or_a_fix() {
     for (file, case, outcome) in played() {
         for finding in &outcome.raw {
-            let has_details = !finding.evidence.is_empty() || !finding.help.is_empty();
-            assert!(has_details, "{file}.toml: {}: {} has neither evidence nor fix", case.name, finding.key.rule);
+            let has_details = finding.all_evidence().next().is_some() || !finding.steps.is_empty();
+            assert!(has_details, "{file}.toml: {}: {} has neither evidence nor fix", case.name, finding.rule.id());
         }
     }
 }

@@ -54,7 +54,7 @@ fn stopped_resources_come_first_and_a_folded_branch_opens() {
 fn consequences_are_folded_under_their_cause_until_it_is_opened() {
     let mut app = large_cluster();
     let rows = app.rows(Pane::Findings);
-    assert!(matches!(&rows[0].subject, Subject::Finding(key) if key.rule == "no-fence-device"), "{rows:?}");
+    assert!(matches!(&rows[0].subject, Subject::Finding(key) if key.rule.id() == "no-fence-device"), "{rows:?}");
     press(&mut app, &[Key::Char('6'), Key::Right]);
     assert_eq!(app.rows(Pane::Findings).len(), rows.len() + STOPPED);
 }

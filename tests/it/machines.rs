@@ -256,8 +256,8 @@ async fn objection_to_an_edit_is_a_finding_too() {
     let sticky = r#"<group id="web"><meta_attributes id="m"><nvpair id="n" name="resource-stickiness" value="high"/></meta_attributes>"#;
     let session = cluster(&[[r#"<group id="web">"#, sticky]]).await;
     let finding =
-        session.app.session.live().findings().iter().find(|finding| finding.key.rule == "config-mistake").unwrap();
-    assert_has(&refusal, &[finding.description.trim_start_matches("web: ")]);
+        session.app.session.live().findings().iter().find(|finding| finding.rule.id() == "config-mistake").unwrap();
+    assert_has(&refusal, &[finding.title.trim_start_matches("web: ")]);
 }
 
 #[tokio::test(start_paused = true)]

@@ -152,7 +152,7 @@ async fn the_first_named_node_selects_the_cluster() {
     assert_eq!(state.status.as_ref().unwrap().members.len(), 2);
     assert!(live(&session.app, "ha-node-1") && live(&session.app, "ha-node-2"));
     let findings: Vec<_> =
-        session.app.session.live().findings().iter().map(|finding| finding.description.to_string()).collect();
+        session.app.session.live().findings().iter().map(|finding| finding.title.to_string()).collect();
     assert!(findings.iter().any(|title| title == "a-base-1 belongs to another cluster: not monitored"), "{findings:?}");
     assert!(session.app.session.raw_of(&NodeKey::new("a-base-1")).next().is_none());
 }
@@ -224,7 +224,7 @@ fn members_can_be_monitored_but_remote_and_guest_nodes_cannot() {
     for name in ["far", "box"] {
         assert_eq!(cluster.state().node(&NodeName::new(name)).unwrap().sight, NodeConnection::ModelOnly);
     }
-    let findings: Vec<_> = cluster.findings().iter().filter(|finding| finding.key.rule == "not-monitored").collect();
+    let findings: Vec<_> = cluster.findings().iter().filter(|finding| finding.rule.id() == "not-monitored").collect();
     assert_eq!(findings.len(), 1, "{findings:?}");
     let mut app = App::new(ClusterKind::Real, None, &[], now).with_cluster(cluster);
     let mut typed = |text: &str| -> Vec<Effect> {

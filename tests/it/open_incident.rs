@@ -44,7 +44,7 @@ async fn incident_that_is_over_does_not_lead() {
     let session = &mut after_failed_start().await;
     session.answer_history().await;
     session.pass(Duration::from_secs(1)).await;
-    assert!(session.finding("first-failure").unwrap().description.starts_with("first failure: the start of web-app"));
+    assert!(session.finding("first-failure").unwrap().title.starts_with("first failure: the start of web-app"));
     run(session, 0, "crm_attribute -N ha-node-1 -n standby -v off").await;
     run(session, 0, "crm_resource --cleanup").await;
     run(session, 1, "systemctl stop corosync").await;

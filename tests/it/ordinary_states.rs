@@ -43,7 +43,7 @@ fn without_status(kind: ConnectionErrorKind, has_corosync: bool) -> impl Fn(Obse
 }
 
 fn rules(cluster: &Cluster) -> Vec<&str> {
-    cluster.findings().iter().map(|finding| finding.key.rule).collect()
+    cluster.findings().iter().map(|finding| finding.rule.id()).collect()
 }
 
 #[test]
@@ -91,7 +91,7 @@ fn loopback_address_is_the_headline() {
         Some(observed)
     });
     assert!(headline(&cluster, now).starts_with("ha-node-1: Corosync bound to 127.0.1.1"));
-    assert!(cluster.findings()[0].help[0].contains("/etc/hosts"));
+    assert!(cluster.findings()[0].fix()[0].contains("/etc/hosts"));
 }
 
 #[test]

@@ -60,7 +60,7 @@ fn resource(situation: &Situation, id: &str) -> Subject {
 }
 
 fn finding(situation: &Situation, rule: &str) -> Subject {
-    let finding = situation.cluster.findings().iter().find(|finding| finding.key.rule == rule);
+    let finding = situation.cluster.findings().iter().find(|finding| finding.rule.id() == rule);
     Subject::Finding(finding.unwrap_or_else(|| panic!("no finding {rule}")).key.clone())
 }
 
@@ -532,7 +532,7 @@ fn details_of_missing_subject_show_notice() {
         Subject::Partition(9),
         Subject::Link(9, nowhere.clone(), nowhere),
         Subject::Happening(9999),
-        Subject::Finding(FindingKey { rule: "no-quorum", subject: "cluster".into() }),
+        Subject::Finding(FindingKey { rule: hatui::model::Rule::NoQuorum, subject: "cluster".into() }),
     ];
     for subject in subjects {
         let text = page_text(&show(&app, &details(subject.clone()), 78));

@@ -210,7 +210,7 @@ async fn signal_leaves_the_mark_of_a_stopped_run() {
     session.until_quit(LIMIT).await;
     assert!(session.app.exit_messages().concat().contains("cluster rolling --resume"));
     let session = restarted(session).await;
-    assert!(session.finding("run-in-progress").unwrap().description.contains("has stopped at ha-node-2"));
+    assert!(session.finding("run-in-progress").unwrap().title.contains("has stopped at ha-node-2"));
 }
 
 #[tokio::test(start_paused = true)]
@@ -296,7 +296,7 @@ async fn other_operator_sees_the_run_and_gets_no_advice_against_it() {
     let mut second = first.second().await;
     second.pass(Duration::from_secs(30)).await;
     let mark = second.finding("run-in-progress").unwrap();
-    assert!(mark.description.contains("rolling run") && mark.description.contains("ha-node-2"), "{mark:#?}");
+    assert!(mark.title.contains("rolling run") && mark.title.contains("ha-node-2"), "{mark:#?}");
     let all = format!("{:?}", second.app.session.live().findings());
     assert!(all.contains("cluster rolling --resume") && !all.contains("cluster start"), "{all}");
     order(&mut second, "ha-node-1 -- true");

@@ -177,7 +177,7 @@ async fn a_dead_node_is_lost_with_a_reason_and_returns() {
         .await;
     // The node's data from before the fencing does not count. Alone in its ring, it is not a second partition.
     let assert_not_split = |app: &App| {
-        let rules: Vec<_> = app.session.live().findings().iter().map(|finding| finding.key.rule).collect();
+        let rules: Vec<_> = app.session.live().findings().iter().map(|finding| finding.rule.id()).collect();
         let forbidden = ["split-cluster", "drbd-two-primaries", "links-down"];
         assert!(!rules.iter().any(|rule| forbidden.contains(rule)), "{rules:?}");
         assert!(!app.session.live().state().is_partitioned(), "{:?}", app.session.live().state().partitions);
@@ -193,8 +193,8 @@ async fn a_dead_node_is_lost_with_a_reason_and_returns() {
             .live()
             .findings()
             .iter()
-            .find(|finding| finding.key.rule == "drbd-resync")
-            .map(|it| it.description.to_string())
+            .find(|finding| finding.rule.id() == "drbd-resync")
+            .map(|it| it.title.to_string())
     };
     session.until("the resync", Duration::from_mins(1), |app| resync(app).is_some()).await;
     let begins = resync(&session.app).unwrap();

@@ -321,9 +321,8 @@ fn split(writes: [usize; 2]) -> World {
 
 #[test]
 fn the_finding_follows_the_generation_identifiers() {
-    let is_found = |world: &World| {
-        world.cluster(world).findings().iter().any(|finding| finding.description.contains("split brain"))
-    };
+    let is_found =
+        |world: &World| world.cluster(world).findings().iter().any(|finding| finding.title.contains("split brain"));
     let mut disconnected = World::new();
     for event in [Event::Promote(0), Event::Cut, Event::Write(0, 1)] {
         disconnected.apply(event);

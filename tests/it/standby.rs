@@ -195,7 +195,7 @@ async fn start_of_a_node_whose_agent_is_not_executable_is_a_fencing_and_no_fix()
             .live()
             .findings()
             .iter()
-            .any(|own| own.key.rule == "node-offline" && own.help[0].contains("chmod +x"))
+            .any(|own| own.rule.id() == "node-offline" && own.fix()[0].contains("chmod +x"))
     };
     session.until("the fix", Duration::from_mins(2), is_told).await;
     session.press(&":cluster start".chars().map(Key::Char).chain([Key::Enter]).collect::<Vec<_>>());
@@ -216,7 +216,7 @@ async fn answer_and_preview_of_the_demo_come_true() {
     session.until("the warning", Duration::from_mins(1), warns).await;
     session.run_on_first_node(Argv::new("crm_standby").args(["-N", "ha-node-1", "-v", "on"]));
     let has_failed =
-        |app: &App| app.session.live().findings().iter().any(|finding| finding.key.rule == "resource-failed");
+        |app: &App| app.session.live().findings().iter().any(|finding| finding.rule.id() == "resource-failed");
     session.until("the failed start", Duration::from_mins(1), has_failed).await;
 }
 

@@ -41,7 +41,7 @@ fn slow_operation_is_found_in_the_first_status() {
     let document = fixture("pacemaker-2.1.5-namespaces/standby-transition/node-1/crm_mon.xml");
     let is_found = [50, 70].map(|age| {
         let app = first_reading(&document, STOP_BEGAN + age);
-        app.session.live().findings().iter().any(|finding| finding.key.rule == "operation-slow")
+        app.session.live().findings().iter().any(|finding| finding.rule.id() == "operation-slow")
     });
     assert_eq!(is_found, [false, true]);
 }

@@ -102,7 +102,7 @@ fn with_resources(app: &App, resources: &str) -> App {
 /// The ids of the findings that count, but for the one that the cluster has anyway: its DRBD is outside Pacemaker.
 fn alarms(app: &App) -> Vec<&'static str> {
     let counted = app.cluster().findings().iter().filter(|finding| finding.severity > Severity::Info);
-    counted.map(|finding| finding.key.rule).filter(|rule| *rule != "drbd-unmanaged").collect()
+    counted.map(|finding| finding.rule.id()).filter(|rule| *rule != "drbd-unmanaged").collect()
 }
 
 /// One pane alone.

@@ -75,7 +75,7 @@ fn fail_count_finding_starts_when_threshold_is_reached() {
     let counts =
         |at: u64, count: u64| format!("[[case.step]]\nat = {at}\nfail_counts = [\"web-ip ha-node-2 {count}/3\"]\n");
     let outcome = play_toml(&format!("at = 12\n{}{}", counts(1, 2), counts(9, 3)));
-    let finding = outcome.raw.iter().find(|finding| finding.key.rule == "fail-count-reached").expect("the finding");
+    let finding = outcome.raw.iter().find(|finding| finding.rule.id() == "fail-count-reached").expect("the finding");
     assert_eq!(outcome.now.since(finding.since), Duration::from_secs(3));
 }
 
@@ -208,7 +208,7 @@ fn a_finding_keeps_its_start_while_other_facts_change() {
     let later =
         play_toml(&format!("at = 40\n{STANDBY}[[case.step]]\nat = 20\nfail_counts = [\"db ha-node-3 1/INFINITY\"]"));
     let start_times = |outcome: &Outcome| {
-        let found = outcome.raw.iter().find(|finding| finding.key.rule == "node-standby").expect("standby").clone();
+        let found = outcome.raw.iter().find(|finding| finding.rule.id() == "node-standby").expect("standby").clone();
         (found.since, found.evidence[0].at)
     };
     assert_eq!(start_times(&first), start_times(&later));
@@ -246,7 +246,7 @@ fn complete_new_data_ends_the_finding_about_unreadable_output() {
 #[test]
 fn a_node_without_data_is_silent_since_its_last_update() {
     let outcome = play_toml("at = 12\n[[case.step]]\nat = 3\nby = [\"ha-node-3\"]\nsilent = true");
-    let found = outcome.raw.iter().find(|finding| finding.key.rule == "node-silent").expect("silence");
+    let found = outcome.raw.iter().find(|finding| finding.rule.id() == "node-silent").expect("silence");
     assert_eq!(outcome.now.since(found.since), Duration::from_secs(9));
 }
 
@@ -255,7 +255,7 @@ fn fix(out_of_sync: u64, policies: &str) -> Vec<String> {
     let alone = "connection = \"StandAlone\", peer_disk = \"DUnknown\", peer_role = \"Unknown\", replication = \"Off\"";
     let step = format!("policies = {{ {policies} }}\ndrbd.store = {{ {alone}, out_of_sync = {out_of_sync} }}");
     let outcome = play_toml(&format!("base = \"two\"\nat = 5\n[[case.step]]\n{step}"));
-    let mut help = outcome.raw.first().expect("a finding").help.iter().map(ToString::to_string);
+    let mut help = outcome.raw.first().expect("a finding").fix().into_iter().map(|step| step.to_string());
     assert!(help.next().is_some_and(|guided| guided.contains("hatui plan drbd resolve store --keep")));
     help.collect()
 }

@@ -9,8 +9,8 @@ const MONITOR_S: u64 = 20;
 
 /// A long stop takes its start from the status, so no command waits for it.
 fn rules(outcome: &Outcome) -> BTreeSet<&'static str> {
-    let waited_for = outcome.raw.iter().filter(|finding| !finding.description.contains("DOWN: web-fs Stopping"));
-    waited_for.map(|finding| finding.key.rule).collect()
+    let waited_for = outcome.raw.iter().filter(|finding| !finding.title.contains("DOWN: web-fs Stopping"));
+    waited_for.map(|finding| finding.rule.id()).collect()
 }
 
 /// A command waits for the data of each node before it waits for findings.

@@ -20,7 +20,7 @@ async fn demoted_by_hand() -> Pair {
 async fn findings(pair: &mut Pair) -> String {
     pair.0.pass(MINUTE).await;
     let findings = pair.0.app.cluster().findings().iter();
-    findings.map(|finding| finding.description.as_str()).collect::<Vec<_>>().join("\n")
+    findings.map(|finding| finding.title.as_str()).collect::<Vec<_>>().join("\n")
 }
 
 #[tokio::test(start_paused = true)]

@@ -266,11 +266,11 @@ fn plan_and_monitor_agree_on_id_severity_and_fix() {
         let check = plan.checks.iter().find(|check| check.what.ends_with(&format!("[{rule}]"))).expect(rule);
         let with_rule = cases.iter().filter(|(_, case)| case.findings.iter().any(|line| line.contains(rule)));
         let monitored = with_rule.flat_map(|(_, case)| play(case, Order::Named).raw);
-        let same_rule: Vec<_> = monitored.filter(|finding| finding.key.rule == rule).collect();
+        let same_rule: Vec<_> = monitored.filter(|finding| finding.rule.id() == rule).collect();
         // The cases of the monitor have the handlers of DRBD 9.
         let agrees = same_rule.iter().any(|finding| {
             format!("{:?}", finding.severity).replace("Info", "Note") == format!("{:?}", check.level)
-                && finding.help.join("; ").replace(".9.sh", ".sh") == check.fix
+                && finding.fix().join("; ").replace(".9.sh", ".sh") == check.fix
         });
         assert!(agrees, "{check:?}\n{same_rule:?}");
     }

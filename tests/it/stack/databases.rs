@@ -214,7 +214,7 @@ async fn primary_that_has_lost_its_quorum_gets_the_other_nodes_as_its_fix() {
     }
     pass(&mut session, 30).await;
     let finding = session.finding("no-quorum").unwrap();
-    assert!(finding.help.iter().any(|step| step.contains("cluster start")), "{finding:?}");
+    assert!(finding.fix().iter().any(|step| step.contains("cluster start")), "{finding:?}");
 }
 
 #[tokio::test(start_paused = true)]

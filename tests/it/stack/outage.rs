@@ -32,8 +32,8 @@ fn example_of_the_manual(command: &str) -> Vec<&'static str> {
 fn survived(session: &Session) -> Option<String> {
     let mut findings = session.app.session.live().findings().iter();
     findings
-        .find(|finding| finding.key.rule == "survived")
-        .map(|finding| format!("{} {}", finding.description, finding.help[0]))
+        .find(|finding| finding.rule.id() == "survived")
+        .map(|finding| format!("{} {}", finding.title, finding.fix()[0]))
 }
 
 async fn assert_healthy(session: &mut Session) {
@@ -93,7 +93,7 @@ async fn start_ends_what_a_lone_survivor_has_set() {
     for seconds in [1, 75] {
         pass(&mut session, seconds).await;
         assert!(
-            session.app.session.live().findings().iter().all(|finding| finding.key.rule != "drbd-unfenced"),
+            session.app.session.live().findings().iter().all(|finding| finding.rule.id() != "drbd-unfenced"),
             "{seconds}"
         );
     }

@@ -114,8 +114,8 @@ fn survival_by_release_0_2_needs_its_rule_and_a_raised_admin_epoch() {
         let bans: Vec<_> = banned.iter().map(|node| format!("{rule} disk-clone {node}")).collect();
         let mut world = World::named("two nodes with DRBD 9, healthy");
         world.apply(&format!("admin_epoch = {admin_epoch}\nbans = {bans:?}"));
-        let finding = world.situation().cluster.findings().iter().find(|finding| finding.key.rule == "survived");
-        assert_eq!(finding.map(|finding| finding.description.as_str()), expected, "{admin_epoch} {bans:?}");
+        let finding = world.situation().cluster.findings().iter().find(|finding| finding.rule.id() == "survived");
+        assert_eq!(finding.map(|finding| finding.title.as_str()), expected, "{admin_epoch} {bans:?}");
     }
 }
 

@@ -139,7 +139,7 @@ impl Session {
     }
 
     pub(crate) fn finding(&self, id: &str) -> Option<&hatui::model::Finding> {
-        self.app.session.live().findings().iter().find(|finding| finding.key.rule == id)
+        self.app.session.live().findings().iter().find(|finding| finding.rule.id() == id)
     }
 
     /// A new session on the same cluster; this one ends as by SIGKILL.

@@ -220,7 +220,7 @@ async fn monitor_finds_the_data_of_a_built_service_on_its_volume() {
         let end = session.clock.now() + Duration::from_secs(20);
         session.until("the comparison of the nodes", Duration::from_mins(1), |app| app.session.now() >= end).await;
         let findings = session.app.session.live().findings();
-        let has_finding = findings.iter().any(|finding| finding.key.rule == "data-outside-volume");
+        let has_finding = findings.iter().any(|finding| finding.rule.id() == "data-outside-volume");
         assert!(if is_outside { has_finding } else { findings.is_empty() }, "{service}: {findings:#?}");
     }
 }

@@ -89,7 +89,7 @@ impl<'a> PlanDraft<'a> {
 
     /// Gives the last remark the id and the fix of the finding about the same fault.
     pub(super) fn cite(&mut self, rules: &[Rule], subject: &Topic) {
-        let mut problems = self.situation.cluster.problems().iter();
+        let mut problems = self.situation.cluster.findings().iter();
         if let Some(problem) = problems.find(|problem| rules.contains(&problem.rule) && problem.subject == *subject)
             && let Some(remark) = self.remarks.pop()
         {

@@ -117,7 +117,7 @@ fn fix_of(service: &Item, situation: Situation<'_>) -> Fix {
         return way.fix;
     }
     let is_stalled = situation.cluster.databases().of(service.id()).is_some_and(|set| set.stall.is_some());
-    let mut problems = situation.cluster.problems().iter();
+    let mut problems = situation.cluster.findings().iter();
     let finding = problems.find(|one| one.reports_outage_of(service) || (is_stalled && one.rule == Rule::CommitsHang));
     finding.and_then(|problem| problem.steps.first().cloned()).unwrap_or_else(|| Fix::ask_why(service.id()))
 }

@@ -3,16 +3,16 @@
 use crate::forecast::whatif::{Answer, Matrix, Outlook};
 use crate::model::run_mark::RUN_MARK;
 use crate::model::units::joined;
-use crate::model::{NodeName, Problem};
+use crate::model::{Finding, NodeName};
 use crate::situation::Situation;
 use crate::situation::gaps::{ClusterGap, ClusterGaps, GapKind, GapTolerance, NotWhole, SlowAnswer, WholeCluster};
 
 /// The gaps in the answer to "is this node safe to reboot?". What only repeats a gap of the cluster is left out.
 pub(crate) fn gaps(node: &NodeName, answer: &Answer, situation: Situation<'_>) -> Vec<ClusterGap> {
-    let of_problem = |problem: &Problem| {
+    let of_problem = |problem: &Finding| {
         ClusterGap::new(GapKind::Return, &[problem.rule.id(), node], problem.title.as_str()).on(node)
     };
-    let mut gaps: Vec<ClusterGap> = situation.cluster.boot_problems(node).map(of_problem).collect();
+    let mut gaps: Vec<ClusterGap> = situation.cluster.boot_findings(node).map(of_problem).collect();
     let is_of_other =
         |gap: &ClusterGap| gap.kind == GapKind::Copy || (gap.kind == GapKind::Node && !gap.nodes.contains(node));
     let is_explained = !gaps.is_empty() || ClusterGaps::of(situation).gaps.iter().any(is_of_other);

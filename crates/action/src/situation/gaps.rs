@@ -540,7 +540,7 @@ fn failure_gaps(situation: Situation<'_>, status: &PacemakerStatus) -> Vec<Clust
 
 fn service_gaps(situation: Situation<'_>) -> Vec<ClusterGap> {
     let down = situation.services_down().unwrap_or_default();
-    let stopped = situation.cluster.problems().iter().filter(|problem| problem.rule == Rule::ResourceStopped);
+    let stopped = situation.cluster.findings().iter().filter(|problem| problem.rule == Rule::ResourceStopped);
     let of_instances = stopped.filter_map(|problem| {
         let id = problem.subject.resource().filter(|id| !down.contains(id))?;
         let parts = situation.find(id)?.root.primitives();
@@ -549,7 +549,7 @@ fn service_gaps(situation: Situation<'_>) -> Vec<ClusterGap> {
     });
     let of_services = down.iter().map(ClusterGap::of_service);
     let mut gaps: Vec<ClusterGap> = of_instances.chain(of_services).collect();
-    for problem in situation.cluster.problems().iter().filter(|problem| problem.rule.is_of_tables()) {
+    for problem in situation.cluster.findings().iter().filter(|problem| problem.rule.is_of_tables()) {
         let gap = problem
             .subject
             .resource()

@@ -3,7 +3,7 @@
 use core::fmt;
 
 use crate::model::outage::stored::ForecastQuestion;
-use crate::model::{Fix, NodeName, Problem, Rule, Severity, Text, states};
+use crate::model::{Finding, Fix, NodeName, Rule, Severity, Text, states};
 
 states! {
     /// The level of a remark.
@@ -103,7 +103,7 @@ pub enum Consequence {
 }
 
 impl Consequence {
-    fn of(problem: &Problem) -> Option<Self> {
+    fn of(problem: &Finding) -> Option<Self> {
         let resource = problem.subject.resource()?;
         match problem.rule {
             Rule::FencePlugConflict => Some(Self::WrongPlug(resource.as_str().into())),
@@ -209,7 +209,7 @@ impl Remark {
     }
 
     /// A finding that an action would bring.
-    pub fn of_problem(problem: &Problem) -> Self {
+    pub fn of_problem(problem: &Finding) -> Self {
         let remark = match Consequence::of(problem) {
             Some(consequence) => Self::of_consequence(consequence, problem.title.to_string()),
             None => Self::new(RemarkLevel::of(problem.severity), problem.title.as_str()),
@@ -219,7 +219,7 @@ impl Remark {
 
     /// Adds the id and the fix of the finding about the same fault. The level says what the fault means for this action, so a
     /// finding that is worse than that is named with its severity.
-    pub(crate) fn citing(self, problem: &Problem) -> Self {
+    pub(crate) fn citing(self, problem: &Finding) -> Self {
         let is_worse = RemarkLevel::of(problem.severity) > self.level;
         let severity = if is_worse { format!(" ({})", problem.severity.word()) } else { String::new() };
         let fix = problem.steps.first().map(|step| step.clone().without_keys());

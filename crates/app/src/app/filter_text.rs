@@ -70,7 +70,7 @@ pub(super) fn search_text(cluster: &Cluster, subject: &Subject) -> Option<String
         }
         Subject::Finding(key) => {
             let finding = cluster.findings().iter().find(|finding| finding.key == *key)?;
-            format!("{} {} {}", finding.severity.word(), key.subject, finding.description)
+            format!("{} {} {}", finding.severity.word(), key.subject, finding.description())
         }
     })
 }

@@ -185,7 +185,7 @@ fn resource_rows(cluster: &Cluster, folding: Folding<'_>) -> Vec<Row> {
             && !folding.keeps_open(&ResourcePath { place: vec![index], id: item.id().clone() });
         walk(cluster, Branch::Item(item), vec![index], &|path| is_folded || folding.is_closed(path), &mut rows);
     }
-    let unlisted = cluster.findings().iter().filter(|finding| finding.key.rule == Rule::ResourceUnlisted.id());
+    let unlisted = cluster.findings().iter().filter(|finding| finding.rule == Rule::ResourceUnlisted);
     rows.extend(unlisted.map(|finding| Row::flat(Subject::Finding(finding.key.clone()))));
     rows
 }

@@ -187,7 +187,7 @@ fn failures(context: &PageContext<'_>, why: &WhyAnswer, entries: &[&ExplanationE
         if let Some(umbrella) = cluster.umbrella_of(failure) {
             page.item(4, Line::plain(umbrella.description()));
         }
-        let cause = entries.first().and_then(|entry| cluster.problems().get(entry.finding?));
+        let cause = entries.first().and_then(|entry| cluster.findings().get(entry.finding?));
         let is_cause = cause.is_some_and(|cause| {
             cause.rule.is_failure() && cause.subject.resource().is_some_and(|id| failure.is_of(id))
         });
@@ -226,7 +226,7 @@ fn chain_ends(
     page: &mut PageBuilder,
 ) {
     let has_chain = why.nodes.iter().flat_map(NodeAnswer::obstacles).any(|reason| !reason.behind.is_empty());
-    let mut findings = entries.iter().filter_map(|entry| cluster.problems().get(entry.finding?));
+    let mut findings = entries.iter().filter_map(|entry| cluster.findings().get(entry.finding?));
     if findings.any(|finding| finding.rule == Rule::KeptOff) || !(has_chain || why.nodes.len() > FEW_NODES) {
         return;
     }

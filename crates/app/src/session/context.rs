@@ -114,8 +114,8 @@ impl SessionContext {
     fn activity(&self) -> ClusterActivity {
         let (situation, cluster) = (self.situation(), &self.cluster);
         let Some(status) = situation.status().filter(|_| situation.is_fresh()) else { return ClusterActivity::Nothing };
-        let awaits_loss = cluster.has_problem(Rule::NodeUnreachable) || cluster.is_about_to_find(Rule::NodeUnreachable);
-        if cluster.has_problem(Rule::FencingFailed) {
+        let awaits_loss = cluster.has_finding(Rule::NodeUnreachable) || cluster.is_about_to_find(Rule::NodeUnreachable);
+        if cluster.has_finding(Rule::FencingFailed) {
             ClusterActivity::Nothing
         } else if awaits_loss || !situation.being_fenced().is_empty() {
             ClusterActivity::Fencing

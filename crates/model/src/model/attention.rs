@@ -16,7 +16,7 @@ impl<'a> Attention<'a> {
     pub fn of(cluster: &'a Cluster) -> Option<Self> {
         cluster.state().status.as_ref()?.primitives().nth(MANY_PRIMITIVES)?;
         let groups = cluster.outline().groups.iter().filter(|group| group.severity > Severity::Info);
-        let problems = groups.flat_map(super::FindingGroup::positions).filter_map(|at| cluster.problems().get(at));
+        let problems = groups.flat_map(super::FindingGroup::positions).filter_map(|at| cluster.findings().get(at));
         let mut ranks = BTreeMap::new();
         for (rank, problem) in problems.filter(|problem| !problem.is_ignored).enumerate() {
             if let Some(id) = problem.subject.resource() {
@@ -27,7 +27,7 @@ impl<'a> Attention<'a> {
         let lost: Vec<_> = state.nodes.iter().filter(|row| row.state.is_unclean()).map(|row| &row.name).collect();
         for part in state.status.as_ref()?.primitives() {
             if is_broken(part) || part.on.iter().any(|node| lost.contains(&node)) {
-                ranks.entry(&part.id).or_insert(cluster.problems().len());
+                ranks.entry(&part.id).or_insert(cluster.findings().len());
             }
         }
         Some(Self(ranks))

@@ -34,8 +34,8 @@ use super::reports::observation::{Observation, Observed};
 use super::tables::ClusterTables;
 use super::{
     ClusterState, ConnectionErrorKind, Contact, DrbdName, EventLog, Fact, FactKey, Feed, Freshness, NodeName,
-    PacemakerStatus, PerNodeView, Problem, ReplicaSet, Reported, ResourceId, Rule, Text, Topic, Traffic, View,
-    facts_of, per_node,
+    PacemakerStatus, PerNodeView, ReplicaSet, Reported, ResourceId, Rule, Text, Topic, Traffic, View, facts_of,
+    per_node,
 };
 use crate::wire::{NodeKey, Stamp};
 
@@ -74,8 +74,6 @@ pub struct Cluster {
     resync_rates: ResyncRates,
     /// When the first Pacemaker status arrived.
     first_status: Option<Stamp>,
-    problems: Vec<Problem>,
-    /// The text of each problem, in the same order.
     findings: Vec<Finding>,
     outline: FindingOutline,
     unknown: Vec<(FindingKey, Text)>,
@@ -177,11 +175,6 @@ impl Cluster {
         &self.findings
     }
 
-    /// The findings with their types, in the same order.
-    pub fn problems(&self) -> &[Problem] {
-        &self.problems
-    }
-
     /// The findings by their causes.
     pub fn outline(&self) -> &FindingOutline {
         &self.outline
@@ -192,27 +185,21 @@ impl Cluster {
         self.outline.groups.iter().flat_map(findings::FindingGroup::positions).filter_map(|at| self.findings.get(at))
     }
 
-    pub fn counted_problems(&self) -> impl Iterator<Item = &Problem> {
-        self.problems.iter().filter(|problem| !problem.is_ignored)
-    }
-
-    /// The problem behind a finding that is shown.
-    pub fn problem(&self, key: &FindingKey) -> Option<&Problem> {
-        self.problems.get(self.findings.iter().position(|finding| finding.key == *key)?)
+    pub fn finding(&self, key: &FindingKey) -> Option<&Finding> {
+        self.findings.iter().find(|finding| finding.key == *key)
     }
 
     /// What stands against the return of a node after a reboot, ignored or not.
-    pub fn boot_problems<'a>(&'a self, node: &'a NodeName) -> impl Iterator<Item = &'a Problem> {
-        self.problems.iter().filter(move |problem| problem.rule.shows_at_boot() && problem.subject.host() == Some(node))
+    pub fn boot_findings<'a>(&'a self, node: &'a NodeName) -> impl Iterator<Item = &'a Finding> {
+        self.findings.iter().filter(move |problem| problem.rule.shows_at_boot() && problem.subject.host() == Some(node))
     }
 
-    pub fn has_problem(&self, rule: Rule) -> bool {
-        self.problems.iter().any(|problem| problem.rule == rule)
+    pub fn has_finding(&self, rule: Rule) -> bool {
+        self.findings.iter().any(|problem| problem.rule == rule)
     }
 
     pub fn findings_about(&self, is_wanted: impl Fn(&Topic) -> bool) -> Vec<&Finding> {
-        let wanted = self.problems.iter().zip(&self.findings).filter(|(problem, _)| is_wanted(&problem.subject));
-        wanted.map(|(_, finding)| finding).collect()
+        self.findings.iter().filter(|finding| is_wanted(&finding.subject)).collect()
     }
 
     /// Whether this is one CIB of the past, without data of Corosync and DRBD.
@@ -225,22 +212,18 @@ impl Cluster {
         self.ignored.iter().filter(|pattern| !self.findings.iter().any(|finding| pattern.matches(&finding.key)))
     }
 
-    pub fn is_ignored(&self, finding: &Finding) -> bool {
-        self.ignored.iter().any(|pattern| pattern.matches(&finding.key))
-    }
-
     /// The findings that are not ignored, worst first.
     pub fn counted_findings(&self) -> impl Iterator<Item = &Finding> {
-        self.findings.iter().filter(|finding| !self.is_ignored(finding))
+        self.findings.iter().filter(|finding| !finding.is_ignored)
     }
 
     pub fn ignored_findings(&self) -> impl Iterator<Item = &Finding> {
-        self.findings.iter().filter(|finding| self.is_ignored(finding))
+        self.findings.iter().filter(|finding| finding.is_ignored)
     }
 
     /// A DRBD resource whose copies are not all connected and UpToDate, unless the finding about that is ignored.
     pub(super) fn out_of_sync(&self) -> Option<&ReplicaSet> {
-        let ignored = self.problems.iter().filter(|problem| problem.is_ignored && problem.rule != Rule::FailoverHangs);
+        let ignored = self.findings.iter().filter(|problem| problem.is_ignored && problem.rule != Rule::FailoverHangs);
         let accepted: Vec<_> = ignored.filter_map(|problem| problem.subject.drbd()).collect();
         self.state.replicas.iter().find(|replica| !replica.is_in_sync() && !accepted.contains(&&replica.name))
     }
@@ -255,8 +238,8 @@ impl Cluster {
 
     /// Whether a problem of this kind was found that is no finding yet.
     pub fn is_about_to_find(&self, rule: Rule) -> bool {
-        let shown = self.problems.iter().filter(|problem| problem.rule == rule).count();
-        self.since.keys().filter(|key| key.rule == rule.id()).count() > shown
+        let shown = self.findings.iter().filter(|problem| problem.rule == rule).count();
+        self.since.keys().filter(|key| key.rule == rule).count() > shown
     }
 
     /// When the problems that are not shown yet, and the differences between nodes, count as findings.
@@ -310,7 +293,7 @@ impl Cluster {
         let is_absent = |view: &View| {
             matches!(view.no_status(), Some(ConnectionErrorKind::NotRunning | ConnectionErrorKind::Missing))
         };
-        let has_finding = self.has_problem(Rule::ClusterDown) || self.has_problem(Rule::WithoutPacemaker);
+        let has_finding = self.has_finding(Rule::ClusterDown) || self.has_finding(Rule::WithoutPacemaker);
         // It may run on a node that hatui does not see: a member of Corosync, or a peer of DRBD.
         let views = self.views().values().filter(|view| view.is_connected() && is_absent(view)).count();
         let members = self.state().quorum.iter().map(|quorum| quorum.members.len());
@@ -322,7 +305,7 @@ impl Cluster {
 
     /// Whether the cluster is split. While a membership changes, the cluster state also has several partitions for a moment.
     pub fn is_split(&self) -> bool {
-        self.has_problem(Rule::SplitCluster)
+        self.has_finding(Rule::SplitCluster)
     }
 
     /// Facts that differ between the nodes for longer than an update takes, or that mean a cluster split.
@@ -421,16 +404,16 @@ impl Cluster {
         }
         self.surplus_instances = findings::surplus_instances(self, now);
         let results = findings::run_rules(self, now);
-        let settled = findings::settle(results, &mut self.since, &self.problems, now);
-        self.problems = settled.findings;
-        for problem in &mut self.problems {
-            problem.is_ignored = self.ignored.iter().any(|pattern| pattern.matches(&problem.key()));
+        let settled = findings::settle(results, &mut self.since, &self.findings, now);
+        self.findings = settled.findings;
+        for problem in &mut self.findings {
+            problem.is_ignored = self.ignored.iter().any(|pattern| pattern.matches(&problem.key));
         }
-        self.problems.sort_by_key(|problem| problem.is_ignored);
+        self.findings.sort_by_key(|problem| problem.is_ignored);
         self.survived_fencings = self.survived_fencings.updated(self, now);
         self.unknown = settled.unknown;
         self.due = settled.due;
-        self.render_findings();
+        self.address_findings();
         self.outline = FindingOutline::of(self, now);
         self.moving = self.find_moving_services(now);
         if self.newest_trouble().is_none() && !self.is_settling() {
@@ -505,8 +488,10 @@ impl Cluster {
         }
     }
 
-    fn render_findings(&mut self) {
-        self.findings = self.problems.iter().map(|problem| problem.render(self.audience.reader)).collect();
+    fn address_findings(&mut self) {
+        for finding in &mut self.findings {
+            finding.reader = self.audience.reader;
+        }
     }
 
     /// The version of a component on a node.

@@ -15,7 +15,7 @@ mod trouble;
 use core::fmt;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{DrbdName, NodeName, Problem, ResourceId, Rule, Text};
+use super::{DrbdName, Finding, NodeName, ResourceId, Rule, Text};
 use crate::model::known_agents::{FenceSwitch, FenceTraits};
 
 pub use comparison::{Lack, StandbyComparison, compare, have_same_accounts, unread_members};
@@ -149,7 +149,7 @@ impl fmt::Display for MissingReport {
 /// What follows from the configuration and from the files of the nodes.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Inspection {
-    pub problems: Vec<Problem>,
+    pub problems: Vec<Finding>,
     /// The checks that lack their data, each with what is missing.
     pub(crate) unchecked: Vec<(Rule, Text)>,
     /// Only those with something to report.

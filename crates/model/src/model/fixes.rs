@@ -59,6 +59,15 @@ pub enum FixReader {
     ReadOnlyScreen(RemedyKey),
 }
 
+/// A program has one table of keys, so only the variant counts.
+impl PartialEq for FixReader {
+    fn eq(&self, other: &Self) -> bool {
+        core::mem::discriminant(self) == core::mem::discriminant(other)
+    }
+}
+
+impl Eq for FixReader {}
+
 /// One step towards the end of a problem, printed as one line.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Fix {

@@ -4,7 +4,7 @@ use super::findings::Topic;
 use super::findings::down_title::{DownState, DownTitle};
 use super::units::{count, list};
 use super::{
-    Cluster, Feed, FindingGroup, Item, NodeName, NodeState, Primitive, Problem, ResourceId, Rule, Severity, Text,
+    Cluster, Feed, Finding, FindingGroup, Item, NodeName, NodeState, Primitive, ResourceId, Rule, Severity, Text,
     Verdict,
 };
 use crate::wire::Stamp;
@@ -29,8 +29,8 @@ pub fn verdict_word(cluster: &Cluster) -> &'static str {
 }
 
 /// The findings that need an action, worst first.
-fn actionable_findings(cluster: &Cluster) -> Vec<&Problem> {
-    cluster.counted_problems().filter(|finding| finding.severity > Severity::Info).collect()
+fn actionable_findings(cluster: &Cluster) -> Vec<&Finding> {
+    cluster.counted_findings().filter(|finding| finding.severity > Severity::Info).collect()
 }
 
 /// The line beside the verdict at `now`. `(+2 more)`: two more warnings or critical findings have other causes.
@@ -46,7 +46,7 @@ pub enum HeaderLine {
 }
 
 impl HeaderLine {
-    fn of(problem: &Problem) -> Self {
+    fn of(problem: &Finding) -> Self {
         match problem.down.as_deref() {
             Some(title) => Self::Down(title.clone()),
             None => Self::Other(problem.title.to_string()),
@@ -76,7 +76,7 @@ pub fn header_line(cluster: &Cluster, now: Stamp) -> HeaderLine {
 fn summary(cluster: &Cluster, now: Stamp) -> HeaderLine {
     let groups = cluster.outline().groups.iter();
     let actionable =
-        groups.filter(|group| group.severity > Severity::Info && !cluster.problems()[group.lead].is_ignored);
+        groups.filter(|group| group.severity > Severity::Info && !cluster.findings()[group.lead].is_ignored);
     let Some(worst) = actionable.clone().next() else {
         return HeaderLine::Other(without_findings(cluster, now).to_string());
     };
@@ -89,8 +89,8 @@ fn summary(cluster: &Cluster, now: Stamp) -> HeaderLine {
 
 /// The worst state in a group of findings, and its first cause.
 fn group_line(cluster: &Cluster, group: &FindingGroup) -> HeaderLine {
-    let cause = &cluster.problems()[group.lead];
-    let worst = &cluster.problems()[group.worst()];
+    let cause = &cluster.findings()[group.lead];
+    let worst = &cluster.findings()[group.worst()];
     if cause.rule.is_node_lost() {
         return lost_line(cluster, &actionable_findings(cluster), cause);
     }
@@ -116,8 +116,8 @@ fn group_line(cluster: &Cluster, group: &FindingGroup) -> HeaderLine {
 
 /// One line for a lost node: its services, and the state of its fencing. Narrow screens cut the end, which the panes show too.
 /// Of several nodes, one with services is shown.
-fn lost_line(cluster: &Cluster, actionable: &[&Problem], worst: &Problem) -> HeaderLine {
-    let has_services = |finding: &&&Problem| finding.rule.is_node_lost() && !services_on(cluster, finding).is_empty();
+fn lost_line(cluster: &Cluster, actionable: &[&Finding], worst: &Finding) -> HeaderLine {
+    let has_services = |finding: &&&Finding| finding.rule.is_node_lost() && !services_on(cluster, finding).is_empty();
     let lost = actionable.iter().find(has_services).copied().unwrap_or(worst);
     let has_finding = |rule: Rule| actionable.iter().any(|finding| finding.is(rule, &lost.subject));
     let disabled = cluster.state().status.as_ref().and_then(|status| status.options.fencing_enabled) == Some(false);
@@ -148,7 +148,7 @@ fn lost_line(cluster: &Cluster, actionable: &[&Problem], worst: &Problem) -> Hea
 }
 
 /// The services that ran on a lost node. DRBD disks are named only if nothing else ran there.
-fn services_on<'a>(cluster: &'a Cluster, lost: &Problem) -> Vec<&'a ResourceId> {
+fn services_on<'a>(cluster: &'a Cluster, lost: &Finding) -> Vec<&'a ResourceId> {
     let Some(node) = lost.subject.node() else { return Vec::new() };
     let services = cluster.state().status.iter().flat_map(|status| status.services_only_on(node));
     let (disks, others): (Vec<&Item>, Vec<&Item>) =
@@ -207,7 +207,7 @@ fn without_findings(cluster: &Cluster, now: Stamp) -> Text {
         return Text::from(objection.description());
     }
     let Some(status) = &cluster.state().status else {
-        let state = cluster.problems().iter().find(|finding| finding.rule == Rule::WithoutPacemaker);
+        let state = cluster.findings().iter().find(|finding| finding.rule == Rule::WithoutPacemaker);
         return state.map_or_else(|| Text::from("cluster status unknown"), |finding| finding.title.clone());
     };
     // The figures beside this line count a service that is down, also before that is a finding, or if the finding is ignored.

@@ -100,7 +100,7 @@ pub use values::{bounds, units};
 pub use attention::Attention;
 pub use fencing::fenceability::{FenceObstacle, Fenceability, QuorumPolicy};
 pub use findings::{FindingGroup, GroupRelation};
-pub use findings::{Problem, Rule, Topic};
+pub use findings::{Rule, Topic};
 pub use fixes::Fix;
 pub use fixes::{FixReader, Remedy, argv, fix, own, shell};
 pub use obstacles::StartObstacle;

@@ -99,7 +99,7 @@ impl StartObstacle {
             _ => return cluster.safe_fix(self.fix()),
         };
         let of_finding =
-            cluster.problems().iter().find(|problem| problem.is(rule, &subject)).and_then(|one| one.steps.first());
+            cluster.findings().iter().find(|problem| problem.is(rule, &subject)).and_then(|one| one.steps.first());
         of_finding.map_or_else(|| self.fix(), |fix| fix.clone().without_keys())
     }
 
@@ -301,6 +301,6 @@ impl Cluster {
     /// Whether this is a fence constraint of DRBD that its handler should have removed. That of a survival has its own way out.
     pub fn is_obsolete_drbd_fence(&self, location: &super::Location) -> bool {
         self.state().is_in_sync_for(location)
-            && self.problems().iter().all(|problem| problem.rule != super::Rule::Survived)
+            && self.findings().iter().all(|problem| problem.rule != super::Rule::Survived)
     }
 }

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use super::cib::CibDocument;
 use super::pacemaker::quotations::LoggedLine;
-use super::{Cluster, Count, Failure, NodeName, Problem, ResourceId, Rule, Text};
+use super::{Cluster, Count, Failure, NodeName, ResourceId, Rule, Text};
 use crate::wire::Stamp;
 
 /// By how much the status and a log can differ in the time of one failure, beyond the time that its operation took.
@@ -117,9 +117,9 @@ impl Cluster {
     /// When the newest trouble began; `None`: there is none.
     pub fn newest_trouble(&self) -> Option<Stamp> {
         let troubles = self
-            .counted_problems()
+            .counted_findings()
             .filter(|problem| problem.rule.opens_incident(problem.severity) && !self.is_recorded());
-        troubles.map(Problem::began).max()
+        troubles.map(|finding| finding.since).max()
     }
 
     /// Whether one status shows a move or a first recovery under way: operations run, none is old, and nothing has happened twice.
@@ -144,7 +144,7 @@ impl Cluster {
 
     /// The configuration in force, or else the last one in the records.
     pub fn last_known_cib(&self) -> Option<&Arc<CibDocument>> {
-        let recorded = self.past().filter(|_| self.has_problem(Rule::ClusterDown));
+        let recorded = self.past().filter(|_| self.has_finding(Rule::ClusterDown));
         self.whole_cib().or_else(|| recorded?.last_cib.as_ref())
     }
 
@@ -170,7 +170,7 @@ impl Cluster {
         let keeps_down = incident.down.iter().any(|service| self.is_down(service, now));
         let mut unrepaired = incident.failures.iter().filter(|past| !past.is_repaired);
         // A stop of all nodes erases the failures, and their causes stay.
-        let may_keep_down = down_since.is_some() || self.has_problem(Rule::ClusterDown);
+        let may_keep_down = down_since.is_some() || self.has_finding(Rule::ClusterDown);
         let status_failures = || self.state().status.iter().flat_map(|status| &status.failures);
         let stands = |past: &PastFailure| {
             let mut same = status_failures().filter(|own| own.key() == past.failure.key());
@@ -196,11 +196,11 @@ impl Cluster {
     /// Whether the service with this id, or with this part, is down.
     pub fn is_down(&self, id: &ResourceId, now: Stamp) -> bool {
         let mut services = self.state().status.iter().flat_map(|status| &status.resources);
-        self.has_problem(Rule::ClusterDown)
+        self.has_finding(Rule::ClusterDown)
             || services.any(|service| service.has_part(id) && service.is_down(&self.absent_nodes(now)))
     }
 
     fn is_out(&self, node: &NodeName) -> bool {
-        self.has_problem(Rule::ClusterDown) || self.state().node(node).is_some_and(|row| !row.state.is_up())
+        self.has_finding(Rule::ClusterDown) || self.state().node(node).is_some_and(|row| !row.state.is_up())
     }
 }

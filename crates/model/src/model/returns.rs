@@ -304,7 +304,7 @@ impl Cluster {
 
     /// The failure for which a node was fenced, until that resource has run there again.
     fn fence_cause(&self, node: &NodeName, now: Stamp) -> Option<ReturnObstacle> {
-        self.state().node(node).filter(|row| !row.state.is_up() || self.has_problem(Rule::ClusterDown))?;
+        self.state().node(node).filter(|row| !row.state.is_up() || self.has_finding(Rule::ClusterDown))?;
         let incident = self.past()?.all.iter().rfind(|incident| incident.fenced.contains(node))?;
         let unrepaired = || incident.failures.iter().filter(|past| past.failure.node == *node && !past.is_repaired);
         let stop = unrepaired().find(|past| past.failure.task.as_deref() == Some("stop"));

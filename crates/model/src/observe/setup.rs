@@ -21,7 +21,7 @@ use crate::model::fencing::identity::MachineIdentity;
 use crate::model::findings::setup::{ClusterSetup, ManualChange, NodeFault, NodeSetup, VolumeSetup, Voting};
 use crate::model::known_agents::{FenceSwitch, FenceTraits, KnownAgent};
 use crate::model::{
-    Cluster, FenceSetup, LeftoverKind, MetaAttributes, NodeName, Problem, Restriction, option_name_in_force,
+    Cluster, FenceSetup, Finding, LeftoverKind, MetaAttributes, NodeName, Restriction, option_name_in_force,
 };
 
 pub use corosync_conf::CorosyncConf;
@@ -39,20 +39,21 @@ pub fn is_pending(resource: CibElement<'_>) -> bool {
 }
 
 /// The problems that a change of the configuration would bring, the worst first.
-pub fn new_problems(before: &CibDocument, after: &CibDocument, cluster: &Cluster) -> Vec<Problem> {
+pub fn new_problems(before: &CibDocument, after: &CibDocument, cluster: &Cluster) -> Vec<Finding> {
     let facts = host_facts(cluster);
     let [old, new] = [before, after].map(|document| ChainReader::new(document.configuration(), &facts));
     let mut problems: Vec<_> = new.hazards_since(&old).iter().map(Hazard::problem).collect();
     problems.extend(configuration_problems(after, &facts));
 
-    let mut known: BTreeSet<_> = configuration_problems(before, &facts).iter().map(Problem::key).collect();
-    problems.retain(|problem| known.insert(problem.key()));
+    let mut known: BTreeSet<_> =
+        configuration_problems(before, &facts).into_iter().map(|finding| finding.key).collect();
+    problems.retain(|problem| known.insert(problem.key.clone()));
     problems.sort_by_key(|problem| core::cmp::Reverse(problem.severity));
     problems
 }
 
 /// The problems that a configuration has on these nodes.
-fn configuration_problems(document: &CibDocument, facts: &HostFacts) -> Vec<Problem> {
+fn configuration_problems(document: &CibDocument, facts: &HostFacts) -> Vec<Finding> {
     let cib = document.configuration();
     let fencing = fence_setup(cib);
     let mut setup = configured_setup(cib, &fencing, facts);

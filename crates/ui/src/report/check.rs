@@ -3,7 +3,7 @@
 use core::time::Duration;
 
 use super::lines;
-use crate::model::{Finding, Severity, Text, Verdict};
+use crate::model::{Severity, Text, Verdict};
 use crate::session::{ClusterFigures, Session, final_headline, is_unreachable};
 use crate::text::{Line, cut};
 
@@ -42,9 +42,15 @@ pub fn result(session: &Session, options: &CheckOptions) -> CheckResult {
     if let Some(tool) = &cluster.readiness().unusable_tool {
         text.push(format!("{}; see hatui status", tool.description()));
     }
-    for Finding { key, severity, description: words, help, .. } in cluster.findings_by_cause().take(LISTED) {
-        text.push(format!("{severity}: {words} [{}:{}]", key.rule, key.subject));
-        text.extend(help.iter().filter(|_| options.with_fixes).map(|fix| {
+    for finding in cluster.findings_by_cause().take(LISTED) {
+        text.push(format!(
+            "{}: {} [{}:{}]",
+            finding.severity,
+            finding.description(),
+            finding.rule.id(),
+            finding.key.subject
+        ));
+        text.extend(finding.fix().iter().filter(|_| options.with_fixes).map(|fix| {
             // Without its pipe, it would be another command.
             format!("  fix: {}", if fix.contains('|') { "see hatui status" } else { fix.as_str() })
         }));

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::model::findings::explanation::{FIRST_QUOTES, IncidentExplanation};
 use crate::model::pacemaker::quotations::heaviest;
-use crate::model::{Failure, Finding, FindingGroup, GroupRelation, Problem, Rule, Severity, Text, headline, units};
+use crate::model::{Failure, Finding, FindingGroup, GroupRelation, Rule, Severity, Text, headline, units};
 use crate::pages::explanation::{entry_line, put_quote, put_top, rendered};
 use crate::text::clock::moment;
 use crate::text::{Importance, Line, PageBuilder, PageContext, Tone, labels};
@@ -24,9 +24,9 @@ pub(super) enum StatusForm {
 }
 
 /// The finding behind the headline.
-fn first_problem<'a>(context: &PageContext<'a>) -> Option<(usize, &'a Problem)> {
+fn first_problem<'a>(context: &PageContext<'a>) -> Option<(usize, &'a Finding)> {
     let group = context.cluster.outline().groups.first().filter(|group| group.severity > Severity::Info)?;
-    Some((group.lead, context.cluster.problems().get(group.lead).filter(|problem| !problem.is_ignored)?))
+    Some((group.lead, context.cluster.findings().get(group.lead).filter(|problem| !problem.is_ignored)?))
 }
 
 /// The top of the explanation for the trouble of the headline, and its fix.
@@ -64,20 +64,21 @@ pub(super) fn others(context: &PageContext<'_>, page: &mut PageBuilder) {
         explanation.iter().flat_map(IncidentExplanation::top).filter_map(|entry| entry.finding).collect();
     let top = headline(cluster, context.now);
     let steps = explanation.as_ref().map(|own| rendered(cluster, &own.steps_at_top())).unwrap_or_default();
-    let mut printed: Vec<&Text> =
-        told.iter().flat_map(|position| &cluster.findings()[*position].help).chain(&steps).collect();
+    let mut printed: Vec<Text> =
+        told.iter().flat_map(|position| cluster.findings()[*position].fix()).chain(steps).collect();
     let mut has_heading = false;
     for group in &cluster.outline().groups {
         let is_first = Some(group.lead) == told;
         let members = group
             .members
             .iter()
-            .filter(|position| is_first && has_own_fix(cluster.problems()[**position].rule, group.relation));
+            .filter(|position| is_first && has_own_fix(cluster.findings()[**position].rule, group.relation));
         for position in members.take(MOST_LINES).chain((!is_first).then_some(&group.lead)) {
-            let (finding, rule) = (&cluster.findings()[*position], cluster.problems()[*position].rule);
-            let step = finding.help.first().filter(|step| !printed.contains(step));
-            if rule == Rule::FirstFailure
-                || ((top.contains(finding.description.as_str()) || at_top.contains(position)) && step.is_none())
+            let finding = &cluster.findings()[*position];
+            let description = finding.description();
+            let step = finding.fix().into_iter().next().filter(|step| !printed.contains(step));
+            if finding.rule == Rule::FirstFailure
+                || ((top.contains(description.as_str()) || at_top.contains(position)) && step.is_none())
             {
                 continue;
             }
@@ -85,11 +86,11 @@ pub(super) fn others(context: &PageContext<'_>, page: &mut PageBuilder) {
                 page.heading(if told.is_some() { "OTHER FINDINGS" } else { "FINDINGS" });
             }
             let (severity, title) =
-                if is_first { (finding.severity, &finding.description) } else { (group.severity, &group.title) };
+                if is_first { (finding.severity, &description) } else { (group.severity, &group.title) };
             let title = if top.contains(title.as_str()) { &finding.key.subject } else { title };
             page.rank(if severity > Severity::Info { Importance::Trouble } else { Importance::Detail });
-            page.item(2, label(severity).then(format!(" {title} [{}]", finding.key.rule)));
-            page.fix(6, step.map(core::slice::from_ref).unwrap_or_default());
+            page.item(2, label(severity).then(format!(" {title} [{}]", finding.rule.id())));
+            page.fix(6, step.as_slice());
             printed.extend(step);
         }
     }
@@ -115,20 +116,21 @@ pub(super) fn text(context: &PageContext<'_>, page: &mut PageBuilder) {
     } else if groups.is_empty() {
         page.item(2, Line::plain("none found, but some checks have no data: see MISSING DATA"));
     }
-    let mut printed_fixes: Vec<&[Text]> = Vec::new();
-    printed_fixes.extend(first_problem(context).map(|(position, _)| &context.cluster.findings()[position].help[..]));
+    let mut printed_fixes: Vec<Vec<Text>> = Vec::new();
+    printed_fixes.extend(first_problem(context).map(|(position, _)| context.cluster.findings()[position].fix()));
     for group in groups {
-        let (finding, problem) = (&context.cluster.findings()[group.lead], &context.cluster.problems()[group.lead]);
-        match problem.rule {
+        let finding = &context.cluster.findings()[group.lead];
+        match finding.rule {
             // The headline has it, and the nodes have its causes.
             Rule::Blind if context.cluster.is_unread() => {}
             Rule::FirstFailure => {}
             Rule::NotPermitted | Rule::NodeRefused | Rule::NodeSilent => {
-                put_title(context, group, finding, problem, page);
+                put_title(context, group, finding, page);
                 finding.meaning.iter().for_each(|meaning| page.item(6, Line::plain(meaning.to_string())));
-                if !printed_fixes.contains(&&finding.help[..]) {
-                    page.fix(6, &finding.help);
-                    printed_fixes.push(&finding.help);
+                let fix = finding.fix();
+                if !printed_fixes.contains(&fix) {
+                    page.fix(6, &fix);
+                    printed_fixes.push(fix);
                 }
             }
             _ => lead(context, group, page),
@@ -146,37 +148,29 @@ fn label(severity: Severity) -> Line {
     Line::of(labels::severity_tone(severity), text)
 }
 
-fn put_title(
-    context: &PageContext<'_>,
-    group: &FindingGroup,
-    finding: &Finding,
-    problem: &Problem,
-    page: &mut PageBuilder,
-) {
-    let is_failure = problem.rule.is_failure();
+fn put_title(context: &PageContext<'_>, group: &FindingGroup, finding: &Finding, page: &mut PageBuilder) {
+    let is_failure = finding.rule.is_failure();
     let since = if is_failure { time_of_failure(context, finding.since) } else { context.since(finding.since) };
     let is_headline = first_problem(context).is_some_and(|(position, _)| position == group.lead)
-        && headline(context.cluster, context.now).contains(problem.title.as_str());
+        && headline(context.cluster, context.now).contains(finding.title.as_str());
     let title = if is_headline { &finding.key.subject } else { &group.title };
-    page.item(2, label(group.severity).then(format!(" {title} [{}], {since}", finding.key.rule)));
+    page.item(2, label(group.severity).then(format!(" {title} [{}], {since}", finding.rule.id())));
 }
 
 fn lead(context: &PageContext<'_>, group: &FindingGroup, page: &mut PageBuilder) {
     let Some(finding) = context.cluster.findings().get(group.lead) else { return };
-    let Some(problem) = context.cluster.problems().get(group.lead) else { return };
-    let is_failure = problem.rule.is_failure();
+    let is_failure = finding.rule.is_failure();
     let is_first = first_problem(context).is_some_and(|(position, _)| position == group.lead);
-    put_title(context, group, finding, problem, page);
+    put_title(context, group, finding, page);
     let explanation = if is_first { context.cluster.first_explanation(context.now) } else { None };
     let printed = explanation.as_ref().map_or(&[][..], |explanation| &explanation.entries[0].quotes);
-    for quote in problem.quotes.iter().filter(|quote| !printed.contains(quote)) {
+    for quote in finding.quotes.iter().filter(|quote| !printed.contains(quote)) {
         put_quote(context, quote, 6, page);
     }
     if let Some(meaning) = &finding.meaning {
         page.item(6, Line::plain(meaning.to_string()));
     }
-    let reports = finding.evidence.iter().skip(problem.quotes.len());
-    for evidence in reports.filter(|evidence| !repeats_title(&evidence.description, &problem.title)) {
+    for evidence in finding.evidence.iter().filter(|evidence| !repeats_title(&evidence.description, &finding.title)) {
         let node_name = context.node_name(&evidence.node);
         let since = match evidence.at {
             at if is_failure && at == finding.since => String::new(),
@@ -185,8 +179,8 @@ fn lead(context: &PageContext<'_>, group: &FindingGroup, page: &mut PageBuilder)
         };
         page.item(6, Line::plain(format!("{node_name} reports {}{since}", evidence.description)));
     }
-    if !is_first || finding.help.len() > FIRST_STEPS {
-        page.fix(6, &finding.help);
+    if !is_first || finding.steps.len() > FIRST_STEPS {
+        page.fix(6, &finding.fix());
     }
 }
 
@@ -202,7 +196,7 @@ fn time_of_failure(context: &PageContext<'_>, at: Stamp) -> String {
 /// The failed operations whose findings stand under another one, and so are not printed in full.
 pub(super) fn further_failures(context: &PageContext<'_>, failures: &[Failure], page: &mut PageBuilder) {
     let cluster = context.cluster;
-    let leads = cluster.outline().groups.iter().filter_map(|group| cluster.problems().get(group.lead));
+    let leads = cluster.outline().groups.iter().filter_map(|group| cluster.findings().get(group.lead));
     let reported: Vec<_> =
         leads.filter(|lead| lead.rule.is_failure()).filter_map(|lead| lead.subject.resource()).collect();
     let further: Vec<_> = failures.iter().filter(|failure| !reported.iter().any(|id| failure.is_of(id))).collect();
@@ -222,7 +216,7 @@ pub(super) fn further_failures(context: &PageContext<'_>, failures: &[Failure], 
 }
 
 fn members(context: &PageContext<'_>, group: &FindingGroup, page: &mut PageBuilder) {
-    let rule = |position: usize| context.cluster.problems().get(position).map(|problem| problem.rule);
+    let rule = |position: usize| context.cluster.findings().get(position).map(|problem| problem.rule);
     // A failure says itself what its fail counts mean.
     let is_told = |position: usize| {
         rule(group.lead).is_some_and(Rule::is_failure)
@@ -238,12 +232,10 @@ fn members(context: &PageContext<'_>, group: &FindingGroup, page: &mut PageBuild
     page.item(6, Line::of(Tone::Dim, heading));
     let listed = if group.severity == Severity::Info { 0 } else { MOST_LINES };
     for finding in all.iter().take(listed) {
-        page.item(8, label(finding.severity).then(format!(" {} [{}]", finding.description, finding.key.rule)));
-        let is_new = context.cluster.findings().get(group.lead).is_none_or(|lead| lead.help != finding.help);
-        if is_new
-            && context.cluster.problem(&finding.key).is_some_and(|problem| has_own_fix(problem.rule, group.relation))
-        {
-            page.fix(10, &finding.help);
+        page.item(8, label(finding.severity).then(format!(" {} [{}]", finding.description(), finding.rule.id())));
+        let is_new = context.cluster.findings().get(group.lead).is_none_or(|lead| lead.fix() != finding.fix());
+        if is_new && has_own_fix(finding.rule, group.relation) {
+            page.fix(10, &finding.fix());
         }
     }
     let rest = all.get(listed..).unwrap_or_default();

@@ -14,7 +14,7 @@ use crate::model::claim::Claim;
 use crate::model::listing::ConfigDifference;
 use crate::model::units::millis;
 use crate::model::values::phrases::DATA_LOSS;
-use crate::model::{Change, Problem, Simulation};
+use crate::model::{Change, Finding, Simulation};
 use crate::session::Session;
 use crate::session::actions::{CurrentAction, Stage};
 use crate::situation::RemarkLevel;
@@ -64,7 +64,7 @@ fn preview_json(session: &Session, plan: Option<&ActionPlan>, preview: &Preview)
     })
 }
 
-fn finding_json(finding: &Problem) -> Value {
+fn finding_json(finding: &Finding) -> Value {
     json!({
         "rule": finding.rule.id(),
         "subject": finding.subject.to_string(),

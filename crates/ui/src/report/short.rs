@@ -76,7 +76,7 @@ fn page(cluster: &Cluster, title: Option<&str>, now: Stamp, options: &TextOption
         redundancy(&context, &mut page);
         page.topic("missing data", Importance::Trouble);
         // Without the stack, it is no news that its tools give no data.
-        if !cluster.has_problem(Rule::ClusterDown) {
+        if !cluster.has_finding(Rule::ClusterDown) {
             text::missing_data(&context, true, &mut page);
         } else if let Some(why) = cluster.past().and_then(|past| past.unread.as_ref()) {
             page.blank();

@@ -187,7 +187,7 @@ fn last_fencing(context: &PageContext<'_>, node: &NodeName, page: &mut PageBuild
     let cluster = context.cluster;
     let Some(event) = cluster.fencing_to_explain(node, context.now) else { return };
     let decision = cluster.fence_decision(event);
-    let is_offline = cluster.problems().iter().any(|problem| problem.is(Rule::NodeOffline, &node.into()));
+    let is_offline = cluster.findings().iter().any(|problem| problem.is(Rule::NodeOffline, &node.into()));
     if decision.is_some() && is_offline && cluster.standing_fencing(node).is_some() {
         return;
     }
@@ -438,8 +438,8 @@ pub(super) fn missing_data(context: &PageContext<'_>, has_findings: bool, page: 
     let mut missing: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
     for (key, what) in context.cluster.unknown() {
         let rules = missing.entry(what.as_str()).or_default();
-        if !rules.contains(&key.rule) {
-            rules.push(key.rule);
+        if !rules.contains(&key.rule.id()) {
+            rules.push(key.rule.id());
         }
     }
     lines.extend(missing.into_iter().map(|(what, rules)| {

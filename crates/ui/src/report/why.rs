@@ -50,7 +50,7 @@ fn wait(reason: &Reason, node: &NodeName) -> Value {
 }
 
 fn split_brain(finding: &Finding) -> Value {
-    json!({ "words": finding.description, "fix": finding.help.first() })
+    json!({ "words": finding.description(), "fix": finding.fix().first() })
 }
 
 fn on_node(cluster: &Cluster, place: &NodeAnswer) -> Value {
@@ -69,8 +69,7 @@ fn on_node(cluster: &Cluster, place: &NodeAnswer) -> Value {
 
 /// The scores do not show a split brain, and would suggest to force the promotion.
 fn split_brains(cluster: &Cluster) -> impl Iterator<Item = &Finding> {
-    let all = cluster.problems().iter().zip(cluster.findings());
-    all.filter(|(problem, _)| problem.rule == Rule::DrbdSplitBrain).map(|(_, finding)| finding)
+    cluster.findings().iter().filter(|finding| finding.rule == Rule::DrbdSplitBrain)
 }
 
 fn incident(cluster: &Cluster, explanation: &IncidentExplanation) -> Value {
@@ -79,7 +78,7 @@ fn incident(cluster: &Cluster, explanation: &IncidentExplanation) -> Value {
         json!({
             "kind": entry.kind.word(),
             "words": entry.title,
-            "rule": entry.finding.map(|position| cluster.findings()[position].key.rule),
+            "rule": entry.finding.map(|position| cluster.findings()[position].rule.id()),
             "quotes": quotes.collect::<Vec<_>>(),
             "steps": rendered(cluster, &explanation.steps_of(entry)),
         })

@@ -101,7 +101,7 @@ fn fencing(scene: &Scene<'_>) -> Line {
     if let Some(event) = pending {
         return line.and(Tone::Bad, format!("{} pending", event.target));
     }
-    let mut findings = scene.cluster.problems().iter().filter(|finding| finding.severity == Severity::Critical);
+    let mut findings = scene.cluster.findings().iter().filter(|finding| finding.severity == Severity::Critical);
     let failed = findings.find(|finding| finding.rule == Rule::FencingFailed);
     failed.map_or_else(Line::default, |failed| line.and(Tone::Bad, format!("FAILED: {}", failed.subject)))
 }

@@ -43,14 +43,14 @@ fn draw_right_end(buffer: &mut Buffer, area: Rect, banners: Vec<(ScreenPart, Str
 }
 
 fn is_in_maintenance(scene: &Scene<'_>) -> bool {
-    scene.cluster.has_problem(Rule::MaintenanceMode)
+    scene.cluster.has_finding(Rule::MaintenanceMode)
 }
 
 /// Whether maintenance mode is all that keeps the cluster from being healthy.
 fn is_only_in_maintenance(scene: &Scene<'_>) -> bool {
     // What follows from the maintenance, such as the lack of a failover, is no trouble of its own.
     let groups = scene.cluster.outline().groups.iter().filter(|group| group.severity > Severity::Info);
-    let mut causes = groups.map(|group| &scene.cluster.problems()[group.lead]).filter(|cause| !cause.is_ignored);
+    let mut causes = groups.map(|group| &scene.cluster.findings()[group.lead]).filter(|cause| !cause.is_ignored);
     is_in_maintenance(scene)
         && scene.cluster.verdict() == Verdict::Degraded
         && causes.all(|cause| cause.rule == Rule::MaintenanceMode)

@@ -136,7 +136,7 @@ fn outcome(name: &str, mut cluster: Cluster, now: Stamp) -> Outcome {
     cluster.refresh(now + Duration::from_millis(1));
     let findings = cluster.findings();
     let line = |finding: &Finding| {
-        format!("{} {} {}: {}", finding.severity.word(), finding.key.rule, finding.key.subject, finding.description)
+        format!("{} {} {}: {}", finding.severity.word(), finding.rule.id(), finding.key.subject, finding.description())
     };
     let mut log: Vec<String> = cluster
         .log()
@@ -149,7 +149,7 @@ fn outcome(name: &str, mut cluster: Cluster, now: Stamp) -> Outcome {
         findings: findings.iter().map(line).collect(),
         since: findings.iter().map(|finding| finding.since).collect(),
         raw: findings.to_vec(),
-        unknown: cluster.unknown().iter().map(|(key, missing)| format!("{}: {missing}", key.rule)).collect(),
+        unknown: cluster.unknown().iter().map(|(key, missing)| format!("{}: {missing}", key.rule.id())).collect(),
         verdict: cluster.verdict().to_string(),
         headline: headline(&cluster, now).to_string(),
         log,

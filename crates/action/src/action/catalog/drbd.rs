@@ -256,7 +256,7 @@ fn refuse_if_managed(draft: &mut PlanDraft<'_>, name: &DrbdName, node: &NodeName
 
 fn primary(draft: &mut PlanDraft<'_>, replica: &ReplicaSet, node: &NodeName) -> Undo {
     refuse_if_managed(draft, &replica.name, node);
-    if draft.situation.cluster.has_problem(Rule::ClusterDown) {
+    if draft.situation.cluster.has_finding(Rule::ClusterDown) {
         let message = format!("Pacemaker is stopped, and may manage {}", replica.name);
         draft.remark(RemarkLevel::Raise, message, Fix::advice("make it Secondary again before the cluster starts"));
     }

@@ -91,7 +91,7 @@ fn warn_of_no_return(draft: &mut PlanDraft<'_>) {
         return;
     };
     let cluster = draft.situation.cluster;
-    let barring = cluster.boot_problems(node).filter(|problem| problem.rule == Rule::CannotRejoin);
+    let barring = cluster.boot_findings(node).filter(|problem| problem.rule == Rule::CannotRejoin);
     let remarks: Vec<Remark> = barring.map(Remark::of_problem).collect();
     draft.remarks.extend(remarks);
 }

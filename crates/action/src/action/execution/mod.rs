@@ -480,7 +480,7 @@ impl Execution {
         // The other nodes elect a DC, and fence a lost node, before they recover anything.
         let is_recovering = !situation.is_cut_off()
             && situation.has_quorum() == Some(true)
-            && (!has_dc || situation.cluster.counted_problems().any(|problem| problem.rule.is_node_lost()));
+            && (!has_dc || situation.cluster.counted_findings().any(|problem| problem.rule.is_node_lost()));
         let is_early =
             matches!(self.stage, ExecutionStage::Calming { since } if situation.now.since(since) < IDLE_LIMIT);
         if is_recovering && is_early && self.verifier.exited.is_none() && idle::ends_idle(&self.plan().intent) {

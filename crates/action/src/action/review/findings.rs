@@ -4,13 +4,13 @@ use std::collections::BTreeSet;
 
 use crate::action::intent::Intent;
 use crate::action::plan::ActionPlan;
-use crate::model::{Problem, ResourceId, Topic};
+use crate::model::{Finding, ResourceId, Topic};
 use crate::situation::Situation;
 use crate::situation::dependencies::contained_ids;
 
 impl ActionPlan {
     /// The findings about its nodes and resources, the worst first, without those that the operator ignores.
-    pub fn findings_of_target<'a>(&self, situation: Situation<'a>) -> Vec<&'a Problem> {
+    pub fn findings_of_target<'a>(&self, situation: Situation<'a>) -> Vec<&'a Finding> {
         let cluster = situation.cluster;
         let nodes: Vec<_> =
             cluster.state().nodes.iter().map(|row| &row.name).filter(|node| self.intent.concerns(node)).collect();
@@ -27,6 +27,6 @@ impl ActionPlan {
                 || resources.iter().any(|id| cluster.concerns(subject, id))
                 || (volume.is_some() && subject.drbd() == volume)
         };
-        cluster.problems().iter().filter(|problem| !problem.is_ignored && is_target(&problem.subject)).collect()
+        cluster.findings().iter().filter(|problem| !problem.is_ignored && is_target(&problem.subject)).collect()
     }
 }

@@ -10,11 +10,11 @@ use super::{Assignment, Checked, ConstraintType, dependencies};
 use crate::model::cib::{CibDocument, CibElement, SetKind, SettingOrigin, is_true};
 use crate::model::findings::setup::mistake;
 use crate::model::pacemaker::agents::Agents;
-use crate::model::{Problem, ResourceId, Severity, Text, Topic};
+use crate::model::{Finding, ResourceId, Severity, Text, Topic};
 use crate::situation::remark::Remark;
 
 /// The checks against the metadata cover only the agents that were read anyway.
-pub fn mistakes(document: &CibDocument, agents: &Agents) -> Vec<Problem> {
+pub fn mistakes(document: &CibDocument, agents: &Agents) -> Vec<Finding> {
     let cib = document.configuration();
     let mut editor = Editor::new(document, agents);
     let cycles = dependencies::cycles(document).into_iter();

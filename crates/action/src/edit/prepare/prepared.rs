@@ -14,7 +14,7 @@ use crate::model::chain::{Chains, DataLayout};
 use crate::model::cib::{CibChange, CibDocument, CibEdit, CibElement, SetKind, changes};
 use crate::model::equipment::{Asset, AssetKind};
 use crate::model::listing::{ConfigDifference, differences};
-use crate::model::{CibVersion, Cluster, Fix, Problem, ResourceId, TEMPORARY_STOP, Text};
+use crate::model::{CibVersion, Cluster, Finding, Fix, ResourceId, TEMPORARY_STOP, Text};
 use crate::observe::{chains, data_layout, new_problems};
 use crate::situation::ban::TimedBan;
 use crate::situation::change::ConfigChange;
@@ -46,7 +46,7 @@ pub struct PreparedEdit {
     /// The primitives with other parameters. Pacemaker clears their failures by itself.
     pub(crate) reconfigured: Vec<ResourceId>,
     /// The findings that it would bring.
-    pub(crate) problems: Vec<Problem>,
+    pub(crate) problems: Vec<Finding>,
     pub(crate) notes: Vec<Remark>,
     pub(crate) watchdog: Option<WatchdogChange>,
 }

@@ -18,7 +18,7 @@ pub(crate) fn is_healthy(node: &NodeName, situation: Situation<'_>) -> bool {
 /// Whether the operator ignores the finding about this data.
 pub(crate) fn is_accepted(data: &LocalData, situation: Situation<'_>) -> bool {
     let subject = Topic::from(&data.user.resource);
-    situation.cluster.problems().iter().any(|own| own.is_ignored && own.is(Rule::DataOutsideVolume, &subject))
+    situation.cluster.findings().iter().any(|own| own.is_ignored && own.is(Rule::DataOutsideVolume, &subject))
 }
 
 pub(crate) fn fencing(node: &NodeName, forecast: &Forecast, situation: Situation<'_>) -> Remark {

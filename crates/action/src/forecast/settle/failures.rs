@@ -7,7 +7,7 @@ use super::{FailingTask, ForecastInputs, ForeseenFailure};
 use crate::model::chain::agents::NOT_CONFIGURED;
 use crate::model::chain::{AgentFault, Chains, DeviceHolder, Hazard, Holding, LinkFlaw, VolumeChain};
 use crate::model::drbd::openers::{Opener, OpenerKind};
-use crate::model::{Fix, NodeName, Placement, Problem, ResourceId, Text, argv, fix, own};
+use crate::model::{Finding, Fix, NodeName, Placement, ResourceId, Text, argv, fix, own};
 use crate::situation::Situation;
 
 /// One transition, with all that decides about its operations.
@@ -46,7 +46,7 @@ struct FailureCause {
 }
 
 impl FailureCause {
-    fn of_problem(problem: &Problem) -> Self {
+    fn of_problem(problem: &Finding) -> Self {
         let reason = Text::from(format!("{} [{}]", problem.title, problem.rule));
         Self { reason, fix: problem.steps.first().cloned().unwrap_or_default() }
     }
@@ -145,7 +145,7 @@ impl Operations<'_> {
     }
 
     /// The primitives that may fail: they lose one of their paths, start without it, or are in a race.
-    pub(super) fn endangered(&self) -> BTreeMap<ResourceId, Problem> {
+    pub(super) fn endangered(&self) -> BTreeMap<ResourceId, Finding> {
         let Transition { started, stopped, after, .. } = self.transition;
         let untied = self.chains.hazards.iter().filter_map(|hazard| {
             let Hazard::Untied { user, provider, .. } = hazard else { return None };
@@ -164,7 +164,7 @@ impl Operations<'_> {
     }
 
     /// A demotion beside the stop of a holder. The agent retries, but a busy node runs only one operation at a time.
-    fn race(&self, volume: &VolumeChain) -> Option<Problem> {
+    fn race(&self, volume: &VolumeChain) -> Option<Finding> {
         let released = self.releasing_nodes(volume);
         let holder = volume.holders.iter().find(|holder| {
             !holder.is_ordered

@@ -55,7 +55,7 @@ use crate::model::equipment::LocalData;
 use crate::model::outage::stored::StoredState;
 use crate::model::units::joined;
 use crate::model::{
-    Change, ChangeKind, DrbdName, Fix, NodeName, Placement, Problem, ResourceId, Rule, Simulation, Text,
+    Change, ChangeKind, DrbdName, Finding, Fix, NodeName, Placement, ResourceId, Rule, Simulation, Text,
 };
 use crate::observe::OpenEnd;
 use crate::situation::Situation;
@@ -119,7 +119,7 @@ pub struct Forecast {
     pub deferred: Option<Deferred>,
     pub failures: Vec<ForeseenFailure>,
     /// The primitives that may fail, each with the finding that says why.
-    pub endangered: BTreeMap<ResourceId, Problem>,
+    pub endangered: BTreeMap<ResourceId, Finding>,
     pub fenced: BTreeSet<NodeName>,
     /// Whether the nodes that are left have no quorum.
     pub(crate) ends_quorum: bool,
@@ -305,7 +305,7 @@ impl Forecast {
     }
 
     /// What may become of an endangered primitive.
-    pub(crate) fn risk(id: &ResourceId, problem: &Problem) -> String {
+    pub(crate) fn risk(id: &ResourceId, problem: &Finding) -> String {
         if problem.rule == Rule::NoOrder {
             format!("{id} may fail to stop, which gets its node fenced: it does not wait for the unmount")
         } else {

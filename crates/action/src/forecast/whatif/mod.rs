@@ -134,7 +134,7 @@ pub fn live_reasons(situation: Situation<'_>, node: &NodeName) -> Vec<AnswerReas
     reasons.extend(situation.scheduler_doubt(question.lost()).map(|doubt| AnswerReason::new(Outlook::Fine, doubt)));
     let copies = situation.cluster.databases().sets.iter().flat_map(|set| &set.copies);
     reasons.extend(copies.map(|copy| AnswerReason::new(Outlook::Fine, copy.state.word())));
-    let of_drbd = situation.cluster.problems().iter().filter(|problem| problem.subject.drbd().is_some());
+    let of_drbd = situation.cluster.findings().iter().filter(|problem| problem.subject.drbd().is_some());
     reasons.extend(
         of_drbd.map(|problem| AnswerReason::new(Outlook::Degraded, format!("{} {}", problem.rule, problem.subject))),
     );

@@ -168,7 +168,7 @@ fn check_replication(node: &NodeName, situation: Situation<'_>, reasons: &mut Ve
 }
 
 fn check_next_boot(node: &NodeName, situation: Situation<'_>, reasons: &mut Vec<AnswerReason>) {
-    for problem in situation.cluster.boot_problems(node) {
+    for problem in situation.cluster.boot_findings(node) {
         let remark = Remark::of_problem(problem);
         reasons.push(AnswerReason::new(Outlook::Degraded, remark.text).with_fix(remark.fix.as_ref(), situation));
     }

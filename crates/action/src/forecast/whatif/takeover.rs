@@ -392,7 +392,7 @@ impl SimulatedLoss<'_> {
         }
         let subject = Topic::from(&replica.name);
         let hangs =
-            situation.cluster.problems().iter().find(|problem| is_hit && problem.is(Rule::FailoverHangs, &subject))?;
+            situation.cluster.findings().iter().find(|problem| is_hit && problem.is(Rule::FailoverHangs, &subject))?;
         let fix = hangs.steps.first().cloned();
         Some(obstacle(ObstacleKind::Handler, hangs.title.clone(), fix))
     }

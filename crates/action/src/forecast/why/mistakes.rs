@@ -14,7 +14,7 @@ impl WhyContext<'_> {
             let id = ResourceId::new(failure.resource.without_instance());
             let cluster = self.situation.cluster;
             let action = TroubledAction { root, resource: &id, node, is_promotion: false };
-            let problem = &cluster.problems()[cluster.foretelling(&action)?];
+            let problem = &cluster.findings()[cluster.foretelling(&action)?];
             let fix = fix![problem.steps.first()?.clone(), "; then: ", Fix::cleanup(&id)];
             Some(reason(&id, Cause::Misconfigured { title: problem.title.clone(), fix }))
         })

@@ -18,7 +18,7 @@ const PAUSE: Duration = Duration::from_secs(2);
 /// The nodes that have kept running through a fencing since `began`. A run cannot repair that, so it ends.
 pub fn survivors(began: Stamp, situation: Situation<'_>) -> Vec<&NodeName> {
     let mut nodes = situation.nodes();
-    nodes.retain(|node| situation.cluster.not_reset(node).is_some_and(|problem| problem.began() >= began));
+    nodes.retain(|node| situation.cluster.not_reset(node).is_some_and(|problem| problem.since >= began));
     nodes
 }
 

@@ -74,7 +74,7 @@ fn check_data(node: &NodeName, survey: &DrillSurvey, situation: Situation<'_>) -
 
 /// Whether a node that the fault takes away comes back.
 fn check_return(node: &NodeName, plan: &FaultPlan, situation: Situation<'_>) -> Result<(), String> {
-    if let Some(problem) = situation.cluster.boot_problems(node).find(|problem| problem.rule.bars_return()) {
+    if let Some(problem) = situation.cluster.boot_findings(node).find(|problem| problem.rule.bars_return()) {
         return Err(problem.title.to_string());
     }
     if situation.cluster.readiness().fence_setup().is_some_and(|setup| !setup.is_enabled) {

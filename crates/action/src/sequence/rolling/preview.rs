@@ -189,7 +189,7 @@ impl Patching {
             }
             self.warn_of_own_host(input);
             self.plan_soaks(situation);
-            for ticket in situation.cluster.problems().iter().filter(|problem| problem.rule == Rule::TicketMissing) {
+            for ticket in situation.cluster.findings().iter().filter(|problem| problem.rule == Rule::TicketMissing) {
                 self.remarks.push(Remark::new(RemarkLevel::Note, format!("{}; the run leaves it so", ticket.title)));
             }
             let doubt = self.itinerary.iter().flatten().find_map(|itinerary| itinerary.doubt.as_deref());
@@ -362,7 +362,7 @@ impl Patching {
         let Question::Reboot(node) = &answer.question else { return Ok(()) };
         let gaps = self.departure_gaps(node, answer, situation);
         let gaps = gaps.map_err(|why| why.of(format_args!("{node} is not safe to reboot")))?;
-        let too_old = situation.cluster.boot_problems(node).find(|problem| problem.rule == Rule::CannotRejoin);
+        let too_old = situation.cluster.boot_findings(node).find(|problem| problem.rule == Rule::CannotRejoin);
         if let Some(problem) = too_old.filter(|_| self.run.order.command.is_empty()) {
             return Err(Surprise::new(problem.title.as_str()).help(Fix::advice("upgrade it with a command after --")));
         }

@@ -55,7 +55,7 @@ impl App {
         let outage = self.session.actions.stopwatch.running().filter(|outage| outage.by_action)?;
         let down = outage.down.iter().filter(|(_, service_outage)| service_outage.back.is_none());
         let (id, _) = down.max_by_key(|(_, service_outage)| service_outage.span(now).most())?;
-        let mut findings = cluster.problems().iter().filter(|finding| finding.severity == Severity::Critical);
+        let mut findings = cluster.findings().iter().filter(|finding| finding.severity == Severity::Critical);
         let deferred = execution.plan().forecast.as_ref().map(|own| own.deferred_changes()).unwrap_or_default();
         let interrupts = |item: &Item| {
             let mut changes = preview.changes().iter().chain(deferred).filter(|change| change.kind.interrupts());

@@ -301,7 +301,7 @@ impl App {
         let resources: Vec<&ResourceId> =
             targets.iter().filter_map(|subject| self.resource_of(subject)).map(|(root, _)| root.id()).collect();
         let named = targets.iter().filter_map(|subject| match subject {
-            Subject::Finding(key) => self.cluster().problem(key)?.subject.constraint(),
+            Subject::Finding(key) => self.cluster().finding(key)?.subject.constraint(),
             _ => None,
         });
         let named: Vec<_> = named.collect();

@@ -54,7 +54,7 @@ impl App {
     /// The node or resource that a finding is about.
     fn subject_of_finding(&self, subject: &Subject) -> Option<Subject> {
         let Subject::Finding(key) = subject else { return None };
-        let problem = self.cluster().problem(key)?;
+        let problem = self.cluster().finding(key)?;
         match problem.subject.node().filter(|_| problem.rule.is_node_state()) {
             Some(node) => self.cluster().state().node(node).map(|row| Subject::Node(row.name.clone())),
             None => self.resource_row(problem.subject.resource()?),
@@ -150,7 +150,7 @@ impl App {
             Subject::Node(name) => state.node(name).is_none().then(|| name.to_string()),
             Subject::Finding(key) => {
                 let exists = self.cluster().findings().iter().any(|finding| finding.key == *key);
-                (!exists).then(|| format!("finding {} {}", key.rule, key.subject))
+                (!exists).then(|| format!("finding {} {}", key.rule.id(), key.subject))
             }
             _ => None,
         }

@@ -13,7 +13,7 @@ impl App {
             Subject::Replica(name) | Subject::Copy(name, ..) | Subject::Sync(name, ..) | Subject::Tie(name, ..) => {
                 name.as_str()
             }
-            Subject::Finding(key) => self.cluster().problem(key)?.subject.drbd()?.as_str(),
+            Subject::Finding(key) => self.cluster().finding(key)?.subject.drbd()?.as_str(),
             _ => return None,
         };
         self.cluster().state().replicas.iter().find(|replica| replica.name.as_str() == name)

@@ -67,7 +67,7 @@ impl App {
                 self.session.logs_of(name)
             }
             Subject::Finding(key) => {
-                let topic = &self.cluster().problem(key)?.subject;
+                let topic = &self.cluster().finding(key)?.subject;
                 match (topic.resource(), topic.drbd()) {
                     (Some(resource), _) => self.session.logs_of(resource),
                     (None, Some(name)) => self.session.logs_of(name),

@@ -54,7 +54,7 @@ impl App {
     /// The edit or the wizard that fixes a finding.
     pub(in crate::app) fn fix_of(&self, subject: &Subject) -> Option<Remedy> {
         let Subject::Finding(key) = subject else { return None };
-        let problem = self.cluster().problem(key)?;
+        let problem = self.cluster().finding(key)?;
         if problem.is_completable() { Some(Remedy::Complete) } else { problem.edit().cloned().map(Remedy::Edit) }
     }
 

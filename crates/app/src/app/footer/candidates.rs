@@ -5,7 +5,7 @@ use crate::action::intent::Intent;
 use crate::app::command::Command;
 use crate::app::{App, Pane, Subject};
 use crate::model::pacemaker::tree::ResourcePath;
-use crate::model::{DrbdConnection, Item, NodeName, NodeState, Primitive, Problem, ReplicaSet, Role, Rule, Takeover};
+use crate::model::{DrbdConnection, Finding, Item, NodeName, NodeState, Primitive, ReplicaSet, Role, Rule, Takeover};
 use crate::situation::{ActionTarget, FenceAction, Switch};
 
 const FAILOVER: FooterKey = FooterKey::action(Command::Failover, "move", |_| true);
@@ -93,7 +93,7 @@ impl App {
         keys.extend(self.paused_since().map(|_| FooterKey::page(Command::Pause, "resume")));
         keys.extend(self.session.actions.is_running().then_some(FooterKey::page(Command::Action, "show action")));
         keys.extend(self.has_split_brain().then_some(FooterKey::page(Command::Compare, "end split brain")));
-        keys.extend(cluster.has_problem(Rule::ClusterDown).then_some(START_STACK));
+        keys.extend(cluster.has_finding(Rule::ClusterDown).then_some(START_STACK));
         let maintenance_mode = cluster.state().status.as_ref().and_then(|status| status.options.maintenance_mode);
         keys.extend((maintenance_mode == Some(true)).then_some(END_MAINTENANCE_MODE));
         keys
@@ -112,7 +112,7 @@ impl App {
         match subject {
             Subject::Node(name) => self.node_keys(name),
             Subject::Resource(path) => self.resource_keys(path).unwrap_or_default(),
-            Subject::Finding(key) if self.cluster().problem(key).and_then(Problem::left_over).is_some() => {
+            Subject::Finding(key) if self.cluster().finding(key).and_then(Finding::left_over).is_some() => {
                 RowKeys::likely(&[UNMOVE])
             }
             Subject::Quorum | Subject::Partition(_) | Subject::Link(..) => {
@@ -131,7 +131,7 @@ impl App {
         let reboots = FooterKey::page(Command::Reboots, "reboot check");
         match row.state {
             _ if self.is_lost(name) => RowKeys::likely(&[FENCE]).others(&[FooterKey::of(Command::PerNode)]),
-            _ if is_stopped && !cluster.has_problem(Rule::WithoutPacemaker) => RowKeys::likely(&[START_STACK]),
+            _ if is_stopped && !cluster.has_finding(Rule::WithoutPacemaker) => RowKeys::likely(&[START_STACK]),
             state if state.is_gone() && !row.sight.is_fresh() => RowKeys::likely(&[POWER_ON]),
             _ if !cluster.state().has_fresh_status() => RowKeys::default(),
             NodeState::Online => RowKeys {

@@ -19,7 +19,7 @@ impl App {
     /// `None`: it has none, though it can be in standby or stopped.
     pub fn trouble_of(&self, row: &NodeRow) -> Option<NodeTrouble> {
         let status = self.cluster().state().status.as_deref();
-        let mut findings = self.cluster().problems().iter();
+        let mut findings = self.cluster().findings().iter();
         let is_unreachable = findings.any(|finding| finding.is(Rule::NodeUnreachable, &(&row.name).into()));
         let answers = matches!(row.sight, NodeConnection::Connected(Freshness::Live, _)) && !is_unreachable;
         let mut fencings = status.iter().flat_map(|status| status.fencing.iter().flatten());

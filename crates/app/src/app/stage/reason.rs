@@ -3,23 +3,23 @@
 use super::caption::with_verb;
 use crate::app::App;
 use crate::model::units::list;
-use crate::model::{Item, Problem, ResourceId, Rule, Severity, Topic};
+use crate::model::{Finding, Item, ResourceId, Rule, Severity, Topic};
 
 /// Whether a cause also shows between two steps of a recovery, as a node that is offline does.
-pub(super) fn can_pass(cause: &Problem) -> bool {
+pub(super) fn can_pass(cause: &Finding) -> bool {
     !matches!(cause.rule, Rule::NoQuorum | Rule::WaitsForAll | Rule::DrbdNoGoodCopy)
 }
 
 /// Whether a finding stands in place of those about single services.
-fn stops_all(problem: &Problem) -> bool {
+fn stops_all(problem: &Finding) -> bool {
     matches!(problem.rule, Rule::NoQuorum | Rule::WaitsForAll | Rule::StopAllResources)
         || problem.is(Rule::ResourceStopped, &Topic::Cluster)
 }
 
 impl App {
     /// The finding under which `status` lists a service; `None`: it has none yet.
-    pub(super) fn first_cause(&self, service: &Item) -> Option<&Problem> {
-        let (problems, outline) = (self.cluster().problems(), self.cluster().outline());
+    pub(super) fn first_cause(&self, service: &Item) -> Option<&Finding> {
+        let (problems, outline) = (self.cluster().findings(), self.cluster().outline());
         let is_own = |id: &ResourceId| id == service.id() || service.primitives().any(|part| part.id == *id);
         let own = problems.iter().position(|problem| {
             problem.severity == Severity::Critical && problem.subject.resource().is_some_and(is_own)
@@ -29,7 +29,7 @@ impl App {
     }
 
     /// For a cause without plainer words, the sentence has the title of its finding.
-    pub(super) fn why_down(&self, services: &[&ResourceId], cause: Option<&Problem>) -> String {
+    pub(super) fn why_down(&self, services: &[&ResourceId], cause: Option<&Finding>) -> String {
         let down = format!("{} down", with_verb(services, ["is", "are"]));
         let Some(cause) = cause else { return down };
         let subject = &cause.subject;

@@ -3,7 +3,7 @@
 use crate::action::StepNode;
 use crate::action::plan::ActionPlan;
 use crate::forecast::preview::{in_order, phrase};
-use crate::model::{Change, ChangeKind, FindingKey, NodeName, Problem, Simulation, Text};
+use crate::model::{Change, ChangeKind, Finding, FindingKey, NodeName, Simulation, Text};
 use crate::session::Session;
 use crate::text::{CommandLayout, Line, PageBuilder, Tone};
 
@@ -58,7 +58,7 @@ pub(crate) fn moves(page: &mut PageBuilder, nodes: &[(NodeName, Text, Option<Tex
 
 /// The preview of removing a left-over constraint, for its details page.
 pub(crate) fn clear_preview(session: &Session, key: &FindingKey, width: usize) -> Vec<Line> {
-    let Some(id) = session.live().problem(key).and_then(Problem::left_over) else { return Vec::new() };
+    let Some(id) = session.live().finding(key).and_then(Finding::left_over) else { return Vec::new() };
     let mut page = PageBuilder::new(width);
     // The builder drops an empty line at the top, so it is added below.
     page.put(Line::of(Tone::Title, "If removed now (u), the cluster would:"));

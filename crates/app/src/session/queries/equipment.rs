@@ -21,7 +21,7 @@ use crate::model::equipment::{
 };
 use crate::model::tables::programs_of;
 use crate::model::{
-    Cluster, NodeName, NodeState, PacemakerStatus, Placement, Problem, QueryAnswer, ReplicaSet, Rule, Severity, Text,
+    Cluster, Finding, NodeName, NodeState, PacemakerStatus, Placement, QueryAnswer, ReplicaSet, Rule, Severity, Text,
     placements_of,
 };
 use crate::observe::setup::{EquipmentReports, inspect, program_logs};
@@ -55,7 +55,7 @@ pub(super) struct EquipmentQuery {
     needs: ServiceNeeds,
     data: DataLayout,
     /// What an edit would object to in the document.
-    mistakes: Vec<Problem>,
+    mistakes: Vec<Finding>,
     status: Option<Arc<PacemakerStatus>>,
     layout: ServiceLayout,
     /// What the configuration and the status make worth asking for.
@@ -216,7 +216,7 @@ impl EquipmentQuery {
             return false;
         }
         let nodes = connected_nodes(cluster);
-        let is_down = cluster.has_problem(Rule::ClusterDown);
+        let is_down = cluster.has_finding(Rule::ClusterDown);
         let Some(round) = &self.round else { return !nodes.is_empty() && (self.status.is_some() || is_down) };
         // One answer cannot wait for the end of a fencing loop.
         let is_awaited = !context.is_watching() && cluster.past().is_some();
@@ -274,7 +274,7 @@ impl EquipmentQuery {
         let inspection = &cluster.readiness().inspection;
         self.reports.values().any(Result::is_err)
             || !cluster.tables().differences.is_empty()
-            || cluster.has_problem(Rule::NameUnresolved)
+            || cluster.has_finding(Rule::NameUnresolved)
             || cluster
                 .state()
                 .nodes
@@ -376,7 +376,7 @@ fn network_assets(cluster: &Cluster) -> BTreeSet<Asset> {
     }
     let is_away = |node: &NodeName| cluster.state().node(node).is_some_and(|row| row.state.is_gone());
     if !assets.is_empty()
-        || cluster.has_problem(Rule::ClusterDown)
+        || cluster.has_finding(Rule::ClusterDown)
         || cluster.connected().any(|(node, _)| is_away(node))
     {
         assets.extend([AssetKind::Ports.named("all"), AssetKind::Log.named("corosync")]);

@@ -191,7 +191,7 @@ fn wanted_logs(status: &PacemakerStatus, cluster: &Cluster, now: Stamp) -> Vec<W
     let mut of_failures: Vec<_> = status.failures.iter().filter_map(|failure| log_of(failure, cluster)).collect();
     // A node on which the resource runs shows what a good start writes.
     let of_good_runs: Vec<_> = of_failures.iter().filter_map(|failed| log_of_good_run(failed, status)).collect();
-    for slow in cluster.problems().iter().filter(|problem| problem.rule == Rule::OperationSlow) {
+    for slow in cluster.findings().iter().filter(|problem| problem.rule == Rule::OperationSlow) {
         let parts =
             status.primitives().filter(|part| slow.subject.resource() == Some(&part.id) && part.role.is_moving());
         for key in parts.filter_map(|part| Some(LogKey::of_resource(&part.id, part.on.first()?))) {

@@ -5,7 +5,7 @@ use crate::action::PreviewRequest;
 use crate::action::catalog::plan;
 use crate::action::intent::Intent;
 use crate::forecast::preview::{Preview, PreviewStep};
-use crate::model::{CibVersion, Problem, Simulation, Text};
+use crate::model::{CibVersion, Finding, Simulation, Text};
 use crate::session::Session;
 use crate::session::context::SessionContext;
 use crate::session::runs::CommandResult;
@@ -28,7 +28,7 @@ impl NodeQuery for Option<RemovalPreview> {
         let ShownAnswer::Finding(key) = &context.wanted.shown else {
             return ModelChange::None;
         };
-        let Some(id) = context.cluster.problem(key).and_then(Problem::left_over).cloned() else {
+        let Some(id) = context.cluster.finding(key).and_then(Finding::left_over).cloned() else {
             return ModelChange::None;
         };
         let removal = self.as_ref().filter(|removal| removal.id == id);

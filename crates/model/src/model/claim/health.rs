@@ -8,7 +8,7 @@ use super::{Claim, ClaimCondition, ClaimEvidence, ClaimKind, ClaimStanding};
 use crate::model::copies::CopyState;
 use crate::model::units::{count, joined};
 use crate::model::values::phrases::NOT_CHECKED;
-use crate::model::{Cluster, ClusterState, Failovers, Finding, Problem, ReplicaSet, Rule, Severity, findings, states};
+use crate::model::{Cluster, ClusterState, Failovers, Finding, Rule, Severity, states};
 
 states! {
     /// The state of the cluster in one word.
@@ -33,23 +33,6 @@ impl Verdict {
             Self::Degraded => 2,
             Self::Healthy => 3,
         }
-    }
-
-    /// The verdict for a cluster state with these findings.
-    pub fn of(state: &ClusterState, findings: &[Finding]) -> Self {
-        let rules: Vec<_> = findings.iter().filter_map(|finding| findings::named(finding.key.rule)).collect();
-        let evidence = if let Some(missing) = missing_status(state, &|rule| rules.contains(&rule)) {
-            vec![missing]
-        } else {
-            let mut evidence: Vec<_> =
-                findings.iter().map(|finding| Findings.is(finding.severity.standing(), finding.key.rule)).collect();
-            if !state.replicas.iter().all(ReplicaSet::is_in_sync) {
-                evidence.push(Copies.is(Doubted, OUT_OF_SYNC));
-            }
-            evidence.push(status_evidence(state, None, &evidence));
-            evidence
-        };
-        Claim::of(ClaimKind::Healthy, evidence).verdict()
     }
 
     pub fn standing(self) -> ClaimStanding {
@@ -85,7 +68,7 @@ impl Severity {
     }
 }
 
-impl Problem {
+impl Finding {
     /// Each finding speaks against the condition `findings`, and many against one more.
     fn refutes(&self, condition: ClaimCondition, state: &ClusterState) -> bool {
         let has_services = |node| state.status.iter().any(|status| !status.services_only_on(node).is_empty());
@@ -110,7 +93,7 @@ fn missing_status(state: &ClusterState, is_found: &dyn Fn(Rule) -> bool) -> Opti
 /// Missing data does not hide a problem that was `found`. But a copy only seems out of sync until its node has reported.
 fn status_evidence(state: &ClusterState, incomplete: Option<String>, found: &[ClaimEvidence]) -> ClaimEvidence {
     let mut problems = found.iter().filter(|own| own.standing >= Doubted);
-    let lack = |has_problem| if has_problem { Withheld } else { Unknown };
+    let lack = |has_finding| if has_finding { Withheld } else { Unknown };
     if state.awaits_first_data() {
         Status.is(lack(problems.any(|own| own.condition == Findings)), "a node has not reported yet")
     } else if let Some(missing) = incomplete {
@@ -138,7 +121,7 @@ impl Cluster {
     pub fn health(&self) -> Claim {
         let state = self.state();
         let mut evidence = self.ignored_evidence();
-        if let Some(missing) = missing_status(state, &|rule| self.has_problem(rule)) {
+        if let Some(missing) = missing_status(state, &|rule| self.has_finding(rule)) {
             evidence.push(missing);
             return Claim::of(ClaimKind::Healthy, evidence);
         }
@@ -167,7 +150,7 @@ impl Cluster {
     fn finding_evidence(&self) -> Vec<ClaimEvidence> {
         let mut evidence = Vec::new();
         for &condition in ClaimKind::Healthy.conditions() {
-            let against = self.counted_problems().filter(|problem| problem.refutes(condition, self.state()));
+            let against = self.counted_findings().filter(|problem| problem.refutes(condition, self.state()));
             if let Some(worst) = against.min_by_key(|problem| Reverse(problem.severity)) {
                 evidence.push(condition.is(worst.severity.standing(), worst.title.to_string()));
             }
@@ -180,7 +163,7 @@ impl Cluster {
 
     /// An ignored finding still refutes its condition, but the operator has accepted that.
     fn ignored_evidence(&self) -> Vec<ClaimEvidence> {
-        let ignored = || self.problems().iter().filter(|problem| problem.is_ignored);
+        let ignored = || self.findings().iter().filter(|problem| problem.is_ignored);
         let number @ 1.. = ignored().count() else { return Vec::new() };
         let mut evidence = vec![Findings.is(Accepted, format!("{} ignored", count(number, "finding")))];
         for condition in [Status, Services, Copies, Failover] {
@@ -221,7 +204,7 @@ impl Cluster {
             return Some(Findings.not_checked("DRBD and Corosync not recorded"));
         }
         let failovers = &self.readiness().failovers;
-        let has_own_clause = |rule: &str| [Rule::NoFailover, Rule::CopyBehind].iter().any(|own| own.id() == rule);
+        let has_own_clause = |rule: Rule| matches!(rule, Rule::NoFailover | Rule::CopyBehind);
         let mut causes: Vec<_> =
             self.unknown().iter().filter(|(key, _)| !has_own_clause(key.rule)).map(|(_, why)| why).collect();
         causes.dedup();
@@ -253,8 +236,8 @@ impl Cluster {
         for (node, _, takeover) in readiness.failovers.answers() {
             let Some(obstacle) = takeover.obstacle().filter(|_| previous != Some(node)) else { continue };
             previous = Some(node);
-            let is_own = |problem: &&Problem| problem.rule == Rule::NoFailover && problem.subject.node() == Some(node);
-            let standing = match self.problems().iter().find(is_own) {
+            let is_own = |problem: &&Finding| problem.rule == Rule::NoFailover && problem.subject.node() == Some(node);
+            let standing = match self.findings().iter().find(is_own) {
                 Some(problem) if problem.is_ignored => Accepted,
                 Some(_) => continue,
                 None => Doubted,

@@ -180,7 +180,7 @@ impl Cluster {
             WatchCondition::Reader(reader) => {
                 if core::mem::discriminant(&self.audience.reader) != core::mem::discriminant(&reader) {
                     self.audience.reader = reader;
-                    self.render_findings();
+                    self.address_findings();
                 }
             }
             WatchCondition::OwnHost(host) => self.own_host = host,

@@ -97,12 +97,12 @@ impl Cluster {
             for failure in &status.failures {
                 add(&failure.node, Some(&failure.resource), self.time_of_failure(failure).unwrap_or(newest));
             }
-            for slow in self.problems().iter().filter(|problem| problem.rule == Rule::OperationSlow) {
+            for slow in self.findings().iter().filter(|problem| problem.rule == Rule::OperationSlow) {
                 for part in status.primitives().filter(|part| slow.subject.resource() == Some(&part.id)) {
                     part.on
                         .iter()
                         .filter(|_| part.role.is_moving())
-                        .for_each(|node| add(node, Some(&part.id), slow.began()));
+                        .for_each(|node| add(node, Some(&part.id), slow.since));
                 }
             }
             for probe in status.failed_probes.iter().filter(|probe| self.is_down(&probe.resource, now)) {

@@ -8,7 +8,7 @@ use crate::model::chain::agents::sbd::is_disk_agent;
 use crate::model::cib::{CibElement, is_true};
 use crate::model::findings::UNFENCE;
 use crate::model::known_agents::FenceTraits;
-use crate::model::{Cluster, NodeName, Problem, Rule, Stamped};
+use crate::model::{Cluster, Finding, NodeName, Rule, Stamped};
 use crate::wire::Stamp;
 
 /// By how much the clocks may differ, and a report may be late.
@@ -92,9 +92,9 @@ impl CibElement<'_> {
 
 impl Cluster {
     /// The finding that a node has kept running through its fencing, and still does.
-    pub fn not_reset(&self, node: &NodeName) -> Option<&Problem> {
-        let is_of_node = |problem: &&Problem| problem.rule == Rule::NotReset && problem.subject.node() == Some(node);
-        self.problems().iter().find(is_of_node).filter(|_| self.survived_fencing(node).is_some())
+    pub fn not_reset(&self, node: &NodeName) -> Option<&Finding> {
+        let is_of_node = |problem: &&Finding| problem.rule == Rule::NotReset && problem.subject.node() == Some(node);
+        self.findings().iter().find(is_of_node).filter(|_| self.survived_fencing(node).is_some())
     }
 
     /// The time of the last fencing that a device has reported, and that the node has survived.

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::needs::{self, NeededResource};
 use super::resources::has_started;
 use super::rule::CanCause;
-use super::{Problem, Rule, Severity, Topic, TroubledAction};
+use super::{Finding, Rule, Severity, Topic, TroubledAction};
 use crate::model::drbd::stranded::StrandedVolume;
 use crate::model::fencing::sbd::SbdObstacle;
 use crate::model::{
@@ -50,7 +50,7 @@ struct CauseSearch<'a> {
 
 /// For each finding of the cluster, those that it follows from directly.
 pub(super) fn direct_causes(cluster: &Cluster, now: Stamp) -> Vec<Vec<usize>> {
-    let problems = cluster.problems();
+    let problems = cluster.findings();
     let status = cluster.state().status.as_deref().filter(|_| problems.len() > 1);
     let Some(status) = status else { return vec![Vec::new(); problems.len()] };
     let search = CauseSearch::new(cluster, status, now);
@@ -63,14 +63,14 @@ pub(super) fn direct_causes(cluster: &Cluster, now: Stamp) -> Vec<Vec<usize>> {
 impl<'a> CauseSearch<'a> {
     fn new(cluster: &'a Cluster, status: &'a PacemakerStatus, now: Stamp) -> Self {
         let mut positions: BTreeMap<Rule, BTreeMap<String, usize>> = BTreeMap::new();
-        for (position, problem) in cluster.counted_problems().enumerate() {
+        for (position, problem) in cluster.counted_findings().enumerate() {
             positions.entry(problem.rule).or_default().insert(problem.subject.to_string(), position);
         }
-        let standstill = cluster.counted_problems().position(|problem| match problem.rule {
+        let standstill = cluster.counted_findings().position(|problem| match problem.rule {
             Rule::NoFenceDevice | Rule::TwoWithoutFencing => cluster.lacks_fence_device(),
             rule => rule == Rule::MaintenanceMode,
         });
-        let fencing = cluster.counted_problems().position(|problem| {
+        let fencing = cluster.counted_findings().position(|problem| {
             matches!(problem.rule, Rule::NodeUnclean | Rule::Unfencing)
                 && status.options.fencing_enabled != Some(false)
                 && problem.subject.node().is_some_and(|node| status.resource_of_guest(node).is_none())
@@ -101,7 +101,7 @@ impl<'a> CauseSearch<'a> {
         self.positions.get(&rule)?.values().min().copied()
     }
 
-    fn causes_of(&self, problem: &Problem) -> Vec<usize> {
+    fn causes_of(&self, problem: &Finding) -> Vec<usize> {
         if let Some(cause) = self.of_stranded(problem) {
             return vec![cause];
         }
@@ -116,7 +116,7 @@ impl<'a> CauseSearch<'a> {
         stopped.and_then(|root| self.find(&[Rule::KeptOff], root.id())).into_iter().collect()
     }
 
-    fn by_rule(&self, problem: &Problem) -> Vec<usize> {
+    fn by_rule(&self, problem: &Finding) -> Vec<usize> {
         let cause = match (problem.rule, &problem.subject) {
             (Rule::ResourceDown | Rule::ResourceStopped, Topic::Resource(id)) => {
                 return self.index.root(id).map(|service| self.of_service(service, problem)).unwrap_or_default();
@@ -124,8 +124,8 @@ impl<'a> CauseSearch<'a> {
             (Rule::FenceDeviceStopped, Topic::Resource(id)) => {
                 let is_enabled = self.index.parts(id).iter().all(|part| part.is_enabled());
                 let is_refutation =
-                    |own: &Problem| own.rule == Rule::FenceRefuted && own.subject.resource() == Some(id);
-                if is_enabled { self.standstill } else { self.cluster.counted_problems().position(is_refutation) }
+                    |own: &Finding| own.rule == Rule::FenceRefuted && own.subject.resource() == Some(id);
+                if is_enabled { self.standstill } else { self.cluster.counted_findings().position(is_refutation) }
             }
             (Rule::FailCount | Rule::FailCountReached, Topic::ResourceOn { resource, .. }) => {
                 self.find_failure(resource)
@@ -162,12 +162,12 @@ impl<'a> CauseSearch<'a> {
     }
 
     fn of_split(&self) -> Option<usize> {
-        let cause = self.cluster.counted_problems().position(|own| own.rule.row().causes == Some(CanCause::Split));
+        let cause = self.cluster.counted_findings().position(|own| own.rule.row().causes == Some(CanCause::Split));
         cause.filter(|_| self.cluster.state().is_partitioned())
     }
 
     /// The standing finding behind an action that has failed, or hangs. A failed monitor can have any cause.
-    fn of_set_up(&self, problem: &Problem) -> Option<usize> {
+    fn of_set_up(&self, problem: &Finding) -> Option<usize> {
         let id = problem.subject.resource()?;
         let root = self.index.root(id)?;
         if problem.rule == Rule::OperationSlow {
@@ -189,7 +189,7 @@ impl<'a> CauseSearch<'a> {
         self.cluster.foretelling(&TroubledAction { root, resource: &part.id, node, is_promotion }).filter(|_| is_slow)
     }
 
-    fn of_service(&self, service: &Item, problem: &Problem) -> Vec<usize> {
+    fn of_service(&self, service: &Item, problem: &Finding) -> Vec<usize> {
         if service.primitives().any(|part| matches!(part.role, Role::Starting | Role::Promoting)) {
             return self.of_hang(service).into_iter().collect();
         }
@@ -219,14 +219,14 @@ impl<'a> CauseSearch<'a> {
     }
 
     /// The lack of a good copy explains the state of each copy, and that none is promoted.
-    fn of_stranded(&self, problem: &Problem) -> Option<usize> {
+    fn of_stranded(&self, problem: &Finding) -> Option<usize> {
         let volume = self.stranded.iter().find(|volume| match problem.rule {
             Rule::ResourceStopped => problem.subject.resource() == Some(&volume.clone),
             Rule::DrbdOutdated | Rule::DrbdNotUpToDate => problem.subject.drbd() == Some(&volume.name),
             _ => false,
         })?;
         self.cluster
-            .counted_problems()
+            .counted_findings()
             .position(|one| one.rule == Rule::DrbdNoGoodCopy && one.subject.drbd() == Some(&volume.name))
     }
 

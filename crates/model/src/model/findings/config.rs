@@ -6,7 +6,7 @@ use super::context::{RuleContext, list};
 use super::{RuleOutcome, Severity, critical, info, raise, raise_after, unknown, warning};
 use crate::model::units::joined;
 use crate::model::{
-    Ban, Dc, Feed, Fix, HANDLER_PREFIX, LeftoverKind, Location, NodeName, Problem, Remedy, ResourceId, Rule, Score,
+    Ban, Dc, Feed, Finding, Fix, HANDLER_PREFIX, LeftoverKind, Location, NodeName, Remedy, ResourceId, Rule, Score,
     Text, Topic, argv, fix, is_nonzero,
 };
 use crate::wire::{NodeKey, Stamp};
@@ -55,13 +55,13 @@ pub(super) fn modes(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     results
 }
 
-pub(super) fn maintenance_mode() -> Problem {
+pub(super) fn maintenance_mode() -> Finding {
     let title = "maintenance mode on: resources are not monitored or recovered";
     warning(Rule::MaintenanceMode, Topic::Cluster, title).help(Fix::end_cluster_maintenance())
 }
 
 /// `fences_first`: a device fences the other side of a split. A watchdog does not, because it relies on the loss of quorum.
-pub(super) fn quorum_ignored(nodes: usize, fences_first: bool, needs_two_node: bool) -> Problem {
+pub(super) fn quorum_ignored(nodes: usize, fences_first: bool, needs_two_node: bool) -> Finding {
     let problem = if !fences_first {
         warning(Rule::QuorumIgnored, Topic::Cluster, "no-quorum-policy=ignore: a cluster split runs resources twice")
             .meaning("Both sides of a split run all resources; with DRBD this causes a split brain")
@@ -142,7 +142,7 @@ fn left_over_finding(context: &RuleContext<'_>, location: &Location, key: &NodeK
 }
 
 /// `is_obsolete`: a temporary constraint has expired, or the copies for which DRBD's handler has set one are in sync.
-pub(super) fn left_over_constraint(location: &Location, kind: LeftoverKind, is_obsolete: bool) -> Problem {
+pub(super) fn left_over_constraint(location: &Location, kind: LeftoverKind, is_obsolete: bool) -> Finding {
     let id = &location.id;
     let resource = location.resource.as_ref().map_or("resource", ResourceId::as_str);
     let node = location.node.as_ref().map_or_else(|| "some nodes".to_owned(), ToString::to_string);
@@ -195,7 +195,7 @@ pub(super) fn left_over_constraint(location: &Location, kind: LeftoverKind, is_o
     } else {
         (Rule::LeftOver, Fix::either(Remedy::RemoveConstraint(id.clone()), remove))
     };
-    Problem::new(rule, Topic::Constraint(id.clone()), severity, title).meaning(format!("{meaning}{ends}")).help(help)
+    Finding::new(rule, Topic::Constraint(id.clone()), severity, title).meaning(format!("{meaning}{ends}")).help(help)
 }
 
 /// The fix for a fence constraint that DRBD's unfence handler has left.

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use crate::model::pacemaker::options::option_in;
 use crate::model::{
-    Cluster, ClusterOptions, ClusterState, Dc, Failure, Feed, Freshness, LinkState, Member, NodeConnection, NodeKind,
-    NodeName, NodeRow, NodeState, PacemakerStatus, Primitive, Problem, ResourceId, Text, Topic, View,
+    Cluster, ClusterOptions, ClusterState, Dc, Failure, Feed, Finding, Freshness, LinkState, Member, NodeConnection,
+    NodeKind, NodeName, NodeRow, NodeState, PacemakerStatus, Primitive, ResourceId, Text, Topic, View,
 };
 use crate::wire::{NodeKey, Stamp};
 
@@ -91,10 +91,10 @@ impl<'a> RuleContext<'a> {
 
     /// The seconds that a finding must last: `seconds`, but 0 if it was there at the first status, which may be the only
     /// one.
-    pub(super) fn delay(&self, finding: &Problem, seconds: u64) -> u64 {
+    pub(super) fn delay(&self, finding: &Finding, seconds: u64) -> u64 {
         let first = self.cluster.first_status() == Some(self.now);
         // The findings of the previous refresh.
-        let shown = self.cluster.problems().iter().any(|known| known.is(finding.rule, &finding.subject));
+        let shown = self.cluster.findings().iter().any(|known| known.is(finding.rule, &finding.subject));
         if first || shown { 0 } else { seconds }
     }
 
@@ -234,9 +234,9 @@ impl<'a> RuleContext<'a> {
     pub(super) fn with_evidence<'n>(
         &self,
         feed: Feed,
-        mut finding: Problem,
+        mut finding: Finding,
         reports: impl IntoIterator<Item = (&'n NodeName, String)>,
-    ) -> Problem {
+    ) -> Finding {
         for (name, text) in reports {
             let Some((key, view)) = self.fresh(feed).find(|(_, view)| view.name() == Some(name)) else { continue };
             let since = match feed {
@@ -250,7 +250,7 @@ impl<'a> RuleContext<'a> {
     }
 
     /// Adds a fact from the Pacemaker status, with its subject: the source reports it about others too.
-    pub(super) fn with_status_evidence(&self, finding: Problem, text: impl AsRef<str>) -> Problem {
+    pub(super) fn with_status_evidence(&self, finding: Finding, text: impl AsRef<str>) -> Finding {
         let Some((key, view)) = self.source() else { return finding };
         let at = view.pacemaker.as_ref().map_or(self.now, |stamped| stamped.since);
         let subject = finding.subject.to_string();

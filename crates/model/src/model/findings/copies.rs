@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use super::context::{RuleContext, list, percent, size, span};
 use super::{RuleOutcome, Severity, critical, info, raise, raise_after, warning};
 use crate::model::{
-    ConnectionState, CopyPair, DiskState, DrbdMode, Feed, Fix, NodeName, NodeState, PeerVolume, Problem, Remedy,
+    ConnectionState, CopyPair, DiskState, DrbdMode, Feed, Finding, Fix, NodeName, NodeState, PeerVolume, Remedy,
     ReplicaSet, ReplicaVolume, Replication, Resync, Rule, Topic, VerifyResult, VolumeCopy, argv, fix,
 };
 
@@ -138,7 +138,7 @@ pub(super) fn copies(context: &RuleContext<'_>, replica: &ReplicaSet, volume: &R
         let help =
             if outage_on(context, replica, node).is_some() { how_to_bring_up(context, replica, node) } else { help };
         let title = format!("DRBD {id}: copy on {node} {}{what}", disk.word());
-        let finding = Problem::new(rule, id.on(node), severity, title).help(help);
+        let finding = Finding::new(rule, id.on(node), severity, title).help(help);
         let source = copy.self_reported.then(|| (node, format!("disk: {}", disk.word())));
         // These states are normal for some seconds.
         let transient = matches!(

@@ -9,7 +9,7 @@ use crate::model::copies::{CopyRole, CopySet, CopyState, DataCopy};
 use crate::model::pacemaker::program_lines::ProgramLines;
 use crate::model::pacemaker::quotations::LogKey;
 use crate::model::units::joined;
-use crate::model::{Cluster, Fix, NodeName, NodeState, Problem, Remedy, Rule, Topic, fix};
+use crate::model::{Cluster, Finding, Fix, NodeName, NodeState, Remedy, Rule, Topic, fix};
 
 pub(super) fn copies(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let mut results = Vec::new();
@@ -33,7 +33,7 @@ pub(super) fn copies(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     results
 }
 
-fn hanging_commits(set: &CopySet) -> Option<Problem> {
+fn hanging_commits(set: &CopySet) -> Option<Finding> {
     let finding =
         critical(Rule::CommitsHang, &set.name, format!("commits of {} hang: {}", set.name, set.stall.as_ref()?))
             .meaning("Its instance runs, but no write succeeds");
@@ -46,7 +46,7 @@ fn hanging_commits(set: &CopySet) -> Option<Problem> {
 }
 
 /// A database whose agent promotes none of the instances that run.
-fn awaited_copies(cluster: &Cluster, set: &CopySet) -> Option<Problem> {
+fn awaited_copies(cluster: &Cluster, set: &CopySet) -> Option<Finding> {
     let is_offered = |copy: &DataCopy| match set.profile.election {
         Election::All => cluster.promotion_score(&set.name, &copy.node).is_some(),
         _ => cluster.published(set, &copy.node).may_be_first(),
@@ -62,7 +62,7 @@ fn awaited_copies(cluster: &Cluster, set: &CopySet) -> Option<Problem> {
 }
 
 /// The finding about a copy that does not follow. Previews take their fix from it.
-pub fn problem(cluster: &Cluster, set: &CopySet, copy: &DataCopy) -> Problem {
+pub fn problem(cluster: &Cluster, set: &CopySet, copy: &DataCopy) -> Finding {
     let (name, node) = (&set.name, &copy.node);
     let subject = Topic::from(name).on(node);
     if let Some(repair) = set.profile.repair.filter(|_| copy.state == CopyState::OldPrimary) {

@@ -6,7 +6,7 @@ use crate::model::fencing::call::CallFlaw;
 use crate::model::fencing::evidence::{DeviceTarget, FailedCall, REFUTED, Refutation, Sighting, VERIFIED};
 use crate::model::fencing::reset::SurvivedFencing;
 use crate::model::reports::machine::NodeMachine;
-use crate::model::{Fix, Freshness, NodeName, Problem, ResourceId, Rule, Topic, argv, fix, own, shell};
+use crate::model::{Finding, Fix, Freshness, NodeName, ResourceId, Rule, Topic, argv, fix, own, shell};
 
 /// The nodes that have kept running through a fencing.
 pub(super) fn not_reset(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
@@ -49,7 +49,7 @@ pub(super) fn not_reset(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
 }
 
 /// The node has rebooted or stopped since. The finding is a warning once its devices select another machine.
-fn past_survival(context: &RuleContext<'_>, survivals: &[SurvivedFencing]) -> Problem {
+fn past_survival(context: &RuleContext<'_>, survivals: &[SurvivedFencing]) -> Finding {
     let node = &survivals[0].device.node;
     let title = format!("{node} was reported as fenced, but kept running");
     let mut finding = if context.cluster.refuted_devices().iter().any(|device| device.target.node == *node) {
@@ -99,11 +99,11 @@ fn topic(device: &ResourceId, node: &NodeName) -> Topic {
     Topic::ResourceOn { resource: device.clone(), node: node.clone() }
 }
 
-pub(super) fn problems(target: &DeviceTarget) -> impl Iterator<Item = Problem> {
+pub(super) fn problems(target: &DeviceTarget) -> impl Iterator<Item = Finding> {
     stored_problem(target).into_iter().chain(flaw_problem(target))
 }
 
-fn flaw_problem(target: &DeviceTarget) -> Option<Problem> {
+fn flaw_problem(target: &DeviceTarget) -> Option<Finding> {
     let (id, node) = (&target.id, &target.node);
     // A drill enables a device that it has disabled.
     let clause = target.flaw_clause().filter(|_| !target.is_disabled || target.was_refuted)?;
@@ -124,7 +124,7 @@ fn flaw_problem(target: &DeviceTarget) -> Option<Problem> {
 }
 
 /// The worst that is stored about a device.
-fn stored_problem(target: &DeviceTarget) -> Option<Problem> {
+fn stored_problem(target: &DeviceTarget) -> Option<Finding> {
     let (id, node) = (&target.id, &target.node);
     if let Some(refutation) = target.refutation() {
         let problem = critical(Rule::FenceRefuted, topic(id, node), target.describe(Sighting::Refuted(refutation)))

@@ -9,7 +9,7 @@ use super::rule::LoggedBy;
 use super::{RuleOutcome, Severity, raise, unknown, warning};
 use crate::model::pacemaker::quotations::{LineWeight, LoggedLine, heaviest};
 use crate::model::reports::errors::NodeError;
-use crate::model::{Fix, NodeName, Problem, Remedy, Rule, Text, Topic, argv, fix};
+use crate::model::{Finding, Fix, NodeName, Remedy, Rule, Text, Topic, argv, fix};
 
 const MOST_QUOTES: usize = 3;
 
@@ -35,7 +35,7 @@ pub(super) fn objections(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     problems.into_iter().map(raise).chain(unchecked).collect()
 }
 
-fn of_crm_verify(context: &RuleContext<'_>) -> Option<Problem> {
+fn of_crm_verify(context: &RuleContext<'_>) -> Option<Finding> {
     let (first, others) = context.cluster.readiness().verify_errors.split_first()?;
     let finding = warning(Rule::ConfigRefused, Topic::Cluster, format!("crm_verify reports an error: {first}"))
         .meaning("Pacemaker ignores the part of the configuration that it cannot use")
@@ -50,7 +50,7 @@ fn of_crm_verify(context: &RuleContext<'_>) -> Option<Problem> {
 
 /// Adds the errors to the problems, and a problem for each program whose errors go on without one.
 pub(super) fn quote(context: &RuleContext<'_>, results: &mut Vec<RuleOutcome>) {
-    let mut unexplained: BTreeMap<&Text, Problem> = BTreeMap::new();
+    let mut unexplained: BTreeMap<&Text, Finding> = BTreeMap::new();
     let mut concerning: BTreeMap<usize, Vec<NodeError<'_>>> = BTreeMap::new();
     quote_corosync(context, results);
     quote_last_lines(context, results);
@@ -81,7 +81,7 @@ pub(super) fn quote(context: &RuleContext<'_>, results: &mut Vec<RuleOutcome>) {
 }
 
 /// Quotes the last series of errors from its beginning. The warnings in it count only if there is room.
-fn quote_first_errors(context: &RuleContext<'_>, problem: &mut Problem, mut errors: Vec<NodeError<'_>>) {
+fn quote_first_errors(context: &RuleContext<'_>, problem: &mut Finding, mut errors: Vec<NodeError<'_>>) {
     // What an operation or a checker has written is better evidence than an error of the same hour.
     if problem.quotes.iter().any(|quote| quote.weight > LineWeight::Routine) {
         return;
@@ -114,7 +114,7 @@ fn quote_first_errors(context: &RuleContext<'_>, problem: &mut Problem, mut erro
 fn about_stopped_stack<'a>(
     results: &'a mut [RuleOutcome],
     node: &'a NodeName,
-) -> impl Iterator<Item = &'a mut Problem> {
+) -> impl Iterator<Item = &'a mut Finding> {
     results.iter_mut().filter_map(move |result| {
         let RuleOutcome::Found(problem, _) = result else { return None };
         let is_there = problem.subject == Topic::Cluster || problem.subject.involves(node);
@@ -156,17 +156,17 @@ fn quote_corosync(context: &RuleContext<'_>, results: &mut [RuleOutcome]) {
     }
 }
 
-fn add_quote(problem: &mut Problem, error: &NodeError<'_>) {
+fn add_quote(problem: &mut Finding, error: &NodeError<'_>) {
     problem.add_quotes(error.key, error.first, [error.logged.line()]);
 }
 
 /// An agent logs its exit reason too.
-fn is_known(problem: &Problem, error: &NodeError<'_>) -> bool {
+fn is_known(problem: &Finding, error: &NodeError<'_>) -> bool {
     let text = error.logged.text.trim_end_matches(['.', '…']);
     problem.title.contains(text) || problem.all_evidence().any(|one| one.description.contains(text))
 }
 
-fn going_on(error: &NodeError<'_>) -> Problem {
+fn going_on(error: &NodeError<'_>) -> Finding {
     let title = format!("{} on {} keeps logging an error: {}", error.logged.program, error.node, error.logged.text);
     warning(Rule::LoggedError, Topic::Component(error.logged.program.clone()), title)
         .since(error.first)
@@ -174,7 +174,7 @@ fn going_on(error: &NodeError<'_>) -> Problem {
         .help(fix!["read the lines around it: ", Remedy::Logs(error.node.as_str().into())])
 }
 
-fn concerns(context: &RuleContext<'_>, problem: &Problem, error: &NodeError<'_>) -> bool {
+fn concerns(context: &RuleContext<'_>, problem: &Finding, error: &NodeError<'_>) -> bool {
     let (logged, program) = (error.logged, error.logged.program.as_str());
     let is_there = problem.subject == Topic::Cluster || problem.subject.involves(error.node);
     let names_subject = match &problem.subject {

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use super::involved::InvolvedThings;
 use super::last_change::changes_behind;
 use super::outline::is_same_failure;
-use super::{FindingGroup, GroupRelation, Problem, Quote, Rule, Severity};
+use super::{Finding, FindingGroup, GroupRelation, Quote, Rule, Severity};
 use crate::model::equipment::TroubleComparison;
 use crate::model::{Cluster, Fix, NodeName, Remedy, ResourceId, ResourceIndex, Text, fix, states};
 use crate::wire::Stamp;
@@ -97,14 +97,14 @@ impl ExplanationEntry {
     }
 
     fn of_finding(kind: EntryKind, cluster: &Cluster, position: usize) -> Self {
-        let problem = &cluster.problems()[position];
+        let problem = &cluster.findings()[position];
         let entry =
             Self { finding: Some(position), steps: problem.steps.clone(), ..Self::new(kind, problem.title.clone()) };
         entry.quoting(problem, 0, None)
     }
 
     /// `shown`: the finding whose lines are left out.
-    fn quoting(mut self, problem: &Problem, most: usize, shown: Option<&Problem>) -> Self {
+    fn quoting(mut self, problem: &Finding, most: usize, shown: Option<&Finding>) -> Self {
         let is_new = |quote: &&Quote| shown.is_none_or(|shown| !shown.has_quote(quote));
         self.quotes = problem.telling_quotes(FIRST_QUOTES).into_iter().filter(is_new).take(most).cloned().collect();
         self.further_quotes =
@@ -188,7 +188,7 @@ struct OpenIncident<'a> {
     group: &'a FindingGroup,
     now: Stamp,
     /// The cause, what follows from it, and the first failure.
-    problems: Vec<&'a Problem>,
+    problems: Vec<&'a Finding>,
     /// Its position, unless the cause is that failure.
     first_failure: Option<usize>,
     is_in_headline: bool,
@@ -197,18 +197,18 @@ struct OpenIncident<'a> {
 
 impl<'a> OpenIncident<'a> {
     fn of(cluster: &'a Cluster, index: &'a ResourceIndex<'a>, group: &'a FindingGroup, now: Stamp) -> Option<Self> {
-        let all = cluster.problems();
+        let all = cluster.findings();
         let cause = all.get(group.lead).filter(|cause| !cause.is_ignored && cause.rule != Rule::FirstFailure)?;
         let is_in_headline = cluster.outline().groups.first().is_some_and(|first| first.lead == group.lead);
-        let mut first_failure = cluster.counted_problems().position(|own| own.rule == Rule::FirstFailure);
+        let mut first_failure = cluster.counted_findings().position(|own| own.rule == Rule::FirstFailure);
         first_failure.take_if(|first| !is_in_headline || is_same_failure(cause, &all[*first]));
-        let problems: Vec<&Problem> = group.positions().chain(first_failure).map(|position| &all[position]).collect();
+        let problems: Vec<&Finding> = group.positions().chain(first_failure).map(|position| &all[position]).collect();
         let things = InvolvedThings::of(cluster, index, &problems);
         Some(Self { cluster, index, group, now, problems, first_failure, is_in_headline, things })
     }
 
-    fn cause(&self) -> &'a Problem {
-        &self.cluster.problems()[self.group.lead]
+    fn cause(&self) -> &'a Finding {
+        &self.cluster.findings()[self.group.lead]
     }
 
     fn is_in(&self, scope: &ExplanationScope, asked: &InvolvedThings) -> bool {
@@ -236,10 +236,10 @@ impl<'a> OpenIncident<'a> {
         let (cluster, cause) = (self.cluster, self.cause());
         let mut entries = vec![self.cause_entry()];
         if let Some(position) = self.first_failure {
-            let first = &cluster.problems()[position];
+            let first = &cluster.findings()[position];
             let entry = ExplanationEntry::of_finding(EntryKind::FirstFailure, cluster, position);
             entries.push(ExplanationEntry {
-                at: Some(first.began()),
+                at: Some(first.since),
                 steps: Vec::new(),
                 ..entry.quoting(first, FIRST_QUOTES, None)
             });
@@ -261,7 +261,7 @@ impl<'a> OpenIncident<'a> {
         for position in &self.group.members {
             let kind = if follows { EntryKind::Consequence } else { EntryKind::Background };
             let entry = ExplanationEntry::of_finding(kind, cluster, *position);
-            let ends_with_cause = follows && cluster.problems()[*position].rule.ends_with_cause();
+            let ends_with_cause = follows && cluster.findings()[*position].rule.ends_with_cause();
             let steps = if ends_with_cause { Vec::new() } else { entry.steps.clone() };
             entries.push(ExplanationEntry { steps, further_quotes: Vec::new(), ..entry });
         }
@@ -277,7 +277,7 @@ impl<'a> OpenIncident<'a> {
     /// After a first failure with lines of its own, only a later failure is quoted at the top.
     fn cause_entry(&self) -> ExplanationEntry {
         let cause = self.cause();
-        let first = self.first_failure.map(|position| &self.cluster.problems()[position]);
+        let first = self.first_failure.map(|position| &self.cluster.findings()[position]);
         let first = first.filter(|first| !first.quotes.is_empty());
         let most = if first.is_some() { usize::from(cause.rule.is_failure()) } else { FIRST_QUOTES };
         let quoted = self.group.failed_action(self.cluster).unwrap_or(cause);
@@ -287,7 +287,7 @@ impl<'a> OpenIncident<'a> {
     fn related_findings(&self) -> Vec<ExplanationEntry> {
         let mut entries = Vec::new();
         for other in self.cluster.outline().groups.iter().filter(|other| other.lead != self.group.lead) {
-            let problem = &self.cluster.problems()[other.lead];
+            let problem = &self.cluster.findings()[other.lead];
             if !problem.is_ignored && self.things.is_related(self.cluster, self.index, problem) {
                 let kind = if problem.rule.row().causes.is_some() { EntryKind::Suspect } else { EntryKind::Finding };
                 entries.push(ExplanationEntry::of_finding(kind, self.cluster, other.lead));
@@ -340,7 +340,7 @@ impl<'a> OpenIncident<'a> {
             }
         }
         let consequences = self.group.members.iter().filter(|_| self.group.relation == GroupRelation::Consequences);
-        for failed in consequences.map(|position| &cluster.problems()[*position]).filter(|own| own.rule.is_failure()) {
+        for failed in consequences.map(|position| &cluster.findings()[*position]).filter(|own| own.rule.is_failure()) {
             let cleanup = failed.subject.resource().map(|id| Remedy::Cleanup(id.clone()));
             if let Some(cleanup) =
                 cleanup.filter(|cleanup| failed.steps.iter().any(|step| step.names(|own| own == cleanup)))

@@ -4,7 +4,7 @@ use super::context::RuleContext;
 use super::{RuleOutcome, critical, raise, unknown, warning};
 use crate::model::known_agents::{AgentData, KnownAgent};
 use crate::model::{
-    DrbdName, DrbdPolicies, DrbdRole, Feed, Fix, Item, NodeName, NodeState, Primitive, Problem, ReplicaSet, Role, Rule,
+    DrbdName, DrbdPolicies, DrbdRole, Feed, Finding, Fix, Item, NodeName, NodeState, Primitive, ReplicaSet, Role, Rule,
     Text, Topic, Version, argv, fix,
 };
 
@@ -59,7 +59,7 @@ pub(super) fn drbd_outside_pacemaker(context: &RuleContext<'_>) -> Vec<RuleOutco
     results.collect()
 }
 
-pub(super) fn outside_pacemaker(name: &DrbdName, primary: Option<&NodeName>) -> Problem {
+pub(super) fn outside_pacemaker(name: &DrbdName, primary: Option<&NodeName>) -> Finding {
     let role = primary.map_or_else(String::new, |node| format!("Primary on {node}, "));
     let then = if primary.is_some() { "then " } else { "" };
     warning(Rule::DrbdUnmanaged, name, format!("no failover for DRBD {name}: {role}outside Pacemaker"))
@@ -84,7 +84,7 @@ pub(super) fn promoted_by_hand(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     replicas.filter_map(|replica| role_difference(context, replica)).map(raise).collect()
 }
 
-fn role_difference(context: &RuleContext<'_>, replica: &ReplicaSet) -> Option<Problem> {
+fn role_difference(context: &RuleContext<'_>, replica: &ReplicaSet) -> Option<Finding> {
     let name = &replica.name;
     let agents = context.cluster.volume_agents();
     let is_agent = |part: &Primitive| agents.agent_of(name) == Some(&part.id);
@@ -161,7 +161,7 @@ pub(super) fn fence_handler(policies: &DrbdPolicies) -> Option<&str> {
     policies.fence_peer.as_deref()
 }
 
-pub(super) fn hanging_handler(name: &DrbdName, handler: &str) -> Problem {
+pub(super) fn hanging_handler(name: &DrbdName, handler: &str) -> Finding {
     let title = format!("DRBD {name}: next failover will hang: drbd-utils too old for this Pacemaker");
     critical(Rule::FailoverHangs, name, title)
         .meaning(
@@ -188,7 +188,7 @@ fn unfenced_finding(
 }
 
 /// `module`: the version of DRBD, which decides the lines to add.
-pub(super) fn without_drbd_fencing(name: &DrbdName, module: Option<&str>) -> Problem {
+pub(super) fn without_drbd_fencing(name: &DrbdName, module: Option<&str>) -> Finding {
     let lines = match module.map(FenceHandlers::of_module) {
         Some(handlers) => format!("{} {{ fencing resource-and-stonith; }} {}", handlers.section, handlers.lines()),
         None => "fencing resource-and-stonith, and the handlers crm-fence-peer and crm-unfence-peer of drbd-utils"

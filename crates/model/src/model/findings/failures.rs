@@ -2,16 +2,16 @@
 
 use super::context::RuleContext;
 use crate::model::pacemaker::quotations::{LineWeight, LoggedLine};
-use crate::model::{Failure, Fix, NodeName, Problem, ResourceId, Severity, argv, fix};
+use crate::model::{Failure, Finding, Fix, NodeName, ResourceId, Severity, argv, fix};
 use crate::wire::{NodeKey, Stamp};
 
 /// The title of the finding names the first of the failures. `state` is the state of the resource in the status.
 pub(super) fn with_failures(
     context: &RuleContext<'_>,
-    mut finding: Problem,
+    mut finding: Finding,
     state: &str,
     failures: &[&Failure],
-) -> Problem {
+) -> Finding {
     let (Some((first, others)), Some((source, _))) = (failures.split_first(), context.source()) else {
         return context.with_status_evidence(finding, state);
     };
@@ -59,7 +59,7 @@ pub(super) fn with_failures(
 }
 
 /// Where neither the agent nor a log gives a cause: what was read, and where to look next.
-fn with_search(context: &RuleContext<'_>, mut finding: Problem, failure: &Failure) -> Problem {
+fn with_search(context: &RuleContext<'_>, mut finding: Finding, failure: &Failure) -> Finding {
     let has_cause = failure.reason.is_some() || finding.quotes.iter().any(|quote| quote.weight > LineWeight::Closing);
     let log = context.cluster.failure_details().logs.get(&context.cluster.log_key(failure));
     let Some(log) = log.filter(|log| !has_cause && !log.is_denied && log.failure.is_none()) else { return finding };
@@ -76,11 +76,11 @@ fn with_search(context: &RuleContext<'_>, mut finding: Problem, failure: &Failur
 /// Adds what a node has logged.
 pub(super) fn with_quotes(
     context: &RuleContext<'_>,
-    mut finding: Problem,
+    mut finding: Finding,
     node: &NodeName,
     at: Stamp,
     lines: Vec<LoggedLine>,
-) -> Problem {
+) -> Finding {
     // A quotation from the records can be of a node that hatui does not reach.
     let key = context.state.node(node).and_then(|row| row.key.clone()).unwrap_or_else(|| NodeKey::new(node.as_str()));
     for line in lines {
@@ -92,9 +92,9 @@ pub(super) fn with_quotes(
 /// Adds the failed probe that keeps a stopped resource off a node.
 pub(super) fn with_failed_probe(
     context: &RuleContext<'_>,
-    mut finding: Problem,
+    mut finding: Finding,
     is_own: impl Fn(&ResourceId) -> bool,
-) -> Problem {
+) -> Finding {
     let mut probes = context.status().into_iter().flat_map(|status| &status.failed_probes);
     // A node that is not meant for a resource need not have its programs.
     let probe = probes.find(|probe| {

@@ -6,8 +6,8 @@ use super::context::{RuleContext, list, span};
 use super::{RuleOutcome, critical, info, raise, raise_after, warning};
 use crate::model::outage::stored::STOP_MARK;
 use crate::model::{
-    ConnectionError, ConnectionErrorKind, Contact, DrbdMode, Feed, Fix, Freshness, NodeConnection, NodeKind,
-    OUTPUT_CUT, Problem, Remedy, Rule, Topic, View, argv, fix, shell,
+    ConnectionError, ConnectionErrorKind, Contact, DrbdMode, Feed, Finding, Fix, Freshness, NodeConnection, NodeKind,
+    OUTPUT_CUT, Remedy, Rule, Topic, View, argv, fix, shell,
 };
 use crate::wire::{NodeKey, SudoRefusal};
 
@@ -155,7 +155,7 @@ fn without_pacemaker(context: &RuleContext<'_>) -> Option<RuleOutcome> {
         }
     };
     let finding = finding.meaning("hatui shows services and their failover only under Pacemaker");
-    let with_evidence = |finding: Problem, (key, _)| finding.evidence(key, context.now, "Pacemaker not installed");
+    let with_evidence = |finding: Finding, (key, _)| finding.evidence(key, context.now, "Pacemaker not installed");
     Some(raise(context.fresh(Feed::Pacemaker).fold(finding, with_evidence)))
 }
 

@@ -5,7 +5,7 @@ use super::failures::with_quotes;
 use super::{RuleOutcome, Severity, UNFENCE, Unfencing, critical, info, raise, raise_after, unknown, warning};
 use crate::model::pacemaker::quotations::{AgentSubject, LogKey, RunEnd};
 use crate::model::{
-    FenceEvent, FenceObstacle, FenceStatus, Fix, Member, NodeName, PacemakerStatus, Primitive, Problem, Remedy,
+    FenceEvent, FenceObstacle, FenceStatus, Finding, Fix, Member, NodeName, PacemakerStatus, Primitive, Remedy,
     Restriction, Role, Rule, Score, Topic, argv, fix, is_nonzero,
 };
 
@@ -40,14 +40,14 @@ pub(super) struct UnfencedCluster {
 }
 
 impl UnfencedCluster {
-    pub(super) fn without_device(&self) -> Problem {
+    pub(super) fn without_device(&self) -> Finding {
         self.problem(Rule::NoFenceDevice, "no fence device: no resource starts or recovers")
             .meaning("With fencing enabled, Pacemaker starts nothing until a fence device is configured")
             .help(Fix::advice(ADD_FENCE_DEVICE))
             .completable()
     }
 
-    pub(super) fn disabled_by(&self, option: &str, devices: usize) -> Problem {
+    pub(super) fn disabled_by(&self, option: &str, devices: usize) -> Finding {
         let title = match self.nodes {
             2 if self.has_drbd => "fencing disabled: a cluster split can cause a DRBD split brain",
             _ => "fencing disabled: resources of a lost node can run twice",
@@ -65,7 +65,7 @@ impl UnfencedCluster {
     }
 
     /// Two nodes have a rule of their own, because both keep the quorum in a split.
-    fn problem(&self, rule: Rule, title: &str) -> Problem {
+    fn problem(&self, rule: Rule, title: &str) -> Finding {
         match self.nodes {
             2 if self.has_drbd => critical(Rule::TwoWithoutFencing, Topic::Cluster, title),
             2 => warning(Rule::TwoWithoutFencing, Topic::Cluster, title),
@@ -204,7 +204,7 @@ fn target_finding(context: &RuleContext<'_>, status: &PacemakerStatus, target: &
             (None, None) => (Severity::Warning, ")".to_owned()),
         };
         let title = format!("fencing of {target} pending ({}{details}", event.action);
-        let finding = Problem::new(Rule::FencingPending, target, severity, title)
+        let finding = Finding::new(Rule::FencingPending, target, severity, title)
             .meaning("Resources of the node recover only after it")
             .help(fix!["wait; progress: ", argv!["stonith_admin", "--history", target, "--verbose"]]);
         let finding = failed.into_iter().fold(finding, |finding, failed| with_agent_lines(context, finding, failed));
@@ -231,7 +231,7 @@ fn target_finding(context: &RuleContext<'_>, status: &PacemakerStatus, target: &
     Some(raise(context.with_status_evidence(finding, format!("{} failed{by}", failed.action))))
 }
 
-fn with_agent_lines(context: &RuleContext<'_>, finding: Problem, failed: &FenceEvent) -> Problem {
+fn with_agent_lines(context: &RuleContext<'_>, finding: Finding, failed: &FenceEvent) -> Finding {
     let Some(node) = &failed.delegate else { return finding };
     let key = LogKey { subject: AgentSubject::Fencing(failed.target.clone()), node: node.clone() };
     let lines = context.cluster.quotation(&key, |run| run.end == RunEnd::Failed);
@@ -239,11 +239,11 @@ fn with_agent_lines(context: &RuleContext<'_>, finding: Problem, failed: &FenceE
 }
 
 /// A fencing has failed, and its node is a member.
-pub(super) fn failed_earlier(target: &NodeName, details: &str) -> Problem {
+pub(super) fn failed_earlier(target: &NodeName, details: &str) -> Finding {
     old_failure(target, &format!("{details}; it is a member"))
 }
 
-fn old_failure(target: &NodeName, details: &str) -> Problem {
+fn old_failure(target: &NodeName, details: &str) -> Finding {
     info(Rule::FencingFailed, target, format!("earlier fencing of {target} failed{details}")).help(argv![
         "stonith_admin",
         "--cleanup",
@@ -253,7 +253,7 @@ fn old_failure(target: &NodeName, details: &str) -> Problem {
 }
 
 /// A fencing has failed, and its node is still missing.
-pub(super) fn failed_now(target: &NodeName, details: &str) -> Problem {
+pub(super) fn failed_now(target: &NodeName, details: &str) -> Finding {
     critical(Rule::FencingFailed, target, format!("fencing of {target} failed{details}"))
         .meaning("Resources of the node recover only after fencing")
         .steps(manual_fencing_steps(target))

@@ -7,7 +7,7 @@ use super::failures::with_quotes;
 use super::{RuleOutcome, info, raise, unknown};
 use crate::model::open_incident::PastIncident;
 use crate::model::units::joined;
-use crate::model::{Problem, Remedy, Rule, Topic, fix, shell};
+use crate::model::{Finding, Remedy, Rule, Topic, fix, shell};
 
 pub(super) fn check(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let unread = context.cluster.past().and_then(|past| past.unread.as_ref());
@@ -16,7 +16,7 @@ pub(super) fn check(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     results
 }
 
-fn of_incident(context: &RuleContext<'_>, incident: &PastIncident) -> Option<Problem> {
+fn of_incident(context: &RuleContext<'_>, incident: &PastIncident) -> Option<Finding> {
     let mut problem = if let failures @ [first, ..] = incident.first_failures() {
         let title = format!("first failure: {}", joined(failures.iter().map(|past| &past.description), "; then "));
         let subject = Topic::from(&first.failure.resource).on(&first.failure.node);

@@ -1,7 +1,7 @@
 //! The standing finding that has foretold a failed or hanging action, by the column `causes` of the table of rules.
 
 use super::rule::CanCause;
-use crate::model::{Cluster, Item, NodeName, Primitive, Problem, ResourceId};
+use crate::model::{Cluster, Finding, Item, NodeName, Primitive, ResourceId};
 
 /// An action that has failed, or hangs.
 pub struct TroubledAction<'a> {
@@ -14,12 +14,12 @@ pub struct TroubledAction<'a> {
 impl Cluster {
     /// The position of that finding. One about the resource itself comes before one about its node.
     pub fn foretelling(&self, action: &TroubledAction<'_>) -> Option<usize> {
-        let problems = self.counted_problems().enumerate();
+        let problems = self.counted_findings().enumerate();
         let found = problems.filter(|(_, problem)| self.foretells(problem, action));
         found.min_by_key(|(_, problem)| problem.rule.row().causes).map(|(position, _)| position)
     }
 
-    fn foretells(&self, problem: &Problem, action: &TroubledAction<'_>) -> bool {
+    fn foretells(&self, problem: &Finding, action: &TroubledAction<'_>) -> bool {
         let (subject, id) = (&problem.subject, ResourceId::new(action.resource.without_instance()));
         match problem.rule.row().causes {
             Some(CanCause::Action) => {

@@ -2,7 +2,7 @@
 
 use super::context::{RuleContext, span};
 use super::{RuleOutcome, info, raise, unknown, warning};
-use crate::model::{DrbdMode, Feed, Fix, KernelMismatch, Problem, Rule, Topic, argv, fix};
+use crate::model::{DrbdMode, Feed, Finding, Fix, KernelMismatch, Rule, Topic, argv, fix};
 use crate::wire::NodeKey;
 
 /// How far the clocks of nodes may differ, in milliseconds: less can be the delay of the connection.
@@ -33,7 +33,7 @@ pub(super) fn clocks(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
         ];
     };
     let mut found = Vec::new();
-    let with_evidence = |mut finding: Problem| {
+    let with_evidence = |mut finding: Finding| {
         for (ahead, key) in &offsets {
             finding = finding.evidence(key, context.now, format!("clock {}", ahead_of(*ahead, "this machine")));
         }
@@ -84,7 +84,7 @@ pub(super) fn drbd_service(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     results.collect()
 }
 
-pub(super) fn drbd_service_enabled(name: &str) -> Problem {
+pub(super) fn drbd_service_enabled(name: &str) -> Finding {
     let title = format!("drbd.service enabled on {name}, but Pacemaker manages DRBD");
     warning(Rule::DrbdService, Topic::of_node(name), title)
         .meaning("systemd starts DRBD at boot and stops it at shutdown, without Pacemaker")
@@ -106,7 +106,7 @@ pub(super) fn next_kernel(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     results.collect()
 }
 
-pub(super) fn kernel_mismatch(name: &str, mismatch: &KernelMismatch) -> Problem {
+pub(super) fn kernel_mismatch(name: &str, mismatch: &KernelMismatch) -> Finding {
     let KernelMismatch { kernel, loaded, module } = mismatch;
     let (has, meaning) = module.as_ref().map_or_else(
         || ("no DRBD module".to_owned(), "After a reboot or fencing, the node returns without DRBD"),

@@ -29,6 +29,6 @@ impl FindingPattern {
     }
 
     pub(in crate::model) fn matches(&self, key: &FindingKey) -> bool {
-        self.rule.id() == key.rule && self.subject.as_ref().is_none_or(|subject| *subject == key.subject)
+        self.rule == key.rule && self.subject.as_ref().is_none_or(|subject| *subject == key.subject)
     }
 }

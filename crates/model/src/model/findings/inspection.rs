@@ -7,7 +7,7 @@ use super::setup::missing_unit;
 use super::{RuleOutcome, info, raise, survival, unknown};
 use crate::model::equipment::{Lack, StandbyComparison};
 use crate::model::units::joined;
-use crate::model::{Fix, Problem, Rule, Topic};
+use crate::model::{Finding, Fix, Rule, Topic};
 
 pub(super) fn setup(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let inspection = &context.cluster.readiness().inspection;
@@ -33,7 +33,7 @@ pub(super) fn standbys(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     results
 }
 
-fn differences(comparison: &StandbyComparison) -> Option<Problem> {
+fn differences(comparison: &StandbyComparison) -> Option<Finding> {
     let StandbyComparison { service, active, standby, differences, .. } = comparison;
     let title = format!("{standby} differs for {service}: {}", differences.first()?.description);
     let others = joined(differences.iter().skip(1).map(|difference| &difference.description), "; ");

@@ -8,8 +8,8 @@ use super::resources::{down_delay, is_down, should_run};
 use super::{RuleOutcome, Severity, critical, info, raise_after, warning};
 use crate::model::cib::CibElement;
 use crate::model::{
-    Bundle, CloneSet, Cluster, Colocation, Failure, Fix, Item, Member, NodeKind, NodeName, NodeState, PacemakerStatus,
-    Primitive, Problem, ResourceId, Role, Rule, Score, argv, fix, own,
+    Bundle, CloneSet, Cluster, Colocation, Failure, Finding, Fix, Item, Member, NodeKind, NodeName, NodeState,
+    PacemakerStatus, Primitive, ResourceId, Role, Rule, Score, argv, fix, own,
 };
 use crate::wire::Stamp;
 
@@ -28,7 +28,7 @@ struct InstanceCount {
     with_online_nodes: usize,
 }
 
-pub(super) fn bundle_stopped(context: &RuleContext<'_>, item: &Item, bundle: &Bundle) -> Option<Problem> {
+pub(super) fn bundle_stopped(context: &RuleContext<'_>, item: &Item, bundle: &Bundle) -> Option<Finding> {
     let id = &bundle.id;
     let lacks_promoted = item.has_roles() && bundle.payloads().all(|part| part.role != Role::Promoted);
     if lacks_promoted && bundle.payloads().any(should_run) && !item.is_kept_unpromoted() {
@@ -40,7 +40,7 @@ pub(super) fn bundle_stopped(context: &RuleContext<'_>, item: &Item, bundle: &Bu
         enabled.filter(|replica| replica.members.iter().any(|part| should_run(part) && is_down(context, part))).count();
     let title = format!("{id}: {stopped} of {} replicas stopped", bundle.replicas.len());
     let severity = if stopped == bundle.replicas.len() { Severity::Critical } else { Severity::Warning };
-    let finding = Problem::new(Rule::ResourceStopped, id, severity, title).help(Fix::ask_why(id));
+    let finding = Finding::new(Rule::ResourceStopped, id, severity, title).help(Fix::ask_why(id));
     (stopped > 0).then(|| context.with_status_evidence(finding, "Stopped"))
 }
 

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::needs;
 use super::rule::{CanCause, LoggedBy};
-use crate::model::{Cluster, Item, NodeName, Primitive, Problem, ResourceId, ResourceIndex, Rule, Severity, Text};
+use crate::model::{Cluster, Finding, Item, NodeName, Primitive, ResourceId, ResourceIndex, Rule, Severity, Text};
 
 #[derive(Debug, Default)]
 pub(super) struct InvolvedThings {
@@ -35,7 +35,7 @@ pub(in crate::model) fn chain_of<'a>(index: &ResourceIndex<'a>, root: &'a Item) 
 }
 
 /// The top-level resource of a finding about a resource, or about the DRBD resource that one manages.
-fn root_of<'a>(cluster: &Cluster, index: &ResourceIndex<'a>, problem: &Problem) -> Option<&'a Item> {
+fn root_of<'a>(cluster: &Cluster, index: &ResourceIndex<'a>, problem: &Finding) -> Option<&'a Item> {
     let of_volume = || cluster.volume_agents().agent_of(problem.subject.drbd()?);
     index.root(problem.subject.resource().or_else(of_volume)?)
 }
@@ -49,7 +49,7 @@ fn is_of_fencing(rule: Rule) -> bool {
 }
 
 impl InvolvedThings {
-    pub(super) fn of(cluster: &Cluster, index: &ResourceIndex<'_>, problems: &[&Problem]) -> Self {
+    pub(super) fn of(cluster: &Cluster, index: &ResourceIndex<'_>, problems: &[&Finding]) -> Self {
         let mut things = Self::default();
         for problem in problems {
             things.has_membership |= is_of_membership(problem.rule);
@@ -65,7 +65,7 @@ impl InvolvedThings {
                 things.resources.extend(status.services_only_on(node).into_iter().map(|root| root.id().clone()));
             }
         }
-        things.has_fencing |= things.has_membership && cluster.counted_problems().any(|own| is_of_fencing(own.rule));
+        things.has_fencing |= things.has_membership && cluster.counted_findings().any(|own| is_of_fencing(own.rule));
         things
     }
 
@@ -98,13 +98,13 @@ impl InvolvedThings {
     }
 
     /// Whether a finding is about one of these resources or constraints.
-    pub(super) fn is_subject(&self, cluster: &Cluster, index: &ResourceIndex<'_>, problem: &Problem) -> bool {
+    pub(super) fn is_subject(&self, cluster: &Cluster, index: &ResourceIndex<'_>, problem: &Finding) -> bool {
         root_of(cluster, index, problem).is_some_and(|root| self.chain.contains(root.id()))
             || problem.subject.constraint().is_some_and(|id| self.constraints.contains(id))
     }
 
     /// Whether a finding can have a part in the incident.
-    pub(super) fn is_related(&self, cluster: &Cluster, index: &ResourceIndex<'_>, problem: &Problem) -> bool {
+    pub(super) fn is_related(&self, cluster: &Cluster, index: &ResourceIndex<'_>, problem: &Finding) -> bool {
         let causes = problem.rule.row().causes;
         let is_there = problem.subject.host().is_some_and(|node| self.nodes.contains(node));
         let by_rule = match causes {

@@ -3,7 +3,7 @@
 use core::time::Duration;
 
 use crate::model::open_incident::{PastChange, PastIncidents};
-use crate::model::{Cluster, Item, NodeName, Problem, ResourceIndex, Rule, Text};
+use crate::model::{Cluster, Finding, Item, NodeName, ResourceIndex, Rule, Text};
 use crate::wire::Stamp;
 
 /// No record has the good results of a monitor. So a resource has worked until about this long before one fails.
@@ -13,7 +13,7 @@ const BEFORE_FAILED_MONITOR: Duration = Duration::from_mins(10);
 pub(super) fn changes_behind<'a>(
     cluster: &'a Cluster,
     index: &ResourceIndex<'_>,
-    problems: &[&Problem],
+    problems: &[&Finding],
     has_fencing: bool,
     now: Stamp,
 ) -> Vec<&'a PastChange> {

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::context::{RuleContext, count, list};
 use super::{RuleOutcome, critical, raise, unknown, warning};
 use crate::model::{
-    Feed, Fix, LinkRow, LinkState, NodeConnection, NodeName, Problem, Rule, Text, Topic, View, argv, fix,
+    Feed, Finding, Fix, LinkRow, LinkState, NodeConnection, NodeName, Rule, Text, Topic, View, argv, fix,
 };
 use crate::wire::NodeKey;
 
@@ -39,9 +39,9 @@ fn both_report(context: &RuleContext<'_>, row: &LinkRow) -> bool {
 /// Adds the state that each end of the links reports.
 fn with_link_evidence<'r>(
     context: &RuleContext<'_>,
-    finding: Problem,
+    finding: Finding,
     rows: impl IntoIterator<Item = &'r LinkRow>,
-) -> Problem {
+) -> Finding {
     let ends = |row: &'r LinkRow| {
         let ends = [(&row.a, &row.b, &row.a_report), (&row.b, &row.a, &row.b_report)];
         ends.into_iter().filter_map(move |(from, to, report)| {

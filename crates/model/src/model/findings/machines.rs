@@ -7,7 +7,7 @@ use super::{RuleOutcome, Severity, critical, info, raise, unknown, warning};
 use crate::model::chain::agents::HeldThing;
 use crate::model::reports::machine::{FillLevel, NodeMachine};
 use crate::model::units::{joined, span};
-use crate::model::{Fix, Problem, Rule, Topic, argv, fix, own};
+use crate::model::{Finding, Fix, Rule, Topic, argv, fix, own};
 
 /// Pacemaker needs little room, so a large disk that is nearly full is no danger to it.
 const ROOM_OF_STACK_KIB: u64 = 256 * 1024;
@@ -66,7 +66,7 @@ pub(super) fn cards(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     results
 }
 
-fn full(context: &RuleContext<'_>, machine: NodeMachine<'_>, level: &FillLevel) -> Option<Problem> {
+fn full(context: &RuleContext<'_>, machine: NodeMachine<'_>, level: &FillLevel) -> Option<Finding> {
     let (name, folder, percent) = (machine.name, &level.mount_point, level.percent());
     let is_volume = context.cluster.is_volume(level);
     let lacks_inodes = level.inode_percent.is_some_and(|percent| percent >= 99);
@@ -90,13 +90,13 @@ fn full(context: &RuleContext<'_>, machine: NodeMachine<'_>, level: &FillLevel) 
     let subject = Topic::FileSystem { folder: folder.clone(), node: name.clone() };
     let largest = Fix::at_prompt(name, argv!["du", "-x", option, "-d", 2, folder]);
     Some(
-        Problem::new(Rule::DiskFull, subject, severity, format!("{name}: {folder} {state}"))
+        Finding::new(Rule::DiskFull, subject, severity, format!("{name}: {folder} {state}"))
             .meaning(meaning)
             .help(fix!["make room, or enlarge it; see what fills it: ", largest]),
     )
 }
 
-fn memory(NodeMachine { name, report, .. }: NodeMachine<'_>) -> Option<Problem> {
+fn memory(NodeMachine { name, report, .. }: NodeMachine<'_>) -> Option<Finding> {
     let usage = report.usage.filter(|usage| usage.memory_percent() > 97 && usage.available_kib < ENOUGH_MEMORY_KIB)?;
     let title = format!("{name}: only {} of {} of memory available", size(usage.available_kib), size(usage.memory_kib));
     Some(
@@ -106,7 +106,7 @@ fn memory(NodeMachine { name, report, .. }: NodeMachine<'_>) -> Option<Problem> 
     )
 }
 
-fn load(NodeMachine { name, report, .. }: NodeMachine<'_>) -> Option<Problem> {
+fn load(NodeMachine { name, report, .. }: NodeMachine<'_>) -> Option<Finding> {
     let usage =
         report.usage.filter(|usage| usage.load.min(usage.lasting_load) >= HIGH_LOAD.saturating_mul(usage.cpus))?;
     let title = format!("{name}: load {} on {} for 5 min", usage.lasting_load / 100, count(usage.cpus as usize, "CPU"));
@@ -117,7 +117,7 @@ fn load(NodeMachine { name, report, .. }: NodeMachine<'_>) -> Option<Problem> {
     )
 }
 
-fn stalls(context: &RuleContext<'_>, NodeMachine { key, name, report }: NodeMachine<'_>) -> Option<Problem> {
+fn stalls(context: &RuleContext<'_>, NodeMachine { key, name, report }: NodeMachine<'_>) -> Option<Finding> {
     let dated = report.stalls.iter().map(|stall| (context.cluster.by_clock_of(name, stall.epoch), stall.delay));
     let recent: Vec<_> = dated.filter(|(at, _)| context.now.since(*at) < STALLS_COUNT_FOR).collect();
     let (at, longest) = recent.iter().copied().max_by_key(|(_, delay)| *delay)?;
@@ -131,7 +131,7 @@ fn stalls(context: &RuleContext<'_>, NodeMachine { key, name, report }: NodeMach
     let token = token.map_or_else(String::new, |token| format!(" ({})", span(token.value, 60)));
     let clear = argv!["corosync-cmapctl", "-m", "stats", "-s", "stats.clear.schedmiss", "u32", 1];
     Some(
-        Problem::new(Rule::CorosyncStalled, name, severity, format!("{name}: Corosync stalled{times}"))
+        Finding::new(Rule::CorosyncStalled, name, severity, format!("{name}: Corosync stalled{times}"))
             .since(at.min(context.now))
             .evidence(key, at.min(context.now), format!("stats.schedmiss: a delay of {}", span(longest, 60)))
             .meaning(format!(

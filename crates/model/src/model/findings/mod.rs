@@ -3,7 +3,7 @@
 //! A rule has three results: found, not found, or unknown. Unknown never counts as healthy.
 //!
 //! - **`rules.rs` is the table of rules**: for each its id, its check, and a column for each question about it.
-//! - **Logic reads a `Problem`**: a `Rule`, a `Topic`, a severity and the steps of its fix. A `Finding` is its text.
+//! - **Logic reads the types of a `Finding`**, and not its text: a `Rule`, a `Topic`, a severity and the steps of its fix.
 //!   Screens and reports print that text, and `Cluster::problem` leads back from its key.
 //! - **One function creates the problem for one fault.** `setup` checks the configuration and the files of the nodes,
 //!   and calls the same functions as the rules on the status. `observe/setup` gives it its facts: from a CIB alone for
@@ -59,7 +59,6 @@ mod nodes;
 mod operations;
 mod outline;
 pub mod placement;
-mod problem;
 mod programs;
 mod quorum;
 mod readiness;
@@ -83,7 +82,7 @@ mod values;
 pub use checks::names as rule_names;
 pub(crate) use config::drbd_fence_removal;
 pub use fencing::{ADD_FENCE_DEVICE, manual_fencing_steps};
-pub use finding::{Evidence, Finding, FindingKey};
+pub use finding::{Evidence, Finding, FindingKey, Quote};
 pub use foretold::TroubledAction;
 pub use ignored::{FindingPattern, PatternError};
 pub(super) use instances::surplus_instances;
@@ -91,7 +90,6 @@ pub(super) use involved::chain_of;
 pub(crate) use nodes::SHOW_HEALTH;
 pub(crate) use outline::FindingOutline;
 pub use outline::{FindingGroup, GroupRelation};
-pub use problem::{Problem, Quote};
 pub use rules::Rule;
 pub use topic::Topic;
 pub use unfencing::{UNFENCE, Unfencing};
@@ -114,30 +112,30 @@ states! {
 /// The result of a rule for one subject.
 pub(super) enum RuleOutcome {
     /// Found. Shown once it has lasted this long: many states are normal for a moment.
-    Found(Box<Problem>, Duration),
+    Found(Box<Finding>, Duration),
     /// Not enough data: which data is missing.
     Unknown(FindingKey, Text),
 }
 
 // One constructor for each severity.
-fn critical(rule: Rule, subject: impl Into<Topic>, title: impl AsRef<str>) -> Problem {
-    Problem::new(rule, subject, Severity::Critical, title)
+fn critical(rule: Rule, subject: impl Into<Topic>, title: impl AsRef<str>) -> Finding {
+    Finding::new(rule, subject, Severity::Critical, title)
 }
-fn warning(rule: Rule, subject: impl Into<Topic>, title: impl AsRef<str>) -> Problem {
-    Problem::new(rule, subject, Severity::Warning, title)
+fn warning(rule: Rule, subject: impl Into<Topic>, title: impl AsRef<str>) -> Finding {
+    Finding::new(rule, subject, Severity::Warning, title)
 }
-fn info(rule: Rule, subject: impl Into<Topic>, title: impl AsRef<str>) -> Problem {
-    Problem::new(rule, subject, Severity::Info, title)
+fn info(rule: Rule, subject: impl Into<Topic>, title: impl AsRef<str>) -> Finding {
+    Finding::new(rule, subject, Severity::Info, title)
 }
 
 /// Found, and shown after the fixed delay of its rule.
-fn raise(finding: Problem) -> RuleOutcome {
+fn raise(finding: Finding) -> RuleOutcome {
     let seconds = finding.rule.delay_s();
     RuleOutcome::Found(Box::new(finding), Duration::from_secs(seconds))
 }
 
 /// Found, and shown once it has lasted for some seconds, which depend on the case.
-fn raise_after(finding: Problem, seconds: u64) -> RuleOutcome {
+fn raise_after(finding: Finding, seconds: u64) -> RuleOutcome {
     let delay = finding.rule.row().delay;
     debug_assert!([Delay::ByCase, Delay::Seconds(seconds)].contains(&delay), "{} has a fixed delay", finding.rule);
     RuleOutcome::Found(Box::new(finding), Duration::from_secs(seconds))
@@ -152,7 +150,7 @@ fn unknown(rule: Rule, subject: impl Into<Topic>, missing: &str) -> RuleOutcome 
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub(super) struct RuleResults {
     /// The findings, worst first, causes before their consequences.
-    pub(super) findings: Vec<Problem>,
+    pub(super) findings: Vec<Finding>,
     /// The findings that could not be checked, with the missing data.
     pub(super) unknown: Vec<(FindingKey, Text)>,
     /// When each problem that is not shown yet becomes a finding. The wait for first data has a limit of its own.
@@ -166,10 +164,10 @@ pub(super) struct RuleResults {
 pub(super) fn settle(
     results: Vec<RuleOutcome>,
     since: &mut BTreeMap<FindingKey, Stamp>,
-    old: &[Problem],
+    old: &[Finding],
     now: Stamp,
 ) -> RuleResults {
-    let mut found: BTreeMap<FindingKey, (Problem, Duration)> = BTreeMap::new();
+    let mut found: BTreeMap<FindingKey, (Finding, Duration)> = BTreeMap::new();
     let mut unknown = Vec::new();
     for result in results {
         let (finding, after) = match result {
@@ -179,7 +177,7 @@ pub(super) fn settle(
                 continue;
             }
         };
-        let key = finding.key();
+        let key = finding.key.clone();
         let worse = found.get(&key).is_none_or(|(known, _)| known.severity < finding.severity);
         if worse {
             found.insert(key, (finding, after));

@@ -5,7 +5,7 @@ use super::failures::with_quotes;
 use super::{RuleOutcome, raise, warning};
 use crate::model::pacemaker::quotations::{LineWeight, LoggedLine};
 use crate::model::tables::{BrokenPath, PathUse};
-use crate::model::{Fix, NodeName, Problem, Remedy, Rule, Topic, View, argv, fix};
+use crate::model::{Finding, Fix, NodeName, Remedy, Rule, Topic, View, argv, fix};
 
 /// A cause in a few words, and what ends it.
 #[derive(Clone)]
@@ -66,7 +66,7 @@ pub(super) fn explain(context: &RuleContext<'_>, results: &mut [RuleOutcome]) {
     }
 }
 
-fn concerns(context: &RuleContext<'_>, problem: &Problem, path: &BrokenPath<'_>) -> bool {
+fn concerns(context: &RuleContext<'_>, problem: &Finding, path: &BrokenPath<'_>) -> bool {
     let nodes = path.sides.each_ref().map(|side| side.node);
     let [one, other] = nodes.map(|node| context.state.node(node).and_then(|row| row.partition));
     match (&path.purpose, problem.rule) {

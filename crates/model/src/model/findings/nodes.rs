@@ -8,8 +8,8 @@ use super::fencing::manual_fencing_steps;
 use super::{RuleOutcome, critical, info, raise, raise_after, remote_nodes, unknown, warning};
 use crate::model::pacemaker::quotations::{LineWeight, LoggedLine, RunEnd};
 use crate::model::{
-    ConnectionErrorKind, Feed, Fix, Freshness, Health, Item, Member, NodeConnection, NodeKind, NodeName, NodeState,
-    Primitive, Problem, Remedy, ResourceId, Rule, Topic, Version, argv, fix,
+    ConnectionErrorKind, Feed, Finding, Fix, Freshness, Health, Item, Member, NodeConnection, NodeKind, NodeName,
+    NodeState, Primitive, Remedy, ResourceId, Rule, Topic, Version, argv, fix,
 };
 use crate::wire::NodeKey;
 
@@ -101,7 +101,7 @@ fn state(context: &RuleContext<'_>, member: &Member) -> Option<RuleOutcome> {
     Some(raise_after(context.with_status_evidence(with_fence_reason(context, finding, name), word), delay))
 }
 
-fn with_fence_reason(context: &RuleContext<'_>, finding: Problem, name: &NodeName) -> Problem {
+fn with_fence_reason(context: &RuleContext<'_>, finding: Finding, name: &NodeName) -> Finding {
     let cluster = context.cluster;
     let Some(event) = cluster.standing_fencing(name).filter(|_| finding.rule == Rule::NodeOffline) else {
         return finding;
@@ -135,11 +135,11 @@ fn older_pacemaker(context: &RuleContext<'_>, node: &NodeName) -> Option<String>
     (Version::parse(own)? < Version::parse(dc)?).then(|| format!("its Pacemaker {own} is older than {dc} on the DC"))
 }
 
-pub(super) fn in_standby(name: &NodeName) -> Problem {
+pub(super) fn in_standby(name: &NodeName) -> Finding {
     warning(Rule::NodeStandby, name, format!("{name} in standby")).help(Fix::end_standby(name))
 }
 
-pub(super) fn in_maintenance(name: &NodeName) -> Problem {
+pub(super) fn in_maintenance(name: &NodeName) -> Finding {
     warning(Rule::NodeMaintenance, name, format!("{name} in maintenance: resources unmanaged, not monitored"))
         .help(Fix::end_node_maintenance(name))
 }
@@ -159,7 +159,7 @@ fn fencing_is_enabled(context: &RuleContext<'_>) -> bool {
     context.status_options().and_then(|options| options.fencing_enabled) != Some(false)
 }
 
-fn unclean(context: &RuleContext<'_>, member: &Member) -> Problem {
+fn unclean(context: &RuleContext<'_>, member: &Member) -> Finding {
     if let NodeKind::Guest(resource) = &member.kind {
         return remote_nodes::unclean_guest(member, resource);
     }

@@ -5,7 +5,7 @@ use super::failures::with_quotes;
 use super::{FindingKey, RuleOutcome, Severity, raise, warning};
 use crate::model::cib::printed_time;
 use crate::model::pacemaker::quotations::{LogKey, RunEnd};
-use crate::model::{Count, Fix, Primitive, Problem, Rule, Topic, argv, fix};
+use crate::model::{Count, Finding, Fix, Primitive, Rule, Topic, argv, fix};
 
 /// Fail counts that reach the migration threshold, are one below it, or were not cleaned up.
 pub(super) fn fail_counts(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
@@ -39,7 +39,7 @@ pub(super) fn fail_counts(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
         } else {
             Fix::cleanup_on(id, node)
         };
-        let finding = Problem::new(rule, Topic::from(id).on(node), severity, title).help(cleanup);
+        let finding = Finding::new(rule, Topic::from(id).on(node), severity, title).help(cleanup);
         let last = entry.last_failure.as_deref().and_then(printed_time).filter(|second| *second > 0);
         let finding = finding.since(last.map_or(context.now, |second| context.cluster.by_clock_of(node, second)));
         let evidence = format!("fail-count {}, migration-threshold {threshold}", entry.count);

@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, VecDeque};
 
 use super::causes::direct_causes;
 use super::rule::CanCause;
-use super::{Finding, Problem, Rule, Severity};
+use super::{Finding, Rule, Severity};
 use crate::model::units::count;
 use crate::model::{Cluster, Text};
 use crate::wire::Stamp;
@@ -53,7 +53,7 @@ pub enum GroupRelation {
 
 impl FindingOutline {
     pub(in crate::model) fn of(cluster: &Cluster, now: Stamp) -> Self {
-        let problems = cluster.problems();
+        let problems = cluster.findings();
         // A service that is stopped for no known reason explains less than any other finding.
         let links = select_links(&direct_causes(cluster, now), |position| !problems[position].rule.is_stop());
         let mut members: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
@@ -93,7 +93,8 @@ impl FindingOutline {
 
 impl FindingGroup {
     fn new(cluster: &Cluster, lead: usize, members: Vec<usize>) -> Self {
-        let Finding { severity, description: title, .. } = &cluster.findings()[lead];
+        let finding = &cluster.findings()[lead];
+        let (severity, title) = (&finding.severity, &finding.description());
         let mut group = Self {
             lead,
             members,
@@ -102,12 +103,12 @@ impl FindingGroup {
             title: title.clone(),
             size_clause: String::new(),
         };
-        group.severity = cluster.problems()[group.worst()].severity;
+        group.severity = cluster.findings()[group.worst()].severity;
         let services: Vec<_> = group.services(cluster).collect();
         group.size_clause = match services.as_slice() {
             [] => String::new(),
             // The connection of a Remote node has the name of that node.
-            [one] if one.subject.to_string() == cluster.problems()[lead].subject.to_string() => String::new(),
+            [one] if one.subject.to_string() == cluster.findings()[lead].subject.to_string() => String::new(),
             [one] => format!("; {} waits for it", one.subject),
             many => format!("; {} wait for it", count(many.len(), "service")),
         };
@@ -124,16 +125,16 @@ impl FindingGroup {
     }
 
     /// The findings of the services that are down because of the lead.
-    pub(crate) fn services<'a>(&self, cluster: &'a Cluster) -> impl Iterator<Item = &'a Problem> {
+    pub(crate) fn services<'a>(&self, cluster: &'a Cluster) -> impl Iterator<Item = &'a Finding> {
         let members = self.members.iter().filter(|_| self.relation == GroupRelation::Consequences);
-        let problems = members.filter_map(|position| cluster.problems().get(*position));
+        let problems = members.filter_map(|position| cluster.findings().get(*position));
         problems.filter(|problem| problem.rule.is_stop() && problem.severity == Severity::Critical)
     }
 
     /// The failed or hanging action, if the lead is only its probable cause.
-    pub fn failed_action<'a>(&self, cluster: &'a Cluster) -> Option<&'a Problem> {
-        let lead = &cluster.problems()[self.lead];
-        let mut members = self.members.iter().map(|position| &cluster.problems()[*position]);
+    pub fn failed_action<'a>(&self, cluster: &'a Cluster) -> Option<&'a Finding> {
+        let lead = &cluster.findings()[self.lead];
+        let mut members = self.members.iter().map(|position| &cluster.findings()[*position]);
         let effect = members.find(|one| one.rule.is_failure() || one.rule == Rule::OperationSlow);
         let foretells =
             matches!(lead.rule.row().causes, Some(CanCause::Action | CanCause::Promotion | CanCause::Volume));
@@ -149,16 +150,16 @@ impl FindingGroup {
     }
 }
 
-pub(super) fn is_same_failure(worst: &Problem, first: &Problem) -> bool {
+pub(super) fn is_same_failure(worst: &Finding, first: &Finding) -> bool {
     const ROUNDING: u64 = 3;
-    let is_same_time = worst.began().secs().abs_diff(first.began().secs()) <= ROUNDING;
+    let is_same_time = worst.since.secs().abs_diff(first.since.secs()) <= ROUNDING;
     let has_no_news = first.quotes.iter().all(|quote| worst.has_quote(quote));
     worst.rule.is_failure()
         && worst.subject.resource() == first.subject.resource()
         && (is_same_time || has_no_news && worst.subject.resource().is_some() && !first.quotes.is_empty())
 }
 
-fn join_alike(groups: &[FindingGroup], problems: &[Problem]) -> Vec<FindingGroup> {
+fn join_alike(groups: &[FindingGroup], problems: &[Finding]) -> Vec<FindingGroup> {
     let runs = groups.chunk_by(|one, next| {
         one.members.is_empty() && next.members.is_empty() && is_alike(&problems[one.lead], &problems[next.lead])
     });
@@ -181,7 +182,7 @@ fn join_alike(groups: &[FindingGroup], problems: &[Problem]) -> Vec<FindingGroup
     joined
 }
 
-fn is_alike(one: &Problem, other: &Problem) -> bool {
+fn is_alike(one: &Finding, other: &Finding) -> bool {
     one.rule == other.rule && one.severity == other.severity && one.is_ignored == other.is_ignored
 }
 

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::context::RuleContext;
 use super::{RuleOutcome, info, raise};
 use crate::model::units::joined;
-use crate::model::{Cluster, Fix, Item, NodeState, Problem, ResourceId, Rule, Text};
+use crate::model::{Cluster, Finding, Fix, Item, NodeState, ResourceId, Rule, Text};
 
 /// Why a top-level resource, its promotion or one of its instances gets no node.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -52,8 +52,8 @@ impl Cluster {
     /// The top-level resources that are stopped, wholly or in part, for no reason but what the scheduler can tell.
     pub fn unexplained_stops(&self) -> BTreeSet<ResourceId> {
         let mut found = BTreeSet::new();
-        for (position, problem) in self.counted_problems().enumerate() {
-            let cause = self.outline().link(position).map(|link| self.problems()[link.direct].rule);
+        for (position, problem) in self.counted_findings().enumerate() {
+            let cause = self.outline().link(position).map(|link| self.findings()[link.direct].rule);
             if cause.is_none_or(|rule| rule == Rule::KeptOff) {
                 found.extend(self.stopped_behind(problem).map(|root| root.id().clone()));
             }
@@ -62,7 +62,7 @@ impl Cluster {
     }
 
     /// The resource that a finding reports as stopped, or whose stopped instance leaves a DRBD copy down.
-    pub(super) fn stopped_behind(&self, problem: &Problem) -> Option<&Item> {
+    pub(super) fn stopped_behind(&self, problem: &Finding) -> Option<&Item> {
         let status = self.state().status.as_deref()?;
         let root_of = |id: &ResourceId| status.resources.iter().find(|root| root.has_part(id));
         let root = match problem.rule {

@@ -10,7 +10,7 @@ use super::context::{RuleContext, count, list};
 use super::{RuleOutcome, critical, raise, raise_after, warning};
 use crate::model::votes::QdeviceFault;
 use crate::model::{
-    Dc, Feed, Fix, Freshness, NodeName, Partition, Problem, QuorumStatus, Remedy, RingId, Rule, Stamped, Topic, Voter,
+    Dc, Feed, Finding, Fix, Freshness, NodeName, Partition, QuorumStatus, Remedy, RingId, Rule, Stamped, Topic, Voter,
     argv, fix,
 };
 use crate::wire::NodeKey;
@@ -281,13 +281,13 @@ pub(super) fn silent_qdevice(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     faults.into_iter().map(of_node).collect()
 }
 
-pub(super) fn without_qdevice_vote(subject: Topic) -> Problem {
+pub(super) fn without_qdevice_vote(subject: Topic) -> Finding {
     warning(Rule::QdeviceNoVote, subject, "no vote from the quorum device: the loss of a node can cost the quorum")
         .help(Fix::repair_qdevice())
 }
 
 /// The fragile quorum of two nodes, as their corosync.conf shows it.
-pub(super) fn without_two_node(has_watchdog: bool) -> Problem {
+pub(super) fn without_two_node(has_watchdog: bool) -> Finding {
     let title = "two nodes without two_node: when one fails, the other loses quorum and stops everything";
     let problem = warning(Rule::QuorumFragile, Topic::Cluster, title);
     if has_watchdog {

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::context::{RuleContext, list};
 use super::{RuleOutcome, Severity, raise, unknown, warning};
 use crate::model::{
-    FailoverObstacle, FenceObstacle, Fix, NodeKind, NodeName, ObstacleKind, Problem, Remedy, ResourceId, Rule, Topic,
+    FailoverObstacle, FenceObstacle, Finding, Fix, NodeKind, NodeName, ObstacleKind, Remedy, ResourceId, Rule, Topic,
     fix,
 };
 
@@ -43,7 +43,7 @@ fn unknown_target<'a>(context: &RuleContext<'a>) -> Option<(&'a ResourceId, &'a 
     })
 }
 
-pub(super) fn cannot_be_fenced(node: &NodeName, state: &str, obstacle: &FenceObstacle) -> Problem {
+pub(super) fn cannot_be_fenced(node: &NodeName, state: &str, obstacle: &FenceObstacle) -> Finding {
     warning(Rule::Unfenceable, node, format!("{state}: {}", obstacle.description(node)))
         .meaning("If this node is lost, the cluster waits for its fencing, and its resources stay down")
         .help(obstacle.fix(node))
@@ -65,7 +65,7 @@ pub(super) fn no_failover(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
 
 /// Whether the cause is reported already, by the findings of the previous refresh. An ignored one reports nothing.
 fn has_own_finding(context: &RuleContext<'_>, obstacle: &FailoverObstacle) -> bool {
-    let mut problems = context.cluster.counted_problems().filter(|problem| problem.severity > Severity::Info);
+    let mut problems = context.cluster.counted_findings().filter(|problem| problem.severity > Severity::Info);
     problems.any(|problem| match obstacle.kind {
         ObstacleKind::Fencing | ObstacleKind::FalseFencing => {
             matches!(

@@ -3,10 +3,10 @@
 use super::context::RuleContext;
 use super::resources::has_failure;
 use super::{critical, warning};
-use crate::model::{Fix, Member, NodeKind, Primitive, Problem, ResourceId, Rule, argv, fix};
+use crate::model::{Finding, Fix, Member, NodeKind, Primitive, ResourceId, Rule, argv, fix};
 
 /// `fenced`: the last fencing of the node, if it explains the state. A bundle has a finding for its replicas instead.
-pub(super) fn offline(context: &RuleContext<'_>, member: &Member, fenced: Option<String>) -> Option<Problem> {
+pub(super) fn offline(context: &RuleContext<'_>, member: &Member, fenced: Option<String>) -> Option<Finding> {
     let name = &member.name;
     let status = context.status().filter(|status| status.bundle_of(name).is_none())?;
     let connection = ResourceId::new(name);
@@ -33,7 +33,7 @@ pub(super) fn offline(context: &RuleContext<'_>, member: &Member, fenced: Option
 }
 
 /// No fence device is used for a guest node.
-pub(super) fn unclean_guest(member: &Member, resource: &ResourceId) -> Problem {
+pub(super) fn unclean_guest(member: &Member, resource: &ResourceId) -> Finding {
     let name = &member.name;
     let title = format!("guest node {name} {}: recovered by a restart of {resource}", member.state().word());
     critical(Rule::NodeUnclean, name, title).help(Fix::ask_why(resource).without_keys())

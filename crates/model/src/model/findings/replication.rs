@@ -5,7 +5,7 @@ use super::{RuleOutcome, Severity, copies, critical, raise, raise_after, warning
 use crate::model::reports::values::ValueSubject;
 use crate::model::values::phrases::DO_NOT_FAIL_OVER;
 use crate::model::{
-    ConnectionState, DrbdConnection, DrbdRole, Feed, Fix, NodeName, Problem, Remedy, ReplicaSet, Rule, Text, Topic,
+    ConnectionState, DrbdConnection, DrbdRole, Feed, Finding, Fix, NodeName, Remedy, ReplicaSet, Rule, Text, Topic,
     argv, fix,
 };
 
@@ -161,7 +161,7 @@ fn primaries(context: &RuleContext<'_>, replica: &ReplicaSet) -> Option<RuleOutc
         (Severity::Warning, "needs a cluster file system")
     };
     let title = format!("DRBD {name}: Primary on {}, {what}", list(&primary));
-    let finding = Problem::new(Rule::DrbdTwoPrimaries, name, severity, title)
+    let finding = Finding::new(Rule::DrbdTwoPrimaries, name, severity, title)
         .help(fix!["on the node that should not use it: unmount it, then: ", argv!["drbdadm", "secondary", name]]);
     Some(raise(context.with_evidence(
         Feed::Drbd,
@@ -241,7 +241,7 @@ fn drbd_quorum(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
                     let show = Fix::at_prompt(me, argv!["drbdsetup", "show", name]);
                     fix!["all peers are connected, so compare the quorum options with their disks: ", show]
                 };
-                let finding = Problem::new(Rule::DrbdNoQuorum, Topic::from(name).on(me), severity, title).help(help);
+                let finding = Finding::new(Rule::DrbdNoQuorum, Topic::from(name).on(me), severity, title).help(help);
                 let evidence = [(me, format!("quorum: no ({})", count(lost, "volume")))];
                 results.push(raise(context.with_evidence(Feed::Drbd, finding, evidence)));
             }

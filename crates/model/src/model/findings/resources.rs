@@ -12,7 +12,7 @@ use super::operations::running_since;
 use super::{RuleOutcome, Severity, critical, info, raise, raise_after, warning};
 use crate::model::obstacles::StartObstacle;
 use crate::model::{
-    Failure, Fix, Item, NodeName, NodeState, Primitive, Problem, ResourceId, ResourceIndex, Restriction,
+    Failure, Finding, Fix, Item, NodeName, NodeState, Primitive, ResourceId, ResourceIndex, Restriction,
     RestrictionOrigin, Role, Rule, Task, Topic, argv, fix, own,
 };
 
@@ -101,7 +101,7 @@ pub(super) fn failed(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
             };
             let wait = if is_any_moving { context.cluster.awaited_operation(id) } else { None };
             let wait = wait.map_or_else(String::new, |wait| format!("; {wait}"));
-            (Problem::new(Rule::ResourceFailed, id, severity, format!("{id} FAILED{what}{wait}")), "failed")
+            (Finding::new(Rule::ResourceFailed, id, severity, format!("{id} FAILED{what}{wait}")), "failed")
         } else if nodes.is_empty()
             && running.iter().flat_map(|instance| &instance.on).any(|node| context.node_state(node).is_unclean())
         {
@@ -112,7 +112,7 @@ pub(super) fn failed(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
             (warning(Rule::ResourceFailed, id, title), "failure not cleaned up")
         } else if nodes.is_empty() {
             let cause = format!("failed{what}");
-            (Problem::of_down(Rule::ResourceFailed, id, DownState::Failed, cause), "failure not cleaned up")
+            (Finding::of_down(Rule::ResourceFailed, id, DownState::Failed, cause), "failure not cleaned up")
         } else if !own_failures.is_empty() && own_failures.iter().all(|failure| failure.is_degraded()) {
             let finding = warning(Rule::ResourceFailed, id, format!("{id} runs; reported as degraded{what}"))
                 .meaning("Its agent expects failures. The cluster does not restart it for that");
@@ -143,7 +143,7 @@ fn failed_place(context: &RuleContext<'_>, instances: &[&Primitive], failures: &
     if guests.is_empty() { on(&nodes) } else { format!("{}: lost with {}", on(&nodes), list(&guests)) }
 }
 
-fn frozen(context: &RuleContext<'_>, blocked: &Primitive) -> Option<Problem> {
+fn frozen(context: &RuleContext<'_>, blocked: &Primitive) -> Option<Finding> {
     let id = &blocked.id;
     let freeze = context.cluster.freeze_of(id)?;
     let finding = critical(Rule::ResourceBlocked, id, format!("{id} blocked{} (loss-policy=freeze)", on(&blocked.on)))
@@ -153,7 +153,7 @@ fn frozen(context: &RuleContext<'_>, blocked: &Primitive) -> Option<Problem> {
 }
 
 /// With `multiple-active=block`, one part that runs twice blocks its whole group. No cleanup ends that.
-fn held_by_twin(context: &RuleContext<'_>, blocked: &Primitive) -> Option<Problem> {
+fn held_by_twin(context: &RuleContext<'_>, blocked: &Primitive) -> Option<Finding> {
     let (id, twice) = (&blocked.id, &context.status()?.part_active_twice(&blocked.id)?.id);
     let finding = critical(Rule::ResourceBlocked, id, format!("{id} blocked{}", on(&blocked.on)))
         .meaning(format!("{twice} is active on several nodes, and multiple-active is block"));
@@ -189,7 +189,7 @@ fn is_first_status(context: &RuleContext<'_>) -> bool {
 
 /// Dates the finding of a service that was down before hatui connected: at its last stop, or at a later fencing, which erases
 /// the operations of its node.
-fn since_last_stop(context: &RuleContext<'_>, finding: Problem, item: &Item) -> Problem {
+fn since_last_stop(context: &RuleContext<'_>, finding: Finding, item: &Item) -> Finding {
     let Some(status) = context.status().filter(|_| is_first_status(context)) else { return finding };
     let cluster = context.cluster;
     let gone = status.gone_nodes();
@@ -278,15 +278,15 @@ fn stop_hangs(context: &RuleContext<'_>, item: &Item) -> Option<RuleOutcome> {
     let name = if *item.id() == part.id { String::new() } else { format!("{} ", part.id) };
     let state = format!("{}{}", part.role, on(&part.on));
     let task = if part.role == Role::Stopping { "stop" } else { "demotion" };
-    let finding = Problem::of_down(Rule::ResourceDown, item.id(), DownState::Stopped, format!("{name}{state}"))
+    let finding = Finding::of_down(Rule::ResourceDown, item.id(), DownState::Stopped, format!("{name}{state}"))
         .help(Fix::advice(format!("wait for the {task} to finish; log{}: journalctl -u pacemaker", on(&part.on))));
     Some(raise_after(context.with_status_evidence(finding.since(began), state), 0))
 }
 
 /// A service that hatui has stopped only for a moment. `stopped`: the resource that has the mark.
-fn left_stopped(context: &RuleContext<'_>, service: &ResourceId, stopped: &ResourceId) -> Problem {
+fn left_stopped(context: &RuleContext<'_>, service: &ResourceId, stopped: &ResourceId) -> Finding {
     let cause = "stopped by an unfinished restart or deletion";
-    let finding = Problem::of_down(Rule::ResourceDown, service, DownState::Stopped, cause)
+    let finding = Finding::of_down(Rule::ResourceDown, service, DownState::Stopped, cause)
         .help(own!["resource", "start", stopped])
         .help(fix!["to keep it stopped: ", own!["resource", "stop", stopped]]);
     context.with_status_evidence(finding, format!("target-role {}", crate::model::TEMPORARY_STOP))
@@ -298,7 +298,7 @@ fn down_finding(
     index: &ResourceIndex<'_>,
     service: &ResourceId,
     primitive: &Primitive,
-) -> Problem {
+) -> Finding {
     let id = &primitive.id;
     let part = if service == id { String::new() } else { format!("{id} ") };
     let starting = primitive.role == Role::Starting || primitive.pending.as_deref() == Some("Starting");
@@ -309,7 +309,7 @@ fn down_finding(
     };
     if context.cluster.lacks_fence_device() && !starting {
         let finding =
-            Problem::of_down(Rule::ResourceDown, service, DownState::Stopped, "nothing starts without a fence device");
+            Finding::of_down(Rule::ResourceDown, service, DownState::Stopped, "nothing starts without a fence device");
         return context.with_status_evidence(finding.help(Fix::advice(ADD_FENCE_DEVICE)), state);
     }
     let cause = match waits_for(index, service).filter(|_| !starting) {
@@ -321,7 +321,7 @@ fn down_finding(
     } else {
         Fix::ask_why(id)
     };
-    let finding = Problem::of_down(Rule::ResourceDown, service, DownState::Stopped, cause);
+    let finding = Finding::of_down(Rule::ResourceDown, service, DownState::Stopped, cause);
     let finding = with_failed_probe(context, finding, |probed| probed == id && !starting).help(help);
     context.with_status_evidence(finding, state)
 }
@@ -400,7 +400,7 @@ pub(super) fn anomalies(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
 }
 
 /// Pacemaker also calls an instance orphaned that runs beyond the number of its clone.
-fn orphaned(context: &RuleContext<'_>, id: &ResourceId, instances: &[&Primitive]) -> Option<Problem> {
+fn orphaned(context: &RuleContext<'_>, id: &ResourceId, instances: &[&Primitive]) -> Option<Finding> {
     let orphans: Vec<_> = instances.iter().copied().filter(|instance| is_set(instance.orphaned)).collect();
     let place = on(&active_nodes(context, &orphans));
     let finding = if orphans.is_empty() {
@@ -417,7 +417,7 @@ fn orphaned(context: &RuleContext<'_>, id: &ResourceId, instances: &[&Primitive]
     Some(context.with_status_evidence(finding, "orphaned"))
 }
 
-fn unmanaged_finding(context: &RuleContext<'_>, id: &ResourceId, instances: &[&Primitive]) -> Problem {
+fn unmanaged_finding(context: &RuleContext<'_>, id: &ResourceId, instances: &[&Primitive]) -> Finding {
     let id = context.status().and_then(|status| status.creator_of(id)).unwrap_or(id);
     let kinds = [Restriction::Maintenance, Restriction::Unmanaged];
     let configured = kinds.into_iter().find_map(|kind| Some((kind, context.cluster.meta()?.origin(id, kind)?)));

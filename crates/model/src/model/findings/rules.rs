@@ -20,7 +20,7 @@ macro_rules! rules {
     (@delay $seconds:literal) => { Delay::Seconds($seconds) };
     ($($rule:ident $id:literal $needs:tt $delay:tt $kind:tt $node:tt $harms:tt $run:tt $log:tt $counts:tt $refutes:tt $incident:tt $causes:tt $check:expr;)+) => {
         /// A kind of finding. Causes come before their consequences, as findings of one severity are shown.
-        #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+        #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
         pub enum Rule {
             $($rule,)+
         }

@@ -4,7 +4,7 @@ use super::context::RuleContext;
 use super::rule::RunCause;
 use super::{RuleOutcome, info, raise};
 use crate::model::run_mark::{RUN_MARK, RunKind, RunMark};
-use crate::model::{Fix, Problem, Remedy, Rule, Text, Topic, fix};
+use crate::model::{Finding, Fix, Remedy, Rule, Text, Topic, fix};
 
 pub(super) fn marked(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let Some(mark) = context.cluster.run_mark() else { return Vec::new() };
@@ -37,7 +37,7 @@ fn way_on(mark: &RunMark) -> Fix {
 }
 
 /// Whether a finding only says that a node of the run is away.
-fn is_caused(context: &RuleContext<'_>, problem: &Problem, mark: &RunMark) -> bool {
+fn is_caused(context: &RuleContext<'_>, problem: &Finding, mark: &RunMark) -> bool {
     let is_of_node = mark.nodes.iter().any(|node| problem.subject.involves(node));
     let mut away = context.members().iter().filter(|member| member.state() != crate::model::NodeState::Online);
     match problem.rule.row().run {

@@ -7,7 +7,7 @@ use super::{RuleOutcome, Severity, raise, unknown, warning};
 use crate::model::chain::agents::sbd::is_disk_agent;
 use crate::model::fencing::sbd::restore_disk;
 use crate::model::reports::machine::NodeMachine;
-use crate::model::{FenceStatus, Fix, NodeName, Problem, Rule, Topic, argv, fix};
+use crate::model::{FenceStatus, Finding, Fix, NodeName, Rule, Topic, argv, fix};
 
 pub(super) fn check(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     let machines: Vec<_> = context.cluster.machines(context.now).collect();
@@ -30,7 +30,7 @@ pub(super) fn check(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     results
 }
 
-fn lost_disks(context: &RuleContext<'_>, NodeMachine { key, name, report }: NodeMachine<'_>) -> Option<Problem> {
+fn lost_disks(context: &RuleContext<'_>, NodeMachine { key, name, report }: NodeMachine<'_>) -> Option<Finding> {
     let (path, _) = report.sbd.lost_disks().next()?;
     let meaning = if report.sbd.lacks_majority() {
         "The node runs on, but it cannot fence another node with SBD"
@@ -55,7 +55,7 @@ fn is_safely_out(context: &RuleContext<'_>, node: &NodeName) -> bool {
 }
 
 /// A node that is missing sends no settings, so those of the others stand in.
-fn blocking_slots(context: &RuleContext<'_>, machine: NodeMachine<'_>, all: &[NodeMachine<'_>]) -> Vec<Problem> {
+fn blocking_slots(context: &RuleContext<'_>, machine: NodeMachine<'_>, all: &[NodeMachine<'_>]) -> Vec<Finding> {
     let mut problems = Vec::new();
     for (path, header) in machine.report.sbd.headers() {
         for node in header.fenced.iter().filter(|node| is_safely_out(context, node)) {
@@ -87,30 +87,30 @@ fn reset_too_late(waited_s: u64, watchdog_s: u32) -> Option<Severity> {
 
 const TOO_EARLY: &str = "A node that hangs can count as fenced before its watchdog has reset it";
 
-fn short_msgwait(machine: NodeMachine<'_>) -> Option<Problem> {
+fn short_msgwait(machine: NodeMachine<'_>) -> Option<Finding> {
     machine.report.sbd.headers().find_map(|(path, header)| {
         let (msgwait_s, watchdog_s) = (header.msgwait_s, header.watchdog_s);
         let title =
             format!("SBD disk {path}: msgwait {msgwait_s} s is less than twice the watchdog timeout of {watchdog_s} s");
         let create = argv!["sbd", "-d", path, "-1", watchdog_s, "-4", 2 * u64::from(watchdog_s), "create"];
         let finding =
-            Problem::new(Rule::SbdTimeout, Topic::Cluster, reset_too_late(msgwait_s.into(), watchdog_s)?, title);
+            Finding::new(Rule::SbdTimeout, Topic::Cluster, reset_too_late(msgwait_s.into(), watchdog_s)?, title);
         Some(finding.meaning(TOO_EARLY).help(fix!["stop the cluster on all nodes, then write a new header: ", create]))
     })
 }
 
-fn short_watchdog_timeout(context: &RuleContext<'_>, machine: NodeMachine<'_>) -> Option<Problem> {
+fn short_watchdog_timeout(context: &RuleContext<'_>, machine: NodeMachine<'_>) -> Option<Finding> {
     let option = context.cluster.option_name("stonith-watchdog-timeout");
     let waited_s = context.cluster.readiness().timeouts()?.watchdog?.as_secs();
     let watchdog_s = machine.report.sbd.watchdog_s.filter(|_| machine.report.sbd.disks.is_empty())?;
     let title =
         format!("{option} is {waited_s} s, less than twice the watchdog timeout of {} ({watchdog_s} s)", machine.name);
-    let finding = Problem::new(Rule::SbdTimeout, Topic::Cluster, reset_too_late(waited_s, watchdog_s)?, title);
+    let finding = Finding::new(Rule::SbdTimeout, Topic::Cluster, reset_too_late(waited_s, watchdog_s)?, title);
     Some(finding.meaning(TOO_EARLY).help(Fix::set_option(option, &format!("{}s", 2 * u64::from(watchdog_s)))))
 }
 
 /// Nodes that have read all their disks, and have different ones.
-fn different_disks(machines: &[NodeMachine<'_>]) -> Option<Problem> {
+fn different_disks(machines: &[NodeMachine<'_>]) -> Option<Finding> {
     let uuids = |machine: &NodeMachine<'_>| -> Option<BTreeSet<String>> {
         let disks = machine.report.sbd.disks.iter();
         let uuids = disks.map(|disk| Some(disk.header.as_ref()?.as_ref().ok()?.uuid.as_ref()?.to_string()));

@@ -13,7 +13,7 @@ mod placement;
 mod volumes;
 
 use super::rule::Harms;
-use super::{Problem, Rule, Severity, config, critical, info, quorum, warning};
+use super::{Finding, Rule, Severity, config, critical, info, quorum, warning};
 use crate::model::chain::Chains;
 use crate::model::{FenceSetup, Fix, NodeName, Remedy, ResourceId, Topic, argv, fix, own};
 
@@ -60,7 +60,7 @@ pub struct LoneQuorum {
 }
 
 /// Only information: the cluster works until Corosync is upgraded. A cluster with two transports splits, so all nodes change at once.
-fn without_corosync_key() -> Problem {
+fn without_corosync_key() -> Finding {
     info(Rule::CorosyncWithoutKey, Topic::Cluster, "Corosync does not use knet with a key")
         .meaning("After 3.1.10, the default build of Corosync refuses that. The change needs a stop of all services")
         .help(own!["cluster", "stop"])
@@ -87,7 +87,7 @@ impl<'a> ClusterSetup<'a> {
     }
 
     /// The problems: first those that lose data, then those that keep a service down.
-    pub fn problems(&self) -> Vec<Problem> {
+    pub fn problems(&self) -> Vec<Finding> {
         let mut problems = fencing::check(self);
         // DRBD's handler waits for a fencing, so it comes after that.
         let of_volumes = self.volumes.iter().flat_map(volumes::check);
@@ -106,12 +106,12 @@ impl<'a> ClusterSetup<'a> {
     }
 
     /// A problem with which the fencing does harm.
-    pub fn fencing_harm(&self) -> Option<Problem> {
+    pub fn fencing_harm(&self) -> Option<Finding> {
         fencing::check(self).into_iter().map(behind_node).find(is_harm)
     }
 
     /// Whether a problem that has not stopped a service yet will do so, or will lose data, when a node fails.
-    pub fn is_latent_failure(&self, problem: &Problem) -> bool {
+    pub fn is_latent_failure(&self, problem: &Finding) -> bool {
         match problem.rule {
             _ if problem.severity == Severity::Critical => false,
             Rule::FenceLoop => is_harm(problem),
@@ -127,7 +127,7 @@ impl<'a> ClusterSetup<'a> {
         (self.voting != Voting::Qdevice).then_some([&one.name, &other.name])
     }
 
-    fn two_votes(&self) -> Vec<Problem> {
+    fn two_votes(&self) -> Vec<Finding> {
         let Some(pair) = self.pair() else { return Vec::new() };
         let mut problems = Vec::new();
         if self.voting == Voting::Majority && !self.ignores_quorum {
@@ -150,7 +150,7 @@ impl<'a> ClusterSetup<'a> {
     }
 
     /// Only information if no node starts the cluster by itself: some operators want a lone node to start, and decide when.
-    fn fence_loop(&self) -> Option<Problem> {
+    fn fence_loop(&self) -> Option<Finding> {
         let can_fence = self.fencing.is_enabled && !self.fencing.devices.is_empty();
         let LoneQuorum { key, value, safe_value } = self.lone_quorum.filter(|_| can_fence)?;
         let problem = if self.nodes.iter().all(|node| node.has(NodeFault::NoPacemakerAtBoot)) {
@@ -176,20 +176,20 @@ impl<'a> ClusterSetup<'a> {
 }
 
 /// Whether a problem can turn off a sound node, lose data, or stop the next failover.
-pub fn is_harm(problem: &Problem) -> bool {
+pub fn is_harm(problem: &Finding) -> bool {
     problem.severity == Severity::Critical
         || (matches!(problem.rule, Rule::FenceLoop | Rule::DrbdWrongHandler) && problem.severity == Severity::Warning)
 }
 
 /// A run of `provision complete` has left something that only its next run finishes.
-pub(crate) fn unfinished_completion() -> Problem {
+pub(crate) fn unfinished_completion() -> Finding {
     warning(Rule::CompletionUnfinished, Topic::Cluster, "a run of provision complete has not finished")
         .meaning("Unless it still runs, it was interrupted, and some of its changes are half made")
         .help(Remedy::Complete)
 }
 
 /// Begins the title with the node that the problem is about.
-fn behind_node(mut problem: Problem) -> Problem {
+fn behind_node(mut problem: Finding) -> Finding {
     if let Some(node) = problem.subject.host().filter(|node| !problem.title.starts_with(&format!("{node}: "))) {
         problem.title = format!("{node}: {}", problem.title).into();
     }
@@ -197,7 +197,7 @@ fn behind_node(mut problem: Problem) -> Problem {
 }
 
 /// A resource whose start has failed everywhere. Pacemaker is idle then, as after a successful start.
-pub fn failed_start(id: &ResourceId) -> Problem {
+pub fn failed_start(id: &ResourceId) -> Finding {
     critical(Rule::ResourceFailed, id, format!("{id} Stopped: its start failed")).help(fix![
         "see ",
         Remedy::Logs(id.clone()),
@@ -207,17 +207,17 @@ pub fn failed_start(id: &ResourceId) -> Problem {
 }
 
 /// What an edit would be refused for. It is a warning if it keeps a resource from running.
-pub fn mistake(subject: Topic, severity: Severity, objection: &str, advice: &str) -> Problem {
+pub fn mistake(subject: Topic, severity: Severity, objection: &str, advice: &str) -> Finding {
     let title = match &subject {
         Topic::Constraint(id) => format!("constraint {id}: {objection}"),
         Topic::Resource(id) if !objection.contains(id.as_str()) => format!("{id}: {objection}"),
         _ => objection.to_owned(),
     };
-    Problem::new(Rule::ConfigMistake, subject, severity, title).help(Fix::advice(advice))
+    Finding::new(Rule::ConfigMistake, subject, severity, title).help(Fix::advice(advice))
 }
 
 /// A node that was removed from Corosync only.
-pub fn stray_node(node: &NodeName) -> Problem {
+pub fn stray_node(node: &NodeName) -> Finding {
     let title = format!(
         "{node}: in Pacemaker, but not in corosync.conf: after a cluster restart, all resources wait for its fencing"
     );

@@ -3,7 +3,7 @@
 use super::RuleOutcome;
 use super::context::RuleContext;
 use crate::model::drbd::stranded::StrandedVolume;
-use crate::model::{Fix, Problem, Rule, Topic};
+use crate::model::{Finding, Fix, Rule, Topic};
 
 pub(super) fn correct_fixes(context: &RuleContext<'_>, results: &mut [RuleOutcome]) {
     let volumes = context.cluster.stranded_volumes(context.now);
@@ -21,7 +21,7 @@ pub(super) fn correct_fixes(context: &RuleContext<'_>, results: &mut [RuleOutcom
 }
 
 /// Whether the usual fix is a resync, for which the source is missing.
-fn waits_in_vain(context: &RuleContext<'_>, problem: &Problem, volume: &StrandedVolume) -> bool {
+fn waits_in_vain(context: &RuleContext<'_>, problem: &Finding, volume: &StrandedVolume) -> bool {
     match problem.rule {
         Rule::DrbdNoGoodCopy | Rule::DrbdOutdated | Rule::DrbdNotUpToDate | Rule::DrbdInconsistent => {
             problem.subject.drbd() == Some(&volume.name)
@@ -37,7 +37,7 @@ fn waits_in_vain(context: &RuleContext<'_>, problem: &Problem, volume: &Stranded
     }
 }
 
-fn allows_promotion(context: &RuleContext<'_>, problem: &Problem, volume: &StrandedVolume) -> bool {
+fn allows_promotion(context: &RuleContext<'_>, problem: &Finding, volume: &StrandedVolume) -> bool {
     let subject = &problem.subject;
     match problem.rule {
         Rule::MaintenanceMode | Rule::StopAllResources => true,

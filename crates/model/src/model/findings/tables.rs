@@ -5,7 +5,7 @@ use super::{RuleOutcome, critical, raise, warning};
 use crate::model::chain::agents::HeldThing;
 use crate::model::pacemaker::quotations::{LineWeight, LoggedLine};
 use crate::model::tables::{DifferenceKind, TableDifference};
-use crate::model::{Fix, NodeName, Problem, Remedy, Rule, Topic, argv, fix, own};
+use crate::model::{Finding, Fix, NodeName, Remedy, Rule, Topic, argv, fix, own};
 
 const UNNOTICED: &str = "All parts are started, so Pacemaker notices nothing";
 
@@ -13,7 +13,7 @@ pub(super) fn differences(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     context.cluster.tables().differences.iter().map(|difference| raise(problem(context, difference))).collect()
 }
 
-fn problem(context: &RuleContext<'_>, difference: &TableDifference) -> Problem {
+fn problem(context: &RuleContext<'_>, difference: &TableDifference) -> Finding {
     let TableDifference { resource: id, node, kind } = difference;
     let unreachable =
         |cause: String| warning(Rule::ServiceUnreachable, id, format!("{id} unreachable: {cause}")).meaning(UNNOTICED);
@@ -70,7 +70,7 @@ fn stray(
     difference: &TableDifference,
     thing: &HeldThing,
     also_on: Option<&NodeName>,
-) -> Problem {
+) -> Finding {
     let TableDifference { resource: id, node, .. } = difference;
     let subject = Topic::from(id).on(node);
     let Some(other) = also_on else {

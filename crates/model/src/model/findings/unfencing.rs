@@ -2,7 +2,7 @@
 
 use super::context::list;
 use super::{critical, warning};
-use crate::model::{Cluster, FenceEvent, Fix, NodeName, Problem, ResourceId, Rule, Text, argv, fix};
+use crate::model::{Cluster, FenceEvent, Finding, Fix, NodeName, ResourceId, Rule, Text, argv, fix};
 
 /// The action of an unfencing, in the fence history and in a transition.
 pub const UNFENCE: &str = "on";
@@ -47,7 +47,7 @@ impl Unfencing {
         ]
     }
 
-    pub(super) fn problem(&self) -> Problem {
+    pub(super) fn problem(&self) -> Finding {
         let finding = match &self.failure {
             Some(failure) => critical(Rule::Unfencing, &self.node, format!("{} {failure}", self.subject())),
             None => warning(Rule::Unfencing, &self.node, format!("{} pending", self.subject())),

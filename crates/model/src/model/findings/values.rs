@@ -4,7 +4,7 @@ use super::context::RuleContext;
 use super::{RuleOutcome, raise_after, warning};
 use crate::model::reports::facts::known_name;
 use crate::model::reports::values::{Soundness, ToolValue, ValueSubject};
-use crate::model::{Feed, Fix, NodeName, Problem, Remedy, Rule, Topic, argv, fix};
+use crate::model::{Feed, Finding, Fix, NodeName, Remedy, Rule, Topic, argv, fix};
 
 /// DRBD is Connected for a moment before it replicates.
 const DELAY_S: u64 = 3;
@@ -20,7 +20,7 @@ pub(super) fn unsound(context: &RuleContext<'_>) -> Vec<RuleOutcome> {
     results
 }
 
-fn of_value(context: &RuleContext<'_>, node: &NodeName, value: &ToolValue) -> Problem {
+fn of_value(context: &RuleContext<'_>, node: &NodeName, value: &ToolValue) -> Finding {
     let raw_output = || fix!["read the output of the tool: ", Remedy::RawOutput];
     let (feed, topic, title, help) = match &value.subject {
         ValueSubject::Drbd { name, volume, .. } => {

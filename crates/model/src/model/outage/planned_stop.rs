@@ -91,12 +91,12 @@ impl PlannedStop {
 impl Cluster {
     /// Whether all nodes report a stop by hatui. The screen then raises no alarm; monitoring does, because no service runs.
     pub fn is_stopped_as_planned(&self) -> bool {
-        self.planned_stop().is_some_and(|stop| stop.is_complete) && self.has_problem(Rule::ClusterDown)
+        self.planned_stop().is_some_and(|stop| stop.is_complete) && self.has_finding(Rule::ClusterDown)
     }
 
     /// Whether a finding only reports that stop.
     pub fn is_planned(&self, finding: &Finding) -> bool {
-        self.is_stopped_as_planned() && self.problem(&finding.key).is_some_and(|own| own.rule == Rule::ClusterDown)
+        self.is_stopped_as_planned() && finding.rule == Rule::ClusterDown
     }
 
     /// Whether an error of a tool only says that a daemon does not run, which a planned stop explains.

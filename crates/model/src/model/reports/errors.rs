@@ -3,6 +3,7 @@
 use core::cmp::Reverse;
 use core::time::Duration;
 
+use crate::model::findings::Finding;
 use crate::model::pacemaker::quotations::{AgentSubject, LineWeight, LogKey, LoggedLine};
 use crate::model::{Cluster, NodeName, ResourceId, Task, Text};
 use crate::wire::{NodeKey, Stamp};
@@ -96,7 +97,7 @@ impl Cluster {
         let mut errors = self.logged_errors(now);
         errors.retain(|error| {
             let quote = error.logged.quote();
-            let mut evidence = self.findings().iter().flat_map(|finding| &finding.evidence);
+            let mut evidence = self.findings().iter().flat_map(Finding::all_evidence);
             error.logged.is_error
                 && now.since(error.last) < RECENT
                 && !self.is_told_by_operation(error)

@@ -16,7 +16,7 @@ use crate::model::findings::setup::{
     unfinished_completion,
 };
 use crate::model::known_agents::KnownAgent;
-use crate::model::{Cluster, FenceSetup, Item, NodeName, PacemakerStatus, Problem, ResourceId, Rule, Text};
+use crate::model::{Cluster, FenceSetup, Finding, Item, NodeName, PacemakerStatus, ResourceId, Rule, Text};
 use crate::observe::chain::reported_facts;
 use crate::observe::{EquipmentReport, fence_setup};
 
@@ -220,7 +220,7 @@ impl<'a> Inspector<'a> {
     }
 
     /// The offline members that no corosync.conf has.
-    fn stray_nodes(&self) -> Vec<Problem> {
+    fn stray_nodes(&self) -> Vec<Finding> {
         let Some(listed) = self.corosync_nodes() else { return Vec::new() };
         let mut nodes: Vec<_> = self.cib.into_iter().flat_map(members).filter(|node| !listed.contains(node)).collect();
         nodes.retain(|node| self.status.and_then(|status| status.member(node)).is_some_and(|one| !one.state().is_up()));

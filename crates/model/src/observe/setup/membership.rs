@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 use crate::model::equipment::RepeatedLine;
 use crate::model::findings::setup::{RingAddress, lacks_ring_addresses};
-use crate::model::{NodeName, Problem, Text};
+use crate::model::{Finding, NodeName, Text};
 use crate::observe::EquipmentReport;
 
 /// A start or a new membership logs some lines up to four times.
@@ -19,7 +19,7 @@ const REPORTING: [&str; 6] = ["[QUORUM]", "[VOTEQ", "[CPG", "[KNET ] host:", "[K
 /// What was logged before a node joined belongs to a trouble that is over.
 const JOINED: &str = "Members joined:";
 
-pub(super) fn missing_ring_addresses(node: &NodeName, report: &EquipmentReport) -> Option<Problem> {
+pub(super) fn missing_ring_addresses(node: &NodeName, report: &EquipmentReport) -> Option<Finding> {
     let tables = &report.equipment.tables;
     if tables.addresses.keys().all(IpAddr::is_loopback) {
         return None;

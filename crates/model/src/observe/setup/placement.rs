@@ -6,7 +6,7 @@ use super::ConfiguredResource;
 use crate::model::cib::{CibElement, parse_bool};
 use crate::model::findings::setup::{VolumePlacement, confined};
 use crate::model::known_agents::KnownAgent;
-use crate::model::{Location, NodeName, Problem, Score};
+use crate::model::{Finding, Location, NodeName, Score};
 use crate::observe::locations;
 
 /// The primitives with an agent.
@@ -62,7 +62,7 @@ pub fn volume_placement<'c>(
 }
 
 /// The services that their locations allow on one node at most. The monitor takes that as intended, so only a change reports it.
-pub(super) fn confined_services(cib: CibElement<'_>) -> Vec<Problem> {
+pub(super) fn confined_services(cib: CibElement<'_>) -> Vec<Finding> {
     let nodes: Vec<_> = cib.in_section("nodes", "node").map(|node| NodeName::new(node.get("uname"))).collect();
     let Some(resources) = cib.section("resources").filter(|_| nodes.len() > 1) else { return Vec::new() };
     let is_opt_in = cib.option("symmetric-cluster").and_then(parse_bool) == Some(false);

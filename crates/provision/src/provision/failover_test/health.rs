@@ -50,7 +50,7 @@ fn missing_of_file(spec: &Spec, situation: Situation<'_>) -> Option<String> {
     }
     let worst = situation.cluster.findings().iter().find(|finding| finding.severity == Severity::Critical);
     if let Some(finding) = worst {
-        return Some(finding.description.to_string());
+        return Some(finding.description().to_string());
     }
     situation.cluster.is_settling().then(|| "the cluster status is changing".to_owned())
 }

@@ -20,16 +20,16 @@ pub(super) fn findings(cluster: &Cluster) -> Value {
         let link = cluster.outline().link(position);
         json!({
             "severity": finding.severity,
-            "rule": finding.key.rule,
+            "rule": finding.rule.id(),
             "subject": finding.key.subject,
-            "ignored": cluster.is_ignored(finding),
-            "words": finding.description,
+            "ignored": finding.is_ignored,
+            "words": finding.description(),
             "cause": link.and_then(|link| id(cluster, link.direct)),
             "first_cause": link.and_then(|link| id(cluster, link.first)),
             "meaning": finding.meaning,
             "since": rfc3339(finding.since),
-            "help": (!finding.help.is_empty()).then(|| joined(&finding.help, "\n")),
-            "evidence": finding.evidence.iter().map(evidence).collect::<Value>(),
+            "help": (!finding.steps.is_empty()).then(|| joined(finding.fix(), "\n")),
+            "evidence": finding.all_evidence().map(evidence).collect::<Value>(),
         })
     };
     cluster.findings().iter().enumerate().map(to_json).collect()
@@ -37,12 +37,12 @@ pub(super) fn findings(cluster: &Cluster) -> Value {
 
 /// `RULE:SUBJECT`, as `--ignore` takes it.
 fn id(cluster: &Cluster, position: usize) -> Option<String> {
-    cluster.findings().get(position).map(|finding| format!("{}:{}", finding.key.rule, finding.key.subject))
+    cluster.findings().get(position).map(|finding| format!("{}:{}", finding.rule.id(), finding.key.subject))
 }
 
 pub(super) fn unknown(cluster: &Cluster) -> Value {
     let unknown = cluster.unknown().iter();
-    unknown.map(|(key, missing)| json!({ "rule": key.rule, "subject": key.subject, "missing": missing })).collect()
+    unknown.map(|(key, missing)| json!({ "rule": key.rule.id(), "subject": key.subject, "missing": missing })).collect()
 }
 
 pub(super) fn disagreements(cluster: &Cluster, now: Stamp) -> Value {

@@ -76,7 +76,7 @@ fn add_verdict(metrics: &mut Exposition<'_>, session: &Session) {
     }
     for finding in cluster.findings() {
         let key = &finding.key;
-        metrics.add(&families::FINDING, [&key.rule, &key.subject, &finding.severity, &cluster.is_ignored(finding)], 1);
+        metrics.add(&families::FINDING, [&key.rule.id(), &key.subject, &finding.severity, &finding.is_ignored], 1);
     }
 }
 

@@ -1,7 +1,7 @@
 //! The findings, the most severe first, and under each what follows from it.
 
 use crate::app::Row;
-use crate::model::{Cluster, Finding, FindingKey, Severity, units};
+use crate::model::{Cluster, Finding, FindingKey, Severity, Text, units};
 use crate::text::{Line, Tone};
 use crate::ui::scene::Scene;
 use crate::ui::symbols;
@@ -13,7 +13,7 @@ const AGE_WIDTH: usize = 8;
 /// A finding as its row shows it: with the title and the severity of its group, if it leads one.
 struct FindingRow<'a> {
     finding: &'a Finding,
-    title: &'a str,
+    title: Text,
     severity: Severity,
     /// The sign of its branch, or its indentation.
     prefix: String,
@@ -24,13 +24,13 @@ impl<'a> FindingRow<'a> {
         let (position, finding) = cluster.findings().iter().enumerate().find(|(_, finding)| finding.key == *key)?;
         if cluster.is_planned(finding) {
             // The header has its title.
-            let title = "the services stay down, also after a reboot";
+            let title = Text::new("the services stay down, also after a reboot");
             return Some(Self { finding, title, severity: Severity::Info, prefix: String::new() });
         }
         let group = row.open.and_then(|_| cluster.outline().group_of(position));
         Some(Self {
             finding,
-            title: group.map_or(&finding.description, |group| &group.title).as_str(),
+            title: group.map_or_else(|| finding.description(), |group| group.title.clone()),
             severity: group.map_or(finding.severity, |group| group.severity),
             prefix: match row.open {
                 Some(false) => format!("{} ", symbols::CLOSED),
@@ -48,7 +48,7 @@ impl<'a> FindingRow<'a> {
 /// The number of lines of a finding in a pane of `columns` columns.
 pub(super) fn height(cluster: &Cluster, key: &FindingKey, row: &Row, columns: usize) -> u16 {
     match FindingRow::of(cluster, key, row) {
-        Some(shown) if width(shown.title) > shown.text_width(columns.saturating_sub(1)) => 2,
+        Some(shown) if width(&shown.title) > shown.text_width(columns.saturating_sub(1)) => 2,
         _ => 1,
     }
 }
@@ -56,7 +56,7 @@ pub(super) fn height(cluster: &Cluster, key: &FindingKey, row: &Row, columns: us
 /// The number of lines in which a finding is whole.
 pub(super) fn whole_height(cluster: &Cluster, key: &FindingKey, row: &Row, columns: usize) -> usize {
     let shown = FindingRow::of(cluster, key, row);
-    shown.map_or(1, |shown| wrap(shown.title, shown.text_width(columns.saturating_sub(1)), usize::MAX).len())
+    shown.map_or(1, |shown| wrap(&shown.title, shown.text_width(columns.saturating_sub(1)), usize::MAX).len())
 }
 
 /// The lines of a finding, at most `max_lines` of them.
@@ -65,12 +65,12 @@ pub(super) fn lines(key: &FindingKey, row: &Row, room: usize, max_lines: usize, 
     let finding = shown.finding;
     let room = shown.text_width(room);
     let (tone, sign) = symbols::severity(shown.severity);
-    let tone = if scene.cluster.is_ignored(finding) { Tone::Dim } else { tone };
+    let tone = if finding.is_ignored { Tone::Dim } else { tone };
     let text_tone = if shown.severity == Severity::Info { Tone::Plain } else { tone };
     let start = if row.depth == 0 { format!("{sign} {}", shown.prefix) } else { format!("{}{sign} ", shown.prefix) };
     let age = scene.now.since(finding.since).as_secs();
     let since = if scene.cluster.is_recorded() { String::new() } else { units::format_seconds(age) };
-    let mut text = wrap(shown.title, room, usize::MAX);
+    let mut text = wrap(&shown.title, room, usize::MAX);
     if text.len() > max_lines {
         let rest = text.split_off(max_lines.saturating_sub(1)).join(" ");
         text.push(scene.shortener().fit(&rest, room));

@@ -114,14 +114,14 @@ fn findings_about(context: &PageContext<'_>, about: impl Fn(&Topic) -> bool, pag
     page.heading("Findings:");
     for finding in findings {
         page.item(2, finding_line(context, finding));
-        page.fix(4, &finding.help);
+        page.fix(4, &finding.fix());
     }
 }
 
 /// A finding with its severity and since when it is there.
 fn finding_line(context: &PageContext<'_>, finding: &Finding) -> Line {
     Line::of(severity_tone(finding.severity), format!("{}: ", finding.severity.word()))
-        .then(format!("{},", finding.description))
+        .then(format!("{},", finding.description()))
         .and(Tone::Dim, format!(" {}", context.since(finding.since)))
 }
 

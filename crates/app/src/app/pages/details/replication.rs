@@ -135,12 +135,12 @@ fn summary(replica: &ReplicaSet) -> Line {
 
 /// The fixes of the findings, each with its finding if there are several.
 fn fixes(findings: &[&Finding], page: &mut PageBuilder) {
-    for finding in findings.iter().filter(|finding| !finding.help.is_empty()) {
+    for finding in findings.iter().filter(|finding| !finding.steps.is_empty()) {
         page.blank();
         if findings.len() > 1 {
-            page.put(Line::of(Tone::Dim, format!("{}:", finding.description)));
+            page.put(Line::of(Tone::Dim, format!("{}:", finding.description())));
         }
-        page.fix(0, &finding.help);
+        page.fix(0, &finding.fix());
     }
 }
 

@@ -7,10 +7,10 @@ use crate::model::chain::agents::correction;
 use crate::model::chain::{
     AgentFault, Chains, DeviceHolder, Hazard, LinkFlaw, MissingTie, Omission, UnsafeSetting, VolumeChain,
 };
-use crate::model::{Fix, Problem, Remedy, ResourceId, Rule, Text, Topic, argv, fix};
+use crate::model::{Finding, Fix, Remedy, ResourceId, Rule, Text, Topic, argv, fix};
 use crate::wire::Argv;
 
-pub(super) fn check(chains: &Chains) -> Vec<Problem> {
+pub(super) fn check(chains: &Chains) -> Vec<Finding> {
     let mut problems: Vec<_> = chains.hazards.iter().map(Hazard::problem).collect();
     problems.extend(chains.faults.iter().map(AgentFault::problem));
     for volume in &chains.volumes {
@@ -29,12 +29,12 @@ pub(super) fn check(chains: &Chains) -> Vec<Problem> {
     }
 
     let mut seen = BTreeSet::new();
-    problems.retain(|problem| seen.insert(problem.key()));
+    problems.retain(|problem| seen.insert(problem.key.clone()));
     problems
 }
 
 impl AgentFault {
-    pub(crate) fn problem(&self) -> Problem {
+    pub(crate) fn problem(&self) -> Finding {
         let Self { resource, reason, fix, .. } = self;
         warning(Rule::AgentRefuses, resource, format!("each start of {resource} fails: {reason}")).help(fix.clone())
     }
@@ -42,7 +42,7 @@ impl AgentFault {
 
 impl VolumeChain {
     /// The problem of a holder that is not colocated.
-    pub fn no_colocation(&self, holder: &DeviceHolder) -> Problem {
+    pub fn no_colocation(&self, holder: &DeviceHolder) -> Finding {
         let clone = &self.clone;
         let service = &holder.service;
         let xml = format!(
@@ -65,7 +65,7 @@ impl VolumeChain {
     }
 
     /// The problem of a holder that is not ordered.
-    pub fn no_order(&self, holder: &DeviceHolder) -> Problem {
+    pub fn no_order(&self, holder: &DeviceHolder) -> Finding {
         let clone = &self.clone;
         let service = &holder.service;
         let xml = format!(
@@ -92,7 +92,7 @@ impl VolumeChain {
         }
     }
 
-    fn optional(&self, service: &ResourceId, element: &str, id: &Text, has_score: bool) -> Problem {
+    fn optional(&self, service: &ResourceId, element: &str, id: &Text, has_score: bool) -> Finding {
         // The schema allows only one of `kind` and `score` in an order.
         let mandatory = if has_score { r#"score="INFINITY""# } else { r#"kind="Mandatory""# };
         let fix = argv!["cibadmin", "--modify", "--xml-text", format!(r#"<{element} id="{id}" {mandatory}/>"#)];
@@ -121,7 +121,7 @@ impl MissingTie {
 }
 
 impl Omission {
-    fn problem(&self) -> Problem {
+    fn problem(&self) -> Finding {
         match self {
             Self::Monitor { server, is_promotable } => {
                 let times =
@@ -149,7 +149,7 @@ impl Omission {
     }
 }
 
-fn unchecked_clone(resource: &ResourceId, unless: &str, fails_stop: bool) -> Problem {
+fn unchecked_clone(resource: &ResourceId, unless: &str, fails_stop: bool) -> Finding {
     let problem = if fails_stop {
         let title = format!("in a clone, {resource} cannot even stop unless {unless}: each node is then fenced");
         critical(Rule::AgentRefuses, resource, title)
@@ -160,7 +160,7 @@ fn unchecked_clone(resource: &ResourceId, unless: &str, fails_stop: bool) -> Pro
 }
 
 impl Hazard {
-    pub fn problem(&self) -> Problem {
+    pub fn problem(&self) -> Finding {
         match self {
             Self::AddressOfNode { resource, address, node } => {
                 let title = format!("{resource} has the address of {node}: its stop takes {address} from that node");

@@ -5,10 +5,10 @@ use crate::model::chain::VolumeUser;
 use crate::model::equipment::{LocalData, UmbrellaUnit};
 use crate::model::known_agents::KnownAgent;
 use crate::model::units::{joined, list};
-use crate::model::{Fix, Problem, Remedy, ResourceId, Rule, argv, fix};
+use crate::model::{Finding, Fix, Remedy, ResourceId, Rule, argv, fix};
 
 impl LocalData {
-    pub fn problem(&self) -> Problem {
+    pub fn problem(&self) -> Finding {
         let Self { user: VolumeUser { resource, volume, .. }, node, path, also_on, .. } = self;
         let title = format!("{resource} keeps data in {path} on {node}, outside the replicated {volume}");
         let choice = (!also_on.is_empty()).then(|| {
@@ -48,7 +48,7 @@ impl LocalData {
 }
 
 impl UmbrellaUnit {
-    pub fn problem(&self, resource: &ResourceId) -> Problem {
+    pub fn problem(&self, resource: &ResourceId) -> Finding {
         let agents = self.members.iter().map(|unit| format!("systemd:{}", unit.trim_end_matches(".service")));
         warning(Rule::UnitUmbrella, resource, format!("{resource}: {}", self.description()))
             .meaning("Its start can fail, and its monitor never notices a failure of the program")

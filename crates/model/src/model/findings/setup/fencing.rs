@@ -5,9 +5,9 @@ use super::super::readiness::cannot_be_fenced;
 use super::{ClusterSetup, NodeFault, NodeSetup, WrongPlug, critical, warning};
 use crate::model::chain::agents::sbd;
 use crate::model::known_agents::{FenceSwitch, FenceTraits};
-use crate::model::{FenceDevice, FenceSetup, Fix, NodeName, Problem, Rule, argv, fix};
+use crate::model::{FenceDevice, FenceSetup, Finding, Fix, NodeName, Rule, argv, fix};
 
-pub(super) fn check(setup: &ClusterSetup<'_>) -> Vec<Problem> {
+pub(super) fn check(setup: &ClusterSetup<'_>) -> Vec<Finding> {
     let fencing = setup.fencing;
     let unfenced = UnfencedCluster { nodes: setup.nodes.len(), has_drbd: setup.nodes.iter().any(|node| node.has_drbd) };
     if !fencing.is_enabled {
@@ -24,7 +24,7 @@ pub(super) fn check(setup: &ClusterSetup<'_>) -> Vec<Problem> {
     problems
 }
 
-fn methods(setup: &ClusterSetup<'_>, target: &NodeName) -> Vec<Problem> {
+fn methods(setup: &ClusterSetup<'_>, target: &NodeName) -> Vec<Finding> {
     let fencing = setup.fencing;
     let users: Vec<_> = setup.nodes.iter().map(|node| &node.name).filter(|user| *user != target).collect();
     if !fencing.relies_on_watchdog(target) && !users.iter().any(|user| fencing.can_fence(user, target)) {
@@ -33,7 +33,7 @@ fn methods(setup: &ClusterSetup<'_>, target: &NodeName) -> Vec<Problem> {
     fencing.broken_levels(target).into_iter().map(|index| broken_level(target, index)).collect()
 }
 
-fn broken_level(target: &NodeName, index: u8) -> Problem {
+fn broken_level(target: &NodeName, index: u8) -> Finding {
     let level = format!("//fencing-level[@target='{target}'][@index='{index}']");
     let deletion =
         Fix::edit(argv!["stonith", "level", "remove", index, target], argv!["cibadmin", "--delete", "--xpath", level]);
@@ -41,9 +41,9 @@ fn broken_level(target: &NodeName, index: u8) -> Problem {
         .help(fix!["correct it; or, if it names this node and no pattern, delete it: ", deletion])
 }
 
-fn devices(fencing: &FenceSetup, node: &NodeSetup) -> Vec<Problem> {
+fn devices(fencing: &FenceSetup, node: &NodeSetup) -> Vec<Finding> {
     let name = &node.name;
-    let mut problems: Vec<Problem> = node.devices.iter().flat_map(super::super::devices::problems).collect();
+    let mut problems: Vec<Finding> = node.devices.iter().flat_map(super::super::devices::problems).collect();
     if sbd::is_needed(fencing) && node.has(NodeFault::NoSbd) {
         let title = "SBD does not run: the node would count as fenced, and run on";
         problems.push(

@@ -1,7 +1,7 @@
 //! Settings with which an operator holds the cluster back.
 
 use super::super::{config, info, nodes, warning};
-use crate::model::{LeftoverKind, Location, NodeName, Problem, Restriction, RestrictionOrigin, Rule};
+use crate::model::{Finding, LeftoverKind, Location, NodeName, Restriction, RestrictionOrigin, Rule};
 
 /// A setting that no cluster file contains.
 pub enum ManualChange {
@@ -13,7 +13,7 @@ pub enum ManualChange {
 }
 
 impl ManualChange {
-    pub fn problem(&self) -> Problem {
+    pub fn problem(&self) -> Finding {
         match self {
             Self::MaintenanceMode => config::maintenance_mode(),
             Self::Standby(node) => nodes::in_standby(node),

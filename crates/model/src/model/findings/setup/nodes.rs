@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::super::{hosts, info, quorum, warning};
 use crate::model::fencing::evidence::DeviceTarget;
-use crate::model::{Fix, KernelMismatch, NodeName, Problem, ResourceId, Rule, Text, Topic, argv, fix};
+use crate::model::{Finding, Fix, KernelMismatch, NodeName, ResourceId, Rule, Text, Topic, argv, fix};
 
 pub struct NodeSetup {
     pub name: NodeName,
@@ -79,7 +79,7 @@ impl NodeSetup {
     }
 }
 
-pub(super) fn check(node: &NodeSetup) -> Vec<Problem> {
+pub(super) fn check(node: &NodeSetup) -> Vec<Finding> {
     let name = &node.name;
     let mut problems: Vec<_> = node.faults.iter().filter_map(|fault| of_fault(name, *fault)).collect();
     if let Some(CorosyncDifference { node: other, part }) = &node.differs_from {
@@ -93,7 +93,7 @@ pub(super) fn check(node: &NodeSetup) -> Vec<Problem> {
     problems
 }
 
-fn of_fault(name: &NodeName, fault: NodeFault) -> Option<Problem> {
+fn of_fault(name: &NodeName, fault: NodeFault) -> Option<Finding> {
     Some(match fault {
         NodeFault::Offline => warning(Rule::NodeOffline, name, "not online in Pacemaker: it takes over nothing")
             .help(Fix::start_node(name, "corosync pacemaker")),
@@ -106,20 +106,20 @@ fn of_fault(name: &NodeName, fault: NodeFault) -> Option<Problem> {
 }
 
 /// Only information: many operators choose that, so that they can examine a fenced node first.
-fn not_at_boot(subject: Topic, place: &str) -> Problem {
+fn not_at_boot(subject: Topic, place: &str) -> Finding {
     info(Rule::PacemakerNotAtBoot, subject, "Pacemaker does not start at boot: after a fencing the node stays out")
         .help(Fix::advice(format!("on {place}: systemctl enable corosync pacemaker")))
 }
 
 /// Leaves one finding if Pacemaker starts at boot on no node.
-pub(super) fn merge_boot_policy(problems: &mut Vec<Problem>, nodes: &[NodeSetup]) {
+pub(super) fn merge_boot_policy(problems: &mut Vec<Finding>, nodes: &[NodeSetup]) {
     if nodes.len() > 1 && nodes.iter().all(|node| node.has(NodeFault::NoPacemakerAtBoot)) {
         problems.retain(|problem| problem.rule != Rule::PacemakerNotAtBoot);
         problems.push(not_at_boot(Topic::Cluster, "each node"));
     }
 }
 
-fn of_unit(name: &NodeName, unit: &str, state: BootState) -> Option<Problem> {
+fn of_unit(name: &NodeName, unit: &str, state: BootState) -> Option<Finding> {
     Some(match state {
         BootState::Disabled => return None,
         BootState::Enabled => warning(Rule::UnitEnabled, name, format!("{unit} starts at boot, outside Pacemaker"))
@@ -129,7 +129,7 @@ fn of_unit(name: &NodeName, unit: &str, state: BootState) -> Option<Problem> {
     })
 }
 
-pub(crate) fn missing_unit(name: &NodeName, unit: &str) -> Problem {
+pub(crate) fn missing_unit(name: &NodeName, unit: &str) -> Finding {
     warning(Rule::UnitMissing, name, format!("{name}: {unit} does not exist: the service cannot start here"))
         .help(Fix::advice(format!("on {name}: install its package, and disable the unit")))
 }
@@ -140,7 +140,7 @@ pub(crate) struct RingAddress {
     pub(crate) address: core::net::IpAddr,
 }
 
-pub(crate) fn lacks_ring_addresses(name: &NodeName, missing: &[RingAddress]) -> Option<Problem> {
+pub(crate) fn lacks_ring_addresses(name: &NodeName, missing: &[RingAddress]) -> Option<Finding> {
     let each: Vec<String> = missing.iter().map(|own| format!("address {}, its {}", own.address, own.key)).collect();
     let title = format!("{name} lacks {} in corosync.conf", each.join(", and "));
     let advice = format!(

@@ -3,7 +3,7 @@
 use super::super::config::left_over_constraint;
 use super::super::{info, warning};
 use super::{CopyReadiness, CopySetup};
-use crate::model::{Fix, LeftoverKind, Location, NodeName, Problem, Remedy, ResourceId, Rule, Score, Topic};
+use crate::model::{Finding, Fix, LeftoverKind, Location, NodeName, Remedy, ResourceId, Rule, Score, Topic};
 
 /// The constraints of the clone that manages a DRBD resource.
 pub struct VolumePlacement {
@@ -11,19 +11,19 @@ pub struct VolumePlacement {
     pub(crate) locations: Vec<Location>,
 }
 
-pub(super) fn check(placement: &VolumePlacement, copies: &[CopySetup]) -> Vec<Problem> {
+pub(super) fn check(placement: &VolumePlacement, copies: &[CopySetup]) -> Vec<Finding> {
     placement.locations.iter().filter_map(|location| ban(location, copies)).collect()
 }
 
 /// A service that its locations allow on this node only, or on none.
-pub(crate) fn confined(service: &ResourceId, node: Option<&NodeName>) -> Problem {
+pub(crate) fn confined(service: &ResourceId, node: Option<&NodeName>) -> Finding {
     let place = node.map_or_else(|| "on no node".to_owned(), |node| format!("only on {node}"));
     warning(Rule::NoFailover, service, format!("no failover for {service}: allowed {place}"))
         .help(Fix::advice("to prefer a node and keep the failover, use a finite score"))
 }
 
 /// The problem with a constraint that keeps a copy from taking over.
-fn ban(location: &Location, copies: &[CopySetup]) -> Option<Problem> {
+fn ban(location: &Location, copies: &[CopySetup]) -> Option<Finding> {
     let mut with_disk = copies.iter().filter(|copy| copy.disk.is_some());
     let left_by = location.left_by_move();
     if left_by == Some(LeftoverKind::DrbdHandler) {

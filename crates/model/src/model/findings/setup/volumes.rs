@@ -6,7 +6,7 @@ use super::super::failover::{
 };
 use super::super::info;
 use super::{VolumePlacement, critical, placement, warning};
-use crate::model::{DrbdName, DrbdPolicies, Fix, NodeName, Problem, Rule, Text, Topic, argv, fix, shell};
+use crate::model::{DrbdName, DrbdPolicies, Finding, Fix, NodeName, Rule, Text, Topic, argv, fix, shell};
 
 /// A DRBD resource.
 pub enum VolumeSetup {
@@ -64,7 +64,7 @@ pub enum CopyReadiness {
     Unusable(Text),
 }
 
-pub(super) fn check(volume: &VolumeSetup) -> Vec<Problem> {
+pub(super) fn check(volume: &VolumeSetup) -> Vec<Finding> {
     match volume {
         VolumeSetup::Configured(placement) => placement::check(placement, &[]),
         VolumeSetup::OutsidePacemaker(name) => vec![outside_pacemaker(name, None)],
@@ -86,7 +86,7 @@ fn has_quorum(file: &VolumeFile) -> bool {
     file.policies.quorum.as_deref().is_some_and(|quorum| !matches!(quorum, "off" | "1"))
 }
 
-fn policies(file: &VolumeFile) -> Vec<Problem> {
+fn policies(file: &VolumeFile) -> Vec<Finding> {
     let name = &file.name;
     let mut problems = Vec::new();
     if has_quorum(file) && file.hosts < 3 {
@@ -105,7 +105,7 @@ fn policies(file: &VolumeFile) -> Vec<Problem> {
     problems
 }
 
-fn handlers(file: &VolumeFile) -> Vec<Problem> {
+fn handlers(file: &VolumeFile) -> Vec<Finding> {
     let name = &file.name;
     let module = file.module_version.as_str();
     let Some(handler) = fence_handler(&file.policies) else {
@@ -128,7 +128,7 @@ fn handlers(file: &VolumeFile) -> Vec<Problem> {
     problems
 }
 
-fn of_copy(file: &VolumeFile, copy: &CopySetup) -> Vec<Problem> {
+fn of_copy(file: &VolumeFile, copy: &CopySetup) -> Vec<Finding> {
     let name = &file.name;
     let subject = Topic::from(name).on(&copy.node);
     let mut problems = Vec::new();

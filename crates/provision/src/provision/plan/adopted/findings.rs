@@ -6,7 +6,7 @@ use super::setup;
 use crate::model::cib::CibElement;
 use crate::model::findings::setup::{failed_start, stray_node};
 use crate::model::units::joined;
-use crate::model::{FenceSetup, FixReader, NodeName, Problem, ResourceId, Severity};
+use crate::model::{FenceSetup, Finding, FixReader, NodeName, ResourceId, Severity};
 use crate::provision::plan::{Level, Planner};
 
 /// Reports all findings of an adopted cluster.
@@ -31,7 +31,7 @@ pub(super) fn report_state(
     planner: &mut Planner<'_>,
     cib: CibElement<'_>,
     is_relevant: &dyn Fn(&str) -> bool,
-    known: &[Problem],
+    known: &[Finding],
 ) {
     for node in setup::stray_nodes(planner, cib) {
         report(planner, &stray_node(&node));
@@ -49,14 +49,14 @@ pub(super) fn report_state(
     }
 }
 
-fn report(planner: &mut Planner<'_>, problem: &Problem) {
+fn report(planner: &mut Planner<'_>, problem: &Finding) {
     let node = problem.subject.host().map(NodeName::as_str);
     // A check is printed behind the name of its node.
     let short = node.and_then(|node| problem.title.strip_prefix(node)?.strip_prefix(": "));
     add_check(planner, problem, node, short.unwrap_or(&problem.title));
 }
 
-fn add_check(planner: &mut Planner<'_>, problem: &Problem, node: Option<&str>, title: &str) {
+fn add_check(planner: &mut Planner<'_>, problem: &Finding, node: Option<&str>, title: &str) {
     let level = match problem.severity {
         Severity::Critical => Level::Critical,
         Severity::Warning => Level::Warning,

@@ -11,7 +11,7 @@ use crate::model::findings::setup::{
     VolumeFile, VolumeSetup,
 };
 use crate::model::known_agents::KnownAgent;
-use crate::model::{FenceSetup, KernelMismatch, NodeName, Problem, Text};
+use crate::model::{FenceSetup, Finding, KernelMismatch, NodeName, Text};
 use crate::observe::setup::{self, add_identities, configured_setup, mount_of, volume_placement, with_agent};
 use crate::observe::{HostReport, HostSource, facts_of_nodes};
 use crate::provision::Machine;
@@ -63,7 +63,7 @@ fn host_facts(planner: &Planner<'_>, cib: CibElement<'_>) -> HostFacts {
 }
 
 /// The resources whose unit only starts other units.
-pub(in crate::provision::plan) fn umbrellas(planner: &Planner<'_>) -> Vec<Problem> {
+pub(in crate::provision::plan) fn umbrellas(planner: &Planner<'_>) -> Vec<Finding> {
     let units: BTreeMap<_, _> = planner.machines.iter().flat_map(|machine| &machine.details.umbrellas).collect();
     let problems = units.into_iter().filter_map(|(name, members)| {
         let unit = UmbrellaUnit { name: Text::new(name), members: members.iter().map(|one| Text::new(one)).collect() };

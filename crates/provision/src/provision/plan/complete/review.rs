@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 use super::{Completer, Outline, is_stopped_midway};
 use crate::model::cib::CibElement;
 use crate::model::findings::setup::{failed_start, is_harm, stray_node};
-use crate::model::{Fix, Problem, ResourceId, Rule, Severity};
+use crate::model::{Finding, Fix, ResourceId, Rule, Severity};
 use crate::observe::fence_setup;
 use crate::provision::completion::Part;
 use crate::provision::plan::{Level, Planner, Section, adopted};
@@ -16,13 +16,13 @@ use crate::provision::plan::{Level, Planner, Section, adopted};
 #[derive(Clone)]
 pub(super) struct BarredPart {
     pub(super) part: Part,
-    pub(super) harm: Problem,
+    pub(super) harm: Finding,
 }
 
 struct JudgedPlan {
     outline: Outline,
     /// The harm that the cluster does not have now.
-    new_harm: Vec<Problem>,
+    new_harm: Vec<Finding>,
     /// The number of parts that it leaves out, beside the barred ones.
     left_out: usize,
 }
@@ -39,7 +39,7 @@ pub(super) fn plan_without_harm<'a>(planner: &mut Planner<'a>, cib: CibElement<'
         let causes = parts.into_iter().filter_map(|part| {
             let more = [&barred[..], &[BarredPart { part, harm: harm.clone() }]].concat();
             let other = plan_without(&more, &mut start.clone(), cib);
-            other.new_harm.iter().all(|own| own.key() != harm.key()).then_some((part, other.left_out))
+            other.new_harm.iter().all(|own| own.key != harm.key).then_some((part, other.left_out))
         });
         // A part that ends the harm only because it takes another one along is not its cause.
         let Some((part, _)) = causes.min_by_key(|(_, left_out)| *left_out) else {
@@ -76,18 +76,18 @@ fn plan_without<'a>(barred: &[BarredPart], planner: &mut Planner<'a>, cib: CibEl
     let mut problems = completer.planned_problems();
     completer.report(&problems);
     completer.report_unchanged();
-    let known: BTreeSet<_> = setup.problems().iter().filter(|one| is_harm(one)).map(Problem::key).collect();
-    problems.retain(|problem| is_harm(problem) && !known.contains(&problem.key()));
+    let known: BTreeSet<_> = setup.problems().into_iter().filter(is_harm).map(|finding| finding.key).collect();
+    problems.retain(|problem| is_harm(problem) && !known.contains(&problem.key));
     JudgedPlan { outline: completer.outline, new_harm: problems, left_out }
 }
 
 /// The fix of a problem without this command.
-pub(super) fn way_by_hand(problem: &Problem) -> String {
+pub(super) fn way_by_hand(problem: &Finding) -> String {
     Fix::joined(problem.steps[usize::from(problem.is_completable())..].to_vec()).to_string()
 }
 
 impl Completer<'_, '_> {
-    fn planned_problems(&self) -> Vec<Problem> {
+    fn planned_problems(&self) -> Vec<Finding> {
         let cib = self.planned_cib();
         let mut problems = adopted::setup::cluster(self.planner, cib, &fence_setup(cib)).problems();
         if is_stopped_midway(self.planner.inventory) {
@@ -116,7 +116,7 @@ impl Completer<'_, '_> {
         }
     }
 
-    fn report(&mut self, problems: &[Problem]) {
+    fn report(&mut self, problems: &[Finding]) {
         const NEED_FENCING: [Rule; 4] =
             [Rule::QuorumFragile, Rule::QuorumIgnored, Rule::DrbdUnmanaged, Rule::DrbdUnfenced];
         self.planner.enter(Section::Storage);
@@ -133,7 +133,7 @@ impl Completer<'_, '_> {
         }
     }
 
-    fn add_finding(&mut self, level: Level, problem: &Problem, fix: String) {
+    fn add_finding(&mut self, level: Level, problem: &Finding, fix: String) {
         self.planner.check(level, None, format!("{} [{}]", problem.title, problem.rule), fix);
     }
 }
