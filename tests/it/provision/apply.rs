@@ -412,7 +412,7 @@ fn every_job() -> Plan {
     Plan {
         checks: vec![check(Level::Warning, "one link"), check(Level::Note, "ext4 \x1b[2J")],
         steps: jobs.into_iter().enumerate().map(step).collect(),
-        is_new: false,
+        ..Plan::default()
     }
 }
 
@@ -488,7 +488,7 @@ fn a_downtime_that_was_not_confirmed_stops_the_run() {
             after: Vec::new(),
             lasts: Duration::ZERO,
         };
-        Plan { checks: vec![check; facts.nodes.len()], steps: vec![step], is_new: false }
+        Plan { checks: vec![check; facts.nodes.len()], steps: vec![step], ..Plan::default() }
     };
     for is_confirmed in [false, true] {
         let (mut apply, now) = (Apply::new(Vec::new(), Arc::new(plan)), Stamp::default());

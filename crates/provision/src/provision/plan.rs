@@ -11,6 +11,7 @@ mod conversion;
 mod corosync_conf;
 mod destroy;
 mod disks;
+pub(crate) mod downtime;
 mod erase;
 pub mod fencing;
 mod files;
@@ -60,6 +61,8 @@ use crate::model::states;
 pub struct Plan {
     /// What was checked, refusals first.
     pub checks: Vec<Check>,
+    /// What some of the downtimes among the checks consist of.
+    pub downtimes: Vec<downtime::PlannedDowntime>,
     /// The steps, in an order in which they can run. Empty: all is as the file says.
     pub steps: Vec<Step>,
     /// Whether the steps make all machines and the file system: nobody can be using the cluster, and its failover may be tested.

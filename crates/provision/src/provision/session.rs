@@ -244,7 +244,7 @@ mod tests {
         let planner = move |facts: &Facts| Plan {
             steps: (0..facts.nodes.len()).map(step).collect(),
             is_new: true,
-            checks: Vec::new(),
+            ..Plan::default()
         };
         ProvisionSession::new(Arc::new(Spec::parse(EXAMPLE).unwrap()), Arc::new(planner), goal, facts(1))
     }

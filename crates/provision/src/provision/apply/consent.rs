@@ -1,10 +1,13 @@
 //! The confirmed plan is all that happens: later plans of a run may add no downtime, and nothing that cannot be undone.
 
+use crate::provision::plan::downtime::PlannedDowntime;
 use crate::provision::{Check, Job, Level, MachineId, Plan, Section, Step, pool};
 
 /// What the first plan of a run announced.
 pub(super) struct Consent {
     downtimes: Vec<Check>,
+    /// What some of them consist of.
+    divisible: Vec<PlannedDowntime>,
     /// Its warnings, if it edits a cluster that hatui did not make.
     warnings: Option<Vec<Check>>,
     /// Its steps that cannot be undone, or that edit what the cluster's owner wrote.
@@ -17,6 +20,7 @@ impl Consent {
     pub(super) fn of(plan: &Plan) -> Self {
         Self {
             downtimes: downtimes(plan).cloned().collect(),
+            divisible: plan.downtimes.clone(),
             warnings: plan.steps.iter().any(Step::edits_for_owner).then(|| warnings(plan).cloned().collect()),
             steps: plan.steps.iter().filter(|step| step.needs_consent()).cloned().collect(),
             set_aside: plan.steps.iter().filter_map(disk_aside).cloned().collect(),
@@ -25,9 +29,7 @@ impl Consent {
 
     /// Why a later plan needs a confirmation of its own; `None`: it does not.
     pub(super) fn refusal(&self, plan: &Plan) -> Option<Check> {
-        if let Some(check) =
-            downtimes(plan).find(|check| !self.downtimes.iter().any(|confirmed| is_part_of(check, confirmed)))
-        {
+        if let Some(check) = downtimes(plan).find(|check| !self.covers_downtime(check, plan)) {
             let fix = "this downtime was not in the plan: apply again to confirm it".to_owned();
             return Some(Check { level: Level::Refused, fix, ..check.clone() });
         }
@@ -48,6 +50,13 @@ impl Consent {
         let Some(shown) = &self.warnings else { return Vec::new() };
         let new = warnings(plan).filter(|check| shown.iter().all(|known| known.what != check.what));
         new.map(|check| Check { what: format!("not in the plan: {}", check.what), ..check.clone() }).collect()
+    }
+
+    fn covers_downtime(&self, check: &Check, plan: &Plan) -> bool {
+        match plan.downtimes.iter().find(|downtime| downtime.check == *check) {
+            Some(downtime) => self.divisible.iter().any(|confirmed| downtime.is_part_of(confirmed)),
+            None => self.downtimes.contains(check),
+        }
     }
 
     fn covers(&self, step: &Step) -> bool {
@@ -74,13 +83,6 @@ fn downtimes(plan: &Plan) -> impl Iterator<Item = &Check> {
     plan.checks.iter().filter(|check| check.level == Level::Downtime)
 }
 
-/// Whether a downtime is the confirmed one, or what is left of it: with fewer services, once some have stopped.
-fn is_part_of(downtime: &Check, confirmed: &Check) -> bool {
-    let is_separator = |character: char| matches!(character, ' ' | ',' | ':');
-    let is_confirmed = |word: &str| confirmed.what.split(is_separator).any(|known| known == word);
-    downtime.node == confirmed.node && downtime.what.split(is_separator).all(is_confirmed)
-}
-
 /// The path of the disk that a step sets aside or deletes.
 fn disk_aside(step: &Step) -> Option<&String> {
     let Job::Run(argv, _) = &step.job else { return None };
@@ -90,6 +92,7 @@ fn disk_aside(step: &Step) -> Option<&String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::provision::plan::downtime::DowntimeCause;
 
     #[test]
     fn completion_is_done_only_without_a_new_warning() {
@@ -109,16 +112,19 @@ mod tests {
 
     #[test]
     fn rest_of_a_confirmed_downtime_needs_no_second_confirmation() {
-        let downtime = |what: &str| Check {
-            level: Level::Downtime,
-            section: Section::Storage,
-            node: None,
-            what: what.to_owned(),
-            fix: String::new(),
+        let stop = DowntimeCause::ClusterStop { seconds: 60 };
+        let plan = |cause, services: &[&str]| {
+            let what = format!("{} down", services.join(", "));
+            let check =
+                Check { level: Level::Downtime, section: Section::Storage, node: None, what, fix: String::new() };
+            let subjects = services.iter().map(|service| (*service).to_owned()).collect();
+            let downtimes = vec![PlannedDowntime { check: check.clone(), cause, subjects }];
+            Plan { checks: vec![check], downtimes, ..Plan::default() }
         };
-        let confirmed = downtime("db, web down for about 60 s: the cluster stops to change its links");
-        assert!(is_part_of(&downtime("web down for about 60 s: the cluster stops to change its links"), &confirmed));
-        assert!(!is_part_of(&downtime("mail down for about 60 s: the cluster stops to change its links"), &confirmed));
-        assert!(!is_part_of(&downtime("web down for about 30 s: the change stops web-ip"), &confirmed));
+        let consent = Consent::of(&plan(stop, &["db", "web"]));
+        assert_eq!(consent.refusal(&plan(stop, &["web"])), None);
+        assert!(consent.refusal(&plan(stop, &["mail"])).is_some());
+        assert!(consent.refusal(&plan(DowntimeCause::Unfencing, &["db", "web"])).is_some());
+        assert!(consent.refusal(&Plan { downtimes: Vec::new(), ..plan(stop, &["web"]) }).is_some());
     }
 }

@@ -1,7 +1,9 @@
 //! Collects the checks and the steps of a plan, and the order of the steps.
 
 use core::time::Duration;
+use std::collections::BTreeSet;
 
+use super::downtime::{DowntimeCause, PlannedDowntime};
 use super::{Check, Level, Phase, Plan, Section, Step};
 use crate::provision::spec::Spec;
 use crate::provision::{Job, MachineId};
@@ -50,6 +52,12 @@ impl<'a> PlanBuilder<'a> {
 
     pub(super) fn check(&mut self, level: Level, node: Option<&str>, what: String, fix: String) {
         self.plan.checks.push(Check { level, section: self.section, node: node.map(str::to_owned), what, fix });
+    }
+
+    pub(super) fn announce(&mut self, cause: DowntimeCause, subjects: BTreeSet<String>, what: String) {
+        let check = Check { level: Level::Downtime, section: self.section, node: None, what, fix: String::new() };
+        self.plan.checks.push(check.clone());
+        self.plan.downtimes.push(PlannedDowntime { check, cause, subjects });
     }
 
     pub(super) fn barrier(&mut self) {

@@ -10,6 +10,7 @@ use std::collections::BTreeMap;
 pub(super) use checks::{check, check_devices};
 pub(super) use limits::name_limits;
 
+use super::downtime::DowntimeCause;
 use super::{Level, Planner, Section, cib};
 use crate::model::cib::{CibXml, SetKind};
 use crate::model::fencing::call::{DeclaredPlug, HOST_ARGUMENT, RegisteredDevice};
@@ -344,14 +345,11 @@ pub(super) fn prepare(planner: &mut Planner<'_>) -> Option<cib::CibDiff> {
     if spec.fences_by_host() {
         trust_hosts(planner);
     }
-    let running = planner.running_volumes().join(", ");
+    let running = planner.running_volumes();
     if !running.is_empty() && all.iter().any(|device| device.is_fabric && planner.cib().find(&device.id).is_none()) {
-        planner.check(
-            Level::Downtime,
-            None,
-            format!("{running} down for about 30 s: Pacemaker restarts all resources for unfencing"),
-            "",
-        );
+        let what =
+            format!("{} down for about 30 s: Pacemaker restarts all resources for unfencing", running.join(", "));
+        planner.announce(DowntimeCause::Unfencing, &running, what);
     }
     // A device that still has its old password has been failing since the password changed: it needs a cleanup.
     let mark = |device: &PlannedDevice<'_>| format!("cleanup-{}", device.id);

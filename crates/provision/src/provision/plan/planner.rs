@@ -6,6 +6,7 @@
 use core::time::Duration;
 
 use super::builder::PlanBuilder;
+use super::downtime::DowntimeCause;
 use super::predicted::Predicted;
 use super::{Level, Phase, Plan, PlanState, Request, Section, Task, identity};
 use crate::model::DrbdName;
@@ -128,6 +129,11 @@ impl<'a> Planner<'a> {
     /// Adds the result of a check.
     pub(super) fn check(&mut self, level: Level, node: Option<&str>, what: impl Into<String>, fix: impl Into<String>) {
         self.builder.check(level, node, what.into(), fix.into());
+    }
+
+    /// Adds a downtime. `subjects`: the services that are down, and what is stopped or changed meanwhile.
+    pub(super) fn announce(&mut self, cause: DowntimeCause, subjects: &[&str], what: String) {
+        self.builder.announce(cause, subjects.iter().map(|subject| (*subject).to_owned()).collect(), what);
     }
 
     /// Adds a refusal about a node.

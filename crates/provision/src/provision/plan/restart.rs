@@ -3,6 +3,7 @@
 //! This is the one way for all that Corosync, SBD or DRBD cannot change while they run. All that can fail is done
 //! before the stop.
 
+use super::downtime::DowntimeCause;
 use super::files::marker_path;
 use super::{Level, Planner, cib, corosync_conf, grow, module, resource_file, sbd, survival};
 use crate::action::full_stop::{self, Daemon, StopStep};
@@ -174,7 +175,7 @@ pub(super) fn stop(planner: &mut Planner<'_>) {
         let builds = reason == MODULE && !module::from_vendor(spec).is_empty() && spec.module.iter().any(os::is_built);
         let seconds = DOWNTIME + sbd::start_delay(spec) + if builds { 180 } else { 0 };
         let what = format!("{} down for about {seconds} s: the cluster stops to change {reason}", running.join(", "));
-        planner.check(Level::Downtime, None, what, "");
+        planner.announce(DowntimeCause::ClusterStop { seconds }, &[running.as_slice(), &[reason]].concat(), what);
         if builds {
             let what = "the package builds the module while the cluster is stopped: if that fails, it stays stopped";
             planner.check(

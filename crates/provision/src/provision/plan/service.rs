@@ -16,6 +16,7 @@ use data::DataPlan;
 pub(super) use resources::further_seconds;
 use resources::{configuration, mount_configuration};
 
+use super::downtime::DowntimeCause;
 use super::{Level, Planner, cib, fencing, machines, resource_file, restart};
 use crate::model::cib::CibElement;
 use crate::provision::facts::PathContent;
@@ -151,8 +152,14 @@ fn announce_stops(planner: &mut Planner<'_>, volume: &Volume, change: &cib::CibD
     let ran = planner.facts.nodes.iter().filter_map(Probe::read).any(|machine| machine.replica(name).is_primary());
     if (ran || restart::was_interrupted(planner)) && !stops.is_empty() {
         restart::require_managed(planner);
-        let time = if needs_data(planner, volume) { "until its data is on the volume" } else { "for about 30 s" };
-        planner.check(Level::Downtime, None, format!("{name} down {time}: the change stops {}", stops.join(", ")), "");
+        let copies_data = needs_data(planner, volume);
+        let time = if copies_data { "until its data is on the volume" } else { "for about 30 s" };
+        let what = format!("{name} down {time}: the change stops {}", stops.join(", "));
+        planner.announce(
+            DowntimeCause::ServiceChange { copies_data },
+            &[stops.as_slice(), &[name.as_str()]].concat(),
+            what,
+        );
     }
 }
 

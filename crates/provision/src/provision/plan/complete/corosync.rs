@@ -13,6 +13,7 @@ use crate::provision::adopt::describe::is_same_node;
 use crate::provision::completion::Part;
 use crate::provision::inventory::{COROSYNC_CONF, CorosyncConf, Inventory};
 use crate::provision::plan::cluster::{self, AUTHKEY, JOIN_TIMEOUT};
+use crate::provision::plan::downtime::DowntimeCause;
 use crate::provision::plan::files::marker_path;
 use crate::provision::plan::{Level, cib, qdevice, restart};
 use crate::provision::{Input, Job, Machine, MachineId};
@@ -326,12 +327,15 @@ impl Completer<'_, '_> {
         self.begin_change();
         if self.planner.cib().has_services() {
             let all = self.cib.section("resources").into_iter().flat_map(CibElement::children);
-            let services = joined(all.filter(|one| !one.is_fence_device()).map(CibElement::id), ", ");
+            let mut subjects: Vec<&str> = all.filter(|one| !one.is_fence_device()).map(CibElement::id).collect();
+            let services = subjects.join(", ");
             let purpose = if change.vote { change.purpose() } else { "change its transport" };
             let seconds =
                 restart::DOWNTIME + self.planner.machines.iter().map(vote::sbd_start_delay).max().unwrap_or(0);
             let what = format!("{services} down for about {seconds} s: the cluster stops to {purpose}");
-            self.planner.check(Level::Downtime, None, what, "");
+            subjects.extend(change.knet.then_some("the transport"));
+            subjects.extend(change.vote.then_some("the qdevice"));
+            self.planner.announce(DowntimeCause::ClusterStop { seconds }, &subjects, what);
             restart::stop_resources(self.planner);
         }
         if change.vote {
