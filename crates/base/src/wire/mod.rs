@@ -20,7 +20,7 @@ pub use stamp::{Stamp, civil};
 pub use stepwise::Stepwise;
 pub use sudo::SudoRefusal;
 
-/// The cause of a refusal that only the user can end. The released kinds of errors have none for it.
+/// The cause of a refusal that only the user can end.
 pub const LOGIN_NEEDED: &str = "ssh asks for a password or a code";
 
 /// A part of what ssh says of a host that it does not know yet.

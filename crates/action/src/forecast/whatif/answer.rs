@@ -58,7 +58,7 @@ impl AnswerReason {
         Self::new(Outlook::Down, format!("{service} is allowed on no other node"))
     }
 
-    /// A released reason has its fix as text, so this is where it is rendered.
+    /// A reason has its fix as text, so this is where it is rendered.
     pub(super) fn with_fix(self, fix: Option<&Fix>, situation: Situation<'_>) -> Self {
         Self { helps: fix.map(|fix| situation.cluster.render(fix)), ..self }
     }

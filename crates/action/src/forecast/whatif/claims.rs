@@ -1,4 +1,4 @@
-//! The claims behind an answer. Its outlook is their released face.
+//! The claims behind an answer. Its outlook follows from them.
 
 use std::collections::BTreeMap;
 

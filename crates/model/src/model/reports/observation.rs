@@ -24,8 +24,7 @@ pub struct Observation {
 }
 
 /// Declares the observations. A row is a fact that a feed always sends complete: it becomes a variant of [`Observed`] and a
-/// field of [`Latest`], which keeps the latest value. `View::observe` handles the other variants. `Latest` is released and
-/// gains no field, so a new fact is one of those, with a field of `View`.
+/// field of [`Latest`], which keeps the latest value. `View::observe` handles the other variants.
 macro_rules! facts {
     ($( $(#[$doc:meta])* $feed:ident $field:ident: $fact:ident($type:ty), )+) => {
         /// An observation: data from a node, or the state of the connection to it.

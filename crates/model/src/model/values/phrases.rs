@@ -1,4 +1,4 @@
-//! The phrases that the layout of a text looks for. Released types and stored events carry plain text, so a phrase is all that
+//! The phrases that the layout of a text looks for. Headlines and stored events carry plain text, so a phrase is all that
 //! can mark a clause there. Writers and readers take it from here, and it can be reworded in this file alone.
 
 /// The warning against a failover. It is the last clause to go when a text is shortened.
