@@ -9,7 +9,7 @@ use crate::cli::AgentsArgs;
 use crate::edit::apply::{EditError, described_agent};
 use crate::error::UserError;
 use crate::model::Text;
-use crate::model::pacemaker::agents::{AgentFailure, AgentQuestion, Agents};
+use crate::model::tools::pacemaker::agents::{AgentFailure, AgentQuestion, Agents};
 use crate::report::agents::{agents_json, description_json, description_lines, error_json};
 use crate::runtime::headless::HeadlessSession;
 use crate::secrets::Outgoing;

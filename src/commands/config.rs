@@ -11,7 +11,7 @@ use crate::cli::ConfigArgs;
 use crate::cli::query::QueryArgs;
 use crate::error::UserError;
 use crate::history::CibVersions;
-use crate::model::cib::CibReading;
+use crate::model::tools::cib::CibReading;
 use crate::observe::read_cib;
 use crate::pages::config_listing::ConfigListing;
 use crate::report::config::{config_json, config_lines};

@@ -13,7 +13,7 @@ use crate::cli::query::{QueryArgs, WaitOption};
 use crate::cli::{GivenFiles, MonitoringArgs, Options};
 use crate::config::file::Config;
 use crate::error::UserError;
-use crate::model::own_host::OwnHost;
+use crate::model::cluster::own_host::OwnHost;
 use crate::observe::FeedOptions;
 use crate::report::run_record::RecordContext;
 use crate::runtime::fleet::Fleet;
@@ -350,7 +350,7 @@ impl Context {
     pub(super) async fn read_open_incident(&self, session: &mut HeadlessSession, scope: CheckScope) {
         let (cluster, mut progress) = (session.inner.live(), self.progress_lines());
         if cluster.newest_trouble().is_some() && progress.width().is_some() {
-            let headline = crate::model::headline(cluster, session.inner.now());
+            let headline = crate::model::cluster::headline::headline(cluster, session.inner.now());
             progress.status(&format!("reading the history {} {}: {headline}", self.ellipsis(), cluster.verdict()));
         }
         session.read_open_incident(scope).await;

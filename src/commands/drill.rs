@@ -13,7 +13,7 @@ use super::{Context, print, print_json_error, require_status};
 use crate::app::NextScreen;
 use crate::cli::DrillArgs;
 use crate::error::UserError;
-use crate::model::run_mark::RunKind;
+use crate::model::tools::run_mark::RunKind;
 use crate::model::units::format_seconds;
 use crate::model::values::phrases::READ_PERMISSION_FIX;
 use crate::model::{ResourceId, Text};

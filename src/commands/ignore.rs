@@ -2,7 +2,7 @@
 
 use crate::error::UserError;
 use crate::input::quoted;
-use crate::model::findings::{FindingPattern, PatternError, rule_names};
+use crate::model::cluster::findings::{FindingPattern, PatternError, rule_names};
 use crate::runtime::stream::{Stream, print_notice};
 use crate::situation::Situation;
 use crate::spelling::closest;

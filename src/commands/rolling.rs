@@ -9,7 +9,7 @@ use super::{Context, gates, print, print_json_error, require_status};
 use crate::cli::RollingArgs;
 use crate::error::UserError;
 use crate::model::NodeName;
-use crate::model::run_mark::RunKind;
+use crate::model::tools::run_mark::RunKind;
 use crate::pages::patching as patching_page;
 use crate::report::rolling::rolling_json;
 use crate::report::run_record::{ClusterDescription, RecordContext};

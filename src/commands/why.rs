@@ -8,7 +8,7 @@ use super::{Context, print_json_error, require_status};
 use crate::cli::query::QueryArgs;
 use crate::error::UserError;
 use crate::forecast::why::answer::can_explain;
-use crate::model::findings::explanation::ExplanationScope;
+use crate::model::cluster::findings::explanation::ExplanationScope;
 use crate::model::{NodeName, ResourceId, Rule, Verdict};
 use crate::report;
 use crate::runtime::headless::{HeadlessSession, StepResult};

@@ -21,7 +21,7 @@ use super::state::StateDir;
 use crate::edit::prepare::{LocalAnswer, LocalQuestion};
 use crate::error::UserError;
 use crate::history::Period;
-use crate::model::findings::delays::{LONGEST_DELAY, SHORT_WAIT};
+use crate::model::cluster::findings::delays::{LONGEST_DELAY, SHORT_WAIT};
 use crate::model::{Freshness, View};
 use crate::runtime::stream::print_notice;
 use crate::session::effect::Effect;

@@ -2,7 +2,7 @@
 
 use super::record_files::{RecordFiles, load_drill_terms};
 use crate::app::App;
-use crate::model::run_mark::RunKind;
+use crate::model::tools::run_mark::RunKind;
 use crate::report::run_record::{ClusterDescription, RecordContext};
 use crate::text::{Line, PageBuilder, Tone};
 

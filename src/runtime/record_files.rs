@@ -8,7 +8,7 @@ use super::start_folder;
 use super::{state_folder, user_file};
 use crate::error::UserError;
 use crate::model::Item;
-use crate::model::run_mark::RunKind;
+use crate::model::tools::run_mark::RunKind;
 use crate::report::drill::{DrillReport, measurements};
 use crate::report::rolling::{rolling_json, rolling_record};
 use crate::report::run_record::RecordContext;

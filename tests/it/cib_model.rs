@@ -2,8 +2,8 @@
 
 use std::path::{Path, PathBuf};
 
-use hatui::model::cib::{CibChange, CibDocument, CibXml, SetKind, SettingOrigin, changes};
 use hatui::observe::{read_cib, read_cib_piece, read_fence_setup, without_secrets};
+use hatui_model::model::tools::cib::{CibChange, CibDocument, CibXml, SetKind, SettingOrigin, changes};
 
 fn files(folder: &Path) -> Vec<PathBuf> {
     let paths = folder.read_dir().unwrap().map(|entry| entry.unwrap().path());

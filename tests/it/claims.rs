@@ -33,7 +33,7 @@ const LIMIT: Duration = Duration::from_mins(3);
 
 fn find_phrases(folder: &Path, [phrase, no_claim]: [&Regex; 2], found: &mut Vec<String>) {
     for path in std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()) {
-        if path.is_dir() && !path.ends_with("model/claim") {
+        if path.is_dir() && !path.ends_with("model/values/claim") && !path.ends_with("model/cluster/claims") {
             find_phrases(&path, [phrase, no_claim], found);
         } else if path.extension().is_some_and(|extension| extension == "rs") {
             let source = std::fs::read_to_string(&path).unwrap();

@@ -4,12 +4,12 @@ use std::time::Duration;
 
 use hatui::app::actions::Stage;
 use hatui::app::event::{Effect, Event};
-use hatui::model::listing::differences;
 use hatui::observe::read_cib;
 use hatui::session::ClusterEvent;
 use hatui::ui::{Appearance, Symbols, Theme};
 use hatui::wire::Exit;
 use hatui_app::text::Key;
+use hatui_model::model::tools::listing::differences;
 
 use crate::failover::checked;
 use crate::support::golden::assert_golden;

@@ -2,13 +2,14 @@
 
 use std::time::Duration;
 
-use hatui::model::findings::explanation::ExplanationScope;
-use hatui::model::{NodeName, headline};
+use hatui::model::NodeName;
 use hatui::report::{TextOptions, incident_lines, short_status_lines};
 use hatui::session::CheckScope;
 use hatui::sim::{Fault, FaultTarget, Scenario, Sim};
 use hatui::text::Line;
 use hatui::wire::{Argv, Stamp};
+use hatui_model::model::cluster::findings::explanation::ExplanationScope;
+use hatui_model::model::cluster::headline::headline;
 
 use crate::causes::why;
 use crate::support::key_session::Session;

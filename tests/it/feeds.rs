@@ -5,7 +5,6 @@ use std::time::Duration;
 
 use crate::support::paint;
 use hatui::app::App;
-use hatui::model::reports::observation::{Observation, Observed};
 use hatui::model::{
     Cluster, ConnectionErrorKind, ConnectionState, DiskState, DrbdStatus, Feed, LinkState, NodeConnection, NodeName,
     NodeState, PeerVolume, Severity, Text, Verdict,
@@ -15,6 +14,7 @@ use hatui::observe::{FeedDecoder, RawOutput, read_preview};
 use hatui::ui::{Appearance, Symbols, Theme};
 use hatui::wire::{NodeKey, Stamp};
 use hatui_app::session::ClusterKind;
+use hatui_model::model::reports::observation::{Observation, Observed};
 
 mod first_reading;
 mod mesh;

@@ -117,7 +117,7 @@ fn every_rule_fires_in_some_case() {
         "kept-off",
         "ring-address-missing",
     ];
-    let rules = hatui::model::findings::rule_names().filter(|rule| !elsewhere.contains(rule));
+    let rules = hatui_model::model::cluster::findings::rule_names().filter(|rule| !elsewhere.contains(rule));
     let silent: Vec<&str> = rules.filter(|rule| !fired.contains(*rule)).collect();
     assert!(silent.is_empty(), "no case shows: {silent:?}");
 }
@@ -144,7 +144,7 @@ fn without_data_every_rule_is_unknown() {
         "nameless",
         "not-monitored",
     ];
-    for rule in hatui::model::findings::rule_names().filter(|rule| !own.contains(rule)) {
+    for rule in hatui_model::model::cluster::findings::rule_names().filter(|rule| !own.contains(rule)) {
         assert!(
             unknown.iter().any(|line| line.starts_with(&format!("{rule}: "))),
             "{rule} counts missing data as healthy"

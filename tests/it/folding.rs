@@ -4,9 +4,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use hatui::app::{App, Pane, Subject};
-use hatui::model::reports::observation::Observed;
 use hatui::model::{Group, Item, NodeName, PacemakerStatus, Primitive, ResourceId, Role};
 use hatui_app::text::Key;
+use hatui_model::model::reports::observation::Observed;
 
 use crate::support::scenes::press;
 use crate::support::situations::named;

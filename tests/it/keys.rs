@@ -10,12 +10,12 @@ use hatui::app::command::Command;
 use hatui::app::event::{Effect, Event, Hit, Mouse};
 use hatui::app::screen::Overlay;
 use hatui::app::{App, FaultOffer, Pane, Subject};
-use hatui::model::reports::observation::Observed;
 use hatui::model::{Cluster, Contact};
 use hatui::session::ClusterEvent;
 use hatui::ui::{Appearance, Symbols, Theme};
 use hatui::wire::NodeKey;
 use hatui_app::text::Key;
+use hatui_model::model::reports::observation::Observed;
 
 const APPEARANCE: Appearance = Appearance { theme: Theme::NoColor, symbols: Symbols::Ascii, clock: 0 };
 const LOST: &str = "a lost node is UNCLEAN";

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::sync::LazyLock;
 
 use clap::CommandFactory as _;
-use hatui::model::known_agents::{KnownAgent, KnownFenceAgent};
+use hatui_model::model::tools::known_agents::{KnownAgent, KnownFenceAgent};
 use regex::Regex;
 
 use crate::support::sources::{packages, source_folder_of, source_folders};
@@ -179,6 +179,47 @@ fn action_modules_have_no_import_cycle() {
     assert!(bad.is_empty(), "{bad:#?}");
 }
 
+/// The floors of `model`, from the bottom up.
+const FLOORS: [&str; 5] = ["values", "tools", "reports", "state", "cluster"];
+
+/// `None`: the path is a name that `model/mod.rs` gives to the other layers.
+fn floor_of(path: &str) -> Option<usize> {
+    let folder = path.strip_prefix("crate::model::")?.split("::").next()?;
+    FLOORS.iter().position(|floor| *floor == folder)
+}
+
+fn imports_past_the_floor(module: &Module) -> Vec<String> {
+    let floor = floor_of(&module.path).unwrap_or_else(|| panic!("{} is on no floor", module.path));
+    let mut paths = module.paths();
+    paths.retain(|path| path.starts_with("crate::model::") && floor_of(path).is_none_or(|other| other > floor));
+    paths.iter().map(|path| format!("{} may not import {path}", module.path)).collect()
+}
+
+#[test]
+fn floors_of_the_model_import_only_downwards() {
+    let mut modules = Module::all(&[source_folder_of("model")]);
+    modules.retain(|module| module.path.starts_with("crate::model::"));
+    for module in &mut modules {
+        // A macro is expanded in other crates, which know only the names of `model/mod.rs`.
+        module.code = module.code.replace("$crate::", "");
+    }
+    let bad: Vec<_> = modules.iter().flat_map(imports_past_the_floor).collect();
+    assert!(bad.is_empty() && modules.len() > 200, "{bad:#?}");
+}
+
+#[test]
+fn import_past_a_floor_is_detected_in_every_form() {
+    for (code, count) in [
+        ("use crate::model::cluster::reducer::Cluster;", 1),
+        ("use crate::model::{Cluster, values::text::Text};", 1),
+        ("impl super::super::state::ClusterState {}", 1),
+        ("use super::cib::CibElement;\nuse crate::model::values::text::Text;", 0),
+    ] {
+        let module = Module { path: "crate::model::tools::logs".to_owned(), code: code.to_owned() };
+        assert_eq!(imports_past_the_floor(&module).len(), count, "{code}");
+    }
+}
+
 #[test]
 fn the_parsers_use_nom_memchr_and_roxmltree_and_nothing_else() {
     let src = Path::new(env!("CARGO_MANIFEST_DIR")).join("parsers/src");
@@ -273,7 +314,7 @@ fn a_cluster_changes_only_by_observations() {
             continue;
         }
         for code in block.find_iter(&module.code) {
-            let is_private = |method: &str| method.starts_with("pub(super)") && module.path.contains("::cluster::");
+            let is_private = |method: &str| method.starts_with("pub(super)") && module.path.contains("::reducer");
             let public = changing.captures_iter(code.as_str()).filter(|found| !is_private(&found[0]));
             methods.extend(public.map(|found| found[1].to_owned()));
         }
@@ -355,7 +396,7 @@ fn agent_names(line: &str) -> Vec<&str> {
 #[test]
 fn only_the_table_of_agents_has_their_names() {
     const MAY_NAME_AGENTS: [&str; 4] =
-        ["model/known_agents/", "provision/kinds/", "provision/spec/service.rs", "crates/sim/"];
+        ["model/tools/known_agents/", "provision/kinds/", "provision/spec/service.rs", "crates/sim/"];
     let mut files = Vec::new();
     for folder in source_folders() {
         sources(&folder, &mut files);
@@ -370,7 +411,7 @@ fn only_the_table_of_agents_has_their_names() {
         let lines = code.lines().take_while(|line| *line != "mod tests {");
         bad.extend(lines.flat_map(agent_names).map(|agent| format!("{name}: {agent}")));
     }
-    assert!(bad.is_empty(), "ask a column of model/known_agents instead:\n{}", bad.join("\n"));
+    assert!(bad.is_empty(), "ask a column of model/tools/known_agents instead:\n{}", bad.join("\n"));
 }
 
 #[test]

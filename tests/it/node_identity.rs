@@ -5,7 +5,6 @@ use std::time::Duration;
 
 use hatui::app::event::{Effect, Event};
 use hatui::app::{App, completions};
-use hatui::model::reports::observation::{Observation, Observed};
 use hatui::model::{
     Cluster, ConnectionErrorKind, Contact, Freshness, Member, NodeConnection, NodeKind, NodeName, PacemakerStatus,
     ResourceId,
@@ -19,6 +18,7 @@ use hatui::transport::{SimulatedCluster, Transport};
 use hatui::wire::{NodeKey, Stamp};
 use hatui_app::session::ClusterKind;
 use hatui_app::text::Key;
+use hatui_model::model::reports::observation::{Observation, Observed};
 use tokio::sync::mpsc::Receiver;
 use tokio::time::{Instant, timeout_at};
 

@@ -6,11 +6,12 @@ use crate::support::world::World;
 use hatui::app::App;
 use hatui::app::event::Event;
 use hatui::app::screen::Overlay;
-use hatui::model::reports::observation::{Observation, Observed};
-use hatui::model::{Cluster, ConnectionError, ConnectionErrorKind, Contact, NodeId, Text, Verdict, headline};
+use hatui::model::{Cluster, ConnectionError, ConnectionErrorKind, Contact, NodeId, Text, Verdict};
 use hatui::wire::{NodeKey, Stamp};
 use hatui_app::session::ClusterKind;
 use hatui_app::text::Key;
+use hatui_model::model::cluster::headline::headline;
+use hatui_model::model::reports::observation::{Observation, Observed};
 
 /// The healthy pair with DRBD, after `change` has replaced or dropped each observation. No node reports a cluster node name.
 fn pair(change: impl Fn(Observed) -> Option<Observed>) -> (Cluster, Stamp) {

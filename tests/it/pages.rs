@@ -10,13 +10,13 @@ use crate::support::situations::{Situation, all, named};
 use hatui::app::pages::page;
 use hatui::app::screen::Overlay;
 use hatui::app::{App, Pane, Subject};
-use hatui::model::reports::observation::Observed;
 use hatui::model::*;
 use hatui::session::ClusterEvent;
 use hatui::wire::{Exit, NodeKey, Stamp};
 use hatui_app::session::{ClusterKind, CommandLine};
 use hatui_app::text::{Page, Tone};
-use hatui_model::model::pacemaker::tree::ResourcePath;
+use hatui_model::model::reports::observation::Observed;
+use hatui_model::model::tools::pacemaker::tree::ResourcePath;
 use unicode_width::UnicodeWidthStr;
 
 fn show(app: &App, overlay: &Overlay, width: usize) -> Page {

@@ -14,7 +14,6 @@ use hatui::app::App;
 use hatui::app::actions::Stage;
 use hatui::app::event::{Effect, Event};
 use hatui::forecast::preview::PreviewStep;
-use hatui::model::reports::observation::Observed;
 use hatui::model::{Cluster, Contact, Dc, Feed, RingId};
 use hatui::session::ClusterEvent;
 use hatui::situation::RemarkLevel;
@@ -23,6 +22,7 @@ use hatui::syntax::parse;
 use hatui::wire::{Exit, NodeKey};
 use hatui_app::session::ClusterKind;
 use hatui_app::text::Key;
+use hatui_model::model::reports::observation::Observed;
 
 fn level(level: RemarkLevel) -> &'static str {
     match level {

@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 use crate::support::golden::assert_golden;
 use crate::support::hostile;
 use crate::support::situations::{Situation, all, named};
-use hatui::model::reports::observation::Observed;
 use hatui::model::*;
 use hatui::report::{TextOptions, VERSION, exit_code, json, line, text};
+use hatui_model::model::reports::observation::Observed;
 use serde_json::Value;
 use unicode_width::UnicodeWidthStr;
 
@@ -135,7 +135,7 @@ fn keys(value: &Value, path: &str, found: &mut BTreeSet<String>) {
                 let path =
                     path.replace("members[].members", "members").replace("resources[].members[].", "resources[].");
                 found.insert(path.clone());
-                    keys(value, &path, found);
+                keys(value, &path, found);
             }
         }
         Value::Array(list) => {

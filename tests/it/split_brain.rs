@@ -4,12 +4,12 @@
 use std::collections::BTreeSet;
 use std::process::Command;
 
-use hatui::model::reports::observation::{Observation, Observed};
 use hatui::model::{
     Choice, Cluster, Contact, DrbdName, DrbdStatus, Feed, Generations, Identity, Loss, NodeName, Text, proposal,
 };
 use hatui::observe::read_copies;
 use hatui::wire::{NodeKey, Stamp};
+use hatui_model::model::reports::observation::{Observation, Observed};
 use hatui_test_harness::{TempFolder, write_executable};
 use proptest::prelude::*;
 

@@ -199,11 +199,11 @@ const SPELLED_COMMANDS: [&str; 6] = [
     // Not a fix: it names the cause.
     "edit/prepare/cluster_file.rs: hatui provision",
     // Not a fix: it is a comment in the CIB.
-    "model/cib/edit/branch.rs: hatui undo",
+    "model/tools/cib/edit/branch.rs: hatui undo",
     // It prints the typed commands.
-    "model/fixes/remedy.rs: hatui plan",
-    "model/fixes/remedy.rs: hatui status",
-    // Both are released as `&'static str`.
+    "model/values/fixes/remedy.rs: hatui plan",
+    "model/values/fixes/remedy.rs: hatui status",
+    // Both are of the type `&'static str`.
     "model/reports/connection.rs: hatui sudoers",
     "model/values/phrases.rs: hatui sudoers",
 ];

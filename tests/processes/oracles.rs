@@ -14,9 +14,9 @@ use std::sync::Arc;
 
 use hatui::edit::apply::apply_with_agents;
 use hatui::model::agents::AgentMetadata;
-use hatui::model::cib::CibXml;
 use hatui::observe::{read_agent_metadata, read_cib_piece};
 use hatui::syntax::parse_edit_file;
+use hatui_model::model::tools::cib::CibXml;
 use hatui_test_harness::random_cib::Rng;
 use hatui_test_harness::{require_command, seeds};
 use serde_json::{Value, json};

@@ -4,8 +4,8 @@ use std::fmt::Write as _;
 use std::process::Command;
 
 use hatui::model::CibVersion;
-use hatui::model::cib::{CibDocument, CibEdit, CibXml};
 use hatui::observe::read_cib;
+use hatui_model::model::tools::cib::{CibDocument, CibEdit, CibXml};
 use hatui_test_harness::random_cib::Rng;
 use hatui_test_harness::require_command;
 

@@ -10,7 +10,6 @@ use serde_json::Value;
 
 use crate::{Home, RELEASE_0_7, released, shape};
 
-
 /// Adds a line for a command, each spelling of its options and each of their values, and does the same for its subcommands.
 fn describe(path: &str, command: &clap::Command, lines: &mut BTreeSet<String>) {
     lines.insert(format!("command {path}"));
@@ -37,7 +36,7 @@ fn commands_options_findings_and_scenarios_of_the_release_exist() {
     command.build();
     let mut present = BTreeSet::new();
     describe("hatui", &command, &mut present);
-    present.extend(hatui::model::findings::rule_names().map(|id| format!("finding {id}")));
+    present.extend(hatui_model::model::cluster::findings::rule_names().map(|id| format!("finding {id}")));
     present.extend(hatui::sim::Scenario::names().iter().map(|name| format!("scenario {name}")));
     let promised = include_str!("surface/names.txt");
     let gone: Vec<&str> = promised.lines().filter(|line| !present.contains(*line)).collect();
@@ -66,7 +65,6 @@ fn performance_data(output: &str) -> Vec<String> {
         .collect()
 }
 
-
 /// Each recorded call is `$ ARGUMENTS`, its exit code if that is promised, and the shape of its output.
 #[test]
 fn calls_keep_their_exit_codes_json_keys_and_metrics() {
@@ -89,8 +87,7 @@ fn calls_keep_their_exit_codes_json_keys_and_metrics() {
             _ => {}
         }
         present.insert(format!("exit {}", output.status.code().unwrap()));
-        let gone: Vec<&str> =
-            promised.lines().filter(|line| !present.contains(*line)).collect();
+        let gone: Vec<&str> = promised.lines().filter(|line| !present.contains(*line)).collect();
         assert!(gone.is_empty(), "hatui {arguments}: {}: gone: {gone:#?}", output.status);
     };
     // The calls on a simulated cluster wait for it, and do not depend on each other. All at once, they would exceed their timeouts.
@@ -102,16 +99,6 @@ fn calls_keep_their_exit_codes_json_keys_and_metrics() {
         calls.into_iter().for_each(assert_call);
     });
 }
-
-
-
-
-
-
-
-
-
-
 
 /// The simulator does not print every key. Other tests hold these documents to the output for all situations.
 #[test]

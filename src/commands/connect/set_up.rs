@@ -10,7 +10,7 @@ use crate::config::NodeAddress;
 use crate::config::file::{ClusterConfig, Config};
 use crate::error::UserError;
 use crate::model::argv;
-use crate::model::fixes::shell_line;
+use crate::model::values::fixes::shell_line;
 use crate::runtime::logins::{FirstLogin, show};
 use crate::runtime::node_task::{MonitoredNode, login_error};
 use crate::runtime::prompt;

@@ -6,7 +6,7 @@ use super::{Connections, Endpoint};
 use crate::app::FaultOffer;
 use crate::error::UserError;
 use crate::model::Text;
-use crate::model::known_agents::KnownFenceAgent;
+use crate::model::tools::known_agents::KnownFenceAgent;
 use crate::provision::plan::fencing::{FIXED_DELAY, PRIORITY_DELAY, RANDOM_DELAY};
 use crate::provision::spec::Spec;
 use crate::provision::{Node, Value};

@@ -6,12 +6,12 @@ use std::time::Duration;
 use hatui::action::Downtime;
 use hatui::app::HistoryState;
 use hatui::app::event::Event;
-use hatui::model::outage::downtime::DowntimeSource;
 use hatui::model::{Item, ResourceId};
 use hatui::report;
 use hatui::session::DurationRecord;
 use hatui::wire::Stamp;
 use hatui_history::history::History;
+use hatui_model::model::tools::outage::downtime::DowntimeSource;
 
 use super::mishaps::Mishap;
 use super::play::{Play, START};

@@ -281,7 +281,9 @@ impl Play {
         if was_quiet && self.truth.is_quiet_for(self.open.clock.now().since(began)) {
             let views = [self.open.app.session.live(), new.app.session.live(), once.live()];
             if views.iter().any(|cluster| cluster.verdict() != views[0].verdict()) {
-                let headlines = views.map(|cluster| (cluster.verdict(), hatui::model::headline(cluster, began)));
+                let headlines = views.map(|cluster| {
+                    (cluster.verdict(), hatui_model::model::cluster::headline::headline(cluster, began))
+                });
                 self.complain("open monitor, new monitor and status", &format!("{headlines:?}"));
             }
         }

@@ -8,7 +8,7 @@ use std::path::Path;
 use hatui::app::command::{HelpGroup, KeyLabel, KeyPage};
 use hatui::app::pages::page_keys;
 use hatui::config::file::Config;
-use hatui::model::findings::rule_names;
+use hatui_model::model::cluster::findings::rule_names;
 use regex::Regex;
 
 use super::{files, read, root};

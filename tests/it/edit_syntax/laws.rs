@@ -5,10 +5,10 @@ use std::sync::{Arc, LazyLock};
 
 use hatui::edit::apply::{EditCommand, EditedCib, apply_with_agents};
 use hatui::model::agents::AgentMetadata;
-use hatui::model::cib::{CibDocument, CibXml};
 use hatui::observe::{read_agent_metadata, read_cib};
 use hatui::situation::remark::Remark;
 use hatui::syntax::parse_edit_file;
+use hatui_model::model::tools::cib::{CibDocument, CibXml};
 
 pub(super) const CIB: &str = include_str!("hand-made-cib.xml");
 

@@ -31,7 +31,7 @@ fn first_reading(document: &[u8], epoch: u64) -> App {
 #[test]
 fn unreadable_status_is_in_the_first_line_with_the_version() {
     let app = first_reading(b"<new-format/>", 1_000_000);
-    let line = hatui::model::headline(app.session.live(), app.session.now());
+    let line = hatui_model::model::cluster::headline::headline(app.session.live(), app.session.now());
     assert!(line.starts_with("cluster status unknown: unreadable pacemaker 9.0.1 output on node-2"), "{line}");
 }
 

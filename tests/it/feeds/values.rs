@@ -6,8 +6,6 @@ use std::sync::Arc;
 
 use hatui::app::App;
 use hatui::app::event::Event;
-use hatui::model::cib::CibReading;
-use hatui::model::reports::values::Soundness;
 use hatui::model::{Cluster, Feed, Severity, Verdict};
 use hatui::observe::read_cib;
 use hatui::observe::values::{StateField, crm_mon, drbd};
@@ -17,6 +15,8 @@ use hatui::text::Key;
 use hatui::ui::{Appearance, Symbols, Theme};
 use hatui::wire::NodeKey;
 use hatui_app::session::ClusterKind;
+use hatui_model::model::reports::values::Soundness;
+use hatui_model::model::tools::cib::CibReading;
 use serde_json::Value;
 
 use super::{NONCE, at, decode, fixture, frame, hello};

@@ -6,7 +6,6 @@ use crate::support::reports::what_if_text;
 use hatui::app::actions::Stage;
 use hatui::app::pages::page;
 use hatui::forecast::whatif::Question;
-use hatui::model::fencing::evidence::{DeviceState, NodeDevice};
 use hatui::model::{NodeName, Verdict};
 use hatui::runtime::state::StateDir;
 use hatui::sequence::drill::engine::DrillOutcome;
@@ -15,6 +14,7 @@ use hatui::sim::{FencePlatform, Scenario, Sim};
 use hatui::wire::Argv;
 use hatui_app::session::{CheckScope, QueryKind};
 use hatui_app::text::{Key, Line};
+use hatui_model::model::tools::fencing::evidence::{DeviceState, NodeDevice};
 
 use crate::config_pages::type_keys;
 use crate::support::key_session::{Session, stage};

@@ -5,9 +5,9 @@ use std::time::Duration;
 
 use crate::support::cases::play::{Order, Outcome, play};
 use crate::support::cases::situation::{Case, File};
-use hatui::model::reports::observation::{Observation, Observed};
 use hatui::model::{ConnectionState, DiskState, FactKey, Freshness, NodeConnection, NodeName, NodeState, RingId};
 use hatui::wire::{NodeKey, Stamp};
+use hatui_model::model::reports::observation::{Observation, Observed};
 
 /// The result of a situation; `toml` contains only the fields of a case.
 fn play_toml(toml: &str) -> Outcome {
@@ -104,7 +104,7 @@ fn a_newer_status_is_preferred_to_that_of_the_dc_until_that_answers() {
     let mut later = play_toml(&format!("at = 9\n{update}"));
     let woken: Vec<_> = later.cluster.contradictions(later.now).into_iter().map(|found| found.node).collect();
     assert_eq!(woken, [NodeKey::new("ha-node-1")]);
-    let seen = Observed::Answered(hatui::model::reports::answers::AnsweredQuery::Status, Duration::ZERO);
+    let seen = Observed::Answered(hatui_model::model::reports::answers::AnsweredQuery::Status, Duration::ZERO);
     later.cluster.observe(&Observation { node: woken[0].clone(), at: later.now, seen });
     later.cluster.refresh(later.now);
     assert_eq!(later.cluster.state().source.as_ref().unwrap().0, woken[0], "in a lasting difference the DC is right");

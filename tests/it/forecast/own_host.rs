@@ -1,6 +1,6 @@
 //! Previews of actions that would end hatui itself.
 
-use hatui::model::own_host::OwnHost;
+use hatui_model::model::cluster::own_host::OwnHost;
 
 use super::{Pair, WITH_FENCING};
 

@@ -2,8 +2,8 @@
 
 use hatui::app::actions::Stage;
 use hatui::forecast::whatif::Question;
-use hatui::model::claim::{Claim, WritePause};
 use hatui_app::session::QueryKind;
+use hatui_model::model::values::claim::{Claim, WritePause};
 
 use super::{Pair, WITH_FENCING, WITHOUT_FENCING, assert_has};
 use crate::support::key_session::stage;

@@ -4,11 +4,11 @@ use hatui::action::Outcome;
 use hatui::action::catalog::plan;
 use hatui::app::actions::Stage;
 use hatui::app::command::Command;
-use hatui::model::reports::observation::{Observation, Observed};
 use hatui::model::{DrbdName, DrbdPolicies, Text};
 use hatui::situation::Situation;
 use hatui::syntax::parse;
 use hatui::wire::Argv;
+use hatui_model::model::reports::observation::{Observation, Observed};
 
 use super::outage::{assert_in_order, faults};
 use super::{complete, enter, pass, shown};

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use hatui::model::reports::observation::Observed;
 use hatui::model::*;
+use hatui_model::model::reports::observation::Observed;
 
 use crate::support::situations::{Situation, named};
 

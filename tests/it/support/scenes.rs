@@ -6,7 +6,6 @@ use std::time::Duration;
 
 use hatui::app::event::Event;
 use hatui::app::{App, FaultOffer};
-use hatui::model::reports::observation::Observed;
 use hatui::model::{
     ConnectionError, ConnectionErrorKind, Feed, Item, NodeName, PacemakerStatus, Primitive, Role, Text,
 };
@@ -14,6 +13,7 @@ use hatui::session::ClusterEvent;
 use hatui::wire::{Exit, NodeKey};
 use hatui_app::session::{ClusterKind, CommandLine};
 use hatui_app::text::Key;
+use hatui_model::model::reports::observation::Observed;
 
 use crate::support::situations::named;
 

@@ -3,9 +3,9 @@
 use crate::support::cases::play::{OUTCOMES, Outcome};
 use hatui::app::{App, Pane, Subject};
 use hatui::model::Cluster;
-use hatui::model::reports::observation::{Observation, Observed};
 use hatui::wire::{NodeKey, Stamp};
 use hatui_app::session::ClusterKind;
+use hatui_model::model::reports::observation::{Observation, Observed};
 
 /// A cluster after all steps of a situation.
 #[derive(Clone)]

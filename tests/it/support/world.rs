@@ -9,11 +9,11 @@ use crate::support::cases::cluster::{healthy_nodes, node_ids};
 use crate::support::cases::situation::{Base, Case, Step};
 use crate::support::cases::{Cache, FINDINGS, parse};
 use hatui::app::App;
-use hatui::model::reports::observation::{Observation, Observed};
 use hatui::model::{Cluster, Feed, Item, PacemakerStatus};
 use hatui::wire::{NodeKey, Stamp};
 use hatui_action::situation::Situation;
 use hatui_app::session::ClusterKind;
+use hatui_model::model::reports::observation::{Observation, Observed};
 use std::sync::LazyLock;
 
 const START: u64 = 1_800_000_000;

@@ -5,13 +5,13 @@ use hatui::app::App;
 use hatui::app::event::{Effect, Event};
 use hatui::app::pages::page;
 use hatui::app::screen::Overlay;
-use hatui::model::reports::observation::Observed;
 use hatui::model::{Item, NodeName, Primitive, Role};
 use hatui::report::what_if_json;
 use hatui::session::ClusterEvent;
 use hatui::ui::{Appearance, Symbols, Theme};
 use hatui_app::session::{DurationRecord, QueryKind};
 use hatui_app::text::Key;
+use hatui_model::model::reports::observation::Observed;
 
 use super::stub_scheduler::{answer_all, preview_run, reply};
 use crate::support::golden::assert_golden;

@@ -5,9 +5,9 @@ use hatui::session::ClusterEvent;
 use std::time::Duration;
 
 use hatui::app::App;
-use hatui::model::reports::observation::Observed;
 use hatui::model::{ConnectionError, ConnectionErrorKind, Feed, NodeName, Text};
 use hatui_app::session::QueryKind;
+use hatui_model::model::reports::observation::Observed;
 
 use super::stub_scheduler::{NONCE, answer_all, answer_with, finish_run, frame, preview_run};
 use crate::support::situations::{Situation, named};

@@ -5,13 +5,13 @@ use std::sync::Arc;
 use hatui::app::App;
 use hatui::app::event::{Effect, Event};
 use hatui::app::screen::Overlay;
-use hatui::model::reports::observation::Observed;
 use hatui::model::{Item, PacemakerStatus};
 use hatui::session::ClusterEvent;
 use hatui::wire::Stamp;
 use hatui_action::sequence::rolling::by_hand::{Rolling, RollingNodeState, RollingPhase};
 use hatui_app::session::ClusterKind;
 use hatui_app::text::Key;
+use hatui_model::model::reports::observation::Observed;
 
 use super::stub_scheduler::{answer_all, preview_run};
 use crate::support::situations::{Situation, named};

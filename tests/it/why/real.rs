@@ -14,7 +14,6 @@ use hatui_action::forecast::why::answer::{FurtherEvidence, NodeAnswer, WhyAnswer
 use hatui_app::session::ClusterKind;
 use hatui_test_harness::{TempFolder, case_count, random_cib, require_pacemaker_2_1_5};
 
-
 const NONCE: &str = "0123456789abcdef";
 
 /// The number of parallel queries.

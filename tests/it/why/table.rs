@@ -5,7 +5,6 @@
 
 use std::sync::Arc;
 
-use hatui::model::reports::observation::Observed;
 use hatui::model::{
     Ban, CloneSet, Colocation, Count, FailCount, Group, Item, Location, NodeName, NodeScore, PacemakerStatus,
     PreviewOutput, Primitive, Relations, ResourceConfig, ResourceId, Role, Score, SimulatedStatus, Simulation,
@@ -14,6 +13,7 @@ use hatui::model::{
 use hatui::situation::Situation;
 use hatui_action::forecast::why::answer::{FurtherEvidence, explain};
 use hatui_action::forecast::why::cause::Reason;
+use hatui_model::model::reports::observation::Observed;
 
 use crate::support::situations::named;
 

@@ -6,7 +6,7 @@
 use core::time::Duration;
 use std::collections::BTreeSet;
 
-use crate::model::outage::downtime::TimeRange;
+use crate::model::tools::outage::downtime::TimeRange;
 use crate::model::{
     CompletedOperation, DrbdRole, Failure, FenceStatus, Freshness, NodeName, Primitive, ResourceId, Task,
 };

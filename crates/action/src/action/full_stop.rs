@@ -3,8 +3,8 @@
 //! The mark is set first and removed last. So after an interruption at any step, `stop-all-resources` without the mark is the
 //! operator's own, and hatui leaves it alone.
 
-use crate::model::cib::CibXml;
-use crate::model::outage::stored::{PROVISIONING_STOP_ID, STOP_MARK, STOP_OPTION, StopMarks};
+use crate::model::tools::cib::CibXml;
+use crate::model::tools::outage::stored::{PROVISIONING_STOP_ID, STOP_MARK, STOP_OPTION, StopMarks};
 use crate::situation::command::native;
 use crate::wire::Argv;
 

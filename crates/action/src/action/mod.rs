@@ -43,7 +43,7 @@ mod stack_state;
 mod stopwatch;
 mod verdict;
 
-pub use crate::model::outage::downtime::{Downtime, TimeRange};
+pub use crate::model::tools::outage::downtime::{Downtime, TimeRange};
 pub use basis::{Basis, BasisChange};
 pub use danger::{Confirmation, Danger, Statement};
 pub use execution::{Execution, ExecutionOrder, ExecutionProgress};

@@ -4,7 +4,7 @@ use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::evidence;
-use crate::model::outage::downtime::TimeRange;
+use crate::model::tools::outage::downtime::TimeRange;
 use crate::model::{NodeName, ResourceId, Role, ServiceShape, Text, states};
 use crate::situation::Situation;
 use crate::wire::Stamp;

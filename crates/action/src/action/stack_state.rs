@@ -3,7 +3,7 @@
 use core::time::Duration;
 use std::collections::BTreeMap;
 
-use crate::model::outage::stored::{STOP_MARK, StoredCopy, StoredState};
+use crate::model::tools::outage::stored::{STOP_MARK, StoredCopy, StoredState};
 use crate::model::{
     ConnectionErrorKind, ConnectionState, Contact, DiskState, DrbdName, DrbdRole, Feed, NodeConnection, NodeName,
     NodeState, Relation, ResourceId, View,

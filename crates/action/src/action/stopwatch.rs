@@ -20,7 +20,7 @@ pub use timeline::{OutageTimeline, PhaseMark, ServiceOutage};
 
 use super::evidence;
 use super::service_snapshot::{DownService, OutagePhase, ServiceSnapshot, observe};
-use crate::model::outage::downtime::{Downtime, TimeRange};
+use crate::model::tools::outage::downtime::{Downtime, TimeRange};
 use crate::model::{Freshness, NodeState, ResourceId, Text, View};
 use crate::situation::Situation;
 use crate::wire::Stamp;

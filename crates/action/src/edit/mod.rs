@@ -7,7 +7,7 @@
 //! | `validation` | the agents' own check of new parameters |
 //! | `action_record` | what `edits.jsonl` stores of an ended action: its result and its undo |
 //!
-//! - **One `CibEdit`** (`model/cib/edit`) gives the patch and the undo. The copy of the preview and the cluster get the same patch, on
+//! - **One `CibEdit`** (`model/tools/cib/edit`) gives the patch and the undo. The copy of the preview and the cluster get the same patch, on
 //!   standard input. It names the next epoch as its target, so Pacemaker itself refuses it after another change.
 //! - **An undo is one more change**: the inverse, applied to the present configuration.
 //! - **A change is stored before it is sent** (`edits.jsonl`), without secrets. If its result is lost, the configuration tells it.

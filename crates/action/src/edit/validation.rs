@@ -3,8 +3,8 @@
 
 use core::fmt;
 
-use crate::model::cib::{CibElement, CibValue, SetKind};
-use crate::model::known_agents::KnownAgent;
+use crate::model::tools::cib::{CibElement, CibValue, SetKind};
+use crate::model::tools::known_agents::KnownAgent;
 use crate::model::{ResourceId, Text, argv};
 use crate::wire::Argv;
 

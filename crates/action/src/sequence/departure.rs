@@ -1,7 +1,7 @@
 //! What speaks against taking one node away: the cluster needs it, or it could not return.
 
 use crate::forecast::whatif::{Answer, Matrix, Outlook};
-use crate::model::run_mark::RUN_MARK;
+use crate::model::tools::run_mark::RUN_MARK;
 use crate::model::units::joined;
 use crate::model::{Finding, NodeName};
 use crate::situation::Situation;

@@ -3,7 +3,7 @@
 use core::time::Duration;
 
 use crate::action::{Downtime, ServiceInterruption, Stopwatch};
-use crate::model::outage::downtime::TimeRange;
+use crate::model::tools::outage::downtime::TimeRange;
 use crate::model::units::span;
 use crate::model::{Item, ResourceId};
 use crate::situation::Situation;

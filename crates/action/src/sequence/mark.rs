@@ -1,4 +1,4 @@
-//! Sets, changes and removes the mark of a run (`model/run_mark.rs`).
+//! Sets, changes and removes the mark of a run (`model/tools/run_mark.rs`).
 //!
 //! Pacemaker guards each write. It creates the set of the mark only once, so of two runs one is refused. The pair in the set has
 //! the id of its writer, so a hatui whose run was taken over or ended elsewhere finds nothing to change or to delete.
@@ -6,8 +6,8 @@
 use core::time::Duration;
 
 use super::surprise::Surprise;
-use crate::model::cib::CibXml;
-use crate::model::run_mark::{RUN_MARK, RunMark};
+use crate::model::tools::cib::CibXml;
+use crate::model::tools::run_mark::{RUN_MARK, RunMark};
 use crate::model::{NodeName, Text, fix, shell};
 use crate::situation::Situation;
 use crate::wire::{Argv, Exit, NodeKey, Stamp};

@@ -5,7 +5,7 @@
 
 use core::time::Duration;
 
-use crate::model::cib::CibXml;
+use crate::model::tools::cib::CibXml;
 use crate::model::{BAN_PREFIX, Cluster, NodeName, ResourceId, Text, Version, is_nonzero};
 use crate::situation::command::native;
 use crate::wire::{Argv, Stamp};

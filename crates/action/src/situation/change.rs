@@ -3,7 +3,7 @@
 //! The cluster's own commands never run on a copy: some versions contact the live daemons even if `CIB_file` is set.
 
 use super::command::native;
-use crate::model::cib::CibXml;
+use crate::model::tools::cib::CibXml;
 use crate::model::{NodeName, ResourceId};
 use crate::wire::Argv;
 

@@ -3,7 +3,7 @@
 use core::time::Duration;
 
 use super::operands::{ActionTarget, DrbdTask, FenceAction};
-use crate::model::cib::CibXml;
+use crate::model::tools::cib::CibXml;
 use crate::model::{CibVersion, DrbdName, NodeName, ResourceId, Text};
 use crate::wire::{Argv, Stamp};
 
@@ -181,7 +181,7 @@ pub mod native {
         let rule = CibXml::new("rule")
             .attribute("role", role)
             .attribute("score", "-INFINITY")
-            .attribute("id", &format!("{prefix}-rule-{clone}{}", crate::model::outage::stored::FORCED_MARK))
+            .attribute("id", &format!("{prefix}-rule-{clone}{}", crate::model::tools::outage::stored::FORCED_MARK))
             .children(tests);
         let xml =
             CibXml::new("rsc_location").attribute("rsc", clone.as_str()).attribute("id", id).child(rule).into_line();

@@ -2,8 +2,8 @@
 
 use core::time::Duration;
 
-use crate::model::cib::CibElement;
-use crate::model::known_agents::AgentJob;
+use crate::model::tools::cib::CibElement;
+use crate::model::tools::known_agents::AgentJob;
 use crate::model::units::span;
 use crate::model::{NodeName, NodeState, Role, Text};
 use crate::observe::read_milliseconds;

@@ -8,8 +8,8 @@ use std::collections::BTreeMap;
 use super::Situation;
 use super::operands::list;
 use super::remark::{Remark, RemarkLevel};
-use crate::model::fixes::quoted;
-use crate::model::outage::stored::threshold;
+use crate::model::tools::outage::stored::threshold;
+use crate::model::values::fixes::quoted;
 use crate::model::{
     CopyPair, DiskState, Fix, Item, NodeName, Primitive, ReplicaSet, ReplicaVolume, ResourceId, Role, VolumeCopy, fix,
     own,

@@ -2,7 +2,7 @@
 
 use core::fmt;
 
-use crate::model::outage::stored::ForecastQuestion;
+use crate::model::tools::outage::stored::ForecastQuestion;
 use crate::model::{Finding, Fix, NodeName, Rule, Severity, Text, states};
 
 states! {

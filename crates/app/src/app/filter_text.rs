@@ -1,7 +1,7 @@
 //! The text of a row that the filter searches: all that the row can show.
 
 use super::Subject;
-use crate::model::pacemaker::tree::Branch;
+use crate::model::tools::pacemaker::tree::Branch;
 use crate::model::{
     Cluster, ConnectionState, DiskState, DrbdName, DrbdRole, Item, LinkState, NodeConnection, NodeName, Role,
 };

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use super::screen::Screen;
 use super::subject::{Pane, Subject};
 use crate::model::FindingKey;
-use crate::model::pacemaker::tree::ResourcePath;
+use crate::model::tools::pacemaker::tree::ResourcePath;
 
 /// A finding with more under it is closed at first, so that the next cause stays in view.
 const FEW_MEMBERS: usize = 3;

@@ -6,7 +6,7 @@ use super::filter_text::search_text;
 use super::folding::Folding;
 use super::screen::Overlay;
 use super::subject::{self, Pane, Row, Subject};
-use crate::model::pacemaker::tree::Branch;
+use crate::model::tools::pacemaker::tree::Branch;
 
 /// The rows that page up and page down move by.
 const PAGE: usize = 10;

@@ -10,7 +10,7 @@ use super::command::KeyPage;
 use super::menu::Menu;
 use super::palette::Completion;
 use super::subject::{Pane, Subject};
-use crate::model::pacemaker::tree::ResourcePath;
+use crate::model::tools::pacemaker::tree::ResourcePath;
 use crate::model::{DrbdName, NodeName};
 use crate::session::actions::Offer;
 use crate::session::context::SessionContext;

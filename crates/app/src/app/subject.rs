@@ -1,8 +1,8 @@
 //! Subjects that can be selected, and the rows of each pane.
 
 use super::folding::Folding;
-use crate::model::copies::CopySet;
-use crate::model::pacemaker::tree::{Branch, ResourcePath};
+use crate::model::tools::copies::CopySet;
+use crate::model::tools::pacemaker::tree::{Branch, ResourcePath};
 use crate::model::{
     Attention, Cluster, ClusterState, DrbdName, FindingKey, Item, LinkRow, NodeName, ReplicaSet, ReplicaVolume, Rule,
 };

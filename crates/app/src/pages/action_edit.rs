@@ -1,7 +1,7 @@
 //! The parts of the page of an action that only a change of the configuration has.
 
 use crate::edit::prepare::EditNeed;
-use crate::model::listing::DifferenceKind;
+use crate::model::tools::listing::DifferenceKind;
 use crate::session::Session;
 use crate::text::{Line, PageBuilder, Tone};
 

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use crate::model::cib::{CibDocument, CibReading};
-use crate::model::listing::{
+use crate::model::tools::cib::{CibDocument, CibReading};
+use crate::model::tools::listing::{
     ConfigEntry, ConfigHeading, ConfigKind, EntryKey, NeedDirection, NeedGraph, ResourceNeed, RuleScope, entries,
 };
 use crate::model::{Cluster, ResourceId, Text};

@@ -9,7 +9,7 @@
 
 use super::config_listing::ConfigListing;
 use crate::model::Text;
-use crate::model::listing::{
+use crate::model::tools::listing::{
     ConfigEntry, ConfigHeading, ConfigKind, ConfigValue, EntryKey, NeedDirection, NeedRow, ValueForce, ValueKind,
 };
 use crate::model::units::{count, joined};

@@ -2,8 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use crate::model::findings::Quote;
-use crate::model::findings::explanation::{EntryKind, ExplanationEntry, ExplanationScope, IncidentExplanation};
+use crate::model::cluster::findings::Quote;
+use crate::model::cluster::findings::explanation::{
+    EntryKind, ExplanationEntry, ExplanationScope, IncidentExplanation,
+};
 use crate::model::units::count;
 use crate::model::{Cluster, Fix, Text, shell};
 use crate::text::clock::moment;

@@ -1,8 +1,8 @@
 //! Rolling maintenance with a command: its preview, its progress and its result, for the page and for the command line.
 
 use crate::forecast::returns::AnnouncedInterruption;
-use crate::model::claim::ClaimWord;
 use crate::model::units::{count, format_seconds, joined, span};
+use crate::model::values::claim::ClaimWord;
 use crate::model::{Cluster, NodeName, NodeState};
 use crate::sequence::drill::client::ClientTarget;
 use crate::sequence::rolling::client::ClientAim;

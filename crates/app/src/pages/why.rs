@@ -5,15 +5,14 @@ use std::collections::BTreeSet;
 use super::explanation::{put_all, rendered};
 use crate::forecast::why::answer::{NodeAnswer, PlacementStatus, WhyAnswer};
 use crate::forecast::why::cause::{Cause, Reason};
-use crate::model::claim::ClaimWord;
-use crate::model::findings::explanation::{ExplanationEntry, ExplanationScope};
-use crate::model::headline::verdict_word;
-use crate::model::open_incident::{PastFailure, PastIncident};
+use crate::model::cluster::findings::explanation::{ExplanationEntry, ExplanationScope};
+use crate::model::cluster::headline::headline;
+use crate::model::cluster::headline::verdict_word;
+use crate::model::cluster::open_incident::{PastFailure, PastIncident};
 use crate::model::reports::errors::NodeError;
 use crate::model::units::{count, joined};
-use crate::model::{
-    Cluster, FailoverObstacle, Failure, Item, NodeName, Remedy, Role, Rule, Takeover, Verdict, headline,
-};
+use crate::model::values::claim::ClaimWord;
+use crate::model::{Cluster, FailoverObstacle, Failure, Item, NodeName, Remedy, Role, Rule, Takeover, Verdict};
 use crate::session::Session;
 use crate::text::clock::{moment, span};
 use crate::text::{CommandLayout, Line, Page, PageBuilder, PageContext, Tone, labels, padded};

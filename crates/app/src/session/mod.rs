@@ -43,7 +43,7 @@ pub use intake::Recipient;
 pub use queries::{CheckScope, CopiesQuery, Explanation, LogSubject, Logs, Queries, Query, QueryKind};
 pub use summary::{ClusterFigures, ClusterSummary, final_headline, is_unreachable};
 
-use crate::model::findings::FindingPattern;
+use crate::model::cluster::findings::FindingPattern;
 use crate::model::{Cluster, Text, WatchCondition};
 use crate::observe::RawOutput;
 use crate::wire::{NodeKey, Stamp};

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::context::SessionContext;
 use super::effect::NodeJob;
 use super::runs::CommandResult;
-use crate::model::drbd::openers::Openers;
+use crate::model::tools::drbd::openers::Openers;
 use crate::model::{NodeName, PacemakerStatus, ReplicaSet, Text};
 use crate::observe::openers;
 use crate::wire::{RunId, Stamp};

@@ -9,7 +9,7 @@ use super::forecast::ReturnRun;
 use super::runs::CommandResult;
 use super::{CheckScope, QueryKind};
 use crate::forecast::whatif::Matrix;
-use crate::model::own_host::OwnHost;
+use crate::model::cluster::own_host::OwnHost;
 use crate::model::{NodeName, Text, WatchCondition};
 use crate::sequence::follower::ActionFollower;
 use crate::sequence::mark::WRITE_LIMIT;

@@ -2,7 +2,8 @@
 
 use core::cmp::Ordering;
 
-use crate::model::{Cluster, ConnectionErrorKind, Contact, Takeover, Text, Verdict, WatchCondition, headline};
+use crate::model::cluster::headline::headline;
+use crate::model::{Cluster, ConnectionErrorKind, Contact, Takeover, Text, Verdict, WatchCondition};
 use crate::session::Session;
 use crate::text::{Tone, labels};
 use crate::wire::Stamp;

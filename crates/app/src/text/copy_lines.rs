@@ -1,8 +1,8 @@
 //! The copies of a database as lines, for the pane, the stage, the details and `hatui status`.
 
 use super::{Importance, Line, PageBuilder, RankedRow, Tone};
-use crate::model::copies::profiles::Election;
-use crate::model::copies::{CommitWait, CopyRole, CopySet, CopyState, DataCopy};
+use crate::model::tools::copies::profiles::Election;
+use crate::model::tools::copies::{CommitWait, CopyRole, CopySet, CopyState, DataCopy};
 
 pub const HEADS: [&str; 5] = ["COPY", "ROLE", "STATE", "LAG", "COMMITS"];
 

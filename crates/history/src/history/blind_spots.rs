@@ -13,7 +13,7 @@ use super::time_set::TimeSet;
 use super::timeline::{REACTION, Timeline};
 use super::uptime::silence_before;
 use super::{Incident, Records, presence};
-use crate::model::outage::downtime::TimeRange;
+use crate::model::tools::outage::downtime::TimeRange;
 use crate::model::{NodeName, ServiceShape};
 use crate::wire::Stamp;
 

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use super::story::IncidentKind;
-use crate::model::cib::{CibChange, CibElement, changes};
-use crate::model::open_incident::ChangedThings;
-use crate::model::outage::stored::{FORCED_MARK, STOP_MARK};
-use crate::model::run_mark::RUN_MARK;
+use crate::model::cluster::open_incident::ChangedThings;
+use crate::model::tools::cib::{CibChange, CibElement, changes};
+use crate::model::tools::outage::stored::{FORCED_MARK, STOP_MARK};
+use crate::model::tools::run_mark::RUN_MARK;
 use crate::model::{LeftoverKind, Text};
 
 /// The most differences that a sentence names.

@@ -10,7 +10,7 @@ use super::time_set::TimeSet;
 use super::timeline::Timeline;
 use super::uptime::longest_pause;
 use crate::model::NodeName;
-use crate::model::outage::downtime::TimeRange;
+use crate::model::tools::outage::downtime::TimeRange;
 use crate::model::units::list;
 use crate::wire::Stamp;
 

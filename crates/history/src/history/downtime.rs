@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use super::Incident;
 use super::occurrence::Occurrence;
 use super::story::IncidentKind;
-use crate::model::outage::downtime::{Downtime, TimeRange};
+use crate::model::tools::outage::downtime::{Downtime, TimeRange};
 use crate::model::units::millis;
 use crate::model::{NodeName, ServiceShape, Text};
 use crate::wire::Stamp;
@@ -116,7 +116,7 @@ pub struct ServiceDowntime {
     pub(super) likely: TimeSpan,
     /// The figure of hatui's own stopwatch.
     pub(super) measured: Option<Downtime>,
-    pub measured_phases: Vec<crate::model::outage::downtime::PhaseLength>,
+    pub measured_phases: Vec<crate::model::tools::outage::downtime::PhaseLength>,
     kind: ServiceShape,
 }
 

@@ -1,7 +1,7 @@
 //! What is in maintenance in a configuration. No monitor runs there, so a failure is found only afterwards.
 
 use super::occurrence::AgentCall;
-use crate::model::cib::{CibElement, is_true};
+use crate::model::tools::cib::{CibElement, is_true};
 use crate::model::{NodeName, Text};
 
 pub(super) struct MaintenanceScope {

@@ -5,7 +5,7 @@ use core::time::Duration;
 use super::History;
 use super::downtime::{Interruption, ServiceDowntime, TimeSpan};
 use crate::model::Text;
-use crate::model::outage::downtime::{Downtime, DowntimeSource, PhaseLength};
+use crate::model::tools::outage::downtime::{Downtime, DowntimeSource, PhaseLength};
 
 /// How far the clocks of this host and of the nodes may differ. The least that gives a match counts.
 const CLOCK_MARGINS: [Duration; 2] = [Duration::ZERO, Duration::from_secs(3)];

@@ -119,7 +119,7 @@ pub struct History {
     /// Oldest first.
     pub states: Vec<SavedCib>,
     documents: documents::Documents,
-    changes: Vec<crate::model::open_incident::PastChange>,
+    changes: Vec<crate::model::cluster::open_incident::PastChange>,
     last_worked: open::LastWorked,
     ledger: totals::ServiceLedger,
     zone: TimeZone,

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use super::occurrence::{AgentCall, CallResult, CallTask, NodeNews, Occurrence, OccurrenceKind};
 use super::story::{Incident, IncidentKind, Redundancy};
 use super::{History, period};
-use crate::model::open_incident::{PastFailure, PastIncident, PastIncidents, PastLine};
+use crate::model::cluster::open_incident::{PastFailure, PastIncident, PastIncidents, PastLine};
 use crate::model::units::millis;
 use crate::model::{Failure, NodeName, ResourceId, Text};
 use crate::observe::read_cib;

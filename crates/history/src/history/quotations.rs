@@ -9,7 +9,7 @@ use super::logs::DatedLine;
 use super::occurrence::RecordName;
 use super::story::{Incident, IncidentKind, PastQuote};
 use super::timeline::{SAME_TIME, SCHEDULER_DELAY};
-use crate::model::pacemaker::quotations::{AgentRun, AgentSubject, RunEnd, heaviest};
+use crate::model::tools::pacemaker::quotations::{AgentRun, AgentSubject, RunEnd, heaviest};
 use crate::model::{NodeName, ResourceId, Text};
 use crate::observe::agent_run;
 use crate::observe::messages::shape;

@@ -9,7 +9,7 @@ use core::ops::Range;
 use hatui_parsers::crm_mon::Time;
 use jiff::Timestamp;
 
-use crate::model::cib::{CibDocument, RuleInputs};
+use crate::model::tools::cib::{CibDocument, RuleInputs};
 use crate::observe::read_cib;
 use crate::wire::Stamp;
 

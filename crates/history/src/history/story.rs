@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::occurrence::{CallTask, RecordName};
 use super::{FoldedWarning, ServiceDowntime};
-use crate::model::pacemaker::quotations::{AgentSubject, LoggedLine};
+use crate::model::tools::pacemaker::quotations::{AgentSubject, LoggedLine};
 use crate::model::{NodeName, Text};
 use crate::wire::Stamp;
 
@@ -25,7 +25,7 @@ pub struct Incident {
     /// The resources and the fencings that have failed in it.
     pub(super) failed: BTreeSet<AgentSubject>,
     /// The first failed operation of each kind, in order.
-    pub(super) failures: Vec<crate::model::open_incident::PastFailure>,
+    pub(super) failures: Vec<crate::model::cluster::open_incident::PastFailure>,
     /// Each fencing that has worked, with its time.
     pub(super) fenced: Vec<(NodeName, Stamp)>,
     /// Those nodes that have joined since their last fencing.

@@ -51,7 +51,7 @@ pub(super) struct Timeline {
     pub(super) occurrences: Vec<Occurrence>,
     pub(super) warnings: Vec<LoggedWarning>,
     /// The operators' changes of the configuration, oldest first.
-    pub(super) changes: Vec<crate::model::open_incident::PastChange>,
+    pub(super) changes: Vec<crate::model::cluster::open_incident::PastChange>,
     pub(super) agent_runs: PastRuns,
     pub(super) fence_failures: Vec<log_reader::FenceFailure>,
     pub(super) services: Vec<(Stamp, Vec<PastService>)>,

@@ -18,7 +18,7 @@ use super::occurrence::{
     AgentCall, CallResult, CallTask, NodeNews, Occurrence, OccurrenceKind, SchedulingNews, end_of_second,
 };
 use super::timeline::Timeline;
-use crate::model::outage::downtime::TimeRange;
+use crate::model::tools::outage::downtime::TimeRange;
 use crate::model::{NodeName, ServiceShape, Text};
 use crate::wire::Stamp;
 

@@ -9,9 +9,10 @@ use super::logs::QueryClock;
 use super::messages::{public_message, shape};
 use super::node_program;
 use crate::model::Text;
-use crate::model::chain::ProgramLog;
-use crate::model::fencing::reason::FenceDecision;
-use crate::model::pacemaker::quotations::{AgentLog, AgentRun, AgentSubject, LineWeight, LoggedLine, RunEnd};
+use crate::model::cluster::fencing::reason::FenceDecision;
+use crate::model::cluster::quotations::AgentLog;
+use crate::model::tools::chain::ProgramLog;
+use crate::model::tools::pacemaker::quotations::{AgentRun, AgentSubject, LineWeight, LoggedLine, RunEnd};
 use crate::wire::{Argv, Stamp};
 
 const DENIED_MARK: &str = "@hatui-denied\n";

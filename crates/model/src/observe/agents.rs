@@ -9,7 +9,9 @@ use hatui_parsers::agent::{self, Action, Agent, Mark, Parameter};
 use super::node_program;
 use super::secrecy::Secrecy;
 use crate::model::Text;
-use crate::model::pacemaker::agents::{AdvisedAction, AgentMetadata, AgentParameter, AgentQuestion, ParameterKind};
+use crate::model::tools::pacemaker::agents::{
+    AdvisedAction, AgentMetadata, AgentParameter, AgentQuestion, ParameterKind,
+};
 use crate::wire::Argv;
 
 pub const PROGRAM: &str = include_str!("agents.sh");

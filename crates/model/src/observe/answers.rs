@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use hatui_parsers::{cib, crm_mon, why};
 
 use super::{pacemaker, read_cib_piece};
-use crate::model::cib::{CibElement, SetKind};
+use crate::model::tools::cib::{CibElement, SetKind};
 use crate::model::{CibVersion, PacemakerStatus, Parameters, ResourceId, Text};
 
 /// The version of the CIB in the output of `cibadmin -Q -n`; `None`: there is none.

@@ -13,9 +13,9 @@ mod volumes;
 
 use core::cell::OnceCell;
 
-use crate::model::chain::agents::{AgentProfile, AgentPurpose};
-use crate::model::chain::{Chains, DataLayout, HostFacts};
-use crate::model::cib::CibElement;
+use crate::model::tools::chain::agents::{AgentProfile, AgentPurpose};
+use crate::model::tools::chain::{Chains, DataLayout, HostFacts};
+use crate::model::tools::cib::CibElement;
 use crate::model::{Cluster, LeftoverKind, Text};
 use ties::TieGraphs;
 

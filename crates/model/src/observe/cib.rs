@@ -4,7 +4,7 @@ use hatui_parsers::ParseError;
 use hatui_parsers::cib::{Extent, Part, PartAttribute, PartContent, is_secret, parts};
 
 use super::secrecy::Secrecy;
-use crate::model::cib::{CibAttribute, CibContent, CibDocument, CibPart, SECTIONS};
+use crate::model::tools::cib::{CibAttribute, CibContent, CibDocument, CibPart, SECTIONS};
 
 /// Reads the configuration in the output of `cibadmin -Q` or `cibadmin -Q -o configuration`.
 pub fn read_cib(output: &[u8]) -> Result<CibDocument, ParseError> {

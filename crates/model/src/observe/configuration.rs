@@ -7,8 +7,8 @@ use super::dependencies;
 use super::fence_setup::{fence_setup, targets};
 use super::location_index::location_index;
 use super::setup::plugs::DeviceReader;
-use crate::model::cib::{CibDocument, CibElement, SetKind};
-use crate::model::listing::condition;
+use crate::model::tools::cib::{CibDocument, CibElement, SetKind};
+use crate::model::tools::listing::condition;
 use crate::model::{
     Configuration, ConfiguredTimes, DrbdName, LocationRule, MetaAttributes, NodeName, PlacementRules, ResourceId, Text,
     Utilization,

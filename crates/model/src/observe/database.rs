@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use super::is_denied;
 use crate::model::Text;
-use crate::model::copies::CommitWait;
-use crate::model::copies::answers::{GroupMember, InstanceAnswer, ReplayHold, RunningInstance};
-use crate::model::outage::stored::ControlData;
+use crate::model::tools::copies::CommitWait;
+use crate::model::tools::copies::answers::{GroupMember, InstanceAnswer, ReplayHold, RunningInstance};
+use crate::model::tools::outage::stored::ControlData;
 use crate::wire::{Argv, Exit};
 
 /// The exit code for missing rights and for a refused login.

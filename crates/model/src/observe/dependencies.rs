@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::model::cib::{CibElement, parse_bool};
+use crate::model::tools::cib::{CibElement, parse_bool};
 use crate::model::{
     AttributeColocation, Colocation, Dependencies, Relations, ResourceId, Role, Score, StartOrder, Text,
 };

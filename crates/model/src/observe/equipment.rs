@@ -7,11 +7,12 @@ use hatui_parsers::cib::SECRET_WORDS;
 use super::messages::public_message;
 use super::node_program;
 use super::setup::{ConfiguredResource, CorosyncConf};
-use crate::model::equipment::{
-    Asset, AssetKind, AssetNeed, AssetState, ChangedFile, DataTrace, Equipment, NamedAsset, NamedProgram, ProgramUse,
-    TraceKind, UmbrellaUnit,
+use crate::model::cluster::equipment::{
+    AssetNeed, AssetState, ChangedFile, DataTrace, Equipment, NamedAsset, NamedProgram, ProgramUse, TraceKind,
+    UmbrellaUnit,
 };
-use crate::model::findings::setup::NodeFault;
+use crate::model::cluster::findings::setup::NodeFault;
+use crate::model::tools::assets::{Asset, AssetKind};
 use crate::model::{DrbdName, NodeName, Text};
 use crate::wire::Argv;
 

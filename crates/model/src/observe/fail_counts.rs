@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::read_cib_piece;
-use crate::model::cib::CibElement;
+use crate::model::tools::cib::CibElement;
 use crate::model::{Count, FailCount, NodeName, ResourceId, Score};
 
 /// Reads the output of `cibadmin -Q`; empty if it is unreadable.

@@ -6,10 +6,10 @@ use regex_lite::Regex;
 
 use super::location_index::location_index;
 use super::read_cib;
-use crate::model::cib::{CibElement, NodeAttributes, parse_bool};
-use crate::model::fencing::call::RegisteredDevice;
-use crate::model::known_agents::KnownAgent;
-use crate::model::pacemaker::locations::LocationIndex;
+use crate::model::tools::cib::{CibElement, NodeAttributes, parse_bool};
+use crate::model::tools::fencing::call::RegisteredDevice;
+use crate::model::tools::known_agents::KnownAgent;
+use crate::model::tools::pacemaker::locations::LocationIndex;
 use crate::model::{FenceDevice, FenceLevel, FenceSetup, NodeName, ResourceId, Text, is_nonzero};
 
 /// Reads the output of `cibadmin -Q`. No parameter that can be secret is kept.

@@ -3,8 +3,8 @@
 use hatui_parsers::log::{self, Entry};
 
 use super::node_program;
-use crate::model::pacemaker::failure_details::UnitJournal;
-use crate::model::pacemaker::quotations::LineWeight;
+use crate::model::cluster::failure_details::UnitJournal;
+use crate::model::tools::pacemaker::quotations::LineWeight;
 use crate::model::{Failure, Text};
 use crate::wire::Argv;
 

@@ -2,8 +2,8 @@
 
 use regex_lite::Regex;
 
-use crate::model::cib::CibElement;
-use crate::model::pacemaker::locations::{LocationIndex, LocationUse};
+use crate::model::tools::cib::CibElement;
+use crate::model::tools::pacemaker::locations::{LocationIndex, LocationUse};
 use crate::model::{ResourceId, Role, Score, Text};
 
 pub fn location_index(cib: CibElement<'_>) -> LocationIndex {

@@ -8,7 +8,7 @@ use hatui_parsers::history::meaning::{Meaning, meaning};
 use hatui_parsers::log::{self, Entry, When};
 
 use super::sources::{program, tool_path};
-use crate::model::fencing::attempts::DeviceAttempt;
+use crate::model::cluster::fencing::attempts::DeviceAttempt;
 use crate::model::{Cluster, LogLevel, LogLine, NodeLog, NodeName, ResourceId, Text};
 use crate::wire::{Argv, Stamp, civil};
 

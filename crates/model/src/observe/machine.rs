@@ -11,9 +11,9 @@ use hatui_parsers::machine;
 
 use super::logs::QueryClock;
 use super::messages::{public_message, shape};
-use crate::model::fencing::sbd::{DEFAULT_WATCHDOG_S, SbdDisk, SbdHeader, SbdReport};
 use crate::model::reports::errors::LoggedError;
 use crate::model::reports::machine::{FillLevel, MachineFact, MachineUsage, Stall, percent_of};
+use crate::model::tools::fencing::sbd::{DEFAULT_WATCHDOG_S, SbdDisk, SbdHeader, SbdReport};
 use crate::model::{NodeName, Text};
 
 /// The folders that the stack writes to, as `fill_levels` asks for them.

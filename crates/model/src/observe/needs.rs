@@ -1,8 +1,8 @@
 //! What each resource cannot do without: its mandatory constraints, its tickets, and the member before it in its group.
 
 use super::dependencies::{by_attribute, is_promoted, named_resources, of_promotions, of_sets, relations};
-use crate::model::cib::CibElement;
-use crate::model::listing::ResourceNeed;
+use crate::model::tools::cib::CibElement;
+use crate::model::tools::listing::ResourceNeed;
 use crate::model::{Colocation, Dependencies, Role, Score, StartOrder, Text};
 
 const FOR_PROMOTION: &str = " for the promotion";

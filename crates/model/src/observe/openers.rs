@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use super::node_program;
-use crate::model::drbd::openers::{NodeOpeners, OpenProgram, Opener, OpenerKind, ProgramOwner};
-use crate::model::known_agents::program_of;
+use crate::model::tools::drbd::openers::{NodeOpeners, OpenProgram, Opener, OpenerKind, ProgramOwner};
+use crate::model::tools::known_agents::program_of;
 use crate::model::{DrbdName, Primitive, Text, View};
 use crate::wire::Argv;
 

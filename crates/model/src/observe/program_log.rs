@@ -6,7 +6,7 @@ use hatui_parsers::log::{Entry, When};
 
 use super::agent_log::line;
 use crate::model::Text;
-use crate::model::pacemaker::program_lines::{ProgramLine, ProgramLines};
+use crate::model::tools::pacemaker::program_lines::{ProgramLine, ProgramLines};
 
 const DAY_S: u64 = 86_400;
 

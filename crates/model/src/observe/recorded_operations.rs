@@ -1,8 +1,8 @@
 //! The operations in the status section of the CIB. `crm_mon` omits those of offline nodes, and the exit reason of a probe.
 
 use super::read_cib_piece;
-use crate::model::pacemaker::failure_details::RecordedOperations;
-use crate::model::pacemaker::quotations::LogKey;
+use crate::model::cluster::failure_details::RecordedOperations;
+use crate::model::tools::pacemaker::quotations::LogKey;
 use crate::model::{NodeName, ResourceId, Text};
 
 /// Reads the output of `cibadmin -Q`; `None`: it is unreadable.

@@ -3,7 +3,7 @@
 use hatui_parsers::agent::{Mark, Parameter};
 
 use crate::model::Text;
-use crate::model::cib::CibValue;
+use crate::model::tools::cib::CibValue;
 use crate::secrets::{HIDDEN_IN_TEXT, known, public_part};
 
 /// What the place of a value says about it.

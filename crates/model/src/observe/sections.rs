@@ -3,7 +3,7 @@
 use hatui_parsers::ParseError;
 
 use super::read_cib_piece;
-use crate::model::cib::{CibDocument, CibElement, CibSetting, SetKind};
+use crate::model::tools::cib::{CibDocument, CibElement, CibSetting, SetKind};
 use crate::model::{ClusterOption, LeftoverKind, Location, NodeAttribute, NodeName, ResourceId, Role, Score, Text};
 
 /// Reads the output of `cibadmin -Q -o SECTION`.

@@ -15,11 +15,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::chain::{ChainReader, host_facts};
 use super::{fence_setup, locations};
-use crate::model::chain::{Hazard, HostFacts};
-use crate::model::cib::{CibDocument, CibElement, SetKind, is_true};
-use crate::model::fencing::identity::MachineIdentity;
-use crate::model::findings::setup::{ClusterSetup, ManualChange, NodeFault, NodeSetup, VolumeSetup, Voting};
-use crate::model::known_agents::{FenceSwitch, FenceTraits, KnownAgent};
+use crate::model::cluster::findings::setup::{ClusterSetup, ManualChange, NodeFault, NodeSetup, VolumeSetup, Voting};
+use crate::model::tools::chain::{Hazard, HostFacts};
+use crate::model::tools::cib::{CibDocument, CibElement, SetKind, is_true};
+use crate::model::tools::fencing::identity::MachineIdentity;
+use crate::model::tools::known_agents::{FenceSwitch, FenceTraits, KnownAgent};
 use crate::model::{
     Cluster, FenceSetup, Finding, LeftoverKind, MetaAttributes, NodeName, Restriction, option_name_in_force,
 };
@@ -115,7 +115,7 @@ fn option_name(cib: CibElement<'_>, old_name: &'static str) -> &'static str {
 }
 
 /// Where the programs of a configuration log.
-pub fn program_logs(cib: CibElement<'_>, facts: &HostFacts) -> Vec<crate::model::chain::ProgramLog> {
+pub fn program_logs(cib: CibElement<'_>, facts: &HostFacts) -> Vec<crate::model::tools::chain::ProgramLog> {
     ChainReader::new(cib, facts).chains().program_logs
 }
 

@@ -4,7 +4,7 @@ use core::time::Duration;
 
 use hatui_parsers::cib::milliseconds;
 
-use crate::model::cib::{CibElement, RuleInputs, SetKind, SettingOrigin, parse_bool};
+use crate::model::tools::cib::{CibElement, RuleInputs, SetKind, SettingOrigin, parse_bool};
 use crate::model::{DEFAULT_TIMEOUT, RecurringMonitor, ResourceConfig, ResourceId, Role, Skeleton, Text};
 
 /// The operations that do not recur.

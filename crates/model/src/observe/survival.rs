@@ -1,8 +1,8 @@
 //! The configuration of Pacemaker → what `cluster survive` has left in it.
 
 use crate::model::NodeName;
-use crate::model::cib::CibElement;
-use crate::model::outage::survival::{SURVIVAL_OPTION, Survival};
+use crate::model::tools::cib::CibElement;
+use crate::model::tools::outage::survival::{SURVIVAL_OPTION, Survival};
 
 /// `root` is the element `configuration`. An unknown `admin_epoch` counts as raised.
 pub fn read(root: CibElement<'_>, admin_epoch: Option<u64>) -> Option<Survival> {

@@ -6,9 +6,10 @@ use hatui_parsers::firewall::{Firewall, Protocol};
 
 use super::EquipmentReport;
 use super::messages::public_message;
-use crate::model::chain::agents::HeldThing;
-use crate::model::equipment::{AssetKind, AssetState};
-use crate::model::tables::{NodeTables, PathEnd, PathUse, PortListener};
+use crate::model::cluster::equipment::AssetState;
+use crate::model::cluster::tables::{NodeTables, PathEnd, PathUse, PortListener};
+use crate::model::tools::assets::AssetKind;
+use crate::model::tools::chain::agents::HeldThing;
 use crate::model::{NodeName, Text};
 
 /// Corosync's port for link 0. Each further link has the next one.

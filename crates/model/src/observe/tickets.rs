@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::dependencies::is_promoted;
 use super::read_cib_piece;
-use crate::model::cib::CibElement;
+use crate::model::tools::cib::CibElement;
 use crate::model::{ResourceId, Text, TicketRule, TicketState, TicketStates};
 
 /// The tickets in the output of `crm_mon`; `None`: they are unreadable. Only their own element is parsed.

@@ -7,7 +7,7 @@ pub use describe::{describe_cluster, describe_cluster_hiding};
 use super::inventory::COROSYNC_CONF;
 use super::{Facts, Probe};
 use crate::model::HANDLER_PREFIX;
-use crate::model::cib::CibElement;
+use crate::model::tools::cib::CibElement;
 
 /// Why the machines that were read cannot be described as one cluster, and the fix.
 pub fn adoption_obstacle(facts: &Facts) -> Option<(String, String)> {

@@ -25,7 +25,7 @@ use super::spec::{Spec, Volume};
 use super::{Check, Facts, Job, Level, Section, Step, is_recorded};
 use crate::action::intent::Intent;
 use crate::action::{Downtime, Stopwatch};
-use crate::model::claim::{Claim, ClaimCondition, ClaimKind, ClaimStanding};
+use crate::model::values::claim::{Claim, ClaimCondition, ClaimKind, ClaimStanding};
 use crate::model::{NodeName, NodeState};
 use crate::sequence::drill::engine::{self, DrillCourse};
 use crate::sequence::drill::evidence::EvidenceKeeper;

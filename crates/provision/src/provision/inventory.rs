@@ -17,7 +17,7 @@ pub(super) use resource::ConfiguredResource;
 
 use super::facts::Mount;
 use super::{Disk, Facts, Machine, MachineId};
-use crate::model::outage::survival::Survival;
+use crate::model::tools::outage::survival::Survival;
 use crate::observe::survival;
 
 /// The machines that were read, without the libvirt hosts.

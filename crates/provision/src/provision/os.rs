@@ -5,7 +5,7 @@ mod parts;
 pub(super) use parts::{MODULE, header_folder, parts};
 
 use super::{Agent, Machine, Module, ModuleSource};
-use crate::model::known_agents::{FenceTool, FenceTraits};
+use crate::model::tools::known_agents::{FenceTool, FenceTraits};
 use crate::wire::Argv;
 
 /// A supported operating system.

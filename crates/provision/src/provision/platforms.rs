@@ -2,8 +2,8 @@
 
 use super::Machine;
 use crate::model::Text;
-use crate::model::fencing::identity::is_same_uuid;
-pub use crate::model::fencing::platforms::{PLATFORMS, Platform, PlugKind};
+use crate::model::tools::fencing::identity::is_same_uuid;
+pub use crate::model::tools::fencing::platforms::{PLATFORMS, Platform, PlugKind};
 
 /// The variable that a cluster file names for a password that was typed. hatui keeps that password only in its memory.
 pub const TYPED_PASSWORD: &str = "HATUI_FENCE_PASSWORD";

@@ -21,7 +21,7 @@ pub use super::kinds::ServiceKind;
 
 use super::MachineId;
 use crate::input::{self, Mistake};
-use crate::model::known_agents::{FenceSwitch, FenceTool, FenceTraits};
+use crate::model::tools::known_agents::{FenceSwitch, FenceTool, FenceTraits};
 use crate::wire::Stepwise;
 
 /// What the cluster shall be.

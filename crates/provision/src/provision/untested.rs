@@ -4,7 +4,7 @@ use super::os::Os;
 use super::plan::is_new_machine;
 use super::spec::{ServiceKind, Spec};
 use super::{Facts, Medium, ModuleSource};
-use crate::model::known_agents::KnownFenceAgent;
+use crate::model::tools::known_agents::KnownFenceAgent;
 
 /// What a description asks for that has never run on a real system. The plan has its own notes about the copies of DRBD 9.
 pub fn untested_routes(spec: &Spec, facts: &Facts) -> Vec<String> {

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use super::JsonError;
 use crate::model::Text;
-use crate::model::pacemaker::agents::{AdvisedAction, AgentMetadata, AgentParameter, ParameterKind};
+use crate::model::tools::pacemaker::agents::{AdvisedAction, AgentMetadata, AgentParameter, ParameterKind};
 use crate::model::units::joined;
 use crate::session::Session;
 use crate::text::{Line, PageBuilder, Tone};

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use super::JsonError;
 use crate::model::Text;
-use crate::model::listing::{ConfigEntry, ConfigValue, NeedDirection, ValueForce};
+use crate::model::tools::listing::{ConfigEntry, ConfigValue, NeedDirection, ValueForce};
 use crate::pages::config_listing::ConfigListing;
 use crate::pages::config_rows::RowSelection;
 use crate::session::Session;

@@ -6,8 +6,8 @@ use std::fmt::Write as _;
 use serde_json::{Value, json};
 
 use super::provision::{checks_json, checks_text, clean, level};
-use crate::model::claim::ClaimWord;
 use crate::model::units::{count, millis};
+use crate::model::values::claim::ClaimWord;
 use crate::provision::failover_test::client::ClientResult;
 use crate::provision::spec::Spec;
 use crate::provision::{FailoverTest, PassedTest, TestOutcome, TestPart};

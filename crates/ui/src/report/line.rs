@@ -1,7 +1,8 @@
 //! The cluster status in one line, for a ticket, a chat or a status bar.
 
 use super::TextOptions;
-use crate::model::{ResourceId, Text, headline, units};
+use crate::model::cluster::headline::headline;
+use crate::model::{ResourceId, Text, units};
 use crate::situation::Situation;
 use crate::text::ascii::to_ascii;
 use crate::text::clock::{date, time, zone};

@@ -4,9 +4,9 @@ use serde_json::{Value, json};
 
 use super::markdown::{MarkdownText, escaped};
 use crate::action::{Downtime, ServiceInterruption};
-use crate::model::cib::CibElement;
-use crate::model::fencing::attempts::DeviceAttempt;
-use crate::model::run_mark::RunKind;
+use crate::model::cluster::fencing::attempts::DeviceAttempt;
+use crate::model::tools::cib::CibElement;
+use crate::model::tools::run_mark::RunKind;
 use crate::model::units::{joined, millis, span};
 use crate::model::{Cluster, Item, NodeName, Text};
 use crate::sequence::downtimes::RunDowntime;

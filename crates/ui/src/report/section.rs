@@ -2,7 +2,7 @@
 
 use super::status_filter::StatusFilter;
 use super::{TextOptions, current, text};
-use crate::model::pacemaker::tree::Branch;
+use crate::model::tools::pacemaker::tree::Branch;
 use crate::model::{Item, Primitive, Text};
 use crate::pages::failures;
 use crate::session::Session;

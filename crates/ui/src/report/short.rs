@@ -3,7 +3,7 @@
 use super::findings::{self, StatusForm};
 use super::status_filter::StatusFilter;
 use super::{TextOptions, current, failover, folded, text};
-use crate::model::pacemaker::tree::Branch;
+use crate::model::tools::pacemaker::tree::Branch;
 use crate::model::units::{count, joined};
 use crate::model::{Attention, Cluster, Item, LinkRow, Primitive, ReplicaSet, Rule};
 use crate::text::{

@@ -1,7 +1,7 @@
 //! The resources and nodes that a part of the status is narrowed to.
 
 use super::current;
-use crate::model::pacemaker::tree::Branch;
+use crate::model::tools::pacemaker::tree::Branch;
 use crate::model::{DrbdName, NodeName, ResourceId, ResourceIndex};
 use crate::situation::Situation;
 use crate::situation::names::OperandKind;

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use super::JsonError;
 use crate::forecast::why::answer::{NodeAnswer, PlacementStatus};
 use crate::forecast::why::cause::{ChainLink, Reason};
-use crate::model::findings::explanation::{ExplanationScope, IncidentExplanation};
+use crate::model::cluster::findings::explanation::{ExplanationScope, IncidentExplanation};
 use crate::model::{Cluster, Finding, NodeName, Rule};
 use crate::pages::explanation::{put_all, rendered};
 use crate::pages::why::{errors_about, lack_of};

@@ -4,9 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
-use hatui::model::reports::observation::{Observation, Observed, TotemTimers};
 use hatui::model::*;
 use hatui::wire::{NodeKey, Stamp};
+use hatui_model::model::reports::observation::{Observation, Observed, TotemTimers};
 
 use super::situation::{Base, Case, Drbd, Step};
 use super::{observations, replication};

@@ -16,8 +16,8 @@ use super::{
     PreviewStep, Refusal, RemarkLevel, ResourceId, Situation, Text, Undo, require_usable, root_id,
 };
 use crate::forecast::settle::score_after_resync;
-use crate::model::drbd::generations::Relation;
-use crate::model::fixes::quoted;
+use crate::model::tools::drbd::generations::Relation;
+use crate::model::values::fixes::quoted;
 use crate::model::{
     DiskState, DrbdName, DrbdRole, FactKey, Fix, LeftoverKind, Location, Loss, Remedy, ReplicaSet, argv, fix, own,
     proposal, shell, units,
@@ -322,7 +322,7 @@ fn promote_kept_node(
     draft.about.push(clone.clone());
     draft.keys.extend(situation.keys(&[&clone]));
     let id = existing.map_or_else(
-        || Text::from(crate::model::outage::stored::handler_constraint_id(name, &clone)),
+        || Text::from(crate::model::tools::outage::stored::handler_constraint_id(name, &clone)),
         |location| location.id.clone(),
     );
     // The handler compares the text: it always writes the old name of the role.

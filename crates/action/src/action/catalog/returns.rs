@@ -1,7 +1,7 @@
 //! The remarks on a node that an action brings back.
 
 use super::{NodeName, PlanDraft, RemarkLevel};
-use crate::model::returns::{ReturnHarm, ReturnObstacle};
+use crate::model::cluster::returns::{ReturnHarm, ReturnObstacle};
 use crate::situation::remark::{Consequence, Remark};
 
 impl PlanDraft<'_> {

@@ -5,7 +5,7 @@ use crate::action::full_stop::{self, Daemon};
 use crate::action::intent::Intent;
 use crate::action::journal::TemporaryChange;
 use crate::action::plan::{ActionStep, StepNode};
-use crate::model::outage::stored::StopMarks;
+use crate::model::tools::outage::stored::StopMarks;
 use crate::model::units::joined;
 use crate::situation::Situation;
 use crate::situation::ban::BanExpiry;

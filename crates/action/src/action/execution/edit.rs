@@ -1,7 +1,7 @@
 //! What only a change of the configuration has to verify: its patch.
 
 use crate::edit::prepare::{EditRecord, PatchResult};
-use crate::model::cib::CibEdit;
+use crate::model::tools::cib::CibEdit;
 use crate::situation::Situation;
 use crate::wire::Argv;
 

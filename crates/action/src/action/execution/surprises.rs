@@ -10,10 +10,9 @@ use super::super::plan::{ActionPlan, StepNode};
 use super::verifier::describe_failure;
 use crate::forecast::preview::Preview;
 use crate::forecast::settle::PlacedPrimitive;
-use crate::model::findings::UNFENCE;
 use crate::model::values::phrases::FIX;
 use crate::model::{
-    CompletedOperation, Failure, FenceStatus, Fix, Item, NodeName, NodeState, ResourceId, Task, Text, shell,
+    CompletedOperation, Failure, FenceStatus, Fix, Item, NodeName, NodeState, ResourceId, Task, Text, UNFENCE, shell,
 };
 use crate::situation::Situation;
 use crate::situation::operands::list;

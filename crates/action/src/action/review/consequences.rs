@@ -10,8 +10,8 @@ use crate::forecast::preview::losses::{
 };
 use crate::forecast::returns::NOT_TO_THE_END;
 use crate::forecast::settle::{FIND_LOOP, Forecast, PlacedPrimitive, WaitingCopy};
-use crate::model::chain::Chains;
-use crate::model::equipment::LocalData;
+use crate::model::cluster::equipment::LocalData;
+use crate::model::tools::chain::Chains;
 use crate::model::units::joined;
 use crate::model::{DrbdName, Fix, Location, Rule, fix, own};
 use crate::observe::OpenEnd;

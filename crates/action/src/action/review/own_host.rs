@@ -3,7 +3,7 @@
 use crate::action::intent::Intent;
 use crate::action::plan::ActionPlan;
 use crate::forecast::preview::Preview;
-use crate::model::own_host::{OwnHostLoss, Removal};
+use crate::model::cluster::own_host::{OwnHostLoss, Removal};
 use crate::model::{ChangeKind, Cluster, Fix, NodeName};
 use crate::situation::operands::FenceAction;
 use crate::situation::remark::{Remark, RemarkLevel};

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use super::timeline::{FLAP_TIME, OutageTimeline, ServiceInterruption, ServiceOutage};
 use crate::action::service_snapshot::OutagePhase;
-use crate::model::outage::downtime::Downtime;
+use crate::model::tools::outage::downtime::Downtime;
 use crate::model::{ResourceId, Text};
 use crate::wire::Stamp;
 

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use super::{OutageTimeline, ServiceOutage};
 use crate::action::service_snapshot::OutagePhase;
-pub use crate::model::outage::downtime::PhaseLength;
+pub use crate::model::tools::outage::downtime::PhaseLength;
 use crate::model::units::millis;
 use crate::wire::Stamp;
 

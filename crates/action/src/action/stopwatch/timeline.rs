@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::action::evidence;
 use crate::action::service_snapshot::{OutagePhase, ServiceSnapshot};
-use crate::model::outage::downtime::{Downtime, TimeRange};
+use crate::model::tools::outage::downtime::{Downtime, TimeRange};
 use crate::model::{Freshness, NodeName, ResourceId, Text};
 use crate::situation::Situation;
 use crate::wire::Stamp;

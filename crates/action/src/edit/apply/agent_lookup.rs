@@ -3,8 +3,8 @@
 use super::editor::{Editor, refusal};
 use super::{Checked, EditError};
 use crate::model::Fix;
-use crate::model::cib::{CibContent, CibDocument, CibPart};
-use crate::model::pacemaker::agents::{AgentMetadata, Agents};
+use crate::model::tools::cib::{CibContent, CibDocument, CibPart};
+use crate::model::tools::pacemaker::agents::{AgentMetadata, Agents};
 
 /// The full name of an agent, and its metadata.
 pub fn described_agent<'a>(typed: &str, agents: &'a Agents) -> Checked<(String, &'a AgentMetadata)> {

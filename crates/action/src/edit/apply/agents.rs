@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use super::editor::{Editor, refusal};
 use super::{Checked, ConfigEdit, EditCommand, EditError, OperationChange, SettingTarget};
-use crate::model::cib::{CibBranch, CibDocument};
-use crate::model::pacemaker::agents::{AgentFailure, AgentMetadata, AgentQuestion, Agents};
+use crate::model::tools::cib::{CibBranch, CibDocument};
+use crate::model::tools::pacemaker::agents::{AgentFailure, AgentMetadata, AgentQuestion, Agents};
 use crate::model::{Fix, Text};
 use crate::situation::remark::{RemarkMessage, no_such};
 use crate::spelling::{NO_SUCH, closest};

@@ -7,7 +7,7 @@ use super::known::{self, KnownNames};
 use super::resources::require_each_once;
 use super::values::element;
 use super::{Assignment, Checked, ConstraintType, NewConstraint, NewResourceSet, assigned};
-use crate::model::cib::{CibBranch, CibElement, CibRevision, is_true};
+use crate::model::tools::cib::{CibBranch, CibElement, CibRevision, is_true};
 use crate::model::{Fix, Role};
 
 /// The attributes of a constraint that name one resource, and what it does there.

@@ -4,7 +4,7 @@ use core::iter::successors;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use super::{ConfigEdit, ConstraintType, EditCommand};
-use crate::model::cib::{CibDocument, CibElement, parse_bool};
+use crate::model::tools::cib::{CibDocument, CibElement, parse_bool};
 use crate::model::units::{joined, list};
 use crate::model::{Fix, ResourceId, Text};
 use crate::observe::{followers, required_orders};

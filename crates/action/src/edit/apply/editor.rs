@@ -7,9 +7,9 @@ use super::dependencies::OrderingCommands;
 use super::scope::SetAside;
 use super::values::{Schema, is_id};
 use super::{Checked, ConfigEdit, EditCommand, EditError, EditedCib};
-use crate::model::cib::{CibBranch, CibDocument, CibElement, CibRevision};
-use crate::model::known_agents::KnownAgent;
-use crate::model::pacemaker::agents::Agents;
+use crate::model::tools::cib::{CibBranch, CibDocument, CibElement, CibRevision};
+use crate::model::tools::known_agents::KnownAgent;
+use crate::model::tools::pacemaker::agents::Agents;
 use crate::model::{Fix, ResourceId, fix, shell};
 use crate::situation::remark::{Remark, RemarkKind, RemarkLevel, RemarkMessage, no_such};
 

@@ -6,7 +6,7 @@ use super::resources::{find_device, require_each_once};
 use super::values::element;
 use super::{Assignment, Checked, LevelTarget, TargetLevels};
 use crate::model::Fix;
-use crate::model::cib::{CibDocument, CibElement, CibRevision};
+use crate::model::tools::cib::{CibDocument, CibElement, CibRevision};
 use crate::situation::remark::RemarkMessage;
 use crate::spelling::NO_SUCH;
 

@@ -38,8 +38,8 @@ mod values;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::model::cib::{CibDocument, CibElement};
-use crate::model::pacemaker::agents::{AgentFailure, AgentMetadata, AgentQuestion, Agents};
+use crate::model::tools::cib::{CibDocument, CibElement};
+use crate::model::tools::pacemaker::agents::{AgentFailure, AgentMetadata, AgentQuestion, Agents};
 use crate::model::{ResourceId, Text};
 use crate::situation::remark::Remark;
 use editor::Editor;

@@ -11,7 +11,7 @@ use core::iter::successors;
 use super::editor::{Editor, refusal, see_config};
 use super::values::{cib_value, element, require_distinct};
 use super::{Assignment, Checked};
-use crate::model::cib::{
+use crate::model::tools::cib::{
     CibBranch, CibDocument, CibElement, CibRevision, CibSetting, CibValue, SetKind, SettingOrigin,
 };
 use crate::model::units::list;

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::editor::{Editor, remote_nodes};
 use super::levels::devices_of;
 use crate::model::Fix;
-use crate::model::cib::{CibBranch, CibDocument, CibElement, CibRevision};
+use crate::model::tools::cib::{CibBranch, CibDocument, CibElement, CibRevision};
 
 /// The attributes in which a constraint names a resource.
 pub(crate) const RESOURCE_ATTRIBUTES: [&str; 4] = ["rsc", "with-rsc", "first", "then"];

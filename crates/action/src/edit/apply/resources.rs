@@ -6,7 +6,7 @@ use super::references::{RESOURCE_ATTRIBUTES, is_constraint};
 use super::values::{cib_value, element};
 use super::{AdvisedOperations, Assignment, Checked, DeletionScope, GroupPosition, NewResource};
 use crate::model::Fix;
-use crate::model::cib::{CibBranch, CibDocument, CibElement, CibRevision};
+use crate::model::tools::cib::{CibBranch, CibDocument, CibElement, CibRevision};
 use crate::situation::remark::no_such;
 use crate::spelling::closest;
 

@@ -7,9 +7,9 @@ use std::collections::BTreeMap;
 use super::editor::Editor;
 use super::known::{KnownNames, META, OPERATION, PROPERTIES};
 use super::{Assignment, Checked, ConstraintType, dependencies};
-use crate::model::cib::{CibDocument, CibElement, SetKind, SettingOrigin, is_true};
-use crate::model::findings::setup::mistake;
-use crate::model::pacemaker::agents::Agents;
+use crate::model::cluster::findings::setup::mistake;
+use crate::model::tools::cib::{CibDocument, CibElement, SetKind, SettingOrigin, is_true};
+use crate::model::tools::pacemaker::agents::Agents;
 use crate::model::{Finding, ResourceId, Severity, Text, Topic};
 use crate::situation::remark::Remark;
 

@@ -5,7 +5,7 @@ use super::known::{DATE_SPEC, DURATION, EXPRESSION, KnownNames, RULE};
 use super::values::{element, invalid_value};
 use super::{Assignment, Checked, NewRule, RuleCondition, assigned};
 use crate::model::Fix;
-use crate::model::cib::CibBranch;
+use crate::model::tools::cib::CibBranch;
 use crate::situation::remark::no_such;
 
 /// The attributes that Pacemaker gives each node.

@@ -7,8 +7,8 @@ use super::editor::remote_node_of;
 use super::references::{RESOURCE_ATTRIBUTES, is_constraint};
 use super::values::cib_value;
 use super::{Assignment, ConfigEdit, SettingTarget};
-use crate::model::cib::{CibDocument, CibElement, CibEntries};
-use crate::model::pacemaker::agents::Agents;
+use crate::model::tools::cib::{CibDocument, CibElement, CibEntries};
+use crate::model::tools::pacemaker::agents::Agents;
 
 /// What an entry of the configuration is found by.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]

@@ -5,8 +5,8 @@ use super::known::{KnownNames, META, OPERATION, PROPERTIES};
 use super::pairs::SetOwner;
 use super::values::{ValueType, element, require_distinct};
 use super::{Assignment, Checked, EditError, EditValue, SettingTarget, assigned};
-use crate::model::cib::{CibDocument, CibElement, SetKind, is_true};
-use crate::model::pacemaker::agents::{AgentParameter, AgentQuestion};
+use crate::model::tools::cib::{CibDocument, CibElement, SetKind, is_true};
+use crate::model::tools::pacemaker::agents::{AgentParameter, AgentQuestion};
 use crate::model::{Fix, old_option_name, option_names};
 use crate::situation::remark::no_such;
 

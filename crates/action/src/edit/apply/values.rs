@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::editor::{Editor, refusal};
 use super::known::{KnownNames, LATER_ADDITIONS, ROLES};
 use super::{Assignment, Checked, EditSecret, EditValue};
-use crate::model::cib::{CibBranch, CibDocument, CibValue, is_rule_date, parse_bool};
+use crate::model::tools::cib::{CibBranch, CibDocument, CibValue, is_rule_date, parse_bool};
 use crate::model::{Fix, Score};
 use crate::observe::{public_value, read_milliseconds};
 use crate::situation::remark::no_such;

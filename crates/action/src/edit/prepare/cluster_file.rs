@@ -5,8 +5,8 @@
 use core::iter::successors;
 use std::collections::BTreeMap;
 
-use crate::model::cib::{CibChange, CibElement};
-use crate::model::known_agents::KnownAgent;
+use crate::model::tools::cib::{CibChange, CibElement};
+use crate::model::tools::known_agents::KnownAgent;
 use crate::model::units::joined;
 use crate::model::{Fix, Text};
 use crate::observe::{node_program, read_cib};
@@ -103,7 +103,7 @@ fn warning(key: Option<String>, ids: &[Text]) -> Remark {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::model::cib::changes;
+    use crate::model::tools::cib::changes;
 
     const PART: &str = r#"<configuration><resources><primitive id="vip" class="ocf" type="IPaddr2">
         <instance_attributes id="set"><nvpair id="vip-ip" name="ip" value="10.0.0.8"/></instance_attributes>

@@ -1,6 +1,6 @@
 //! What a new member of a group means for the others, if its start fails.
 
-use crate::model::cib::{CibDocument, CibElement, parse_bool};
+use crate::model::tools::cib::{CibDocument, CibElement, parse_bool};
 use crate::situation::operands::list;
 use crate::situation::remark::{Remark, RemarkLevel};
 

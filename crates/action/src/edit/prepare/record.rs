@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::edit::action_record::RecordedCluster;
 use crate::model::CibVersion;
-use crate::model::cib::{CibDocument, CibEdit};
+use crate::model::tools::cib::{CibDocument, CibEdit};
 use crate::wire::{Exit, Stamp};
 
 /// The exit code of `cibadmin --patch` if the epoch has risen.

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::record::EditRecord;
 use crate::edit::action_record::{ActionRecord, RecordedUndo};
 use crate::model::Cluster;
-use crate::model::cib::CibDocument;
+use crate::model::tools::cib::CibDocument;
 
 /// The longest time from a confirmation to the first command, in microseconds.
 const FIRST_COMMAND_WITHIN: u64 = 60_000_000;

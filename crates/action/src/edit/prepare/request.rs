@@ -14,10 +14,10 @@ use crate::edit::apply::{
     ConfigEdit, EditCommand, EditError, EditSecret, EditValue, EditedCib, SecretSource, UnreadSecret,
 };
 use crate::edit::validation::Validation;
-use crate::model::chain::HostFacts;
-use crate::model::cib::CibDocument;
-use crate::model::listing::differences;
-use crate::model::pacemaker::agents::AgentQuestion;
+use crate::model::tools::chain::HostFacts;
+use crate::model::tools::cib::CibDocument;
+use crate::model::tools::listing::differences;
+use crate::model::tools::pacemaker::agents::AgentQuestion;
 use crate::model::{Cluster, Fix, Text, fix, shell};
 use crate::situation::remark::{Remark, RemarkLevel};
 

@@ -1,6 +1,6 @@
 //! The same element in two configurations, and its copy from one into the other.
 
-use crate::model::cib::{CibBranch, CibDocument, CibElement, CibRevision, changes};
+use crate::model::tools::cib::{CibBranch, CibDocument, CibElement, CibRevision, changes};
 
 /// The element of a document that stands for one of another document. A resource is found in any group, and a node by its name.
 pub(super) fn counterpart<'c>(document: &'c CibDocument, element: CibElement<'_>) -> Option<CibElement<'c>> {

@@ -1,7 +1,7 @@
 //! The fence devices that an edit leaves without their verification.
 
 use crate::model::Cluster;
-use crate::model::cib::CibDocument;
+use crate::model::tools::cib::CibDocument;
 use crate::observe::configuration_of;
 use crate::situation::remark::{Remark, RemarkLevel};
 

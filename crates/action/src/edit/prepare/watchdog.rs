@@ -3,7 +3,7 @@
 //! The controller exits if the timeout is set while SBD does not run, or is shorter than SBD's own (`pcmk__valid_sbd_timeout`).
 //! It does so again at each start, so no undo can run.
 
-use crate::model::cib::CibDocument;
+use crate::model::tools::cib::CibDocument;
 use crate::model::{Fix, NodeName, Text, is_nonzero};
 use crate::observe::read_milliseconds;
 use crate::situation::Situation;

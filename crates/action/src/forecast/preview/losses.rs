@@ -1,10 +1,10 @@
 //! The remarks on what a forecast costs: a fenced node, lost writes, and commits that hang.
 
 use crate::forecast::settle::{Forecast, OldCopy};
-use crate::model::copies::changes::{DataEffect, DataEffectKind};
-use crate::model::copies::{CopySet, DataCopy};
-use crate::model::equipment::LocalData;
-use crate::model::findings::databases::problem;
+use crate::model::cluster::copies::changes::{DataEffect, DataEffectKind};
+use crate::model::cluster::equipment::LocalData;
+use crate::model::cluster::findings::databases::problem;
+use crate::model::tools::copies::{CopySet, DataCopy};
 use crate::model::{DrbdName, Fix, NodeName, NodeState, QuorumPolicy, Rule, Topic, fix, own};
 use crate::situation::Situation;
 use crate::situation::remark::{Consequence, Remark, RemarkKind, RemarkLevel, RemarkMessage};

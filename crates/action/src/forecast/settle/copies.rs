@@ -6,8 +6,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{OldCopy, WaitingCopy};
-use crate::model::drbd::stranded::is_fenced_by_drbd;
-use crate::model::outage::stored::{DrbdFile, StoredCopy, StoredState};
+use crate::model::cluster::drbd::stranded::is_fenced_by_drbd;
+use crate::model::tools::outage::stored::{DrbdFile, StoredCopy, StoredState};
 use crate::model::{DrbdName, NodeName, Relation, ReplicaSet, ResourceId, Task, VolumeCopy};
 use crate::situation::Situation;
 

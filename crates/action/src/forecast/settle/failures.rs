@@ -4,9 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::transition::{PlacedPrimitive, Transition, nodes_of};
 use super::{FailingTask, ForecastInputs, ForeseenFailure};
-use crate::model::chain::agents::NOT_CONFIGURED;
-use crate::model::chain::{AgentFault, Chains, DeviceHolder, Hazard, Holding, LinkFlaw, VolumeChain};
-use crate::model::drbd::openers::{Opener, OpenerKind};
+use crate::model::tools::chain::agents::NOT_CONFIGURED;
+use crate::model::tools::chain::{AgentFault, Chains, DeviceHolder, Hazard, Holding, LinkFlaw, VolumeChain};
+use crate::model::tools::drbd::openers::{Opener, OpenerKind};
 use crate::model::{Finding, Fix, NodeName, Placement, ResourceId, Text, argv, fix, own};
 use crate::situation::Situation;
 
@@ -295,12 +295,10 @@ impl Operations<'_> {
             return FailureCause { reason: reason.into(), fix: fix!["first: ", own!["resource", "stop", service]] };
         }
 
-        let is_in_maintenance = self
-            .inputs
-            .cib
-            .as_ref()
-            .and_then(|cib| cib.root().find(service))
-            .is_some_and(|own| own.resources().any(|part| crate::model::cib::is_true(part.meta("maintenance"))));
+        let is_in_maintenance =
+            self.inputs.cib.as_ref().and_then(|cib| cib.root().find(service)).is_some_and(|own| {
+                own.resources().any(|part| crate::model::tools::cib::is_true(part.meta("maintenance")))
+            });
 
         let fix = if is_in_maintenance {
             fix!["first: ", own!["resource", "maintenance", service, "off"]]

@@ -12,7 +12,7 @@ use super::{
     BadStage, Deferred, FailingTask, Forecast, ForecastInputs, ForeseenFailure, handover, interrupted_in,
     interrupted_services,
 };
-use crate::model::chain::{Chains, VolumeChain};
+use crate::model::tools::chain::{Chains, VolumeChain};
 use crate::model::units::joined;
 use crate::model::{ChangeKind, NodeKind, NodeName, NodeState, Placement, PreviewOutput, Primitive, Simulation, Text};
 use crate::observe::{OpenEnd, PreviewReading, chains};

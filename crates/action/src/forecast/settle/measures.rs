@@ -7,7 +7,7 @@ use super::Forecast;
 use super::attributes::AgentContext;
 use super::rounds::{delete_attribute, set_attribute};
 use super::transition::{PlacedPrimitive, Transition};
-use crate::model::outage::stored::AgentAttribute;
+use crate::model::tools::outage::stored::AgentAttribute;
 use crate::model::{NodeName, Placement};
 use crate::observe::stored::agent_attribute;
 use crate::situation::change::PreviewStep;

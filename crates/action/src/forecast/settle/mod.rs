@@ -46,13 +46,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::returns::ReturnAnswer;
-use crate::model::chain::Chains;
-use crate::model::cib::CibDocument;
-use crate::model::copies::CopySet;
-use crate::model::copies::changes::InstanceMoves;
-use crate::model::drbd::openers::Openers;
-use crate::model::equipment::LocalData;
-use crate::model::outage::stored::StoredState;
+use crate::model::cluster::copies::changes::InstanceMoves;
+use crate::model::cluster::equipment::LocalData;
+use crate::model::tools::chain::Chains;
+use crate::model::tools::cib::CibDocument;
+use crate::model::tools::copies::CopySet;
+use crate::model::tools::drbd::openers::Openers;
+use crate::model::tools::outage::stored::StoredState;
 use crate::model::units::joined;
 use crate::model::{
     Change, ChangeKind, DrbdName, Finding, Fix, NodeName, Placement, ResourceId, Rule, Simulation, Text,

@@ -7,9 +7,9 @@ use std::path::Path;
 use super::failures::Operations;
 use super::transition::{PlacedPrimitive, nodes_of};
 use super::{FailingTask, ForeseenFailure};
-use crate::model::chain::agents::HeldThing;
-use crate::model::chain::{Holding, KilledPrograms};
-use crate::model::drbd::openers::{OpenProgram, ProgramOwner};
+use crate::model::tools::chain::agents::HeldThing;
+use crate::model::tools::chain::{Holding, KilledPrograms};
+use crate::model::tools::drbd::openers::{OpenProgram, ProgramOwner};
 use crate::model::units::joined;
 use crate::model::{Fix, NodeName, Text};
 

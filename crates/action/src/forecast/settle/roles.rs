@@ -5,7 +5,7 @@
 
 use super::transition::{PlacedPrimitive, Transition};
 use super::{FailingTask, ForeseenFailure};
-use crate::model::chain::VolumeChain;
+use crate::model::tools::chain::VolumeChain;
 use crate::model::{DrbdName, DrbdRole, Item, NodeName, Primitive, Role, Simulation, Skeleton, fix, own};
 use crate::situation::Situation;
 

@@ -1,7 +1,7 @@
 //! The rounds of a forecast as steps of the preview program, and their results as one simulation.
 
 use super::PlacedPrimitive;
-use crate::model::cib::CibXml;
+use crate::model::tools::cib::CibXml;
 use crate::model::{NodeName, ResourceId, Simulation};
 use crate::situation::Situation;
 use crate::situation::change::PreviewStep;

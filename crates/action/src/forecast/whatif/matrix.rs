@@ -7,7 +7,7 @@ use super::super::preview::PreviewStep;
 use super::reasons::pending_changes;
 use super::{Answer, AnswerClaims, AnswerMethod, Assessment, Outlook, Question};
 use crate::forecast::returns::ReturnAnswer;
-use crate::model::drbd::openers::Openers;
+use crate::model::tools::drbd::openers::Openers;
 use crate::model::{CibVersion, NodeName, NodeState, PreviewOutput, Skeleton, Text};
 use crate::observe::skeleton_of;
 use crate::situation::Situation;

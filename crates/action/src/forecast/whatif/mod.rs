@@ -30,7 +30,7 @@ pub use reboot::interrupted;
 pub(crate) use votes::Votes;
 
 use super::preview::PreviewStep;
-use crate::model::drbd::openers::Openers;
+use crate::model::tools::drbd::openers::Openers;
 use crate::model::{
     Item as Resource, NodeKind, NodeName, PreviewOutput, Primitive, ResourceId, Role, Skeleton, Takeovers,
 };

@@ -2,8 +2,8 @@
 
 use core::time::Duration;
 
-use crate::model::drbd::stranded::StrandedVolume;
-use crate::model::findings::Unfencing;
+use crate::model::cluster::drbd::stranded::StrandedVolume;
+use crate::model::cluster::findings::Unfencing;
 use crate::model::{
     ChangeKind, Count, DiskState, DrbdName, Failure, LeftoverKind, NodeName, NodeState, ResourceId, Role, Score, Text,
 };

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::cause::{Cause, Reason, reason};
 use super::context::WhyContext;
-use crate::model::cib::{NodeAttributes, is_true};
+use crate::model::tools::cib::{NodeAttributes, is_true};
 use crate::model::{AttributeColocation, Colocation, Item, NodeName, ResourceId, Role, Score, StartOrder};
 
 /// The most followers that are searched for one reason. It limits the time and the depth of the recursion.

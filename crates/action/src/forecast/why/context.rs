@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use super::answer::NodeAnswer;
-use crate::model::drbd::stranded::StrandedVolume;
+use crate::model::cluster::drbd::stranded::StrandedVolume;
 use crate::model::{
     Change, Item, Location, NodeName, NodeScore, Placement, PlacementRules, PreviewOutput, ResourceId, ResourceIndex,
     Role, Score, SimulatedStatus, Stamped, TransitionGraph, Utilization,

@@ -2,9 +2,9 @@
 
 use super::cause::{Cause, Reason, reason};
 use super::requirements::FATAL_CODE;
-use crate::model::cib::CibXml;
-use crate::model::drbd::stranded::StrandedVolume;
-use crate::model::findings::{ADD_FENCE_DEVICE, manual_fencing_steps};
+use crate::model::cluster::drbd::stranded::StrandedVolume;
+use crate::model::cluster::findings::{ADD_FENCE_DEVICE, manual_fencing_steps};
+use crate::model::tools::cib::CibXml;
 use crate::model::{
     Cluster, Fix, FixReader, LeftoverKind, NodeName, Remedy, ResourceId, Restriction, RestrictionOrigin, StartObstacle,
     argv, fix,

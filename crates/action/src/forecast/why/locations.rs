@@ -2,8 +2,8 @@
 
 use super::cause::{Cause, Reason, reason};
 use super::context::WhyContext;
-use crate::model::cib::{NodeAttributes, RuleInputs};
-use crate::model::pacemaker::locations::LocationScore;
+use crate::model::tools::cib::{NodeAttributes, RuleInputs};
+use crate::model::tools::pacemaker::locations::LocationScore;
 use crate::model::{Ban, Item, LeftoverKind, LocationRule, NodeName, ResourceId, Score, Text};
 
 /// The score of a location constraint, with the resource that it names.

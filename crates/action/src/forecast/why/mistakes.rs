@@ -2,7 +2,7 @@
 
 use super::cause::{Cause, Reason, reason};
 use super::context::WhyContext;
-use crate::model::findings::TroubledAction;
+use crate::model::cluster::findings::TroubledAction;
 use crate::model::{Fix, Item, NodeName, ResourceId, fix};
 
 impl WhyContext<'_> {

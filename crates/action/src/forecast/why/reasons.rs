@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::cause::{Cause, Reason, reason};
 use super::context::WhyContext;
-use crate::model::cib::is_true;
+use crate::model::tools::cib::is_true;
 use crate::model::{Item, NodeKind, NodeName, NodeState, ResourceId, Score, Text};
 
 impl WhyContext<'_> {

@@ -2,7 +2,7 @@
 
 use super::answer::{FurtherEvidence, PlacementStatus, WhyAnswer, explain};
 use super::cause::{Cause, ChainLink};
-use crate::model::findings::placement::{PlacementCause, PlacementReason};
+use crate::model::cluster::findings::placement::{PlacementCause, PlacementReason};
 use crate::model::{NodeState, PreviewOutput, ResourceId};
 use crate::situation::Situation;
 

@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use super::answer::{NodeAnswer, PlacementStatus};
 use super::cause::{Cause, Reason, reason};
 use super::context::WhyContext;
-use crate::model::findings::{UNFENCE, Unfencing};
-use crate::model::{Item, NodeName, ResourceId, Role, SimulatedStep};
+use crate::model::cluster::findings::Unfencing;
+use crate::model::{Item, NodeName, ResourceId, Role, SimulatedStep, UNFENCE};
 
 impl WhyContext<'_> {
     /// The fencings first, then the operations that run already, then those that are planned.

@@ -6,7 +6,7 @@ use core::net::{IpAddr, SocketAddr};
 use super::records::VolumeRecords;
 use super::requests::RequestLog;
 use super::serving_node;
-use crate::model::known_agents::program_of;
+use crate::model::tools::known_agents::program_of;
 use crate::model::{Item, NodeName, Primitive, ResourceId, Text};
 use crate::situation::Situation;
 use crate::wire::{Argv, RunId, Stamp};

@@ -4,11 +4,11 @@ use core::time::Duration;
 use std::collections::BTreeSet;
 
 use super::survey::PowerSwitch;
-use crate::model::cib::{CibElement, parse_bool};
-use crate::model::fencing::evidence::SwitchOrder;
-use crate::model::fencing::platforms::is_off_action;
-use crate::model::known_agents::{FenceSwitch, FenceTraits};
-use crate::model::pacemaker::agents::{AgentMetadata, AgentQuestion};
+use crate::model::tools::cib::{CibElement, parse_bool};
+use crate::model::tools::fencing::evidence::SwitchOrder;
+use crate::model::tools::fencing::platforms::is_off_action;
+use crate::model::tools::known_agents::{FenceSwitch, FenceTraits};
+use crate::model::tools::pacemaker::agents::{AgentMetadata, AgentQuestion};
 use crate::model::{FenceDevice, NodeName};
 use crate::observe::read_milliseconds;
 use crate::observe::stored::{knows_power, switch_command};

@@ -4,10 +4,10 @@ use core::time::Duration;
 use std::collections::{BTreeMap, VecDeque};
 
 use crate::model::NodeName;
-use crate::model::fencing::evidence::{
+use crate::model::cluster::fencing::reset::SurvivedFencing;
+use crate::model::tools::fencing::evidence::{
     DeviceState, DeviceTarget, FailedCall, NodeDevice, Refutation, Sighting, SwitchOrder,
 };
-use crate::model::fencing::reset::SurvivedFencing;
 use crate::sequence::mark::{MarkOrder, WRITE_LIMIT};
 use crate::situation::Situation;
 use crate::wire::{Argv, Stamp};

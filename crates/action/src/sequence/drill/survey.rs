@@ -7,8 +7,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::measured::Measurements;
 use crate::forecast::returns::ReturnAnswer;
 use crate::forecast::whatif::{Matrix, Outlook};
-use crate::model::fencing::evidence::DeviceTarget;
-use crate::model::own_host::{OwnHost, OwnHostLoss, Removal};
+use crate::model::cluster::own_host::{OwnHost, OwnHostLoss, Removal};
+use crate::model::tools::fencing::evidence::DeviceTarget;
 use crate::model::{Cluster, DrbdName, NodeName, ResourceId};
 use crate::wire::Argv;
 

@@ -9,7 +9,7 @@ use super::DrillFault;
 use super::evidence::EvidenceKeeper;
 use super::plan::{FaultCause, FaultPlan};
 use super::survey::PowerSwitch;
-use crate::model::fencing::evidence::{DeviceState, FailedCall, NodeDevice, Refutation, Sighting};
+use crate::model::tools::fencing::evidence::{DeviceState, FailedCall, NodeDevice, Refutation, Sighting};
 use crate::model::{NodeName, NodeState, argv};
 use crate::observe::stored::SwitchAnswer;
 use crate::situation::Situation;

@@ -5,8 +5,8 @@ use super::{LiteralSecrets, Operands, split_command};
 use crate::edit::apply::known::{FENCING, KnownNames, META, OPERATION, PROPERTIES, ValueType};
 use crate::edit::apply::{is_constraint, node_names, usual_agent_name};
 use crate::model::Text;
-use crate::model::cib::{CibDocument, CibElement};
-use crate::model::pacemaker::agents::{AgentMetadata, AgentQuestion, Agents, ParameterKind};
+use crate::model::tools::cib::{CibDocument, CibElement};
+use crate::model::tools::pacemaker::agents::{AgentMetadata, AgentQuestion, Agents, ParameterKind};
 
 /// A command whose verb is complete.
 struct UnfinishedEdit<'a> {

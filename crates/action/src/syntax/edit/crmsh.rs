@@ -11,7 +11,7 @@ use crate::edit::apply::{
     NewConstraint, NewResource, NewResourceSet, NewRule, OperationChange, OperationSpec, SettingTarget, assigned,
 };
 use crate::model::Score;
-use crate::model::cib::is_true;
+use crate::model::tools::cib::is_true;
 
 pub(super) fn primitive(operands: &mut Operands<'_>) -> ParsedEdits {
     let id = operands.name("ID")?;

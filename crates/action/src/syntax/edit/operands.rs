@@ -4,7 +4,7 @@ use super::programs::{begins_with_crm, is_tool, whole_level, without_sudo};
 use super::tokens::quoted;
 use super::{LiteralSecrets, Parsed};
 use crate::edit::apply::{Assignment, EditSecret, EditValue, SecretSource};
-use crate::model::cib::parse_bool;
+use crate::model::tools::cib::parse_bool;
 use crate::model::units::joined;
 use crate::observe::{is_mask, public_value};
 

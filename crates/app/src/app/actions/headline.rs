@@ -1,8 +1,8 @@
 //! The downtime of services, for the header.
 
 use crate::app::App;
-use crate::model::findings::down_title::{DownState, DownTitle};
-use crate::model::headline::{HeaderLine, header_line, moving_line};
+use crate::model::cluster::findings::down_title::{DownState, DownTitle};
+use crate::model::cluster::headline::{HeaderLine, header_line, moving_line};
 use crate::model::units::list;
 use crate::model::{Item, Severity, Text};
 use crate::session::actions::Stage;

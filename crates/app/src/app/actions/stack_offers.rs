@@ -2,8 +2,8 @@
 
 use crate::action::intent::Intent;
 use crate::app::App;
-use crate::model::outage::stored::STOP_MARK;
-use crate::model::outage::survival::SURVIVAL_OPTION;
+use crate::model::tools::outage::stored::STOP_MARK;
+use crate::model::tools::outage::survival::SURVIVAL_OPTION;
 use crate::session::actions::Offer;
 use crate::situation::operands::{ResyncAtStop, StackTask};
 

@@ -3,7 +3,7 @@
 use crate::app::command::Command;
 use crate::app::screen::Overlay;
 use crate::app::{App, Subject};
-use crate::model::pacemaker::tree::ResourcePath;
+use crate::model::tools::pacemaker::tree::ResourcePath;
 use crate::model::{DrbdName, Item, ResourceId};
 use crate::session::QueryKind;
 

@@ -4,7 +4,7 @@ use crate::app::command::Command;
 use crate::app::screen::Overlay;
 use crate::app::{App, Subject};
 use crate::forecast::why::answer;
-use crate::model::findings::explanation::ExplanationScope;
+use crate::model::cluster::findings::explanation::ExplanationScope;
 use crate::model::{NodeName, ResourceId};
 
 impl App {

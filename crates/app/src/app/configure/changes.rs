@@ -7,7 +7,7 @@ use crate::app::command::Command;
 use crate::app::screen::Overlay;
 use crate::app::{App, KeyTarget, Subject};
 use crate::edit::apply::EditCommand;
-use crate::model::listing::{ConfigKind, ConfigValue, EntryKey, ValueKind};
+use crate::model::tools::listing::{ConfigKind, ConfigValue, EntryKey, ValueKind};
 use crate::model::units::count;
 use crate::model::{Remedy, Text};
 use crate::pages::config_listing::ConfigListing;

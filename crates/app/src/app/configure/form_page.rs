@@ -7,7 +7,7 @@ use crate::app::command::{Command, KeyLabel, KeyPage};
 use crate::app::form::{FieldChoice, Form, FormAction, FormField, FormSpot};
 use crate::edit::apply::{EditCommand, EditError, apply};
 use crate::model::Cluster;
-use crate::model::pacemaker::agents::AgentQuestion;
+use crate::model::tools::pacemaker::agents::AgentQuestion;
 use crate::model::units::joined;
 use crate::pages::config_listing::ConfigListing;
 use crate::text::{Key, Line, Tone};

@@ -7,7 +7,7 @@ use crate::app::command::{Command, KeyPage};
 use crate::app::form::FormSpot;
 use crate::app::navigate::delta;
 use crate::app::{App, Subject};
-use crate::model::listing::ConfigKind;
+use crate::model::tools::listing::ConfigKind;
 use crate::model::{NodeName, ResourceId};
 use crate::text::{Key, LineEdit};
 

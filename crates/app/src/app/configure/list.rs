@@ -3,7 +3,7 @@
 use super::view::ViewDetails;
 use super::{ConfigView, PageSize, ViewInput};
 use crate::app::event::{Hit, LineHit};
-use crate::model::listing::EntryKey;
+use crate::model::tools::listing::EntryKey;
 use crate::pages::config_listing::ConfigListing;
 use crate::pages::config_rows::{ConfigRow, RowSelection, RowTarget};
 use crate::text::{Key, Line, LineEdit, Tone};

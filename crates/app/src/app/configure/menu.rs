@@ -4,9 +4,9 @@ use super::forms::FormSubject;
 use super::{ConfigView, PageSize};
 use crate::app::form::{FieldChoice, FieldInput, Form, FormAction, FormField};
 use crate::model::Text;
-use crate::model::known_agents::{KnownAgent, KnownFenceAgent};
-use crate::model::listing::{ConfigKind, EntryKey, ValueKind};
-use crate::model::pacemaker::agents::{AgentFailure, AgentQuestion, Agents};
+use crate::model::tools::known_agents::{KnownAgent, KnownFenceAgent};
+use crate::model::tools::listing::{ConfigKind, EntryKey, ValueKind};
+use crate::model::tools::pacemaker::agents::{AgentFailure, AgentQuestion, Agents};
 use crate::pages::config_rows::RowTarget;
 use crate::text::{Key, Tone};
 

@@ -25,7 +25,7 @@ use view::{PageSize, ViewInput};
 use super::App;
 use super::command::Command;
 use super::screen::Overlay;
-use crate::model::cib::{CibDocument, CibReading};
+use crate::model::tools::cib::{CibDocument, CibReading};
 use crate::pages::config_listing::ConfigListing;
 use form_page::FormPage;
 use list::ListPage;

@@ -8,8 +8,8 @@ use crate::app::App;
 use crate::app::command::{Command, KeyLabel, KeyPage};
 use crate::app::event::LineHit;
 use crate::app::form::{Form, FormField, FormView};
-use crate::model::cib::CibReading;
-use crate::model::listing::{ConfigHeading, ConfigKind};
+use crate::model::tools::cib::CibReading;
+use crate::model::tools::listing::{ConfigHeading, ConfigKind};
 use crate::model::units::count;
 use crate::text::{Line, LineEdit, Page, PageBuilder, Tone, cut};
 

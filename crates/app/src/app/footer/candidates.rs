@@ -4,7 +4,7 @@ use super::FooterKey;
 use crate::action::intent::Intent;
 use crate::app::command::Command;
 use crate::app::{App, Pane, Subject};
-use crate::model::pacemaker::tree::ResourcePath;
+use crate::model::tools::pacemaker::tree::ResourcePath;
 use crate::model::{DrbdConnection, Finding, Item, NodeName, NodeState, Primitive, ReplicaSet, Role, Rule, Takeover};
 use crate::situation::{ActionTarget, FenceAction, Switch};
 

@@ -1,7 +1,7 @@
 //! A split brain: the copies side by side, what each choice would lose, and the proposal.
 
 use crate::app::App;
-use crate::model::drbd::generations::short;
+use crate::model::tools::drbd::generations::short;
 use crate::model::{
     Choice, CopyReport, DrbdConnection, DrbdName, Item, Loss, NodeName, Primitive, ReplicaSet, Role, Text, VolumeUse,
     proposal, units,

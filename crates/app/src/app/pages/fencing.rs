@@ -1,7 +1,7 @@
 //! The fencing board: who can fence whom, when that last worked, and who wins a race.
 
 use crate::app::App;
-use crate::model::fencing::evidence::DeviceState;
+use crate::model::tools::fencing::evidence::DeviceState;
 use crate::model::units::list;
 use crate::model::{FenceDevice, FenceObstacle, FenceSetup, Fenceability, NodeName, PacemakerStatus, argv, fix};
 use crate::session::queries::fencing::CheckFailure;

@@ -6,7 +6,7 @@ use crate::action::plan::ActionPlan;
 use crate::action::review::SummaryLevel;
 use crate::action::{PreviewRequest, TemporaryChange};
 use crate::forecast::preview::Preview;
-use crate::model::claim::ClaimStanding;
+use crate::model::values::claim::ClaimStanding;
 use crate::model::values::phrases::DATA_LOSS;
 use crate::model::{Fix, shell};
 use crate::pages::action_edit::put_differences;

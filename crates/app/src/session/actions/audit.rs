@@ -8,7 +8,7 @@ use super::{Actions, MAX_TIMES, Stage};
 use crate::action::intent::Intent;
 use crate::action::{Downtime, OutageTimeline, Outcome, stored_end};
 use crate::history::TimeSpan;
-use crate::model::outage::downtime::DowntimeSource;
+use crate::model::tools::outage::downtime::DowntimeSource;
 use crate::model::{ResourceId, Text};
 use crate::session::Session;
 use crate::session::context::SessionContext;

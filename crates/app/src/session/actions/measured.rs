@@ -5,7 +5,7 @@ use core::time::Duration;
 use super::DurationRecord;
 use crate::action::{Downtime, PhaseLength};
 use crate::history::{History, MeasuredDowntime, TimeSpan};
-use crate::model::outage::downtime::DowntimeSource;
+use crate::model::tools::outage::downtime::DowntimeSource;
 use crate::model::{ResourceId, Text};
 use crate::session::Session;
 use crate::session::effect::Effect;

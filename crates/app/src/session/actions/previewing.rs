@@ -7,7 +7,7 @@ use crate::action::plan::ActionPlan;
 use crate::action::{PreviewRequest, StepNode};
 use crate::forecast::preview::Preview;
 use crate::forecast::settle::Forecast;
-use crate::model::drbd::openers::Openers;
+use crate::model::tools::drbd::openers::Openers;
 use crate::model::{NodeState, Text};
 use crate::session::context::SessionContext;
 use crate::session::effect::NodeJob;

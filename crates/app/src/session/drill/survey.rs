@@ -8,7 +8,7 @@ use crate::action::catalog;
 use crate::action::plan::ActionPlan;
 use crate::forecast::whatif;
 use crate::forecast::whatif::Matrix;
-use crate::model::fencing::evidence::{DeviceTarget, FailedCall, Refutation, Sighting, SwitchOrder};
+use crate::model::tools::fencing::evidence::{DeviceTarget, FailedCall, Refutation, Sighting, SwitchOrder};
 use crate::model::{Fix, NodeName, NodeState, ObstacleKind, ResourceId, Takeover, Text};
 use crate::observe::stored::SwitchAnswer;
 use crate::observe::sudo_refused;

@@ -4,7 +4,7 @@
 use super::cib::{CibRequest, TIMEOUT};
 use super::{CheckScope, ModelChange, NodeQuery};
 use crate::forecast::whatif;
-use crate::model::known_agents::KnownAgent;
+use crate::model::tools::known_agents::KnownAgent;
 use crate::model::{CibVersion, Parameters, Primitive, ResourceId, Text};
 use crate::observe::{parameters_of, read_parameters};
 use crate::session::Session;

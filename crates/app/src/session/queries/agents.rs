@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use super::{ModelChange, NodeQuery};
 use crate::forecast::whatif;
-use crate::model::pacemaker::agents::{AgentFailure, AgentQuestion};
+use crate::model::tools::pacemaker::agents::{AgentFailure, AgentQuestion};
 use crate::model::{QueryAnswer, Text};
 use crate::observe::{agents, read_agent_metadata};
 use crate::session::Session;

@@ -8,8 +8,8 @@ use std::sync::Arc;
 
 use super::{CheckScope, ModelChange, NodeQuery, ShownAnswer};
 use crate::forecast::whatif;
-use crate::model::cib::CibReading;
-use crate::model::pacemaker::agents::AgentQuestion;
+use crate::model::tools::cib::CibReading;
+use crate::model::tools::pacemaker::agents::AgentQuestion;
 use crate::model::{CibVersion, FailCount, QueryAnswer, Text};
 use crate::observe::{
     configuration_of, is_denied, read_cib, read_cib_sections, read_fail_counts, read_permission_hint,

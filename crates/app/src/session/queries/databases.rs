@@ -4,8 +4,8 @@ use core::time::Duration;
 use std::collections::BTreeMap;
 
 use super::{CheckScope, ModelChange, NodeQuery};
-use crate::model::copies::answers::{DatabaseAnswers, InstanceAnswer};
-use crate::model::copies::{CopyRole, CopySet};
+use crate::model::tools::copies::answers::{DatabaseAnswers, InstanceAnswer};
+use crate::model::tools::copies::{CopyRole, CopySet};
 use crate::model::{NodeName, QueryAnswer, ResourceId, WatchCondition};
 use crate::observe::database;
 use crate::session::Session;

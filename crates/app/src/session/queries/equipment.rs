@@ -13,13 +13,14 @@ use std::sync::Arc;
 use super::{CheckScope, ModelChange, NodeQuery};
 use crate::edit::apply::mistakes;
 use crate::forecast::whatif;
-use crate::model::chain::DataLayout;
-use crate::model::cib::CibDocument;
-use crate::model::equipment::{
-    Asset, AssetKind, DataCheck, Equipments, ProgramCheck, ServiceNeeds, TroubleComparison, TroubledNode, compare,
-    have_same_accounts, unread_members,
+use crate::model::cluster::equipment::{
+    DataCheck, Equipments, ProgramCheck, ServiceNeeds, TroubleComparison, TroubledNode, compare, have_same_accounts,
+    unread_members,
 };
-use crate::model::tables::programs_of;
+use crate::model::cluster::tables::programs_of;
+use crate::model::tools::assets::{Asset, AssetKind};
+use crate::model::tools::chain::DataLayout;
+use crate::model::tools::cib::CibDocument;
 use crate::model::{
     Cluster, Finding, NodeName, NodeState, PacemakerStatus, Placement, QueryAnswer, ReplicaSet, Rule, Severity, Text,
     placements_of,

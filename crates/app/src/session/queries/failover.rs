@@ -12,7 +12,7 @@ use std::sync::Arc;
 
 use super::{ModelChange, NodeQuery};
 use crate::forecast::whatif::{self, AnswerReason};
-use crate::model::equipment::Inspection;
+use crate::model::cluster::equipment::Inspection;
 use crate::model::{
     CibVersion, Configuration, Failovers, FencePair, Fix, NodeName, NodeState, PacemakerStatus, PreviewOutput,
     QueryAnswer, Text, UnusableTool, placements_of, shell,

@@ -6,11 +6,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::cib::TIMEOUT;
 use super::{CheckScope, ModelChange, NodeQuery};
 use crate::forecast::whatif;
-use crate::model::chain::ProgramLog;
-use crate::model::equipment::{Asset, AssetKind};
-use crate::model::open_incident::PastIncident;
-use crate::model::pacemaker::failure_details::UnitJournal;
-use crate::model::pacemaker::quotations::{AgentLog, AgentSubject, LogKey};
+use crate::model::cluster::failure_details::UnitJournal;
+use crate::model::cluster::open_incident::PastIncident;
+use crate::model::cluster::quotations::AgentLog;
+use crate::model::tools::assets::{Asset, AssetKind};
+use crate::model::tools::chain::ProgramLog;
+use crate::model::tools::pacemaker::quotations::{AgentSubject, LogKey};
 use crate::model::{
     Cluster, ConnectionErrorKind, Failure, Feed, NodeName, PacemakerStatus, QueryAnswer, ResourceId, Rule, Text,
 };

@@ -6,8 +6,8 @@ use core::time::Duration;
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{ModelChange, NodeQuery, Queries, ShownAnswer};
-use crate::model::pacemaker::tree::ResourcePath;
-use crate::model::reports::logs::mentions;
+use crate::model::tools::logs::mentions;
+use crate::model::tools::pacemaker::tree::ResourcePath;
 use crate::model::values::phrases::FIX;
 use crate::model::{DrbdName, LogLine, NodeConnection, NodeName, NodeRow, ResourceId, Text};
 use crate::observe::{LOGS_LIMIT, read_logs};

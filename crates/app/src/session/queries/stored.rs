@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, VecDeque};
 
 use super::{ModelChange, NodeQuery};
 use crate::action::intent::Intent;
-use crate::model::outage::stored::{ForecastQuestion, StoredBasis, StoredReport, StoredState};
+use crate::model::tools::outage::stored::{ForecastQuestion, StoredBasis, StoredReport, StoredState};
 use crate::model::{NodeName, QueryAnswer, ResourceId, Text};
 use crate::observe::stored::StoredOutput;
 use crate::observe::{PreviewReading, database, stored};

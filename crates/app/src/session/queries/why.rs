@@ -5,7 +5,7 @@ use core::time::Duration;
 use super::{ModelChange, NO_NODE, NodeQuery, ShownAnswer};
 use crate::forecast::why::answer::{self, FurtherEvidence};
 use crate::forecast::{whatif, why};
-use crate::model::findings::explanation::ExplanationScope;
+use crate::model::cluster::findings::explanation::ExplanationScope;
 use crate::model::{NodeName, PreviewOutput, ResourceId, Text};
 use crate::observe::{read_fail_counts, read_graph, read_why};
 use crate::session::Session;

@@ -8,7 +8,7 @@ use super::super::occurrence::{AgentCall, CallTask, NodeNews, Occurrence, Occurr
 use super::super::story::{CauseCertainty, FirstCause, IncidentKind};
 use super::nodes::AbsencePhase;
 use super::{AT_ONCE, IncidentId, IncidentMark, Narrator, REACTION, SLOW_REACTION, within};
-use crate::model::outage::downtime::TimeRange;
+use crate::model::tools::outage::downtime::TimeRange;
 use crate::model::{NodeName, ServiceShape, Text};
 use crate::wire::Stamp;
 

@@ -6,7 +6,7 @@ use super::super::story::IncidentKind::{Fenced, FencedOnRequest, NodeLost, Opera
 use super::super::uptime::Stopped;
 use super::nodes::{Absence, AbsencePhase};
 use super::{AT_ONCE, IncidentId, Narrator, REACTION, SLOW_REACTION};
-use crate::model::outage::downtime::TimeRange;
+use crate::model::tools::outage::downtime::TimeRange;
 use crate::model::{NodeName, Text};
 
 /// Whether someone other than the scheduler wants the fencing.

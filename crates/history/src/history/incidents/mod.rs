@@ -20,7 +20,7 @@ use super::sentences::connection_text;
 use super::story::{CauseCertainty, FirstCause, Incident, IncidentKind, Redundancy, Sentence};
 use super::timeline::{AT_ONCE, REACTION, Timeline, UNNAMED};
 use super::uptime::Uptime;
-use crate::model::pacemaker::quotations::AgentSubject;
+use crate::model::tools::pacemaker::quotations::AgentSubject;
 use crate::model::{NodeName, ResourceId, Text};
 use crate::wire::Stamp;
 

@@ -10,7 +10,7 @@ use super::super::story::{FirstCause, Redundancy};
 use super::super::timeline::SCHEDULER_DELAY;
 use super::super::uptime::{Stopped, TOKEN_MARGIN};
 use super::{AT_ONCE, IncidentId, IncidentMark, Narrator, REACTION, SLOW_REACTION, within};
-use crate::model::outage::downtime::TimeRange;
+use crate::model::tools::outage::downtime::TimeRange;
 use crate::model::{NodeName, Text};
 use crate::wire::Stamp;
 

@@ -7,7 +7,7 @@ use super::super::timeline::SCHEDULER_DELAY;
 use super::super::uptime::{Stopped, longest_pause};
 use super::nodes::{Absence, AbsencePhase};
 use super::{IncidentId, JUST_BEFORE, Narrator, REACTION};
-use crate::model::outage::downtime::TimeRange;
+use crate::model::tools::outage::downtime::TimeRange;
 use crate::model::{NodeName, Text};
 use crate::wire::Stamp;
 

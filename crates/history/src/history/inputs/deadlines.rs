@@ -9,7 +9,7 @@ use super::super::occurrence::Occurrence;
 use super::super::runs::SchedulerRuns;
 use super::super::story::IncidentKind;
 use super::{ReadInput, enclosing, status};
-use crate::model::cib::{CibElement, holds_in_utc};
+use crate::model::tools::cib::{CibElement, holds_in_utc};
 use crate::observe::read_milliseconds;
 use crate::wire::Stamp;
 

@@ -14,8 +14,8 @@ use super::maintenance::MaintenanceScope;
 use super::occurrence::{NodeNews, Occurrence, OccurrenceKind, RecordName};
 use super::runs::{InputComparison, SchedulerRuns};
 use super::uptime::PastService;
-use crate::model::cib::{CibChange, CibDocument, CibElement, changes, parse_bool};
-use crate::model::open_incident::PastChange;
+use crate::model::cluster::open_incident::PastChange;
+use crate::model::tools::cib::{CibChange, CibDocument, CibElement, changes, parse_bool};
 use crate::model::{NodeName, Text};
 use crate::wire::{Stamp, Stepwise};
 

@@ -10,7 +10,7 @@ use super::super::occurrence::{
 use super::super::story::IncidentKind;
 use super::{ReadInput, enclosing};
 use crate::model::NodeName;
-use crate::model::cib::{CibChange, CibElement};
+use crate::model::tools::cib::{CibChange, CibElement};
 use crate::wire::Stamp;
 
 /// What two entries of one operation have in common. A failure has two, and a node that joins reports its entries again.

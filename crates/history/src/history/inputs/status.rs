@@ -4,7 +4,7 @@ use super::super::changes::InputChange;
 use super::super::occurrence::NodeNews;
 use super::super::story::IncidentKind;
 use super::{ReadInput, deadlines, enclosing};
-use crate::model::cib::{CibChange, CibElement, is_true};
+use crate::model::tools::cib::{CibChange, CibElement, is_true};
 
 /// The attributes that the scheduler reads without a rule begin like this.
 const BUILT_IN: [&str; 8] =

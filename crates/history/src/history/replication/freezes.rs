@@ -10,7 +10,7 @@ use super::super::occurrence::{NodeNews, Occurrence, OccurrenceKind};
 use super::super::timeline::Timeline;
 use super::super::uptime::{Uptime, silence_before};
 use super::{DrbdRecord, LoggedVolume};
-use crate::model::outage::downtime::TimeRange;
+use crate::model::tools::outage::downtime::TimeRange;
 use crate::model::{NodeName, ServiceShape, Text};
 
 /// DRBD also freezes for a moment in normal operation.

@@ -7,7 +7,7 @@ use super::super::membership::PeerFate;
 use super::super::occurrence::{NodeNews, OccurrenceKind};
 use super::super::timeline::Timeline;
 use crate::model::NodeName;
-use crate::model::outage::downtime::TimeRange;
+use crate::model::tools::outage::downtime::TimeRange;
 use crate::wire::Stamp;
 
 /// The others can pass the token on for a moment after a node has failed.

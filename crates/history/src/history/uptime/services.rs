@@ -6,8 +6,8 @@ use super::super::changes::InputChange;
 use super::super::occurrence::{AgentCall, CallResult, CallTask, NodeNews, Occurrence, OccurrenceKind, SchedulingNews};
 use super::super::story::IncidentKind::ActiveTwice;
 use super::super::timeline::Timeline;
-use crate::model::cib::CibElement;
-use crate::model::known_agents::AgentJob;
+use crate::model::tools::cib::CibElement;
+use crate::model::tools::known_agents::AgentJob;
 use crate::model::{NodeName, Role, ServiceShape, Text};
 
 const CONTAINER_ENGINES: [&str; 3] = ["docker", "podman", "rkt"];

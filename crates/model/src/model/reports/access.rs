@@ -1,6 +1,8 @@
 //! Why a node cannot be read, and the one fix for that.
 
-use crate::model::{Cluster, ConnectionError, ConnectionErrorKind, Contact, Feed, Fix, Remedy, View, fix, shell};
+use super::connection::{ConnectionError, ConnectionErrorKind, Contact, Feed};
+use super::view::View;
+use crate::model::values::fixes::{Fix, Remedy, fix, shell};
 use crate::wire::SudoRefusal;
 
 /// The fix for a refused connection or a missing permission. `user`: the login on that node.
@@ -54,14 +56,5 @@ impl View {
 
     pub fn access_fix(&self, error: &ConnectionError) -> Fix {
         access_fix(error, self.login_user.as_deref())
-    }
-}
-
-impl Cluster {
-    /// Whether no node can be read, so that all else that is unknown follows from that.
-    pub fn is_unread(&self) -> bool {
-        let state = self.state();
-        let has_data = state.status.is_some() || state.quorum.is_some() || !state.replicas.is_empty();
-        !has_data && !self.views().is_empty() && self.views().values().all(|view| view.unread_cause().is_some())
     }
 }

@@ -3,8 +3,9 @@
 use core::time::Duration;
 use std::collections::BTreeMap;
 
-use super::observation::Observed;
-use crate::model::{ConnectionErrorKind, DrbdMode, Feed, Freshness, View};
+use super::connection::{ConnectionErrorKind, Feed, Freshness};
+use super::observation::{DrbdMode, Observed};
+use super::view::View;
 use crate::wire::Stamp;
 
 /// A query is overdue after these multiples of the duration and of the processor time of the node's last status query.

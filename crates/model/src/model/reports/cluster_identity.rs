@@ -7,7 +7,11 @@
 
 use core::time::Duration;
 
-use crate::model::{Feed, NodeId, NodeKind, NodeName, RingId, Text, View};
+use super::connection::Feed;
+use super::view::View;
+use crate::model::tools::pacemaker::member::NodeKind;
+use crate::model::values::ids::{NodeId, NodeName, RingId};
+use crate::model::values::text::Text;
 use crate::wire::Stamp;
 
 /// How long a difference must last to count: longer than an update takes.
@@ -83,8 +87,11 @@ mod tests {
     use std::sync::Arc;
 
     use super::*;
-    use crate::model::reports::observation::{Observation, Observed};
-    use crate::model::{Contact, Identity, Member, PacemakerStatus, QuorumStatus, Voter};
+    use crate::model::reports::connection::Contact;
+    use crate::model::reports::observation::{Identity, Observation, Observed};
+    use crate::model::tools::corosync::{QuorumStatus, Voter};
+    use crate::model::tools::pacemaker::member::Member;
+    use crate::model::tools::pacemaker::status::PacemakerStatus;
     use crate::wire::NodeKey;
 
     /// The data of a node: name, node list with ids, ring, cluster name.

@@ -2,8 +2,8 @@
 
 use core::time::Duration;
 
-use crate::model::Text;
 use crate::model::values::state_macros::states;
+use crate::model::values::text::Text;
 use crate::wire::{Stamp, SudoRefusal};
 
 /// The cause of a failure if a watcher stopped a tool at `most_output` of `watch/common.sh`.

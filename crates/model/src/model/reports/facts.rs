@@ -4,11 +4,14 @@ use core::fmt;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use crate::model::event_log::events;
-use crate::model::{
-    ConnectionState, Dc, DiskState, DrbdName, DrbdRole, Feed, FenceStatus, Freshness, Item, NodeId, NodeName,
-    Replication, ResourceId, RingId, Role, Severity, Text, View, placements_of,
-};
+use super::connection::{Feed, Freshness};
+use super::view::View;
+use crate::model::tools::drbd::replication::{ConnectionState, DiskState, DrbdRole, Replication};
+use crate::model::tools::pacemaker::resource::{Item, Role};
+use crate::model::tools::pacemaker::simulation::placements_of;
+use crate::model::tools::pacemaker::status::{Dc, FenceStatus};
+use crate::model::values::ids::{DrbdName, NodeId, NodeName, ResourceId, RingId};
+use crate::model::values::text::Text;
 use crate::wire::{NodeKey, Stamp};
 
 /// A fact that one or several nodes report.
@@ -279,14 +282,6 @@ pub struct PerNodeRow {
     pub cells: Vec<Option<Fact>>,
     /// Whether current data of the nodes differs.
     pub differs: bool,
-}
-
-impl PerNodeRow {
-    /// The severity of the worst state that a node reports.
-    pub fn severity(&self) -> Severity {
-        let severities = self.cells.iter().flatten().map(|fact| events::severity(&self.key, fact));
-        severities.max().unwrap_or(Severity::Info)
-    }
 }
 
 /// The facts that each node reports.

@@ -5,9 +5,10 @@ use core::ops::Range;
 use core::time::Duration;
 use std::collections::BTreeMap;
 
-use crate::model::fencing::sbd::SbdReport;
-use crate::model::units::{count, format_seconds, size};
-use crate::model::{Cluster, Feed, NodeName, Text};
+use crate::model::tools::fencing::sbd::SbdReport;
+use crate::model::values::ids::NodeName;
+use crate::model::values::text::Text;
+use crate::model::values::units::{count, format_seconds, size};
 use crate::wire::{NodeKey, Stamp};
 
 /// One part of what a node reports about its machine.
@@ -137,46 +138,5 @@ impl FillLevel {
     /// `41 % full, 2.3 GiB free`.
     pub fn description(&self) -> String {
         format!("{} % full, {} free", self.percent(), size(self.free_kib))
-    }
-}
-
-impl Cluster {
-    /// The nodes with current data.
-    pub fn machines(&self, now: Stamp) -> impl Iterator<Item = NodeMachine<'_>> {
-        let fresh = self.views().iter().filter(move |(_, view)| view.is_fresh(Feed::Corosync, now));
-        fresh.filter_map(|(key, view)| Some(NodeMachine { key, name: view.name()?, report: &view.machine }))
-    }
-
-    pub fn machine(&self, name: &NodeName, now: Stamp) -> Option<NodeMachine<'_>> {
-        self.machines(now).find(|machine| machine.name == name)
-    }
-
-    /// Why Corosync refuses its configuration, unless the file is sound and a name in it does not resolve.
-    pub fn corosync_objection<'a>(&self, machine: NodeMachine<'a>) -> Option<&'a Text> {
-        let is_of_name = self.tables().nodes.get(machine.name).is_some_and(|tables| tables.unresolved_name().is_some());
-        if is_of_name { None } else { machine.report.corosync_objection.as_ref() }
-    }
-
-    /// Whether a file system has the data of a service.
-    pub fn is_volume(&self, level: &FillLevel) -> bool {
-        level.device.starts_with("/dev/drbd") || self.readiness().inspection.mount_points.contains(&level.mount_point)
-    }
-
-    /// The file systems of a node that the cluster depends on.
-    pub fn fill_levels<'a>(&'a self, machine: NodeMachine<'a>) -> impl Iterator<Item = &'a FillLevel> {
-        let all = machine.report.file_systems.iter().flatten().flatten();
-        all.filter(|level| !level.stack_folders.is_empty() || self.is_volume(level))
-    }
-
-    /// The fullest mounted volume of a DRBD resource.
-    pub fn fill_level_of(&self, name: &crate::model::DrbdName, now: Stamp) -> Option<&FillLevel> {
-        let mounted = self.machines(now).flat_map(|machine| {
-            let resource = self.views().get(machine.key).and_then(|view| view.drbd.as_ref()?.value.resources.get(name));
-            let minors =
-                resource.into_iter().flat_map(|resource| resource.volumes.values()).filter_map(|one| one.minor);
-            let devices: Vec<_> = minors.map(|minor| format!("/dev/drbd{minor}")).collect();
-            self.fill_levels(machine).filter(move |level| devices.iter().any(|device| level.device == device.as_str()))
-        });
-        mounted.max_by_key(|level| level.percent())
     }
 }

@@ -4,12 +4,17 @@ use core::time::Duration;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::view::store;
-use crate::model::{
-    CibVersion, ClusterOption, ConnectionError, Contact, CopyReport, DrbdName, DrbdPolicies, DrbdStatus, Feed, LastCib,
-    Latencies, Link, Location, NodeAttribute, NodeName, PacemakerStatus, QuorumStatus, ReachablePeers, Relations,
-    RunningOperation, Stamped, Text, TicketStates,
-};
+use super::connection::{ConnectionError, Contact, Feed};
+use super::view::{Stamped, store};
+use crate::model::tools::corosync::{Latencies, Link, QuorumStatus, ReachablePeers};
+use crate::model::tools::drbd::replication::{DrbdPolicies, DrbdStatus};
+use crate::model::tools::drbd::split::CopyReport;
+use crate::model::tools::outage::planned_stop::LastCib;
+use crate::model::tools::pacemaker::config::{ClusterOption, Location, NodeAttribute, Relations};
+use crate::model::tools::pacemaker::status::{PacemakerStatus, RunningOperation};
+use crate::model::tools::pacemaker::tickets::TicketStates;
+use crate::model::values::ids::{CibVersion, DrbdName, NodeName};
+use crate::model::values::text::Text;
 use crate::wire::{NodeKey, Stamp};
 
 /// A fact with its source and the moment when hatui received it.
@@ -58,9 +63,9 @@ macro_rules! facts {
             /// The operations in the Pacemaker status that have no result yet.
             RunningOperations(Vec<RunningOperation>),
             /// The resources in the Pacemaker status whose target role has the mark of a temporary stop.
-            TemporaryStops(Vec<crate::model::ResourceId>),
+            TemporaryStops(Vec<crate::model::values::ids::ResourceId>),
             /// The members that have registered no quorum device, by the last quorum status.
-            WithoutQdevice(Vec<crate::model::NodeId>),
+            WithoutQdevice(Vec<crate::model::values::ids::NodeId>),
             /// How many resources the Pacemaker status counts, but does not list.
             UnlistedResources(usize),
             /// The states in the next status of a feed that are passing or a trouble.
@@ -163,7 +168,7 @@ facts! {
     /// The token timeout of Corosync (`runtime.config.totem.token`).
     Corosync token: Token(Duration),
     /// The node ids by the addresses in Corosync's node list.
-    Corosync node_list: NodeList(BTreeMap<Text, crate::model::NodeId>),
+    Corosync node_list: NodeList(BTreeMap<Text, crate::model::values::ids::NodeId>),
     /// The state of `drbd.service` in systemd (`enabled`, `disabled`, `masked`, …).
     Corosync drbd_service: DrbdService(Text),
     /// The configuration of all DRBD resources.

@@ -8,7 +8,10 @@
 use core::time::Duration;
 use std::collections::BTreeSet;
 
-use crate::model::{NodeName, PacemakerStatus, ResourceId, Role, placements_of};
+use crate::model::tools::pacemaker::resource::Role;
+use crate::model::tools::pacemaker::simulation::placements_of;
+use crate::model::tools::pacemaker::status::PacemakerStatus;
+use crate::model::values::ids::{NodeName, ResourceId};
 
 /// How long an incomplete status is held back, and so the longest time that it can hide an outage.
 pub(in crate::model) const MAX_HOLD: Duration = Duration::from_secs(5);
@@ -37,7 +40,7 @@ impl PacemakerStatus {
     pub(in crate::model) fn is_blank(&self) -> bool {
         self.operations.is_empty()
             && self.primitives().all(|part| part.on.is_empty())
-            && self.primitives().any(crate::model::Primitive::is_enabled)
+            && self.primitives().any(crate::model::tools::pacemaker::resource::Primitive::is_enabled)
     }
 
     /// Whether the history has an operation of a resource on a node.
@@ -53,7 +56,8 @@ fn nodes_of(placements: &BTreeSet<(NodeName, Role)>) -> BTreeSet<&NodeName> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::model::{CompletedOperation, Item, Primitive, Task};
+    use crate::model::tools::pacemaker::resource::{Item, Primitive};
+    use crate::model::tools::pacemaker::status::{CompletedOperation, Task};
 
     #[test]
     fn status_without_history_is_blank() {

@@ -6,14 +6,16 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use super::connection::{ConnectionError, ConnectionErrorKind, Contact, Feed, Freshness};
 use super::machine::{MachineFact, MachineReport, MachineUpdate};
-use super::observation::{Observation, Observed};
+use super::observation::{DrbdMode, Identity, Latest, Observation, Observed};
 use super::status_refresh::MAX_HOLD;
-use crate::model::bounds::TOOLS;
-use crate::model::{
-    ConnectionError, ConnectionErrorKind, Contact, CopyReport, DrbdMode, DrbdName, Feed, Freshness, Identity,
-    Latencies, Latest, NodeId, NodeName, PacemakerStatus, RingId, Text, Voter,
-};
+use crate::model::tools::corosync::{Latencies, Voter};
+use crate::model::tools::drbd::split::CopyReport;
+use crate::model::tools::pacemaker::status::PacemakerStatus;
+use crate::model::values::bounds::TOOLS;
+use crate::model::values::ids::{DrbdName, NodeId, NodeName, RingId};
+use crate::model::values::text::Text;
 use crate::wire::Stamp;
 
 /// A value, and since when it has this value.
@@ -80,12 +82,12 @@ pub struct View {
     /// When the last Pacemaker status and the last votes arrived. The times stay when a stopped daemon invalidates the data.
     pub(in crate::model) last_state_at: BTreeMap<Feed, Stamp>,
     pub(in crate::model) answers: super::answers::ToolAnswers,
-    pub(in crate::model) changes: crate::model::cluster::contradictions::StatusChanges,
+    pub(in crate::model) changes: crate::model::reports::status_changes::StatusChanges,
     /// Its CIB while Pacemaker does not run.
-    pub(in crate::model) last_cib: Option<crate::model::LastCib>,
-    pub(in crate::model) tickets: Option<crate::model::TicketStates>,
-    pub(in crate::model) running_operations: Vec<crate::model::RunningOperation>,
-    pub(in crate::model) temporary_stops: Vec<crate::model::ResourceId>,
+    pub(in crate::model) last_cib: Option<crate::model::tools::outage::planned_stop::LastCib>,
+    pub(in crate::model) tickets: Option<crate::model::tools::pacemaker::tickets::TicketStates>,
+    pub(in crate::model) running_operations: Vec<crate::model::tools::pacemaker::status::RunningOperation>,
+    pub(in crate::model) temporary_stops: Vec<crate::model::values::ids::ResourceId>,
     /// The members that have registered no quorum device. It counts only while this node reports one.
     pub(in crate::model) without_qdevice: Vec<NodeId>,
     pub(in crate::model) values: BTreeMap<Feed, Vec<super::values::ToolValue>>,
@@ -100,7 +102,7 @@ pub struct View {
     /// How many resources its status counts, but does not list.
     pub(in crate::model) unlisted_resources: usize,
     /// The latest latency averages, oldest first, by peer and link, for a chart.
-    pub latency_trail: BTreeMap<(crate::model::NodeId, u32), Vec<u32>>,
+    pub latency_trail: BTreeMap<(crate::model::values::ids::NodeId, u32), Vec<u32>>,
     /// When the latest of those averages arrived.
     pub(in crate::model) latency_times: Vec<Stamp>,
     /// How far its clock is ahead of hatui's, in milliseconds: of the last two reports the one with the smaller delay.
@@ -568,7 +570,8 @@ pub(in crate::model) fn store<T: PartialEq>(old: &mut Option<Stamped<T>>, value:
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::model::{DiskState, DrbdResource, DrbdStatus, DrbdVolume, QuorumStatus, ReachablePeers};
+    use crate::model::tools::corosync::{QuorumStatus, ReachablePeers};
+    use crate::model::tools::drbd::replication::{DiskState, DrbdResource, DrbdStatus, DrbdVolume};
 
     fn apply(view: &mut View, second: u64, observed: Observed) {
         view.observe(&Observation {

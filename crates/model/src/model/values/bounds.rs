@@ -15,11 +15,12 @@ pub const PEERS: usize = 64;
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::model::reports::connection::{ConnectionError, ConnectionErrorKind, Contact, Feed};
     use crate::model::reports::observation::{Observation, Observed};
-    use crate::model::{
-        ConnectionError, ConnectionErrorKind, Contact, DrbdName, DrbdResource, DrbdStatus, DrbdVolume, Feed, Peer,
-        Text, View,
-    };
+    use crate::model::reports::view::View;
+    use crate::model::tools::drbd::replication::{DrbdResource, DrbdStatus, DrbdVolume, Peer};
+    use crate::model::values::ids::DrbdName;
+    use crate::model::values::text::Text;
     use crate::wire::{NodeKey, Stamp};
 
     #[test]

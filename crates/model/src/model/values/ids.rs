@@ -4,7 +4,7 @@ use core::fmt;
 
 use serde::Serialize;
 
-use crate::model::Text;
+use super::text::Text;
 
 macro_rules! name {
     ($(#[$doc:meta])* $name:ident) => {

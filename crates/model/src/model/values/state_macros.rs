@@ -12,7 +12,7 @@ macro_rules! named_states {
         pub enum $name {
             $( $(#[$doc])* $variant, )+
             /// Another word, unchanged.
-            Other($crate::model::Text),
+            Other($crate::model::values::text::Text),
         }
 
         impl $name {

@@ -2,9 +2,9 @@
 
 use super::ChainReader;
 use crate::model::Text;
-use crate::model::chain::agents::{AgentProfile, AgentPurpose, is_cloned};
-use crate::model::chain::{DataClue, DataLayout, VolumeUser};
-use crate::model::known_agents::AgentJob;
+use crate::model::tools::chain::agents::{AgentProfile, AgentPurpose, is_cloned};
+use crate::model::tools::chain::{DataClue, DataLayout, VolumeUser};
+use crate::model::tools::known_agents::AgentJob;
 
 impl<'c> ChainReader<'c> {
     pub(super) fn data_layout(&self) -> DataLayout {

@@ -2,8 +2,8 @@
 
 use super::ChainReader;
 use super::ties::TieEnd;
-use crate::model::chain::agents::{AgentProfile, AgentPurpose, doubtful_clone, drbd, stop_requirement};
-use crate::model::chain::{DeviceName, Hazard};
+use crate::model::tools::chain::agents::{AgentProfile, AgentPurpose, doubtful_clone, drbd, stop_requirement};
+use crate::model::tools::chain::{DeviceName, Hazard};
 
 /// A file system on DRBD, or a bind mount from one.
 pub(super) struct ReplicatedMount<'r, 'c> {

@@ -4,10 +4,10 @@ use std::collections::BTreeMap;
 
 use super::ChainReader;
 use super::ties::TieEnd;
-use crate::model::chain::agents::{AgentProfile, AgentPurpose, HeldThing, is_cloned};
-use crate::model::chain::{DeviceName, Hazard, MissingTie, VolumeChain};
-use crate::model::cib::{CibElement, parse_bool};
-use crate::model::known_agents::AgentJob;
+use crate::model::tools::chain::agents::{AgentProfile, AgentPurpose, HeldThing, is_cloned};
+use crate::model::tools::chain::{DeviceName, Hazard, MissingTie, VolumeChain};
+use crate::model::tools::cib::{CibElement, parse_bool};
+use crate::model::tools::known_agents::AgentJob;
 use crate::observe::setup::constraints_between;
 
 impl<'c> ChainReader<'c> {

@@ -3,11 +3,11 @@
 use core::net::IpAddr;
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::model::chain::agents::drbd;
-use crate::model::chain::{HostFacts, PresentMount};
-use crate::model::cib::CibElement;
-use crate::model::findings::setup::NodeFault;
-use crate::model::known_agents::KnownAgent;
+use crate::model::cluster::findings::setup::NodeFault;
+use crate::model::tools::chain::agents::drbd;
+use crate::model::tools::chain::{HostFacts, PresentMount};
+use crate::model::tools::cib::CibElement;
+use crate::model::tools::known_agents::KnownAgent;
 use crate::model::{Cluster, NodeName, Text};
 use crate::observe::EquipmentReport;
 use crate::observe::setup::{ConfiguredResource, CorosyncConf, with_agent};

@@ -1,10 +1,10 @@
 //! What guides often leave out for a server: its monitor, and its order after the mount.
 
 use super::ChainReader;
-use crate::model::chain::agents::{AgentProfile, AgentPurpose, is_cloned};
-use crate::model::chain::{MissingTie, Omission, VolumeChain};
-use crate::model::cib::{CibElement, parse_bool};
-use crate::model::known_agents::{AgentJob, KnownAgent};
+use crate::model::tools::chain::agents::{AgentProfile, AgentPurpose, is_cloned};
+use crate::model::tools::chain::{MissingTie, Omission, VolumeChain};
+use crate::model::tools::cib::{CibElement, parse_bool};
+use crate::model::tools::known_agents::{AgentJob, KnownAgent};
 use crate::model::{Role, is_nonzero};
 use crate::observe::read_milliseconds;
 

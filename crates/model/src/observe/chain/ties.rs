@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use crate::model::cib::{CibElement, parse_bool};
+use crate::model::tools::cib::{CibElement, parse_bool};
 use crate::model::{Colocation, Role, Score};
 use crate::observe::dependencies::{OrderedPair, colocated_pairs, is_mandatory, ordered_pairs};
 

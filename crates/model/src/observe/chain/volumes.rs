@@ -3,9 +3,9 @@
 use super::ChainReader;
 use super::ties::{TieEnd, TieWay};
 use crate::model::DrbdName;
-use crate::model::chain::agents::{AgentProfile, AgentPurpose, is_cloned};
-use crate::model::chain::{DeviceHolder, DeviceName, LinkFlaw, VolumeChain};
-use crate::model::cib::CibElement;
+use crate::model::tools::chain::agents::{AgentProfile, AgentPurpose, is_cloned};
+use crate::model::tools::chain::{DeviceHolder, DeviceName, LinkFlaw, VolumeChain};
+use crate::model::tools::cib::CibElement;
 use crate::observe::setup::{constraints_between, refers_to};
 
 /// A primitive that names a device.

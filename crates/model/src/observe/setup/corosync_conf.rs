@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::model::findings::setup::{LoneQuorum, Voting};
-use crate::model::outage::stored::{StoredVotes, TieRule};
+use crate::model::cluster::findings::setup::{LoneQuorum, Voting};
+use crate::model::tools::outage::stored::{StoredVotes, TieRule};
 use crate::model::units::list;
 
 /// The beginnings of the keys for which each node may have a value of its own.

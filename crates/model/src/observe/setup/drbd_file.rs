@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use hatui_parsers::drbd_config::Block;
 
-use crate::model::findings::setup::VolumeFile;
+use crate::model::cluster::findings::setup::VolumeFile;
 use crate::model::{DrbdPolicies, NodeName, Text};
 
 /// A resource as the files of one machine configure it.

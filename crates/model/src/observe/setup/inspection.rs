@@ -6,16 +6,15 @@ use super::membership::{missing_ring_addresses, repeated_lines};
 use super::{
     ConfiguredResource, CorosyncConf, configured_setup, is_pending, members, mount_of, volume_placement, with_agent,
 };
-use crate::model::chain::HostFacts;
-use crate::model::cib::CibElement;
-use crate::model::equipment::{
-    Asset, AssetKind, AssetState, DataCheck, Inspection, LocalData, ProgramCheck, UmbrellaUnit,
-};
-use crate::model::findings::setup::{
+use crate::model::cluster::equipment::{AssetState, DataCheck, Inspection, LocalData, ProgramCheck, UmbrellaUnit};
+use crate::model::cluster::findings::setup::{
     BootState, ClusterSetup, CopyReadiness, CopySetup, CorosyncDifference, NodeSetup, VolumeSetup, Voting, stray_node,
     unfinished_completion,
 };
-use crate::model::known_agents::KnownAgent;
+use crate::model::tools::assets::{Asset, AssetKind};
+use crate::model::tools::chain::HostFacts;
+use crate::model::tools::cib::CibElement;
+use crate::model::tools::known_agents::KnownAgent;
 use crate::model::{Cluster, FenceSetup, Finding, Item, NodeName, PacemakerStatus, ResourceId, Rule, Text};
 use crate::observe::chain::reported_facts;
 use crate::observe::{EquipmentReport, fence_setup};

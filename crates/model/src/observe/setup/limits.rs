@@ -3,14 +3,14 @@
 use core::time::Duration;
 
 use super::plugs::address_of;
-use crate::model::cib::{CibElement, parse_bool};
-use crate::model::fencing::call::HOST_ARGUMENT;
-use crate::model::fencing::evidence::DeviceTarget;
-use crate::model::fencing::platforms::{
+use crate::model::tools::cib::{CibElement, parse_bool};
+use crate::model::tools::fencing::call::HOST_ARGUMENT;
+use crate::model::tools::fencing::evidence::DeviceTarget;
+use crate::model::tools::fencing::platforms::{
     DeadHost, FENCE_KEY, MachineNames, Platform, PlatformLimit, PlugKind, RefusedStart, SavedMemory, is_off_action,
     is_uuid,
 };
-use crate::model::known_agents::{FenceSwitch, FenceTraits};
+use crate::model::tools::known_agents::{FenceSwitch, FenceTraits};
 use crate::model::{FenceDevice, FenceSetup};
 use crate::observe::read_milliseconds;
 

@@ -4,8 +4,8 @@ use core::cmp::Reverse;
 use core::net::IpAddr;
 use std::collections::BTreeMap;
 
-use crate::model::equipment::RepeatedLine;
-use crate::model::findings::setup::{RingAddress, lacks_ring_addresses};
+use crate::model::cluster::equipment::RepeatedLine;
+use crate::model::cluster::findings::setup::{RingAddress, lacks_ring_addresses};
 use crate::model::{Finding, NodeName, Text};
 use crate::observe::EquipmentReport;
 

@@ -3,9 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::ConfiguredResource;
-use crate::model::cib::{CibElement, parse_bool};
-use crate::model::findings::setup::{VolumePlacement, confined};
-use crate::model::known_agents::KnownAgent;
+use crate::model::cluster::findings::setup::{VolumePlacement, confined};
+use crate::model::tools::cib::{CibElement, parse_bool};
+use crate::model::tools::known_agents::KnownAgent;
 use crate::model::{Finding, Location, NodeName, Score};
 use crate::observe::locations;
 

@@ -2,14 +2,14 @@
 
 use super::limits::platform_limits;
 use super::members;
-use crate::model::cib::{CibElement, SetKind};
-use crate::model::fencing::call::{CallFlaw, RegisteredDevice};
-use crate::model::fencing::evidence::{
+use crate::model::cluster::findings::setup::WrongPlug;
+use crate::model::tools::cib::{CibElement, SetKind};
+use crate::model::tools::fencing::call::{CallFlaw, RegisteredDevice};
+use crate::model::tools::fencing::evidence::{
     DeviceTarget, FAILED, FailedCall, Identities, PlugName, REFUTED, Refutation, StoredEvidence, VERIFIED, is_name_of,
 };
-use crate::model::fencing::platforms::{MachineNames, Platform};
-use crate::model::findings::setup::WrongPlug;
-use crate::model::known_agents::{FencePlug, FenceSwitch, FenceTraits};
+use crate::model::tools::fencing::platforms::{MachineNames, Platform};
+use crate::model::tools::known_agents::{FencePlug, FenceSwitch, FenceTraits};
 use crate::model::{FenceDevice, FenceSetup, NodeName, Text};
 use crate::observe::stored::knows_power;
 

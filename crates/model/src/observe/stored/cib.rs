@@ -2,15 +2,15 @@
 
 use std::collections::BTreeSet;
 
-use crate::model::cib::{CibDocument, CibElement, is_true};
-use crate::model::copies::stored_databases;
-use crate::model::known_agents::KnownAgent;
-use crate::model::outage::stored::{
+use crate::model::tools::cib::{CibDocument, CibElement, is_true};
+use crate::model::tools::copies::stored_databases;
+use crate::model::tools::known_agents::KnownAgent;
+use crate::model::tools::outage::stored::{
     AgentAttribute, FORCED_MARK, HandlerConstraint, ManagedDrbd, PROVISIONING_STOP_ID, STOP_MARK, STOP_OPTION,
     StopMarks, StoredCib, StoredMember, handler_constraint_id,
 };
-use crate::model::outage::survival::SURVIVAL_OPTION;
-use crate::model::run_mark::RUN_MARK;
+use crate::model::tools::outage::survival::SURVIVAL_OPTION;
+use crate::model::tools::run_mark::RUN_MARK;
 use crate::model::{DrbdName, LeftoverKind, NodeName, ResourceId, Text};
 use crate::observe::dependencies::{Followers, followers};
 use crate::observe::fence_setup::fence_setup;

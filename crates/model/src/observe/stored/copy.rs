@@ -3,7 +3,7 @@
 use hatui_parsers::drbd_log::drbd_line;
 
 use super::seconds;
-use crate::model::outage::stored::StoredVolume;
+use crate::model::tools::outage::stored::StoredVolume;
 use crate::model::{DiskState, DrbdRole, NodeName};
 use crate::observe::copies::generations;
 use crate::wire::Stamp;

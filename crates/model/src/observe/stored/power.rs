@@ -3,11 +3,11 @@
 use core::time::Duration;
 use std::collections::BTreeMap;
 
-use crate::model::cib::{CibElement, CibSetting, SetKind};
-use crate::model::fencing::call::{FencerCall, HOST_ARGUMENT, ON_NODES, PLUG_NAMES, RegisteredDevice};
-use crate::model::fencing::evidence::SwitchOrder;
-use crate::model::known_agents::FenceTraits;
-use crate::model::outage::stored::PowerReport;
+use crate::model::tools::cib::{CibElement, CibSetting, SetKind};
+use crate::model::tools::fencing::call::{FencerCall, HOST_ARGUMENT, ON_NODES, PLUG_NAMES, RegisteredDevice};
+use crate::model::tools::fencing::evidence::SwitchOrder;
+use crate::model::tools::known_agents::FenceTraits;
+use crate::model::tools::outage::stored::PowerReport;
 use crate::model::{NodeName, ResourceId};
 use crate::observe::setup::plugs::DeviceReader;
 use crate::observe::{fence_setup, node_program};

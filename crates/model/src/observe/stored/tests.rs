@@ -1,7 +1,7 @@
 use core::fmt::Write as _;
 
 use super::*;
-use crate::model::outage::stored::{StoredVotes, TieRule};
+use crate::model::tools::outage::stored::{StoredVotes, TieRule};
 
 const NONCE: &str = "0123456789abcdef";
 const SET: &str = "0123456789ABCDEF:0000000000000000:0000000000000000:0000000000000000:1:1:0:0:0:0:0";

@@ -5,7 +5,8 @@
 use hatui_parsers::crm_mon::{PoorConnectivity, Status};
 
 use super::{StateField, ToolTable};
-use crate::model::reports::values::Soundness::{self, Passing, Ruled, Sound, Trouble};
+use crate::model::reports::values::Soundness;
+use crate::model::reports::values::Soundness::{Passing, Ruled, Sound, Trouble};
 use crate::model::reports::values::{CONNECTIVITY, ToolValue, ValueSubject};
 use crate::model::{NodeName, ResourceId, Text};
 

@@ -4,8 +4,8 @@ use core::net::IpAddr;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::input::is_secret;
-use crate::model::cib::{CibDocument, CibElement, SetKind};
-use crate::model::known_agents::{KnownAgent, KnownFenceAgent};
+use crate::model::tools::cib::{CibDocument, CibElement, SetKind};
+use crate::model::tools::known_agents::{KnownAgent, KnownFenceAgent};
 use crate::model::{FenceSetup, NodeName};
 use crate::observe::setup::{constraints_between, mount_of, with_agent};
 use crate::observe::{fence_setup, read_cib};

@@ -5,7 +5,7 @@ use hatui_parsers::frame::Frame;
 use super::read::{flag, line, payload, text};
 use super::{MachineDetails, PathContent};
 use crate::input::value;
-use crate::model::chain::known_data_directory;
+use crate::model::tools::chain::known_data_directory;
 use crate::provision::kinds::{self, settings::NeededSetting};
 use crate::provision::spec::Spec;
 

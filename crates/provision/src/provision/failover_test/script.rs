@@ -8,7 +8,7 @@ use super::parts::TestCase;
 use super::{FailoverTest, PassedTest, RunningTest, TestOutcome, health, steps};
 use crate::action::Stopwatch;
 use crate::model::ResourceId;
-use crate::model::fencing::evidence::{Refutation, Sighting};
+use crate::model::tools::fencing::evidence::{Refutation, Sighting};
 use crate::provision::plan::fencing;
 use crate::sequence::drill::engine::{DrillCourse, DrillScript, DrillWait, EndedFault, ExpectedLoss, POWER_ON_DELAY};
 use crate::sequence::drill::evidence::{survival_text, survivors};

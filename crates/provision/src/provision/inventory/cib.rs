@@ -1,10 +1,10 @@
 //! The configuration of Pacemaker, parsed.
 
 use crate::model::HANDLER_PREFIX;
-use crate::model::cib::{CibDocument, CibElement, parse_bool};
-use crate::model::known_agents::AgentJob;
 use crate::model::option_name_in_force;
-use crate::model::outage::stored::StopMarks;
+use crate::model::tools::cib::{CibDocument, CibElement, parse_bool};
+use crate::model::tools::known_agents::AgentJob;
+use crate::model::tools::outage::stored::StopMarks;
 use crate::observe::read_cib;
 use crate::observe::stored::stop_marks;
 

@@ -1,7 +1,7 @@
 //! Systems on which the owner installs the packages: the programs and agents that hatui looks for, and the commands that bring them.
 
 use super::{Need, Os, install_hint, own_package};
-use crate::model::known_agents::{FenceTool, FenceTraits, KnownAgent};
+use crate::model::tools::known_agents::{FenceTool, FenceTraits, KnownAgent};
 use crate::provision::{Module, ModuleSource};
 use crate::wire::Argv;
 

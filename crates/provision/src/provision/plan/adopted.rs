@@ -10,8 +10,8 @@ pub(super) mod setup;
 use std::collections::BTreeSet;
 
 use super::{Level, Planner, Section, checks, survival};
-use crate::model::cib::CibElement;
-use crate::model::known_agents::KnownFenceAgent;
+use crate::model::tools::cib::CibElement;
+use crate::model::tools::known_agents::KnownFenceAgent;
 use crate::observe::fence_setup;
 use crate::provision::adopt::configured;
 use crate::provision::inventory::Cib;

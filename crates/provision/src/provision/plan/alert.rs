@@ -1,7 +1,7 @@
 //! The program of the owner that Pacemaker calls for each fencing. DRBD calls it for a split brain, by the resource file.
 
 use super::{Level, Planner, cib};
-use crate::model::cib::CibXml;
+use crate::model::tools::cib::CibXml;
 use crate::provision::facts::PathContent;
 
 pub(super) fn steps(planner: &mut Planner<'_>) {

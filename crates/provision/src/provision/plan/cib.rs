@@ -7,8 +7,8 @@ use std::collections::BTreeSet;
 
 use super::{Level, Planner};
 use crate::model::HANDLER_PREFIX;
-use crate::model::cib::{CibChange, CibDocument, CibElement, CibXml, SetKind, changes};
-use crate::model::known_agents::KnownAgent;
+use crate::model::tools::cib::{CibChange, CibDocument, CibElement, CibXml, SetKind, changes};
+use crate::model::tools::known_agents::KnownAgent;
 use crate::observe::read_cib;
 use crate::provision::{Input, Job, MachineId};
 use crate::wire::Argv;

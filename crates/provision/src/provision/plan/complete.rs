@@ -30,8 +30,8 @@ use review::BarredPart;
 
 use super::{Level, Phase, Planner, Request, Section, adopted, remove};
 use crate::model::NodeName;
-use crate::model::cib::{CibDocument, CibElement};
-use crate::model::findings::setup::ClusterSetup;
+use crate::model::cluster::findings::setup::ClusterSetup;
+use crate::model::tools::cib::{CibDocument, CibElement};
 use crate::provision::completion::Part;
 use crate::provision::os::{Need, parts};
 use crate::provision::spec::Spec;

@@ -1,7 +1,7 @@
 //! The conversion of metadata from DRBD 8.4 to 9. It loses the bitmap, so the copies must be equal, and that is checked twice.
 
 use super::{Level, Planner, module};
-use crate::model::drbd::generations::{Generations, Relation, compare};
+use crate::model::tools::drbd::generations::{Generations, Relation, compare};
 use crate::provision::facts::CopyMetadata;
 use crate::provision::spec::Volume;
 use crate::provision::{Input, Job, MachineId};

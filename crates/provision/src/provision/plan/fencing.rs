@@ -12,10 +12,10 @@ pub(super) use limits::name_limits;
 
 use super::downtime::DowntimeCause;
 use super::{Level, Planner, Section, cib};
-use crate::model::cib::{CibXml, SetKind};
-use crate::model::fencing::call::{DeclaredPlug, HOST_ARGUMENT, RegisteredDevice};
-use crate::model::fencing::platforms::{FENCE_KEY, Platform};
-use crate::model::known_agents::{FenceTraits, KnownFenceAgent};
+use crate::model::tools::cib::{CibXml, SetKind};
+use crate::model::tools::fencing::call::{DeclaredPlug, HOST_ARGUMENT, RegisteredDevice};
+use crate::model::tools::fencing::platforms::{FENCE_KEY, Platform};
+use crate::model::tools::known_agents::{FenceTraits, KnownFenceAgent};
 use crate::model::{FenceLevel, Version, option_names};
 use crate::observe::read_cib;
 use crate::observe::setup::limits::fencing_timeout;

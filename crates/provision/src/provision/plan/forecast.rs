@@ -8,7 +8,7 @@ use crate::action::full_stop::{Daemon, StopStep};
 use crate::forecast::impact::{Impact, full_stop};
 use crate::forecast::preview::{Owner, PreviewStep};
 use crate::forecast::settle::NODE_UP;
-use crate::model::claim::ClaimWord;
+use crate::model::values::claim::ClaimWord;
 use crate::model::values::phrases::NOT_FORECAST;
 use crate::model::{NodeName, ResourceId};
 use crate::provision::inventory::Inventory;

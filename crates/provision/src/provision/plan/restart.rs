@@ -7,7 +7,7 @@ use super::downtime::DowntimeCause;
 use super::files::marker_path;
 use super::{Level, Planner, cib, corosync_conf, grow, module, resource_file, sbd, survival};
 use crate::action::full_stop::{self, Daemon, StopStep};
-use crate::model::outage::stored::StopMarks;
+use crate::model::tools::outage::stored::StopMarks;
 use crate::provision::inventory::CorosyncConf;
 use crate::provision::spec::Volume;
 use crate::provision::{DrbdCopy, Input, Job, MachineId, os};

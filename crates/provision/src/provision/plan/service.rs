@@ -18,7 +18,7 @@ use resources::{configuration, mount_configuration};
 
 use super::downtime::DowntimeCause;
 use super::{Level, Planner, cib, fencing, machines, resource_file, restart};
-use crate::model::cib::CibElement;
+use crate::model::tools::cib::CibElement;
 use crate::provision::facts::PathContent;
 use crate::provision::spec::Volume;
 use crate::provision::{Job, MachineId, Probe};

@@ -3,7 +3,7 @@
 //! Until then provisioning keeps all that the survivors depend on, and starts only machines without a CIB and without data.
 
 use super::{Level, Planner, Task, corosync_conf, machines};
-use crate::model::outage::survival::{CopyAge, SUSPENDED_MARK};
+use crate::model::tools::outage::survival::{CopyAge, SUSPENDED_MARK};
 use crate::model::{DrbdName, NodeName};
 use crate::provision::inventory::COROSYNC_CONF;
 

@@ -5,7 +5,7 @@ use core::fmt::Write as _;
 use super::disks::choose;
 use super::{Level, Planner, Section, cluster, identity, mirror, module, networkd, service};
 use crate::format::NODE_RECORD;
-use crate::model::known_agents::KnownFenceAgent;
+use crate::model::tools::known_agents::KnownFenceAgent;
 use crate::provision::inventory::{NodeRecord, RECORD, RecordedDisk};
 use crate::provision::os::{KERNEL_MODULE, LIBC, Need, PATCH_TOOLS, RESTART_GUARDS, RestartGuard, Servers};
 use crate::provision::spec::Service;

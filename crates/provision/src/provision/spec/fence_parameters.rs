@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use super::Agent;
-use crate::model::known_agents::KnownFenceAgent;
+use crate::model::tools::known_agents::KnownFenceAgent;
 use crate::provision::draft::is_reference;
 use crate::provision::platforms::{Platform, PlugKind};
 

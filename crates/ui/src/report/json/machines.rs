@@ -3,9 +3,9 @@
 use serde_json::{Value, json};
 
 use crate::model::Cluster;
-use crate::model::fencing::sbd::SbdDisk;
 use crate::model::reports::errors::NodeError;
 use crate::model::reports::machine::{FillLevel, NodeMachine};
+use crate::model::tools::fencing::sbd::SbdDisk;
 use crate::model::units::millis;
 use crate::text::clock::rfc3339;
 

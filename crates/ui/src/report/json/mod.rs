@@ -4,7 +4,8 @@
 //! (`verdict`, `severity`, `freshness`, …) are lower case.
 
 use super::{current, exit_code, failover};
-use crate::model::{Cluster, NodeName, Text, headline};
+use crate::model::cluster::headline::headline;
+use crate::model::{Cluster, NodeName, Text};
 use crate::text::clock::rfc3339;
 use crate::wire::{NodeKey, Stamp};
 

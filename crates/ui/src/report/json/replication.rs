@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::model::copies::{CommitWait, CopySet, DataCopy};
+use crate::model::tools::copies::{CommitWait, CopySet, DataCopy};
 use crate::model::{
     Cluster, ConnectionState, DiskState, DrbdConnection, ReplicaSet, ReplicaVolume, Resync, VolumeCopy,
 };

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use serde_json::{Value, json};
 
-use crate::model::pacemaker::tree::Branch;
+use crate::model::tools::pacemaker::tree::Branch;
 use crate::model::{Cluster, Dc, FailCount, Failure, FenceEvent, Item, Location, PacemakerStatus, Primitive, Role};
 
 pub(super) fn cluster_state(status: &PacemakerStatus) -> Value {

@@ -15,8 +15,8 @@ pub use families::table;
 
 use super::current;
 use super::json::node_name;
-use crate::model::copies::{CommitWait, CopyRole, CopySet, CopyState, DataCopy};
-use crate::model::fencing::evidence::DeviceState;
+use crate::model::tools::copies::{CommitWait, CopyRole, CopySet, CopyState, DataCopy};
+use crate::model::tools::fencing::evidence::DeviceState;
 use crate::model::{Cluster, Feed, Primitive, Severity, Takeover, Verdict};
 use crate::session::Session;
 use crate::wire::Stamp;

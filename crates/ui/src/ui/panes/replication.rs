@@ -2,7 +2,7 @@
 
 use super::{folded, widest};
 use crate::app::Subject;
-use crate::model::copies::{CopyState, DataCopy};
+use crate::model::tools::copies::{CopyState, DataCopy};
 use crate::model::{
     ConnectionState, DiskState, DrbdConnection, DrbdName, DrbdRole, Equality, NodeName, ReplicaSet, ReplicaVolume,
     Resync, VolumeCopy, units,

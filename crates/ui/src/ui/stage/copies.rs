@@ -4,7 +4,7 @@ use ratatui::buffer::Buffer;
 use ratatui::layout::{Margin, Rect};
 
 use super::{NodeLane, at_most, put_centred, put_centred_lines};
-use crate::model::copies::CopyRole;
+use crate::model::tools::copies::CopyRole;
 use crate::model::{DiskState, DrbdConnection, NodeName, ReplicaSet, Resync, VolumeCopy, units};
 use crate::text::{Line, Tone, copy_lines, labels};
 use crate::ui::panes::{rates, replica_line};

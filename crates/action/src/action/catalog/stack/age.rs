@@ -6,8 +6,8 @@ use super::lineup::Lineup;
 use super::volume::StartingVolume;
 use super::votes::OwnQuorum;
 use super::{PlanDraft, RemarkLevel, list};
-use crate::model::outage::stored::StoredCopy;
-use crate::model::outage::survival::CopyAge;
+use crate::model::tools::outage::stored::StoredCopy;
+use crate::model::tools::outage::survival::CopyAge;
 use crate::model::{DiskState, DrbdRole, NodeName, fix, own};
 use crate::situation::remark::RemarkMessage;
 

@@ -4,8 +4,7 @@
 
 use super::lineup::Lineup;
 use super::{ConnectedMember, Daemon, PlanDraft, RemarkLevel};
-use crate::model::findings::Rule;
-use crate::model::{Fix, Text};
+use crate::model::{Fix, Rule, Text};
 use crate::observe::setup::CorosyncConf;
 
 /// Compares the files of each node with the newest ones.

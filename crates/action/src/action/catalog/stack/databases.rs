@@ -8,7 +8,7 @@ use super::forecast::Prospect;
 use super::lineup::Lineup;
 use super::winner::CibOwner;
 use super::{ConnectedMember, Members, PlanDraft, RemarkLevel, Situation, names};
-use crate::model::outage::stored::{NewestCopy, StoredCopies};
+use crate::model::tools::outage::stored::{NewestCopy, StoredCopies};
 use crate::model::{Fix, Item, NodeName, ResourceId, fix, own, shell};
 use crate::situation::remark::{Remark, RemarkKind, RemarkMessage};
 use crate::wire::Argv;

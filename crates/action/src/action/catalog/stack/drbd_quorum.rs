@@ -5,8 +5,8 @@
 
 use super::volume::StartingVolume;
 use super::{Hindrance, PlanDraft};
-use crate::model::fixes::quoted;
-use crate::model::outage::survival::SUSPENDED_MARK;
+use crate::model::tools::outage::survival::SUSPENDED_MARK;
+use crate::model::values::fixes::quoted;
 use crate::model::{DrbdName, Fix, NodeName};
 use crate::wire::Argv;
 

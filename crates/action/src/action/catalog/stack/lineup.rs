@@ -10,8 +10,8 @@ use super::{ConnectedMember, Daemon, Expect, Members, PlanDraft, RemarkLevel, St
 use crate::action::expect::ExpectResult;
 use crate::action::full_stop;
 use crate::action::intent::Intent;
-use crate::model::outage::stored::StoredCib;
-use crate::model::outage::survival::{SURVIVAL_OPTION, Survival};
+use crate::model::tools::outage::stored::StoredCib;
+use crate::model::tools::outage::survival::{SURVIVAL_OPTION, Survival};
 use crate::model::{DrbdName, Fix, NodeName, Remedy, fix, own};
 use crate::situation::Situation;
 use crate::situation::operands::StackTask;

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::winner::{self, CibOwner};
 use super::{Daemon, PlanDraft, Refusal, Situation, list};
-use crate::model::outage::stored::{StoredCib, StoredState};
+use crate::model::tools::outage::stored::{StoredCib, StoredState};
 use crate::model::{DrbdName, DrbdResource, Fix, NodeName, View, fix, own};
 use crate::wire::Argv;
 

@@ -33,7 +33,7 @@ pub(in crate::action) use volume::AFTERWARDS;
 use super::{ActionPlan, Expect, Intent, PlanDraft, PreviewRequest, Refusal, RemarkLevel, Undo};
 use crate::action::full_stop::Daemon;
 use crate::action::stack_state::StackState;
-use crate::model::outage::stored::ForecastQuestion;
+use crate::model::tools::outage::stored::ForecastQuestion;
 use crate::model::units::joined;
 use crate::model::{Fix, NodeName};
 use crate::situation::Situation;

@@ -4,7 +4,7 @@
 
 use super::{ConnectedMember, PlanDraft, Situation};
 use crate::action::stack_state::primaries;
-use crate::model::fixes::quoted;
+use crate::model::values::fixes::quoted;
 use crate::model::{DrbdName, Fix, NodeName, Role};
 
 /// The DRBD resources that are Primary on a node without Pacemaker.

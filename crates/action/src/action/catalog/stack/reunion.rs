@@ -8,7 +8,7 @@ use super::drbd_quorum::adjust;
 use super::lineup::Lineup;
 use super::volume::{Decision, StartingVolume};
 use super::{Expect, Hindrance, PlanDraft, StackState, list, names, native};
-use crate::model::outage::survival::SURVIVAL_OPTION;
+use crate::model::tools::outage::survival::SURVIVAL_OPTION;
 use crate::model::{NodeName, fix, own};
 
 /// The steps before any other node starts.

@@ -10,9 +10,9 @@ use super::{
 };
 use crate::action::full_stop::{self, StopStep};
 use crate::forecast::whatif::shutdown_steps;
-use crate::model::cib::is_true;
-use crate::model::fixes::quoted;
-use crate::model::outage::stored::{STOP_OPTION, StoredCib};
+use crate::model::tools::cib::is_true;
+use crate::model::tools::outage::stored::{STOP_OPTION, StoredCib};
+use crate::model::values::fixes::quoted;
 use crate::model::{Fix, NodeName, NodeState, QuorumPolicy, fix, own};
 use crate::situation::remark::{RemarkKind, RemarkMessage};
 

@@ -16,9 +16,9 @@ use super::{
     Answered, Expect, Hindrance, Members, PlanDraft, RemarkLevel, Situation, StackState, joined, list, native, winner,
 };
 use crate::action::stack_state::sign_of_life;
-use crate::model::fixes::quoted;
-use crate::model::known_agents::{FenceSwitch, FenceTraits};
-use crate::model::outage::survival::{CopyAge, SURVIVAL_OPTION, Survival};
+use crate::model::tools::known_agents::{FenceSwitch, FenceTraits};
+use crate::model::tools::outage::survival::{CopyAge, SURVIVAL_OPTION, Survival};
+use crate::model::values::fixes::quoted;
 use crate::model::{DrbdName, DrbdRole, Fix, NodeName, NodeState, Remedy, fix, own};
 use crate::situation::operands::{DrbdTask, FenceAction};
 use crate::situation::remark::RemarkMessage;

@@ -9,7 +9,7 @@ use super::lineup::{Lineup, Outset};
 use super::{
     ConnectedMember, Expect, Hindrance, Members, PlanDraft, Situation, StackState, list, names, native, primaries,
 };
-use crate::model::outage::stored::{DrbdFile, HELD, ManagedDrbd, StoredCopy, handler_constraint_id};
+use crate::model::tools::outage::stored::{DrbdFile, HELD, ManagedDrbd, StoredCopy, handler_constraint_id};
 use crate::model::{DiskState, DrbdName, DrbdRole, Fix, NodeName, ResourceId, argv, fix, own};
 use crate::situation::operands::DrbdTask;
 use crate::situation::remark::Remark;

@@ -5,8 +5,8 @@ use core::time::Duration;
 use super::lineup::{Lineup, Outset};
 use super::members::ConnectedMember;
 use super::{Daemon, Expect, PlanDraft, RemarkLevel, StackState, list, names};
-pub(super) use crate::model::outage::stored::OwnQuorum;
-use crate::model::outage::stored::{StoredVotes, TieRule};
+pub(super) use crate::model::tools::outage::stored::OwnQuorum;
+use crate::model::tools::outage::stored::{StoredVotes, TieRule};
 use crate::model::{Fix, fix, own};
 use crate::wire::Argv;
 

@@ -8,8 +8,8 @@ use std::sync::LazyLock;
 
 use super::members::CIB_FOLDER;
 use super::{ConnectedMember, PlanDraft, RemarkLevel, list};
-use crate::model::cib::CibXml;
-use crate::model::outage::stored::{OwnQuorum, StoredCib, StoredVotes};
+use crate::model::tools::cib::CibXml;
+use crate::model::tools::outage::stored::{OwnQuorum, StoredCib, StoredVotes};
 use crate::model::{Fix, NodeName};
 use crate::wire::Argv;
 

@@ -1,5 +1,5 @@
 use super::*;
-use crate::model::cib::CibXml;
+use crate::model::tools::cib::CibXml;
 use crate::observe::read_cib;
 
 /// The backup of each test. `{NAME}` marks a place at which a test can insert something.

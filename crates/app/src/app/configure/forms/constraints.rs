@@ -2,8 +2,8 @@
 
 use super::sheet::{FormQuestion, FormSheet};
 use crate::app::form::{FieldChoice, FieldInput};
-use crate::model::cib::{CibElement, parse_bool};
-use crate::model::listing::{ConfigKind, condition};
+use crate::model::tools::cib::{CibElement, parse_bool};
+use crate::model::tools::listing::{ConfigKind, condition};
 use crate::model::{Role, Score};
 
 const ROLES: [&str; 3] = ["Started", "Promoted", "Unpromoted"];

@@ -11,7 +11,7 @@ pub(super) use constraints::level_deletion;
 pub(super) use settings::setting_verb;
 pub(super) use sheet::{FieldKey, FormAnswers, FormSheet};
 
-use crate::model::listing::{ConfigKind, EntryKey};
+use crate::model::tools::listing::{ConfigKind, EntryKey};
 
 /// What a form changes.
 #[derive(Debug, Clone, PartialEq, Eq)]

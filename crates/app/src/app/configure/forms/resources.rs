@@ -4,9 +4,9 @@ use super::explanations::{OF_CLONES, OF_FENCE_DEVICES, OF_OPERATIONS, OF_RESOURC
 use super::settings::{SettingQuestions, ask_all, ask_another, of_metadata, setting_verb, values_of};
 use super::sheet::{FormQuestion, FormSheet};
 use crate::app::form::FieldInput;
-use crate::model::cib::CibElement;
-use crate::model::listing::{ConfigEntry, ConfigKind, ConfigValue, ValueKind};
-use crate::model::pacemaker::agents::AgentQuestion;
+use crate::model::tools::cib::CibElement;
+use crate::model::tools::listing::{ConfigEntry, ConfigKind, ConfigValue, ValueKind};
+use crate::model::tools::pacemaker::agents::AgentQuestion;
 
 /// The parameters that the fencer gives to a fence agent, although its metadata can require them.
 const FROM_FENCER: [&str; 4] = ["action", "plug", "port", "nodename"];

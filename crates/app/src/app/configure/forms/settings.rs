@@ -5,8 +5,8 @@ use super::sheet::{FormQuestion, FormSheet};
 use crate::app::form::FieldInput;
 use crate::edit::apply::known::PROPERTIES;
 use crate::model::Text;
-use crate::model::listing::{ConfigKind, ConfigValue, EntryKey, ValueForce, ValueKind};
-use crate::model::pacemaker::agents::{AgentMetadata, AgentParameter, AgentQuestion, ParameterKind};
+use crate::model::tools::listing::{ConfigKind, ConfigValue, EntryKey, ValueForce, ValueKind};
+use crate::model::tools::pacemaker::agents::{AgentMetadata, AgentParameter, AgentQuestion, ParameterKind};
 use crate::observe::public_value;
 use crate::wire::Stepwise;
 

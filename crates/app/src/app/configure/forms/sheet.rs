@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use crate::app::form::{FieldChoice, FieldInput, FormField};
 use crate::edit::apply::{EditCommand, SecretSource};
-use crate::model::cib::CibElement;
-use crate::model::listing::ConfigEntry;
-use crate::model::pacemaker::agents::{AgentFailure, AgentMetadata, AgentQuestion};
+use crate::model::tools::cib::CibElement;
+use crate::model::tools::listing::ConfigEntry;
+use crate::model::tools::pacemaker::agents::{AgentFailure, AgentMetadata, AgentQuestion};
 use crate::model::{Cluster, Text};
 use crate::pages::config_listing::ConfigListing;
 use crate::syntax::{LiteralSecrets, SyntaxError, parse_edit};

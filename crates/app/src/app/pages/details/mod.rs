@@ -1,7 +1,7 @@
 //! Details pages: all data on one subject, with source and age.
 
 use crate::app::{App, Subject};
-use crate::model::cib::CibReading;
+use crate::model::tools::cib::CibReading;
 use crate::model::{DrbdSettings, FactKey, Finding, Freshness, Topic};
 use crate::text::labels::severity_tone;
 use crate::text::{Line, Page, PageBuilder, PageContext, Tone, labels};

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use super::{Line, PageBuilder, PageContext, Tone, findings_about, flags, reported_by_nodes};
-use crate::model::cib::CibReading;
-use crate::model::pacemaker::tree::{Branch, ResourcePath};
+use crate::model::tools::cib::CibReading;
+use crate::model::tools::pacemaker::tree::{Branch, ResourcePath};
 use crate::model::units::joined;
 use crate::model::{FactKey, Item, LeftoverKind, Location, PacemakerStatus, Primitive, ResourceId};
 use crate::observe::parameters_of;

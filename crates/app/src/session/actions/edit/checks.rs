@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use crate::edit::prepare::{PreparedEdit, cluster_file};
 use crate::edit::validation::ValidationResult;
-use crate::model::equipment::{DataCheck, Equipment, Equipments};
+use crate::model::cluster::equipment::{DataCheck, Equipment, Equipments};
 use crate::model::units::joined;
 use crate::model::{Fix, NodeName, ResourceId, Text};
 use crate::observe::{equipment_argv, read_equipment};

@@ -6,7 +6,7 @@ use super::current::want_agents;
 use crate::edit::apply;
 use crate::edit::apply::{EditCommand, EditError};
 use crate::edit::prepare::EditRequest;
-use crate::model::cib::CibDocument;
+use crate::model::tools::cib::CibDocument;
 use crate::session::Session;
 use crate::session::context::SessionContext;
 

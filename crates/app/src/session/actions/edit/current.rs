@@ -9,7 +9,7 @@ use crate::edit::prepare::{
     EditIntent, EditNeed, EditRecord, EditRecords, EditRequest, LocalAnswer, PreparedEdit, Unprepared,
 };
 use crate::model::CibVersion;
-use crate::model::pacemaker::agents::AgentQuestion;
+use crate::model::tools::pacemaker::agents::AgentQuestion;
 use crate::session::context::SessionContext;
 use crate::session::effect::Effect;
 use crate::text::LineEdit;

@@ -11,7 +11,7 @@ use crate::edit::apply::EditCommand;
 use crate::edit::prepare::{EditNeed, EditRecord, EditRecords, EditRequest, LocalAnswer, PatchResult};
 use crate::forecast::preview::Preview;
 use crate::model::Text;
-use crate::model::listing::ConfigDifference;
+use crate::model::tools::listing::ConfigDifference;
 use crate::session::Session;
 use crate::session::context::SessionContext;
 use crate::session::effect::Effect;

@@ -5,7 +5,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::model::tables::{ClusterTables, DifferenceKind, TableDifference, differences};
+use crate::model::cluster::tables::{ClusterTables, DifferenceKind, TableDifference, differences};
 use crate::model::{Cluster, PacemakerStatus, QueryAnswer, ResourceId};
 use crate::observe::setup::EquipmentReports;
 use crate::observe::{is_denied, read_is_idle, read_status};

@@ -6,8 +6,8 @@ use core::time::Duration;
 use std::collections::BTreeSet;
 
 use crate::edit::validation::{Validation, ValidationResult};
-use crate::model::equipment::{Lack, StandbyComparison};
-use crate::model::known_agents::AgentJob;
+use crate::model::cluster::equipment::{Lack, StandbyComparison};
+use crate::model::tools::known_agents::AgentJob;
 use crate::model::{Cluster, NextPlace, NodeName, Primitive, ResourceId, ResourceIndex, Takeover};
 use crate::observe::setup::EquipmentReports;
 use crate::session::context::SessionContext;

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::model::NodeName;
-use crate::model::cib::{CibDocument, CibElement};
+use crate::model::tools::cib::{CibDocument, CibElement};
 use crate::observe::{fence_setup, public_value};
 use crate::provision::Value;
 use crate::provision::adopt::describe::{HIDDEN, describe_with, devices_of, parameters};

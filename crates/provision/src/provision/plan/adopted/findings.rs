@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use super::setup;
-use crate::model::cib::CibElement;
-use crate::model::findings::setup::{failed_start, stray_node};
+use crate::model::cluster::findings::setup::{failed_start, stray_node};
+use crate::model::tools::cib::CibElement;
 use crate::model::units::joined;
 use crate::model::{FenceSetup, Finding, FixReader, NodeName, ResourceId, Severity};
 use crate::provision::plan::{Level, Planner};

@@ -2,15 +2,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::model::chain::HostFacts;
-use crate::model::cib::CibElement;
-use crate::model::equipment::UmbrellaUnit;
-use crate::model::fencing::identity::MachineIdentity;
-use crate::model::findings::setup::{
+use crate::model::cluster::equipment::UmbrellaUnit;
+use crate::model::cluster::findings::setup::{
     BootState, ClusterSetup, CopyReadiness, CopySetup, CorosyncDifference, ManualChange, NodeFault, NodeSetup,
     VolumeFile, VolumeSetup,
 };
-use crate::model::known_agents::KnownAgent;
+use crate::model::tools::chain::HostFacts;
+use crate::model::tools::cib::CibElement;
+use crate::model::tools::fencing::identity::MachineIdentity;
+use crate::model::tools::known_agents::KnownAgent;
 use crate::model::{FenceSetup, Finding, KernelMismatch, NodeName, Text};
 use crate::observe::setup::{self, add_identities, configured_setup, mount_of, volume_placement, with_agent};
 use crate::observe::{HostReport, HostSource, facts_of_nodes};

@@ -6,7 +6,7 @@ use similar::{ChangeTag, TextDiff};
 
 use super::Completer;
 use crate::model::argv;
-use crate::model::cib::{CibElement, CibXml, SetKind};
+use crate::model::tools::cib::{CibElement, CibXml, SetKind};
 use crate::observe::read_cib;
 use crate::provision::completion::Part;
 use crate::provision::plan::{Level, cib};

@@ -3,7 +3,7 @@
 use super::Completer;
 use super::handover::Handover;
 use super::text::{has_drbd_resource, with_drbd_option};
-use crate::model::findings::failover::{FenceHandlers, handler_hangs};
+use crate::model::cluster::findings::failover::{FenceHandlers, handler_hangs};
 use crate::model::{DrbdName, Text, argv};
 use crate::provision::completion::Part;
 use crate::provision::inventory::ConfiguredResource;

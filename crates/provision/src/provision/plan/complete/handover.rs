@@ -6,8 +6,8 @@ mod steps;
 
 use super::Completer;
 use crate::model::DrbdName;
-use crate::model::cib::CibElement;
-use crate::model::known_agents::KnownAgent;
+use crate::model::tools::cib::CibElement;
+use crate::model::tools::known_agents::KnownAgent;
 use crate::observe::setup::{constraints_between, is_pending, mount_of, with_agent};
 use crate::provision::completion::Part;
 use crate::provision::facts::{Mount, PathContent};

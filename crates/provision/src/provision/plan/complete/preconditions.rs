@@ -2,8 +2,8 @@
 
 use super::is_stopped_midway;
 use crate::model::argv;
-use crate::model::cib::{CibElement, parse_bool};
-use crate::model::run_mark::RUN_MARK;
+use crate::model::tools::cib::{CibElement, parse_bool};
+use crate::model::tools::run_mark::RUN_MARK;
 use crate::observe::setup::HANDOVER_SET;
 use crate::provision::adoption_obstacle;
 use crate::provision::inventory::{MachineInventory, unmanages};

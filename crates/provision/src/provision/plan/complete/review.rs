@@ -5,8 +5,8 @@
 use std::collections::BTreeSet;
 
 use super::{Completer, Outline, is_stopped_midway};
-use crate::model::cib::CibElement;
-use crate::model::findings::setup::{failed_start, is_harm, stray_node};
+use crate::model::cluster::findings::setup::{failed_start, is_harm, stray_node};
+use crate::model::tools::cib::CibElement;
 use crate::model::{Finding, Fix, ResourceId, Rule, Severity};
 use crate::observe::fence_setup;
 use crate::provision::completion::Part;

@@ -2,8 +2,8 @@
 
 use super::edits::{in_place, outline};
 use super::{Completer, REPAIR_FIRST};
-use crate::model::chain::{MissingTie, Omission};
-use crate::model::cib::CibXml;
+use crate::model::tools::chain::{MissingTie, Omission};
+use crate::model::tools::cib::CibXml;
 use crate::model::{ResourceId, argv};
 use crate::observe::fence_setup;
 use crate::provision::Job;

@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 
 use super::{PlannedDevice, SCRIPTS, delay, detection_time, devices, timeout};
 use crate::model::NodeName;
-use crate::model::cib::CibElement;
-use crate::model::fencing::call::HOST_ARGUMENT;
-use crate::model::fencing::evidence::{Identities, NodeDevice};
-use crate::model::fencing::identity::MachineIdentity;
-use crate::model::known_agents::{FenceTool, FenceTraits};
+use crate::model::tools::cib::CibElement;
+use crate::model::tools::fencing::call::HOST_ARGUMENT;
+use crate::model::tools::fencing::evidence::{Identities, NodeDevice};
+use crate::model::tools::fencing::identity::MachineIdentity;
+use crate::model::tools::known_agents::{FenceTool, FenceTraits};
 use crate::observe::fence_setup;
 use crate::observe::setup::plugs::DeviceReader;
 use crate::provision::plan::{Level, Planner};

@@ -1,7 +1,7 @@
 //! Names what the platforms of the planned fence devices cannot do.
 
-use crate::model::cib::CibElement;
-use crate::model::fencing::platforms::{Platform, PlatformLimit};
+use crate::model::tools::cib::CibElement;
+use crate::model::tools::fencing::platforms::{Platform, PlatformLimit};
 use crate::model::{NodeName, Version};
 use crate::observe::fence_setup;
 use crate::observe::setup::plugs::DeviceReader;

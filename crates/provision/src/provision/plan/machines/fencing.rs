@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::{Guest, Planner, checks};
-use crate::model::known_agents::KnownFenceAgent;
+use crate::model::tools::known_agents::KnownFenceAgent;
 use crate::provision::plan::Level;
 use crate::provision::plan::fencing::{KEY, PUBLIC_KEY};
 use crate::provision::{Host, Input, Job, MachineId, Probe};

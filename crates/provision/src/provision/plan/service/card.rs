@@ -3,8 +3,8 @@
 
 use core::net::IpAddr;
 
-use crate::model::cib::CibXml;
-use crate::model::known_agents::KnownAgent;
+use crate::model::tools::cib::CibXml;
+use crate::model::tools::known_agents::KnownAgent;
 use crate::provision::Machine;
 use crate::provision::plan::{Planner, cib};
 use crate::provision::spec::Volume;

@@ -8,7 +8,7 @@ use std::path::Path;
 
 use super::source::{self, copy_marker, is_from_package, new_packages_marker, packages_marker_prefix};
 use super::{cib_part_name, files, users};
-use crate::model::cib::CibXml;
+use crate::model::tools::cib::CibXml;
 use crate::provision::facts::{Directory, PathContent};
 use crate::provision::kinds::{self, DataDirectory, Kind};
 use crate::provision::plan::files::marker_path;

@@ -2,8 +2,8 @@
 
 use super::{card, mount_point};
 use crate::model::Version;
-use crate::model::cib::{CibXml, SetKind};
-use crate::model::known_agents::KnownAgent;
+use crate::model::tools::cib::{CibXml, SetKind};
+use crate::model::tools::known_agents::KnownAgent;
 use crate::provision::kinds::{DataDirectory, Kind, Timeouts};
 use crate::provision::plan::Task;
 use crate::provision::plan::{Planner, cib, module, resource_file, storage};

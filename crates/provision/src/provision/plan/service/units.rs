@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::path::Path;
 
 use super::data;
-use crate::model::chain::known_data_directory;
+use crate::model::tools::chain::known_data_directory;
 use crate::model::units::joined;
 use crate::provision::kinds::settings::NeededSetting;
 use crate::provision::kinds::{self, Kind};

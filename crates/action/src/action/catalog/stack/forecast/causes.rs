@@ -4,7 +4,7 @@ use super::super::lineup::{Lineup, Outset};
 use super::super::volume::{Decision, StartingVolume};
 use super::super::{Hindrance, list, native, winner};
 use crate::action::catalog::AFTERWARDS;
-use crate::model::outage::stored::STOP_OPTION;
+use crate::model::tools::outage::stored::STOP_OPTION;
 use crate::model::{Fix, Item, NodeName, Remedy, Text, argv, fix, own};
 use crate::wire::Argv;
 

@@ -9,7 +9,7 @@ use super::lineup::{Lineup, Outset};
 use super::volume::StartingVolume;
 use super::{Answered, Expect, PlanDraft, PreviewRequest, RemarkLevel, Situation, StackState, names};
 use crate::forecast::settle::NODE_UP;
-use crate::model::outage::stored::StartedCluster;
+use crate::model::tools::outage::stored::StartedCluster;
 use crate::model::{Fix, Item, NodeName, Primitive, ResourceId, Text};
 use crate::situation::change::PreviewStep;
 use crate::situation::remark::Remark;

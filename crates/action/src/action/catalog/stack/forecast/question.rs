@@ -3,8 +3,8 @@
 use super::super::lineup::Lineup;
 use super::super::volume::{Decision, StartingVolume};
 use crate::forecast::settle::SETTLE;
-use crate::model::cib::CibXml;
-use crate::model::outage::stored::{ForecastQuestion, STOP_OPTION};
+use crate::model::tools::cib::CibXml;
+use crate::model::tools::outage::stored::{ForecastQuestion, STOP_OPTION};
 use crate::model::{NodeName, NodeState};
 use crate::situation::Situation;
 use crate::situation::change::{Owner, PreviewStep};

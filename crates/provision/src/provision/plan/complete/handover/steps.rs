@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use super::{Handover, MountResource};
 use crate::model::argv;
-use crate::model::cib::{CibXml, SetKind};
-use crate::model::known_agents::KnownAgent;
+use crate::model::tools::cib::{CibXml, SetKind};
+use crate::model::tools::known_agents::KnownAgent;
 use crate::model::units::joined;
 use crate::observe::setup::{HANDOVER_SET, is_pending};
 use crate::provision::completion::Part;

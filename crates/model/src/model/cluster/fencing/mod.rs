@@ -1,0 +1,7 @@
+//! Whether the cluster can fence a node, and what its fencings have shown.
+
+pub mod attempts;
+mod devices;
+pub(crate) mod fenceability;
+pub(crate) mod reason;
+pub mod reset;

@@ -1,0 +1,59 @@
+//! No fix brings a node back before what stands against its return. But a service that is down comes first.
+
+use super::RuleOutcome;
+use super::context::RuleContext;
+use super::rules::Rule;
+use super::topic::Topic;
+use crate::model::cluster::returns::ReturnHarm;
+use crate::model::tools::pacemaker::member::NodeState;
+use crate::model::values::fixes::{Fix, Remedy, fix, own};
+
+pub(super) fn correct_fixes(context: &RuleContext<'_>, results: &mut [RuleOutcome]) {
+    for (node, view) in context.cluster.connected() {
+        let remedy = match context.node_state(node) {
+            NodeState::Standby => Remedy::Online(node.clone()),
+            _ if view.runs_pacemaker() == Some(true) => continue,
+            _ => Remedy::StartCluster,
+        };
+        let Some(obstacle) = context.cluster.return_obstacles(node, context.now).into_iter().next() else { continue };
+        let is_return = |step: &Fix| step.names(|named| *named == remedy || *named == own!["cluster", "start", node]);
+        for result in &mut *results {
+            let RuleOutcome::Found(problem, _) = result else { continue };
+            let is_about_it = (problem.rule.is_stack_down() || problem.rule == Rule::NodeStandby)
+                && (problem.subject == Topic::Cluster || problem.subject.involves(node));
+            let position = problem.steps.iter().position(is_return);
+            let Some(position) = position.or((is_about_it && !problem.steps.is_empty()).then_some(0)) else { continue };
+            // One firewall can stand against several nodes.
+            if problem.steps.contains(&obstacle.fix) && problem.subject == Topic::Cluster {
+                continue;
+            }
+            if is_about_it && obstacle.harm < ReturnHarm::SameFailure {
+                problem.extend_title(&obstacle.cause);
+            }
+            // After another step, the return is worded as a later one already.
+            if position > 0 {
+                problem.steps.insert(position, obstacle.fix.clone());
+                continue;
+            }
+            let then = fix!["then: ", problem.steps[position].clone()];
+            problem.steps.splice(position..=position, [obstacle.fix.clone(), then]);
+        }
+    }
+}
+
+/// Puts the steps first that end an outage, even if a run has that node.
+pub(super) fn offer_ways_back(context: &RuleContext<'_>, results: &mut [RuleOutcome]) {
+    let absent = context.cluster.absent_nodes(context.now);
+    let services = context.status().into_iter().flat_map(|status| &status.resources);
+    for service in services.filter(|service| service.is_down(&absent)) {
+        let Some(way) = context.cluster.way_back(service, context.now) else { continue };
+        for result in &mut *results {
+            let RuleOutcome::Found(problem, _) = result else { continue };
+            let is_about_it =
+                problem.reports_outage_of(service) || problem.is(Rule::NodeStandby, &Topic::from(&way.node));
+            if is_about_it && !problem.steps.iter().any(|step| way.is_in(step)) {
+                problem.steps.insert(0, way.fix.clone());
+            }
+        }
+    }
+}

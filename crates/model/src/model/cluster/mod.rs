@@ -1,0 +1,31 @@
+//! The top floor: `Cluster`, the questions that it answers, and the findings. Begin with `reducer.rs`.
+
+mod absence;
+pub(crate) mod attention;
+pub mod claims;
+mod configuration;
+pub mod copies;
+pub mod drbd;
+pub mod equipment;
+pub(crate) mod event_log;
+pub mod failure_details;
+pub mod fencing;
+pub mod findings;
+mod first_round;
+mod fixes;
+pub mod headline;
+mod logged_errors;
+mod nodes;
+pub(crate) mod obstacles;
+pub mod open_incident;
+mod outlook;
+pub mod own_host;
+mod planned_stop;
+pub mod quotations;
+pub(crate) mod readiness;
+pub(crate) mod reducer;
+pub(crate) mod resource_index;
+pub mod returns;
+pub mod tables;
+mod tool_values;
+pub mod votes;

@@ -1,0 +1,210 @@
+//! The incident behind the present trouble. The history finds each first failure; this file only selects the one that is still open.
+
+use core::time::Duration;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use super::findings::Rule;
+use crate::model::cluster::reducer::Cluster;
+use crate::model::tools::cib::CibDocument;
+use crate::model::tools::pacemaker::quotations::LoggedLine;
+use crate::model::tools::pacemaker::status::Failure;
+use crate::model::values::ids::{Count, NodeName, ResourceId};
+use crate::model::values::text::Text;
+use crate::wire::Stamp;
+
+/// By how much the status and a log can differ in the time of one failure, beyond the time that its operation took.
+const SAME_MOMENT: Duration = Duration::from_secs(3);
+
+/// For so long, a running operation counts as progress.
+const YOUNG_OPERATION: Duration = Duration::from_secs(15);
+
+/// What the nodes' records tell of the last day.
+#[derive(Debug, Default)]
+pub struct PastIncidents {
+    /// Oldest first.
+    pub all: Vec<PastIncident>,
+    /// Why some records, or all, were not read.
+    pub unread: Option<Text>,
+    /// It names what the services need while no node runs Pacemaker.
+    pub last_cib: Option<Arc<CibDocument>>,
+    /// The operators' changes of the configuration, oldest first.
+    pub changes: Vec<PastChange>,
+    /// The last start or promotion of each primitive that no failure followed soon.
+    pub started: BTreeMap<Text, Stamp>,
+    /// The last fencing that each device has carried out.
+    pub fenced_with: BTreeMap<Text, Stamp>,
+}
+
+#[derive(Debug, Clone)]
+pub struct PastChange {
+    pub at: Stamp,
+    /// What was changed, and by whom.
+    pub description: Text,
+    pub things: ChangedThings,
+}
+
+/// The ids that a change concerns.
+#[derive(Debug, Clone, Default)]
+pub struct ChangedThings {
+    /// The resources, constraints and nodes in which something differs.
+    pub changed: BTreeSet<Text>,
+    /// The resources that those constraints name.
+    pub constrained: BTreeSet<Text>,
+}
+
+#[derive(Debug)]
+pub struct PastIncident {
+    pub began: Stamp,
+    /// `None`: it tells no more than the status, as when a node has left.
+    pub cause: Option<Text>,
+    /// Whether it began with a fault, and not with something that an operator wanted.
+    pub is_fault: bool,
+    /// The first of each kind, in order.
+    pub failures: Vec<PastFailure>,
+    pub quotes: Vec<PastLine>,
+    /// A node is listed for each of its fencings.
+    pub fenced: Vec<NodeName>,
+    /// Those of them that have joined since their last fencing.
+    pub returned: Vec<NodeName>,
+    /// The node that it began with, if that is not back when the records end.
+    pub missing_node: Option<NodeName>,
+    /// The services that are still down then.
+    pub down: BTreeSet<ResourceId>,
+}
+
+#[derive(Debug, Clone)]
+pub struct PastFailure {
+    /// As the status would have it, so that its logs are read in the same way.
+    pub failure: Failure,
+    pub description: Text,
+    /// When the first of this kind began and ended, and when the last one ended.
+    pub began: Stamp,
+    pub ended: Stamp,
+    pub last: Stamp,
+    /// Whether the resource has been started or promoted on that node since.
+    pub is_repaired: bool,
+}
+
+#[derive(Debug)]
+pub struct PastLine {
+    pub at: Stamp,
+    pub node: NodeName,
+    pub line: LoggedLine,
+}
+
+/// Why an incident is open, the best reason first.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum OpenReason {
+    FaultKeepsServiceDown,
+    FailureOfDownService,
+    ChangeKeepsServiceDown,
+    Failure,
+    NodeOut,
+}
+
+impl PastFailure {
+    pub(crate) fn is_at(&self, at: Stamp) -> bool {
+        (self.began.before(SAME_MOMENT)..=self.last + SAME_MOMENT).contains(&at)
+    }
+}
+
+impl PastIncident {
+    /// The first failure, and the next one if the first was only a monitor that missed its resource.
+    pub fn first_failures(&self) -> &[PastFailure] {
+        let is_symptom = self.failures.first().is_some_and(|first| first.failure.task.as_deref() == Some("monitor"));
+        &self.failures[..self.failures.len().min(1 + usize::from(is_symptom))]
+    }
+}
+
+impl Cluster {
+    /// When the newest trouble began; `None`: there is none.
+    pub fn newest_trouble(&self) -> Option<Stamp> {
+        let troubles = self
+            .counted_findings()
+            .filter(|problem| problem.rule.opens_incident(problem.severity) && !self.is_recorded());
+        troubles.map(|finding| finding.since).max()
+    }
+
+    /// Whether one status shows a move or a first recovery under way: operations run, none is old, and nothing has happened twice.
+    pub fn is_making_progress(&self, now: Stamp) -> bool {
+        let Some((view, status)) = self.source().zip(self.state().status.as_ref()) else { return false };
+        let starts = view.running_operations.iter().map(|running| self.by_clock_of(&running.node, running.began_epoch));
+        let mut fenced = BTreeSet::new();
+        !self.is_recorded()
+            && status.primitives().any(|part| part.role.is_moving())
+            && starts.min().is_some_and(|began| now.since(began) < YOUNG_OPERATION)
+            && status.fail_counts.iter().all(|entry| entry.count <= Count::Of(1))
+            && status.fencing.iter().flatten().all(|event| fenced.insert(&event.target))
+    }
+
+    /// Whether an operation of a resource has run for longer than counts as progress.
+    pub(in crate::model) fn has_old_operation(&self, id: &ResourceId, now: Stamp) -> bool {
+        let mut running = self.source().into_iter().flat_map(|view| &view.running_operations);
+        running.any(|own| {
+            own.resource == *id && now.since(self.by_clock_of(&own.node, own.began_epoch)) >= YOUNG_OPERATION
+        })
+    }
+
+    /// The configuration in force, or else the last one in the records.
+    pub fn last_known_cib(&self) -> Option<&Arc<CibDocument>> {
+        let recorded = self.past().filter(|_| self.has_finding(Rule::ClusterDown));
+        self.whole_cib().or_else(|| recorded?.last_cib.as_ref())
+    }
+
+    /// Of those with the best reason, the newest.
+    pub fn open_incident(&self, now: Stamp) -> Option<&PastIncident> {
+        let mut best: Option<(OpenReason, &PastIncident)> = None;
+        let mut down_since: Option<Stamp> = None;
+        for incident in &self.past()?.all {
+            if incident.down.iter().any(|service| self.is_down(service, now)) {
+                down_since.get_or_insert(incident.began);
+            }
+            if let Some(reason) = self.open_reason(incident, down_since, now)
+                && best.is_none_or(|(known, _)| reason <= known)
+            {
+                best = Some((reason, incident));
+            }
+        }
+        best.map(|(_, incident)| incident)
+    }
+
+    /// `down_since`: when this or an earlier incident took down a service that is still down.
+    fn open_reason(&self, incident: &PastIncident, down_since: Option<Stamp>, now: Stamp) -> Option<OpenReason> {
+        let keeps_down = incident.down.iter().any(|service| self.is_down(service, now));
+        let mut unrepaired = incident.failures.iter().filter(|past| !past.is_repaired);
+        // A stop of all nodes erases the failures, and their causes stay.
+        let may_keep_down = down_since.is_some() || self.has_finding(Rule::ClusterDown);
+        let status_failures = || self.state().status.iter().flat_map(|status| &status.failures);
+        let stands = |past: &PastFailure| {
+            let mut same = status_failures().filter(|own| own.key() == past.failure.key());
+            same.any(|own| self.time_of_failure(own).is_some_and(|at| past.is_at(at)))
+        };
+        let has_news = incident.cause.is_some() || !incident.failures.is_empty();
+        Some(if keeps_down && incident.is_fault && has_news {
+            OpenReason::FaultKeepsServiceDown
+        } else if may_keep_down && unrepaired.clone().any(|past| self.is_down(&past.failure.resource, now)) {
+            OpenReason::FailureOfDownService
+        } else if keeps_down {
+            OpenReason::ChangeKeepsServiceDown
+        } else if incident.failures.iter().any(stands)
+            || unrepaired.any(|past| incident.fenced.contains(&past.failure.node) && self.is_out(&past.failure.node))
+        {
+            OpenReason::Failure
+        } else {
+            incident.missing_node.as_ref().filter(|node| self.is_out(node))?;
+            OpenReason::NodeOut
+        })
+    }
+
+    /// Whether the service with this id, or with this part, is down.
+    pub fn is_down(&self, id: &ResourceId, now: Stamp) -> bool {
+        let mut services = self.state().status.iter().flat_map(|status| &status.resources);
+        self.has_finding(Rule::ClusterDown)
+            || services.any(|service| service.has_part(id) && service.is_down(&self.absent_nodes(now)))
+    }
+
+    fn is_out(&self, node: &NodeName) -> bool {
+        self.has_finding(Rule::ClusterDown) || self.state().node(node).is_some_and(|row| !row.state.is_up())
+    }
+}
