@@ -17,8 +17,8 @@ pub use hatui_action::action;
 pub use hatui_app::app;
 pub use hatui_base::{steps, wire};
 pub use hatui_model::{model, observe};
-pub use hatui_provision::provision;
-pub use hatui_sim::sim;
+pub use hatui_provision as provision;
+pub use hatui_sim as sim;
 pub use hatui_ui::{report, ui, wizard};
 
 pub use hatui_action::{edit, forecast, sequence, situation, syntax};
@@ -26,4 +26,4 @@ pub use hatui_app::{session, text};
 
 use hatui_app::pages;
 use hatui_base::{format, input, secrets, spelling};
-use hatui_history::history;
+use hatui_history as history;

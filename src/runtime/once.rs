@@ -91,7 +91,7 @@ pub(super) mod tests {
     /// Reads a healthy cluster in which the Corosync watcher of ha-node-2 is late.
     async fn read_with_delay(delay: Duration) -> App {
         let clock = Clock::starting_at(Stamp::from_secs(1_800_000_000));
-        let scenario = Scenario::from_toml(include_str!("../../crates/sim/src/sim/scenarios/two-nodes.toml")).unwrap();
+        let scenario = Scenario::from_toml(include_str!("../../crates/sim/src/scenarios/two-nodes.toml")).unwrap();
         let demo = SimulatedCluster::new(Sim::new(&scenario, 7, clock.now()), move || clock.now());
         let keys = ["ha-node-1", "ha-node-2"].map(NodeKey::new);
         let mut app = App::new(ClusterKind::Real, None, &keys, clock.now());

@@ -24,7 +24,7 @@ use crate::support::key_session::{Session, stage};
 use crate::support::last_words::omission;
 use crate::support::seeds::{pick, play_all};
 
-const TWO_NODES: &str = include_str!("../../crates/sim/src/sim/scenarios/two-nodes.toml");
+const TWO_NODES: &str = include_str!("../../crates/sim/src/scenarios/two-nodes.toml");
 
 const STEP: Duration = Duration::from_millis(250);
 

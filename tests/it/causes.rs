@@ -105,7 +105,7 @@ stub journalctl 'case $* in *--unit=real.service*)
 /// The first ten lines of the status after a failure of web-app, whose agent has these parameters.
 async fn first_lines_after_failure(parameters: &'static str, stubs: &'static str, awaited: &str) -> String {
     let agent = format!(r#"class="ocf" provider="heartbeat" type="anything">{parameters}"#);
-    let scenario = include_str!("../../crates/sim/src/sim/scenarios/two-nodes.toml")
+    let scenario = include_str!("../../crates/sim/src/scenarios/two-nodes.toml")
         .replace(r#"class="systemd" type="nginx">"#, &agent);
     let mut session = Session::start_in(&Scenario::from_toml(&scenario).unwrap(), |_| ()).await;
     session.own_answer = Box::new(move |_, argv| {

@@ -50,7 +50,7 @@ pub(crate) fn shown_rules() -> impl Iterator<Item = String> {
 
 impl Case {
     fn scenario(&self) -> Scenario {
-        let mut text = include_str!("../../crates/sim/src/sim/scenarios/two-nodes.toml").to_owned();
+        let mut text = include_str!("../../crates/sim/src/scenarios/two-nodes.toml").to_owned();
         for (element, new) in [("<rsc_order .*", &self.order), ("<rsc_colocation .*", &self.colocation)] {
             if let Some(new) = new {
                 text = Regex::new(element).unwrap().replace(&text, new).into_owned();

@@ -21,7 +21,7 @@ use crate::failover::status;
 use crate::support::key_session::{Session, stage};
 use crate::support::paint;
 
-const SCENARIO: &str = include_str!("../../crates/sim/src/sim/scenarios/postgresql.toml");
+const SCENARIO: &str = include_str!("../../crates/sim/src/scenarios/postgresql.toml");
 const MINUTE: Duration = Duration::from_mins(1);
 
 fn is_question(argv: &Argv) -> bool {

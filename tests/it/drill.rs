@@ -21,7 +21,7 @@ use crate::support::key_session::Session;
 use crate::support::paint::{painted, screen_text};
 
 const DARK: Appearance = Appearance { theme: Theme::Dark, symbols: Symbols::Unicode, clock: 0 };
-const TWO_NODES: &str = include_str!("../../crates/sim/src/sim/scenarios/two-nodes.toml");
+const TWO_NODES: &str = include_str!("../../crates/sim/src/scenarios/two-nodes.toml");
 pub(crate) const WHOLE: &str = "as predicted; the cluster is fully redundant again";
 
 /// The metadata of an agent that fences at the storage.

@@ -16,7 +16,7 @@ use crate::support::key_session::Session;
 
 const WIDTH: usize = 400;
 
-const TWO_NODES: &str = include_str!("../../crates/sim/src/sim/scenarios/two-nodes.toml");
+const TWO_NODES: &str = include_str!("../../crates/sim/src/scenarios/two-nodes.toml");
 
 async fn pair() -> Session {
     cluster(TWO_NODES).await
@@ -174,7 +174,7 @@ async fn node_that_answers_is_not_called_stopped() {
 #[tokio::test(start_paused = true)]
 async fn ban_from_a_node_without_a_copy_explains_no_fault_of_drbd() {
     for what in [FaultTarget::Replication(0), FaultTarget::Data(0), FaultTarget::Stack(0), FaultTarget::Split] {
-        let session = &mut cluster(include_str!("../../crates/sim/src/sim/scenarios/three-nodes.toml")).await;
+        let session = &mut cluster(include_str!("../../crates/sim/src/scenarios/three-nodes.toml")).await;
         session.demo.with_sim(|sim| sim.inject(&Fault { what, repairs: false }));
         for _ in 0..25 {
             pass(session, 2).await;

@@ -10,7 +10,7 @@ use hatui::wire::Argv;
 use workstation::Standing::{NotVerified, Refuted, Verified};
 use workstation::{DrillEnd, Workstation};
 
-const TWO_NODES: &str = include_str!("../../crates/sim/src/sim/scenarios/two-nodes.toml");
+const TWO_NODES: &str = include_str!("../../crates/sim/src/scenarios/two-nodes.toml");
 const ACTIVE: usize = 0;
 const PASSIVE: usize = 1;
 

@@ -43,7 +43,7 @@ impl Pair {
     async fn changed(drbd_fencing: &str, replacements: &[[&str; 2]]) -> Self {
         let text = format!(
             "{}fencing = '{drbd_fencing}'\n",
-            include_str!("../../crates/sim/src/sim/scenarios/two-nodes.toml")
+            include_str!("../../crates/sim/src/scenarios/two-nodes.toml")
         );
         Self::of_scenario(text, replacements).await
     }

@@ -8,7 +8,7 @@ use clap::CommandFactory as _;
 use hatui_model::model::tools::known_agents::{KnownAgent, KnownFenceAgent};
 use regex::Regex;
 
-use crate::support::sources::{packages, source_folder_of, source_folders};
+use crate::support::sources::{has_one_layer, layer_folder, packages, source_folder_of, source_folders};
 
 /// A layer, the layers of hatui it may import, and the crates.
 struct Layer {
@@ -120,7 +120,7 @@ fn imports_go_downwards_only() {
     for layer in &*LAYERS {
         let src = source_folder_of(layer.name);
         let mut found = Vec::new();
-        let folder = src.join(layer.name);
+        let folder = layer_folder(layer.name);
         if folder.is_dir() {
             sources(&folder, &mut found);
         }
@@ -130,7 +130,12 @@ fn imports_go_downwards_only() {
         }
         files += found.len();
         for path in found {
-            for violation in violations(layer, &code(&path)) {
+            let mut code = code(&path);
+            if has_one_layer(&src) {
+                // Its `lib.rs` names the layers below, and a module of its own can have the name of another layer.
+                code = code.replace("\nuse hatui_", "\nuse ").replace("crate::session", "self::session");
+            }
+            for violation in violations(layer, &code) {
                 bad.push(format!("{}: {violation}", path.display()));
             }
         }
@@ -141,7 +146,7 @@ fn imports_go_downwards_only() {
 
 #[test]
 fn every_folder_of_src_is_a_layer_of_the_table() {
-    for entry in source_folders().iter().flat_map(|src| src.read_dir().unwrap()) {
+    for entry in source_folders().iter().filter(|src| !has_one_layer(src)).flat_map(|src| src.read_dir().unwrap()) {
         let path = entry.unwrap().path();
         let name = path.file_stem().unwrap().to_string_lossy().into_owned();
         let known = LAYERS.iter().any(|layer| layer.name == name)
@@ -396,7 +401,7 @@ fn agent_names(line: &str) -> Vec<&str> {
 #[test]
 fn only_the_table_of_agents_has_their_names() {
     const MAY_NAME_AGENTS: [&str; 4] =
-        ["model/tools/known_agents/", "provision/kinds/", "provision/spec/service.rs", "crates/sim/"];
+        ["model/tools/known_agents/", "provision/src/kinds/", "provision/src/spec/service.rs", "crates/sim/"];
     let mut files = Vec::new();
     for folder in source_folders() {
         sources(&folder, &mut files);

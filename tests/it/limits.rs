@@ -21,7 +21,7 @@ use crate::fence_evidence::workstation::Workstation;
 use crate::support::key_session::{START, Session};
 use crate::support::paint::{painted, screen_text};
 
-const TWO_NODES: &str = include_str!("../../crates/sim/src/sim/scenarios/two-nodes.toml");
+const TWO_NODES: &str = include_str!("../../crates/sim/src/scenarios/two-nodes.toml");
 
 /// The first line of `hatui check`.
 fn check_line(app: &App) -> String {

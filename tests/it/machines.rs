@@ -28,7 +28,7 @@ pub(crate) const RULES: [&str; 12] = [
     "logged-error",
 ];
 
-const USUAL: &str = include_str!("../../crates/sim/src/sim/scenarios/two-nodes.toml");
+const USUAL: &str = include_str!("../../crates/sim/src/scenarios/two-nodes.toml");
 
 const HEADER: &str = "==Dumping header on disk /dev/vdc\nHeader version     : 2.1\nUUID               : 4a1c\nNumber of slots    : 255
 Sector size        : 512\nTimeout (watchdog) : 5\nTimeout (allocate) : 2\nTimeout (loop)     : 1\nTimeout (msgwait)  : 10

@@ -22,7 +22,7 @@ use hatui_model::model::reports::observation::{Observation, Observed};
 use tokio::sync::mpsc::Receiver;
 use tokio::time::{Instant, timeout_at};
 
-const TWO_NODES: &str = include_str!("../../crates/sim/src/sim/scenarios/two-nodes.toml");
+const TWO_NODES: &str = include_str!("../../crates/sim/src/scenarios/two-nodes.toml");
 
 /// A session with nodes of several simulated clusters, at any address.
 struct Session {
@@ -187,7 +187,7 @@ async fn two_clusters_with_equal_node_names_are_recognised() {
 
 #[tokio::test(start_paused = true)]
 async fn both_sides_of_a_split_are_one_cluster() {
-    for scenario in [TWO_NODES, include_str!("../../crates/sim/src/sim/scenarios/three-nodes.toml")] {
+    for scenario in [TWO_NODES, include_str!("../../crates/sim/src/scenarios/three-nodes.toml")] {
         let clock = clock();
         // Without fencing both sides keep running.
         let [on, off] = ["true", "false"].map(|value| format!("name=\"stonith-enabled\" value=\"{value}\""));

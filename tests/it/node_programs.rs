@@ -16,7 +16,7 @@ const STORED: &str = concat!(
 );
 const HISTORY: &str = concat!(
     include_str!("../../crates/model/src/observe/prelude.sh"),
-    include_str!("../../crates/history/src/history/collect.sh")
+    include_str!("../../crates/history/src/collect.sh")
 );
 
 /// Hides the state and the logs of the host, and defines `stub TOOL SCRIPT`.
@@ -303,7 +303,7 @@ stub sleep :
 set -- sh -c '"$@" 2>&1; echo "exit $?"' sh "$@""#
     );
     let program =
-        node_program("install-image", include_str!("../../crates/provision/src/provision/plan/machines/install.sh"));
+        node_program("install-image", include_str!("../../crates/provision/src/plan/machines/install.sh"));
     output_after(&setup, &program.args(["/dev/null", "default", "image.qcow2", "1048576", "default", "qemu", system]))
 }
 

@@ -21,7 +21,7 @@ const LIMIT: Duration = Duration::from_mins(15);
 const UPGRADE: &str = "--reboot if-needed -- /root/upgrade.sh";
 
 pub(crate) const ENDS: [&str; 5] = ["stopped at", "stopped: ", "refused:", "done: ", "done, but"];
-const TWO_NODES: &str = include_str!("../../crates/sim/src/sim/scenarios/two-nodes.toml");
+const TWO_NODES: &str = include_str!("../../crates/sim/src/scenarios/two-nodes.toml");
 
 /// The page, with single spaces.
 pub(crate) fn page(app: &App) -> String {

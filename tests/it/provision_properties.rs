@@ -152,7 +152,7 @@ fn cases() -> ProptestConfig {
 /// it would be installed again and again.
 #[test]
 fn every_package_that_a_plan_installs_is_reported() {
-    let program = include_str!("../../crates/provision/src/provision/os/debian.sh");
+    let program = include_str!("../../crates/provision/src/os/debian.sh");
     let lists = Regex::new(r"matter\+?='([^']*)'").unwrap();
     let names: String = lists.captures_iter(program).map(|found| found[1].to_owned()).collect();
     let is_reported = Regex::new(&format!("^({names})$")).unwrap();

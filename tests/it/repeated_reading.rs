@@ -3,8 +3,8 @@
 use std::fmt::Write as _;
 
 use hatui::wire::Stamp;
-use hatui_history::history::collect::{Collector, KnownBlocks, argv};
-use hatui_history::history::{CibVersions, History, Period, Records};
+use hatui_history::collect::{Collector, KnownBlocks, argv};
+use hatui_history::{CibVersions, History, Period, Records};
 use jiff::tz::TimeZone;
 
 use crate::node_programs::output_after;

@@ -18,7 +18,7 @@ use crate::support::last_words::omission;
 use crate::support::seeds::{pick, play_all};
 use crate::{drill, patching};
 
-const TWO_NODES: &str = include_str!("../../crates/sim/src/sim/scenarios/two-nodes.toml");
+const TWO_NODES: &str = include_str!("../../crates/sim/src/scenarios/two-nodes.toml");
 const PREFERENCE: &str = r#"<constraints><rsc_location id="home" rsc="web" node="ha-node-1" score="2000"/>"#;
 
 /// A move of the service in the simulator, with the error of the samples.

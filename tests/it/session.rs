@@ -219,7 +219,7 @@ async fn a_dead_node_is_lost_with_a_reason_and_returns() {
 
 #[tokio::test(start_paused = true)]
 async fn a_disconnect_of_drbd_8_4_is_in_the_event_log_at_once_and_its_resync_has_progress() {
-    let scenario = format!("drbd_84 = true\n{}", include_str!("../../crates/sim/src/sim/scenarios/two-nodes.toml"));
+    let scenario = format!("drbd_84 = true\n{}", include_str!("../../crates/sim/src/scenarios/two-nodes.toml"));
     let mut session = Session::with_scenario("two-nodes", &Scenario::from_toml(&scenario).unwrap());
     session.all_live().await;
     let live = |app: &App| app.session.live().verdict() == hatui::model::Verdict::Healthy;
@@ -354,7 +354,7 @@ async fn one_shot_gather_emits_pace_effects() {
     let template = "<primitive id=\"many-N\" class=\"ocf\" provider=\"heartbeat\" type=\"IPaddr2\"><operations>\
         <op name=\"monitor\" interval=\"10s\" id=\"many-N-monitor-10s\"/></operations></primitive>";
     let many: String = (0..120).map(|number| template.replace('N', &number.to_string())).collect();
-    let scenario = include_str!("../../crates/sim/src/sim/scenarios/three-nodes.toml");
+    let scenario = include_str!("../../crates/sim/src/scenarios/three-nodes.toml");
     let scenario = scenario.replace("</resources>", &(many + "</resources>"));
     let clock = Clock::starting_at(Stamp::from_secs(1_767_621_600));
     let sim = Sim::new(&Scenario::from_toml(&scenario).unwrap(), 7, clock.now());

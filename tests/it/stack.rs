@@ -86,7 +86,7 @@ async fn stop_and_start_of_three_nodes_can_be_repeated_after_each_step() {
 }
 
 async fn stopped_pair_with_a_third_vote() -> Session {
-    let text = include_str!("../../crates/sim/src/sim/scenarios/two-nodes.toml");
+    let text = include_str!("../../crates/sim/src/scenarios/two-nodes.toml");
     let scenario =
         Scenario::from_toml(&text.replace("two_node = true", "qdevice = true\nwait_for_all = true")).unwrap();
     let mut session = Session::start_in(&scenario, |_| ()).await;

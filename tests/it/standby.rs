@@ -20,7 +20,7 @@ use crate::failover::{checked, status, with_check};
 use crate::node_programs::output_after;
 use crate::support::key_session::{Session, stage};
 
-const TWO_NODES: &str = include_str!("../../crates/sim/src/sim/scenarios/two-nodes.toml");
+const TWO_NODES: &str = include_str!("../../crates/sim/src/scenarios/two-nodes.toml");
 
 #[derive(Deserialize)]
 struct Cases {

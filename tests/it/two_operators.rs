@@ -75,7 +75,7 @@ async fn fencing_is_not_refused_for_another_action() {
 
 #[tokio::test(start_paused = true)]
 async fn stop_during_the_restart_of_another_operator_is_told_of_it_and_lasts() {
-    let text = include_str!("../../crates/sim/src/sim/scenarios/two-nodes.toml").replace("stop = 1020", "stop = 15000");
+    let text = include_str!("../../crates/sim/src/scenarios/two-nodes.toml").replace("stop = 1020", "stop = 15000");
     let mut first = Session::start_in(&hatui::sim::Scenario::from_toml(&text).unwrap(), |_| ()).await;
     preview(&mut first, "resource restart web-app").await;
     first.confirm("the restart").await;

@@ -12,7 +12,7 @@ use hatui::cli::command::Cli;
 use hatui::syntax::{SyntaxError, parse, parse_edit_file};
 use regex::Regex;
 
-use crate::support::sources::source_folder_of;
+use crate::support::sources::{layer_folder, source_folder_of};
 
 /// Terms, in lower case, and what to write instead.
 const TERMS: &[(&str, &str)] = &[
@@ -217,7 +217,7 @@ fn no_string_below_the_screen_spells_a_command_of_hatui() {
     let mut found = Vec::new();
     for layer in BELOW_THE_SCREEN {
         let root = source_folder_of(layer);
-        for path in files(&root.join(layer), "rs") {
+        for path in files(&layer_folder(layer), "rs") {
             if path.ends_with("tests.rs") {
                 continue;
             }

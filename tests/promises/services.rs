@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use hatui::provision::draft::Draft;
 use hatui::provision::{Facts, Input, Job, MachineId, NewKeys, Probe, spec};
-use hatui_provision::provision::plan::{expected_host, plan};
-use hatui_provision::provision::spec::Spec;
+use hatui_provision::plan::{expected_host, plan};
+use hatui_provision::spec::Spec;
 use regex::Regex;
 
 use crate::{RELEASE_0_4, released};

@@ -11,9 +11,9 @@ use hatui::runtime::state::StateDir;
 use hatui::wire::{Argv, Exit, NodeKey, Stamp};
 use hatui_action::action::journal::JournalEntry;
 use hatui_app::session::{Audit, ClusterEvent, DurationRecord};
-use hatui_provision::provision::draft::Draft;
-use hatui_provision::provision::plan::{destroy, plan, record_failover_test, replace};
-use hatui_provision::provision::spec::Spec;
+use hatui_provision::draft::Draft;
+use hatui_provision::plan::{destroy, plan, record_failover_test, replace};
+use hatui_provision::spec::Spec;
 use serde_json::{Value, json};
 
 use crate::{
@@ -311,7 +311,7 @@ fn clusters_of_the_releases_are_known_as_own() {
         );
         for (node, line) in spec.nodes.iter().zip(released(release, "provision/my_cluster.known_hosts").lines()) {
             let key = line.strip_prefix(&format!("{} ", node.address)).unwrap();
-            assert!(hatui_provision::provision::plan::host_key(&spec, &facts, node).unwrap().starts_with(key));
+            assert!(hatui_provision::plan::host_key(&spec, &facts, node).unwrap().starts_with(key));
         }
         let config = Config::parse(&released(release, "clusters.toml"), Path::new("clusters.toml")).unwrap();
         let logins: Vec<_> = spec.nodes.iter().map(|node| format!("root@{}", node.address)).collect();

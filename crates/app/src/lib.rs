@@ -20,7 +20,7 @@
 
 use hatui_action::{action, edit, forecast, sequence, situation, syntax};
 use hatui_base::{secrets, spelling, wire};
-use hatui_history::history;
+use hatui_history as history;
 use hatui_model::{model, observe};
 
 pub mod app;

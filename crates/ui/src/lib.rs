@@ -13,9 +13,9 @@
 use hatui_action::{action, forecast, sequence, situation};
 use hatui_app::{app, pages, session, text};
 use hatui_base::{secrets, steps, wire};
-use hatui_history::history;
+use hatui_history as history;
 use hatui_model::model;
-use hatui_provision::provision;
+use hatui_provision as provision;
 
 pub mod report;
 pub mod ui;

@@ -10,7 +10,7 @@ use hatui::model::{Item, ResourceId};
 use hatui::report;
 use hatui::session::DurationRecord;
 use hatui::wire::Stamp;
-use hatui_history::history::History;
+use hatui_history::History;
 use hatui_model::model::tools::outage::downtime::DowntimeSource;
 
 use super::mishaps::Mishap;

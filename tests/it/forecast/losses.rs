@@ -32,7 +32,7 @@ impl Pair {
 #[tokio::test(start_paused = true)]
 async fn watchdog_timeout_needs_its_name_unless_each_node_accepts_it() {
     let has_sbd = [r#"name="have-watchdog" value="false""#, r#"name="have-watchdog" value="true""#];
-    let scenario = include_str!("../../../crates/sim/src/sim/scenarios/two-nodes.toml");
+    let scenario = include_str!("../../../crates/sim/src/scenarios/two-nodes.toml");
     let mut pair = Pair::of_scenario(format!("sbd = true\n{scenario}"), &[has_sbd]).await;
     pair.0.send_frame(0, "sbd rc=0", "SBD_WATCHDOG_TIMEOUT=5");
     assert_has(&pair.preview("property set stonith-watchdog-timeout=30").await, &["may exit on ha-node-2"]);

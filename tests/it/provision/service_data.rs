@@ -10,8 +10,8 @@ use crate::support::provision_fixtures::{EXISTING, blank, facts};
 use crate::support::provisioning::in_sandbox::InSandbox as _;
 
 const PROGRAM: &str = concat!(
-    include_str!("../../../crates/provision/src/provision/kinds/links.sh"),
-    include_str!("../../../crates/provision/src/provision/kinds/steps.sh")
+    include_str!("../../../crates/provision/src/kinds/links.sh"),
+    include_str!("../../../crates/provision/src/kinds/steps.sh")
 );
 const COPY: [&str; 4] = ["copy", "/run/volume", "/run/volume/shop", "/var/lib/shop"];
 

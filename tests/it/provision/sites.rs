@@ -11,7 +11,7 @@ use hatui_test_harness::{Sandbox, require_command};
 use crate::support::provision_fixtures::{EXISTING, blank, facts, golden, host};
 use crate::support::provisioning::in_sandbox::InSandbox as _;
 
-const MODULE: &str = include_str!("../../../crates/provision/src/provision/plan/module.sh");
+const MODULE: &str = include_str!("../../../crates/provision/src/plan/module.sh");
 const THIRD: &str = "[[node]]\nname = 'ha-node-3'\naddress = '192.168.122.224'\nfence.ip = '10.0.0.13'\n";
 const NINE: &str = "[drbd]\nversion = '9.2.12'\npackages = ['drbd-dkms']\n";
 const PDUS: &str = "[[fence]]\nname = 'a'\nagent = 'fence_apc'\nip = 'pdu-a'\n[[fence]]\nname = 'b'\nagent = 'fence_apc'\nip = 'pdu-b'\n";

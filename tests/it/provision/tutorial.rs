@@ -192,7 +192,7 @@ fn failures_of_apt_and_of_the_build_end_with_their_reason() {
     );
     let (_, output) = sandbox.step(&Job::Install(vec!["corosync".to_owned()]), "");
     assert!(output.ends_with("Release file. Correct that source, or set `mirror` under [packages]\n"), "{output}");
-    let program = concat!(env!("CARGO_MANIFEST_DIR"), "/crates/provision/src/provision/plan/module.sh");
+    let program = concat!(env!("CARGO_MANIFEST_DIR"), "/crates/provision/src/plan/module.sh");
     let output = sandbox.shell(&format!("! bash {program} build 9.3.3 6.1.0 2>&1"));
     assert!(output.ends_with("No local spatch found; fix: under [drbd]: patch-server = true\n"), "{output}");
 }

@@ -43,7 +43,7 @@ async fn assert_shown(operator: &mut Operator, session: &mut Session, parts: &[&
 async fn only_an_answer_of_the_scheduler_gives_no_downtime() {
     let mut operator = changed_to("link");
     // The plan is merged into the demo's configuration, and no id may be there twice.
-    let scenario = include_str!("../../../crates/sim/src/sim/scenarios/two-nodes.toml").replace("store-fs", "web-fs");
+    let scenario = include_str!("../../../crates/sim/src/scenarios/two-nodes.toml").replace("store-fs", "web-fs");
     let mut session = Session::start_in(&Scenario::from_toml(&scenario).unwrap(), |_| ()).await;
     assert_shown(&mut operator, &mut session, &["interrupts:  nothing", "no downtime"]).await;
 

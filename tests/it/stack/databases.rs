@@ -9,7 +9,7 @@ use super::outage::{assert_in_order, faults};
 use super::{complete, enter, pass, shown};
 use crate::support::key_session::{Session, stage};
 
-const SCENARIO: &str = include_str!("../../../crates/sim/src/sim/scenarios/postgresql.toml");
+const SCENARIO: &str = include_str!("../../../crates/sim/src/scenarios/postgresql.toml");
 const NODES: [&str; 3] = ["ha-node-1", "ha-node-2", "ha-node-3"];
 
 const CRASHED: &str = "in production";

@@ -121,7 +121,7 @@ fn survival_by_release_0_2_needs_its_rule_and_a_raised_admin_epoch() {
 
 #[tokio::test(start_paused = true)]
 async fn start_warns_of_an_older_corosync_conf() {
-    let scenario = include_str!("../../../crates/sim/src/sim/scenarios/two-nodes.toml")
+    let scenario = include_str!("../../../crates/sim/src/scenarios/two-nodes.toml")
         .replace("name = \"ha-node-1\"\n", "name = 'ha-node-1'\nconfig_version = 10\n")
         .replace("name = \"ha-node-2\"\n", "name = 'ha-node-2'\nconfig_version = 9\n");
     let mut session = Session::start_in(&Scenario::from_toml(&scenario).unwrap(), |_| ()).await;

@@ -19,7 +19,7 @@ layer_drbd() {
   # Nothing of the host's own configuration is included.
   printf 'global { usage-count no; }\ninclude "drbd.d/store.res";\n' >"$root/etc/drbd.conf"
   # As on a provisioned cluster: the packaged handler does not understand Pacemaker 2.1.7 and later.
-  install -D "$LAB_HOME/../../crates/provision/src/provision/plan/fence-peer.sh" "$root/usr/local/lib/crm-fence-peer.sh"
+  install -D "$LAB_HOME/../../crates/provision/src/plan/fence-peer.sh" "$root/usr/local/lib/crm-fence-peer.sh"
   sed "s|/dev/lab/store|$STORE_DISK|; s|/usr/lib/drbd/crm-fence-peer|/usr/local/lib/crm-fence-peer|" \
     "$LAB_HOME/../vm/store.res" >"$root/etc/drbd.d/store.res"
 }

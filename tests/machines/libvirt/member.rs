@@ -51,7 +51,7 @@ fn volumes_are_copied_and_set_aside_through_libvirt() {
     let host = Host::up("bookworm", "ready", super::CLUSTER).for_member();
     std::fs::write(
         host.directory.join("volumes.sh"),
-        include_str!("../../../crates/provision/src/provision/plan/machines/volumes.sh"),
+        include_str!("../../../crates/provision/src/plan/machines/volumes.sh"),
     )
     .unwrap();
     let script = r#"set -ex

@@ -3,7 +3,7 @@
 use super::{CLUSTER, Host, assert_success};
 
 const NAME: &str = "ha-node-1";
-const PROGRAM: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/crates/provision/src/provision/plan/machines/fence.sh");
+const PROGRAM: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/crates/provision/src/plan/machines/fence.sh");
 
 const SET_UP: &str = r#"install "$0" /usr/local/sbin/hatui-fence
 hatui-fence allow my_cluster ha-node-1 </root/.ssh/id_ed25519.pub

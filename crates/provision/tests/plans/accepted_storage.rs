@@ -3,9 +3,9 @@
 use std::path::PathBuf;
 use std::process::Command;
 
-use hatui_provision::provision::plan::plan;
-use hatui_provision::provision::spec::Spec;
-use hatui_provision::provision::{Input, Job, MachineId, Plan};
+use hatui_provision::plan::plan;
+use hatui_provision::spec::Spec;
+use hatui_provision::{Input, Job, MachineId, Plan};
 use hatui_test_harness::{TempFolder, require_file, write_executable};
 
 use super::service::configuration;
@@ -56,7 +56,7 @@ fn volume_name_is_refused_exactly_if_drbdadm_rejects_it() {
         return;
     }
     let folder = Folder::new("keywords");
-    let lists = include_str!("../../src/provision/spec/reserved.rs").split('"').skip(1).step_by(2).take(3);
+    let lists = include_str!("../../src/spec/reserved.rs").split('"').skip(1).step_by(2).take(3);
     let keywords = lists.flat_map(str::split_whitespace).filter(|word| *word != "\\");
     let names: Vec<&str> = keywords.chain(["data", "none", "drbd0", "quorum"]).collect();
     assert!(names.len() > 100);

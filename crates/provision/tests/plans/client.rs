@@ -5,9 +5,9 @@ use std::process::{Command, Stdio};
 use hatui_test_harness::TempFolder;
 
 const PROGRAM: &str = concat!(
-    include_str!("../../src/provision/kinds/postgresql.sh"),
+    include_str!("../../src/kinds/postgresql.sh"),
     "password_file=/dev/null\nnewest_psql() { echo \"$PSQL\"; }\n",
-    include_str!("../../src/provision/kinds/client.sh"),
+    include_str!("../../src/kinds/client.sh"),
 );
 
 #[test]

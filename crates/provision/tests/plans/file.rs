@@ -1,9 +1,9 @@
 //! Values in the cluster file: their forms, and the mistakes in them.
 
-use hatui_provision::provision::draft::Draft;
-use hatui_provision::provision::plan::plan;
-use hatui_provision::provision::spec::Spec;
-use hatui_provision::provision::{EXAMPLE, FencingDraft, Level};
+use hatui_provision::draft::Draft;
+use hatui_provision::plan::plan;
+use hatui_provision::spec::Spec;
+use hatui_provision::{EXAMPLE, FencingDraft, Level};
 
 use crate::support::fixtures::{EXISTING, blank, facts};
 
@@ -73,7 +73,7 @@ fn each_example_of_the_documentation_is_valid() {
     let texts: Vec<_> = blocks.filter_map(|block| block.split("```").next()).collect();
     assert!(texts.len() > 3);
     for text in texts {
-        Spec::parse(&format!("{}{text}", hatui_provision::provision::EXAMPLE)).unwrap();
+        Spec::parse(&format!("{}{text}", hatui_provision::EXAMPLE)).unwrap();
     }
 }
 

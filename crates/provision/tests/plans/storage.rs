@@ -2,8 +2,8 @@
 
 use std::fmt::Write as _;
 
-use hatui_provision::provision::spec::Spec;
-use hatui_provision::provision::{Disk, File, Job, Machine, MachineId, Phase, Plan};
+use hatui_provision::spec::Spec;
+use hatui_provision::{Disk, File, Job, Machine, MachineId, Phase, Plan};
 
 use crate::support::fixtures::{blank, existing, golden};
 use crate::support::volumes::{plan, set_copy, with_files};

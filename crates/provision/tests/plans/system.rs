@@ -3,9 +3,9 @@
 use std::time::Duration;
 
 use hatui_base::wire::Argv;
-use hatui_provision::provision::plan::plan;
-use hatui_provision::provision::spec::Spec;
-use hatui_provision::provision::{
+use hatui_provision::plan::plan;
+use hatui_provision::spec::Spec;
+use hatui_provision::{
     Domain, Facts, File, Input, Job, Machine, MachineId, Net, Phase, Plan, Probe, Secret, Step, Value,
 };
 
@@ -29,7 +29,7 @@ fn describe(plan: &Plan) -> String {
 }
 
 fn checks(plan: &Plan) -> String {
-    let check = |check: &hatui_provision::provision::Check| {
+    let check = |check: &hatui_provision::Check| {
         let node = check.node.as_ref().map_or_else(String::new, |node| format!("{node}: "));
         format!("{:?}: {node}{}\n  fix: {}\n", check.level, check.what, check.fix)
     };
@@ -190,8 +190,8 @@ fn module_build_installs_libc_headers() {
     for source in ["git = '/srv/drbd'", &tarball, "packages = ['drbd-dkms']"] {
         let spec =
             Spec::parse(&format!("{}[drbd]\nversion = '9.3.3'\n{source}", crate::support::fixtures::EXISTING)).unwrap();
-        let plan = hatui_provision::provision::plan::plan(&spec, &facts([blank(&spec, 0), blank(&spec, 1)]));
-        let installs = |step: &&hatui_provision::provision::Step| matches!(&step.job, Job::Install(packages) if packages.iter().any(|name| name == "libc6-dev"));
+        let plan = hatui_provision::plan::plan(&spec, &facts([blank(&spec, 0), blank(&spec, 1)]));
+        let installs = |step: &&hatui_provision::Step| matches!(&step.job, Job::Install(packages) if packages.iter().any(|name| name == "libc6-dev"));
         assert_eq!(plan.steps.iter().filter(installs).count(), 2, "{source}");
     }
 }
@@ -236,8 +236,8 @@ fn on_libvirt(spec: &Spec) -> Facts {
     facts
 }
 
-fn udpu(spec: &Spec) -> hatui_provision::provision::Corosync {
-    hatui_provision::provision::Corosync { udpu: true, ..spec.corosync.clone() }
+fn udpu(spec: &Spec) -> hatui_provision::Corosync {
+    hatui_provision::Corosync { udpu: true, ..spec.corosync.clone() }
 }
 
 #[test]

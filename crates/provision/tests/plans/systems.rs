@@ -2,10 +2,10 @@
 
 use std::fmt::Write as _;
 
-use hatui_provision::provision::facts::{facts_argv, host_argv};
-use hatui_provision::provision::plan::plan;
-use hatui_provision::provision::spec::Spec;
-use hatui_provision::provision::{Check, Input, Job, Level, Machine, MachineId, untested_routes};
+use hatui_provision::facts::{facts_argv, host_argv};
+use hatui_provision::plan::plan;
+use hatui_provision::spec::Spec;
+use hatui_provision::{Check, Input, Job, Level, Machine, MachineId, untested_routes};
 use hatui_test_harness::{Sandbox, require_command};
 
 use crate::support::fixtures::{EXISTING, existing, golden, libvirt_spec};
@@ -232,7 +232,7 @@ fn source_is_fetched_from_a_path_with_its_submodule() {
     let root = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
     let header = sandbox.shell(&format!(
         "{root}/tests/libvirt/drbd-sources /run/source >&2 && mount -t tmpfs source /usr/src &&
-        bash {root}/crates/provision/src/provision/plan/module.sh git 9.99.0 /run/source/drbd drbd-9.99.0 >&2 &&
+        bash {root}/crates/provision/src/plan/module.sh git 9.99.0 /run/source/drbd drbd-9.99.0 >&2 &&
         cat /usr/src/drbd-9.99.0/src/drbd/drbd-headers/version.h"
     ));
     assert!(header.contains("#define VERSION \"9.99.0\""), "{header}");
@@ -312,7 +312,7 @@ echo 'drbd.c:1: error: no such type' >>/var/lib/dkms/drbd/9.3.3/build/make.log
 exit 10
 END",
     );
-    let program = concat!(env!("CARGO_MANIFEST_DIR"), "/src/provision/plan/module.sh");
+    let program = concat!(env!("CARGO_MANIFEST_DIR"), "/src/plan/module.sh");
     let output = sandbox.shell(&format!("! bash {program} build 9.3.3 6.1.0 >/run/output 2>&1 && cat /run/output"));
     assert!(output.starts_with("COMPAT have_a_feature\n"), "{output}");
     assert!(output.ends_with("build failed: drbd.c:1: error: no such type\n"), "{output}");

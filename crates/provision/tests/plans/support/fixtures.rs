@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use hatui_provision::provision::spec::Spec;
-use hatui_provision::provision::{
+use hatui_provision::spec::Spec;
+use hatui_provision::{
     Address, Disk, Drbd, Facts, File, Host, Input, KeyPair, Machine, Net, NewKeys, Probe, Unit,
 };
 use proptest::test_runner::{Config as ProptestConfig, RngSeed};
@@ -116,7 +116,7 @@ pub(crate) fn host() -> Host {
     }
 }
 
-pub(crate) const FENCE_PROGRAM: &str = include_str!("../../../src/provision/plan/machines/fence.sh");
+pub(crate) const FENCE_PROGRAM: &str = include_str!("../../../src/plan/machines/fence.sh");
 
 /// Adds `hatui-fence` to the report of a host.
 pub(crate) fn install_fence_program(host: &mut Host) {

@@ -1,13 +1,13 @@
 //! Machines with a copy of the replicated volume.
 
-use hatui_provision::provision::spec::Spec;
-use hatui_provision::provision::{DrbdCopy, File, Input, Job, Machine, MachineId, Plan};
+use hatui_provision::spec::Spec;
+use hatui_provision::{DrbdCopy, File, Input, Job, Machine, MachineId, Plan};
 
 use super::fixtures::facts;
 
 /// The plan with only those checks that are about the volume.
 pub(crate) fn plan(spec: &Spec, machines: [Machine; 2]) -> Plan {
-    let mut plan = hatui_provision::provision::plan::plan(spec, &facts(machines));
+    let mut plan = hatui_provision::plan::plan(spec, &facts(machines));
     plan.checks.retain(|check| ["store", "disk", "DRBD", "drbd"].iter().any(|word| check.what.contains(word)));
     plan
 }

@@ -1,1 +1,0 @@
-../../../model/src/observe/prelude.sh
